@@ -103,7 +103,7 @@ func (p *program) writeWithEdits(dir string) (*rewriter, error) {
 	for _, f := range p.files {
 		files[p.fset.Position(f.Pos()).Filename] = r.rewrite(f)
 	}
-	files["muster_inserted.go"] = strings.Replace(inserted, "//go:build ignore\n", "", 1)
+	files["muster_inserted.go"] = strings.Replace(inserted, "//go:build ignore", "", 1)
 	for name, source := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(source), 0o600); err != nil {
 			return nil, err

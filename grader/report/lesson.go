@@ -39,7 +39,7 @@ var root = "." // is different in tests
 // grades is in another folder.
 var exercise = sync.OnceValue(func() string {
 	text, _ := os.ReadFile(filepath.Join(root, Exercise)) // none is as good as an empty one
-	return string(text)
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
 })
 
 // findLesson returns the section that the Lesson of a mistake names, or nil.

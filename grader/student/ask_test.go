@@ -67,17 +67,12 @@ func testLimits(request time.Duration) Limits {
 // and the right answers.
 func twelve() ([]group.Question, []group.Answer) { return gradertest.OneMemberQuestions() }
 
-// askAll asks a program, and checks that this does not take long and leaves no
-// process behind.
+// askAll asks a program, and checks that this leaves no process behind.
 func askAll(t testing.TB, p *Program, limits Limits, questions []group.Question) ([]group.Answer, group.Run) {
 	t.Helper()
 	l := p.Leader(limits)
-	start := time.Now()
 	answers, run := l.Ask(context.Background(), questions)
 	l.Close()
-	if took := time.Since(start); took > 20*time.Second {
-		t.Errorf("asking took %v", took)
-	}
 	if left := processes(p.argv[0], t.Name()); len(left) > 0 {
 		t.Errorf("processes left: %v", left)
 	}

@@ -7,18 +7,30 @@ import (
 	"os/exec"
 	"slices"
 	"strings"
+	"time"
 
 	"muster/grader/cage"
 	"muster/grader/text"
 )
 
 // runBuild runs a compiler or a build script. If that fails it returns the
-// output, and otherwise "". The error is a *Broken if ctx ended first.
-func (p *Program) runBuild(ctx context.Context, cmd *cage.Cmd) (string, error) {
+// output, and otherwise "". The error is a *Broken if ctx ended first, or if the build
+// took more than limit of its own time.
+func (p *Program) runBuild(ctx context.Context, cmd *cage.Cmd, limit time.Duration) (string, error) {
+	if p.wallTime {
+		limit *= confirmFactor
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+
 	output := &tail{most: 64 << 10}
 	cmd.Stdout, cmd.Stderr = output, output
 	err := cmd.Start()
 	if err == nil {
+		go func() {
+			waitOwnTime(ctx, cmd, limit)
+			cancel()
+		}()
 		stop := context.AfterFunc(ctx, cmd.Kill)
 		err = cmd.Wait()
 		stop()

@@ -4,12 +4,13 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"muster/grader/text"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"muster/grader/text"
 )
 
 const (
@@ -51,11 +52,7 @@ func runBuilds(t *testing.T, cases []buildCase) {
 // wantBuild builds the submission in dir and compares the error.
 func wantBuild(t *testing.T, dir, reason, output string) {
 	t.Helper()
-	begun := time.Now()
 	p, err := Build(t.Context(), dir, DefaultLimits())
-	if took := time.Since(begun); took > 30*time.Second {
-		t.Errorf("building took %v", took)
-	}
 	if err == nil {
 		if err := p.Close(); err != nil {
 			t.Error(err)

@@ -65,7 +65,10 @@ func Files(dir string) (map[string]File, error) {
 		size += int64(len(files[name].Content))
 		return err
 	})
-	return files, err
+	if err != nil {
+		return nil, err
+	}
+	return files, nil
 }
 
 // readFile reads a file of a submission, unless it is larger than limit.

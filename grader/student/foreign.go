@@ -3,13 +3,11 @@ package student
 import (
 	"context"
 	"path/filepath"
-
-	"muster/grader/cage"
 )
 
 // buildForeign runs the own build of a submission in another language than Go, if it
 // has one.
-func (p *Program) buildForeign(ctx context.Context, files map[string]File, in *cage.Cage) error {
+func (p *Program) buildForeign(ctx context.Context, files map[string]File, limits Limits) error {
 	switch {
 	case windows:
 		return broken("submissions with a run file can be graded on Linux and macOS only")
@@ -26,7 +24,7 @@ func (p *Program) buildForeign(ctx context.Context, files map[string]File, in *c
 	if err := p.folder.GiveAway(p.dir); err != nil {
 		return err
 	}
-	output, err := p.runBuild(ctx, p.command(in, []string{filepath.Join(p.dir, "build")}, true))
+	output, err := p.runBuild(ctx, p.command(limits.Cage, []string{filepath.Join(p.dir, "build")}, true), limits.Build)
 	if err != nil || output == "" {
 		return err
 	}

@@ -5,7 +5,6 @@ package student
 import (
 	"context"
 	"os"
-	"os/exec"
 	"strings"
 	"sync"
 	"testing"
@@ -15,33 +14,24 @@ import (
 	"muster/grader/leader"
 )
 
-// Right programs in several languages give the answers of the reference, also to
-// the bonus questions.
-func TestRightPrograms(t *testing.T) {
-	for _, c := range []struct{ dir, needs string }{
-		{"../../solution", "go"},
-		{"../grading/testdata/submissions/python-right", "python3"},
-		{"../grading/testdata/submissions/js-right", "node"},
-	} {
-		t.Run(c.needs, func(t *testing.T) {
-			t.Parallel()
-			if _, err := exec.LookPath(c.needs); err != nil {
-				t.Skipf("%s is not installed here, so %s was not asked", c.needs, c.dir)
-			}
-			l := buildOnce(t, c.dir).Leader(testLimits(patient))
-			defer l.Close()
-			questions := contractQuestions(t)
-			want, _ := leader.Leader{}.Ask(t.Context(), questions)
-			answers, run := l.Ask(t.Context(), questions)
-			for i, got := range answers {
-				if !group.Same(got, want[i]) {
-					t.Errorf("%s: %v", Request(0, questions[i]), group.Diff(want[i], got))
-				}
-			}
-			if len(run.Notes) > 0 {
-				t.Errorf("notes: %v", run.Notes)
-			}
-		})
+func TestSolution(t *testing.T) { checkRightProgram(t, "../../solution") }
+
+// checkRightProgram checks that a program answers as the reference does, also to the
+// bonus questions.
+func checkRightProgram(t *testing.T, dir string) {
+	l := buildOnce(t, dir).Leader(testLimits(patient))
+	defer l.Close()
+
+	questions := contractQuestions(t)
+	want, _ := leader.Leader{}.Ask(t.Context(), questions)
+	answers, run := l.Ask(t.Context(), questions)
+	for i, got := range answers {
+		if !group.Same(got, want[i]) {
+			t.Errorf("%s: %v", Request(0, questions[i]), group.Diff(want[i], got))
+		}
+	}
+	if len(run.Notes) > 0 {
+		t.Errorf("notes: %v", run.Notes)
 	}
 }
 

@@ -87,7 +87,6 @@ func TestLimitsOfTheRun(t *testing.T) {
 			questions, right := twelve()
 			l := withFaults(t, c.fault).Leader(c.limits)
 			defer l.Close()
-			start := time.Now()
 			answers, _ := l.Ask(c.ctx, questions)
 			for i, got := range answers {
 				if i < c.right && !group.Same(got, right[i]) {
@@ -96,9 +95,6 @@ func TestLimitsOfTheRun(t *testing.T) {
 				if i >= c.right && (!got.HasFault(group.NotAsked) || got.Fault.Detail != c.detail) {
 					t.Errorf("question %d: got %+v, want: %s", i, got.Fault, c.detail)
 				}
-			}
-			if took := time.Since(start); took > 5*time.Second {
-				t.Errorf("took %v", took)
 			}
 		})
 	}

@@ -27,7 +27,7 @@ import (
 // buildGo compiles the .go files of a submission in a module of their own. There the go
 // command has no other module, no C compiler and no file to embed, so it refuses
 // whatever is not Go's standard library or the student's own.
-func (p *Program) buildGo(ctx context.Context, files map[string]File) error {
+func (p *Program) buildGo(ctx context.Context, files map[string]File, limits Limits) error {
 	tools, err := findToolchain()
 	if err != nil {
 		return err
@@ -49,7 +49,7 @@ func (p *Program) buildGo(ctx context.Context, files map[string]File) error {
 	if windows {
 		binary += ".exe"
 	}
-	output, err := p.runBuild(ctx, p.compiler(tools, binary))
+	output, err := p.runBuild(ctx, p.compiler(tools, binary), limits.Build)
 	if err != nil {
 		return err
 	}

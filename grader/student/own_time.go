@@ -1,6 +1,7 @@
 package student
 
 import (
+	"context"
 	"time"
 
 	"muster/grader/cage"
@@ -30,6 +31,21 @@ func (o *ownTime) next() (own time.Duration, computed bool) {
 	own = ownPart(now.Sub(o.counted), used-o.used, computed)
 	o.counted, o.used, o.ready = now, used, ready
 	return own, computed
+}
+
+// waitOwnTime returns when cmd has had limit of its own time, or when ctx ends.
+func waitOwnTime(ctx context.Context, cmd *cage.Cmd, limit time.Duration) {
+	const interval = 4 * tick // measuring a compiler's many threads is not free
+	clock := ownTime{cmd: cmd, counted: time.Now()}
+	for limit > 0 {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(interval):
+			own, _ := clock.next()
+			limit -= own
+		}
+	}
 }
 
 // ownPart returns how much of the time that passed was the program's own. used is

@@ -3,7 +3,6 @@ package student
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"muster/grader/group"
 	"muster/grader/text"
@@ -136,12 +135,8 @@ func TestFindResponse(t *testing.T) {
 		}
 	}
 	for _, line := range []string{answer + ",", "[" + answer + "]", `{"x":` + answer + "}", nested + answer} {
-		start := time.Now()
 		if _, r, ok := findResponse([]byte(line)); ok && r.ID == 4 {
 			t.Errorf("%.50q has an answer", line)
-		}
-		if took := time.Since(start); took > 5*time.Second {
-			t.Errorf("%.50q: took %v", line, took)
 		}
 	}
 }

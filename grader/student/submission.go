@@ -9,7 +9,7 @@
 //
 // # Time
 //
-// A program has a limit for each answer, and one for all answers together. Both
+// A program has a limit for its build, for each answer, and for all answers. They
 // count its own time: the time in which it slept or had a processor, but not the
 // time in which it waited for one. So a right program passes on a busy machine
 // too, and one that sleeps or loops is found as soon as anywhere.
@@ -121,23 +121,21 @@ func Build(ctx context.Context, dir string, limits Limits) (*Program, error) {
 	p.folder = folder
 	p.Examples = files[ExamplesFile].Content
 	delete(files, ExamplesFile)
-	ctx, cancel := context.WithTimeout(ctx, limits.Build)
-	defer cancel()
-	if err := p.build(ctx, files, limits.Cage); err != nil {
+	if err := p.build(ctx, files, limits); err != nil {
 		p.Close()
 		return nil, err
 	}
 	return p, nil
 }
 
-func (p *Program) build(ctx context.Context, files map[string]File, in *cage.Cage) error {
+func (p *Program) build(ctx context.Context, files map[string]File, limits Limits) error {
 	if err := errors.Join(os.Mkdir(p.dir, 0o755), os.Mkdir(p.home, 0o755), p.folder.GiveAway(p.home)); err != nil {
 		return err
 	}
 	if run, found := files["run"]; found && run.Mode.IsRegular() {
-		return p.buildForeign(ctx, files, in)
+		return p.buildForeign(ctx, files, limits)
 	}
-	return p.buildGo(ctx, files)
+	return p.buildGo(ctx, files, limits)
 }
 
 func newProgram(given, scratch string) *Program {
