@@ -1,3 +1,5 @@
+//go:build sandbox
+
 package cage_test
 
 import (
@@ -12,6 +14,7 @@ import (
 	"muster/grader/student"
 )
 
+// Every level works on this machine, so the other tests of this package skip none.
 // No level keeps a right program from answering.
 func TestRightPrograms(t *testing.T) {
 	for runtime, dir := range map[string]string{
@@ -31,7 +34,7 @@ func TestRightPrograms(t *testing.T) {
 		for _, level := range []cage.Level{cage.Portable, cage.Restricted, cage.Full} {
 			t.Run(filepath.Base(dir)+"/"+level.String(), func(t *testing.T) {
 				if limits.Cage, err = cage.At(level); err != nil {
-					t.Skip(err)
+					t.Fatal(err)
 				}
 				leader := program.Leader(limits)
 				defer leader.Close()

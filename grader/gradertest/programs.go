@@ -74,9 +74,11 @@ func Submission(t testing.TB, program string, data any) string {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	if err := os.Link(self, filepath.Join(dir, "leader")); err != nil { // the submission's user cannot read self
+	binary, err := os.ReadFile(self) // the submission's user cannot read it where it is
+	if err != nil {
 		t.Fatal(err)
 	}
+	WriteFile(t, filepath.Join(dir, "leader"), string(binary))
 	// Without a PATH: a package in this binary runs the go command if it finds one.
 	WriteFile(t, filepath.Join(dir, "run"), fmt.Sprintf("#!/bin/sh\nPATH= exec ./leader %s data.json\n", program))
 	WriteFile(t, filepath.Join(dir, "data.json"), string(text))

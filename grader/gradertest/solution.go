@@ -3,7 +3,6 @@ package gradertest
 import (
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -51,6 +50,15 @@ func Solution(t testing.TB, changes ...string) string {
 
 // root returns the root folder of the repository.
 func root() string {
-	_, file, _, _ := runtime.Caller(0) // grader/gradertest/solution.go
-	return filepath.Join(filepath.Dir(file), "../..")
+	dir := packageDir
+	for dir != filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			break
+		}
+		dir = filepath.Dir(dir)
+	}
+	return dir
 }
+
+// packageDir is the folder in which the tests were started; some leave it.
+var packageDir, _ = os.Getwd()

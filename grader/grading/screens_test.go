@@ -60,6 +60,7 @@ func TestScreens(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			r := gradeDir(t, name, 1)
+			r.Cage = []string{"level: full"} // whatever this machine has
 			for surface, write := range map[string]func(io.Writer) error{
 				"":      func(w io.Writer) error { return report.WriteTerminal(w, r, report.Style{Make: true}) },
 				".html": func(w io.Writer) error { return report.WriteHTML(w, r) },

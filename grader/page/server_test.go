@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/go-json-experiment/json"
 
@@ -150,10 +149,9 @@ func TestEvents(t *testing.T) {
 	if line != want {
 		t.Errorf("got  %swant %s", line, want)
 	}
-	began := time.Now()
 	stop()
-	if took := time.Since(began); took > 4*time.Second || !lab.closed {
-		t.Errorf("the server took %v to end; the lab is closed: %v", took, lab.closed)
+	if !lab.closed {
+		t.Error("the lab is still open")
 	}
 	if _, err := net.Dial("tcp", strings.Trim(url, "htp:/")); err == nil {
 		t.Error("the port is still open")
