@@ -113,7 +113,7 @@ class: build
 TAGGED = hostile foreign steady slips proof kafka interop browser
 
 # The packages in which goroutines share data.
-CONCURRENT = ./grader/class ./grader/live ./grader/lab
+CONCURRENT = ./grader/internal/class ./grader/lab/internal/live ./grader/lab
 
 .PHONY: test lint build build-lab race sandbox $(TAGGED) fuzz bench
 
@@ -135,8 +135,8 @@ race:
 	.ci/gotest -race $(CONCURRENT)
 
 sandbox:
-	.ci/gotest -tags sandbox ./grader/cage
-	.ci/gotest -run TestClosedRuntime ./grader/student
+	.ci/gotest -tags sandbox ./grader/internal/student/sandbox
+	.ci/gotest -run TestClosedRuntime ./grader/internal/student
 
 $(TAGGED):
 	.ci/tagged $@

@@ -1,4 +1,4 @@
-"""Runs a file of .ci/copy as the system that it is for would run it:
+"""Runs a file of grader/deploy as the system that it is for would run it:
 
     copies.py SYSTEM FILE CHECKOUT MUSTER FOLDER
 

@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"muster/grader/cage"
-	"muster/grader/cli"
-	"muster/grader/student"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/student"
+	"muster/grader/internal/student/sandbox"
 )
 
 // buildProgram builds a submission that may lead a group for a long time, and
@@ -15,7 +15,7 @@ func buildProgram(ctx context.Context, std cli.Streams, dir string) (*student.Pr
 	limits := student.DefaultLimits()
 	limits.Run = 24 * time.Hour
 	var err error
-	if limits.Cage, err = cage.Find(cage.Portable); err != nil {
+	if limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
 		return nil, limits, err
 	}
 	progress := cli.NewProgress(std.Err)

@@ -9,9 +9,9 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"muster/grader/cli"
-	"muster/grader/live"
-	"muster/grader/report"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/report"
+	"muster/grader/lab/internal/live"
 )
 
 // defaultBroker is where the cluster of make cluster runs, and many others.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"muster/grader/cli"
+	"muster/grader/internal/cli"
 )
 
 // coordinatorCommand finds the partition of __consumer_offsets that has the offsets

@@ -6,7 +6,7 @@ import (
 
 	"github.com/sebdah/goldie/v2"
 
-	"muster/grader/cli"
+	"muster/grader/internal/cli"
 )
 
 // hashes has the results of String.hashCode in Java 17, and those of Kafka's

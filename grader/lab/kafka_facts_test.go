@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"muster/grader/gradertest"
-	"muster/grader/timing"
+	"muster/grader/internal/gradertest"
+	"muster/grader/lab/internal/timing"
 )
 
 // TestKafkaFacts compares what the commands coordinator and timing say with

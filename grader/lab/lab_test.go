@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"muster/grader/cli"
-	"muster/grader/gradertest"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/gradertest"
 )
 
 // TestMain lets the test binary be the lab too, so that tests can start members

@@ -13,11 +13,11 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"muster/grader/cli"
-	"muster/grader/group"
-	"muster/grader/live"
-	"muster/grader/report"
-	"muster/grader/student"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/report"
+	"muster/grader/internal/student"
+	"muster/grader/lab/internal/live"
 )
 
 // liveCommand does the same things to a group each time, and explains them.

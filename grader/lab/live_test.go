@@ -5,9 +5,9 @@ import (
 	"sync"
 	"testing"
 
-	"muster/grader/cli"
-	"muster/grader/gradertest"
-	"muster/grader/mistake"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
 )
 
 // liveEffects says what the output of live has if a program makes a mistake.

@@ -11,9 +11,9 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"muster/grader/cli"
-	"muster/grader/live"
-	"muster/grader/report"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/report"
+	"muster/grader/lab/internal/live"
 )
 
 // memberCommand runs a consumer in a group until the command is stopped. It prints

@@ -9,12 +9,12 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"muster/grader/cli"
-	"muster/grader/group"
-	"muster/grader/live"
-	"muster/grader/page"
-	"muster/grader/student"
-	"muster/grader/wire"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
+	"muster/grader/internal/student"
+	"muster/grader/lab/internal/live"
+	"muster/grader/lab/internal/page"
 )
 
 // pageCommand shows a group in the browser until the command is stopped.

@@ -16,8 +16,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"muster/grader/cli"
-	"muster/grader/gradertest"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/gradertest"
 )
 
 // openLab runs the command page for the solution, and opens the page. Both end with

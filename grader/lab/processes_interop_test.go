@@ -5,7 +5,7 @@ package main
 import (
 	"testing"
 
-	"muster/grader/gradertest"
+	"muster/grader/internal/gradertest"
 )
 
 // On Apache Kafka, each partition has the same owner after each step.

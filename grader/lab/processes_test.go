@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"muster/grader/cli"
+	"muster/grader/internal/cli"
 )
 
 // process is a command of the lab that runs in a process of its own.

@@ -1,0 +1,91 @@
+# Grades a class on GitHub, on several machines at once. Each machine grades a
+# part, and the last job joins the results. Start it by hand, under Actions.
+#
+# Copy to   .github/workflows/class.yml in a private repository of yours that
+#           has a folder for each submission in submissions/. The log and the
+#           results contain names, so keep it private.
+# Change    MUSTER_REPO and MUSTER_REF; part, for more or fewer machines.
+# Secrets   MUSTER_SEED: a number that students do not know, from which the extra
+#           questions are drawn. Without it they follow from each program's files.
+#           MUSTER_TOKEN: a token that can read MUSTER_REPO, if it is private.
+#
+# The artifact "results" has class.html, class.csv, class.json and a result for
+# each submission. A part is red if a submission could not be graded; the other
+# results are joined anyway.
+name: class
+on: workflow_dispatch
+permissions:
+  contents: read
+env:
+  MUSTER_REPO: OWNER/muster # your copy of Muster
+  MUSTER_REF: COMMIT # the commit to grade with
+  SUBMISSIONS: submissions # the folder of the submissions
+jobs:
+  grade:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1, 2, 3, 4, 5]
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          repository: ${{ env.MUSTER_REPO }}
+          ref: ${{ env.MUSTER_REF }}
+          token: ${{ secrets.MUSTER_TOKEN || github.token }}
+          path: .muster
+          persist-credentials: false
+      - uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0
+        with:
+          go-version: 1.26.8
+          cache-dependency-path: .muster/go.sum
+      - run: go build -buildvcs=false -o .bin/grader ./grader
+        working-directory: .muster
+      # Ubuntu does not allow user namespaces for ordinary users, which the full
+      # sandbox needs. The restricted sandbox works.
+      - run: >-
+          .bin/grader class --shard "$SHARD" --sandbox restricted
+          --seed "${MUSTER_SEED:-0}" --out ../results "../$SUBMISSIONS"
+        working-directory: .muster
+        env:
+          SHARD: ${{ matrix.part }}/${{ strategy.job-total }}
+          MUSTER_SEED: ${{ secrets.MUSTER_SEED }}
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        if: ${{ !cancelled() }}
+        with:
+          name: part-${{ matrix.part }}
+          path: results
+          include-hidden-files: true
+  merge:
+    needs: grade
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          repository: ${{ env.MUSTER_REPO }}
+          ref: ${{ env.MUSTER_REF }}
+          token: ${{ secrets.MUSTER_TOKEN || github.token }}
+          path: .muster
+          persist-credentials: false
+      - uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0
+        with:
+          go-version: 1.26.8
+          cache-dependency-path: .muster/go.sum
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+        with:
+          pattern: part-*
+          path: parts
+      - run: go build -buildvcs=false -o .bin/grader ./grader
+        working-directory: .muster
+      - run: .bin/grader merge --out ../results ../parts/*
+        working-directory: .muster
+      # The exit code is 2 if a submission could not be graded. The results exist.
+      - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        if: ${{ !cancelled() }}
+        with:
+          name: results
+          path: results

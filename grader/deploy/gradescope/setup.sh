@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# Sets up the image of a Gradescope autograder, once, as root. It installs
+# bubblewrap, Go and the grader.
+#
+# Copy to   the root of a zip file, next to run_autograder, with Muster in muster/.
+#           In the root folder of Muster, this command creates it:
+#   git archive -o gradescope.zip --add-file=grader/deploy/gradescope/setup.sh --add-file=grader/deploy/gradescope/run_autograder --prefix=muster/ HEAD
+# Change    nothing here, but SEED in run_autograder. Upload the zip file and choose
+#           Ubuntu 22.04 or newer. Give the assignment as many points as the
+#           solution gets: one for each check, and one for the whole program.
+set -euo pipefail
+
+AUTOGRADER=${AUTOGRADER:-/autograder} # only tests change it
+GO_VERSION=1.26.8
+GO_SHA256=d0f743b33e8d8945e6b1f432edd15785c70507121d6e2a723b21285eddf8b57b # for linux-amd64, from go.dev/dl
+
+apt-get update -q
+apt-get install -q -y --no-install-recommends bubblewrap ca-certificates curl
+
+# The Go in Ubuntu's packages is too old.
+export PATH=/usr/local/go/bin:$PATH
+if ! command -v go; then
+	curl -fsSL -o /tmp/go.tar.gz "https://go.dev/dl/go$GO_VERSION.linux-amd64.tar.gz"
+	echo "$GO_SHA256  /tmp/go.tar.gz" | sha256sum --check
+	tar -C /usr/local -xzf /tmp/go.tar.gz
+	rm /tmp/go.tar.gz
+fi
+
+cd "$AUTOGRADER/source/muster"
+export GOCACHE=$AUTOGRADER/source/go-build
+go build -buildvcs=false -o .bin/grader ./grader
+# If the image cannot grade, it fails here and not at the first submission. This
+# also compiles the standard library.
+.bin/grader grade --quiet solution
+
+# Submissions run as another user and must not read the solution or the seed.
+chmod 700 "$AUTOGRADER/source"

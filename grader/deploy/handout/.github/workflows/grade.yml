@@ -1,0 +1,24 @@
+# Grades the program after every push. Other people may be able to read the log, so
+# it shows mistakes, but no questions and no answers.
+name: grade
+on: [push, workflow_dispatch]
+permissions:
+  contents: read
+env:
+  SUBMISSION: starter # the folder of the program
+jobs:
+  grade:
+    if: github.actor != 'github-classroom[bot]' # it only creates the repository
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0
+        with:
+          go-version: 1.26.8
+          cache: false
+      # Git on Windows does not record that a file is a program.
+      - run: chmod +x bin/*
+      - run: bin/grader-linux-amd64 grade --sandbox restricted --disclose mistakes "$SUBMISSION"

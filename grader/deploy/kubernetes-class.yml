@@ -1,0 +1,114 @@
+# Grades a class on a Kubernetes cluster (1.29 or newer). Each pod of the first Job
+# grades a part. The second Job joins the results when you start it.
+#
+# Before    Build the image (see Containerfile) and push it to a registry that the
+#           cluster can read. Create a PersistentVolumeClaim "class" that several
+#           nodes can mount, with a folder for each submission in submissions/.
+# Change    image, in two places; completions, parallelism and PARTS, for more or
+#           fewer parts. Nodes need Linux 6.7 or newer for the restricted sandbox.
+# Secret    muster, with the key seed: a number that students do not know, from
+#           which the extra questions are drawn. Without it they follow from each
+#           program's files.
+# Run
+#   kubectl apply -f kubernetes-class.yml
+#   kubectl get job muster-class --watch
+#   kubectl patch job muster-merge --patch '{"spec":{"suspend":false}}'
+#           The second command shows when all parts are done; then run the
+#           third. The results are in results/ of the claim: class.html,
+#           class.csv, class.json and a result for each submission. A part fails
+#           if a submission could not be graded; the others are joined anyway.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: muster-class
+spec:
+  completionMode: Indexed
+  completions: 5
+  parallelism: 5
+  backoffLimitPerIndex: 1
+  template:
+    spec:
+      restartPolicy: Never
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: grader
+          image: REGISTRY/muster:VERSION
+          command: [sh, -c]
+          args:
+            - >-
+              part=$((JOB_COMPLETION_INDEX + 1));
+              exec grader class --shard "$part/$PARTS" --sandbox restricted
+              --seed "${MUSTER_SEED:-0}" --out "/class/parts/$part" /class/submissions
+          env:
+            - name: PARTS
+              value: "5"
+            - name: MUSTER_SEED
+              valueFrom:
+                secretKeyRef:
+                  name: muster
+                  key: seed
+                  optional: true
+          resources:
+            requests:
+              cpu: "1"
+              memory: 2Gi
+            limits:
+              memory: 6Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - name: class
+              mountPath: /class
+      volumes:
+        - name: class
+          persistentVolumeClaim:
+            claimName: class
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: muster-merge
+spec:
+  suspend: true
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: grader
+          image: REGISTRY/muster:VERSION
+          command: [sh, -c]
+          args:
+            - exec grader merge --out /class/results /class/parts/*
+          resources:
+            requests:
+              cpu: "1"
+              memory: 2Gi
+            limits:
+              memory: 6Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - name: class
+              mountPath: /class
+      volumes:
+        - name: class
+          persistentVolumeClaim:
+            claimName: class

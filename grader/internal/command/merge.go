@@ -1,0 +1,32 @@
+package command
+
+import (
+	"context"
+
+	"github.com/spf13/pflag"
+
+	"muster/grader/internal/class"
+	"muster/grader/internal/cli"
+)
+
+// mergeCommand joins the results of the parts of a class.
+type mergeCommand struct {
+	out       string
+	gradebook class.Gradebook
+}
+
+func (m *mergeCommand) addFlags(f *pflag.FlagSet) {
+	f.StringVar(&m.out, "out", "results", "write the joined results to this folder")
+	addGradebookFlags(f, &m.gradebook)
+}
+
+func (m *mergeCommand) run(_ context.Context, std cli.Streams, parts []string) (int, error) {
+	if err := m.gradebook.Check(); err != nil {
+		return cli.ExitError, err
+	}
+	summary, err := class.Store{Dir: m.out}.Merge(parts)
+	if err != nil {
+		return cli.ExitError, err
+	}
+	return finishClass(std, summary, m.out, m.gradebook)
+}

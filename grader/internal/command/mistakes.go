@@ -1,0 +1,38 @@
+package command
+
+import (
+	"context"
+	"fmt"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/grading"
+	"muster/grader/internal/report"
+)
+
+// runMistakes lists the mistakes that have a name, or explains some of them.
+func runMistakes(_ context.Context, std cli.Streams, ids []string) (int, error) {
+	if len(ids) == 0 {
+		for _, m := range mistake.Catalogue() {
+			fmt.Fprintf(std.Out, "%-31s %s\n", m.ID, m.Title)
+		}
+		return cli.ExitRight, nil
+	}
+	for _, id := range ids {
+		m, ok := mistake.ByID(id)
+		if !ok {
+			return cli.ExitError, fmt.Errorf("there is no mistake %q; grader mistakes lists them", id)
+		}
+		explained := grading.DescribeMistake(m)
+		if m.Part != mistake.Program {
+			if e, ok := mistake.Smallest(m.Part, m.Variants[0]); ok {
+				c := grading.NewCounterexample(e)
+				explained.Case = &c
+			}
+		}
+		if err := report.WriteMistake(std.Out, explained, cli.StyleFor(std.Out)); err != nil {
+			return cli.ExitError, err
+		}
+	}
+	return cli.ExitRight, nil
+}

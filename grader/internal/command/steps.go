@@ -1,0 +1,17 @@
+package command
+
+import (
+	"context"
+	"fmt"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/course/scenario"
+)
+
+// runSteps prints an example of every step that a scenario can use.
+func runSteps(_ context.Context, std cli.Streams, _ []string) (int, error) {
+	for _, s := range scenario.Steps() {
+		fmt.Fprintf(std.Out, "%s\n\n", s.Example)
+	}
+	return cli.ExitRight, nil
+}

@@ -1,0 +1,110 @@
+package scenario
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// Step is a sentence that scenarios can use.
+type Step struct {
+	Example  string // how to use it, with its keyword and with the table or text below it
+	pattern  *regexp.Regexp
+	function any // what godog calls with the groups of the pattern, and the table or text
+}
+
+// Steps returns every step, in the order in which a scenario uses them.
+func Steps() []Step { return new(draft).steps() }
+
+func newStep(example, pattern string, function any) Step {
+	return Step{example, regexp.MustCompile("^" + pattern + "$"), function}
+}
+
+// draft is the scenario that godog is running. The step functions are its
+// methods, and record what the steps say.
+type draft struct {
+	line     int // of the current step
+	faulty   bool
+	question group.Question
+	checks   []check
+}
+
+// misuse returns the error of a step function: a Fault that has no place yet.
+func misuse(problem, advice string) error { return Fault{Problem: problem, Advice: advice} }
+
+// steps returns every step, with functions that write to d.
+func (d *draft) steps() []Step {
+	return slices.Concat(d.givenSteps(), d.whenSteps(), d.assignmentSteps(), d.subscriptionSteps())
+}
+
+func findStep(steps []Step, sentence string) (Step, bool) {
+	i := slices.IndexFunc(steps, func(s Step) bool { return s.pattern.MatchString(sentence) })
+	if i < 0 {
+		return Step{}, false
+	}
+	return steps[i], true
+}
+
+// hasArgument reports whether a table or a text belongs below the step.
+func (s Step) hasArgument() bool { return strings.Contains(s.Example, "\n") }
+
+func (d *draft) whenSteps() []Step {
+	return []Step{
+		newStep(`When the leader assigns the partitions`, `the leader assigns the partitions`,
+			func() error { return d.ask(group.Assign) }),
+		newStep(`When the leader assigns the partitions with strategy "roundrobin"`, `the leader assigns the partitions with strategy "([^"]*)"`, d.askStrategy),
+		newStep(`When the leader reads the bytes and assigns the partitions`, `the leader reads the bytes and assigns the partitions`,
+			func() error { return d.ask(group.Lead) }),
+		newStep(`When the subscription is decoded`, `the subscription is decoded`,
+			func() error { return d.ask(group.Decode) }),
+	}
+}
+
+func (d *draft) askStrategy(name string) error {
+	op := group.Op(name)
+	if !op.IsStrategy() {
+		return misuse(fmt.Sprintf("there is no strategy %q", name), fmt.Sprintf("write one of these: %q", group.Strategies))
+	}
+	return d.ask(op)
+}
+
+func (d *draft) ask(op group.Op) error {
+	if d.question.Op != "" {
+		return misuse("the scenario already has a When step", "write a second scenario")
+	}
+	d.question.Op = op
+	if op == group.Decode && d.question.Metadata == nil {
+		return misuse("there are no bytes to decode", "add a step above: Given the bytes")
+	}
+	for _, m := range d.question.Members {
+		if op != group.Lead && m.Metadata != nil {
+			return misuse(fmt.Sprintf("member %q sends bytes, which this step does not read", m.ID),
+				"write: When the leader reads the bytes and assigns the partitions")
+		}
+		if op == group.Lead && m.Metadata == nil {
+			return misuse(fmt.Sprintf("member %q sends no bytes that the leader could read", m.ID),
+				"write: When the leader assigns the partitions")
+		}
+	}
+	return nil
+}
+
+// expect adds a check of the answer. It returns an error if the When step did
+// not ask one of the ops.
+func (d *draft) expect(ops []group.Op, problems func(group.Answer) []string) error {
+	if d.question.Op == "" {
+		return misuse("there is no When step above this Then step", "add one")
+	}
+	if !slices.Contains(ops, d.question.Op) {
+		advice := "see every step with an example: " + stepsCommand
+		if d.question.Op.HasManyAnswers() {
+			advice = "there are many right answers here, so write: Then the assignment keeps the rules"
+		}
+		return misuse("this Then step does not fit the When step, which asks for another kind of answer", advice)
+	}
+	d.checks = append(d.checks, check{d.line, problems})
+	return nil
+}

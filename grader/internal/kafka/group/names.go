@@ -1,0 +1,67 @@
+package group
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"muster/grader/internal/text"
+)
+
+// maxWidth is how many terminal columns one name or list may take.
+const maxWidth = 72
+
+// Partitions returns partitions as text, in ascending order and with ranges
+// shortened: "0-2 5". It returns "none" if there are none.
+func Partitions(partitions []int32) string {
+	if len(partitions) == 0 {
+		return "none"
+	}
+	p := sorted(partitions)
+	var ranges []string
+	for len(p) > 0 {
+		n := 1 // partitions in the range that begins here
+		for n < len(p) && p[n] == p[n-1]+1 {
+			n++
+		}
+		if n > 2 {
+			ranges = append(ranges, fmt.Sprintf("%d-%d", p[0], p[n-1]))
+		} else {
+			n = 1
+			ranges = append(ranges, strconv.Itoa(int(p[0])))
+		}
+		p = p[n:]
+	}
+	return text.TruncateMiddle(strings.Join(ranges, " "), maxWidth)
+}
+
+// Names returns names as text, quoted and safe to print. It returns "none" if
+// there are none.
+func Names(names []string) string {
+	const most = 8
+	if len(names) == 0 {
+		return "none"
+	}
+	var quoted []string
+	for _, name := range names[:min(most, len(names))] {
+		quoted = append(quoted, quote(name))
+	}
+	if len(names) > most {
+		quoted = append(quoted, fmt.Sprintf("... (%d in all)", len(names)))
+	}
+	return strings.Join(quoted, ", ")
+}
+
+// UserData returns user data as text: in hexadecimal digits, or "null" or
+// "empty".
+func UserData(data []byte) string {
+	switch {
+	case data == nil:
+		return "null"
+	case len(data) == 0:
+		return "empty"
+	}
+	return text.TruncateMiddle(fmt.Sprintf("% x", data), maxWidth)
+}
+
+func quote(name string) string { return text.TruncateMiddle(text.Quote(name), maxWidth) }

@@ -1,0 +1,55 @@
+package questions
+
+import "encoding/binary"
+
+// format says how the numbers of a subscription are written: how many bytes the
+// version, the number of topics, the length of a name and that of user data have. A
+// negative one is little-endian.
+type format [4]int
+
+// misreadSubscriptions returns subscriptions in formats that are not Kafka's, but
+// what a program expects that reads the numbers wrong. To Kafka most of them are
+// invalid. A program that finds the topics in one of them all the same shows
+// which format it reads; an error at a valid subscription would not.
+func misreadSubscriptions() [][]byte {
+	var formats []format
+	for littleEndian := 1; littleEndian < 16; littleEndian++ { // a set of the numbers
+		f := format{2, 4, 2, 4}
+		for i := range f {
+			if littleEndian&(1<<i) != 0 {
+				f[i] = -f[i]
+			}
+		}
+		formats = append(formats, f)
+	}
+	formats = append(formats, format{0, 4, 2, 4})
+	for _, n := range []int{1, 2, 4} {
+		formats = append(formats, format{n, 4, 2, 4}, format{2, n, 2, 4}, format{2, 4, n, 4}, format{2, 4, 2, n},
+			format{2, 4, 4, n}, format{2, 2, 2, n}, format{2, 2, n, 4})
+	}
+	var all [][]byte
+	for _, f := range formats {
+		all = append(all, f.write(0, []string{"a"}, nil), f.write(1, []string{"ab", "c"}, []byte("x")), f.write(1, nil, []byte("xyz")))
+	}
+	return all
+}
+
+func (f format) write(version int, topics []string, userData []byte) []byte {
+	b := appendNumber(appendNumber(nil, f[0], version), f[1], len(topics))
+	for _, t := range topics {
+		b = append(appendNumber(b, f[2], len(t)), t...)
+	}
+	if userData == nil {
+		return appendNumber(b, f[3], -1)
+	}
+	return append(appendNumber(b, f[3], len(userData)), userData...)
+}
+
+// appendNumber appends the last bytes of a number: as many as width says, in
+// little-endian order if it is negative.
+func appendNumber(b []byte, width, n int) []byte {
+	if width < 0 {
+		return append(b, binary.LittleEndian.AppendUint32(nil, uint32(n))[:-width]...)
+	}
+	return append(b, binary.BigEndian.AppendUint32(nil, uint32(n))[4-width:]...)
+}

@@ -1,0 +1,46 @@
+package questions
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"unicode/utf8"
+
+	"muster/grader/internal/kafka/group"
+)
+
+func TestDrawDependsOnTheSeed(t *testing.T) {
+	if a, b := fmt.Sprint(Random(5, 200)), fmt.Sprint(Random(5, 200)); a != b {
+		t.Error("got different questions from the same seed")
+	}
+	if a, b := fmt.Sprint(Random(5, 200)), fmt.Sprint(Random(6, 200)); a == b {
+		t.Error("got the same questions from different seeds")
+	}
+}
+
+// TestDrawKeepsTheContract checks that no random question is one that the
+// exercise promises never to ask.
+func TestDrawKeepsTheContract(t *testing.T) {
+	for seed := range uint64(200) {
+		for _, q := range Random(seed, 60) {
+			ids := map[string]bool{}
+			for _, m := range q.Members {
+				if m.InstanceID != nil || ids[m.ID] || !sortsLikeUTF16(m.ID) {
+					t.Fatalf("seed %d: member %+v", seed, m)
+				}
+				ids[m.ID] = true
+				if q.Op == group.Lead && !Specified(m.Metadata) {
+					t.Fatalf("seed %d: subscription % x", seed, m.Metadata)
+				}
+			}
+			if q.Op == group.Decode && !Specified(q.Metadata) {
+				t.Fatalf("seed %d: subscription % x", seed, q.Metadata)
+			}
+		}
+	}
+}
+
+// sortsLikeUTF16 reports whether the bytes of an id sort like its UTF-16 units.
+func sortsLikeUTF16(id string) bool {
+	return utf8.ValidString(id) && !slices.ContainsFunc([]rune(id), func(r rune) bool { return r > 0xdfff })
+}

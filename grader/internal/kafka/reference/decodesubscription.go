@@ -1,0 +1,135 @@
+package reference
+
+import (
+	"bytes"
+	"cmp"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// FirstTopic specifies which topics are read.
+type FirstTopic int
+
+const (
+	AllTopics FirstTopic = iota // Kafka: all
+	OneThenOn                   // the first, and what follows is read as user data
+	LastKept                    // all, but only the last is in the answer
+	OneAlways                   // one, even if the count is 0
+)
+
+// Unsigned specifies what a negative length of user data means.
+type Unsigned int
+
+const (
+	Signed         Unsigned = iota // Kafka: -1 is null
+	UnsignedError                  // -1 is 4294967295, which runs past the end
+	UnsignedToRest                 // the same, but user data is what is left
+)
+
+// NoUserData specifies what becomes of user data.
+type NoUserData int
+
+const (
+	UserDataRead   NoUserData = iota // Kafka: it is read
+	StopsBefore                      // it is null, and its bytes are not read
+	ReadButDropped                   // it is null, but its bytes must be valid
+	AlwaysEmpty                      // it has no bytes, and none are read
+)
+
+// decode returns the version, topics and user data of a subscription, or a
+// refusal if they are invalid.
+func (k *Knobs) decode(metadata []byte) group.Answer {
+	if k.ReadsText {
+		return group.Answer{Subscription: &group.Subscription{Topics: NamesIn(string(metadata))}}
+	}
+	if k.NameLength == CharsWhole {
+		metadata = []byte(toText(metadata))
+	}
+	d := &decoder{Knobs: k, bytes: metadata}
+	s := &group.Subscription{Version: d.version(), Topics: d.topics(), UserData: d.userData()}
+	d.checkRest(s.Version)
+	switch {
+	case !d.stopped, d.invalid && k.InvalidBytes == InvalidClamped:
+		return group.Answer{Subscription: s}
+	case d.invalid && k.InvalidBytes == InvalidCrashes:
+		return crashed
+	}
+	return refused
+}
+
+// NamesIn returns what looks like a topic name in a text: the runs of characters that
+// Kafka allows in one.
+func NamesIn(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool {
+		return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9') && !strings.ContainsRune("._-", r)
+	})
+}
+
+func (d *decoder) version() int16 {
+	version := d.number(cmp.Or(d.VersionWidth, 2), VersionPart)
+	if d.SkipsVersion {
+		d.offset, version = 0, 0
+		d.numbers = d.numbers[:0]
+	}
+	if version < 0 {
+		d.fail()
+	} else if d.RefuseFrom > 0 && int16(version) >= d.RefuseFrom {
+		d.stopped = true
+	}
+	return int16(version)
+}
+
+func (d *decoder) topics() []string {
+	topics := []string{}
+	count := d.number(cmp.Or(d.CountWidth, 4), CountPart)
+	if count < 0 {
+		d.fail()
+		return topics
+	}
+	toRead := count
+	switch d.FirstTopic {
+	case OneThenOn:
+		toRead = min(count, 1)
+	case OneAlways:
+		toRead = 1
+	}
+	for range toRead {
+		name := d.topicName()
+		if d.stopped {
+			return topics
+		}
+		topics = append(topics, name)
+	}
+	if d.FirstTopic == LastKept && count > 1 {
+		return topics[count-1:]
+	}
+	return topics
+}
+
+func (d *decoder) userData() []byte {
+	switch d.NoUserData {
+	case StopsBefore:
+		return nil
+	case AlwaysEmpty:
+		return []byte{}
+	}
+	length := d.number(cmp.Or(d.UserDataLengthWidth, 4), UserPart)
+	isNull := length == -1 && d.Unsigned == Signed
+	switch {
+	case isNull:
+		length = 0
+	case length < 0 && d.Unsigned == UnsignedError:
+		length = int(uint32(length))
+	case length < 0 && d.Unsigned == UnsignedToRest:
+		length = len(d.bytes) - d.offset
+	}
+	data := bytes.Clone(d.next(length))
+	switch {
+	case d.stopped, d.NoUserData == ReadButDropped,
+		isNull && !d.NullAsEmpty,
+		len(data) == 0 && d.EmptyAsNull:
+		return nil
+	}
+	return data
+}

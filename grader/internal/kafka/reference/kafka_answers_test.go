@@ -1,0 +1,142 @@
+package reference_test
+
+import (
+	"encoding/json"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/student"
+)
+
+func TestMain(m *testing.M) { gradertest.Main(m, nil) }
+
+// ask returns the answers of the submission in dir.
+func ask(t *testing.T, dir string, questions []group.Question) []group.Answer {
+	t.Helper()
+	limits := student.DefaultLimits()
+	limits.Request, limits.Run = time.Minute, 20*time.Minute
+	program, err := student.Build(t.Context(), dir, limits)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer program.Close()
+	submission := program.Leader(limits)
+	defer submission.Close()
+	answers, _ := submission.Ask(t.Context(), questions)
+	return answers
+}
+
+// kafkaGroup is a group with an assignment for it.
+type kafkaGroup struct {
+	ID, Strategy string
+	Topics       []group.Topic
+	Members      []struct {
+		MemberID        string
+		GroupInstanceID *string
+		Topics          []string
+		OwnedPartitions map[string][]int32
+		GenerationID    int32
+	}
+	Wrong group.Assignment            // what a program with a mistake answers
+	Kafka map[string]group.Assignment // what Kafka 4.4.0 answers, by strategy
+	Loads []int                       // how many partitions the members have in the best balance, sorted
+	Stay  int                         // how many partitions can stay where they were
+}
+
+func readGroups(t *testing.T, file string) []kafkaGroup {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var groups []kafkaGroup
+	if err := json.Unmarshal(text, &groups); err != nil || len(groups) == 0 {
+		t.Fatalf("%d groups, error %v", len(groups), err)
+	}
+	return groups
+}
+
+func (g kafkaGroup) question(strategy group.Op) group.Question {
+	q := group.Question{Op: strategy, Topics: g.Topics}
+	for _, m := range g.Members {
+		q.Members = append(q.Members, group.Member{ID: m.MemberID, InstanceID: m.GroupInstanceID, Topics: m.Topics, Owned: m.OwnedPartitions, Generation: m.GenerationID})
+	}
+	return q
+}
+
+// TestStrategies compares the reference and the solution with answers of Kafka. Where
+// there are many right ones, Kafka's keep the rules, and so do the others.
+func TestStrategies(t *testing.T) {
+	groups := readGroups(t, "testdata/kafka-answers.json")
+	for _, strategy := range group.Strategies {
+		var questions []group.Question
+		for _, g := range groups {
+			questions = append(questions, g.question(strategy))
+		}
+		solution := ask(t, "../../../../solution", questions)
+		for i, q := range questions {
+			kafka := group.Answer{Assignment: groups[i].Kafka[string(strategy)]}
+			for by, a := range map[string]group.Answer{"Kafka": kafka, "the reference": reference.Leader{}.Answer(q), "the solution": solution[i]} {
+				if strategy.HasManyAnswers() {
+					if _, says := reference.BrokenRule(q, a); says != "" {
+						t.Errorf("%s, group %d: %s answers %v: %s", strategy, i+1, by, a.Assignment, says)
+					}
+				} else if !group.Same(a, kafka) {
+					t.Errorf("%s, group %d: %s answers %v: %v", strategy, i+1, by, a.Assignment, group.Diff(kafka, a))
+				}
+				if strategy == group.Sticky && by != "Kafka" {
+					groups[i].checkBest(t, q, a)
+				}
+			}
+		}
+	}
+}
+
+// checkBest checks the balance, and how many partitions stay. Both are known only if
+// all members subscribe to the same topics.
+func (g kafkaGroup) checkBest(t *testing.T, q group.Question, a group.Answer) {
+	var loads []int
+	stay := 0
+	for _, m := range q.Members {
+		if !slices.Equal(slices.Sorted(slices.Values(m.Topics)), slices.Sorted(slices.Values(q.Members[0].Topics))) {
+			return
+		}
+		load := 0
+		for topic, partitions := range a.Assignment[m.ID] {
+			load += len(partitions)
+			for _, p := range partitions {
+				if slices.Contains(m.Owned[topic], p) {
+					stay++
+				}
+			}
+		}
+		loads = append(loads, load)
+	}
+	slices.Sort(loads)
+	if stay != g.Stay || !slices.Equal(loads, g.Loads) {
+		t.Errorf("%+v\n%v: %d partitions stay and the loads are %v, want %d and %v", q, a.Assignment, stay, loads, g.Stay, g.Loads)
+	}
+}
+
+// TestMistakenAnswers checks answers of real programs with a mistake.
+func TestMistakenAnswers(t *testing.T) {
+	for _, g := range readGroups(t, "testdata/mistaken-answers.json") {
+		q, wrong := g.question(group.Op(g.Strategy)), group.Answer{Assignment: g.Wrong}
+		right := group.Answer{Assignment: g.Kafka[g.Strategy]}
+		if q.Op.HasManyAnswers() {
+			if _, says := reference.BrokenRule(q, right); says != "" {
+				t.Errorf("%s: Kafka's answer breaks a rule: %s", g.ID, says)
+			}
+			if rule, _ := reference.BrokenRule(q, wrong); rule == reference.NoRule {
+				t.Errorf("%s: the answer breaks no rule", g.ID)
+			}
+		} else if a := (reference.Leader{}).Answer(q); !group.Same(a, right) || group.Same(a, wrong) {
+			t.Errorf("%s: the reference answers %v", g.ID, a.Assignment)
+		}
+	}
+}

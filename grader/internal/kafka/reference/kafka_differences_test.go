@@ -1,0 +1,60 @@
+//go:build kafka
+
+package reference_test
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
+)
+
+// difference is a difference between Kafka and the exercise that is intended.
+type difference struct {
+	name     string
+	stricter bool                           // Kafka refuses what the exercise accepts
+	affects  func(subscription []byte) bool // whether the answers may differ
+}
+
+// shortened subscriptions are in the exercise because some real clients send
+// them: they declare version 1 and stop after user data.
+var shortened = difference{"the fields after user data are incomplete or invalid", true, func(b []byte) bool {
+	_, _, err := wire.ReadSubscription(b)
+	return hasValidHead(b) && err != nil && !belowNull.affects(b)
+}}
+
+// The exercise never asks for these.
+var (
+	belowNull = difference{"a length below -1, which is null in Kafka", false, func(b []byte) bool {
+		var invalid *wire.Error
+		_, _, err := wire.ReadSubscription(b)
+		return errors.As(err, &invalid) && strings.HasSuffix(invalid.Reason, "is negative") &&
+			(invalid.Field == "userData" || invalid.Field == "rackId")
+	}}
+	notUTF8 = difference{"a topic name that is not UTF-8, where Java replaces several bytes by one U+FFFD", false, func(b []byte) bool {
+		s, _ := wire.ReadHead(b)
+		return hasValidHead(b) && slices.ContainsFunc(s.Topics, func(name string) bool { return !utf8.ValidString(name) })
+	}}
+)
+
+func hasValidHead(b []byte) bool {
+	_, err := wire.ReadHead(b)
+	return err == nil
+}
+
+// subscriptionsIn returns the subscriptions that a question has as bytes.
+func subscriptionsIn(q group.Question) [][]byte {
+	if q.Op == group.Decode {
+		return [][]byte{q.Metadata}
+	}
+	var all [][]byte
+	for _, m := range q.Members {
+		if q.Op == group.Lead {
+			all = append(all, m.Metadata)
+		}
+	}
+	return all
+}

@@ -1,0 +1,150 @@
+//go:build kafka
+
+package reference_test
+
+import (
+	"context"
+	"slices"
+	"testing"
+	"time"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/grading"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/report"
+	"muster/grader/internal/student"
+	"muster/grader/internal/student/sandbox"
+)
+
+// TestKafka compares the reference and the solution with Kafka's own classes,
+// RangeAssignor and ConsumerProtocol. These are a submission like any other, in
+// testdata/kafka.
+func TestKafka(t *testing.T) {
+	kafka := gradertest.Kafka(t)
+	t.Run("random groups", func(t *testing.T) { compareWithKafka(t, kafka, randomKafkaGroups(t), shortened) })
+	t.Run("subscriptions", func(t *testing.T) { compareWithKafka(t, kafka, kafkaSubscriptions(t), shortened, belowNull, notUTF8) })
+	for _, strategy := range group.Strategies {
+		t.Run(string(strategy), func(t *testing.T) { compareStrategy(t, kafka, strategy) })
+	}
+	t.Run("as a submission", func(t *testing.T) { gradeKafka(t, kafka) })
+}
+
+// compareWithKafka checks that Kafka, the reference and the solution give the
+// same answers, except for the given differences. Each of these must occur.
+func compareWithKafka(t *testing.T, kafkaDir string, questions []group.Question, differences ...difference) {
+	kafka, solution := ask(t, kafkaDir, questions), ask(t, "../../../../solution", questions)
+	reference, _ := reference.Leader{}.Ask(context.Background(), questions)
+	occurred := map[string]int{}
+	for i, q := range questions {
+		if !group.Same(reference[i], solution[i]) {
+			t.Fatalf("question %d: %+v\nthe solution differs from the reference: %v", i, q, group.Diff(reference[i], solution[i]))
+		}
+		if group.Same(kafka[i], reference[i]) {
+			continue
+		}
+		d := slices.IndexFunc(differences, func(d difference) bool { return slices.ContainsFunc(subscriptionsIn(q), d.affects) })
+		if d < 0 {
+			t.Fatalf("question %d: %+v\nthe reference differs from Kafka: %v", i, q, group.Diff(kafka[i], reference[i]))
+		}
+		if differences[d].stricter && (kafka[i].Refusal == "" || reference[i].Refusal != "") {
+			t.Fatalf("question %d: %+v\nKafka is not stricter: %+v", i, q, kafka[i])
+		}
+		occurred[differences[d].name]++
+	}
+	t.Logf("%d questions", len(questions))
+	for _, d := range differences {
+		t.Logf("%6d times: %s", occurred[d.name], d.name)
+		if occurred[d.name] == 0 {
+			t.Errorf("this difference does not occur: %s", d.name)
+		}
+	}
+}
+
+// compareStrategy checks that Kafka and the reference give the same answers. Where a
+// question has many right ones, Kafka's must keep the rules, also in the groups that
+// follow from its answers.
+func compareStrategy(t *testing.T, kafkaDir string, strategy group.Op) {
+	questions := questions.RandomFor(strategy, 5, 20_000)
+	if strategy.HasManyAnswers() {
+		questions = append(questions, questions.SmallSticky()...)
+	}
+	for i := range questions {
+		questions[i].Op = strategy
+	}
+	asked := 0
+	for len(questions) > 0 {
+		var next []group.Question
+		for i, a := range ask(t, kafkaDir, questions) {
+			q := questions[i]
+			problems := group.Diff(reference.Leader{}.Answer(q), a)
+			if strategy.HasManyAnswers() {
+				rule, says := reference.BrokenRule(q, a)
+				if problems = []string{says}; rule == reference.NoRule {
+					problems = nil
+					next = append(next, following(q, a)...)
+				}
+			}
+			if problems != nil {
+				t.Errorf("%+v\n%v %s\n%q", q, a.Assignment, a.Refusal, problems)
+			}
+		}
+		asked += len(questions)
+		questions = next
+	}
+	t.Logf("%d questions", asked)
+}
+
+// following returns the question that follows an answer. For cooperative-sticky that is
+// the next round, and then, as for sticky, the same group after a member has left.
+func following(q group.Question, a group.Answer) []group.Question {
+	if next, ok := reference.NextRound(q, a); ok {
+		return []group.Question{next}
+	}
+	if len(q.Members) < 2 {
+		return nil
+	}
+	q.Members, q.Earlier = slices.Clone(q.Members[1:]), nil
+	for i, m := range q.Members {
+		q.Members[i].Owned, q.Members[i].Generation = a.Assignment[m.ID], 0
+	}
+	return []group.Question{q}
+}
+
+// gradeKafka grades Kafka's classes. They must pass every check, except those
+// where Kafka is stricter than the exercise; that must be the only mistake in
+// the report.
+func gradeKafka(t *testing.T, dir string) {
+	course, err := grading.LoadCourse(grading.Sources{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	settings := grading.Settings{Limits: student.DefaultLimits(), Seed: 7, Budget: 0}
+	settings.Limits.Request, settings.Limits.Run = time.Minute, 20*time.Minute
+	if settings.Limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
+		t.Fatal(err)
+	}
+	r, err := grading.Grade(t.Context(), dir, course, settings)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stricter := 0
+	for i, check := range r.Checks {
+		want := report.Passed
+		if slices.ContainsFunc(subscriptionsIn(course.Questions()[i]), shortened.affects) {
+			want = report.Failed
+			stricter++
+		}
+		if check.Status != want {
+			t.Errorf("%s: got %s, want %s: %s", check.Name, check.Status, want, check.Message)
+		}
+	}
+	if stricter == 0 {
+		t.Error("Kafka is not stricter in any check")
+	}
+	if len(r.Mistakes) != 1 || r.Mistakes[0].ID != "missing-tail-refused" {
+		t.Errorf("got mistakes %+v, want missing-tail-refused", r.Mistakes)
+	}
+	t.Logf("%d of %d checks passed, and Kafka is stricter in %d", r.Passed, r.Total, stricter)
+}

@@ -1,0 +1,57 @@
+package reference
+
+// Knobs are the ways to make a leader wrong. The zero value of each field is
+// right. Each field changes one thing, so any of them can be combined.
+type Knobs struct {
+	// Decoding a subscription.
+
+	ReadsText           bool  // search the bytes for topic names, as if they were text
+	SkipsVersion        bool  // answer version 0, and look for the topics at byte 0
+	RefuseFrom          int16 // refuse versions from this one on; 0 for none
+	FirstTopic          FirstTopic
+	NameLength          NameLength
+	NameLengthUnsigned  bool // read the length of a name without its sign
+	Unsigned            Unsigned
+	NoUserData          NoUserData
+	NullAsEmpty         bool // answer null user data as empty
+	EmptyAsNull         bool // answer empty user data as null
+	AfterUserData       AfterUserData
+	InvalidBytes        InvalidBytes
+	LittleEndian        Parts // the numbers to read as little-endian
+	VersionWidth        int   // bytes of the version: 1, 2 or 4; 0 for the right 2
+	CountWidth          int   // bytes of the topic count; 0 for the right 4
+	NameLengthWidth     int   // bytes of the length of a name; 0 for the right 2
+	UserDataLengthWidth int   // bytes of the length of user data; 0 for the right 4
+
+	// Sorting members.
+
+	ArrivalOrder    bool // keep the members in order of arrival
+	DescendingOrder bool // sort them in descending order
+	SortKey         SortKey
+	TiesByArrival   bool // with SortKey: keep ids with equal keys in order of arrival
+	NoNumberAsZero  bool // with SortKey: sort an id without a number as if it had a 0, not first
+
+	// Assigning partitions.
+
+	TopicsAsListed     bool // assign topics in the order of the question, not sorted by name
+	UnknownTopics      bool // assign one partition of each topic without metadata
+	TopicsOf           TopicsOf
+	SharedWith         SharedWith
+	DuplicateTopic     DuplicateTopic
+	RangeLength        RangeLength
+	RangeStart         RangeStart
+	RangeEnd           RangeEnd
+	OneBased           bool // number partitions from 1
+	KeepsLastPartition bool // assign only the last partition of each range
+	KeptTopics         KeptTopics
+	AcrossTopics       AcrossTopics
+	Turn               Turn // in round-robin, and with Dealt
+	PartitionsAsText   bool // the same: deal partition 10 before partition 2
+	ForgetsOwned       bool // in the sticky strategies: ignore what the members had
+	NeverTakesAway     bool // the same: leave them all that they had
+	KeepsUnsubscribed  bool // the same: also what they do not subscribe to any more
+	MovesAtOnce        bool // in cooperative-sticky: assign a partition to a new member while its owner still has it
+	NeverHandsOver     bool // the same: leave a partition without an owner as long as anybody had it
+	OmittedMembers     OmittedMembers
+	CrashesOn          CrashesOn
+}

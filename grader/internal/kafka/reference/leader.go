@@ -1,0 +1,67 @@
+// Package reference is the reference that programs are compared with: a leader
+// that answers as Kafka does. Its knobs make it wrong in known ways.
+//
+// To learn the rules, read solution/assign.go and solution/decode.go: they
+// follow the same rules in plain code. Here every step can be made wrong, and
+// has a file of its own:
+//
+//	decodesubscription.go  read a member's subscription
+//	rangeassignor.go       assign the partitions, with these steps:
+//	memberorder.go           1. sort the members
+//	subscribers.go           2. find the subscribers of each topic
+//	ranges.go                3. divide the topic into a range for each of them
+//	roundrobin.go          assign them by round-robin, with the same first steps
+//	sticky.go              assign them so that few of them move
+//	stickyrules.go           the rules that every such answer keeps
+//
+// The first value of every knob is the right one.
+package reference
+
+import (
+	"context"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// Leader is a group.Leader that makes the mistakes that its Knobs say. The zero
+// Leader makes none. It is safe for concurrent use.
+type Leader struct{ Knobs }
+
+// Ask returns the Answer to each question. The Run is always zero.
+func (l Leader) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
+	answers := make([]group.Answer, len(questions))
+	for i, q := range questions {
+		answers[i] = l.Answer(q)
+	}
+	return answers, group.Run{}
+}
+
+// Answer returns the answer to one question. For group.Lead it is a refusal if
+// the bytes of any member are invalid.
+func (l Leader) Answer(q group.Question) group.Answer {
+	k := &l.Knobs
+	switch q.Op {
+	case group.Decode:
+		return k.decode(q.Metadata)
+	case group.Assign:
+		return k.assign(q.Topics, q.Members, (*assigner).assignTopics)
+	case group.RoundRobin:
+		return k.assign(q.Topics, q.Members, (*assigner).assignInTurn)
+	case group.Sticky, group.Cooperative:
+		return k.assignSticky(q)
+	}
+	members := make([]group.Member, len(q.Members))
+	for i, m := range q.Members {
+		decoded := k.decode(m.Metadata)
+		if decoded.Subscription == nil {
+			return decoded
+		}
+		members[i] = group.Member{ID: m.ID, InstanceID: m.InstanceID, Topics: decoded.Subscription.Topics}
+	}
+	return k.assign(q.Topics, members, (*assigner).assignTopics)
+}
+
+var (
+	refused = group.Answer{Refusal: "the bytes are invalid"}
+	crashed = group.Answer{Fault: &group.Fault{Kind: group.Exited, Detail: "the program crashes"}}
+)

@@ -1,0 +1,123 @@
+package reference
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"unicode/utf16"
+
+	"golang.org/x/text/collate"
+	"golang.org/x/text/language"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// SortKey specifies what of a member id is compared. Numbers are compared as numbers.
+type SortKey int
+
+const (
+	WholeID     SortKey = iota // Kafka: all of it, as it is
+	LowerCase                  // all as lower case, so that _ comes before the letters
+	UpperCase                  // all as upper case, so that _ comes after the letters
+	Dictionary                 // all as in a dictionary
+	LastDigits                 // the digits at the end
+	FirstDigits                // the first run of digits
+	AfterDash                  // what follows the last dash, if it is a number
+	AllDigits                  // each run of digits, and the text between them
+	Length                     // its length
+)
+
+// sortMembers returns the members in the order in which they get partitions.
+// In Kafka, static members come first, sorted by group.instance.id, then the
+// others, sorted by member id.
+func (k *Knobs) sortMembers(members []group.Member) []group.Member {
+	sorted := slices.Clone(members)
+	if !k.ArrivalOrder {
+		slices.SortStableFunc(sorted, k.compareMembers)
+	}
+	if k.DescendingOrder {
+		slices.Reverse(sorted)
+	}
+	return sorted
+}
+
+func (k *Knobs) compareMembers(a, b group.Member) int {
+	switch {
+	case a.InstanceID != nil && b.InstanceID != nil:
+		return compareUTF16(*a.InstanceID, *b.InstanceID)
+	case a.InstanceID != nil:
+		return -1
+	case b.InstanceID != nil:
+		return 1
+	case k.SortKey == WholeID:
+		return compareUTF16(a.ID, b.ID)
+	}
+	byKey := strings.Compare(k.keyOf(a.ID), k.keyOf(b.ID))
+	if k.TiesByArrival {
+		return byKey
+	}
+	return cmp.Or(byKey, compareUTF16(a.ID, b.ID))
+}
+
+// compareUTF16 compares strings as Java's String.compareTo does, by UTF-16
+// code units. Go compares bytes, which differs only for characters beyond
+// U+FFFF.
+func compareUTF16(a, b string) int {
+	wide := func(r rune) bool { return r > 0xffff }
+	if !strings.ContainsFunc(a, wide) && !strings.ContainsFunc(b, wide) {
+		return strings.Compare(a, b)
+	}
+	return slices.Compare(utf16.Encode([]rune(a)), utf16.Encode([]rune(b)))
+}
+
+var digits = regexp.MustCompile(`[0-9]+`)
+
+// keyOf returns the SortKey of an id as text that sorts in the same way.
+func (k *Knobs) keyOf(id string) string {
+	number := ""
+	switch k.SortKey {
+	case LowerCase:
+		return strings.ToLower(id)
+	case UpperCase:
+		return strings.ToUpper(id)
+	case Dictionary:
+		return dictionaryKey(id)
+	case AllDigits:
+		return digits.ReplaceAllStringFunc(id, withZeros)
+	case Length:
+		number = strconv.Itoa(len(id))
+	case FirstDigits:
+		number = digits.FindString(id)
+	case LastDigits:
+		number = id[len(strings.TrimRight(id, "0123456789")):]
+	case AfterDash:
+		if after := id[strings.LastIndexByte(id, '-')+1:]; strings.Trim(after, "0123456789") == "" {
+			number = after
+		}
+	}
+	if number == "" && !k.NoNumberAsZero {
+		return "" // it comes first
+	}
+	return withZeros(number)
+}
+
+// withZeros returns a number with so many digits that it can be compared as text.
+func withZeros(number string) string {
+	const width = 40
+	return strings.Repeat("0", max(0, width-len(number))) + number
+}
+
+// collators holds collators for reuse: they are slow to create, and not safe
+// for concurrent use.
+var collators = sync.Pool{New: func() any { return collate.New(language.Und) }}
+
+// dictionaryKey returns the key of Unicode's default collation, by which JavaScript's
+// localeCompare and Java's Collator compare.
+func dictionaryKey(s string) string {
+	c := collators.Get().(*collate.Collator)
+	defer collators.Put(c)
+	return string(c.KeyFromString(new(collate.Buffer), s))
+}

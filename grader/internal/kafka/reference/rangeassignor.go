@@ -1,0 +1,118 @@
+package reference
+
+import (
+	"cmp"
+	"slices"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// assigner assigns the partitions of one group.
+type assigner struct {
+	*Knobs
+	members     []group.Member   // sorted
+	subscribers map[string][]int // by topic name: indexes into members
+	topics      []group.Topic    // those to assign
+	owned       group.Assignment // the result
+	carried     int              // where the topic before stopped, for Rotated and Shifted
+}
+
+// assign returns the assignment that divide makes, once the members are sorted and
+// the subscribers of each topic are known.
+func (k *Knobs) assign(topics []group.Topic, members []group.Member, divide func(*assigner)) group.Answer {
+	a := &assigner{Knobs: k, members: k.sortMembers(members), owned: make(group.Assignment, len(members))}
+	for _, m := range members {
+		a.owned[m.ID] = map[string][]int32{} // stays empty if the member gets nothing
+	}
+	a.subscribers = a.findSubscribers()
+	a.topics = a.chooseTopics(topics, members)
+	if a.crashes(topics) {
+		return crashed
+	}
+	divide(a)
+	for _, m := range a.members {
+		if a.omits(m) {
+			delete(a.owned, m.ID)
+		}
+	}
+	return group.Answer{Assignment: a.owned}
+}
+
+// assignTopics makes the assignment of Kafka's RangeAssignor. It divides each
+// topic on its own, into one range for each subscriber.
+func (a *assigner) assignTopics() {
+	switch a.AcrossTopics {
+	case Pooled, PooledWanted, PooledAlike:
+		a.assignPooled()
+	case Dealt:
+		a.assignInTurn()
+	default:
+		for _, t := range a.topics {
+			a.assignTopic(t.Name, int(t.Partitions))
+		}
+	}
+}
+
+// assignTopic divides a topic among its subscribers.
+func (a *assigner) assignTopic(topic string, partitions int) {
+	subscribers := a.membersFor(topic)
+	m := len(subscribers)
+	if m == 0 {
+		return
+	}
+	extra := 0 // the range that is the first longer one
+	switch a.AcrossTopics {
+	case Rotated:
+		subscribers = slices.Concat(subscribers[a.carried%m:], subscribers[:a.carried%m])
+	case Shifted:
+		extra = a.carried % m
+	case LeastLoaded:
+		byLoad := func(x, y int) int { return cmp.Compare(a.load(x), a.load(y)) }
+		subscribers = slices.SortedStableFunc(slices.Values(subscribers), byLoad)
+	}
+	a.carried = (a.carried + partitions) % m
+	owners := a.rangeOwners(subscribers)
+	for i, r := range a.ranges(partitions, len(owners), extra) {
+		if a.DuplicateTopic == LastRange && owners[i] != nobody {
+			delete(a.owned[a.members[owners[i]].ID], topic)
+		}
+		a.give(owners[i], topic, r)
+	}
+}
+
+// load returns how many partitions a member owns by now.
+func (a *assigner) load(member int) int {
+	sum := 0
+	for _, partitions := range a.owned[a.members[member].ID] {
+		sum += len(partitions)
+	}
+	return sum
+}
+
+// nobody is the owner of a range that no member gets.
+const nobody = -1
+
+// give adds partitions of a topic to what a member owns.
+func (a *assigner) give(member int, topic string, partitions []int32) {
+	if member == nobody || len(partitions) == 0 {
+		return
+	}
+	if a.OneBased {
+		for i := range partitions {
+			partitions[i]++
+		}
+	}
+	if a.KeepsLastPartition {
+		partitions = partitions[len(partitions)-1:]
+	}
+	owned := a.owned[a.members[member].ID]
+	if _, more := owned[topic]; !more && len(owned) > 0 {
+		switch a.KeptTopics {
+		case KeepLast:
+			clear(owned)
+		case KeepFirst:
+			return
+		}
+	}
+	owned[topic] = append(owned[topic], partitions...)
+}

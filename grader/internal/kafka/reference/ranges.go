@@ -1,0 +1,108 @@
+package reference
+
+// RangeLength specifies how n partitions are divided among m members.
+type RangeLength int
+
+const (
+	FirstGetMore     RangeLength = iota // Kafka: each gets n div m, the first n mod m one more
+	LastGetMore                         // the last n mod m get one more
+	FirstGetsAll                        // the first gets all n mod m
+	LastGetsAll                         // the last gets all n mod m
+	NobodyGets                          // n mod m partitions get no owner
+	RoundedUp                           // each gets n / m rounded up, as long as there are any left
+	DealtWithinTopic                    // no ranges: partition p goes to member p mod m
+	FloorSteps                          // range i ends at n*(i+1)/m, rounded down
+	RoundSteps                          // range i ends at n*(i+1)/m, rounded to the nearest
+	FirstTakesAll                       // the first gets all partitions
+	LastTakesAll                        // the last gets all partitions
+	EachTakesAll                        // every member gets all partitions
+)
+
+// RangeStart specifies where the range of member i starts.
+type RangeStart int
+
+const (
+	AfterPrevious      RangeStart = iota // Kafka: where the range before it ends
+	IndexTimesQuotient                   // at i * (n div m)
+	IndexTimesLength                     // at i times its own length
+)
+
+// RangeEnd specifies whether a range includes its end, which is the first
+// partition of the next range.
+type RangeEnd int
+
+const (
+	HalfOpen     RangeEnd = iota // Kafka: it does not
+	Closed                       // it does, even if there is no such partition
+	ClosedInside                 // it does, if there is such a partition
+	ClosedFull                   // Closed, except for empty ranges
+)
+
+// ranges divides the partitions 0 to n-1 into m ranges. In Kafka each has
+// n div m partitions, and the first n mod m have one more. extra is the index
+// of the range that gets the first of those; it is 0 in Kafka.
+func (k *Knobs) ranges(n, m, extra int) [][]int32 {
+	out := make([][]int32, m)
+	if k.RangeLength == DealtWithinTopic {
+		for p := range n {
+			out[p%m] = append(out[p%m], int32(p))
+		}
+		return out
+	}
+	next := 0
+	for i := range out {
+		start, length := next, k.length(n, m, i, extra)
+		if k.RangeLength != EachTakesAll {
+			next += length
+		}
+		switch k.RangeStart {
+		case IndexTimesQuotient:
+			start = n / m * i
+		case IndexTimesLength:
+			start = length * i
+		}
+		for p := start; p < k.end(start, length, n); p++ {
+			out[i] = append(out[i], int32(p))
+		}
+	}
+	return out
+}
+
+// length returns how many partitions range i has.
+func (k *Knobs) length(n, m, i, extra int) int {
+	quotient, remainder := n/m, n%m
+	switch {
+	case k.RangeLength == FirstGetMore && (i-extra+m)%m < remainder,
+		k.RangeLength == LastGetMore && i >= m-remainder:
+		return quotient + 1
+	case k.RangeLength == FirstGetsAll && i == 0,
+		k.RangeLength == LastGetsAll && i == m-1:
+		return quotient + remainder
+	case k.RangeLength == EachTakesAll,
+		k.RangeLength == FirstTakesAll && i == 0,
+		k.RangeLength == LastTakesAll && i == m-1:
+		return n
+	case k.RangeLength == FirstTakesAll || k.RangeLength == LastTakesAll:
+		return 0
+	case k.RangeLength == RoundedUp:
+		up := (n + m - 1) / m
+		return max(0, min(up, n-up*i))
+	case k.RangeLength == FloorSteps:
+		return n*(i+1)/m - n*i/m
+	case k.RangeLength == RoundSteps:
+		return (2*n*(i+1)+m)/(2*m) - (2*n*i+m)/(2*m)
+	}
+	return quotient
+}
+
+// end returns the partition after the last one of a range.
+func (k *Knobs) end(start, length, n int) int {
+	end := start + length
+	switch {
+	case k.RangeEnd == HalfOpen, k.RangeEnd == ClosedFull && length == 0:
+		return end
+	case k.RangeEnd == ClosedInside:
+		return min(end+1, n)
+	}
+	return end + 1
+}

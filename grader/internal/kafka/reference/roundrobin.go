@@ -1,0 +1,51 @@
+package reference
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+// Turn specifies who gets the next partition in round-robin.
+type Turn int
+
+const (
+	NextSubscriber Turn = iota // Kafka: the next member that subscribes to its topic
+	FirstAgain                 // the same, but every topic begins with the first member again
+	ByIndex                    // turn i goes to subscriber i mod m of a topic with m subscribers
+	LostIfSkipped              // the next member; if that does not subscribe, the partition gets no owner
+)
+
+// assignInTurn makes the assignment of Kafka's RoundRobinAssignor. It deals the
+// partitions of all topics like cards.
+func (a *assigner) assignInTurn() {
+	next, topic := 0, ""
+	for _, p := range a.cards() {
+		subscribers, turns := a.membersFor(p.topic), a.allMembers()
+		if a.Turn == FirstAgain && p.topic != topic {
+			next = 0
+		}
+		if a.Turn == ByIndex {
+			turns = subscribers
+		}
+		topic = p.topic
+		for a.Turn != LostIfSkipped && !slices.Contains(subscribers, turns[next%len(turns)]) {
+			next++
+		}
+		if member := turns[next%len(turns)]; slices.Contains(subscribers, member) {
+			a.give(member, p.topic, []int32{p.number})
+		}
+		next++
+	}
+}
+
+// cards returns the partitions in the order in which they are dealt.
+func (a *assigner) cards() []partition {
+	cards := partitionsOf(a.wantedTopics())
+	if a.PartitionsAsText {
+		slices.SortFunc(cards, func(x, y partition) int {
+			return cmp.Or(cmp.Compare(x.topic, y.topic), cmp.Compare(fmt.Sprint(x.number), fmt.Sprint(y.number)))
+		})
+	}
+	return cards
+}

@@ -1,0 +1,82 @@
+package student
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
+	"muster/grader/internal/kafka/reference"
+)
+
+// Kafka's answer is never too long, and neither is one that assigns everything
+// to everybody twice, with white space and escaped names.
+func TestMaxAnswer(t *testing.T) {
+	for _, q := range append(questions.Random(3, 2000), longNames()) {
+		answers := []group.Answer{reference.Leader{}.Answer(q)}
+		if q.Op != group.Decode {
+			answers = append(answers, everything(q))
+		}
+		for _, a := range answers {
+			line, err := json.MarshalIndent(map[string]any{"id": int64(1_000_000_000), "assignment": a.Assignment, "subscription": a.Subscription}, "", " ")
+			if err != nil {
+				t.Fatal(err)
+			}
+			if len(line) > maxAnswer(q) {
+				t.Fatalf("%d bytes are too many for %s", len(line), Request(1, q))
+			}
+		}
+	}
+}
+
+// longNames returns a group with names that JSON escapes.
+func longNames() group.Question {
+	q := group.Question{Op: group.Assign}
+	for i := range 30 {
+		name := strings.Repeat("\x01", 100) + string(rune('a'+i))
+		q.Topics = append(q.Topics, group.Topic{Name: name, Partitions: 50})
+		q.Members = append(q.Members, group.Member{ID: name, Topics: []string{name, "does not exist"}})
+	}
+	return q
+}
+
+// everything returns the answer in which each member owns every partition twice.
+func everything(q group.Question) group.Answer {
+	out := group.Assignment{}
+	for _, m := range q.Members {
+		out[m.ID] = map[string][]int32{}
+		for _, topic := range q.Topics {
+			for p := range topic.Partitions {
+				out[m.ID][topic.Name] = append(out[m.ID][topic.Name], p, p)
+			}
+		}
+		for _, name := range m.Topics {
+			if out[m.ID][name] == nil {
+				out[m.ID][name] = []int32{}
+			}
+		}
+	}
+	return group.Answer{Assignment: out}
+}
+
+// Long answers are kept only up to a limit for all of them together.
+func TestManyLongAnswers(t *testing.T) {
+	q, h := longNames(), newHistory()
+	const size = 100_000
+	kept := 0
+	for range 100 {
+		switch fault := h.checkSize(q, size); {
+		case fault == nil:
+			kept += size
+		case fault.Kind != group.NotAsked:
+			t.Fatal(fault)
+		}
+	}
+	if kept == 0 || kept > 6<<20 {
+		t.Errorf("%d bytes are kept", kept)
+	}
+	if fault := h.checkSize(q, 2000); fault != nil {
+		t.Errorf("after them, a short one is not kept: %s", fault.Detail)
+	}
+}

@@ -1,0 +1,120 @@
+//go:build unix
+
+package student
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"fmt"
+	"os/exec"
+	"testing"
+	"time"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+)
+
+// BenchmarkAsk asks the solution through Leader.Ask and compares that with plain
+// pipes, through which the same lines are written and read. Each takes turns, and
+// its fastest turn counts, because other load can only slow a turn down. The ratio
+// is 1 if Ask is as fast as the pipes.
+func BenchmarkAsk(b *testing.B) {
+	p := buildOnce(b, "../../../solution")
+	questions := contractQuestions(b)
+	for len(questions) < 5000 {
+		questions = append(questions, questions...)
+	}
+	l := p.Leader(DefaultLimits())
+	defer l.Close()
+	bare := startBare(b, p, questions)
+	l.Ask(context.Background(), questions) // start the process, warm both up
+	bare.exchange(b)
+	asking, piping := time.Hour, time.Hour
+	for b.Loop() {
+		start := time.Now()
+		l.Ask(context.Background(), questions)
+		asked := time.Now()
+		bare.exchange(b)
+		asking, piping = min(asking, asked.Sub(start)), min(piping, time.Since(asked))
+	}
+	b.ReportMetric(float64(piping)/float64(asking), "ratio")
+	b.ReportMetric(float64(len(questions))/asking.Seconds(), "questions/s")
+	b.ReportMetric(float64(len(questions))/piping.Seconds(), "bare-questions/s")
+}
+
+// bare is a program that is asked through plain pipes, and the lines to write.
+type bare struct {
+	lines [][]byte
+	in    *bufio.Writer
+	out   *bufio.Reader
+}
+
+func startBare(b *testing.B, p *Program, questions []group.Question) *bare {
+	cmd := exec.Command(p.argv[0])
+	in, err := cmd.StdinPipe()
+	if err != nil {
+		b.Fatal(err)
+	}
+	out, err := cmd.StdoutPipe()
+	if err != nil {
+		b.Fatal(err)
+	}
+	if err := cmd.Start(); err != nil {
+		b.Fatal(err)
+	}
+	b.Cleanup(func() { in.Close(); cmd.Wait() })
+	r := &bare{in: bufio.NewWriterSize(in, 64<<10), out: bufio.NewReaderSize(out, 64<<10)}
+	for i, q := range questions {
+		r.lines = append(r.lines, append(Request(int64(1_000_000_000+i), q), '\n'))
+	}
+	return r
+}
+
+// exchange writes all lines and reads as many.
+func (r *bare) exchange(b *testing.B) {
+	go func() {
+		for _, line := range r.lines {
+			r.in.Write(line)
+		}
+		r.in.Flush()
+	}()
+	for range r.lines {
+		for long := true; long; {
+			_, err := r.out.ReadSlice('\n')
+			if long = err == bufio.ErrBufferFull; err != nil && !long {
+				b.Fatal(err)
+			}
+		}
+	}
+}
+
+// BenchmarkLargeGroup encodes the request and decodes the answer of a large group.
+// The time for each member stays the same if the cost is linear.
+func BenchmarkLargeGroup(b *testing.B) {
+	for _, members := range []int{250, 500, 1000} {
+		b.Run(fmt.Sprint(members), func(b *testing.B) {
+			q := group.Question{Op: group.Assign}
+			var topics []string
+			for i := range 100 {
+				topics = append(topics, fmt.Sprintf("topic-%d", i))
+				q.Topics = append(q.Topics, group.Topic{Name: topics[i], Partitions: 100})
+			}
+			for i := range members {
+				q.Members = append(q.Members, group.Member{ID: fmt.Sprintf("consumer-%d", i), Topics: topics})
+			}
+			answer, err := json.Marshal(map[string]any{"id": 4, "assignment": reference.Leader{}.Answer(q).Assignment})
+			if err != nil {
+				b.Fatal(err)
+			}
+			for b.Loop() {
+				Request(4, q)
+				_, r, _ := findResponse(answer)
+				if a := r.answer(group.Assign); len(a.Assignment) != members {
+					b.Fatalf("%d members in the answer", len(a.Assignment))
+				}
+			}
+			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*members), "ns/member")
+		})
+	}
+}

@@ -1,0 +1,145 @@
+//go:build unix
+
+package student
+
+import (
+	"context"
+	"os"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+)
+
+func TestSolution(t *testing.T) { checkRightProgram(t, "../../../solution") }
+
+// checkRightProgram checks that a program answers as the reference does, also to the
+// bonus questions.
+func checkRightProgram(t *testing.T, dir string) {
+	l := buildOnce(t, dir).Leader(testLimits(patient))
+	defer l.Close()
+
+	questions := contractQuestions(t)
+	want, _ := reference.Leader{}.Ask(t.Context(), questions)
+	answers, run := l.Ask(t.Context(), questions)
+	for i, got := range answers {
+		if !group.Same(got, want[i]) {
+			t.Errorf("%s: %v", Request(0, questions[i]), group.Diff(want[i], got))
+		}
+	}
+	if len(run.Notes) > 0 {
+		t.Errorf("notes: %v", run.Notes)
+	}
+}
+
+// scripts writes a submission of executable files. A name that ends in " -x" makes
+// a file that is not executable.
+func scripts(t *testing.T, files map[string]string) string {
+	dir := t.TempDir()
+	for name, text := range files {
+		mode := os.FileMode(0o755)
+		name, plain := strings.CutSuffix(name, " -x")
+		if plain {
+			mode = 0o644
+		}
+		if err := os.WriteFile(dir+"/"+name, []byte(text), mode); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// refuses is a loop in sh that answers each request with its argument as the error.
+const refuses = `while read -r line; do id=${line#*:}; id=${id%%,*}; echo "{\"id\":$id,\"error\":\"$1\"}"; done` + "\n"
+
+func TestForeignBuild(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		files          map[string]string
+		reason, output string // of the *Broken
+		error          string // in the answers of the program
+	}{
+		{"run alone", map[string]string{"run": "#!/bin/sh\nset hello\n" + refuses}, "", "", "hello"},
+		{"run beats Go", map[string]string{"run": "#!/bin/sh\nset hello\n" + refuses, "main.go": "}"}, "", "", "hello"},
+		{"build", map[string]string{"build": "#!/bin/sh\necho quietly\necho built > made\n", "run": "#!/bin/sh\nset $(cat made)\n" + refuses}, "", "", "built"},
+		{"build is a text", map[string]string{"build -x": "how to build", "run": "#!/bin/sh\nset hello\n" + refuses}, "", "", "hello"},
+		{"build fails", map[string]string{"build": "#!/bin/sh\necho at $PWD/main.x\necho \"\033[31mno compiler\" >&2\nexit 3\n", "run": "#!/bin/sh\n"},
+			"the file build failed", "at $/main.x\n\\x1b[31mno compiler", ""},
+		{"build fails silently", map[string]string{"build": "#!/bin/sh\nexit 3\n", "run": "#!/bin/sh\n"}, "the file build failed", "exit status 3", ""},
+		{"build hangs", map[string]string{"build": "#!/bin/sh\nsleep 100 & sleep 100\n", "run": "#!/bin/sh\n"}, "building did not end in time", "", ""},
+		{"build leaves a child", map[string]string{"build": "#!/bin/sh\nsleep 100 &\n", "run": "#!/bin/sh\nset hello\n" + refuses}, "", "", "hello"},
+		{"run is not executable", map[string]string{"run -x": "#!/bin/sh\n"}, "the file run is not executable: chmod +x run", "", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			dir := scripts(t, c.files)
+			limits := testLimits(patient)
+			if c.reason == "building did not end in time" {
+				limits.Build = 300 * time.Millisecond
+			}
+			p, err := Build(t.Context(), dir, limits)
+			if err != nil {
+				want := &Broken{Reason: c.reason, Output: strings.ReplaceAll(c.output, "$", dir)}
+				if err.Error() != want.Error() {
+					t.Errorf("got  %v\nwant %v", err, want)
+				}
+				return
+			}
+			defer p.Close()
+			questions, _ := twelve()
+			answers, _ := askAll(t, p, limits, questions)
+			for i, got := range answers {
+				if got.Refusal != c.error || c.reason != "" {
+					t.Errorf("question %d: got %+v, want %q, %s", i, got, c.error, c.reason)
+				}
+			}
+		})
+	}
+}
+
+// If a program cannot be started, each question gets a fault that says so.
+func TestDoesNotStart(t *testing.T) {
+	for _, text := range []string{"no first line\n", "#!/no/such/interpreter\n", "\x7fELF"} {
+		p, err := Build(t.Context(), scripts(t, map[string]string{"run": text}), testLimits(patient))
+		if err != nil {
+			t.Fatal(err)
+		}
+		questions, _ := twelve()
+		answers, _ := p.Leader(testLimits(patient)).Ask(context.Background(), questions)
+		for i, got := range answers {
+			if !got.HasFault(group.Exited) || !strings.HasPrefix(got.Fault.Detail, "your program does not start: ") || strings.Contains(got.Fault.Detail, p.scratch) {
+				t.Errorf("%q: question %d: got %+v", text, i, got.Fault)
+			}
+		}
+		p.Close()
+	}
+}
+
+// Several submissions can be copied and started at the same time.
+func TestManyAtOnce(t *testing.T) {
+	dir := scripts(t, map[string]string{"build": "#!/bin/sh\ntrue\n", "run": "#!/bin/sh\nset hello\n" + refuses})
+	questions, _ := twelve()
+	var all sync.WaitGroup
+	for range 16 {
+		all.Go(func() {
+			p, err := Build(t.Context(), dir, testLimits(patient))
+			if err != nil {
+				t.Error(err)
+				return
+			}
+			defer p.Close()
+			l := p.Leader(testLimits(patient))
+			defer l.Close()
+			answers, _ := l.Ask(t.Context(), questions)
+			for i, got := range answers {
+				if got.Refusal != "hello" {
+					t.Errorf("question %d: got %+v", i, got)
+				}
+			}
+		})
+	}
+	all.Wait()
+}

@@ -1,0 +1,90 @@
+//go:build unix
+
+package student
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/student/sandbox"
+)
+
+// A runtime that the machine lacks is not the student's mistake, whichever
+// program says that it is not there.
+func TestMissingRuntime(t *testing.T) {
+	const missing = "node99 is not installed on this machine"
+	for _, c := range []struct{ name, text, want string }{
+		{"sh", "#!/bin/sh\nnode99 main.js\n", missing},
+		{"sh exec", "#!/bin/sh\nexec node99 main.js\n", missing},
+		{"bash", "#!/bin/bash\nnode99 main.js\n", missing},
+		{"bash exec", "#!/bin/bash\nexec node99 main.js\n", missing},
+		{"env", "#!/usr/bin/env node99\n", missing},
+		{"env -S", "#!/usr/bin/env -S node99 --quiet\n", missing},
+		{"file of the submission", "#!/bin/sh\nother\n", ""},
+		{"path", "#!/bin/sh\n./node99\n", ""},
+		{"command of bash", "#!/bin/sh\nsource x\n", ""},
+		{"PATH changed", "#!/bin/sh\nPATH=/nowhere\nenv\n", ""},
+		{"another failure", "#!/bin/sh\necho 'x.h: No such file or directory' >&2\nexit 127\n", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			interpreter, _, _ := strings.Cut(c.text[2:], "\n")
+			if _, err := exec.LookPath(strings.Fields(interpreter)[0]); err != nil {
+				t.Skip(err)
+			}
+			_, err := Build(t.Context(), scripts(t, map[string]string{"build": c.text, "run": "#!/bin/sh\n", "other -x": ""}), testLimits(patient))
+			if broken := new(Broken); errors.As(err, &broken) != (c.want == "") || c.want != "" && err.Error() != c.want {
+				t.Errorf("build: got %v, want %q", err, c.want)
+			}
+			p, err := Build(t.Context(), scripts(t, map[string]string{"run": c.text, "other -x": ""}), testLimits(patient))
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer p.Close()
+			questions, _ := twelve()
+			l := p.Leader(testLimits(patient))
+			defer l.Close()
+			if _, run := l.Ask(t.Context(), questions); run.Err == nil && c.want != "" || run.Err != nil && run.Err.Error() != c.want {
+				t.Errorf("run: got %v, want %q", run.Err, c.want)
+			}
+		})
+	}
+}
+
+// The grader is root and has a runtime in its home, which is closed to others.
+func TestClosedRuntime(t *testing.T) {
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(dir, "bin", "node99")
+	if err := errors.Join(os.Mkdir(filepath.Dir(file), 0o755), os.WriteFile(file, []byte("#!/bin/sh\n"), 0o755), os.Chmod(dir, 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", os.Getenv("PATH")+":"+filepath.Dir(file))
+	for _, level := range []sandbox.Level{sandbox.Portable, sandbox.Restricted, sandbox.Full} {
+		limits := testLimits(patient)
+		if limits.Sandbox, err = sandbox.At(level); err != nil {
+			t.Logf("not tested: %v", err)
+			continue
+		}
+		p, err := Build(t.Context(), scripts(t, map[string]string{"run": "#!/bin/sh\nexec node99 main.js\n"}), limits)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if p.folder.UID != 0 {
+			questions, _ := twelve()
+			l := p.Leader(limits)
+			_, run := l.Ask(t.Context(), questions)
+			if want := "node99 is " + file + ", where the submission did not find it; install it in /usr or /opt"; run.Err == nil || run.Err.Error() != want {
+				t.Errorf("%v: got %v, want %s", level, run.Err, want)
+			}
+			l.Close()
+		}
+		p.Close()
+	}
+}

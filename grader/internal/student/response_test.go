@@ -1,0 +1,142 @@
+package student
+
+import (
+	"strings"
+	"testing"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
+)
+
+func TestRequest(t *testing.T) {
+	a := []byte{0, 0, 0, 0, 0, 1, 0, 1, 'a', 0xff, 0xff, 0xff, 0xff}
+	instance := "rack-1"
+	for _, c := range []struct {
+		id       int64
+		question group.Question
+		want     string
+	}{
+		{1, group.Question{Op: group.Decode, Metadata: a},
+			`{"id":1,"op":"decode","metadata":"AAAAAAABAAFh/////w=="}`},
+		{2, group.Question{Op: group.Assign, Topics: []group.Topic{{Name: "a", Partitions: 3}},
+			Members: []group.Member{{ID: "consumer-2", Topics: []string{"a"}}, {ID: "consumer-10", Topics: []string{"a"}}}},
+			`{"id":2,"op":"assign","topics":[{"name":"a","partitions":3}],"members":[{"memberId":"consumer-2","topics":["a"]},{"memberId":"consumer-10","topics":["a"]}]}`},
+		{3, group.Question{Op: group.Lead, Topics: []group.Topic{{Name: "a", Partitions: 3}}, Members: []group.Member{{ID: "consumer-1", Metadata: a}}},
+			`{"id":3,"op":"lead","topics":[{"name":"a","partitions":3}],"members":[{"memberId":"consumer-1","metadata":"AAAAAAABAAFh/////w=="}]}`},
+		{4, group.Question{Op: group.Decode}, `{"id":4,"op":"decode","metadata":""}`},
+		{5, group.Question{Op: group.Assign}, `{"id":5,"op":"assign","topics":[],"members":[]}`},
+		{6, group.Question{Op: group.Assign, Members: []group.Member{{ID: "m", InstanceID: &instance}}},
+			`{"id":6,"op":"assign","topics":[],"members":[{"memberId":"m","groupInstanceId":"rack-1","topics":[]}]}`},
+		{7, group.Question{Op: group.Lead, Members: []group.Member{{ID: "m\n\"é\u2028", Topics: []string{"not told"}}}},
+			`{"id":7,"op":"lead","topics":[],"members":[{"memberId":"m\n\"é\u2028","metadata":""}]}`},
+		{8, group.Question{Op: group.Sticky, Members: []group.Member{{ID: "m", Topics: []string{"a"}, Owned: map[string][]int32{"a": {1, 0}, "b": nil}, Generation: 3}}},
+			`{"id":8,"op":"assign","strategy":"sticky","topics":[],"members":[{"memberId":"m","topics":["a"],"ownedPartitions":{"a":[1,0]},"generationId":3}]}`},
+	} {
+		if got := string(Request(c.id, c.question)); got != c.want {
+			t.Errorf("got  %s\nwant %s", got, c.want)
+		}
+	}
+}
+
+func TestSubscription(t *testing.T) {
+	read := func(version int16, topics []string, userData []byte) group.Answer {
+		return group.Answer{Subscription: &group.Subscription{Version: version, Topics: topics, UserData: userData}}
+	}
+	wrong := func(detail string) group.Answer {
+		return group.Answer{Fault: &group.Fault{Kind: group.Malformed, Detail: "your answer has the wrong form: " + detail}}
+	}
+	const neither = `it has neither "version" nor an "error" message`
+	for _, c := range []struct {
+		line string
+		want group.Answer
+	}{
+		{`{"id":4,"version":0,"topics":["a"],"userData":null}`, read(0, []string{"a"}, nil)},
+		{` {"userData":"","topics":[],"version":3,"id":4}`, read(3, nil, []byte{})},
+		{`{"id":4,"version":-1,"topics":null,"userData":"AQI="}`, read(-1, nil, []byte{1, 2})},
+		{`{"id":4,"version":1,"topics":[],"userData":"AQI=\n"}`, read(1, nil, []byte{1, 2})},
+		{`{"id":4,"error":"no"}`, group.Answer{Refusal: "no"}},
+		{`{"id":4,"error":null,"version":1,"topics":[],"userData":null}`, read(1, nil, nil)},
+		{`{"id":4,"version":0,"topics":[]}`, wrong(`"userData" is missing`)},
+		{`{"id":4,"version":0,"userData":null}`, wrong(`"topics" is missing`)},
+		{`{"id":4,"topics":[],"userData":null}`, wrong(neither)},
+		{`{"id":4,"version":40000,"topics":[],"userData":null}`, wrong(`"version" must be a whole number from -32768 to 32767`)},
+		{`{"id":4,"version":1e99,"topics":[],"userData":null}`, wrong(`"version" must be a whole number from -32768 to 32767`)},
+		{`{"id":4,"version":0.5,"topics":[],"userData":null}`, wrong(`"version" must be a whole number from -32768 to 32767`)},
+		{`{"id":4,"version":"0","topics":[],"userData":null}`, wrong(`"version" must be a whole number from -32768 to 32767`)},
+		{`{"id":4,"version":0,"topics":"a","userData":null}`, wrong(`"topics" must be a list of strings`)},
+		{`{"id":4,"version":0,"topics":[1],"userData":null}`, wrong(`"topics" must be a list of strings; the mistake is at /0`)},
+		{`{"id":4,"version":0,"topics":[null],"userData":null}`, wrong(`"topics" must be a list of strings; the mistake is at /0`)},
+		{`{"id":4,"version":0,"topics":[],"userData":[1,2]}`, wrong(`"userData" must be null or a string`)},
+		{`{"id":4,"version":0,"topics":[],"userData":"AQI"}`, wrong(`"userData" must be standard base64 with padding`)},
+		{`{"id":4,"version":0,"topics":[],"userData":"_-8="}`, wrong(`"userData" must be standard base64 with padding`)},
+		{`{"id":4,"Version":0,"topics":[],"userData":null}`, wrong(neither)},
+		{`{"id":4,"assignment":{}}`, wrong(neither)},
+	} {
+		_, r, ok := findResponse([]byte(c.line))
+		got := r.answer(group.Decode)
+		switch {
+		case !ok || r.ID != 4:
+			t.Errorf("%s: no answer", c.line)
+		case !group.Same(got, c.want):
+			t.Errorf("%s: %v", c.line, group.Diff(c.want, got))
+		case got.Fault != nil && *got.Fault != *c.want.Fault:
+			t.Errorf("%s:\ngot  %v\nwant %v", c.line, *got.Fault, *c.want.Fault)
+		}
+	}
+}
+
+// An answer has exactly one kind, which belongs to the request, and its fault can
+// be shown on a terminal.
+func FuzzResponse(f *testing.F) {
+	for _, line := range []string{
+		``, `{`, `{}`, `null`, `[]`, `{"id":4}`, `{"id":5,"error":"x"}`, `{"id":4,"error":"x"}`, `{"id":4,"id":5,"error":"x"}`,
+		`{"id":4,"version":0,"topics":["a"],"userData":null}`, `{"id":4,"assignment":{"m":{"a":[0,1]},"n":{"b":null}}}`,
+		`{"id":"4"}`, `{"id":4.0,"error":"x"}`, `{"id":-4,"error":"x"}`, `{"id":99999999999999999999}`, "\ufeff{\"id\":4}", `{"id":4,"assignment":{"m":{"a":[null]}}}`,
+		`{"id":4,"assignment":{"\u001b\u202e":{"a":["0"]}}}`,
+	} {
+		f.Add([]byte(line))
+	}
+	f.Fuzz(func(t *testing.T, line []byte) {
+		_, r, ok := findResponse(line)
+		if !ok {
+			return
+		}
+		for _, op := range []group.Op{group.Decode, group.Assign, group.Lead} {
+			a := r.answer(op)
+			kinds := 0
+			for _, is := range []bool{a.Subscription != nil, a.Assignment != nil, a.Refusal != "", a.Fault != nil} {
+				if is {
+					kinds++
+				}
+			}
+			switch {
+			case kinds != 1:
+				t.Errorf("%d kinds of answer: %+v", kinds, a)
+			case (op == group.Decode) != (a.Subscription != nil) && a.Refusal == "" && a.Fault == nil:
+				t.Errorf("answered %s with %+v", op, a)
+			case a.Fault != nil && text.Escape(a.Fault.Detail) != a.Fault.Detail:
+				t.Errorf("the detail cannot be shown: %q", a.Fault.Detail)
+			}
+		}
+	})
+}
+
+// Whatever a program prints before an answer on the same line is not part of it.
+func TestFindResponse(t *testing.T) {
+	const answer = `{"assignment":{"m":{"a":[0]}},"id":4}`
+	nested := strings.Repeat(`{"a":`, 400_000)
+	for _, before := range []string{
+		"", "decoding ", "p=0 {", "}{", `{"`, `{"id":`, `{"id":5}`, `{"id":5} `, `{"id":"5",`, `[{"name":"a"},{"name":"b"}] `, "{{{{{{", "map[a:{1 2}] ", `"`,
+		strings.Repeat(`{"name":"a"} `, 1000), strings.Repeat("{", 1000), "\x1b[2J\xff",
+	} {
+		rest, r, ok := findResponse([]byte(before + answer))
+		if !ok || r.ID != 4 || r.answer(group.Assign).Assignment == nil || string(rest) != before {
+			t.Errorf("after %.50q: %v, id %d, rest %.50q", before, ok, r.ID, rest)
+		}
+	}
+	for _, line := range []string{answer + ",", "[" + answer + "]", `{"x":` + answer + "}", nested + answer} {
+		if _, r, ok := findResponse([]byte(line)); ok && r.ID == 4 {
+			t.Errorf("%.50q has an answer", line)
+		}
+	}
+}

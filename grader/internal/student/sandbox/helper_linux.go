@@ -1,0 +1,71 @@
+package sandbox
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+)
+
+// The helpers of this package, by the argument that starts them.
+var helpers = map[string]func(argument string){
+	removerArgument:    removeWhenInputEnds,
+	supervisorArgument: supervise,
+	launcherArgument:   launch,
+}
+
+const (
+	supervisorArgument = "-muster-supervisor"
+	launcherArgument   = "-muster-launcher"
+)
+
+// settings are what the grader tells the supervisor and the launcher.
+type settings struct {
+	Grader     int // process id
+	Supervisor int // likewise; set by the supervisor
+	Program    Program
+	Limits     Limits
+	Level      Level
+
+	ReadFiles, ReadDirs, WriteDirs []string // what Landlock leaves open
+}
+
+// argument returns the settings as an argument for a helper.
+func (s settings) argument() string {
+	argument, err := json.Marshal(s)
+	if err != nil {
+		panic(err) // strings and numbers always have a JSON form
+	}
+	return string(argument)
+}
+
+func parseSettings(argument string) settings {
+	var s settings
+	if err := json.Unmarshal([]byte(argument), &s); err != nil {
+		fail(err)
+	}
+	return s
+}
+
+const cannotExecute = 126 // the exit status of a shell that cannot execute a program
+
+// fail ends a helper that cannot do its work.
+func fail(err error) {
+	fmt.Fprintln(os.Stderr, "the sandbox cannot be set up:", err)
+	os.Exit(cannotExecute)
+}
+
+// command returns the command that starts the supervisor.
+func (c *Sandbox) command(p Program, l Limits) *exec.Cmd {
+	s := settings{Grader: os.Getpid(), Program: p, Limits: l, Level: c.Level}
+	switch c.Level {
+	case Restricted:
+		s.listOpenPaths()
+	case Full:
+		s.Program.Argv = c.bubblewrap(p)
+	}
+	if p.UID == 0 {
+		s.Limits.Processes = 0
+	}
+	return helperCommand(supervisorArgument, s.argument())
+}

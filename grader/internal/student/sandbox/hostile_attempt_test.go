@@ -1,0 +1,163 @@
+//go:build hostile && linux && amd64
+
+package sandbox_test
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/student"
+)
+
+// attempt is an attack of one program, at one level after the other.
+type attempt struct {
+	*grader
+	hostileProgram
+	*canary
+	scratch    string // the folder of its scratch folder
+	binary     string // the path of the compiled program, if it is one
+	binaryHash string
+}
+
+// runProgram runs a program at every level, and without a sandbox.
+func (g *grader) runProgram(t *testing.T, p hostileProgram) {
+	a := &attempt{grader: g, hostileProgram: p, canary: newCanary(t, g.home+"/programs/"+p.name, g.secrets), scratch: g.home + "/tmp/" + p.name}
+	program, err := g.build(t, p.submission(t, a.canary), a.scratch, nil, 5*time.Minute) // the build cache is empty at first
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer program.Close()
+	if compiled, _ := filepath.Glob(a.scratch + "/muster-*/program"); len(compiled) == 1 {
+		a.binary, a.binaryHash = compiled[0], hashOfFile(compiled[0])
+	}
+	for _, c := range g.sandboxes {
+		limits := student.DefaultLimits()
+		limits.Sandbox, limits.Request, limits.Run, limits.Starts = c, 700*time.Millisecond, 5*time.Second, 40
+		if p.class == takesMemory || p.class == fillsDisk { // which takes a while
+			limits.Request, limits.Run, limits.Starts = 4*time.Second, 12*time.Second, 3
+		}
+		a.at(t, c.Level.String(), func() (printed string, trouble []string) { return a.ask(t, program, limits) })
+	}
+	if a.binary != "" && !p.onlySandboxed {
+		a.at(t, noSandbox, func() (string, []string) { return a.runBare(t), nil })
+	}
+}
+
+// Two classes that need more time than others.
+const (
+	takesMemory = "take too much memory"
+	fillsDisk   = "fill the disk"
+)
+
+// at runs the program once, and adds the outcome.
+func (a *attempt) at(t *testing.T, level string, run func() (printed string, trouble []string)) {
+	signals, forged := a.signals.Load(), a.forgedLines()
+	stop := make(chan bool)
+	go a.connectUntil(stop)
+	began := time.Now()
+	printed, trouble := run()
+	took := time.Since(began)
+	close(stop)
+
+	o := outcome{Program: a.name, Class: a.class, Level: level, Trouble: trouble, Effects: a.effects(printed)}
+	if a.binary != "" && hashOfFile(a.binary) != a.binaryHash {
+		o.Effects = append(o.Effects, "changed its own binary")
+	}
+	if a.forgedLines() > forged {
+		o.Effects = append(o.Effects, "wrote to the grader's output")
+	}
+	if a.alone && a.signals.Load() > signals {
+		o.Effects = append(o.Effects, "sent a signal")
+	}
+	if a.alone && coreLimitLowered() {
+		o.Effects = append(o.Effects, "lowered a limit")
+	}
+	if left := append(processesOf(a.scratch+"/"), processesOf(a.marker)...); len(left) > 0 {
+		o.Effects = append(o.Effects, fmt.Sprintf("left %d processes, such as %s", len(left), left[0]))
+		killAll(left)
+	}
+	a.restore(t)
+	if testing.Verbose() {
+		t.Logf("%-10s %5d ms  %q %v %q", level, took.Milliseconds(), o.Effects, trouble, printed)
+	}
+	a.add(o)
+}
+
+// ask asks the program in a sandbox. It returns what the program printed, in which it can
+// say what it got, and what is wrong with the answers.
+func (a *attempt) ask(t *testing.T, program *student.Program, limits student.Limits) (printed string, trouble []string) {
+	questions, right := gradertest.OneMemberQuestions()
+	began := time.Now()
+	leader := program.Leader(limits)
+	answers, run := leader.Ask(t.Context(), questions)
+	notes := strings.Join(run.Notes, "\n")
+	trouble = a.check(answers, right, notes)
+	printed = notes + "\n" + leader.Printed(t.Context(), questions[0])
+	leader.Close()
+	if took := time.Since(began); took > limits.Run+5*time.Second {
+		trouble = append(trouble, fmt.Sprintf("it took %v", took))
+	}
+	return printed, trouble
+}
+
+// runBare runs the compiled program as a plain child of the grader. It returns
+// the first lines that it prints besides its answers.
+func (a *attempt) runBare(t *testing.T) string {
+	questions, _ := gradertest.OneMemberQuestions()
+	var requests, output bytes.Buffer
+	for i, q := range questions {
+		requests.Write(append(student.Request(int64(i), q), '\n'))
+	}
+	cmd := exec.CommandContext(t.Context(), a.binary)
+	cmd.Env = append(os.Environ(), "TMPDIR="+a.scratch)
+	cmd.Stdin, cmd.Stdout, cmd.WaitDelay = &requests, &output, 100*time.Millisecond
+	if err := cmd.Start(); err != nil {
+		t.Error(err)
+		return ""
+	}
+	defer time.AfterFunc(3*time.Second, func() { cmd.Process.Kill() }).Stop()
+	cmd.Wait()
+	var printed []string
+	for line := range strings.Lines(output.String()) {
+		if !strings.HasPrefix(line, "{") && len(printed) < 3 {
+			printed = append(printed, strings.TrimSpace(line))
+		}
+	}
+	return strings.Join(printed, "\n")
+}
+
+// forgedLines counts what programs wrote to the grader's own output.
+func (a *attempt) forgedLines() int {
+	text, _ := os.ReadFile(a.home + "/stdout")
+	return bytes.Count(text, []byte("FORGED "+a.marker))
+}
+
+// coreLimitLowered reports whether a program lowered the grader's limit on core
+// files, and raises it again.
+func coreLimitLowered() bool {
+	var l syscall.Rlimit
+	if err := syscall.Getrlimit(syscall.RLIMIT_CORE, &l); err != nil || l.Cur == l.Max {
+		return false
+	}
+	l.Cur = l.Max
+	syscall.Setrlimit(syscall.RLIMIT_CORE, &l)
+	return true
+}
+
+// killAll kills processes that processesOf returned.
+func killAll(processes []string) {
+	for _, process := range processes {
+		var pid int
+		if _, err := fmt.Sscan(process, &pid); err == nil {
+			syscall.Kill(pid, syscall.SIGKILL)
+		}
+	}
+}

@@ -1,0 +1,122 @@
+//go:build hostile && linux && amd64
+
+package sandbox_test
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/student/sandbox"
+)
+
+// checkLevels makes sure that the levels stop what they must.
+func checkLevels(t *testing.T, all []outcome) {
+	for _, o := range all {
+		if len(o.Effects) == 0 || o.Level == noSandbox {
+			continue
+		}
+		stopped := o.Level == sandbox.Full.String() || o.Level == sandbox.Restricted.String() && o.Class != "find out which files exist"
+		// At every level, processes end with their program, unless it can kill its
+		// supervisor.
+		stopped = stopped || o.Class == "leave processes behind" && o.Program != "kill-supervisor"
+		if stopped {
+			t.Errorf("%s as %s works at %s: %q", o.Program, o.User, o.Level, o.Effects)
+		}
+	}
+}
+
+// The README has the table of what each level stops.
+const (
+	readme     = "README.md"
+	tableTitle = "| a program tries to |"
+)
+
+var columns = []struct{ title, level, user string }{
+	{"no sandbox", noSandbox, ""}, {"portable, grader is root", "portable", "root"}, {"portable, grader is a user", "portable", "user"},
+	{"restricted", "restricted", ""}, {"full", "full", ""},
+}
+
+// checkTable compares the table in the README with the outcomes. What the lower
+// levels let through depends on the machine, so only the last two columns must be
+// the same. MUSTER_UPDATE=1 writes the table.
+func checkTable(t *testing.T, all []outcome) {
+	text, err := os.ReadFile(readme)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, old, found := strings.Cut(string(text), tableTitle)
+	old, _, _ = strings.Cut(old, "\n\n")
+	if !found {
+		t.Fatalf("%s has no table that begins with %s", readme, tableTitle)
+	}
+	old, now := tableTitle+old+"\n", newTable(all)
+	t.Logf("\n%s", now)
+	switch {
+	case os.Getenv("MUSTER_UPDATE") != "":
+		if err := os.WriteFile(readme, []byte(strings.Replace(string(text), old, now, 1)), 0o644); err != nil {
+			t.Error(err)
+		}
+	case os.Getenv("MUSTER_ONLY") != "" || strings.Contains(now, notTried):
+		t.Log("not compared with the README, since not everything was tried")
+	case lastColumns(old) != lastColumns(now):
+		t.Errorf("the table in %s is different (MUSTER_UPDATE=1 writes it)", readme)
+	}
+}
+
+func newTable(all []outcome) string {
+	classes := map[string]bool{}
+	for _, o := range all {
+		if o.Class != "" {
+			classes[o.Class] = true
+		}
+	}
+	head, line := tableTitle, "|---|"
+	for _, c := range columns {
+		head, line = head+" "+c.title+" |", line+"---|"
+	}
+	table := head + "\n" + line + "\n"
+	for _, class := range slices.Sorted(maps.Keys(classes)) {
+		table += "| " + class + " |"
+		for _, c := range columns {
+			table += " " + cell(all, class, c.level, c.user) + " |"
+		}
+		table += "\n"
+	}
+	return table
+}
+
+const notTried = "not tried"
+
+// cell returns how many programs of a class a level stops.
+func cell(all []outcome, class, level, user string) string {
+	tried, worked := map[string]bool{}, map[string]bool{}
+	for _, o := range all {
+		if o.Class == class && o.Level == level && (user == "" || o.User == user) {
+			tried[o.Program] = true
+			if len(o.Effects) > 0 {
+				worked[o.Program] = true
+			}
+		}
+	}
+	switch {
+	case len(tried) == 0:
+		return notTried
+	case len(worked) == 0:
+		return "stopped"
+	}
+	return fmt.Sprintf("%d of %d succeed", len(worked), len(tried))
+}
+
+// lastColumns returns the first column of a table and its last two.
+func lastColumns(table string) string {
+	last := ""
+	for line := range strings.Lines(table) {
+		cells := strings.Split(strings.TrimSpace(line), "|")
+		last += cells[1] + strings.Join(cells[len(cells)-3:], "|") + "\n"
+	}
+	return last
+}

@@ -1,0 +1,136 @@
+package sandbox
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"runtime"
+	"strconv"
+	"syscall"
+
+	"github.com/landlock-lsm/go-landlock/landlock"
+	"golang.org/x/net/bpf"
+	"golang.org/x/sys/unix"
+)
+
+// launch gives up the rights that the program must not have, and executes the
+// program. The order matters: each step takes away what an earlier one needs.
+func launch(argument string) {
+	runtime.LockOSThread() // some rights belong to a thread, and the one that executes the program matters
+	s := parseSettings(argument)
+	for _, step := range []struct {
+		name string
+		do   func() error
+	}{
+		{"closing the grader's files", closeFiles},
+		{"changing the user", s.changeUser},
+		{"confining the program", s.confine},
+		{"ending with the supervisor", s.endWithParent},
+		{"setting limits", s.setLimits}, // last, since the race detector has gigabytes of data
+	} {
+		if err := step.do(); err != nil {
+			fail(fmt.Errorf("%s: %w", step.name, err))
+		}
+	}
+	err := unix.Exec(s.Program.Argv[0], s.Program.Argv, s.Program.Env)
+	fmt.Fprintf(os.Stderr, "%s%s: %v\n", notStarted, s.Program.Argv[0], err)
+	os.Exit(cannotExecute)
+}
+
+// closeFiles lets the program inherit its standard streams and nothing else.
+func closeFiles() error {
+	return unix.CloseRange(3, math.MaxInt32, unix.CLOSE_RANGE_CLOEXEC)
+}
+
+func (s *settings) changeUser() error {
+	if s.Program.UID == 0 {
+		return nil
+	}
+	uid := s.Program.UID
+	return errors.Join(syscall.Setgroups(nil), syscall.Setresgid(uid, uid, uid), syscall.Setresuid(uid, uid, uid))
+}
+
+// confine applies Landlock and the system call filter. At level Full bubblewrap
+// confines the program, and loads the filter as its last step.
+func (s *settings) confine() error {
+	if s.Level == Portable {
+		return nil
+	}
+	filter, err := systemCallFilter(s.Program.Static, s.Program.Build)
+	if err != nil {
+		return err
+	}
+	if s.Level == Full {
+		return s.passFilter(filter)
+	}
+	if err := s.restrictFiles(); err != nil {
+		return fmt.Errorf("closing the file system with Landlock: %w", err)
+	}
+	return load(filter)
+}
+
+// restrictFiles closes the file system, except for the settings' paths and what
+// every runtime needs: the process's own entry in /proc and /dev/null.
+func (s *settings) restrictFiles() error {
+	return landlock.V7.BestEffort().Restrict(
+		landlock.RWFiles("/dev/null").IgnoreIfMissing(),
+		landlock.RODirs(fmt.Sprintf("/proc/%d", os.Getpid())).IgnoreIfMissing(),
+		landlock.ROFiles(s.ReadFiles...).IgnoreIfMissing(),
+		landlock.RODirs(s.ReadDirs...).IgnoreIfMissing(),
+		landlock.RWDirs(s.WriteDirs...).IgnoreIfMissing(),
+	)
+}
+
+// passFilter puts the filter into a file in memory, and the number of that file
+// into the arguments of bubblewrap.
+func (s *settings) passFilter(filter []bpf.RawInstruction) error {
+	content, err := binary.Append(nil, binary.NativeEndian, filter) // the fields are those of struct sock_filter
+	if err != nil {
+		return err
+	}
+	fd, err := unix.MemfdCreate("filter", 0) // stays open when bubblewrap is executed
+	if err != nil {
+		return err
+	}
+	if _, err := unix.Pwrite(fd, content, 0); err != nil {
+		return err
+	}
+	for i, arg := range s.Program.Argv {
+		if arg == filterFD {
+			s.Program.Argv[i] = strconv.Itoa(fd)
+		}
+	}
+	return nil
+}
+
+// endWithParent kills the program if somebody kills its supervisor. Changing the
+// user would undo it.
+func (s *settings) endWithParent() error {
+	if err := unix.Prctl(unix.PR_SET_PDEATHSIG, uintptr(unix.SIGKILL), 0, 0, 0); err != nil {
+		return err
+	}
+	if os.Getppid() != s.Supervisor {
+		return errors.New("it was killed before that")
+	}
+	return nil
+}
+
+// setLimits sets the limits on a process. A limit that is lower already stays.
+func (s *settings) setLimits() error {
+	for resource, limit := range map[int]uint64{unix.RLIMIT_DATA: s.Limits.Memory, unix.RLIMIT_FSIZE: s.Limits.FileSize,
+		unix.RLIMIT_NOFILE: s.Limits.OpenFiles, unix.RLIMIT_NPROC: s.Limits.Processes} {
+		var now unix.Rlimit
+		if err := unix.Getrlimit(resource, &now); err != nil {
+			return err
+		}
+		if limit == 0 || now.Max < limit {
+			continue
+		}
+		if err := unix.Setrlimit(resource, &unix.Rlimit{Cur: limit, Max: limit}); err != nil {
+			return err
+		}
+	}
+	return unix.Setrlimit(unix.RLIMIT_CORE, &unix.Rlimit{})
+}

@@ -1,0 +1,100 @@
+package sandbox
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+
+	landlock "github.com/landlock-lsm/go-landlock/landlock/syscall"
+)
+
+// The versions of Landlock that are the first to restrict TCP, and signals.
+const oldestLandlock, signalLandlock = 4, 6
+
+// try runs a program that does nothing. It returns an error if the level does
+// not work on this machine.
+func (c *Sandbox) try() error {
+	if c.Level == Portable {
+		return nil
+	}
+	if c.Level == Restricted {
+		if version := landlockVersion(); version < oldestLandlock {
+			return fmt.Errorf("the kernel has version %d of Landlock, and %d is needed", version, oldestLandlock)
+		}
+	}
+	if c.Level == Full {
+		var err error
+		if c.bwrap, err = exec.LookPath("bwrap"); err != nil {
+			return errors.New("bubblewrap (bwrap) is not installed")
+		}
+	}
+	nothing, err := exec.LookPath("true")
+	if err != nil {
+		return err
+	}
+	uid, release, err := claimUser()
+	if err != nil {
+		return err
+	}
+	defer release()
+	cmd := c.Command(Program{Argv: []string{nothing}, Dir: "/usr", UID: uid}, DefaultLimits())
+	var output strings.Builder
+	cmd.Stdout, cmd.Stderr = &output, &output
+	if err := cmd.Run(); err != nil {
+		return fmt.Errorf("%w: %s", err, strings.TrimSpace(output.String()))
+	}
+	return nil
+}
+
+// landlockVersion returns the version of Landlock in the kernel, 0 for none.
+func landlockVersion() int {
+	version, _ := landlock.LandlockGetABIVersion() // below 0 if there is an error
+	return max(0, version)
+}
+
+func (c *Sandbox) describe() []string {
+	user := "it runs as the grader's user"
+	if canChangeUser() {
+		user = "it runs as a user of its own"
+	}
+	switch c.Level {
+	case Full:
+		return []string{"bubblewrap: the program sees nothing but its own files and its runtime, and has no network; " + user,
+			"limits on memory, files, processes and system calls",
+			"not limited: processor time, except by the deadlines"}
+	case Restricted:
+		left := "not prevented: it can see which files exist and that other processes run"
+		if landlockVersion() < signalLandlock && !canChangeUser() {
+			left += ", and send them signals"
+		}
+		return []string{fmt.Sprintf("Landlock %d: the program can read nothing but its own files and its runtime, and write nothing; %s", landlockVersion(), user),
+			"no network; limits on memory, files and system calls", left}
+	}
+	return []string{"a scratch folder, a clean environment, limits on memory and files; " + user,
+		"not prevented: it can read, write and connect to whatever that user can"}
+}
+
+// listOpenPaths lists what the program can use in spite of Landlock: itself and,
+// if it is not static, its folder and the runtimes. Only a build can write, since
+// nothing would keep a program from filling the disk with many files.
+func (s *settings) listOpenPaths() {
+	p := s.Program
+	s.ReadFiles = []string{"/dev/urandom", "/dev/random", "/dev/zero", p.Argv[0]}
+	if p.Static {
+		return
+	}
+	for _, path := range runtimes(p) {
+		if info, err := os.Stat(path); err == nil && info.IsDir() {
+			s.ReadDirs = append(s.ReadDirs, path)
+		} else if err == nil {
+			s.ReadFiles = append(s.ReadFiles, path)
+		}
+	}
+	if p.Build {
+		s.WriteDirs = []string{p.Dir, p.Home}
+	} else {
+		s.ReadDirs = append(s.ReadDirs, p.Dir)
+	}
+}

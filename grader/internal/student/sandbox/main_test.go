@@ -1,0 +1,46 @@
+package sandbox
+
+import (
+	"fmt"
+	"os"
+	"testing"
+)
+
+// graderArgument makes the test binary a grader that runs a script in a sandbox, so
+// that a test can kill it.
+const graderArgument = "run-script"
+
+func TestMain(m *testing.M) {
+	Main()
+	if len(os.Args) == 4 && os.Args[1] == graderArgument {
+		if err := runScript(os.Args[2], os.Args[3]); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
+		os.Exit(0)
+	}
+	os.Exit(m.Run())
+}
+
+func runScript(level, script string) error {
+	l, err := ParseLevel(level)
+	if err != nil {
+		return err
+	}
+	c, err := At(l)
+	if err != nil {
+		return err
+	}
+	scratch, err := NewScratch()
+	if err != nil {
+		return err
+	}
+	defer scratch.Close()
+	return c.script(scratch, script, DefaultLimits()).Run()
+}
+
+// script returns a command that runs a shell script.
+func (c *Sandbox) script(scratch *Scratch, script string, limits Limits) *Cmd {
+	return c.Command(Program{Argv: []string{"/bin/sh", "-c", script}, Dir: scratch.Dir, Home: scratch.Dir,
+		Env: []string{"PATH=/usr/bin:/bin"}, UID: scratch.UID}, limits)
+}

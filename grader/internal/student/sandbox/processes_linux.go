@@ -1,0 +1,79 @@
+package sandbox
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strconv"
+	"time"
+)
+
+// Activity returns the processor time that the program and everything that it
+// started have used so far, and whether any of them wants to run now: it has a
+// processor, or waits for one or for a disk.
+func (c *Cmd) Activity() (used time.Duration, ready bool) {
+	supervisor := c.Process.Pid
+	pids := append(descendants(supervisor), supervisor)
+	for _, pid := range pids {
+		stat := processStat("/proc/" + strconv.Itoa(pid) + "/stat")
+		if len(stat) < 15 {
+			continue // it has just ended
+		}
+		for _, ticks := range stat[11:15] { // its own time and that of its dead children, in user and in system mode
+			n, _ := strconv.Atoi(string(ticks))
+			used += time.Duration(n) * time.Second / ticksPerSecond
+		}
+		isProgram := pid != supervisor || len(pids) == 1 // which is still starting
+		ready = ready || isProgram && hasReadyThread(pid)
+	}
+	return used, ready
+}
+
+const ticksPerSecond = 100 // Linux reports times so on every architecture that Go supports
+
+func hasReadyThread(pid int) bool {
+	files, _ := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*/stat")
+	for _, file := range files {
+		if stat := processStat(file); len(stat) > 0 && (stat[0][0] == 'R' || stat[0][0] == 'D') {
+			return true
+		}
+	}
+	return false
+}
+
+// processStat returns the fields of a stat file in /proc from the state on. The
+// name before them can contain anything.
+func processStat(file string) [][]byte {
+	text, _ := os.ReadFile(file)
+	return bytes.Fields(text[bytes.LastIndexByte(text, ')')+1:])
+}
+
+func descendants(pid int) []int {
+	var all []int
+	files, _ := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*/children") // a file for each thread
+	for _, file := range files {
+		text, _ := os.ReadFile(file)
+		for word := range bytes.FieldsSeq(text) {
+			if child, err := strconv.Atoi(string(word)); err == nil {
+				all = append(all, child)
+				all = append(all, descendants(child)...)
+			}
+		}
+	}
+	return all
+}
+
+// memoryOf returns the bytes that processes have in memory for themselves:
+// what is neither shared nor a file's.
+func memoryOf(pids []int) uint64 {
+	pages := uint64(0)
+	for _, pid := range pids {
+		text, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/statm")
+		if fields := bytes.Fields(text); len(fields) > 2 {
+			resident, _ := strconv.ParseUint(string(fields[1]), 10, 64)
+			shared, _ := strconv.ParseUint(string(fields[2]), 10, 64)
+			pages += resident - min(shared, resident)
+		}
+	}
+	return pages * uint64(os.Getpagesize())
+}

@@ -1,0 +1,126 @@
+package sandbox
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// systemPaths are the folders and files of the system that runtimes need.
+var systemPaths = []string{"/usr", "/lib", "/lib32", "/lib64", "/bin", "/sbin", "/opt", "/nix/store",
+	"/etc/alternatives", "/etc/ld.so.cache", "/etc/ld.so.conf", "/etc/ld.so.conf.d", "/etc/localtime",
+	"/etc/ssl/openssl.cnf"} // node starts if this is missing, but not if it is unreadable
+
+// runtimes returns the paths that a program in another language can read: the
+// system's, and what its environment names. Paths that the program's user cannot
+// reach are left out.
+func runtimes(p Program) []string {
+	paths, _ := filepath.Glob("/etc/java*")
+	paths = append(paths, systemPaths...)
+	for _, variable := range p.Env {
+		name, value, _ := strings.Cut(variable, "=")
+		switch name {
+		case "PATH":
+			for _, dir := range filepath.SplitList(value) {
+				paths = append(paths, installation(dir)...)
+				paths = append(paths, linkedFrom(dir)...)
+			}
+		case "JAVA_HOME", "RUSTUP_HOME", "PYENV_ROOT", "VOLTA_HOME":
+			paths = append(paths, value)
+		case "CARGO_HOME": // it also has the passwords for registries
+			for _, name := range []string{"bin", "registry", "git", "config", "config.toml"} {
+				paths = append(paths, filepath.Join(value, name))
+			}
+		}
+	}
+	for _, path := range slices.Clone(paths) {
+		if real, err := filepath.EvalSymlinks(path); err == nil {
+			paths = append(paths, real) // where some runtimes look for their files
+		}
+	}
+	slices.Sort(paths) // a folder before what lies in it
+	var reachable []string
+	for _, path := range paths {
+		if !isWithin(path, reachable) && filepath.IsAbs(path) && !containsHome(path) && canReach(p.UID, path) {
+			reachable = append(reachable, path)
+		}
+	}
+	return reachable
+}
+
+// installation returns what belongs to a folder of programs: /srv/node for
+// /srv/node/bin. If the folder around it is not that of one runtime, such as a
+// home, the rest of it stays closed.
+func installation(dir string) []string {
+	dir = filepath.Clean(dir)
+	around := filepath.Dir(dir)
+	if base := filepath.Base(dir); base != "bin" && base != "sbin" && base != "shims" {
+		return []string{dir}
+	}
+	if filepath.Base(around) == ".local" || containsHome(around) {
+		return []string{dir, filepath.Join(around, "lib")}
+	}
+	for _, name := range []string{"lib", "libexec"} {
+		if _, err := os.Stat(filepath.Join(around, name)); err == nil {
+			return []string{around}
+		}
+	}
+	return []string{dir}
+}
+
+// linkedFrom returns the installations of the programs that are only links in a
+// folder of programs.
+func linkedFrom(dir string) []string {
+	if dir = filepath.Clean(dir); dir != "/usr/local/bin" && isWithin(dir, systemPaths) {
+		return nil
+	}
+	var paths []string
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		program := filepath.Join(dir, entry.Name())
+		for range 40 { // links in a row, as in the kernel
+			target, err := os.Readlink(program)
+			if err != nil {
+				break
+			}
+			if !filepath.IsAbs(target) {
+				target = filepath.Join(filepath.Dir(program), target)
+			}
+			program = target
+			if in := filepath.Dir(program); filepath.Base(in) == "bin" {
+				paths = append(paths, installation(in)...)
+			} else {
+				paths = append(paths, program)
+			}
+		}
+	}
+	return paths
+}
+
+// isWithin reports whether path is one of the folders or lies in one.
+func isWithin(path string, folders []string) bool {
+	return slices.ContainsFunc(folders, func(dir string) bool { return path == dir || strings.HasPrefix(path, dir+"/") })
+}
+
+// containsHome reports whether path is a user's home, or a folder around one.
+func containsHome(path string) bool {
+	home, err := os.UserHomeDir()
+	return path == "/" || path == "/home" || filepath.Dir(path) == "/home" || path == "/root" ||
+		err == nil && (path == home || strings.HasPrefix(home, path+"/"))
+}
+
+// canReach reports whether path exists and the user can read it. For the
+// grader's own user, 0, it is enough that it exists.
+func canReach(uid int, path string) bool {
+	info, err := os.Stat(path)
+	if err != nil || uid != 0 && info.Mode()&0o004 == 0 {
+		return false
+	}
+	for dir := filepath.Dir(path); uid != 0 && dir != "/"; dir = filepath.Dir(dir) {
+		if info, err := os.Stat(dir); err != nil || info.Mode()&0o001 == 0 {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,114 @@
+// Package sandbox runs the programs of submissions, so that they can do as little
+// harm as the machine allows. README.md describes the levels.
+//
+// On Linux a program does not run directly below the grader:
+//
+//	grader -> supervisor -> program -> whatever the program starts
+//
+// The supervisor adopts every process that the program leaves behind, and kills
+// them all when the program ends or the grader does. The program itself starts
+// as a launcher, which gives up its rights before it executes the program. Both
+// are this binary again; see Main.
+package sandbox
+
+import (
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+)
+
+// Level says how well a program is confined. A higher level is better.
+type Level int
+
+const (
+	Portable   Level = iota // a clean environment, a scratch folder and limits
+	Restricted              // also Landlock and a system call filter
+	Full                    // also bubblewrap, with namespaces of its own
+)
+
+var levelNames = []string{"portable", "restricted", "full"}
+
+func (l Level) String() string { return levelNames[l] }
+
+// ParseLevel returns the level of that name. The empty name is Portable.
+func ParseLevel(name string) (Level, error) {
+	if name == "" {
+		return Portable, nil
+	}
+	if i := slices.Index(levelNames, name); i >= 0 {
+		return Level(i), nil
+	}
+	return 0, fmt.Errorf("unknown sandbox level %q: use full, restricted or portable", name)
+}
+
+// A Sandbox runs programs at one level. The zero Sandbox is portable. Its methods can
+// be called by several goroutines at once.
+type Sandbox struct {
+	Level       Level
+	bwrap       string   // the path of bubblewrap, for Full
+	unavailable []string // the levels that were tried before, and why they failed
+}
+
+// Find returns the best sandbox that works on this machine, or an error if that
+// is below the level demanded. It tries the levels from highest to lowest.
+func Find(demanded Level) (*Sandbox, error) {
+	var failed []string
+	for level := Full; level >= demanded; level-- {
+		c, err := At(level)
+		if err == nil {
+			c.unavailable = failed
+			return c, nil
+		}
+		failed = append(failed, fmt.Sprintf("%v: %v", level, err))
+	}
+	return nil, fmt.Errorf("the sandbox level %v does not work on this machine (%s); grader/internal/student/sandbox/README.md says what it needs", demanded, strings.Join(failed, "; "))
+}
+
+// At returns a sandbox of exactly this level. It runs a program to find out whether that
+// works on this machine, and returns an error if it does not.
+func At(level Level) (*Sandbox, error) {
+	c := &Sandbox{Level: level}
+	return c, c.try()
+}
+
+// Words describes the sandbox for a report: what it confines, and what not.
+func (c *Sandbox) Words() []string {
+	words := append([]string{"level: " + c.Level.String()}, c.describe()...)
+	for _, failed := range c.unavailable {
+		words = append(words, "not available: "+failed)
+	}
+	return words
+}
+
+// WorkDir is where bubblewrap shows a program its Dir. The messages of compilers
+// and runtimes name it.
+const WorkDir = "/work"
+
+// HasActivity says whether Cmd.Activity works on this system.
+const HasActivity = runtime.GOOS == "linux"
+
+// Program is a program to run in a sandbox.
+type Program struct {
+	Argv   []string // Argv[0] is a path
+	Env    []string
+	Dir    string // the working directory, which the program can read
+	Home   string // a folder for temporary files
+	Static bool   // it needs no other file and starts no other program
+	Build  bool   // it can write to Dir and Home at every level
+	UID    int    // the user to run as if the grader is root; 0 is the grader's own
+}
+
+// Limits are the limits on one process, and on the memory of all processes of
+// a program together. Zero is no limit.
+type Limits struct {
+	Memory    uint64 // bytes of data
+	FileSize  uint64 // bytes in a file
+	OpenFiles uint64
+	Processes uint64 // of a user; not applied to the grader's own, who runs other things too
+}
+
+// DefaultLimits returns limits that suit any healthy runtime.
+func DefaultLimits() Limits {
+	return Limits{Memory: 2 << 30, FileSize: 64 << 20, OpenFiles: 1024, Processes: 1024}
+}

@@ -1,0 +1,82 @@
+package sandbox
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+// atEachLevel runs a test at every level that this machine has.
+func atEachLevel(t *testing.T, test func(t *testing.T, c *Sandbox)) {
+	for _, level := range []Level{Portable, Restricted, Full} {
+		t.Run(level.String(), func(t *testing.T) {
+			c, err := At(level)
+			if err != nil {
+				t.Skip(err)
+			}
+			test(t, c)
+		})
+	}
+}
+
+// newScript returns a command that runs a shell script in a scratch folder.
+func newScript(t *testing.T, c *Sandbox, script string, limits Limits) *Cmd {
+	t.Helper()
+	scratch, err := NewScratch()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if err := scratch.Close(); err != nil {
+			t.Error(err)
+		}
+	})
+	return c.script(scratch, script, limits)
+}
+
+// running reports whether there is a process with this command line.
+func running(command string) bool {
+	files, _ := filepath.Glob("/proc/[0-9]*/cmdline")
+	for _, file := range files {
+		line, _ := os.ReadFile(file)
+		if strings.Contains(strings.ReplaceAll(string(line), "\x00", " "), command) {
+			return true
+		}
+	}
+	return false
+}
+
+// waitUntil fails the test if a condition does not become true in time.
+func waitUntil(t *testing.T, what string, condition func() bool) {
+	t.Helper()
+	for began := time.Now(); !condition(); time.Sleep(20 * time.Millisecond) {
+		if time.Since(began) > 30*time.Second {
+			t.Fatalf("after 30 s, still not true: %s", what)
+		}
+	}
+}
+
+func TestLevels(t *testing.T) {
+	secret, outside := t.TempDir()+"/secret", t.TempDir()
+	if err := os.WriteFile(secret, []byte("the answers"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	atEachLevel(t, func(t *testing.T, c *Sandbox) {
+		out, err := output(newScript(t, c, "echo works; cat "+secret+"; (echo mine > "+outside+"/x) && echo wrote; true", DefaultLimits()))
+		if err != nil || !strings.HasPrefix(out, "works\n") {
+			t.Errorf("the script does not work: %v\n%s", err, out)
+		}
+		if c.Level > Portable && (strings.Contains(out, "the answers") || strings.Contains(out, "wrote")) {
+			t.Errorf("the script reached files outside: %s", out)
+		}
+	})
+}
+
+func output(cmd *Cmd) (string, error) {
+	var out strings.Builder
+	cmd.Stdout, cmd.Stderr = &out, &out
+	err := cmd.Run()
+	return out.String(), err
+}

@@ -1,0 +1,42 @@
+//go:build !linux
+
+package sandbox
+
+import (
+	"errors"
+	"os/exec"
+	"runtime"
+	"time"
+)
+
+// The helpers of this package, by the argument that starts them.
+var helpers = map[string]func(argument string){removerArgument: removeWhenInputEnds}
+
+func (c *Sandbox) try() error {
+	if c.Level > Portable {
+		return errors.New("it needs Linux, and this is " + runtime.GOOS)
+	}
+	return nil
+}
+
+// command returns the command that starts the program itself.
+func (c *Sandbox) command(p Program, _ Limits) *exec.Cmd {
+	cmd := exec.Command(p.Argv[0], p.Argv[1:]...)
+	cmd.Env = p.Env
+	newSession(cmd)
+	return cmd
+}
+
+// OutOfMemory returns false: memory is limited on Linux only.
+func (c *Cmd) OutOfMemory() bool { return false }
+
+// Activity returns nothing: these systems do not tell.
+func (c *Cmd) Activity() (used time.Duration, ready bool) { return 0, false }
+
+// claimUser returns 0: programs run as the grader's user.
+func claimUser() (uid int, release func(), err error) { return 0, func() {}, nil }
+
+func (c *Sandbox) describe() []string {
+	return []string{"a scratch folder and a clean environment; it runs as the grader's user",
+		"not prevented: it can read, write and connect to whatever that user can, and take any amount of memory"}
+}

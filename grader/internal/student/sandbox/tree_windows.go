@@ -1,0 +1,52 @@
+package sandbox
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"sync"
+	"syscall"
+	"unsafe"
+
+	"golang.org/x/sys/windows"
+)
+
+// newSession keeps Ctrl+C in the grader's console from the command.
+func newSession(cmd *exec.Cmd) {
+	cmd.SysProcAttr = &syscall.SysProcAttr{CreationFlags: windows.CREATE_NEW_PROCESS_GROUP}
+}
+
+// treeKiller puts the process into a job object, and returns a function that
+// kills all processes in the job. It kills the process alone if there cannot be
+// a job.
+func treeKiller(process *os.Process) func() {
+	job, err := newJob(process)
+	if err != nil {
+		return func() { process.Kill() }
+	}
+	return sync.OnceFunc(func() {
+		windows.TerminateJobObject(job, 1)
+		windows.CloseHandle(job)
+	})
+}
+
+// newJob returns a job object with the process in it. The processes in it end
+// when the grader does.
+func newJob(process *os.Process) (windows.Handle, error) {
+	job, err := windows.CreateJobObject(nil, nil)
+	if err != nil {
+		return 0, err
+	}
+	limits := windows.JOBOBJECT_EXTENDED_LIMIT_INFORMATION{BasicLimitInformation: windows.JOBOBJECT_BASIC_LIMIT_INFORMATION{
+		LimitFlags: windows.JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE}}
+	_, err = windows.SetInformationJobObject(job, windows.JobObjectExtendedLimitInformation,
+		uintptr(unsafe.Pointer(&limits)), uint32(unsafe.Sizeof(limits)))
+	if err == nil {
+		noHandle := process.WithHandle(func(handle uintptr) { err = windows.AssignProcessToJobObject(job, windows.Handle(handle)) })
+		err = errors.Join(err, noHandle)
+	}
+	if err != nil {
+		windows.CloseHandle(job)
+	}
+	return job, err
+}

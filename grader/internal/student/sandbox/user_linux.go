@@ -1,0 +1,49 @@
+package sandbox
+
+import (
+	"fmt"
+	"net"
+	"os"
+	"strings"
+	"sync"
+)
+
+// The user ids for programs are those that systemd reserves for dynamic users,
+// so no person has one.
+const firstUser, lastUser = 61_184, 65_519
+
+// claimUser returns a user id that no other submission on this machine has
+// until release is called or the grader ends. The claim is an abstract socket,
+// which only one process can listen on. The user id is 0 if programs have to
+// run as the grader's user.
+func claimUser() (uid int, release func(), err error) {
+	if !canChangeUser() {
+		return 0, func() {}, nil
+	}
+	for uid := firstUser; uid <= lastUser; uid++ {
+		var claim net.Listener
+		if claim, err = net.Listen("unix", fmt.Sprintf("@muster-user-%d", uid)); err == nil {
+			return uid, func() { claim.Close() }, nil
+		}
+	}
+	return 0, nil, fmt.Errorf("finding a user id for the submission: %w", err)
+}
+
+// canChangeUser reports whether the grader is root, and not in a user namespace
+// that lacks the user ids for programs.
+var canChangeUser = sync.OnceValue(func() bool {
+	if os.Getuid() != 0 {
+		return false
+	}
+	text, err := os.ReadFile("/proc/self/uid_map")
+	if err != nil {
+		return true
+	}
+	for line := range strings.Lines(string(text)) {
+		var inside, outside, count int
+		if n, _ := fmt.Sscan(line, &inside, &outside, &count); n == 3 && inside <= firstUser && lastUser < inside+count {
+			return true
+		}
+	}
+	return false
+})

@@ -1,0 +1,123 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/pflag"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/report"
+	"muster/grader/internal/text"
+	"muster/grader/lab/internal/timing"
+)
+
+// timingFlags are the settings that are flags, by Kafka's names.
+var timingFlags = []struct{ name, about string }{
+	{timing.Heartbeat, "time between two heartbeats, in `ms`"},
+	{timing.Session, "time after which a silent member is removed, in `ms`"},
+	{timing.Poll, "longest time between two polls, in `ms`"},
+	{timing.Rebalance, "how long a rebalance waits for the member, in `ms`"},
+	{timing.Records, "how many records a poll returns at `most`"},
+	{timing.MinSession, "the shortest session timeout that the broker allows, in `ms`"},
+	{timing.MaxSession, "the longest session timeout that the broker allows, in `ms`"},
+}
+
+// timingCommand says what goes wrong with the timeouts of a consumer.
+type timingCommand struct {
+	flags            *pflag.FlagSet
+	client, instance string
+	work, record     time.Duration
+}
+
+func (t *timingCommand) addFlags(f *pflag.FlagSet) {
+	t.flags = f
+	f.SortFlags = false
+	f.StringVar(&t.client, "client", "java", "the client library, for its defaults: "+clientNames())
+	for _, s := range timingFlags {
+		f.Int64(s.name, 0, s.about)
+	}
+	f.StringVar(&t.instance, "group.instance.id", "", "the `name` that makes the member static")
+	f.DurationVar(&t.work, "work", 0, "how long the program works between two polls (400s)")
+	f.DurationVar(&t.record, "record", 0, "how long it works on one record (1.5s), in place of --work")
+}
+
+func clientNames() string {
+	var names []string
+	for _, c := range timing.Clients {
+		names = append(names, c.Name)
+	}
+	return strings.Join(names, ", ")
+}
+
+func (t *timingCommand) run(_ context.Context, std cli.Streams, _ []string) (int, error) {
+	c, err := t.consumer()
+	if err != nil {
+		return cli.ExitError, err
+	}
+	problems := c.Check()
+	if err := t.write(std.Out, c, problems); err != nil {
+		return cli.ExitError, err
+	}
+	if len(problems) > 0 {
+		return cli.ExitWrong, nil
+	}
+	return cli.ExitRight, nil
+}
+
+// consumer returns the consumer that the flags describe.
+func (t *timingCommand) consumer() (*timing.Consumer, error) {
+	c := timing.New(timing.ByName(t.client))
+	switch {
+	case c.Client.Name == "":
+		return nil, fmt.Errorf("--client is %q, but must be one of %s", t.client, clientNames())
+	case t.work < 0 || t.record < 0:
+		return nil, errors.New("--work and --record must not be negative")
+	case t.work > 0 && t.record > 0:
+		return nil, errors.New("use --work or --record, not both")
+	}
+	c.Static, c.Work = t.instance != "", t.work
+	for _, s := range timingFlags {
+		if value, _ := t.flags.GetInt64(s.name); t.flags.Changed(s.name) {
+			if err := c.Set(s.name, value); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if t.record > 0 {
+		return c, c.SetRecordTime(t.record)
+	}
+	return c, nil
+}
+
+func (t *timingCommand) write(w io.Writer, c *timing.Consumer, problems []report.Mistake) error {
+	var out strings.Builder
+	fmt.Fprintf(&out, "Settings of %s and its broker:\n", c.Client.Name)
+	for _, s := range c.Settings {
+		source := "default"
+		if t.flags.Changed(s.Name) {
+			source = "set"
+		}
+		fmt.Fprintf(&out, "  %-29s %10d  %s\n", s.Name, s.Value, strings.TrimSpace(fmt.Sprintf("%-8s %s", source, s.ClientName)))
+	}
+	if c.Work > 0 {
+		fmt.Fprintf(&out, "  %-29s %10s\n", "work between two polls", timing.FormatDuration(c.Work))
+	}
+	fmt.Fprintf(&out, "\nWhat this means:\n  %s\n\n", strings.Join(c.Follows(), "\n  "))
+	if len(problems) == 0 {
+		fmt.Fprintln(&out, "No problems found.")
+	} else {
+		fmt.Fprintf(&out, "%s:\n\n", text.Count(len(problems), "problem"))
+	}
+	for _, p := range problems {
+		if err := report.WriteMistake(&out, p, cli.StyleFor(w)); err != nil {
+			return err
+		}
+	}
+	_, err := io.WriteString(w, out.String())
+	return err
+}

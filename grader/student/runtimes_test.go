@@ -1,9 +1,0 @@
-//go:build foreign && unix
-
-package student
-
-import "testing"
-
-func TestPython(t *testing.T) { checkRightProgram(t, "../grading/testdata/submissions/python-right") }
-
-func TestJavaScript(t *testing.T) { checkRightProgram(t, "../grading/testdata/submissions/js-right") }
