@@ -4,4 +4,4 @@ package main
 
 import "muster/grader/internal/command"
 
-func main() { command.Program().Main() }
+func main() { command.Main() }

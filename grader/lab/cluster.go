@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 	"muster/grader/lab/internal/live"
 )
 
@@ -47,35 +47,35 @@ func (o *clusterCommand) addFlags(f *pflag.FlagSet) {
 	f.IntVar(&o.delay, "group.initial.rebalance.delay.ms", 3000, "how long a new group waits for more members")
 }
 
-func (o *clusterCommand) run(ctx context.Context, std cli.Streams, _ []string) (code int, err error) {
+func (o *clusterCommand) run(ctx context.Context, std cli.Streams, _ []string) (err error) {
 	if o.partitions < 1 || o.partitions > 1000 || o.every <= 0 || o.delay < 0 {
-		return cli.ExitError, errors.New("--partitions must be from 1 to 1000, --every more than 0, and the delay not negative")
+		return errors.New("--partitions must be from 1 to 1000, --every more than 0, and the delay not negative")
 	}
 	newGroup := time.Duration(o.delay) * time.Millisecond
 	c, err := openCluster(ctx, o.brokers, o.port, live.Timeouts{NewGroup: newGroup, Heartbeat: 3 * time.Second, Session: 45 * time.Second})
 	if err != nil && len(o.brokers) == 0 {
-		return cli.ExitError, fmt.Errorf("%w (choose another port with --port, if a program uses %d)", err, o.port)
+		return fmt.Errorf("%w (choose another port with --port, if a program uses %d)", err, o.port)
 	} else if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
 	if err := c.CreateTopic(ctx, o.topic, o.partitions); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	join := "make member ID=1"
 	if address := strings.Join(c.Brokers, ","); address != defaultBroker {
 		join += " ARGS='--brokers " + address + "'"
 	}
-	report.WriteText(std.Out, fmt.Sprintf("A Kafka cluster runs at %s. Its topic %s has %d partitions, and each of them gets a record every %v.",
+	text.WriteParagraphs(std.Out, fmt.Sprintf("A Kafka cluster runs at %s. Its topic %s has %d partitions, and each of them gets a record every %v.",
 		strings.Join(c.Brokers, ", "), o.topic, o.partitions, o.every), "", "Start members of a group in other terminals, with ID=1, ID=2 and so on:")
 	fmt.Fprintln(std.Out, "\n  "+join+"\n\nmake describe shows the group. Ctrl+C ends the cluster.")
 	for tick := time.NewTicker(o.every); ; {
 		select {
 		case <-ctx.Done():
-			return cli.ExitRight, nil
+			return nil
 		case <-tick.C:
 			if err := c.Produce(ctx, map[string][]int32{o.topic: live.Partitions(o.partitions)}); err != nil && ctx.Err() == nil {
-				return cli.ExitError, err
+				return err
 			}
 		}
 	}
@@ -91,19 +91,19 @@ func openCluster(ctx context.Context, brokers []string, port int, t live.Timeout
 }
 
 // describe shows the state of a group and who owns what, like Kafka's own tool.
-func (g *groupFlags) describe(ctx context.Context, std cli.Streams, _ []string) (int, error) {
+func (g *groupFlags) describe(ctx context.Context, std cli.Streams, _ []string) error {
 	c, err := live.Connect(ctx, g.brokers)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	defer c.Close()
 	state, partitions, err := c.Describe(ctx, g.group)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
-	if err := report.WriteTable(std.Out, state); err != nil {
-		return cli.ExitError, err
+	if err := text.WriteTable(std.Out, state); err != nil {
+		return err
 	}
 	fmt.Fprintln(std.Out)
-	return cli.ExitRight, report.WriteTable(std.Out, partitions)
+	return text.WriteTable(std.Out, partitions)
 }

@@ -22,16 +22,16 @@ func (c *coordinatorCommand) addFlags(f *pflag.FlagSet) {
 	f.Int32Var(&c.partitions, "partitions", 50, "how many partitions __consumer_offsets has (offsets.topic.num.partitions)")
 }
 
-func (c *coordinatorCommand) run(_ context.Context, std cli.Streams, groups []string) (int, error) {
+func (c *coordinatorCommand) run(_ context.Context, std cli.Streams, groups []string) error {
 	if c.partitions < 1 {
-		return cli.ExitError, fmt.Errorf("--partitions is %d, but must be at least 1", c.partitions)
+		return fmt.Errorf("--partitions is %d, but must be at least 1", c.partitions)
 	}
 	for _, group := range groups {
 		if group == "" || !utf8.ValidString(group) {
-			return cli.ExitError, fmt.Errorf("%q cannot be a group.id: it must be text, and not empty", group)
+			return fmt.Errorf("%q cannot be a group.id: it must be text, and not empty", group)
 		}
 	}
-	return cli.ExitRight, writePartitions(std.Out, groups, c.partitions)
+	return writePartitions(std.Out, groups, c.partitions)
 }
 
 // writePartitions writes the partitions of several groups or, for a single one,

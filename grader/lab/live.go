@@ -15,8 +15,8 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/report"
 	"muster/grader/internal/student"
+	"muster/grader/internal/text"
 	"muster/grader/lab/internal/live"
 )
 
@@ -31,21 +31,21 @@ type liveCommand struct {
 	output   live.Output
 }
 
-func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) (int, error) {
+func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	l.output.Out, l.output.Style = std.Out, cli.StyleFor(std.Out)
 	assignor, err := chooseAssignor(l.protocol, l.assignor)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	if len(args) == 0 && assignor == live.Range {
-		return cli.ExitError, errors.New("name one submission folder")
+		return errors.New("name one submission folder")
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, l.limit, fmt.Errorf("the --limit of %v is over", l.limit))
 	defer cancel()
 	if l.journal != "" {
 		file, err := os.Create(l.journal)
 		if err != nil {
-			return cli.ExitError, err
+			return err
 		}
 		defer file.Close()
 		l.output.Journal = file
@@ -57,9 +57,9 @@ func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) (
 	if assignor == live.Range {
 		program, limits, err := buildProgram(ctx, std, args[0])
 		if broken := new(student.Broken); ctx.Err() == nil && errors.As(err, &broken) {
-			return cli.ExitWrong, report.WriteText(std.Out, "Your program cannot be built, so it cannot lead a group. Run make grade: it shows the error.")
+			return cmp.Or(text.WriteParagraphs(std.Out, "Your program cannot be built, so it cannot lead a group. Run make grade: it shows the error."), cli.ErrWrong)
 		} else if err != nil {
-			return cli.ExitError, cmp.Or(context.Cause(ctx), err)
+			return cmp.Or(context.Cause(ctx), err)
 		}
 		defer program.Close()
 		leader := program.Leader(limits)
@@ -68,16 +68,16 @@ func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) (
 	}
 	c, err := openCluster(ctx, l.brokers, 0, live.Quick)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	right, err := live.Run(ctx, c, assignor, lead, l.output)
 	if err = errors.Join(err, c.Close()); err != nil {
-		return cli.ExitError, cmp.Or(context.Cause(ctx), err)
+		return cmp.Or(context.Cause(ctx), err)
 	}
 	if !right {
-		return cli.ExitWrong, report.WriteText(std.Out, "", "Next: run make grade. It says what is wrong in your program.")
+		return cmp.Or(text.WriteParagraphs(std.Out, "", "Next: run make grade. It says what is wrong in your program."), cli.ErrWrong)
 	}
-	return cli.ExitRight, nil
+	return nil
 }
 
 func (l *liveCommand) addFlags(f *pflag.FlagSet) {

@@ -5,6 +5,7 @@ package main
 
 import (
 	"muster/grader/internal/cli"
+	"muster/grader/internal/student/sandbox"
 )
 
 func program() cli.Program {
@@ -46,4 +47,7 @@ func program() cli.Program {
 		}}
 }
 
-func main() { program().Main() }
+func main() {
+	sandbox.Main()
+	program().Main()
+}

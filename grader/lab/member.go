@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 	"muster/grader/lab/internal/live"
 )
 
@@ -26,21 +26,21 @@ type memberCommand struct {
 	config             live.ConsumerConfig
 }
 
-func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string) (_ int, err error) {
+func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string) (err error) {
 	if m.config.Assignor, err = chooseAssignor(m.protocol, m.config.Assignor); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	if m.config.Assignor == live.Consumer && (m.flags.Changed("session.timeout.ms") || m.flags.Changed("heartbeat.interval.ms")) {
-		return cli.ExitError, errors.New("with --protocol consumer, the brokers set the session timeout and the heartbeat interval")
+		return errors.New("with --protocol consumer, the brokers set the session timeout and the heartbeat interval")
 	}
 	m.config.Program = &live.Program{}
 	if m.program != "" {
 		if m.config.Assignor != live.Range && m.config.Assignor != live.RoundRobin {
-			return cli.ExitError, errors.New("--program needs --assignor range or roundrobin, for which there is only one right answer")
+			return errors.New("--program needs --assignor range or roundrobin, for which there is only one right answer")
 		}
 		program, limits, err := buildProgram(ctx, std, m.program)
 		if err != nil {
-			return cli.ExitError, err
+			return err
 		}
 		defer program.Close()
 		leader := program.Leader(limits)
@@ -49,23 +49,23 @@ func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string)
 	}
 	c, err := live.Connect(ctx, m.brokers)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	defer c.Close()
 	p := &memberPrinter{out: std.Out, program: m.program != "", changes: []live.Event{{Kind: live.Add, Member: args[0]}}, read: map[string][]int32{}}
 	m.config.Name, m.config.ClientID, m.config.Group, m.config.OnEvent = args[0], "member-"+args[0], m.group, p.print
 	m.config.SessionTimeout, m.config.Heartbeat = time.Duration(m.session)*time.Millisecond, time.Duration(m.heartbeat)*time.Millisecond
-	report.WriteText(std.Out, fmt.Sprintf("Member %s joins the group %s. Ctrl+C lets it leave; kill -9 %d ends it without a word.", args[0], m.group, os.Getpid()))
+	text.WriteParagraphs(std.Out, fmt.Sprintf("Member %s joins the group %s. Ctrl+C lets it leave; kill -9 %d ends it without a word.", args[0], m.group, os.Getpid()))
 	member, err := c.Join(m.config)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	<-ctx.Done()
 	member.Leave()
 	if m.config.InstanceID != "" {
-		report.WriteText(std.Out, "A static member does not say that it leaves. The others get its partitions when its session timeout is over.")
+		text.WriteParagraphs(std.Out, "A static member does not say that it leaves. The others get its partitions when its session timeout is over.")
 	}
-	return cli.ExitRight, nil
+	return nil
 }
 
 func (m *memberCommand) addFlags(f *pflag.FlagSet) {
@@ -132,5 +132,5 @@ func (p *memberPrinter) printRead() {
 }
 
 func (p *memberPrinter) line(says string) {
-	report.WriteLine(p.out, time.Now().Format("15:04:05.000 ")+says)
+	text.WriteLine(p.out, time.Now().Format("15:04:05.000 ")+says)
 }

@@ -26,13 +26,13 @@ type pageCommand struct {
 	limits  student.Limits   // of the program
 }
 
-func (p *pageCommand) run(ctx context.Context, std cli.Streams, args []string) (int, error) {
+func (p *pageCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	settings := live.Action{Assignor: live.Range, SessionTimeoutMS: 8000}
 	if len(args) == 1 {
 		var err error
 		p.program, p.limits, err = buildProgram(ctx, std, args[0])
 		if broken := new(student.Broken); err != nil && !errors.As(err, &broken) {
-			return cli.ExitError, err
+			return err
 		}
 		if p.program != nil {
 			defer p.program.Close()
@@ -49,10 +49,10 @@ func (p *pageCommand) run(ctx context.Context, std cli.Streams, args []string) (
 	}
 	url, err := s.Listen(ctx, p.port, settings)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	fmt.Fprintf(std.Out, "Open %s in your browser. Ctrl+C ends the lab.\n", url)
-	return cli.ExitRight, s.Serve(ctx)
+	return s.Serve(ctx)
 }
 
 func (p *pageCommand) addFlags(f *pflag.FlagSet) {

@@ -54,19 +54,19 @@ func clientNames() string {
 	return strings.Join(names, ", ")
 }
 
-func (t *timingCommand) run(_ context.Context, std cli.Streams, _ []string) (int, error) {
+func (t *timingCommand) run(_ context.Context, std cli.Streams, _ []string) error {
 	c, err := t.consumer()
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	problems := c.Check()
 	if err := t.write(std.Out, c, problems); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	if len(problems) > 0 {
-		return cli.ExitWrong, nil
+		return cli.ErrWrong
 	}
-	return cli.ExitRight, nil
+	return nil
 }
 
 // consumer returns the consumer that the flags describe.
@@ -114,7 +114,7 @@ func (t *timingCommand) write(w io.Writer, c *timing.Consumer, problems []report
 		fmt.Fprintf(&out, "%s:\n\n", text.Count(len(problems), "problem"))
 	}
 	for _, p := range problems {
-		if err := report.WriteMistake(&out, p, cli.StyleFor(w)); err != nil {
+		if err := report.WriteMistake(&out, p, report.Style{Style: cli.StyleFor(w)}); err != nil {
 			return err
 		}
 	}

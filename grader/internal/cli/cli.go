@@ -1,6 +1,5 @@
-// Package cli has what the programs of this repository share: a table of
-// commands with their flags, the settings of those that run submissions, and
-// what they show on a terminal.
+// Package cli has what the grader and the lab share: a table of commands with their
+// flags, exit codes, and progress on a terminal.
 package cli
 
 import (
@@ -18,8 +17,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"muster/grader/internal/course/scenario"
-	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/text"
 )
 
 // Exit codes. A script can tell the student's mistakes from everything else.
@@ -29,114 +27,132 @@ const (
 	ExitError = 2 // the program or the instructor's files are at fault
 )
 
+// ErrWrong is what a command returns after it has shown that a submission is wrong.
+// It leads to ExitWrong, and is not printed. Any other error leads to ExitError.
+var ErrWrong = errors.New("the submission is wrong")
+
 // Program is a program with commands.
 type Program struct {
-	Name, About string
-	Commands    []Command
+	Name     string
+	About    string // the rest of a sentence that begins with Name
+	Commands []Command
 }
 
 // Command is one thing that a program can do.
 type Command struct {
 	Name     string
-	Args     string // what it needs: "DIR", "DIR..." for one or more; in brackets if it can do without
+	Args     string // what it needs: "DIR", "DIR..." for one or more; in brackets if optional
 	About    string
 	Examples []string
 	Flags    func(*pflag.FlagSet) // adds the command's flags; nil if it has none
-	Run      func(ctx context.Context, std Streams, args []string) (exitCode int, err error)
+	Run      func(ctx context.Context, std Streams, args []string) error
 }
 
 // Streams are where a command writes.
 type Streams struct{ Out, Err io.Writer }
 
-// Main runs the command that the command line names, and exits. Commands end
-// early if somebody presses Ctrl+C.
+// gcPercent saves a tenth of the processor time, and takes 30 MB more than the default.
+const gcPercent = 400
+
+// Main runs the command that the command line names, and exits. Commands end early if
+// somebody presses Ctrl+C.
 func (p Program) Main() {
-	sandbox.Main()
-	debug.SetGCPercent(400) // saves a tenth of the processor time, and takes 30 MB more
+	debug.SetGCPercent(gcPercent)
+
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	defer stop()
-	os.Exit(p.Run(ctx, Streams{os.Stdout, os.Stderr}, os.Args[1:]))
+	code := p.Run(ctx, Streams{Out: os.Stdout, Err: os.Stderr}, os.Args[1:])
+	stop()
+	os.Exit(code)
 }
 
 // Run runs one command and returns its exit code.
 func (p Program) Run(ctx context.Context, std Streams, args []string) (exitCode int) {
-	if err := Try(func() error { exitCode = p.run(ctx, std, args); return nil }); err != nil {
-		fmt.Fprintf(std.Err, "%s: %v\n", p.Name, err)
-		return ExitError
+	if len(args) == 0 {
+		args = []string{"help"}
 	}
-	return exitCode
-}
 
-func (p Program) run(ctx context.Context, std Streams, args []string) int {
-	if len(args) == 0 || args[0] == "help" || args[0] == "--help" || args[0] == "-h" {
-		p.printUsage(std.Out)
+	err := Try(func() error { return p.run(ctx, std, args[0], args[1:]) })
+	switch {
+	case err == nil, errors.Is(err, pflag.ErrHelp):
 		return ExitRight
+	case errors.Is(err, ErrWrong):
+		return ExitWrong
 	}
-	if args[0] == "version" || args[0] == "--version" {
-		version := "(unknown)"
-		if info, ok := debug.ReadBuildInfo(); ok {
-			version = info.Main.Version // with the commit, if the go command knew it
-		}
-		fmt.Fprintf(std.Out, "%s %s %s %s/%s\n", p.Name, version, runtime.Version(), runtime.GOOS, runtime.GOARCH)
-		return ExitRight
-	}
-	i := slices.IndexFunc(p.Commands, func(c Command) bool { return c.Name == args[0] })
-	if i < 0 {
-		fmt.Fprintf(std.Err, "%s: there is no command %q; %s help lists them\n", p.Name, args[0], p.Name)
-		return ExitError
-	}
-	code, err := p.runCommand(ctx, std, p.Commands[i], args[1:])
-	switch broken := new(scenario.FaultyFiles); {
-	case err == nil:
-		return code
-	case errors.Is(err, pflag.ErrHelp):
-		return ExitRight
-	case errors.As(err, &broken):
-		fmt.Fprintln(std.Err, err)
-	default:
-		fmt.Fprintf(std.Err, "%s %s: %v\n", p.Name, args[0], err)
-	}
+	fmt.Fprintf(std.Err, "%s %s: %v\n", p.Name, args[0], err)
 	return ExitError
 }
 
-// Try calls f. A panic in it becomes an error, so that the caller can go on.
+func (p Program) run(ctx context.Context, std Streams, name string, args []string) error {
+	switch name {
+	case "help", "--help", "-h":
+		return p.printUsage(std.Out)
+	case "version", "--version":
+		return p.printVersion(std.Out)
+	}
+
+	i := slices.IndexFunc(p.Commands, func(c Command) bool { return c.Name == name })
+	if i < 0 {
+		return fmt.Errorf("there is no command %q; %s help lists them", name, p.Name)
+	}
+	return p.runCommand(ctx, std, p.Commands[i], args)
+}
+
+// Try calls f. A panic in it becomes an error with the stack trace, so that the caller
+// can go on.
 func Try(f func() error) (err error) {
 	defer func() {
 		if reason := recover(); reason != nil {
-			err = fmt.Errorf("this is a bug in the grader, please report it: %v", reason)
+			err = fmt.Errorf("this is a bug in the grader, please report it: %v\n\n%s", reason, debug.Stack())
 		}
 	}()
 	return f()
 }
 
-func (p Program) printUsage(w io.Writer) {
-	fmt.Fprintf(w, "%s %s\n\n", p.Name, p.About)
-	for _, c := range p.Commands {
-		fmt.Fprintf(w, "  %s %-20s %s\n", p.Name, c.Name+" "+c.Args, c.About)
+func (p Program) printVersion(w io.Writer) error {
+	version := "(unknown)"
+	if info, ok := debug.ReadBuildInfo(); ok {
+		version = info.Main.Version // with the commit, if the go command knew it
 	}
-	fmt.Fprintf(w, "\n%s COMMAND --help shows the flags of a command, %s --version the version.\n"+
-		"Exit codes: 0 all is well, 1 the submission is wrong or does not build, 2 there is\n"+
-		"another problem, which the last lines explain.\n", p.Name, p.Name)
+	_, err := fmt.Fprintln(w, p.Name, version, runtime.Version(), runtime.GOOS+"/"+runtime.GOARCH)
+	return err
+}
+
+func (p Program) printUsage(w io.Writer) error {
+	s := &text.Screen{}
+	s.Wrap("", p.Name+" "+p.About)
+	s.Gap()
+	for _, c := range p.Commands {
+		s.Wrap(fmt.Sprintf("  %s %-20s ", p.Name, c.Name+" "+c.Args), c.About)
+	}
+
+	s.Gap()
+	s.Wrap("", "Exit codes: 0 all is well, 1 the submission is wrong or does not build, "+
+		"2 there is another problem, which the last lines explain.")
+	s.Wrap("", p.Name+" COMMAND --help shows the flags of a command, "+p.Name+" --version the version.")
+	return s.Print(w)
 }
 
 // runCommand parses the flags of a command and runs it. With --help it prints what the
 // command does, and returns pflag.ErrHelp.
-func (p Program) runCommand(ctx context.Context, std Streams, c Command, args []string) (exitCode int, err error) {
+func (p Program) runCommand(ctx context.Context, std Streams, c Command, args []string) error {
 	f := pflag.NewFlagSet(c.Name, pflag.ContinueOnError)
 	f.SetOutput(std.Err)
 	if c.Flags != nil {
 		c.Flags(f)
 	}
 	f.Usage = func() {
-		fmt.Fprintf(std.Out, "%s %s %s: %s\n\n%s\nExamples:\n  %s\n", p.Name, c.Name, c.Args, c.About, f.FlagUsages(), strings.Join(c.Examples, "\n  "))
+		text.WriteParagraphs(std.Out, strings.TrimSpace(p.Name+" "+c.Name+" "+c.Args)+": "+c.About, "")
+		fmt.Fprintln(std.Out, f.FlagUsagesWrapped(text.Columns))
+		fmt.Fprintf(std.Out, "Examples:\n  %s\n", strings.Join(c.Examples, "\n  "))
 	}
 	if err := f.Parse(args); err != nil {
-		return ExitError, err
+		return err
 	}
+
 	isMissing := f.NArg() == 0 && c.Args != "" && c.Args[0] != '['
 	isTooMany := f.NArg() > 1 && !strings.Contains(c.Args, "...") || f.NArg() > 0 && c.Args == ""
 	if isMissing || isTooMany {
-		return ExitError, fmt.Errorf("run it as: %s", strings.TrimSpace(p.Name+" "+c.Name+" [flags] "+c.Args))
+		return fmt.Errorf("run it as: %s", strings.TrimSpace(p.Name+" "+c.Name+" [flags] "+c.Args))
 	}
 	return c.Run(ctx, std, f.Args())
 }

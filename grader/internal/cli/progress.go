@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/term"
+	"muster/grader/internal/text"
 
-	"muster/grader/internal/report"
+	"golang.org/x/term"
 )
 
 // clearLine moves to the beginning of a terminal's line and erases it.
@@ -92,10 +92,10 @@ func isTerminal(w io.Writer) bool {
 
 // StyleFor returns how to print a report to w: with colours only on a terminal,
 // and not if the environment says otherwise.
-func StyleFor(w io.Writer) report.Style {
+func StyleFor(w io.Writer) text.Style {
 	if !isTerminal(w) {
-		return report.Style{}
+		return text.Style{}
 	}
 	columns, _, _ := term.GetSize(int(w.(*os.File).Fd())) // 0 if it is not known
-	return report.Style{Colour: os.Getenv("NO_COLOR") == "" && CanErase(w), Width: columns}
+	return text.Style{Colour: os.Getenv("NO_COLOR") == "" && CanErase(w), Width: columns}
 }

@@ -4,9 +4,9 @@ import (
 	"os"
 	"testing"
 
-	"golang.org/x/sys/unix"
+	"muster/grader/internal/text"
 
-	"muster/grader/internal/report"
+	"golang.org/x/sys/unix"
 )
 
 func TestStyleFor(t *testing.T) {
@@ -18,13 +18,13 @@ func TestStyleFor(t *testing.T) {
 	for _, c := range []struct {
 		term, noColor string
 		columns       uint16
-		want          report.Style
+		want          text.Style
 		progress      bool
 	}{
-		{"xterm", "", 60, report.Style{Colour: true, Width: 60}, true},
-		{"xterm", "1", 60, report.Style{Width: 60}, true},
-		{"dumb", "", 60, report.Style{Width: 60}, false},
-		{"xterm", "", 0, report.Style{Colour: true}, true}, // unknown
+		{"xterm", "", 60, text.Style{Colour: true, Width: 60}, true},
+		{"xterm", "1", 60, text.Style{Width: 60}, true},
+		{"dumb", "", 60, text.Style{Width: 60}, false},
+		{"xterm", "", 0, text.Style{Colour: true}, true}, // unknown
 	} {
 		t.Setenv("TERM", c.term)
 		t.Setenv("NO_COLOR", c.noColor)

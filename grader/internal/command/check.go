@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -29,31 +30,31 @@ func (c *checkCommand) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&c.jsonFile, "json", "", "write which scenario catches which mistake to this file")
 }
 
-func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) (int, error) {
+func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	course, err := c.prepare()
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	coverage := grading.Cover(course.Suite)
 	printCoverage(std.Out, coverage)
 	sound := len(coverage.Untrue) == 0
 	if c.jsonFile != "" {
 		if err := report.Save(c.jsonFile, text.WriteJSON, coverage); err != nil {
-			return cli.ExitError, err
+			return err
 		}
 	}
 	for _, dir := range []string{"solution", "starter"} {
 		r, err := grading.Grade(ctx, dir, course, c.Settings)
 		if err != nil {
-			return cli.ExitError, err
+			return err
 		}
 		sound = printProgram(std.Out, r, dir == "solution") && sound
 	}
 	if !sound {
-		return cli.ExitError, nil
+		return errors.New("the course is not sound")
 	}
 	fmt.Fprintf(std.Out, "The course is sound: %d scenarios and %d messages of real clients.\n", len(course.Suite.Scenarios), len(course.Fixtures))
-	return cli.ExitRight, nil
+	return nil
 }
 
 // printCoverage prints a line for each mistake, and then what needs attention.

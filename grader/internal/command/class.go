@@ -17,6 +17,7 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
+	"muster/grader/internal/text"
 )
 
 // classCommand grades every submission in a folder and sums up the results.
@@ -50,17 +51,17 @@ func addGradebookFlags(f *pflag.FlagSet, g *class.Gradebook) {
 
 // run grades a class. A wrong submission is a result like any other; the exit code
 // only says whether all could be graded.
-func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) (int, error) {
+func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	all, err := class.Find(args[0], c.out)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	if err := c.gradebook.Check(); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	batch, err := c.newBatch(c.shard.Of(all))
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	progress := cli.NewProgress(std.Err)
 	progress.Start("grading the first submissions")
@@ -68,14 +69,14 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	err = batch.Grade(ctx)
 	progress.Done()
 	if ctx.Err() != nil {
-		return cli.ExitError, errors.New("stopped; run the same command again to grade the other submissions")
+		return errors.New("stopped; run the same command again to grade the other submissions")
 	}
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	summary, err := batch.Store.Summarize(all) // other parts may have their results in the same folder
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	return finishClass(std, summary, c.out, c.gradebook)
 }
@@ -133,21 +134,21 @@ func (c *classCommand) describe(self string, args []string) (string, error) {
 
 // finishClass prints the summary of a class whose results are in dir, fills in the
 // gradebook if there is one, and returns the exit code.
-func finishClass(std cli.Streams, summary *report.Class, dir string, gradebook class.Gradebook) (int, error) {
+func finishClass(std cli.Streams, summary *report.Class, dir string, gradebook class.Gradebook) error {
 	if err := report.WriteClassTerminal(std.Out, summary, dir); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	if gradebook.File != "" {
 		said, err := gradebook.Fill(summary)
 		if err != nil {
-			return cli.ExitError, err
+			return err
 		}
 		for _, sentence := range said {
-			report.WriteLine(std.Out, sentence)
+			text.WriteLine(std.Out, sentence)
 		}
 	}
 	if slices.ContainsFunc(summary.Submissions, func(e report.ClassEntry) bool { return e.Verdict == report.NotGraded }) {
-		return cli.ExitError, nil
+		return errors.New("some submissions were not graded")
 	}
-	return cli.ExitRight, nil
+	return nil
 }

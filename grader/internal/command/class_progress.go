@@ -9,6 +9,7 @@ import (
 	"muster/grader/internal/class"
 	"muster/grader/internal/cli"
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 // showResults returns a function that shows one result after the other: in the line of
@@ -24,7 +25,7 @@ func showResults(w io.Writer, progress *cli.Progress, total int) func(class.Resu
 			graded++
 		}
 		if !progress.IsVisible() {
-			report.WriteLine(w, fmt.Sprintf("%d/%d %s: %s. %s%s", len(done.Submissions), total, r.Name, r.Report.Verdict, r.Report.Next, unchanged))
+			text.WriteLine(w, fmt.Sprintf("%d/%d %s: %s. %s%s", len(done.Submissions), total, r.Name, r.Report.Verdict, r.Report.Next, unchanged))
 			return
 		}
 		summary := strings.TrimSuffix(done.Count(), ".")

@@ -2,7 +2,16 @@
 // what it prints.
 package command
 
-import "muster/grader/internal/cli"
+import (
+	"muster/grader/internal/cli"
+	"muster/grader/internal/student/sandbox"
+)
+
+// Main runs the grader and exits.
+func Main() {
+	sandbox.Main()
+	Program().Main()
+}
 
 // Program returns the grader with all its commands.
 func Program() cli.Program {

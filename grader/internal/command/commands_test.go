@@ -19,7 +19,7 @@ import (
 // its own program for each submission.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") {
-		Program().Main()
+		Main()
 	}
 	gradertest.Main(m, nil)
 }

@@ -13,13 +13,13 @@ import (
 )
 
 // runGolden describes new fixtures.
-func runGolden(_ context.Context, std cli.Streams, files []string) (int, error) {
+func runGolden(_ context.Context, std cli.Streams, files []string) error {
 	for _, name := range files {
 		if err := describeFixture(std, name); err != nil {
-			return cli.ExitError, fmt.Errorf("%s: %w", name, err)
+			return fmt.Errorf("%s: %w", name, err)
 		}
 	}
-	return cli.ExitRight, nil
+	return nil
 }
 
 // describeFixture writes what the message in a .bin file says to the .json

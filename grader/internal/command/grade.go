@@ -25,25 +25,25 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&g.Only.Tags, "tag", "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
 }
 
-func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) (int, error) {
+func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	ctx = class.StopWithClass(ctx)
 	course, err := g.prepare()
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	progress := cli.NewProgress(std.Err)
 	g.Progress = progress.Start
 	r, err := grading.Grade(ctx, args[0], course, g.Settings)
 	progress.Done()
 	if r == nil {
-		return cli.ExitError, err
+		return err
 	}
 	// The result is shown and saved even if something failed.
 	if err = errors.Join(err, g.write(std, r)); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	if r.Verdict == report.Pass {
-		return cli.ExitRight, nil
+		return nil
 	}
-	return cli.ExitWrong, nil
+	return cli.ErrWrong
 }

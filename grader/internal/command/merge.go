@@ -20,13 +20,13 @@ func (m *mergeCommand) addFlags(f *pflag.FlagSet) {
 	addGradebookFlags(f, &m.gradebook)
 }
 
-func (m *mergeCommand) run(_ context.Context, std cli.Streams, parts []string) (int, error) {
+func (m *mergeCommand) run(_ context.Context, std cli.Streams, parts []string) error {
 	if err := m.gradebook.Check(); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	summary, err := class.Store{Dir: m.out}.Merge(parts)
 	if err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	return finishClass(std, summary, m.out, m.gradebook)
 }

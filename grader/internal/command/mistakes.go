@@ -11,17 +11,17 @@ import (
 )
 
 // runMistakes lists the mistakes that have a name, or explains some of them.
-func runMistakes(_ context.Context, std cli.Streams, ids []string) (int, error) {
+func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 	if len(ids) == 0 {
 		for _, m := range mistake.Catalogue() {
 			fmt.Fprintf(std.Out, "%-31s %s\n", m.ID, m.Title)
 		}
-		return cli.ExitRight, nil
+		return nil
 	}
 	for _, id := range ids {
 		m, ok := mistake.ByID(id)
 		if !ok {
-			return cli.ExitError, fmt.Errorf("there is no mistake %q; grader mistakes lists them", id)
+			return fmt.Errorf("there is no mistake %q; grader mistakes lists them", id)
 		}
 		explained := grading.DescribeMistake(m)
 		if m.Part != mistake.Program {
@@ -30,9 +30,9 @@ func runMistakes(_ context.Context, std cli.Streams, ids []string) (int, error) 
 				explained.Case = &c
 			}
 		}
-		if err := report.WriteMistake(std.Out, explained, cli.StyleFor(std.Out)); err != nil {
-			return cli.ExitError, err
+		if err := report.WriteMistake(std.Out, explained, report.Style{Style: cli.StyleFor(std.Out)}); err != nil {
+			return err
 		}
 	}
-	return cli.ExitRight, nil
+	return nil
 }

@@ -93,7 +93,7 @@ func (o *outputs) show(w io.Writer, shown *report.Report) error {
 	if o.quiet {
 		return report.WriteQuiet(w, shown)
 	}
-	style := cli.StyleFor(w)
+	style := report.Style{Style: cli.StyleFor(w)}
 	style.Make, style.All = o.fromMake, o.all
 	return report.WriteTerminal(w, shown, style)
 }

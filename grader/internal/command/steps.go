@@ -9,9 +9,9 @@ import (
 )
 
 // runSteps prints an example of every step that a scenario can use.
-func runSteps(_ context.Context, std cli.Streams, _ []string) (int, error) {
+func runSteps(_ context.Context, std cli.Streams, _ []string) error {
 	for _, s := range scenario.Steps() {
 		fmt.Fprintf(std.Out, "%s\n\n", s.Example)
 	}
-	return cli.ExitRight, nil
+	return nil
 }

@@ -32,13 +32,13 @@ func (w *watchCommand) addFlags(f *pflag.FlagSet) {
 
 // run grades the newest files until ctx ends. If they change while they are
 // graded, that run is stopped and prints nothing.
-func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) (_ int, err error) {
+func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) (err error) {
 	w.std, w.dir = std, args[0]
 	if w.course, err = w.prepare(); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	if _, err := os.Stat(w.dir); err != nil {
-		return cli.ExitError, err
+		return err
 	}
 	for ctx.Err() == nil {
 		unchanged, stop := context.WithCancel(ctx)
@@ -56,7 +56,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 		}
 		<-unchanged.Done()
 	}
-	return cli.ExitRight, nil
+	return nil
 }
 
 const lookEvery = 300 * time.Millisecond
@@ -96,7 +96,7 @@ func listFiles(dir string) string {
 // then the report.
 func (w *watchCommand) print(r *report.Report, err error) {
 	const clear = "\x1b[H\x1b[2J\x1b[3J" // also the lines that were scrolled away
-	style := cli.StyleFor(w.std.Out)
+	style := report.Style{Style: cli.StyleFor(w.std.Out)}
 	style.Make = w.fromMake
 	if cli.CanErase(w.std.Out) {
 		fmt.Fprint(w.std.Out, clear)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
@@ -117,15 +118,15 @@ func (a *attempt) diagnose(ctx context.Context, strategy group.Op) (found mistak
 			err = fmt.Errorf("the search for mistakes failed, which is a bug in the grader; please report it: %v", reason)
 		}
 	}()
-	return mistake.Diagnose(ctx, program, a.evidence(strategy), o), nil
+	return mistake.Diagnose(ctx, program, a.cases(strategy), o), nil
 }
 
 // evidence returns what the answers about a strategy, or about the lesson if that is
 // "", show to the diagnosis. Bonus checks are left out: nobody has to pass them.
-func (a *attempt) evidence(strategy group.Op) []*mistake.Evidence {
+func (a *attempt) cases(strategy group.Op) evidence.Cases {
 	scenarios := a.course.Suite.Scenarios
 	checks := len(scenarios) + len(a.course.Fixtures)
-	var all []*mistake.Evidence
+	var all evidence.Cases
 	for i, q := range a.course.Questions() {
 		isAbout := q.Op == strategy || strategy == "" && !q.Op.IsStrategy()
 		if isAbout && (i >= len(scenarios) || !scenarios[i].Bonus()) {

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
@@ -18,7 +18,7 @@ import (
 )
 
 // NewCounterexample describes a question whose answer was wrong, for a report.
-func NewCounterexample(e *mistake.Evidence) report.Counterexample {
+func NewCounterexample(e *evidence.Case) report.Counterexample {
 	c := report.Counterexample{
 		Request:  string(student.Request(1, e.Question)),
 		Expected: describeAnswer(e.Expected),
@@ -127,7 +127,7 @@ func drawMembers(q group.Question) (members []report.Member, marks map[string]st
 }
 
 // drawStrips returns each topic with the owners of its partitions.
-func drawStrips(e *mistake.Evidence, marks map[string]string) []report.Strip {
+func drawStrips(e *evidence.Case, marks map[string]string) []report.Strip {
 	partitions := map[string]int32{}
 	for _, owned := range e.Got.Assignment {
 		for topic := range owned {
@@ -155,7 +155,7 @@ func compareIDs(a, b group.Member) int { return strings.Compare(a.ID, b.ID) }
 
 // drawBytes returns a subscription field by field, and marks the first field
 // that the program read wrong.
-func drawBytes(e *mistake.Evidence) *report.Bytes {
+func drawBytes(e *evidence.Case) *report.Bytes {
 	raw := e.Question.Metadata
 	b := &report.Bytes{Hex: []string{}, Fields: append([]wire.Field{}, wire.Fields(raw)...), Expected: describeFields(e.Expected)}
 	if e.Again == nil {
@@ -170,7 +170,7 @@ func drawBytes(e *mistake.Evidence) *report.Bytes {
 
 // firstWrongField returns the offset of the first field that the program read
 // wrong, and what it read.
-func firstWrongField(e *mistake.Evidence, fields []wire.Field) (offset int, what string) {
+func firstWrongField(e *evidence.Case, fields []wire.Field) (offset int, what string) {
 	if _, err := wire.ReadHead(e.Question.Metadata); err != nil {
 		wrong := err.(*wire.Error)
 		return wrong.Offset, wrong.Field + ": " + wrong.Reason

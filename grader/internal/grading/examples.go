@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"muster/grader/internal/course/scenario"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
@@ -28,7 +29,7 @@ func ReadExamples(name string, content []byte) (scenario.Suite, []scenario.Fault
 	for _, s := range suite.Scenarios {
 		unspecified := func(m group.Member) bool { return !questions.Specified(m.Metadata) }
 		switch q := s.Question; {
-		case (&mistake.Evidence{Question: q}).IsLarge():
+		case (&evidence.Case{Question: q}).IsLarge():
 			faults = append(faults, scenario.Fault{File: name, Line: s.Line, Problem: "this example is too large", Advice: "use fewer members or partitions"})
 		case !questions.Specified(q.Metadata) || slices.ContainsFunc(q.Members, unspecified):
 			faults = append(faults, scenario.Fault{File: name, Line: s.Line, Problem: "the exercise does not say what is right for these bytes",

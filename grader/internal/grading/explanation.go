@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain/condition"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
@@ -25,8 +26,8 @@ type explanation struct {
 // what the program prints at a question beside its answer.
 func addExplanation(r *report.Report, d mistake.Diagnosis, printed func(group.Question) string) {
 	x := explanation{r, d, printed}
-	wrong := slices.DeleteFunc(slices.Clone(d.Evidence), func(e *mistake.Evidence) bool { return !e.Wrong() })
-	r.Counterexample = x.describe(mistake.SmallestOf(wrong))
+	wrong := slices.DeleteFunc(slices.Clone(d.Evidence), func(e *evidence.Case) bool { return !e.Wrong() })
+	r.Counterexample = x.describe(wrong.Smallest())
 	x.addMistakes()
 	x.addConditions()
 	if d.Unfinished && !d.Wrong {
@@ -36,7 +37,7 @@ func addExplanation(r *report.Report, d mistake.Diagnosis, printed func(group.Qu
 }
 
 // describe returns a case for the report, or nil if there is none.
-func (x explanation) describe(e *mistake.Evidence) *report.Counterexample {
+func (x explanation) describe(e *evidence.Case) *report.Counterexample {
 	if e == nil {
 		return nil
 	}
@@ -49,7 +50,7 @@ func (x explanation) describe(e *mistake.Evidence) *report.Counterexample {
 func (x explanation) addMistakes() {
 	for _, f := range x.Findings {
 		m := DescribeMistake(f.Mistake)
-		e := mistake.TellingCase(f.Cases)
+		e := f.Cases.Clearest()
 		m.Level, m.Case = levelOf(f.Op), x.describe(e)
 		isAboutRule := (f.ID == mistake.Crash || f.ID == mistake.NoAnswer) && x.isRightSometimes(f.Op)
 		if i := slices.IndexFunc(x.Levels, func(l report.Level) bool { return l.ID == m.Level && l.Lesson != "" }); isAboutRule && i >= 0 {
@@ -106,7 +107,7 @@ func (x explanation) addConditions() {
 		if len(wrong) > 0 && len(found) == 0 && len(x.Mistakes) == 0 {
 			unknown, _ := mistake.ByID(mistake.Unknown)
 			m := DescribeMistake(unknown)
-			m.Level, m.Case = levelOf(op), x.describe(mistake.SmallestOf(wrong))
+			m.Level, m.Case = levelOf(op), x.describe(wrong.Smallest())
 			x.Mistakes = append(x.Mistakes, m)
 		}
 	}
@@ -114,7 +115,7 @@ func (x explanation) addConditions() {
 
 // unexplained returns the wrong answers to an op that no known mistake explains,
 // and what describes them.
-func (x explanation) unexplained(op group.Op) (found []condition.Condition, wrong []*mistake.Evidence) {
+func (x explanation) unexplained(op group.Op) (found []condition.Condition, wrong evidence.Cases) {
 	for _, e := range x.Unexplained {
 		if e.Question.Op == op && !e.IsLarge() {
 			wrong = append(wrong, e)
@@ -124,17 +125,17 @@ func (x explanation) unexplained(op group.Op) (found []condition.Condition, wron
 }
 
 // rest returns all evidence on an op but some of it, and but large questions.
-func (x explanation) rest(op group.Op, some []*mistake.Evidence) []*mistake.Evidence {
-	isTaken := map[*mistake.Evidence]bool{}
+func (x explanation) rest(op group.Op, some evidence.Cases) evidence.Cases {
+	isTaken := map[*evidence.Case]bool{}
 	for _, e := range some {
 		isTaken[e] = true
 	}
-	return slices.DeleteFunc(slices.Clone(x.Evidence), func(e *mistake.Evidence) bool {
+	return slices.DeleteFunc(slices.Clone(x.Evidence), func(e *evidence.Case) bool {
 		return e.Question.Op != op || isTaken[e] || e.IsLarge()
 	})
 }
 
 // isRightSometimes reports whether the program knows how to answer an op.
 func (x explanation) isRightSometimes(op group.Op) bool {
-	return slices.ContainsFunc(x.Evidence, func(e *mistake.Evidence) bool { return e.Question.Op == op && !e.Wrong() })
+	return slices.ContainsFunc(x.Evidence, func(e *evidence.Case) bool { return e.Question.Op == op && !e.Wrong() })
 }

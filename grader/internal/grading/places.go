@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
@@ -23,25 +24,25 @@ func (s Settings) findPlace(ctx context.Context, dir string, d mistake.Diagnosis
 	s.report("looking for the line in " + dir)
 	ctx, cancel := context.WithTimeout(ctx, longest)
 	defer cancel()
-	isOther := func(e *mistake.Evidence) bool { return e.Question.Op != op || e.IsLarge() }
-	evidence := slices.DeleteFunc(slices.Clone(d.Evidence), isOther)
-	p, err := line.Find(ctx, dir, s.Limits, evidence)
+	isOther := func(e *evidence.Case) bool { return e.Question.Op != op || e.IsLarge() }
+	cases := slices.DeleteFunc(slices.Clone(d.Evidence), isOther)
+	p, err := line.Find(ctx, dir, s.Limits, cases)
 	if err != nil || p == nil {
 		return nil, ""
 	}
-	isWrong := func(e *mistake.Evidence) bool { return e.Wrong() && !e.Got.HasFault(group.TimedOut) }
-	if p.Fixes == 0 && slices.ContainsFunc(evidence, isWrong) {
+	isWrong := func(e *evidence.Case) bool { return e.Wrong() && !e.Got.HasFault(group.TimedOut) }
+	if p.Fixes == 0 && slices.ContainsFunc(cases, isWrong) {
 		return nil, "" // the loop is not all that is wrong, or a consequence of it
 	}
 	p.Level = levelOf(op)
-	return p, op
+	return (*report.Place)(p), op
 }
 
 // unnamed returns the first op with wrong answers. It returns false if mistakes
 // with a name explain all of them.
 func unnamed(d mistake.Diagnosis) (group.Op, bool) {
 	for _, op := range group.Ops {
-		if slices.ContainsFunc(d.Unexplained, func(e *mistake.Evidence) bool { return e.Question.Op == op }) {
+		if slices.ContainsFunc(d.Unexplained, func(e *evidence.Case) bool { return e.Question.Op == op }) {
 			return op, true
 		}
 		if i := slices.IndexFunc(d.Findings, func(f mistake.Finding) bool { return f.Op == op }); i >= 0 {

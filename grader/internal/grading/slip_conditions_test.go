@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain/condition"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
@@ -73,13 +74,13 @@ func (j judgement) falseCondition(c condition.Condition) string {
 
 // withoutNamed returns the answers to the op of a wrong answer, without those that
 // are wrong because of a mistake that has a name.
-func (j judgement) withoutNamed(like *mistake.Evidence) []*mistake.Evidence {
+func (j judgement) withoutNamed(like *evidence.Case) evidence.Cases {
 	named := bestFit(j.idsOf(mistake.Decoder), j.about(mistake.Decoder)).model
 	assignor := bestFit(j.idsOf(mistake.Assignor), j.about(mistake.Assignor)).model
 	for i, m := range assignor.mistakes {
 		named = named.and(m, assignor.variants[i])
 	}
-	return slices.DeleteFunc(slices.Clone(j.answers), func(e *mistake.Evidence) bool {
+	return slices.DeleteFunc(slices.Clone(j.answers), func(e *evidence.Case) bool {
 		return e.Question.Op != like.Question.Op || e.Got.Fault != nil && like.Got.Fault == nil || e.Wrong() && named.explains(e)
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
@@ -65,7 +66,7 @@ func (g *gradedSlip) judge(ctx context.Context, program *student.Program, limits
 	limits.Starts, limits.Run = 100, 20*time.Second // enough to judge programs that crash or hang
 	leader := program.Leader(limits)
 	defer leader.Close()
-	ask := func(questions []group.Question) []*mistake.Evidence {
+	ask := func(questions []group.Question) evidence.Cases {
 		answers, _ := leader.Ask(ctx, questions)
 		return mistake.NewEvidence(questions, answers, false)
 	}
@@ -77,10 +78,10 @@ func (g *gradedSlip) judge(ctx context.Context, program *student.Program, limits
 		}
 	}
 	checks, _ := leader.Ask(ctx, testCourse().Questions())
-	g.answers = slices.Concat((&attempt{course: testCourse(), answers: checks}).evidence(""), ask(questions.Random(1<<40, fresh)), ask(small))
-	isWrong := slices.ContainsFunc(g.answers, (*mistake.Evidence).Wrong)
+	g.answers = slices.Concat((&attempt{course: testCourse(), answers: checks}).cases(""), ask(questions.Random(1<<40, fresh)), ask(small))
+	isWrong := slices.ContainsFunc(g.answers, (*evidence.Case).Wrong)
 	if !isWrong && g.report.Verdict != report.Pass { // maybe because of something rare
-		isWrong = slices.ContainsFunc(ask(questions.SmallGroups()), (*mistake.Evidence).Wrong)
+		isWrong = slices.ContainsFunc(ask(questions.SmallGroups()), (*evidence.Case).Wrong)
 	}
 	g.right = !isWrong
 	if named := namedIn(g.report); slices.Contains(named, mistake.Nondeterministic) || slices.Contains(named, mistake.OldValues) {
@@ -92,9 +93,9 @@ func (g *gradedSlip) judge(ctx context.Context, program *student.Program, limits
 
 // answersChange reports whether a new process answers differently if the questions
 // come in another order.
-func answersChange(ctx context.Context, program group.Leader, answers []*mistake.Evidence) bool {
+func answersChange(ctx context.Context, program group.Leader, answers evidence.Cases) bool {
 	for _, op := range []group.Op{group.Lead, group.Decode, group.Lead, group.Assign} {
-		var before []*mistake.Evidence
+		var before evidence.Cases
 		var questions []group.Question
 		for _, e := range slices.Backward(answers) {
 			if e.Question.Op == op {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
@@ -24,8 +25,8 @@ type statement struct {
 type judgement struct {
 	slippedProgram
 	report  *report.Report
-	answers []*mistake.Evidence // to the checks, and to questions that the grader did not ask
-	changes bool                // whether some answer changes when the question is asked again
+	answers evidence.Cases // to the checks, and to questions that the grader did not ask
+	changes bool           // whether some answer changes when the question is asked again
 }
 
 // named returns the mistakes that have a name.
@@ -86,15 +87,15 @@ func (j judgement) share() float64 {
 // about returns the answers that show what the program does in one part: those to
 // the op of the part, or to lead if only those can be wrong. Faults that have a
 // name of their own are left out.
-func (j judgement) about(part mistake.Part) []*mistake.Evidence {
+func (j judgement) about(part mistake.Part) evidence.Cases {
 	crashes := slices.Contains(namedIn(j.report), mistake.Crash)
-	to := func(op group.Op) []*mistake.Evidence {
-		return slices.DeleteFunc(slices.Clone(j.answers), func(e *mistake.Evidence) bool {
+	to := func(op group.Op) evidence.Cases {
+		return slices.DeleteFunc(slices.Clone(j.answers), func(e *evidence.Case) bool {
 			return e.Question.Op != op || e.Got.Fault != nil && (crashes || !e.Got.HasFault(group.Exited))
 		})
 	}
 	answers := to(map[mistake.Part]group.Op{mistake.Decoder: group.Decode, mistake.Assignor: group.Assign}[part])
-	if slices.ContainsFunc(answers, (*mistake.Evidence).Wrong) {
+	if slices.ContainsFunc(answers, (*evidence.Case).Wrong) {
 		return answers
 	}
 	return to(group.Lead)
@@ -106,7 +107,7 @@ func (j judgement) lines() []statement {
 	var out []statement
 	for _, p := range j.report.Places {
 		s := statement{"line", fmt.Sprintf("Look at %s:%d", p.File, p.Line), p.Code + " " + p.Question, "the slip is not there"}
-		if p.Fixes == 0 && slices.ContainsFunc(j.answers, func(e *mistake.Evidence) bool { return e.Got.HasFault(group.TimedOut) }) {
+		if p.Fixes == 0 && slices.ContainsFunc(j.answers, func(e *evidence.Case) bool { return e.Got.HasFault(group.TimedOut) }) {
 			s.wrong = ""
 		}
 		for _, slip := range j.slips {

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
@@ -55,13 +56,13 @@ func (m model) withEach(id string) []model {
 
 // explains reports whether a program with these mistakes can answer as this one
 // did.
-func (m model) explains(e *mistake.Evidence) bool {
+func (m model) explains(e *evidence.Case) bool {
 	predicted := m.leader.Answer(e.Question)
 	if group.Same(predicted, e.Got) {
 		return true
 	}
 	for i, row := range m.mistakes {
-		others := func(e *mistake.Evidence) bool { return m.without(i).explains(e) }
+		others := func(e *evidence.Case) bool { return m.without(i).explains(e) }
 		if row.Accepts != nil && row.Accepts(e, predicted, others) {
 			return true
 		}
@@ -72,9 +73,9 @@ func (m model) explains(e *mistake.Evidence) bool {
 // fit says how well a model fits the answers of a program.
 type fit struct {
 	model
-	explained []*mistake.Evidence // wrong answers that it explains
-	others    []*mistake.Evidence // wrong answers that it does not explain
-	accused   []*mistake.Evidence // right answers that would be wrong
+	explained evidence.Cases // wrong answers that it explains
+	others    evidence.Cases // wrong answers that it does not explain
+	accused   evidence.Cases // right answers that would be wrong
 }
 
 // differences says how far the model is from the program. The report says that there
@@ -83,7 +84,7 @@ func (f fit) differences() int { return len(f.others) + 50*len(f.accused) }
 
 // bestFit returns the model of mistakes that fits the answers best. It tries all
 // ways to make the last two, and keeps what fits best for those before.
-func bestFit(ids []string, answers []*mistake.Evidence) fit {
+func bestFit(ids []string, answers evidence.Cases) fit {
 	all := []model{{}}
 	if n := len(ids); n > 2 {
 		all = []model{bestFit(ids[:n-2], answers).model}
@@ -106,7 +107,7 @@ func bestFit(ids []string, answers []*mistake.Evidence) fit {
 }
 
 // fit compares the model with the answers, until there are too many differences.
-func (m model) fit(answers []*mistake.Evidence, tooMany int) fit {
+func (m model) fit(answers evidence.Cases, tooMany int) fit {
 	f := fit{model: m}
 	for _, e := range answers {
 		if f.differences() >= tooMany {
@@ -128,7 +129,7 @@ func (m model) fit(answers []*mistake.Evidence, tooMany int) fit {
 // because of the mistake at index i.
 func (f fit) shows(i int) bool {
 	rest := f.without(i)
-	return slices.ContainsFunc(f.explained, func(e *mistake.Evidence) bool {
+	return slices.ContainsFunc(f.explained, func(e *evidence.Case) bool {
 		return (e.Got.Subscription != nil || e.Got.Assignment != nil) && !rest.explains(e)
 	})
 }

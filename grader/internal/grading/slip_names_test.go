@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
@@ -31,9 +32,9 @@ func (j judgement) falseName(i int, ids []string, part mistake.Part) string {
 	wrong := len(best.explained) + len(best.others)
 	switch {
 	case len(best.accused) > few:
-		return fmt.Sprintf("%d right answers would be wrong, such as this one: %s", len(best.accused), show(mistake.SmallestOf(best.accused)))
+		return fmt.Sprintf("%d right answers would be wrong, such as this one: %s", len(best.accused), show(best.accused.Smallest()))
 	case share >= 1 && len(best.others) > few || float64(len(best.explained)) < share/2*float64(wrong):
-		return fmt.Sprintf("%d of %d wrong answers would be others, such as this one: %s", len(best.others), wrong, show(mistake.SmallestOf(best.others)))
+		return fmt.Sprintf("%d of %d wrong answers would be others, such as this one: %s", len(best.others), wrong, show(best.others.Smallest()))
 	case slices.Contains(misreading, ids[i]):
 		if !j.changesNumbers() {
 			return "the program reads all numbers as it should"
@@ -50,7 +51,7 @@ func (j judgement) changesNumbers() bool {
 }
 
 // show returns a question with both answers, on one line.
-func show(e *mistake.Evidence) string {
+func show(e *evidence.Case) string {
 	c := NewCounterexample(e)
 	return fmt.Sprintf("%s\n      right: %s\n      got:   %s", c.Request, c.Expected, c.Got)
 }

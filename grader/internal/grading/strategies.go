@@ -15,25 +15,7 @@ type inRounds struct{ *student.Leader }
 
 // Ask implements group.Leader.
 func (l inRounds) Ask(ctx context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	answers, run := l.Leader.Ask(ctx, questions)
-	for {
-		var next []group.Question
-		var at []int
-		for i, a := range answers {
-			if q, ok := reference.NextRound(questions[i], a); ok {
-				next, at = append(next, q), append(at, i)
-			}
-		}
-		if len(next) == 0 {
-			return answers, run
-		}
-		var news []group.Answer
-		news, run = l.Leader.Ask(ctx, next)
-		for n, i := range at {
-			answers[i] = news[n]
-			answers[i].Asked = &next[n]
-		}
-	}
+	return reference.InRounds{Leader: l.Leader}.Ask(ctx, questions)
 }
 
 // askSome asks the questions with those indexes for which include is true, and puts the

@@ -10,7 +10,7 @@ import (
 
 // hex shows the bytes of a subscription, with a caret where the program goes wrong.
 // Of a long one it shows only maxRows rows around the caret.
-func (s *Screen) hex(b Bytes, maxRows int) {
+func (s screen) hex(b Bytes, maxRows int) {
 	const perRow = 24
 	if len(b.Hex) == 0 {
 		s.Line("  (no bytes at all)")
@@ -46,18 +46,18 @@ func around(marked, limit, n int) (first, end int) {
 }
 
 // caret marks a byte and says what is wrong there, on the same line if it fits.
-func (s *Screen) caret(b Bytes, column int) {
+func (s screen) caret(b Bytes, column int) {
 	indent := "  " + strings.Repeat(" ", len("00 ")*column)
 	wrong := fmt.Sprintf("byte %d: %s", b.Mark, b.Wrong)
-	if text.Width(indent+"^ "+text.EscapeLog(wrong)) <= width {
-		s.Line(indent + s.red("^ "+wrong))
+	if text.Width(indent+"^ "+text.EscapeLog(wrong)) <= text.Columns {
+		s.Line(indent + s.Red("^ "+wrong))
 		return
 	}
-	s.Line(indent + s.red("^"))
+	s.Line(indent + s.Red("^"))
 	s.Wrap("  ", wrong)
 }
 
-func (s *Screen) fields(b Bytes) {
+func (s screen) fields(b Bytes) {
 	marked := 0
 	for i, f := range b.Fields {
 		if f.Offset <= b.Mark {

@@ -11,7 +11,7 @@ import (
 // counterexample shows a question that is answered wrong. The wrong answer is
 // called label. start is the command that starts the program, or empty. There may be no
 // such question.
-func (s *Screen) counterexample(title string, c *Counterexample, label, start string) {
+func (s screen) counterexample(title string, c *Counterexample, label, start string) {
 	if c == nil {
 		return
 	}
@@ -30,12 +30,12 @@ func (s *Screen) counterexample(title string, c *Counterexample, label, start st
 	}
 	title, command := tryIt(c.Request, start)
 	s.Line("  " + title + ":")
-	s.paste(command)
+	s.Paste(command)
 }
 
 // smallCase shows the smallest case of a mistake in a few lines: the topic or the
 // byte where the answers differ, or else both answers.
-func (s *Screen) smallCase(c Counterexample) {
+func (s screen) smallCase(c Counterexample) {
 	const maxMembers = 4
 	order, _ := c.orders()
 	if order == nil && c.Diff != nil {
@@ -69,7 +69,7 @@ func (s *Screen) smallCase(c Counterexample) {
 
 // group shows the members and who owns the partitions of some topics. If only the
 // order of the members is wrong, it shows both orders.
-func (s *Screen) group(c Counterexample, strips []Strip, label string) {
+func (s screen) group(c Counterexample, strips []Strip, label string) {
 	if kafka, yours := c.orders(); kafka != nil {
 		s.Line("  Topic " + c.Strips[0].Topic + " is shared out in the order of the members:")
 		s.Wrap("    Kafka: ", inOrder(kafka))
@@ -97,14 +97,14 @@ func inOrder(shares []memberShare) string {
 }
 
 // answers shows the first columns of both answers.
-func (s *Screen) answers(c Counterexample, label string, columns int) {
+func (s screen) answers(c Counterexample, label string, columns int) {
 	s.Wrap("  "+c.RightLabel()+": ", text.Truncate(c.Expected, columns))
 	s.Wrap("  "+label+": ", text.Truncate(c.Got, columns))
 }
 
 // printed shows what the program printed beside its answer, or the first lines if
 // there are many.
-func (s *Screen) printed(output string, maxLines int) {
+func (s screen) printed(output string, maxLines int) {
 	if output == "" {
 		return
 	}
@@ -125,7 +125,7 @@ func tryIt(request, start string) (title, command string) {
 	if strings.Contains(request, `\`) { // which echo changes in some shells
 		command = `printf '%s\n' ` + text.QuoteShell(request)
 	}
-	if start == "" || !canPaste(start) {
+	if start == "" || !text.CanPaste(start) {
 		return "To try it yourself, pipe this into your program", command
 	}
 	return "To try it yourself", command + " | " + start
@@ -146,7 +146,7 @@ func (m Member) String() string {
 // Strips shows the owners of each topic's partitions: those of the right answer, which
 // is called right, and those of the program's, called label. A caret marks where they
 // differ.
-func (s *Screen) Strips(strips []Strip, label, right string) {
+func (s screen) Strips(strips []Strip, label, right string) {
 	const minName, maxName = 7, 24
 	name := minName
 	for _, strip := range strips {
@@ -162,7 +162,7 @@ func (s *Screen) Strips(strips []Strip, label, right string) {
 			cell = max(cell, 1+len(fmt.Sprint(c.Partition)), 1+len(owners(c.Expected)), 1+len(owners(c.Got)))
 		}
 		head := "  topic " + text.Pad(text.Truncate(strip.Topic, name), name)
-		perRow := min(20, (width-text.Width(head))/cell)
+		perRow := min(20, (text.Columns-text.Width(head))/cell)
 		for cells := range slices.Chunk(strip.Cells, perRow) {
 			s.partitions(head, Strip{strip.Topic, cells}, cell, label, right)
 		}
@@ -170,7 +170,7 @@ func (s *Screen) Strips(strips []Strip, label, right string) {
 }
 
 // partitions shows some partitions of a topic, each cell columns wide.
-func (s *Screen) partitions(head string, strip Strip, cell int, label, right string) {
+func (s screen) partitions(head string, strip Strip, cell int, label, right string) {
 	row := func(name string, content func(Cell) string) {
 		line := text.Pad(name, text.Width(head))
 		for _, c := range strip.Cells {
@@ -190,14 +190,14 @@ func (s *Screen) partitions(head string, strip Strip, cell int, label, right str
 	})
 	row("    "+label, func(c Cell) string {
 		if c.Differs() {
-			return s.red(owners(c.Got))
+			return s.Red(owners(c.Got))
 		}
 		return owners(c.Got)
 	})
 	if slices.ContainsFunc(strip.Cells, Cell.Differs) {
 		row("", func(c Cell) string {
 			if c.Differs() {
-				return s.red("^")
+				return s.Red("^")
 			}
 			return ""
 		})

@@ -11,39 +11,39 @@ import (
 )
 
 // rules shows how many checks of each rule passed.
-func (s *Screen) rules(r *Report) {
+func (s screen) rules(r *Report) {
 	if len(r.Checks) == 0 {
 		return
 	}
-	s.gap()
+	s.Gap()
 	for _, rule := range r.rules() {
-		mark := map[string]string{Passed: s.green("pass"), Failed: s.red("FAIL"), onlyBonus: "    "}[rule.Sign]
+		mark := map[string]string{Passed: s.Green("pass"), Failed: s.Red("FAIL"), onlyBonus: "    "}[rule.Sign]
 		name := withBonus(text.Truncate(text.EscapeLog(rule.Name), 58-len(withBonus("", rule.Bonus))), rule.Bonus)
 		s.Line(fmt.Sprintf("%s %s %4d of %-4d", mark, text.Pad(name, 58), len(rule.Kept), len(rule.Checks)))
 	}
 }
 
 // failures shows the first checks that failed, and names the others.
-func (s *Screen) failures(r *Report) {
+func (s screen) failures(r *Report) {
 	const inFull = 3
 	failures := r.namedFailures()
 	for _, c := range failures[:min(inFull, len(failures))] {
-		s.gap()
-		s.Line(s.red("FAIL ") + s.bold(c.Name))
+		s.Gap()
+		s.Line(s.Red("FAIL ") + s.Bold(c.Name))
 		s.Wrap("     ", c.place())
 		if lines := strings.Split(c.Message, "\n"); c.Message != "" {
-			s.list(4, len(lines), "     ", func(i int) { s.Wrap("     ", lines[i]) })
+			s.List(4, len(lines), "     ", func(i int) { s.Wrap("     ", lines[i]) })
 		}
 		if c.Source != "" {
-			s.gap()
-			s.indent("  ", c.Source)
+			s.Gap()
+			s.Indent("  ", c.Source)
 		}
 		s.counterexample("The answers", c.Case, "yours", r.StartCommand)
 	}
 	if rest := failures[min(inFull, len(failures)):]; len(rest) > 0 {
-		s.gap()
+		s.Gap()
 		s.Line(fmt.Sprintf("%d more failed:", len(rest)))
-		s.list(12, len(rest), "  ", func(i int) {
+		s.List(12, len(rest), "  ", func(i int) {
 			s.Line("  " + text.Truncate(rest[i].Name, 42) + "  " + path.Base(rest[i].place()))
 		})
 	}
@@ -70,7 +70,7 @@ func rerun(scenario, submission string, byMake bool) string {
 // WriteChanges writes how many checks pass or fail now and did not before, from one
 // report on a submission to the next, and the names of the first that fail.
 func WriteChanges(w io.Writer, before, after *Report, style Style) error {
-	s := NewScreen(style)
+	s := newScreen(style.Style)
 	status := map[string]string{}
 	for _, c := range before.Checks {
 		status[c.place()+c.Name] = c.Status
@@ -90,8 +90,8 @@ func WriteChanges(w io.Writer, before, after *Report, style Style) error {
 	} else {
 		s.Line(fmt.Sprintf("Since the last run: %d newly passing, %d newly failing.", passing, len(failing)))
 	}
-	s.list(3, len(failing), "        ", func(i int) {
-		s.Line(fmt.Sprintf("  %s  %s  %s", s.red("FAIL"), text.Truncate(failing[i].Name, 42), failing[i].place()))
+	s.List(3, len(failing), "        ", func(i int) {
+		s.Line(fmt.Sprintf("  %s  %s  %s", s.Red("FAIL"), text.Truncate(failing[i].Name, 42), failing[i].place()))
 	})
 	return s.Print(w)
 }

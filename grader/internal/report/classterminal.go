@@ -15,7 +15,7 @@ import (
 // most frequent mistakes, and what the files in dir are for.
 func WriteClassTerminal(w io.Writer, c *Class, dir string) error {
 	const maxNames = 240 // columns
-	s := &Screen{}
+	s := newScreen(text.Style{})
 	s.Line(c.Count())
 	if changes := c.Changes(); changes != "" {
 		s.Wrap("", changes)
@@ -42,20 +42,14 @@ func WriteClassTerminal(w io.Writer, c *Class, dir string) error {
 	return s.Print(w)
 }
 
-// WriteLine writes a message about one submission, on one line.
-func WriteLine(w io.Writer, message string) error {
-	_, err := fmt.Fprintln(w, text.EscapeLog(strings.Join(strings.Fields(message), " ")))
-	return err
-}
-
 // table shows the first rows of a table.
-func (s *Screen) table(title string, rows int, row func(i int) string) {
+func (s screen) table(title string, rows int, row func(i int) string) {
 	if rows == 0 {
 		return
 	}
 	s.Line("")
 	s.Line(title)
-	s.list(10, rows, "        ", func(i int) { s.Line(row(i)) })
+	s.List(10, rows, "        ", func(i int) { s.Line(row(i)) })
 }
 
 // Count returns how many submissions have which verdict, as a sentence.

@@ -3,6 +3,8 @@ package report
 import (
 	"strings"
 	"testing"
+
+	"muster/grader/internal/text"
 )
 
 func TestClassGolden(t *testing.T) {
@@ -27,7 +29,7 @@ func TestClassGolden(t *testing.T) {
 func TestClassLine(t *testing.T) {
 	for _, evil := range []string{"x\n::error::owned", "x\r\n5/5 ann: pass", "::error::x", "##[error]x", " ::stop-commands::x"} {
 		var out strings.Builder
-		if err := WriteLine(&out, "1/5 eve: broken. "+evil); err != nil {
+		if err := text.WriteLine(&out, "1/5 eve: broken. "+evil); err != nil {
 			t.Fatal(err)
 		}
 		line := strings.TrimSuffix(out.String(), "\n")

@@ -21,7 +21,7 @@ type Examples struct {
 // WriteExamples writes what the examples achieve, and then one thing to do: to
 // correct a wrong example, or to write the next one.
 func WriteExamples(w io.Writer, e *Examples, style Style) error {
-	s := NewScreen(style)
+	s := newScreen(style.Style)
 	s.Line(fmt.Sprintf("Examples with the right answer:  %2d of %d", e.Right, e.Right+len(e.Wrong)))
 	s.Line(fmt.Sprintf("Known mistakes that they catch:  %2d of %d\n", e.Caught, e.Known))
 	switch {
@@ -29,7 +29,7 @@ func WriteExamples(w io.Writer, e *Examples, style Style) error {
 		s.wrongExample(e)
 	case e.Missed != "":
 		s.Wrap("", "No example catches this mistake: "+lowerFirst(e.Missed)+".")
-		s.Wrap("", s.bold(e.Question))
+		s.Wrap("", s.Bold(e.Question))
 		s.Line("")
 		s.Wrap("", "Add an example to "+e.File+" that answers this question. Then run the same command again.")
 	default:
@@ -38,11 +38,11 @@ func WriteExamples(w io.Writer, e *Examples, style Style) error {
 	return s.Print(w)
 }
 
-func (s *Screen) wrongExample(e *Examples) {
+func (s screen) wrongExample(e *Examples) {
 	first := e.Wrong[0]
-	s.Wrap("", s.bold(fmt.Sprintf("%s:%d: %s", e.File, first.Line, first.Name)))
+	s.Wrap("", s.Bold(fmt.Sprintf("%s:%d: %s", e.File, first.Line, first.Name)))
 	s.Line("This example expects a wrong answer. The right one is:")
-	s.indent("    ", first.Message)
+	s.Indent("    ", first.Message)
 	if e.Reason.ID != "" {
 		s.Wrap("", "A program gives your answer if it makes this mistake: "+lowerFirst(e.Reason.Title)+".")
 		s.Line("Read: " + e.Reason.Lesson)

@@ -26,7 +26,7 @@ func WriteSummary(w io.Writer, r *Report, base string) error {
 	problems := r.problems()
 	for _, mistake := range problems[:min(len(problems), maxMistakes)] {
 		m.mistake(mistake, base)
-		s := &Screen{}
+		s := newScreen(text.Style{})
 		s.counterexample(smallestCase, mistake.Case, "yours", r.StartCommand)
 		m.code(s.String())
 	}

@@ -9,15 +9,27 @@ import (
 	"muster/grader/internal/text"
 )
 
+// Style is how a terminal report looks.
+type Style struct {
+	text.Style
+	Make bool // commands in the report use make, because the user did
+	All  bool // every check, and every mistake in full
+}
+
+// screen draws the parts of a report.
+type screen struct{ *text.Screen }
+
+func newScreen(style text.Style) screen { return screen{text.NewScreen(style)} }
+
 // WriteTerminal writes the report for a person. Terminals show the end of a long
 // text, so the thing to do stands last, and the usual report has at most 24 lines.
 func WriteTerminal(w io.Writer, r *Report, style Style) error {
-	s := NewScreen(style)
+	s := newScreen(style.Style)
 	problems := r.problems()
 	switch {
 	case r.Verdict == Broken: // so no check was tried
-		s.indent("  ", r.Build.Output)
-		s.Wrap("", s.bold(r.Next))
+		s.Indent("  ", r.Build.Output)
+		s.Wrap("", s.Bold(r.Next))
 		return s.Print(w)
 	case r.NotRun > 0:
 		s.failures(r)
@@ -25,13 +37,13 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 		s.rules(r)
 		s.failures(r)
 		for _, m := range problems[min(1, len(problems)):] {
-			s.gap()
+			s.Gap()
 			s.mistake(m, "yours", r.StartCommand)
 		}
 	}
 	s.notes(r)
 	s.levels(r)
-	s.gap()
+	s.Gap()
 	if len(problems) > 0 && r.NotRun == 0 {
 		s.first(r, problems, style)
 		return s.Print(w)
@@ -39,12 +51,12 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	for _, sentence := range r.ExtraQuestions() {
 		s.Wrap("", sentence)
 	}
-	s.Wrap("", s.bold(r.Next))
+	s.Wrap("", s.Bold(r.Next))
 	return s.Print(w)
 }
 
 // levels shows how far the program is, one line for each level.
-func (s *Screen) levels(r *Report) {
+func (s screen) levels(r *Report) {
 	if r.NotRun > 0 {
 		return
 	}
@@ -57,9 +69,9 @@ func (s *Screen) levels(r *Report) {
 		state := "    "
 		switch {
 		case l.State == Done:
-			state = s.green("done")
+			state = s.Green("done")
 		case r.next() == &r.Levels[i]:
-			state = s.bold("now ")
+			state = s.Bold("now ")
 		}
 		result := fmt.Sprintf("%3d of %3d checks", l.Passed, l.Total)
 		if l.Of > 0 {
@@ -74,11 +86,11 @@ func (s *Screen) levels(r *Report) {
 
 // first shows the first thing to fix: what it is, the smallest case, a hint, and a
 // command that shows more. The others are only named.
-func (s *Screen) first(r *Report, problems []Mistake, style Style) {
+func (s screen) first(r *Report, problems []Mistake, style Style) {
 	const maxDetail, maxTitle = 160, 240 // columns
 	maxWhat := 240
 	first := problems[0]
-	s.Wrap("", s.bold(text.Truncate(r.Next, maxTitle)))
+	s.Wrap("", s.Bold(text.Truncate(r.Next, maxTitle)))
 	if first.Case != nil && first.Case.OneOf {
 		maxWhat = 0 // one sentence is enough, because the detail says which rule is broken
 	}
@@ -87,7 +99,7 @@ func (s *Screen) first(r *Report, problems []Mistake, style Style) {
 		s.Wrap("  ", text.Truncate(first.Detail, maxDetail))
 	}
 	if first.Case != nil {
-		s.gap()
+		s.Gap()
 		s.smallCase(*first.Case)
 	}
 	if len(r.Places) > 0 && r.Places[0].Level == first.Level {
@@ -101,7 +113,7 @@ func (s *Screen) first(r *Report, problems []Mistake, style Style) {
 	}
 	if command := r.showFirst(first, style.Make); command != "" {
 		s.Line("To see more of it:")
-		s.paste(command)
+		s.Paste(command)
 	}
 }
 
@@ -129,7 +141,7 @@ func (r *Report) showFirst(m Mistake, byMake bool) string {
 	isOnlyOne := !slices.ContainsFunc(r.problems(), isOther)
 	for _, c := range r.Checks {
 		fails := c.Status != Passed && c.File != "" && (c.Level == m.Level || m.Level == "" && r.counts(c))
-		if fails && canPaste(r.Submission) && (isOnlyOne || slices.Contains(c.Tags, "@mistake:"+m.ID)) {
+		if fails && text.CanPaste(r.Submission) && (isOnlyOne || slices.Contains(c.Tags, "@mistake:"+m.ID)) {
 			return rerun(c.place(), r.Submission, byMake)
 		}
 	}
@@ -152,15 +164,15 @@ func firstSentences(paragraph string, columns int) string {
 // findingsText returns what is wrong with a program and what to do next, as plain
 // text.
 func findingsText(r *Report) string {
-	s := &Screen{}
+	s := newScreen(text.Style{})
 	s.Wrap("", r.Next)
-	s.indent("  ", r.Build.Output)
+	s.Indent("  ", r.Build.Output)
 	for _, m := range r.problems() {
-		s.gap()
+		s.Gap()
 		s.mistake(m, "yours", r.StartCommand)
 	}
 	if len(r.Places) > 0 {
-		s.gap()
+		s.Gap()
 		s.place(r.Places[0])
 	}
 	s.notes(r)
@@ -169,9 +181,9 @@ func findingsText(r *Report) string {
 
 // WriteMistake explains a mistake.
 func WriteMistake(w io.Writer, m Mistake, style Style) error {
-	s := NewScreen(style)
+	s := newScreen(style.Style)
 	s.mistake(m, "wrong", "")
-	s.gap()
+	s.Gap()
 	return s.Print(w)
 }
 
@@ -188,11 +200,11 @@ func WriteQuiet(w io.Writer, r *Report) error {
 	for _, m := range r.Mistakes {
 		line += ", " + m.ID
 	}
-	return WriteLine(w, line)
+	return text.WriteLine(w, line)
 }
 
 // place shows the line to look at.
-func (s *Screen) place(p Place) {
+func (s screen) place(p Place) {
 	s.Wrap("  ", p.LookAt()+":")
 	s.Line("      " + p.Code)
 	s.Wrap("  ", p.Promise()+" "+p.Question)
@@ -200,8 +212,8 @@ func (s *Screen) place(p Place) {
 
 // mistake shows a mistake in full. The wrong answer in its case is called label. start
 // is the command that starts the program, or empty.
-func (s *Screen) mistake(m Mistake, label, start string) {
-	s.Wrap("", s.bold(m.titleWithID()))
+func (s screen) mistake(m Mistake, label, start string) {
+	s.Wrap("", s.Bold(m.titleWithID()))
 	s.Wrap("  ", m.What)
 	s.Wrap("  ", m.Detail)
 	s.Wrap("  Hint: ", m.Hint)
@@ -215,10 +227,10 @@ func (s *Screen) mistake(m Mistake, label, start string) {
 	s.counterexample(smallestCase, m.Case, label, start)
 }
 
-func (s *Screen) notes(r *Report) {
+func (s screen) notes(r *Report) {
 	for _, note := range r.Notes {
 		first, rest, _ := strings.Cut(note, "\n")
-		s.gap()
+		s.Gap()
 		s.Wrap("note: ", first)
 		for line := range strings.Lines(rest) {
 			s.Line("      " + strings.TrimSuffix(line, "\n"))

@@ -22,7 +22,7 @@ func terminal(t *testing.T, r *Report, style Style) string {
 func checkWidth(t *testing.T, lines string) {
 	t.Helper()
 	for line := range strings.Lines(lines) {
-		if n := text.Width(strings.TrimSuffix(line, "\n")); n > width {
+		if n := text.Width(strings.TrimSuffix(line, "\n")); n > text.Columns {
 			t.Errorf("%d columns: %s", n, line)
 		}
 	}
@@ -34,7 +34,7 @@ var colourCode = regexp.MustCompile("\x1b\\[(0|1|31|32)m")
 // Colours repeat what the text says, for readers who do not see them.
 func TestColourAddsNothing(t *testing.T) {
 	for _, s := range samples {
-		plain, coloured := terminal(t, s.make(), Style{}), terminal(t, s.make(), Style{Colour: true})
+		plain, coloured := terminal(t, s.make(), Style{}), terminal(t, s.make(), Style{Style: text.Style{Colour: true}})
 		if got := colourCode.ReplaceAllString(coloured, ""); got != plain {
 			t.Errorf("%s: with colours the text is\n%s\nwithout\n%s", s.name, got, plain)
 		}
@@ -68,7 +68,7 @@ func TestTerminalFitsOnScreen(t *testing.T) {
 		}
 		r := s.make()
 		all := strings.Split(strings.TrimSpace(terminal(t, r, Style{})), "\n")
-		next := text.Wrap("", text.EscapeLog(r.Next), width)[0]
+		next := text.Wrap("", text.EscapeLog(r.Next), text.Columns)[0]
 		if len(all) > lines && r.Verdict != Broken || !slices.Contains(all[max(0, len(all)-lines):], next) {
 			t.Errorf("%s has %d lines:\n%s", s.name, len(all), strings.Join(all, "\n"))
 		}

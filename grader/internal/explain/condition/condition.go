@@ -13,15 +13,15 @@ package condition
 import (
 	"slices"
 
-	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/evidence"
 )
 
 // Condition describes wrong answers.
 type Condition struct {
-	Says     string            // one or two short sentences for the student
-	Exactly  bool              // whether the answers are wrong in this way in the cases that it names, and in no others
-	Explains int               // how many of the wrong answers it describes
-	Smallest *mistake.Evidence // the smallest of them
+	Says     string         // one or two short sentences for the student
+	Exactly  bool           // whether the answers are wrong in this way in the cases that it names, and in no others
+	Explains int            // how many of the wrong answers it describes
+	Smallest *evidence.Case // the smallest of them
 
 	claim claim
 }
@@ -30,7 +30,7 @@ type Condition struct {
 func (c Condition) SaysWhen() bool { return c.claim.facts != 0 }
 
 // Contradicts reports whether evidence shows that what c says is false.
-func (c Condition) Contradicts(e *mistake.Evidence) bool {
+func (c Condition) Contradicts(e *evidence.Case) bool {
 	return slices.ContainsFunc(observe(e), func(o *observation) bool { return c.claim.isRefutedBy(o.pattern) })
 }
 
@@ -39,7 +39,7 @@ const fewest = 5
 
 // Find describes the wrong answers to one op, the most useful description
 // first. What it says is true of the rest of the evidence, too.
-func Find(wrong, rest []*mistake.Evidence) []Condition {
+func Find(wrong, rest evidence.Cases) []Condition {
 	const most = 3
 	if len(wrong) == 0 {
 		return nil
@@ -63,11 +63,11 @@ func Find(wrong, rest []*mistake.Evidence) []Condition {
 
 // describeSmallest says what is wrong with the smallest of a few wrong answers.
 func describeSmallest(wrong []answer) []Condition {
-	var evidence []*mistake.Evidence
+	var cases evidence.Cases
 	for _, a := range wrong {
-		evidence = append(evidence, a.Evidence)
+		cases = append(cases, a.Case)
 	}
-	for _, o := range observe(mistake.SmallestOf(evidence)) {
+	for _, o := range observe(cases.Smallest()) {
 		if shown := o.shows.list(); len(shown) > 0 {
 			return []Condition{newCondition(claim{about: o.about, symptom: shown[0], words: o}, wrong)}
 		}
@@ -112,16 +112,16 @@ func symptomsOf(about kind, answers []answer) (words *observation, symptoms set)
 
 // newCondition returns what a claim says about wrong answers.
 func newCondition(c claim, wrong []answer) Condition {
-	var described []*mistake.Evidence
+	var described evidence.Cases
 	for _, a := range wrong {
 		if c.describes(a) {
-			described = append(described, a.Evidence)
+			described = append(described, a.Case)
 		}
 	}
 	if len(described) == 0 {
 		return Condition{}
 	}
-	smallest := mistake.TellingCase(described)
+	smallest := described.Clearest()
 	return Condition{Says: c.sentence(answer{smallest, observe(smallest)}), Exactly: c.strength >= exactly, Explains: len(described), Smallest: smallest, claim: c}
 }
 

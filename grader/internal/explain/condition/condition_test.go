@@ -8,6 +8,7 @@ import (
 
 	"github.com/sebdah/goldie/v2"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
@@ -15,12 +16,12 @@ import (
 )
 
 // evidence has questions with Kafka's answers.
-type evidence []mistake.Evidence
+type cases []evidence.Case
 
-func newEvidence(questions ...group.Question) evidence {
-	var all evidence
+func newEvidence(questions ...group.Question) cases {
+	var all cases
 	for _, q := range questions {
-		all = append(all, mistake.Evidence{Question: q, Expected: reference.Leader{}.Answer(q)})
+		all = append(all, evidence.Case{Question: q, Expected: reference.Leader{}.Answer(q)})
 	}
 	return all
 }
@@ -32,7 +33,7 @@ var (
 )
 
 // of returns the evidence on one op with the answers of a program.
-func (all evidence) of(program func(group.Question) group.Answer, op group.Op) (wrong, right []*mistake.Evidence) {
+func (all cases) of(program func(group.Question) group.Answer, op group.Op) (wrong, right evidence.Cases) {
 	for _, e := range all {
 		if e.Question.Op != op {
 			continue

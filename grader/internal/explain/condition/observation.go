@@ -4,7 +4,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 )
 
@@ -65,19 +65,19 @@ func (o *observation) symptom(says string, isPossible, isShown bool) {
 
 // answer is an answer with all that it shows.
 type answer struct {
-	*mistake.Evidence
+	*evidence.Case
 	observations []*observation
 }
 
-func observeAll(evidence []*mistake.Evidence) []answer {
-	answers := make([]answer, len(evidence))
-	for i, e := range evidence {
+func observeAll(cases evidence.Cases) []answer {
+	answers := make([]answer, len(cases))
+	for i, e := range cases {
 		answers[i] = answer{e, observe(e)}
 	}
 	return answers
 }
 
-func observe(e *mistake.Evidence) []*observation {
+func observe(e *evidence.Case) []*observation {
 	if e.Question.Op == group.Decode {
 		return []*observation{observeBytes(e)}
 	}

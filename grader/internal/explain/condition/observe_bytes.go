@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
 )
 
 // observeBytes returns what an answer to group.Decode shows.
-func observeBytes(e *mistake.Evidence) *observation {
+func observeBytes(e *evidence.Case) *observation {
 	s, err := wire.ReadHead(e.Question.Metadata)
 	var invalid *wire.Error
 	if errors.As(err, &invalid) {
@@ -80,7 +80,7 @@ func (o *observation) factsOfSubscription(s group.Subscription, hasMore bool) {
 
 // observeInvalidBytes returns what an answer to bytes shows that are invalid for
 // a reason.
-func observeInvalidBytes(e *mistake.Evidence, reason *wire.Error) *observation {
+func observeInvalidBytes(e *evidence.Case, reason *wire.Error) *observation {
 	o := newObservation(invalidBytes, e.Wrong())
 	o.symptom("your program crashes on invalid bytes", true, e.Got.HasFault(group.Exited))
 	o.symptom("you accept invalid bytes", true, e.Got.Fault == nil)

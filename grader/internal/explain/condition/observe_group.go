@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
@@ -12,7 +12,7 @@ import (
 
 // consumerGroup is a group with what the program made of it.
 type consumerGroup struct {
-	*mistake.Evidence
+	*evidence.Case
 	members []group.Member // sorted by id, with their topics
 	topics  []topic        // in the order of the question, and then those without metadata
 }
@@ -24,8 +24,8 @@ type topic struct {
 	subscribers []group.Member // sorted by id
 }
 
-func newConsumerGroup(e *mistake.Evidence) *consumerGroup {
-	g := &consumerGroup{Evidence: e, members: slices.Clone(e.Question.Members)}
+func newConsumerGroup(e *evidence.Case) *consumerGroup {
+	g := &consumerGroup{Case: e, members: slices.Clone(e.Question.Members)}
 	for _, t := range e.Question.Topics {
 		g.topics = append(g.topics, topic{Topic: t, isListed: true})
 	}
@@ -50,7 +50,7 @@ func newConsumerGroup(e *mistake.Evidence) *consumerGroup {
 
 // observeGroup returns what an answer shows about a valid group, and about its
 // topics and members if it is an assignment.
-func observeGroup(e *mistake.Evidence) []*observation {
+func observeGroup(e *evidence.Case) []*observation {
 	if e.Expected.Assignment == nil {
 		return nil
 	}

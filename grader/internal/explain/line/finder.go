@@ -7,7 +7,7 @@ import (
 	"go/token"
 	"slices"
 
-	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
@@ -16,21 +16,21 @@ import (
 
 // finder tries edits in the running program.
 type finder struct {
-	leader   *student.Leader
-	evidence []*mistake.Evidence // the wrong answers first, since they refute most edits
-	quick    []*mistake.Evidence // one or two that refute nearly all
+	leader *student.Leader
+	cases  evidence.Cases // the wrong answers first, since they refute most edits
+	quick  evidence.Cases // one or two that refute nearly all
 }
 
-func newFinder(l *student.Leader, evidence []*mistake.Evidence) *finder {
-	wrong := slices.DeleteFunc(slices.Clone(evidence), func(e *mistake.Evidence) bool { return !e.Wrong() })
-	smallest := mistake.SmallestOf(wrong)
-	f := &finder{l, slices.Concat(wrong, evidence), []*mistake.Evidence{smallest}}
+func newFinder(l *student.Leader, cases evidence.Cases) *finder {
+	wrong := slices.DeleteFunc(slices.Clone(cases), func(e *evidence.Case) bool { return !e.Wrong() })
+	smallest := wrong.Smallest()
+	f := &finder{l, slices.Concat(wrong, cases), evidence.Cases{smallest}}
 	// Few edits make both valid and invalid bytes right.
-	unlike := slices.DeleteFunc(slices.Clone(evidence), func(e *mistake.Evidence) bool {
+	unlike := slices.DeleteFunc(slices.Clone(cases), func(e *evidence.Case) bool {
 		return (e.Expected.Refusal == "") == (smallest.Expected.Refusal == "")
 	})
 	if len(unlike) > 0 {
-		f.quick = append(f.quick, mistake.SmallestOf(unlike))
+		f.quick = append(f.quick, unlike.Smallest())
 	}
 	return f
 }
@@ -47,11 +47,11 @@ func (f *finder) find(ctx context.Context, edits []edit) *edit {
 	slices.SortStableFunc(edits, compareEdits)
 	for some := range slices.Chunk(edits, 256) {
 		for _, e := range f.helping(ctx, some, quickRounds, f.quick) {
-			if !f.allRight(ctx, e, fewRounds, f.evidence) {
+			if !f.allRight(ctx, e, fewRounds, f.cases) {
 				continue
 			}
 			f.leader.Restart()
-			if f.allRight(ctx, e, manyRounds, slices.Concat(f.evidence, f.further())) {
+			if f.allRight(ctx, e, manyRounds, slices.Concat(f.cases, f.further())) {
 				return &e
 			}
 		}
@@ -62,7 +62,7 @@ func (f *finder) find(ctx context.Context, edits []edit) *edit {
 // longLoop returns the loop that keeps the program from answering in time. It returns
 // nil if the program always does, or if no loop is the reason.
 func (f *finder) longLoop(ctx context.Context, loops []token.Pos) *edit {
-	late := mistake.SmallestOf(slices.DeleteFunc(slices.Clone(f.evidence), func(e *mistake.Evidence) bool { return !e.Got.HasFault(group.TimedOut) }))
+	late := evidence.Cases.Smallest(slices.DeleteFunc(slices.Clone(f.cases), func(e *evidence.Case) bool { return !e.Got.HasFault(group.TimedOut) }))
 	if late == nil {
 		return nil
 	}
@@ -92,13 +92,13 @@ func compareEdits(a, b edit) int {
 }
 
 // further returns questions that the program was not asked, with their answers.
-func (f *finder) further() []*mistake.Evidence {
+func (f *finder) further() evidence.Cases {
 	const seed, n = 0x706c616365, 3000 // a third of them for each op
-	var all []*mistake.Evidence
-	op := f.evidence[0].Question.Op
+	var all evidence.Cases
+	op := f.cases[0].Question.Op
 	for _, q := range questions.RandomFor(op, seed, n) {
 		if q.Op == op { // the program may have another mistake elsewhere
-			all = append(all, &mistake.Evidence{Question: q, Expected: reference.Leader{}.Answer(q)})
+			all = append(all, &evidence.Case{Question: q, Expected: reference.Leader{}.Answer(q)})
 		}
 	}
 	return all
@@ -114,7 +114,7 @@ const (
 )
 
 // order returns the request that switches an edit on before e is asked; see inserted.go.
-func order(e *mistake.Evidence, edit edit, rounds int) group.Question {
+func order(e *evidence.Case, edit edit, rounds int) group.Question {
 	text := fmt.Sprintf("muster %d %d %d", edit.slot, edit.number, rounds)
 	if e.Question.Op == group.Lead { // the Leader asks those last, so this must be one too
 		return group.Question{Op: group.Lead, Topics: []group.Topic{{Name: text}}}
@@ -124,35 +124,35 @@ func order(e *mistake.Evidence, edit edit, rounds int) group.Question {
 
 // helping returns the edits with which the program answers as Kafka does. It asks for
 // all edits at once, which is much faster than one after the other.
-func (f *finder) helping(ctx context.Context, edits []edit, rounds int, evidence []*mistake.Evidence) []edit {
+func (f *finder) helping(ctx context.Context, edits []edit, rounds int, cases evidence.Cases) []edit {
 	var questions []group.Question
 	for _, e := range edits {
-		questions = append(questions, order(evidence[0], e, rounds))
-		for _, e := range evidence {
+		questions = append(questions, order(cases[0], e, rounds))
+		for _, e := range cases {
 			questions = append(questions, e.Question)
 		}
 	}
 	answers, _ := f.leader.Ask(ctx, questions)
-	isRight := func(a group.Answer, e *mistake.Evidence) bool { return group.Same(a, e.Expected) }
+	isRight := func(a group.Answer, e *evidence.Case) bool { return group.Same(a, e.Expected) }
 	var helping []edit
 	for _, e := range edits {
-		if slices.EqualFunc(answers[1:1+len(evidence)], evidence, isRight) {
+		if slices.EqualFunc(answers[1:1+len(cases)], cases, isRight) {
 			helping = append(helping, e)
 		}
-		answers = answers[1+len(evidence):]
+		answers = answers[1+len(cases):]
 	}
 	return helping
 }
 
 // allRight reports whether the program with an edit answers as Kafka does. Most
 // edits are refuted by the first few questions.
-func (f *finder) allRight(ctx context.Context, e edit, rounds int, evidence []*mistake.Evidence) bool {
-	for n := 3; len(evidence) > 0; n *= 4 {
-		n = min(n, len(evidence))
-		if f.helping(ctx, []edit{e}, rounds, evidence[:n]) == nil {
+func (f *finder) allRight(ctx context.Context, e edit, rounds int, cases evidence.Cases) bool {
+	for n := 3; len(cases) > 0; n *= 4 {
+		n = min(n, len(cases))
+		if f.helping(ctx, []edit{e}, rounds, cases[:n]) == nil {
 			return false
 		}
-		evidence = evidence[n:]
+		cases = cases[n:]
 	}
 	return true
 }

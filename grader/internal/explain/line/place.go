@@ -36,11 +36,24 @@ import (
 	"slices"
 	"strings"
 
-	"muster/grader/internal/explain/mistake"
-	"muster/grader/internal/report"
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/student"
 	"muster/grader/internal/text"
 )
+
+// Place is a line of a Go program. With one small change there, the program answers
+// everything right. A report never says which change. If Fixes is 0, the line is a loop
+// that does not end in time.
+type Place struct {
+	File     string `json:"file"`
+	Line     int    `json:"line"`
+	Code     string `json:"code"`
+	Before   bool   `json:"before"`   // something is missing before the line
+	Question string `json:"question"` // leads to the cause
+	Level    string `json:"level"`
+	Fixes    int    `json:"fixes"` // how many wrong answers become right
+	Of       int    `json:"of"`
+}
 
 //go:embed inserted.go
 var inserted string
@@ -49,8 +62,8 @@ var inserted string
 // It returns nil if none is found, or if the submission is not a single Go package.
 // The submission must be known to compile, and all of the evidence must be on the
 // same op.
-func Find(ctx context.Context, dir string, limits student.Limits, evidence []*mistake.Evidence) (*report.Place, error) {
-	if !slices.ContainsFunc(evidence, (*mistake.Evidence).Wrong) {
+func Find(ctx context.Context, dir string, limits student.Limits, cases evidence.Cases) (*Place, error) {
+	if !slices.ContainsFunc(cases, (*evidence.Case).Wrong) {
 		return nil, nil
 	}
 	p, err := load(ctx, dir)
@@ -75,7 +88,7 @@ func Find(ctx context.Context, dir string, limits student.Limits, evidence []*mi
 	defer built.Close()
 	leader := built.Leader(limits)
 	defer leader.Close()
-	f := newFinder(leader, evidence)
+	f := newFinder(leader, cases)
 	found := f.longLoop(ctx, r.loopNumbers)
 	if e := f.find(ctx, r.edits); e != nil {
 		found = e
@@ -84,7 +97,7 @@ func Find(ctx context.Context, dir string, limits student.Limits, evidence []*mi
 		return nil, nil
 	}
 	place := p.place(found)
-	for _, e := range evidence {
+	for _, e := range cases {
 		if e.Wrong() {
 			place.Of++
 		}
@@ -113,11 +126,11 @@ func (p *program) writeWithEdits(dir string) (*rewriter, error) {
 }
 
 // place returns the place of an edit.
-func (p *program) place(e *edit) *report.Place {
+func (p *program) place(e *edit) *Place {
 	at := p.fset.Position(e.at)
 	code := text.Escape(p.line(e.at))
 	if e.block.IsValid() {
 		code += " (the end of: " + text.Escape(p.line(e.block)) + ")"
 	}
-	return &report.Place{File: at.Filename, Line: at.Line, Code: code, Question: e.kind.question(e.about), Before: e.kind.isMissing()}
+	return &Place{File: at.Filename, Line: at.Line, Code: code, Question: e.kind.question(e.about), Before: e.kind.isMissing()}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
@@ -87,7 +88,7 @@ func quickLimits() student.Limits {
 }
 
 // evidenceOf returns evidence on one op from the program in dir.
-func evidenceOf(t testing.TB, dir string) []*mistake.Evidence {
+func evidenceOf(t testing.TB, dir string) evidence.Cases {
 	t.Helper()
 	limits := quickLimits()
 	p, err := student.Build(context.Background(), dir, limits)
@@ -101,9 +102,9 @@ func evidenceOf(t testing.TB, dir string) []*mistake.Evidence {
 	answers, _ := leader.Ask(context.Background(), questions)
 	all := mistake.NewEvidence(questions, answers, false)
 	for _, op := range []group.Op{group.Decode, group.Assign} {
-		isOther := func(e *mistake.Evidence) bool { return e.Question.Op != op }
+		isOther := func(e *evidence.Case) bool { return e.Question.Op != op }
 		some := slices.DeleteFunc(slices.Clone(all), isOther)
-		if slices.ContainsFunc(some, (*mistake.Evidence).Wrong) {
+		if slices.ContainsFunc(some, (*evidence.Case).Wrong) {
 			return some
 		}
 	}

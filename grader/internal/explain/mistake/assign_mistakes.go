@@ -1,6 +1,7 @@
 package mistake
 
 import (
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -128,7 +129,7 @@ var assignorMistakes = []Mistake{
 			"then?",
 		Variants: []reference.Knobs{{UnknownTopics: true}},
 		// Programs make up different partitions for such a topic.
-		Accepts: func(e *Evidence, _ group.Answer, othersExplain func(*Evidence) bool) bool {
+		Accepts: func(e *evidence.Case, _ group.Answer, othersExplain func(*evidence.Case) bool) bool {
 			return e.Got.Assignment != nil && othersExplain(withoutUnknownTopics(e))
 		},
 	},
@@ -306,9 +307,9 @@ var assignorMistakes = []Mistake{
 		Hint:     "Follow your code with a topic that nobody wants. Which line cannot work with an empty list?",
 		Variants: []reference.Knobs{{CrashesOn: reference.CrashesOnUnsubscribedTopic}, {CrashesOn: reference.CrashesOnEmptyGroup}},
 		// Programs crash in some of these cases, and not all in the same ones.
-		Accepts: func(e *Evidence, _ group.Answer, othersExplain func(*Evidence) bool) bool {
+		Accepts: func(e *evidence.Case, _ group.Answer, othersExplain func(*evidence.Case) bool) bool {
 			return lacksSubscribers(e.Question) && (e.Got.HasFault(group.Exited) || othersExplain(e))
 		},
-		Needs: func(e *Evidence) bool { return lacksSubscribers(e.Question) && e.Got.HasFault(group.Exited) },
+		Needs: func(e *evidence.Case) bool { return lacksSubscribers(e.Question) && e.Got.HasFault(group.Exited) },
 	},
 }

@@ -3,6 +3,7 @@ package mistake
 import (
 	"strings"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -54,7 +55,7 @@ var decoderMistakes = []Mistake{
 			"bytes that are left.",
 		Hint:     "Look at the variable in which you keep the length. What is its type, and can it hold -1?",
 		Variants: []reference.Knobs{{Unsigned: reference.UnsignedToRest}, {Unsigned: reference.UnsignedError}},
-		Needs: func(e *Evidence) bool {
+		Needs: func(e *evidence.Case) bool {
 			return hasNullUserData(e) && e.Got.Subscription != nil && e.Got.Subscription.UserData != nil
 		},
 	},
@@ -67,7 +68,7 @@ var decoderMistakes = []Mistake{
 			"reads -1 as a huge number.",
 		Hint:     "Follow the bytes ff ff ff ff through your code. Which number do you get, and what do you do with it?",
 		Variants: []reference.Knobs{{Unsigned: reference.UnsignedError}},
-		Needs:    func(e *Evidence) bool { return hasNullUserData(e) && e.Got.Refusal != "" },
+		Needs:    func(e *evidence.Case) bool { return hasNullUserData(e) && e.Got.Refusal != "" },
 	},
 	{
 		ID: "unsigned-name-length", Part: Decoder, Lesson: badHeading,
@@ -91,7 +92,7 @@ var decoderMistakes = []Mistake{
 			{NameLengthWidth: 1}, {UserDataLengthWidth: 1}, {VersionWidth: 4}, {VersionWidth: 1}, {CountWidth: 2, NameLengthWidth: 4}, {NameLengthWidth: 4, UserDataLengthWidth: 2},
 		},
 		// A program that goes on after an error can answer invalid bytes in the same way.
-		Needs: func(e *Evidence) bool { return e.Expected.Subscription != nil && e.Wrong() },
+		Needs: func(e *evidence.Case) bool { return e.Expected.Subscription != nil && e.Wrong() },
 	},
 	{
 		ID: "version-not-read", Part: Decoder, Lesson: versionsHeading,
@@ -205,10 +206,10 @@ var decoderMistakes = []Mistake{
 		Hint: "Read the bytes of this example one by one, as your code does. Where should it notice that " +
 			"something is wrong, and return an error?",
 		Variants: []reference.Knobs{{InvalidBytes: reference.InvalidClamped}},
-		Accepts: func(e *Evidence, _ group.Answer, _ func(*Evidence) bool) bool { // it may also crash in the end
+		Accepts: func(e *evidence.Case, _ group.Answer, _ func(*evidence.Case) bool) bool { // it may also crash in the end
 			return e.Expected.Refusal != ""
 		},
-		Needs: func(e *Evidence) bool { return e.Expected.Refusal != "" && e.hasWrongResult() },
+		Needs: func(e *evidence.Case) bool { return e.Expected.Refusal != "" && hasWrongResult(e) },
 	},
 	{
 		ID: "bad-bytes-crash", Part: Decoder, Lesson: badHeading, OnlyFails: true,
@@ -221,21 +222,21 @@ var decoderMistakes = []Mistake{
 			"has no such check?",
 		Variants: []reference.Knobs{{InvalidBytes: reference.InvalidCrashes}},
 		// Programs crash on some invalid bytes, and not all on the same ones.
-		Accepts: func(e *Evidence, _ group.Answer, othersExplain func(*Evidence) bool) bool {
+		Accepts: func(e *evidence.Case, _ group.Answer, othersExplain func(*evidence.Case) bool) bool {
 			return e.Expected.Refusal != "" && (e.Got.HasFault(group.Exited) || othersExplain(e))
 		},
-		Needs: func(e *Evidence) bool { return e.Expected.Refusal != "" && e.Got.HasFault(group.Exited) },
+		Needs: func(e *evidence.Case) bool { return e.Expected.Refusal != "" && e.Got.HasFault(group.Exited) },
 	},
 }
 
-func hasNullUserData(e *Evidence) bool {
+func hasNullUserData(e *evidence.Case) bool {
 	return e.Expected.Subscription != nil && e.Expected.Subscription.UserData == nil
 }
 
 // acceptsAsText accepts any version and user data, any way to split the text into
 // names, and any answer to invalid bytes: what a program makes of them as text depends
 // on its language. A version that is a text or a huge number even has the wrong form.
-func acceptsAsText(e *Evidence, predicted group.Answer, _ func(*Evidence) bool) bool {
+func acceptsAsText(e *evidence.Case, predicted group.Answer, _ func(*evidence.Case) bool) bool {
 	if predicted.Subscription != nil && e.Got.Subscription != nil {
 		letters := func(s *group.Subscription) string {
 			return strings.Join(reference.NamesIn(strings.Join(s.Topics, "")), "")

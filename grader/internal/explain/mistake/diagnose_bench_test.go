@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
@@ -14,11 +15,11 @@ import (
 // BenchmarkExplains compares the predictions of hypotheses with answers. The
 // time for each answer must not grow with the number of hypotheses.
 func BenchmarkExplains(b *testing.B) {
-	var evidence []*Evidence
+	var cases evidence.Cases
 	for _, q := range questions.Random(1, 300) {
 		if q.Op == group.Assign {
 			a := reference.Leader{}.Answer(q)
-			evidence = append(evidence, &Evidence{Question: q, Expected: a, Got: a})
+			cases = append(cases, &evidence.Case{Question: q, Expected: a, Got: a})
 		}
 	}
 	all := Pairs(Assignor)
@@ -26,12 +27,12 @@ func BenchmarkExplains(b *testing.B) {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			for b.Loop() {
 				for _, h := range all[:n] {
-					for _, e := range evidence {
+					for _, e := range cases {
 						h.Explains(e)
 					}
 				}
 			}
-			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*n*len(evidence)), "ns/answer")
+			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*n*len(cases)), "ns/answer")
 		})
 	}
 }

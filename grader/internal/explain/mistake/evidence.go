@@ -1,38 +1,13 @@
 package mistake
 
 import (
-	"slices"
-
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/kafka/reference"
 )
-
-// Evidence is a question with Kafka's answer and the program's.
-type Evidence struct {
-	Question group.Question
-	Expected group.Answer  // Kafka's answer
-	Got      group.Answer  // the program's answer
-	Check    bool          // whether the question is one of the checks
-	Again    *group.Answer // the program's second answer to the same question, if it was different
-}
-
-// Wrong reports whether the program's answer differs from Kafka's.
-func (e *Evidence) Wrong() bool { return !group.Same(e.Expected, e.Got) }
-
-// HasStranger reports whether the program assigns something to a member that is not in
-// the group.
-func (e *Evidence) HasStranger() bool {
-	for id := range e.Got.Assignment {
-		if !slices.ContainsFunc(e.Question.Members, func(m group.Member) bool { return m.ID == id }) {
-			return true
-		}
-	}
-	return false
-}
 
 // hasWrongResult reports whether the answer is wrong and has content. An error, a
 // crash or an empty answer can have many reasons.
-func (e *Evidence) hasWrongResult() bool { return hasContent(e.Got) && e.Wrong() }
+func hasWrongResult(e *evidence.Case) bool { return hasContent(e.Got) && e.Wrong() }
 
 func hasContent(a group.Answer) bool {
 	if s := a.Subscription; s != nil {
@@ -50,28 +25,16 @@ func hasContent(a group.Answer) bool {
 
 // newEvidence returns the evidence of an answer. If the question has many right answers
 // and this is one of them, it is also the expected one.
-func newEvidence(q group.Question, got group.Answer, check bool) *Evidence {
-	if got.Asked != nil {
-		q, got.Asked = *got.Asked, nil
-	}
-	e := &Evidence{Question: q, Expected: reference.Leader{}.Answer(q), Got: got, Check: check}
-	if q.Op.HasManyAnswers() && e.brokenRule() == reference.NoRule {
-		e.Expected = got
-	}
+func newEvidence(q group.Question, got group.Answer, check bool) *evidence.Case {
+	e := evidence.New(q, got)
+	e.Check = check
 	return e
-}
-
-// brokenRule returns the rule that the answer breaks to a question with many right
-// answers.
-func (e *Evidence) brokenRule() reference.Rule {
-	rule, _ := reference.BrokenRule(e.Question, e.Got)
-	return rule
 }
 
 // NewEvidence returns the evidence of questions and the program's answers to
 // them. It leaves out questions that the program was not asked.
-func NewEvidence(questions []group.Question, got []group.Answer, check bool) []*Evidence {
-	var out []*Evidence
+func NewEvidence(questions []group.Question, got []group.Answer, check bool) evidence.Cases {
+	var out evidence.Cases
 	for i, q := range questions {
 		if !got[i].HasFault(group.NotAsked) {
 			out = append(out, newEvidence(q, got[i], check))
@@ -81,8 +44,8 @@ func NewEvidence(questions []group.Question, got []group.Answer, check bool) []*
 }
 
 // split returns the evidence for which condition is true, and the rest.
-func split(evidence []*Evidence, condition func(*Evidence) bool) (yes, no []*Evidence) {
-	for _, e := range evidence {
+func split(cases evidence.Cases, condition func(*evidence.Case) bool) (yes, no evidence.Cases) {
+	for _, e := range cases {
 		if condition(e) {
 			yes = append(yes, e)
 		} else {
@@ -93,33 +56,33 @@ func split(evidence []*Evidence, condition func(*Evidence) bool) (yes, no []*Evi
 }
 
 // about returns the evidence on one op.
-func about(op group.Op, evidence []*Evidence) []*Evidence {
-	yes, _ := split(evidence, func(e *Evidence) bool { return e.Question.Op == op })
+func about(op group.Op, cases evidence.Cases) evidence.Cases {
+	yes, _ := split(cases, func(e *evidence.Case) bool { return e.Question.Op == op })
 	return yes
 }
 
 // wrongIn returns the evidence with wrong answers.
-func wrongIn(evidence []*Evidence) []*Evidence {
-	wrong, _ := split(evidence, (*Evidence).Wrong)
+func wrongIn(cases evidence.Cases) evidence.Cases {
+	wrong, _ := split(cases, (*evidence.Case).Wrong)
 	return wrong
 }
 
 // checksIn returns the evidence that comes from the checks.
-func checksIn(evidence []*Evidence) []*Evidence {
-	checks, _ := split(evidence, func(e *Evidence) bool { return e.Check })
+func checksIn(cases evidence.Cases) evidence.Cases {
+	checks, _ := split(cases, func(e *evidence.Case) bool { return e.Check })
 	return checks
 }
 
 // stops returns how often the program crashed, hung or printed too much. Then it
 // had to be started again.
-func stops(evidence []*Evidence) int {
-	yes, _ := split(evidence, func(e *Evidence) bool { return e.Got.Fault != nil && e.Got.Fault.Kind != group.Malformed })
+func stops(cases evidence.Cases) int {
+	yes, _ := split(cases, func(e *evidence.Case) bool { return e.Got.Fault != nil && e.Got.Fault.Kind != group.Malformed })
 	return len(yes)
 }
 
 // withFault returns how many questions have no answer because of a fault of the
 // given kind.
-func withFault(evidence []*Evidence, kind group.FaultKind) int {
-	yes, _ := split(evidence, func(e *Evidence) bool { return e.Got.HasFault(kind) })
+func withFault(cases evidence.Cases, kind group.FaultKind) int {
+	yes, _ := split(cases, func(e *evidence.Case) bool { return e.Got.HasFault(kind) })
 	return len(yes)
 }

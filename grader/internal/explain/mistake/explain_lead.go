@@ -3,6 +3,7 @@ package mistake
 import (
 	"slices"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 )
 
@@ -11,20 +12,20 @@ import (
 // known and does not explain them, the program may make one more mistake that
 // shows only here. If a half has a mistake that is not known, there is nothing to
 // say.
-func explainLead(evidence []*Evidence, decode, assign explanation) explanation {
-	evidence = about(group.Lead, evidence)
-	if len(evidence) == 0 || !decode.isComplete() || !assign.isComplete() {
+func explainLead(cases evidence.Cases, decode, assign explanation) explanation {
+	cases = about(group.Lead, cases)
+	if len(cases) == 0 || !decode.isComplete() || !assign.isComplete() {
 		return explanation{op: group.Lead, hypotheses: []Hypothesis{{}}}
 	}
-	if isNotWritten(evidence) {
-		return explanation{op: group.Lead, notWritten: true, hypotheses: []Hypothesis{{}}, answers: evidence}
+	if isNotWritten(cases) {
+		return explanation{op: group.Lead, notWritten: true, hypotheses: []Hypothesis{{}}, answers: cases}
 	}
 	halves := combine(decode.hypotheses, assign.hypotheses)
-	x := explain(group.Lead, evidence, func(answers []*Evidence) []Hypothesis { return explaining(halves, answers) })
-	x.faults, _ = split(x.faults, func(e *Evidence) bool { // others are reported for the half
+	x := explain(group.Lead, cases, func(answers evidence.Cases) []Hypothesis { return explaining(halves, answers) })
+	x.faults, _ = split(x.faults, func(e *evidence.Case) bool { // others are reported for the half
 		return withFault(decode.faults, e.Got.Fault.Kind)+withFault(assign.faults, e.Got.Fault.Kind) == 0
 	})
-	if len(x.hypotheses) == 0 && slices.ContainsFunc(x.answers, (*Evidence).hasWrongResult) {
+	if len(x.hypotheses) == 0 && slices.ContainsFunc(x.answers, hasWrongResult) {
 		x.hypotheses = possible(explaining(withOneMore(halves[0]), x.answers), x.answers)
 	}
 	return x

@@ -4,38 +4,39 @@ import (
 	"context"
 	"slices"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 )
 
 // explanation is what is known about the answers to one op.
 type explanation struct {
 	op         group.Op
-	notWritten bool         // every answer is the error of the starter
-	hypotheses []Hypothesis // that explain the answers, with the fewest mistakes; none if the mistake is unknown
-	isPartial  bool         // the first hypothesis explains only some of them, and there is no other
-	answers    []*Evidence  // what hypotheses are about
-	faults     []*Evidence  // questions without an answer, which no hypothesis explains
-	evidence   []*Evidence  // all, also that of questions which were asked to find out more
+	notWritten bool           // every answer is the error of the starter
+	hypotheses []Hypothesis   // that explain the answers, with the fewest mistakes; none if the mistake is unknown
+	isPartial  bool           // the first hypothesis explains only some of them, and there is no other
+	answers    evidence.Cases // what hypotheses are about
+	faults     evidence.Cases // questions without an answer, which no hypothesis explains
+	cases      evidence.Cases // all, also that of questions which were asked to find out more
 }
 
 // explain returns the explanation of the evidence on one op. It calls search
 // for the hypotheses that explain some answers.
-func explain(op group.Op, evidence []*Evidence, search func(answers []*Evidence) []Hypothesis) explanation {
+func explain(op group.Op, cases evidence.Cases, search func(answers evidence.Cases) []Hypothesis) explanation {
 	// A mistake can make a program crash. At invalid bytes anything can happen, but
 	// elsewhere a mistake has no other fault as its effect.
-	answers, faults := split(evidence, func(e *Evidence) bool {
+	answers, faults := split(cases, func(e *evidence.Case) bool {
 		return e.Got.Fault == nil || e.Got.HasFault(group.Exited) || e.Expected.Refusal != ""
 	})
 	// A fault that valid bytes have too says nothing about invalid ones.
-	same, answers := split(answers, func(e *Evidence) bool {
-		return e.Got.Fault != nil && slices.ContainsFunc(faults, func(other *Evidence) bool { return other.Got.HasFault(e.Got.Fault.Kind) })
+	same, answers := split(answers, func(e *evidence.Case) bool {
+		return e.Got.Fault != nil && slices.ContainsFunc(faults, func(other *evidence.Case) bool { return other.Got.HasFault(e.Got.Fault.Kind) })
 	})
 	faults = append(faults, same...)
 	hypotheses := search(answers)
 	if len(hypotheses) == 0 && withFault(answers, group.Exited) > 0 {
 		// Maybe the crashes have a reason of their own.
-		var crashes []*Evidence
-		answers, crashes = split(answers, func(e *Evidence) bool { return e.Got.Fault == nil })
+		var crashes evidence.Cases
+		answers, crashes = split(answers, func(e *evidence.Case) bool { return e.Got.Fault == nil })
 		hypotheses, faults = search(answers), append(crashes, faults...)
 	}
 	return explanation{op: op, hypotheses: hypotheses, answers: answers, faults: faults}
@@ -44,14 +45,14 @@ func explain(op group.Op, evidence []*Evidence, search func(answers []*Evidence)
 // explainPart returns the explanation of the answers to the op of one part.
 // small is the evidence of the small questions, in order of size. If several
 // mistakes are possible, or the only one is not proven, it asks more questions.
-func explainPart(ctx context.Context, program group.Leader, part Part, evidence, small []*Evidence) explanation {
+func explainPart(ctx context.Context, program group.Leader, part Part, cases, small evidence.Cases) explanation {
 	const rounds = 8
 	op, questions := Levels[part].Op, Levels[part].small()
-	all := slices.Concat(about(op, evidence), small)
+	all := slices.Concat(about(op, cases), small)
 	if isNotWritten(all) {
-		return explanation{op: op, notWritten: true, hypotheses: []Hypothesis{{}}, evidence: all}
+		return explanation{op: op, notWritten: true, hypotheses: []Hypothesis{{}}, cases: all}
 	}
-	search := func(answers []*Evidence) []Hypothesis { return simplest(part, answers) }
+	search := func(answers evidence.Cases) []Hypothesis { return simplest(part, answers) }
 	x := explain(op, all, search)
 	for range rounds {
 		candidates := x.hypotheses
@@ -74,13 +75,13 @@ func explainPart(ctx context.Context, program group.Leader, part Part, evidence,
 		x.hypotheses = partly(part, x.answers)
 		x.isPartial = len(x.hypotheses) > 0
 	}
-	x.evidence = all
+	x.cases = all
 	return x
 }
 
 // simplest returns the hypotheses that explain all answers with the fewest
 // mistakes in a part: none, one or two.
-func simplest(part Part, answers []*Evidence) []Hypothesis {
+func simplest(part Part, answers evidence.Cases) []Hypothesis {
 	if len(wrongIn(answers)) == 0 {
 		return []Hypothesis{{}}
 	}
@@ -92,12 +93,12 @@ func simplest(part Part, answers []*Evidence) []Hypothesis {
 
 // possible returns the hypotheses whose mistakes have the evidence they need. If
 // some predict every wrong answer, it leaves out those that only accept it.
-func possible(hypotheses []Hypothesis, evidence []*Evidence) []Hypothesis {
-	isMissing := func(v variant) bool { return v.Needs != nil && !slices.ContainsFunc(evidence, v.Needs) }
+func possible(hypotheses []Hypothesis, cases evidence.Cases) []Hypothesis {
+	isMissing := func(v variant) bool { return v.Needs != nil && !slices.ContainsFunc(cases, v.Needs) }
 	hypotheses = slices.DeleteFunc(hypotheses, func(h Hypothesis) bool { return slices.ContainsFunc(h.variants, isMissing) })
-	wrong := wrongIn(evidence)
+	wrong := wrongIn(cases)
 	isVague := func(h Hypothesis) bool {
-		return slices.ContainsFunc(wrong, func(e *Evidence) bool { return !group.Same(h.predict(e.Question), e.Got) })
+		return slices.ContainsFunc(wrong, func(e *evidence.Case) bool { return !group.Same(h.predict(e.Question), e.Got) })
 	}
 	if exact := slices.DeleteFunc(slices.Clone(hypotheses), isVague); len(exact) > 0 {
 		return exact
@@ -106,19 +107,19 @@ func possible(hypotheses []Hypothesis, evidence []*Evidence) []Hypothesis {
 }
 
 // explaining returns the hypotheses that explain all of the evidence.
-func explaining(hypotheses []Hypothesis, evidence []*Evidence) []Hypothesis {
-	evidence = quickestFirst(evidence)
+func explaining(hypotheses []Hypothesis, cases evidence.Cases) []Hypothesis {
+	cases = quickestFirst(cases)
 	return slices.DeleteFunc(slices.Clone(hypotheses), func(h Hypothesis) bool {
-		return slices.ContainsFunc(evidence, func(e *Evidence) bool { return !h.Explains(e) })
+		return slices.ContainsFunc(cases, func(e *evidence.Case) bool { return !h.Explains(e) })
 	})
 }
 
 // quickestFirst returns the evidence in the order that refutes hypotheses
 // quickest: wrong answers first, but large questions last, since each of them
 // takes as much time as thousands of others.
-func quickestFirst(evidence []*Evidence) []*Evidence {
-	var ordered [4][]*Evidence
-	for _, e := range evidence {
+func quickestFirst(cases evidence.Cases) evidence.Cases {
+	var ordered [4]evidence.Cases
+	for _, e := range cases {
 		i := 0
 		if !e.Wrong() {
 			i++
@@ -133,15 +134,15 @@ func quickestFirst(evidence []*Evidence) []*Evidence {
 
 // isProven reports whether each of the mistakes leads to a wrong result that the
 // program returned, if it needs one.
-func (h Hypothesis) isProven(answers []*Evidence) bool {
+func (h Hypothesis) isProven(answers evidence.Cases) bool {
 	return len(h.unproven(answers)) == 0
 }
 
 // unproven returns the mistakes that need such a result, but have none.
-func (h Hypothesis) unproven(answers []*Evidence) []variant {
+func (h Hypothesis) unproven(answers evidence.Cases) []variant {
 	return slices.DeleteFunc(slices.Clone(h.variants), func(v variant) bool {
 		others := h.without(v.ID)
-		return v.OnlyFails || slices.ContainsFunc(answers, func(e *Evidence) bool { return e.hasWrongResult() && !others.Explains(e) })
+		return v.OnlyFails || slices.ContainsFunc(answers, func(e *evidence.Case) bool { return hasWrongResult(e) && !others.Explains(e) })
 	})
 }
 
@@ -157,7 +158,7 @@ func proving(x explanation, questions []group.Question) []group.Question {
 	for _, v := range x.hypotheses[0].unproven(x.answers) {
 		found := 0
 		for _, q := range questions {
-			if newEvidence(q, single(v).predict(q), false).hasWrongResult() {
+			if hasWrongResult(evidence.New(q, single(v).predict(q))) {
 				out = append(out, q)
 				if found++; found == enough {
 					break

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -17,13 +18,13 @@ type Finding struct {
 	Of       int              // how many wrong answers there are
 	OneOf    []string         // the mistakes that are possible, if they cannot be told apart
 	Detail   string           // more about this program, or ""
-	Cases    []*Evidence      // wrong answers that it explains
+	Cases    evidence.Cases   // wrong answers that it explains
 	Knobs    *reference.Knobs // with which the reference answers as the program does, if only this mistake is made
 }
 
 // findingsOf returns what the explanations of the ops say, each mistake once.
 // Explains counts the wrong answers in the evidence.
-func findingsOf(explanations []explanation, evidence []*Evidence) []Finding {
+func findingsOf(explanations []explanation, cases evidence.Cases) []Finding {
 	var out []Finding
 	for _, x := range explanations {
 		for _, f := range x.findings() {
@@ -34,7 +35,7 @@ func findingsOf(explanations []explanation, evidence []*Evidence) []Finding {
 	}
 	for i := range out {
 		for _, x := range explanations {
-			reasons, _ := split(about(x.op, wrongIn(evidence)), func(e *Evidence) bool { return x.isReason(out[i].ID, e) })
+			reasons, _ := split(about(x.op, wrongIn(cases)), func(e *evidence.Case) bool { return x.isReason(out[i].ID, e) })
 			out[i].Explains += len(reasons)
 		}
 	}
@@ -82,18 +83,18 @@ func caseSize(f Finding) int {
 	if len(f.Cases) == 0 {
 		return 0
 	}
-	return size(SmallestOf(f.Cases).Question)
+	return f.Cases.Smallest().Size()
 }
 
 // finding returns the finding that a mistake is the reason for some answers. The
 // details of a crash are those of the smallest case.
 func (x explanation) finding(id string) Finding {
 	f := Finding{Mistake: find(id), Op: x.op}
-	f.Cases, _ = split(wrongIn(slices.Concat(x.answers, x.faults)), func(e *Evidence) bool { return x.isReason(id, e) })
+	f.Cases, _ = split(wrongIn(slices.Concat(x.answers, x.faults)), func(e *evidence.Case) bool { return x.isReason(id, e) })
 	if len(x.hypotheses) == 1 && !x.isPartial && slices.Equal(x.hypotheses[0].IDs, []string{id}) {
 		f.Knobs = &x.hypotheses[0].Knobs
 	}
-	if e := SmallestOf(f.Cases); e != nil && e.Got.Fault != nil {
+	if e := f.Cases.Smallest(); e != nil && e.Got.Fault != nil {
 		f.Detail = e.Got.Fault.Detail
 		if place := e.Got.Fault.Place; place != "" {
 			f.Title += " (" + place + ")"
@@ -131,7 +132,7 @@ func agreement(hypotheses []Hypothesis) (common, oneOf []string) {
 
 // explains reports whether the hypotheses explain an answer. A wrong answer can be
 // longer than allowed, and take too long for a large group.
-func (x explanation) explains(e *Evidence) bool {
+func (x explanation) explains(e *evidence.Case) bool {
 	if len(x.hypotheses) == 0 {
 		return false
 	}
@@ -142,7 +143,7 @@ func (x explanation) explains(e *Evidence) bool {
 
 // isReason reports whether the mistake with the given id is a reason for a
 // wrong answer: without it, the answer would have been another one.
-func (x explanation) isReason(id string, e *Evidence) bool {
+func (x explanation) isReason(id string, e *evidence.Case) bool {
 	switch {
 	case !x.explains(e):
 		return e.Got.Fault != nil && id == faultMistakes[e.Got.Fault.Kind]
@@ -155,10 +156,10 @@ func (x explanation) isReason(id string, e *Evidence) bool {
 }
 
 // unexplained returns the wrong answers that no finding explains.
-func (x explanation) unexplained() []*Evidence {
+func (x explanation) unexplained() evidence.Cases {
 	if x.notWritten {
 		return nil
 	}
-	rest, _ := split(wrongIn(x.answers), func(e *Evidence) bool { return !x.explains(e) })
+	rest, _ := split(wrongIn(x.answers), func(e *evidence.Case) bool { return !x.explains(e) })
 	return rest
 }

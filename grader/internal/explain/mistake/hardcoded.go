@@ -3,13 +3,14 @@ package mistake
 import (
 	"context"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
 )
 
 // isHardCoded reports whether a program that answers all checks right gets most
 // of them wrong as soon as the members and topics have other names.
-func isHardCoded(ctx context.Context, program group.Leader, checks []*Evidence) bool {
+func isHardCoded(ctx context.Context, program group.Leader, checks evidence.Cases) bool {
 	const mostMembers = 100
 	if len(wrongIn(checks)) > 0 {
 		return false

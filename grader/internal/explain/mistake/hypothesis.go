@@ -6,6 +6,7 @@ import (
 	"strings"
 	"sync"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -106,7 +107,7 @@ func pairsOf(singles []Hypothesis) []Hypothesis {
 
 // Explains reports whether a program that makes these mistakes, and no others,
 // can give the answer that this program gave.
-func (h Hypothesis) Explains(e *Evidence) bool {
+func (h Hypothesis) Explains(e *evidence.Case) bool {
 	if len(h.IDs) == 0 {
 		return !e.Wrong()
 	}
@@ -118,7 +119,7 @@ func (h Hypothesis) Explains(e *Evidence) bool {
 		return true
 	}
 	return slices.ContainsFunc(h.variants, func(v variant) bool {
-		return v.Accepts != nil && v.Accepts(e, predicted, func(e *Evidence) bool { return h.without(v.ID).Explains(e) })
+		return v.Accepts != nil && v.Accepts(e, predicted, func(e *evidence.Case) bool { return h.without(v.ID).Explains(e) })
 	})
 }
 

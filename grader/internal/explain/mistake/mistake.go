@@ -20,6 +20,7 @@ package mistake
 import (
 	"slices"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -71,7 +72,7 @@ type Mistake struct {
 	// mistake can be the reason for e.Got, although its variant predicts another
 	// answer. othersExplain reports whether the program's other mistakes alone
 	// explain some evidence. Most mistakes do not need Accepts.
-	Accepts func(e *Evidence, predicted group.Answer, othersExplain func(*Evidence) bool) bool
+	Accepts func(e *evidence.Case, predicted group.Answer, othersExplain func(*evidence.Case) bool) bool
 
 	// OnlyFails is for a mistake whose title says no more than that the program
 	// returns an error or crashes, and when. All others need a wrong result that
@@ -81,7 +82,7 @@ type Mistake struct {
 	// Needs is for a mistake that accepts so much that it could explain what
 	// has another reason. The mistake is considered only if Needs returns true
 	// for some of the evidence. Most mistakes do not need it.
-	Needs func(e *Evidence) bool
+	Needs func(e *evidence.Case) bool
 }
 
 // Op returns the op that shows the mistake alone, or "" if that can be any.

@@ -3,18 +3,20 @@ package mistake
 import (
 	"cmp"
 	"slices"
+
+	"muster/grader/internal/explain/evidence"
 )
 
 // partly returns the mistakes that explain many of the wrong answers, if no known
 // ones explain all: the program makes others as well, or one of them in a way of
 // its own. It adds one mistake after the other, and stops when that is of no use.
 // It returns no hypothesis if there is none that it is sure of.
-func partly(part Part, answers []*Evidence) []Hypothesis {
+func partly(part Part, answers evidence.Cases) []Hypothesis {
 	const maxMistakes = 4
-	_, answers = split(answers, (*Evidence).IsLarge)
-	wrong, _ := split(answers, (*Evidence).hasWrongResult)
-	slices.SortStableFunc(wrong, func(a, b *Evidence) int { return cmp.Compare(size(a.Question), size(b.Question)) })
-	_, right := split(answers, (*Evidence).Wrong)
+	_, answers = split(answers, (*evidence.Case).IsLarge)
+	wrong, _ := split(answers, hasWrongResult)
+	slices.SortStableFunc(wrong, func(a, b *evidence.Case) int { return cmp.Compare(a.Size(), b.Size()) })
+	_, right := split(answers, (*evidence.Case).Wrong)
 	var found Hypothesis
 	for range maxMistakes {
 		next, ok := oneMore(found, part, wrong, right)
@@ -40,7 +42,7 @@ func compareFit(a, b candidate) int { return cmp.Compare(b.fit, a.fit) }
 // oneMore returns the hypothesis with the mistake added that explains most of the
 // other wrong answers. It returns false if it is not clear which one that is, or if
 // it explains too few of them to be likely.
-func oneMore(h Hypothesis, part Part, wrong, right []*Evidence) (Hypothesis, bool) {
+func oneMore(h Hypothesis, part Part, wrong, right evidence.Cases) (Hypothesis, bool) {
 	const sample, finalists, penalty = 60, 8, 50
 	_, open := split(wrong, h.Explains)
 	var candidates []candidate
@@ -68,8 +70,8 @@ func oneMore(h Hypothesis, part Part, wrong, right []*Evidence) (Hypothesis, boo
 	return candidates[0].Hypothesis, !isTie
 }
 
-func (h Hypothesis) countExplained(evidence []*Evidence) int {
-	explained, _ := split(evidence, h.Explains)
+func (h Hypothesis) countExplained(cases evidence.Cases) int {
+	explained, _ := split(cases, h.Explains)
 	return len(explained)
 }
 

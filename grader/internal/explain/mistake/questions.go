@@ -6,13 +6,14 @@ import (
 	"slices"
 	"time"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
 
 // ask asks a program and returns the evidence. It has less evidence than there
 // are questions if time runs out.
-func ask(ctx context.Context, program group.Leader, questions []group.Question) []*Evidence {
+func ask(ctx context.Context, program group.Leader, questions []group.Question) evidence.Cases {
 	if ctx.Err() != nil {
 		return nil
 	}
@@ -24,15 +25,15 @@ func ask(ctx context.Context, program group.Leader, questions []group.Question) 
 // of size. It looks for a wrong answer if there has been none so far. It also does
 // so in a part that had a wrong answer to a larger question, since the smallest one
 // is the easiest to understand.
-func askSmall(ctx context.Context, program group.Leader, evidence []*Evidence, of []Part, budget time.Duration) [][]*Evidence {
+func askSmall(ctx context.Context, program group.Leader, cases evidence.Cases, of []Part, budget time.Duration) []evidence.Cases {
 	deadline := time.Now().Add(budget)
-	var all [][]*Evidence
+	var all []evidence.Cases
 	for i, part := range of {
-		wrong, asked := wrongIn(evidence), about(Levels[part].Op, evidence)
+		wrong, asked := wrongIn(cases), about(Levels[part].Op, cases)
 		untilWrong := len(wrong) == 0 || len(wrongIn(asked)) > 0
 		share := time.Until(deadline) / time.Duration(len(of)-i)
 		small := askInOrder(ctx, program, Levels[part].small(), untilWrong, stops(asked) > 0, share)
-		all, evidence = append(all, small), slices.Concat(evidence, small)
+		all, cases = append(all, small), slices.Concat(cases, small)
 	}
 	return all
 }
@@ -45,12 +46,12 @@ const mostSmall = 10_000
 // the others.
 // If untilWrong is true it goes on until an answer is wrong, but not for longer
 // than the budget. stopped says that the program has stopped at such questions.
-func askInOrder(ctx context.Context, program group.Leader, questions []group.Question, untilWrong, stopped bool, budget time.Duration) []*Evidence {
+func askInOrder(ctx context.Context, program group.Leader, questions []group.Question, untilWrong, stopped bool, budget time.Duration) evidence.Cases {
 	const always = 1500
 	some := append(slices.Clip(questions[:always]), spread(questions[always:], mostSmall-always)...)
 	deadline := time.Now().Add(budget)
-	return askInPortions(ctx, program, some, stopped, func(evidence []*Evidence) bool {
-		return len(evidence) >= always && (!untilWrong || time.Now().After(deadline) || len(wrongIn(evidence)) > 0)
+	return askInPortions(ctx, program, some, stopped, func(cases evidence.Cases) bool {
+		return len(cases) >= always && (!untilWrong || time.Now().After(deadline) || len(wrongIn(cases)) > 0)
 	})
 }
 
@@ -60,9 +61,9 @@ func askInOrder(ctx context.Context, program group.Leader, questions []group.Que
 // that answers only after its input has ended has a few seconds for all. After the first
 // question without an answer in time, the others have valid bytes: programs hang at
 // invalid ones, and what they do elsewhere is worth knowing.
-func askInPortions(ctx context.Context, program group.Leader, questions []group.Question, stopped bool, isEnough func([]*Evidence) bool) []*Evidence {
+func askInPortions(ctx context.Context, program group.Leader, questions []group.Question, stopped bool, isEnough func(evidence.Cases) bool) evidence.Cases {
 	const few, first, most = 5, 20, 4096
-	var evidence []*Evidence
+	var cases evidence.Cases
 	n, hangs := first, 0
 	for len(questions) > 0 {
 		if stopped {
@@ -70,17 +71,17 @@ func askInPortions(ctx context.Context, program group.Leader, questions []group.
 		}
 		n = min(n, len(questions))
 		news := ask(ctx, program, questions[:n])
-		evidence, questions = append(evidence, news...), questions[n:]
+		cases, questions = append(cases, news...), questions[n:]
 		if late := withFault(news, group.TimedOut); late > 0 {
 			hangs += late
 			questions = slices.DeleteFunc(slices.Clone(questions), func(q group.Question) bool { return reference.Leader{}.Answer(q).Refusal != "" })
 		}
-		if len(news) < n || hangs > 1 || stops(evidence) >= maxStops || isEnough(evidence) {
+		if len(news) < n || hangs > 1 || stops(cases) >= maxStops || isEnough(cases) {
 			break
 		}
 		stopped, n = stops(news) > 0, min(4*n, most)
 	}
-	return evidence
+	return cases
 }
 
 // maxStops is how often a program may stop at questions of an op before the grader
@@ -90,17 +91,17 @@ const maxStops = 6
 
 // askRandom asks the random questions. If the program stops again and again at
 // those of an op, not all of them are asked.
-func askRandom(ctx context.Context, program group.Leader, questions []group.Question, checks []*Evidence) []*Evidence {
-	var evidence []*Evidence
+func askRandom(ctx context.Context, program group.Leader, questions []group.Question, checks evidence.Cases) evidence.Cases {
+	var cases evidence.Cases
 	for _, op := range group.Ops {
 		asked := about(op, checks)
 		if stops(asked) >= maxStops || withFault(asked, group.TimedOut) > 1 {
 			continue
 		}
 		ofOp := slices.DeleteFunc(slices.Clone(questions), func(q group.Question) bool { return q.Op != op })
-		evidence = append(evidence, askInPortions(ctx, program, ofOp, stops(asked) > 0, func([]*Evidence) bool { return false })...)
+		cases = append(cases, askInPortions(ctx, program, ofOp, stops(asked) > 0, func(evidence.Cases) bool { return false })...)
 	}
-	return evidence
+	return cases
 }
 
 // askAgain asks everything a second time, in another order and of a new
@@ -111,19 +112,19 @@ func askRandom(ctx context.Context, program group.Leader, questions []group.Ques
 // reason is the mistake. If another new process repeats all second answers when it
 // is asked in the same order, nothing is left to chance: the answers depend on the
 // questions before them.
-func askAgain(ctx context.Context, program Subject, evidence []*Evidence) (different *Evidence, reason string) {
+func askAgain(ctx context.Context, program Subject, cases evidence.Cases) (different *evidence.Case, reason string) {
 	const enough = 10 // random answers can be the same, but not so many
-	evidence, _ = split(evidence, func(e *Evidence) bool { return e.Got.Fault == nil })
-	shuffle := rand.New(rand.NewPCG(1, uint64(len(evidence))))
-	shuffle.Shuffle(len(evidence), func(i, j int) { evidence[i], evidence[j] = evidence[j], evidence[i] })
-	questions := make([]group.Question, len(evidence))
-	for i, e := range evidence {
+	cases, _ = split(cases, func(e *evidence.Case) bool { return e.Got.Fault == nil })
+	shuffle := rand.New(rand.NewPCG(1, uint64(len(cases))))
+	shuffle.Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
+	questions := make([]group.Question, len(cases))
+	for i, e := range cases {
 		questions[i] = e.Question
 	}
 	program.Restart()
 	answers, _ := program.Ask(ctx, questions)
-	var changed []*Evidence
-	for i, e := range evidence {
+	var changed evidence.Cases
+	for i, e := range cases {
 		missing := answers[i].HasFault(group.NotAsked) || answers[i].HasFault(group.TimedOut)
 		isSame := group.Same(answers[i], e.Got)
 		if e.Question.Op.HasManyAnswers() {
@@ -136,13 +137,13 @@ func askAgain(ctx context.Context, program Subject, evidence []*Evidence) (diffe
 		}
 	}
 	if len(changed) < enough {
-		return SmallestOf(changed), Nondeterministic
+		return changed.Smallest(), Nondeterministic
 	}
 	program.Restart()
 	if repeated, _ := program.Ask(ctx, questions); !slices.EqualFunc(answers, repeated, group.Same) {
-		return SmallestOf(changed), Nondeterministic
+		return changed.Smallest(), Nondeterministic
 	}
-	return SmallestOf(changed), OldValues
+	return changed.Smallest(), OldValues
 }
 
 // distinguishing returns questions on which the hypotheses predict different

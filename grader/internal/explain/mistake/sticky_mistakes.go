@@ -1,6 +1,7 @@
 package mistake
 
 import (
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -68,8 +69,8 @@ var stickyMistakes = []Mistake{
 
 // acceptsBroken returns a function for Mistake.Accepts. The mistake is the reason for
 // every answer that breaks the rule.
-func acceptsBroken(rule reference.Rule) func(*Evidence, group.Answer, func(*Evidence) bool) bool {
-	return func(e *Evidence, _ group.Answer, othersExplain func(*Evidence) bool) bool {
-		return !e.Wrong() || e.Got.Assignment != nil && e.brokenRule() == rule || othersExplain(e)
+func acceptsBroken(rule reference.Rule) func(*evidence.Case, group.Answer, func(*evidence.Case) bool) bool {
+	return func(e *evidence.Case, _ group.Answer, othersExplain func(*evidence.Case) bool) bool {
+		return !e.Wrong() || e.Got.Assignment != nil && e.BrokenRule() == rule || othersExplain(e)
 	}
 }

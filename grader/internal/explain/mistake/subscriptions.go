@@ -3,6 +3,7 @@ package mistake
 import (
 	"slices"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -35,7 +36,7 @@ func lacksSubscribers(q group.Question) bool {
 
 // withoutUnknownTopics returns evidence without what the program assigned of
 // topics that have no metadata.
-func withoutUnknownTopics(e *Evidence) *Evidence {
+func withoutUnknownTopics(e *evidence.Case) *evidence.Case {
 	unknown := subscribedTopics(e.Question)
 	for _, t := range e.Question.Topics {
 		delete(unknown, t.Name)
@@ -49,5 +50,5 @@ func withoutUnknownTopics(e *Evidence) *Evidence {
 			}
 		}
 	}
-	return &Evidence{Question: e.Question, Expected: e.Expected, Got: group.Answer{Assignment: known}}
+	return &evidence.Case{Question: e.Question, Expected: e.Expected, Got: group.Answer{Assignment: known}}
 }

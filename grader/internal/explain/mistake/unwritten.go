@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 )
 
@@ -14,9 +15,9 @@ func IsNotWritten(a group.Answer) bool {
 }
 
 // isNotWritten reports whether the program does not do an op yet.
-func isNotWritten(evidence []*Evidence) bool {
-	_, others := split(evidence, func(e *Evidence) bool { return IsNotWritten(e.Got) })
-	return len(evidence) > 0 && len(others) == 0
+func isNotWritten(cases evidence.Cases) bool {
+	_, others := split(cases, func(e *evidence.Case) bool { return IsNotWritten(e.Got) })
+	return len(cases) > 0 && len(others) == 0
 }
 
 // notWritten returns the finding that the program does not do some ops yet, or no

@@ -33,11 +33,11 @@ func TestKafka(t *testing.T) {
 
 // compareWithKafka checks that Kafka, the reference and the solution give the
 // same answers, except for the given differences. Each of these must occur.
-func compareWithKafka(t *testing.T, kafkaDir string, questions []group.Question, differences ...difference) {
-	kafka, solution := ask(t, kafkaDir, questions), ask(t, "../../../../solution", questions)
-	reference, _ := reference.Leader{}.Ask(context.Background(), questions)
+func compareWithKafka(t *testing.T, kafkaDir string, all []group.Question, differences ...difference) {
+	kafka, solution := ask(t, kafkaDir, all), ask(t, "../../../../solution", all)
+	reference, _ := reference.Leader{}.Ask(context.Background(), all)
 	occurred := map[string]int{}
-	for i, q := range questions {
+	for i, q := range all {
 		if !group.Same(reference[i], solution[i]) {
 			t.Fatalf("question %d: %+v\nthe solution differs from the reference: %v", i, q, group.Diff(reference[i], solution[i]))
 		}
@@ -53,7 +53,7 @@ func compareWithKafka(t *testing.T, kafkaDir string, questions []group.Question,
 		}
 		occurred[differences[d].name]++
 	}
-	t.Logf("%d questions", len(questions))
+	t.Logf("%d questions", len(all))
 	for _, d := range differences {
 		t.Logf("%6d times: %s", occurred[d.name], d.name)
 		if occurred[d.name] == 0 {
@@ -66,18 +66,18 @@ func compareWithKafka(t *testing.T, kafkaDir string, questions []group.Question,
 // question has many right ones, Kafka's must keep the rules, also in the groups that
 // follow from its answers.
 func compareStrategy(t *testing.T, kafkaDir string, strategy group.Op) {
-	questions := questions.RandomFor(strategy, 5, 20_000)
+	all := questions.RandomFor(strategy, 5, 20_000)
 	if strategy.HasManyAnswers() {
-		questions = append(questions, questions.SmallSticky()...)
+		all = append(all, questions.SmallSticky()...)
 	}
-	for i := range questions {
-		questions[i].Op = strategy
+	for i := range all {
+		all[i].Op = strategy
 	}
 	asked := 0
-	for len(questions) > 0 {
+	for len(all) > 0 {
 		var next []group.Question
-		for i, a := range ask(t, kafkaDir, questions) {
-			q := questions[i]
+		for i, a := range ask(t, kafkaDir, all) {
+			q := all[i]
 			problems := group.Diff(reference.Leader{}.Answer(q), a)
 			if strategy.HasManyAnswers() {
 				rule, says := reference.BrokenRule(q, a)
@@ -90,8 +90,8 @@ func compareStrategy(t *testing.T, kafkaDir string, strategy group.Op) {
 				t.Errorf("%+v\n%v %s\n%q", q, a.Assignment, a.Refusal, problems)
 			}
 		}
-		asked += len(questions)
-		questions = next
+		asked += len(all)
+		all = next
 	}
 	t.Logf("%d questions", asked)
 }

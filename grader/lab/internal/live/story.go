@@ -21,13 +21,13 @@ import (
 	"time"
 
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 // Output says where and how to show a story.
 type Output struct {
 	Out      io.Writer
-	Style    report.Style
+	Style    text.Style
 	Requests bool                        // show the members' requests, as Kafka's request log does
 	Explain  bool                        // show them decoded, and say what each is for
 	Wait     func(context.Context) error // called before each step; may be nil
@@ -59,7 +59,7 @@ func Run(ctx context.Context, c *Cluster, assignor string, l group.Leader, o Out
 	}
 	defer lab.Close()
 	s := story{lab, o}
-	err = report.WriteText(o.Out, introduction(c, assignor)...)
+	err = text.WriteParagraphs(o.Out, introduction(c, assignor)...)
 	for i := 0; i < len(steps) && err == nil; i++ {
 		err = s.runStep(ctx, steps[i])
 	}
@@ -69,9 +69,9 @@ func Run(ctx context.Context, c *Cluster, assignor string, l group.Leader, o Out
 		}
 	}
 	timeline := lab.Timeline()
-	text, right, err := conclusion(assignor, timeline, lastAnswer(lab.journal.Events()), err)
+	screen, right, err := conclusion(assignor, timeline, lastAnswer(lab.journal.Events()), err)
 	if err == nil {
-		err = report.WriteText(o.Out, "", text, countRequests(timeline.Requests))
+		err = text.WriteParagraphs(o.Out, "", screen, countRequests(timeline.Requests))
 	}
 	return right, err
 }
@@ -85,21 +85,21 @@ func (s story) runStep(ctx context.Context, step step) error {
 		}
 	}
 	from := len(s.journal.Events())
-	text := report.NewScreen(s.Style)
-	text.Title(sinceStart(s.journal.now())+"  ", step.title, "")
+	screen := text.NewScreen(s.Style)
+	screen.Title(sinceStart(s.journal.now())+"  ", step.title, "")
 	for _, a := range step.do {
 		if c := consumers[a.Member]; a.Kind == Add {
-			text.Wrap("  ", fmt.Sprintf("%s is %s, and subscribes to %s.", a.Member, c.ClientID, strings.Join(c.Topics, " and ")))
+			screen.Wrap("  ", fmt.Sprintf("%s is %s, and subscribes to %s.", a.Member, c.ClientID, strings.Join(c.Topics, " and ")))
 		}
 	}
-	text.Wrap("  ", step.explain(s.config.Assignor))
-	if err := text.Print(s.Out); err != nil {
+	screen.Wrap("  ", step.explain(s.config.Assignor))
+	if err := screen.Print(s.Out); err != nil {
 		return err
 	}
 	err := s.perform(ctx, step)
-	text = report.NewScreen(s.Style)
-	s.describe(text, s.journal.UntilNow(), from, err == nil && !step.last)
-	return errors.Join(err, text.Print(s.Out))
+	screen = text.NewScreen(s.Style)
+	s.describe(screen, s.journal.UntilNow(), from, err == nil && !step.last)
+	return errors.Join(err, screen.Print(s.Out))
 }
 
 // perform does what happens in a step. Unless it is the last one, it waits until
@@ -130,7 +130,7 @@ func (s story) perform(ctx context.Context, step step) error {
 		}
 		if time.Since(said) > 5*time.Second {
 			said = time.Now()
-			report.WriteText(s.Out, fmt.Sprintf("%s still waiting for the group to settle. Its state is %s.", sinceStart(s.journal.now()), s.state))
+			text.WriteParagraphs(s.Out, fmt.Sprintf("%s still waiting for the group to settle. Its state is %s.", sinceStart(s.journal.now()), s.state))
 		}
 		if sleep(ctx, 5*time.Millisecond) != nil {
 			return context.Cause(ctx)

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
 
@@ -34,7 +33,7 @@ func introduction(c *Cluster, assignor string) []string {
 }
 
 // describe says what happened in a step, which began with the event at from.
-func (s story) describe(text *report.Screen, events []Event, from int, settled bool) {
+func (s story) describe(screen *text.Screen, events []Event, from int, settled bool) {
 	names, timeline, begin := memberNames(events), NewTimeline(events), events[from].At
 	var states []string
 	for i, span := range timeline.Group {
@@ -48,36 +47,36 @@ func (s story) describe(text *report.Screen, events []Event, from int, settled b
 	}
 	for _, r := range timeline.Requests {
 		if (s.Requests || s.Explain) && r.At >= begin {
-			r.describe(text, s.Explain)
+			r.describe(screen, s.Explain)
 		}
 	}
-	text.Wrap("  group: ", strings.Join(states, ", "))
+	screen.Wrap("  group: ", strings.Join(states, ", "))
 	for _, m := range timeline.Members {
 		for _, span := range m.Events {
 			idle := span.Text == "ASSIGNED nothing" && isEager(s.config.Assignor)
 			if span.From >= begin && (idle || !strings.HasSuffix(span.Text, " nothing")) {
-				text.Wrap(fmt.Sprintf("  %s %8s ", m.Name, sinceStart(span.From)), span.Text)
+				screen.Wrap(fmt.Sprintf("  %s %8s ", m.Name, sinceStart(span.From)), span.Text)
 			}
 		}
 	}
 	for _, row := range timeline.rows(begin) {
-		text.Line("  " + row)
+		screen.Line("  " + row)
 	}
 	for _, e := range events[from:] {
 		if e.Answer != nil && e.Answer.Got != nil && !e.Answer.Right() {
 			for _, difference := range e.Answer.describe(names) {
-				text.Wrong(difference)
+				screen.Wrong(difference)
 			}
 		}
 	}
 	if settled && s.config.Assignor == Range {
-		describeHarm(text, events, names)
+		describeHarm(screen, events, names)
 	}
 }
 
 // describeHarm says where the group differs from one that Kafka's range assignor
 // leads.
-func describeHarm(text *report.Screen, events []Event, names map[string]string) {
+func describeHarm(screen *text.Screen, events []Event, names map[string]string) {
 	answer, now := lastAnswer(events), after(events)
 	expected, got := renamed(answer.Expected, names), renamed(answer.Got, names)
 	found := map[string][]int32{} // partitions by what is wrong with them
@@ -92,18 +91,18 @@ func describeHarm(text *report.Screen, events []Event, names map[string]string) 
 		}
 	}
 	for _, problem := range slices.Sorted(maps.Keys(found)) {
-		text.Wrong(fmt.Sprintf(problem, group.Partitions(found[problem])))
+		screen.Wrong(fmt.Sprintf(problem, group.Partitions(found[problem])))
 	}
 	for _, name := range slices.Sorted(maps.Keys(now.generations)) {
 		if got[name] == nil {
-			text.Wrong(name + " gets no assignment, because your answer does not name it; some clients fail then")
+			screen.Wrong(name + " gets no assignment, because your answer does not name it; some clients fail then")
 		}
 	}
 }
 
 // describe writes a request and its response as Kafka's request log does. With explain,
 // it writes all bytes field by field, and what they mean.
-func (r *Request) describe(screen *report.Screen, explain bool) {
+func (r *Request) describe(screen *text.Screen, explain bool) {
 	screen.Title(sinceStart(r.At)+"  ", r.Name, "  "+printable(r.Client))
 	line := fmt.Sprintf(`"requestHeader":%s,"request":%s,"response":%s,"totalTimeMs":%.3f`, r.Header, r.Request, r.Response, r.Took*1000)
 	for _, m := range r.Messages() {

@@ -1,0 +1,114 @@
+// Package evidence holds what a program was asked and what it answered. Every way of
+// explaining a wrong program starts from it.
+package evidence
+
+import (
+	"context"
+	"slices"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+)
+
+// Case is a question with a right answer and the program's.
+type Case struct {
+	Question group.Question
+	Expected group.Answer  // Kafka's answer, or Got if that is one of many right ones
+	Got      group.Answer  // the program's answer
+	Check    bool          // whether the question is published, as a scenario or a fixture
+	Again    *group.Answer // the program's second answer, if it was different
+}
+
+// New returns the case of an answer. If the question took several rounds, the case is
+// about the last one.
+func New(q group.Question, got group.Answer) *Case {
+	if got.Asked != nil {
+		q = *got.Asked
+		got.Asked = nil
+	}
+
+	c := &Case{Question: q, Expected: got, Got: got}
+	if !q.Op.HasManyAnswers() || c.BrokenRule() != reference.NoRule {
+		c.Expected = reference.Leader{}.Answer(q)
+	}
+	return c
+}
+
+// Wrong reports whether the program's answer is wrong or missing.
+func (c *Case) Wrong() bool { return !group.Same(c.Expected, c.Got) }
+
+// BrokenRule returns the first rule that the answer breaks. It is for questions with
+// many right answers.
+func (c *Case) BrokenRule() reference.Rule {
+	rule, _ := reference.BrokenRule(c.Question, c.Got)
+	return rule
+}
+
+// HasStranger reports whether the answer has a member that is not in the group.
+func (c *Case) HasStranger() bool {
+	for id := range c.Got.Assignment {
+		if !slices.ContainsFunc(c.Question.Members, func(m group.Member) bool { return m.ID == id }) {
+			return true
+		}
+	}
+	return false
+}
+
+// Cases is a list of cases. Its methods do not change it.
+type Cases []*Case
+
+// Ask asks a program and returns a case for each question, in order. It leaves out the
+// questions that were not asked, because of a limit or because ctx ended.
+func Ask(ctx context.Context, program group.Leader, questions []group.Question) Cases {
+	answers, _ := program.Ask(ctx, questions)
+
+	var cases Cases
+	for i, answer := range answers {
+		if !answer.HasFault(group.NotAsked) {
+			cases = append(cases, New(questions[i], answer))
+		}
+	}
+	return cases
+}
+
+// Filter returns the cases for which keep returns true.
+func (cases Cases) Filter(keep func(*Case) bool) Cases {
+	var kept Cases
+	for _, c := range cases {
+		if keep(c) {
+			kept = append(kept, c)
+		}
+	}
+	return kept
+}
+
+// Wrong returns the cases with a wrong or missing answer.
+func (cases Cases) Wrong() Cases { return cases.Filter((*Case).Wrong) }
+
+// About returns the cases of one op.
+func (cases Cases) About(op group.Op) Cases {
+	return cases.Filter(func(c *Case) bool { return c.Question.Op == op })
+}
+
+// WithFault returns the cases that have no answer because of this kind of fault.
+func (cases Cases) WithFault(kind group.FaultKind) Cases {
+	return cases.Filter(func(c *Case) bool { return c.Got.HasFault(kind) })
+}
+
+// Without returns the cases that are not among the others.
+func (cases Cases) Without(others Cases) Cases {
+	isOther := make(map[*Case]bool, len(others))
+	for _, c := range others {
+		isOther[c] = true
+	}
+	return cases.Filter(func(c *Case) bool { return !isOther[c] })
+}
+
+// Questions returns the question of each case.
+func (cases Cases) Questions() []group.Question {
+	questions := make([]group.Question, len(cases))
+	for i, c := range cases {
+		questions[i] = c.Question
+	}
+	return questions
+}

@@ -1,0 +1,142 @@
+package text
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+	"text/tabwriter"
+)
+
+// Columns is the number of columns of a terminal report. Only the compiler's
+// output and commands to paste may be wider.
+const Columns = 80
+
+// Style is how a terminal report looks.
+type Style struct {
+	Colour bool
+	Width  int // of the terminal in columns, at which paragraphs are wrapped; 0 and more than 80 count as 80
+}
+
+// Screen collects the lines of a report for a terminal. A CI system may read them in
+// the log of a job, so none of them is a command for it.
+type Screen struct {
+	strings.Builder
+	colour bool
+	narrow int // the width of paragraphs, or 0 for the usual one
+}
+
+// NewScreen returns an empty screen.
+func NewScreen(style Style) *Screen {
+	return &Screen{colour: style.Colour, narrow: min(style.Width, Columns)}
+}
+
+// Print writes the lines to w.
+func (s *Screen) Print(w io.Writer) error {
+	_, err := io.WriteString(w, s.String())
+	return err
+}
+
+// Gap writes an empty line, unless it would be the first.
+func (s *Screen) Gap() {
+	if s.Len() > 0 {
+		s.Line("")
+	}
+}
+
+// Line writes a line of at most 80 columns.
+func (s *Screen) Line(line string) { s.Paste(Truncate(EscapeLog(line), Columns)) }
+
+// Indent writes each line of a text, however long it is. It writes nothing if there is
+// no text.
+func (s *Screen) Indent(indent, lines string) {
+	for line := range strings.Lines(lines) {
+		s.Paste(EscapeLog(indent + strings.TrimSuffix(line, "\n")))
+	}
+}
+
+// Wrap writes a paragraph in lines that fit the terminal. The lines after the
+// first are indented as far as first is long. It writes nothing if there is a first,
+// but no paragraph.
+func (s *Screen) Wrap(first, paragraph string) {
+	if first != "" && paragraph == "" {
+		return
+	}
+	for _, line := range Wrap(first, EscapeLog(paragraph), cmp.Or(s.narrow, Columns)) {
+		s.Paste(EscapeLog(line)) // again: a long word may have been cut before a "::"
+	}
+}
+
+// Paste writes a line as it is, so that it can be copied and pasted.
+func (s *Screen) Paste(line string) { s.WriteString(strings.TrimRight(line, " ") + "\n") }
+
+// CanPaste reports whether a command can be printed as it is.
+func CanPaste(command string) bool {
+	return EscapeLog(EscapeLine(command)) == command
+}
+
+// List shows the first of n things, and says how many more there are. It never leaves
+// out only one, since saying so would take a line too.
+func (s *Screen) List(limit, n int, indent string, show func(i int)) {
+	if n <= limit+1 {
+		limit = n
+	}
+	for i := range limit {
+		show(i)
+	}
+	if n > limit {
+		s.Line(fmt.Sprintf("%s... and %d more", indent, n-limit))
+	}
+}
+
+func (s *Screen) paint(code, words string) string {
+	if !s.colour || words == "" {
+		return words
+	}
+	return "\x1b[" + code + "m" + words + "\x1b[0m"
+}
+
+// Bold returns words in bold, if the screen has colours.
+func (s *Screen) Bold(words string) string { return s.paint("1", words) }
+
+// Red returns words in red, if the screen has colours.
+func (s *Screen) Red(words string) string { return s.paint("31", words) }
+
+// Green returns words in green, if the screen has colours.
+func (s *Screen) Green(words string) string { return s.paint("32", words) }
+
+// Title adds an empty line, and one with a bold title between two other parts.
+func (s *Screen) Title(before, title, after string) {
+	s.Line("")
+	s.Line(before + s.Bold(title) + after)
+}
+
+// Wrong adds a paragraph that says what is wrong.
+func (s *Screen) Wrong(paragraph string) { s.Wrap("  "+s.Red("WRONG")+" ", paragraph) }
+
+// WriteParagraphs writes paragraphs in lines of at most 80 columns.
+func WriteParagraphs(w io.Writer, paragraphs ...string) error {
+	s := &Screen{}
+	for _, p := range paragraphs {
+		s.Wrap("", p)
+	}
+	return s.Print(w)
+}
+
+// WriteTable writes rows whose columns are aligned.
+func WriteTable(w io.Writer, rows [][]string) error {
+	out := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	for _, row := range rows {
+		for _, cell := range row {
+			fmt.Fprint(out, EscapeLog(EscapeLine(cell)), "\t")
+		}
+		fmt.Fprintln(out)
+	}
+	return out.Flush()
+}
+
+// WriteLine writes a message on one line.
+func WriteLine(w io.Writer, message string) error {
+	_, err := fmt.Fprintln(w, EscapeLog(strings.Join(strings.Fields(message), " ")))
+	return err
+}
