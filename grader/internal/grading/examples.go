@@ -8,10 +8,7 @@ import (
 	"time"
 
 	"muster/grader/internal/course/scenario"
-	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
-	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
@@ -21,22 +18,8 @@ import (
 // ReadExamples reads the scenarios that a student wrote. Unlike those of a course,
 // they may expect wrong answers.
 func ReadExamples(name string, content []byte) (scenario.Suite, []scenario.Fault) {
-	const maxBytes = 16 << 10
-	if len(content) > maxBytes {
-		return scenario.Suite{}, []scenario.Fault{{File: name, Line: 1, Problem: "the file is longer than 16 KiB", Advice: "delete examples that are much like others"}}
-	}
-	suite, faults := scenario.Parse(name, content)
-	for _, s := range suite.Scenarios {
-		unspecified := func(m group.Member) bool { return !questions.Specified(m.Metadata) }
-		switch q := s.Question; {
-		case (&evidence.Case{Question: q}).IsLarge():
-			faults = append(faults, scenario.Fault{File: name, Line: s.Line, Problem: "this example is too large", Advice: "use fewer members or partitions"})
-		case !questions.Specified(q.Metadata) || slices.ContainsFunc(q.Members, unspecified):
-			faults = append(faults, scenario.Fault{File: name, Line: s.Line, Problem: "the exercise does not say what is right for these bytes",
-				Advice: "use names in UTF-8, and no length of user data below -1"})
-		}
-	}
-	return suite, faults
+	feature, faults := scenario.ParseExamples(name, content)
+	return scenario.Suite{Scenarios: feature.Scenarios}, faults
 }
 
 // ReviewExamples compares what a student's examples expect with the right answers,

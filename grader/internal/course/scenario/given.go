@@ -1,8 +1,8 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -13,53 +13,160 @@ import (
 
 func (d *draft) givenSteps() []Step {
 	return []Step{
-		newStep(`Given topic "orders" has 7 partitions`, `topic "([^"]*)" has (\d+) partitions?`, d.topic),
-		newStep("Given these topics\n  | topic  | partitions |\n  | orders | 7          |", `these topics`, d.topicTable),
-		newStep(`Given 100 topics "t-00" to "t-99" have 100 partitions each`, `(\d+) topics "([^"]*)" to "([^"]*)" have (\d+) partitions? each`, d.manyTopics),
-		newStep(`Given the cluster metadata holds no topics`, `the cluster metadata holds no topics`, func() error { return mustBeNone(len(d.question.Topics), "topics") }),
-		newStep(`Given member "consumer-1" subscribes to "orders", "payments"`, `member "([^"]*)" subscribes to `+quotedNames, d.member),
-		newStep(`Given member "consumer-1" subscribes to nothing`, `member "([^"]*)" subscribes to nothing`, d.idleMember),
-		newStep("Given these members, in order of arrival\n  | member | subscribes to    |\n  | c1     | orders, payments |",
-			`these members, in order of arrival`, d.memberTable),
-		newStep(`Given 1000 members "m-0000" to "m-0999" subscribe to "orders"`, `(\d+) members "([^"]*)" to "([^"]*)" subscribe to `+quotedNames, d.manyMembers),
-		newStep(`Given static member "c3" with instance id "i0" subscribes to "orders"`,
-			`static member "([^"]*)" with instance id "([^"]*)" subscribes to `+quotedNames, d.staticMember),
-		newStep("Given the members had these partitions before\n  | member | orders | payments |\n  | c1     | 0-4 7  |          |", `the members had these partitions before`, d.ownedBefore),
-		newStep(`Given the group has no members`, `the group has no members`, func() error { return mustBeNone(len(d.question.Members), "members") }),
-		newStep("Given member \"c1\" sends\n  \"\"\"\n  00 00             version 0\n  00 00 00 01       one topic\n"+
-			"  00 01 61          length 1, \"a\"\n  ff ff ff ff       user data: null\n  \"\"\"", `member "([^"]*)" sends`, d.memberBytes),
-		newStep("Given the bytes\n  \"\"\"\n  00 00             version 0\n  00 00 00 00       no topics\n"+
-			"  ff ff ff ff       user data: null\n  \"\"\"", `the bytes`, func(text *godog.DocString) error { return d.bytes(text.Content) }),
-		newStep(`Given the bytes "00 00 00 00"`, `the bytes "([^"]*)"`, d.bytes),
+		newStep(
+			`Given topic "orders" has 7 partitions`,
+			`topic "([^"]*)" has (\d+) partitions?`,
+			d.topic,
+		),
+		newStep(
+			`Given these topics
+  | topic  | partitions |
+  | orders | 7          |`,
+			`these topics`,
+			d.topicTable,
+		),
+		newStep(
+			`Given 100 topics "t-00" to "t-99" have 100 partitions each`,
+			`(\d+) topics "([^"]*)" to "([^"]*)" have (\d+) partitions? each`,
+			d.manyTopics,
+		),
+		newStep(
+			`Given the cluster metadata holds no topics`,
+			`the cluster metadata holds no topics`,
+			func() error { return mustBeNone(len(d.question.Topics), "topics") },
+		),
+		newStep(
+			`Given member "consumer-1" subscribes to "orders", "payments"`,
+			`member "([^"]*)" subscribes to `+quotedNames,
+			d.member,
+		),
+		newStep(
+			`Given member "consumer-1" subscribes to nothing`,
+			`member "([^"]*)" subscribes to nothing`,
+			d.idleMember,
+		),
+		newStep(
+			`Given these members, in order of arrival
+  | member | subscribes to    |
+  | c1     | orders, payments |`,
+			`these members, in order of arrival`,
+			d.memberTable,
+		),
+		newStep(
+			`Given 1000 members "m-0000" to "m-0999" subscribe to "orders"`,
+			`(\d+) members "([^"]*)" to "([^"]*)" subscribe to `+quotedNames,
+			d.manyMembers,
+		),
+		newStep(
+			`Given static member "c3" with instance id "i0" subscribes to "orders"`,
+			`static member "([^"]*)" with instance id "([^"]*)" subscribes to `+quotedNames,
+			d.staticMember,
+		),
+		newStep(
+			`Given the members had these partitions before
+  | member | orders | payments |
+  | c1     | 0-4 7  |          |`,
+			`the members had these partitions before`,
+			d.ownedBefore,
+		),
+		newStep(
+			`Given member "c1" had its partitions in generation 2`,
+			`member "([^"]*)" had its partitions in generation (\d+)`,
+			d.generation,
+		),
+		newStep(
+			`Given the group has no members`,
+			`the group has no members`,
+			func() error { return mustBeNone(len(d.question.Members), "members") },
+		),
+		newStep(
+			`Given member "c1" sends
+  """
+  00 00             version 0
+  00 00 00 01       one topic
+  00 01 61          length 1, "a"
+  ff ff ff ff       user data: null
+  """`,
+			`member "([^"]*)" sends`,
+			d.memberBytes,
+		),
+		newStep(
+			`Given the bytes
+  """
+  00 00             version 0
+  00 00 00 00       no topics
+  ff ff ff ff       user data: null
+  """`,
+			`the bytes`,
+			func(text *godog.DocString) error { return d.bytes(text.Content) },
+		),
+		newStep(
+			`Given the bytes "00 00 00 00"`,
+			`the bytes "([^"]*)"`,
+			d.bytes,
+		),
 	}
 }
 
 func (d *draft) topic(name, partitions string) error {
 	n, err := strconv.ParseInt(partitions, 10, 32)
 	if err != nil || n < 0 {
-		return misuse(fmt.Sprintf("%q is not a number of partitions", partitions), "write a number from 0 to 2147483647")
+		return misuse(fmt.Sprintf("%q is not a number of partitions", partitions), "write a number such as 0 or 12")
 	}
-	if slices.ContainsFunc(d.question.Topics, func(t group.Topic) bool { return t.Name == name }) {
+	if _, ok := d.topicIndex[name]; ok {
 		return misuse(fmt.Sprintf("there is already a topic %q", name), "give each topic its own name")
 	}
+	if err := cmp.Or(d.room.spend(1, itemSize+len(name)), d.room.spend(int(n), itemSize)); err != nil {
+		return err
+	}
+
+	d.topicIndex[name] = len(d.question.Topics)
 	d.question.Topics = append(d.question.Topics, group.Topic{Name: name, Partitions: int32(n)})
 	return nil
 }
 
 func (d *draft) topicTable(table *godog.Table) error {
 	rows, err := tableRows(table, "topic", "partitions")
-	return forEach(rows, err, func(row []string) error { return d.topic(row[0], row[1]) })
+	if err != nil {
+		return err
+	}
+
+	for _, row := range rows {
+		if err := d.topic(row[0], row[1]); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (d *draft) manyTopics(count, first, last, partitions string) error {
-	names, err := numberedNames(count, first, last)
-	return forEach(names, err, func(name string) error { return d.topic(name, partitions) })
+	names, err := numberedNames(count, first, last, d.room)
+	if err != nil {
+		return err
+	}
+
+	for _, name := range names {
+		if err := d.topic(name, partitions); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (d *draft) addMember(m group.Member) error {
-	if slices.ContainsFunc(d.question.Members, func(other group.Member) bool { return other.ID == m.ID }) {
+	if _, ok := d.memberIndex[m.ID]; ok {
 		return misuse(fmt.Sprintf("there is already a member %q", m.ID), "give each member its own id")
 	}
+
+	size := itemSize + len(m.ID)
+	for _, topic := range m.Topics {
+		size += itemSize + len(topic)
+	}
+	if err := d.room.spend(1, size); err != nil {
+		return err
+	}
+
+	d.memberIndex[m.ID] = len(d.question.Members)
 	d.question.Members = append(d.question.Members, m)
 	return nil
 }
@@ -76,17 +183,34 @@ func (d *draft) staticMember(id, instance, topics string) error {
 
 func (d *draft) memberTable(table *godog.Table) error {
 	rows, err := tableRows(table, "member", "subscribes to")
-	return forEach(rows, err, func(row []string) error {
-		if row[1] == "" {
-			return d.idleMember(row[0])
+	if err != nil {
+		return err
+	}
+
+	for _, row := range rows {
+		m := group.Member{ID: row[0]}
+		if row[1] != "" {
+			m.Topics = strings.Split(row[1], ", ")
 		}
-		return d.addMember(group.Member{ID: row[0], Topics: strings.Split(row[1], ", ")})
-	})
+		if err := d.addMember(m); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (d *draft) manyMembers(count, first, last, topics string) error {
-	ids, err := numberedNames(count, first, last)
-	return forEach(ids, err, func(id string) error { return d.member(id, topics) })
+	ids, err := numberedNames(count, first, last, d.room)
+	if err != nil {
+		return err
+	}
+
+	for _, id := range ids {
+		if err := d.member(id, topics); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (d *draft) ownedBefore(table *godog.Table) error {
@@ -95,6 +219,24 @@ func (d *draft) ownedBefore(table *godog.Table) error {
 		d.question.Members[i].Owned = before[m.ID]
 	}
 	return err
+}
+
+func (d *draft) generation(id, generation string) error {
+	i, ok := d.memberIndex[id]
+	if !ok {
+		return unknownMember(id)
+	}
+	n, err := strconv.ParseInt(generation, 10, 32)
+	if err != nil {
+		return misuse("the generation "+generation+" does not exist", "write a number from 0 to 2147483647")
+	}
+
+	d.question.Members[i].Generation = int32(n)
+	return nil
+}
+
+func unknownMember(id string) error {
+	return misuse(fmt.Sprintf("member %q is not in the group", id), "add it in a Given step above, or correct the id")
 }
 
 // mustBeNone returns an error if a scenario has topics or members, but also a step that
@@ -107,7 +249,7 @@ func mustBeNone(count int, what string) error {
 }
 
 func (d *draft) memberBytes(id string, text *godog.DocString) error {
-	b, err := readHex(text.Content)
+	b, err := readHex(text.Content, &d.room)
 	if err != nil {
 		return err
 	}
@@ -118,7 +260,7 @@ func (d *draft) bytes(text string) error {
 	if d.question.Metadata != nil {
 		return misuse("there are already bytes to decode", "write a second scenario")
 	}
-	b, err := readHex(text)
+	b, err := readHex(text, &d.room)
 	d.question.Metadata = b
 	return err
 }

@@ -7,6 +7,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"muster/grader/internal/kafka/group"
 )
 
 // Load reads every .feature file in fsys, also in subfolders. The reference leader
@@ -23,7 +25,7 @@ func Load(fsys fs.FS) (Suite, error) {
 		if err != nil {
 			return err
 		}
-		file, problems := Parse(name, text)
+		file, problems := ParseFeature(name, text)
 		suite.Scenarios = append(suite.Scenarios, file.Scenarios...)
 		faults = append(faults, problems...)
 		return nil
@@ -32,9 +34,11 @@ func Load(fsys fs.FS) (Suite, error) {
 	case err != nil:
 		return Suite{}, fmt.Errorf("reading the feature files: %w", err)
 	case len(faults) == 0 && len(suite.Scenarios) == 0:
-		faults = []Fault{{File: ".", Problem: "this folder has no .feature file", Advice: "add one, or choose another folder"}}
-	case len(faults) == 0:
-		faults = suite.wrongChecks()
+		faults = []Fault{{
+			File:    ".",
+			Problem: "this folder has no .feature file",
+			Advice:  "add one, or choose another folder",
+		}}
 	}
 	if len(faults) == 0 {
 		return suite, nil
@@ -45,43 +49,14 @@ func Load(fsys fs.FS) (Suite, error) {
 	return Suite{}, &FaultyFiles{faults}
 }
 
-// Parse reads the text of one feature file. It does not check that its scenarios
-// expect the right answers.
-func Parse(name string, text []byte) (Suite, []Fault) {
-	d := new(draft)
-	f := featureFile{name: name, draft: d, steps: d.steps()}
-	f.read(text)
-	return Suite{f.scenarios}, f.faults
-}
+// Suite is the content of a set of feature files without faults.
+type Suite struct{ Scenarios []Scenario }
 
-// Fault is something wrong with a file that an instructor wrote.
-type Fault struct {
-	File    string
-	Line    int // 0 for the whole file
-	Problem string
-	Advice  string // how to fix it
-}
-
-func (f Fault) Error() string {
-	place := f.File
-	if f.Line > 0 {
-		place = fmt.Sprintf("%s:%d", f.File, f.Line)
+// Questions returns the question of each scenario.
+func (s Suite) Questions() []group.Question {
+	questions := make([]group.Question, len(s.Scenarios))
+	for i, sc := range s.Scenarios {
+		questions[i] = sc.Question
 	}
-	return fmt.Sprintf("%s: %s\n    -> %s", place, f.Problem, f.Advice)
-}
-
-// FaultyFiles is the error for files that an instructor must fix before anything
-// can be graded.
-type FaultyFiles struct{ Faults []Fault }
-
-func (b *FaultyFiles) Error() string {
-	const shown = 10
-	lines := []string{"fix these files first:"}
-	for _, f := range b.Faults[:min(shown, len(b.Faults))] {
-		lines = append(lines, "  "+f.Error())
-	}
-	if more := len(b.Faults) - shown; more > 0 {
-		lines = append(lines, fmt.Sprintf("  ... and %d more", more))
-	}
-	return strings.Join(lines, "\n")
+	return questions
 }

@@ -1,11 +1,12 @@
 package scenario
 
 import (
-	"reflect"
+	"fmt"
 	"strings"
 	"testing"
 
-	"muster/grader/internal/kafka/group"
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 )
 
 const allShapes = `@whole
@@ -52,60 +53,52 @@ Feature: The rule
 // A row of an outline is a scenario with its own line. A Background applies to
 // its Feature or its Rule, and tags are inherited.
 func TestShapes(t *testing.T) {
-	suite, err := loadText(allShapes)
-	if err != nil {
-		t.Fatal(err)
+	feature, faults := parseText(allShapes)
+	if faults != nil {
+		t.Fatal(faults)
 	}
-	tu := []group.Topic{{Name: "t", Partitions: 3}, {Name: "u", Partitions: 1}}
-	want := []struct {
-		name          string
-		line, members int
-		topics        []group.Topic
-		tags          string
-	}{
-		{"plain", 8, 1, tu[:1], "@whole @one"},
-		{"row 2", 21, 2, tu[:1], "@whole @rows"},
-		{"row 3", 22, 3, tu[:1], "@whole @rows"},
-		{"ruled", 30, 1, tu, "@whole @two @mistake:a @mistake:b @bonus"},
+
+	got := []string{fmt.Sprintf("%s:%d %s %v", feature.File, feature.Line, feature.Name, feature.Tags)}
+	for _, s := range feature.Scenarios {
+		q := s.Question
+		got = append(got,
+			fmt.Sprintf("%s:%d %s: %d members, %v", s.File, s.Line, s.Name, len(q.Members), q.Topics),
+			fmt.Sprint(s.Tags, s.OwnTags))
 	}
-	if len(suite.Scenarios) != len(want) || len(suite.Questions()) != len(want) {
-		t.Fatalf("%d scenarios, want %d", len(suite.Scenarios), len(want))
+
+	want := []string{
+		"x.feature:2 The rule [{@whole 1}]",
+		"x.feature:8 plain: 1 members, [{t 3}]",
+		"[@whole @one] [{@one 7}]",
+		"x.feature:21 row 2: 2 members, [{t 3}]",
+		"[@whole @rows] [{@rows 18}]",
+		"x.feature:22 row 3: 3 members, [{t 3}]",
+		"[@whole @rows] [{@rows 18}]",
+		"x.feature:30 ruled: 1 members, [{t 3} {u 1}]",
+		"[@whole @two @mistake:a @mistake:b @bonus] [{@two 29} {@mistake:a 29} {@mistake:b 29} {@bonus 29}]",
 	}
-	for i, w := range want {
-		s := suite.Scenarios[i]
-		if s.Name != w.name || s.Line != w.line || s.File != "x.feature" || s.Feature != "The rule" || strings.Join(s.Tags, " ") != w.tags {
-			t.Errorf("want %+v, got %q at %s:%d of %q with %v", w, s.Name, s.File, s.Line, s.Feature, s.Tags)
-		}
-		if len(s.Question.Members) != w.members || !reflect.DeepEqual(s.Question.Topics, w.topics) {
-			t.Errorf("%s: want %d members and topics %v, got %+v", w.name, w.members, w.topics, s.Question)
-		}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Fatal(diff)
 	}
-	ruled := suite.Scenarios[3]
-	if !ruled.Bonus() || suite.Scenarios[0].Bonus() || !reflect.DeepEqual(ruled.Mistakes(), []string{"a", "b"}) {
+
+	ruled := feature.Scenarios[3]
+	if !ruled.Bonus() || feature.Scenarios[0].Bonus() || !cmp.Equal(ruled.Mistakes(), []string{"a", "b"}) {
 		t.Errorf("tags of %q: bonus %v, mistakes %v", ruled.Name, ruled.Bonus(), ruled.Mistakes())
 	}
 }
 
-// Line endings make no difference.
+// Line ends and a byte order mark make no difference.
 func TestLineEnds(t *testing.T) {
-	lf, err := loadText(allShapes)
-	if err != nil {
-		t.Fatal(err)
-	}
-	crlf, err := loadText(strings.ReplaceAll(allShapes, "\n", "\r\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, s := range []Suite{lf, crlf} {
-		for i := range s.Scenarios {
-			s.Scenarios[i].checks = nil // functions cannot be compared
+	want, _ := parseText(allShapes)
+	broken := steps("Given the bytes\n\"\"\"\n00 0g\n\"\"\"\n" + decodes)
+
+	for _, end := range []string{"\n", "\r\n", "\r"} {
+		got, faults := parseText("\ufeff" + strings.ReplaceAll(allShapes, "\n", end))
+		if diff := cmp.Diff(want, got, cmpopts.IgnoreUnexported(Scenario{})); diff != "" || faults != nil {
+			t.Errorf("%q: %v\n%s", end, faults, diff)
 		}
-	}
-	if !reflect.DeepEqual(lf, crlf) {
-		t.Errorf("LF   %+v\nCRLF %+v", lf, crlf)
-	}
-	text := strings.ReplaceAll(steps("Given the bytes\n\"\"\"\n00 0g\n\"\"\"\n"+decodes), "\n", "\r\n")
-	if f := faultsOf(t, text); len(f) != 1 || f[0].Line != 5 {
-		t.Errorf("want one fault in line 5, got %v", f)
+		if f := faultsOf(strings.ReplaceAll(broken, "\n", end)); len(f) != 1 || f[0].Line != 5 {
+			t.Errorf("%q: want one fault in line 5, got %v", end, f)
+		}
 	}
 }

@@ -1,9 +1,10 @@
 package scenario
 
 import (
-	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/kafka/group"
 )
@@ -30,7 +31,7 @@ const (
 	aroundHex   = "When the subscription is decoded\nThen the version is 0\n"
 	beforeThen  = "Given topic \"orders\" has 10 partitions\nAnd topic \"payments\" has 1 partition\n" +
 		"And member \"c1\" subscribes to \"orders\"\nAnd member \"m-0000\" subscribes to \"orders\"\n" +
-		"And member \"m-0999\" subscribes to nothing\n"
+		"And member \"m-0999\" subscribes to \"x\"\n"
 )
 
 // Each example works in one of the scenarios above. A Then example may expect
@@ -40,19 +41,32 @@ func TestEveryExampleRuns(t *testing.T) {
 		var tries []string
 		switch keyword, _, _ := strings.Cut(s.Example, " "); keyword {
 		case "Given":
-			tries = []string{s.Example + "\n" + aroundGiven, s.Example + "\n" + aroundBytes, s.Example + "\n" + aroundHex, withMember + s.Example + "\n" + aroundGiven}
+			tries = []string{
+				s.Example + "\n" + aroundGiven,
+				s.Example + "\n" + aroundBytes,
+				s.Example + "\n" + aroundHex,
+				withMember + s.Example + "\n" + aroundGiven,
+			}
 		case "When":
-			tries = []string{s.Example + "\nThen the assignment is empty", validBytes + s.Example + "\nThen the version is 0"}
+			tries = []string{
+				s.Example + "\nThen the assignment is empty",
+				validBytes + s.Example + "\nThen the version is 0",
+				withMember + s.Example + "\nThen every member is in the answer",
+			}
 		case "Then":
-			tries = []string{beforeThen + assigns + s.Example, beforeThen + "When the leader assigns the partitions with strategy \"sticky\"\n" + s.Example, validBytes + decodes + s.Example,
-				"When the leader reads the bytes and assigns the partitions\n" + s.Example}
+			tries = []string{
+				beforeThen + assigns + s.Example,
+				beforeThen + "When the leader assigns the partitions with strategy \"sticky\"\n" + s.Example,
+				validBytes + decodes + s.Example,
+				"When the leader reads the bytes and assigns the partitions\n" + s.Example,
+			}
 		default:
 			t.Errorf("%q starts without a keyword", s.Example)
 		}
 		works := false
 		var all [][]Fault
 		for _, text := range tries {
-			faults := faultsOf(t, steps(text))
+			faults := faultsOf(steps(text))
 			works = works || onlyWrongExpectations(faults)
 			all = append(all, faults)
 		}
@@ -74,7 +88,7 @@ func onlyWrongExpectations(faults []Fault) bool {
 // In a table cell, \| is a bar, \\ is a backslash and \n is a line feed. A comma
 // and a space separate the topics of a member.
 func TestCells(t *testing.T) {
-	suite, err := loadText(steps("Given these topics\n" +
+	feature, faults := parseText(steps("Given these topics\n" +
 		`| topic | partitions |` + "\n" +
 		`| a\|b  | 2          |` + "\n" +
 		`| c\\d  | 1          |` + "\n" +
@@ -88,15 +102,17 @@ func TestCells(t *testing.T) {
 		`| member | a\|b | c\\d |` + "\n" +
 		`| x\|y   | 0 1  | 0    |` + "\n" +
 		`| z      |      |      |` + "\n"))
-	if err != nil {
-		t.Fatal(err)
+	if faults != nil {
+		t.Fatal(faults)
 	}
-	q := suite.Scenarios[0].Question
-	if want := []group.Topic{{Name: "a|b", Partitions: 2}, {Name: `c\d`, Partitions: 1}, {Name: "e\nf"}}; !reflect.DeepEqual(want, q.Topics) {
-		t.Errorf("topics: want %q, got %q", want, q.Topics)
+	q := feature.Scenarios[0].Question
+	wantTopics := []group.Topic{{Name: "a|b", Partitions: 2}, {Name: `c\d`, Partitions: 1}, {Name: "e\nf"}}
+	if diff := cmp.Diff(wantTopics, q.Topics); diff != "" {
+		t.Error(diff)
 	}
-	if want := []group.Member{{ID: "x|y", Topics: []string{"a|b", `c\d`}}, {ID: "z"}}; !reflect.DeepEqual(want, q.Members) {
-		t.Errorf("members: want %+v, got %+v", want, q.Members)
+	wantMembers := []group.Member{{ID: "x|y", Topics: []string{"a|b", `c\d`}}, {ID: "z"}}
+	if diff := cmp.Diff(wantMembers, q.Members); diff != "" {
+		t.Error(diff)
 	}
 }
 
@@ -108,12 +124,12 @@ func TestHex(t *testing.T) {
 		"78 *3 79":                       {'x', 'x', 'x', 'y'},
 		"  ":                             {},
 	} {
-		if got, err := readHex(text); err != nil || !reflect.DeepEqual(want, got) {
+		if got, err := readHex(text, new(budget(1<<20))); err != nil || !cmp.Equal(want, got) {
 			t.Errorf("%q: want % x, got % x, %v", text, want, got, err)
 		}
 	}
 	for _, text := range []string{"0", "0x00", "000", "g0", "*3", "78 *0", "78 *-1", "78 *1048577", "00,01", "é"} {
-		if got, err := readHex(text); err == nil {
+		if got, err := readHex(text, new(budget(1<<20))); err == nil {
 			t.Errorf("%q: want an error, got % x", text, got)
 		}
 	}

@@ -2,8 +2,6 @@ package scenario
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 
 	"github.com/cucumber/godog"
 
@@ -13,13 +11,43 @@ import (
 
 func (d *draft) assignmentSteps() []Step {
 	return []Step{
-		newStep("Then the assignment is\n  | member | orders | payments |\n  | c1     | 0-4 7  |          |", `the assignment is`, d.assignmentIs),
-		newStep(`Then the assignment keeps the rules`, `the assignment keeps the rules`, d.keepsRules),
-		newStep(`Then the assignment is empty`, `the assignment is empty`, func() error { return d.expectAssignment(group.Assignment{}) }),
-		newStep(`Then member "m-0000" owns partitions 0-9 of "orders"`, `member "([^"]*)" owns partitions? ([\d -]+) of "([^"]*)"`, d.memberOwns),
-		newStep(`Then member "m-0999" owns nothing`, `member "([^"]*)" owns nothing`, d.memberOwnsNothing),
-		newStep(`Then every member is in the answer`, `every member is in the answer`, d.everyMemberAnswered),
-		newStep(`Then every partition of "orders" is owned by exactly one member`, `every partition of "([^"]*)" is owned by exactly one member`, d.everyPartitionOwned),
+		newStep(
+			`Then the assignment is
+  | member | orders | payments |
+  | c1     | 0-4 7  |          |`,
+			`the assignment is`,
+			d.assignmentIs,
+		),
+		newStep(
+			`Then the assignment keeps the rules`,
+			`the assignment keeps the rules`,
+			d.keepsRules,
+		),
+		newStep(
+			`Then the assignment is empty`,
+			`the assignment is empty`,
+			func() error { return d.expectAssignment(group.Assignment{}) },
+		),
+		newStep(
+			`Then member "m-0000" owns partitions 0-9 of "orders"`,
+			`member "([^"]*)" owns partitions? ([\d, -]+) of "([^"]*)"`,
+			d.memberOwns,
+		),
+		newStep(
+			`Then member "m-0999" owns nothing`,
+			`member "([^"]*)" owns nothing`,
+			d.memberOwnsNothing,
+		),
+		newStep(
+			`Then every member is in the answer`,
+			`every member is in the answer`,
+			d.everyMemberAnswered,
+		),
+		newStep(
+			`Then every partition of "orders" is owned by exactly one member`,
+			`every partition of "([^"]*)" is owned by exactly one member`,
+			d.everyPartitionOwned,
+		),
 	}
 }
 
@@ -64,15 +92,16 @@ func (d *draft) assignmentIs(table *godog.Table) error {
 // readAssignment reads a table with a row for each member and a column for each
 // topic.
 func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
-	if len(table.Rows) < 2 || table.Rows[0].Cells[0].Value != "member" {
-		return nil, misuse("the table has no column member, or no rows", "write the column member, a column for each topic, and a row for each member")
+	if len(table.Rows) < 2 || len(table.Rows[0].Cells) == 0 || table.Rows[0].Cells[0].Value != "member" {
+		const advice = "write the column member, a column for each topic, and a row for each member"
+		return nil, misuse("the table has no column member, or no rows", advice)
 	}
 	topics := table.Rows[0].Cells[1:]
 	want := group.Assignment{}
 	for _, row := range table.Rows[1:] {
 		id := row.Cells[0].Value
-		if !slices.ContainsFunc(d.question.Members, func(m group.Member) bool { return m.ID == id }) {
-			return nil, misuse(fmt.Sprintf("member %q is not in the group", id), "add the member in a Given step, or delete the row")
+		if _, ok := d.memberIndex[id]; !ok {
+			return nil, unknownMember(id)
 		}
 		if want[id] != nil {
 			return nil, misuse(fmt.Sprintf("member %q has two rows", id), "delete one of them")
@@ -83,7 +112,7 @@ func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
 			if _, ok := want[id][topic]; ok {
 				return nil, misuse(fmt.Sprintf("topic %q has two columns", topic), "delete one of them")
 			}
-			partitions, err := readPartitions(cell.Value)
+			partitions, err := readPartitions(cell.Value, &d.room)
 			if err != nil {
 				return nil, err
 			}
@@ -93,22 +122,40 @@ func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
 	return want, nil
 }
 
+// expectOfMember adds a check of what one member owns.
+func (d *draft) expectOfMember(id string, problems func(group.Answer) []string) error {
+	if _, ok := d.memberIndex[id]; !ok {
+		return unknownMember(id)
+	}
+	if err := d.expectPart(withOneAnswer, problems); err != nil {
+		return err
+	}
+
+	d.checks[len(d.checks)-1].member = id
+	return nil
+}
+
 func (d *draft) memberOwns(id, partitions, topic string) error {
-	want, err := readPartitions(partitions)
+	numbers, err := readPartitions(partitions, &d.room)
 	if err != nil {
 		return err
 	}
-	answer := func(partitions []int32) group.Answer {
-		return group.Answer{Assignment: group.Assignment{id: {topic: partitions}}}
-	}
-	return d.expectPart(withOneAnswer, func(a group.Answer) []string { return group.Diff(answer(want), answer(a.Assignment[id][topic])) })
+
+	want := group.Answer{Assignment: group.Assignment{id: {topic: numbers}}}
+	return d.expectOfMember(id, func(a group.Answer) []string {
+		got := group.Assignment{id: {topic: a.Assignment[id][topic]}}
+		return group.Diff(want, group.Answer{Assignment: got})
+	})
 }
 
 func (d *draft) memberOwnsNothing(id string) error {
-	return d.expectPart(withOneAnswer, func(a group.Answer) []string {
-		got := maps.Clone(a.Assignment)
-		maps.DeleteFunc(got, func(other string, _ map[string][]int32) bool { return other != id })
-		return group.Diff(group.Answer{Assignment: group.Assignment{id: {}}}, group.Answer{Assignment: got})
+	want := group.Answer{Assignment: group.Assignment{id: {}}}
+	return d.expectOfMember(id, func(a group.Answer) []string {
+		got := group.Assignment{}
+		if owned, ok := a.Assignment[id]; ok {
+			got[id] = owned
+		}
+		return group.Diff(want, group.Answer{Assignment: got})
 	})
 }
 
@@ -128,33 +175,48 @@ func (d *draft) everyMemberAnswered() error {
 	})
 }
 
-func (d *draft) everyPartitionOwned(topic string) error {
-	i := slices.IndexFunc(d.question.Topics, func(t group.Topic) bool { return t.Name == topic })
-	if i < 0 {
-		return misuse(fmt.Sprintf("topic %q is not in the cluster metadata", topic), "add the topic in a Given step")
+func (d *draft) everyPartitionOwned(name string) error {
+	i, ok := d.topicIndex[name]
+	if !ok {
+		return misuse(fmt.Sprintf("topic %q is not in the cluster metadata", name), "add the topic in a Given step")
 	}
-	const shared, unowned, unknown = "that you gave to more than one member", "that you gave to no member", "that do not exist"
-	count := d.question.Topics[i].Partitions
+
+	topic := d.question.Topics[i]
 	return d.expectPart(withOneAnswer, func(a group.Answer) []string {
-		owners, found := a.Assignment.Owners(topic), map[string][]int32{}
-		for p := range count {
-			if len(owners[p]) == 0 {
-				found[unowned] = append(found[unowned], p)
-			}
-		}
-		for p, ids := range owners {
-			if p < 0 || p >= count {
-				found[unknown] = append(found[unknown], p)
-			} else if len(ids) > 1 {
-				found[shared] = append(found[shared], p)
-			}
-		}
-		var problems []string
-		for _, problem := range []string{shared, unowned, unknown} {
-			if partitions := found[problem]; partitions != nil {
-				problems = append(problems, fmt.Sprintf("partitions of topic %q %s: %s", topic, problem, group.Partitions(partitions)))
-			}
-		}
-		return problems
+		return ownerProblems(topic, a.Assignment)
 	})
+}
+
+// ownerProblems says which partitions of a topic do not have exactly one owner.
+func ownerProblems(topic group.Topic, a group.Assignment) []string {
+	var shared, unowned, unknown []int32
+	owners := make([]int, topic.Partitions)
+	for _, owned := range a {
+		for _, p := range owned[topic.Name] {
+			if p < 0 || p >= topic.Partitions {
+				unknown = append(unknown, p)
+			} else {
+				owners[p]++
+			}
+		}
+	}
+	for p, count := range owners {
+		if count == 0 {
+			unowned = append(unowned, int32(p))
+		} else if count > 1 {
+			shared = append(shared, int32(p))
+		}
+	}
+
+	var problems []string
+	add := func(what string, partitions []int32) {
+		if len(partitions) > 0 {
+			list := group.Partitions(partitions)
+			problems = append(problems, fmt.Sprintf("partitions of topic %q %s: %s", topic.Name, what, list))
+		}
+	}
+	add("that you gave to more than one member", shared)
+	add("that you gave to no member", unowned)
+	add("that do not exist", unknown)
+	return problems
 }

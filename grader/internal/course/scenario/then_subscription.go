@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
 
@@ -10,15 +11,51 @@ import (
 
 func (d *draft) subscriptionSteps() []Step {
 	return []Step{
-		newStep(`Then the leader refuses`, `the leader refuses`, d.refused),
-		newStep(`Then the bytes are refused`, `the bytes are refused`, d.refused),
-		newStep(`Then the version is 3`, `the version is (-?\d+)`, d.versionIs),
-		newStep(`Then the topics are "a", "b"`, `the topics are `+quotedNames, func(names string) error { return d.expectTopics(splitNames(names)) }),
-		newStep(`Then the topics are a name of 249 times "x"`, `the topics are a name of (\d+) times "([^"]*)"`, d.topicIsRepeated),
-		newStep(`Then there are no topics`, `there are no topics`, func() error { return d.expectTopics([]string{}) }),
-		newStep(`Then the user data is null`, `the user data is null`, func() error { return d.expectUserData(nil) }),
-		newStep(`Then the user data is empty`, `the user data is empty`, func() error { return d.expectUserData([]byte{}) }),
-		newStep(`Then the user data is "0a 14 00"`, `the user data is "([^"]*)"`, d.userDataIs),
+		newStep(
+			`Then the leader refuses`,
+			`the leader refuses`,
+			d.refused,
+		),
+		newStep(
+			`Then the bytes are refused`,
+			`the bytes are refused`,
+			d.refused,
+		),
+		newStep(
+			`Then the version is 3`,
+			`the version is (-?\d+)`,
+			d.versionIs,
+		),
+		newStep(
+			`Then the topics are "a", "b"`,
+			`the topics are `+quotedNames,
+			func(names string) error { return d.expectTopics(splitNames(names)) },
+		),
+		newStep(
+			`Then the topics are a name of 249 times "x"`,
+			`the topics are a name of (\d+) times "([^"]*)"`,
+			d.topicIsRepeated,
+		),
+		newStep(
+			`Then there are no topics`,
+			`there are no topics`,
+			func() error { return d.expectTopics([]string{}) },
+		),
+		newStep(
+			`Then the user data is null`,
+			`the user data is null`,
+			func() error { return d.expectUserData(nil) },
+		),
+		newStep(
+			`Then the user data is empty`,
+			`the user data is empty`,
+			func() error { return d.expectUserData([]byte{}) },
+		),
+		newStep(
+			`Then the user data is "0a 14 00"`,
+			`the user data is "([^"]*)"`,
+			d.userDataIs,
+		),
 	}
 }
 
@@ -54,10 +91,12 @@ func (d *draft) expectTopics(topics []string) error {
 }
 
 func (d *draft) topicIsRepeated(times, text string) error {
-	const maxName = 1 << 15
 	n, err := strconv.Atoi(times)
-	if err != nil || n*len(text) > maxName {
+	if err != nil || n > math.MaxInt16/max(1, len(text)) {
 		return misuse(fmt.Sprintf("%s times %q is too long for a name", times, text), "use at most 32767 bytes")
+	}
+	if err := d.room.spend(n, len(text)); err != nil {
+		return err
 	}
 	return d.expectTopics([]string{strings.Repeat(text, n)})
 }
@@ -67,7 +106,7 @@ func (d *draft) expectUserData(data []byte) error {
 }
 
 func (d *draft) userDataIs(text string) error {
-	data, err := readHex(text)
+	data, err := readHex(text, &d.room)
 	if err != nil {
 		return err
 	}

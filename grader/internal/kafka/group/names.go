@@ -17,6 +17,11 @@ func Partitions(partitions []int32) string {
 	if len(partitions) == 0 {
 		return "none"
 	}
+	return text.TruncateMiddle(Ranges(partitions), maxWidth)
+}
+
+// Ranges is like Partitions, but never cuts the text short, and returns "" for none.
+func Ranges(partitions []int32) string {
 	p := sorted(partitions)
 	var ranges []string
 	for len(p) > 0 {
@@ -32,21 +37,21 @@ func Partitions(partitions []int32) string {
 		}
 		p = p[n:]
 	}
-	return text.TruncateMiddle(strings.Join(ranges, " "), maxWidth)
+	return strings.Join(ranges, " ")
 }
 
 // Names returns names as text, quoted and safe to print. It returns "none" if
 // there are none.
 func Names(names []string) string {
-	const most = 8
+	const maxListed = 8 // enough to see a pattern
 	if len(names) == 0 {
 		return "none"
 	}
 	var quoted []string
-	for _, name := range names[:min(most, len(names))] {
+	for _, name := range names[:min(maxListed, len(names))] {
 		quoted = append(quoted, quote(name))
 	}
-	if len(names) > most {
+	if len(names) > maxListed {
 		quoted = append(quoted, fmt.Sprintf("... (%d in all)", len(names)))
 	}
 	return strings.Join(quoted, ", ")

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"muster/grader/internal/kafka/group"
 )
@@ -19,9 +20,20 @@ type Step struct {
 // Steps returns every step, in the order in which a scenario uses them.
 func Steps() []Step { return new(draft).steps() }
 
+// patterns holds the compiled pattern of each step. Compiling them again for each file
+// took a tenth of the time that it takes to load a course.
+var patterns sync.Map
+
 func newStep(example, pattern string, function any) Step {
-	return Step{example, regexp.MustCompile("^" + pattern + "$"), function}
+	compiled, ok := patterns.Load(pattern)
+	if !ok {
+		compiled = regexp.MustCompile("^" + pattern + "$")
+		patterns.Store(pattern, compiled)
+	}
+	return Step{Example: example, pattern: compiled.(*regexp.Regexp), function: function}
 }
+
+const stepsAdvice = "see every step with an example: make steps"
 
 // draft is the scenario that godog is running. The step functions are its
 // methods, and record what the steps say.
@@ -30,6 +42,10 @@ type draft struct {
 	faulty   bool
 	question group.Question
 	checks   []check
+
+	room        budget
+	topicIndex  map[string]int // into question.Topics, by name
+	memberIndex map[string]int // into question.Members, by id
 }
 
 // misuse returns the error of a step function: a Fault that has no place yet.
@@ -53,20 +69,34 @@ func (s Step) hasArgument() bool { return strings.Contains(s.Example, "\n") }
 
 func (d *draft) whenSteps() []Step {
 	return []Step{
-		newStep(`When the leader assigns the partitions`, `the leader assigns the partitions`,
-			func() error { return d.ask(group.Assign) }),
-		newStep(`When the leader assigns the partitions with strategy "roundrobin"`, `the leader assigns the partitions with strategy "([^"]*)"`, d.askStrategy),
-		newStep(`When the leader reads the bytes and assigns the partitions`, `the leader reads the bytes and assigns the partitions`,
-			func() error { return d.ask(group.Lead) }),
-		newStep(`When the subscription is decoded`, `the subscription is decoded`,
-			func() error { return d.ask(group.Decode) }),
+		newStep(
+			`When the leader assigns the partitions`,
+			`the leader assigns the partitions`,
+			func() error { return d.ask(group.Assign) },
+		),
+		newStep(
+			`When the leader assigns the partitions with strategy "roundrobin"`,
+			`the leader assigns the partitions with strategy "([^"]*)"`,
+			d.askStrategy,
+		),
+		newStep(
+			`When the leader reads the bytes and assigns the partitions`,
+			`the leader reads the bytes and assigns the partitions`,
+			func() error { return d.ask(group.Lead) },
+		),
+		newStep(
+			`When the subscription is decoded`,
+			`the subscription is decoded`,
+			func() error { return d.ask(group.Decode) },
+		),
 	}
 }
 
 func (d *draft) askStrategy(name string) error {
 	op := group.Op(name)
 	if !op.IsStrategy() {
-		return misuse(fmt.Sprintf("there is no strategy %q", name), fmt.Sprintf("write one of these: %q", group.Strategies))
+		advice := fmt.Sprintf("write one of these: %q", group.Strategies)
+		return misuse(fmt.Sprintf("there is no strategy %q", name), advice)
 	}
 	return d.ask(op)
 }
@@ -99,12 +129,12 @@ func (d *draft) expect(ops []group.Op, problems func(group.Answer) []string) err
 		return misuse("there is no When step above this Then step", "add one")
 	}
 	if !slices.Contains(ops, d.question.Op) {
-		advice := "see every step with an example: " + stepsCommand
+		advice := stepsAdvice
 		if d.question.Op.HasManyAnswers() {
 			advice = "there are many right answers here, so write: Then the assignment keeps the rules"
 		}
 		return misuse("this Then step does not fit the When step, which asks for another kind of answer", advice)
 	}
-	d.checks = append(d.checks, check{d.line, problems})
+	d.checks = append(d.checks, check{line: d.line, problems: problems})
 	return nil
 }

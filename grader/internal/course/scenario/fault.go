@@ -1,0 +1,39 @@
+package scenario
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Fault is something wrong with a file of a course, or with a student's examples.
+type Fault struct {
+	File    string
+	Line    int // 0 for the whole file
+	Problem string
+	Advice  string // how to fix it; any lines after the first are steps to paste
+}
+
+func (f Fault) Error() string {
+	place := f.File
+	if f.Line > 0 {
+		place = fmt.Sprintf("%s:%d", f.File, f.Line)
+	}
+	advice := strings.ReplaceAll(f.Advice, "\n", "\n    ")
+	return fmt.Sprintf("%s: %s\n    -> %s", place, f.Problem, advice)
+}
+
+// FaultyFiles is the error for files that an instructor must fix before anything
+// can be graded.
+type FaultyFiles struct{ Faults []Fault }
+
+func (b *FaultyFiles) Error() string {
+	const shown = 10
+	lines := []string{"fix these files first:"}
+	for _, f := range b.Faults[:min(shown, len(b.Faults))] {
+		lines = append(lines, "  "+f.Error())
+	}
+	if more := len(b.Faults) - shown; more > 0 {
+		lines = append(lines, fmt.Sprintf("  ... and %d more", more))
+	}
+	return strings.Join(lines, "\n")
+}

@@ -1,0 +1,149 @@
+package scenario
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	messages "github.com/cucumber/messages/go/v34"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
+)
+
+var keywords = map[messages.PickleStepType]string{
+	messages.PickleStepType_CONTEXT: "Given ",
+	messages.PickleStepType_ACTION:  "When ",
+	messages.PickleStepType_OUTCOME: "Then ",
+}
+
+// stepsAsText returns the steps of a scenario, one on each line, with the tables and
+// texts below them. Placeholders of an outline are replaced.
+func stepsAsText(sc *messages.Pickle) string {
+	var out strings.Builder
+	var before messages.PickleStepType
+	for _, step := range sc.Steps {
+		keyword := keywords[step.Type]
+		if step.Type == before {
+			keyword = "And "
+		}
+		before = step.Type
+		out.WriteString(keyword + stepText(step))
+	}
+	return strings.TrimSpace(out.String())
+}
+
+// stepText returns the sentence of a step and the table or text below it.
+func stepText(step *messages.PickleStep) string {
+	sentence := step.Text + "\n"
+	switch a := step.Argument; {
+	case a == nil:
+		return sentence
+	case a.DocString != nil:
+		return sentence + "  " + strings.ReplaceAll(a.DocString.Content, "\n", "\n  ") + "\n"
+	default:
+		return sentence + tableText("  ", cells(a.DataTable))
+	}
+}
+
+// AssignmentTable returns an assignment as a table for a feature file, with a row
+// for each member and a column for each topic.
+func AssignmentTable(topics []group.Topic, a group.Assignment) string {
+	rows := [][]string{{"member"}}
+	for _, t := range topics {
+		rows[0] = append(rows[0], t.Name)
+	}
+	for _, id := range slices.Sorted(maps.Keys(a)) {
+		row := []string{id}
+		for _, t := range topics {
+			row = append(row, group.Ranges(a[id][t.Name]))
+		}
+		rows = append(rows, row)
+	}
+	return strings.TrimSpace(tableText("", rows))
+}
+
+// maxPadded is the length of the longest cell that widens its whole column. Without
+// a limit, one long name would be paid for in every row.
+const maxPadded = 80
+
+var cellEscaper = strings.NewReplacer(`\`, `\\`, `|`, `\|`)
+
+// tableText returns a table for a feature file, with its columns below each other.
+func tableText(indent string, rows [][]string) string {
+	var out strings.Builder
+	table := tabwriter.NewWriter(&out, 0, 0, 1, ' ', 0)
+	for _, cells := range rows {
+		fmt.Fprint(table, indent)
+		for _, cell := range cells {
+			end := "\t"
+			if len(cell) > maxPadded {
+				end = " "
+			}
+			fmt.Fprint(table, "| ", cellEscaper.Replace(text.EscapeLine(cell)), end)
+		}
+		fmt.Fprintln(table, "|")
+	}
+	table.Flush()
+	return out.String()
+}
+
+// thenStepsText returns the Then steps that expect an answer of the reference.
+func thenStepsText(q group.Question, a group.Answer) string {
+	switch {
+	case a.Refusal != "" && q.Op == group.Decode:
+		return "Then the bytes are refused"
+	case a.Refusal != "":
+		return "Then the leader refuses"
+	case a.Subscription != nil:
+		return subscriptionStepsText(*a.Subscription)
+	case q.Op.HasManyAnswers():
+		return "Then the assignment keeps the rules"
+	case len(a.Assignment) == 0:
+		return "Then the assignment is empty"
+	}
+
+	// Nobody reads a larger table. The steps for one member show how to go on.
+	const maxCells = 400
+	if len(q.Members)*(1+len(q.Topics)) > maxCells {
+		id := q.Members[0].ID
+		return memberStepsText(id, a.Assignment[id])
+	}
+
+	table := AssignmentTable(q.Topics, a.Assignment)
+	return "Then the assignment is\n  " + strings.ReplaceAll(table, "\n", "\n  ")
+}
+
+// memberStepsText returns the Then steps that expect what one member owns.
+func memberStepsText(id string, owned map[string][]int32) string {
+	if len(owned) == 0 {
+		return "Then member " + quoted(id) + " owns nothing"
+	}
+
+	var steps []string
+	for _, topic := range slices.Sorted(maps.Keys(owned)) {
+		partitions := group.Ranges(owned[topic])
+		steps = append(steps, fmt.Sprintf("member %s owns partitions %s of %s", quoted(id), partitions, quoted(topic)))
+	}
+	return "Then " + strings.Join(steps, "\nAnd ")
+}
+
+func subscriptionStepsText(s group.Subscription) string {
+	topics := "there are no topics"
+	if len(s.Topics) > 0 {
+		topics = "the topics are " + quoted(s.Topics...)
+	}
+
+	userData := group.UserData(s.UserData)
+	if len(s.UserData) > 0 {
+		userData = fmt.Sprintf(`"% x"`, s.UserData)
+	}
+	return fmt.Sprintf("Then the version is %d\nAnd %s\nAnd the user data is %s", s.Version, topics, userData)
+}
+
+// quoted returns names as a step writes them: "a", "b".
+func quoted(names ...string) string {
+	return `"` + text.EscapeLine(strings.Join(names, `", "`)) + `"`
+}

@@ -1,0 +1,87 @@
+package scenario
+
+import (
+	"strings"
+
+	messages "github.com/cucumber/messages/go/v34"
+)
+
+// limits bound the time and memory that a file can cost. A few words can stand for
+// billions of partitions, so every size is checked before the thing is built.
+// Sizes are in bytes, roughly those of memory.
+type limits struct {
+	file      int // the text as it is written
+	scenarios int // the number of scenarios and rows of outlines
+	expanded  int // the text with outlines and backgrounds written out
+	scenario  int // what the steps of one scenario describe
+	checked   int // the same for all scenarios, counted once for each Then step
+}
+
+// itemSize is the size of a step, a table cell, a name or a partition, apart from its text.
+const itemSize = 64
+
+var (
+	// courseLimits only stop slips, such as a number with too many zeros.
+	courseLimits = limits{
+		file:      4 << 20,
+		scenarios: 10_000,
+		expanded:  32 << 20,
+		scenario:  16 << 20,
+		checked:   512 << 20,
+	}
+
+	// exampleLimits are tight, because a student's file is read outside the sandbox.
+	// An example can have about 250 members, or 600 partitions.
+	exampleLimits = limits{
+		file:      16 << 10,
+		scenarios: 200,
+		expanded:  256 << 10,
+		scenario:  40 << 10,
+		checked:   1 << 20,
+	}
+)
+
+var errTooLarge = misuse("this scenario is too large", "use fewer members, topics, partitions or bytes")
+
+// budget is the size that a scenario has left.
+type budget int
+
+// spend takes room for count things of a size, or returns errTooLarge.
+func (b *budget) spend(count, size int) error {
+	if count > int(*b)/max(1, size) {
+		return errTooLarge
+	}
+	*b -= budget(count * size)
+	return nil
+}
+
+// expandedSize returns an upper bound of the size of a scenario's name and steps, once
+// their placeholders are replaced by the values in a row. No value may contain a "<".
+func expandedSize(name string, steps []*messages.Step, row []*messages.TableCell) int {
+	longest := 0
+	for _, cell := range row {
+		longest = max(longest, len(cell.Value))
+	}
+
+	texts := []string{name}
+	for _, step := range steps {
+		texts = append(texts, step.Text)
+		if step.DocString != nil {
+			texts = append(texts, step.DocString.MediaType, step.DocString.Content)
+		}
+		if step.DataTable != nil {
+			for _, r := range step.DataTable.Rows {
+				texts = append(texts, "") // a row takes room even without cells
+				for _, cell := range r.Cells {
+					texts = append(texts, cell.Value)
+				}
+			}
+		}
+	}
+
+	size := 0
+	for _, text := range texts {
+		size += itemSize + len(row) + len(text) + strings.Count(text, "<")*longest
+	}
+	return size
+}

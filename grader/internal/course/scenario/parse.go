@@ -1,0 +1,170 @@
+package scenario
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	gherkin "github.com/cucumber/gherkin/go/v42"
+	messages "github.com/cucumber/messages/go/v34"
+
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/text"
+)
+
+// ParseFeature reads a feature file of a course. The reference leader must pass every
+// scenario, and every question must be one that the exercise may ask.
+//
+// The faults are in the order of their lines. If there are any, the feature is incomplete.
+func ParseFeature(name string, text []byte) (Feature, []Fault) {
+	p := newParser(name, courseLimits)
+	p.parse(text)
+	for _, s := range p.feature.Scenarios {
+		p.checkExpectations(s)
+	}
+	return p.result()
+}
+
+// ParseExamples is like ParseFeature, but for a file that a student wrote. Its scenarios
+// may expect wrong answers. The text is not trusted: a file that would take much time or
+// memory, now or when its questions are answered, has a fault.
+func ParseExamples(name string, text []byte) (Feature, []Fault) {
+	p := newParser(name, exampleLimits)
+	p.parse(text)
+	return p.result()
+}
+
+// parser reads one feature file. It parses the text, looks for mistakes that Gherkin
+// accepts, and then lets godog run the steps.
+type parser struct {
+	limits limits
+	used   limits // how much of them the file has taken so far
+
+	source      []string       // the lines of the file
+	lines       map[string]int // line of each scenario, step and tag, by its id in the syntax tree
+	stringLines map[string]int // line of the """ below a step, by the step's id
+
+	draft *draft // the scenario that godog is running
+	steps []Step // their functions write to draft
+
+	feature Feature
+	faults  []Fault
+}
+
+func newParser(name string, limits limits) *parser {
+	d := new(draft)
+	return &parser{
+		limits:      limits,
+		lines:       map[string]int{},
+		stringLines: map[string]int{},
+		draft:       d,
+		steps:       d.steps(),
+		feature:     Feature{File: name},
+	}
+}
+
+func (p *parser) result() (Feature, []Fault) {
+	slices.SortStableFunc(p.faults, func(a, b Fault) int { return a.Line - b.Line })
+	return p.feature, p.faults
+}
+
+// fault adds a fault. An Examples table can cause the same one for each of its
+// rows, and a Background for each scenario, so repeated ones are left out.
+func (p *parser) fault(line int, problem, advice string) {
+	fault := Fault{File: p.feature.File, Line: line, Problem: text.EscapeLine(problem), Advice: advice}
+	if !slices.Contains(p.faults, fault) {
+		p.faults = append(p.faults, fault)
+	}
+}
+
+// plainText removes what editors add: a byte order mark, and line ends other than LF.
+func plainText(content []byte) string {
+	s := strings.TrimPrefix(string(content), "\ufeff")
+	s = strings.ReplaceAll(s, "\r\n", "\n")
+	return strings.ReplaceAll(s, "\r", "\n")
+}
+
+func (p *parser) parse(content []byte) {
+	if len(content) > p.limits.file {
+		p.fault(1, fmt.Sprintf("the file is longer than %d KiB", p.limits.file>>10), shortenAdvice)
+		return
+	}
+
+	source := plainText(content)
+	document, err := parseGherkin(source)
+	if err != nil {
+		p.addSyntaxError(err)
+		return
+	}
+
+	p.source = strings.Split(source, "\n")
+	if document.Feature != nil {
+		p.lint(document.Feature)
+	}
+	if len(p.faults) > 0 {
+		return
+	}
+	if p.used.scenarios == 0 {
+		p.fault(0, "the file has no scenario", "add one, or delete the file")
+		return
+	}
+
+	p.run(source)
+	if read := len(p.feature.Scenarios); len(p.faults) == 0 && read != p.used.scenarios {
+		problem := fmt.Sprintf("only %d of %d scenarios were read", read, p.used.scenarios)
+		p.fault(0, problem, "this is a bug in the grader: please report it")
+	}
+}
+
+const shortenAdvice = "delete scenarios that are much like others"
+
+// parseGherkin returns the syntax tree of a file, with the same ids as in godog's.
+// Whatever the text is, the parser must not take the grader down.
+func parseGherkin(source string) (document *messages.GherkinDocument, err error) {
+	defer func() {
+		if r := recover(); r != nil {
+			err = fmt.Errorf("%v", r)
+		}
+	}()
+	return gherkin.ParseGherkinDocument(strings.NewReader(source), new(messages.Incrementing).NewId)
+}
+
+// checkExpectations adds a fault for each Then step that a correct program fails.
+func (p *parser) checkExpectations(s Scenario) {
+	answer := reference.Leader{}.Answer(s.Question)
+	for _, c := range s.checks {
+		if len(c.problems(answer)) == 0 {
+			continue
+		}
+
+		var right string
+		if owned, ok := answer.Assignment[c.member]; ok {
+			right = memberStepsText(c.member, owned)
+		} else {
+			right = thenStepsText(s.Question, answer)
+		}
+		p.fault(c.line, "a correct program fails this step", "expect Kafka's answer:\n"+right)
+	}
+}
+
+var syntaxError = regexp.MustCompile(`\((\d+):\d+\): (.*)`)
+
+// addSyntaxError adds the first error of the Gherkin parser, because others
+// often follow from it. An example of its text:
+//
+//	(3:5): expected: #StepLine, #TagLine, got 'Scenaro: One topic'
+func (p *parser) addSyntaxError(err error) {
+	line := 0
+	problem := err.Error()
+	if m := syntaxError.FindStringSubmatch(problem); m != nil {
+		line, _ = strconv.Atoi(m[1])
+		problem, _, _ = strings.Cut(m[2], ", expected: ")
+		if _, got, ok := strings.Cut(m[2], ", got "); ok {
+			problem = fmt.Sprintf("unexpected %q", strings.Trim(got, "' "))
+		}
+	}
+	const advice = "compare this line and those above it with another feature file"
+	p.fault(line, "this is not valid Gherkin: "+problem, advice)
+}

@@ -1,0 +1,202 @@
+package scenario
+
+import (
+	"fmt"
+	"runtime"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/kafka/reference"
+
+	"github.com/rogpeppe/go-internal/txtar"
+	"github.com/sebdah/goldie/v2"
+)
+
+const (
+	assigns    = "When the leader assigns the partitions\n"
+	decodes    = "When the subscription is decoded\n"
+	oneMember  = "Given topic \"t\" has 3 partitions\nAnd member \"m\" subscribes to \"t\"\n"
+	validBytes = "Given the bytes \"00 00 00 00 00 00 ff ff ff ff\"\n"
+
+	wrongExpectation = "a correct program fails this step"
+)
+
+const sound = `  Scenario: sound
+    Given topic "t" has 2 partitions
+    And member "m" subscribes to "t"
+    When the leader assigns the partitions
+    Then member "m" owns partitions 0, 1 of "t"`
+
+// steps returns a file with one scenario of these lines.
+func steps(lines string) string { return "Feature: f\n  Scenario: a\n" + lines + "\n" }
+
+// unmark returns a text without the mark "<<", and the line of the mark or 0.
+func unmark(marked string) (text string, line int) {
+	before, after, found := strings.Cut(strings.ReplaceAll(marked, "...", sound), " <<")
+	if !found {
+		return before, 0
+	}
+	return before + strings.TrimSuffix(after, "\n"), strings.Count(before, "\n") + 1
+}
+
+func parseText(text string) (Feature, []Fault) { return ParseFeature("x.feature", []byte(text)) }
+
+func faultsOf(text string) []Fault {
+	_, faults := parseText(text)
+	return faults
+}
+
+func brokenFiles(t testing.TB) []txtar.File {
+	archive, err := txtar.ParseFile("testdata/faults.txtar")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return archive.Files
+}
+
+func TestBrokenFiles(t *testing.T) {
+	var messages strings.Builder
+	for _, file := range brokenFiles(t) {
+		text, line := unmark(string(file.Data))
+		faults := faultsOf(text)
+		if len(faults) == 0 || faults[0].File != "x.feature" || faults[0].Line != line {
+			t.Errorf("%s: want a fault in line %d, got %v, in\n%s", file.Name, line, faults, text)
+		}
+
+		fmt.Fprintf(&messages, "# %s\n", file.Name)
+		if line > 0 {
+			fmt.Fprintln(&messages, strings.Split(text, "\n")[line-1])
+		}
+		for _, f := range faults {
+			fmt.Fprintln(&messages, f)
+		}
+		fmt.Fprintln(&messages)
+	}
+	goldie.New(t, goldie.WithFixtureDir("testdata/golden")).Assert(t, "faults", []byte(messages.String()))
+}
+
+// A course must expect Kafka's answer, and is told which that is. A student need not.
+func TestWrongExpectations(t *testing.T) {
+	const assigned = oneMember + assigns
+	const decoded = validBytes + decodes
+	const rows = "\nExamples:\n| p |\n| 0-2 |\n| 0-1 |"
+	outline := "Feature: f\nScenario Outline: <p>\n" + assigned
+
+	for _, c := range []struct{ text, want string }{
+		{text: steps(assigned + `Then member "m" owns partitions 0-1 of "t" <<`), want: "0-2"},
+		{text: steps(assigned + "Then the assignment is <<\n| member | t |\n| m | 0 |"), want: "| 0-2 |"},
+		{text: steps(decoded + "Then the version is 1 <<"), want: "version is 0"},
+		{text: steps(decoded + `Then the topics are "a" <<`), want: "no topics"},
+		{text: steps(decoded + "Then the user data is empty <<"), want: "null"},
+		{text: steps(decoded + "Then the bytes are refused <<"), want: "version is 0"},
+		{text: steps("Given the bytes \"00\"\n" + decodes + "Then there are no topics <<"), want: "refused"},
+		{text: outline + `Then member "m" owns partitions <p> of "t" <<` + rows, want: "0-2"},
+	} {
+		text, line := unmark(c.text)
+		faults := faultsOf(text)
+		if len(faults) != 1 || faults[0].Line != line || !strings.Contains(faults[0].Advice, c.want) {
+			t.Errorf("%s\nwant one fault in line %d with %q, got %v", text, line, c.want, faults)
+		}
+		if _, faults := ParseExamples("x", []byte(text)); faults != nil {
+			t.Errorf("%s\nas an example: %v", text, faults)
+		}
+	}
+}
+
+func TestMissingThenCanBePasted(t *testing.T) {
+	const large = "Given topic \"u\" has 200 partitions\nAnd 2 members \"c0\" to \"c1\" subscribe to \"u\"\n"
+	for _, question := range []string{
+		assigns,
+		oneMember + assigns,
+		large + "And 900 members \"m100\" to \"m999\" subscribe to \"u\"\n" + assigns,
+		large + "When the leader assigns the partitions with strategy \"roundrobin\"\n",
+		large + "When the leader assigns the partitions with strategy \"sticky\"\n",
+		validBytes + decodes,
+		"Given the bytes \"00\"\n" + decodes,
+		"Given the bytes \"00 01 00 00 00 02 00 01 61 00 00 00 00 00 40 07 *64\"\n" + decodes,
+	} {
+		faults := faultsOf(steps(question))
+		if len(faults) != 1 {
+			t.Fatalf("%s: want one fault, got %v", question, faults)
+		}
+
+		_, then, _ := strings.Cut(faults[0].Advice, "\n")
+		if faults := faultsOf(steps(question + then)); faults != nil {
+			t.Errorf("%s%s\n%v", question, then, faults)
+		}
+	}
+}
+
+func TestSoundFile(t *testing.T) {
+	feature, faults := parseText("Feature: f\n" + sound)
+	if faults != nil || len(feature.Scenarios) != 1 {
+		t.Fatalf("%d scenarios, %v", len(feature.Scenarios), faults)
+	}
+}
+
+// hostileFiles returns short texts that stand for something very large.
+func hostileFiles() map[string]string {
+	const check = "Then every member is in the answer\n"
+	const end = "\n" + assigns + check
+	const many = `Given 200 members "m100" to "m299" subscribe to "t"`
+	const outline = "Scenario Outline: <a>\n"
+	repeat := strings.Repeat
+	long := repeat("x", 7000)
+	rows := "Examples:\n|a|\n" + repeat("|1|\n", 190)
+
+	nested := "Examples:\n|a|b|c|d|e|f|g|\n|"
+	for _, column := range "bcdefgh" {
+		nested += repeat("<"+string(column)+">", 100) + "|"
+	}
+
+	return map[string]string{
+		"long file":     steps(repeat("#\n", 1<<20) + end),
+		"members":       steps(`Given 60000 members "m1" to "m60000" subscribe to "t"` + end),
+		"topics":        steps(`Given 2000000000 topics "t1" to "t2000000000" have 0 partitions each` + end),
+		"partitions":    steps(`Given topic "t" has 2147483647 partitions` + end),
+		"product":       steps(`Given 300 topics "t1" to "t300" have 300 partitions each` + end),
+		"subscriptions": steps(many + repeat(`, "t"`, 500) + end),
+		"long names":    steps(`Given 200 members "` + long + `1" to "` + long + `200" subscribe to "t"` + end),
+		"range":         steps(oneMember + assigns + `Then member "m" owns partitions 0-2147483647 of "t"`),
+		"bytes":         steps(`Given the bytes "00 *9223372036854775807"` + end),
+		"overflow":      steps(validBytes + decodes + `Then the topics are a name of 4611686018427387904 times "abcd"`),
+		"checks":        steps(many + end + repeat(check, 400)),
+		"rows":          "Feature: f\n" + outline + many + end + rows,
+		"background":    "Feature: f\nBackground:\n" + repeat("* x\n", 3000) + outline + end + rows,
+		"long values":   "Feature: f\n" + outline + "* " + repeat("<a>", 2500) + "\nExamples:\n|a|\n|" + long + "|",
+		"nested values": "Feature: f\n" + outline + end + nested,
+	}
+}
+
+func TestHostileExamples(t *testing.T) {
+	const maxAllocated = 64 << 20 // in all, not at a time
+
+	for name, text := range hostileFiles() {
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		_, faults := ParseExamples("x", []byte(text))
+		runtime.ReadMemStats(&after)
+
+		if allocated := after.TotalAlloc - before.TotalAlloc; faults == nil || allocated > maxAllocated {
+			t.Errorf("%s: %d faults after allocating %d MiB", name, len(faults), allocated>>20)
+		}
+	}
+}
+
+func FuzzParseExamples(f *testing.F) {
+	f.Add(allShapes)
+	for _, file := range brokenFiles(f) {
+		text, _ := unmark(string(file.Data))
+		f.Add(text)
+	}
+
+	f.Fuzz(func(t *testing.T, text string) {
+		feature, faults := ParseExamples("x", []byte(text))
+		if len(feature.Scenarios) == 0 && len(faults) == 0 {
+			t.Error("neither a scenario nor a fault")
+		}
+		for _, s := range feature.Scenarios {
+			s.Problems(reference.Leader{}.Answer(s.Question))
+		}
+	})
+}

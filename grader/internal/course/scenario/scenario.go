@@ -1,0 +1,87 @@
+// Package scenario reads the feature files. Each scenario becomes a question
+// and a list of checks on its answer, so that all questions can be asked at
+// once, of any group.Leader.
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// Feature is the content of one feature file.
+type Feature struct {
+	Name      string
+	File      string // the name under which it was parsed
+	Line      int
+	Tags      []Tag // those above the Feature line
+	Scenarios []Scenario
+}
+
+// Tag is a tag, and where it is written.
+type Tag struct {
+	Name string // with its @
+	Line int
+}
+
+// Scenario is one scenario, or one row of a scenario outline.
+type Scenario struct {
+	Feature  string // name of the feature it belongs to
+	Name     string
+	File     string // that of the feature
+	Line     int
+	Tags     []string // each with its @, including those of the feature
+	OwnTags  []Tag    // those below the Feature line: of its Rule, itself and its Examples
+	Steps    string   // as text, one on each line
+	Question group.Question
+	checks   []check
+}
+
+// check is one Then step.
+type check struct {
+	line     int
+	member   string                      // the id of the only member that it is about, or ""
+	problems func(group.Answer) []string // one sentence for each problem
+}
+
+// Bonus reports whether the scenario goes beyond the lesson. Such a scenario
+// is reported, but does not count.
+func (s Scenario) Bonus() bool { return slices.Contains(s.Tags, "@bonus") }
+
+// Mistakes returns the ids in the scenario's @mistake:ID tags: the mistakes
+// that it claims to catch.
+func (s Scenario) Mistakes() []string {
+	var ids []string
+	for _, t := range s.Tags {
+		if id, ok := strings.CutPrefix(t, "@mistake:"); ok {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// maxProblems limits how many problems Problems returns, because an answer can be
+// wrong in thousands of partitions.
+const maxProblems = 100
+
+// Problems returns the problems of an answer, one sentence for each, or nil if
+// the answer passes every check.
+func (s Scenario) Problems(a group.Answer) []string {
+	if a.Fault != nil {
+		return []string{a.Fault.Detail}
+	}
+	var problems []string
+	for _, c := range s.checks {
+		for _, p := range c.problems(a) {
+			if slices.Contains(problems, p) {
+				continue
+			}
+			if len(problems) == maxProblems {
+				return append(problems, "and more")
+			}
+			problems = append(problems, p)
+		}
+	}
+	return problems
+}

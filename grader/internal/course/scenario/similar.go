@@ -1,0 +1,71 @@
+package scenario
+
+import (
+	"math"
+	"regexp"
+	"strings"
+
+	"github.com/agnivade/levenshtein"
+	"github.com/cucumber/godog"
+)
+
+// values matches what differs between two uses of a step: names, numbers and lists of them.
+var values = regexp.MustCompile(quotedNames + `|\d+(?:[-, ]+\d+)*`)
+
+// shapePenalty is how many wrong letters weigh as much as a wrong keyword, number of values
+// or table. People forget the words of a step more often than its shape.
+const shapePenalty = 8
+
+// similarStep returns the first line of the example that an unknown step is most like,
+// or "" if it is like none.
+func similarStep(steps []Step, unknown *godog.Step) string {
+	written := values.ReplaceAllString(unknown.Text, "_")
+
+	best := ""
+	least := math.MaxInt
+	for _, s := range steps {
+		example, _, _ := strings.Cut(s.Example, "\n")
+		_, sentence, _ := strings.Cut(example, " ")
+		known := values.ReplaceAllString(sentence, "_")
+
+		distance, near := distanceWithin(written, known, max(len(written), len(known))/2)
+		if !strings.HasPrefix(example, keywords[unknown.Type]) {
+			distance += shapePenalty
+		}
+		if strings.Count(written, "_") != strings.Count(known, "_") {
+			distance += shapePenalty
+		}
+		if s.hasArgument() != (unknown.Argument != nil) {
+			distance += shapePenalty
+		}
+
+		if near && distance < least {
+			best = example
+			least = distance
+		}
+	}
+	return best
+}
+
+var headings = []string{"Scenario", "Scenario Outline", "Examples", "Background", "Rule", "Feature", "Example"}
+
+// similarKeyword returns the heading that a word is, apart from case and one or two wrong
+// letters, or "".
+func similarKeyword(word string) string {
+	for _, heading := range headings {
+		typos := min(2, len(heading)/3) // many ordinary words are two letters away from "Rule"
+		if _, near := distanceWithin(strings.ToLower(word), strings.ToLower(heading), typos); near {
+			return heading
+		}
+	}
+	return ""
+}
+
+// distanceWithin returns the edit distance of two texts, or false if it is above limit.
+func distanceWithin(a, b string, limit int) (int, bool) {
+	if len(a) > len(b)+limit || len(b) > len(a)+limit {
+		return 0, false
+	}
+	distance := levenshtein.ComputeDistance(a, b)
+	return distance, distance <= limit
+}

@@ -1,0 +1,53 @@
+package group
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+// Partition is one partition of one topic.
+type Partition struct {
+	Topic  string
+	Number int32
+}
+
+// String returns the partition in words that are safe to print.
+func (p Partition) String() string {
+	return fmt.Sprintf("partition %d of topic %s", p.Number, quote(p.Topic))
+}
+
+// Claims returns the members that say that they had each partition. The one with the
+// newest generation comes first.
+func (q Question) Claims() map[Partition][]*Member {
+	claims := map[Partition][]*Member{}
+	for i, m := range q.Members {
+		for topic, numbers := range m.Owned {
+			for _, number := range numbers {
+				p := Partition{Topic: topic, Number: number}
+				claims[p] = append(claims[p], &q.Members[i])
+			}
+		}
+	}
+
+	for _, claimants := range claims {
+		slices.SortStableFunc(claimants, newestFirst)
+	}
+	return claims
+}
+
+func newestFirst(a, b *Member) int { return cmp.Compare(b.Generation, a.Generation) }
+
+// SubscribeAlike reports whether all members list the same topics, in any order.
+func (q Question) SubscribeAlike() bool {
+	var first []string
+	for i, m := range q.Members {
+		topics := slices.Sorted(slices.Values(m.Topics))
+		if i == 0 {
+			first = topics
+		} else if !slices.Equal(topics, first) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,97 @@
+package questions
+
+import (
+	"slices"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// Fair reports whether the exercise may ask a question: its text says what is right, and
+// Kafka's own classes agree. These questions are not fair:
+//
+//   - bytes that are not Specified;
+//   - a group without members for any strategy but range, since Kafka throws an exception;
+//   - for the sticky strategies, a member that subscribes to nothing or lists a topic
+//     twice, and claims that no group can have or that Kafka gets wrong.
+func Fair(q group.Question) bool {
+	for _, m := range q.Members {
+		if !Specified(m.Metadata) {
+			return false
+		}
+		if q.Op.HasManyAnswers() && (len(m.Topics) == 0 || len(topicSet(m)) < len(m.Topics)) {
+			return false
+		}
+	}
+
+	switch {
+	case q.Op.IsStrategy() && len(q.Members) == 0:
+		return false
+	case q.Op.HasManyAnswers():
+		return hasFairClaims(q)
+	}
+	return Specified(q.Metadata)
+}
+
+// topicSet returns the topics of a member, sorted and without repeats.
+func topicSet(m group.Member) []string {
+	return slices.Compact(slices.Sorted(slices.Values(m.Topics)))
+}
+
+// hasFairClaims reports whether it is clear who had each partition, also to Kafka.
+func hasFairClaims(q group.Question) bool {
+	counts := map[string]int32{}
+	for _, t := range q.Topics {
+		counts[t.Name] = t.Partitions
+	}
+
+	held := map[string]int{} // by member id
+	generations := map[int32]bool{}
+	contested := false
+	for p, claimants := range q.Claims() {
+		count, exists := counts[p.Topic]
+		if exists && p.Number >= count { // a topic never shrinks
+			return false
+		}
+		for i, m := range claimants {
+			if i > 0 && m.Generation == claimants[i-1].Generation {
+				return false
+			}
+			generations[m.Generation] = true
+		}
+
+		contested = contested || len(claimants) > 1
+		if exists && slices.Contains(claimants[0].Topics, p.Topic) {
+			held[claimants[0].ID]++
+		}
+	}
+
+	switch {
+	case len(generations) > 1 && !q.SubscribeAlike():
+		return false // Kafka may give a partition back to a member that has left its topic
+	case contested && q.Op == group.Cooperative:
+		return canAllStay(q, held) // Kafka moves a partition to an outdated claimant at once
+	}
+	return true
+}
+
+// canAllStay reports whether members that subscribe alike can keep all that they hold.
+func canAllStay(q group.Question, held map[string]int) bool {
+	total := 0
+	for _, t := range q.Topics {
+		if slices.Contains(q.Members[0].Topics, t.Name) {
+			total += int(t.Partitions)
+		}
+	}
+
+	share := total / len(q.Members)
+	largerShares := total % len(q.Members)
+	for _, n := range held {
+		if n > share+1 {
+			return false
+		}
+		if n > share {
+			largerShares--
+		}
+	}
+	return largerShares >= 0
+}
