@@ -87,7 +87,7 @@ func observeInvalidBytes(e *evidence.Case, reason *wire.Error) *observation {
 	o.unusable(e.Got)
 	o.symptom("you do not return an error for invalid bytes", true, true)
 
-	isNegative := strings.Contains(reason.Reason, "negative")
+	isNegative := reason.Negative
 	isIn := func(field string) bool { return strings.HasPrefix(reason.Field, field) }
 	o.fact("the version is negative", isNegative && isIn("version"))
 	o.fact("the number of topics is negative", isNegative && reason.Field == "topics")

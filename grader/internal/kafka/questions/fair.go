@@ -1,7 +1,9 @@
 package questions
 
 import (
+	"encoding/binary"
 	"slices"
+	"unicode/utf8"
 
 	"muster/grader/internal/kafka/group"
 )
@@ -94,4 +96,28 @@ func canAllStay(q group.Question, held map[string]int) bool {
 		}
 	}
 	return largerShares >= 0
+}
+
+// Specified reports whether the exercise specifies the answer to a
+// subscription. It does not if a topic name is not UTF-8, or if the length of
+// user data is below -1, even if there is an error before: a program may look
+// at these fields first.
+func Specified(b []byte) bool {
+	const namesOffset = 6 // after the version and the count
+	if len(b) < namesOffset {
+		return true
+	}
+	count := int32(binary.BigEndian.Uint32(b[2:]))
+	rest := b[namesOffset:]
+	for ; count > 0 && len(rest) >= 2; count-- {
+		length := int(int16(binary.BigEndian.Uint16(rest)))
+		if length < 0 || length > len(rest)-2 {
+			return true
+		}
+		if !utf8.Valid(rest[2 : 2+length]) {
+			return false
+		}
+		rest = rest[2+length:]
+	}
+	return len(rest) < 4 || int32(binary.BigEndian.Uint32(rest)) >= -1
 }

@@ -7,6 +7,8 @@ import "encoding/binary"
 // negative one is little-endian.
 type format [4]int
 
+var kafkaFormat = format{2, 4, 2, 4}
+
 // misreadSubscriptions returns subscriptions in formats that are not Kafka's, but
 // what a program expects that reads the numbers wrong. To Kafka most of them are
 // invalid. A program that finds the topics in one of them all the same shows
@@ -14,7 +16,7 @@ type format [4]int
 func misreadSubscriptions() [][]byte {
 	var formats []format
 	for littleEndian := 1; littleEndian < 16; littleEndian++ { // a set of the numbers
-		f := format{2, 4, 2, 4}
+		f := kafkaFormat
 		for i := range f {
 			if littleEndian&(1<<i) != 0 {
 				f[i] = -f[i]
@@ -29,13 +31,17 @@ func misreadSubscriptions() [][]byte {
 	}
 	var all [][]byte
 	for _, f := range formats {
-		all = append(all, f.write(0, []string{"a"}, nil), f.write(1, []string{"ab", "c"}, []byte("x")), f.write(1, nil, []byte("xyz")))
+		all = append(all,
+			f.write(0, []string{"a"}, nil),
+			f.write(1, []string{"ab", "c"}, []byte("x")),
+			f.write(1, nil, []byte("xyz")))
 	}
 	return all
 }
 
 func (f format) write(version int, topics []string, userData []byte) []byte {
-	b := appendNumber(appendNumber(nil, f[0], version), f[1], len(topics))
+	b := appendNumber(nil, f[0], version)
+	b = appendNumber(b, f[1], len(topics))
 	for _, t := range topics {
 		b = append(appendNumber(b, f[2], len(t)), t...)
 	}

@@ -22,18 +22,12 @@ const (
 	LeastLoaded                      // the first range goes to the member that owns the fewest partitions by then
 )
 
-// partition is one partition of one topic.
-type partition struct {
-	topic  string
-	number int32
-}
-
 // partitionsOf returns the partitions of all the topics, in order.
-func partitionsOf(topics []group.Topic) []partition {
-	var out []partition
+func partitionsOf(topics []group.Topic) []group.Partition {
+	var out []group.Partition
 	for _, t := range topics {
 		for p := range t.Partitions {
-			out = append(out, partition{t.Name, p})
+			out = append(out, group.Partition{Topic: t.Name, Number: p})
 		}
 	}
 	return out
@@ -79,7 +73,7 @@ func (a *assigner) assignTogether(topics []group.Topic, members []int) {
 	for i, positions := range a.ranges(len(pool), len(members), 0) {
 		for _, p := range positions {
 			if int(p) < len(pool) {
-				a.give(members[i], pool[p].topic, []int32{pool[p].number})
+				a.give(members[i], pool[p].Topic, []int32{pool[p].Number})
 			}
 		}
 	}

@@ -25,10 +25,9 @@ func randomKafkaGroups(t *testing.T) []group.Question {
 	r := rand.New(rand.NewPCG(seed, 0))
 	var asked []group.Question
 	static, wide := 0, 0
-	for _, q := range questions.Random(seed, groups/2*3) {
-		if q.Op == group.Decode {
-			continue
-		}
+	assigns := questions.Draw(group.Assign, seed, groups/2)
+	leads := questions.Draw(group.Lead, seed, groups/2)
+	for _, q := range slices.Concat(assigns, leads) {
 		q = beyondTheLesson(r, q)
 		asked = append(asked, q)
 		if slices.ContainsFunc(q.Members, func(m group.Member) bool { return m.InstanceID != nil }) {
@@ -65,7 +64,7 @@ func beyondTheLesson(r *rand.Rand, q group.Question) group.Question {
 		}
 		m.ID = prefix() + m.ID
 		if r.IntN(3) == 0 {
-			m.InstanceID = new(prefix() + "i-" + strconv.Itoa(r.IntN(5)*10+i))
+			m.InstanceID = new(prefix() + "i-" + strconv.Itoa(r.IntN(5)*len(q.Members)+i))
 		}
 	}
 	if change && len(q.Members) > 0 && r.IntN(20) == 0 {
@@ -78,7 +77,7 @@ func beyondTheLesson(r *rand.Rand, q group.Question) group.Question {
 // every golden file its prefixes and copies with one byte changed.
 func kafkaSubscriptions(t *testing.T) []group.Question {
 	notUTF8 := wire.AppendHead(nil, group.Subscription{Topics: []string{"a\xe2\x82b"}})
-	asked := append(slices.Clone(questions.SmallSubscriptions()), group.Question{Op: group.Decode, Metadata: notUTF8})
+	asked := append(slices.Clone(questions.Small(group.Decode)), group.Question{Op: group.Decode, Metadata: notUTF8})
 	files, err := fs.Glob(golden.Files, "*.bin")
 	if err != nil || len(files) < 90 {
 		t.Fatalf("got %d golden files and error %v, want at least 90 files", len(files), err)

@@ -66,13 +66,7 @@ func compareWithKafka(t *testing.T, kafkaDir string, all []group.Question, diffe
 // question has many right ones, Kafka's must keep the rules, also in the groups that
 // follow from its answers.
 func compareStrategy(t *testing.T, kafkaDir string, strategy group.Op) {
-	all := questions.RandomFor(strategy, 5, 20_000)
-	if strategy.HasManyAnswers() {
-		all = append(all, questions.SmallSticky()...)
-	}
-	for i := range all {
-		all[i].Op = strategy
-	}
+	all := slices.Concat(questions.Sample(strategy), questions.Small(strategy), questions.Draw(strategy, 5, 5_000))
 	asked := 0
 	for len(all) > 0 {
 		var next []group.Question

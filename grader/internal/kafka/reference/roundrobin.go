@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	"muster/grader/internal/kafka/group"
 )
 
 // Turn specifies who gets the next partition in round-robin.
@@ -19,32 +21,34 @@ const (
 // assignInTurn makes the assignment of Kafka's RoundRobinAssignor. It deals the
 // partitions of all topics like cards.
 func (a *assigner) assignInTurn() {
-	next, topic := 0, ""
+	next := 0
+	topic := ""
 	for _, p := range a.cards() {
-		subscribers, turns := a.membersFor(p.topic), a.allMembers()
-		if a.Turn == FirstAgain && p.topic != topic {
+		subscribers := a.membersFor(p.Topic)
+		turns := a.allMembers()
+		if a.Turn == FirstAgain && p.Topic != topic {
 			next = 0
 		}
 		if a.Turn == ByIndex {
 			turns = subscribers
 		}
-		topic = p.topic
+		topic = p.Topic
 		for a.Turn != LostIfSkipped && !slices.Contains(subscribers, turns[next%len(turns)]) {
 			next++
 		}
 		if member := turns[next%len(turns)]; slices.Contains(subscribers, member) {
-			a.give(member, p.topic, []int32{p.number})
+			a.give(member, p.Topic, []int32{p.Number})
 		}
 		next++
 	}
 }
 
 // cards returns the partitions in the order in which they are dealt.
-func (a *assigner) cards() []partition {
+func (a *assigner) cards() []group.Partition {
 	cards := partitionsOf(a.wantedTopics())
 	if a.PartitionsAsText {
-		slices.SortFunc(cards, func(x, y partition) int {
-			return cmp.Or(cmp.Compare(x.topic, y.topic), cmp.Compare(fmt.Sprint(x.number), fmt.Sprint(y.number)))
+		slices.SortFunc(cards, func(x, y group.Partition) int {
+			return cmp.Or(cmp.Compare(x.Topic, y.Topic), cmp.Compare(fmt.Sprint(x.Number), fmt.Sprint(y.Number)))
 		})
 	}
 	return cards

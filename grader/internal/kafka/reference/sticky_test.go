@@ -11,20 +11,13 @@ import (
 
 // TestStickyRules checks that the reference keeps the rules, in each round.
 func TestStickyRules(t *testing.T) {
-	for _, strategy := range []group.Op{group.Sticky, group.Cooperative} {
-		small := map[group.Op]func() []group.Question{group.Sticky: questions.SmallSticky, group.Cooperative: questions.SmallCooperative}[strategy]()
-		rounds := [4]int{}
-		for _, q := range slices.Concat(small, questions.RandomFor(strategy, 1, 2000)) { // make kafka asks many more
-			n := 1
-			for more := true; more; n++ {
-				a := reference.Leader{}.Answer(q)
-				if rule, says := reference.BrokenRule(q, a); rule != reference.NoRule {
-					t.Fatalf("%+v\n%v\n%s", q, a.Assignment, says)
-				}
-				q, more = reference.NextRound(q, a)
+	for _, op := range []group.Op{group.Sticky, group.Cooperative} {
+		all := slices.Concat(questions.Small(op), questions.Sample(op), questions.Draw(op, 1, 2000))
+		answers, _ := reference.InRounds{Leader: reference.Leader{}}.Ask(t.Context(), all)
+		for i, q := range all {
+			if problems := reference.Judge(q, answers[i]); problems != nil {
+				t.Fatalf("%+v\n%v\n%s", q, answers[i].Assignment, problems)
 			}
-			rounds[n-1]++
 		}
-		t.Logf("%s: %d small groups, %v groups by rounds", strategy, len(small), rounds)
 	}
 }

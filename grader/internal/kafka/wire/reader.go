@@ -11,6 +11,9 @@ type Error struct {
 	Field  string // its path, such as "topics[1]" or "userData.length"
 	Offset int    // where it starts, in bytes
 	Reason string // such as "length 9 runs past the end: only 1 byte is left"
+
+	// Negative is true if a number is negative, and false if the bytes end too early.
+	Negative bool
 }
 
 func (e *Error) Error() string {
@@ -32,9 +35,19 @@ type reader struct {
 	offset int
 	err    error // nil or an *Error
 	fields []Field
+	names  []Field // those that are topic names
 }
 
-func (r *reader) fail(offset int, field, format string, args ...any) {
+// failNegative records that a version, count or length is negative.
+func (r *reader) failNegative(offset int, field, what string, n int) {
+	if r.err == nil {
+		reason := fmt.Sprintf("%s %d is negative", what, n)
+		r.err = &Error{Field: field, Offset: offset, Reason: reason, Negative: true}
+	}
+}
+
+// failShort records that the bytes end before a field does.
+func (r *reader) failShort(offset int, field, format string, args ...any) {
 	if r.err == nil {
 		r.err = &Error{Field: field, Offset: offset, Reason: fmt.Sprintf(format, args...)}
 	}
@@ -54,7 +67,7 @@ func (r *reader) left() string {
 
 // add records a field that has been read.
 func (r *reader) add(field string, length int, value string) {
-	r.fields = append(r.fields, Field{field, r.offset, length, value})
+	r.fields = append(r.fields, Field{Path: field, Offset: r.offset, Length: length, Value: value})
 	r.offset += length
 }
 
@@ -62,7 +75,7 @@ func (r *reader) add(field string, length int, value string) {
 func (r *reader) number(size int, field string) int {
 	b := r.bytes[r.offset:]
 	if size > len(b) {
-		r.fail(r.offset, field, "needs %d bytes, but %s", size, r.left())
+		r.failShort(r.offset, field, "needs %d bytes, but %s", size, r.left())
 	}
 	if r.err != nil {
 		return 0
@@ -82,9 +95,9 @@ func (r *reader) count(field string, size int) int {
 	offset := r.offset
 	n := r.number(4, field+".count")
 	if n < 0 {
-		r.fail(offset, field, "count %d is negative", n)
+		r.failNegative(offset, field, "count", n)
 	} else if n > (len(r.bytes)-r.offset)/size {
-		r.fail(offset, field, "count %d runs past the end: %s", n, r.left())
+		r.failShort(offset, field, "count %d runs past the end: %s", n, r.left())
 	}
 	if r.err != nil {
 		return 0
@@ -98,9 +111,9 @@ func (r *reader) nullable(size int, field, format string) []byte {
 	offset := r.offset
 	n := r.number(size, field+".length")
 	if n < -1 {
-		r.fail(offset, field, "length %d is negative", n)
+		r.failNegative(offset, field, "length", n)
 	} else if n > len(r.bytes)-r.offset {
-		r.fail(offset, field, "length %d runs past the end: %s", n, r.left())
+		r.failShort(offset, field, "length %d runs past the end: %s", n, r.left())
 	}
 	if r.err != nil || n == -1 {
 		return nil
@@ -110,11 +123,14 @@ func (r *reader) nullable(size int, field, format string) []byte {
 	return b
 }
 
-func (r *reader) string(field string) string {
+func (r *reader) topicName(field string) string {
 	offset := r.offset
 	b := r.nullable(2, field, "%q")
 	if b == nil {
-		r.fail(offset, field, "length -1 is negative")
+		r.failNegative(offset, field, "length", -1)
+		return ""
 	}
+
+	r.names = append(r.names, r.fields[len(r.fields)-1])
 	return string(b)
 }

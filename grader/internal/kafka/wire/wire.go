@@ -64,6 +64,14 @@ func Fields(b []byte) []Field {
 	return fields
 }
 
+// TopicNames returns the fields of a subscription that are topic names, also among the
+// owned partitions, up to the first invalid field.
+func TopicNames(b []byte) []Field {
+	r := &reader{bytes: b}
+	r.subscription()
+	return r.names
+}
+
 func read[Message any](b []byte, message func(*reader) Message) (Message, []Field, error) {
 	r := &reader{bytes: b}
 	m := message(r)
@@ -89,7 +97,7 @@ func AppendHead(b []byte, s group.Subscription) []byte {
 func (r *reader) version() int16 {
 	version := r.number(2, "version")
 	if version < 0 {
-		r.fail(0, "version", "version %d is negative", version)
+		r.failNegative(0, "version", "version", version)
 	}
 	return int16(version)
 }
@@ -97,7 +105,7 @@ func (r *reader) version() int16 {
 func (r *reader) head() group.Subscription {
 	s := group.Subscription{Version: r.version(), Topics: []string{}}
 	for i := range r.count("topics", 2) {
-		s.Topics = append(s.Topics, r.string(fmt.Sprintf("topics[%d]", i)))
+		s.Topics = append(s.Topics, r.topicName(fmt.Sprintf("topics[%d]", i)))
 	}
 	s.UserData = r.nullable(4, "userData", "% x")
 	return s
@@ -121,16 +129,21 @@ func (r *reader) subscription() Subscription {
 }
 
 func (r *reader) assignment() Assignment {
-	return Assignment{Version: r.version(), AssignedPartitions: r.partitions("assignedPartitions"), UserData: r.nullable(4, "userData", "% x")}
+	return Assignment{
+		Version:            r.version(),
+		AssignedPartitions: r.partitions("assignedPartitions"),
+		UserData:           r.nullable(4, "userData", "% x"),
+	}
 }
 
 func (r *reader) partitions(field string) []TopicPartitions {
 	all := []TopicPartitions{}
 	for i := range r.count(field, 6) {
 		element := fmt.Sprintf("%s[%d]", field, i)
-		owned := TopicPartitions{Topic: r.string(element + ".topic"), Partitions: []int32{}}
+		owned := TopicPartitions{Topic: r.topicName(element + ".topic"), Partitions: []int32{}}
 		for j := range r.count(element+".partitions", 4) {
-			owned.Partitions = append(owned.Partitions, int32(r.number(4, fmt.Sprintf("%s.partitions[%d]", element, j))))
+			partition := r.number(4, fmt.Sprintf("%s.partitions[%d]", element, j))
+			owned.Partitions = append(owned.Partitions, int32(partition))
 		}
 		all = append(all, owned)
 	}

@@ -3,13 +3,14 @@ package questions
 import (
 	"testing"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
 
 func TestBytesAreInOrderOfLength(t *testing.T) {
 	seen := map[string]bool{}
 	last, valid, invalid := 0, 0, 0
-	for _, q := range SmallSubscriptions() {
+	for _, q := range Small(group.Decode) {
 		if len(q.Metadata) < last || seen[string(q.Metadata)] {
 			t.Fatalf("% x is out of order or there twice", q.Metadata)
 		}

@@ -20,7 +20,7 @@ func TestGroupsAreInOrderOfSize(t *testing.T) {
 		return []int{len(q.Members), len(q.Topics), partitions}
 	}
 	last := []int{0, 0, 0}
-	for _, q := range SmallGroups() {
+	for _, q := range Small(group.Assign) {
 		if slices.Compare(size(q), last) < 0 {
 			t.Fatalf("a group of size %v after one of size %v: %+v", size(q), last, q)
 		}
@@ -35,7 +35,7 @@ func TestGroupsAreInOrderOfSize(t *testing.T) {
 // compares with the number of choices.
 func TestAllGroupsAreThere(t *testing.T) {
 	groups := map[string]bool{}
-	for _, q := range SmallGroups() {
+	for _, q := range Small(group.Assign) {
 		description := fmt.Sprint(slices.SortedFunc(slices.Values(q.Topics), func(a, b group.Topic) int { return cmp.Compare(a.Name, b.Name) }))
 		for _, m := range q.Members {
 			description += fmt.Sprint(m.Topics)

@@ -10,43 +10,36 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// Random returns n random questions, the same for the same seed: group.Decode,
-// group.Assign and group.Lead in turn. They look like those of the feature
-// files, but with names and numbers that a program cannot know beforehand.
-func Random(seed uint64, n int) []group.Question {
-	r := random{rand.New(rand.NewPCG(seed, 0x6d7573746572))}
-	questions := make([]group.Question, n)
-	for i := range questions {
-		switch i % 3 {
-		case 0:
-			questions[i] = group.Question{Op: group.Decode, Metadata: r.subscription()}
-		case 1:
-			questions[i] = r.group(group.Assign)
-		default:
-			questions[i] = r.group(group.Lead)
-		}
-	}
-	return questions
-}
-
 // random generates the parts of questions. A change of the order in which it
 // draws numbers changes the questions of every seed.
 type random struct{ *rand.Rand }
 
+func newRandom(seed uint64) random { return random{rand.New(rand.NewPCG(seed, 0))} }
+
+// oneIn reports true once in n calls, on average.
+func (r random) oneIn(n int) bool { return r.IntN(n) == 0 }
+
+// between returns a number from low to high, both included.
+func (r random) between(low, high int) int { return low + r.IntN(high-low+1) }
+
 func (r random) choose(options ...string) string { return options[r.IntN(len(options))] }
 
-// letters returns 2 to 7 small letters.
-func (r random) letters() string {
-	b := make([]byte, 2+r.IntN(6))
+// letters returns n small letters.
+func (r random) letters(n int) string {
+	b := make([]byte, n)
 	for i := range b {
-		b[i] = byte('a' + r.IntN(26))
+		b[i] = byte('a' + r.IntN(alphabetSize))
 	}
 	return string(b)
 }
 
+func (r random) word() string { return r.letters(r.between(2, 7)) }
+
 // names returns n different names that follow one pattern.
 func (r random) names(n int) []string {
-	prefix, pattern := r.letters(), r.IntN(4)
+	prefix := r.word()
+	pattern := r.IntN(4)
+
 	var names []string
 	for len(names) < n {
 		var name string
@@ -56,9 +49,9 @@ func (r random) names(n int) []string {
 		case 1:
 			name = fmt.Sprintf("%s.%d-%x", prefix, r.IntN(4), r.Uint32())
 		case 2:
-			name = r.choose("", "A", "Z", "m") + r.letters()
+			name = r.choose("", "A", "Z", "m") + r.word()
 		default:
-			name = r.letters() + r.choose("", "-1", "-2", "-10", "_x", "é")
+			name = r.word() + r.choose("", "-1", "-2", "-10", "_x", "é")
 		}
 		if !slices.Contains(names, name) {
 			names = append(names, name)
@@ -67,42 +60,64 @@ func (r random) names(n int) []string {
 	return names
 }
 
-// group returns a question about a group of up to nine members and five topics.
-// Sometimes one of the topics has no metadata.
+// group returns a group of up to five topics, of which one may have no metadata. Most groups
+// are small enough to read, and a few have middle sizes.
 func (r random) group(op group.Op) group.Question {
-	topics := r.names(r.IntN(6))
-	q := group.Question{Op: op}
-	for i, name := range topics {
-		if i == len(topics)-1 && r.IntN(3) == 0 {
-			continue
-		}
-		q.Topics = append(q.Topics, group.Topic{Name: name, Partitions: int32(r.IntN(13))})
+	members := r.between(0, 9)
+	mostPartitions := 12
+	if r.oneIn(12) {
+		members = r.between(1, middleMembers/2)
+		mostPartitions = middleLength / 2
 	}
-	alike := r.IntN(3) == 0
-	for _, id := range r.names(r.IntN(10)) {
-		m := group.Member{ID: id, Topics: r.subset(topics, alike)}
-		if op == group.Lead {
-			m.Metadata, m.Topics = r.validSubscription(m.Topics), nil
-			if r.IntN(40) == 0 {
-				m.Metadata = r.subscription()
-			}
+
+	var q group.Question
+	topics := r.names(r.between(0, 5))
+	for _, name := range topics {
+		q.Topics = append(q.Topics, group.Topic{Name: name, Partitions: int32(r.between(0, mostPartitions))})
+	}
+	if len(topics) > 0 && r.oneIn(3) {
+		q.Topics = q.Topics[1:]
+	}
+
+	alike := r.oneIn(3)
+	for _, id := range r.names(members) {
+		wanted := r.subset(topics, alike)
+		if !op.HasManyAnswers() {
+			wanted = r.repeatOne(wanted)
+		} else if len(wanted) == 0 {
+			continue // it would not be Fair
 		}
-		q.Members = append(q.Members, m)
+		q.Members = append(q.Members, group.Member{ID: id, Topics: wanted})
 	}
 	return q
 }
 
-// subset returns some topics, or all of them, shuffled. Sometimes it lists one
-// of them twice.
+// repeatOne returns the topics, sometimes with the first one again at the end.
+func (r random) repeatOne(topics []string) []string {
+	if len(topics) > 0 && r.oneIn(12) {
+		return append(topics, topics[0])
+	}
+	return topics
+}
+
+// disturb sometimes lets a member send any bytes, or miss a rebalance.
+func (r random) disturb(q group.Question) {
+	switch {
+	case len(q.Members) == 0:
+	case q.Op == group.Lead && r.oneIn(8):
+		q.Members[r.IntN(len(q.Members))].Metadata = r.subscription()
+	case q.Op.HasManyAnswers() && q.SubscribeAlike() && r.oneIn(4):
+		r.outdate(q)
+	}
+}
+
+// subset returns some topics, or all of them, shuffled.
 func (r random) subset(topics []string, all bool) []string {
 	subset := []string{}
 	for _, topic := range topics {
-		if all || r.IntN(2) == 0 {
+		if all || r.oneIn(2) {
 			subset = append(subset, topic)
 		}
-	}
-	if len(subset) > 0 && r.IntN(12) == 0 {
-		subset = append(subset, subset[0])
 	}
 	r.Shuffle(len(subset), func(i, j int) { subset[i], subset[j] = subset[j], subset[i] })
 	return subset
@@ -122,7 +137,7 @@ func (r random) validSubscription(topics []string) []byte {
 		}
 	}
 	b := wire.AppendHead(nil, s)
-	if r.IntN(4) == 0 {
+	if r.oneIn(4) {
 		return b
 	}
 	var owned []byte // nothing, or one partition of a topic
@@ -145,7 +160,7 @@ func (r random) validSubscription(topics []string) []byte {
 // subscription returns the bytes of a subscription. About one in three is
 // invalid.
 func (r random) subscription() []byte {
-	valid := r.validSubscription(r.subset(r.names(r.IntN(5)), false))
+	valid := r.validSubscription(r.repeatOne(r.names(r.IntN(5))))
 	for range 20 {
 		b := valid
 		switch r.IntN(6) {

@@ -10,10 +10,10 @@ import (
 )
 
 func TestDrawDependsOnTheSeed(t *testing.T) {
-	if a, b := fmt.Sprint(Random(5, 200)), fmt.Sprint(Random(5, 200)); a != b {
+	if a, b := fmt.Sprint(drawAll(5, 20)), fmt.Sprint(drawAll(5, 20)); a != b {
 		t.Error("got different questions from the same seed")
 	}
-	if a, b := fmt.Sprint(Random(5, 200)), fmt.Sprint(Random(6, 200)); a == b {
+	if a, b := fmt.Sprint(drawAll(5, 20)), fmt.Sprint(drawAll(6, 20)); a == b {
 		t.Error("got the same questions from different seeds")
 	}
 }
@@ -21,8 +21,8 @@ func TestDrawDependsOnTheSeed(t *testing.T) {
 // TestDrawKeepsTheContract checks that no random question is one that the
 // exercise promises never to ask.
 func TestDrawKeepsTheContract(t *testing.T) {
-	for seed := range uint64(200) {
-		for _, q := range Random(seed, 60) {
+	for seed := range uint64(100) {
+		for _, q := range drawAll(seed, 10) {
 			ids := map[string]bool{}
 			for _, m := range q.Members {
 				if m.InstanceID != nil || ids[m.ID] || !sortsLikeUTF16(m.ID) {
@@ -43,4 +43,13 @@ func TestDrawKeepsTheContract(t *testing.T) {
 // sortsLikeUTF16 reports whether the bytes of an id sort like its UTF-16 units.
 func sortsLikeUTF16(id string) bool {
 	return utf8.ValidString(id) && !slices.ContainsFunc([]rune(id), func(r rune) bool { return r > 0xdfff })
+}
+
+// drawAll returns n random questions of each op.
+func drawAll(seed uint64, n int) []group.Question {
+	var all []group.Question
+	for _, op := range group.Ops {
+		all = append(all, Draw(op, seed, n)...)
+	}
+	return all
 }

@@ -1,0 +1,99 @@
+package reference
+
+import (
+	"fmt"
+	"slices"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
+)
+
+func (c *ruleChecker) checkUnmoved() {
+	lost := c.losses()
+	moves := len(slices.Concat(lost...))
+	if moves == 0 {
+		return
+	}
+
+	required, ok := c.requiredLosses(lost)
+	needed := 0
+	for _, n := range required {
+		needed += n
+	}
+	if !ok || moves <= needed {
+		return
+	}
+
+	moved := text.Count(moves, "partition")
+	if len(c.rounds) > 1 {
+		moved += fmt.Sprintf(" in %d rounds", len(c.rounds))
+	}
+	for member, partitions := range lost {
+		for _, p := range partitions[min(required[member], len(partitions)):] {
+			c.blame(p, Unmoved, "you move %s, and %s: %s could keep %s", moved, enough(needed), c.id(member), p)
+		}
+	}
+}
+
+func enough(moves int) string {
+	switch moves {
+	case 0:
+		return "none has to move"
+	case 1:
+		return "1 is enough"
+	}
+	return fmt.Sprintf("%d are enough", moves)
+}
+
+// losses returns, for each member, the partitions that were taken from it in any round
+// although it still subscribes to their topics.
+func (c *ruleChecker) losses() [][]group.Partition {
+	lost := make([][]group.Partition, len(c.members))
+	for round, readers := range c.rounds {
+		for i, p := range c.partitions {
+			next := p.owner
+			if round+1 < len(c.rounds) {
+				next = c.rounds[round+1][i]
+			}
+			if reader := readers[i]; reader != next && p.isWantedBy(reader) {
+				lost[reader] = append(lost[reader], p.Partition)
+			}
+		}
+	}
+	return lost
+}
+
+// requiredLosses returns how many partitions each member loses in an answer with the fewest
+// moves. Of several such answers it takes the one that is closest to lost. It returns false
+// if the rule Unmoved says nothing about the group.
+func (c *ruleChecker) requiredLosses(lost [][]group.Partition) ([]int, bool) {
+	before := newSharing(c.question.Topics, c.members)
+	for i, reader := range c.rounds[0] {
+		if before.partitions[i].isWantedBy(reader) {
+			before.move(i, reader)
+		}
+	}
+
+	required := make([]int, len(c.members))
+	if !c.question.SubscribeAlike() {
+		return required, len(before.waiting()) == 0 && before.hasBestBalance()
+	}
+
+	share := len(c.partitions) / len(c.members)
+	var above []int // the members that had more than a share
+	for member, had := range before.load {
+		if had > share {
+			required[member] = had - share
+			above = append(above, member)
+		}
+	}
+
+	// Some of them may keep one more. Choose those that the answer lets keep most.
+	kept := func(member int) int { return before.load[member] - len(lost[member]) }
+	slices.SortStableFunc(above, func(a, b int) int { return kept(b) - kept(a) })
+	largerShares := len(c.partitions) % len(c.members)
+	for _, member := range above[:min(largerShares, len(above))] {
+		required[member]--
+	}
+	return required, true
+}

@@ -1,0 +1,279 @@
+package reference
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// Rule is a rule for the answers to group.Sticky and group.Cooperative. There can be
+// several answers that keep all of them. starter/README.md states them for students.
+type Rule int
+
+// The rules, in the order in which they are checked.
+const (
+	NoRule Rule = iota
+
+	// Valid: every member is in the answer, and each partition has one owner, which
+	// subscribes to its topic. In cooperative-sticky it may have none.
+	Valid
+
+	// Unclaimed: in cooperative-sticky, a partition that nobody had gets an owner at once.
+	Unclaimed
+
+	// Free: in cooperative-sticky, no member gets a partition that another one still reads.
+	Free
+
+	// Balanced: no partition could move to a member that has at least two fewer.
+	Balanced
+
+	// Unmoved: if the members subscribe alike, as few partitions move as the balance allows,
+	// in all rounds together. Otherwise nothing moves if all partitions had an owner and no
+	// balance is better. Kafka itself promises no more.
+	Unmoved
+
+	// Completed: in cooperative-sticky, the last round leaves no partition without an owner.
+	Completed
+)
+
+// maxRounds is how often a group is asked in cooperative-sticky. Kafka never needs more.
+const maxRounds = 3
+
+// BrokenRule returns the first rule that an answer breaks, and how, in a sentence
+// without its end. It returns NoRule if the answer is right.
+func BrokenRule(q group.Question, a group.Answer) (Rule, string) {
+	if a.Assignment == nil {
+		return Valid, "there is no assignment"
+	}
+	v := newRuleChecker(q, a).check()
+	return v.rule, v.sentence
+}
+
+// Offending returns the partitions that make an assignment wrong, by topic and in ascending
+// order. For the sticky strategies they break the rule that BrokenRule returns; for the
+// others their owners are not Kafka's. It is empty if no partition is to blame, as when
+// only an idle member is missing.
+func Offending(q group.Question, a group.Answer) map[string][]int32 {
+	var partitions []group.Partition
+	switch {
+	case a.Assignment == nil:
+	case q.Op.HasManyAnswers():
+		partitions = newRuleChecker(q, a).check().partitions
+	default:
+		want := Leader{}.Answer(q).Assignment
+		partitions = append(surplus(want, a.Assignment), surplus(a.Assignment, want)...)
+	}
+
+	byTopic := map[string][]int32{}
+	for _, p := range partitions {
+		byTopic[p.Topic] = append(byTopic[p.Topic], p.Number)
+	}
+	for topic, numbers := range byTopic {
+		slices.Sort(numbers)
+		byTopic[topic] = slices.Compact(numbers)
+	}
+	return byTopic
+}
+
+// surplus returns the partitions that a member has more often in a than in b.
+func surplus(a, b group.Assignment) []group.Partition {
+	var partitions []group.Partition
+	for id, owned := range a {
+		for topic, numbers := range owned {
+			unmatched := map[int32]int{}
+			for _, number := range b[id][topic] {
+				unmatched[number]++
+			}
+			for _, number := range numbers {
+				unmatched[number]--
+				if unmatched[number] < 0 {
+					partitions = append(partitions, group.Partition{Topic: topic, Number: number})
+				}
+			}
+		}
+	}
+	return partitions
+}
+
+// NextRound returns the question that follows an answer to group.Cooperative: now the
+// members have what they were given. It returns false if the answer breaks a rule, or
+// if every partition has an owner.
+//
+// The members keep their generations, which still say whose claim counted in the first round.
+func NextRound(q group.Question, a group.Answer) (next group.Question, ok bool) {
+	if q.Op != group.Cooperative || a.Assignment == nil {
+		return q, false
+	}
+	c := newRuleChecker(q, a)
+	if c.check().rule != NoRule || len(c.waiting()) == 0 {
+		return c.question, false
+	}
+
+	next = c.question
+	next.Earlier = next.Before()
+	next.Members = slices.Clone(next.Members)
+	for i, m := range next.Members {
+		next.Members[i].Owned = a.Assignment[m.ID]
+	}
+	return next, true
+}
+
+// violation says how an answer breaks a rule.
+type violation struct {
+	rule       Rule
+	sentence   string            // about the first offence
+	partitions []group.Partition // all that offend
+}
+
+// ruleChecker looks for the first rule that an assignment breaks.
+type ruleChecker struct {
+	*sharing                // the assignment, once checkValid has read it
+	question group.Question // of the last round
+	got      group.Assignment
+	rounds   [][]int // the readers before each round
+	found    violation
+}
+
+func newRuleChecker(q group.Question, a group.Answer) *ruleChecker {
+	if a.Asked != nil {
+		q = *a.Asked
+	}
+
+	c := &ruleChecker{sharing: newSharing(q.Topics, q.Members), question: q, got: a.Assignment}
+	for _, claims := range q.Before() {
+		c.rounds = append(c.rounds, c.readers(claims))
+	}
+	return c
+}
+
+// check returns the violation of the first broken rule. It must be called only once.
+func (c *ruleChecker) check() violation {
+	checks := []func(){c.checkValid}
+	switch c.question.Op {
+	case group.Sticky:
+		checks = append(checks, c.checkBalanced, c.checkUnmoved)
+	case group.Cooperative:
+		checks = append(checks, c.checkUnclaimed, c.checkFree, c.checkBalanced, c.checkUnmoved, c.checkCompleted)
+	}
+
+	for _, check := range checks {
+		check()
+		if c.found.rule != NoRule {
+			break
+		}
+	}
+	return c.found
+}
+
+// report records that a rule is broken. The first sentence is kept.
+func (c *ruleChecker) report(rule Rule, format string, args ...any) {
+	if c.found.rule == NoRule {
+		c.found.rule = rule
+		c.found.sentence = fmt.Sprintf(format, args...)
+	}
+}
+
+// blame is like report, and also records a partition that offends.
+func (c *ruleChecker) blame(p group.Partition, rule Rule, format string, args ...any) {
+	c.report(rule, format, args...)
+	c.found.partitions = append(c.found.partitions, p)
+}
+
+// quotedID is a member id that is quoted only if it is printed.
+type quotedID string
+
+func (id quotedID) String() string { return group.Names([]string{string(id)}) }
+
+func (c *ruleChecker) id(member int) quotedID { return quotedID(c.members[member].ID) }
+
+// reader returns who read a partition before the last round.
+func (c *ruleChecker) reader(partition int) int { return c.rounds[len(c.rounds)-1][partition] }
+
+func (c *ruleChecker) checkValid() {
+	indexes := make(map[string]int, len(c.members))
+	for member, m := range c.members {
+		indexes[m.ID] = member
+		if _, ok := c.got[m.ID]; !ok {
+			c.report(Valid, "member %s is missing from your answer", c.id(member))
+		}
+	}
+
+	for _, id := range slices.Sorted(maps.Keys(c.got)) {
+		member, ok := indexes[id]
+		if !ok {
+			c.report(Valid, "your answer has member %s, which is not in the group", quotedID(id))
+			continue
+		}
+		for _, topic := range slices.Sorted(maps.Keys(c.got[id])) {
+			for _, number := range c.got[id][topic] {
+				c.checkOwner(group.Partition{Topic: topic, Number: number}, member)
+			}
+		}
+	}
+
+	if c.question.Op != group.Cooperative {
+		for _, p := range c.waiting() {
+			c.blame(p, Valid, "%s has no owner", p)
+		}
+	}
+}
+
+// checkOwner gives a partition to a member, if it may have it.
+func (c *ruleChecker) checkOwner(p group.Partition, member int) {
+	switch i, exists := c.find(p.Topic, p.Number); {
+	case !slices.Contains(c.members[member].Topics, p.Topic):
+		c.blame(p, Valid, "%s gets %s, but does not subscribe to that topic", c.id(member), p)
+	case !exists:
+		c.blame(p, Valid, "%s gets %s, which does not exist", c.id(member), p)
+	case c.partitions[i].owner == member:
+		c.blame(p, Valid, "%s gets %s twice", c.id(member), p)
+	case c.partitions[i].owner != nobody:
+		c.blame(p, Valid, "%s goes to both %s and %s", p, c.id(c.partitions[i].owner), c.id(member))
+	default:
+		c.move(i, member)
+	}
+}
+
+func (c *ruleChecker) checkUnclaimed() {
+	format := "nobody had %s, so it needs an owner in the first answer"
+	if len(c.rounds) > 1 {
+		format = "nobody has %s any more, so it needs an owner in this answer"
+	}
+
+	for i, p := range c.partitions {
+		if p.owner == nobody && c.reader(i) == nobody {
+			c.blame(p.Partition, Unclaimed, format, p)
+		}
+	}
+}
+
+func (c *ruleChecker) checkFree() {
+	for i, p := range c.partitions {
+		if reader := c.reader(i); reader >= 0 && p.owner != nobody && p.owner != reader {
+			c.blame(p.Partition, Free, "%s goes to %s while %s still reads it", p, c.id(p.owner), c.id(reader))
+		}
+	}
+}
+
+func (c *ruleChecker) checkBalanced() {
+	if len(c.waiting()) > 0 {
+		return // the next round decides
+	}
+
+	if i, to, ok := c.bestMove(); ok {
+		const format = "%s has %d partitions and %s has %d, but %s could go from one to the other"
+		p := c.partitions[i]
+		c.blame(p.Partition, Balanced, format, c.id(p.owner), c.load[p.owner], c.id(to), c.load[to], p)
+	}
+}
+
+func (c *ruleChecker) checkCompleted() {
+	if len(c.rounds) < maxRounds {
+		return
+	}
+	for _, p := range c.waiting() {
+		c.blame(p, Completed, "%s still has no owner after %d rounds", p, maxRounds)
+	}
+}
