@@ -2,7 +2,62 @@ Feature: Cutting a topic into ranges
   With n partitions and m subscribers, each subscriber gets n div m partitions in a row, and the first
   n mod m subscribers get one more. Every partition has exactly one owner.
 
-  @mistake:remainder-to-last @mistake:remainder-dropped @mistake:ceil-chunks @mistake:start-ignores-remainder
+  @mistake:one-based-partitions
+  Scenario: One partition for one member
+    Given topic "orders" has 1 partition
+    And member "c1" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | c1     | 0      |
+
+  @mistake:one-based-partitions @mistake:one-partition-each
+  Scenario: One member gets all partitions
+    Given topic "orders" has 10 partitions
+    And member "c1" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | c1     | 0-9    |
+
+  @mistake:overlapping-ranges @mistake:everybody-gets-everything @mistake:one-takes-all
+  Scenario: As many partitions as members
+    Given topic "orders" has 3 partitions
+    And member "c1" subscribes to "orders"
+    And member "c2" subscribes to "orders"
+    And member "c3" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | c1     | 0      |
+      | c2     | 1      |
+      | c3     | 2      |
+
+  @mistake:overlapping-ranges @mistake:round-robin-within-topic @mistake:one-takes-all
+  Scenario: Six partitions for two members
+    Each member gets three partitions in a row, not every second one.
+
+    Given topic "orders" has 6 partitions
+    And member "c1" subscribes to "orders"
+    And member "c2" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | c1     | 0 1 2  |
+      | c2     | 3 4 5  |
+
+  @mistake:remainder-to-last @mistake:start-ignores-remainder @mistake:one-partition-each
+  Scenario: Three partitions for two members
+    Given topic "orders" has 3 partitions
+    And member "c1" subscribes to "orders"
+    And member "c2" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | c1     | 0 1    |
+      | c2     | 2      |
+
+  @mistake:remainder-to-last @mistake:ceil-chunks
   Scenario: Seven partitions for three members
     Given topic "orders" has 7 partitions
     And member "c1" subscribes to "orders"
@@ -15,7 +70,7 @@ Feature: Cutting a topic into ranges
       | c2     | 3 4    |
       | c3     | 5 6    |
 
-  @mistake:remainder-to-last @mistake:remainder-to-one @mistake:remainder-dropped
+  @mistake:remainder-to-one @mistake:fractional-ranges
   Scenario: Five partitions for three members
     sarama once gave 2, 1 and 2 partitions here, because it rounded multiples of 5/3.
 
@@ -30,7 +85,7 @@ Feature: Cutting a topic into ranges
       | M2     | 2 3 |
       | M3     | 4   |
 
-  @mistake:ceil-chunks @mistake:remainder-to-last
+  @mistake:remainder-dropped @mistake:fractional-ranges
   Scenario: Five partitions for four members
     kafka-go once rounded 5/4 up to 2, and gave 2, 2, 1 and 0 partitions.
 
@@ -47,7 +102,7 @@ Feature: Cutting a topic into ranges
       | m3     | 3   |
       | m4     | 4   |
 
-  @mistake:remainder-to-one @mistake:remainder-to-last
+  @mistake:remainder-to-one @mistake:start-ignores-remainder
   Scenario: Eleven partitions for four members
     Three members get one extra partition each. One member does not get all three.
 
@@ -64,62 +119,7 @@ Feature: Cutting a topic into ranges
       | c3     | 6-8    |
       | c4     | 9 10   |
 
-  @mistake:round-robin-within-topic @mistake:round-robin-across-topics @mistake:overlapping-ranges
-  Scenario: Six partitions for two members
-    Each member gets three partitions in a row, not every second one.
-
-    Given topic "orders" has 6 partitions
-    And member "c1" subscribes to "orders"
-    And member "c2" subscribes to "orders"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | c1     | 0 1 2  |
-      | c2     | 3 4 5  |
-
-  @mistake:one-based-partitions
-  Scenario: As many partitions as members
-    Given topic "orders" has 3 partitions
-    And member "c1" subscribes to "orders"
-    And member "c2" subscribes to "orders"
-    And member "c3" subscribes to "orders"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | c1     | 0      |
-      | c2     | 1      |
-      | c3     | 2      |
-
-  @mistake:one-based-partitions
-  Scenario: One member gets all partitions
-    Given topic "orders" has 10 partitions
-    And member "c1" subscribes to "orders"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | c1     | 0-9    |
-
-  @mistake:one-based-partitions
-  Scenario: One partition for one member
-    Given topic "orders" has 1 partition
-    And member "c1" subscribes to "orders"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | c1     | 0      |
-
-  @mistake:start-ignores-remainder @mistake:remainder-dropped @mistake:round-robin-within-topic
-  Scenario: Three partitions for two members
-    Given topic "orders" has 3 partitions
-    And member "c1" subscribes to "orders"
-    And member "c2" subscribes to "orders"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | c1     | 0 1    |
-      | c2     | 2      |
-
-  @mistake:remainder-to-one @mistake:remainder-to-last @mistake:start-ignores-remainder
+  @mistake:remainder-dropped @mistake:round-robin-within-topic
   Scenario: A hundred partitions for seven members
     Each member gets 14 partitions, and the first two get one more.
 
@@ -143,3 +143,15 @@ Feature: Cutting a topic into ranges
       | c5     | 58-71  |
       | c6     | 72-85  |
       | c7     | 86-99  |
+
+  @mistake:ceil-chunks @mistake:everybody-gets-everything
+  Scenario: 66 members for 213 partitions
+    kafka-go once rounded 213/66 up to 4. Twelve members got nothing, and one got a single partition.
+
+    Given topic "t" has 213 partitions
+    And 66 members "m-00" to "m-65" subscribe to "t"
+    When the leader assigns the partitions
+    Then every partition of "t" is owned by exactly one member
+    And member "m-14" owns partitions 56-59 of "t"
+    And member "m-15" owns partitions 60-62 of "t"
+    And member "m-65" owns partitions 210-212 of "t"

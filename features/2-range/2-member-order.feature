@@ -2,63 +2,61 @@ Feature: The order of members
   Sort the subscribers of a topic by member id. An id is text: compare it character by character, even
   if it contains numbers. Capital letters come first. The order of arrival does not matter.
 
-  @mistake:numeric-member-order @mistake:arrival-order
+  @mistake:numeric-member-order
   Scenario: Consumer 10 comes before consumer 2
-    Given topic "orders" has 3 partitions
+    Given topic "orders" has 2 partitions
     And member "consumer-2" subscribes to "orders"
     And member "consumer-10" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member      | orders |
-      | consumer-10 | 0 1    |
-      | consumer-2  | 2      |
+      | consumer-10 | 0      |
+      | consumer-2  | 1      |
 
   @mistake:arrival-order
   Scenario: The order of arrival does not matter
-    Given topic "orders" has 5 partitions
+    Given topic "orders" has 3 partitions
     And member "carol" subscribes to "orders"
     And member "alice" subscribes to "orders"
     And member "bob" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member | orders |
-      | alice  | 0 1    |
-      | bob    | 2 3    |
-      | carol  | 4      |
+      | alice  | 0      |
+      | bob    | 1      |
+      | carol  | 2      |
 
   @mistake:descending-order
   Scenario: From a to c, not from c to a
-    Given topic "orders" has 6 partitions
+    Given topic "orders" has 3 partitions
     And member "a" subscribes to "orders"
     And member "b" subscribes to "orders"
     And member "c" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member | orders |
-      | a      | 0 1    |
-      | b      | 2 3    |
-      | c      | 4 5    |
+      | a      | 0      |
+      | b      | 1      |
+      | c      | 2      |
 
-  @mistake:case-insensitive-order @mistake:arrival-order
+  @mistake:arrival-order @mistake:case-insensitive-order
   Scenario: Capital letters come before small letters
-    Given topic "orders" has 3 partitions
+    Given topic "orders" has 2 partitions
     And member "adam" subscribes to "orders"
     And member "Zoe" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member | orders |
-      | Zoe    | 0 1    |
-      | adam   | 2      |
+      | Zoe    | 0      |
+      | adam   | 1      |
 
-  @mistake:case-insensitive-order @mistake:arrival-order
+  @mistake:case-insensitive-order
   Scenario: Ids that differ only in capital letters
     Given topic "orders" has 4 partitions
-    And these members, in order of arrival
-      | member | subscribes to |
-      | b      | orders        |
-      | a      | orders        |
-      | B      | orders        |
-      | A      | orders        |
+    And member "b" subscribes to "orders"
+    And member "a" subscribes to "orders"
+    And member "B" subscribes to "orders"
+    And member "A" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member | orders |
@@ -69,27 +67,26 @@ Feature: The order of members
 
   @mistake:numeric-member-order
   Scenario: Ids with several numbers
-    Given topic "orders" has 3 partitions
+    Given topic "orders" has 2 partitions
     And member "host-10-consumer-20" subscribes to "orders"
     And member "host-2-consumer-3" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member              | orders |
-      | host-10-consumer-20 | 0 1    |
-      | host-2-consumer-3   | 2      |
+      | host-10-consumer-20 | 0      |
+      | host-2-consumer-3   | 1      |
 
   @mistake:descending-order
   Scenario: The first difference decides, not the last number
-    Given topic "orders" has 3 partitions
+    Given topic "orders" has 2 partitions
     And member "host-1-consumer-9" subscribes to "orders"
     And member "host-2-consumer-1" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member            | orders |
-      | host-1-consumer-9 | 0 1    |
-      | host-2-consumer-1 | 2      |
+      | host-1-consumer-9 | 0      |
+      | host-2-consumer-1 | 1      |
 
-  @mistake:numeric-member-order @mistake:arrival-order
   Scenario: Ids that are numbers
     Given topic "orders" has 3 partitions
     And member "9" subscribes to "orders"
@@ -102,20 +99,18 @@ Feature: The order of members
       | 100    | 1      |
       | 9      | 2      |
 
-  @mistake:numeric-member-order @mistake:arrival-order
   Scenario: A leading zero is a character
-    Given topic "orders" has 3 partitions
+    Given topic "orders" has 2 partitions
     And member "consumer-1" subscribes to "orders"
     And member "consumer-02" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member      | orders |
-      | consumer-02 | 0 1    |
-      | consumer-1  | 2      |
+      | consumer-02 | 0      |
+      | consumer-1  | 1      |
 
-  @mistake:numeric-member-order @mistake:arrival-order
   Scenario: Twelve numbered consumers
-    Given topic "orders" has 25 partitions
+    Given topic "orders" has 12 partitions
     And these members, in order of arrival
       | member      | subscribes to |
       | consumer-1  | orders        |
@@ -133,20 +128,19 @@ Feature: The order of members
     When the leader assigns the partitions
     Then the assignment is
       | member      | orders |
-      | consumer-1  | 0-2    |
-      | consumer-10 | 3 4    |
-      | consumer-11 | 5 6    |
-      | consumer-12 | 7 8    |
-      | consumer-2  | 9 10   |
-      | consumer-3  | 11 12  |
-      | consumer-4  | 13 14  |
-      | consumer-5  | 15 16  |
-      | consumer-6  | 17 18  |
-      | consumer-7  | 19 20  |
-      | consumer-8  | 21 22  |
-      | consumer-9  | 23 24  |
+      | consumer-1  | 0      |
+      | consumer-10 | 1      |
+      | consumer-11 | 2      |
+      | consumer-12 | 3      |
+      | consumer-2  | 4      |
+      | consumer-3  | 5      |
+      | consumer-4  | 6      |
+      | consumer-5  | 7      |
+      | consumer-6  | 8      |
+      | consumer-7  | 9      |
+      | consumer-8  | 10     |
+      | consumer-9  | 11     |
 
-  @mistake:arrival-order
   Scenario: An id comes before longer ids that start with it
     So "c" is first. A hyphen comes before a digit.
 
@@ -161,46 +155,26 @@ Feature: The order of members
       | c-1    | 1      |
       | c1     | 2      |
 
-  @mistake:arrival-order
   Scenario: Digits come before letters
-    librdkafka creates such ids. A user of node-rdkafka asked why one member got everything.
+    librdkafka creates such ids.
 
-    Given these topics
-      | topic   | partitions |
-      | topic01 | 1          |
-      | topic02 | 1          |
-      | topic03 | 1          |
-    And member "rdkafka-a44a06d5-640d-4553-ab25-2084e03fa716" subscribes to "topic01", "topic02", "topic03"
-    And member "rdkafka-988a4c09-c889-4781-b647-f77f73dfe33e" subscribes to "topic01", "topic02", "topic03"
+    Given topic "orders" has 2 partitions
+    And member "rdkafka-a44a06d5-640d-4553-ab25-2084e03fa716" subscribes to "orders"
+    And member "rdkafka-988a4c09-c889-4781-b647-f77f73dfe33e" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
-      | member                                       | topic01 | topic02 | topic03 |
-      | rdkafka-988a4c09-c889-4781-b647-f77f73dfe33e | 0       | 0       | 0       |
-      | rdkafka-a44a06d5-640d-4553-ab25-2084e03fa716 |         |         |         |
+      | member                                       | orders |
+      | rdkafka-988a4c09-c889-4781-b647-f77f73dfe33e | 0      |
+      | rdkafka-a44a06d5-640d-4553-ab25-2084e03fa716 | 1      |
 
-  @mistake:arrival-order
   Scenario: Letters with accents come last
-    Given topic "orders" has 4 partitions
+    Given topic "orders" has 3 partitions
     And member "émile" subscribes to "orders"
     And member "zoe" subscribes to "orders"
     And member "eva" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member | orders |
-      | eva    | 0 1    |
-      | zoe    | 2      |
-      | émile  | 3      |
-
-  @mistake:global-assignment
-  Scenario: The order is the same for every topic
-    sarama once sorted the members in a different order for each topic.
-
-    Given topic "T1" has 3 partitions
-    And topic "T2" has 3 partitions
-    And member "M1" subscribes to "T1", "T2"
-    And member "M2" subscribes to "T1", "T2"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | T1  | T2  |
-      | M1     | 0 1 | 0 1 |
-      | M2     | 2   | 2   |
+      | eva    | 0      |
+      | zoe    | 1      |
+      | émile  | 2      |

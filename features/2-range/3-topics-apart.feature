@@ -2,7 +2,7 @@ Feature: Each topic on its own
   Divide each topic as if it were the only one, and start again with its first subscriber. So the
   first members get the extra partition of every topic. That looks unfair, but it is the range rule.
 
-  @mistake:global-assignment @mistake:round-robin-across-topics @mistake:one-topic-per-member
+  @mistake:global-assignment @mistake:one-topic-per-member
   Scenario: Three topics with three partitions each, for two members
     The first member gets six partitions, and the second gets three.
 
@@ -17,7 +17,7 @@ Feature: Each topic on its own
       | m1     | 0 1 | 0 1 | 0 1 |
       | m2     | 2   | 2   | 2   |
 
-  @mistake:global-assignment @mistake:one-topic-per-member
+  @mistake:global-assignment
   Scenario: More topics than members
     librdkafka once left some topics out when there were more topics than members.
 
@@ -32,39 +32,35 @@ Feature: Each topic on its own
       | c0     | 0  | 0  | 0  |
       | c1     | 1  | 1  | 1  |
 
-  @mistake:global-assignment @mistake:round-robin-across-topics
-  Scenario: Two topics with one partition each, both for the first member
-    Users of libbgpstream thought that this was a bug, and asked for round robin.
+  @mistake:position-carried-over
+  Scenario: Both extra partitions go to the first member
+    sarama once sorted the members in a different order for each topic.
 
-    Given topic "A" has 1 partition
-    And topic "B" has 1 partition
-    And member "C1" subscribes to "A", "B"
-    And member "C2" subscribes to "A", "B"
+    Given topic "T1" has 3 partitions
+    And topic "T2" has 3 partitions
+    And member "M1" subscribes to "T1", "T2"
+    And member "M2" subscribes to "T1", "T2"
     When the leader assigns the partitions
     Then the assignment is
-      | member | A | B |
-      | C1     | 0 | 0 |
-      | C2     |   |   |
+      | member | T1  | T2  |
+      | M1     | 0 1 | 0 1 |
+      | M2     | 2   | 2   |
 
-  @mistake:position-carried-over @mistake:global-assignment
+  @mistake:round-robin-across-topics
   Scenario: The second topic starts with the first member again
-    Given topic "a" has 2 partitions
+    Given topic "a" has 5 partitions
     And topic "b" has 2 partitions
     And member "m1" subscribes to "a", "b"
     And member "m2" subscribes to "a", "b"
-    And member "m3" subscribes to "a", "b"
     When the leader assigns the partitions
     Then the assignment is
-      | member | a | b |
-      | m1     | 0 | 0 |
-      | m2     | 1 | 1 |
-      | m3     |   |   |
+      | member | a   | b |
+      | m1     | 0-2 | 0 |
+      | m2     | 3 4 | 1 |
 
-  @mistake:global-assignment @mistake:round-robin-across-topics
-  Scenario: Three and two partitions for four members
-    An exam question about this group confused the rule for each topic with a rule for all topics.
-
-    Given topic "T1" has 3 partitions
+  @mistake:position-carried-over
+  Scenario: Five and two partitions for four members
+    Given topic "T1" has 5 partitions
     And topic "T2" has 2 partitions
     And member "C1" subscribes to "T1", "T2"
     And member "C2" subscribes to "T1", "T2"
@@ -72,13 +68,13 @@ Feature: Each topic on its own
     And member "C4" subscribes to "T1", "T2"
     When the leader assigns the partitions
     Then the assignment is
-      | member | T1 | T2 |
-      | C1     | 0  | 0  |
-      | C2     | 1  | 1  |
-      | C3     | 2  |    |
-      | C4     |    |    |
+      | member | T1  | T2 |
+      | C1     | 0 1 | 0  |
+      | C2     | 2   | 1  |
+      | C3     | 3   |    |
+      | C4     | 4   |    |
 
-  @mistake:global-assignment @mistake:remainder-to-last
+  @mistake:round-robin-across-topics
   Scenario: A large topic and a small one
     Given topic "clicks" has 13 partitions
     And topic "refunds" has 1 partition
@@ -101,18 +97,33 @@ Feature: Each topic on its own
       | member | a | b   | c   |
       | m1     | 0 | 0 1 | 0-2 |
 
-  @mistake:unsubscribed-topic
-  Scenario: A member that subscribes to one topic of two
-    "m2" gets a part of "b", and makes no difference for "a".
-
-    Given topic "a" has 4 partitions
-    And topic "b" has 4 partitions
-    And member "m1" subscribes to "a", "b"
-    And member "m2" subscribes to "b"
-    And member "m3" subscribes to "a", "b"
+  @mistake:least-loaded-first
+  Scenario: Topics listed from Z to A
+    Given these topics
+      | topic | partitions |
+      | zebra | 3          |
+      | mouse | 3          |
+      | ant   | 3          |
+    And member "c1" subscribes to "ant", "mouse", "zebra"
+    And member "c2" subscribes to "ant", "mouse", "zebra"
     When the leader assigns the partitions
     Then the assignment is
-      | member | a   | b   |
-      | m1     | 0 1 | 0 1 |
-      | m2     |     | 2   |
-      | m3     | 2 3 | 3   |
+      | member | ant | mouse | zebra |
+      | c1     | 0 1 | 0 1   | 0 1   |
+      | c2     | 2   | 2     | 2     |
+
+  @mistake:least-loaded-first
+  Scenario: Topics of different sizes, in no order
+    Given topic "orders" has 2 partitions
+    And topic "audit" has 1 partition
+    And topic "zones" has 2 partitions
+    And topic "clicks" has 5 partitions
+    And member "c1" subscribes to "zones", "clicks", "audit", "orders"
+    And member "c2" subscribes to "clicks", "audit", "orders", "zones"
+    And member "c3" subscribes to "orders", "zones", "audit", "clicks"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders | audit | zones | clicks |
+      | c1     | 0      | 0     | 0     | 0 1    |
+      | c2     | 1      |       | 1     | 2 3    |
+      | c3     |        |       |       | 4      |

@@ -1,4 +1,4 @@
-Feature: Round-robin: one partition for each member in turn
+Feature: Each member in turn
   Sort the topics by name, and their partitions by number. Sort the members. Then hand out the
   partitions one by one, like cards, and start again with the first member after the last. The next
   topic goes on where the one before it has stopped.
@@ -11,11 +11,10 @@ Feature: Round-robin: one partition for each member in turn
       | member | orders |
       | ann    | 0-2    |
 
-  @mistake:arrival-order
   Scenario: Two members take turns
     Given topic "orders" has 5 partitions
-    And member "bob" subscribes to "orders"
     And member "ann" subscribes to "orders"
+    And member "bob" subscribes to "orders"
     When the leader assigns the partitions with strategy "roundrobin"
     Then the assignment is
       | member | orders |
@@ -37,17 +36,28 @@ Feature: Round-robin: one partition for each member in turn
       | ann    | 0 2 | 1   | 0 2 |
       | bob    | 1   | 0 2 | 1   |
 
-  @mistake:topic-arrival-order
+  Scenario: After a full round the first member is next
+    Given topic "a" has 2 partitions
+    And topic "b" has 1 partition
+    And member "ann" subscribes to "a", "b"
+    And member "bob" subscribes to "a", "b"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | a | b |
+      | ann    | 0 | 0 |
+      | bob    | 1 |   |
+
+  @mistake:turn-starts-over @mistake:topic-arrival-order
   Scenario: The topics are sorted by name
     Given topic "sales" has 1 partition
-    And topic "audit" has 2 partitions
-    And member "ann" subscribes to "audit", "sales"
-    And member "bob" subscribes to "audit"
+    And topic "audit" has 1 partition
+    And member "ann" subscribes to "sales", "audit"
+    And member "bob" subscribes to "sales", "audit"
     When the leader assigns the partitions with strategy "roundrobin"
     Then the assignment is
       | member | audit | sales |
-      | ann    | 0     | 0     |
-      | bob    | 1     |       |
+      | ann    | 0     |       |
+      | bob    |       | 0     |
 
   @mistake:partitions-as-text
   Scenario: Partition 10 comes after partition 9
@@ -59,14 +69,3 @@ Feature: Round-robin: one partition for each member in turn
       | member | orders       |
       | ann    | 0 2 4 6 8 10 |
       | bob    | 1 3 5 7 9    |
-
-  @mistake:numeric-member-order
-  Scenario: Member ids are text here, too
-    Given topic "orders" has 3 partitions
-    And member "consumer-2" subscribes to "orders"
-    And member "consumer-10" subscribes to "orders"
-    When the leader assigns the partitions with strategy "roundrobin"
-    Then the assignment is
-      | member      | orders |
-      | consumer-10 | 0 2    |
-      | consumer-2  | 1      |

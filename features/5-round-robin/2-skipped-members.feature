@@ -1,8 +1,8 @@
-Feature: Round-robin: members that do not want a topic
+Feature: Members that do not want a topic
   If the next member does not subscribe to the topic of a partition, go on until you find one that does.
   It gets the partition, and after it comes the member that follows it.
 
-  @mistake:unsubscribed-topic @mistake:skipped-partition-lost @mistake:leader-topics-only
+  @mistake:skipped-partition-lost
   Scenario: Each of two members wants another topic
     Given topic "a" has 1 partition
     And topic "b" has 1 partition
@@ -14,7 +14,7 @@ Feature: Round-robin: members that do not want a topic
       | ann    |   | 0 |
       | bob    | 0 |   |
 
-  @mistake:turn-by-subscriber-count
+  @mistake:turn-by-subscriber-count @mistake:skipped-partition-lost
   Scenario: All members sit in one circle
     Partition 0 of "b" goes to cat, because she comes after bob. Then ann is next.
 
@@ -30,7 +30,6 @@ Feature: Round-robin: members that do not want a topic
       | bob    | 1 |     |
       | cat    |   | 0 2 |
 
-  @mistake:no-subscriber-crash
   Scenario: Nobody wants a topic
     A program that looks for a subscriber until it finds one never ends here.
 
@@ -44,37 +43,29 @@ Feature: Round-robin: members that do not want a topic
       | ann    | 0 |
       | bob    | 1 |
 
-  @mistake:unknown-topic-assigned
-  Scenario: A topic without metadata takes no turn
-    Given topic "b" has 2 partitions
-    And member "ann" subscribes to "a", "b"
-    And member "bob" subscribes to "b"
-    When the leader assigns the partitions with strategy "roundrobin"
-    Then the assignment is
-      | member | b |
-      | ann    | 0 |
-      | bob    | 1 |
-
-  @mistake:empty-members-dropped
-  Scenario: More members than partitions
-    Given topic "orders" has 1 partition
-    And member "ann" subscribes to "orders"
-    And member "bob" subscribes to "orders"
-    And member "cat" subscribes to nothing
-    When the leader assigns the partitions with strategy "roundrobin"
-    Then the assignment is
-      | member | orders |
-      | ann    | 0      |
-      | bob    |        |
-      | cat    |        |
-
   Scenario: Topics with names that a language uses itself
     Given topic "constructor" has 1 partition
     And topic "toString" has 2 partitions
     And member "length" subscribes to "toString", "constructor"
-    And member "name" subscribes to "toString"
+    And member "values" subscribes to "toString"
     When the leader assigns the partitions with strategy "roundrobin"
     Then the assignment is
       | member | constructor | toString |
       | length | 0           | 1        |
-      | name   |             | 0        |
+      | values |             | 0        |
+
+  @mistake:turn-by-subscriber-count
+  Scenario: After a skip, the turn goes on from the new owner
+    ann is skipped, and bob gets "a". So cat is next, not bob.
+
+    Given topic "a" has 1 partition
+    And topic "b" has 3 partitions
+    And member "ann" subscribes to "b"
+    And member "bob" subscribes to "a", "b"
+    And member "cat" subscribes to "b"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | a | b |
+      | ann    |   | 1 |
+      | bob    | 0 | 2 |
+      | cat    |   | 0 |

@@ -1,4 +1,4 @@
-Feature: Round-robin: static members come first
+Feature: Static members take the first turns
   This is the same order as in the range rule. These checks never count.
 
   @bonus

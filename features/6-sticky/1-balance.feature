@@ -1,4 +1,4 @@
-Feature: Sticky: the balance comes first
+Feature: The balance comes first
   No member has two partitions more than another that could take one of them. This counts all topics
   together. There can be several right answers, so these checks look at the rules.
 
@@ -64,5 +64,60 @@ Feature: Sticky: the balance comes first
     And member "bob" subscribes to "a"
     And member "cat" subscribes to "b"
     And member "dan" subscribes to "b"
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Nobody can help the member with the most
+    cat has to keep all three. But ann can still give one to bob.
+
+    Given topic "a" has 2 partitions
+    And topic "b" has 3 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "b"
+    And the members had these partitions before
+      | member | a   | b   |
+      | ann    | 0 1 |     |
+      | cat    |     | 0-2 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Nobody can help the member with the fewest
+    Given topic "a" has 6 partitions
+    And topic "b" has 1 partition
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "b"
+    And the members had these partitions before
+      | member | a   | b |
+      | ann    | 0-3 |   |
+      | bob    | 4 5 |   |
+      | cat    |     | 0 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Only one member can keep a larger share
+    Given topic "a" has 4 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "a"
+    And the members had these partitions before
+      | member | a   |
+      | ann    | 0 1 |
+      | bob    | 2 3 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: A member has left a group with different topics
+    Its partitions are free. Only ann can take those of "a".
+
+    Given topic "a" has 3 partitions
+    And topic "b" has 3 partitions
+    And member "ann" subscribes to "a", "b"
+    And member "bob" subscribes to "b"
+    And the members had these partitions before
+      | member | a | b |
+      | ann    | 0 | 0 |
+      | bob    |   | 1 |
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules

@@ -1,4 +1,4 @@
-Feature: Sticky: partitions stay where they are
+Feature: Partitions stay where they are
   A member keeps what it had, as long as the balance is as good as it can be.
 
   @mistake:unneeded-move
@@ -28,7 +28,6 @@ Feature: Sticky: partitions stay where they are
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
-  @mistake:unneeded-move
   Scenario: The larger share stays with the member that had it
     Given topic "orders" has 3 partitions
     And member "ann" subscribes to "orders"
@@ -40,7 +39,6 @@ Feature: Sticky: partitions stay where they are
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
-  @mistake:unneeded-move
   Scenario: A member has left
     The partitions that cat had are free. All others stay.
 
@@ -54,7 +52,6 @@ Feature: Sticky: partitions stay where they are
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
-  @mistake:unneeded-move
   Scenario: A topic has more partitions than before
     Given topic "orders" has 6 partitions
     And member "ann" subscribes to "orders"
@@ -66,7 +63,6 @@ Feature: Sticky: partitions stay where they are
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
-  @mistake:unneeded-move
   Scenario: Members that want different topics
     The balance is as good as it can be, so nothing moves.
 
@@ -78,5 +74,47 @@ Feature: Sticky: partitions stay where they are
       | member | a | b |
       | ann    | 1 | 0 |
       | bob    | 0 |   |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Only the member with too much gives something up
+    Given topic "a" has 6 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "a"
+    And the members had these partitions before
+      | member | a   |
+      | ann    | 0 1 |
+      | bob    | 2-5 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: The member with the most gives first
+    One move is enough: from bob to cat.
+
+    Given topic "a" has 5 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "a"
+    And the members had these partitions before
+      | member | a   |
+      | ann    | 0 1 |
+      | bob    | 2-4 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Unequal shares that cannot be better
+    Only cat wants "b", so no balance is better, and nothing moves.
+
+    Given topic "a" has 2 partitions
+    And topic "b" has 4 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "b"
+    And the members had these partitions before
+      | member | a | b   |
+      | ann    | 1 |     |
+      | bob    | 0 |     |
+      | cat    |   | 0-3 |
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules

@@ -1,4 +1,4 @@
-Feature: Cooperative-sticky: moves take two steps
+Feature: Moves take two steps
   The members go on reading while the leader decides. So a partition that has to move first belongs to
   nobody. Its old owner stops, the group is asked again, and only then the new owner gets it. After three
   rounds at most, every partition must have an owner again.
@@ -10,7 +10,7 @@ Feature: Cooperative-sticky: moves take two steps
     When the leader assigns the partitions with strategy "cooperative-sticky"
     Then the assignment keeps the rules
 
-  @mistake:moved-at-once @mistake:unbalanced-members
+  @mistake:moved-at-once
   Scenario: A member joins
     First round: ann gives up two partitions, and bob has to wait. Second round: bob gets them.
 
@@ -23,7 +23,7 @@ Feature: Cooperative-sticky: moves take two steps
     When the leader assigns the partitions with strategy "cooperative-sticky"
     Then the assignment keeps the rules
 
-  @mistake:unneeded-move
+  @mistake:never-handed-over
   Scenario: Nothing has to move
     Given topic "orders" has 4 partitions
     And member "ann" subscribes to "orders"
@@ -35,6 +35,7 @@ Feature: Cooperative-sticky: moves take two steps
     When the leader assigns the partitions with strategy "cooperative-sticky"
     Then the assignment keeps the rules
 
+  @mistake:never-handed-over
   Scenario: A member has left
     What is free goes to its new owner at once.
 
@@ -62,7 +63,6 @@ Feature: Cooperative-sticky: moves take two steps
     When the leader assigns the partitions with strategy "cooperative-sticky"
     Then the assignment keeps the rules
 
-  @mistake:moved-at-once
   Scenario: Three members, and one of them is new
     Given topic "a" has 3 partitions
     And topic "b" has 3 partitions
@@ -73,5 +73,57 @@ Feature: Cooperative-sticky: moves take two steps
       | member | a   | b   |
       | ann    | 0 2 | 1   |
       | bob    | 1   | 0 2 |
+    When the leader assigns the partitions with strategy "cooperative-sticky"
+    Then the assignment keeps the rules
+
+  Scenario: One partition is new, and another has to move
+    Nobody had partition 3, so it gets its owner in the first answer.
+
+    Given topic "a" has 4 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And the members had these partitions before
+      | member | a   |
+      | ann    | 0-2 |
+    When the leader assigns the partitions with strategy "cooperative-sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Only the member with too much stops reading
+    Given topic "a" has 6 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "a"
+    And the members had these partitions before
+      | member | a   |
+      | ann    | 0 1 |
+      | bob    | 2-5 |
+    When the leader assigns the partitions with strategy "cooperative-sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Two members say that they had the same partition
+    bob has missed a rebalance. The higher generation is right, so ann keeps partition 1.
+
+    Given topic "a" has 2 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And the members had these partitions before
+      | member | a |
+      | ann    | 1 |
+      | bob    | 1 |
+    And member "ann" had its partitions in generation 2
+    And member "bob" had its partitions in generation 1
+    When the leader assigns the partitions with strategy "cooperative-sticky"
+    Then the assignment keeps the rules
+
+  Scenario: The newer claim is that of the second member
+    Given topic "a" has 2 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And the members had these partitions before
+      | member | a |
+      | ann    | 0 |
+      | bob    | 0 |
+    And member "ann" had its partitions in generation 9
+    And member "bob" had its partitions in generation 10
     When the leader assigns the partitions with strategy "cooperative-sticky"
     Then the assignment keeps the rules

@@ -1,14 +1,13 @@
-Feature: The versions of a subscription
+Feature: Later versions
   A newer version only adds fields at the end. So return the version, and read the topics and the
   user data in the same way for every version. Ignore everything after the user data.
 
-  @mistake:newer-version-refused @mistake:version-not-read @mistake:user-data-ignored
+  @mistake:trailing-bytes-refused
   Scenario Outline: Version <version>, <why>
     Given the bytes "<bytes>"
     When the subscription is decoded
     Then the version is <version>
     And the topics are "a"
-    And the user data is "07"
 
     Examples:
       | version | why                      | bytes                                                                                              |
@@ -20,7 +19,7 @@ Feature: The versions of a subscription
       | 256     | which is 01 00 in bytes  | 01 00 00 00 00 01 00 01 61 00 00 00 01 07 00 00 00 00 00 00 00 05 ff ff                            |
       | 32767   | the highest possible     | 7f ff 00 00 00 01 00 01 61 00 00 00 01 07 00 00 00 00 00 00 00 05 ff ff 00 00 00 00 00 00 00 00 01 |
 
-  @mistake:newer-version-refused @mistake:unsigned-lengths
+  @mistake:trailing-bytes-refused
   Scenario: Version 1 without owned partitions
     sarama once read this as version 0, and failed because four bytes were left.
 
@@ -29,32 +28,14 @@ Feature: The versions of a subscription
       00 01                version 1
       00 00 00 01          one topic
       00 01 74             "t"
-      ff ff ff ff          user data: null
+      00 00 00 01 2a       user data: 1 byte
       00 00 00 00          owned partitions: none
       """
     When the subscription is decoded
     Then the version is 1
     And the topics are "t"
-    And the user data is null
 
-  @mistake:newer-version-refused @mistake:empty-user-data-as-null
-  Scenario: Version 1 with empty user data
-    Java clients send this. A tool built on kafka-go once failed because of the last four bytes.
-
-    Given the bytes
-      """
-      00 01                     version 1
-      00 00 00 01               one topic
-      00 06 74 6f 70 69 63 32   "topic2"
-      00 00 00 00               user data: empty
-      00 00 00 00               owned partitions: none
-      """
-    When the subscription is decoded
-    Then the version is 1
-    And the topics are "topic2"
-    And the user data is empty
-
-  @mistake:newer-version-refused @mistake:unsigned-lengths
+  @mistake:missing-tail-refused
   Scenario: Version 1 that ends after the user data
     kafka-go sends version 1 without the owned partitions. This is not an error here.
 
@@ -63,14 +44,13 @@ Feature: The versions of a subscription
       00 01                version 1
       00 00 00 01          one topic
       00 01 74             "t"
-      ff ff ff ff          user data: null
+      00 00 00 01 2a       user data: 1 byte
       """
     When the subscription is decoded
     Then the version is 1
     And the topics are "t"
-    And the user data is null
 
-  @mistake:newer-version-refused @mistake:unsigned-lengths
+  @mistake:missing-tail-refused
   Scenario: Version 1 with null for the owned partitions
     sarama once read this -1 as more than four billion partitions. You do not need to read it.
 
@@ -79,15 +59,13 @@ Feature: The versions of a subscription
       00 01                version 1
       00 00 00 01          one topic
       00 01 61             "a"
-      ff ff ff ff          user data: null
+      00 00 00 01 2a       user data: 1 byte
       ff ff ff ff          owned partitions: -1
       """
     When the subscription is decoded
     Then the version is 1
     And the topics are "a"
-    And the user data is null
 
-  @mistake:newer-version-refused @mistake:trailing-bytes-refused
   Scenario: Version 1 with nonsense after the user data
     Given the bytes
       """
@@ -100,9 +78,7 @@ Feature: The versions of a subscription
     When the subscription is decoded
     Then the version is 1
     And the topics are "a"
-    And the user data is "0b ad"
 
-  @mistake:newer-version-refused
   Scenario: Owned partitions are not a subscription
     The member still owns partitions of "old", but it does not subscribe to that topic any more.
 
@@ -111,7 +87,7 @@ Feature: The versions of a subscription
       00 01                version 1
       00 00 00 01          one topic
       00 03 6e 65 77       "new"
-      ff ff ff ff          user data: null
+      00 00 00 01 2a       user data: 1 byte
       00 00 00 01          owned partitions: of one topic
       00 03 6f 6c 64       "old"
       00 00 00 02          two of them
@@ -121,25 +97,20 @@ Feature: The versions of a subscription
     When the subscription is decoded
     Then the version is 1
     And the topics are "new"
-    And the user data is null
 
-  @mistake:newer-version-refused
   Scenario: Version 2 without a generation
     Given the bytes
       """
       00 02                version 2
-      00 00 00 02          two topics
-      00 01 62             "b"
+      00 00 00 01          one topic
       00 01 61             "a"
-      00 00 00 00          user data: empty
+      00 00 00 01 2a       user data: 1 byte
       00 00 00 00          owned partitions: none
       """
     When the subscription is decoded
     Then the version is 2
-    And the topics are "b", "a"
-    And the user data is empty
+    And the topics are "a"
 
-  @mistake:newer-version-refused @mistake:unsigned-lengths
   Scenario: Version 3 with a generation and a rack
     Some clients that only knew version 1, such as sarama, failed when these two fields were added.
 
@@ -148,7 +119,7 @@ Feature: The versions of a subscription
       00 03                version 3
       00 00 00 01          one topic
       00 01 61             "a"
-      ff ff ff ff          user data: null
+      00 00 00 01 2a       user data: 1 byte
       00 00 00 00          owned partitions: none
       00 00 00 05          generation 5
       00 03 72 2d 31       rack "r-1"
@@ -156,16 +127,14 @@ Feature: The versions of a subscription
     When the subscription is decoded
     Then the version is 3
     And the topics are "a"
-    And the user data is null
 
-  @mistake:newer-version-refused @mistake:unsigned-lengths
   Scenario: Version 3 without a rack
     Given the bytes
       """
       00 03                version 3
       00 00 00 01          one topic
       00 01 61             "a"
-      ff ff ff ff          user data: null
+      00 00 00 01 2a       user data: 1 byte
       00 00 00 01          owned partitions: of one topic
       00 01 61             "a"
       00 00 00 02          two of them
@@ -177,9 +146,7 @@ Feature: The versions of a subscription
     When the subscription is decoded
     Then the version is 3
     And the topics are "a"
-    And the user data is null
 
-  @mistake:newer-version-refused @mistake:user-data-ignored
   Scenario: Version 3 that ends after the user data
     Given the bytes
       """
@@ -190,16 +157,14 @@ Feature: The versions of a subscription
     When the subscription is decoded
     Then the version is 3
     And there are no topics
-    And the user data is "2c 20"
 
-  @mistake:newer-version-refused @mistake:trailing-bytes-refused
   Scenario: Version 3 that ends inside the rack
     Given the bytes
       """
       00 03                version 3
       00 00 00 01          one topic
       00 01 61             "a"
-      00 00 00 00          user data: empty
+      00 00 00 01 2a       user data: 1 byte
       00 00 00 00          owned partitions: none
       00 00 00 05          generation 5
       00 09 65 75          rack: 9 bytes promised, 2 sent
@@ -207,16 +172,15 @@ Feature: The versions of a subscription
     When the subscription is decoded
     Then the version is 3
     And the topics are "a"
-    And the user data is empty
 
-  @mistake:newer-version-refused @mistake:trailing-bytes-refused @mistake:unsigned-lengths
+  @mistake:newer-version-refused
   Scenario: Version 99 with an unknown field
     Given the bytes
       """
       00 63                version 99
       00 00 00 01          one topic
       00 01 61             "a"
-      ff ff ff ff          user data: null
+      00 00 00 01 2a       user data: 1 byte
       00 00 00 00          owned partitions: none
       00 00 00 07          generation 7
       ff ff                rack: null
@@ -225,9 +189,7 @@ Feature: The versions of a subscription
     When the subscription is decoded
     Then the version is 99
     And the topics are "a"
-    And the user data is null
 
-  @mistake:trailing-bytes-refused
   Scenario: Version 0 with extra bytes after the user data
     Given the bytes
       """
@@ -240,4 +202,21 @@ Feature: The versions of a subscription
     When the subscription is decoded
     Then the version is 0
     And the topics are "a"
-    And the user data is "2a"
+
+  @mistake:newer-version-refused
+  Scenario: Bytes that look like text
+    The version looks like two spaces, and the length of the name looks like a comma. A program that
+    splits, trims or searches the bytes as text gets this wrong.
+
+    Given the bytes
+      """
+      20 20                version 8224
+      00 00 00 01          one topic
+      00 2c                44 bytes; 2c is also a comma
+      77 *44               the name: 44 times "w"
+      00 00 00 08          user data: 8 bytes
+      61 2c 62 20 ff 0a 20 00
+      """
+    When the subscription is decoded
+    Then the version is 8224
+    And the topics are a name of 44 times "w"

@@ -2,7 +2,7 @@ Feature: Bad bytes
   If the bytes end too early, or contain an impossible number, return an error. Do not guess, do not
   return a part, and do not crash: the program must be ready for the next request.
 
-  @mistake:bad-bytes-accepted @mistake:bad-bytes-crash
+  @mistake:bad-bytes-accepted
   Scenario Outline: Cut short: <why>
     Given the bytes "<bytes>"
     When the subscription is decoded
@@ -40,6 +40,7 @@ Feature: Bad bytes
       | two billion bytes of user data        | 00 00 00 00 00 01 00 01 61 7f ff ff ff 0a 14          |
       | a part of the user data, in version 3 | 00 03 00 00 00 01 00 01 61 00 00 00 09 00 00 00 00 00 |
 
+  @mistake:bad-bytes-crash
   Scenario: No bytes at all
     A subscription is never empty: it always has a version.
 
@@ -47,6 +48,7 @@ Feature: Bad bytes
     When the subscription is decoded
     Then the bytes are refused
 
+  @mistake:bad-bytes-crash
   Scenario Outline: A negative number: <why>
     Given the bytes "<bytes>"
     When the subscription is decoded
@@ -62,7 +64,6 @@ Feature: Bad bytes
       | a name of -32768 bytes    | 00 00 00 00 00 01 80 00 61 ff ff ff ff             |
       | a second name of -1 bytes | 00 01 00 00 00 02 00 01 61 ff ff 00 00 00 00 00 00 |
 
-  @mistake:bad-bytes-accepted
   Scenario: Two billion topics in three bytes
     kafka-go once reserved memory for such a count before it looked at how many bytes were left.
 
@@ -75,7 +76,6 @@ Feature: Bad bytes
     When the subscription is decoded
     Then the bytes are refused
 
-  @mistake:bad-bytes-accepted
   Scenario: A topic count that is one too high
     The second name would start where the user data is.
 
@@ -90,6 +90,7 @@ Feature: Bad bytes
     When the subscription is decoded
     Then the bytes are refused
 
+  @mistake:unsigned-name-length
   Scenario: A negative length, and many bytes behind it
     Lengths are signed. Without the sign, `80 00` would be 32768, and that many bytes are there.
 
@@ -104,7 +105,6 @@ Feature: Bad bytes
     When the subscription is decoded
     Then the bytes are refused
 
-  @mistake:bad-bytes-accepted
   Scenario: An assignment instead of a subscription
     A kafka-go leader sends these bytes to a member. After the first name come partition numbers,
     which are not topics.

@@ -1,38 +1,8 @@
-Feature: The user data of a subscription
+Feature: User data
   After the topics comes the user data: its length (4 bytes), then that many bytes. Return them
   unchanged. A length of -1 means null, and null is not the same as empty.
 
-  @mistake:unsigned-lengths @mistake:null-user-data-as-empty
-  Scenario: A length of -1 means null
-    As an unsigned number, ff ff ff ff would be a length of more than four billion bytes.
-
-    Given the bytes
-      """
-      00 00                     version 0
-      00 00 00 01               one topic
-      00 06 6f 72 64 65 72 73   "orders"
-      ff ff ff ff               user data: null
-      """
-    When the subscription is decoded
-    Then the version is 0
-    And the topics are "orders"
-    And the user data is null
-
-  @mistake:empty-user-data-as-null @mistake:user-data-ignored
-  Scenario: A length of 0 means empty
-    Given the bytes
-      """
-      00 00                     version 0
-      00 00 00 01               one topic
-      00 06 6f 72 64 65 72 73   "orders"
-      00 00 00 00               user data: empty
-      """
-    When the subscription is decoded
-    Then the version is 0
-    And the topics are "orders"
-    And the user data is empty
-
-  @mistake:wrong-length-width @mistake:user-data-ignored
+  @mistake:user-data-ignored
   Scenario: The length takes four bytes, not two
     The length of a name takes two bytes. A library in Rust once read two bytes for user data, too.
 
@@ -44,9 +14,36 @@ Feature: The user data of a subscription
       00 00 00 02 be ef    user data: 2 bytes
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "a"
+    Then the topics are "a"
     And the user data is "be ef"
+
+  @mistake:unsigned-lengths @mistake:null-user-data-refused @mistake:null-user-data-as-empty
+  Scenario: A length of -1 means null
+    As an unsigned number, ff ff ff ff would be a length of more than four billion bytes.
+
+    Given the bytes
+      """
+      00 00                     version 0
+      00 00 00 01               one topic
+      00 06 6f 72 64 65 72 73   "orders"
+      ff ff ff ff               user data: null
+      """
+    When the subscription is decoded
+    Then the topics are "orders"
+    And the user data is null
+
+  @mistake:empty-user-data-as-null
+  Scenario: A length of 0 means empty
+    Given the bytes
+      """
+      00 00                     version 0
+      00 00 00 01               one topic
+      00 06 6f 72 64 65 72 73   "orders"
+      00 00 00 00               user data: empty
+      """
+    When the subscription is decoded
+    Then the topics are "orders"
+    And the user data is empty
 
   @mistake:user-data-ignored
   Scenario: A zero byte in the user data
@@ -61,11 +58,9 @@ Feature: The user data of a subscription
       0a 14 00 1e 28
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "t"
+    Then the topics are "t"
     And the user data is "0a 14 00 1e 28"
 
-  @mistake:wrong-length-width @mistake:user-data-ignored
   Scenario: One zero byte of user data
     Given the bytes
       """
@@ -75,11 +70,9 @@ Feature: The user data of a subscription
       00 00 00 01 00       user data: 1 byte
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "a"
+    Then the topics are "a"
     And the user data is "00"
 
-  @mistake:user-data-ignored
   Scenario: User data that looks like null
     Given the bytes
       """
@@ -90,11 +83,9 @@ Feature: The user data of a subscription
       ff ff ff ff
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "a"
+    Then the topics are "a"
     And the user data is "ff ff ff ff"
 
-  @mistake:user-data-ignored
   Scenario: User data that is not UTF-8
     Given the bytes
       """
@@ -105,11 +96,9 @@ Feature: The user data of a subscription
       80 c3 28 fe ed 7f
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "a"
+    Then the topics are "a"
     And the user data is "80 c3 28 fe ed 7f"
 
-  @mistake:user-data-ignored
   Scenario: User data without topics
     Given the bytes
       """
@@ -118,11 +107,9 @@ Feature: The user data of a subscription
       00 00 00 03 01 02 03   user data: 3 bytes
       """
     When the subscription is decoded
-    Then the version is 0
-    And there are no topics
+    Then there are no topics
     And the user data is "01 02 03"
 
-  @mistake:user-data-ignored
   Scenario: User data that looks like one more topic
     The count says that there is one topic, so this is not a second one.
 
@@ -135,11 +122,9 @@ Feature: The user data of a subscription
       00 06 6f 72 64 65 72 73
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "audit"
+    Then the topics are "audit"
     And the user data is "00 06 6f 72 64 65 72 73"
 
-  @mistake:user-data-ignored
   Scenario: User data that looks like a whole subscription
     Given the bytes
       """
@@ -150,11 +135,9 @@ Feature: The user data of a subscription
       00 00 00 00 00 01 00 01 62 ff ff ff ff
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "a"
+    Then the topics are "a"
     And the user data is "00 00 00 00 00 01 00 01 62 ff ff ff ff"
 
-  @mistake:user-data-ignored
   Scenario: User data that is a line of text
     The line feed at the end is part of the data.
 
@@ -167,11 +150,9 @@ Feature: The user data of a subscription
       72 61 63 6b 3d 65 75 2c 75 73 20 0a   "rack=eu,us", a space, a line feed
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "a"
+    Then the topics are "a"
     And the user data is "72 61 63 6b 3d 65 75 2c 75 73 20 0a"
 
-  @mistake:wrong-length-width @mistake:user-data-ignored
   Scenario: User data of 130 bytes
     Given the bytes
       """
@@ -182,25 +163,35 @@ Feature: The user data of a subscription
       05 *130
       """
     When the subscription is decoded
-    Then the version is 0
-    And the topics are "a"
-    And the user data is "05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05 05"
+    Then the topics are "a"
+    And the user data is "05 *130"
 
-  @mistake:metadata-as-text @mistake:user-data-ignored
-  Scenario: Bytes that look like text
-    The version looks like two spaces, and the length of the name looks like a comma. A program that
-    splits, trims or searches the bytes as text gets this wrong.
+  @mistake:empty-user-data-as-null
+  Scenario: No topics and empty user data
+    kafka-python sends this when a consumer subscribes by pattern, and no topic matches yet.
 
     Given the bytes
       """
-      20 20                version 8224
-      00 00 00 01          one topic
-      00 2c                44 bytes; 2c is also a comma
-      77 *44               the name: 44 times "w"
-      00 00 00 08          user data: 8 bytes
-      61 2c 62 20 ff 0a 20 00
+      00 00                version 0
+      00 00 00 00          no topics
+      00 00 00 00          user data: empty
       """
     When the subscription is decoded
-    Then the version is 8224
-    And the topics are a name of 44 times "w"
-    And the user data is "61 2c 62 20 ff 0a 20 00"
+    Then there are no topics
+    And the user data is empty
+
+  Scenario: One topic and empty user data
+    The same kafka-python consumer sends this when one topic matches its pattern.
+
+    Given the bytes
+      """
+      00 00                              version 0
+      00 00 00 01                        one topic
+      00 12                              18 bytes
+      63 6f 6e 66 69 67 64 69 73 74 32   "configdist2"
+      5f 75 70 64 61 74 65               "_update"
+      00 00 00 00                        user data: empty
+      """
+    When the subscription is decoded
+    Then the topics are "configdist2_update"
+    And the user data is empty

@@ -1,0 +1,143 @@
+Feature: One topic
+  After the version comes the number of topics (4 bytes). Here it is always 1. Then comes the length
+  of the name (2 bytes), and the name. A length counts bytes. You can ignore the user data for now.
+
+  @mistake:little-endian-lengths
+  Scenario: The 13 bytes of the exercise
+    Given the bytes
+      """
+      00 00                version 0
+      00 00 00 01          one topic
+      00 01 61             1 byte: "a"
+      ff ff ff ff          user data: null
+      """
+    When the subscription is decoded
+    Then the version is 0
+    And the topics are "a"
+
+  @mistake:little-endian-lengths
+  Scenario: A name of six letters
+    Given the bytes
+      """
+      00 00                     version 0
+      00 00 00 01               one topic
+      00 06 6f 72 64 65 72 73   "orders"
+      00 00 00 01 2a            user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are "orders"
+
+  @mistake:metadata-as-text @mistake:length-in-characters
+  Scenario: Letters that take two bytes
+    The name has five letters but seven bytes, so its length is 7.
+
+    Given the bytes
+      """
+      00 00                        version 0
+      00 00 00 01                  one topic
+      00 07 67 72 c3 b6 c3 9f 65   "größe"
+      00 00 00 01 2a               user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are "größe"
+
+  @mistake:metadata-as-text @mistake:length-in-characters
+  Scenario: Letters that take three or four bytes
+    Given the bytes
+      """
+      00 00                                 version 0
+      00 00 00 01                           one topic
+      00 0a e6 97 a5 e6 9c ac f0 9f 9a 80   "日本🚀"
+      00 00 00 01 2a                        user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are "日本🚀"
+
+  @mistake:wrong-length-width
+  Scenario: Spaces and commas in a name
+    They are part of the name. Do not split or trim the bytes.
+
+    Given the bytes
+      """
+      00 00                  version 0
+      00 00 00 01            one topic
+      00 05 20 61 2c 62 20   " a,b "
+      00 00 00 01 2a         user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are " a,b "
+
+  @mistake:wrong-length-width
+  Scenario: A length that looks like a letter
+    Given the bytes
+      """
+      00 00                version 0
+      00 00 00 01          one topic
+      00 61                97 bytes; 61 is also the letter "a"
+      62 *97               the name: 97 times "b"
+      00 00 00 01 2a       user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are a name of 97 times "b"
+
+  Scenario: A name of 200 bytes
+    The low byte of the length is c8. In a language with signed bytes, such as Java, it is negative.
+
+    Given the bytes
+      """
+      00 00                version 0
+      00 00 00 01          one topic
+      00 c8                200 bytes
+      78 *200              the name: 200 times "x"
+      00 00 00 01 2a       user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are a name of 200 times "x"
+
+  Scenario: The longest topic name that Kafka allows
+    Given the bytes
+      """
+      00 00                version 0
+      00 00 00 01          one topic
+      00 f9                249 bytes
+      78 *249              the name: 249 times "x"
+      00 00 00 01 2a       user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are a name of 249 times "x"
+
+  Scenario: A name of 256 bytes
+    Given the bytes
+      """
+      00 00                version 0
+      00 00 00 01          one topic
+      01 00                256 bytes, not one
+      79 *256              the name: 256 times "y"
+      00 00 00 01 2a       user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are a name of 256 times "y"
+
+  Scenario: A name of 300 bytes
+    Given the bytes
+      """
+      00 00                version 0
+      00 00 00 01          one topic
+      01 2c                300 bytes
+      7a *300              the name: 300 times "z"
+      00 00 00 01 2a       user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are a name of 300 times "z"
+
+  Scenario: The longest name that fits the format
+    Given the bytes
+      """
+      00 00                version 0
+      00 00 00 01          one topic
+      7f ff                32767 bytes
+      71 *32767            the name: 32767 times "q"
+      00 00 00 01 2a       user data: 1 byte
+      """
+    When the subscription is decoded
+    Then the topics are a name of 32767 times "q"
