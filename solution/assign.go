@@ -30,14 +30,18 @@ func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 	for _, m := range members {
 		assignment[m.ID] = map[string][]int32{} // stays empty if the member gets nothing
 	}
+
 	subscribers := subscribersByTopic(members)
 	for _, topic := range topics {
 		ids := subscribers[topic.Name]
 		if len(ids) == 0 {
 			continue
 		}
+
 		quotient := topic.Partitions / int32(len(ids))
 		remainder := topic.Partitions % int32(len(ids))
+
+		// Each range starts where the one before it ends.
 		start := int32(0)
 		for i, id := range ids {
 			count := quotient

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -156,4 +157,14 @@ func encode(s Subscription) []byte {
 		return binary.BigEndian.AppendUint32(b, 0xffffffff)
 	}
 	return append(binary.BigEndian.AppendUint32(b, uint32(len(s.UserData))), s.UserData...)
+}
+
+// Every error becomes an answer with a text, however odd it is.
+func TestOddErrors(t *testing.T) {
+	var nilPointer *os.PathError
+	for _, err := range []error{nilPointer, errors.New("")} {
+		if answer := (request{}).refuse(err); answer.Error == "" {
+			t.Errorf("%#v: the answer has no text", err)
+		}
+	}
 }

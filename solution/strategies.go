@@ -17,14 +17,18 @@ func init() {
 // Each goes to the next member that subscribes to its topic.
 func AssignRoundRobin(topics []Topic, members []Member) (Assignment, error) {
 	assignment := emptyAssignment(members)
-	topics = slices.SortedFunc(slices.Values(topics), func(a, b Topic) int { return cmp.Compare(a.Name, b.Name) })
+	topics = slices.SortedFunc(slices.Values(topics), func(a, b Topic) int {
+		return cmp.Compare(a.Name, b.Name)
+	})
 	members = slices.SortedFunc(slices.Values(members), compareMembers)
+
 	next := 0 // whose turn it is, also when the next topic begins
 	for _, topic := range topics {
 		wanted := func(m Member) bool { return slices.Contains(m.Topics, topic.Name) }
 		if !slices.ContainsFunc(members, wanted) {
 			continue
 		}
+
 		for p := range topic.Partitions {
 			for !wanted(members[next]) {
 				next = (next + 1) % len(members)
@@ -46,10 +50,11 @@ func emptyAssignment(members []Member) Assignment {
 	return assignment
 }
 
-// AssignSticky shares the partitions of all topics evenly, and moves as few as
-// possible.
+// AssignSticky shares the partitions of all topics evenly. It starts from what the
+// members had, and moves a partition only if the balance demands it.
 func AssignSticky(topics []Topic, members []Member, before Assignment) (Assignment, error) {
 	s := sharing{subscribersByTopic(members), map[partition]string{}, map[string]int{}}
+
 	var all []partition // that somebody wants
 	for _, topic := range topics {
 		for p := range topic.Partitions {
@@ -67,13 +72,15 @@ func AssignSticky(topics []Topic, members []Member, before Assignment) (Assignme
 			}
 		}
 	}
+
 	// Then each partition without an owner goes to the subscriber that has the fewest.
 	for _, p := range all {
 		if _, owned := s.owner[p]; !owned {
 			s.give(p, s.fewest(p.topic))
 		}
 	}
-	// At last, partitions move as long as that makes the shares more equal.
+
+	// Finally, partitions move as long as that makes the shares more equal.
 	for s.moveOne(all) {
 	}
 
@@ -98,6 +105,7 @@ type sharing struct {
 	load        map[string]int // how many partitions each member has
 }
 
+// give makes a member the owner of a partition.
 func (s sharing) give(p partition, id string) {
 	if old, owned := s.owner[p]; owned {
 		s.load[old]--
@@ -108,22 +116,26 @@ func (s sharing) give(p partition, id string) {
 
 // fewest returns the subscriber of a topic that has the fewest partitions.
 func (s sharing) fewest(topic string) string {
-	return slices.MinFunc(s.subscribers[topic], func(a, b string) int { return cmp.Compare(s.load[a], s.load[b]) })
+	return slices.MinFunc(s.subscribers[topic], func(a, b string) int {
+		return cmp.Compare(s.load[a], s.load[b])
+	})
 }
 
-// moveOne moves the partition for which that is of most use. It returns false if there
-// is none.
+// moveOne moves one partition across the widest gap between two members. It returns
+// false if no move improves the balance.
 func (s sharing) moveOne(all []partition) bool {
 	var best partition
 	most := 1 // if a member has one more than another, a move only turns that around
 	for _, p := range all {
 		if more := s.load[s.owner[p]] - s.load[s.fewest(p.topic)]; more > most {
-			best, most = p, more
+			best = p
+			most = more
 		}
 	}
 	if most == 1 {
 		return false
 	}
+
 	s.give(best, s.fewest(best.topic))
 	return true
 }
@@ -135,14 +147,19 @@ func AssignCooperative(topics []Topic, members []Member, before Assignment) (Ass
 	for id, owned := range assignment {
 		for topic, partitions := range owned {
 			owned[topic] = slices.DeleteFunc(partitions, func(p int32) bool {
-				for other, had := range before {
-					if other != id && slices.Contains(had[topic], p) {
-						return true
-					}
-				}
-				return false
+				return anotherHad(before, id, topic, p)
 			})
 		}
 	}
 	return assignment, err
+}
+
+// anotherHad reports whether a member other than id had partition p of a topic.
+func anotherHad(before Assignment, id, topic string, p int32) bool {
+	for other, had := range before {
+		if other != id && slices.Contains(had[topic], p) {
+			return true
+		}
+	}
+	return false
 }

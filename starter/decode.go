@@ -17,6 +17,8 @@ type Subscription struct {
 //	topics     int32 count; then, for each name, an int16 length and the name
 //	user data  int32 length, or -1 for null; then that many bytes
 //
+// Begin with the version alone, and run "make grade": it tells you the next step.
+//
 // Ignore what follows the user data, whatever the version is.
 //
 // Return an error, and do not panic, if the bytes end too early, or if the

@@ -1,0 +1,214 @@
+package reference_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
+	"muster/grader/internal/kafka/reference"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// spelled returns an assignment of topic "t" to A, B and C. Each letter is the owner of one
+// partition, and a dash is none.
+func spelled(owners string) group.Assignment {
+	a := group.Assignment{"A": {}, "B": {}, "C": {}}
+	for p, id := range owners {
+		if owned, ok := a[string(id)]; ok {
+			owned["t"] = append(owned["t"], int32(p))
+		}
+	}
+	return a
+}
+
+func TestBrokenRule(t *testing.T) {
+	for _, c := range []struct {
+		op        group.Op
+		rounds    string // what the members had, and then each answer
+		rule      reference.Rule
+		sentence  string
+		offending []int32
+	}{
+		{group.Sticky, "AAB AB-", reference.Valid, "has no owner", []int32{2}},
+		{group.Sticky, "AAB ACBA", reference.Valid, "does not exist", []int32{3}},
+		{group.Sticky, "AAB AAB", reference.Balanced, `"A" has 2 partitions and "C" has 0`, []int32{0}},
+		{group.Sticky, "AABBB CACBB", reference.Unmoved, "you move 2 partitions, and 1 is enough", []int32{0}},
+		{group.Cooperative, "AAB- A-B-", reference.Unclaimed, "nobody had partition 3", []int32{3}},
+		{group.Cooperative, "AAB ACB", reference.Free, `while "A" still reads it`, []int32{1}},
+		{group.Cooperative, "ABC -BC", reference.Unmoved, "none has to move", []int32{0}},
+		{group.Cooperative, "AABBBB -ABBBB CA--BB", reference.Unmoved, "3 partitions in 2 rounds, and 2 are enough", []int32{0}},
+		{group.Cooperative, "AAAAAA -AAAAA B-AAAA BC--AA", reference.Completed, "after 3 rounds", []int32{2, 3}},
+		{op: group.Cooperative, rounds: "AAA -AA B-A BCA"},
+	} {
+		rounds := strings.Fields(c.rounds)
+		q := group.Question{Op: c.op, Topics: []group.Topic{{Name: "t", Partitions: int32(len(rounds[0]))}}}
+		for _, id := range []string{"A", "B", "C"} {
+			q.Members = append(q.Members, group.Member{ID: id, Topics: []string{"t"}, Owned: spelled(rounds[0])[id]})
+		}
+
+		a := group.Answer{Assignment: spelled(rounds[1])}
+		for _, owners := range rounds[2:] {
+			next, ok := reference.NextRound(q, a)
+			if !ok {
+				t.Fatalf("%s: there is no round for %s", c.rounds, owners)
+			}
+			a = group.Answer{Assignment: spelled(owners), Asked: &next}
+		}
+
+		if rule, sentence := reference.BrokenRule(q, a); rule != c.rule || !strings.Contains(sentence, c.sentence) {
+			t.Errorf("%s: got rule %d, %q, want %d, %q", c.rounds, rule, sentence, c.rule, c.sentence)
+		}
+		if diff := cmp.Diff(c.offending, reference.Offending(q, a)["t"]); diff != "" {
+			t.Errorf("%s: offending partitions:\n%s", c.rounds, diff)
+		}
+	}
+}
+
+func TestOffendingInRange(t *testing.T) {
+	topics, members, _ := groupCase{topics: "t:4", members: []string{"A [t]", "B [t]", "C [t]"}}.parse(t)
+	q := group.Question{Op: group.Assign, Topics: topics, Members: members}
+
+	got := reference.Offending(q, group.Answer{Assignment: spelled("ABB-C")})
+	if diff := cmp.Diff(map[string][]int32{"t": {1, 3, 4}}, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+// TestRulesByBruteForce judges every valid assignment of small groups twice: with BrokenRule,
+// and by comparing it with all others, in the words of the exercise.
+func TestRulesByBruteForce(t *testing.T) {
+	const maxPartitions = 6 // 729 assignments for three members
+
+	judged := 0
+	for _, q := range questions.Sample(group.Sticky) {
+		partitions := wantedPartitions(q)
+		if len(partitions) > maxPartitions || len(q.Members) > 3 {
+			continue
+		}
+
+		var all []candidate
+		for _, owners := range allOwners(q, partitions) {
+			all = append(all, measure(q, partitions, owners))
+		}
+		best := slices.MinFunc(all, compareCandidates)
+		staysCount := q.SubscribeAlike() || best.stays == len(partitions)
+
+		for _, c := range all {
+			want := c.balanced && (!staysCount || c.stays == best.stays)
+			rule, sentence := reference.BrokenRule(q, group.Answer{Assignment: c.assignment})
+			if (rule == reference.NoRule) != want {
+				t.Fatalf("%+v\n%v: right is %v, but got %q", q, c.assignment, want, sentence)
+			}
+		}
+		judged += len(all)
+	}
+
+	if judged < 10_000 {
+		t.Errorf("only %d assignments were judged", judged)
+	}
+}
+
+// candidate is a valid assignment, with what the rules look at.
+type candidate struct {
+	assignment group.Assignment
+	balanced   bool
+	squares    int // the sum of the squared shares
+	stays      int // partitions that are with their newest claimant
+}
+
+// compareCandidates puts the better balance first, and then the fewer moves.
+func compareCandidates(a, b candidate) int {
+	if a.squares != b.squares {
+		return a.squares - b.squares
+	}
+	return b.stays - a.stays
+}
+
+func subscribers(q group.Question, topic string) []string {
+	var ids []string
+	for _, m := range q.Members {
+		if slices.Contains(m.Topics, topic) {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
+}
+
+func wantedPartitions(q group.Question) []group.Partition {
+	var wanted []group.Partition
+	for _, t := range q.Topics {
+		for p := range t.Partitions {
+			if subscribers(q, t.Name) != nil {
+				wanted = append(wanted, group.Partition{Topic: t.Name, Number: p})
+			}
+		}
+	}
+	return wanted
+}
+
+// allOwners returns every way to choose a subscriber for each partition.
+func allOwners(q group.Question, partitions []group.Partition) [][]string {
+	if len(partitions) == 0 {
+		return [][]string{nil}
+	}
+
+	var all [][]string
+	for _, rest := range allOwners(q, partitions[1:]) {
+		for _, id := range subscribers(q, partitions[0].Topic) {
+			all = append(all, append([]string{id}, rest...))
+		}
+	}
+	return all
+}
+
+func measure(q group.Question, partitions []group.Partition, owners []string) candidate {
+	shares := map[string]int{}
+	for _, id := range owners {
+		shares[id]++
+	}
+
+	c := candidate{assignment: group.Assignment{}, balanced: true}
+	for _, m := range q.Members {
+		c.assignment[m.ID] = map[string][]int32{}
+		c.squares += shares[m.ID] * shares[m.ID]
+	}
+
+	claims := q.Claims()
+	for i, p := range partitions {
+		owner := owners[i]
+		c.assignment[owner][p.Topic] = append(c.assignment[owner][p.Topic], p.Number)
+		if claims[p] != nil && claims[p][0].ID == owner {
+			c.stays++
+		}
+		for _, other := range subscribers(q, p.Topic) {
+			c.balanced = c.balanced && shares[owner] <= shares[other]+1
+		}
+	}
+	return c
+}
+
+// TestStickyRules checks that the reference keeps the rules, in each round.
+func TestStickyRules(t *testing.T) {
+	for _, op := range []group.Op{group.Sticky, group.Cooperative} {
+		all := slices.Concat(questions.Small(op), questions.Sample(op), questions.Draw(op, 1, 2000))
+		answers, _ := reference.InRounds{Leader: reference.Leader{}}.Ask(t.Context(), all)
+		for i, q := range all {
+			if problems := reference.Judge(q, answers[i]); problems != nil {
+				t.Fatalf("%+v\n%v\n%s", q, answers[i].Assignment, problems)
+			}
+		}
+	}
+}
+
+func BenchmarkBrokenRule(b *testing.B) {
+	all := questions.Sample(group.Sticky)
+	answers, _ := reference.Leader{}.Ask(b.Context(), all)
+	for b.Loop() {
+		for i, q := range all {
+			reference.BrokenRule(q, answers[i])
+		}
+	}
+}
