@@ -1,0 +1,243 @@
+// Package archive reads zip, tar and tar.gz files that cannot be trusted.
+//
+// It returns no name that leads out of the archive, follows no link, and unpacks no more
+// than a Budget allows. It holds no contents in memory, so an archive can be large. The
+// errors are written for the person who made the archive, and are safe to print.
+package archive
+
+import (
+	"archive/tar"
+	"archive/zip"
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"iter"
+	"math"
+	"path"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+)
+
+// The errors of this package are, or wrap, one of these.
+var (
+	ErrFormat     = errors.New("it is not a zip or tar.gz file")
+	ErrDamaged    = errors.New("it is damaged or incomplete")
+	ErrEncrypted  = errors.New("it needs a password")
+	ErrTooLarge   = errors.New("it is too large when it is unpacked")
+	ErrTooMany    = errors.New("it has too many files")
+	ErrUnsafeName = errors.New("it has a path that is not allowed")
+)
+
+// Budget is how much may still be unpacked. Archives within archives should share one.
+type Budget struct {
+	Entries int
+	Bytes   int64
+}
+
+// Entry is a file, folder or link in an archive.
+type Entry struct {
+	Name string      // a clean, relative path with slashes, in UTF-8
+	Type fs.FileMode // 0 for a regular file, fs.ModeDir, or fs.ModeIrregular for links and the like
+	Size int64       // bytes; no more than that can be read
+
+	open func() (io.ReadCloser, error)
+}
+
+// Read returns the content of a regular file. It can be called once, and only until the
+// loop over the entries goes on.
+func (e Entry) Read() ([]byte, error) {
+	r, err := e.open()
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+
+	content, err := io.ReadAll(r)
+	if err != nil {
+		return nil, ErrDamaged
+	}
+	return content, nil
+}
+
+var extension = regexp.MustCompile(`(?i)\.(zip|tar|tgz|gz)$`)
+
+// HasExtension reports whether a file is named like an archive that Entries can read.
+func HasExtension(name string) bool { return extension.MatchString(name) }
+
+// Entries returns the entries of the archive in r, which has size bytes, and takes each
+// from the budget. The format is told from the content.
+//
+// After ErrUnsafeName the loop can go on with the next entry. Any other error is the last.
+func Entries(r io.ReaderAt, size int64, budget *Budget) iter.Seq2[Entry, error] {
+	return func(yield func(Entry, error) bool) {
+		w := walker{budget: budget, yield: yield}
+		if err := w.walk(io.NewSectionReader(r, 0, size)); err != nil && !errors.Is(err, errStopped) {
+			yield(Entry{}, err)
+		}
+	}
+}
+
+// errStopped says that the caller has left the loop.
+var errStopped = errors.New("stopped")
+
+// walker passes the entries of one archive to a loop.
+type walker struct {
+	budget *Budget
+	yield  func(Entry, error) bool
+}
+
+func (w walker) walk(r *io.SectionReader) error {
+	const tarHeaderSize, tarMagicOffset = 512, 257
+
+	head := make([]byte, tarHeaderSize)
+	if _, err := r.ReadAt(head, 0); err != nil && err != io.EOF {
+		return ErrDamaged
+	}
+
+	switch {
+	case bytes.HasPrefix(head[tarMagicOffset:], []byte("ustar")):
+		return w.walkTar(r)
+	case bytes.HasPrefix(head, []byte("PK")):
+		return w.walkZip(r)
+	case bytes.HasPrefix(head, []byte("\x1f\x8b")):
+		unzipped, err := gzip.NewReader(r)
+		if err != nil {
+			return ErrDamaged
+		}
+		return w.walkTar(unzipped)
+	}
+	return ErrFormat
+}
+
+func (w walker) walkZip(r *io.SectionReader) error {
+	archive, err := zip.NewReader(r, r.Size())
+	if err != nil && !errors.Is(err, zip.ErrInsecurePath) {
+		return ErrDamaged
+	}
+
+	for _, file := range archive.File {
+		entry := Entry{
+			Name: file.Name,
+			Size: int64(min(file.UncompressedSize64, math.MaxInt64)),
+			open: func() (io.ReadCloser, error) { return openZipped(file) },
+		}
+		switch {
+		case file.Mode().IsDir() || strings.HasSuffix(file.Name, `\`):
+			entry.Type = fs.ModeDir
+		case !file.Mode().IsRegular():
+			entry.Type = fs.ModeIrregular
+		}
+
+		if err := w.visit(entry); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func openZipped(file *zip.File) (io.ReadCloser, error) {
+	const encryptedFlag = 1
+
+	if file.Flags&encryptedFlag != 0 {
+		return nil, ErrEncrypted
+	}
+
+	r, err := file.Open()
+	switch {
+	case errors.Is(err, zip.ErrAlgorithm):
+		return nil, fmt.Errorf("%w with the usual compression", ErrFormat)
+	case err != nil:
+		return nil, ErrDamaged
+	}
+	return r, nil
+}
+
+// walkTar takes the whole stream from the budget, since headers can be a bomb too.
+func (w walker) walkTar(r io.Reader) error {
+	stream := &io.LimitedReader{R: r, N: w.budget.Bytes}
+	defer func() { w.budget.Bytes = min(w.budget.Bytes, stream.N) }()
+
+	archive := tar.NewReader(stream)
+	open := func() (io.ReadCloser, error) { return io.NopCloser(archive), nil }
+	for {
+		header, err := archive.Next()
+		if err == io.EOF {
+			_, err = io.Copy(io.Discard, stream) // gzip has its checksum at the end
+		}
+		switch {
+		case stream.N <= 0:
+			return ErrTooLarge
+		case err != nil && !errors.Is(err, tar.ErrInsecurePath):
+			return ErrDamaged
+		case header == nil:
+			return nil
+		}
+
+		entry := Entry{Name: header.Name, Type: fs.ModeIrregular, open: open}
+		switch header.Typeflag {
+		case tar.TypeXGlobalHeader: // git writes its commit there
+			continue
+		case tar.TypeDir:
+			entry.Type = fs.ModeDir
+		case tar.TypeReg:
+			entry.Type = 0
+			entry.Size = header.Size
+		}
+		if err := w.visit(entry); err != nil {
+			return err
+		}
+	}
+}
+
+// visit checks an entry and passes it to the loop.
+func (w walker) visit(e Entry) error {
+	switch {
+	case w.budget.Entries <= 0:
+		return ErrTooMany
+	case e.Size > w.budget.Bytes:
+		return ErrTooLarge
+	}
+	w.budget.Entries--
+	w.budget.Bytes -= e.Size
+
+	var err error
+	if e.Name, err = cleanName(e.Name); e.Name == "." {
+		return nil
+	}
+	if !w.yield(e, err) {
+		return errStopped
+	}
+	return nil
+}
+
+// unsafeName matches an absolute path, a drive, a step upwards, and a zero byte.
+var unsafeName = regexp.MustCompile(`^/|^[A-Za-z]:|(^|/)\.\.(/|$)|\x00`)
+
+// cleanName returns a name in the form of Entry.Name.
+func cleanName(name string) (string, error) {
+	const maxPath, maxPart = 1024, 255 // bytes that common file systems allow
+
+	if !utf8.ValidString(name) { // the zip format's own encoding, in which every byte is valid
+		name, _ = charmap.CodePage437.NewDecoder().String(name)
+	}
+	name = strings.ReplaceAll(name, `\`, "/") // as some programs on Windows write it
+	if name == "/" {
+		return ".", nil // some online drives list the top folder so
+	}
+
+	clean := path.Clean(name)
+	isTooLong := len(clean) > maxPath
+	for part := range strings.SplitSeq(clean, "/") {
+		isTooLong = isTooLong || len(part) > maxPart
+	}
+	if isTooLong || unsafeName.MatchString(name) || unsafeName.MatchString(clean) {
+		return "", fmt.Errorf("%w: %.60q", ErrUnsafeName, name)
+	}
+	return clean, nil
+}

@@ -1,0 +1,193 @@
+package archive
+
+import (
+	"archive/tar"
+	"archive/zip"
+	"bytes"
+	"compress/gzip"
+	"errors"
+	"hash/crc32"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+const (
+	content     = "package main\n"
+	testBytes   = 1 << 20 // the budget of the tests
+	testEntries = 10
+)
+
+// zipOf returns a zip whose files have the content above, whatever their headers claim.
+func zipOf(headers ...zip.FileHeader) []byte {
+	var out bytes.Buffer
+	w := zip.NewWriter(&out)
+	for _, header := range headers {
+		header.CRC32 ^= crc32.ChecksumIEEE([]byte(content))
+		header.CompressedSize64 = uint64(len(content))
+		if header.UncompressedSize64 == 0 {
+			header.UncompressedSize64 = header.CompressedSize64
+		}
+		file, _ := w.CreateRaw(&header) // writing to memory does not fail
+		io.WriteString(file, content)
+	}
+	w.Close()
+	return out.Bytes()
+}
+
+// tarOf returns a tar whose files are full of the letter x.
+func tarOf(headers ...tar.Header) []byte {
+	var out bytes.Buffer
+	w := tar.NewWriter(&out)
+	for _, header := range headers {
+		w.WriteHeader(&header)
+		w.Write(bytes.Repeat([]byte("x"), int(header.Size)))
+	}
+	w.Close()
+	return out.Bytes()
+}
+
+func gzipped(data []byte) []byte {
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out)
+	w.Write(data)
+	w.Close()
+	return out.Bytes()
+}
+
+// readAll returns the content of each regular file, the type of other entries, and all errors.
+func readAll(data []byte) (map[string]string, error) {
+	files := map[string]string{}
+	budget := Budget{Entries: testEntries, Bytes: testBytes}
+
+	var all error
+	for entry, err := range Entries(bytes.NewReader(data), int64(len(data)), &budget) {
+		switch {
+		case err != nil:
+			all = errors.Join(all, err)
+		case entry.Type.IsRegular():
+			read, err := entry.Read()
+			files[entry.Name] = string(read)
+			all = errors.Join(all, err)
+		default:
+			files[entry.Name] = entry.Type.String()
+		}
+	}
+	return files, all
+}
+
+func checkFiles(t *testing.T, data []byte, want map[string]string, wantErr error) {
+	t.Helper()
+	got, err := readAll(data)
+	if diff := cmp.Diff(want, got); diff != "" || !errors.Is(err, wantErr) {
+		t.Errorf("error %v, want %v; files (-want +got):\n%s", err, wantErr, diff)
+	}
+}
+
+var (
+	folder    = fs.ModeDir.String()
+	irregular = fs.ModeIrregular.String()
+)
+
+func TestZip(t *testing.T) {
+	headers := []zip.FileHeader{{Name: "link"}, {Name: "/"}, {Name: `a\`}, {Name: `a\b`}, {Name: "\x9abung"}}
+	headers[0].SetMode(fs.ModeSymlink)
+
+	want := map[string]string{"link": irregular, "a": folder, "a/b": content, "Übung": content}
+	checkFiles(t, zipOf(headers...), want, nil)
+}
+
+func TestTar(t *testing.T) {
+	data := tarOf(
+		tar.Header{Typeflag: tar.TypeXGlobalHeader, PAXRecords: map[string]string{"comment": "a commit"}},
+		tar.Header{Name: "./"},
+		tar.Header{Name: "./a/"},
+		tar.Header{Name: "./a/b", Size: 2},
+		tar.Header{Name: "link", Typeflag: tar.TypeSymlink, Linkname: "/etc"},
+		tar.Header{Name: "hard", Typeflag: tar.TypeLink, Linkname: "/etc/passwd"},
+		tar.Header{Name: "device", Typeflag: tar.TypeChar},
+	)
+
+	want := map[string]string{"a": folder, "a/b": "xx", "link": irregular, "hard": irregular, "device": irregular}
+	checkFiles(t, data, want, nil)
+	checkFiles(t, gzipped(data), want, nil)
+}
+
+// An unsafe name does not cost the entries after it.
+func TestUnsafeNames(t *testing.T) {
+	for _, name := range []string{
+		"..", "../a", "a/../../b", `..\a`, "/etc/a", `\\host\a`, `C:\a`, "./c:a",
+		strings.Repeat("a", 256), strings.Repeat("a/", 600),
+	} {
+		zipped := zipOf(zip.FileHeader{Name: name}, zip.FileHeader{Name: "next"})
+		checkFiles(t, zipped, map[string]string{"next": content}, ErrUnsafeName)
+
+		tarred := tarOf(tar.Header{Name: name}, tar.Header{Name: "next", Size: 1})
+		checkFiles(t, tarred, map[string]string{"next": "x"}, ErrUnsafeName)
+	}
+}
+
+type badArchive struct {
+	name string
+	data []byte
+	want error
+}
+
+func badArchives() []badArchive {
+	file := zip.FileHeader{Name: "a"}
+	half := tar.Header{Name: "a", Size: testBytes/2 + 1}
+	longHeader := tar.Header{Name: "a", PAXRecords: map[string]string{"comment": strings.Repeat("x", testBytes/2)}}
+	packed := gzipped(tarOf(tar.Header{Name: "a", Size: 1}))
+
+	return []badArchive{
+		{"empty", nil, ErrFormat},
+		{"rar", []byte("Rar!\x1a\x07"), ErrFormat},
+		{"unknown compression", zipOf(zip.FileHeader{Name: "a", Method: 14}), ErrFormat},
+		{"password", zipOf(zip.FileHeader{Name: "a", Flags: 1}), ErrEncrypted},
+		{"zero byte", zipOf(zip.FileHeader{Name: "a\x00"}), ErrUnsafeName},
+		{"half a zip", zipOf(file)[:50], ErrDamaged},
+		{"wrong checksum", zipOf(zip.FileHeader{Name: "a", CRC32: 1}), ErrDamaged},
+		{"larger than it says", zipOf(zip.FileHeader{Name: "a", UncompressedSize64: 1}), ErrDamaged},
+		{"size that overflows", zipOf(zip.FileHeader{Name: "a", UncompressedSize64: 1 << 63}), ErrTooLarge},
+		{"many files", zipOf(slices.Repeat([]zip.FileHeader{file}, testEntries+1)...), ErrTooMany},
+		{"gzip without its checksum", packed[:len(packed)-6], ErrDamaged},
+		{"gzip of a text", gzipped([]byte(content)), ErrDamaged},
+		{"bomb in files", gzipped(tarOf(half, half)), ErrTooLarge},
+		{"bomb in headers", gzipped(tarOf(longHeader, longHeader)), ErrTooLarge},
+		{"bomb after the end", gzipped(make([]byte, 2*testBytes)), ErrTooLarge},
+	}
+}
+
+func TestBadArchives(t *testing.T) {
+	for _, c := range badArchives() {
+		if _, err := readAll(c.data); !errors.Is(err, c.want) {
+			t.Errorf("%s: got %v, want %v", c.name, err, c.want)
+		}
+	}
+}
+
+// No archive gives an unsafe name, or more than the budget.
+func FuzzEntries(f *testing.F) {
+	f.Add(tarOf(tar.Header{Name: "a/b", Size: 3}))
+	for _, c := range badArchives() {
+		f.Add(c.data)
+	}
+
+	f.Fuzz(func(t *testing.T, data []byte) {
+		files, _ := readAll(data)
+		size := 0
+		for name, content := range files {
+			size += len(content)
+			if !fs.ValidPath(name) || strings.ContainsAny(name, "\\\x00") {
+				t.Errorf("the name %q is not safe", name)
+			}
+		}
+		if size > testBytes || len(files) > testEntries {
+			t.Errorf("%d bytes in %d files", size, len(files))
+		}
+	})
+}

@@ -1,0 +1,114 @@
+package submission
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// Language is the programming language of a submission.
+type Language int
+
+// The languages. A submission with a file called run is Other, whatever it is written in.
+const (
+	Go Language = iota
+	Python
+	JavaScript
+	Java
+	Other
+)
+
+// function is a function that the student writes.
+type function struct{ name, file string }
+
+var languages = [...]struct {
+	name       string
+	mainFile   string
+	extensions []string // of the files that a program needs
+	keyword    string   // a regular expression for what precedes a function's name where it is defined
+	functions  map[group.Op]function
+}{
+	Go: {
+		name:       "Go",
+		mainFile:   "main.go",
+		extensions: []string{".go"},
+		keyword:    `func`,
+		functions: map[group.Op]function{
+			group.Decode:      {name: "DecodeSubscription", file: "decode.go"},
+			group.Assign:      {name: "AssignRange", file: "assign.go"},
+			group.RoundRobin:  {name: "AssignRoundRobin", file: "strategies.go"},
+			group.Sticky:      {name: "AssignSticky", file: "strategies.go"},
+			group.Cooperative: {name: "AssignCooperative", file: "strategies.go"},
+		},
+	},
+	Python: {
+		name:       "Python",
+		mainFile:   "main.py",
+		extensions: []string{".py"},
+		keyword:    `def`,
+		functions: map[group.Op]function{
+			group.Decode:      {name: "decode_subscription", file: "decode.py"},
+			group.Assign:      {name: "assign_range", file: "assign.py"},
+			group.RoundRobin:  {name: "assign_round_robin", file: "strategies.py"},
+			group.Sticky:      {name: "assign_sticky", file: "strategies.py"},
+			group.Cooperative: {name: "assign_cooperative", file: "strategies.py"},
+		},
+	},
+	JavaScript: {
+		name:       "JavaScript",
+		mainFile:   "main.js",
+		extensions: []string{".js", ".mjs", ".cjs", ".json"},
+		keyword:    `function|const|let|var`,
+		functions: map[group.Op]function{
+			group.Decode:      {name: "decodeSubscription", file: "decode.js"},
+			group.Assign:      {name: "assignRange", file: "assign.js"},
+			group.RoundRobin:  {name: "assignRoundRobin", file: "strategies.js"},
+			group.Sticky:      {name: "assignSticky", file: "strategies.js"},
+			group.Cooperative: {name: "assignCooperative", file: "strategies.js"},
+		},
+	},
+	Java: {
+		name:       "Java",
+		mainFile:   "Main.java",
+		extensions: []string{".java"},
+		keyword:    `static .*`,
+		functions: map[group.Op]function{
+			group.Decode:      {name: "decodeSubscription", file: "Decode.java"},
+			group.Assign:      {name: "assignRange", file: "Assign.java"},
+			group.RoundRobin:  {name: "assignRoundRobin", file: "Strategies.java"},
+			group.Sticky:      {name: "assignSticky", file: "Strategies.java"},
+			group.Cooperative: {name: "assignCooperative", file: "Strategies.java"},
+		},
+	},
+	Other: {name: "another language", mainFile: "run"},
+}
+
+func (l Language) String() string { return languages[l].name }
+
+// MainFile returns the name of the file with which a program starts.
+func (l Language) MainFile() string { return languages[l].mainFile }
+
+// Function returns the names of the function that answers op in the language's starter,
+// and of its file. Both are "" for Other, and for group.Lead, which needs two functions.
+func (l Language) Function(op group.Op) (name, file string) {
+	f := languages[l].functions[op]
+	return f.name, f.file
+}
+
+func (l Language) hasExtension(name string) bool {
+	return slices.Contains(languages[l].extensions, path.Ext(name))
+}
+
+// needs reports whether a program may need the file at this path in its folder.
+func (l Language) needs(name string) bool {
+	base := path.Base(name)
+	switch {
+	case l == Other, l == Go && name == "go.mod":
+		return true
+	case l == Go && (strings.HasPrefix(base, "_") || strings.HasSuffix(base, "_test.go")):
+		return false // the go command ignores them, too
+	}
+	return l.hasExtension(base) && !isHidden(base)
+}

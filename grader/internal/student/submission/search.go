@@ -1,0 +1,184 @@
+package submission
+
+import (
+	"bytes"
+	"cmp"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/student/archive"
+)
+
+// starterFolder is where the handout tells students to work.
+const starterFolder = "starter"
+
+// workExtensions are those of files that may hold a student's work.
+var workExtensions = []string{
+	".go", ".py", ".ipynb", ".js", ".mjs", ".ts", ".java", ".kt", ".rs", ".c", ".cpp", ".cs", ".rb",
+	".rar", ".7z", ".xz", ".bz2",
+}
+
+const expected = "Hand in a folder, zip or tar.gz with Go files of package main, " +
+	"or with main.py, main.js, Main.java or a file called run"
+
+// search collects what may be the student's program.
+type search struct {
+	*reader
+	programs []*Submission // all different, and none an untouched starter
+	starter  *Submission   // the first untouched starter
+	unusable error         // about the first file that may be the work, but is no program
+}
+
+// choose returns the one program in top. An untouched starter counts only if there is no
+// sign of other work, since it would earn 0 points.
+func (r *reader) choose(top *folder) (*Submission, error) {
+	s := search{reader: r}
+	if err := s.visit(top); err != nil {
+		return nil, err
+	}
+
+	found := s.starter
+	switch {
+	case len(s.programs) > 1:
+		a, b := s.programs[0], s.programs[1]
+		return nil, noProgram("there is more than one program: in %s (%v) and in %s (%v). Hand in only one",
+			a.Dir, a.Language, b.Dir, b.Language)
+	case len(s.programs) == 1:
+		found = s.programs[0]
+	case s.unusable != nil:
+		return nil, s.unusable
+	case found == nil:
+		return nil, noProgram("there is no program in %s. %s", top.path, expected)
+	}
+
+	found.addStarterFiles()
+	found.Source = found.describe(top)
+	return found, nil
+}
+
+// visit looks for programs in f and below it. What lies below a program belongs to it,
+// except for the handout's starter folder.
+func (s *search) visit(f *folder) error {
+	if len(s.programs) > 1 {
+		return nil
+	}
+
+	present := s.languagesIn(f)
+	hasWork := false
+	for _, language := range present {
+		program, err := s.load(f, language)
+		if err != nil {
+			return err
+		}
+
+		if program.isUntouched() {
+			s.starter = cmp.Or(s.starter, program)
+			continue
+		}
+		hasWork = true
+		if !slices.ContainsFunc(s.programs, program.equal) {
+			s.programs = append(s.programs, program)
+		}
+	}
+
+	var below []*folder
+	for _, name := range f.folderNames() {
+		if name == starterFolder || !hasWork && !f.isBorrowed(name) {
+			below = append(below, f.folders[name])
+		}
+	}
+	if !hasWork {
+		below = append(below, s.archivesIn(f)...)
+		s.noteUnusable(f, present)
+	}
+
+	for _, inner := range below {
+		if err := s.visit(inner); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Submission) equal(other *Submission) bool {
+	return s.MainPackage == other.MainPackage && maps.EqualFunc(s.Files, other.Files, bytes.Equal)
+}
+
+// isBorrowed reports whether a folder in f holds other people's programs: libraries, or the
+// grader and the solution in a clone of the course's own repository.
+func (f *folder) isBorrowed(name string) bool {
+	switch name {
+	case "node_modules", "vendor":
+		return true
+	case "grader", "solution":
+		return f.folders["grader"] != nil || f.folders["golden"] != nil
+	}
+	return f.folders[name].isPythonEnvironment()
+}
+
+func (f *folder) isPythonEnvironment() bool { return f.hasFile("pyvenv.cfg") }
+
+// languagesIn returns the languages in which f has a program. A run file decides alone.
+func (s *search) languagesIn(f *folder) []Language {
+	if f.hasFile(Other.MainFile()) {
+		return []Language{Other}
+	}
+
+	var present []Language
+	if s.hasMainPackage(f) {
+		present = append(present, Go)
+	}
+	for _, language := range []Language{Python, JavaScript, Java} {
+		if f.hasFile(language.MainFile()) || slices.ContainsFunc(language.Starter().Names(), f.hasFile) {
+			present = append(present, language)
+		}
+	}
+	return present
+}
+
+// archivesIn returns the archives in f that can be unpacked.
+func (s *search) archivesIn(f *folder) []*folder {
+	var archives []*folder
+	for _, name := range f.fileNames() {
+		if !archive.HasExtension(name) || isHidden(name) {
+			continue
+		}
+
+		data, err := s.read(f, name)
+		if err != nil {
+			s.unusable = cmp.Or(s.unusable, err)
+			continue
+		}
+
+		inner := newFolder(f, name)
+		if err := s.unpack(inner, bytes.NewReader(data), int64(len(data))); err != nil {
+			s.unusable = cmp.Or(s.unusable, cannotUnpack(inner, err))
+			continue
+		}
+		archives = append(archives, inner)
+	}
+	return archives
+}
+
+// noteUnusable looks for files that seem to be work, but are in none of the languages in
+// which f has a program.
+func (s *search) noteUnusable(f *folder, present []Language) {
+	for _, name := range slices.Concat(f.links, f.fileNames()) {
+		extension := strings.ToLower(path.Ext(name))
+		mayBeWork := slices.Contains(workExtensions, extension) || name == Other.MainFile()
+		isPresent := slices.ContainsFunc(present, func(l Language) bool { return l.hasExtension(name) })
+
+		switch {
+		case s.unusable != nil || !mayBeWork || isHidden(name):
+		case !f.hasFile(name):
+			s.unusable = noProgram("%s is a link or a special file. Hand in the file itself", path.Join(f.path, name))
+		case !isPresent:
+			s.unusable = noProgram("%s is not a program that can be started. %s", path.Join(f.path, name), expected)
+		}
+	}
+}
+
+// isHidden reports whether a file is hidden, like the ._main.go that macOS adds.
+func isHidden(name string) bool { return strings.HasPrefix(name, ".") }

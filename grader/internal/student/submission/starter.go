@@ -1,0 +1,116 @@
+package submission
+
+import (
+	"bytes"
+	"embed"
+	"path"
+	"regexp"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// starters has a folder for each language with a starter, named in lower case. The files
+// have .txt after their names, so that no tool takes them for the grader's own code. Those
+// for Go are a copy of starter/, which cannot be embedded from here.
+//
+//go:generate go test -run TestGoStarter -update
+//go:embed starters
+var starters embed.FS
+
+// Starter returns the source files that a student begins with, if the language has any.
+func (l Language) Starter() Files {
+	dir := path.Join("starters", strings.ToLower(l.String()))
+	entries, _ := starters.ReadDir(dir) // none if there is no starter
+
+	files := Files{}
+	for _, entry := range entries {
+		content, _ := starters.ReadFile(path.Join(dir, entry.Name())) // it was just listed
+		files[strings.TrimSuffix(entry.Name(), ".txt")] = normalize(content)
+	}
+	return files
+}
+
+// IsPlumbing reports whether a file is an unchanged one of the starter in which the student
+// has nothing to write, such as main.go.
+func (l Language) IsPlumbing(name string, content []byte) bool {
+	original, ok := l.Starter()[name]
+	return ok && bytes.Equal(content, original) && l.functionsIn(name) == nil
+}
+
+// functionsIn returns the functions that the student is to write in a file.
+func (l Language) functionsIn(file string) []string {
+	var names []string
+	for _, op := range group.Ops {
+		if name, in := l.Function(op); in == file {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// isUntouched reports whether the program has only unchanged files of the starter. Those
+// use no folders, so whatever lies in one is not a part of this program.
+func (s *Submission) isUntouched() bool {
+	starter := s.Language.Starter()
+	unchanged := 0
+	for name, content := range s.Files {
+		original, ok := starter[name]
+		switch {
+		case ok && bytes.Equal(content, original):
+			unchanged++
+		case name != "go.mod" && path.Dir(name) == ".":
+			return false
+		}
+	}
+	return unchanged > 0
+}
+
+// addStarterFiles adds the missing files of the starter that the program needs. A program
+// with a main function of its own gets none.
+func (s *Submission) addStarterFiles() {
+	starter := s.Language.Starter()
+	mainFile := s.Language.MainFile()
+
+	main, hasMain := s.Files[mainFile]
+	if s.Language == Go && (s.MainPackage != "." || s.defines("main")) {
+		hasMain = true
+	}
+	if hasMain && !s.Language.IsPlumbing(mainFile, main) {
+		return
+	}
+
+	for _, name := range starter.Names() {
+		if _, exists := s.Files[name]; !exists && s.lacks(name, starter[mainFile]) {
+			s.Files[name] = starter[name]
+			s.Added = append(s.Added, name)
+		}
+	}
+}
+
+// lacks reports whether the starter's main file cannot do without one of its other files.
+// The student may have written that file's functions elsewhere.
+func (s *Submission) lacks(file string, main []byte) bool {
+	functions := s.Language.functionsIn(file)
+	isNeeded := functions == nil
+	for _, name := range functions {
+		if s.defines(name) {
+			return false
+		}
+		isNeeded = isNeeded || bytes.Contains(main, []byte(name))
+	}
+	return isNeeded
+}
+
+// defines reports whether a file at the top of the program defines a function.
+func (s *Submission) defines(function string) bool {
+	const notInComment = `(?m)^[^/#\n]*`
+
+	definition := regexp.MustCompile(notInComment + `(?:` + languages[s.Language].keyword + `)\s+` + function + `\b`)
+	for name, content := range s.Files {
+		if path.Dir(name) == "." && definition.Match(content) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,280 @@
+package submission
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/sebdah/goldie/v2"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
+)
+
+const (
+	work      = "package main\n\nfunc main() {}\n"
+	otherWork = work + "// again\n"
+	decoder   = "package main\n\n// See func AssignRange.\nfunc DecodeSubscription() {}\n"
+	assignor  = "package main\n\nfunc AssignRange() {}\n"
+)
+
+// texts are the contents of files by their paths.
+type texts map[string]string
+
+// handout returns the files of a handout, with some added or changed.
+func handout(changes texts) texts {
+	files := texts{"go.mod": "module exercise\n", "features/a.feature": "", ".git/main.go": work}
+	for name, content := range Go.Starter() {
+		files["starter/"+name] = strings.ReplaceAll(string(content), "\n", "\r\n")
+	}
+	maps.Copy(files, changes)
+	return files
+}
+
+func writeFolder(t testing.TB, files texts) string {
+	dir := t.TempDir()
+	for name, content := range files {
+		file := filepath.Join(dir, name)
+		err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(content), 0o644))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	return filepath.ToSlash(dir)
+}
+
+func zipped(files texts) string {
+	var out strings.Builder
+	w := zip.NewWriter(&out)
+	for name, content := range files {
+		file, _ := w.Create(name) // writing to memory does not fail
+		io.WriteString(file, content)
+	}
+	w.Close()
+	return out.String()
+}
+
+func writeArchive(t testing.TB, content string) string {
+	return writeFolder(t, texts{"upload": content}) + "/upload"
+}
+
+func mustRead(t *testing.T, path string) *Submission {
+	t.Helper()
+	s, err := Read(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func checkNames(t *testing.T, got []string, want string) {
+	t.Helper()
+	if diff := cmp.Diff(want, strings.Join(got, " ")); diff != "" {
+		t.Errorf("names (-want +got):\n%s", diff)
+	}
+}
+
+func checkNoProgram(t *testing.T, path, want string) {
+	t.Helper()
+	_, err := Read(path)
+	if _, ok := errors.AsType[*NoProgram](err); !ok || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want a *NoProgram with %q", err, want)
+	}
+}
+
+// Each shape is handed in as a folder and as a zip.
+func TestShapes(t *testing.T) {
+	packed := zipped(texts{"main.go": work})
+	for _, c := range []struct {
+		name     string
+		files    texts
+		dir      string
+		language Language
+		added    string
+	}{
+		{"plain", texts{"main.go": work, "old/main.go": otherWork}, "", Go, ""},
+		{"nested", texts{"a/b/c/leader.go": work, "a/notes.txt": ""}, "a/b/c", Go, ""},
+		{"two files", texts{"assign.go": assignor, "decode.go": decoder}, "", Go, "main.go"},
+		{"renamed files", texts{"assign-1.go": assignor, "decode (2).go": decoder}, "", Go, "main.go"},
+		{"one file", texts{"decode.go": decoder}, "", Go, "assign.go main.go"},
+		{"handout", handout(texts{"starter/assign.go": assignor}), "starter", Go, ""},
+		{"untouched handout", handout(nil), "starter", Go, ""},
+		{"work beside the starter", handout(texts{"solution/main.go": work}), "solution", Go, ""},
+		{"work above the starter", handout(texts{"run": "x"}), "", Other, ""},
+		{"work below the starter", handout(texts{"starter/mine/main.go": work}), "starter/mine", Go, ""},
+		{"work in the starter", handout(texts{"starter/run": "x"}), "starter", Other, ""},
+		{"whole repository", handout(texts{"solution/main.go": work, "grader/main.go": work}), "starter", Go, ""},
+		{"zip in a folder", texts{"a/Work.ZIP": packed}, "a/Work.ZIP", Go, ""},
+		{"zip and its contents", texts{"a/main.go": work, "a.zip": packed}, "a", Go, ""},
+		{"from macOS", texts{"a/main.go": work, "__MACOSX/a/main.go": "\x00", "._a.go": "\x00"}, "a", Go, ""},
+		{"backslashes", texts{"a.zip": zipped(texts{`b\`: "", `b\main.go`: work})}, "a.zip/b", Go, ""},
+		{"command", texts{"go.mod": "module m", "cmd/a/main.go": work, "b/b.go": "package b"}, "", Go, ""},
+		{"Python", texts{"a/main.py": "x", "env/pyvenv.cfg": "", "env/pip/main.py": "y"}, "a", Python, ""},
+		{"JavaScript", texts{"a/main.js": "x", "node_modules/b/main.js": "y"}, "a", JavaScript, ""},
+		{"Java", texts{"src/main/java/Main.java": "x"}, "src/main/java", Java, ""},
+		{"run decides", texts{"run": "x", "main.py": "x", "main.go": work}, "", Other, ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			for _, given := range []string{writeFolder(t, c.files), writeArchive(t, zipped(c.files))} {
+				s := mustRead(t, given)
+				if s.Dir != path.Join(given, c.dir) || s.Language != c.language {
+					t.Errorf("found %v in %s, want %v in %q", s.Language, s.Dir, c.language, c.dir)
+				}
+				checkNames(t, s.Added, c.added)
+			}
+		})
+	}
+}
+
+func TestSource(t *testing.T) {
+	t.Chdir(writeFolder(t, texts{"a/b/main.go": work, "c.zip": zipped(texts{"decode.go": decoder})}))
+	for given, want := range map[string]string{
+		"./a/b/": "",
+		"a":      "Graded the program in a/b.",
+		"c.zip":  "Graded the program in c.zip, with assign.go and main.go from the starter.",
+	} {
+		if got := mustRead(t, given).Source; got != want {
+			t.Errorf("%s: got %q, want %q", given, got, want)
+		}
+	}
+}
+
+func TestNoProgram(t *testing.T) {
+	const several, notAProgram = "more than one program", " is not a program that can be started"
+	packed := zipped(texts{"main.go": work})
+	many := texts{}
+	for i := range maxFiles + 1 {
+		many[fmt.Sprint(i, ".go")] = ""
+	}
+
+	for _, c := range []struct {
+		name   string
+		files  texts
+		reason string
+	}{
+		{"nothing", texts{"notes.txt": ""}, "there is no program in"},
+		{"no package main", texts{"a.go": "package kafka"}, "a.go" + notAProgram},
+		{"two folders", texts{"a/main.go": work, "b/main.go": otherWork}, several},
+		{"two languages", texts{"main.go": work, "main.py": "x"}, several},
+		{"folder and zip", texts{"a/main.go": otherWork, "a.zip": packed}, several},
+		{"draft above the work", handout(texts{"try.go": work, "starter/assign.go": assignor}), several},
+		{"starter and a script", handout(texts{"starter/leader.py": "x"}), "leader.py" + notAProgram},
+		{"starter and a rar", handout(texts{"work.rar": "x"}), "work.rar" + notAProgram},
+		{"starter and half a zip", handout(texts{"a.zip": packed[:50]}), "a.zip cannot be unpacked: it is damaged"},
+		{"escaping path", texts{"main.go": work, "../x": ""}, "not allowed"},
+		{"one name twice", texts{"main.go": work, "./main.go": otherWork}, "two files called main.go"},
+		{"file and folder", texts{"run": "", "run/a": ""}, "both a file and a folder"},
+		{"deep archives", texts{"a.zip": zipped(texts{"b.zip": zipped(texts{"c.zip": packed})})}, "inside too many"},
+		{"deep folders", texts{strings.Repeat("a/", 400) + "main.go": work}, "there is no program in"},
+		{"many files", many, "more than 2000 files"},
+		{"escape codes", texts{"\x1b[2J\n.py": ""}, `\x1b[2J\n.py`},
+	} {
+		t.Run(c.name, func(t *testing.T) { checkNoProgram(t, writeArchive(t, zipped(c.files)), c.reason) })
+	}
+}
+
+// A mistyped path is not the student's fault.
+func TestNoSuchPath(t *testing.T) {
+	_, err := Read("nowhere")
+	if _, ok := errors.AsType[*NoProgram](err); ok || !strings.Contains(fmt.Sprint(err), "nowhere") {
+		t.Errorf("got %v", err)
+	}
+}
+
+// A large file matters only if the program needs it.
+func TestLargeFile(t *testing.T) {
+	dir := writeFolder(t, texts{"main.go": work, "film": ""})
+	if err := os.Truncate(dir+"/film", maxBytes+1); err != nil {
+		t.Fatal(err)
+	}
+	mustRead(t, dir)
+
+	if err := os.Rename(dir+"/film", dir+"/z.go"); err != nil {
+		t.Fatal(err)
+	}
+	checkNoProgram(t, dir, "larger than 64 MiB")
+
+	binary := strings.Repeat("\x00\r\n", smallFile)
+	if s := mustRead(t, writeArchive(t, zipped(texts{"run": binary}))); string(s.Files["run"]) != binary {
+		t.Error("a large binary has changed")
+	}
+}
+
+func TestFiles(t *testing.T) {
+	files := texts{"main.go": work, ExamplesFile: "mine"}
+	for name := range strings.FieldsSeq("part/part.go go.mod main_test.go notes.txt .git/x.go _old.go") {
+		files[name] = ""
+	}
+	s := mustRead(t, writeFolder(t, files))
+	checkNames(t, s.Files.Names(), "go.mod main.go part/part.go")
+	if string(s.Examples) != "mine" {
+		t.Errorf("examples: %q", s.Examples)
+	}
+
+	files["run"] = ""
+	s = mustRead(t, writeFolder(t, files))
+	checkNames(t, s.Files.Names(), "_old.go go.mod main.go main_test.go notes.txt part/part.go run")
+}
+
+func TestNormalize(t *testing.T) {
+	for given, want := range map[string]string{
+		"\ufeffa\r\nb\n":            "a\nb\n",
+		"\xff\xfea\x00\r\x00\n\x00": "a\n",
+		"Latin-1: \xdc\r\n":         "Latin-1: \xdc\n",
+		"\x7fELF\x00\r\n":           "\x7fELF\x00\r\n",
+	} {
+		if got := string(normalize([]byte(given))); got != want {
+			t.Errorf("%q: got %q, want %q", given, got, want)
+		}
+	}
+}
+
+// The embedded starter is a copy of starter/. go generate refreshes it.
+func TestGoStarter(t *testing.T) {
+	s := mustRead(t, "../../../../starter")
+	copies := goldie.New(t, goldie.WithFixtureDir("starters/go"), goldie.WithNameSuffix(".txt"))
+	for name, content := range s.Files {
+		copies.Assert(t, name, content)
+	}
+	checkNames(t, s.Added, "")
+
+	for _, op := range group.Ops {
+		name, file := Go.Function(op)
+		if op != group.Lead && !bytes.Contains(s.Files[file], []byte("func "+name+"(")) {
+			t.Errorf("%s: the starter has no %s in %s", op, name, file)
+		}
+	}
+}
+
+// Any upload gives a program with safe paths, or a reason that can be printed.
+func FuzzRead(f *testing.F) {
+	f.Add("a/main.go", "a/b.go", work)
+	f.Add("run", `a\..\..\b`, "")
+	f.Add("a.zip", "cmd/go.mod", zipped(texts{"decode.go": decoder}))
+
+	f.Fuzz(func(t *testing.T, first, second, content string) {
+		s, err := Read(writeArchive(t, zipped(texts{first: content, second: content})))
+		if none, ok := errors.AsType[*NoProgram](err); ok && text.EscapeLine(none.Reason) == none.Reason {
+			return
+		}
+		if err != nil {
+			t.Fatalf("%q", err)
+		}
+
+		for name := range s.Files {
+			if !fs.ValidPath(name) {
+				t.Errorf("the path %q is not safe", name)
+			}
+		}
+	})
+}
