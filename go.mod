@@ -10,7 +10,7 @@ require (
 	github.com/cucumber/godog v0.16.0
 	github.com/cucumber/messages/go/v34 v34.2.0
 	github.com/elastic/go-seccomp-bpf v1.6.0
-	github.com/go-json-experiment/json v0.0.0-20260213210345-44df1a37e875
+	github.com/go-json-experiment/json v1.27.2
 	github.com/landlock-lsm/go-landlock v0.11.2
 	github.com/sebdah/goldie/v2 v2.8.0
 	github.com/sergi/go-diff v1.0.0

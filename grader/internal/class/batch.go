@@ -8,7 +8,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"muster/grader/internal/report"
-	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -65,8 +65,9 @@ func (b Batch) grade(ctx context.Context, s Submission) (Result, error) {
 		return Result{}, ctx.Err()
 	}
 	var record Record
-	if files, err := student.Files(s.Dir); err == nil { // otherwise GradeOne reports the same problem
-		record.Key, record.Program = checksum(files, b.Settings+"\x00"+s.Dir), ownChecksum(files)
+	if work, err := submission.Read(s.Dir); err == nil { // otherwise GradeOne reports the same problem
+		record.Key = checksum(work.Files, b.Settings+"\x00"+work.Dir+"\x00"+string(work.Examples))
+		record.Program = ownChecksum(work.Files)
 	}
 	old, err := b.Store.Read(s.Name)
 	if err == nil && !b.Fresh && record.Key != "" && record.Key == old.Key {

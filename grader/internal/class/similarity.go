@@ -12,12 +12,12 @@ import (
 	"slices"
 	"strings"
 
-	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 )
 
 // checksum returns a checksum of a submission's files and of the settings that
 // it is graded with.
-func checksum(files map[string]student.File, settings string) string {
+func checksum(files submission.Files, settings string) string {
 	content, _ := json.Marshal(files) // sorted by name; bytes and numbers can always be written
 	return fmt.Sprintf("%x", sha256.Sum256(append(content, settings...)))
 }
@@ -30,7 +30,7 @@ var handedOut string
 // ownChecksum returns a checksum of the source code that the student wrote. It
 // stays the same if somebody only renames things, edits comments, formats the code
 // or moves it to other files. It is empty if there is no such code.
-func ownChecksum(files map[string]student.File) string {
+func ownChecksum(files submission.Files) string {
 	sums := slices.DeleteFunc(fileChecksums(files), func(sum string) bool { return strings.Contains(handedOut, sum) })
 	if len(sums) == 0 {
 		return ""
@@ -40,17 +40,17 @@ func ownChecksum(files map[string]student.File) string {
 
 // fileChecksums returns a checksum of each file with source code, without its
 // names, comments and formatting.
-func fileChecksums(files map[string]student.File) []string {
+func fileChecksums(files submission.Files) []string {
 	var sums []string
 	for name, file := range files {
-		if name == "go.mod" || name == student.ExamplesFile || isHidden(path.Base(name)) {
+		if name == "go.mod" || name == submission.ExamplesFile || isHidden(path.Base(name)) {
 			continue
 		}
 		normalize := joinLines
 		if path.Ext(name) == ".go" {
 			normalize = joinTokens
 		}
-		if code := normalize(string(file.Content)); code != "" {
+		if code := normalize(string(file)); code != "" {
 			sums = append(sums, fmt.Sprintf("%x", sha256.Sum256([]byte(code))))
 		}
 	}

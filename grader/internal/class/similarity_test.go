@@ -7,7 +7,7 @@ import (
 
 	"github.com/sebdah/goldie/v2"
 
-	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 )
 
 const program = `package main
@@ -22,10 +22,10 @@ func Count(b []byte) int {
 `
 
 // files returns the files of a submission from names and contents in turn.
-func files(namesAndContents ...string) map[string]student.File {
-	files := map[string]student.File{}
+func files(namesAndContents ...string) submission.Files {
+	files := submission.Files{}
 	for i := 0; i < len(namesAndContents); i += 2 {
-		files[namesAndContents[i]] = student.File{Mode: 0o644, Content: []byte(namesAndContents[i+1])}
+		files[namesAndContents[i]] = []byte(namesAndContents[i+1])
 	}
 	return files
 }
@@ -33,7 +33,7 @@ func files(namesAndContents ...string) map[string]student.File {
 func TestOwnChecksum(t *testing.T) {
 	const head = "package main\nimport \"encoding/binary\"\n"
 	original := ownChecksum(files("a.go", program))
-	for change, other := range map[string]map[string]student.File{
+	for change, other := range map[string]submission.Files{
 		"file name": files("b.go", program),
 		"names":     files("a.go", head+"func readCount(data []byte) int { x := binary.BigEndian.Uint32(data); return int(int32(x)) }"),
 		"comments and formatting": files("a.go", "/* mine */package main\n\n\nimport \"encoding/binary\"\nfunc Count(b []byte) int {\n"+
@@ -44,7 +44,7 @@ func TestOwnChecksum(t *testing.T) {
 			t.Errorf("a change of %s makes a different program", change)
 		}
 	}
-	for change, other := range map[string]map[string]student.File{
+	for change, other := range map[string]submission.Files{
 		"byte order": files("a.go", head+"func Count(b []byte) int { n := binary.LittleEndian.Uint32(b); return int(int32(n)) }"),
 		"type":       files("a.go", head+"func Count(b []byte) int { n := binary.BigEndian.Uint32(b); return int(uint32(n)) }"),
 		"variable":   files("a.go", head+"func Count(b []byte) int { n := binary.BigEndian.Uint32(b); return int(int32(b)) }"),
@@ -62,8 +62,6 @@ func TestOwnChecksum(t *testing.T) {
 }
 
 func TestChecksum(t *testing.T) {
-	executable := files("run", "x")
-	executable["run"] = student.File{Mode: 0o755, Content: []byte("x")}
 	seen := map[string]string{}
 	for name, sum := range map[string]string{
 		"files":             checksum(files("a", "x", "b", "y"), "s"),
@@ -73,8 +71,6 @@ func TestChecksum(t *testing.T) {
 		"moved content":     checksum(files("a", "xb", "b", "y"), "s"),
 		"fewer files":       checksum(files("a", "x"), "s"),
 		"no files":          checksum(files(), "s"),
-		"not executable":    checksum(files("run", "x"), "s"),
-		"executable":        checksum(executable, "s"),
 	} {
 		if other, ok := seen[sum]; ok {
 			t.Errorf("%s and %s have the same checksum", name, other)
@@ -88,15 +84,16 @@ func TestChecksum(t *testing.T) {
 func TestHandedOut(t *testing.T) {
 	var sums []string
 	for _, dir := range []string{"../../../starter", "../../../solution"} {
-		given, err := student.Files(dir)
-		if err != nil || len(given) < 3 {
-			t.Fatal(given, err)
+		work, err := submission.Read(dir)
+		if err != nil || len(work.Files) < 3 {
+			t.Fatal(work, err)
 		}
+		given := work.Files
 		sums = append(sums, fileChecksums(given)...)
 		if sum := ownChecksum(given); sum != "" {
 			t.Errorf("%s is taken for a student's own program", dir)
 		}
-		given["assign.go"] = student.File{Content: []byte(program)}
+		given["assign.go"] = []byte(program)
 		if ownChecksum(given) != ownChecksum(files("assign.go", program)) {
 			t.Errorf("what is left of %s makes a different program", dir)
 		}

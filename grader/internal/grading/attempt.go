@@ -65,7 +65,7 @@ func (a *attempt) ask(ctx context.Context) group.Run {
 		}
 		return run
 	}
-	a.beyond.LearnFrom(a.lesson.Leader)
+	a.beyond.Leader = a.lesson.Fork()
 	askSome(ctx, a.beyond, questions, a.answers, isAboutStrategy)
 	if a.Only.All() { // a few questions do not show what the program knows
 		a.beyond.dropUnknown(ctx, questions, a.answers)
@@ -108,7 +108,7 @@ const extraQuestions = 300
 func (a *attempt) diagnose(ctx context.Context, strategy group.Op) (found mistake.Diagnosis, err error) {
 	o := mistake.Options{Strategy: strategy, Seed: a.Seed, Random: extraQuestions, Budget: a.Budget}
 	if o.Seed == 0 {
-		o.Seed = a.program.Sum%1_000_000 + 1 // the same submission is asked the same questions
+		o.Seed = 1 // everybody is asked the same questions
 	}
 	program := inScope{a.leader(strategy), a.course.scope}
 	defer func() {

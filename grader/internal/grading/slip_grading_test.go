@@ -63,7 +63,7 @@ func gradeSlipped(t *testing.T, p slippedProgram, dir string) gradedSlip {
 
 // judge asks the program itself, and compares the report with the answers.
 func (g *gradedSlip) judge(ctx context.Context, program *student.Program, limits student.Limits) {
-	limits.Starts, limits.Run = 100, 20*time.Second // enough to judge programs that crash or hang
+	limits.Run = 20 * time.Second // enough to judge programs that crash or hang
 	leader := program.Leader(limits)
 	defer leader.Close()
 	ask := func(questions []group.Question) evidence.Cases {

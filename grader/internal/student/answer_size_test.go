@@ -6,20 +6,20 @@ import (
 	"testing"
 
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
 )
 
 // Kafka's answer is never too long, and neither is one that assigns everything
 // to everybody twice, with white space and escaped names.
 func TestMaxAnswer(t *testing.T) {
-	for _, q := range append(questions.Random(3, 2000), longNames()) {
+	for _, q := range append(contractQuestions(t), longNames()) {
 		answers := []group.Answer{reference.Leader{}.Answer(q)}
 		if q.Op != group.Decode {
 			answers = append(answers, everything(q))
 		}
 		for _, a := range answers {
-			line, err := json.MarshalIndent(map[string]any{"id": int64(1_000_000_000), "assignment": a.Assignment, "subscription": a.Subscription}, "", " ")
+			fields := map[string]any{"id": 1_000_000_000, "assignment": a.Assignment, "subscription": a.Subscription}
+			line, err := json.MarshalIndent(fields, "", " ")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -62,21 +62,20 @@ func everything(q group.Question) group.Answer {
 
 // Long answers are kept only up to a limit for all of them together.
 func TestManyLongAnswers(t *testing.T) {
-	q, h := longNames(), newHistory()
 	const size = 100_000
+
+	var h history
 	kept := 0
 	for range 100 {
-		switch fault := h.checkSize(q, size); {
-		case fault == nil:
+		if h.reserve(size) {
 			kept += size
-		case fault.Kind != group.NotAsked:
-			t.Fatal(fault)
 		}
 	}
+
 	if kept == 0 || kept > 6<<20 {
 		t.Errorf("%d bytes are kept", kept)
 	}
-	if fault := h.checkSize(q, 2000); fault != nil {
-		t.Errorf("after them, a short one is not kept: %s", fault.Detail)
+	if !h.reserve(2000) {
+		t.Error("after them, a short one is not kept")
 	}
 }

@@ -109,8 +109,8 @@ func BenchmarkLargeGroup(b *testing.B) {
 			}
 			for b.Loop() {
 				Request(4, q)
-				_, r, _ := findResponse(answer)
-				if a := r.answer(group.Assign); len(a.Assignment) != members {
+				_, r := findResponse(answer)
+				if a, _ := r.answer(group.Assign); len(a.Assignment) != members {
 					b.Fatalf("%d members in the answer", len(a.Assignment))
 				}
 			}

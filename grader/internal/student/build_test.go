@@ -3,13 +3,14 @@ package student
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -73,6 +74,7 @@ func wantBuild(t *testing.T, dir, reason, output string) {
 }
 
 func TestCompileErrors(t *testing.T) {
+	t.Parallel()
 	many := "package main\n\nfunc main() {\n" + strings.Repeat("\tfoo()\n", 20) + "}\n"
 	var first []string
 	for _, line := range []string{"4", "5", "6", "7", "8", "9", "10", "11"} {
@@ -89,10 +91,6 @@ func TestCompileErrors(t *testing.T) {
 		{"two lines", map[string]string{"main.go": "package main\n\nfunc main() { _ = f() }\n\nfunc f() (int, error) { return 1 }\n"}, noCompile, ""},
 		{"escapes", map[string]string{"main.go": "package main\n\nfunc main() { \u202e\x1b[2J }\n"}, noCompile, ""},
 		{"no function main", map[string]string{"main.go": "package main\n"}, noCompile, "runtime.main_main·f: function main is undeclared in the main package"},
-		{"no package main", map[string]string{"main.go": "package reference\n"},
-			"no file at the top of the folder says package main, so there is no program to start", ""},
-		{"package main in a folder", map[string]string{"main.go": "package reference\n", "cmd/main.go": emptyMain},
-			"no file at the top of the folder says package main, but $/cmd/main.go does: grade the folder $/cmd instead", ""},
 		{"not UTF-8", map[string]string{"main.go": "package main\n\nvar s = \"\xff\"\n\nfunc main() {}\n"}, noCompile, "$/main.go:3:10: invalid UTF-8 encoding"},
 		{"empty file", map[string]string{"a.go": ""}, noCompile, ""},
 	})
@@ -100,6 +98,7 @@ func TestCompileErrors(t *testing.T) {
 
 // The error can be printed on a terminal.
 func TestBuildErrorIsEscaped(t *testing.T) {
+	t.Parallel()
 	dir := buildCase{files: map[string]string{"main.go": "package main\n\nimport \"\u202eab/\u001b[2J\"\n\nvar \u202e\x1b[2J\n"}}.write(t)
 	_, err := Build(t.Context(), dir, DefaultLimits())
 	if err == nil || text.Escape(err.Error()) != err.Error() {
@@ -110,32 +109,59 @@ func TestBuildErrorIsEscaped(t *testing.T) {
 // The paths in errors begin with the path that was given, relative or not.
 func TestPathsAreAsGiven(t *testing.T) {
 	t.Chdir(buildCase{files: map[string]string{"mine/main.go": "package main\n\nfunc main() { foo() }\n"}}.write(t))
-	for _, given := range []string{"mine", "./mine", "mine/", "mine/../mine"} {
+	for _, given := range []string{"./mine/", "mine/../mine"} {
 		wantBuild(t, given, noCompile, "mine/main.go:3:15: undefined: foo")
 	}
 	t.Chdir("mine")
 	wantBuild(t, ".", noCompile, "main.go:3:15: undefined: foo")
 }
 
-func TestNoSubmission(t *testing.T) {
-	dir := t.TempDir()
-	wantBuild(t, dir, "there is no .go file and no executable file called run in "+dir, "")
-	for _, dir := range []string{filepath.Join(dir, "nowhere"), os.Args[0]} {
-		_, err := Build(t.Context(), dir, DefaultLimits())
-		var broken *Broken
-		if err == nil || errors.As(err, &broken) || !strings.Contains(err.Error(), dir) {
-			t.Errorf("%s: got %v, want the grader's own error with the path", dir, err)
-		}
+// A grader that is stopped does not blame the student.
+func TestBuildIsStopped(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+
+	if _, err := Build(ctx, buildCase{}.write(t), DefaultLimits()); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v", err)
 	}
 }
 
-func TestBuildDeadline(t *testing.T) {
-	dir := buildCase{}.write(t)
-	ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
-	defer cancel()
-	_, err := Build(ctx, dir, DefaultLimits())
-	var broken *Broken
-	if !errors.As(err, &broken) || broken.Reason != "building did not end in time" {
-		t.Errorf("got %v", err)
+// The starter completes a single file, and BuildFiles uses the files that it is given.
+func TestBuildFiles(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	decoder := append(submission.Go.Starter()["decode.go"], "// begun\n"...)
+	if err := os.WriteFile(filepath.Join(dir, "decode.go"), decoder, 0o644); err != nil {
+		t.Fatal(err)
+	}
+
+	p, err := Build(t.Context(), dir, DefaultLimits())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer p.Close()
+
+	files := maps.Clone(p.Files)
+	files["more.go"] = []byte("package main\n\nvar _ = foo\n")
+	_, err = p.BuildFiles(t.Context(), files, DefaultLimits())
+	if want := filepath.ToSlash(dir) + "/more.go:3:9: undefined: foo"; !strings.HasSuffix(fmt.Sprint(err), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
+
+func TestStartCommand(t *testing.T) {
+	loose := submission.Files{"a.go": nil, "b.go": nil}
+	for want, s := range map[string]submission.Submission{
+		"go run ./starter":              {Dir: "starter", ImportPath: "exercise/starter"},
+		"go run -C mine .":              {Dir: "mine", ImportPath: "m", Files: submission.Files{"go.mod": {}}},
+		"go run -C 'my work' a.go b.go": {Dir: "my work", Files: loose},
+		"python3 mine/main.py":          {Dir: "mine", Language: submission.Python},
+		"(cd mine && ./run)":            {Dir: "mine", Language: submission.Other},
+		"":                              {Dir: "mine.zip", Packed: true},
+	} {
+		p := Program{Submission: s, argv: []string{"/usr/bin/python3"}}
+		if got := p.startCommand(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 }

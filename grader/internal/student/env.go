@@ -8,26 +8,48 @@ import (
 )
 
 // command returns a command that runs a program of the submission in a sandbox.
-func (p *Program) command(in *sandbox.Sandbox, argv []string, build bool) *sandbox.Cmd {
-	return in.Command(sandbox.Program{Argv: argv, Dir: p.dir, Home: p.home, Env: p.env(), Static: p.static, Build: build, UID: p.folder.UID}, sandbox.DefaultLimits())
+func (p *Program) command(in *sandbox.Sandbox, argv []string, isBuild bool) *sandbox.Cmd {
+	limits := sandbox.DefaultLimits()
+	if p.static {
+		limits.Memory = goMemory
+	}
+
+	program := sandbox.Program{
+		Argv:   argv,
+		Env:    p.env(),
+		Dir:    p.dir,
+		Home:   p.home,
+		Static: p.static,
+		Build:  isBuild,
+		UID:    p.scratch.UID,
+	}
+	return in.Command(program, limits)
 }
 
-// passedVariables are the variables that a submission's programs get from the
-// grader's environment: those by which runtimes are found. Nothing else is
-// passed, since it may be secret or show that the program runs in CI. Some runtimes
-// look into a folder of the home if they have no variable, but the programs get
-// another home.
-var passedVariables = map[string]string{"PATH": "", "SYSTEMROOT": "", "COMSPEC": "", "PATHEXT": "", "JAVA_HOME": "", "CARGO_HOME": "", "PYENV_ROOT": "",
-	"RUSTUP_HOME": ".rustup", "VOLTA_HOME": ".volta"}
+// passedVariables are the variables that a submission's programs get from the grader's
+// environment: those by which runtimes are found. Nothing else is passed, since it may be
+// secret or show that the program runs in CI.
+var passedVariables = []string{
+	"PATH", "SYSTEMROOT", "COMSPEC", "PATHEXT",
+	"JAVA_HOME", "CARGO_HOME", "PYENV_ROOT", "RUSTUP_HOME", "VOLTA_HOME",
+}
+
+// homeDefaults are the folders of the user's home that runtimes use if a variable is not
+// set. They have to be told, because the programs get another home.
+var homeDefaults = map[string]string{"RUSTUP_HOME": ".rustup", "VOLTA_HOME": ".volta"}
 
 // env returns the environment of the submission's programs.
 func (p *Program) env() []string {
-	env := []string{"HOME=" + p.home, "TMPDIR=" + p.home, "TEMP=" + p.home, "TMP=" + p.home, "LANG=C.UTF-8", "USERPROFILE=" + p.home}
+	env := []string{"LANG=C.UTF-8"}
+	for _, name := range []string{"HOME", "USERPROFILE", "TMPDIR", "TEMP", "TMP"} {
+		env = append(env, name+"="+p.home)
+	}
+
 	home, err := os.UserHomeDir()
-	for name, folder := range passedVariables {
+	for _, name := range passedVariables {
 		if value, ok := os.LookupEnv(name); ok {
 			env = append(env, name+"="+value)
-		} else if folder != "" && err == nil {
+		} else if folder := homeDefaults[name]; folder != "" && err == nil {
 			env = append(env, name+"="+filepath.Join(home, folder))
 		}
 	}

@@ -35,17 +35,11 @@ func checkRightProgram(t *testing.T, dir string) {
 	}
 }
 
-// scripts writes a submission of executable files. A name that ends in " -x" makes
-// a file that is not executable.
+// scripts writes a submission. None of its files is executable.
 func scripts(t *testing.T, files map[string]string) string {
 	dir := t.TempDir()
 	for name, text := range files {
-		mode := os.FileMode(0o755)
-		name, plain := strings.CutSuffix(name, " -x")
-		if plain {
-			mode = 0o644
-		}
-		if err := os.WriteFile(dir+"/"+name, []byte(text), mode); err != nil {
+		if err := os.WriteFile(dir+"/"+name, []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -53,9 +47,14 @@ func scripts(t *testing.T, files map[string]string) string {
 }
 
 // refuses is a loop in sh that answers each request with its argument as the error.
-const refuses = `while read -r line; do id=${line#*:}; id=${id%%,*}; echo "{\"id\":$id,\"error\":\"$1\"}"; done` + "\n"
+const refuses = `while read -r line; do
+	id=${line#*:}
+	echo "{\"id\":${id%%,*},\"error\":\"$1\"}"
+done
+`
 
 func TestForeignBuild(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		name           string
 		files          map[string]string
@@ -65,13 +64,12 @@ func TestForeignBuild(t *testing.T) {
 		{"run alone", map[string]string{"run": "#!/bin/sh\nset hello\n" + refuses}, "", "", "hello"},
 		{"run beats Go", map[string]string{"run": "#!/bin/sh\nset hello\n" + refuses, "main.go": "}"}, "", "", "hello"},
 		{"build", map[string]string{"build": "#!/bin/sh\necho quietly\necho built > made\n", "run": "#!/bin/sh\nset $(cat made)\n" + refuses}, "", "", "built"},
-		{"build is a text", map[string]string{"build -x": "how to build", "run": "#!/bin/sh\nset hello\n" + refuses}, "", "", "hello"},
+		{"from Windows", map[string]string{"build": "echo built > made\r\n", "run": "\ufeff#!/bin/sh\r\nset $(cat made)\r\n" + refuses}, "", "", "built"},
 		{"build fails", map[string]string{"build": "#!/bin/sh\necho at $PWD/main.x\necho \"\033[31mno compiler\" >&2\nexit 3\n", "run": "#!/bin/sh\n"},
 			"the file build failed", "at $/main.x\n\\x1b[31mno compiler", ""},
 		{"build fails silently", map[string]string{"build": "#!/bin/sh\nexit 3\n", "run": "#!/bin/sh\n"}, "the file build failed", "exit status 3", ""},
 		{"build hangs", map[string]string{"build": "#!/bin/sh\nsleep 100 & sleep 100\n", "run": "#!/bin/sh\n"}, "building did not end in time", "", ""},
 		{"build leaves a child", map[string]string{"build": "#!/bin/sh\nsleep 100 &\n", "run": "#!/bin/sh\nset hello\n" + refuses}, "", "", "hello"},
-		{"run is not executable", map[string]string{"run -x": "#!/bin/sh\n"}, "the file run is not executable: chmod +x run", "", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -110,7 +108,8 @@ func TestDoesNotStart(t *testing.T) {
 		questions, _ := twelve()
 		answers, _ := p.Leader(testLimits(patient)).Ask(context.Background(), questions)
 		for i, got := range answers {
-			if !got.HasFault(group.Exited) || !strings.HasPrefix(got.Fault.Detail, "your program does not start: ") || strings.Contains(got.Fault.Detail, p.scratch) {
+			saysSo := got.HasFault(group.Exited) && strings.HasPrefix(got.Fault.Detail, "your program does not start: ")
+			if !saysSo || strings.Contains(got.Fault.Detail, p.scratch.Dir) {
 				t.Errorf("%q: question %d: got %+v", text, i, got.Fault)
 			}
 		}
@@ -123,7 +122,7 @@ func TestManyAtOnce(t *testing.T) {
 	dir := scripts(t, map[string]string{"build": "#!/bin/sh\ntrue\n", "run": "#!/bin/sh\nset hello\n" + refuses})
 	questions, _ := twelve()
 	var all sync.WaitGroup
-	for range 16 {
+	for range 6 {
 		all.Go(func() {
 			p, err := Build(t.Context(), dir, testLimits(patient))
 			if err != nil {

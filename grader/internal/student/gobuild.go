@@ -1,51 +1,57 @@
 package student
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"go/ast"
 	"go/build"
 	"go/parser"
 	"go/token"
 	"go/version"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
-	"slices"
-	"strings"
 
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
 
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
+// This file is added to each Go program, since only the program can limit its stack. Its
+// name comes last, so that errors about the package name the student's files.
+const (
+	stackFile   = "zz_muster_stack.go"
+	stackSource = `package main
+
+import musterStackLimit "runtime/debug"
+
+var _ = musterStackLimit.SetMaxStack(%d)
+`
+)
+
 // buildGo compiles the .go files of a submission in a module of their own. There the go
-// command has no other module, no C compiler and no file to embed, so it refuses
-// whatever is not Go's standard library or the student's own.
-func (p *Program) buildGo(ctx context.Context, files map[string]File, limits Limits) error {
+// command has no other module, no C compiler and no file to embed, so it refuses whatever
+// is not Go's standard library or the student's own.
+func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 	tools, err := findToolchain()
 	if err != nil {
 		return err
 	}
-	mod := files["go.mod"]
-	delete(files, "go.mod")
-	if err := p.writeFiles(files); err != nil {
+
+	p.module = p.modulePath(tools)
+	err = p.writeFiles(submission.Files{
+		"go.mod": fmt.Appendf(nil, "module %s\n\ngo %s\n", p.module, p.goVersion(tools)),
+
+		path.Join(p.MainPackage, stackFile): fmt.Appendf(nil, stackSource, goStack),
+	})
+	if err != nil {
 		return err
 	}
-	if err := p.checkMain(files); err != nil {
-		return err
-	}
-	var language string
-	p.module, language = moduleOf(cmp.Or(string(mod.Content), outerModule(p.given)), tools)
-	if err := os.WriteFile(filepath.Join(p.dir, "go.mod"), fmt.Appendf(nil, "module %s\n\ngo %s\n", p.module, language), 0o644); err != nil {
-		return fmt.Errorf("scratch module: %w", err)
-	}
-	binary := filepath.Join(p.scratch, "program")
+
+	binary := filepath.Join(p.scratch.Dir, "program")
 	if windows {
 		binary += ".exe"
 	}
@@ -54,121 +60,112 @@ func (p *Program) buildGo(ctx context.Context, files map[string]File, limits Lim
 		return err
 	}
 	if output != "" {
-		// The disk may be full.
-		if err := os.WriteFile(filepath.Join(p.scratch, "room"), make([]byte, 8<<20), 0o600); err != nil {
-			return fmt.Errorf("building: %w", err)
-		}
-		return &Broken{Reason: "the program does not compile", Output: firstErrors(p.explain(output) + irregularFiles(files))}
+		return p.goError(output)
 	}
-	p.argv, p.static = []string{binary}, true
-	if err := os.Chmod(binary, 0o755); err != nil { // whatever the umask
-		return fmt.Errorf("building: %w", err)
-	}
-	return nil
+
+	p.argv = []string{binary}
+	p.static = true
+	return os.Chmod(binary, copyMode)
 }
 
-// checkMain returns a *Broken if no file at the top of the submission says package main.
-// Files that cannot be parsed are left to the compiler, which explains them better.
-func (p *Program) checkMain(files map[string]File) error {
-	hasGo, elsewhere := false, ""
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if !files[name].Mode.IsRegular() {
-			continue
-		}
-		hasGo = true
-		platform := build.Default
-		platform.CgoEnabled = true // so that files with C code match, too
-		if compiled, err := platform.MatchFile(p.dir, name); !compiled && err == nil {
-			continue
-		}
-		file, err := parser.ParseFile(token.NewFileSet(), name, files[name].Content, parser.ImportsOnly)
-		if err == nil && slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return i.Path.Value == `"C"` }) {
-			return broken("C code cannot be used here, but %s imports it", p.path(name))
-		}
-		switch isMain := err == nil && file.Name.Name == "main"; {
-		case path.Dir(name) == "." && (isMain || err != nil):
-			return nil
-		case isMain:
-			elsewhere = cmp.Or(elsewhere, p.path(name))
-		}
-	}
-	switch {
-	case !hasGo:
-		return broken("there is no .go file and no executable file called run in %s", p.given)
-	case elsewhere != "":
-		return broken("no file at the top of the folder says package main, but %s does: grade the folder %s instead", elsewhere, path.Dir(elsewhere))
-	}
-	return broken("no file at the top of the folder says package main, so there is no program to start")
-}
-
-// compiler returns the command that compiles the program. It runs in a sandbox
-// because some source files take a compiler any amount of time and memory, but a
-// portable one, as it executes nothing of the submission.
+// compiler returns the command that compiles the program. It runs in a sandbox because some
+// source files take a compiler any amount of time and memory, but in a portable one, as it
+// executes nothing of the submission.
 func (p *Program) compiler(tools toolchain, binary string) *sandbox.Cmd {
-	limits := sandbox.Limits{Memory: 3 << 30, FileSize: 1 << 30, OpenFiles: 4096}  // many times what a program of the exercise needs
-	env := append(p.env(), "GOMODCACHE="+filepath.Join(p.home, "mod"), "GOGC=400") // the compiler runs too briefly to collect much
-	env = append(env, tools.env()...)
-	const noDebugInfo = "-ldflags=-s" // saves a third of the time; traces of a panic do not need it
-	argv := []string{tools.command(), "build", "-mod=readonly", "-trimpath", "-buildvcs=false", noDebugInfo, "-o", binary, "."}
-	return new(sandbox.Sandbox).Command(sandbox.Program{Argv: argv, Env: env, Dir: p.dir, Home: p.home, Build: true}, limits)
+	const (
+		noDebugInfo = "-ldflags=-s" // saves a third of the time; traces of a panic do not need it
+		lazyGC      = "GOGC=400"    // the compiler runs too briefly to collect much
+	)
+
+	env := append(p.env(), tools.env()...)
+	compiler := sandbox.Program{
+		Argv: []string{
+			tools.command(), "build", "-mod=readonly", "-trimpath", "-buildvcs=false", noDebugInfo,
+			"-o", binary, "./" + p.MainPackage,
+		},
+		Env:   append(env, lazyGC, "GOMODCACHE="+filepath.Join(p.home, "mod")),
+		Dir:   p.dir,
+		Home:  p.home,
+		Build: true,
+	}
+
+	// Many times what a program of the exercise needs.
+	limits := sandbox.Limits{Memory: 3 << 30, FileSize: 1 << 30, OpenFiles: 4096}
+	return new(sandbox.Sandbox).Command(compiler, limits)
 }
 
+// What the go command prints.
 var (
-	embedded       = regexp.MustCompile(`pattern (\S+): no matching files found`)
-	positionInCode = regexp.MustCompile(`(?m)^(?:\./)?([^:\s][^:\n]*\.go:\d+)`)
-	otherImport    = regexp.MustCompile(`cannot find module providing package (\S+):.*|package (\S+) is not in std.*`)
+	missingEmbed  = regexp.MustCompile(`pattern (\S+): no matching files found`)
+	missingImport = regexp.MustCompile(`cannot find module providing package (\S+):.*|package (\S+) is not in std.*`)
+	goPosition    = regexp.MustCompile(`(?m)^[^:\s][^:\n]*\.go:\d+`)
 )
 
-// explain changes a compiler's output to the paths that the student knows, and says
-// why an import cannot be used.
-func (p *Program) explain(output string) string {
-	output = otherImport.ReplaceAllString(output, "$1$2 cannot be imported: only Go's standard library and your own folders can")
-	output = embedded.ReplaceAllString(output, "$1 cannot be embedded: your program can only use its .go files")
-	return positionInCode.ReplaceAllStringFunc(output, func(position string) string {
-		return p.path(strings.TrimPrefix(position, "./"))
+// goError returns the error of a failed build. It has the paths that the student knows, and
+// says why an import cannot be used.
+func (p *Program) goError(output string) error {
+	// A full disk is not the student's fault.
+	const binarySize = 8 << 20
+	if err := os.WriteFile(filepath.Join(p.scratch.Dir, "room"), make([]byte, binarySize), 0o600); err != nil {
+		return fmt.Errorf("building: %w", err)
+	}
+
+	for _, name := range p.Files.Names() {
+		if p.importsC(name) {
+			return &Broken{Reason: "C code cannot be used here, but " + text.EscapeLine(p.path(name)) + " imports it"}
+		}
+	}
+
+	output = missingImport.ReplaceAllString(output,
+		"$1$2 cannot be imported: only Go's standard library and your own folders can")
+	output = missingEmbed.ReplaceAllString(output, "$1 cannot be embedded: your program can only use its .go files")
+	output = goPosition.ReplaceAllStringFunc(output, func(position string) string {
+		return text.EscapeLine(p.path(filepath.ToSlash(position)))
 	})
+	return p.compileError(output)
 }
 
-// irregularFiles returns a line for each file that was not copied, to be added to the errors
-// of the compiler.
-func irregularFiles(files map[string]File) string {
-	out := ""
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if mode := files[name].Mode; !mode.IsRegular() && !mode.IsDir() {
-			out += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.Escape(name))
+// importsC reports whether a file of the main package uses cgo. The go command leaves such
+// a file out without a word.
+func (p *Program) importsC(name string) bool {
+	platform := build.Default
+	platform.CgoEnabled = true
+	if matches, _ := platform.MatchFile(p.dir, name); !matches || path.Dir(name) != p.MainPackage {
+		return false
+	}
+
+	file, err := parser.ParseFile(token.NewFileSet(), name, string(p.Files[name]), parser.ImportsOnly)
+	if err != nil {
+		return false
+	}
+	for _, spec := range file.Imports {
+		if spec.Path.Value == `"C"` {
+			return true
 		}
 	}
-	return out
+	return false
 }
 
-// outerModule returns the first line of a go.mod that could lie in dir: its path as the
-// go command knows it by the module around it. It returns "" if there is none.
-func outerModule(dir string) string {
-	dir, err := filepath.Abs(dir)
-	for outer := dir; err == nil && outer != filepath.Dir(outer); {
-		outer = filepath.Dir(outer)
-		if mod, err := os.ReadFile(filepath.Join(outer, "go.mod")); err == nil {
-			inner, _ := filepath.Rel(outer, dir)
-			return "module " + path.Join(modfile.ModulePath(mod), filepath.ToSlash(inner))
-		}
+// modulePath returns the path for the scratch module. It is the submission's own if that can
+// be used, so that its folders can import each other.
+func (p *Program) modulePath(tools toolchain) string {
+	const fallback = "submission"
+
+	if module.CheckImportPath(p.ImportPath) != nil || p.ImportPath == "std" {
+		return fallback
 	}
-	return ""
+	if _, err := os.Stat(filepath.Join(tools.GOROOT, "src", p.ImportPath)); err == nil {
+		return fallback // it is named like a package of the library
+	}
+	return p.ImportPath
 }
 
-// moduleOf returns the path and the Go version for the scratch module. They are those
-// of a go.mod if they can be used, so that the submission's folders can import each
-// other.
-func moduleOf(text string, tools toolchain) (path, language string) {
-	mod := []byte(text)
-	path, language = "submission", tools.language()
-	if own := modfile.ModulePath(mod); module.CheckImportPath(own) == nil && own != "std" {
-		if _, err := os.Stat(filepath.Join(tools.GOROOT, "src", own)); err != nil { // otherwise it is named like a package of the library
-			path = own
-		}
+// goVersion returns the Go version for the scratch module: that of the submission's go.mod,
+// unless the toolchain is older.
+func (p *Program) goVersion(tools toolchain) string {
+	file, err := modfile.ParseLax("go.mod", p.Files["go.mod"], nil)
+	if err == nil && file.Go != nil && version.Compare("go"+file.Go.Version, "go"+tools.language()) < 0 {
+		return file.Go.Version
 	}
-	file, err := modfile.ParseLax("go.mod", mod, nil)
-	if err == nil && file.Go != nil && version.Compare("go"+file.Go.Version, "go"+language) < 0 {
-		language = file.Go.Version
-	}
-	return path, language
+	return tools.language()
 }

@@ -19,7 +19,9 @@ var notFound = regexp.MustCompile(`(?m)(?:` +
 
 // bashOnly are commands that bash has and sh does not. A script that uses them
 // must begin with #!/bin/bash.
-var bashOnly = []string{"source", "function", "declare", "typeset", "let", "shopt", "pushd", "popd", "mapfile", "readarray", "select"}
+var bashOnly = []string{
+	"source", "function", "declare", "typeset", "let", "shopt", "pushd", "popd", "mapfile", "readarray", "select",
+}
 
 // missingRuntime returns an error if a program of the submission failed because
 // this machine has no python3, say, or has it where submissions cannot use it: that is
@@ -32,7 +34,7 @@ func (p *Program) missingRuntime(output string) error {
 		}
 		file, err := exec.LookPath(name)
 		if err != nil {
-			return fmt.Errorf("%s is not installed on this machine", name)
+			return notInstalled(name)
 		}
 		if real, err := filepath.EvalSymlinks(file); err != nil || !inSystem.MatchString(real) {
 			return fmt.Errorf("%s is %s, where the submission did not find it; install it in /usr or /opt", name, file)
@@ -43,3 +45,5 @@ func (p *Program) missingRuntime(output string) error {
 
 // inSystem matches the files that every submission can use.
 var inSystem = regexp.MustCompile(`^/(usr|opt|bin|sbin|nix/store)/`)
+
+func notInstalled(name string) error { return fmt.Errorf("%s is not installed on this machine", name) }

@@ -16,6 +16,7 @@ import (
 // A runtime that the machine lacks is not the student's mistake, whichever
 // program says that it is not there.
 func TestMissingRuntime(t *testing.T) {
+	t.Parallel()
 	const missing = "node99 is not installed on this machine"
 	for _, c := range []struct{ name, text, want string }{
 		{"sh", "#!/bin/sh\nnode99 main.js\n", missing},
@@ -36,22 +37,38 @@ func TestMissingRuntime(t *testing.T) {
 			if _, err := exec.LookPath(strings.Fields(interpreter)[0]); err != nil {
 				t.Skip(err)
 			}
-			_, err := Build(t.Context(), scripts(t, map[string]string{"build": c.text, "run": "#!/bin/sh\n", "other -x": ""}), testLimits(patient))
-			if broken := new(Broken); errors.As(err, &broken) != (c.want == "") || c.want != "" && err.Error() != c.want {
+
+			files := map[string]string{"build": c.text, "run": c.text, "other": ""}
+			_, err := Build(t.Context(), scripts(t, files), testLimits(patient))
+			_, isBroken := errors.AsType[*Broken](err)
+			if isBroken != (c.want == "") || !isBroken && message(err) != c.want {
 				t.Errorf("build: got %v, want %q", err, c.want)
 			}
-			p, err := Build(t.Context(), scripts(t, map[string]string{"run": c.text, "other -x": ""}), testLimits(patient))
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer p.Close()
+
+			delete(files, "build")
 			questions, _ := twelve()
-			l := p.Leader(testLimits(patient))
-			defer l.Close()
-			if _, run := l.Ask(t.Context(), questions); run.Err == nil && c.want != "" || run.Err != nil && run.Err.Error() != c.want {
+			_, run := askAll(t, buildOnce(t, scripts(t, files)), testLimits(patient), questions[:1])
+			if message(run.Err) != c.want {
 				t.Errorf("run: got %v, want %q", run.Err, c.want)
 			}
 		})
+	}
+}
+
+func message(err error) string {
+	if err == nil {
+		return ""
+	}
+	return err.Error()
+}
+
+func TestMissingLanguage(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	for file, runtime := range map[string]string{"main.py": "python3", "main.js": "node", "Main.java": "javac"} {
+		_, err := Build(t.Context(), scripts(t, map[string]string{file: "x"}), DefaultLimits())
+		if _, isBroken := errors.AsType[*Broken](err); isBroken || !strings.HasPrefix(message(err), runtime+" is not") {
+			t.Errorf("%s: got %v", file, err)
+		}
 	}
 }
 
@@ -72,15 +89,17 @@ func TestClosedRuntime(t *testing.T) {
 			t.Logf("not tested: %v", err)
 			continue
 		}
-		p, err := Build(t.Context(), scripts(t, map[string]string{"run": "#!/bin/sh\nexec node99 main.js\n"}), limits)
+		dir := scripts(t, map[string]string{"run": "#!/bin/sh\nexec node99 main.js\n"})
+		p, err := Build(t.Context(), dir, limits)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p.folder.UID != 0 {
+		if p.scratch.UID != 0 {
 			questions, _ := twelve()
 			l := p.Leader(limits)
 			_, run := l.Ask(t.Context(), questions)
-			if want := "node99 is " + file + ", where the submission did not find it; install it in /usr or /opt"; run.Err == nil || run.Err.Error() != want {
+			want := "node99 is " + file + ", where the submission did not find it; install it in /usr or /opt"
+			if message(run.Err) != want {
 				t.Errorf("%v: got %v, want %s", level, run.Err, want)
 			}
 			l.Close()

@@ -34,7 +34,7 @@ func TestPrinted(t *testing.T) {
 				t.Errorf("before the first question: %q", got)
 			}
 			l.Ask(context.Background(), questions)
-			for range 2 {
+			for _, l := range []*Leader{l.Fork(), l} {
 				if got := l.Printed(context.Background(), questions[4]); got != c.want {
 					t.Errorf("got  %q\nwant %q", got, c.want)
 				}

@@ -2,7 +2,6 @@ package student
 
 import (
 	"encoding/json"
-	"maps"
 
 	"muster/grader/internal/kafka/group"
 )
@@ -36,29 +35,51 @@ type member struct {
 func Request(id int64, q group.Question) []byte {
 	r := request{ID: id, Op: q.Op}
 	if q.Op.IsStrategy() {
-		r.Op, r.Strategy = group.Assign, q.Op
+		r.Op = group.Assign
+		r.Strategy = q.Op
 	}
+
 	if q.Op == group.Decode {
-		r.Metadata = append([]byte{}, q.Metadata...)
+		r.Metadata = orEmpty(q.Metadata)
 	} else {
-		r.Topics, r.Members = make([]topic, len(q.Topics)), make([]member, len(q.Members))
+		r.Topics = make([]topic, len(q.Topics))
 		for i, t := range q.Topics {
 			r.Topics[i] = topic(t)
 		}
+		r.Members = make([]member, len(q.Members))
 		for i, m := range q.Members {
-			owned := maps.Clone(m.Owned)
-			maps.DeleteFunc(owned, func(_ string, partitions []int32) bool { return len(partitions) == 0 })
-			r.Members[i] = member{ID: m.ID, InstanceID: m.InstanceID, Owned: owned, Generation: m.Generation}
-			if q.Op == group.Lead {
-				r.Members[i].Metadata = append([]byte{}, m.Metadata...)
-			} else {
-				r.Members[i].Topics = append([]string{}, m.Topics...)
-			}
+			r.Members[i] = newMember(q.Op, m)
 		}
 	}
+
 	line, err := json.Marshal(r)
 	if err != nil {
 		panic("writing a request: " + err.Error()) // strings and numbers can always be written
 	}
 	return line
+}
+
+// newMember returns what a request of the given op says about a member.
+func newMember(op group.Op, m group.Member) member {
+	out := member{ID: m.ID, InstanceID: m.InstanceID, Generation: m.Generation, Owned: map[string][]int32{}}
+	for name, partitions := range m.Owned {
+		if len(partitions) > 0 {
+			out.Owned[name] = partitions
+		}
+	}
+
+	if op == group.Lead {
+		out.Metadata = orEmpty(m.Metadata)
+	} else {
+		out.Topics = orEmpty(m.Topics)
+	}
+	return out
+}
+
+// orEmpty returns an empty list in place of nil.
+func orEmpty[T any](list []T) []T {
+	if list == nil {
+		return []T{}
+	}
+	return list
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"regexp"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -32,71 +33,96 @@ var lenient = json.JoinOptions(jsontext.AllowDuplicateNames(true), jsontext.Allo
 // strict refuses a null in place of a number or a string, which would be
 // decoded as 0 or "".
 var strict = json.JoinOptions(lenient, json.WithUnmarshalers(json.JoinUnmarshalers(
-	json.UnmarshalFromFunc(refuseNull[int16]), json.UnmarshalFromFunc(refuseNull[int32]), json.UnmarshalFromFunc(refuseNull[string]))))
+	json.UnmarshalFromFunc(refuseNull[int16]),
+	json.UnmarshalFromFunc(refuseNull[int32]),
+	json.UnmarshalFromFunc(refuseNull[string]),
+)))
 
 func refuseNull[T any](d *jsontext.Decoder, _ *T) error {
 	if d.PeekKind() == 'n' {
 		return errors.New("null")
 	}
-	return json.SkipFunc
+	return errors.ErrUnsupported // leaves the value to the usual decoder
 }
 
-// findResponse finds the response at the end of a line of output: a JSON object
-// with an integer as its id. before is what the program printed on the same line
-// before it, such as debug output without a newline. ok is false if there is no
-// response.
-func findResponse(line []byte) (before []byte, r response, ok bool) {
-	if !bytes.Contains(line, []byte(`"id"`)) {
-		return line, r, false // a quick look, because a program may print millions of lines
-	}
+// findResponse finds the response at the end of a line of output: a JSON object with an
+// integer as its id. before is what the program printed on the same line before it, such as
+// debug output without a newline. r is nil if there is no response.
+func findResponse(line []byte) (before []byte, r *response) {
 	const byteOrderMark = "\ufeff" // some runtimes begin their output with one
+	const maxParsed = 16 << 20     // bytes, since a line can be long and have many braces
+
+	if !bytes.Contains(line, []byte(`"id"`)) {
+		return line, nil // a quick look, because a program may print millions of lines
+	}
 	line = bytes.TrimPrefix(line, []byte(byteOrderMark))
-	const maxWork = 16 << 20 // bytes, since a line can be long and have many braces
-	work := 0
-	for start, c := range line {
-		if c != '{' {
+
+	parsed := 0
+	for start := 0; start < len(line) && parsed <= maxParsed; start++ {
+		if line[start] != '{' {
 			continue
 		}
-		r = response{}
-		if json.Unmarshal(line[start:], &r, lenient) == nil {
-			return line[:start], r, true
+		r = new(response)
+		if json.Unmarshal(line[start:], r, lenient) == nil {
+			return line[:start], r
 		}
-		if work += len(line) - start; work > maxWork {
-			break
-		}
+		parsed += len(line) - start
 	}
-	return line, r, false
+	return line, nil
 }
 
-// answer returns what the response says to a request of the given op. It is a
-// Fault if a field is missing or has the wrong form.
-func (r *response) answer(op group.Op) group.Answer {
-	a, err := r.decode(op)
-	if err != nil {
-		return group.Answer{Fault: &group.Fault{Kind: group.Malformed, Detail: "your answer has the wrong form: " + text.Escape(err.Error())}}
-	}
-	return a
+// answerField matches the name of a field of an answer: in JSON, or at the beginning of
+// a map as a language prints it.
+var answerField = regexp.MustCompile(`(?i)(?:["']|[{\[] ?)(?:id|assignment|version|topics|error)["']? ?[:=]`)
+
+// looksLikeAnswer reports whether a line may be meant as an answer.
+func looksLikeAnswer(line []byte) bool {
+	const searched = 100 // bytes; an answer begins with one of its fields
+
+	return answerField.Match(line[:min(len(line), searched)])
 }
 
-func (r *response) decode(op group.Op) (a group.Answer, err error) {
+// hasWrongID reports whether a line that answers no request lacks only the right id for that.
+func hasWrongID(line []byte) bool {
+	var fields map[string]jsontext.Value
+	if json.Unmarshal(line, &fields, lenient) != nil {
+		return false
+	}
+	return fields["assignment"] != nil || fields["version"] != nil || fields["error"] != nil
+}
+
+// answer returns what the response says to a request of the given op. It returns an error,
+// which is safe to show, if a field is missing or has the wrong form.
+func (r *response) answer(op group.Op) (a group.Answer, err error) {
 	if !isNull(r.Error) {
 		if err := decodeField("error", r.Error, &a.Refusal, "a string"); err != nil || a.Refusal != "" {
 			return a, err
 		}
 	}
+
 	switch {
-	case !isNull(r.Error) && isNull(r.Version) && isNull(r.Assignment):
-		return a, errors.New(`the text of the "error" is empty`)
 	case op == group.Decode && isNull(r.Version):
-		return a, errors.New(`it has neither "version" nor an "error" message`)
+		err = r.missing("version")
 	case op == group.Decode:
 		a.Subscription, err = r.subscription()
 	case isNull(r.Assignment):
-		return a, errors.New(`it has neither "assignment" nor an "error" message`)
+		err = r.missing("assignment")
 	default:
-		err = decodeField("assignment", r.Assignment, &a.Assignment, `an object like {"consumer-1":{"orders":[0,1]}}`)
+		const form = `an object like {"consumer-1":{"orders":[0,1]}}`
+		err = decodeField("assignment", r.Assignment, &a.Assignment, form)
 	}
 	return a, err
+}
+
+// missing returns the error of a response that has neither the field nor an error message.
+func (r *response) missing(field string) error {
+	switch {
+	case r.Error == nil:
+		return fmt.Errorf(`it has neither %q nor an "error" message`, field)
+	case isNull(r.Error):
+		return fmt.Errorf(`it has no %q, and "error" is null instead of a message`, field)
+	}
+	return errors.New(`the text of the "error" is empty`)
 }
 
 func (r *response) subscription() (*group.Subscription, error) {
@@ -109,6 +135,7 @@ func (r *response) subscription() (*group.Subscription, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if userData != nil {
 		data, err := base64.StdEncoding.DecodeString(*userData)
 		if err != nil {
@@ -125,13 +152,16 @@ func decodeField(name string, value jsontext.Value, to any, form string) error {
 	if value == nil {
 		return fmt.Errorf("%q is missing", name)
 	}
+
 	err := json.Unmarshal(value, to, strict)
 	var wrong *json.SemanticError
 	switch {
 	case err == nil:
 		return nil
 	case errors.As(err, &wrong) && wrong.JSONPointer != "":
-		return fmt.Errorf("%q must be %s; the mistake is at %s", name, form, text.Truncate(text.Escape(string(wrong.JSONPointer)), 60))
+		const maxColumns = 60
+		where := text.Truncate(text.Escape(string(wrong.JSONPointer)), maxColumns)
+		return fmt.Errorf("%q must be %s; the mistake is at %s", name, form, where)
 	}
 	return fmt.Errorf("%q must be %s", name, form)
 }

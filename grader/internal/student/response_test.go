@@ -38,12 +38,20 @@ func TestRequest(t *testing.T) {
 	}
 }
 
+func answerOrFault(r *response, op group.Op) group.Answer {
+	a, err := r.answer(op)
+	if err != nil {
+		return group.Answer{Fault: &group.Fault{Kind: group.Malformed, Detail: err.Error()}}
+	}
+	return a
+}
+
 func TestSubscription(t *testing.T) {
 	read := func(version int16, topics []string, userData []byte) group.Answer {
 		return group.Answer{Subscription: &group.Subscription{Version: version, Topics: topics, UserData: userData}}
 	}
 	wrong := func(detail string) group.Answer {
-		return group.Answer{Fault: &group.Fault{Kind: group.Malformed, Detail: "your answer has the wrong form: " + detail}}
+		return group.Answer{Fault: &group.Fault{Kind: group.Malformed, Detail: detail}}
 	}
 	const neither = `it has neither "version" nor an "error" message`
 	for _, c := range []struct {
@@ -70,12 +78,13 @@ func TestSubscription(t *testing.T) {
 		{`{"id":4,"version":0,"topics":[],"userData":"AQI"}`, wrong(`"userData" must be standard base64 with padding`)},
 		{`{"id":4,"version":0,"topics":[],"userData":"_-8="}`, wrong(`"userData" must be standard base64 with padding`)},
 		{`{"id":4,"Version":0,"topics":[],"userData":null}`, wrong(neither)},
+		{`{"id":4,"error":null}`, wrong(`it has no "version", and "error" is null instead of a message`)},
 		{`{"id":4,"assignment":{}}`, wrong(neither)},
 	} {
-		_, r, ok := findResponse([]byte(c.line))
-		got := r.answer(group.Decode)
+		_, r := findResponse([]byte(c.line))
+		got := answerOrFault(r, group.Decode)
 		switch {
-		case !ok || r.ID != 4:
+		case r.ID != 4:
 			t.Errorf("%s: no answer", c.line)
 		case !group.Same(got, c.want):
 			t.Errorf("%s: %v", c.line, group.Diff(c.want, got))
@@ -97,12 +106,12 @@ func FuzzResponse(f *testing.F) {
 		f.Add([]byte(line))
 	}
 	f.Fuzz(func(t *testing.T, line []byte) {
-		_, r, ok := findResponse(line)
-		if !ok {
+		_, r := findResponse(line)
+		if r == nil {
 			return
 		}
 		for _, op := range []group.Op{group.Decode, group.Assign, group.Lead} {
-			a := r.answer(op)
+			a := answerOrFault(r, op)
 			kinds := 0
 			for _, is := range []bool{a.Subscription != nil, a.Assignment != nil, a.Refusal != "", a.Fault != nil} {
 				if is {
@@ -129,13 +138,13 @@ func TestFindResponse(t *testing.T) {
 		"", "decoding ", "p=0 {", "}{", `{"`, `{"id":`, `{"id":5}`, `{"id":5} `, `{"id":"5",`, `[{"name":"a"},{"name":"b"}] `, "{{{{{{", "map[a:{1 2}] ", `"`,
 		strings.Repeat(`{"name":"a"} `, 1000), strings.Repeat("{", 1000), "\x1b[2J\xff",
 	} {
-		rest, r, ok := findResponse([]byte(before + answer))
-		if !ok || r.ID != 4 || r.answer(group.Assign).Assignment == nil || string(rest) != before {
-			t.Errorf("after %.50q: %v, id %d, rest %.50q", before, ok, r.ID, rest)
+		rest, r := findResponse([]byte(before + answer))
+		if r == nil || r.ID != 4 || answerOrFault(r, group.Assign).Assignment == nil || string(rest) != before {
+			t.Errorf("after %.50q: %+v, rest %.50q", before, r, rest)
 		}
 	}
 	for _, line := range []string{answer + ",", "[" + answer + "]", `{"x":` + answer + "}", nested + answer} {
-		if _, r, ok := findResponse([]byte(line)); ok && r.ID == 4 {
+		if _, r := findResponse([]byte(line)); r != nil && r.ID == 4 {
 			t.Errorf("%.50q has an answer", line)
 		}
 	}

@@ -2,8 +2,63 @@
 
 package student
 
-import "testing"
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
 
-func TestPython(t *testing.T) { checkRightProgram(t, "../../e2e/testdata/submissions/python-right") }
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
+)
 
-func TestJavaScript(t *testing.T) { checkRightProgram(t, "../../e2e/testdata/submissions/js-right") }
+const samples = "../../e2e/testdata/submissions/"
+
+func TestPython(t *testing.T) { checkRightProgram(t, samples+"python-right") }
+
+func TestJavaScript(t *testing.T) { checkRightProgram(t, samples+"js-right") }
+
+// A main file is enough, in the best sandbox and by the command that is shown.
+func TestWithoutScripts(t *testing.T) {
+	best, err := sandbox.Find(sandbox.Portable)
+	if err != nil {
+		t.Fatal(err)
+	}
+	limits := DefaultLimits()
+	limits.Sandbox = best
+
+	for main, sample := range map[string]string{
+		"main.py":   "python-right/leader.py",
+		"main.js":   "js-right/leader.js",
+		"Main.java": "java-records-1/Main.java",
+	} {
+		t.Run(main, func(t *testing.T) {
+			source, err := os.ReadFile(samples + sample)
+			if err != nil {
+				t.Fatal(err)
+			}
+			p, err := Build(t.Context(), scripts(t, map[string]string{main: string(source)}), limits)
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer p.Close()
+
+			questions, right := twelve()
+			answers, _ := askAll(t, p, limits, questions)
+			checkOutcome(t, answers, right, allRight)
+
+			pasted := fmt.Sprintf("echo '%s' | %s", Request(1, questions[0]), p.StartCommand)
+			if output, _ := exec.Command("sh", "-c", pasted).Output(); !bytes.Contains(output, []byte(`"m0"`)) {
+				t.Errorf("%s prints %q", pasted, output)
+			}
+
+			_, err = p.BuildFiles(t.Context(), submission.Files{main: []byte("}\n")}, limits)
+			if broken, ok := errors.AsType[*Broken](err); !ok || !strings.Contains(broken.Output, main) {
+				t.Errorf("a syntax error: got %v", err)
+			}
+		})
+	}
+}

@@ -19,8 +19,15 @@ import (
 // toolchain is the Go that compiles submissions.
 type toolchain struct{ GOROOT, GOCACHE, GOVERSION string }
 
-// command returns the path of its go command.
-func (t toolchain) command() string { return filepath.Join(t.GOROOT, "bin", "go") }
+// command returns the path of its go command. Some distributions, such as conda, keep that
+// outside GOROOT.
+func (t toolchain) command() string {
+	if inRoot, err := exec.LookPath(filepath.Join(t.GOROOT, "bin", "go")); err == nil {
+		return inRoot
+	}
+	onPath, _ := exec.LookPath("go") // it has answered askGo
+	return onPath
+}
 
 // GoVersion returns the version of the Go that compiles submissions. It returns
 // an error if there is none.
@@ -78,9 +85,11 @@ func ExportData(ctx context.Context, packages []string) (map[string]string, erro
 		return nil, err
 	}
 	// Without any package, go list would describe the current folder.
-	args := append([]string{"list", "-e", "-export", "-trimpath", "-f", "{{.ImportPath}}={{.Export}}", "--", "errors"}, packages...)
+	const format = "{{.ImportPath}}={{.Export}}"
+	args := append([]string{"list", "-e", "-export", "-trimpath", "-f", format, "--", "errors"}, packages...)
 	cmd := exec.CommandContext(ctx, tools.command(), args...)
-	cmd.Dir, cmd.Env = os.TempDir(), append(os.Environ(), tools.env()...)
+	cmd.Dir = os.TempDir()
+	cmd.Env = append(os.Environ(), tools.env()...)
 	output, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("go list: %w", err)

@@ -20,6 +20,8 @@ func TestOldGoCommand(t *testing.T) {
 	path := os.Getenv("PATH")
 	for place, script := range map[string]string{
 		"in the grader's folder": `[ "$1" = env ] && exec ` + newer + ` "$@"`,
+		"outside GOROOT, as in conda": `[ "$1" = env ] || exec ` + newer + ` "$@"
+echo '{"GOROOT": "/no/bin/here", "GOVERSION": "go1.99.0"}' && exit`,
 		"elsewhere": `case "$GOTOOLCHAIN" in go1.*) GOTOOLCHAIN=local exec ` + newer + ` "$@" ;; esac
 [ "$1" = env ] && echo '{"GOROOT": "/old", "GOCACHE": "/old/cache", "GOVERSION": "go1.21.13"}' && exit`,
 	} {

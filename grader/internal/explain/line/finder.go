@@ -50,7 +50,7 @@ func (f *finder) find(ctx context.Context, edits []edit) *edit {
 			if !f.allRight(ctx, e, fewRounds, f.cases) {
 				continue
 			}
-			f.leader.Restart()
+			f.leader.Close()
 			if f.allRight(ctx, e, manyRounds, slices.Concat(f.cases, f.further())) {
 				return &e
 			}

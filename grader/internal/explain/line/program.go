@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 )
 
 // program is the source of a submission: one package, with its types.
@@ -38,21 +39,22 @@ func load(ctx context.Context, dir string) (*program, error) {
 	p := &program{text: map[string]string{}, fset: token.NewFileSet(), info: &types.Info{
 		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}, Selections: map[*ast.SelectorExpr]*types.Selection{},
 	}}
-	files, err := student.Files(dir)
+	work, err := submission.Read(dir)
 	if err != nil {
 		return nil, err
 	}
+	files := work.Files
 	const maxSize = 256 << 10
 	size := 0
 	var imports []string
 	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if !files[name].Mode.IsRegular() || strings.Contains(name, "/") {
+		if strings.Contains(name, "/") {
 			continue
 		}
 		if compiled, _ := build.Default.MatchFile(dir, name); !compiled {
 			continue
 		}
-		text := string(files[name].Content)
+		text := string(files[name])
 		parsed, err := parser.ParseFile(p.fset, name, text, parser.SkipObjectResolution)
 		if size += len(text); err != nil || size > maxSize || lineComment.MatchString(text) {
 			return nil, nil

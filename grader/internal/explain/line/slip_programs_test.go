@@ -83,7 +83,7 @@ func (s slip) write(t testing.TB) (dir, file string, line int) {
 // quickLimits are for programs of which some hang.
 func quickLimits() student.Limits {
 	limits := student.DefaultLimits()
-	limits.Request, limits.Run, limits.Starts = 500*time.Millisecond, 2*time.Second, 20
+	limits.Request, limits.Run = 500*time.Millisecond, 2*time.Second
 	return limits
 }
 

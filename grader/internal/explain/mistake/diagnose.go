@@ -14,8 +14,8 @@ import (
 // Subject is a program that can be diagnosed.
 type Subject interface {
 	group.Leader
-	// Restart makes the next question go to a new process.
-	Restart()
+	// Close makes the next question go to a new process.
+	Close()
 }
 
 // Options say what a program is asked besides the checks.

@@ -16,7 +16,7 @@ import (
 // subject is a leader in this process that can be diagnosed.
 type subject struct{ group.Leader }
 
-func (subject) Restart() {}
+func (subject) Close() {}
 
 // diagnose diagnoses a leader that was asked no checks.
 func diagnose(l group.Leader) Diagnosis { return diagnoseWithin(time.Hour, l) }
@@ -153,7 +153,7 @@ func TestFindings(t *testing.T) {
 // remembering is a program that keeps a value from the question before.
 type remembering struct{ kept reference.Knobs }
 
-func (l *remembering) Restart() { l.kept = reference.Knobs{} }
+func (l *remembering) Close() { l.kept = reference.Knobs{} }
 
 func (l *remembering) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
 	answers := make([]group.Answer, len(questions))

@@ -121,7 +121,7 @@ func askAgain(ctx context.Context, program Subject, cases evidence.Cases) (diffe
 	for i, e := range cases {
 		questions[i] = e.Question
 	}
-	program.Restart()
+	program.Close()
 	answers, _ := program.Ask(ctx, questions)
 	var changed evidence.Cases
 	for i, e := range cases {
@@ -139,7 +139,7 @@ func askAgain(ctx context.Context, program Subject, cases evidence.Cases) (diffe
 	if len(changed) < enough {
 		return changed.Smallest(), Nondeterministic
 	}
-	program.Restart()
+	program.Close()
 	if repeated, _ := program.Ask(ctx, questions); !slices.EqualFunc(answers, repeated, group.Same) {
 		return changed.Smallest(), Nondeterministic
 	}

@@ -28,12 +28,16 @@ func Main() {
 // PATH: a package of the grader runs the go command when it is initialised, if it
 // finds one, which would double the time of a start.
 func helperCommand(helper, argument string) *exec.Cmd {
-	path, err := "/proc/self/exe", error(nil) // is right even if the file has been replaced meanwhile
+	var err error
+	path := "/proc/self/exe" // is right even if the file has been replaced meanwhile
 	if runtime.GOOS != "linux" {
 		path, err = os.Executable()
 	}
 	cmd := exec.Command(path, helper, argument)
-	cmd.Env = []string{"GORACE=atexit_sleep_ms=0"} // with the race detector, a process takes a second to exit
+	cmd.Env = []string{
+		"GOGC=400",                 // no garbage collection while the packages are initialised
+		"GORACE=atexit_sleep_ms=0", // with the race detector, a process takes a second to exit
+	}
 	if !mainCalled {
 		err = errors.New("a bug in the grader: main or TestMain does not call sandbox.Main")
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"os"
-	"runtime/debug"
 	"syscall"
 	"time"
 )
@@ -28,7 +27,6 @@ func init() {
 	}
 	atQuestion["deadlock"] = func(question) { select {} }
 	atQuestion["overflow"] = func(q question) {
-		debug.SetMaxStack(1 << 20) // soon
 		overflow(q)
 	}
 	atQuestion["nil map"] = func(q question) {

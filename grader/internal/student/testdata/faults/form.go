@@ -11,6 +11,8 @@ var forms = map[string]string{
 	"string id":      `{"id":"$id","assignment":$right}`,
 	"fraction id":    `{"id":$id.5,"assignment":$right}`,
 	"null id":        `{"id":null,"assignment":$right}`,
+	"member as id":   `{"id":"c1","assignment":$right}`,
+	"single quotes":  `{'id': $id, 'assignment': {}}`,
 	"no id":          `{"assignment":$right}`,
 	"capital ID":     `{"ID":$id,"assignment":$right}`,
 	"in a list":      `[{"id":$id,"assignment":$right}]`,

@@ -22,22 +22,10 @@ func init() {
 	}
 	atQuestion["sleep"] = func(question) { sleep() }
 	atQuestion["stops itself"] = func(question) { syscall.Kill(os.Getpid(), syscall.SIGSTOP) }
-	atQuestion["slow"] = func(q question) {
-		time.Sleep(100 * time.Millisecond)
-		fmt.Println(q.right())
-	}
-	atQuestion["too slow"] = func(q question) {
-		time.Sleep(1500 * time.Millisecond)
-		fmt.Println(q.right())
-	}
-	atQuestion["too slow, with debug output"] = func(q question) {
-		time.Sleep(1500 * time.Millisecond)
-		fmt.Print("at last\n" + q.right() + "\n") // in one piece
-	}
-	for _, ms := range []int{1300, 1500, 1900, 2200} {
+	for _, ms := range []int{100, 600, 1200, 1500, 2200} {
 		atQuestion[fmt.Sprintf("%d ms", ms)] = func(q question) {
 			time.Sleep(time.Duration(ms) * time.Millisecond)
-			fmt.Println(q.right())
+			fmt.Print("at last\n" + q.right() + "\n") // in one piece
 		}
 	}
 	atQuestion["slow once"] = func(q question) { // as if the machine had stopped for a while

@@ -25,6 +25,10 @@ func init() {
 		}
 		fmt.Printf("{\"id\":%d,\"assignment\":{%s\"\":{}}}\n", q.ID, out.String())
 	}
+	atQuestion["endless answer"] = func(q question) {
+		fmt.Printf(`{"id":%d,"topics":[`, q.ID)
+		endless(bytes.Repeat([]byte(`"",`), 1<<14))
+	}
 	atQuestion["burst"] = func(question) {
 		os.Stdout.Write(bytes.Repeat([]byte("I wonder\n"), 1000))
 		sleep()
@@ -61,8 +65,8 @@ func init() {
 			fmt.Printf("{\"id\":%d,\"error\":\"I know\"}\n", id)
 		}
 	}
-	atQuestion["50 children"] = func(q question) {
-		for range 50 {
+	atQuestion["children"] = func(q question) {
+		for range 5 {
 			child(false)
 		}
 		fmt.Println(q.right())

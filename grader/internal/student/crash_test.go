@@ -4,10 +4,22 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 )
 
+// tracedFiles returns the files that the traces name, with 100 lines each.
+func tracedFiles() submission.Files {
+	files := submission.Go.Starter()
+	for name := range strings.FieldsSeq("assign.go a.go b.go sub/f.go run leader.py leader.js leader.mjs Main.java") {
+		files[name] = []byte(strings.Repeat("line\n", 100))
+	}
+	return files
+}
+
 // These are messages of real runtimes. $ is the folder that the program ran in.
-func TestErrorMessage(t *testing.T) {
+func TestReadCrash(t *testing.T) {
 	for _, c := range []struct{ name, stderr, want string }{
 		{"nothing", "", ""},
 		{"blank", "\n  \n", ""},
@@ -43,16 +55,21 @@ func TestErrorMessage(t *testing.T) {
 		{"Node, no error", "\n$/leader.js:1\nthrow 'boom'\n^\nboom\n(Use `node --trace-uncaught ...` to show where the exception was thrown)\n\nNode.js v20.20.2\n",
 			"boom"},
 		{"Java", "Exception in thread \"main\" java.lang.IndexOutOfBoundsException: Index 5 out of bounds for length 0\n\tat java.base/java.util.ArrayList.get(ArrayList.java:427)\n" +
-			"\tat Main.f(Main.java:1)\n\tat Main.main(Main.java:3)\n", "Exception in thread \"main\" java.lang.IndexOutOfBoundsException: Index 5 out of bounds for length 0 (Main.java:1)"},
+			"\tat Main.f(Main.java:1)\n\tat Main.main(Main.java:3)\n", "Exception in thread \"main\" java.lang.IndexOutOfBoundsException: Index 5 out of bounds for length 0 (mine/Main.java:1)"},
 		{"Java, with a cause", "Exception in thread \"main\" java.lang.RuntimeException: x\n\tat Main.main(Main.java:9)\nCaused by: java.io.IOException: closed\n\tat Main.read(Main.java:4)\n\t... 1 more\n",
-			"Caused by: java.io.IOException: closed (Main.java:4)"},
+			"Caused by: java.io.IOException: closed (mine/Main.java:4)"},
+		{"Go, in the starter's main.go", "panic: x\n\texample.org/me/main.go:20\n", "panic: x"},
+		{"Go, called by the student", "panic: x\n\texample.org/me/main.go:20\n\texample.org/me/a.go:2\n", "panic: x (mine/a.go:2)"},
+		{"forged file", "Exception in thread\n\tat a.b(a_secret.java:1)\n", "Exception in thread"},
+		{"forged line", "Exception in thread\n\tat a.b(Main.java:101)\n", "Exception in thread"},
+		{"forged zeros", "Exception in thread\n\tat a.b(Main.java:007)\n", "Exception in thread (mine/Main.java:7)"},
 		{"shell", "./run: 2: exec: pythn3: not found\n", "./run: 2: exec: pythn3: not found"},
 		{"escapes", "\x1b]0;x\a", `\x1b]0;x\a`},
 	} {
 		for _, given := range []string{"mine", "."} { // the path of the submission
 			t.Run(c.name+" in "+given, func(t *testing.T) {
 				scratch := t.TempDir()
-				p := newProgram(given, scratch)
+				p := newProgram(submission.Submission{Dir: given, Files: tracedFiles()}, &sandbox.Scratch{Dir: scratch})
 				if strings.HasPrefix(c.name, "Go") {
 					p.module = "example.org/me"
 				}
@@ -61,9 +78,10 @@ func TestErrorMessage(t *testing.T) {
 				if given == "." {
 					want = strings.NewReplacer("mine/", "", "mine", ".").Replace(want)
 				}
-				got, place := p.errorMessage(stderr)
-				if place != "" {
-					got += " (" + place + ")"
+				crash := p.readCrash(stderr)
+				got := crash.message
+				if crash.place != "" {
+					got += " (" + p.path(crash.place) + ")"
 				}
 				if got != want {
 					t.Errorf("got  %s\nwant %s", got, want)

@@ -1,0 +1,111 @@
+package student
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"strings"
+	"time"
+
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+// build copies the files, builds them and sets p.argv.
+func (p *Program) build(ctx context.Context, limits Limits) error {
+	err := errors.Join(os.Mkdir(p.dir, copyMode), os.Mkdir(p.home, copyMode))
+	if err != nil {
+		return err
+	}
+	err = errors.Join(p.writeFiles(p.Files), p.scratch.GiveAway(p.home))
+	if err != nil {
+		return err
+	}
+
+	switch p.Language {
+	case submission.Go:
+		return p.buildGo(ctx, limits)
+	case submission.Python:
+		return p.buildPython(ctx, limits)
+	case submission.JavaScript:
+		return p.buildJavaScript(ctx, limits)
+	case submission.Java:
+		return p.buildJava(ctx, limits)
+	}
+	return p.buildOther(ctx, limits)
+}
+
+// runBuild runs a compiler or a build script. If that fails it returns the output, and
+// otherwise "". The error is a *Broken if the build took more than limit of its own time.
+func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Duration) (string, error) {
+	const maxOutput = 64 << 10
+
+	if p.wallTime {
+		limit *= wallTimeFactor
+	}
+
+	output := &tail{size: maxOutput}
+	cmd.Stdout = output
+	cmd.Stderr = output
+	if err := cmd.Start(); err != nil {
+		return "", fmt.Errorf("building: %w", err)
+	}
+
+	limited, cancel := context.WithCancel(ctx)
+	defer cancel()
+	go func() {
+		waitOwnTime(limited, cmd, limit)
+		cancel()
+	}()
+	stop := context.AfterFunc(limited, cmd.Kill)
+	err := cmd.Wait()
+	stop()
+
+	var exit *exec.ExitError
+	switch {
+	case err == nil, errors.Is(err, exec.ErrWaitDelay): // it may leave a child behind
+		return "", nil
+	case ctx.Err() != nil:
+		return "", fmt.Errorf("building: %w", ctx.Err())
+	case limited.Err() != nil:
+		return "", &Broken{Reason: "building did not end in time"}
+	case !errors.As(err, &exit):
+		return "", fmt.Errorf("building: %w", err)
+	}
+
+	message := strings.TrimSpace(strings.ReplaceAll(output.String(), "\r\n", "\n"))
+	if message == "" {
+		return exit.String(), nil
+	}
+	return text.Escape(p.clean.Replace(message)), nil
+}
+
+// compileError returns the error of a program that a compiler has refused with this output.
+func (p *Program) compileError(output string) error {
+	for _, name := range p.LeftOut {
+		output += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.EscapeLine(name))
+	}
+	return &Broken{Reason: "the program does not compile", Output: firstErrors(output)}
+}
+
+// firstErrors returns the first lines of a compiler's output, without the headings of
+// packages.
+func firstErrors(output string) string {
+	const maxLines = 8
+
+	var lines []string
+	for line := range strings.SplitSeq(output, "\n") {
+		if strings.HasPrefix(line, "# ") || strings.HasSuffix(line, "too many errors") {
+			continue
+		}
+		if len(lines) == maxLines {
+			lines = append(lines, "... and more")
+			break
+		}
+		lines = append(lines, line)
+	}
+	return strings.Join(lines, "\n")
+}

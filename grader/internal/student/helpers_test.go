@@ -1,0 +1,123 @@
+//go:build unix
+
+package student
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student/sandbox"
+)
+
+const (
+	short   = 500 * time.Millisecond // for an answer that never comes
+	patient = 10 * time.Second       // for answers that do come, however busy the machine is
+)
+
+// testLimits returns limits with the given time for each answer.
+func testLimits(request time.Duration) Limits {
+	return Limits{Build: time.Minute, Request: request, Run: 30 * time.Second, Line: 1 << 20, Output: 4 << 20, Sandbox: new(sandbox.Sandbox)}
+}
+
+// twelve returns questions with different members and numbers of partitions,
+// and the right answers.
+func twelve() ([]group.Question, []group.Answer) { return gradertest.OneMemberQuestions() }
+
+// askAll asks a program, and checks that this leaves no process behind.
+func askAll(t testing.TB, p *Program, limits Limits, questions []group.Question) ([]group.Answer, group.Run) {
+	t.Helper()
+	l := p.Leader(limits)
+	answers, run := l.Ask(context.Background(), questions)
+	l.Close()
+	if left := processes(p.argv[0], t.Name()); len(left) > 0 {
+		t.Errorf("processes left: %v", left)
+	}
+	return answers, run
+}
+
+// processes returns the running processes that have all these arguments, if the
+// system has /proc.
+func processes(args ...string) []string {
+	var out []string
+	files, _ := filepath.Glob("/proc/[0-9]*/cmdline")
+next:
+	for _, file := range files {
+		line, _ := os.ReadFile(file)
+		for _, arg := range args {
+			if !bytes.Contains(append([]byte{0}, line...), []byte("\x00"+arg+"\x00")) {
+				continue next
+			}
+		}
+		out = append(out, file)
+	}
+	return out
+}
+
+const faultsDir = "testdata/faults"
+
+// withFaults returns the program in testdata/faults with these arguments, and a home of its
+// own. "panic@m4" makes it panic at question 4 of twelve.
+func withFaults(t *testing.T, faults ...string) *Program {
+	program := *buildOnce(t, faultsDir)
+	program.argv = append([]string{program.argv[0], t.Name()}, faults...)
+
+	home, err := os.MkdirTemp(program.home, "")
+	if err := errors.Join(err, program.scratch.GiveAway(home)); err != nil {
+		t.Fatal(err)
+	}
+	program.home = home
+	return &program
+}
+
+// checkOutcome compares answers with a letter for each: r is right, f has a fault of its own,
+// and - was not asked.
+func checkOutcome(t *testing.T, answers, right []group.Answer, want string) {
+	t.Helper()
+
+	got := ""
+	for i, a := range answers {
+		switch {
+		case a.HasFault(group.NotAsked):
+			got += "-"
+		case a.Fault != nil:
+			got += "f"
+			t.Logf("question %d: %s", i, a.Fault.Detail)
+		case group.Same(a, right[i]):
+			got += "r"
+		default:
+			got += "?"
+		}
+	}
+	if got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+// checkFault compares the fault of an answer. A * in detail stands for any text.
+func checkFault(t *testing.T, got group.Answer, kind group.FaultKind, detail string) {
+	t.Helper()
+
+	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(detail), `\*`, ".*") + "$"
+	if !got.HasFault(kind) || !regexp.MustCompile(pattern).MatchString(got.Fault.Detail) {
+		t.Errorf("got  %+v\nwant %s: %s", got.Fault, kind, detail)
+	}
+}
+
+// checkNote checks that the notes contain want, or that there are none if that is "".
+func checkNote(t *testing.T, run group.Run, want string) {
+	t.Helper()
+
+	notes := strings.Join(run.Notes, "\n")
+	if (want == "") != (notes == "") || !strings.Contains(notes, want) {
+		t.Errorf("notes: got %q, want %q", notes, want)
+	}
+}

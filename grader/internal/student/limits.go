@@ -1,0 +1,36 @@
+package student
+
+import (
+	"time"
+
+	"muster/grader/internal/student/sandbox"
+)
+
+// Limits are the limits on a submission. Every field must be set; see DefaultLimits.
+type Limits struct {
+	Build   time.Duration    // for compiling, or the submission's own build
+	Request time.Duration    // for the next answer, while a question is open
+	Run     time.Duration    // for all questions of one Leader together
+	Line    int              // bytes in a line of output
+	Output  int64            // bytes of output between two answers
+	Sandbox *sandbox.Sandbox // what the programs run in
+}
+
+// DefaultLimits returns limits that a slow but right program keeps easily.
+func DefaultLimits() Limits {
+	return Limits{
+		Build:   60 * time.Second,
+		Request: 2 * time.Second,
+		Run:     60 * time.Second,
+		Line:    4 << 20,
+		Output:  32 << 20,
+		Sandbox: new(sandbox.Sandbox),
+	}
+}
+
+// A Go program gets many times the memory and stack that the exercise needs, but little
+// enough that using them up takes a moment and not seconds. Both are in bytes.
+const (
+	goMemory = 256 << 20
+	goStack  = 8 << 20
+)

@@ -1,0 +1,157 @@
+package student
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"syscall"
+
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
+)
+
+const windows = runtime.GOOS == "windows"
+
+// These are explained in package submission.
+type (
+	// NoProgram is the error of a submission that is not graded until the student acts.
+	NoProgram = submission.NoProgram
+
+	// Language is the programming language of a Program.
+	Language = submission.Language
+)
+
+// ExamplesFile is the file of a submission that has the student's own examples.
+const ExamplesFile = submission.ExamplesFile
+
+// Broken is the error of a submission that cannot be built or started, in words for the
+// student.
+type Broken struct {
+	Reason string // one sentence
+	Output string // what the compiler or the build printed, escaped; may be empty
+	Own    bool   // whether Output is that of the submission's own build
+}
+
+func (b *Broken) Error() string {
+	if b.Output == "" {
+		return b.Reason
+	}
+	return b.Reason + "\n" + b.Output
+}
+
+// Program is a submission that was built, and can be started any number of times.
+type Program struct {
+	submission.Submission
+
+	// StartCommand starts the program in a shell, from the grader's working directory. It
+	// is "" if there is no such command, as for a program in an archive.
+	StartCommand string
+
+	module   string // the path of the Go module, which traces contain
+	argv     []string
+	static   bool // whether it is a Go binary, which needs no other file
+	wallTime bool // whether the system does not tell the program's own time
+	scratch  *sandbox.Scratch
+	dir      string            // in scratch: the submission's files, and the working directory
+	home     string            // in scratch: for HOME and temporary files
+	clean    *strings.Replacer // replaces the grader's own paths in messages
+}
+
+// Build finds the program in the folder or archive at path, and builds a copy of it. The
+// package comment explains the errors. The caller must call Close.
+func Build(ctx context.Context, path string, limits Limits) (*Program, error) {
+	s, err := submission.Read(path)
+	if err != nil {
+		return nil, err
+	}
+	return buildSubmission(ctx, *s, limits)
+}
+
+// BuildFiles builds a program like p from other files, such as a changed copy of p.Files.
+// The caller must close the new program.
+func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits Limits) (*Program, error) {
+	changed := p.Submission
+	changed.Files = files
+	return buildSubmission(ctx, changed, limits)
+}
+
+func buildSubmission(ctx context.Context, s submission.Submission, limits Limits) (*Program, error) {
+	scratch, err := sandbox.NewScratch()
+	if err != nil {
+		return nil, err
+	}
+
+	p := newProgram(s, scratch)
+	if err := p.build(ctx, limits); err != nil {
+		p.Close()
+		return nil, err
+	}
+	p.StartCommand = p.startCommand()
+	return p, nil
+}
+
+func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
+	p := &Program{
+		Submission: s,
+		wallTime:   !sandbox.HasActivity,
+		scratch:    scratch,
+		dir:        filepath.Join(scratch.Dir, "src"),
+		home:       filepath.Join(scratch.Dir, "home"),
+	}
+
+	prefix := strings.TrimPrefix(s.Dir+"/", "./")
+	p.clean = strings.NewReplacer(
+		p.dir+string(filepath.Separator), prefix,
+		p.dir+"/", prefix,
+		p.dir, s.Dir,
+		sandbox.WorkDir+"/", prefix,
+		scratch.Dir, "(scratch)",
+	)
+	return p
+}
+
+// Close removes what Build made. The program must not be running.
+func (p *Program) Close() error { return p.scratch.Close() }
+
+// path returns the path by which the student knows a file of the submission.
+func (p *Program) path(name string) string { return path.Join(p.Dir, name) }
+
+// copyMode lets everybody read and execute the copies: the program may run as another user,
+// and executable bits get lost on the way from the student.
+const copyMode fs.FileMode = 0o755
+
+// writeFiles writes files and p.Folders to the program's folder, whatever the umask.
+func (p *Program) writeFiles(files submission.Files) error {
+	// A process that is started meanwhile would inherit an open file, and a file that is
+	// open for writing cannot be executed ("text file busy").
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
+
+	root, err := os.OpenRoot(p.dir)
+	if err != nil {
+		return err
+	}
+	defer root.Close()
+
+	for _, name := range p.Folders {
+		if err := root.MkdirAll(name, copyMode); err != nil {
+			return fmt.Errorf("copying the submission: %w", err)
+		}
+	}
+	for name, content := range files {
+		err := errors.Join(root.MkdirAll(path.Dir(name), copyMode), root.WriteFile(name, content, copyMode))
+		if err != nil {
+			return fmt.Errorf("copying the submission: %w", err)
+		}
+	}
+
+	return filepath.WalkDir(p.dir, func(name string, _ fs.DirEntry, err error) error {
+		return errors.Join(err, os.Chmod(name, copyMode))
+	})
+}

@@ -1,0 +1,52 @@
+package student
+
+import (
+	"fmt"
+	"path"
+	"path/filepath"
+	"strings"
+
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+// startCommand returns the value of StartCommand. It is one command, so that a request can
+// be piped into it.
+func (p *Program) startCommand() string {
+	if p.Packed || p.Added != nil {
+		return ""
+	}
+
+	dir := text.QuoteShell(p.Dir)
+	switch p.Language {
+	case submission.Go:
+		return p.goRunCommand()
+	case submission.Python, submission.JavaScript:
+		runtime := strings.TrimSuffix(filepath.Base(p.argv[0]), ".exe")
+		return runtime + " " + text.QuoteShell(p.path(p.Language.MainFile()))
+	case submission.Java:
+		return fmt.Sprintf("(cd %s && javac -d %s *.java && java -cp %[2]s %s)", dir, classFolder, p.mainClass())
+	}
+
+	if _, ok := p.Files["build"]; ok {
+		return fmt.Sprintf("(cd %s && ./build && ./run)", dir)
+	}
+	return fmt.Sprintf("(cd %s && ./run)", dir)
+}
+
+func (p *Program) goRunCommand() string {
+	main := p.path(p.MainPackage)
+	switch {
+	case p.ImportPath == "": // outside a module, the go command needs the names of the files
+		command := "go run -C " + text.QuoteShell(main)
+		for _, name := range p.Files.Names() {
+			if path.Dir(name) == "." && path.Ext(name) == ".go" {
+				command += " " + text.QuoteShell(name)
+			}
+		}
+		return command
+	case p.Files["go.mod"] == nil && path.Dir(main) == "." && filepath.IsLocal(main):
+		return "go run " + text.QuoteShell("./"+main) // in the module of the working directory
+	}
+	return "go run -C " + text.QuoteShell(main) + " ."
+}
