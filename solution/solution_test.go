@@ -31,16 +31,38 @@ func TestMainIsUnchanged(t *testing.T) {
 // TestRequests sends the examples of the exercise as lines of input.
 func TestRequests(t *testing.T) {
 	for _, c := range []struct{ name, request, answer string }{
-		{"13 bytes", `{"id":1,"op":"decode","metadata":"AAAAAAABAAFh/////w=="}`, `{"id":1,"version":0,"topics":["a"],"userData":null}`},
-		{"null user data", `{"id":2,"op":"decode","metadata":"AAAAAAAA/////w=="}`, `{"id":2,"version":0,"topics":[],"userData":null}`},
-		{"empty user data", `{"id":3,"op":"decode","metadata":"AAAAAAAAAAAAAA=="}`, `{"id":3,"version":0,"topics":[],"userData":""}`},
-		{"ids are strings", `{"id":4,"op":"assign","topics":[{"name":"a","partitions":3}],"members":[` +
-			`{"memberId":"consumer-2","topics":["a"]},{"memberId":"consumer-10","topics":["a"]}]}`,
-			`{"id":4,"assignment":{"consumer-10":{"a":[0,1]},"consumer-2":{"a":[2]}}}`},
-		{"lead", `{"id":5,"op":"lead","topics":[{"name":"a","partitions":3}],"members":[` +
-			`{"memberId":"consumer-1","groupInstanceId":null,"metadata":"AAAAAAABAAFh/////w=="}]}`,
-			`{"id":5,"assignment":{"consumer-1":{"a":[0,1,2]}}}`},
-		{"no members", `{"id":6,"op":"assign","topics":[{"name":"a","partitions":3}],"members":[]}`, `{"id":6,"assignment":{}}`},
+		{
+			name:    "13 bytes",
+			request: `{"id":1,"op":"decode","metadata":"AAAAAAABAAFh/////w=="}`,
+			answer:  `{"id":1,"version":0,"topics":["a"],"userData":null}`,
+		},
+		{
+			name:    "null user data",
+			request: `{"id":2,"op":"decode","metadata":"AAAAAAAA/////w=="}`,
+			answer:  `{"id":2,"version":0,"topics":[],"userData":null}`,
+		},
+		{
+			name:    "empty user data",
+			request: `{"id":3,"op":"decode","metadata":"AAAAAAAAAAAAAA=="}`,
+			answer:  `{"id":3,"version":0,"topics":[],"userData":""}`,
+		},
+		{
+			name: "ids are strings",
+			request: `{"id":4,"op":"assign","topics":[{"name":"a","partitions":3}],"members":[` +
+				`{"memberId":"consumer-2","topics":["a"]},{"memberId":"consumer-10","topics":["a"]}]}`,
+			answer: `{"id":4,"assignment":{"consumer-10":{"a":[0,1]},"consumer-2":{"a":[2]}}}`,
+		},
+		{
+			name: "lead",
+			request: `{"id":5,"op":"lead","topics":[{"name":"a","partitions":3}],"members":[` +
+				`{"memberId":"consumer-1","groupInstanceId":null,"metadata":"AAAAAAABAAFh/////w=="}]}`,
+			answer: `{"id":5,"assignment":{"consumer-1":{"a":[0,1,2]}}}`,
+		},
+		{
+			name:    "no members",
+			request: `{"id":6,"op":"assign","topics":[{"name":"a","partitions":3}],"members":[]}`,
+			answer:  `{"id":6,"assignment":{}}`,
+		},
 	} {
 		var out strings.Builder
 		if err := serve(strings.NewReader(c.request+"\n"), &out); err != nil || out.String() != c.answer+"\n" {
@@ -57,21 +79,49 @@ func TestAssignRange(t *testing.T) {
 		members []Member
 		want    Assignment
 	}{
-		{"7 partitions for 3 members", []Topic{{"t", 7}}, []Member{member("0", "t"), member("1", "t"), member("2", "t")},
-			Assignment{"0": {"t": {0, 1, 2}}, "1": {"t": {3, 4}}, "2": {"t": {5, 6}}}},
-		{"2 partitions for 3 members", []Topic{{"t", 2}}, []Member{member("0", "t"), member("1", "t"), member("2", "t")},
-			Assignment{"0": {"t": {0}}, "1": {"t": {1}}, "2": {}}},
-		{"one member gets 6 partitions, the other 3", []Topic{{"a", 3}, {"b", 3}, {"c", 3}},
-			[]Member{member("consumer-1", "a", "b", "c"), member("consumer-2", "a", "b", "c")},
-			Assignment{"consumer-1": {"a": {0, 1}, "b": {0, 1}, "c": {0, 1}}, "consumer-2": {"a": {2}, "b": {2}, "c": {2}}}},
-		{"a topic is for its subscribers only", []Topic{{"a", 4}, {"b", 2}, {"c", 5}},
-			[]Member{member("ann", "a"), member("bob", "a", "b", "a"), member("cat", "b")},
-			Assignment{"ann": {"a": {0, 1}}, "bob": {"a": {2, 3}, "b": {0}}, "cat": {"b": {1}}}},
-		{"static members first", []Topic{{"t", 4}},
-			[]Member{member("C1", "t"), {"C2", new("I1"), []string{"t"}}, {"C3", new("I0"), []string{"t"}}},
-			Assignment{"C3": {"t": {0, 1}}, "C2": {"t": {2}}, "C1": {"t": {3}}}},
-		{"UTF-16 order", []Topic{{"t", 3}}, []Member{member("\uff5e", "t"), member("\U0001f600", "t")},
-			Assignment{"\U0001f600": {"t": {0, 1}}, "\uff5e": {"t": {2}}}},
+		{
+			name:    "7 partitions for 3 members",
+			topics:  []Topic{{"t", 7}},
+			members: []Member{member("0", "t"), member("1", "t"), member("2", "t")},
+			want:    Assignment{"0": {"t": {0, 1, 2}}, "1": {"t": {3, 4}}, "2": {"t": {5, 6}}},
+		},
+		{
+			name:    "2 partitions for 3 members",
+			topics:  []Topic{{"t", 2}},
+			members: []Member{member("0", "t"), member("1", "t"), member("2", "t")},
+			want:    Assignment{"0": {"t": {0}}, "1": {"t": {1}}, "2": {}},
+		},
+		{
+			name:    "one member gets 6 partitions, the other 3",
+			topics:  []Topic{{"a", 3}, {"b", 3}, {"c", 3}},
+			members: []Member{member("consumer-1", "a", "b", "c"), member("consumer-2", "a", "b", "c")},
+			want: Assignment{
+				"consumer-1": {"a": {0, 1}, "b": {0, 1}, "c": {0, 1}},
+				"consumer-2": {"a": {2}, "b": {2}, "c": {2}},
+			},
+		},
+		{
+			name:    "a topic is for its subscribers only",
+			topics:  []Topic{{"a", 4}, {"b", 2}, {"c", 5}},
+			members: []Member{member("ann", "a"), member("bob", "a", "b", "a"), member("cat", "b")},
+			want:    Assignment{"ann": {"a": {0, 1}}, "bob": {"a": {2, 3}, "b": {0}}, "cat": {"b": {1}}},
+		},
+		{
+			name:   "static members first",
+			topics: []Topic{{"t", 4}},
+			members: []Member{
+				member("C1", "t"),
+				{"C2", new("I1"), []string{"t"}},
+				{"C3", new("I0"), []string{"t"}},
+			},
+			want: Assignment{"C3": {"t": {0, 1}}, "C2": {"t": {2}}, "C1": {"t": {3}}},
+		},
+		{
+			name:    "UTF-16 order",
+			topics:  []Topic{{"t", 3}},
+			members: []Member{member("\uff5e", "t"), member("\U0001f600", "t")},
+			want:    Assignment{"\U0001f600": {"t": {0, 1}}, "\uff5e": {"t": {2}}},
+		},
 	} {
 		if got, err := AssignRange(c.topics, c.members); err != nil || !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%s: got %v, %v, want %v", c.name, got, err, c.want)
@@ -86,6 +136,7 @@ func clientSubscriptions(t testing.TB) [][]byte {
 	if err != nil || len(files) < 50 {
 		t.Fatalf("got %d files and error %v, want at least 50 files", len(files), err)
 	}
+
 	var out [][]byte
 	for _, file := range files {
 		b, err := os.ReadFile(file)

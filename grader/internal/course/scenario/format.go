@@ -55,6 +55,7 @@ func AssignmentTable(topics []group.Topic, a group.Assignment) string {
 	for _, t := range topics {
 		rows[0] = append(rows[0], t.Name)
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(a)) {
 		row := []string{id}
 		for _, t := range topics {

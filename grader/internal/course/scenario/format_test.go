@@ -32,6 +32,7 @@ func TestAssignmentTable(t *testing.T) {
 			t.Errorf("%s\n%v", c.want, faults)
 			continue
 		}
+
 		q := feature.Scenarios[0].Question
 		if got := AssignmentTable(q.Topics, reference.Leader{}.Answer(q).Assignment); got != c.want {
 			t.Errorf("got\n%s\nwant\n%s", got, c.want)

@@ -135,17 +135,20 @@ func (p *parser) checkDescription(above *messages.Location, description string) 
 		if text == "" {
 			continue
 		}
+
 		// The description has no comments, so find the line in the source.
 		line++
 		for line < len(p.source) && strings.TrimSpace(p.source[line-1]) != text {
 			line++
 		}
+
 		word, _, hasColon := strings.Cut(text, ":")
 		if keyword := similarKeyword(word); hasColon && keyword != "" {
 			const format = "%q looks like a misspelled %s, and would be read as a description"
 			problem := fmt.Sprintf(format, text, keyword)
 			p.fault(line, problem, "write "+keyword+", or start the line with another word")
 		}
+
 		_, sentence, _ := strings.Cut(text, " ")
 		if _, ok := findStep(p.steps, sentence); ok {
 			const advice = "start it with Given, When, Then, And or But, below a Scenario line"

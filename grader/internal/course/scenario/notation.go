@@ -77,7 +77,8 @@ func readPartitions(text string, room *budget) ([]int32, error) {
 			return nil, misuse(fmt.Sprintf("%q is not a list of partitions", text), "write them like this: 0-4 7")
 		}
 		if last < first {
-			return nil, misuse(fmt.Sprintf("%q is not a range of partitions", part), "write the lower number first: 0-4")
+			problem := fmt.Sprintf("%q is not a range of partitions", part)
+			return nil, misuse(problem, "write the lower number first: 0-4")
 		}
 		if err := room.spend(int(last-first+1), itemSize); err != nil {
 			return nil, err

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime"
 	"strings"
+	"sync"
 	"testing"
 
 	"muster/grader/internal/kafka/reference"
@@ -199,4 +200,17 @@ func FuzzParseExamples(f *testing.F) {
 			s.Problems(reference.Leader{}.Answer(s.Question))
 		}
 	})
+}
+
+// The examples of a class are read at the same time.
+func TestParseConcurrently(t *testing.T) {
+	var running sync.WaitGroup
+	for range 4 {
+		running.Go(func() {
+			if feature, faults := parseText(allShapes); faults != nil || len(feature.Scenarios) != 4 {
+				t.Errorf("%d scenarios, %v", len(feature.Scenarios), faults)
+			}
+		})
+	}
+	running.Wait()
 }

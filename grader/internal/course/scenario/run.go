@@ -82,20 +82,24 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 		if similar := similarStep(p.steps, st); similar != "" {
 			fault.Advice = "did you mean: " + similar
 		}
+
 	case step.hasArgument() && st.Argument == nil:
 		fault.Problem = "the table or text below this step is missing"
 	case !step.hasArgument() && st.Argument != nil:
 		fault.Problem = "this step does not use the table or text below it"
 		fault.Advice = "delete it"
+
 	case errors.As(err, &fault):
 	case err != nil:
 		fault.Problem = err.Error()
+
 	case strings.HasPrefix(step.Example, "Given") && p.draft.question.Op != "":
 		fault.Problem = "this Given step has no effect, because it comes after the When step"
 		fault.Advice = "move it up"
 	default:
 		return
 	}
+
 	line := p.draft.line
 	if st.Argument != nil && fault.Line > 0 {
 		line = p.stringLines[st.AstNodeIds[0]] + fault.Line
@@ -108,8 +112,10 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 var placeholder = regexp.MustCompile(`<[^<>\s][^<>]*>`)
 
 func unfilledPlaceholder(name string) Fault {
-	return Fault{Problem: "there is no value for the placeholder " + name,
-		Advice: "add a column with this name to the Examples (a Background cannot have placeholders)"}
+	return Fault{
+		Problem: "there is no value for the placeholder " + name,
+		Advice:  "add a column with this name to the Examples (a Background cannot have placeholders)",
+	}
 }
 
 // finishScenario adds the scenario that the steps have described.
@@ -125,17 +131,21 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 	case unfilled != "":
 		fault := unfilledPlaceholder(unfilled)
 		p.fault(p.lines[sc.AstNodeIds[0]], fault.Problem, fault.Advice)
+
 	case q.Op == "":
 		p.fault(line, fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
 	case !questions.Fair(q) && q.Op.IsStrategy():
 		const advice = `see "What you are never asked" in starter/README.md`
 		p.fault(line, "the exercise does not say what is right for this group", advice)
+
 	case !questions.Fair(q):
 		const advice = "use names in UTF-8, and no length of user data below -1"
 		p.fault(line, "the exercise does not say what is right for these bytes", advice)
+
 	case len(p.draft.checks) == 0:
 		advice := "to expect Kafka's answer, add:\n" + thenStepsText(q, reference.Leader{}.Answer(q))
 		p.fault(line, fmt.Sprintf("scenario %q has no Then step", sc.Name), advice)
+
 	default:
 		p.checkName(sc)
 		p.addScenario(sc)
@@ -169,6 +179,7 @@ func (p *parser) addScenario(sc *godog.Scenario) {
 		Question: p.draft.question,
 		checks:   p.draft.checks,
 	}
+
 	for _, tag := range sc.Tags {
 		s.Tags = append(s.Tags, tag.Name)
 		if line, own := p.lines[tag.AstNodeId]; own {

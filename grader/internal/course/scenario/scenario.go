@@ -71,6 +71,7 @@ func (s Scenario) Problems(a group.Answer) []string {
 	if a.Fault != nil {
 		return []string{a.Fault.Detail}
 	}
+
 	var problems []string
 	for _, c := range s.checks {
 		for _, p := range c.problems(a) {

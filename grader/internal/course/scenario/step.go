@@ -105,10 +105,12 @@ func (d *draft) ask(op group.Op) error {
 	if d.question.Op != "" {
 		return misuse("the scenario already has a When step", "write a second scenario")
 	}
+
 	d.question.Op = op
 	if op == group.Decode && d.question.Metadata == nil {
 		return misuse("there are no bytes to decode", "add a step above: Given the bytes")
 	}
+
 	for _, m := range d.question.Members {
 		if op != group.Lead && m.Metadata != nil {
 			return misuse(fmt.Sprintf("member %q sends bytes, which this step does not read", m.ID),

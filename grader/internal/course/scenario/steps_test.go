@@ -47,12 +47,14 @@ func TestEveryExampleRuns(t *testing.T) {
 				s.Example + "\n" + aroundHex,
 				withMember + s.Example + "\n" + aroundGiven,
 			}
+
 		case "When":
 			tries = []string{
 				s.Example + "\nThen the assignment is empty",
 				validBytes + s.Example + "\nThen the version is 0",
 				withMember + s.Example + "\nThen every member is in the answer",
 			}
+
 		case "Then":
 			tries = []string{
 				beforeThen + assigns + s.Example,
@@ -63,6 +65,7 @@ func TestEveryExampleRuns(t *testing.T) {
 		default:
 			t.Errorf("%q starts without a keyword", s.Example)
 		}
+
 		works := false
 		var all [][]Fault
 		for _, text := range tries {
@@ -70,6 +73,7 @@ func TestEveryExampleRuns(t *testing.T) {
 			works = works || onlyWrongExpectations(faults)
 			all = append(all, faults)
 		}
+
 		if !works {
 			t.Errorf("the example does not work:\n%s\n%v", s.Example, all)
 		}
@@ -102,14 +106,17 @@ func TestCells(t *testing.T) {
 		`| member | a\|b | c\\d |` + "\n" +
 		`| x\|y   | 0 1  | 0    |` + "\n" +
 		`| z      |      |      |` + "\n"))
+
 	if faults != nil {
 		t.Fatal(faults)
 	}
+
 	q := feature.Scenarios[0].Question
 	wantTopics := []group.Topic{{Name: "a|b", Partitions: 2}, {Name: `c\d`, Partitions: 1}, {Name: "e\nf"}}
 	if diff := cmp.Diff(wantTopics, q.Topics); diff != "" {
 		t.Error(diff)
 	}
+
 	wantMembers := []group.Member{{ID: "x|y", Topics: []string{"a|b", `c\d`}}, {ID: "z"}}
 	if diff := cmp.Diff(wantMembers, q.Members); diff != "" {
 		t.Error(diff)
@@ -128,7 +135,19 @@ func TestHex(t *testing.T) {
 			t.Errorf("%q: want % x, got % x, %v", text, want, got, err)
 		}
 	}
-	for _, text := range []string{"0", "0x00", "000", "g0", "*3", "78 *0", "78 *-1", "78 *1048577", "00,01", "é"} {
+
+	for _, text := range []string{
+		"0",
+		"0x00",
+		"000",
+		"g0",
+		"*3",
+		"78 *0",
+		"78 *-1",
+		"78 *1048577",
+		"00,01",
+		"é",
+	} {
 		if got, err := readHex(text, new(budget(1<<20))); err == nil {
 			t.Errorf("%q: want an error, got % x", text, got)
 		}

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -9,27 +10,29 @@ var tagged = []Scenario{{}, {Tags: []string{"@a"}}, {Tags: []string{"@a", "@b"}}
 
 func TestTags(t *testing.T) {
 	for _, c := range []struct{ filter, matches string }{
-		{"", "yes yes yes"},
-		{"  ", "yes yes yes"},
-		{"@a", "no yes yes"},
-		{" @b ", "no no yes"},
-		{"~@a", "yes no no"},
-		{"@a && @b", "no no yes"},
-		{"@a&&~@b", "no yes no"},
-		{"@b,~@a", "yes no yes"},
-		{"@b , ~@a && ~@b", "yes no yes"},
-		{"@c", "no no no"},
-		{"@mistake:pooled-topics", "no no no"},
+		{filter: "", matches: "true true true"},
+		{filter: "  ", matches: "true true true"},
+		{filter: "@a", matches: "false true true"},
+		{filter: " @b ", matches: "false false true"},
+		{filter: "~@a", matches: "true false false"},
+		{filter: "@a && @b", matches: "false false true"},
+		{filter: "@a&&~@b", matches: "false true false"},
+		{filter: "@b,~@a", matches: "true false true"},
+		{filter: "@b , ~@a && ~@b", matches: "true false true"},
+		{filter: "@c", matches: "false false false"},
+		{filter: "@mistake:pooled-topics", matches: "false false false"},
 	} {
 		match, err := ParseTagFilter(c.filter)
 		if err != nil {
 			t.Errorf("%q: %v", c.filter, err)
 			continue
 		}
+
 		var got []string
 		for _, s := range tagged {
-			got = append(got, map[bool]string{true: "yes", false: "no"}[match(s)])
+			got = append(got, strconv.FormatBool(match(s)))
 		}
+
 		if strings.Join(got, " ") != c.matches {
 			t.Errorf("%q: want %s, got %v", c.filter, c.matches, got)
 		}

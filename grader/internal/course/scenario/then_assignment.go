@@ -96,6 +96,7 @@ func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
 		const advice = "write the column member, a column for each topic, and a row for each member"
 		return nil, misuse("the table has no column member, or no rows", advice)
 	}
+
 	topics := table.Rows[0].Cells[1:]
 	want := group.Assignment{}
 	for _, row := range table.Rows[1:] {
@@ -106,6 +107,7 @@ func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
 		if want[id] != nil {
 			return nil, misuse(fmt.Sprintf("member %q has two rows", id), "delete one of them")
 		}
+
 		want[id] = map[string][]int32{}
 		for i, cell := range row.Cells[1:] {
 			topic := topics[i].Value

@@ -20,8 +20,12 @@ func Diff(want, got Answer) []string {
 		return nil
 	case got.Fault != nil:
 		return []string{got.Fault.Detail}
+
 	case want.Refusal != "":
-		return []string{"these bytes are invalid, so the answer should be an error, but your answer is " + got.kind()}
+		return []string{
+			"these bytes are invalid, so the answer should be an error, but your answer is " + got.kind(),
+		}
+
 	case got.Refusal != "":
 		return []string{"your answer is an error: " + text.TruncateMiddle(text.Quote(got.Refusal), 2*maxWidth)}
 	case want.Subscription != nil && got.Subscription != nil:
@@ -43,13 +47,16 @@ func (a Answer) kind() string {
 func diffSubscription(want, got Subscription) []string {
 	var out []string
 	if want.Version != got.Version {
-		out = append(out, fmt.Sprintf("the version should be %d, but your answer has %d", want.Version, got.Version))
+		const format = "the version should be %d, but your answer has %d"
+		out = append(out, fmt.Sprintf(format, want.Version, got.Version))
 	}
 	if !slices.Equal(want.Topics, got.Topics) {
-		out = append(out, fmt.Sprintf("the topics should be %s, but your answer has %s", Names(want.Topics), Names(got.Topics)))
+		const format = "the topics should be %s, but your answer has %s"
+		out = append(out, fmt.Sprintf(format, Names(want.Topics), Names(got.Topics)))
 	}
 	if !sameUserData(want.UserData, got.UserData) {
-		out = append(out, fmt.Sprintf("the user data should be %s, but in your answer it is %s", UserData(want.UserData), UserData(got.UserData)))
+		const format = "the user data should be %s, but in your answer it is %s"
+		out = append(out, fmt.Sprintf(format, UserData(want.UserData), UserData(got.UserData)))
 	}
 	return out
 }
@@ -61,11 +68,13 @@ func diffAssignment(want, got Assignment) []string {
 			out = append(out, fmt.Sprintf("member %s is missing from your answer", quote(id)))
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(got)) {
 		if _, ok := want[id]; !ok {
 			out = append(out, fmt.Sprintf("your answer has member %s, which is not in the group", quote(id)))
 		}
 	}
+
 	out = append(out, sharedPartitions(got)...)
 	for _, id := range slices.Sorted(maps.Keys(want)) {
 		if owned, ok := got[id]; ok {
@@ -78,27 +87,30 @@ func diffAssignment(want, got Assignment) []string {
 // sharedPartitions returns a sentence for each partition that has several
 // owners, or one owner several times.
 func sharedPartitions(a Assignment) []string {
-	type partition struct {
-		topic  string
-		number int32
-	}
-	owners := map[partition][]string{}
+	owners := map[Partition][]string{}
+	var shared []Partition
 	for _, id := range slices.Sorted(maps.Keys(a)) {
 		for topic, numbers := range a[id] {
-			for _, n := range numbers {
-				owners[partition{topic, n}] = append(owners[partition{topic, n}], id)
+			for _, number := range numbers {
+				p := Partition{Topic: topic, Number: number}
+				owners[p] = append(owners[p], id)
+				if len(owners[p]) == 2 {
+					shared = append(shared, p)
+				}
 			}
 		}
 	}
-	maps.DeleteFunc(owners, func(_ partition, ids []string) bool { return len(ids) == 1 })
-	inOrder := func(x, y partition) int {
-		return cmp.Or(strings.Compare(x.topic, y.topic), cmp.Compare(x.number, y.number))
-	}
+	slices.SortFunc(shared, comparePartitions)
+
 	var out []string
-	for _, p := range slices.SortedFunc(maps.Keys(owners), inOrder) {
-		out = append(out, fmt.Sprintf("your answer has partition %d of topic %s %d times: for %s", p.number, quote(p.topic), len(owners[p]), Names(owners[p])))
+	for _, p := range shared {
+		out = append(out, fmt.Sprintf("your answer has %s %d times: for %s", p, len(owners[p]), Names(owners[p])))
 	}
 	return out
+}
+
+func comparePartitions(a, b Partition) int {
+	return cmp.Or(strings.Compare(a.Topic, b.Topic), cmp.Compare(a.Number, b.Number))
 }
 
 func diffMember(id string, want, got map[string][]int32) []string {
@@ -107,8 +119,10 @@ func diffMember(id string, want, got map[string][]int32) []string {
 	var out []string
 	for _, topic := range slices.Compact(topics) {
 		if !samePartitions(want[topic], got[topic]) {
-			out = append(out, fmt.Sprintf("member %s should get %s of topic %s, but your answer has %s (%s)", quote(id),
-				counted(want[topic]), quote(topic), counted(got[topic]), diffPartitions(want[topic], got[topic])))
+			difference := diffPartitions(want[topic], got[topic])
+			const format = "member %s should get %s of topic %s, but your answer has %s (%s)"
+			out = append(out, fmt.Sprintf(format, quote(id),
+				counted(want[topic]), quote(topic), counted(got[topic]), difference))
 		}
 	}
 	return out
@@ -143,8 +157,12 @@ func diffPartitions(want, got []int32) string {
 // without returns the partitions in a that are not in b.
 func without(a, b []int32) []int32 {
 	b = sorted(b)
-	return slices.DeleteFunc(slices.Clone(a), func(p int32) bool {
-		_, found := slices.BinarySearch(b, p)
-		return found
-	})
+
+	var rest []int32
+	for _, p := range a {
+		if _, found := slices.BinarySearch(b, p); !found {
+			rest = append(rest, p)
+		}
+	}
+	return rest
 }

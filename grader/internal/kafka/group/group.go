@@ -17,10 +17,12 @@ type Topic struct {
 // Member is a member of a consumer group.
 type Member struct {
 	ID         string
-	InstanceID *string            // group.instance.id of a static member, or nil
-	Topics     []string           // the topics it subscribes to; for Assign
-	Metadata   []byte             // its subscription as bytes; for Lead
-	Owned      map[string][]int32 // the partitions of each topic that it had before; for Sticky and Cooperative
+	InstanceID *string  // group.instance.id of a static member, or nil
+	Topics     []string // the topics it subscribes to; not for Lead
+	Metadata   []byte   // its subscription as bytes; only for Lead
+
+	// For Sticky and Cooperative:
+	Owned      map[string][]int32 // the partitions of each topic that it had before
 	Generation int32              // when it had them: higher is later
 }
 
@@ -79,7 +81,10 @@ type Answer struct {
 	Assignment   Assignment    // to Assign and Lead; not nil, even if it is empty
 	Refusal      string        // the leader's error message for invalid bytes
 	Fault        *Fault        // why there is no usable answer
-	Asked        *Question     // for Cooperative: the question of the last round, which this answers; nil if that is the first
+
+	// Asked is the question of the last round of Cooperative, which this answers.
+	// It is nil if there was only one round.
+	Asked *Question
 }
 
 // HasFault reports whether there is no usable answer because of a fault of the

@@ -8,12 +8,16 @@ import (
 )
 
 func decoded(version int16, userData []byte, topics ...string) Answer {
-	return Answer{Subscription: &Subscription{Version: version, Topics: append([]string{}, topics...), UserData: userData}}
+	return Answer{
+		Subscription: &Subscription{
+			Version:  version,
+			Topics:   append([]string{}, topics...),
+			UserData: userData,
+		},
+	}
 }
 
-func assigned(own map[string]map[string][]int32) Answer { return Answer{Assignment: own} }
-
-type own = map[string]map[string][]int32
+func assigned(a Assignment) Answer { return Answer{Assignment: a} }
 
 func TestSame(t *testing.T) {
 	for _, c := range []struct {
@@ -21,23 +25,73 @@ func TestSame(t *testing.T) {
 		a, b Answer
 		want bool
 	}{
-		{"partitions in any order", assigned(own{"c": {"t": {0, 1}}}), assigned(own{"c": {"t": {1, 0}}}), true},
-		{"a topic without partitions, listed or not", assigned(own{"c": {"t": {}}}), assigned(own{"c": {}}), true},
-		{"the same partition twice", assigned(own{"c": {"t": {0, 0}}}), assigned(own{"c": {"t": {0}}}), false},
-		{"a member is missing", assigned(own{"c": {}}), assigned(own{}), false},
-		{"a member too many", assigned(own{"c": {}}), assigned(own{"c": {}, "d": {}}), false},
-		{"another partition", assigned(own{"c": {"t": {0}}}), assigned(own{"c": {"t": {1}}}), false},
-		{"another topic", assigned(own{"c": {"t": {0}}}), assigned(own{"c": {"u": {0}}}), false},
-		{"no members", assigned(own{}), assigned(own{}), true},
-		{"null and empty user data", decoded(0, nil), decoded(0, []byte{}), false},
-		{"topics in another order", decoded(0, nil, "a", "b"), decoded(0, nil, "b", "a"), false},
-		{"another version", decoded(0, nil), decoded(1, nil), false},
-		{"errors with different texts", Answer{Refusal: "x"}, Answer{Refusal: "y"}, true},
-		{"an error and a subscription", Answer{Refusal: "x"}, decoded(0, nil), false},
-		{"faults of the same kind", Answer{Fault: &Fault{Kind: TimedOut, Detail: "x"}}, Answer{Fault: &Fault{Kind: TimedOut, Detail: "y"}}, true},
-		{"faults of different kinds", Answer{Fault: &Fault{Kind: TimedOut, Detail: "x"}}, Answer{Fault: &Fault{Kind: Exited, Detail: "x"}}, false},
-		{"a fault and an error", Answer{Fault: &Fault{Kind: TimedOut, Detail: "x"}}, Answer{Refusal: "x"}, false},
-		{"a subscription and an assignment", decoded(0, nil), assigned(own{}), false},
+		{
+			name: "partitions in any order",
+			a:    assigned(Assignment{"c": {"t": {0, 1}}}),
+			b:    assigned(Assignment{"c": {"t": {1, 0}}}),
+			want: true,
+		},
+		{
+			name: "a topic without partitions, listed or not",
+			a:    assigned(Assignment{"c": {"t": {}}}),
+			b:    assigned(Assignment{"c": {}}),
+			want: true,
+		},
+		{
+			name: "the same partition twice",
+			a:    assigned(Assignment{"c": {"t": {0, 0}}}),
+			b:    assigned(Assignment{"c": {"t": {0}}}),
+			want: false,
+		},
+		{name: "a member is missing", a: assigned(Assignment{"c": {}}), b: assigned(Assignment{}), want: false},
+		{
+			name: "a member too many",
+			a:    assigned(Assignment{"c": {}}),
+			b:    assigned(Assignment{"c": {}, "d": {}}),
+			want: false,
+		},
+		{
+			name: "another partition",
+			a:    assigned(Assignment{"c": {"t": {0}}}),
+			b:    assigned(Assignment{"c": {"t": {1}}}),
+			want: false,
+		},
+		{
+			name: "another topic",
+			a:    assigned(Assignment{"c": {"t": {0}}}),
+			b:    assigned(Assignment{"c": {"u": {0}}}),
+			want: false,
+		},
+		{name: "no members", a: assigned(Assignment{}), b: assigned(Assignment{}), want: true},
+		{name: "null and empty user data", a: decoded(0, nil), b: decoded(0, []byte{}), want: false},
+		{
+			name: "topics in another order",
+			a:    decoded(0, nil, "a", "b"),
+			b:    decoded(0, nil, "b", "a"),
+			want: false,
+		},
+		{name: "another version", a: decoded(0, nil), b: decoded(1, nil), want: false},
+		{name: "errors with different texts", a: Answer{Refusal: "x"}, b: Answer{Refusal: "y"}, want: true},
+		{name: "an error and a subscription", a: Answer{Refusal: "x"}, b: decoded(0, nil), want: false},
+		{
+			name: "faults of the same kind",
+			a:    Answer{Fault: &Fault{Kind: TimedOut, Detail: "x"}},
+			b:    Answer{Fault: &Fault{Kind: TimedOut, Detail: "y"}},
+			want: true,
+		},
+		{
+			name: "faults of different kinds",
+			a:    Answer{Fault: &Fault{Kind: TimedOut, Detail: "x"}},
+			b:    Answer{Fault: &Fault{Kind: Exited, Detail: "x"}},
+			want: false,
+		},
+		{
+			name: "a fault and an error",
+			a:    Answer{Fault: &Fault{Kind: TimedOut, Detail: "x"}},
+			b:    Answer{Refusal: "x"},
+			want: false,
+		},
+		{name: "a subscription and an assignment", a: decoded(0, nil), b: assigned(Assignment{}), want: false},
 	} {
 		if Same(c.a, c.b) != c.want || Same(c.b, c.a) != c.want {
 			t.Errorf("%s: %v, want %v", c.name, !c.want, c.want)
@@ -49,30 +103,76 @@ func TestSame(t *testing.T) {
 }
 
 func TestDiff(t *testing.T) {
-	right := assigned(own{"c1": {"t": {0, 1}}, "c2": {"t": {2}}})
+	right := assigned(Assignment{"c1": {"t": {0, 1}}, "c2": {"t": {2}}})
 	for _, c := range []struct {
 		name      string
 		want, got Answer
 		lines     []string
 	}{
-		{"missing and extra", right, assigned(own{"c1": {"t": {0}}, "c2": {"t": {1, 2}}}), []string{
-			`member "c1" should get partitions 0 1 of topic "t", but your answer has partition 0 (missing 1)`,
-			`member "c2" should get partition 2 of topic "t", but your answer has partitions 1 2 (extra 1)`}},
-		{"two owners", right, assigned(own{"c1": {"t": {0, 1}}, "c2": {"t": {1, 2}}}), []string{
-			`your answer has partition 1 of topic "t" 2 times: for "c1", "c2"`,
-			`member "c2" should get partition 2 of topic "t", but your answer has partitions 1 2 (extra 1)`}},
-		{"missing member", right, assigned(own{"c1": {"t": {0, 1}}}), []string{`member "c2" is missing from your answer`}},
-		{"unknown member", assigned(own{}), assigned(own{"c\x1b": {}}), []string{`your answer has member "c\x1b", which is not in the group`}},
-		{"the same partition twice", right, assigned(own{"c1": {"t": {0, 1, 1}}, "c2": {"t": {2}}}), []string{
-			`your answer has partition 1 of topic "t" 2 times: for "c1", "c1"`,
-			`member "c1" should get partitions 0 1 of topic "t", but your answer has partitions 0 1 1 (the same partition more than once)`}},
-		{"fields", decoded(0, nil, "a"), decoded(1, []byte{}, "b"), []string{
-			"the version should be 0, but your answer has 1", `the topics should be "a", but your answer has "b"`,
-			"the user data should be null, but in your answer it is empty"}},
-		{"an error is right", Answer{Refusal: "no"}, decoded(0, nil), []string{
-			"these bytes are invalid, so the answer should be an error, but your answer is a subscription"}},
-		{"an error is wrong", right, Answer{Refusal: "no\x07"}, []string{`your answer is an error: "no\a"`}},
-		{"fault", right, Answer{Fault: &Fault{Kind: TimedOut, Detail: "it slept"}}, []string{"it slept"}},
+		{
+			name: "missing and extra",
+			want: right,
+			got:  assigned(Assignment{"c1": {"t": {0}}, "c2": {"t": {1, 2}}}),
+			lines: []string{
+				`member "c1" should get partitions 0 1 of topic "t", but your answer has partition 0 (missing 1)`,
+				`member "c2" should get partition 2 of topic "t", but your answer has partitions 1 2 (extra 1)`},
+		},
+		{
+			name: "two owners",
+			want: right,
+			got:  assigned(Assignment{"c1": {"t": {0, 1}}, "c2": {"t": {1, 2}}}),
+			lines: []string{
+				`your answer has partition 1 of topic "t" 2 times: for "c1", "c2"`,
+				`member "c2" should get partition 2 of topic "t", but your answer has partitions 1 2 (extra 1)`},
+		},
+		{
+			name:  "missing member",
+			want:  right,
+			got:   assigned(Assignment{"c1": {"t": {0, 1}}}),
+			lines: []string{`member "c2" is missing from your answer`},
+		},
+		{
+			name:  "unknown member",
+			want:  assigned(Assignment{}),
+			got:   assigned(Assignment{"c\x1b": {}}),
+			lines: []string{`your answer has member "c\x1b", which is not in the group`},
+		},
+		{
+			name: "the same partition twice",
+			want: right,
+			got:  assigned(Assignment{"c1": {"t": {0, 1, 1}}, "c2": {"t": {2}}}),
+			lines: []string{
+				`your answer has partition 1 of topic "t" 2 times: for "c1", "c1"`,
+				`member "c1" should get partitions 0 1 of topic "t", but your answer has partitions 0 1 1 ` +
+					`(the same partition more than once)`},
+		},
+		{
+			name: "fields",
+			want: decoded(0, nil, "a"),
+			got:  decoded(1, []byte{}, "b"),
+			lines: []string{
+				"the version should be 0, but your answer has 1", `the topics should be "a", but your answer has "b"`,
+				"the user data should be null, but in your answer it is empty"},
+		},
+		{
+			name: "an error is right",
+			want: Answer{Refusal: "no"},
+			got:  decoded(0, nil),
+			lines: []string{
+				"these bytes are invalid, so the answer should be an error, but your answer is a subscription"},
+		},
+		{
+			name:  "an error is wrong",
+			want:  right,
+			got:   Answer{Refusal: "no\x07"},
+			lines: []string{`your answer is an error: "no\a"`},
+		},
+		{
+			name:  "fault",
+			want:  right,
+			got:   Answer{Fault: &Fault{Kind: TimedOut, Detail: "it slept"}},
+			lines: []string{"it slept"},
+		},
 	} {
 		if got := Diff(c.want, c.got); !slices.Equal(got, c.lines) {
 			t.Errorf("%s:\ngot  %s\nwant %s", c.name, strings.Join(got, "\n     "), strings.Join(c.lines, "\n     "))
@@ -107,6 +207,7 @@ func TestOwners(t *testing.T) {
 	if got := a.Owners("none"); len(got) != 0 {
 		t.Errorf("a topic that is not assigned has owners: %v", got)
 	}
+
 	renamed := a.Renamed(func(id string) string { return id + id })
 	if got := renamed.Owners("t")[2]; !slices.Equal(got, []string{"yy"}) || len(renamed) != 2 {
 		t.Errorf("renamed: %v", renamed)

@@ -47,10 +47,12 @@ func Names(names []string) string {
 	if len(names) == 0 {
 		return "none"
 	}
+
 	var quoted []string
 	for _, name := range names[:min(maxListed, len(names))] {
 		quoted = append(quoted, quote(name))
 	}
+
 	if len(names) > maxListed {
 		quoted = append(quoted, fmt.Sprintf("... (%d in all)", len(names)))
 	}

@@ -86,10 +86,12 @@ func smallScenarios(t *testing.T) []scenario.Scenario {
 		if strings.Contains(name, "large-groups") {
 			continue
 		}
+
 		text, err := fs.ReadFile(files, name)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		feature, faults := scenario.ParseFeature(name, text)
 		if faults != nil {
 			t.Fatal(faults)

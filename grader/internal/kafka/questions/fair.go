@@ -107,6 +107,7 @@ func Specified(b []byte) bool {
 	if len(b) < namesOffset {
 		return true
 	}
+
 	count := int32(binary.BigEndian.Uint32(b[2:]))
 	rest := b[namesOffset:]
 	for ; count > 0 && len(rest) >= 2; count-- {

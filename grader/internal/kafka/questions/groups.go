@@ -81,7 +81,7 @@ func (f family) group(index int, ids []string) group.Question {
 	for i, choice := range f.choices[index%len(f.choices)] {
 		q.Members[i].Topics = subscriptions[len(q.Topics)][choice]
 	}
-	if index%5 >= 3 { // the metadata is in any order; 5 divides no number of choices for two topics
+	if index%5 >= 3 { // the metadata is in any order
 		slices.Reverse(q.Topics)
 	}
 	return q

@@ -19,6 +19,7 @@ func TestGroupsAreInOrderOfSize(t *testing.T) {
 		}
 		return []int{len(q.Members), len(q.Topics), partitions}
 	}
+
 	last := []int{0, 0, 0}
 	for _, q := range Small(group.Assign) {
 		if slices.Compare(size(q), last) < 0 {
@@ -26,6 +27,7 @@ func TestGroupsAreInOrderOfSize(t *testing.T) {
 		}
 		last = size(q)
 	}
+
 	if !slices.Equal(last, []int{maxMembers, maxTopics, maxTopics * maxPartitions}) {
 		t.Errorf("the largest group has size %v", last)
 	}
@@ -36,12 +38,14 @@ func TestGroupsAreInOrderOfSize(t *testing.T) {
 func TestAllGroupsAreThere(t *testing.T) {
 	groups := map[string]bool{}
 	for _, q := range Small(group.Assign) {
-		description := fmt.Sprint(slices.SortedFunc(slices.Values(q.Topics), func(a, b group.Topic) int { return cmp.Compare(a.Name, b.Name) }))
+		slices.SortFunc(q.Topics, func(a, b group.Topic) int { return cmp.Compare(a.Name, b.Name) })
+		description := fmt.Sprint(q.Topics)
 		for _, m := range q.Members {
 			description += fmt.Sprint(m.Topics)
 		}
 		groups[description] = true
 	}
+
 	want := 0
 	for members := range maxMembers + 1 {
 		for topics := range maxTopics + 1 {
@@ -52,6 +56,7 @@ func TestAllGroupsAreThere(t *testing.T) {
 			want += power(maxPartitions+1, topics) * power(subscriptions, members)
 		}
 	}
+
 	if len(groups) != want {
 		t.Errorf("got %d different groups, want %d", len(groups), want)
 	}

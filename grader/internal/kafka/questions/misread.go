@@ -24,11 +24,13 @@ func misreadSubscriptions() [][]byte {
 		}
 		formats = append(formats, f)
 	}
+
 	formats = append(formats, format{0, 4, 2, 4})
 	for _, n := range []int{1, 2, 4} {
 		formats = append(formats, format{n, 4, 2, 4}, format{2, n, 2, 4}, format{2, 4, n, 4}, format{2, 4, 2, n},
 			format{2, 4, 4, n}, format{2, 2, 2, n}, format{2, 2, n, 4})
 	}
+
 	var all [][]byte
 	for _, f := range formats {
 		all = append(all,

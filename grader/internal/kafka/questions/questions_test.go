@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -74,6 +73,7 @@ func TestSampleHasCompetingClaims(t *testing.T) {
 				caught++
 			}
 		}
+
 		if caught < 10 {
 			t.Errorf("%s: caught by %d questions, want 10", op, caught)
 		}
@@ -83,7 +83,12 @@ func TestSampleHasCompetingClaims(t *testing.T) {
 func TestFair(t *testing.T) {
 	had := func(generation int32, partitions ...int32) group.Member {
 		owned := map[string][]int32{"a": partitions}
-		return group.Member{ID: fmt.Sprint(generation), Topics: []string{"a"}, Owned: owned, Generation: generation}
+		return group.Member{
+			ID:         fmt.Sprint(generation),
+			Topics:     []string{"a"},
+			Owned:      owned,
+			Generation: generation,
+		}
 	}
 	wants := func(topics ...string) group.Member { return group.Member{ID: "m", Topics: topics} }
 
@@ -117,7 +122,8 @@ func TestDisguise(t *testing.T) {
 			disguised, restore := Disguise(q, uint64(seed))
 			answers, _ := leader.Ask(t.Context(), []group.Question{q, disguised})
 			want := answers[0]
-			if got := restore(answers[1]); !Fair(disguised) || !reflect.DeepEqual(want, got) {
+			got := restore(answers[1])
+			if !Fair(disguised) || !group.Same(want, got) || !cmp.Equal(want.Asked, got.Asked) {
 				t.Fatalf("%+v\nas %+v\n%s", q, disguised, cmp.Diff(want, got))
 			}
 

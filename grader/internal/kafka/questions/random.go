@@ -53,6 +53,7 @@ func (r random) names(n int) []string {
 		default:
 			name = r.word() + r.choose("", "-1", "-2", "-10", "_x", "é")
 		}
+
 		if !slices.Contains(names, name) {
 			names = append(names, name)
 		}
@@ -136,10 +137,12 @@ func (r random) validSubscription(topics []string) []byte {
 			s.UserData[i] = byte(r.Uint32())
 		}
 	}
+
 	b := wire.AppendHead(nil, s)
 	if r.oneIn(4) {
 		return b
 	}
+
 	var owned []byte // nothing, or one partition of a topic
 	if len(topics) > 0 {
 		owned = append(binary.BigEndian.AppendUint16(nil, uint16(len(topics[0]))), topics[0]...)
@@ -171,6 +174,7 @@ func (r random) subscription() []byte {
 				b = corrupted[r.IntN(len(corrupted))]
 			}
 		}
+
 		if Specified(b) {
 			return b
 		}

@@ -33,6 +33,7 @@ func TestDrawKeepsTheContract(t *testing.T) {
 					t.Fatalf("seed %d: subscription % x", seed, m.Metadata)
 				}
 			}
+
 			if q.Op == group.Decode && !Specified(q.Metadata) {
 				t.Fatalf("seed %d: subscription % x", seed, q.Metadata)
 			}

@@ -91,8 +91,20 @@ func damaged(valid []byte) [][]byte {
 // validSubscriptions returns subscriptions with every combination of some
 // versions, topics, user data and bytes after it.
 func validSubscriptions() [][]byte {
-	topicLists := [][]string{{}, {"a"}, {""}, {"é"}, {"bc"}, {"a", "b"}, {"b", "a"}, {"ab", "é", "c"},
-		{strings.Repeat("d", 97)}, {strings.Repeat("e", 300)}, {"日本", "k"}}
+	topicLists := [][]string{
+		{},
+		{"a"},
+		{""},
+		{"é"},
+		{"bc"},
+		{"a", "b"},
+		{"b", "a"},
+		{"ab", "é", "c"},
+		{strings.Repeat("d", 97)},
+		{strings.Repeat("e", 300)},
+		{"日本", "k"},
+	}
+
 	userDatas := [][]byte{nil, {}, {0}, []byte("a"), {0xff, 0xfe}, []byte("topic"), {0, 0, 0, 1}}
 	rests := map[int16][][]byte{ // by version
 		0: {nil, {7}},
@@ -100,11 +112,16 @@ func validSubscriptions() [][]byte {
 		2: {{0, 0, 0, 0, 0, 0, 0, 5}, {0, 0, 0, 0}},
 		3: {{0, 0, 0, 0, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff}, {0, 0, 0, 0, 0, 0, 0, 1, 0, 1, 'r'}},
 	}
+
 	var all [][]byte
 	for _, version := range []int16{0, 1, 2, 3, 4, 256, 0x7fff} {
 		for _, topics := range topicLists {
 			for _, userData := range userDatas {
-				head := wire.AppendHead(nil, group.Subscription{Version: version, Topics: topics, UserData: userData})
+				head := wire.AppendHead(nil, group.Subscription{
+					Version:  version,
+					Topics:   topics,
+					UserData: userData,
+				})
 				for _, rest := range rests[min(version, 3)] {
 					all = append(all, slices.Concat(head, rest))
 				}
@@ -123,6 +140,7 @@ func corrupt(b []byte) [][]byte {
 			all = append(all, slices.Concat(b[:f.Offset], appendNumber(nil, f.Length, n), b[f.Offset+f.Length:]))
 		}
 	}
+
 	for _, f := range wire.Fields(b) {
 		switch {
 		case f.Path == "version":

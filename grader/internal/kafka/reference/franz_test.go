@@ -30,10 +30,17 @@ func TestRandomGroupsAgreeWithFranz(t *testing.T) {
 		for i, m := range members {
 			bare[i] = group.Member{ID: m.ID, InstanceID: m.InstanceID, Metadata: m.Metadata}
 		}
-		led := reference.Leader{}.Answer(group.Question{Op: group.Lead, Topics: topics, Members: bare}).Assignment
+
+		led := reference.Leader{}.Answer(group.Question{
+			Op:      group.Lead,
+			Topics:  topics,
+			Members: bare,
+		}).Assignment
+
 		for op, got := range map[string]group.Assignment{"assign": assign(topics, members), "lead": led} {
 			if !reflect.DeepEqual(got, want) {
-				t.Fatalf("group %d of seed %d, %s: topics %v, members %+v\ngot      %v\nfranz-go %v", i, seed, op, topics, members, got, want)
+				t.Fatalf("group %d of seed %d, %s: topics %v, members %+v\ngot      %v\nfranz-go %v",
+					i, seed, op, topics, members, got, want)
 			}
 		}
 	}
@@ -87,20 +94,28 @@ func franzAssignment(t *testing.T, b kgo.GroupBalancer, topics []group.Topic, me
 	t.Helper()
 	joined := make([]kmsg.JoinGroupResponseMember, len(members))
 	for i, m := range members {
-		joined[i] = kmsg.JoinGroupResponseMember{MemberID: m.ID, InstanceID: m.InstanceID, ProtocolMetadata: m.Metadata}
+		joined[i] = kmsg.JoinGroupResponseMember{
+			MemberID:         m.ID,
+			InstanceID:       m.InstanceID,
+			ProtocolMetadata: m.Metadata,
+		}
 	}
+
 	balancer, _, err := b.MemberBalancer(joined)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	counts := map[string]int32{}
 	for _, topic := range topics {
 		counts[topic.Name] = topic.Partitions
 	}
+
 	plan, err := balancer.(kgo.GroupMemberBalancerOrError).BalanceOrError(counts)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	out := group.Assignment{}
 	for _, a := range plan.IntoSyncAssignment() {
 		if out[a.MemberID], err = kgo.ParseConsumerSyncAssignment(a.MemberAssignment); err != nil {
@@ -118,11 +133,13 @@ func randomGroup(r *rand.Rand) ([]group.Topic, []group.Member) {
 	if r.IntN(100) == 0 {
 		maxMembers = 60
 	}
+
 	names := []string{"a", "b", "é", "Z-1", "topic_10", "topic_9"}
 	var topics []group.Topic
 	for _, i := range r.Perm(len(names))[:r.IntN(len(names)+1)] {
 		topics = append(topics, group.Topic{Name: names[i], Partitions: int32(r.IntN(3 * maxMembers))})
 	}
+
 	var members []group.Member
 	used := map[string]bool{}
 	for range r.IntN(maxMembers + 1) {

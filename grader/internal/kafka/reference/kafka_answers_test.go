@@ -19,7 +19,8 @@ func TestMain(m *testing.M) { gradertest.Main(m, nil) }
 func ask(t *testing.T, dir string, questions []group.Question) []group.Answer {
 	t.Helper()
 	limits := student.DefaultLimits()
-	limits.Request, limits.Run = time.Minute, 20*time.Minute
+	limits.Request = time.Minute
+	limits.Run = 20 * time.Minute
 	program, err := student.Build(t.Context(), dir, limits)
 	if err != nil {
 		t.Fatal(err)
@@ -64,7 +65,13 @@ func readGroups(t *testing.T, file string) []kafkaGroup {
 func (g kafkaGroup) question(strategy group.Op) group.Question {
 	q := group.Question{Op: strategy, Topics: g.Topics}
 	for _, m := range g.Members {
-		q.Members = append(q.Members, group.Member{ID: m.MemberID, InstanceID: m.GroupInstanceID, Topics: m.Topics, Owned: m.OwnedPartitions, Generation: m.GenerationID})
+		q.Members = append(q.Members, group.Member{
+			ID:         m.MemberID,
+			InstanceID: m.GroupInstanceID,
+			Topics:     m.Topics,
+			Owned:      m.OwnedPartitions,
+			Generation: m.GenerationID,
+		})
 	}
 	return q
 }
@@ -73,25 +80,28 @@ func (g kafkaGroup) question(strategy group.Op) group.Question {
 // there are many right ones, Kafka's keep the rules, and so do the others.
 func TestStrategies(t *testing.T) {
 	groups := readGroups(t, "testdata/kafka-answers.json")
+	var all []group.Question
 	for _, strategy := range group.Strategies {
-		var questions []group.Question
 		for _, g := range groups {
-			questions = append(questions, g.question(strategy))
+			all = append(all, g.question(strategy))
 		}
-		solution := ask(t, "../../../../solution", questions)
-		for i, q := range questions {
-			kafka := group.Answer{Assignment: groups[i].Kafka[string(strategy)]}
-			for by, a := range map[string]group.Answer{"Kafka": kafka, "the reference": reference.Leader{}.Answer(q), "the solution": solution[i]} {
-				if strategy.HasManyAnswers() {
-					if _, says := reference.BrokenRule(q, a); says != "" {
-						t.Errorf("%s, group %d: %s answers %v: %s", strategy, i+1, by, a.Assignment, says)
-					}
-				} else if !group.Same(a, kafka) {
-					t.Errorf("%s, group %d: %s answers %v: %v", strategy, i+1, by, a.Assignment, group.Diff(kafka, a))
-				}
-				if strategy == group.Sticky && by != "Kafka" {
-					groups[i].checkBest(t, q, a)
-				}
+	}
+	solution := ask(t, "../../../../solution", all)
+
+	for i, q := range all {
+		g := groups[i%len(groups)]
+		answers := map[string]group.Answer{
+			"Kafka":         {Assignment: g.Kafka[string(q.Op)]},
+			"the reference": reference.Leader{}.Answer(q),
+			"the solution":  solution[i],
+		}
+
+		for by, a := range answers {
+			if problems := reference.Judge(q, a); problems != nil {
+				t.Errorf("%+v\n%s answers %v: %s", q, by, a.Assignment, problems)
+			}
+			if q.Op == group.Sticky && by != "Kafka" && q.SubscribeAlike() {
+				g.checkBest(t, q, a)
 			}
 		}
 	}
@@ -103,9 +113,6 @@ func (g kafkaGroup) checkBest(t *testing.T, q group.Question, a group.Answer) {
 	var loads []int
 	stay := 0
 	for _, m := range q.Members {
-		if !slices.Equal(slices.Sorted(slices.Values(m.Topics)), slices.Sorted(slices.Values(q.Members[0].Topics))) {
-			return
-		}
 		load := 0
 		for topic, partitions := range a.Assignment[m.ID] {
 			load += len(partitions)
@@ -117,16 +124,19 @@ func (g kafkaGroup) checkBest(t *testing.T, q group.Question, a group.Answer) {
 		}
 		loads = append(loads, load)
 	}
+
 	slices.Sort(loads)
 	if stay != g.Stay || !slices.Equal(loads, g.Loads) {
-		t.Errorf("%+v\n%v: %d partitions stay and the loads are %v, want %d and %v", q, a.Assignment, stay, loads, g.Stay, g.Loads)
+		t.Errorf("%+v\n%v: %d partitions stay and the loads are %v, want %d and %v",
+			q, a.Assignment, stay, loads, g.Stay, g.Loads)
 	}
 }
 
 // TestMistakenAnswers checks answers of real programs with a mistake.
 func TestMistakenAnswers(t *testing.T) {
 	for _, g := range readGroups(t, "testdata/mistaken-answers.json") {
-		q, wrong := g.question(group.Op(g.Strategy)), group.Answer{Assignment: g.Wrong}
+		q := g.question(group.Op(g.Strategy))
+		wrong := group.Answer{Assignment: g.Wrong}
 		right := group.Answer{Assignment: g.Kafka[g.Strategy]}
 		if q.Op.HasManyAnswers() {
 			if _, says := reference.BrokenRule(q, right); says != "" {

@@ -4,7 +4,6 @@ package reference_test
 
 import (
 	"errors"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -21,23 +20,35 @@ type difference struct {
 
 // shortened subscriptions are in the exercise because some real clients send
 // them: they declare version 1 and stop after user data.
-var shortened = difference{"the fields after user data are incomplete or invalid", true, func(b []byte) bool {
-	_, _, err := wire.ReadSubscription(b)
-	return hasValidHead(b) && err != nil && !belowNull.affects(b)
-}}
+var shortened = difference{
+	name:     "the fields after user data are incomplete or invalid",
+	stricter: true,
+	affects: func(b []byte) bool {
+		_, _, err := wire.ReadSubscription(b)
+		return hasValidHead(b) && err != nil && !belowNull.affects(b)
+	},
+}
 
 // The exercise never asks for these.
 var (
-	belowNull = difference{"a length below -1, which is null in Kafka", false, func(b []byte) bool {
-		var invalid *wire.Error
-		_, _, err := wire.ReadSubscription(b)
-		return errors.As(err, &invalid) && strings.HasSuffix(invalid.Reason, "is negative") &&
-			(invalid.Field == "userData" || invalid.Field == "rackId")
-	}}
-	notUTF8 = difference{"a topic name that is not UTF-8, where Java replaces several bytes by one U+FFFD", false, func(b []byte) bool {
-		s, _ := wire.ReadHead(b)
-		return hasValidHead(b) && slices.ContainsFunc(s.Topics, func(name string) bool { return !utf8.ValidString(name) })
-	}}
+	belowNull = difference{
+		name:     "a length below -1, which is null in Kafka",
+		stricter: false,
+		affects: func(b []byte) bool {
+			var invalid *wire.Error
+			_, _, err := wire.ReadSubscription(b)
+			return errors.As(err, &invalid) && invalid.Negative &&
+				(invalid.Field == "userData" || invalid.Field == "rackId")
+		},
+	}
+	notUTF8 = difference{
+		name:     "a topic name that is not UTF-8, where Java replaces several bytes by one U+FFFD",
+		stricter: false,
+		affects: func(b []byte) bool {
+			s, _ := wire.ReadHead(b)
+			return hasValidHead(b) && !utf8.ValidString(strings.Join(s.Topics, " "))
+		},
+	}
 )
 
 func hasValidHead(b []byte) bool {

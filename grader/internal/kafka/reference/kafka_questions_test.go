@@ -24,7 +24,8 @@ func randomKafkaGroups(t *testing.T) []group.Question {
 	const seed, groups = 20261130, 20_000
 	r := rand.New(rand.NewPCG(seed, 0))
 	var asked []group.Question
-	static, wide := 0, 0
+	static := 0
+	wide := 0
 	assigns := questions.Draw(group.Assign, seed, groups/2)
 	leads := questions.Draw(group.Lead, seed, groups/2)
 	for _, q := range slices.Concat(assigns, leads) {
@@ -37,6 +38,7 @@ func randomKafkaGroups(t *testing.T) []group.Question {
 			wide++
 		}
 	}
+
 	if len(asked) != groups || static < groups/4 || wide < groups/4 {
 		t.Errorf("got %d groups, %d with static members, %d with wide characters", len(asked), static, wide)
 	}
@@ -56,17 +58,21 @@ func beyondTheLesson(r *rand.Rand, q group.Question) group.Question {
 		m := &q.Members[i]
 		if s, err := wire.ReadHead(m.Metadata); err == nil && r.IntN(50) > 0 {
 			whole := kmsg.NewConsumerMemberMetadata()
-			whole.Version, whole.Topics, whole.UserData = s.Version, s.Topics, s.UserData
+			whole.Version = s.Version
+			whole.Topics = s.Topics
+			whole.UserData = s.UserData
 			m.Metadata = whole.AppendTo(nil)
 		}
 		if !change {
 			continue
 		}
+
 		m.ID = prefix() + m.ID
 		if r.IntN(3) == 0 {
 			m.InstanceID = new(prefix() + "i-" + strconv.Itoa(r.IntN(5)*len(q.Members)+i))
 		}
 	}
+
 	if change && len(q.Members) > 0 && r.IntN(20) == 0 {
 		q.Members[0].InstanceID = new("") // a static member too
 	}
@@ -77,19 +83,26 @@ func beyondTheLesson(r *rand.Rand, q group.Question) group.Question {
 // every golden file its prefixes and copies with one byte changed.
 func kafkaSubscriptions(t *testing.T) []group.Question {
 	notUTF8 := wire.AppendHead(nil, group.Subscription{Topics: []string{"a\xe2\x82b"}})
-	asked := append(slices.Clone(questions.Small(group.Decode)), group.Question{Op: group.Decode, Metadata: notUTF8})
+	asked := append(slices.Clone(questions.Small(group.Decode)), group.Question{
+		Op:       group.Decode,
+		Metadata: notUTF8,
+	})
+
 	files, err := fs.Glob(golden.Files, "*.bin")
 	if err != nil || len(files) < 90 {
 		t.Fatalf("got %d golden files and error %v, want at least 90 files", len(files), err)
 	}
+
 	for _, file := range files {
 		b, err := golden.Files.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for n := range len(b) + 1 {
 			asked = append(asked, group.Question{Op: group.Decode, Metadata: b[:n]})
 		}
+
 		for i := range min(len(b), 60) {
 			for _, value := range []byte{0x00, 0x01, 0x7f, 0x80, 0xff, b[i] + 1, b[i] - 1} {
 				changed := slices.Clone(b)

@@ -23,8 +23,12 @@ import (
 // testdata/kafka.
 func TestKafka(t *testing.T) {
 	kafka := gradertest.Kafka(t)
-	t.Run("random groups", func(t *testing.T) { compareWithKafka(t, kafka, randomKafkaGroups(t), shortened) })
-	t.Run("subscriptions", func(t *testing.T) { compareWithKafka(t, kafka, kafkaSubscriptions(t), shortened, belowNull, notUTF8) })
+	t.Run("random groups", func(t *testing.T) {
+		compareWithKafka(t, kafka, randomKafkaGroups(t), shortened)
+	})
+	t.Run("subscriptions", func(t *testing.T) {
+		compareWithKafka(t, kafka, kafkaSubscriptions(t), shortened, belowNull, notUTF8)
+	})
 	for _, strategy := range group.Strategies {
 		t.Run(string(strategy), func(t *testing.T) { compareStrategy(t, kafka, strategy) })
 	}
@@ -34,17 +38,22 @@ func TestKafka(t *testing.T) {
 // compareWithKafka checks that Kafka, the reference and the solution give the
 // same answers, except for the given differences. Each of these must occur.
 func compareWithKafka(t *testing.T, kafkaDir string, all []group.Question, differences ...difference) {
-	kafka, solution := ask(t, kafkaDir, all), ask(t, "../../../../solution", all)
+	kafka := ask(t, kafkaDir, all)
+	solution := ask(t, "../../../../solution", all)
 	reference, _ := reference.Leader{}.Ask(context.Background(), all)
+
 	occurred := map[string]int{}
 	for i, q := range all {
-		if !group.Same(reference[i], solution[i]) {
-			t.Fatalf("question %d: %+v\nthe solution differs from the reference: %v", i, q, group.Diff(reference[i], solution[i]))
+		if diff := group.Diff(reference[i], solution[i]); diff != nil {
+			t.Fatalf("question %d: %+v\nthe solution differs from the reference: %v", i, q, diff)
 		}
 		if group.Same(kafka[i], reference[i]) {
 			continue
 		}
-		d := slices.IndexFunc(differences, func(d difference) bool { return slices.ContainsFunc(subscriptionsIn(q), d.affects) })
+
+		d := slices.IndexFunc(differences, func(d difference) bool {
+			return slices.ContainsFunc(subscriptionsIn(q), d.affects)
+		})
 		if d < 0 {
 			t.Fatalf("question %d: %+v\nthe reference differs from Kafka: %v", i, q, group.Diff(kafka[i], reference[i]))
 		}
@@ -53,6 +62,7 @@ func compareWithKafka(t *testing.T, kafkaDir string, all []group.Question, diffe
 		}
 		occurred[differences[d].name]++
 	}
+
 	t.Logf("%d questions", len(all))
 	for _, d := range differences {
 		t.Logf("%6d times: %s", occurred[d.name], d.name)
@@ -66,22 +76,16 @@ func compareWithKafka(t *testing.T, kafkaDir string, all []group.Question, diffe
 // question has many right ones, Kafka's must keep the rules, also in the groups that
 // follow from its answers.
 func compareStrategy(t *testing.T, kafkaDir string, strategy group.Op) {
-	all := slices.Concat(questions.Sample(strategy), questions.Small(strategy), questions.Draw(strategy, 5, 5_000))
+	all := slices.Concat(questions.Sample(strategy), questions.Draw(strategy, 5, 5_000))
 	asked := 0
 	for len(all) > 0 {
 		var next []group.Question
 		for i, a := range ask(t, kafkaDir, all) {
 			q := all[i]
-			problems := group.Diff(reference.Leader{}.Answer(q), a)
-			if strategy.HasManyAnswers() {
-				rule, says := reference.BrokenRule(q, a)
-				if problems = []string{says}; rule == reference.NoRule {
-					problems = nil
-					next = append(next, following(q, a)...)
-				}
-			}
-			if problems != nil {
+			if problems := reference.Judge(q, a); problems != nil {
 				t.Errorf("%+v\n%v %s\n%q", q, a.Assignment, a.Refusal, problems)
+			} else if strategy.HasManyAnswers() {
+				next = append(next, following(q, a)...)
 			}
 		}
 		asked += len(all)
@@ -99,9 +103,12 @@ func following(q group.Question, a group.Answer) []group.Question {
 	if len(q.Members) < 2 {
 		return nil
 	}
-	q.Members, q.Earlier = slices.Clone(q.Members[1:]), nil
+
+	q.Members = slices.Clone(q.Members[1:])
+	q.Earlier = nil
 	for i, m := range q.Members {
-		q.Members[i].Owned, q.Members[i].Generation = a.Assignment[m.ID], 0
+		q.Members[i].Owned = a.Assignment[m.ID]
+		q.Members[i].Generation = 0
 	}
 	return []group.Question{q}
 }

@@ -18,7 +18,8 @@ func TestAnyKnobsAnswer(t *testing.T) {
 	for range 15_000 {
 		k := randomKnobs(r)
 		for _, q := range randomQuestions(r) {
-			if a := (Leader{k}).Answer(q); a.Fault == nil && a.Refusal == "" && a.Subscription == nil && a.Assignment == nil {
+			a := Leader{k}.Answer(q)
+			if a.Fault == nil && a.Refusal == "" && a.Subscription == nil && a.Assignment == nil {
 				t.Fatalf("seed %d: the answer of %+v to %+v is empty", seed, k, q)
 			}
 		}
@@ -49,6 +50,7 @@ func randomQuestions(r *rand.Rand) []group.Question {
 	for _, name := range topics[:r.IntN(4)] {
 		assign.Topics = append(assign.Topics, group.Topic{Name: name, Partitions: int32(r.IntN(6))})
 	}
+
 	for _, id := range []string{"c1", "C10", "d", "c2"}[:r.IntN(5)] {
 		m := group.Member{ID: id}
 		for range r.IntN(4) {
@@ -56,7 +58,13 @@ func randomQuestions(r *rand.Rand) []group.Question {
 		}
 		assign.Members = append(assign.Members, m)
 	}
-	metadata := wire.AppendHead(nil, group.Subscription{Version: int16(r.IntN(3)), Topics: topics[:r.IntN(4)], UserData: []byte("ab")})
+
+	metadata := wire.AppendHead(nil, group.Subscription{
+		Version:  int16(r.IntN(3)),
+		Topics:   topics[:r.IntN(4)],
+		UserData: []byte("ab"),
+	})
+
 	if r.IntN(2) == 0 {
 		metadata = metadata[:r.IntN(len(metadata))]
 	}

@@ -1,18 +1,18 @@
-// Package reference is the reference that programs are compared with: a leader
+// Package reference is what programs are compared with: a leader
 // that answers as Kafka does. Its knobs make it wrong in known ways.
 //
 // To learn the rules, read solution/assign.go and solution/decode.go: they
 // follow the same rules in plain code. Here every step can be made wrong, and
 // has a file of its own:
 //
-//	decodesubscription.go  read a member's subscription
-//	rangeassignor.go       assign the partitions, with these steps:
-//	memberorder.go           1. sort the members
-//	subscribers.go           2. find the subscribers of each topic
-//	ranges.go                3. divide the topic into a range for each of them
-//	roundrobin.go          assign them by round-robin, with the same first steps
-//	sticky.go              assign them so that few of them move
-//	stickyrules.go           the rules that every such answer keeps
+//	decode.go       read a member's subscription
+//	assign.go       assign the partitions by range, with these steps:
+//	order.go          1. sort the members
+//	subscribers.go    2. find the subscribers of each topic
+//	ranges.go         3. divide the topic into a range for each of them
+//	roundrobin.go   assign them by round-robin, with the same first steps
+//	sticky.go       assign them so that few of them move
+//	rules.go          the rules that every such answer keeps
 //
 // The first value of every knob is the right one.
 package reference
@@ -50,6 +50,7 @@ func (l Leader) Answer(q group.Question) group.Answer {
 	case group.Sticky, group.Cooperative:
 		return k.assignSticky(q)
 	}
+
 	members := make([]group.Member, len(q.Members))
 	for i, m := range q.Members {
 		decoded := k.decode(m.Metadata)

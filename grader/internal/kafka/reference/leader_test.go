@@ -2,11 +2,12 @@ package reference_test
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
@@ -15,16 +16,25 @@ import (
 
 // assign returns the reference's answer to a group.Assign question.
 func assign(topics []group.Topic, members []group.Member) group.Assignment {
-	return reference.Leader{}.Answer(group.Question{Op: group.Assign, Topics: topics, Members: members}).Assignment
+	return reference.Leader{}.Answer(group.Question{
+		Op:      group.Assign,
+		Topics:  topics,
+		Members: members,
+	}).Assignment
 }
 
 // lead returns its answer to the same question as group.Lead.
 func lead(topics []group.Topic, members []group.Member) group.Assignment {
 	members = slices.Clone(members)
 	for i, m := range members {
-		members[i].Topics, members[i].Metadata = nil, wire.AppendHead(nil, group.Subscription{Topics: m.Topics})
+		members[i].Topics = nil
+		members[i].Metadata = wire.AppendHead(nil, group.Subscription{Topics: m.Topics})
 	}
-	return reference.Leader{}.Answer(group.Question{Op: group.Lead, Topics: topics, Members: members}).Assignment
+	return reference.Leader{}.Answer(group.Question{
+		Op:      group.Lead,
+		Topics:  topics,
+		Members: members,
+	}).Assignment
 }
 
 // TestCases asks each case as Assign and as Lead, and with topics and members
@@ -34,8 +44,12 @@ func TestCases(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			topics, members, want := c.parse(t)
 			for range 2 {
-				for op, got := range map[string]group.Assignment{"assign": assign(topics, members), "lead": lead(topics, members)} {
-					if !reflect.DeepEqual(got, want) {
+				answers := map[string]group.Assignment{
+					"assign": assign(topics, members),
+					"lead":   lead(topics, members),
+				}
+				for op, got := range answers {
+					if !cmp.Equal(got, want) {
 						t.Errorf("%s: got %v, want %v", op, got, want)
 					}
 				}
@@ -56,17 +70,22 @@ func TestFormula(t *testing.T) {
 			for i := range members {
 				members[i] = group.Member{ID: fmt.Sprintf("m-%02d", i), Topics: []string{"t"}}
 			}
+
 			assignment := assign([]group.Topic{{Name: "t", Partitions: int32(n)}}, members)
-			q, r := n/m, n%m
+			q := n / m
+			r := n % m
 			for i := range members {
-				start, length := q*i+min(i, r), q
+				start := q*i + min(i, r)
+				length := q
 				if i < r {
 					length++
 				}
+
 				var want []int32
 				for p := start; p < start+length; p++ {
 					want = append(want, int32(p))
 				}
+
 				if got := assignment[members[i].ID]["t"]; !slices.Equal(got, want) {
 					t.Fatalf("%d partitions, %d members: member %d gets %v, want %v", n, m, i, got, want)
 				}
@@ -80,8 +99,11 @@ func TestFormula(t *testing.T) {
 func TestLeadRefusesInvalidBytes(t *testing.T) {
 	valid := wire.AppendHead(nil, group.Subscription{Topics: []string{"t"}})
 	for n := range len(valid) {
-		q := group.Question{Op: group.Lead, Topics: []group.Topic{{Name: "t", Partitions: 1}},
-			Members: []group.Member{{ID: "a", Metadata: valid}, {ID: "b", Metadata: valid[:n]}}}
+		q := group.Question{
+			Op:      group.Lead,
+			Topics:  []group.Topic{{Name: "t", Partitions: 1}},
+			Members: []group.Member{{ID: "a", Metadata: valid}, {ID: "b", Metadata: valid[:n]}},
+		}
 		if a := (reference.Leader{}).Answer(q); a.Refusal == "" || a.Assignment != nil {
 			t.Errorf("the first %d bytes: got %+v, want a refusal", n, a)
 		}
@@ -103,6 +125,7 @@ func (c groupCase) parse(t *testing.T) (topics []group.Topic, members []group.Me
 		name, partitions, _ := strings.Cut(text, ":")
 		topics = append(topics, group.Topic{Name: name, Partitions: int32(number(t, partitions))})
 	}
+
 	want = group.Assignment{}
 	for _, text := range c.members {
 		name, rest, _ := strings.Cut(text, " [")
@@ -110,11 +133,13 @@ func (c groupCase) parse(t *testing.T) (topics []group.Topic, members []group.Me
 		if !ok {
 			t.Fatalf("%q is not a member", text)
 		}
+
 		id, instance, static := strings.Cut(name, "@")
 		m := group.Member{ID: id, Topics: strings.Fields(subscribed)}
 		if static {
 			m.InstanceID = &instance
 		}
+
 		members = append(members, m)
 		want[id] = map[string][]int32{}
 		for _, text := range strings.Fields(owned) {

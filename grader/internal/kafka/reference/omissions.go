@@ -9,6 +9,7 @@ import (
 // KeptTopics specifies which of the topics that it is assigned a member keeps.
 type KeptTopics int
 
+// The values of KeptTopics.
 const (
 	KeepAll   KeptTopics = iota // Kafka: all
 	KeepLast                    // the last
@@ -18,6 +19,7 @@ const (
 // OmittedMembers specifies which members are left out of the assignment.
 type OmittedMembers int
 
+// The values of OmittedMembers.
 const (
 	OmitNone                 OmittedMembers = iota // Kafka: none
 	OmitIdle                                       // those that own nothing
@@ -28,6 +30,7 @@ const (
 // CrashesOn specifies what crashes the program.
 type CrashesOn int
 
+// The values of CrashesOn.
 const (
 	CrashesNever               CrashesOn = iota // Kafka: nothing
 	CrashesOnUnsubscribedTopic                  // a topic without subscribers

@@ -3,6 +3,7 @@ package reference
 // RangeLength specifies how n partitions are divided among m members.
 type RangeLength int
 
+// The values of RangeLength.
 const (
 	FirstGetMore     RangeLength = iota // Kafka: each gets n div m, the first n mod m one more
 	LastGetMore                         // the last n mod m get one more
@@ -21,6 +22,7 @@ const (
 // RangeStart specifies where the range of member i starts.
 type RangeStart int
 
+// The values of RangeStart.
 const (
 	AfterPrevious      RangeStart = iota // Kafka: where the range before it ends
 	IndexTimesQuotient                   // at i * (n div m)
@@ -31,6 +33,7 @@ const (
 // partition of the next range.
 type RangeEnd int
 
+// The values of RangeEnd.
 const (
 	HalfOpen     RangeEnd = iota // Kafka: it does not
 	Closed                       // it does, even if there is no such partition
@@ -49,18 +52,22 @@ func (k *Knobs) ranges(n, m, extra int) [][]int32 {
 		}
 		return out
 	}
+
 	next := 0
 	for i := range out {
-		start, length := next, k.length(n, m, i, extra)
+		start := next
+		length := k.length(n, m, i, extra)
 		if k.RangeLength != EachTakesAll {
 			next += length
 		}
+
 		switch k.RangeStart {
 		case IndexTimesQuotient:
 			start = n / m * i
 		case IndexTimesLength:
 			start = length * i
 		}
+
 		for p := start; p < k.end(start, length, n); p++ {
 			out[i] = append(out[i], int32(p))
 		}
@@ -70,23 +77,28 @@ func (k *Knobs) ranges(n, m, extra int) [][]int32 {
 
 // length returns how many partitions range i has.
 func (k *Knobs) length(n, m, i, extra int) int {
-	quotient, remainder := n/m, n%m
+	quotient := n / m
+	remainder := n % m
 	switch {
 	case k.RangeLength == FirstGetMore && (i-extra+m)%m < remainder,
 		k.RangeLength == LastGetMore && i >= m-remainder:
 		return quotient + 1
+
 	case k.RangeLength == FirstGetsAll && i == 0,
 		k.RangeLength == LastGetsAll && i == m-1:
 		return quotient + remainder
+
 	case k.RangeLength == EachTakesAll,
 		k.RangeLength == FirstTakesAll && i == 0,
 		k.RangeLength == LastTakesAll && i == m-1:
 		return n
+
 	case k.RangeLength == FirstTakesAll || k.RangeLength == LastTakesAll:
 		return 0
 	case k.RangeLength == RoundedUp:
 		up := (n + m - 1) / m
 		return max(0, min(up, n-up*i))
+
 	case k.RangeLength == FloorSteps:
 		return n*(i+1)/m - n*i/m
 	case k.RangeLength == RoundSteps:

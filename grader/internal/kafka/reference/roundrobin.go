@@ -11,6 +11,7 @@ import (
 // Turn specifies who gets the next partition in round-robin.
 type Turn int
 
+// The values of Turn.
 const (
 	NextSubscriber Turn = iota // Kafka: the next member that subscribes to its topic
 	FirstAgain                 // the same, but every topic begins with the first member again
@@ -32,10 +33,12 @@ func (a *assigner) assignInTurn() {
 		if a.Turn == ByIndex {
 			turns = subscribers
 		}
+
 		topic = p.Topic
 		for a.Turn != LostIfSkipped && !slices.Contains(subscribers, turns[next%len(turns)]) {
 			next++
 		}
+
 		if member := turns[next%len(turns)]; slices.Contains(subscribers, member) {
 			a.give(member, p.Topic, []int32{p.Number})
 		}

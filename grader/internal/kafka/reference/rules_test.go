@@ -32,21 +32,79 @@ func TestBrokenRule(t *testing.T) {
 		sentence  string
 		offending []int32
 	}{
-		{group.Sticky, "AAB AB-", reference.Valid, "has no owner", []int32{2}},
-		{group.Sticky, "AAB ACBA", reference.Valid, "does not exist", []int32{3}},
-		{group.Sticky, "AAB AAB", reference.Balanced, `"A" has 2 partitions and "C" has 0`, []int32{0}},
-		{group.Sticky, "AABBB CACBB", reference.Unmoved, "you move 2 partitions, and 1 is enough", []int32{0}},
-		{group.Cooperative, "AAB- A-B-", reference.Unclaimed, "nobody had partition 3", []int32{3}},
-		{group.Cooperative, "AAB ACB", reference.Free, `while "A" still reads it`, []int32{1}},
-		{group.Cooperative, "ABC -BC", reference.Unmoved, "none has to move", []int32{0}},
-		{group.Cooperative, "AABBBB -ABBBB CA--BB", reference.Unmoved, "3 partitions in 2 rounds, and 2 are enough", []int32{0}},
-		{group.Cooperative, "AAAAAA -AAAAA B-AAAA BC--AA", reference.Completed, "after 3 rounds", []int32{2, 3}},
+		{
+			op:        group.Sticky,
+			rounds:    "AAB AB-",
+			rule:      reference.Valid,
+			sentence:  "has no owner",
+			offending: []int32{2},
+		},
+		{
+			op:        group.Sticky,
+			rounds:    "AAB ACBA",
+			rule:      reference.Valid,
+			sentence:  "does not exist",
+			offending: []int32{3},
+		},
+		{
+			op:        group.Sticky,
+			rounds:    "AAB AAB",
+			rule:      reference.Balanced,
+			sentence:  `"A" has 2 partitions and "C" has 0`,
+			offending: []int32{0},
+		},
+		{
+			op:        group.Sticky,
+			rounds:    "AABBB CACBB",
+			rule:      reference.Unmoved,
+			sentence:  "you move 2 partitions, and 1 is enough",
+			offending: []int32{0},
+		},
+		{
+			op:        group.Cooperative,
+			rounds:    "AAB- A-B-",
+			rule:      reference.Unclaimed,
+			sentence:  "nobody had partition 3",
+			offending: []int32{3},
+		},
+		{
+			op:        group.Cooperative,
+			rounds:    "AAB ACB",
+			rule:      reference.Free,
+			sentence:  `while "A" still reads it`,
+			offending: []int32{1},
+		},
+		{
+			op:        group.Cooperative,
+			rounds:    "ABC -BC",
+			rule:      reference.Unmoved,
+			sentence:  "none has to move",
+			offending: []int32{0},
+		},
+		{
+			op:        group.Cooperative,
+			rounds:    "AABBBB -ABBBB CA--BB",
+			rule:      reference.Unmoved,
+			sentence:  "3 partitions in 2 rounds, and 2 are enough",
+			offending: []int32{0},
+		},
+		{
+			op:        group.Cooperative,
+			rounds:    "AAAAAA -AAAAA B-AAAA BC--AA",
+			rule:      reference.Completed,
+			sentence:  "after 3 rounds",
+			offending: []int32{2, 3},
+		},
 		{op: group.Cooperative, rounds: "AAA -AA B-A BCA"},
 	} {
 		rounds := strings.Fields(c.rounds)
 		q := group.Question{Op: c.op, Topics: []group.Topic{{Name: "t", Partitions: int32(len(rounds[0]))}}}
 		for _, id := range []string{"A", "B", "C"} {
-			q.Members = append(q.Members, group.Member{ID: id, Topics: []string{"t"}, Owned: spelled(rounds[0])[id]})
+			q.Members = append(q.Members, group.Member{
+				ID:     id,
+				Topics: []string{"t"},
+				Owned:  spelled(rounds[0])[id],
+			})
 		}
 
 		a := group.Answer{Assignment: spelled(rounds[1])}

@@ -11,6 +11,7 @@ import (
 // DuplicateTopic specifies how a member is counted that lists a topic twice.
 type DuplicateTopic int
 
+// The values of DuplicateTopic.
 const (
 	Once       DuplicateTopic = iota // Kafka: as one subscriber
 	BothRanges                       // as two, and it gets both ranges
@@ -20,6 +21,7 @@ const (
 // SharedWith specifies which members a topic is divided among.
 type SharedWith int
 
+// The values of SharedWith.
 const (
 	SubscribersOnly SharedWith = iota // Kafka: its subscribers
 	EveryTopic                        // all members
@@ -69,6 +71,7 @@ func (a *assigner) rangeOwners(subscribers []int) []int {
 	if a.SharedWith != CountedAll && a.SharedWith != IndexedAll {
 		return subscribers
 	}
+
 	owners := slices.Repeat([]int{nobody}, len(a.members))
 	for i, member := range subscribers {
 		if a.SharedWith == IndexedAll {
@@ -83,6 +86,7 @@ func (a *assigner) rangeOwners(subscribers []int) []int {
 // TopicsOf specifies whose topics are assigned.
 type TopicsOf int
 
+// The values of TopicsOf.
 const (
 	AllMembers   TopicsOf = iota // Kafka: every member
 	FirstArrived                 // the first in the question
@@ -107,6 +111,7 @@ func (a *assigner) chooseTopics(topics []group.Topic, members []group.Member) []
 	if a.TopicsOf == AllMembers || len(members) == 0 {
 		return out
 	}
+
 	chosen := members[0]
 	switch a.TopicsOf {
 	case FirstSorted:
@@ -118,5 +123,6 @@ func (a *assigner) chooseTopics(topics []group.Topic, members []group.Member) []
 }
 
 func sortedByName(topics []group.Topic) []group.Topic {
-	return slices.SortedFunc(slices.Values(topics), func(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) })
+	byName := func(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) }
+	return slices.SortedFunc(slices.Values(topics), byName)
 }

@@ -80,11 +80,20 @@ func checkSubscription(t *testing.T, b []byte) {
 // subscriptionOf converts a subscription, with nil for the fields that its
 // version does not have.
 func subscriptionOf(k kmsg.ConsumerMemberMetadata) wire.Subscription {
-	s := wire.Subscription{Version: k.Version, Topics: append([]string{}, k.Topics...), UserData: k.UserData, RackID: k.Rack}
+	s := wire.Subscription{
+		Version:  k.Version,
+		Topics:   append([]string{}, k.Topics...),
+		UserData: k.UserData,
+		RackID:   k.Rack,
+	}
+
 	if k.Version >= 1 {
 		owned := []wire.TopicPartitions{}
 		for _, o := range k.OwnedPartitions {
-			owned = append(owned, wire.TopicPartitions{Topic: o.Topic, Partitions: append([]int32{}, o.Partitions...)})
+			owned = append(owned, wire.TopicPartitions{
+				Topic:      o.Topic,
+				Partitions: append([]int32{}, o.Partitions...),
+			})
 		}
 		s.OwnedPartitions = &owned
 	}
@@ -107,6 +116,7 @@ func checkHead(t *testing.T, b []byte) {
 	if valid && !reflect.DeepEqual(got, k) {
 		t.Errorf("% x: wire reads %+v, kmsg %+v", b, got, k)
 	}
+
 	answer := reference.Leader{}.Answer(group.Question{Op: group.Decode, Metadata: b})
 	if (answer.Subscription != nil) != (err == nil) || (answer.Refusal != "") != (err != nil) {
 		t.Fatalf("% x: the reference answers %+v, error of wire: %v", b, answer, err)
@@ -114,9 +124,11 @@ func checkHead(t *testing.T, b []byte) {
 	if err != nil {
 		return
 	}
+
 	for i, name := range got.Topics { // the reference answers in text, where invalid bytes are U+FFFD
 		got.Topics[i] = string([]rune(name))
 	}
+
 	if !reflect.DeepEqual(got, *answer.Subscription) {
 		t.Errorf("% x: wire reads %+v, the reference %+v", b, got, *answer.Subscription)
 	}
@@ -128,11 +140,16 @@ func kmsgHead(b []byte) (group.Subscription, bool) {
 	if len(b) < 2 || b[0] >= 0x80 { // no version, or a negative one
 		return group.Subscription{}, false
 	}
+
 	zero := append([]byte{0, 0}, b[2:]...)
 	k := kmsg.NewConsumerMemberMetadata()
 	valid := k.ReadFrom(zero) == nil && bytes.HasPrefix(zero, k.AppendTo(nil))
 	version := int16(b[0])<<8 | int16(b[1])
-	return group.Subscription{Version: version, Topics: append([]string{}, k.Topics...), UserData: k.UserData}, valid
+	return group.Subscription{
+		Version:  version,
+		Topics:   append([]string{}, k.Topics...),
+		UserData: k.UserData,
+	}, valid
 }
 
 func checkAssignment(t *testing.T, b []byte) {
@@ -144,10 +161,20 @@ func checkAssignment(t *testing.T, b []byte) {
 	if valid != (err == nil) {
 		t.Errorf("% x: valid for kmsg: %v, error of wire: %v", b, valid, err)
 	}
-	want := wire.Assignment{Version: k.Version, AssignedPartitions: []wire.TopicPartitions{}, UserData: k.UserData}
-	for _, o := range k.Topics {
-		want.AssignedPartitions = append(want.AssignedPartitions, wire.TopicPartitions{Topic: o.Topic, Partitions: append([]int32{}, o.Partitions...)})
+
+	want := wire.Assignment{
+		Version:            k.Version,
+		AssignedPartitions: []wire.TopicPartitions{},
+		UserData:           k.UserData,
 	}
+
+	for _, o := range k.Topics {
+		want.AssignedPartitions = append(want.AssignedPartitions, wire.TopicPartitions{
+			Topic:      o.Topic,
+			Partitions: append([]int32{}, o.Partitions...),
+		})
+	}
+
 	if valid && !reflect.DeepEqual(got, want) {
 		t.Errorf("% x: wire reads %+v, kmsg %+v", b, got, want)
 	}

@@ -80,6 +80,7 @@ func (r *reader) number(size int, field string) int {
 	if r.err != nil {
 		return 0
 	}
+
 	value := int(int16(binary.BigEndian.Uint16(b)))
 	if size == 4 {
 		value = int(int32(binary.BigEndian.Uint32(b)))
@@ -118,6 +119,7 @@ func (r *reader) nullable(size int, field, format string) []byte {
 	if r.err != nil || n == -1 {
 		return nil
 	}
+
 	b := bytes.Clone(r.bytes[r.offset:][:n])
 	r.add(field, n, fmt.Sprintf(format, b))
 	return b

@@ -6,9 +6,10 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
@@ -42,12 +43,14 @@ func fixtures(t testing.TB) []fixture {
 	if err != nil || len(files) < 80 {
 		t.Fatalf("got %d golden files and error %v, want at least 80 files", len(files), err)
 	}
+
 	var out []fixture
 	for _, file := range files {
 		f := fixture{name: strings.TrimSuffix(filepath.Base(file), ".bin")}
 		if f.bin, err = os.ReadFile(file); err != nil {
 			t.Fatal(err)
 		}
+
 		text, err := os.ReadFile(strings.TrimSuffix(file, ".bin") + ".json")
 		if err != nil {
 			t.Fatal(err)
@@ -55,7 +58,9 @@ func fixtures(t testing.TB) []fixture {
 		if err := json.Unmarshal(text, &f); err != nil {
 			t.Fatalf("%s: %v", file, err)
 		}
-		if isAssignment := strings.HasPrefix(f.name, "asg-"); isAssignment != (f.Assignment != nil) || isAssignment == (f.Subscription != nil) {
+
+		isAssignment := strings.HasPrefix(f.name, "asg-")
+		if isAssignment != (f.Assignment != nil) || isAssignment == (f.Subscription != nil) {
 			t.Fatalf("%s: the name and the .json file differ about the kind of message", f.name)
 		}
 		out = append(out, f)
@@ -71,7 +76,13 @@ func TestReadFixtures(t *testing.T) {
 				checkMessage(t, got, err, *f.Assignment)
 				return
 			}
-			want := group.Subscription{Version: f.Subscription.Version, Topics: f.Subscription.Topics, UserData: f.Subscription.UserData}
+
+			want := group.Subscription{
+				Version:  f.Subscription.Version,
+				Topics:   f.Subscription.Topics,
+				UserData: f.Subscription.UserData,
+			}
+
 			head, err := wire.ReadHead(f.bin)
 			checkMessage(t, head, err, want)
 			if f.stopsEarly() {
@@ -85,7 +96,7 @@ func TestReadFixtures(t *testing.T) {
 
 func checkMessage[T any](t *testing.T, got T, err error, want T) {
 	t.Helper()
-	if err != nil || !reflect.DeepEqual(got, want) {
+	if err != nil || !cmp.Equal(got, want) {
 		t.Errorf("got %+v, %v, want %+v", got, err, want)
 	}
 }
@@ -93,7 +104,11 @@ func checkMessage[T any](t *testing.T, got T, err error, want T) {
 func TestAppendHead(t *testing.T) {
 	for _, f := range fixtures(t) {
 		if s := f.Subscription; s != nil {
-			got := wire.AppendHead(nil, group.Subscription{Version: s.Version, Topics: s.Topics, UserData: s.UserData})
+			got := wire.AppendHead(nil, group.Subscription{
+				Version:  s.Version,
+				Topics:   s.Topics,
+				UserData: s.UserData,
+			})
 			if !bytes.HasPrefix(f.bin, got) || s.Version == 0 && len(got) != len(f.bin)-f.unknownBytes() {
 				t.Errorf("%s: got % x\nwant % x", f.name, got, f.bin)
 			}
@@ -110,9 +125,15 @@ func TestClientsThatStopEarly(t *testing.T) {
 		if !f.stopsEarly() {
 			continue
 		}
+
 		clients[strings.Split(f.name, "-v1-")[0]] = true
 		_, _, err := wire.ReadSubscription(f.bin)
-		want := &wire.Error{Field: "ownedPartitions.count", Offset: len(f.bin), Reason: "needs 4 bytes, but no bytes are left"}
+		want := &wire.Error{
+			Field:  "ownedPartitions.count",
+			Offset: len(f.bin),
+			Reason: "needs 4 bytes, but no bytes are left",
+		}
+
 		var got *wire.Error
 		if !errors.As(err, &got) || *got != *want {
 			t.Errorf("%s: as a whole: got error %v, want %v", f.name, err, want)
@@ -121,6 +142,7 @@ func TestClientsThatStopEarly(t *testing.T) {
 			t.Errorf("%s: its head: got version %d, %v, want version 1", f.name, head.Version, err)
 		}
 	}
+
 	if len(clients) < 3 {
 		t.Errorf("got %d such clients, want at least 3", len(clients))
 	}

@@ -11,6 +11,7 @@ import (
 // AcrossTopics specifies how topics depend on each other.
 type AcrossTopics int
 
+// The values of AcrossTopics.
 const (
 	Independent  AcrossTopics = iota // Kafka: they do not
 	Pooled                           // the partitions of all topics are divided together, among all members
@@ -35,13 +36,20 @@ func partitionsOf(topics []group.Topic) []group.Partition {
 
 // wantedTopics returns the topics that are divided among any members.
 func (a *assigner) wantedTopics() []group.Topic {
-	return slices.DeleteFunc(slices.Clone(a.topics), func(t group.Topic) bool { return len(a.membersFor(t.Name)) == 0 })
+	var wanted []group.Topic
+	for _, t := range a.topics {
+		if len(a.membersFor(t.Name)) > 0 {
+			wanted = append(wanted, t)
+		}
+	}
+	return wanted
 }
 
 // assignPooled divides the partitions of several topics as if they were one
 // topic.
 func (a *assigner) assignPooled() {
-	topics, members := a.wantedTopics(), a.allMembers()
+	topics := a.wantedTopics()
+	members := a.allMembers()
 	switch a.AcrossTopics {
 	case PooledAlike:
 		alike := map[string][]group.Topic{} // by their subscribers

@@ -3,6 +3,7 @@ package reference
 // AfterUserData specifies what must follow user data.
 type AfterUserData int
 
+// The values of AfterUserData.
 const (
 	TailIgnored   AfterUserData = iota // anything, since some real clients leave fields out
 	TailRefused                        // nothing

@@ -8,6 +8,7 @@ import (
 // NameLength specifies what the length of a topic name counts.
 type NameLength int
 
+// The values of NameLength.
 const (
 	ByteLength NameLength = iota // Kafka: bytes
 	CharsTaken                   // characters; the next field follows them
@@ -23,6 +24,7 @@ func (d *decoder) topicName() string {
 	if length < 0 || d.NameLength == ByteLength {
 		return toText(d.next(length))
 	}
+
 	rest := d.bytes[d.offset:]
 	end := 0 // of the characters
 	for range length {
@@ -33,6 +35,7 @@ func (d *decoder) topicName() string {
 		_, size := utf8.DecodeRune(rest[end:])
 		end += size
 	}
+
 	if d.NameLength == CharsMixed {
 		d.next(length)
 	} else {

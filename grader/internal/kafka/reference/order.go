@@ -18,6 +18,7 @@ import (
 // SortKey specifies what of a member id is compared. Numbers are compared as numbers.
 type SortKey int
 
+// The values of SortKey.
 const (
 	WholeID     SortKey = iota // Kafka: all of it, as it is
 	LowerCase                  // all as lower case, so that _ comes before the letters
@@ -55,6 +56,7 @@ func (k *Knobs) compareMembers(a, b group.Member) int {
 	case k.SortKey == WholeID:
 		return compareUTF16(a.ID, b.ID)
 	}
+
 	byKey := strings.Compare(k.keyOf(a.ID), k.keyOf(b.ID))
 	if k.TiesByArrival {
 		return byKey
@@ -83,14 +85,17 @@ func (k *Knobs) keyOf(id string) string {
 		return strings.ToLower(id)
 	case UpperCase:
 		return strings.ToUpper(id)
+
 	case Dictionary:
 		return dictionaryKey(id)
 	case AllDigits:
 		return digits.ReplaceAllStringFunc(id, withZeros)
+
 	case Length:
 		number = strconv.Itoa(len(id))
 	case FirstDigits:
 		number = digits.FindString(id)
+
 	case LastDigits:
 		number = id[len(strings.TrimRight(id, "0123456789")):]
 	case AfterDash:
@@ -98,6 +103,7 @@ func (k *Knobs) keyOf(id string) string {
 			number = after
 		}
 	}
+
 	if number == "" && !k.NoNumberAsZero {
 		return "" // it comes first
 	}

@@ -24,11 +24,13 @@ func (k *Knobs) assign(topics []group.Topic, members []group.Member, divide func
 	for _, m := range members {
 		a.owned[m.ID] = map[string][]int32{} // stays empty if the member gets nothing
 	}
+
 	a.subscribers = a.findSubscribers()
 	a.topics = a.chooseTopics(topics, members)
 	if a.crashes(topics) {
 		return crashed
 	}
+
 	divide(a)
 	for _, m := range a.members {
 		if a.omits(m) {
@@ -60,6 +62,7 @@ func (a *assigner) assignTopic(topic string, partitions int) {
 	if m == 0 {
 		return
 	}
+
 	extra := 0 // the range that is the first longer one
 	switch a.AcrossTopics {
 	case Rotated:
@@ -70,6 +73,7 @@ func (a *assigner) assignTopic(topic string, partitions int) {
 		byLoad := func(x, y int) int { return cmp.Compare(a.load(x), a.load(y)) }
 		subscribers = slices.SortedStableFunc(slices.Values(subscribers), byLoad)
 	}
+
 	a.carried = (a.carried + partitions) % m
 	owners := a.rangeOwners(subscribers)
 	for i, r := range a.ranges(partitions, len(owners), extra) {
@@ -105,6 +109,7 @@ func (a *assigner) give(member int, topic string, partitions []int32) {
 	if a.KeepsLastPartition {
 		partitions = partitions[len(partitions)-1:]
 	}
+
 	owned := a.owned[a.members[member].ID]
 	if _, more := owned[topic]; !more && len(owned) > 0 {
 		switch a.KeptTopics {

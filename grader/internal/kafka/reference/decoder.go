@@ -16,6 +16,7 @@ const (
 // InvalidBytes specifies what the program does with invalid bytes.
 type InvalidBytes int
 
+// The values of InvalidBytes.
 const (
 	InvalidRefused InvalidBytes = iota // Kafka: it refuses them
 	InvalidClamped                     // it reads the bytes that there are, and goes on
@@ -73,8 +74,10 @@ func (d *decoder) next(n int) []byte {
 // It is big-endian unless LittleEndian has the part.
 func (d *decoder) number(width int, part Parts) int {
 	if !d.stopped && width > len(d.bytes)-d.offset {
-		d.invalid, d.stopped = true, true
+		d.invalid = true
+		d.stopped = true
 	}
+
 	b := d.next(width)
 	if d.stopped {
 		return 0
@@ -83,10 +86,12 @@ func (d *decoder) number(width int, part Parts) int {
 		b = slices.Clone(b)
 		slices.Reverse(b)
 	}
+
 	value := 0
 	for _, digit := range b {
 		value = value<<8 | int(digit)
 	}
+
 	if width > 1 && b[0] >= 0x80 {
 		value -= 1 << (8 * width)
 	}

@@ -11,6 +11,7 @@ import (
 // FirstTopic specifies which topics are read.
 type FirstTopic int
 
+// The values of FirstTopic.
 const (
 	AllTopics FirstTopic = iota // Kafka: all
 	OneThenOn                   // the first, and what follows is read as user data
@@ -21,6 +22,7 @@ const (
 // Unsigned specifies what a negative length of user data means.
 type Unsigned int
 
+// The values of Unsigned.
 const (
 	Signed         Unsigned = iota // Kafka: -1 is null
 	UnsignedError                  // -1 is 4294967295, which runs past the end
@@ -30,6 +32,7 @@ const (
 // NoUserData specifies what becomes of user data.
 type NoUserData int
 
+// The values of NoUserData.
 const (
 	UserDataRead   NoUserData = iota // Kafka: it is read
 	StopsBefore                      // it is null, and its bytes are not read
@@ -46,6 +49,7 @@ func (k *Knobs) decode(metadata []byte) group.Answer {
 	if k.NameLength == CharsWhole {
 		metadata = []byte(toText(metadata))
 	}
+
 	d := &decoder{Knobs: k, bytes: metadata}
 	s := &group.Subscription{Version: d.version(), Topics: d.topics(), UserData: d.userData()}
 	d.checkRest(s.Version)
@@ -69,7 +73,8 @@ func NamesIn(text string) []string {
 func (d *decoder) version() int16 {
 	version := d.number(cmp.Or(d.VersionWidth, 2), VersionPart)
 	if d.SkipsVersion {
-		d.offset, version = 0, 0
+		d.offset = 0
+		version = 0
 		d.numbers = d.numbers[:0]
 	}
 	if version < 0 {
@@ -87,6 +92,7 @@ func (d *decoder) topics() []string {
 		d.fail()
 		return topics
 	}
+
 	toRead := count
 	switch d.FirstTopic {
 	case OneThenOn:
@@ -94,6 +100,7 @@ func (d *decoder) topics() []string {
 	case OneAlways:
 		toRead = 1
 	}
+
 	for range toRead {
 		name := d.topicName()
 		if d.stopped {
@@ -101,6 +108,7 @@ func (d *decoder) topics() []string {
 		}
 		topics = append(topics, name)
 	}
+
 	if d.FirstTopic == LastKept && count > 1 {
 		return topics[count-1:]
 	}
@@ -114,6 +122,7 @@ func (d *decoder) userData() []byte {
 	case AlwaysEmpty:
 		return []byte{}
 	}
+
 	length := d.number(cmp.Or(d.UserDataLengthWidth, 4), UserPart)
 	isNull := length == -1 && d.Unsigned == Signed
 	switch {
@@ -124,6 +133,7 @@ func (d *decoder) userData() []byte {
 	case length < 0 && d.Unsigned == UnsignedToRest:
 		length = len(d.bytes) - d.offset
 	}
+
 	data := bytes.Clone(d.next(length))
 	switch {
 	case d.stopped, d.NoUserData == ReadButDropped,
