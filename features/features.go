@@ -4,7 +4,7 @@ package features
 
 import "embed"
 
-// Files holds every feature file, by its path in this folder.
+// Files holds this whole folder, so that a file in the wrong place is noticed.
 //
-//go:embed */*.feature
+//go:embed *
 var Files embed.FS

@@ -4,22 +4,24 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
 
-// checkCommand tells an instructor whether the course is sound: every @mistake tag is
-// true, the solution passes every check, bonus checks included, and the starter
-// passes none. It lists the mistakes that no scenario catches: they are no mistakes
-// in this course.
+// checkCommand shows an instructor the rubric and what each known mistake would score. It
+// fails unless the course is sound: every @mistake tag is true, the solution passes every
+// check, bonus checks included, and the starter passes none.
 type checkCommand struct {
 	settings
 	jsonFile string
@@ -31,83 +33,134 @@ func (c *checkCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
-	course, err := c.prepare()
+	loaded, err := c.prepare()
 	if err != nil {
 		return err
 	}
-	coverage := grading.Cover(course.Suite)
-	printCoverage(std.Out, coverage)
-	sound := len(coverage.Untrue) == 0
+
+	progress := cli.NewProgress(std.Err)
+	progress.Start("trying every known mistake")
+	s := text.NewScreen(cli.StyleFor(std.Out))
+	err = c.check(ctx, s, loaded)
+	progress.Done()
+	return errors.Join(s.Print(std.Out), err)
+}
+
+func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course.Course) error {
+	coverage := grading.Cover(loaded)
 	if c.jsonFile != "" {
 		if err := report.Save(c.jsonFile, text.WriteJSON, coverage); err != nil {
 			return err
 		}
 	}
+
+	if err := printScores(ctx, s, loaded, coverage); err != nil {
+		return err
+	}
+	printRubric(s, loaded)
+	printAttention(s, coverage)
+
+	s.Gap()
+	isSound := len(coverage.Untrue) == 0
 	for _, dir := range []string{"solution", "starter"} {
-		r, err := grading.Grade(ctx, dir, course, c.Settings)
+		r, err := grading.Grade(ctx, dir, loaded, c.Settings)
 		if err != nil {
 			return err
 		}
-		sound = printProgram(std.Out, r, dir == "solution") && sound
+		isSound = printProgram(s, r, dir == "solution") && isSound
 	}
-	if !sound {
-		return errors.New("the course is not sound")
+	if !isSound {
+		return errors.New("the course is not sound; fix what is listed above")
 	}
-	fmt.Fprintf(std.Out, "The course is sound: %d scenarios and %d messages of real clients.\n", len(course.Suite.Scenarios), len(course.Fixtures))
+
+	s.Line(fmt.Sprintf("The course is sound: %d scenarios, %v points.", len(coverage.Scenarios), loaded.Points()))
 	return nil
 }
 
-// printCoverage prints a line for each mistake, and then what needs attention.
-func printCoverage(w io.Writer, c grading.Coverage) {
+// printScores prints what a program scores that makes one mistake in the most usual way.
+func printScores(ctx context.Context, s *text.Screen, c *course.Course, coverage grading.Coverage) error {
+	s.Line(s.Bold(fmt.Sprintf("%-33s %6s", "A program with only this mistake", "scores")))
 	for _, m := range mistake.Catalogue() {
 		if len(m.Variants) == 0 {
 			continue
 		}
-		by := c.By[m.ID]
-		example := ""
-		if len(by) > 0 {
-			example = ", for example " + by[0]
+		mark, err := grading.Score(ctx, reference.Leader{Knobs: m.Variants[0]}, c)
+		if err != nil {
+			return err
 		}
-		fmt.Fprintf(w, "%-31s caught by %s%s\n", m.ID, text.Count(len(by), "scenario"), example)
+		s.Line(fmt.Sprintf("%-33s %6v  caught by %s", m.ID, mark.Points, text.Count(len(coverage.By[m.ID]), "scenario")))
 	}
-	fmt.Fprintln(w)
-	list := func(problem string, names []string) {
-		for _, name := range names {
-			fmt.Fprintln(w, problem, name)
-		}
-	}
-	list("Not a mistake in this course, since no scenario catches it:", c.Uncaught)
-	list("This @mistake tag is not true:", c.Untrue)
-	list("This scenario catches no mistake:", c.Idle)
-	fmt.Fprintf(w, "%d of %d scenarios only catch what another one catches too.\n", len(c.Redundant), len(c.Scenarios))
+	return nil
 }
 
-// printProgram prints whether a program passes every check, or none, and
-// reports whether it does.
-func printProgram(w io.Writer, r *report.Report, mustPass bool) bool {
+func printRubric(s *text.Screen, c *course.Course) {
+	const nameWidth = 46
+	row := func(name string, checks, points any) string {
+		return fmt.Sprintf("%s %6v %7v", text.Pad(text.Truncate(name, nameWidth), nameWidth), checks, points)
+	}
+
+	s.Title("", row("The rubric", "checks", "points"), "")
+	for i, level := range c.Levels {
+		s.Line(s.Bold(row(fmt.Sprint(i+1, " ", level.Title), "", level.Points())))
+		for _, rule := range level.Rules {
+			line := row("    "+rule.Name, len(rule.Required()), rule.Points)
+			if rule.Hidden {
+				line += "  hidden"
+			}
+			s.Line(line)
+		}
+	}
+	s.Line(s.Bold(row("In all", "", c.Points())))
+}
+
+// printAttention prints what an instructor may not have meant.
+func printAttention(s *text.Screen, c grading.Coverage) {
+	list := func(heading string, lines []string) {
+		if len(lines) > 0 {
+			s.Gap()
+			s.Wrap("", heading)
+			s.Indent("  ", strings.Join(lines, "\n"))
+		}
+	}
+
+	list("These mistakes cost nothing, since no scenario catches them:", c.Uncaught)
+	for _, id := range slices.Sorted(maps.Keys(c.Leftover)) {
+		list("No rule is about "+id+", but it costs points. These scenarios still demand it, and as long as "+
+			"they do, generated questions and real clients' bytes can, too:", c.Leftover[id])
+	}
+	list("These scenarios catch no known mistake:", c.Idle)
+	list("These @mistake tags are not true:", c.Untrue)
+}
+
+// printProgram prints whether a program passes every check, or none, and reports whether
+// it does.
+func printProgram(s *text.Screen, r *report.Report, mustPass bool) bool {
+	const maxListed = 5
+	if !r.HasRun() {
+		s.Wrap(r.Submission+": ", r.Next)
+		s.Indent("  ", r.Build.Output)
+		return false
+	}
+
 	want := "none"
 	if mustPass {
 		want = "every one"
 	}
-	if r.Verdict == report.Broken {
-		fmt.Fprintf(w, "%s does not build: %s\n", r.Submission, r.Build.Output)
-		return false
+	var unwanted []string
+	for _, c := range r.Checks {
+		if (c.Status == report.Passed) != mustPass {
+			unwanted = append(unwanted, fmt.Sprintf("%s: %s (%s) %s", c.Status, c.Name, c.Rule, c.Message))
+		}
 	}
-	unwanted := slices.DeleteFunc(slices.Clone(r.Checks), func(c report.Check) bool { return (c.Status == report.Passed) == mustPass })
-	if len(unwanted) == 0 {
-		fmt.Fprintf(w, "%s passes %s of its checks, as it must.\n", r.Submission, want)
+	if unwanted == nil {
+		s.Line(fmt.Sprintf("%s passes %s of its checks, as it must.", r.Submission, want))
 		return true
 	}
-	const most = 5
-	for _, c := range unwanted[:min(most, len(unwanted))] {
-		fmt.Fprintf(w, "%s must pass %s of its checks, but: %s %s (%s:%d) %s\n", r.Submission, want, c.Status, c.Name, c.File, c.Line, c.Message)
-	}
-	if len(unwanted) > most {
-		fmt.Fprintf(w, "The same is true of %d more.", len(unwanted)-most)
-		if !mustPass {
-			fmt.Fprintf(w, " Did somebody do the exercise in %s? Put the unfinished files back.", r.Submission)
-		}
-		fmt.Fprintln(w)
+
+	s.Line(fmt.Sprintf("%s must pass %s of its checks, but:", r.Submission, want))
+	s.List(maxListed, len(unwanted), "  ", func(i int) { s.Wrap("  ", unwanted[i]) })
+	if !mustPass {
+		s.Line("Did somebody do the exercise there? Put the unfinished files back.")
 	}
 	return false
 }

@@ -1,12 +1,13 @@
 package command
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"os"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
+	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
@@ -23,18 +24,23 @@ func runExample(_ context.Context, std cli.Streams, args []string) error {
 	if err != nil {
 		return err
 	}
-	suite, faults := grading.ReadExamples(file, content)
+
+	examples, faults := scenario.ParseExamples(file, content)
 	if len(faults) > 0 {
 		fmt.Fprintf(std.Out, "Your examples cannot be used yet:\n  %s\n", text.Escape(faults[0].Error()))
 		return cli.ErrWrong
 	}
-	course, err := grading.LoadCourse(grading.Sources{})
+
+	c, err := grading.LoadCourse(course.Sources{})
 	if err != nil {
 		return err
 	}
-	examples := course.ReviewExamples(file, suite)
-	if len(examples.Wrong) > 0 {
-		return cmp.Or(report.WriteExamples(std.Out, examples, report.Style{Style: cli.StyleFor(std.Out)}), cli.ErrWrong)
+	review := grading.ReviewExamples(c, examples)
+	if err := report.WriteExamples(std.Out, review, cli.StyleFor(std.Out)); err != nil {
+		return err
 	}
-	return report.WriteExamples(std.Out, examples, report.Style{Style: cli.StyleFor(std.Out)})
+	if len(review.Wrong) > 0 {
+		return cli.ErrWrong
+	}
+	return nil
 }

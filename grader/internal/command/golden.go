@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/grading"
+	"muster/grader/internal/course"
 )
 
 // runGolden describes new fixtures.
@@ -33,7 +33,7 @@ func describeFixture(std cli.Streams, name string) error {
 	if err != nil {
 		return err
 	}
-	description, err := grading.DescribeFixture(filepath.Base(stem), message)
+	description, err := course.DescribeFixture(filepath.Base(stem), message)
 	if err != nil {
 		return err
 	}

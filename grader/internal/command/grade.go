@@ -21,8 +21,6 @@ type gradeCommand struct {
 func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.settings.addFlags(f)
 	g.outputs.addFlags(f)
-	f.StringVar(&g.Only.Name, "scenario", "", "run only scenarios with this in their name, or the one at this file:line")
-	f.StringVar(&g.Only.Tags, "tag", "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
 }
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) error {
@@ -31,19 +29,26 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	if err != nil {
 		return err
 	}
+
 	progress := cli.NewProgress(std.Err)
-	g.Progress = progress.Start
+	g.Progress = func(step string) { progress.Start(step) }
+	g.Preview = func(r *report.Report) {
+		progress.Done()
+		g.preview(std.Out, r)
+		progress = cli.NewProgress(std.Err)
+	}
 	r, err := grading.Grade(ctx, args[0], course, g.Settings)
 	progress.Done()
 	if r == nil {
 		return err
 	}
-	// The result is shown and saved even if something failed.
-	if err = errors.Join(err, g.write(std, r)); err != nil {
+
+	// The mark is shown and saved even if something failed.
+	if err := errors.Join(err, g.write(std, r)); err != nil {
 		return err
 	}
-	if r.Verdict == report.Pass {
-		return nil
+	if r.Verdict != report.Pass {
+		return cli.ErrWrong
 	}
-	return cli.ErrWrong
+	return nil
 }

@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
-	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
 
@@ -23,14 +23,12 @@ func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 		if !ok {
 			return fmt.Errorf("there is no mistake %q; grader mistakes lists them", id)
 		}
-		explained := grading.DescribeMistake(m)
-		if m.Part != mistake.Program {
-			if e, ok := mistake.Smallest(m.Part, m.Variants[0]); ok {
-				c := grading.NewCounterexample(e)
-				explained.Case = &c
-			}
+
+		explained := explain.Describe(m)
+		if c := m.Illustration(); c != nil {
+			explained.Case = explain.NewCounterexample(c)
 		}
-		if err := report.WriteMistake(std.Out, explained, report.Style{Style: cli.StyleFor(std.Out)}); err != nil {
+		if err := report.WriteMistake(std.Out, explained, cli.StyleFor(std.Out)); err != nil {
 			return err
 		}
 	}

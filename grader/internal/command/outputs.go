@@ -10,7 +10,6 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/report"
-	"muster/grader/internal/text"
 )
 
 // outputs are the places that a result is written to.
@@ -21,6 +20,8 @@ type outputs struct {
 	github   bool
 	fromMake bool
 	all      bool
+
+	previewed bool // the first half of the report is on the terminal
 }
 
 // output is a file that a flag names.
@@ -32,7 +33,7 @@ type output struct {
 
 func (o *outputs) addFlags(f *pflag.FlagSet) {
 	o.disclose, o.files = report.Full, []output{
-		{flag: "json", write: text.WriteJSON[*report.Report],
+		{flag: "json", write: report.WriteJSON,
 			about: "write the complete result to this file, whatever --disclose says"},
 		{flag: "junit", write: report.WriteJUnit,
 			about: "write the result to this file as JUnit XML, for GitLab, Jenkins and others"},
@@ -65,7 +66,7 @@ func addMakeFlag(f *pflag.FlagSet, fromMake *bool) {
 // written.
 func (o *outputs) write(std cli.Streams, r *report.Report) error {
 	shown := r.Disclosed(o.disclose)
-	errs := []error{cli.Try(func() error { return o.show(std.Out, shown) })}
+	errs := []error{o.show(std.Out, shown)}
 	for _, out := range o.files {
 		if out.path == "" {
 			continue
@@ -89,13 +90,32 @@ func (o *outputs) write(std cli.Streams, r *report.Report) error {
 	return errors.Join(errs...)
 }
 
+// preview prints the first half of a report while the rest is being worked out. If that
+// fails, show tries again and returns the error.
+func (o *outputs) preview(w io.Writer, r *report.Report) {
+	write := func() error { return report.WriteFindings(w, r.Disclosed(o.disclose), o.style(w)) }
+	o.previewed = !o.quiet && cli.Try(write) == nil
+}
+
+// show prints the report, or what is left of it. If the drawing fails, it still prints the
+// mark and the failing case.
 func (o *outputs) show(w io.Writer, shown *report.Report) error {
 	if o.quiet {
 		return report.WriteQuiet(w, shown)
 	}
-	style := report.Style{Style: cli.StyleFor(w)}
-	style.Make, style.All = o.fromMake, o.all
-	return report.WriteTerminal(w, shown, style)
+
+	write := report.WriteTerminal
+	if o.previewed {
+		write = report.WriteAdvice
+	}
+	if err := cli.Try(func() error { return write(w, shown, o.style(w)) }); err != nil {
+		return errors.Join(err, report.WriteBare(w, shown))
+	}
+	return nil
+}
+
+func (o *outputs) style(w io.Writer) report.Style {
+	return report.Style{Style: cli.StyleFor(w), Make: o.fromMake, All: o.all}
 }
 
 // appendSummary appends to the summary of a GitHub step. It does nothing if

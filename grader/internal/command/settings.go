@@ -6,41 +6,60 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 )
 
+// lineBudget is a backstop for a very busy machine: the search is limited by what it tries.
+const lineBudget = time.Minute
+
 // settings are the flags of every command that runs submissions.
 type settings struct {
 	grading.Settings
-	sources grading.Sources
+	sources course.Sources
+	only    course.Selection
 	sandbox string // the level that is demanded
+	noLine  bool
 }
 
 func (s *settings) addFlags(f *pflag.FlagSet) {
+	f.StringVar(&s.sources.Features, "features", "", "folder of feature files, in place of those built in")
+	f.StringVar(&s.sources.Golden, "golden", "", "folder of real clients' messages, in place of those built in")
+	f.Uint64Var(&s.sources.Seed, "seed", 0, "draw the random questions and disguises from this number")
+	f.StringVar(&s.only.Name, "scenario", "", "run only the checks with this in their name, or at this file or file:line")
+	f.StringVar(&s.only.Tags, "tag", "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
+
 	s.Limits = student.DefaultLimits()
-	f.StringVar(&s.sources.Features, "features", "", "folder of feature files, in place of those that are built in")
-	f.StringVar(&s.sources.Golden, "golden", "", "folder of real clients' messages, in place of those that are built in")
 	f.DurationVar(&s.Limits.Request, "deadline", s.Limits.Request, "how long the program may take for one answer")
-	f.DurationVar(&s.Limits.Run, "limit", s.Limits.Run, "how long all answers together may take")
-	f.Uint64Var(&s.Seed, "seed", 0, "draw the extra questions from this seed (0: derive it from the submission)")
+	f.DurationVar(&s.Limits.Run, "limit", s.Limits.Run, "how long all answers of one level may take")
 	f.StringVar(&s.sandbox, "sandbox", "", "refuse to run below this sandbox level: full, restricted or portable")
-	f.BoolVar(&s.NoPlaces, "no-line", false, "do not say in which line of a Go program to look")
-	f.DurationVar(&s.Budget, "budget", 20*time.Second, "how long to look for a first mistake beyond the checks")
+
+	f.DurationVar(&s.Budget, "budget", lineBudget, "how long to search for the line to look at; never changes a mark")
+	f.BoolVar(&s.noLine, "no-line", false, "do not say in which line of a Go program to look")
 }
 
-// prepare checks the settings, loads the course and finds the best sandbox.
-func (s *settings) prepare() (grading.Course, error) {
+// prepare checks the settings, finds the best sandbox, and returns the checks to run.
+func (s *settings) prepare() (*course.Course, error) {
 	if s.Limits.Request <= 0 || s.Limits.Run <= 0 || s.Budget < 0 {
-		return grading.Course{}, errors.New("--deadline and --limit must be more than 0, and --budget not less")
+		return nil, errors.New("--deadline and --limit must be more than 0, and --budget not less")
 	}
+	if s.noLine {
+		s.Budget = 0
+	}
+
 	level, err := sandbox.ParseLevel(s.sandbox)
 	if err != nil {
-		return grading.Course{}, err
+		return nil, err
 	}
 	if s.Limits.Sandbox, err = sandbox.Find(level); err != nil {
-		return grading.Course{}, err
+		return nil, err
 	}
-	return grading.LoadCourse(s.sources)
+
+	loaded, err := grading.LoadCourse(s.sources)
+	if err != nil {
+		return nil, err
+	}
+	return loaded.Select(s.only)
 }

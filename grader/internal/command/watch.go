@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
@@ -18,7 +19,7 @@ import (
 // watchCommand grades a submission again whenever one of its files is saved.
 type watchCommand struct {
 	settings
-	course   grading.Course
+	course   *course.Course
 	dir      string
 	fromMake bool
 	std      cli.Streams

@@ -1,23 +1,24 @@
 package grading
 
 import (
-	"context"
 	"fmt"
 	"slices"
 
-	"muster/grader/internal/course/scenario"
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
-	"muster/grader/internal/kafka/reference"
 )
 
 // Coverage says which scenarios catch which mistakes.
 type Coverage struct {
 	Scenarios []CoveredBy         `json:"scenarios"`
-	Uncaught  []string            `json:"uncaught"`  // mistakes with a variant that no scenario catches
-	Redundant []string            `json:"redundant"` // scenarios that only catch what another one catches too
-	Idle      []string            `json:"idle"`      // scenarios that catch nothing
-	Untrue    []string            `json:"untrue"`    // scenarios with a @mistake tag that is not true
-	By        map[string][]string `json:"by"`        // for each mistake the scenarios that catch it
+	Uncaught  []string            `json:"uncaught"` // variants of mistakes that cost nothing
+	Idle      []string            `json:"idle"`     // scenarios that catch nothing
+	Untrue    []string            `json:"untrue"`   // scenarios with a @mistake tag that is not true
+	By        map[string][]string `json:"by"`       // for each mistake, the scenarios that catch it
+
+	// Leftover has the mistakes that no scenario is tagged with, as after the file of their
+	// rule was deleted, and for each the scenarios because of which it still costs points.
+	Leftover map[string][]string `json:"leftover"`
 }
 
 // CoveredBy lists the mistakes that one scenario catches.
@@ -29,50 +30,57 @@ type CoveredBy struct {
 }
 
 // Cover tries every variant of every known mistake against every scenario.
-func Cover(suite scenario.Suite) Coverage {
-	c := Coverage{By: map[string][]string{}, Uncaught: []string{}, Redundant: []string{}, Idle: []string{}, Untrue: []string{}}
-	for _, s := range suite.Scenarios {
-		c.Scenarios = append(c.Scenarios, CoveredBy{Name: s.Name, File: s.File, Line: s.Line, Mistakes: []string{}})
+func Cover(c *course.Course) Coverage {
+	coverage := Coverage{
+		Uncaught: []string{}, Idle: []string{}, Untrue: []string{},
+		By: map[string][]string{}, Leftover: map[string][]string{},
 	}
+
+	var tagged []string
+	for check := range c.Checks() {
+		if check.Kind == course.Scenario {
+			coverage.add(check)
+		}
+		if check.Counts {
+			tagged = append(tagged, check.Mistakes()...)
+		}
+	}
+	for _, id := range tagged {
+		delete(coverage.Leftover, id)
+	}
+
 	for _, m := range mistake.Catalogue() {
-		for variant, knobs := range m.Variants {
-			answers, _ := reference.Leader{Knobs: knobs}.Ask(context.Background(), suite.Questions())
-			isCaught := false
-			for i, answer := range answers {
-				if suite.Scenarios[i].Problems(answer) == nil {
-					continue
-				}
-				isCaught = true
-				if s := &c.Scenarios[i]; !slices.Contains(s.Mistakes, m.ID) {
-					s.Mistakes = append(s.Mistakes, m.ID)
-					c.By[m.ID] = append(c.By[m.ID], s.Name)
-				}
-			}
-			if !isCaught {
-				c.Uncaught = append(c.Uncaught, fmt.Sprintf("%s (variant %d)", m.ID, variant+1))
+		for i, knobs := range m.Variants {
+			if c.Tolerates(knobs) {
+				coverage.Uncaught = append(coverage.Uncaught, fmt.Sprintf("%s (variant %d)", m.ID, i+1))
 			}
 		}
 	}
-	for i, s := range suite.Scenarios {
-		c.checkScenario(c.Scenarios[i].Mistakes, s)
-	}
-	return c
+	return coverage
 }
 
-// checkScenario notes what an instructor should know about one scenario.
-func (c *Coverage) checkScenario(caught []string, s scenario.Scenario) {
-	place := fmt.Sprintf("%s (%s:%d)", s.Name, s.File, s.Line)
+func (c *Coverage) add(s *course.Check) {
+	place := fmt.Sprintf("%s:%d", s.File, s.Line)
+
+	caught := []string{}
+	for _, m := range mistake.Catalogue() {
+		if !slices.ContainsFunc(m.Variants, s.Catches) {
+			continue
+		}
+		caught = append(caught, m.ID)
+		c.By[m.ID] = append(c.By[m.ID], s.Name)
+		if s.Counts {
+			c.Leftover[m.ID] = append(c.Leftover[m.ID], place)
+		}
+	}
+	c.Scenarios = append(c.Scenarios, CoveredBy{Name: s.Name, File: s.File, Line: s.Line, Mistakes: caught})
+
 	for _, id := range s.Mistakes() {
 		if !slices.Contains(caught, id) {
 			c.Untrue = append(c.Untrue, place+" does not catch "+id)
 		}
 	}
-	onlyHere := func(id string) bool { return len(c.By[id]) == 1 }
-	switch {
-	case s.Bonus():
-	case len(caught) == 0:
+	if len(caught) == 0 && !s.Bonus {
 		c.Idle = append(c.Idle, place)
-	case !slices.ContainsFunc(caught, onlyHere):
-		c.Redundant = append(c.Redundant, place)
 	}
 }

@@ -1,101 +1,141 @@
 package grading
 
 import (
-	"cmp"
 	"context"
-	"path/filepath"
 	"slices"
-	"time"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/course/scenario"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/text"
 )
 
-// ReadExamples reads the scenarios that a student wrote. Unlike those of a course,
-// they may expect wrong answers.
-func ReadExamples(name string, content []byte) (scenario.Suite, []scenario.Fault) {
-	feature, faults := scenario.ParseExamples(name, content)
-	return scenario.Suite{Scenarios: feature.Scenarios}, faults
-}
+// exampleKind is the kind of a check that a student wrote.
+const exampleKind course.Kind = "example"
 
-// ReviewExamples compares what a student's examples expect with the right answers,
-// and finds out which mistakes of the course they catch.
-func (c Course) ReviewExamples(file string, examples scenario.Suite) *report.Examples {
-	out := &report.Examples{File: file}
-	var right []scenario.Scenario
+// exampleChecks returns a student's examples as checks that do not count.
+func exampleChecks(examples scenario.Feature) []*course.Check {
+	var checks []*course.Check
 	for _, s := range examples.Scenarios {
-		answer := reference.Leader{}.Answer(s.Question)
-		if s.Problems(answer) == nil {
-			right = append(right, s)
-			continue
-		}
-		wrong := report.Check{Name: text.EscapeLine(s.Name), Line: s.Line, Message: describeAnswer(answer)}
-		if answer.Assignment != nil {
-			wrong.Message = scenario.AssignmentTable(s.Question.Topics, answer.Assignment)
-		}
-		out.Wrong = append(out.Wrong, wrong)
-		if _, passing := c.missedBy(s); len(out.Wrong) == 1 && len(passing) > 0 {
-			out.Reason = DescribeMistake(passing[0])
-		}
+		probe := &course.Probe{Question: s.Question, Judge: s.Problems}
+		checks = append(checks, &course.Check{Kind: exampleKind, Name: s.Name, File: s.File, Line: s.Line, Probe: probe})
 	}
-	known, missed := c.missedBy(right...)
-	out.Right, out.Known, out.Caught = len(right), known, known-len(missed)
-	for _, next := range nextExamples {
-		if len(missed) > 0 && next.id == missed[0].ID {
-			out.Missed, out.Question = missed[0].Title, next.question
-		}
-	}
-	return out
+	return checks
 }
 
-// missedBy returns the number of mistakes that the course knows, and those with which
-// a program passes all of the examples. Frequent mistakes come first.
-func (c Course) missedBy(examples ...scenario.Scenario) (known int, missed []mistake.Mistake) {
-	for _, m := range mistake.Catalogue() {
-		if len(m.Variants) == 0 || m.Op().IsStrategy() || slices.Contains(c.scope.ignored, m.Variants[0]) {
+// expectsWrongAnswer reports whether a right program fails an example.
+func expectsWrongAnswer(example *course.Check) bool { return example.Catches(reference.Knobs{}) }
+
+// ReviewExamples compares what a student's examples expect with the right answers, and
+// finds out which mistakes of the course they catch.
+func ReviewExamples(c *course.Course, examples scenario.Feature) *report.Examples {
+	review := &report.Examples{File: examples.File}
+	known := costlyMistakes(c)
+
+	var right []*course.Check
+	for _, example := range exampleChecks(examples) {
+		if !expectsWrongAnswer(example) {
+			right = append(right, example)
 			continue
 		}
-		known++
-		if !isCaught(reference.Leader{Knobs: m.Variants[0]}, examples) {
+
+		if passing := missedBy(known, example); review.Wrong == nil && passing != nil {
+			review.Reason = explain.Describe(passing[0])
+		}
+		review.Wrong = append(review.Wrong, report.Check{
+			Name:    text.EscapeLine(example.Name),
+			Line:    example.Line,
+			Message: rightAnswer(example.Probe.Question),
+		})
+	}
+
+	missed := missedBy(known, right...)
+	review.Right = len(right)
+	review.Known = len(known)
+	review.Caught = len(known) - len(missed)
+	if missed != nil && missed[0].Example != "" {
+		review.Missed = missed[0].Title
+		review.Question = missed[0].Example
+	}
+	return review
+}
+
+func rightAnswer(q group.Question) string {
+	answer := reference.Leader{}.Answer(q)
+	if answer.Assignment != nil {
+		return scenario.AssignmentTable(q.Topics, answer.Assignment)
+	}
+	return explain.DescribeAnswer(answer)
+}
+
+// costlyMistakes returns the known mistakes that cost points in a course. The frequent ones
+// come first, and among them those about groups, since tables are easier to write than bytes.
+func costlyMistakes(c *course.Course) []mistake.Mistake {
+	var aboutGroups, aboutBytes, rare []mistake.Mistake
+	for _, m := range mistake.Catalogue() {
+		if len(m.Variants) == 0 || c.Tolerates(m.Variants[0]) {
+			continue
+		}
+
+		switch level := c.Teaching(m.Ops[0]); {
+		case level == nil || level.Points() == 0:
+		case m.Example == "":
+			rare = append(rare, m)
+		case level.Teaches == group.Decode:
+			aboutBytes = append(aboutBytes, m)
+		default:
+			aboutGroups = append(aboutGroups, m)
+		}
+	}
+	return slices.Concat(aboutGroups, aboutBytes, rare)
+}
+
+// missedBy returns the mistakes with which a program passes all of the examples.
+func missedBy(mistakes []mistake.Mistake, examples ...*course.Check) []mistake.Mistake {
+	var missed []mistake.Mistake
+	for _, m := range mistakes {
+		if !slices.ContainsFunc(examples, func(c *course.Check) bool { return c.Catches(m.Variants[0]) }) {
 			missed = append(missed, m)
 		}
 	}
-	place := func(m mistake.Mistake) uint { // a mistake that is not in the list gets the highest
-		return uint(slices.IndexFunc(nextExamples, func(next nextExample) bool { return next.id == m.ID }))
-	}
-	slices.SortStableFunc(missed, func(a, b mistake.Mistake) int { return cmp.Compare(place(a), place(b)) })
-	return known, missed
+	return missed
 }
 
-// askExamples asks a program the examples in its own folder, if there are any. They
-// do not count, so they get a process and limits of their own.
-func askExamples(ctx context.Context, dir string, program *student.Program, limits student.Limits) []report.Check {
-	if program.Examples == nil {
+// askExamples asks a program the examples that came with it, if there are any. It leaves
+// out those about functions that are not written yet. earlier is a session that has ended.
+func askExamples(ctx context.Context, p program, earlier session) []report.Check {
+	if p.examples() == nil {
 		return nil
 	}
-	name := filepath.ToSlash(filepath.Join(dir, student.ExamplesFile))
-	suite, faults := ReadExamples(name, program.Examples)
+	examples, faults := scenario.ParseExamples(student.ExamplesFile, p.examples())
 	if len(faults) > 0 {
-		return []report.Check{{Kind: "example", File: name, Line: max(1, faults[0].Line), Status: report.NotTried, Message: text.Escape(faults[0].Problem)}}
+		file := &course.Check{Kind: exampleKind, File: student.ExamplesFile, Line: max(1, faults[0].Line)}
+		unread := checkVerdict{Check: file, status: report.NotTried, reasons: []string{text.Escape(faults[0].Problem)}}
+		return []report.Check{unread.reportCheck()}
 	}
-	limits.Run = min(limits.Run, 10*time.Second)
-	l := program.Leader(limits)
-	defer l.Close()
-	answers, _ := l.Ask(ctx, suite.Questions())
-	var checks []report.Check
-	for i, s := range suite.Scenarios {
-		c := report.Check{Kind: "example", Name: text.EscapeLine(s.Name), File: name, Line: s.Line}
-		if s.Problems(reference.Leader{}.Answer(s.Question)) != nil {
-			c.Status, c.Message = report.NotTried, "this example expects a wrong answer"
-		} else {
-			c = verdict(c, s.Question.Op, answers[i], s.Problems(answers[i]), nil)
+
+	var verdicts []*checkVerdict
+	for _, example := range exampleChecks(examples) {
+		verdict := &checkVerdict{Check: example, status: report.Passed}
+		if expectsWrongAnswer(example) {
+			verdict.fail(report.NotTried, "this example expects a wrong answer")
 		}
-		if !mistake.IsNotWritten(answers[i]) {
-			checks = append(checks, c)
+		verdicts = append(verdicts, verdict)
+	}
+
+	leader := p.start(earlier)
+	defer leader.Close()
+	askProbes(ctx, leader, verdicts, (*checkVerdict).publishedProbes)
+
+	var checks []report.Check
+	for _, verdict := range verdicts {
+		if !isPlaceholder(verdict.answers[0].Answer) {
+			checks = append(checks, verdict.reportCheck())
 		}
 	}
 	return checks

@@ -2,159 +2,262 @@ package grading
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"os"
-	"reflect"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"muster/features"
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
-	"muster/grader/internal/student/sandbox"
 )
 
-func TestMain(m *testing.M) {
-	gradertest.Main(m, map[string]gradertest.Program{canned: answerFromFile})
-}
-
-// testCourse is the course that is built in.
-var testCourse = sync.OnceValue(func() Course {
-	course, err := LoadCourse(Sources{})
+var builtIn = sync.OnceValue(func() *course.Course {
+	c, err := LoadCourse(course.Sources{})
 	if err != nil {
 		panic(err)
 	}
-	return course
+	return c
 })
 
-// testSettings give a program all the time that it may need on a busy machine.
-func testSettings(t testing.TB) Settings {
+// changedCourse returns the built-in course after a change to a copy of its folder.
+func changedCourse(t *testing.T, change func(dir string) error) *course.Course {
 	t.Helper()
-	s := Settings{Limits: student.DefaultLimits()}
-	s.Limits.Run = 10 * time.Minute
-	var err error
-	if s.Limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
+	dir := t.TempDir()
+	if err := errors.Join(os.CopyFS(dir, features.Files), change(dir)); err != nil {
 		t.Fatal(err)
 	}
-	return s
+
+	c, err := LoadCourse(course.Sources{Features: dir})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
 }
 
-// gradeDir grades a submission with the questions that are always asked.
-func gradeDir(t testing.TB, dir string, seed uint64) *report.Report {
+func grade(t *testing.T, c *course.Course, program gradertest.LeaderFunc) *report.Report {
 	t.Helper()
-	s := testSettings(t)
-	s.Seed = seed
-	r, err := Grade(context.Background(), dir, testCourse(), s)
+	r, err := GradeLeader(t.Context(), "ann", program, c)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return r
 }
 
-// namedIn returns the ids of the mistakes in a report, sorted.
-func namedIn(r *report.Report) []string {
-	ids := []string{}
-	for _, m := range r.Mistakes {
-		ids = append(ids, m.ID)
-	}
-	slices.Sort(ids)
-	return ids
+var (
+	right   = reference.Leader{}.Answer
+	refusal = group.Answer{Refusal: "no"}
+	crash   = group.Answer{Fault: &group.Fault{Kind: group.Exited, Detail: "your program ended"}}
+)
+
+func making(id string) gradertest.LeaderFunc {
+	return reference.Leader{Knobs: mistake.Named(id).Variants[0]}.Answer
 }
 
-func TestSolutionPassesAll(t *testing.T) {
-	s := testSettings(t)
-	s.Budget = 10 * time.Minute // enough for all small groups
-	r, err := Grade(context.Background(), "../../../solution", testCourse(), s)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range r.Checks {
-		if c.Status != report.Passed {
-			t.Errorf("%s %s (%s:%d): %s", c.Status, c.Name, c.File, c.Line, c.Message)
+func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
+	t.Parallel()
+	three := reference.Knobs{SortKey: reference.AllDigits, AcrossTopics: reference.PooledAlike, OmittedMembers: reference.OmitIdle}
+	together := grade(t, builtIn(), reference.Leader{Knobs: three}.Answer).Points
+
+	for id, rule := range map[string]string{
+		"numeric-member-order":   "The order of members",
+		"arrival-order":          "The order of members",
+		"global-assignment":      "Each topic on its own",
+		"position-carried-over":  "Each topic on its own",
+		"unsubscribed-topic":     "Only subscribers share a topic",
+		"unknown-topic-assigned": "The cluster metadata",
+		"empty-members-dropped":  "Members with nothing",
+	} {
+		r := grade(t, builtIn(), making(id))
+		if r.Points < 70*course.Point || r.Points > 90*course.Point || r.Points <= together {
+			t.Errorf("%s scores %v, and three mistakes score %v", id, r.Points, together)
 		}
-	}
-	if r.Verdict != report.Pass || len(r.Mistakes) > 0 || r.Counterexample != nil {
-		t.Errorf("verdict %s, mistakes %v, counterexample %v", r.Verdict, namedIn(r), r.Counterexample)
-	}
-	if !r.Searched.Complete || r.Searched.Groups < 10_000 {
-		t.Errorf("searched %+v", r.Searched)
-	}
-}
-
-func TestStarterFailsAll(t *testing.T) {
-	r := gradeDir(t, "../../../starter", 0)
-	for _, c := range r.Checks {
-		if c.Status == report.Passed {
-			t.Errorf("passed %s (%s:%d)", c.Name, c.File, c.Line)
-		}
-	}
-	if got := namedIn(r); !slices.Equal(got, []string{mistake.NotImplemented}) {
-		t.Errorf("named %v", got)
-	}
-	if !strings.HasPrefix(r.Next, "Welcome.") || !strings.Contains(r.Next, "decode.go") {
-		t.Errorf("the first line is %q", r.Next)
-	}
-}
-
-// TestCoverage checks that the scenarios catch every variant of every mistake,
-// and each scenario something.
-func TestCoverage(t *testing.T) {
-	c := Cover(testCourse().Suite)
-	if len(c.Scenarios) < 45 {
-		t.Errorf("only %d scenarios", len(c.Scenarios))
-	}
-	for what, list := range map[string][]string{"uncaught": c.Uncaught, "untrue tags": c.Untrue, "catch nothing": c.Idle} {
-		if len(list) > 0 {
-			t.Errorf("%s: %q", what, list)
+		if len(r.Problems) != 1 || r.Problems[0].ID != id || r.Problems[0].Rule != rule {
+			t.Errorf("%s: the problems are %+v", id, r.Problems)
 		}
 	}
 }
 
-func TestCatalogue(t *testing.T) {
-	exercise, err := os.ReadFile("../../../" + report.Exercise)
-	if err != nil {
-		t.Fatal(err)
+func TestNonsenseAndMemoryEarnAlmostNothing(t *testing.T) {
+	t.Parallel()
+	published := map[string]bool{}
+	for check := range builtIn().Checks() {
+		if check.Probe != nil {
+			published[string(student.Request(0, check.Probe.Question))] = true
+		}
 	}
-	seen := map[string]bool{}
-	for _, m := range mistake.Catalogue() {
-		if seen[m.ID] {
-			t.Errorf("%s is there twice", m.ID)
-		}
-		seen[m.ID] = true
-		if !strings.Contains(string(exercise), "# "+m.Lesson+"\n") {
-			t.Errorf("%s: the exercise has no heading %q", m.ID, m.Lesson)
-		}
-		if m.Hint == "" || m.What == "" || (m.Part == mistake.Program) != (len(m.Variants) == 0) {
-			t.Errorf("%s: the row is incomplete", m.ID)
-		}
-		for i, k := range m.Variants {
-			if _, shows := mistake.Smallest(m.Part, k); !shows && !k.NameLengthUnsigned { // that needs a name of 32,768 bytes
-				t.Errorf("%s: variant %d shows on no small question: %+v", m.ID, i+1, k)
+	table := func(otherwise gradertest.LeaderFunc) gradertest.LeaderFunc {
+		return func(q group.Question) group.Answer {
+			if published[string(student.Request(0, q))] {
+				return right(q)
 			}
+			return otherwise(q)
+		}
+	}
+	refusing := func(group.Question) group.Answer { return refusal }
+	zero := func(q group.Question) group.Answer {
+		if q.Op == group.Decode {
+			return group.Answer{Subscription: &group.Subscription{}}
+		}
+		return group.Answer{Assignment: group.Assignment{}}
+	}
+
+	for name, test := range map[string]struct {
+		program     gradertest.LeaderFunc
+		isHardCoded bool
+	}{
+		"errors":                {program: refusing},
+		"zero values":           {program: zero},
+		"table, or errors":      {program: table(refusing), isHardCoded: true},
+		"table, or zero values": {program: table(zero), isHardCoded: true},
+	} {
+		r := grade(t, builtIn(), test.program)
+		if r.Points >= 10*course.Point || (r.Problems[0].ID == mistake.HardCoded) != test.isHardCoded {
+			t.Errorf("%s scores %v. %s", name, r.Points, r.Next)
 		}
 	}
 }
 
-// TestEveryKnobHasARow finds knobs that no mistake uses.
-func TestEveryKnobHasARow(t *testing.T) {
-	fields := reflect.TypeFor[reference.Knobs]()
-	used := map[string]bool{}
-	for _, m := range mistake.Catalogue() {
-		for _, k := range m.Variants {
-			for i := range fields.NumField() {
-				if !reflect.ValueOf(k).Field(i).IsZero() {
-					used[fields.Field(i).Name] = true
-				}
+func crashingAt14(q group.Question) group.Answer {
+	if slices.ContainsFunc(q.Topics, func(t group.Topic) bool { return t.Partitions == 14 }) {
+		return crash
+	}
+	return right(q)
+}
+
+func TestMiddleSizesAreAsked(t *testing.T) {
+	r := grade(t, builtIn(), crashingAt14)
+	const want = `{"id":1,"op":"assign","topics":[{"name":"a","partitions":14}],` +
+		`"members":[{"memberId":"c1","topics":["a"]}]}`
+	if r.Verdict != report.Fail || r.Problems[0].Case.Request != want {
+		t.Errorf("%s: %s", r.Verdict, r.Problems[0].Case.Request)
+	}
+}
+
+func TestStrategiesCostNothing(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		strategy gradertest.LeaderFunc
+		state    string
+	}{
+		"refused": {state: report.Untouched, strategy: func(group.Question) group.Answer { return refusal }},
+		"crashes": {state: report.Begun, strategy: func(group.Question) group.Answer { return crash }},
+		"ignored": {state: report.Untouched, strategy: func(q group.Question) group.Answer {
+			q.Op = group.Assign
+			return right(q)
+		}},
+	} {
+		r := grade(t, builtIn(), func(q group.Question) group.Answer {
+			if q.Op.IsStrategy() {
+				return test.strategy(q)
 			}
+			return right(q)
+		})
+		if last := r.Levels[len(r.Levels)-1]; r.Verdict != report.Pass || last.State != test.state {
+			t.Errorf("%s: %s, and %s is %s", name, r.Verdict, last.ID, last.State)
 		}
 	}
-	for i := range fields.NumField() {
-		if name := fields.Field(i).Name; !used[name] {
-			t.Errorf("no mistake uses the knob %s", name)
+}
+
+func TestDeletedRuleCostsNothingOrIsListed(t *testing.T) {
+	t.Parallel()
+	const id, file = "empty-members-dropped", "2-range/6-empty-members.feature"
+	if leftover := Cover(builtIn()).Leftover; len(leftover) > 0 {
+		t.Errorf("mistakes without a rule: %v", leftover)
+	}
+
+	c := changedCourse(t, func(dir string) error { return os.Remove(filepath.Join(dir, file)) })
+	var failed []string
+	for _, check := range grade(t, c, making(id)).Failures() {
+		if check.Kind == course.Scenario {
+			failed = append(failed, fmt.Sprintf("%s:%d", check.File, check.Line))
 		}
+	}
+	if listed := Cover(c).Leftover[id]; !slices.Equal(listed, failed) {
+		t.Errorf("%q are listed, but %q fail", listed, failed)
+	}
+
+	c = changedCourse(t, func(dir string) error {
+		return errors.Join(os.Remove(filepath.Join(dir, file)), os.RemoveAll(filepath.Join(dir, "3-lead")))
+	})
+	if r := grade(t, c, making(id)); r.Verdict != report.Pass {
+		t.Errorf("no scenario demands it, but: %s", r.Next)
+	}
+}
+
+func TestHiddenScenarioCountsAndIsNotShown(t *testing.T) {
+	const hidden = `@hidden @points:10
+Feature: secret rule
+  @secret
+  Scenario: secret scenario
+    Given topic "secret" has 1234 partitions
+    And member "secret" subscribes to "secret"
+    When the leader assigns the partitions
+    Then member "secret" owns partitions 0-1233 of "secret"
+`
+	c := changedCourse(t, func(dir string) error {
+		return os.WriteFile(filepath.Join(dir, "2-range", "secret.feature"), []byte(hidden), 0o644)
+	})
+	r := grade(t, c, func(q group.Question) group.Answer {
+		if len(q.Topics) > 0 && q.Topics[0].Partitions == 1234 {
+			return group.Answer{Refusal: string(student.Request(0, q))}
+		}
+		return right(q)
+	})
+
+	var out strings.Builder
+	if err := report.WriteJSON(&out, r); err != nil || strings.Contains(out.String(), "secret") {
+		t.Errorf("the report shows the scenario (%v)", err)
+	}
+	if r.Of-r.Points != 10*course.Point || !strings.Contains(r.Next, "Only your instructor") {
+		t.Errorf("%s. %s", r.PointsInWords(), r.Next)
+	}
+}
+
+// These programs let the grader panic early and late in its explanation.
+type (
+	failingExamples   struct{ inProcess }
+	failingLineFinder struct{ inProcess }
+)
+
+func (failingExamples) examples() []byte { panic("a bug") }
+
+func (failingLineFinder) findLine(context.Context, explain.Part, explain.Step) *line.Place {
+	panic("a bug")
+}
+
+func TestFailedExplanationKeepsTheMark(t *testing.T) {
+	t.Parallel()
+	want := grade(t, builtIn(), crashingAt14).Score
+	leader := inProcess{gradertest.LeaderFunc(crashingAt14)}
+
+	for _, p := range []program{failingExamples{leader}, failingLineFinder{leader}} {
+		a := &attempt{Settings: Settings{Budget: time.Hour}, course: builtIn(), program: p}
+		r, err := a.grade(t.Context())
+		if err == nil || !strings.Contains(err.Error(), "grading_test.go") {
+			t.Errorf("%T: the error has no stack trace: %v", p, err)
+		}
+		if r.Score != want || !strings.Contains(r.Problems[0].Case.Request, `"partitions":14`) {
+			t.Errorf("%T: %+v, %+v", p, r.Score, r.Problems)
+		}
+	}
+}
+
+func TestScenariosCatchEveryMistake(t *testing.T) {
+	t.Parallel()
+	if c := Cover(builtIn()); len(c.Uncaught)+len(c.Untrue)+len(c.Idle) > 0 {
+		t.Errorf("uncaught: %q\nuntrue tags: %q\ncatch nothing: %q", c.Uncaught, c.Untrue, c.Idle)
 	}
 }

@@ -2,109 +2,188 @@ package report
 
 import (
 	"fmt"
-	"maps"
 	"slices"
+	"strings"
 
+	"muster/grader/internal/explain"
 	"muster/grader/internal/kafka/wire"
 )
 
-// Counterexample is a question that the program answers wrong. Members and
-// Strips show an assignment, and Bytes a subscription; the others are empty.
-type Counterexample struct {
-	Request  string   `json:"request"` // a line for the program's standard input
-	Expected string   `json:"expected"`
-	Got      string   `json:"got"`
-	Printed  string   `json:"printed,omitempty"` // what the program printed beside its answer
-	Members  []Member `json:"members,omitempty"` // in the order of their ids
-	Arrival  []string `json:"arrival,omitempty"` // their ids in the order in which they arrive, if that is another
-	ByOrder  bool     `json:"byOrder,omitempty"` // the program puts the members in the wrong order
-	Strips   []Strip  `json:"strips,omitempty"`
-	Facts    []string `json:"facts,omitempty"`  // sentences about what Members and Strips do not show
-	Linked   bool     `json:"linked,omitempty"` // who owns one topic depends on the others
-	OneOf    bool     `json:"oneOf,omitempty"`  // there are other right answers than Expected
-	Diff     []string `json:"diff,omitempty"`   // sentences about both answers, if the group is too large to show
-	Bytes    *Bytes   `json:"bytes,omitempty"`
+// caseView is a counterexample laid out in rows and fields, which the terminal and the
+// page both draw.
+type caseView struct {
+	explain.Counterexample
+	ExpectedLabel string
+	GotLabel      string
+	start         string // the command that starts the program, or ""
 }
 
-// Member is a member of a consumer group.
-type Member struct {
-	Mark   string   `json:"mark"` // a letter that stands for the member in a Cell
-	ID     string   `json:"id"`
-	Topics []string `json:"topics"` // what it subscribes to
-}
+// newCaseView returns nil if there is no case.
+func newCaseView(c *explain.Counterexample, start string) *caseView {
+	if c == nil {
+		return nil
+	}
 
-// Strip is a topic with the owners of its partitions.
-type Strip struct {
-	Topic string `json:"topic"`
-	Cells []Cell `json:"cells"`
-}
-
-// Cell is a partition and the marks of the members that own it.
-type Cell struct {
-	Partition int32      `json:"partition"`
-	Exists    bool       `json:"real"` // the topic has this partition
-	Expected  []string   `json:"expected"`
-	Got       []string   `json:"got"`
-	Earlier   [][]string `json:"earlier,omitempty"` // who owned it before each round, if that matters
-}
-
-// RightLabel returns what the right answer is called.
-func (c Counterexample) RightLabel() string {
+	v := &caseView{Counterexample: *c, ExpectedLabel: "Kafka", GotLabel: "yours", start: start}
 	if c.OneOf {
-		return "right"
+		v.ExpectedLabel = "could be"
 	}
-	return "Kafka"
+	return v
 }
 
-// EarlierLabels returns what the states of the group before its answer are called.
-func (s Strip) EarlierLabels() []string {
-	var labels []string
-	for i := range s.Cells[0].Earlier {
-		labels = append(labels, "before")
+// The signs in a row that are not the mark of a member.
+const (
+	noOwner     = "-"
+	noPartition = "."
+)
+
+// row is who owns the partitions of a topic, in one answer or at one time.
+type row struct {
+	Label string
+	Cells []rowCell
+}
+
+type rowCell struct {
+	Owners []string
+	Empty  string // the sign to show if there are none
+	Wrong  bool
+}
+
+// Rows returns the rows of a strip: who had its partitions, and then both answers.
+func (v *caseView) Rows(strip explain.Strip) []row {
+	var rows []row
+	add := func(label string, isJudged bool, owners func(explain.Cell) []string) {
+		r := row{Label: label}
+		for _, c := range strip.Cells {
+			cell := rowCell{Owners: owners(c), Empty: noOwner, Wrong: isJudged && c.Wrong}
+			if !c.Exists {
+				cell.Empty = noPartition
+			}
+			r.Cells = append(r.Cells, cell)
+		}
+		rows = append(rows, r)
+	}
+
+	if len(strip.Cells) == 0 {
+		return nil
+	}
+	for i := range strip.Cells[0].Earlier {
+		label := "before"
 		if i > 0 {
-			labels[i] = fmt.Sprint("round ", i)
+			label = fmt.Sprint("round ", i)
 		}
+		add(label, false, func(c explain.Cell) []string { return c.Earlier[i] })
 	}
-	return labels
+	if v.ExpectedDrawn {
+		add(v.ExpectedLabel, false, func(c explain.Cell) []string { return c.Expected })
+	}
+	if v.GotDrawn {
+		add(v.GotLabel, true, func(c explain.Cell) []string { return c.Got })
+	}
+	return rows
 }
 
-// Differs reports whether the program's answer has other owners than Kafka's.
-func (c Cell) Differs() bool { return !slices.Equal(c.Expected, c.Got) }
+// Legend explains the signs that the rows use. It returns "" if they use none.
+func (v *caseView) Legend() string {
+	meanings := map[string]string{noOwner: "no owner", noPartition: "no such partition"}
 
-// Bytes is the metadata of a subscription, and how Kafka reads it.
-type Bytes struct {
-	Hex    []string     `json:"hex"` // two digits for each byte
-	Fields []wire.Field `json:"fields"`
-	Mark   int          `json:"mark"`  // offset of the byte where the program goes wrong
-	Wrong  string       `json:"wrong"` // what is wrong there, or "" if that place is not known
-	// Expected and Got are what both answers say about the version, the topics and
-	// the user data. An answer that is an error says nothing about them.
-	Expected []string `json:"expected,omitempty"`
-	Got      []string `json:"got,omitempty"`
+	var legend []string
+	for _, strip := range v.Strips {
+		for _, r := range v.Rows(strip) {
+			for _, c := range r.Cells {
+				if len(c.Owners) == 0 {
+					legend = append(legend, fmt.Sprintf("%q means %s", c.Empty, meanings[c.Empty]))
+				}
+			}
+		}
+	}
+	slices.Sort(legend)
+	return strings.Join(slices.Compact(legend), ", ")
 }
 
-// NewStrip returns a topic with the owners of its partitions, by Kafka's answer
-// and by the program's. earlier has those before each round. Partitions that the
-// topic does not have are included if the program gives them to somebody. A very
-// long strip has only the partitions that differ, or the first ones if none does.
-func NewStrip(topic string, partitions int32, expected, got map[int32][]string, earlier ...map[int32][]string) Strip {
-	const maxCells = 60
-	numbers := slices.Collect(maps.Keys(got))
-	for p := range partitions {
-		numbers = append(numbers, p)
+// Colour returns the class in style.css of the member with this mark.
+func (v *caseView) Colour(mark string) string {
+	const colours = 8 // more members share them, and only their marks differ
+	i := slices.IndexFunc(v.Members, func(m explain.Member) bool { return m.Mark == mark })
+	return fmt.Sprint("owner-", i%colours+1)
+}
+
+// Command returns the shell command that asks the program this case.
+func (v *caseView) Command() string {
+	_, command := tryIt(v.Request, v.start)
+	return command
+}
+
+// fieldView is a field of a subscription, or what an answer says about it.
+type fieldView struct {
+	Part  string // one of subscriptionParts, or ""
+	Hex   string
+	Path  string
+	Text  string
+	Wrong bool
+}
+
+var subscriptionParts = []string{"version", "topics", "userData"}
+
+// Fields returns the fields of the subscription, and after them the bytes that are left.
+func (v *caseView) Fields() []fieldView {
+	b := v.Bytes
+	if b == nil {
+		return nil
 	}
-	slices.Sort(numbers)
-	cells := []Cell{}
-	for _, p := range slices.Compact(numbers) {
-		c := Cell{Partition: p, Exists: p >= 0 && p < partitions,
-			Expected: append([]string{}, expected[p]...), Got: append([]string{}, got[p]...)}
-		for _, owners := range earlier {
-			c.Earlier = append(c.Earlier, append([]string{}, owners[p]...))
+
+	fields := slices.Clone(b.Fields)
+	end := 0
+	for _, f := range fields {
+		end = f.Offset + f.Length
+	}
+	if end < len(b.Hex) {
+		fields = append(fields, wire.Field{Offset: end, Length: len(b.Hex) - end, Value: "(the rest)"})
+	} else if b.Wrong != "" && b.Mark >= end {
+		fields = append(fields, wire.Field{Offset: b.Mark, Value: "(the bytes end here)"})
+	}
+
+	var views []fieldView
+	for i, f := range fields {
+		isEmptyName := f.Length == 0 && i < len(fields)-1
+		views = append(views, fieldView{
+			Part:  f.Path[:strings.IndexAny(f.Path+".", ".[")],
+			Hex:   strings.Join(b.Hex[min(f.Offset, len(b.Hex)):min(f.Offset+f.Length, len(b.Hex))], " "),
+			Path:  f.Path,
+			Text:  f.Value,
+			Wrong: b.Wrong != "" && f.Offset == b.Mark && !isEmptyName,
+		})
+	}
+	return views
+}
+
+// answerView is an answer that the rows do not show.
+type answerView struct {
+	Label  string
+	Text   string
+	Fields []fieldView // the same by field, if it is a subscription
+}
+
+// Answers returns the answers that are not drawn.
+func (v *caseView) Answers() []answerView {
+	expected := answerView{Label: v.ExpectedLabel, Text: v.Expected}
+	got := answerView{Label: v.GotLabel, Text: v.Got}
+	if b := v.Bytes; b != nil {
+		for i, field := range b.Expected {
+			expected.Fields = append(expected.Fields, fieldView{Part: subscriptionParts[i], Text: field})
 		}
-		cells = append(cells, c)
+		for i, field := range b.Got {
+			isWrong := b.Expected != nil && field != b.Expected[i]
+			got.Fields = append(got.Fields, fieldView{Part: subscriptionParts[i], Text: field, Wrong: isWrong})
+		}
 	}
-	if len(cells) > maxCells && slices.ContainsFunc(cells, Cell.Differs) {
-		cells = slices.DeleteFunc(cells, func(c Cell) bool { return !c.Differs() })
+
+	var answers []answerView
+	if !v.ExpectedDrawn {
+		answers = append(answers, expected)
 	}
-	return Strip{Topic: topic, Cells: cells[:min(len(cells), maxCells)]}
+	if !v.GotDrawn {
+		answers = append(answers, got)
+	}
+	return answers
 }

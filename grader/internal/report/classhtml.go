@@ -24,7 +24,7 @@ type classPage struct {
 
 // Example returns the drawing of the mistake's case, or nil.
 func (m ClassMistake) Example() *caseView {
-	view := newCaseView("", m.Case, "")
+	view := newCaseView(m.Case, "")
 	if view != nil {
 		view.Request, view.Printed = "", "" // there is no program to try it with
 	}

@@ -2,9 +2,11 @@ package report
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain"
 )
 
 // Class is the result of grading a class. It holds no times, so that the same
@@ -25,33 +27,29 @@ func NewClass() *Class {
 	return &Class{Schema: Schema, Submissions: []ClassEntry{}, Mistakes: []ClassMistake{}, Levels: []ClassLevel{}, Same: [][]string{}}
 }
 
-// NotGraded is the verdict on a submission that the grader could not grade, through
-// no fault of the submission.
-const NotGraded = "trouble"
-
 // ClassEntry is one submission of a class.
 type ClassEntry struct {
-	Name     string      `json:"name"`
-	Verdict  string      `json:"verdict"` // of its Report, or NotGraded
-	Started  bool        `json:"started"` // something is written
-	Points   float64     `json:"points"`
-	Of       int         `json:"of"` // the points of all levels; 0 if it was not graded
-	Passed   int         `json:"passed"`
-	Total    int         `json:"total"`
-	Mistakes []string    `json:"mistakes"`         // their ids
-	ToFix    []string    `json:"toFix"`            // what to fix, the first thing first
-	Next     string      `json:"next"`             // of its Report, or what the trouble was
-	Program  string      `json:"program"`          // a checksum of the student's own source code, or ""
-	Before   *ClassEntry `json:"before,omitempty"` // in the previous run, if that was different
+	Name     string        `json:"name"`
+	Verdict  string        `json:"verdict"` // of its Report, or NotGraded
+	Started  bool          `json:"started"` // something is written
+	Points   float64       `json:"points"`
+	Of       course.Points `json:"of"` // the points of all levels; 0 if it was not graded
+	Passed   int           `json:"passed"`
+	Total    int           `json:"total"`
+	Mistakes []string      `json:"mistakes"`         // their ids
+	ToFix    []string      `json:"toFix"`            // what to fix, the first thing first
+	Next     string        `json:"next"`             // of its Report, or what the trouble was
+	Program  string        `json:"program"`          // a checksum of the student's own source code, or ""
+	Before   *ClassEntry   `json:"before,omitempty"` // in the previous run, if that was different
 }
 
 // ClassMistake is something to fix, and the submissions that have it.
 type ClassMistake struct {
-	ID    string          `json:"id"` // "" if it has no name
-	Title string          `json:"title"`
-	What  string          `json:"what"`
-	By    []string        `json:"by"`   // names of submissions
-	Case  *Counterexample `json:"case"` // the smallest in the class, or null
+	ID    string                  `json:"id"` // "" if it has no name
+	Title string                  `json:"title"`
+	What  string                  `json:"what"`
+	By    []string                `json:"by"`   // names of submissions
+	Case  *explain.Counterexample `json:"case"` // the smallest in the class, or null
 }
 
 // ClassLevel is a level of the exercise, and how many submissions are done with it.
@@ -72,28 +70,27 @@ type ClassRule struct {
 // source code, or "" if there is none.
 func (c *Class) Add(name string, r *Report, program string) {
 	e := ClassEntry{Name: name, Verdict: r.Verdict, Passed: r.Passed, Total: r.Total, Next: r.Next, Program: program, Mistakes: []string{}, ToFix: []string{}}
-	e.Points, e.Of = r.points()
-	e.Points = math.Round(e.Points*10) / 10
+	e.Points = r.Points.Float()
+	e.Of = r.Of
 	e.Started = slices.ContainsFunc(r.Levels, func(l Level) bool { return l.State != Untouched })
-	for _, m := range r.Mistakes {
+	for _, m := range r.Document().Mistakes {
 		e.Mistakes = append(e.Mistakes, m.ID)
 	}
 	if r.Verdict != Pass { // a right program can have things to fix, but they are no concern here
-		for _, m := range r.problems() {
-			m.Title, _, _ = strings.Cut(m.Title, " at ") // where a program crashes is no concern of others
+		for _, m := range r.ToFix() {
 			e.ToFix = append(e.ToFix, m.Title)
 			c.addMistake(name, m)
 		}
 	}
 	for _, l := range r.Levels {
 		if l.IsShown() {
-			c.addLevel(r, l)
+			c.addLevel(l)
 		}
 	}
 	c.Submissions = append(c.Submissions, e)
 }
 
-func (c *Class) addMistake(name string, m Mistake) {
+func (c *Class) addMistake(name string, m explain.Problem) {
 	all := findOrAdd(&c.Mistakes, ClassMistake{ID: m.ID, Title: m.Title, What: m.What},
 		func(other ClassMistake) bool { return other.ID == m.ID && other.Title == m.Title })
 	if !slices.Contains(all.By, name) {
@@ -104,18 +101,15 @@ func (c *Class) addMistake(name string, m Mistake) {
 	}
 }
 
-func (c *Class) addLevel(r *Report, l Level) {
+func (c *Class) addLevel(l Level) {
 	level := findOrAdd(&c.Levels, ClassLevel{ID: l.ID, Title: l.Title, Rules: []ClassRule{}},
 		func(other ClassLevel) bool { return other.ID == l.ID })
 	if l.State == Done {
 		level.Done++
 	}
-	for _, rule := range r.rules() {
-		if rule.Checks[0].Level != l.ID {
-			continue
-		}
+	for _, rule := range l.Rules {
 		all := findOrAdd(&level.Rules, ClassRule{Name: rule.Name}, func(other ClassRule) bool { return other.Name == rule.Name })
-		if len(rule.Missed) == 0 {
+		if rule.IsFull() {
 			all.Passed++
 		}
 	}

@@ -23,7 +23,7 @@ func WriteClassTerminal(w io.Writer, c *Class, dir string) error {
 	moved := slices.DeleteFunc(slices.Clone(c.Submissions), func(e ClassEntry) bool { return e.Gained() == 0 })
 	slices.SortStableFunc(moved, func(a, b ClassEntry) int { return cmp.Compare(math.Abs(b.Gained()), math.Abs(a.Gained())) })
 	s.table("The largest changes:", len(moved), func(i int) string {
-		return fmt.Sprintf("%+6.4g  %s, now %v of %d points", moved[i].Gained(), moved[i].Name, moved[i].Points, moved[i].Of)
+		return fmt.Sprintf("%+6.4g  %s, now %v of %v points", moved[i].Gained(), moved[i].Name, moved[i].Points, moved[i].Of)
 	})
 	for _, concern := range c.Concerns() {
 		s.Line("")

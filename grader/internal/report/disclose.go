@@ -3,6 +3,8 @@ package report
 import (
 	"fmt"
 	"slices"
+
+	"muster/grader/internal/explain"
 )
 
 // Disclosure is how much of a report to show. Where everybody can read a report,
@@ -13,7 +15,7 @@ type Disclosure string
 const (
 	Full     Disclosure = "full"     // everything
 	Mistakes Disclosure = "mistakes" // the checks and the mistakes by name, but no questions, answers or output of the program
-	Counts   Disclosure = "counts"   // only how many checks of each rule passed, and how many mistakes there are
+	Counts   Disclosure = "counts"   // only how many checks of each rule passed
 )
 
 // Set sets d to the level with this name. It returns an error if there is none.
@@ -37,55 +39,85 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	if d == Full {
 		return r
 	}
+
 	out := New(r.Submission)
-	out.Levels = r.Levels
-	out.Verdict, out.Passed, out.Total, out.Build.OK = r.Verdict, r.Passed, r.Total, r.Build.OK
-	note := "Only numbers are shown here. Your instructor can see the full report."
+	out.Source = r.Source
+	out.Course = r.Course
+	out.Mark = r.Mark
+	out.NotRun = r.NotRun
+	out.Build.OK = r.Build.OK
+	out.Next = r.Next
+
+	note := "Questions, answers and your program's output are not shown here."
 	if d == Mistakes {
-		for _, c := range r.Checks {
-			c.Message, c.Source, c.Case = "", "", nil
-			out.Checks = append(out.Checks, c)
-		}
-		for _, m := range r.Mistakes {
-			m.Detail, m.Explains, m.Of, m.Case = "", 0, 0, nil
-			out.Mistakes = append(out.Mistakes, m)
-		}
-		for _, c := range r.Conditions {
-			c.Explains, c.Of, c.Case = 0, 0, nil
-			out.Conditions = append(out.Conditions, c)
-		}
-		out.Searched = r.Searched
-		out.Searched.Seed = 0
-		note = "Questions, answers and your program's output are not shown here. Your instructor can see the full report."
+		out.Checks = withoutMessages(r.Checks)
+		out.Problems = withoutCases(r.Problems)
 	} else {
 		out.Checks = withoutNames(r.rules())
-		for _, m := range r.problems() {
-			if r.level(m.Level).Of > 0 {
-				out.Withheld++
-			}
-		}
+		note = "Only numbers are shown here."
 	}
-	out.Next = out.Advice()
+	if r.Verdict != Pass {
+		out.Notes = []string{note + " Your instructor can see the full report."}
+	}
+
 	switch {
-	case r.Verdict == Broken && !r.Build.OK && !r.Build.Own:
-		out.Build.Output, out.Next = r.Build.Output, r.Next
-	case r.Verdict != Pass:
-		out.Notes = []string{note}
+	case r.HasRun() && d == Counts:
+		out.Next = fmt.Sprintf("%d of %d checks passed.", r.Passed, r.Total)
+	case r.HasRun():
+	case r.Build.OK:
+		out.Next = "Your program builds, but it does not start."
+	case r.Build.Own:
+		out.Next = "Your program does not build."
+	default:
+		out.Build = r.Build
 	}
 	return out
 }
 
-// withoutNames returns numbered checks for each rule. Those that passed come
-// first, so that the order does not show which failed.
-func withoutNames(rules []rule) []Check {
-	out := []Check{}
-	for _, rule := range rules {
-		for i, c := range slices.Concat(rule.Kept, rule.Missed) {
-			if c.Status != Passed {
-				c.Status = Failed
-			}
-			out = append(out, Check{Kind: c.Kind, Name: fmt.Sprintf("check %d", i+1), Rule: c.Rule, Level: c.Level, Tags: []string{}, Status: c.Status, Bonus: c.Bonus})
-		}
+func withoutMessages(checks []Check) []Check {
+	checks = slices.Clone(checks)
+	for i := range checks {
+		checks[i].Message = ""
+		checks[i].Source = ""
+		checks[i].Case = nil
 	}
-	return out
+	return checks
+}
+
+// withoutCases keeps only the words that the grader has chosen.
+func withoutCases(problems []explain.Problem) []explain.Problem {
+	kept := []explain.Problem{}
+	for _, p := range problems {
+		kept = append(kept, explain.Problem{
+			Level: p.Level, Rule: p.Rule, ID: p.ID, Task: p.Task,
+			Title: p.Title, What: p.What, Hint: p.Hint, Lesson: p.Lesson,
+		})
+	}
+	return kept
+}
+
+func withoutNames(rules []ruleView) []Check {
+	checks := []Check{}
+	for _, rule := range rules {
+		checks = append(checks, Anonymous(rule.Checks)...)
+	}
+	return checks
+}
+
+// Anonymous returns numbered checks in place of those of one rule. Those that passed come
+// first, so that the order does not show which failed.
+func Anonymous(checks []Check) []Check {
+	rule := ruleView{Checks: checks}
+
+	var numbered []Check
+	for i, c := range slices.Concat(rule.WithResult(true), rule.WithResult(false)) {
+		if c.Status != Passed {
+			c.Status = Failed
+		}
+		numbered = append(numbered, Check{
+			Kind: c.Kind, Name: fmt.Sprint("check ", i+1), Rule: c.Rule, Level: c.Level,
+			Tags: []string{}, Status: c.Status, Bonus: c.Bonus,
+		})
+	}
+	return numbered
 }

@@ -57,14 +57,14 @@ type (
 // that an answer beyond the checks was wrong.
 func WriteJUnit(w io.Writer, r *Report) error {
 	run := junitRun{Name: text.EscapeLine(r.Submission)}
-	run.add(junitSuite{Name: wholeProgram, Cases: []junitCase{junitVerdict(r)}, Out: findingsText(r)})
+	run.add(junitSuite{Name: wholeProgram, Cases: []junitCase{junitVerdict(r)}, Out: plainText(r)})
 	for _, rule := range r.rules() {
 		if r.Verdict == Broken { // so no check was tried
 			break
 		}
-		suite := junitSuite{Name: rule.Name}
+		suite := junitSuite{Name: rule.Label}
 		for _, c := range rule.Checks {
-			suite.Cases = append(suite.Cases, junitCheck(c, r.counts(c)))
+			suite.Cases = append(suite.Cases, junitCheck(c, rule.Label))
 		}
 		run.add(suite)
 	}
@@ -81,24 +81,24 @@ func junitVerdict(r *Report) junitCase {
 	switch r.Verdict {
 	case Fail:
 		var mistakes []string
-		for _, m := range r.problems() {
-			mistakes = append(mistakes, m.titleWithID())
+		for _, m := range r.ToFix() {
+			mistakes = append(mistakes, titleWithID(m))
 		}
 		c.Outcome = &junitOutcome{xml.Name{Local: "failure"}, r.Next, r.Verdict, strings.Join(mistakes, "\n")}
-	case Broken:
+	case Broken, NotGraded:
 		c.Outcome = &junitOutcome{xml.Name{Local: "error"}, r.Next, r.Verdict, r.Build.Output}
 	}
 	return c
 }
 
-func junitCheck(check Check, counts bool) junitCase {
-	c := junitCase{Name: check.Name, Class: check.Rule, File: check.File, Line: check.Line}
+func junitCheck(check Check, class string) junitCase {
+	c := junitCase{Name: check.Name, Class: class, File: check.File, Line: check.Line}
 	if check.Status == Passed {
 		return c
 	}
 	element := map[string]string{Failed: "failure", Unanswered: "error", NotTried: "skipped"}[check.Status]
 	message, _, _ := strings.Cut(check.Message, "\n")
-	if !counts {
+	if check.Bonus {
 		element, message = "skipped", "did not pass, but bonus checks do not count"
 	}
 	c.Outcome = &junitOutcome{xml.Name{Local: element}, cmp.Or(message, check.Status), check.Status, check.Message}

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 
+	"muster/grader/internal/explain"
+
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
 )
@@ -24,21 +26,12 @@ var (
 	markdownLink = regexp.MustCompile(`\[([^\]]+)\]\([^)]+\)`)
 )
 
-// Exercise is the file that lessons are sections of.
-const Exercise = "starter/README.md"
-
-// LessonLink returns the address of a heading of the exercise, as Markdown viewers
-// make it.
-func LessonLink(heading string) string {
-	return Exercise + "#" + strings.ToLower(strings.ReplaceAll(heading, " ", "-"))
-}
-
 var root = "." // is different in tests
 
 // exercise returns the text of the exercise. The page has no lessons if the person who
 // grades is in another folder.
 var exercise = sync.OnceValue(func() string {
-	text, _ := os.ReadFile(filepath.Join(root, Exercise)) // none is as good as an empty one
+	text, _ := os.ReadFile(filepath.Join(root, explain.Exercise)) // none is as good as an empty one
 	return strings.ReplaceAll(string(text), "\r\n", "\n")
 })
 
@@ -47,7 +40,7 @@ var exercise = sync.OnceValue(func() string {
 func findLesson(link string) *lesson {
 	for _, section := range headingMark.Split(exercise(), -1)[1:] {
 		heading, content, _ := strings.Cut(section, "\n")
-		if LessonLink(heading) != link {
+		if explain.LessonLink(heading) != link {
 			continue
 		}
 		content = markdownLink.ReplaceAllString(content, "$1")

@@ -1,49 +1,50 @@
-// Package report holds the result of grading a submission, as one value, and
-// its writers, one file for each. A writer only shows a Report and never changes
-// it. Whoever puts text from a submission into a Report escapes it first, with
-// package text.
+// Package report holds the result of grading a submission, as one value, and its writers,
+// one file for each. A writer shows a Report; it decides nothing and changes nothing.
+// Whoever puts text from a submission into a Report escapes it first, with package text.
 package report
 
 import (
 	"fmt"
-	"slices"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain"
 )
 
-// Schema is the version of a Report's JSON. Fields may be added without a new
-// version, but none is renamed or removed.
+// Schema is the version of a Report's JSON. Fields may be added without a new version, but
+// none is renamed or removed.
 const Schema = 1
 
 // The verdicts on a submission.
 const (
-	Pass   = "pass"   // every check passed, and every extra question was answered right
-	Fail   = "fail"   // something was wrong, or not every question could be asked
-	Broken = "broken" // the program could not be built or started
+	Pass      = "pass"       // every check that counts passed, so it has all points
+	Fail      = "fail"       // some did not
+	Broken    = "broken"     // the program could not be built or started: 0 points
+	NotGraded = "not-graded" // no program was found, or the grader failed: no mark, not even 0
 )
 
 // Report is the result of grading one submission.
 type Report struct {
-	Schema         int             `json:"schema"`
-	Submission     string          `json:"submission"` // the path as given
-	Verdict        string          `json:"verdict"`
-	Build          Build           `json:"build"`
-	Passed         int             `json:"passed"` // checks, without the bonus ones
-	Total          int             `json:"total"`
-	NotRun         int             `json:"notRun"` // checks left out by --scenario or --tag
-	Levels         []Level         `json:"levels"`
-	Checks         []Check         `json:"checks"`
-	Examples       []Check         `json:"examples,omitempty"` // the student's own; they do not count
-	Mistakes       []Mistake       `json:"mistakes"`
-	Conditions     []Condition     `json:"conditions"`
-	Places         []Place         `json:"places"`         // the best first
-	Counterexample *Counterexample `json:"counterexample"` // the smallest found
-	Searched       Searched        `json:"searched"`
-	Notes          []string        `json:"notes"`
-	Sandbox        []string        `json:"sandbox"` // what confined the program
-	Next           string          `json:"next"`    // what to do next, in a sentence or two
-	// StartCommand is a shell command that starts the program, such as
-	// "go run ./starter", or empty. Reports show it with a request to pipe in.
+	Schema     int    `json:"schema"`
+	Submission string `json:"submission"`       // the path as given
+	Source     string `json:"source,omitempty"` // what was graded, if not simply that folder
+	Course     string `json:"course"`           // see course.Course.Sum
+	Build      Build  `json:"build"`
+	Mark
+
+	NotRun   int               `json:"notRun"` // checks left out by --scenario or --tag
+	Checks   []Check           `json:"checks"`
+	Examples []Check           `json:"examples,omitempty"` // the student's own; they do not count
+	Problems []explain.Problem `json:"problems"`           // in the order in which to fix them
+	Searched Searched          `json:"searched"`
+	Notes    []string          `json:"notes"`
+	Sandbox  []string          `json:"sandbox"` // what confined the program
+
+	Next   string `json:"next"`             // what to do next, in a sentence or two
+	Lesson string `json:"lesson,omitempty"` // what to read for it
+
+	// StartCommand is a shell command that starts the program, such as "go run ./starter",
+	// or empty. Reports show it with a request to pipe in.
 	StartCommand string `json:"startCommand,omitempty"`
-	Withheld     int    `json:"-"` // how many mistakes Disclosed left out
 }
 
 // Build is the result of building the program.
@@ -53,30 +54,79 @@ type Build struct {
 	Own    bool   `json:"own"`    // the submission's own build script printed the output
 }
 
+// Mark is what an instructor signs. It depends only on the program's answers.
+type Mark struct {
+	Verdict string  `json:"verdict"`
+	Score           // of the checks that count
+	Levels  []Level `json:"levels"`
+}
+
+// Score is how many checks of a rule, a level or a course passed, and what that is worth.
+type Score struct {
+	Passed int           `json:"passed"`
+	Total  int           `json:"total"`
+	Points course.Points `json:"points"`
+	Of     course.Points `json:"of"`
+}
+
+// IsFull reports whether every check passed.
+func (s Score) IsFull() bool { return s.Passed == s.Total }
+
+// Percent returns how many of a hundred checks passed.
+func (s Score) Percent() int { return 100 * s.Passed / max(1, s.Total) }
+
+// The states of a level.
+const (
+	Untouched = "untouched" // nothing is written for it, or its turn has not come
+	Begun     = "begun"
+	Done      = "done" // every check passed that is no bonus
+)
+
+// Level is how far a program is in a level of the course.
+type Level struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+	State string `json:"state"`
+	Score
+	Rules []Rule `json:"rules"`
+}
+
+// IsShown reports whether people see the level: it is worth points, or it is begun.
+func (l Level) IsShown() bool { return l.Of > 0 || l.State != Untouched }
+
+// Rule is how far a program is in a rule: a step for the student, a line of the rubric.
+type Rule struct {
+	Name string `json:"name"`
+	File string `json:"file"`
+	Score
+	Bonus bool `json:"bonus"` // its level can be done without it
+}
+
 // The states of a check.
 const (
 	Passed     = "passed"
 	Failed     = "failed"
-	Unanswered = "unanswered" // there was no answer that could be read
+	Unanswered = "unanswered" // the program crashed, hung or printed too much
 	NotTried   = "not tried"  // the program was not asked
 )
 
-// Check is the result of one scenario or fixture.
+// Check is the result of one check.
 type Check struct {
-	Kind    string   `json:"kind"` // "scenario", "fixture" or "example"
-	Name    string   `json:"name"`
-	Rule    string   `json:"rule"` // the feature that it belongs to
-	Level   string   `json:"level"`
-	File    string   `json:"file"`
-	Line    int      `json:"line"` // 0 for a fixture
-	Tags    []string `json:"tags"`
-	Status  string   `json:"status"`
-	Message string   `json:"message"` // what is wrong, one difference a line
-	Bonus   bool     `json:"bonus"`
-	// Source and Case are there if the check failed in a run of only some checks:
-	// the lines of the scenario, and the question with both answers.
-	Source string          `json:"source,omitempty"`
-	Case   *Counterexample `json:"case,omitempty"`
+	Kind    course.Kind `json:"kind"`
+	Name    string      `json:"name"`
+	Rule    string      `json:"rule"`
+	Level   string      `json:"level"`
+	File    string      `json:"file"`
+	Line    int         `json:"line"` // 0 unless it is a scenario
+	Tags    []string    `json:"tags"`
+	Status  string      `json:"status"`
+	Message string      `json:"message"` // what is wrong, one difference a line
+	Bonus   bool        `json:"bonus"`   // it does not count
+
+	// Source and Case are there if the check failed in a run of only some checks: the
+	// steps of the scenario, and the question with both answers.
+	Source string                  `json:"source,omitempty"`
+	Case   *explain.Counterexample `json:"case,omitempty"`
 }
 
 // place returns the file of a check, with the line if there is one.
@@ -87,80 +137,112 @@ func (c Check) place() string {
 	return fmt.Sprintf("%s:%d", c.File, c.Line)
 }
 
-// Searched is how far the search for a wrong answer went beyond the checks.
+// Searched says what the program was asked beyond the scenarios and fixtures. The seed is
+// not here, because students may get this file.
 type Searched struct {
-	Groups   int    `json:"groups"`   // asked in order of size
-	Bounds   string `json:"bounds"`   // the size of the largest groups
-	Complete bool   `json:"complete"` // there was time for all of them
-	Seed     uint64 `json:"seed"`
-	Drawn    int    `json:"drawn"` // extra questions drawn at random from the seed
+	Questions int  `json:"questions"` // how many generated questions it was asked
+	Complete  bool `json:"complete"`  // none of them was left out because of a limit
 }
 
-// New returns an empty report on a submission. Its lists are empty and not nil,
-// so that they are never null in JSON.
+// New returns a report without a mark. Its lists are empty and not nil, so that they are
+// never null in JSON.
 func New(submission string) *Report {
 	return &Report{
-		Schema: Schema, Submission: submission, Verdict: Fail,
-		Levels: []Level{}, Checks: []Check{}, Mistakes: []Mistake{}, Conditions: []Condition{}, Places: []Place{}, Notes: []string{}, Sandbox: []string{},
+		Schema:     Schema,
+		Submission: submission,
+		Mark:       Mark{Verdict: NotGraded, Levels: []Level{}},
+		Checks:     []Check{},
+		Problems:   []explain.Problem{},
+		Notes:      []string{},
+		Sandbox:    []string{},
 	}
 }
 
-// Count sets Passed and Total from the checks.
-func (r *Report) Count() {
-	r.Passed, r.Total = countPassed(r.Checks, false)
-}
+// HasRun reports whether the program was asked anything.
+func (r *Report) HasRun() bool { return r.Verdict == Pass || r.Verdict == Fail }
 
-func countPassed(checks []Check, bonus bool) (passed, total int) {
-	for _, c := range checks {
-		if c.Bonus != bonus {
-			continue
-		}
-		total++
-		if c.Status == Passed {
-			passed++
+// ToFix returns the problems in what is written.
+func (r *Report) ToFix() []explain.Problem {
+	var problems []explain.Problem
+	for _, p := range r.Problems {
+		if p.Task == "" {
+			problems = append(problems, p)
 		}
 	}
-	return passed, total
+	return problems
 }
-
-// counts reports whether a check counts. Bonus checks do not, unless the user
-// selected only those.
-func (r *Report) counts(c Check) bool { return !c.Bonus || r.Total == 0 }
 
 // Failures returns the checks that count and did not pass.
 func (r *Report) Failures() []Check {
-	return slices.DeleteFunc(slices.Clone(r.Checks), func(c Check) bool { return c.Status == Passed || !r.counts(c) })
-}
-
-// rule is a rule of the exercise with its checks. The fixtures are one, too.
-type rule struct {
-	Name         string
-	Checks       []Check
-	Kept, Missed []Check // those that passed, and the others
-	Bonus        bool    // all its checks are
-	Sign         string  // Passed, Failed or onlyBonus
-}
-
-// onlyBonus is the sign of a rule of which only bonus checks did not pass.
-const onlyBonus = "missed"
-
-// rules groups the checks by rule, in the order in which the rules appear.
-func (r *Report) rules() []rule {
-	var rules []rule
+	var failures []Check
 	for _, c := range r.Checks {
-		rule := findOrAdd(&rules, rule{Name: c.Rule, Bonus: true, Sign: Passed}, func(other rule) bool { return other.Name == c.Rule })
-		rule.Checks = append(rule.Checks, c)
-		rule.Bonus = rule.Bonus && c.Bonus
-		if c.Status == Passed {
-			rule.Kept = append(rule.Kept, c)
-			continue
-		}
-		rule.Missed = append(rule.Missed, c)
-		if r.counts(c) {
-			rule.Sign = Failed
-		} else if rule.Sign == Passed {
-			rule.Sign = onlyBonus
+		if c.Status != Passed && !c.Bonus {
+			failures = append(failures, c)
 		}
 	}
-	return rules
+	return failures
 }
+
+// ruleView is a rule with its checks.
+type ruleView struct {
+	Rule
+	Label  string // with the number of its level, since each level has generated questions
+	Checks []Check
+}
+
+// rules returns the rules of which the report has checks.
+func (r *Report) rules() []ruleView {
+	var views []ruleView
+	for i, level := range r.Levels {
+		for j, rule := range level.Rules {
+			view := ruleView{Rule: rule, Label: fmt.Sprintf("%d.%d %s", i+1, j+1, rule.Name)}
+			for _, c := range r.Checks {
+				if c.Level == level.ID && c.Rule == rule.Name {
+					view.Checks = append(view.Checks, c)
+				}
+			}
+			if view.Checks != nil {
+				views = append(views, view)
+			}
+		}
+	}
+	return views
+}
+
+// WithResult returns the checks that passed, or the others.
+func (v ruleView) WithResult(passed bool) []Check {
+	var checks []Check
+	for _, c := range v.Checks {
+		if (c.Status == Passed) == passed {
+			checks = append(checks, c)
+		}
+	}
+	return checks
+}
+
+// step is a rule of the level that the student is working on.
+type step struct {
+	Name  string
+	State string // "pass", "now" or "fail"
+}
+
+// Steps returns the rules of the level of the first problem.
+func (r *Report) Steps() []step {
+	var steps []step
+	for _, level := range r.Levels {
+		for _, rule := range level.Rules {
+			switch {
+			case !r.isCurrent(level) || rule.Bonus:
+			case rule.IsFull():
+				steps = append(steps, step{Name: rule.Name, State: "pass"})
+			case rule.Name == r.Problems[0].Rule:
+				steps = append(steps, step{Name: rule.Name, State: "now"})
+			default:
+				steps = append(steps, step{Name: rule.Name, State: "fail"})
+			}
+		}
+	}
+	return steps
+}
+
+func (r *Report) isCurrent(l Level) bool { return len(r.Problems) > 0 && r.Problems[0].Level == l.ID }

@@ -3,9 +3,11 @@ package report
 import (
 	"fmt"
 	"io"
+	"path"
 	"slices"
 	"strings"
 
+	"muster/grader/internal/explain"
 	"muster/grader/internal/text"
 )
 
@@ -13,7 +15,7 @@ import (
 type Style struct {
 	text.Style
 	Make bool // commands in the report use make, because the user did
-	All  bool // every check, and every mistake in full
+	All  bool // every check, and every problem in full
 }
 
 // screen draws the parts of a report.
@@ -21,219 +23,321 @@ type screen struct{ *text.Screen }
 
 func newScreen(style text.Style) screen { return screen{text.NewScreen(style)} }
 
-// WriteTerminal writes the report for a person. Terminals show the end of a long
-// text, so the thing to do stands last, and the usual report has at most 24 lines.
+// WriteTerminal writes the report for a person. Terminals show the end of a long text, so
+// the thing to do stands last.
 func WriteTerminal(w io.Writer, r *Report, style Style) error {
+	if err := WriteFindings(w, r, style); err != nil {
+		return err
+	}
+	return WriteAdvice(w, r, style)
+}
+
+// WriteFindings writes the first half of the terminal report: the mark, and the first
+// problem with its case. That much is known before the search for a line.
+func WriteFindings(w io.Writer, r *Report, style Style) error {
 	s := newScreen(style.Style)
-	problems := r.problems()
-	switch {
-	case r.Verdict == Broken: // so no check was tried
+	s.Wrap("note: ", r.Source)
+	if !r.HasRun() {
 		s.Indent("  ", r.Build.Output)
 		s.Wrap("", s.Bold(r.Next))
 		return s.Print(w)
-	case r.NotRun > 0:
-		s.failures(r)
-	case style.All:
+	}
+
+	if style.All {
 		s.rules(r)
+	}
+	if style.All || r.NotRun > 0 {
 		s.failures(r)
-		for _, m := range problems[min(1, len(problems)):] {
-			s.Gap()
-			s.mistake(m, "yours", r.StartCommand)
-		}
 	}
 	s.notes(r)
-	s.levels(r)
-	s.Gap()
-	if len(problems) > 0 && r.NotRun == 0 {
-		s.first(r, problems, style)
-		return s.Print(w)
+	if r.NotRun == 0 {
+		s.levels(r)
 	}
-	for _, sentence := range r.ExtraQuestions() {
-		s.Wrap("", sentence)
+
+	s.Gap()
+	toFix := r.ToFix()
+	if searched := r.SearchedInWords(); searched != "" && toFix == nil {
+		s.Wrap("", searched)
 	}
 	s.Wrap("", s.Bold(r.Next))
+	if toFix != nil {
+		s.firstProblem(toFix[0])
+	}
 	return s.Print(w)
 }
 
-// levels shows how far the program is, one line for each level.
-func (s screen) levels(r *Report) {
-	if r.NotRun > 0 {
-		return
+// WriteAdvice writes the second half: where to look, what to read, and what to run.
+func WriteAdvice(w io.Writer, r *Report, style Style) error {
+	s := newScreen(style.Style)
+	if len(r.Problems) == 0 {
+		s.Wrap("  Read: ", r.Lesson)
+		return s.Print(w)
 	}
-	problems := r.problems()
-	onlyBonus := len(problems) > 0 && r.level(problems[0].Level).Of == 0
-	for i, l := range r.Levels {
-		if !l.IsShown() || l.State == Done && onlyBonus { // to leave room for what there is to fix
-			continue
-		}
-		state := "    "
-		switch {
-		case l.State == Done:
-			state = s.Green("done")
-		case r.next() == &r.Levels[i]:
-			state = s.Bold("now ")
-		}
-		result := fmt.Sprintf("%3d of %3d checks", l.Passed, l.Total)
-		if l.Of > 0 {
-			result += fmt.Sprintf(", %4v of %d points", l.Points, l.Of)
-		} else {
-			result += ", beyond the lesson"
-		}
-		s.Line(fmt.Sprintf("%s  %d %s  %s", state, i+1, text.Pad(text.Truncate(text.EscapeLog(l.Title), 24), 24), result))
-	}
-	s.Wrap("      "+text.Pad("Your examples", 26), r.ExamplesInWords())
-}
 
-// first shows the first thing to fix: what it is, the smallest case, a hint, and a
-// command that shows more. The others are only named.
-func (s screen) first(r *Report, problems []Mistake, style Style) {
-	const maxDetail, maxTitle = 160, 240 // columns
-	maxWhat := 240
-	first := problems[0]
-	s.Wrap("", s.Bold(text.Truncate(r.Next, maxTitle)))
-	if first.Case != nil && first.Case.OneOf {
-		maxWhat = 0 // one sentence is enough, because the detail says which rule is broken
-	}
-	s.Wrap("  ", firstSentences(first.What, maxWhat))
-	if first.Detail != "" && (first.Case == nil || !strings.Contains(first.Detail, first.Case.Got)) {
-		s.Wrap("  ", text.Truncate(first.Detail, maxDetail))
+	first := r.Problems[0]
+	s.advice(first)
+	if style.All {
+		s.problems(r)
+	} else if toFix := r.ToFix(); len(toFix) > 1 {
+		s.Wrap("  Then: ", titles(toFix[1:]))
 	}
 	if first.Case != nil {
+		s.request(first.Case.Request, r.StartCommand)
+	}
+	return s.Print(w)
+}
+
+// levels shows how far the program is: a line for each level, and the steps of the
+// current one.
+func (s screen) levels(r *Report) {
+	const titleWidth = 24
+	s.Gap()
+	for i, l := range r.Levels {
+		// When the mark is complete, there is more room for what is left to fix.
+		if !l.IsShown() || r.Verdict == Pass && len(r.Problems) > 0 && !r.isCurrent(l) {
+			continue
+		}
+
+		state := "    "
+		if l.State == Done {
+			state = s.Green("done")
+		} else if r.isCurrent(l) {
+			state = s.Bold("now ")
+		}
+		s.Line(fmt.Sprintf("%s %2d %s  %3d of %3d checks, %s",
+			state, i+1, fit(l.Title, titleWidth), l.Passed, l.Total, l.PointsInWords()))
+		if r.isCurrent(l) {
+			s.steps(r.Steps())
+		}
+	}
+
+	s.Line(fmt.Sprintf("        %s  %3d of %3d checks, %s",
+		fit("Your mark", titleWidth), r.Passed, r.Total, s.Bold(r.PointsInWords())))
+	s.Wrap("        "+fit("Your examples", titleWidth)+"  ", r.ExamplesInWords())
+}
+
+// steps shows the steps in two columns, to be read downwards.
+func (s screen) steps(steps []step) {
+	const nameWidth = 30
+	rows := make([]string, (len(steps)+1)/2)
+	for i, step := range steps {
+		cell := fit(step.State, len("pass ")) + fit(step.Name, nameWidth)
+		switch step.State {
+		case "pass":
+			cell = s.Green(cell)
+		case "now":
+			cell = s.Bold(cell)
+		}
+		rows[i%len(rows)] += " " + cell
+	}
+
+	for _, row := range rows {
+		s.Line("       " + row)
+	}
+}
+
+// fit returns words in exactly so many columns.
+func fit(words string, width int) string {
+	return text.Pad(text.Truncate(text.EscapeLog(words), width), width)
+}
+
+// firstProblem shows what the first problem is, in few lines.
+func (s screen) firstProblem(p explain.Problem) {
+	const maxWhat, maxDetails = 3 * 76, 3 * 76 // columns: three lines each
+	s.Wrap("  ", firstSentences(p.What, maxWhat))
+	s.Wrap("  ", text.Truncate(details(p), maxDetails))
+	if p.Case != nil {
 		s.Gap()
-		s.smallCase(*first.Case)
+		s.picture(newCaseView(p.Case, ""), brief)
 	}
-	if len(r.Places) > 0 && r.Places[0].Level == first.Level {
-		s.place(r.Places[0])
+}
+
+// advice shows the line or the hint of a problem, and what to read.
+func (s screen) advice(p explain.Problem) {
+	if p.Line != nil {
+		s.Wrap("  ", p.Line.LookAt()+":")
+		s.Line("      " + p.Line.Code)
+		s.Wrap("  ", p.Line.Promise()+" "+p.Line.Question)
 	} else {
-		s.Wrap("  Hint: ", first.Hint)
+		s.Wrap("  Hint: ", p.Hint)
 	}
-	s.Wrap("  Read: ", first.Lesson)
-	if len(problems) > 1 {
-		s.Wrap("  Then: ", titles(problems[1:], maxTitle))
-	}
-	if command := r.showFirst(first, style.Make); command != "" {
-		s.Line("To see more of it:")
-		s.Paste(command)
-	}
+	s.Wrap("  Read: ", p.Lesson)
 }
 
-// titles returns the titles of problems in one sentence. If they do not fit, it says
-// how many there are besides the first ones.
-func titles(problems []Mistake, columns int) string {
-	out := ""
-	for i, m := range problems {
-		title := lowerFirst(strings.TrimSuffix(m.Title, "."))
-		if i > 0 && text.Width(out+title) > columns {
-			return fmt.Sprintf("%s; and %d more.", out, len(problems)-i)
-		}
-		if i > 0 {
-			out += "; "
-		}
-		out += title
+// titles returns the title of the first problem, and how many follow.
+func titles(problems []explain.Problem) string {
+	title := text.Clause(problems[0].Title)
+	if more := len(problems) - 1; more > 0 {
+		return fmt.Sprintf("%s; and %d more.", title, more)
 	}
-	return out + "."
-}
-
-// showFirst returns a command that shows a check that fails because of a problem, or
-// "" if none is known that can be pasted.
-func (r *Report) showFirst(m Mistake, byMake bool) string {
-	isOther := func(o Mistake) bool { return o.Title != m.Title && (o.Level == m.Level || m.Level == "") }
-	isOnlyOne := !slices.ContainsFunc(r.problems(), isOther)
-	for _, c := range r.Checks {
-		fails := c.Status != Passed && c.File != "" && (c.Level == m.Level || m.Level == "" && r.counts(c))
-		if fails && text.CanPaste(r.Submission) && (isOnlyOne || slices.Contains(c.Tags, "@mistake:"+m.ID)) {
-			return rerun(c.place(), r.Submission, byMake)
-		}
-	}
-	return ""
+	return title + "."
 }
 
 // firstSentences returns as many whole sentences as fit, but at least one.
 func firstSentences(paragraph string, columns int) string {
 	sentences := strings.SplitAfter(paragraph, ". ")
-	out := sentences[0]
+	kept := sentences[0]
 	for _, sentence := range sentences[1:] {
-		if text.Width(out+sentence) > columns {
+		if text.Width(kept+sentence) > columns {
 			break
 		}
-		out += sentence
+		kept += sentence
 	}
-	return strings.TrimSpace(out)
+	return strings.TrimSpace(kept)
 }
 
-// findingsText returns what is wrong with a program and what to do next, as plain
-// text.
-func findingsText(r *Report) string {
-	s := newScreen(text.Style{})
-	s.Wrap("", r.Next)
-	s.Indent("  ", r.Build.Output)
-	for _, m := range r.problems() {
+// problems shows every problem in full.
+func (s screen) problems(r *Report) {
+	for _, p := range r.ToFix() {
 		s.Gap()
-		s.mistake(m, "yours", r.StartCommand)
+		s.problem(p, newCaseView(p.Case, r.StartCommand))
 	}
-	if len(r.Places) > 0 {
-		s.Gap()
-		s.place(r.Places[0])
-	}
-	s.notes(r)
-	return s.String()
 }
 
-// WriteMistake explains a mistake.
-func WriteMistake(w io.Writer, m Mistake, style Style) error {
-	s := newScreen(style.Style)
-	s.mistake(m, "wrong", "")
-	s.Gap()
-	return s.Print(w)
-}
-
-// WriteQuiet writes one line for somebody who grades many submissions: the path,
-// the verdict, how many checks passed, and the mistakes.
-func WriteQuiet(w io.Writer, r *Report) error {
-	line := fmt.Sprintf("%s: %s, %d of %d", text.EscapeLine(r.Submission), r.Verdict, r.Passed, r.Total)
-	if r.NotRun > 0 {
-		line += " (" + r.checksRun() + ")"
-	}
-	if r.Withheld > 0 {
-		line += fmt.Sprintf(", mistakes: %d", r.Withheld)
-	}
-	for _, m := range r.Mistakes {
-		line += ", " + m.ID
-	}
-	return text.WriteLine(w, line)
-}
-
-// place shows the line to look at.
-func (s screen) place(p Place) {
-	s.Wrap("  ", p.LookAt()+":")
-	s.Line("      " + p.Code)
-	s.Wrap("  ", p.Promise()+" "+p.Question)
-}
-
-// mistake shows a mistake in full. The wrong answer in its case is called label. start
-// is the command that starts the program, or empty.
-func (s screen) mistake(m Mistake, label, start string) {
-	s.Wrap("", s.Bold(m.titleWithID()))
-	s.Wrap("  ", m.What)
-	s.Wrap("  ", m.Detail)
-	s.Wrap("  Hint: ", m.Hint)
-	if len(m.OneOf) > 0 {
-		s.Wrap("  ", fitsEach+strings.Join(m.OneOf, ", ")+".")
-	}
-	s.Wrap("  Read: ", m.Lesson)
-	if m.Explains > 0 {
-		s.Line(fmt.Sprintf("  This explains %d of your %d wrong answers.", m.Explains, m.Of))
-	}
-	s.counterexample(smallestCase, m.Case, label, start)
+func (s screen) problem(p explain.Problem, view *caseView) {
+	s.Wrap("", s.Bold(titleWithID(p)))
+	s.Wrap("  ", p.What)
+	s.Wrap("  ", details(p))
+	s.advice(p)
+	s.counterexample(smallCase, view)
 }
 
 func (s screen) notes(r *Report) {
 	for _, note := range r.Notes {
-		first, rest, _ := strings.Cut(note, "\n")
 		s.Gap()
-		s.Wrap("note: ", first)
-		for line := range strings.Lines(rest) {
-			s.Line("      " + strings.TrimSuffix(line, "\n"))
+		s.Wrap("note: ", note)
+	}
+}
+
+// rules shows the rubric: what each rule has earned.
+func (s screen) rules(r *Report) {
+	const nameWidth = 42
+	for _, rule := range r.rules() {
+		sign := s.Red("fail")
+		if rule.IsFull() {
+			sign = s.Green("pass")
+		}
+		s.Line(fmt.Sprintf("%s %s %3d of %3d, %s",
+			sign, fit(rule.Label, nameWidth), rule.Passed, rule.Total, rule.PointsInWords()))
+	}
+}
+
+// checkNameWidth leaves room for a file and a line after the name of a check.
+const checkNameWidth = 42
+
+// failures shows the first checks that failed, and names some of the others.
+func (s screen) failures(r *Report) {
+	const maxInFull, maxNamed, maxMessageLines = 3, 12, 4
+
+	failures := r.Failures()
+	inFull := min(maxInFull, len(failures))
+	for _, c := range failures[:inFull] {
+		s.Title(s.Red("fail "), c.Name, "")
+		s.Wrap("     ", c.place())
+		lines := slices.Collect(strings.Lines(c.Message))
+		s.List(maxMessageLines, len(lines), "     ", func(i int) { s.Wrap("     ", lines[i]) })
+		if c.Source != "" {
+			s.Gap()
+			s.Indent("  ", c.Source)
+		}
+		s.counterexample("The answers", newCaseView(c.Case, r.StartCommand))
+	}
+
+	if rest := failures[inFull:]; len(rest) > 0 {
+		s.Gap()
+		s.Line(fmt.Sprintf("%d more failed:", len(rest)))
+		s.List(maxNamed, len(rest), "  ", func(i int) { s.Line("  " + rest[i].nameAndPlace()) })
+	}
+}
+
+func (c Check) nameAndPlace() string {
+	_, place := path.Split(c.place())
+	return text.Truncate(c.Name, checkNameWidth) + "  " + place
+}
+
+// plainText returns the mark, what is wrong and what to do next, without colours.
+func plainText(r *Report) string {
+	s := newScreen(text.Style{})
+	if r.Of > 0 {
+		s.Line(r.PointsInWords())
+	}
+	s.Wrap("note: ", r.Source)
+	s.Wrap("", r.Next)
+	s.Indent("  ", r.Build.Output)
+	s.problems(r)
+	s.notes(r)
+	return s.String()
+}
+
+// WriteMistake explains a mistake of the catalogue.
+func WriteMistake(w io.Writer, p explain.Problem, style text.Style) error {
+	view := newCaseView(p.Case, "")
+	if view != nil {
+		view.GotLabel = "wrong"
+	}
+
+	s := newScreen(style)
+	s.problem(p, view)
+	s.Gap()
+	return s.Print(w)
+}
+
+// WriteQuiet writes one line for somebody who grades many submissions: the path, the
+// verdict, how many checks passed, the points, and the mistakes.
+func WriteQuiet(w io.Writer, r *Report) error {
+	parts := []string{text.EscapeLine(r.Submission) + ": " + r.Verdict}
+	if r.Verdict != NotGraded {
+		parts = append(parts, fmt.Sprintf("%d of %d", r.Passed, r.Total), r.PointsInWords())
+	}
+	if r.NotRun > 0 {
+		parts = append(parts, r.ChecksRun())
+	}
+	for _, p := range r.Problems {
+		if p.ID != "" {
+			parts = append(parts, p.ID)
 		}
 	}
+	return text.WriteLine(w, strings.Join(parts, ", "))
+}
+
+// WriteBare writes the mark and the first failing case without drawing anything. It is for
+// when another writer has failed.
+func WriteBare(w io.Writer, r *Report) error {
+	if err := WriteQuiet(w, r); err != nil || len(r.Problems) == 0 || r.Problems[0].Case == nil {
+		return err
+	}
+	c := r.Problems[0].Case
+	_, err := fmt.Fprint(w, text.EscapeLog("request: "+c.Request+"\nexpected: "+c.Expected+"\ngot: "+c.Got+"\n"))
+	return err
+}
+
+// WriteChanges writes how many checks pass or fail now and did not before, from one report
+// on a submission to the next, and the names of the first that fail.
+func WriteChanges(w io.Writer, before, after *Report, style Style) error {
+	const maxNamed = 3
+	type key struct{ level, rule, name string }
+	passedBefore := map[key]bool{}
+	for _, c := range before.Checks {
+		passedBefore[key{c.Level, c.Rule, c.Name}] = c.Status == Passed
+	}
+
+	var passing, failing []Check
+	for _, c := range after.Checks {
+		switch passed, wasThere := passedBefore[key{c.Level, c.Rule, c.Name}]; {
+		case !wasThere || passed == (c.Status == Passed):
+		case passed:
+			failing = append(failing, c)
+		default:
+			passing = append(passing, c)
+		}
+	}
+
+	s := newScreen(style.Style)
+	if len(passing)+len(failing) == 0 {
+		s.Line("Since the last run: no change.")
+	} else {
+		s.Line(fmt.Sprintf("Since the last run: %d newly passing, %d newly failing.", len(passing), len(failing)))
+	}
+	s.List(maxNamed, len(failing), "        ", func(i int) { s.Line(s.Red("  fail  ") + failing[i].nameAndPlace()) })
+	return s.Print(w)
 }

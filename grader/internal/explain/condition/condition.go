@@ -29,6 +29,11 @@ type Condition struct {
 // SaysWhen reports whether c names the cases in which the answers are wrong.
 func (c Condition) SaysWhen() bool { return c.claim.facts != 0 }
 
+// Describes reports whether a wrong answer is one of those that c speaks of.
+func (c Condition) Describes(e *evidence.Case) bool {
+	return !e.IsLarge() && c.claim.describes(answer{e, observe(e)})
+}
+
 // Contradicts reports whether evidence shows that what c says is false.
 func (c Condition) Contradicts(e *evidence.Case) bool {
 	return slices.ContainsFunc(observe(e), func(o *observation) bool { return c.claim.isRefutedBy(o.pattern) })

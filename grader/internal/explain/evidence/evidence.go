@@ -13,21 +13,23 @@ import (
 // Case is a question with a right answer and the program's.
 type Case struct {
 	Question group.Question
-	Expected group.Answer  // Kafka's answer, or Got if that is one of many right ones
-	Got      group.Answer  // the program's answer
-	Check    bool          // whether the question is published, as a scenario or a fixture
-	Again    *group.Answer // the program's second answer, if it was different
+	First    group.Question // the first round of Question; the same if there is only one
+	Expected group.Answer   // Kafka's answer, or Got if that is one of many right ones
+	Got      group.Answer   // the program's answer
+	Check    bool           // whether the question is published, as a scenario or a fixture
+	Again    *group.Answer  // the program's second answer, if it was different
 }
 
 // New returns the case of an answer. If the question took several rounds, the case is
 // about the last one.
 func New(q group.Question, got group.Answer) *Case {
+	first := q
 	if got.Asked != nil {
 		q = *got.Asked
 		got.Asked = nil
 	}
 
-	c := &Case{Question: q, Expected: got, Got: got}
+	c := &Case{Question: q, First: first, Expected: got, Got: got}
 	if !q.Op.HasManyAnswers() || c.BrokenRule() != reference.NoRule {
 		c.Expected = reference.Leader{}.Answer(q)
 	}
@@ -104,11 +106,11 @@ func (cases Cases) Without(others Cases) Cases {
 	return cases.Filter(func(c *Case) bool { return !isOther[c] })
 }
 
-// Questions returns the question of each case.
+// Questions returns the question with which each case began.
 func (cases Cases) Questions() []group.Question {
 	questions := make([]group.Question, len(cases))
 	for i, c := range cases {
-		questions[i] = c.Question
+		questions[i] = c.First
 	}
 	return questions
 }

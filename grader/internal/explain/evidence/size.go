@@ -64,31 +64,36 @@ func (cases Cases) Clearest() *Case {
 		return nil
 	}
 	return slices.MinFunc(cases, func(a, b *Case) int {
-		return cmp.Or(cmp.Compare(a.oddities(), b.oddities()), cmp.Compare(a.Size(), b.Size()))
+		return cmp.Or(cmp.Compare(oddities(a.First), oddities(b.First)), cmp.Compare(a.Size(), b.Size()))
 	})
 }
 
-// oddities counts what is unusual about a case. A reader takes anything unusual for the
+// oddities ranks how unusual a question is. A reader takes anything unusual for the
 // cause, so a case should have only those oddities that the problem needs.
-func (c *Case) oddities() int {
-	q := c.Question
-	isEmpty := func(t group.Topic) bool { return t.Partitions == 0 }
-	isChoosy := func(m group.Member) bool {
-		isUnwanted := func(t group.Topic) bool { return !slices.Contains(m.Topics, t.Name) }
-		return len(m.Topics) != len(q.Topics) || slices.ContainsFunc(q.Topics, isUnwanted)
+func oddities(q group.Question) int {
+	if q.Op == group.Decode {
+		s, _, isValid := splitSubscription(q.Metadata)
+		return rank(!isValid, len(s.Topics) == 0, slices.Contains(s.Topics, ""))
 	}
 
-	count := 0
-	for _, isOdd := range []bool{
-		c.Expected.Refusal != "",
-		len(q.Members) == 0,
-		len(q.Topics) == 0,
-		slices.ContainsFunc(q.Topics, isEmpty),
-		q.Op != group.Lead && slices.ContainsFunc(q.Members, isChoosy),
-	} {
-		if isOdd {
-			count++
+	isEmpty := func(t group.Topic) bool { return t.Partitions == 0 }
+	isChoosy := func(m group.Member) bool {
+		topics := Subscribed(m)
+		isUnwanted := func(t group.Topic) bool { return !slices.Contains(topics, t.Name) }
+		return len(topics) != len(q.Topics) || slices.ContainsFunc(q.Topics, isUnwanted)
+	}
+	return rank(len(q.Members) == 0, len(q.Topics) == 0,
+		slices.ContainsFunc(q.Topics, isEmpty), slices.ContainsFunc(q.Members, isChoosy))
+}
+
+// rank returns the conditions as a binary number: each outweighs all that follow it.
+func rank(conditions ...bool) int {
+	number := 0
+	for _, condition := range conditions {
+		number *= 2
+		if condition {
+			number++
 		}
 	}
-	return count
+	return number
 }

@@ -29,6 +29,7 @@ import (
 	"context"
 	_ "embed"
 	"errors"
+	"fmt"
 	"go/ast"
 	"go/token"
 	"os"
@@ -50,9 +51,27 @@ type Place struct {
 	Code     string `json:"code"`
 	Before   bool   `json:"before"`   // something is missing before the line
 	Question string `json:"question"` // leads to the cause
-	Level    string `json:"level"`
-	Fixes    int    `json:"fixes"` // how many wrong answers become right
+	Fixes    int    `json:"fixes"`    // how many wrong answers become right
 	Of       int    `json:"of"`
+}
+
+// LookAt says where to look.
+func (p Place) LookAt() string {
+	if p.Before {
+		return fmt.Sprintf("Look at %s, before line %d", p.File, p.Line)
+	}
+	return fmt.Sprintf("Look at %s:%d", p.File, p.Line)
+}
+
+// Promise says what is known about the place.
+func (p Place) Promise() string {
+	switch {
+	case p.Fixes == 0:
+		return "This loop does not end in time."
+	case p.Before:
+		return "With one small addition there, the wrong answers of this level become right."
+	}
+	return "With one small change on this line, the wrong answers of this level become right."
 }
 
 //go:embed inserted.go

@@ -3,119 +3,181 @@ package mistake
 import (
 	"cmp"
 	"context"
+	"maps"
+	"math/rand/v2"
 	"slices"
-	"time"
 
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/kafka/questions"
+	"muster/grader/internal/kafka/reference"
 )
 
 // Subject is a program that can be diagnosed.
 type Subject interface {
 	group.Leader
-	// Close makes the next question go to a new process.
+
+	// Close ends the program's process. The next question goes to a new one.
 	Close()
 }
 
-// Options say what a program is asked besides the checks.
-type Options struct {
-	Strategy group.Op      // what the diagnosis is about, if that is a strategy beyond the lesson
-	Seed     uint64        // of the questions that are drawn at random
-	Random   int           // how many of them
-	Budget   time.Duration // for looking for a wrong answer after the questions that are always asked
+// Finding is a mistake that a program makes, and what is known about it.
+type Finding struct {
+	Mistake
+
+	// Shows reports whether the mistake can be a reason for a wrong answer.
+	Shows func(*evidence.Case) bool
+
+	Exact  bool             // the findings together reproduce every answer
+	Case   *evidence.Case   // the case that proves it; nil if any will do in which it shows
+	Detail string           // what Case shows, in a sentence or two; may be empty
+	OneOf  []string         // the mistakes that are possible, if they cannot be told apart
+	Knobs  *reference.Knobs // with which the reference answers as the program does, or nil
 }
 
-// Diagnosis is what was found out about a program.
-type Diagnosis struct {
-	Findings    []Finding      // those about decode first, then assign, then lead
-	Unexplained evidence.Cases // wrong answers that no finding explains
-	Evidence    evidence.Cases // all that the program was asked
-	Seed        uint64         // of the random questions
-	Random      int            // how many random questions the program was asked
-	Unfinished  bool           // whether there was no time for all of them, so that the program cannot pass
-	Wrong       bool           // whether an answer was wrong, or the program crashed
-	Groups      int            // how many small groups the program was asked about
-	Complete    bool           // whether there was time for all small questions
-	Run         group.Run      // how the program behaved, from the first question on
+// Diagnose returns the mistakes that a program makes in an op. cases are its answers so
+// far, right and wrong. The findings need not cover all wrong answers. Diagnose asks more
+// questions, but how many does not depend on any clock.
+func Diagnose(ctx context.Context, program Subject, op group.Op, cases evidence.Cases) []Finding {
+	findings := name(ctx, program, op, cases)
+
+	rest := unexplained(cases, findings)
+	for _, id := range []string{Crash, NoAnswer, TooMuch, WrongForm} {
+		shows := func(c *evidence.Case) bool { return c.Got.Fault != nil && faultMistakes[c.Got.Fault.Kind] == id }
+		if slices.ContainsFunc(rest, shows) {
+			findings = append(findings, Finding{Mistake: Named(id), Shows: shows})
+		}
+	}
+	return findings
 }
 
-// Diagnose finds out which mistakes a program makes. checks is the evidence of
-// what it was asked before. A program that answers everything right has no
-// findings, except that its output may come late.
-//
-// It asks a wrong program a fixed number of questions, so that the findings do
-// not depend on how busy the machine is. The budget only limits the search for
-// a first wrong answer, or for a smaller one.
-func Diagnose(ctx context.Context, program Subject, checks evidence.Cases, o Options) Diagnosis {
-	drawn := askRandom(ctx, program, questions.RandomFor(o.Strategy, o.Seed, o.Random), checks)
-	cases := slices.Concat(checks, drawn)
-	d := Diagnosis{Seed: o.Seed, Random: len(drawn), Unfinished: len(drawn) < o.Random}
-	if different, reason := askAgain(ctx, program, cases); different != nil {
-		d.Findings = []Finding{{Mistake: find(reason), Cases: evidence.Cases{different}}}
-	} else {
-		d.explain(ctx, program, cases, o)
+// unexplained returns the wrong answers in which none of the findings shows.
+func unexplained(cases evidence.Cases, findings []Finding) evidence.Cases {
+	rest := cases.Wrong()
+	for _, f := range findings {
+		rest = rest.Filter(not(f.Shows))
 	}
-	_, d.Run = program.Ask(ctx, nil) // describes everything since the first question
-	if d.Run.EarlyExit != "" && withFault(cases, group.Exited) == 0 && !isNamed(d.Findings, Crash) {
-		d.Findings = append(d.Findings, Finding{Mistake: find(Crash)}) // a note has the details
-	}
-	d.Wrong = len(d.Findings) > 0 || len(wrongIn(cases)) > 0
-	for i := range d.Findings {
-		d.Findings[i].Of = len(wrongIn(counted(cases)))
-		d.Findings[i].Op = cmp.Or(d.Findings[i].Op, o.Strategy) // the lesson is not concerned
-	}
-	if d.Run.Unflushed && o.Strategy == "" { // the answers may be right all the same
-		d.Findings = slices.Insert(d.Findings, 0, Finding{Mistake: find(Unflushed)})
-	}
-	return d
+	return rest
 }
 
-// explain asks small questions and explains all answers.
-func (d *Diagnosis) explain(ctx context.Context, program group.Leader, cases evidence.Cases, o Options) {
-	parts := partsOf(o.Strategy)
-	small := askSmall(ctx, program, cases, parts, o.Budget)
-	d.Groups = len(small[len(small)-1])
-	d.Complete = !slices.ContainsFunc(small, func(asked evidence.Cases) bool { return len(asked) < mostSmall })
-	d.Evidence = slices.Concat(cases, slices.Concat(small...))
-	if len(wrongIn(d.Evidence)) == 0 {
-		return
-	}
-	var explanations []explanation
-	d.Evidence = about(group.Lead, cases)
-	for i, part := range parts {
-		x := explainPart(ctx, program, part, cases, small[i])
-		explanations, d.Evidence = append(explanations, x), append(d.Evidence, x.cases...)
-	}
-	if o.Strategy == "" {
-		explanations = append(explanations, explainLead(cases, explanations[0], explanations[1]))
-	}
-	d.Findings = findingsOf(explanations, counted(cases))
-	for _, x := range explanations {
-		d.Unexplained = append(d.Unexplained, x.unexplained()...)
-	}
-	if len(d.Unexplained) > 0 && isHardCoded(ctx, program, checksIn(cases)) {
-		d.Findings = append(d.Findings, Finding{Mistake: find(HardCoded), Explains: len(wrongIn(cases))})
-		d.Unexplained = nil
-	}
+// faultMistakes are the names of faults that have no known reason.
+var faultMistakes = map[group.FaultKind]string{
+	group.Exited:    Crash,
+	group.Closed:    Crash,
+	group.TimedOut:  NoAnswer,
+	group.Flooded:   TooMuch,
+	group.Malformed: WrongForm,
 }
 
-// counted returns the evidence whose wrong answers are counted: the checks, or
-// everything if the checks were answered right.
-func counted(cases evidence.Cases) evidence.Cases {
-	if checks := checksIn(cases); len(wrongIn(checks)) > 0 {
-		return checks
+// name tries the ways to name wrong answers, from the most certain to the least.
+func name(ctx context.Context, program Subject, op group.Op, cases evidence.Cases) []Finding {
+	canBeNamed := func(c *evidence.Case) bool { return isAnswered(c) || crashes(c) }
+	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !slices.ContainsFunc(cases, isAnswered) {
+		return nil
 	}
-	return cases
+
+	if op.HasManyAnswers() {
+		// Here a program may choose at random, so only a memory is a mistake of its own.
+		if f := instability(ctx, program, cases); f != nil && f.ID == OldValues {
+			return []Finding{*f}
+		}
+		return brokenRules(op, cases)
+	}
+
+	if findings := match(ctx, program, op, cases); findings != nil {
+		for i := range findings {
+			findings[i].demonstrate(ctx, program, op)
+		}
+		// All answers are explained, but maybe not the crashes.
+		return append(findings, runExperiments(ctx, program, op, cases, unexplained(cases, findings))...)
+	}
+
+	if isMemorised(cases) {
+		return []Finding{{Mistake: Named(HardCoded), Shows: (*evidence.Case).Wrong}}
+	}
+
+	findings := runExperiments(ctx, program, op, cases, cases.Wrong())
+	if f := instability(ctx, program, cases); f != nil {
+		return append(findings, *f)
+	}
+	return append(findings, plainMatch(ctx, program, op)...)
 }
 
-// WithoutNames returns the diagnosis without the mistakes in an op that have a name,
-// so that the wrong answers are described in another way. Faults such as crashes
-// stay.
-func (d Diagnosis) WithoutNames(op group.Op) Diagnosis {
-	d.Findings = slices.DeleteFunc(slices.Clone(d.Findings), func(f Finding) bool { return f.Op == op && !f.IsFault() })
-	_, others := split(d.Unexplained, func(e *evidence.Case) bool { return e.Question.Op == op && e.Got.Fault == nil })
-	wrong, _ := split(about(op, wrongIn(d.Evidence)), func(e *evidence.Case) bool { return e.Got.Fault == nil })
-	d.Unexplained = slices.Concat(wrong, others)
-	return d
+// isMemorised reports whether a program is right about nearly all published questions,
+// and about hardly any others.
+func isMemorised(cases evidence.Cases) bool {
+	const exceptions = 5 // one in so many
+	cases = cases.Filter(func(c *evidence.Case) bool { return hasContent(c.Expected) })
+	published := cases.Filter(func(c *evidence.Case) bool { return c.Check })
+	unseen := cases.Without(published)
+
+	rightUnseen := len(unseen) - len(unseen.Wrong())
+	return exceptions*len(published.Wrong()) < len(published) && exceptions*rightUnseen < len(unseen)
+}
+
+// brokenRules returns a finding for each rule that some answer breaks.
+func brokenRules(op group.Op, cases evidence.Cases) []Finding {
+	var findings []Finding
+	wrong := cases.Wrong()
+	for _, m := range stickyMistakes {
+		shows := func(c *evidence.Case) bool { return c.Got.Assignment != nil && c.BrokenRule() == m.Breaks }
+		if !slices.Contains(m.Ops, op) || !slices.ContainsFunc(wrong, shows) {
+			continue
+		}
+
+		if m.CloserHint != nil {
+			m.Hint = cmp.Or(m.CloserHint(cases), m.Hint)
+		}
+		findings = append(findings, Finding{Mistake: m, Shows: shows})
+	}
+	return findings
+}
+
+// instability asks the answered questions again, in another order and of a new process.
+// It returns nil if the answers are the same. If they are not, but a third process repeats
+// those of the second, nothing is left to chance: they depend on the questions before.
+func instability(ctx context.Context, program Subject, cases evidence.Cases) *Finding {
+	cases = cases.WithoutLarge().Filter(isAnswered)
+	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
+
+	program.Close()
+	second, _ := program.Ask(ctx, cases.Questions())
+
+	var changed evidence.Cases
+	for i, c := range cases {
+		again := evidence.New(c.First, second[i])
+		isMissing := again.Got.HasFault(group.NotAsked) || again.Got.HasFault(group.TimedOut)
+		if isMissing || group.Same(c.Got, again.Got) || !c.Wrong() && !again.Wrong() {
+			continue
+		}
+
+		if !c.Wrong() {
+			c, again = again, c
+		}
+		both := *c
+		both.Again = &again.Got
+		changed = append(changed, &both)
+	}
+	if len(changed) == 0 {
+		return nil
+	}
+
+	const beyondChance = 10 // random answers can repeat, but not so many
+	program.Close()
+	third, _ := program.Ask(ctx, cases.Questions())
+	if len(changed) >= beyondChance && slices.EqualFunc(second, third, group.Same) {
+		return &Finding{Mistake: Named(OldValues), Shows: (*evidence.Case).Wrong, Case: changed.Clearest()}
+	}
+	return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: changed.Clearest()}
+}
+
+// isShuffled reports whether chance alone can be the reason for an answer. Another order
+// of members or topics changes who owns a partition, but not how many owners it has.
+func isShuffled(c *evidence.Case) bool {
+	sameCount := func(a, b []string) bool { return len(a) == len(b) }
+	for _, t := range c.Question.Topics {
+		if !maps.EqualFunc(c.Got.Assignment.Owners(t.Name), c.Expected.Assignment.Owners(t.Name), sameCount) {
+			return false
+		}
+	}
+	return isAnswered(c)
 }

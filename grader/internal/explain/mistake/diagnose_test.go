@@ -1,209 +1,143 @@
 package mistake
 
 import (
-	"context"
+	"cmp"
 	"fmt"
+	"math/rand/v2"
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
-	"time"
 
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
 )
 
-// subject is a leader in this process that can be diagnosed.
-type subject struct{ group.Leader }
-
-func (subject) Close() {}
-
-// diagnose diagnoses a leader that was asked no checks.
-func diagnose(l group.Leader) Diagnosis { return diagnoseWithin(time.Hour, l) }
-
-// diagnoseStrategy does the same for a strategy beyond the lesson.
-func diagnoseStrategy(strategy group.Op, l group.Leader) Diagnosis {
-	return Diagnose(context.Background(), subject{l}, nil, Options{Strategy: strategy, Seed: 1, Random: 300})
+func mutant(knobs reference.Knobs) gradertest.LeaderFunc {
+	return reference.Leader{Knobs: knobs}.Answer
 }
 
-func diagnoseWithin(budget time.Duration, l group.Leader) Diagnosis {
-	// One mistake shows only where a name can have 32,768 bytes or more. Such
-	// questions are among the checks alone.
-	longName := slices.Concat([]byte{0, 0, 0, 0, 0, 1, 0x80, 0}, make([]byte, 1<<15), []byte{0xff, 0xff, 0xff, 0xff})
-	questions := []group.Question{{Op: group.Decode, Metadata: longName}}
-	answers, _ := l.Ask(context.Background(), questions)
-	return Diagnose(context.Background(), subject{l}, NewEvidence(questions, answers, true), Options{Seed: 1, Random: 300, Budget: budget})
-}
-
-// named returns the ids of the mistakes that a diagnosis names.
-func named(d Diagnosis) string {
-	var ids []string
-	for _, f := range d.Findings {
-		ids = append(ids, f.ID)
-		if f.OneOf != nil {
-			ids = append(ids, fmt.Sprintf("one of %q", f.OneOf))
-		}
+func sample(t *testing.T, program group.Leader, op group.Op) evidence.Cases {
+	asked := slices.Concat(questions.Sample(op), questions.Draw(op, 1, 30))
+	if op == group.Assign {
+		asked = append(asked, as(op, sharing(3, "consumer-2", "consumer-10"))) // as in a scenario
 	}
-	return strings.Join(ids, " + ")
+	return evidence.Ask(t.Context(), program, asked)
 }
 
-// strategies are the parts beyond the lesson.
-var strategies = []Part{RoundRobin, Sticky, Cooperative}
+// diagnose returns the ids of the mistakes that are found in a program.
+func diagnose(t *testing.T, program Subject, op group.Op) []string {
+	return ids(Diagnose(t.Context(), program, op, sample(t, program, op)))
+}
+
+func ids(findings []Finding) []string {
+	var all []string
+	for _, f := range findings {
+		all = append(all, f.ID)
+	}
+	return all
+}
+
+// firstEffects are the variants that are named by what can be seen of them.
+var firstEffects = map[reference.Knobs]string{
+	{Unsigned: reference.UnsignedError}: "null-user-data-refused", // it only leads to errors
+	{NeverHandsOver: true}:              "unneeded-move",          // the first round already takes too much away
+}
 
 func TestEveryVariantIsNamedAlone(t *testing.T) {
-	for _, m := range Catalogue() {
-		for i, k := range m.Variants {
-			t.Run(fmt.Sprintf("%s/%d", m.ID, i+1), func(t *testing.T) {
-				t.Parallel()
-				want := m.ID
-				if k == (reference.Knobs{Unsigned: reference.UnsignedError}) { // alone, it only leads to errors
-					want = "null-user-data-refused"
-				}
-				l := reference.Leader{Knobs: k}
-				if !m.Op().IsStrategy() {
-					if got := named(diagnoseWithin(0, l)); got != want {
-						t.Errorf("%+v was named %q", k, got)
-					}
-				}
-				for _, part := range strategies {
-					if !m.isMadeIn(part) {
-						continue
-					}
-					if got := named(diagnoseStrategy(Levels[part].Op, l)); got != want && (got != "" || m.Part == part) {
-						t.Errorf("%+v was named %q in %s", k, got, Levels[part].Op)
-					}
-				}
-			})
-		}
-	}
-}
-
-func TestRightLeaderHasNoFindings(t *testing.T) {
-	for _, part := range strategies {
-		if d := diagnoseStrategy(Levels[part].Op, reference.Leader{}); d.Wrong || d.Unfinished {
-			t.Errorf("%s: a right leader was named %q", Levels[part].Op, named(d))
-		}
-	}
-	d := diagnose(reference.Leader{})
-	if len(d.Findings) > 0 || d.Wrong || len(d.Unexplained) > 0 {
-		t.Errorf("a right leader was named %q, unexplained: %v", named(d), d.Unexplained)
-	}
-	if !d.Complete || d.Groups != mostSmall {
-		t.Errorf("it was asked only about %d groups", d.Groups)
-	}
-}
-
-// answering is a leader that is a function from question to answer.
-type answering func(group.Question) group.Answer
-
-func (l answering) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	answers := make([]group.Answer, len(questions))
-	for i, q := range questions {
-		answers[i] = l(q)
-	}
-	return answers, group.Run{}
-}
-
-func TestFindings(t *testing.T) {
-	right := reference.Leader{}
-	calls := 0
-	for name, c := range map[string]struct {
-		answer answering
-		want   string
-		detail string
-	}{
-		"a mistake that shows only in lead": {func(q group.Question) group.Answer {
-			return reference.Leader{Knobs: reference.Knobs{ArrivalOrder: q.Op == group.Lead}}.Answer(q)
-		}, "arrival-order", "only when your program does both steps"},
-		"assign is not written": {func(q group.Question) group.Answer {
-			if q.Op == group.Decode {
-				return right.Answer(q)
-			}
-			return group.Answer{Refusal: "AssignRange is not implemented yet"}
-		}, NotImplemented, "Not written yet: AssignRange."},
-		"decode returns nothing": {func(q group.Question) group.Answer {
-			if q.Op == group.Decode {
-				return group.Answer{Subscription: &group.Subscription{}}
-			}
-			return right.Answer(group.Question{Op: group.Assign, Topics: q.Topics, Members: q.Members})
-		}, "", ""},
-		"lead is not written": {func(q group.Question) group.Answer {
-			if q.Op == group.Lead {
-				return group.Answer{Refusal: "unknown op"}
-			}
-			return right.Answer(q)
-		}, "", ""},
-		"an answer that changes": {func(q group.Question) group.Answer {
-			calls++
-			return reference.Leader{Knobs: reference.Knobs{ArrivalOrder: calls%2 == 0}}.Answer(q)
-		}, Nondeterministic, ""},
-	} {
-		t.Run(name, func(t *testing.T) {
-			d := diagnose(c.answer)
-			if named(d) != c.want || c.detail != "" && !strings.Contains(d.Findings[0].Detail, c.detail) {
-				t.Errorf("named %q: %+v", named(d), d.Findings)
-			}
-			if d.Findings == nil && d.Unexplained == nil {
-				t.Error("there is nothing to say")
+	for i, m := range Mutants() {
+		t.Run(fmt.Sprint(m.Mistake, "/", i), func(t *testing.T) {
+			t.Parallel()
+			want := cmp.Or(firstEffects[m.Knobs], m.Mistake)
+			if got := diagnose(t, mutant(m.Knobs), m.Op); !slices.Equal(got, []string{want}) {
+				t.Errorf("named %q", got)
 			}
 		})
 	}
 }
 
-// remembering is a program that keeps a value from the question before.
-type remembering struct{ kept reference.Knobs }
-
-func (l *remembering) Close() { l.kept = reference.Knobs{} }
-
-func (l *remembering) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	answers := make([]group.Answer, len(questions))
-	for i, q := range questions {
-		answers[i] = reference.Leader{Knobs: l.kept}.Answer(q)
-		l.kept = reference.Knobs{ArrivalOrder: len(q.Members) > 2}
+func TestRightLeaderHasNoFindings(t *testing.T) {
+	for _, op := range group.Ops {
+		if got := diagnose(t, mutant(reference.Knobs{}), op); got != nil {
+			t.Errorf("%s: named %q", op, got)
+		}
 	}
-	return answers, group.Run{}
 }
+
+// remembering is a program that keeps a value from the question before.
+type remembering struct {
+	gradertest.LeaderFunc
+	kept reference.Knobs
+}
+
+func (r *remembering) Close() { r.kept = reference.Knobs{} }
 
 func TestOldValues(t *testing.T) {
-	if d := Diagnose(context.Background(), &remembering{}, nil, Options{Seed: 1, Random: 300}); named(d) != OldValues {
-		t.Errorf("named %q", named(d))
+	program := &remembering{}
+	program.LeaderFunc = func(q group.Question) group.Answer {
+		answer := mutant(program.kept)(q)
+		program.kept = reference.Knobs{ArrivalOrder: len(q.Members) > 2}
+		return answer
+	}
+
+	if got := diagnose(t, program, group.Assign); !slices.Equal(got, []string{OldValues}) {
+		t.Errorf("named %q", got)
 	}
 }
 
-// A program has to be started again after each crash, so one that crashes
-// again and again must not be asked for long, even if the first crash comes
-// late.
-func TestCrashesAreFew(t *testing.T) {
-	const most = 30
-	crashes := 0
-	l := answering(func(q group.Question) group.Answer {
-		subscriptions := 0
-		for _, m := range q.Members {
-			subscriptions = 10*subscriptions + len(m.Topics)
-		}
-		if q.Op == group.Assign && len(q.Members) == 3 && len(q.Topics) == 2 && subscriptions == 2 {
-			crashes++
-			return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
-		}
-		return reference.Leader{}.Answer(q)
+func TestRandomOrderGetsNoOtherName(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		return mutant(reference.Knobs{ArrivalOrder: true})(shuffledSometimes(random, q))
 	})
-	if d := diagnose(l); named(d) != Crash || crashes > most {
-		t.Errorf("named %q after %d crashes", named(d), crashes)
+
+	if got := diagnose(t, program, group.Assign); !slices.Equal(got, []string{Nondeterministic}) {
+		t.Errorf("named %q", got)
 	}
 }
 
-// How many questions fit into the budget depends on how busy the machine is.
-// What is said about a wrong program must not.
-func TestFindingsDoNotDependOnTheBudget(t *testing.T) {
-	usuallyArrival := answering(func(q group.Question) group.Answer {
-		k := reference.Knobs{ArrivalOrder: true}
-		if len(q.Members) > 0 && q.Members[0].ID > "t" {
-			k = reference.Knobs{RangeLength: reference.RoundedUp}
+// shuffledSometimes orders the members as a loop over a small Go map does.
+func shuffledSometimes(random *rand.Rand, q group.Question) group.Question {
+	if start := random.IntN(8); start < len(q.Members) {
+		q.Members = slices.Concat(q.Members[start:], q.Members[:start])
+	}
+	return q
+}
+
+func TestNoMistakeLeadsToAnOversizedAnswer(t *testing.T) {
+	crowd := group.Assignment{}
+	for i := range 1000 {
+		crowd[fmt.Sprint(i)] = nil
+	}
+
+	for _, q := range questions.Draw(group.Lead, 11, 100) {
+		for _, h := range singles(variantsIn(group.Lead)) {
+			if isOversized(q, h.predict(q).Assignment) {
+				t.Fatalf("%v leads to an oversized answer to %+v", h, q)
+			}
 		}
-		return reference.Leader{Knobs: k}.Answer(q)
-	})
-	short, long := diagnoseWithin(time.Nanosecond, usuallyArrival), diagnose(usuallyArrival)
-	if len(short.Unexplained) == 0 || !reflect.DeepEqual(short.Findings, long.Findings) || !reflect.DeepEqual(short.Unexplained, long.Unexplained) {
-		t.Errorf("%+v\n%+v", short, long)
+		if !isOversized(q, crowd) {
+			t.Fatalf("1,000 members are not oversized in an answer to %+v", q)
+		}
+	}
+}
+
+func TestEveryKnobHasARow(t *testing.T) {
+	for knob := range reflect.TypeFor[reference.Knobs]().Fields() {
+		turns := func(m course.Mutant) bool { return !reflect.ValueOf(m.Knobs).FieldByName(knob.Name).IsZero() }
+		if !slices.ContainsFunc(Mutants(), turns) {
+			t.Errorf("no mistake uses the knob %s", knob.Name)
+		}
+	}
+}
+
+func TestIDsAreUnique(t *testing.T) {
+	for _, m := range Catalogue() {
+		if Named(m.ID).Title != m.Title {
+			t.Errorf("%s is there twice", m.ID)
+		}
 	}
 }

@@ -4,19 +4,17 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
 
-// Hypothesis is a set of mistakes that a program may make at the same time.
-// The zero Hypothesis is that the program is right.
-type Hypothesis struct {
-	IDs      []string        // of the mistakes, in the order of the catalogue
-	Knobs    reference.Knobs // make the reference leader make all of them
-	variants []variant       // the same, one by one
+// hypothesis is a set of mistakes that a program may make at the same time. The zero
+// hypothesis is that the program is right.
+type hypothesis struct {
+	variants []variant       // in the order of the catalogue
+	knobs    reference.Knobs // make the reference make all of them
 }
 
 // variant is one way of making a mistake.
@@ -25,25 +23,51 @@ type variant struct {
 	knobs reference.Knobs
 }
 
-// key returns the same text for hypotheses that only differ in variants.
-func (h Hypothesis) key() string { return strings.Join(h.IDs, " + ") }
-
-func (h Hypothesis) has(id string) bool { return slices.Contains(h.IDs, id) }
-
-// and returns the hypothesis that the mistakes of both are made. It returns
-// false if no program can make all of them.
-func (h Hypothesis) and(other Hypothesis) (Hypothesis, bool) {
-	knobs, ok := merge(h.Knobs, other.Knobs)
-	return Hypothesis{slices.Concat(h.IDs, other.IDs), knobs, slices.Concat(h.variants, other.variants)}, ok
+// variantsIn returns every variant of every mistake that is made in an op.
+func variantsIn(op group.Op) []variant {
+	var variants []variant
+	for _, m := range Catalogue() {
+		if !slices.Contains(m.Ops, op) {
+			continue
+		}
+		for _, knobs := range m.Variants {
+			variants = append(variants, variant{Mistake: &m, knobs: knobs})
+		}
+	}
+	return variants
 }
 
-// merge returns knobs with the settings of both. It returns false if both set
-// the same knob to different values.
+func (v variant) alone() hypothesis { return hypothesis{variants: []variant{v}, knobs: v.knobs} }
+
+// singles returns a hypothesis for each variant.
+func singles(variants []variant) []hypothesis {
+	var all []hypothesis
+	for _, v := range variants {
+		all = append(all, v.alone())
+	}
+	return all
+}
+
+// pairs returns a hypothesis for every two mistakes that a program can make at once.
+func pairs(variants []variant) []hypothesis {
+	var all []hypothesis
+	for i, first := range variants {
+		for _, second := range variants[i+1:] {
+			if knobs, ok := merge(first.knobs, second.knobs); ok && first.ID != second.ID {
+				all = append(all, hypothesis{variants: []variant{first, second}, knobs: knobs})
+			}
+		}
+	}
+	return all
+}
+
+// merge returns knobs with the settings of both. It returns false if they set the same
+// knob to different values.
 func merge(a, b reference.Knobs) (reference.Knobs, bool) {
-	merged, other := reflect.ValueOf(&a).Elem(), reflect.ValueOf(b)
+	merged := reflect.ValueOf(&a).Elem()
+	other := reflect.ValueOf(b)
 	for i := range other.NumField() {
-		knob, setting := merged.Field(i), other.Field(i)
-		switch {
+		switch knob, setting := merged.Field(i), other.Field(i); {
 		case setting.IsZero() || knob.Equal(setting):
 		case knob.IsZero():
 			knob.Set(setting)
@@ -54,101 +78,68 @@ func merge(a, b reference.Knobs) (reference.Knobs, bool) {
 	return a, true
 }
 
-// without returns the hypothesis that all of the mistakes but one are made.
-func (h Hypothesis) without(id string) Hypothesis {
-	var rest Hypothesis
+// String returns the ids of the mistakes. It is the same for all their variants.
+func (h hypothesis) String() string {
+	var ids []string
+	for _, v := range h.variants {
+		ids = append(ids, v.ID)
+	}
+	return strings.Join(ids, " + ")
+}
+
+func (h hypothesis) has(id string) bool {
+	return slices.ContainsFunc(h.variants, func(v variant) bool { return v.ID == id })
+}
+
+// without returns what is left of one or two mistakes if one of them is fixed.
+func (h hypothesis) without(id string) hypothesis {
 	for _, v := range h.variants {
 		if v.ID != id {
-			rest, _ = rest.and(single(v)) // they are compatible, since h has them all
+			return v.alone()
 		}
 	}
-	return rest
-}
-
-func single(v variant) Hypothesis { return Hypothesis{[]string{v.ID}, v.knobs, []variant{v}} }
-
-// singles returns a hypothesis for every variant of every mistake in some parts.
-func singles(parts ...Part) []Hypothesis {
-	var out []Hypothesis
-	for _, m := range Catalogue() {
-		if slices.ContainsFunc(parts, m.isMadeIn) {
-			for _, knobs := range m.Variants {
-				out = append(out, single(variant{&m, knobs}))
-			}
-		}
-	}
-	return out
-}
-
-// Pairs returns a hypothesis for every two mistakes in a part that a program
-// can make at the same time. The caller must not change it.
-func Pairs(part Part) []Hypothesis {
-	pairs, ok := allPairs.Load(part)
-	if !ok {
-		pairs, _ = allPairs.LoadOrStore(part, pairsOf(singles(part)))
-	}
-	return pairs.([]Hypothesis)
-}
-
-// allPairs has what Pairs has returned, by Part: it takes long to make.
-var allPairs sync.Map
-
-func pairsOf(singles []Hypothesis) []Hypothesis {
-	var out []Hypothesis
-	for i, first := range singles {
-		for _, second := range singles[i+1:] {
-			if pair, ok := first.and(second); ok && first.key() != second.key() {
-				out = append(out, pair)
-			}
-		}
-	}
-	return out
-}
-
-// Explains reports whether a program that makes these mistakes, and no others,
-// can give the answer that this program gave.
-func (h Hypothesis) Explains(e *evidence.Case) bool {
-	if len(h.IDs) == 0 {
-		return !e.Wrong()
-	}
-	if isOversized(e.Question, e.Got.Assignment) {
-		return false
-	}
-	predicted := h.predict(e.Question)
-	if group.Same(predicted, e.Got) {
-		return true
-	}
-	return slices.ContainsFunc(h.variants, func(v variant) bool {
-		return v.Accepts != nil && v.Accepts(e, predicted, func(e *evidence.Case) bool { return h.without(v.ID).Explains(e) })
-	})
+	return hypothesis{}
 }
 
 // predict returns the answer of a program that makes these mistakes.
-func (h Hypothesis) predict(q group.Question) group.Answer {
-	return reference.Leader{Knobs: h.Knobs}.Answer(q)
+func (h hypothesis) predict(q group.Question) group.Answer {
+	return reference.Leader{Knobs: h.knobs}.Answer(q)
 }
 
-// isOversized reports whether an assignment has more members, or assigns more
-// topics, than the question has. No known mistake does that, and comparing
-// such an answer could take very long.
+// predicts reports whether the program's answer is exactly the predicted one.
+func (h hypothesis) predicts(c *evidence.Case) bool { return group.Same(h.predict(c.Question), c.Got) }
+
+// explains reports whether a program that makes these mistakes, and no others, can give
+// the answer that this program gave.
+func (h hypothesis) explains(c *evidence.Case) bool {
+	if len(h.variants) == 0 {
+		return !c.Wrong()
+	}
+	if isOversized(c.Question, c.Got.Assignment) {
+		return false
+	}
+
+	predicted := h.predict(c.Question)
+	return group.Same(predicted, c.Got) || slices.ContainsFunc(h.variants, func(v variant) bool {
+		return v.Accepts != nil && v.Accepts(c, predicted, h.without(v.ID).explains)
+	})
+}
+
+// isOversized reports whether an assignment has more members, or many more topics, than
+// the question. No known mistake does that, and comparing such an answer thousands of
+// times would take very long.
 func isOversized(q group.Question, a group.Assignment) bool {
-	const mostEmpty = 128 // topics without partitions, which mean nothing
 	if len(a) > len(q.Members) {
 		return true
 	}
-	topics := len(q.Topics)
+
+	const maxEmptyTopics = 128 // a topic without partitions means nothing
+	limit := len(q.Topics) + maxEmptyTopics
 	for _, m := range q.Members {
-		topics += len(m.Topics) + len(m.Metadata)
+		limit += len(m.Topics) + len(m.Metadata)
 	}
 	for _, owned := range a {
-		if len(owned) > topics+mostEmpty {
-			return true
-		}
-		assigned := 0
-		for _, partitions := range owned {
-			assigned += min(len(partitions), 1)
-		}
-		if assigned > topics {
+		if len(owned) > limit {
 			return true
 		}
 	}

@@ -1,135 +1,125 @@
-// Package mistake explains the answers of a wrong program.
+// Package mistake gives names to what a wrong program does. It has two ways.
 //
-// A mistake is a program: the reference leader with one thing changed. That
-// makes a diagnosis a computation, in four steps:
+// A known mistake is a program: the reference with one thing changed. If the reference
+// with one or two of them gives all of the student's answers, right and wrong, then the
+// student makes those mistakes (hypothesis.go, match.go).
 //
-//	questions -> evidence -> hypotheses -> findings
+// Students write more variants than any catalogue has, and several at once. So an
+// experiment asks two questions that differ in one thing, and compares the program with
+// itself. Other bugs do not disturb that (experiment.go).
 //
-// The program is asked questions: the checks, some drawn at random, and small
-// ones in order of size (questions.go). A question with Kafka's answer and the
-// program's answer is evidence (evidence.go). A hypothesis is a set of mistakes
-// that the program may make (hypothesis.go). It explains the evidence if the
-// reference leader, with the same mistakes, gives the same answers, right and
-// wrong. The simplest hypotheses that do are the explanation of an op
-// (explain_part.go, explain_lead.go). What they say becomes the findings
-// (findings.go).
-//
-// Diagnose takes these steps in this order (diagnose.go).
+// The catalogue is in decode.go, assign.go, roundrobin.go, sticky.go and program.go.
 package mistake
 
 import (
+	"context"
 	"slices"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
 )
 
-// Part is a part of the leader's job, and the index of its level in Levels.
-type Part int
-
-// The parts in which mistakes are made.
-const (
-	Decoder      Part = iota // reading a subscription
-	Assignor                 // assigning partitions by range
-	BothTogether             // it has only the mistakes of the first two
-	KafkaOrder               // it has none
-	RoundRobin               // assigning by round-robin
-	Sticky                   // assigning so that few partitions move
-	Cooperative              // the same, in rounds
-	Program                  // everything else, such as crashes and silence; this is no level
-)
-
-// partsOf returns the parts that a diagnosis of an op is about: those of the lesson,
-// or that of a strategy beyond it.
-func partsOf(op group.Op) []Part {
-	for p, l := range Levels {
-		if op.IsStrategy() && l.Op == op {
-			return []Part{Part(p)}
-		}
-	}
-	return []Part{Decoder, Assignor}
-}
-
-// Mistake is one row of the catalogue. To add a mistake, add a row and, if the
-// reference leader cannot make the mistake yet, a field of reference.Knobs.
+// Mistake is one row of the catalogue. To add a mistake, add a row and, if the reference
+// cannot make the mistake yet, a field of reference.Knobs.
 type Mistake struct {
-	ID   string // never changed once published: reports and statistics use it
-	Part Part
+	ID     string     // never changed once published: reports and statistics use it
+	Ops    []group.Op // in which it is made, the main one first
+	Family string     // the id of a wider mistake that includes this one, if there is one
 
 	// The texts for students. texts_test.go has the rules for them.
-	Title  string // what the program does, to follow "One thing to fix: "
-	What   string // what Kafka does instead, and why
-	Hint   string // one hint, which ends with a question and does not contain the code
-	Lesson string // the heading in starter/README.md that explains the rule
+	Title   string // what the program does, to follow "One thing to fix: "
+	What    string // what Kafka does instead, and why
+	Hint    string // one hint, which ends with a question and does not contain the code
+	Lesson  string // the heading of the exercise that explains the rule; empty for that of the level
+	Example string // for a frequent mistake: a question that leads to an example which catches it
 
-	// Variants are the ways in which programs make the mistake, the most usual
-	// one first. Mistakes of the part Program have none.
+	// Variants are the ways in which the reference makes the mistake, the most usual first.
 	Variants []reference.Knobs
 
-	// Accepts is for a mistake that looks different from program to program,
-	// such as what a decoder makes of invalid bytes. It reports whether the
-	// mistake can be the reason for e.Got, although its variant predicts another
-	// answer. othersExplain reports whether the program's other mistakes alone
-	// explain some evidence. Most mistakes do not need Accepts.
-	Accepts func(e *evidence.Case, predicted group.Answer, othersExplain func(*evidence.Case) bool) bool
+	// Symptom says that the title names an effect, such as a crash, and not its cause.
+	Symptom bool
 
-	// OnlyFails is for a mistake whose title says no more than that the program
-	// returns an error or crashes, and when. All others need a wrong result that
-	// they lead to, because a program can fail for many reasons.
+	// Plain says that the mistake shows in the plainest groups; see plainMatch.
+	Plain bool
+
+	// OnlyFails is for a mistake whose title says no more than that the program returns
+	// an error or crashes, and when. All others need a wrong result that they lead to,
+	// because a program can fail for many reasons.
 	OnlyFails bool
 
-	// Needs is for a mistake that accepts so much that it could explain what
-	// has another reason. The mistake is considered only if Needs returns true
-	// for some of the evidence. Most mistakes do not need it.
-	Needs func(e *evidence.Case) bool
+	// Accepts is for a mistake that looks different from program to program, such as what
+	// a decoder makes of invalid bytes. It reports whether the mistake can be the reason
+	// for c.Got, although its variant predicts another answer. othersExplain reports
+	// whether the program's other mistakes alone explain a case.
+	Accepts func(c *evidence.Case, predicted group.Answer, othersExplain predicate) bool
+
+	// Needs is for a mistake that accepts so much that it could explain what has another
+	// reason. The mistake is considered only if Needs is true of some case.
+	Needs predicate
+
+	// Breaks is for the ops with many right answers: the mistake is to break this rule.
+	Breaks reference.Rule
+
+	// CloserHint returns a hint that says more than Hint, or "" if the answers fit none.
+	CloserHint func(all evidence.Cases) string
 }
 
-// Op returns the op that shows the mistake alone, or "" if that can be any.
-func (m Mistake) Op() group.Op {
-	if m.Part == Program {
-		return ""
-	}
-	return Levels[m.Part].Op
-}
+type predicate = func(*evidence.Case) bool
 
-// isMadeIn reports whether programs make the mistake in a part.
-func (m Mistake) isMadeIn(part Part) bool {
-	return m.Part == part || slices.Contains(sharedMistakes[part], m.ID)
-}
+// The values of Mistake.Ops.
+var (
+	inDecode      = []group.Op{group.Decode, group.Lead}
+	inRange       = []group.Op{group.Assign, group.Lead}
+	inAssignors   = []group.Op{group.Assign, group.Lead, group.RoundRobin}
+	inRoundRobin  = []group.Op{group.RoundRobin}
+	inSticky      = []group.Op{group.Sticky, group.Cooperative}
+	inCooperative = []group.Op{group.Cooperative}
+)
 
-// IsAboutOrder reports whether the mistake is the order of the members.
-func (m Mistake) IsAboutOrder() bool { return m.Part == Assignor && m.Lesson == orderHeading }
-
-// LinksTopics reports whether the program lets one topic depend on the others.
-func (m Mistake) LinksTopics() bool { return m.Lesson == apartHeading }
-
-// DependsOnArrival reports whether it matters in which order the members arrive.
-func (m Mistake) DependsOnArrival() bool {
-	return slices.ContainsFunc(m.Variants, func(k reference.Knobs) bool { return k.ArrivalOrder || k.TopicsOf != reference.AllMembers })
-}
-
-// Catalogue returns all known mistakes, in the order in which they are listed
-// and reported.
+// Catalogue returns all known mistakes, in the order in which they are listed.
 func Catalogue() []Mistake {
 	return slices.Concat(decoderMistakes, assignorMistakes, roundRobinMistakes, stickyMistakes, programMistakes)
 }
 
-// ByID returns the mistake with the given id, and whether there is one.
-func ByID(id string) (m Mistake, ok bool) {
-	all := Catalogue()
-	i := slices.IndexFunc(all, func(m Mistake) bool { return m.ID == id })
-	if i < 0 {
-		return Mistake{}, false
+// Mutants returns every variant of every mistake, for course.Load.
+func Mutants() []course.Mutant {
+	var mutants []course.Mutant
+	for _, m := range Catalogue() {
+		for _, knobs := range m.Variants {
+			mutants = append(mutants, course.Mutant{Mistake: m.ID, Op: m.Ops[0], Knobs: knobs})
+		}
 	}
-	return all[i], true
+	return mutants
 }
 
-// find returns the mistake with an id that is known to be in the catalogue.
-func find(id string) Mistake {
+// ByID returns the mistake with the given id, and whether there is one.
+func ByID(id string) (Mistake, bool) {
+	for _, m := range Catalogue() {
+		if m.ID == id {
+			return m, true
+		}
+	}
+	return Mistake{}, false
+}
+
+// Named is like ByID for an id that is written in the code. It panics if there is none.
+func Named(id string) Mistake {
 	m, ok := ByID(id)
 	if !ok {
 		panic("there is no mistake " + id + " in the catalogue")
 	}
 	return m
+}
+
+// Illustration returns a small case in which the reference makes the mistake, or nil if
+// there is none.
+func (m Mistake) Illustration() *evidence.Case {
+	if len(m.Variants) == 0 {
+		return nil
+	}
+	mutant := reference.Leader{Knobs: m.Variants[0]}
+	return evidence.Ask(context.Background(), mutant, questions.Sample(m.Ops[0])).Wrong().Clearest()
 }

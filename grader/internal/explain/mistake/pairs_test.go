@@ -3,64 +3,38 @@
 package mistake
 
 import (
-	"context"
 	"slices"
-	"strings"
 	"testing"
 
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
-	"muster/grader/internal/kafka/reference"
 )
 
-// TestEveryPairIsNamed diagnoses a program for every two mistakes of a part.
-// Some pairs cannot be told from other mistakes by any question. Then those may
-// be named.
+// Every two mistakes are named. Some pairs cannot be told from other mistakes by any small
+// question, or by 3,000 random ones; then what they all agree on is named.
 func TestEveryPairIsNamed(t *testing.T) {
-	for _, part := range []Part{Decoder, Assignor} {
+	for _, op := range []group.Op{group.Decode, group.Assign} {
 		seen := map[string]bool{}
-		for _, h := range Pairs(part) {
-			if seen[h.key()] {
+		for _, h := range pairs(variantsIn(op)) {
+			if seen[h.String()] {
 				continue
 			}
-			seen[h.key()] = true
-			t.Run(h.key(), func(t *testing.T) {
+			seen[h.String()] = true
+
+			t.Run(h.String(), func(t *testing.T) {
 				t.Parallel()
-				got := keysOf(diagnose(reference.Leader{Knobs: h.Knobs}))
-				if slices.Equal(got, []string{h.key()}) {
+				got := diagnose(t, mutant(h.knobs), op)
+				if len(got) == 2 && h.has(got[0]) && h.has(got[1]) {
 					return
 				}
-				if same := indistinguishable(part, h); !slices.Equal(got, same) && !slices.Equal(got, same[:1]) {
-					t.Errorf("named %q, but only %q give the same answers", got, same)
+
+				all := slices.Concat(questions.Sample(op), questions.Small(op), questions.Draw(op, 99, 3000))
+				alike := simplest(variantsIn(op), evidence.Ask(t.Context(), mutant(h.knobs), all))
+				if want := ids(agreed(alike)); !slices.Equal(got, want) {
+					t.Errorf("named %q, but the answers are those of %v", got, alike)
 				}
 			})
 		}
 	}
-}
-
-// indistinguishable returns the keys of the hypotheses, with as few mistakes as
-// possible, that lead to the same answers as h to all small questions and to
-// 3,000 random ones.
-func indistinguishable(part Part, h Hypothesis) []string {
-	questions := slices.Concat(Levels[part].small(), questions.Random(99, 3000))
-	answers, _ := reference.Leader{Knobs: h.Knobs}.Ask(context.Background(), questions)
-	var keys []string
-	for _, same := range simplest(part, about(Levels[part].Op, NewEvidence(questions, answers, false))) {
-		if !slices.Contains(keys, same.key()) {
-			keys = append(keys, same.key())
-		}
-	}
-	slices.Sort(keys)
-	return keys
-}
-
-// keysOf returns the keys of the hypotheses that a diagnosis reports.
-func keysOf(d Diagnosis) []string {
-	var ids []string
-	for _, f := range d.Findings {
-		if f.OneOf != nil {
-			return slices.Sorted(slices.Values(f.OneOf))
-		}
-		ids = append(ids, f.ID)
-	}
-	return []string{strings.Join(ids, " + ")}
 }

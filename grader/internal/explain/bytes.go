@@ -1,0 +1,125 @@
+package explain
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/kafka/wire"
+	"muster/grader/internal/text"
+)
+
+// Bytes is a subscription, and how Kafka reads it.
+type Bytes struct {
+	Hex    []string     `json:"hex"` // two digits for each byte
+	Fields []wire.Field `json:"fields"`
+	Mark   int          `json:"mark"`  // offset of the byte where the program goes wrong
+	Wrong  string       `json:"wrong"` // what is wrong there, or "" if that place is not known
+
+	// Expected and Got are what both answers say about the version, the topics and the
+	// user data, in this order. An answer that is an error says nothing about them.
+	Expected []string `json:"expected,omitempty"`
+	Got      []string `json:"got,omitempty"`
+}
+
+// drawBytes returns a subscription field by field, with a mark at the first field that is
+// invalid or that the program read wrong.
+func drawBytes(c *evidence.Case) *Bytes {
+	metadata := c.Question.Metadata
+	b := &Bytes{
+		Hex:      []string{},
+		Fields:   append([]wire.Field{}, wire.Fields(metadata)...),
+		Expected: describeFields(c.Expected),
+		Got:      describeFields(c.Got),
+	}
+	for _, value := range metadata {
+		b.Hex = append(b.Hex, fmt.Sprintf("%02x", value))
+	}
+
+	want, err := wire.ReadHead(metadata)
+	if invalid, ok := errors.AsType[*wire.Error](err); ok {
+		b.Mark = invalid.Offset
+		b.Wrong = invalid.Field + ": " + invalid.Reason
+	} else if c.Got.Subscription != nil && c.Wrong() {
+		b.markDifference(want, *c.Got.Subscription)
+	}
+	return b
+}
+
+func describeFields(a group.Answer) []string {
+	s := a.Subscription
+	if s == nil {
+		return nil
+	}
+	return []string{
+		fmt.Sprint("version ", s.Version),
+		"topics " + group.Names(s.Topics),
+		"userData " + group.UserData(s.UserData),
+	}
+}
+
+// markDifference marks the first field that is different in the program's answer.
+func (b *Bytes) markDifference(want, got group.Subscription) {
+	if want.Version != got.Version {
+		b.markField("version", "the version is %d, but yours is %d", want.Version, got.Version)
+		return
+	}
+
+	for i := range min(len(want.Topics), len(got.Topics)) {
+		if got.Topics[i] != want.Topics[i] {
+			b.markField(fmt.Sprintf("topics[%d].length", i), "this name is %s, but yours is %s",
+				group.Names(want.Topics[i:i+1]), group.Names(got.Topics[i:i+1]))
+			return
+		}
+	}
+	if len(got.Topics) != len(want.Topics) {
+		b.markField("topics.count", "%s, but your answer has %d", text.Count(len(want.Topics), "topic"), len(got.Topics))
+		return
+	}
+
+	b.markField("userData.length", "the user data is %s, but yours is %s",
+		group.UserData(want.UserData), group.UserData(got.UserData))
+}
+
+func (b *Bytes) markField(path, format string, args ...any) {
+	b.Wrong = fmt.Sprintf(format, args...)
+	for _, f := range b.Fields {
+		if f.Path == path {
+			b.Mark = f.Offset
+		}
+	}
+}
+
+var numberNames = map[reference.Parts]string{
+	reference.VersionPart: "the version",
+	reference.CountPart:   "the number of topics",
+	reference.NamePart:    "the length of a name",
+	reference.UserPart:    "the length of the user data",
+}
+
+// markMisreading marks the first number that a program with these mistakes reads in
+// another way than Kafka. It leaves b as it is if there is none.
+func (b *Bytes) markMisreading(knobs reference.Knobs, metadata []byte) {
+	padded := append(slices.Clone(metadata), 0, 0, 0, 0) // for a number that is not complete
+	kafka := reference.Knobs{}.Numbers(padded)
+	yours := knobs.Numbers(metadata)
+
+	for i := range min(len(kafka), len(yours)) {
+		want, got := kafka[i], yours[i]
+		switch number := numberNames[want.Part]; {
+		case want == got:
+			continue
+		case want.Part != got.Part:
+			b.Wrong = fmt.Sprintf("here is %s, but you read %s", number, numberNames[got.Part])
+		case want.Width != got.Width:
+			b.Wrong = fmt.Sprintf("%s has %d bytes, but you read %d", number, want.Width, got.Width)
+		default:
+			b.Wrong = fmt.Sprintf("%s is %d, but you read %d", number, want.Value, got.Value)
+		}
+		b.Mark = want.Offset
+		return
+	}
+}

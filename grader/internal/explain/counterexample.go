@@ -1,0 +1,317 @@
+package explain
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/kafka/wire"
+	"muster/grader/internal/student"
+	"muster/grader/internal/text"
+)
+
+// Counterexample is a request that the program got and answered wrong, ready to be drawn.
+// Members and Strips show a group, and Bytes a subscription, all in the request's order.
+type Counterexample struct {
+	Request  string `json:"request"` // a line for the program's standard input
+	Expected string `json:"expected"`
+	Got      string `json:"got"`
+	Printed  string `json:"printed,omitempty"` // what the program printed beside its answer
+
+	Members []Member `json:"members,omitempty"`
+	Strips  []Strip  `json:"strips,omitempty"`
+	Bytes   *Bytes   `json:"bytes,omitempty"`
+	Facts   []string `json:"facts,omitempty"` // sentences about what the picture does not show
+
+	OneOf bool `json:"oneOf,omitempty"` // there are other right answers than Expected
+
+	// These say whether Strips have the answer. Errors and crashes cannot be drawn.
+	ExpectedDrawn bool `json:"expectedDrawn,omitempty"`
+	GotDrawn      bool `json:"gotDrawn,omitempty"`
+}
+
+// Member is a member of a consumer group.
+type Member struct {
+	Mark  string `json:"mark"` // stands for the member in a Cell: its id, if that is short
+	ID    string `json:"id"`
+	About string `json:"about"` // such as "subscribes to a, b"
+}
+
+// Strip is a topic with the owners of its partitions.
+type Strip struct {
+	Topic string `json:"topic"`
+	Cells []Cell `json:"cells"`
+}
+
+// Cell is a partition and the marks of the members that own it.
+type Cell struct {
+	Partition int32      `json:"partition"`
+	Exists    bool       `json:"real"` // the topic has this partition
+	Wrong     bool       `json:"wrong"`
+	Expected  []string   `json:"expected"`
+	Got       []string   `json:"got"`
+	Earlier   [][]string `json:"earlier,omitempty"` // who claimed it before each round
+}
+
+// A picture has room for so much. Facts say what is left out.
+const (
+	maxMembers = 40
+	maxStrips  = 6
+	maxCells   = 40
+)
+
+// strangerMark stands for an owner that is not in the group.
+const strangerMark = "?"
+
+// NewCounterexample draws a case.
+func NewCounterexample(c *evidence.Case) *Counterexample {
+	x := plainCounterexample(c)
+	if c.Question.Op == group.Decode {
+		x.Bytes = drawBytes(c)
+	} else {
+		x.drawGroup(c)
+	}
+
+	if c.Again != nil {
+		x.addFact("Another time, your program gave a different answer to the same request.")
+	}
+	return x
+}
+
+func plainCounterexample(c *evidence.Case) *Counterexample {
+	return &Counterexample{
+		Request:  string(student.Request(1, c.Question)),
+		Expected: DescribeAnswer(c.Expected),
+		Got:      DescribeAnswer(c.Got),
+		OneOf:    c.Question.Op.HasManyAnswers(),
+	}
+}
+
+// DescribeAnswer returns an answer on one line that is safe to print.
+func DescribeAnswer(a group.Answer) string {
+	switch {
+	case a.Fault != nil:
+		return a.Fault.Detail
+	case a.Refusal != "":
+		return "an error (" + text.EscapeLine(a.Refusal) + ")"
+	case a.Subscription != nil:
+		return strings.Join(describeFields(a), ", ")
+	}
+
+	assignment, _ := json.Marshal(a.Assignment) // maps of strings and numbers can always be written
+	return text.Escape(string(assignment))
+}
+
+func (x *Counterexample) addFact(format string, args ...any) {
+	x.Facts = append(x.Facts, fmt.Sprintf(format, args...))
+}
+
+func (x *Counterexample) drawGroup(c *evidence.Case) {
+	q := c.Question
+	x.ExpectedDrawn = c.Expected.Assignment != nil
+	x.GotDrawn = c.Got.Assignment != nil
+
+	marks := memberMarks(q.Members)
+	for _, m := range q.Members[:min(len(q.Members), maxMembers)] {
+		x.Members = append(x.Members, Member{Mark: marks[m.ID], ID: name(m.ID), About: describeMember(q.Op, m)})
+	}
+	if len(q.Members) == 0 || len(q.Members) > maxMembers {
+		x.addFact("The group has %s.", text.Count(len(q.Members), "member"))
+	}
+
+	x.drawTopics(c, marks)
+	if x.GotDrawn {
+		x.compareMembers(c, marks)
+	}
+	if x.GotDrawn && !x.ExpectedDrawn {
+		x.addFact("Your program answers with an assignment.")
+	}
+	if q.Op == group.Cooperative {
+		x.addFact("The answers are those of round %d.", len(q.Earlier)+1)
+	}
+}
+
+// shortID matches an id that can stand for itself in a cell.
+var shortID = regexp.MustCompile(`^\w[\w-]{0,5}$`)
+
+// memberMarks returns the mark of each id: the id itself, or a number in order of arrival.
+func memberMarks(members []group.Member) map[string]string {
+	hasLongID := slices.ContainsFunc(members, func(m group.Member) bool { return !shortID.MatchString(m.ID) })
+
+	marks := map[string]string{}
+	for i, m := range members {
+		marks[m.ID] = m.ID
+		if hasLongID {
+			marks[m.ID] = fmt.Sprint("#", i+1)
+		}
+	}
+	return marks
+}
+
+// name returns the name of a member or a topic so that it can be seen.
+func name(s string) string {
+	const maxWidth = 40
+	return cmp.Or(text.TruncateMiddle(text.EscapeLine(s), maxWidth), `""`)
+}
+
+func describeMember(op group.Op, m group.Member) string {
+	var topics []string
+	for _, topic := range evidence.Subscribed(m) {
+		topics = append(topics, name(topic))
+	}
+	about := "subscribes to " + cmp.Or(strings.Join(topics, ", "), "nothing")
+
+	if op == group.Lead {
+		if _, err := wire.ReadHead(m.Metadata); err != nil {
+			about = "sends invalid bytes"
+		}
+		about += " (" + group.UserData(append([]byte{}, m.Metadata...)) + ")"
+	}
+	if m.InstanceID != nil {
+		about += "; instance id " + name(*m.InstanceID)
+	}
+	if m.Generation != 0 {
+		about += fmt.Sprint("; generation ", m.Generation)
+	}
+	return about
+}
+
+// drawTopics draws the topics of the request, and then those that only somebody owns.
+func (x *Counterexample) drawTopics(c *evidence.Case, marks map[string]string) {
+	topics := slices.Clone(c.Question.Topics)
+	unlisted := unlistedTopics(c)
+	for _, topic := range unlisted[:min(len(unlisted), maxStrips)] {
+		topics = append(topics, group.Topic{Name: topic})
+	}
+
+	for i, topic := range topics {
+		cells := drawCells(c, topic, marks)
+		if len(cells) > 0 || i < len(c.Question.Topics) {
+			x.Strips = append(x.Strips, Strip{Topic: name(topic.Name), Cells: cells})
+		}
+	}
+	if len(x.Strips) > maxStrips {
+		x.Strips = aroundFirst(x.Strips, maxStrips, Strip.hasWrongCell)
+		x.addFact("The list has %s; only some are shown.", text.Count(len(c.Question.Topics), "topic"))
+	}
+	for i, strip := range x.Strips {
+		if n := len(strip.Cells); n > maxCells {
+			x.Strips[i].Cells = aroundFirst(strip.Cells, maxCells/4, Cell.isWrong)
+			x.addFact("Topic %s goes on to %d; only a part is shown.", strip.Topic, strip.Cells[n-1].Partition)
+		}
+	}
+
+	if len(c.Question.Topics) == 0 {
+		x.addFact("The list of topics is empty.")
+	} else if len(unlisted) > 0 {
+		x.addFact("Not in the list of topics: %s.", group.Names(unlisted))
+	}
+}
+
+// unlistedTopics returns the topics without metadata that are wanted, claimed or assigned.
+func unlistedTopics(c *evidence.Case) []string {
+	unlisted := map[string]bool{}
+	for _, m := range c.Question.Members {
+		for _, topic := range evidence.Subscribed(m) {
+			unlisted[topic] = true
+		}
+	}
+	for _, assignment := range append(c.Question.Before(), c.Got.Assignment) {
+		for _, owned := range assignment {
+			for topic := range owned {
+				unlisted[topic] = true
+			}
+		}
+	}
+
+	for _, t := range c.Question.Topics {
+		delete(unlisted, t.Name)
+	}
+	return slices.Sorted(maps.Keys(unlisted))
+}
+
+// drawCells returns a cell for each partition that exists, or that somebody has or had.
+func drawCells(c *evidence.Case, topic group.Topic, marks map[string]string) []Cell {
+	var numbers []int32
+	for p := range topic.Partitions {
+		numbers = append(numbers, p)
+	}
+	owners := func(a group.Assignment) map[int32][]string {
+		byPartition := a.Owners(topic.Name)
+		for p, ids := range byPartition {
+			numbers = append(numbers, p)
+			for i, id := range ids {
+				ids[i] = cmp.Or(marks[id], strangerMark)
+			}
+		}
+		return byPartition
+	}
+
+	expected, got := owners(c.Expected.Assignment), owners(c.Got.Assignment)
+	var earlier []map[int32][]string
+	for _, before := range c.Question.Before() {
+		earlier = append(earlier, owners(before))
+	}
+
+	isWrong := func(p int32) bool { return !slices.Equal(expected[p], got[p]) }
+	if c.Question.Op.HasManyAnswers() { // to differ from one right answer is no fault
+		offending := reference.Offending(c.Question, c.Got)[topic.Name]
+		isWrong = func(p int32) bool { return slices.Contains(offending, p) }
+	}
+
+	cells := []Cell{}
+	slices.Sort(numbers)
+	for _, p := range slices.Compact(numbers) {
+		cell := Cell{
+			Partition: p,
+			Exists:    0 <= p && p < topic.Partitions,
+			Wrong:     c.Got.Assignment != nil && isWrong(p),
+			Expected:  append([]string{}, expected[p]...),
+			Got:       append([]string{}, got[p]...),
+		}
+		for _, before := range earlier {
+			cell.Earlier = append(cell.Earlier, append([]string{}, before[p]...))
+		}
+		cells = append(cells, cell)
+	}
+	return cells
+}
+
+func (c Cell) isWrong() bool { return c.Wrong }
+
+func (s Strip) hasWrongCell() bool { return slices.ContainsFunc(s.Cells, Cell.isWrong) }
+
+// aroundFirst returns n neighbours in a longer list, among them the first that is wanted.
+func aroundFirst[T any](all []T, n int, isWanted func(T) bool) []T {
+	start := min(max(0, slices.IndexFunc(all, isWanted)-n/2), len(all)-n)
+	return slices.Clone(all[start : start+n])
+}
+
+// compareMembers says who is missing from the answer, and who does not belong there.
+func (x *Counterexample) compareMembers(c *evidence.Case, marks map[string]string) {
+	var missing, strangers []string
+	for _, m := range c.Question.Members {
+		if _, isThere := c.Got.Assignment[m.ID]; !isThere {
+			missing = append(missing, m.ID)
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(c.Got.Assignment)) {
+		if marks[id] == "" {
+			strangers = append(strangers, id)
+		}
+	}
+
+	if missing != nil && x.ExpectedDrawn {
+		x.addFact("Missing from your answer: %s. Every member needs an entry.", group.Names(missing))
+	}
+	if strangers != nil {
+		x.addFact("In your answer, but not in the group (%s): %s.", strangerMark, group.Names(strangers))
+	}
+}

@@ -1,0 +1,110 @@
+package evidence
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
+)
+
+// Subscribed returns the topics that a member subscribes to, whether it lists them or
+// sends bytes. Invalid bytes have none.
+func Subscribed(m group.Member) []string {
+	if s, _, ok := splitSubscription(m.Metadata); ok {
+		return s.Topics
+	}
+	return m.Topics
+}
+
+// splitSubscription returns what valid bytes say, and the bytes after the user data.
+func splitSubscription(metadata []byte) (s group.Subscription, tail []byte, ok bool) {
+	if metadata == nil {
+		return s, nil, false
+	}
+	s, err := wire.ReadHead(metadata)
+	if err != nil {
+		return group.Subscription{}, nil, false
+	}
+	return s, metadata[len(wire.AppendHead(nil, s)):], true
+}
+
+// topicNames returns every topic that a question mentions, sorted.
+func topicNames(q group.Question) []string {
+	s, _, _ := splitSubscription(q.Metadata)
+	names := s.Topics
+	for _, t := range q.Topics {
+		names = append(names, t.Name)
+	}
+	for _, m := range q.Members {
+		names = append(names, Subscribed(m)...)
+		names = slices.AppendSeq(names, maps.Keys(m.Owned))
+	}
+
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// clone returns a question whose topics, members and maps of owned partitions can be changed.
+func clone(q group.Question) group.Question {
+	q.Topics = slices.Clone(q.Topics)
+	q.Members = slices.Clone(q.Members)
+	for i, m := range q.Members {
+		q.Members[i].Owned = maps.Clone(m.Owned)
+	}
+	return q
+}
+
+// renaming has the new name of each topic. A topic that it does not have is removed.
+type renaming map[string]string
+
+// withTopics returns the question with its topics renamed or removed, wherever they occur.
+func withTopics(q group.Question, names renaming) group.Question {
+	renamed := clone(q)
+	renamed.Metadata = names.inBytes(q.Metadata)
+
+	renamed.Topics = renamed.Topics[:0]
+	for _, t := range q.Topics {
+		if name, ok := names[t.Name]; ok {
+			renamed.Topics = append(renamed.Topics, group.Topic{Name: name, Partitions: t.Partitions})
+		}
+	}
+
+	for i, old := range q.Members {
+		m := &renamed.Members[i]
+		m.Topics = names.inList(old.Topics)
+		m.Metadata = names.inBytes(old.Metadata)
+		clear(m.Owned)
+		for topic, partitions := range old.Owned {
+			if name, ok := names[topic]; ok {
+				m.Owned[name] = partitions
+			}
+		}
+	}
+	return renamed
+}
+
+func (r renaming) inList(topics []string) []string {
+	renamed := slices.Clone(topics[:0]) // nil stays nil
+	for _, topic := range topics {
+		if name, ok := r[topic]; ok {
+			renamed = append(renamed, name)
+		}
+	}
+	return renamed
+}
+
+func (r renaming) inBytes(metadata []byte) []byte {
+	s, tail, ok := splitSubscription(metadata)
+	if !ok {
+		return metadata
+	}
+	s.Topics = r.inList(s.Topics)
+	return append(wire.AppendHead(nil, s), tail...)
+}
+
+// differentFrom returns the candidates that are not the same as q.
+func differentFrom(q group.Question, candidates ...group.Question) []group.Question {
+	return slices.DeleteFunc(candidates, func(c group.Question) bool { return reflect.DeepEqual(c, q) })
+}

@@ -1,0 +1,242 @@
+package evidence
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
+	"muster/grader/internal/kafka/wire"
+)
+
+// Shrinking is limited by counts and not by a clock, so that the same program always gets
+// the same case. The unit is one answered question.
+const (
+	shrinkEffort = 1500
+	crashEffort  = 50  // the program has to be started again
+	hangEffort   = 300 // and the grader has to wait for it first
+)
+
+// Shrink returns the simplest case that it finds in which the program still has the same
+// problem, as shows reports it. It removes members, topics, partitions and history, and
+// uses plain names. The result is c, or a wrong answer that the program really gave.
+func Shrink(ctx context.Context, program group.Leader, c *Case, shows func(*Case) bool) *Case {
+	effort := 0
+	tryOnce := func(q group.Question) bool {
+		if effort >= shrinkEffort || !questions.Fair(q) || oddities(q) > oddities(c.First) {
+			return false
+		}
+		for _, answered := range Ask(ctx, program, []group.Question{q}) {
+			effort += answered.effort()
+			if answered.Wrong() && shows(answered) {
+				c = answered
+				return true
+			}
+		}
+		return false
+	}
+
+	// Names come first, so that they are plain even if the effort runs out.
+	steps := []func(group.Question) []group.Question{
+		plainNames, fewerMembers, fewerTopics, fewerPartitions, inOrder, simplerMembers, simplerBytes,
+	}
+	for before := (*Case)(nil); before != c; {
+		before = c
+		for _, simpler := range steps {
+			for slices.ContainsFunc(simpler(c.First), tryOnce) {
+			}
+		}
+	}
+	return c
+}
+
+func (c *Case) effort() int {
+	switch {
+	case c.Got.HasFault(group.TimedOut), c.Got.HasFault(group.Flooded), c.Got.HasFault(group.Closed):
+		return hangEffort
+	case c.Got.HasFault(group.Exited), c.IsLarge():
+		return crashEffort
+	}
+	return 1
+}
+
+// shorter returns copies of a list with a part left out: first halves, then quarters,
+// and so on, down to single elements if the list is short.
+func shorter[T any](list []T) [][]T {
+	const enough = 24
+	var lists [][]T
+	for n := (len(list) + 1) / 2; n > 0 && len(lists) < enough; n /= 2 {
+		for end := len(list); end >= n; end -= n {
+			lists = append(lists, slices.Concat(list[:end-n], list[end:]))
+		}
+	}
+	return lists
+}
+
+func fewerMembers(q group.Question) []group.Question {
+	var simpler []group.Question
+	for _, members := range shorter(q.Members) {
+		q.Members = members
+		simpler = append(simpler, q)
+	}
+	return simpler
+}
+
+func fewerTopics(q group.Question) []group.Question {
+	var simpler []group.Question
+	for _, kept := range shorter(topicNames(q)) {
+		names := map[string]string{}
+		for _, name := range kept {
+			names[name] = name
+		}
+		simpler = append(simpler, withTopics(q, names))
+	}
+	return simpler
+}
+
+// fewerPartitions tries very few partitions, half of them, one less for each member
+// (which leaves the same remainder), and then each single one left out.
+func fewerPartitions(q group.Question) []group.Question {
+	const maxSingles = 16
+	var simpler []group.Question
+	for i, t := range q.Topics {
+		n := t.Partitions
+		for _, kept := range slices.Compact([]int32{1, 2, 3, n / 2, n - int32(len(q.Members)), n - 1}) {
+			if 0 < kept && kept < n {
+				simpler = append(simpler, withoutPartitions(q, i, kept, n))
+			}
+		}
+		if q.Op.HasManyAnswers() { // only history makes one partition differ from another
+			for p := range min(n-1, maxSingles) {
+				simpler = append(simpler, withoutPartitions(q, i, p, p+1))
+			}
+		}
+	}
+	return simpler
+}
+
+// withoutPartitions removes the partitions from start up to end of topic i, and numbers
+// the later ones anew.
+func withoutPartitions(q group.Question, i int, start, end int32) group.Question {
+	q = clone(q)
+	q.Topics[i].Partitions -= end - start
+
+	topic := q.Topics[i].Name
+	for _, m := range q.Members {
+		owned := m.Owned[topic]
+		delete(m.Owned, topic)
+		for _, p := range owned {
+			if p < start {
+				m.Owned[topic] = append(m.Owned[topic], p)
+			} else if p >= end {
+				m.Owned[topic] = append(m.Owned[topic], p-(end-start))
+			}
+		}
+	}
+	return q
+}
+
+func inOrder(q group.Question) []group.Question {
+	byID := clone(q)
+	slices.SortFunc(byID.Members, compareIDs)
+
+	byName := clone(q)
+	slices.SortFunc(byName.Topics, func(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) })
+
+	return differentFrom(q, byID, byName)
+}
+
+// simplerMembers takes history, subscriptions and instance ids from one member at a time.
+func simplerMembers(q group.Question) []group.Question {
+	const maxMembers = 12 // a larger group is wrong because of its size
+	if len(q.Members) > maxMembers {
+		return nil
+	}
+
+	timeless := clone(q)
+	for i := range timeless.Members {
+		timeless.Members[i].Generation = 0
+	}
+	simpler := differentFrom(q, timeless)
+
+	for i, m := range q.Members {
+		change := func() *group.Member {
+			simpler = append(simpler, clone(q))
+			return &simpler[len(simpler)-1].Members[i]
+		}
+		for _, topic := range slices.Sorted(maps.Keys(m.Owned)) {
+			delete(change().Owned, topic)
+		}
+		for _, topics := range shorter(m.Topics) {
+			change().Topics = topics
+		}
+		for _, metadata := range simplerSubscriptions(m.Metadata) {
+			change().Metadata = metadata
+		}
+		if m.InstanceID != nil {
+			change().InstanceID = nil
+		}
+	}
+	return simpler
+}
+
+func simplerBytes(q group.Question) []group.Question {
+	var simpler []group.Question
+	for _, metadata := range simplerSubscriptions(q.Metadata) {
+		q.Metadata = metadata
+		simpler = append(simpler, q)
+	}
+	return simpler
+}
+
+// simplerSubscriptions returns valid bytes without what follows the user data, with
+// version 0, and with less user data. It returns nothing for invalid bytes.
+func simplerSubscriptions(metadata []byte) [][]byte {
+	s, tail, ok := splitSubscription(metadata)
+	if !ok {
+		return nil
+	}
+
+	var simpler [][]byte
+	add := func(version int16, userData, tail []byte) {
+		head := wire.AppendHead(nil, group.Subscription{Version: version, Topics: s.Topics, UserData: userData})
+		if changed := append(head, tail...); !slices.Equal(changed, metadata) {
+			simpler = append(simpler, changed)
+		}
+	}
+	add(s.Version, s.UserData, nil)
+	add(0, s.UserData, tail)
+	add(s.Version, s.UserData[:(len(s.UserData)+1)/2], tail)
+	return simpler
+}
+
+// plainNames calls the members c1, c2 and so on, and the topics a, b and so on. Their
+// order stays the same.
+func plainNames(q group.Question) []group.Question {
+	members := clone(q)
+	sorted := slices.SortedFunc(slices.Values(q.Members), compareIDs)
+	for i, m := range q.Members {
+		rank, _ := slices.BinarySearchFunc(sorted, m, compareIDs)
+		members.Members[i].ID = numbered("c", rank, len(sorted))
+	}
+
+	const letters = "abcdefghijklmnopqrstuvwxyz"
+	topics := topicNames(q)
+	names := map[string]string{}
+	for i, topic := range topics {
+		names[topic] = numbered("t", i, len(topics))
+		if len(topics) <= len(letters) {
+			names[topic] = letters[i : i+1]
+		}
+	}
+	return differentFrom(q, withTopics(members, names), members, withTopics(q, names))
+}
+
+// numbered returns name i of n. All have the same length, so that they sort by number.
+func numbered(prefix string, i, n int) string {
+	return fmt.Sprintf("%s%0*d", prefix, len(strconv.Itoa(n)), i+1)
+}

@@ -1,0 +1,287 @@
+// Package explain turns wrong answers into problems to fix. It comes after the mark, and
+// cannot change it.
+//
+// The packages below it each know one thing: mistake has names, condition says what is
+// wrong and when, and line finds where to look. Problems decides what is said.
+package explain
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"muster/grader/internal/explain/condition"
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/explain/line"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/text"
+)
+
+// Program is a program that can be asked more questions.
+type Program interface {
+	mistake.Subject
+
+	// Printed returns what the program prints for a question, beside its answer.
+	Printed(context.Context, group.Question) string
+}
+
+// Part is the code of a program that answers one op, and fails some rules.
+type Part struct {
+	Op      group.Op
+	Program Program
+	Lesson  string         // the heading of the exercise that explains the op
+	Task    string         // what to write, if the part is not written yet
+	Steps   []Step         // the rules that it fails, in order; at least one
+	Cases   evidence.Cases // all its answers, right and wrong
+	Run     group.Run      // how it behaved while it gave them
+}
+
+// Step is a rule that a program fails.
+type Step struct {
+	Level  string         // its id
+	Rule   string         // its name
+	Failed evidence.Cases // the answers because of which it fails
+
+	// Passes reports whether another program, such as an edited one, passes the rule.
+	Passes func(context.Context, group.Leader) bool
+}
+
+// LineFinder returns the line to look at for a step of a part, or nil. It can take
+// seconds, so it also gets the problems so far, to show the first one meanwhile.
+type LineFinder func(part Part, step Step, soFar []Problem) *line.Place
+
+// Problems decides what is said about a program, and in which order:
+//
+//  1. Parts come in the order given, but what is written comes before what is not. Leading
+//     is decoding and assigning, so it waits until both are right.
+//  2. Within a part, wrong answers get names where possible, and conditions otherwise.
+//     These are sorted by the first rule that they make fail.
+//  3. The first problem gets a line, unless its name already says what the cause is. If
+//     that line repairs the whole part, the part's other symptoms are left out.
+func Problems(ctx context.Context, parts []Part, findLine LineFinder) []Problem {
+	var drafts, unwritten []draft
+	for _, part := range parts {
+		switch {
+		case part.Task != "":
+			unwritten = append(unwritten, draft{Finding: named(mistake.NotImplemented), part: &part})
+		case part.Op != group.Lead || !slices.ContainsFunc(parts, Part.isHalfOfLead):
+			drafts = append(drafts, part.drafts(ctx)...)
+		}
+	}
+	drafts = withoutRepeats(append(drafts, unwritten...))
+
+	var problems []Problem
+	for _, d := range drafts {
+		problems = append(problems, d.problem(ctx))
+	}
+	if len(drafts) == 0 || !drafts[0].Symptom || problems[0].Case == nil {
+		return problems
+	}
+
+	first := drafts[0]
+	place := findLine(*first.part, first.part.Steps[first.step], problems)
+	problems[0].Line = place
+	for i := len(drafts) - 1; i > 0; i-- {
+		if place != nil && place.Fixes == place.Of && drafts[i].part == first.part && drafts[i].Symptom {
+			problems = slices.Delete(problems, i, i+1)
+		}
+	}
+	return problems
+}
+
+// Plain returns a problem with the first failing case, as it was asked. It runs nothing
+// and draws nothing, so it still works when explaining has failed.
+func Plain(parts []Part) []Problem {
+	for _, part := range parts {
+		for _, step := range part.Steps {
+			if c := step.Failed.Smallest(); c != nil {
+				return []Problem{{
+					Level:  step.Level,
+					Rule:   step.Rule,
+					ID:     mistake.Unknown,
+					Title:  mistake.Named(mistake.Unknown).Title,
+					Lesson: LessonLink(part.Lesson),
+					Case:   plainCounterexample(c),
+				}}
+			}
+		}
+	}
+	return nil
+}
+
+func (p Part) isHalfOfLead() bool { return p.Op == group.Decode || p.Op == group.Assign }
+
+// draft is a problem whose case has not been chosen yet.
+type draft struct {
+	mistake.Finding
+	part    *Part
+	step    int            // the index of the first step that fails because of it
+	cases   evidence.Cases // the wrong answers in which it shows
+	exactly bool           // see Problem.Exactly
+}
+
+func named(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
+
+// withoutRepeats keeps the first draft of each name.
+func withoutRepeats(drafts []draft) []draft {
+	var kept []draft
+	for _, d := range drafts {
+		if !slices.ContainsFunc(kept, func(other draft) bool { return other.Title == d.Title }) {
+			kept = append(kept, d)
+		}
+	}
+	return kept
+}
+
+// drafts returns what is wrong with a part, in order.
+func (p *Part) drafts(ctx context.Context) []draft {
+	var drafts []draft
+	wrong := p.Cases.Wrong()
+	unexplained := wrong
+	add := func(f mistake.Finding, exactly bool) {
+		d := draft{Finding: f, part: p, cases: wrong.Filter(f.Shows), exactly: exactly}
+		d.step = p.firstStepWith(f.Shows)
+		drafts = append(drafts, d)
+		unexplained = unexplained.Without(d.cases)
+	}
+
+	for _, f := range mistake.Diagnose(ctx, p.Program, p.Op, p.Cases) {
+		add(f, false)
+	}
+	for _, c := range p.conditions(unexplained) {
+		add(finding(c), c.Exactly)
+	}
+
+	// The student's next step is never left without a problem.
+	if failed := p.Steps[0].Failed.Wrong(); len(failed) > 0 && len(failed.Without(unexplained)) == 0 {
+		f := named(mistake.Unknown)
+		f.Shows = func(c *evidence.Case) bool { return c.Got.Fault == nil }
+		if found := p.conditions(failed); len(found) > 0 {
+			f = finding(found[0])
+		}
+		add(f, false)
+	}
+
+	slices.SortStableFunc(drafts, func(a, b draft) int { return cmp.Compare(a.step, b.step) })
+	return append(drafts, p.conduct()...)
+}
+
+// firstStepWith returns the index of the first step with such a wrong answer, or of the
+// last step if there is none.
+func (p *Part) firstStepWith(shows func(*evidence.Case) bool) int {
+	for i, step := range p.Steps {
+		if slices.ContainsFunc(step.Failed.Wrong(), shows) {
+			return i
+		}
+	}
+	return len(p.Steps) - 1
+}
+
+// conditions describes some wrong answers in sentences that are true of all answers.
+func (p *Part) conditions(wrong evidence.Cases) []condition.Condition {
+	if len(wrong) == 0 {
+		return nil
+	}
+	return condition.Find(wrong.WithoutLarge(), p.Cases.Without(wrong).WithoutLarge())
+}
+
+// finding returns a condition as a mistake without a name.
+func finding(c condition.Condition) mistake.Finding {
+	return mistake.Finding{Mistake: mistake.Mistake{Title: c.Says, Symptom: true}, Shows: c.Describes}
+}
+
+// conduct returns what is wrong with a program apart from its answers.
+func (p *Part) conduct() []draft {
+	var drafts []draft
+	last := len(p.Steps) - 1
+	if p.Run.Unflushed {
+		f := named(mistake.Unflushed)
+		f.Exact = true
+		drafts = append(drafts, draft{Finding: f, part: p, step: last})
+	}
+	if p.Run.EarlyExit != "" {
+		f := named(mistake.Crash)
+		f.Detail = "It stops before its input ends, and answers the same request after a new start."
+		drafts = append(drafts, draft{Finding: f, part: p, step: last})
+	}
+	return drafts
+}
+
+// problem chooses and shrinks the case of a draft, and words it.
+func (d draft) problem(ctx context.Context) Problem {
+	step := d.part.Steps[d.step]
+	d.Lesson = cmp.Or(d.Lesson, d.part.Lesson)
+
+	p := Describe(d.Mistake)
+	p.Level = step.Level
+	p.Rule = step.Rule
+	p.Task = d.part.Task
+	p.Detail = d.Detail
+	p.OneOf = d.OneOf
+	p.Distinct = d.Exact
+	p.Exactly = d.exactly
+	p.Explains = len(d.cases)
+	p.Of = len(d.part.Cases.Wrong())
+
+	c := d.simplestCase(ctx)
+	if c == nil {
+		return p
+	}
+	p.Case = NewCounterexample(c)
+	p.Case.Printed = d.part.Program.Printed(ctx, c.Question)
+	if d.Knobs != nil && p.Case.Bytes != nil {
+		p.Case.Bytes.markMisreading(*d.Knobs, c.Question.Metadata)
+	}
+
+	if c.Got.Fault != nil {
+		p.CrashedAt = c.Got.Fault.Place
+	}
+	p.Detail = cmp.Or(p.Detail, d.detail(c))
+	return p
+}
+
+// simplestCase returns the case to show, or nil if the draft has none.
+func (d draft) simplestCase(ctx context.Context) *evidence.Case {
+	if d.Case != nil || len(d.cases) == 0 {
+		return d.Case
+	}
+
+	// A symptom can have several causes, and the student needs the one of this step. A
+	// wrong answer shows more than a missing one.
+	start := d.cases.Filter(func(c *evidence.Case) bool { return c.Got.Fault == nil }).Clearest()
+	if d.Symptom {
+		start = d.part.Steps[d.step].Failed.Wrong().Filter(d.Shows).Clearest()
+	}
+	start = cmp.Or(start, d.cases.Clearest())
+
+	return evidence.Shrink(ctx, d.part.Program, start, func(c *evidence.Case) bool {
+		return d.Shows(c) && isSameFault(c.Got.Fault, start.Got.Fault)
+	})
+}
+
+func isSameFault(a, b *group.Fault) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Kind == b.Kind && a.Place == b.Place
+}
+
+// detail says when a fault happens, or how an answer breaks a rule. It may return "".
+func (d draft) detail(c *evidence.Case) string {
+	switch {
+	case c.Got.Fault != nil && d.Symptom && d.ID != "":
+		if found := d.part.conditions(d.cases); len(found) > 0 && found[0].SaysWhen() {
+			return found[0].Says
+		}
+	case c.Question.Op.HasManyAnswers() && c.Got.Assignment != nil:
+		_, how := reference.BrokenRule(c.Question, c.Got)
+		return text.Capitalize(how) + "."
+	case c.Question.Op == group.Lead && c.Expected.Refusal != "":
+		return "If the bytes of one member are invalid, the whole answer is an error."
+	case c.Question.Op == group.Lead:
+		return "It shows when your program does both steps together (lead)."
+	}
+	return ""
+}

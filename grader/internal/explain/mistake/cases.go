@@ -1,0 +1,98 @@
+package mistake
+
+import (
+	"maps"
+	"slices"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+)
+
+func not(p predicate) predicate { return func(c *evidence.Case) bool { return !p(c) } }
+
+func isAnswered(c *evidence.Case) bool { return c.Got.Fault == nil }
+
+func isInvalid(c *evidence.Case) bool { return c.Expected.Refusal != "" }
+
+func isRefused(c *evidence.Case) bool { return c.Got.Refusal != "" }
+
+func crashes(c *evidence.Case) bool { return c.Got.HasFault(group.Exited) }
+
+// hasWrongResult reports whether the answer is wrong and has content. An error, a crash
+// or an empty answer can have many reasons.
+func hasWrongResult(c *evidence.Case) bool { return hasContent(c.Got) && c.Wrong() }
+
+func hasContent(a group.Answer) bool {
+	if s := a.Subscription; s != nil {
+		return s.Version != 0 || len(s.Topics) > 0 || len(s.UserData) > 0
+	}
+
+	for _, owned := range a.Assignment {
+		for _, partitions := range owned {
+			if len(partitions) > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// subscribedTopics returns the topics that some member subscribes to.
+func subscribedTopics(q group.Question) map[string]bool {
+	topics := map[string]bool{}
+	for _, m := range q.Members {
+		for _, topic := range evidence.Subscribed(m) {
+			topics[topic] = true
+		}
+	}
+	return topics
+}
+
+// unknownTopics returns the topics that have subscribers, but no metadata.
+func unknownTopics(q group.Question) map[string]bool {
+	unknown := subscribedTopics(q)
+	for _, t := range q.Topics {
+		delete(unknown, t.Name)
+	}
+	return unknown
+}
+
+// lacksSubscribers reports whether a group has no members, or a topic that nobody wants.
+func lacksSubscribers(q group.Question) bool {
+	subscribed := subscribedTopics(q)
+	isUnwanted := func(t group.Topic) bool { return !subscribed[t.Name] }
+	return len(q.Members) == 0 || slices.ContainsFunc(q.Topics, isUnwanted)
+}
+
+// withoutUnknownTopics returns the case without what the program assigned of topics that
+// have no metadata.
+func withoutUnknownTopics(c *evidence.Case) *evidence.Case {
+	unknown := unknownTopics(c.Question)
+
+	known := *c
+	known.Got.Assignment = group.Assignment{}
+	for id, owned := range c.Got.Assignment {
+		known.Got.Assignment[id] = map[string][]int32{}
+		for topic, partitions := range owned {
+			if !unknown[topic] {
+				known.Got.Assignment[id][topic] = partitions
+			}
+		}
+	}
+	return &known
+}
+
+// withAllMembers returns the case with an empty entry for each member that the answer lacks.
+func withAllMembers(c *evidence.Case) *evidence.Case {
+	if c.Got.Assignment == nil {
+		return c
+	}
+
+	complete := *c
+	complete.Got.Assignment = group.Assignment{}
+	for _, m := range c.Question.Members {
+		complete.Got.Assignment[m.ID] = nil
+	}
+	maps.Copy(complete.Got.Assignment, c.Got.Assignment)
+	return &complete
+}

@@ -1,0 +1,161 @@
+package mistake
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
+)
+
+// laterFields follow the user data in version 3: no owned partitions, generation -1, no rack.
+const laterFields = "\x00\x00\x00\x00" + "\xff\xff\xff\xff" + "\xff\xff"
+
+// decoderExperiments returns the experiments about reading a subscription. Most of them
+// start with bytes whose topics the program finds, and change one field.
+func decoderExperiments() []experiment {
+	data := []byte{7}
+	plain := subscription(0, data, "", "a")
+	null := subscription(0, nil, "", "a")
+	withTail := subscription(0, data, laterFields, "a")
+	twoNames := subscription(0, data, "", "a", "b")
+
+	return []experiment{
+		afterChange("newer-version-refused", withTail, subscription(9, data, laterFields, "a"), refusesNewer),
+		afterChange("trailing-bytes-refused", plain, withTail, refusesTail),
+		afterChange("missing-tail-refused", subscription(1, data, laterFields, "a"), subscription(1, data, "", "a"),
+			refusesNewer),
+		afterChange("null-user-data-refused", plain, null, Named("null-user-data-refused").Needs),
+		afterChange("first-topic-only", plain, twoNames, hasOnlyFirstTopic),
+		afterChange("last-topic-only", plain, twoNames, hasOnlyLastTopic),
+		afterChange("length-in-characters", plain, subscription(0, nil, laterFields, "é"), readsPastWideName),
+		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), dropsUserData),
+
+		afterRightData("null-user-data-as-empty", plain, null, hasEmptyForNull),
+		afterRightData("empty-user-data-as-null", plain, subscription(0, []byte{}, "", "a"), hasNullForEmpty),
+		afterRightData("unsigned-lengths", withTail, subscription(0, nil, "\x07", "a"), hasTailForNull),
+
+		otherFormat("little-endian-lengths",
+			"\x00\x00"+"\x01\x00\x00\x00"+"\x02\x00ab",
+			"\x00\x00"+"\x01\x00\x00\x00"+"\x00\x02ab",
+			"\x00\x00"+"\x00\x00\x00\x01"+"\x02\x00ab"),
+		otherFormat("wrong-length-width", "\x00\x00"+"\x00\x00\x00\x01"+"\x00\x00\x00\x02ab"),
+		{id: "metadata-as-text", affects: isAnswered, proofs: []proof{{{
+			base:    plain,
+			changed: group.Question{Metadata: []byte("\x00\x00\x00\x00\x00\x02\x00\x01orders\x00\x01users\x00\x00\x00\x00")},
+			holds:   func(_, changed *evidence.Case) bool { return returnsTopics(changed, "orders", "users") },
+		}}}},
+	}
+}
+
+func subscription(version int16, userData []byte, tail string, topics ...string) group.Question {
+	head := wire.AppendHead(nil, group.Subscription{Version: version, Topics: topics, UserData: userData})
+	return group.Question{Metadata: append(head, tail...)}
+}
+
+// afterChange returns an experiment in which the program finds the topics of base, and
+// has a symptom for changed.
+func afterChange(id string, base, changed group.Question, symptom predicate) experiment {
+	holds := func(base, changed *evidence.Case) bool { return findsTopics(base) && symptom(changed) }
+	return experiment{id: id, affects: symptom, proofs: []proof{{{base: base, changed: changed, holds: holds}}}}
+}
+
+// afterRightData is like afterChange, but the program must also find the user data of base.
+func afterRightData(id string, base, changed group.Question, symptom predicate) experiment {
+	holds := func(base, changed *evidence.Case) bool { return !base.Wrong() && symptom(changed) }
+	return experiment{id: id, affects: symptom, proofs: []proof{{{base: base, changed: changed, holds: holds}}}}
+}
+
+// otherFormat returns an experiment in which the program does not find the topic "ab" in
+// Kafka's format, but finds it in another. Each of heads ends after the name.
+func otherFormat(id string, heads ...string) experiment {
+	const emptyUserData = "\x00\x00\x00\x00"
+	holds := func(other, kafka *evidence.Case) bool { return returnsTopics(other, "ab") && !findsTopics(kafka) }
+
+	e := experiment{id: id, affects: not(findsTopics)}
+	for _, head := range heads {
+		e.proofs = append(e.proofs, proof{{
+			base:    group.Question{Metadata: []byte(head + emptyUserData)},
+			changed: subscription(0, []byte{}, "", "ab"),
+			holds:   holds,
+		}})
+	}
+	return e
+}
+
+// invalidBytesFindings needs no more questions: the answers show what a program that can
+// read some valid bytes does with invalid ones.
+func invalidBytesFindings(all, wrong evidence.Cases) []Finding {
+	readsName := func(c *evidence.Case) bool { return findsTopics(c) && len(c.Got.Subscription.Topics) > 0 }
+	if !slices.ContainsFunc(all, readsName) {
+		return nil
+	}
+
+	accepts := func(c *evidence.Case) bool { return isInvalid(c) && c.Got.Subscription != nil }
+	crash := Named("bad-bytes-crash")
+	findings := []Finding{{Mistake: Named("bad-bytes-accepted"), Shows: accepts}, {Mistake: crash, Shows: crash.Needs}}
+	return slices.DeleteFunc(findings, func(f Finding) bool { return !slices.ContainsFunc(wrong, f.Shows) })
+}
+
+// The symptoms.
+
+func returnsTopics(c *evidence.Case, topics ...string) bool {
+	return c.Got.Subscription != nil && slices.Equal(c.Got.Subscription.Topics, topics)
+}
+
+func findsTopics(c *evidence.Case) bool {
+	return !isInvalid(c) && returnsTopics(c, c.Expected.Subscription.Topics...)
+}
+
+// tail returns the bytes after the user data of a valid subscription.
+func tail(c *evidence.Case) []byte {
+	return c.Question.Metadata[len(wire.AppendHead(nil, *c.Expected.Subscription)):]
+}
+
+func refusesNewer(c *evidence.Case) bool {
+	return !isInvalid(c) && isRefused(c) && c.Expected.Subscription.Version > 0
+}
+
+func refusesTail(c *evidence.Case) bool { return !isInvalid(c) && isRefused(c) && len(tail(c)) > 0 }
+
+func hasOnlyFirstTopic(c *evidence.Case) bool {
+	want := c.Expected.Subscription
+	return want != nil && len(want.Topics) > 1 && returnsTopics(c, want.Topics[0])
+}
+
+func hasOnlyLastTopic(c *evidence.Case) bool {
+	want := c.Expected.Subscription
+	return want != nil && len(want.Topics) > 1 && returnsTopics(c, want.Topics[len(want.Topics)-1])
+}
+
+func readsPastWideName(c *evidence.Case) bool {
+	want, got := c.Expected.Subscription, c.Got.Subscription
+	if want == nil || got == nil {
+		return false
+	}
+
+	for i, name := range want.Topics[:min(len(want.Topics), len(got.Topics))] {
+		if read := got.Topics[i]; read != name {
+			return strings.HasPrefix(read, name) && utf8.RuneCountInString(read) == len(name)
+		}
+	}
+	return false
+}
+
+func dropsUserData(c *evidence.Case) bool {
+	return findsTopics(c) && len(c.Got.Subscription.UserData) == 0 &&
+		group.UserData(c.Got.Subscription.UserData) != group.UserData(c.Expected.Subscription.UserData)
+}
+
+func hasEmptyForNull(c *evidence.Case) bool { return dropsUserData(c) && hasNullUserData(c) }
+
+func hasNullForEmpty(c *evidence.Case) bool {
+	return dropsUserData(c) && !hasNullUserData(c) && len(c.Expected.Subscription.UserData) == 0
+}
+
+func hasTailForNull(c *evidence.Case) bool {
+	return findsTopics(c) && hasNullUserData(c) && len(tail(c)) > 0 && bytes.Equal(c.Got.Subscription.UserData, tail(c))
+}

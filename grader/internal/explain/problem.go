@@ -1,0 +1,59 @@
+package explain
+
+import (
+	"regexp"
+	"strings"
+
+	"muster/grader/internal/explain/line"
+	"muster/grader/internal/explain/mistake"
+)
+
+// Problem is one thing to fix. Every kind of help fills this type. Text that comes from
+// the program is escaped, and is only in Detail, CrashedAt, Case and Line.
+type Problem struct {
+	Level string `json:"level"` // the id of the level of Rule
+	Rule  string `json:"rule"`  // the first rule that fails because of it
+
+	ID     string `json:"id"`     // of the mistake; empty if Title is a condition
+	Title  string `json:"title"`  // what the program does
+	What   string `json:"what"`   // what Kafka does, and why; may be empty
+	Hint   string `json:"hint"`   // ends with a question; may be empty
+	Lesson string `json:"lesson"` // where to read about it: a file and a heading
+
+	// Task is set if the code is not written yet, such as "write AssignRange in assign.go".
+	Task string `json:"task,omitempty"`
+
+	Detail    string   `json:"detail"`              // about this program; may be empty
+	CrashedAt string   `json:"crashedAt,omitempty"` // a file and a line
+	OneOf     []string `json:"oneOf,omitempty"`     // mistakes that cannot be told apart
+
+	// Distinct says that this is known to be one mistake, with no other hidden behind it.
+	Distinct bool `json:"distinct"`
+
+	Exactly  bool `json:"exactly"`  // the condition holds for these wrong answers and no others
+	Explains int  `json:"explains"` // how many wrong answers it can be a reason for
+	Of       int  `json:"of"`       // how many wrong answers there are to its kind of request
+
+	Case *Counterexample `json:"case"`           // the simplest in which it shows, or nil
+	Line *line.Place     `json:"line,omitempty"` // where to look, or nil
+}
+
+// Exercise is the file that lessons are sections of.
+const Exercise = "starter/README.md"
+
+var punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
+
+// LessonLink returns the address of a heading of the exercise, as Markdown viewers make it.
+// Without a heading it is that of the whole text.
+func LessonLink(heading string) string {
+	if heading == "" {
+		return Exercise
+	}
+	anchor := punctuation.ReplaceAllString(strings.ToLower(heading), "")
+	return Exercise + "#" + strings.ReplaceAll(anchor, " ", "-")
+}
+
+// Describe returns what the catalogue says about a mistake.
+func Describe(m mistake.Mistake) Problem {
+	return Problem{ID: m.ID, Title: m.Title, What: m.What, Hint: m.Hint, Lesson: LessonLink(m.Lesson)}
+}

@@ -1,0 +1,86 @@
+package grading
+
+import (
+	"context"
+	"fmt"
+
+	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/line"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student"
+)
+
+// program is what grading needs of a submission that was built.
+type program interface {
+	// start returns a new session. It knows what an earlier one has learnt about the
+	// program, such as that it hangs. earlier may be nil.
+	start(earlier session) session
+
+	// task says what the student has to write for an op.
+	task(group.Op) string
+
+	// origin returns the Source and the StartCommand of a report.
+	origin() (source, startCommand string)
+
+	// examples returns the text of the student's own examples, or nil.
+	examples() []byte
+
+	// findLine returns the line to look at, or nil.
+	findLine(context.Context, explain.Part, explain.Step) *line.Place
+}
+
+// session is a series of questions to a program, with limits of its own.
+type session = explain.Program
+
+// process is a student's program.
+type process struct {
+	*student.Program
+	limits student.Limits
+}
+
+func (p process) start(earlier session) session {
+	if leader, ok := earlier.(*student.Leader); ok {
+		return leader.Fork()
+	}
+	return p.Leader(p.limits)
+}
+
+func (p process) task(op group.Op) string {
+	if function, file := p.Language.Function(op); function != "" {
+		return fmt.Sprintf("write %s in %s", function, file)
+	}
+	return requestTask(op)
+}
+
+func (p process) origin() (source, startCommand string) { return p.Source, p.StartCommand }
+
+func (p process) examples() []byte { return p.Examples }
+
+func (p process) findLine(ctx context.Context, part explain.Part, _ explain.Step) *line.Place {
+	if part.Op.HasManyAnswers() {
+		return nil
+	}
+	place, _ := line.Find(ctx, p.Dir, p.limits, part.Cases.WithoutLarge()) // a report is complete without it
+	return place
+}
+
+// requestTask is the task of a student who did not begin with a starter.
+func requestTask(op group.Op) string {
+	if op.IsStrategy() {
+		return fmt.Sprintf("let your program answer assign requests with the strategy %s", op)
+	}
+	return fmt.Sprintf("let your program answer %s requests", op)
+}
+
+// inProcess is a leader without a process or source code. It is its own session.
+type inProcess struct{ group.Leader }
+
+func (p inProcess) start(session) session               { return p }
+func (inProcess) task(op group.Op) string               { return requestTask(op) }
+func (inProcess) origin() (source, startCommand string) { return "", "" }
+func (inProcess) examples() []byte                      { return nil }
+func (inProcess) Close()                                {}
+
+func (inProcess) Printed(context.Context, group.Question) string { return "" }
+
+func (inProcess) findLine(context.Context, explain.Part, explain.Step) *line.Place { return nil }

@@ -1,0 +1,164 @@
+package grading
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"testing"
+	"testing/fstest"
+
+	"pgregory.net/rapid"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/report"
+)
+
+// randomCourse writes feature files with random tags, and loads them as the grader does.
+func randomCourse(t *rapid.T, dir string) *course.Course {
+	const given = "Given topic \"a\" has 1 partition\nAnd member \"m\" subscribes to \"a\"\n"
+	const byRange = given + "When the leader assigns the partitions\nThen every member is in the answer\n"
+	const sticky = given + "When the leader assigns the partitions with strategy \"sticky\"\n" +
+		"Then the assignment keeps the rules\n"
+	featureTags := rapid.SampledFrom([]string{"", "", "@points:0", "@points:0.01", "@points:7.5", "@hidden", "@bonus"})
+	scenarioTags := rapid.SampledFrom([]string{"", "", "@bonus"})
+
+	files := fstest.MapFS{}
+	for _, level := range []struct{ folder, steps string }{
+		{folder: "2-range", steps: byRange},
+		{folder: "6-few-moves", steps: sticky},
+		{folder: "8-exam", steps: byRange},
+	} {
+		for rule := range rapid.IntRange(1, 3).Draw(t, "rules") {
+			text := fmt.Sprintf("%s\nFeature: %s %d\n", featureTags.Draw(t, "tag"), level.folder, rule)
+			for check := range rapid.IntRange(1, 3).Draw(t, "checks") {
+				text += fmt.Sprintf("%s\nScenario: %d\n%s", scenarioTags.Draw(t, "tag"), check, level.steps)
+			}
+			files[fmt.Sprintf("%s/%d.feature", level.folder, rule)] = &fstest.MapFile{Data: []byte(text)}
+		}
+	}
+
+	if err := errors.Join(os.RemoveAll(dir), os.CopyFS(dir, files)); err != nil {
+		t.Fatal(err)
+	}
+	c, err := course.Load(course.Sources{Features: dir, Golden: dir}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c
+}
+
+// forRandomVerdicts checks a property of random courses in which some checks have failed.
+func forRandomVerdicts(t *testing.T, property func(*rapid.T, *course.Course, []*levelVerdict)) {
+	t.Parallel()
+	dir := filepath.Join(t.TempDir(), "features")
+	failures := rapid.SampledFrom([]string{report.Failed, report.Unanswered, report.NotTried})
+
+	rapid.Check(t, func(t *rapid.T) {
+		c := randomCourse(t, dir)
+		verdicts := notTried(c)
+		for _, check := range allChecks(verdicts) {
+			check.status = report.Passed
+		}
+		for _, check := range rapid.SliceOf(rapid.SampledFrom(allChecks(verdicts))).Draw(t, "failed") {
+			check.status = failures.Draw(t, "status")
+		}
+		property(t, c, verdicts)
+	})
+}
+
+func allChecks(verdicts []*levelVerdict) []*checkVerdict {
+	var checks []*checkVerdict
+	for _, level := range verdicts {
+		checks = append(checks, level.checks()...)
+	}
+	return checks
+}
+
+func TestPassIfAndOnlyIfFullPoints(t *testing.T) {
+	forRandomVerdicts(t, func(t *rapid.T, c *course.Course, verdicts []*levelVerdict) {
+		mark := score(verdicts)
+		if mark.Of != c.Points() || (mark.Verdict == report.Pass) != (mark.Points == c.Points()) {
+			t.Fatalf("%s with %s in a course of %v", mark.Verdict, mark.PointsInWords(), c.Points())
+		}
+	})
+}
+
+func TestWrongAnswerNeverRaisesTheScore(t *testing.T) {
+	forRandomVerdicts(t, func(t *rapid.T, _ *course.Course, verdicts []*levelVerdict) {
+		for _, check := range allChecks(verdicts) {
+			before := score(verdicts)
+			check.status = report.Failed
+			after := score(verdicts)
+			if after.Points > before.Points || after.Verdict == report.Pass && before.Verdict != report.Pass {
+				t.Fatalf("from %s with %v to %s with %v", before.Verdict, before.Points, after.Verdict, after.Points)
+			}
+		}
+	})
+}
+
+func TestWorthlessLevelChangesNothing(t *testing.T) {
+	forRandomVerdicts(t, func(t *rapid.T, _ *course.Course, verdicts []*levelVerdict) {
+		with := score(verdicts)
+		without := score(slices.DeleteFunc(verdicts, func(l *levelVerdict) bool { return l.Points() == 0 }))
+		if with.Score != without.Score || with.Verdict != without.Verdict {
+			t.Fatalf("%+v with it, %+v without", with, without)
+		}
+	})
+}
+
+func TestEveryFormatShowsTheSamePoints(t *testing.T) {
+	forPeople := map[string]func(io.Writer, *report.Report) error{
+		"terminal": func(w io.Writer, r *report.Report) error { return report.WriteTerminal(w, r, report.Style{}) },
+		"summary":  func(w io.Writer, r *report.Report) error { return report.WriteSummary(w, r, "") },
+		"quiet":    report.WriteQuiet,
+		"html":     report.WriteHTML,
+		"junit":    report.WriteJUnit,
+		"note":     report.WriteNote,
+	}
+	disclosures := rapid.SampledFrom([]report.Disclosure{report.Full, report.Mistakes, report.Counts})
+
+	forRandomVerdicts(t, func(t *rapid.T, c *course.Course, verdicts []*levelVerdict) {
+		mark := score(verdicts)
+		a := &attempt{path: "ann", course: c, program: inProcess{}}
+		r := a.report(verdicts, mark, help{}).Disclosed(disclosures.Draw(t, "disclosure"))
+		written := func(write func(io.Writer, *report.Report) error) []byte {
+			var out bytes.Buffer
+			if err := write(&out, r); err != nil {
+				t.Fatal(err)
+			}
+			return out.Bytes()
+		}
+
+		want := regexp.MustCompile(fmt.Sprintf(`[^\d.]%v of %v points`, mark.Points, c.Points()))
+		for name, write := range forPeople {
+			if !want.Match(written(write)) {
+				t.Errorf("%s does not show %s", name, mark.PointsInWords())
+			}
+		}
+
+		var read struct{ Points, Score float64 }
+		err := errors.Join(
+			json.Unmarshal(written(report.WriteJSON), &read),
+			json.Unmarshal(written(report.WriteGradescope), &read))
+		if err != nil || read.Points != mark.Points.Float() || read.Score != read.Points {
+			t.Errorf("JSON has %v and Gradescope %v, not %v (%v)", read.Points, read.Score, mark.Points, err)
+		}
+	})
+}
+
+func TestPointsOfARule(t *testing.T) {
+	rule := &course.Rule{Points: 10 * course.Point, Checks: []*course.Check{{}, {}, {}, {Bonus: true}}}
+	verdict := newRuleVerdict(rule)
+	for passed, want := range []string{"0", "1.66", "3.33", "10"} {
+		if got := verdict.score().Points.String(); got != want {
+			t.Errorf("%d of 3 checks earn %s points, want %s", passed, got, want)
+		}
+		verdict.checks[passed].status = report.Passed
+	}
+}

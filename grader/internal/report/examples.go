@@ -1,0 +1,68 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/explain"
+	"muster/grader/internal/text"
+)
+
+// Examples is what is known about the examples that a student wrote.
+type Examples struct {
+	File          string
+	Right         int             // examples that expect the right answer
+	Wrong         []Check         // the others; their messages are the right answers
+	Reason        explain.Problem // leads to the answer that the first wrong one expects; may be empty
+	Caught, Known int             // how many of the known mistakes an example catches
+	Missed        string          // the title of a frequent mistake that no example catches, or ""
+	Question      string          // leads to an example that catches it
+}
+
+// WriteExamples writes what the examples achieve, and then one thing to do: to
+// correct a wrong example, or to write the next one.
+func WriteExamples(w io.Writer, e *Examples, style text.Style) error {
+	s := newScreen(style)
+	s.Line(fmt.Sprintf("Examples with the right answer:  %2d of %d", e.Right, e.Right+len(e.Wrong)))
+	s.Line(fmt.Sprintf("Known mistakes that they catch:  %2d of %d\n", e.Caught, e.Known))
+	switch {
+	case len(e.Wrong) > 0:
+		s.wrongExample(e)
+	case e.Missed != "":
+		s.Wrap("", "No example catches this mistake: "+text.Clause(e.Missed)+".")
+		s.Wrap("", s.Bold(e.Question))
+		s.Line("")
+		s.Wrap("", "Add an example to "+e.File+" that answers this question. Then run the same command again.")
+	default:
+		s.Wrap("", "That is enough. Now write your program: each time you grade it, it is asked your examples, too.")
+	}
+	return s.Print(w)
+}
+
+func (s screen) wrongExample(e *Examples) {
+	first := e.Wrong[0]
+	s.Wrap("", s.Bold(fmt.Sprintf("%s:%d: %s", e.File, first.Line, first.Name)))
+	s.Line("This example expects a wrong answer. The right one is:")
+	s.Indent("    ", first.Message)
+	if e.Reason.ID != "" {
+		s.Wrap("", "A program gives your answer if it makes this mistake: "+text.Clause(e.Reason.Title)+".")
+		s.Line("Read: " + e.Reason.Lesson)
+	}
+	s.Line("\nDo you see why? Correct the example, and run the same command again.")
+}
+
+// ExamplesInWords says whether the program passes the student's own examples, and if
+// not, what is wrong with the first one. It returns "" if there are none.
+func (r *Report) ExamplesInWords() string {
+	n := len(r.Examples)
+	if n == 0 {
+		return ""
+	}
+	if i := slices.IndexFunc(r.Examples, func(c Check) bool { return c.Status != Passed }); i >= 0 {
+		problem, _, _ := strings.Cut(r.Examples[i].Message, "\n")
+		return fmt.Sprintf("line %d: %s", r.Examples[i].Line, problem)
+	}
+	return fmt.Sprintf("%d of %d pass", n, n)
+}

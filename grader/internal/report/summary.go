@@ -1,0 +1,101 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"net/url"
+	"regexp"
+	"strings"
+
+	"muster/grader/internal/explain"
+	"muster/grader/internal/text"
+)
+
+// WriteSummary writes the report in Markdown, for the summary of a step in GitHub
+// Actions. Links into the exercise begin with base, the address of the
+// repository's files with a slash at the end; they are relative if it is empty.
+//
+// GitHub accepts at most 1 MiB. A summary stays below a quarter of that, however
+// large the report is. Nothing in the report acts as Markdown or HTML: output of
+// the program is in code blocks, and all other text is escaped.
+func WriteSummary(w io.Writer, r *Report, base string) error {
+	const maxMistakes = 8
+	m := &markdown{}
+	m.paragraph("## ", inline(r.Submission), ": "+strings.ToLower(r.VerdictInWords()))
+	if r.Of > 0 {
+		m.paragraph("", r.PointsInWords(), ".")
+	}
+	m.paragraph("", inline(r.Source), "")
+	m.paragraph("**", inline(r.Next), "**")
+	m.code(r.Build.Output)
+	problems := r.ToFix()
+	for _, mistake := range problems[:min(len(problems), maxMistakes)] {
+		m.mistake(mistake, base)
+		s := newScreen(text.Style{})
+		s.counterexample(smallCase, newCaseView(mistake.Case, r.StartCommand))
+		m.code(s.String())
+	}
+	m.rules(r)
+	_, err := io.WriteString(w, m.String())
+	return err
+}
+
+// markdown collects a summary.
+type markdown struct{ strings.Builder }
+
+// paragraph writes Markdown and an empty line. It writes nothing if there is no text.
+func (m *markdown) paragraph(before, text, after string) {
+	if text != "" {
+		m.WriteString(before + text + after + "\n\n")
+	}
+}
+
+func (m *markdown) mistake(mistake explain.Problem, base string) {
+	m.paragraph("### ", inline(titleWithID(mistake)), "")
+	m.paragraph("", inline(mistake.What), "")
+	m.code(details(mistake))
+	m.paragraph("Hint: ", inline(mistake.Hint), "")
+	file, heading, _ := strings.Cut(mistake.Lesson, "#")
+	address := base + (&url.URL{Path: file, Fragment: heading}).String()
+	m.paragraph("Read: [", inline(mistake.Lesson), "](<"+address+">)")
+}
+
+func (m *markdown) rules(r *Report) {
+	if !r.HasRun() {
+		return
+	}
+
+	m.WriteString("| Rule | Checks | Points |\n| --- | ---: | ---: |\n")
+	for _, rule := range r.rules() {
+		fmt.Fprintf(m, "| %s | %d of %d | %s |\n", inline(rule.Label), rule.Passed, rule.Total, rule.PointsInWords())
+	}
+	fmt.Fprintf(m, "| **Total** | **%d of %d** | **%s** |\n\n", r.Passed, r.Total, r.PointsInWords())
+}
+
+// code writes a code block. Each line is indented, so no line of the code can end it.
+func (m *markdown) code(code string) {
+	const maxLines, maxBytes, maxLineBytes = 120, 8 << 10, 2 << 10
+	code = strings.Trim(code, "\n")
+	if code == "" {
+		return
+	}
+	start, lines := m.Len(), strings.Split(code, "\n")
+	for i, line := range lines {
+		if i == maxLines || m.Len()-start > maxBytes {
+			fmt.Fprintf(m, "    ... and %s\n", text.Count(len(lines)-i, "more line"))
+			break
+		}
+		m.WriteString("    " + text.TruncateBytes(text.Escape(line), maxLineBytes) + "\n")
+	}
+	m.WriteString("\n")
+}
+
+var punctuation = regexp.MustCompile(`[[:punct:]]`)
+
+// inline escapes text for use within a line of Markdown. A backslash before any
+// punctuation character takes away its meaning.
+func inline(s string) string {
+	const maxBytes = 1 << 10
+	s = text.Escape(strings.Join(strings.Fields(s), " "))
+	return punctuation.ReplaceAllString(text.TruncateBytes(s, maxBytes), `\$0`)
+}
