@@ -1,4 +1,4 @@
-Feature: Static members take the first turns
+Feature: Static members come first
   This is the same order as in the range rule. These checks never count.
 
   @bonus

@@ -11,20 +11,19 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 	"muster/grader/lab/internal/timing"
 )
 
 // timingFlags are the settings that are flags, by Kafka's names.
 var timingFlags = []struct{ name, about string }{
-	{timing.Heartbeat, "time between two heartbeats, in `ms`"},
-	{timing.Session, "time after which a silent member is removed, in `ms`"},
-	{timing.Poll, "longest time between two polls, in `ms`"},
-	{timing.Rebalance, "how long a rebalance waits for the member, in `ms`"},
-	{timing.Records, "how many records a poll returns at `most`"},
-	{timing.MinSession, "the shortest session timeout that the broker allows, in `ms`"},
-	{timing.MaxSession, "the longest session timeout that the broker allows, in `ms`"},
+	{name: timing.Heartbeat, about: "time between two heartbeats, in `ms`"},
+	{name: timing.Session, about: "time after which a silent member is removed, in `ms`"},
+	{name: timing.Poll, about: "longest time between two polls, in `ms`"},
+	{name: timing.Rebalance, about: "how long a rebalance waits for the member, in `ms`"},
+	{name: timing.Records, about: "how many records a poll returns at `most`"},
+	{name: timing.MinSession, about: "the shortest session timeout that the broker allows, in `ms`"},
+	{name: timing.MaxSession, about: "the longest session timeout that the broker allows, in `ms`"},
 }
 
 // timingCommand says what goes wrong with the timeouts of a consumer.
@@ -37,6 +36,7 @@ type timingCommand struct {
 func (t *timingCommand) addFlags(f *pflag.FlagSet) {
 	t.flags = f
 	f.SortFlags = false
+
 	f.StringVar(&t.client, "client", "java", "the client library, for its defaults: "+clientNames())
 	for _, s := range timingFlags {
 		f.Int64(s.name, 0, s.about)
@@ -59,6 +59,7 @@ func (t *timingCommand) run(_ context.Context, std cli.Streams, _ []string) erro
 	if err != nil {
 		return err
 	}
+
 	problems := c.Check()
 	if err := t.write(std.Out, c, problems); err != nil {
 		return err
@@ -80,7 +81,9 @@ func (t *timingCommand) consumer() (*timing.Consumer, error) {
 	case t.work > 0 && t.record > 0:
 		return nil, errors.New("use --work or --record, not both")
 	}
-	c.Static, c.Work = t.instance != "", t.work
+
+	c.Static = t.instance != ""
+	c.Work = t.work
 	for _, s := range timingFlags {
 		if value, _ := t.flags.GetInt64(s.name); t.flags.Changed(s.name) {
 			if err := c.Set(s.name, value); err != nil {
@@ -88,36 +91,49 @@ func (t *timingCommand) consumer() (*timing.Consumer, error) {
 			}
 		}
 	}
+
 	if t.record > 0 {
 		return c, c.SetRecordTime(t.record)
 	}
 	return c, nil
 }
 
-func (t *timingCommand) write(w io.Writer, c *timing.Consumer, problems []report.Mistake) error {
-	var out strings.Builder
-	fmt.Fprintf(&out, "Settings of %s and its broker:\n", c.Client.Name)
+func (t *timingCommand) write(w io.Writer, c *timing.Consumer, problems []timing.Problem) error {
+	screen := text.NewScreen(cli.StyleFor(w))
+	t.writeSettings(screen, c)
+
+	screen.Gap()
+	screen.Line("What this means:")
+	for _, sentence := range c.Consequences() {
+		screen.Wrap("  ", sentence)
+	}
+
+	screen.Gap()
+	if len(problems) == 0 {
+		screen.Line("No problems found.")
+	} else {
+		screen.Line(text.Count(len(problems), "problem") + ":")
+	}
+	for _, p := range problems {
+		screen.Title("", p.Title, " ("+p.ID+")")
+		screen.Wrap("  ", p.Effect)
+		screen.Wrap("  Hint: ", p.Fix)
+	}
+	return screen.Print(w)
+}
+
+func (t *timingCommand) writeSettings(screen *text.Screen, c *timing.Consumer) {
+	screen.Line("Settings of " + c.Client.Name + " and its broker:")
 	for _, s := range c.Settings {
 		source := "default"
 		if t.flags.Changed(s.Name) {
 			source = "set"
 		}
-		fmt.Fprintf(&out, "  %-29s %10d  %s\n", s.Name, s.Value, strings.TrimSpace(fmt.Sprintf("%-8s %s", source, s.ClientName)))
+		row := fmt.Sprintf("  %-29s %10d  %-8s %s", s.Name, s.Value, source, s.ClientName)
+		screen.Line(strings.TrimRight(row, " "))
 	}
+
 	if c.Work > 0 {
-		fmt.Fprintf(&out, "  %-29s %10s\n", "work between two polls", timing.FormatDuration(c.Work))
+		screen.Line(fmt.Sprintf("  %-29s %10s", "work between two polls", timing.FormatDuration(c.Work)))
 	}
-	fmt.Fprintf(&out, "\nWhat this means:\n  %s\n\n", strings.Join(c.Follows(), "\n  "))
-	if len(problems) == 0 {
-		fmt.Fprintln(&out, "No problems found.")
-	} else {
-		fmt.Fprintf(&out, "%s:\n\n", text.Count(len(problems), "problem"))
-	}
-	for _, p := range problems {
-		if err := report.WriteMistake(&out, p, report.Style{Style: cli.StyleFor(w)}); err != nil {
-			return err
-		}
-	}
-	_, err := io.WriteString(w, out.String())
-	return err
 }

@@ -29,7 +29,6 @@ type Knobs struct {
 	DescendingOrder bool // sort them in descending order
 	SortKey         SortKey
 	TiesByArrival   bool // with SortKey: keep ids with equal keys in order of arrival
-	NoNumberAsZero  bool // with SortKey: sort an id without a number as if it had a 0, not first
 
 	// Assigning partitions.
 

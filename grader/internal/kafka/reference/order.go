@@ -20,15 +20,13 @@ type SortKey int
 
 // The values of SortKey.
 const (
-	WholeID     SortKey = iota // Kafka: all of it, as it is
-	LowerCase                  // all as lower case, so that _ comes before the letters
-	UpperCase                  // all as upper case, so that _ comes after the letters
-	Dictionary                 // all as in a dictionary
-	LastDigits                 // the digits at the end
-	FirstDigits                // the first run of digits
-	AfterDash                  // what follows the last dash, if it is a number
-	AllDigits                  // each run of digits, and the text between them
-	Length                     // its length
+	WholeID    SortKey = iota // Kafka: all of it, as it is
+	LowerCase                 // all as lower case, so that _ comes before the letters
+	UpperCase                 // all as upper case, so that _ comes after the letters
+	Dictionary                // all as in a dictionary
+	LastDigits                // the digits at the end
+	AllDigits                 // each run of digits, and the text between them
+	Length                    // its length
 )
 
 // sortMembers returns the members in the order in which they get partitions.
@@ -79,35 +77,21 @@ var digits = regexp.MustCompile(`[0-9]+`)
 
 // keyOf returns the SortKey of an id as text that sorts in the same way.
 func (k *Knobs) keyOf(id string) string {
-	number := ""
 	switch k.SortKey {
 	case LowerCase:
 		return strings.ToLower(id)
 	case UpperCase:
 		return strings.ToUpper(id)
-
 	case Dictionary:
 		return dictionaryKey(id)
 	case AllDigits:
 		return digits.ReplaceAllStringFunc(id, withZeros)
-
 	case Length:
-		number = strconv.Itoa(len(id))
-	case FirstDigits:
-		number = digits.FindString(id)
-
+		return withZeros(strconv.Itoa(len(id)))
 	case LastDigits:
-		number = id[len(strings.TrimRight(id, "0123456789")):]
-	case AfterDash:
-		if after := id[strings.LastIndexByte(id, '-')+1:]; strings.Trim(after, "0123456789") == "" {
-			number = after
-		}
+		return withZeros(id[len(strings.TrimRight(id, "0123456789")):])
 	}
-
-	if number == "" && !k.NoNumberAsZero {
-		return "" // it comes first
-	}
-	return withZeros(number)
+	return id
 }
 
 // withZeros returns a number with so many digits that it can be compared as text.

@@ -10,9 +10,11 @@ type Client struct {
 	PerPoll  int64 // how many records a poll returns; 0 if max.poll.records says so, or nothing does
 	Silent   bool  // it sends no heartbeats while the program works
 
-	// Reasons for which it does not start:
-	refuses       func(heartbeat, session time.Duration) bool // nil if it accepts all
-	needsLongPoll bool                                        // max.poll.interval.ms is less than session.timeout.ms
+	// refuses reports whether it does not start with these times. It is nil if it always does.
+	refuses func(heartbeat, session time.Duration) bool
+
+	needsLongPoll bool   // it does not start if max.poll.interval.ms is less than session.timeout.ms
+	slowWorkNote  string // what to know if the work takes longer than the rebalance timeout
 }
 
 func longer(heartbeat, session time.Duration) bool     { return heartbeat > session }
@@ -30,24 +32,57 @@ func notShorter(heartbeat, session time.Duration) bool { return heartbeat >= ses
 //   - sarama: Consumer.Group of Config in 1.61.1.
 var Clients = []Client{
 	{
-		Name: "java", refuses: notShorter,
-		Settings: []Setting{{Heartbeat, 3000, ""}, {Session, 45_000, ""}, {Poll, 300_000, ""}, {Records, 500, ""}},
+		Name:    "java",
+		refuses: notShorter,
+		Settings: []Setting{
+			{Name: Heartbeat, Value: 3000},
+			{Name: Session, Value: 45_000},
+			{Name: Poll, Value: 300_000},
+			{Name: Records, Value: 500},
+		},
 	},
 	{
-		Name: "librdkafka", needsLongPoll: true, PerPoll: 1,
-		Settings: []Setting{{Heartbeat, 3000, ""}, {Session, 45_000, ""}, {Poll, 300_000, ""}},
+		Name:          "librdkafka",
+		needsLongPoll: true,
+		PerPoll:       1,
+		Settings: []Setting{
+			{Name: Heartbeat, Value: 3000},
+			{Name: Session, Value: 45_000},
+			{Name: Poll, Value: 300_000},
+		},
 	},
 	{
-		Name: "franz-go", refuses: longer,
-		Settings: []Setting{{Heartbeat, 3000, "HeartbeatInterval"}, {Session, 45_000, "SessionTimeout"}, {Rebalance, 60_000, "RebalanceTimeout"}},
+		Name:    "franz-go",
+		refuses: longer,
+		slowWorkNote: "This only happens if the partitions are kept until the work is done: " +
+			"with BlockRebalanceOnPoll, or if OnPartitionsRevoked waits for it.",
+		Settings: []Setting{
+			{Name: Heartbeat, Value: 3000, ClientName: "HeartbeatInterval"},
+			{Name: Session, Value: 45_000, ClientName: "SessionTimeout"},
+			{Name: Rebalance, Value: 60_000, ClientName: "RebalanceTimeout"},
+		},
 	},
 	{
-		Name: "kafkajs", refuses: notShorter, Silent: true, PerPoll: 1,
-		Settings: []Setting{{Heartbeat, 3000, "heartbeatInterval"}, {Session, 30_000, "sessionTimeout"}, {Rebalance, 60_000, "rebalanceTimeout"}},
+		Name:    "kafkajs",
+		refuses: notShorter,
+		Silent:  true,
+		PerPoll: 1,
+		Settings: []Setting{
+			{Name: Heartbeat, Value: 3000, ClientName: "heartbeatInterval"},
+			{Name: Session, Value: 30_000, ClientName: "sessionTimeout"},
+			{Name: Rebalance, Value: 60_000, ClientName: "rebalanceTimeout"},
+		},
 	},
 	{
-		Name: "sarama", refuses: notShorter, PerPoll: 1,
-		Settings: []Setting{{Heartbeat, 3000, "Heartbeat.Interval"}, {Session, 10_000, "Session.Timeout"}, {Rebalance, 60_000, "Rebalance.Timeout"}},
+		Name:         "sarama",
+		slowWorkNote: "ConsumeClaim must return in time; the context of the session says when.",
+		refuses:      notShorter,
+		PerPoll:      1,
+		Settings: []Setting{
+			{Name: Heartbeat, Value: 3000, ClientName: "Heartbeat.Interval"},
+			{Name: Session, Value: 10_000, ClientName: "Session.Timeout"},
+			{Name: Rebalance, Value: 60_000, ClientName: "Rebalance.Timeout"},
+		},
 	},
 }
 

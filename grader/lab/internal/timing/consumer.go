@@ -62,11 +62,12 @@ func (c *Consumer) setting(name string) *Setting {
 func (c *Consumer) Set(name string, value int64) error {
 	s := c.setting(name)
 	if s.Name == "" {
-		return fmt.Errorf("%s has no %s; run this without any flag but --client to see what it has", c.Client.Name, name)
+		return fmt.Errorf("%s has no %s; with only --client, you see what it has", c.Client.Name, name)
 	}
 	if value < 1 || value > math.MaxInt32 {
 		return fmt.Errorf("%s is %d, but must be from 1 to %d", name, value, math.MaxInt32)
 	}
+
 	s.Value = value
 	return nil
 }
@@ -76,11 +77,12 @@ func (c *Consumer) Set(name string, value int64) error {
 func (c *Consumer) SetRecordTime(record time.Duration) error {
 	records := cmp.Or(c.setting(Records).Value, c.Client.PerPoll)
 	if records == 0 {
-		return fmt.Errorf("a poll of %s returns any number of records, so use --work with the time between two polls", c.Client.Name)
+		return fmt.Errorf("a poll of %s returns any number of records, so use --work instead", c.Client.Name)
 	}
 	if record > math.MaxInt64/time.Duration(records) {
 		return fmt.Errorf("%d records of %v each take too long to calculate with", records, record)
 	}
+
 	c.Work = record * time.Duration(records)
 	return nil
 }
@@ -92,10 +94,11 @@ func (c *Consumer) time(name string) time.Duration {
 // rebalance returns the setting that the client sends as its rebalance timeout.
 func (c *Consumer) rebalance() string { return cmp.Or(c.setting(Rebalance).Name, Poll) }
 
-// Follows returns sentences on how the group treats the consumer in normal
-// cases.
-func (c *Consumer) Follows() []string {
-	session, poll := FormatDuration(c.time(Session)), c.time(Poll)
+// Consequences returns sentences on how the group treats the consumer in normal cases.
+func (c *Consumer) Consequences() []string {
+	session := FormatDuration(c.time(Session))
+	poll := c.time(Poll)
+
 	hangs := "the member loses its partitions after "
 	switch {
 	case c.Client.Silent:
@@ -107,10 +110,15 @@ func (c *Consumer) Follows() []string {
 	default:
 		hangs += FormatDuration(poll)
 	}
-	out := []string{"If the member dies, nobody reads its partitions for " + session + ".", "If the program hangs, " + hangs + ".",
-		"A rebalance waits up to " + FormatDuration(c.time(c.rebalance())) + " for the member."}
+
+	out := []string{
+		"If the member dies, nobody reads its partitions for " + session + ".",
+		"If the program hangs, " + hangs + ".",
+		"A rebalance waits up to " + FormatDuration(c.time(c.rebalance())) + " for the member.",
+	}
 	if c.Static {
-		out = append(out, "A member that restarts within "+session+" keeps its partitions, without a rebalance.",
+		out = append(out,
+			"A member that restarts within "+session+" keeps its partitions, without a rebalance.",
 			"Ctrl+C does not hand them over: nobody reads them until the "+session+" are over.")
 	}
 	return out
@@ -118,5 +126,6 @@ func (c *Consumer) Follows() []string {
 
 // FormatDuration returns d without a zero for minutes or seconds: 5m, not 5m0s.
 func FormatDuration(d time.Duration) string {
-	return strings.Replace(strings.Replace(d.String(), "m0s", "m", 1), "h0m", "h", 1)
+	short := strings.Replace(d.String(), "m0s", "m", 1)
+	return strings.Replace(short, "h0m", "h", 1)
 }
