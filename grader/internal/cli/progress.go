@@ -7,13 +7,18 @@ import (
 	"sync"
 	"time"
 
-	"muster/grader/internal/text"
-
 	"golang.org/x/term"
+
+	"muster/grader/internal/text"
 )
 
 // clearLine moves to the beginning of a terminal's line and erases it.
 const clearLine = "\r\x1b[K"
+
+const (
+	showAfter = time.Second            // a shorter step would only flicker
+	showEvery = 500 * time.Millisecond // so that no second is skipped
+)
 
 // Progress shows on a terminal what takes longer than a second. Elsewhere, and on
 // terminals that cannot erase a line, it prints nothing.
@@ -34,17 +39,17 @@ func NewProgress(w io.Writer) *Progress {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	p.timer = time.AfterFunc(showEvery, p.show)
 	return p
 }
 
-const showEvery = 500 * time.Millisecond
-
 // Start says what is being done from now on.
 func (p *Progress) Start(step string) {
-	p.Update(step)
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
+	p.step = step
 	p.since = time.Now()
 }
 
@@ -52,17 +57,19 @@ func (p *Progress) Start(step string) {
 func (p *Progress) Update(step string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	p.step = step
 }
 
 func (p *Progress) show() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if p.timer == nil {
 		return
 	}
-	if d := time.Since(p.since); p.step != "" && d > time.Second {
-		fmt.Fprintf(p.out, "%s%s, %d s", clearLine, p.step, int(d.Seconds()))
+	if elapsed := time.Since(p.since); p.step != "" && elapsed > showAfter {
+		fmt.Fprintf(p.out, "%s%s, %d s", clearLine, p.step, int(elapsed.Seconds()))
 		p.shown = true
 	}
 	p.timer.Reset(showEvery)
@@ -72,6 +79,7 @@ func (p *Progress) show() {
 func (p *Progress) Done() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	p.timer = nil
 	if p.shown {
 		fmt.Fprint(p.out, clearLine)

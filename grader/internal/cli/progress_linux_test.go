@@ -15,25 +15,28 @@ func TestStyleFor(t *testing.T) {
 		t.Skip(err)
 	}
 	defer terminal.Close()
+
 	for _, c := range []struct {
 		term, noColor string
 		columns       uint16
 		want          text.Style
 		progress      bool
 	}{
-		{"xterm", "", 60, text.Style{Colour: true, Width: 60}, true},
-		{"xterm", "1", 60, text.Style{Width: 60}, true},
-		{"dumb", "", 60, text.Style{Width: 60}, false},
-		{"xterm", "", 0, text.Style{Colour: true}, true}, // unknown
+		{term: "xterm", columns: 60, want: text.Style{Colour: true, Width: 60}, progress: true},
+		{term: "xterm", noColor: "1", columns: 60, want: text.Style{Width: 60}, progress: true},
+		{term: "dumb", columns: 60, want: text.Style{Width: 60}},
+		{term: "xterm", columns: 0, want: text.Style{Colour: true}, progress: true}, // unknown
 	} {
 		t.Setenv("TERM", c.term)
 		t.Setenv("NO_COLOR", c.noColor)
-		if err := unix.IoctlSetWinsize(int(terminal.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 25, Col: c.columns}); err != nil {
+		size := &unix.Winsize{Row: 25, Col: c.columns}
+		if err := unix.IoctlSetWinsize(int(terminal.Fd()), unix.TIOCSWINSZ, size); err != nil {
 			t.Fatal(err)
 		}
 		if got := StyleFor(terminal); got != c.want {
 			t.Errorf("TERM=%s NO_COLOR=%s: got %+v, want %+v", c.term, c.noColor, got, c.want)
 		}
+
 		p := NewProgress(terminal)
 		p.Done()
 		if p.IsVisible() != c.progress {

@@ -17,6 +17,7 @@ func TestMaxAnswer(t *testing.T) {
 		if q.Op != group.Decode {
 			answers = append(answers, everything(q))
 		}
+
 		for _, a := range answers {
 			fields := map[string]any{"id": 1_000_000_000, "assignment": a.Assignment, "subscription": a.Subscription}
 			line, err := json.MarshalIndent(fields, "", " ")
@@ -51,6 +52,7 @@ func everything(q group.Question) group.Answer {
 				out[m.ID][topic.Name] = append(out[m.ID][topic.Name], p, p)
 			}
 		}
+
 		for _, name := range m.Topics {
 			if out[m.ID][name] == nil {
 				out[m.ID][name] = []int32{}

@@ -25,19 +25,23 @@ func BenchmarkAsk(b *testing.B) {
 	for len(questions) < 5000 {
 		questions = append(questions, questions...)
 	}
+
 	l := p.Leader(DefaultLimits())
 	defer l.Close()
 	bare := startBare(b, p, questions)
 	l.Ask(context.Background(), questions) // start the process, warm both up
 	bare.exchange(b)
-	asking, piping := time.Hour, time.Hour
+	asking := time.Hour
+	piping := time.Hour
 	for b.Loop() {
 		start := time.Now()
 		l.Ask(context.Background(), questions)
 		asked := time.Now()
 		bare.exchange(b)
-		asking, piping = min(asking, asked.Sub(start)), min(piping, time.Since(asked))
+		asking = min(asking, asked.Sub(start))
+		piping = min(piping, time.Since(asked))
 	}
+
 	b.ReportMetric(float64(piping)/float64(asking), "ratio")
 	b.ReportMetric(float64(len(questions))/asking.Seconds(), "questions/s")
 	b.ReportMetric(float64(len(questions))/piping.Seconds(), "bare-questions/s")
@@ -56,6 +60,7 @@ func startBare(b *testing.B, p *Program, questions []group.Question) *bare {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		b.Fatal(err)
@@ -63,6 +68,7 @@ func startBare(b *testing.B, p *Program, questions []group.Question) *bare {
 	if err := cmd.Start(); err != nil {
 		b.Fatal(err)
 	}
+
 	b.Cleanup(func() { in.Close(); cmd.Wait() })
 	r := &bare{in: bufio.NewWriterSize(in, 64<<10), out: bufio.NewReaderSize(out, 64<<10)}
 	for i, q := range questions {
@@ -79,6 +85,7 @@ func (r *bare) exchange(b *testing.B) {
 		}
 		r.in.Flush()
 	}()
+
 	for range r.lines {
 		for long := true; long; {
 			_, err := r.out.ReadSlice('\n')
@@ -100,13 +107,19 @@ func BenchmarkLargeGroup(b *testing.B) {
 				topics = append(topics, fmt.Sprintf("topic-%d", i))
 				q.Topics = append(q.Topics, group.Topic{Name: topics[i], Partitions: 100})
 			}
+
 			for i := range members {
 				q.Members = append(q.Members, group.Member{ID: fmt.Sprintf("consumer-%d", i), Topics: topics})
 			}
-			answer, err := json.Marshal(map[string]any{"id": 4, "assignment": reference.Leader{}.Answer(q).Assignment})
+
+			answer, err := json.Marshal(map[string]any{
+				"id":         4,
+				"assignment": reference.Leader{}.Answer(q).Assignment,
+			})
 			if err != nil {
 				b.Fatal(err)
 			}
+
 			for b.Loop() {
 				Request(4, q)
 				_, r := findResponse(answer)

@@ -33,7 +33,8 @@ func (c buildCase) write(t *testing.T) string {
 	maps.Copy(files, c.files)
 	for name, text := range files {
 		file := filepath.Join(dir, filepath.FromSlash(name))
-		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(text), 0o644)); err != nil {
+		err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(text), 0o644))
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -45,7 +46,8 @@ func runBuilds(t *testing.T, cases []buildCase) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			dir := c.write(t)
-			wantBuild(t, dir, strings.ReplaceAll(c.reason, "$", filepath.ToSlash(dir)), strings.ReplaceAll(c.output, "$", filepath.ToSlash(dir)))
+			paths := strings.NewReplacer("$", filepath.ToSlash(dir))
+			wantBuild(t, dir, paths.Replace(c.reason), paths.Replace(c.output))
 		})
 	}
 }
@@ -59,6 +61,7 @@ func wantBuild(t *testing.T, dir, reason, output string) {
 			t.Error(err)
 		}
 	}
+
 	var broken *Broken
 	switch {
 	case err == nil && reason == "":
@@ -68,6 +71,7 @@ func wantBuild(t *testing.T, dir, reason, output string) {
 	case broken.Reason != reason || output != "" && broken.Output != output:
 		t.Errorf("got\n%v\nwant\n%s\n%s", broken, reason, output)
 	}
+
 	if strings.Contains(broken.Error(), filepath.Join(os.TempDir(), "muster-")) {
 		t.Errorf("the scratch folder is shown: %v", broken)
 	}
@@ -80,26 +84,75 @@ func TestCompileErrors(t *testing.T) {
 	for _, line := range []string{"4", "5", "6", "7", "8", "9", "10", "11"} {
 		first = append(first, "$/main.go:"+line+":2: undefined: foo")
 	}
+
 	runBuilds(t, []buildCase{
-		{"undefined", map[string]string{"assign.go": "package main\n\nvar x = foo\n"}, noCompile, "$/assign.go:3:9: undefined: foo"},
-		{"only the first ones", map[string]string{"main.go": many}, noCompile, strings.Join(first, "\n") + "\n... and more"},
-		{"syntax", map[string]string{"main.go": "package main\n\nfunc main( {}\n"}, noCompile,
-			"$/main.go:3:12: syntax error: unexpected {, expected )"},
-		{"in a folder", map[string]string{"main.go": "package main\n\nimport _ \"submission/sub\"\n\nfunc main() {}\n", "sub/a.go": "package sub\n\nvar x int = \"\"\n"},
-			noCompile, "$/sub/a.go:3:13: cannot use \"\" (untyped string constant) as int value in variable declaration"},
-		{"two packages", map[string]string{"b.go": "package b\n"}, noCompile, "found packages b (b.go) and main (main.go) in $"},
-		{"two lines", map[string]string{"main.go": "package main\n\nfunc main() { _ = f() }\n\nfunc f() (int, error) { return 1 }\n"}, noCompile, ""},
-		{"escapes", map[string]string{"main.go": "package main\n\nfunc main() { \u202e\x1b[2J }\n"}, noCompile, ""},
-		{"no function main", map[string]string{"main.go": "package main\n"}, noCompile, "runtime.main_main·f: function main is undeclared in the main package"},
-		{"not UTF-8", map[string]string{"main.go": "package main\n\nvar s = \"\xff\"\n\nfunc main() {}\n"}, noCompile, "$/main.go:3:10: invalid UTF-8 encoding"},
-		{"empty file", map[string]string{"a.go": ""}, noCompile, ""},
+		{
+			name:   "undefined",
+			files:  map[string]string{"assign.go": "package main\n\nvar x = foo\n"},
+			reason: noCompile,
+			output: "$/assign.go:3:9: undefined: foo",
+		},
+		{
+			name:   "only the first ones",
+			files:  map[string]string{"main.go": many},
+			reason: noCompile,
+			output: strings.Join(first, "\n") + "\n... and more",
+		},
+		{
+			name:   "syntax",
+			files:  map[string]string{"main.go": "package main\n\nfunc main( {}\n"},
+			reason: noCompile,
+			output: "$/main.go:3:12: syntax error: unexpected {, expected )",
+		},
+		{
+			name: "in a folder",
+			files: map[string]string{
+				"main.go":  "package main\n\nimport _ \"submission/sub\"\n\nfunc main() {}\n",
+				"sub/a.go": "package sub\n\nvar x int = \"\"\n",
+			},
+			reason: noCompile,
+			output: "$/sub/a.go:3:13: cannot use \"\" (untyped string constant) as int value in variable declaration",
+		},
+		{
+			name:   "two packages",
+			files:  map[string]string{"b.go": "package b\n"},
+			reason: noCompile,
+			output: "found packages b (b.go) and main (main.go) in $",
+		},
+		{
+			name: "two lines",
+			files: map[string]string{
+				"main.go": "package main\n\nfunc main() { _ = f() }\n\nfunc f() (int, error) { return 1 }\n",
+			},
+			reason: noCompile,
+		},
+		{
+			name:   "escapes",
+			files:  map[string]string{"main.go": "package main\n\nfunc main() { \u202e\x1b[2J }\n"},
+			reason: noCompile,
+		},
+		{
+			name:   "no function main",
+			files:  map[string]string{"main.go": "package main\n"},
+			reason: noCompile,
+			output: "runtime.main_main·f: function main is undeclared in the main package",
+		},
+		{
+			name:   "not UTF-8",
+			files:  map[string]string{"main.go": "package main\n\nvar s = \"\xff\"\n\nfunc main() {}\n"},
+			reason: noCompile,
+			output: "$/main.go:3:10: invalid UTF-8 encoding",
+		},
+		{name: "empty file", files: map[string]string{"a.go": ""}, reason: noCompile},
 	})
 }
 
 // The error can be printed on a terminal.
 func TestBuildErrorIsEscaped(t *testing.T) {
 	t.Parallel()
-	dir := buildCase{files: map[string]string{"main.go": "package main\n\nimport \"\u202eab/\u001b[2J\"\n\nvar \u202e\x1b[2J\n"}}.write(t)
+	dir := buildCase{
+		files: map[string]string{"main.go": "package main\n\nimport \"\u202eab/\u001b[2J\"\n\nvar \u202e\x1b[2J\n"},
+	}.write(t)
 	_, err := Build(t.Context(), dir, DefaultLimits())
 	if err == nil || text.Escape(err.Error()) != err.Error() {
 		t.Errorf("got %q", err)

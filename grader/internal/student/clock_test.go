@@ -21,12 +21,12 @@ func TestOwnTime(t *testing.T) {
 		ready        bool
 		want         time.Duration
 	}{
-		{"computes", 50 * ms, 50 * ms, true, 50 * ms},
-		{"computes in four threads", 50 * ms, 200 * ms, true, 50 * ms},
-		{"has a fifth of a processor", 50 * ms, 10 * ms, true, 10 * ms},
-		{"gets no processor", 200 * ms, 0, true, 4 * ms},
-		{"sleeps", 50 * ms, 0, false, 50 * ms},
-		{"slept after computing", 50 * ms, 20 * ms, false, 50 * ms},
+		{name: "computes", passed: 50 * ms, used: 50 * ms, ready: true, want: 50 * ms},
+		{name: "computes in four threads", passed: 50 * ms, used: 200 * ms, ready: true, want: 50 * ms},
+		{name: "has a fifth of a processor", passed: 50 * ms, used: 10 * ms, ready: true, want: 10 * ms},
+		{name: "gets no processor", passed: 200 * ms, used: 0, ready: true, want: 4 * ms},
+		{name: "sleeps", passed: 50 * ms, used: 0, want: 50 * ms},
+		{name: "slept after computing", passed: 50 * ms, used: 20 * ms, want: 50 * ms},
 	} {
 		if got := ownPart(c.passed, c.used, c.ready); got != c.want {
 			t.Errorf("%s: %v of %v, want %v", c.name, got, c.passed, c.want)
@@ -52,9 +52,9 @@ func TestInputIsNotCut(t *testing.T) {
 		request, run time.Duration
 		stop         time.Duration
 	}{
-		{"silence", short, time.Minute, time.Minute},
-		{"limit of the run", patient, short, time.Minute},
-		{"stopped", patient, time.Minute, short},
+		{name: "silence", request: short, run: time.Minute, stop: time.Minute},
+		{name: "limit of the run", request: patient, run: short, stop: time.Minute},
+		{name: "stopped", request: patient, run: time.Minute, stop: short},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -63,6 +63,7 @@ func TestInputIsNotCut(t *testing.T) {
 			limits.Run = c.run
 			ctx, cancel := context.WithTimeout(t.Context(), c.stop)
 			defer cancel()
+
 			questions, _ := padded(50_000)
 			l := program.Leader(limits)
 			answers, _ := l.Ask(ctx, questions)
@@ -72,6 +73,7 @@ func TestInputIsNotCut(t *testing.T) {
 					t.Errorf("question %d: got %+v", i, got.Fault)
 				}
 			}
+
 			if _, err := os.Stat(program.home + "/cut"); err == nil {
 				t.Error("the program found the end of its input in the middle of a line")
 			}

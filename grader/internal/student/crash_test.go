@@ -21,63 +21,161 @@ func tracedFiles() submission.Files {
 // These are messages of real runtimes. $ is the folder that the program ran in.
 func TestReadCrash(t *testing.T) {
 	for _, c := range []struct{ name, stderr, want string }{
-		{"nothing", "", ""},
-		{"blank", "\n  \n", ""},
-		{"a line", "reading\nno such topic\n\n", "no such topic"},
-		{"a long line", strings.Repeat("x", 300), strings.Repeat("x", 199) + "…"},
-		{"our own paths", "cannot open $/data.txt or $", "cannot open mine/data.txt or mine"},
-		{"Go", "some words\npanic: runtime error: index out of range [3] with length 3\n\ngoroutine 1 [running]:\nslices.Sort(...)\n\tslices/sort.go:17\n" +
-			"main.assign(...)\n\texample.org/me/assign.go:12\nmain.main()\n\texample.org/me/main.go:5 +0x1d\nexit status 2\n",
-			"panic: runtime error: index out of range [3] with length 3 (mine/assign.go:12)"},
-		{"Go, in a folder", "panic: x\n\ngoroutine 1 [running]:\nexample.org/me/sub.F()\n\texample.org/me/sub/f.go:3 +0x1d\n", "panic: x (mine/sub/f.go:3)"},
-		{"Go, recovered before", "panic: printed\n\texample.org/me/a.go:1\npanic: real [recovered]\n\tpanic: again\n\ngoroutine 1 [running]:\nmain.f()\n\texample.org/me/b.go:2\n",
-			"panic: real [recovered] (mine/b.go:2)"},
-		{"Go, no memory", "fatal error: runtime: cannot allocate memory\n\nruntime stack:\nruntime.throw()\n\truntime/panic.go:1 +0x2\n", "out of memory"},
-		{"Go, no memory for its runtime", "SIGSEGV: segmentation violation\nPC=0x43227d m=0 sigcode=1 addr=0x0\n\ngoroutine 0 gp=0x645a20 m=0 mp=0x646a20 [idle]:\n" +
-			"runtime.(*spanQueue).tryDrain(0x4700033300000400?)\n\truntime/mgcmark_greenteagc.go:520 +0x5d\n\ngoroutine 1 gp=0x8d3cc77e1e0 m=0 mp=0x646a20 [GC assist marking]:\n" +
-			"runtime.mallocgc(0x4000000, 0x510340, 0x1)\n\truntime/malloc.go:1113 +0x67\nmain.f()\n\texample.org/me/a.go:48 +0x57\n", "out of memory (mine/a.go:48)"},
-		{"Go, not in the student's code", "fatal error: all goroutines are asleep - deadlock!\n\ngoroutine 1 [select (no cases)]:\nruntime.throw()\n\truntime/panic.go:1 +0x2\n",
-			"fatal error: all goroutines are asleep - deadlock!"},
-		{"Go, killed by a signal", "SIGABRT: abort\nPC=0x47c1a1 m=0 sigcode=0\n\ngoroutine 1 gp=0xc000002380 m=0 mp=0x5a1 [syscall]:\nsyscall.Kill()\n\tsyscall/zsyscall.go:1 +0x2\n" +
-			"main.assign(...)\n\texample.org/me/assign.go:12\n\nrax    0x0\nrip    0x47c1a1\ngs     0x0\n", "SIGABRT: abort (mine/assign.go:12)"},
-		{"registers alone", "no memory\nrax    0x0\ngs     0x0\n", "no memory"},
-		{"Python", "Traceback (most recent call last):\n  File \"$/leader.py\", line 84, in <module>\n    main()\n  File \"$/leader.py\", line 7, in f\n    return {}[\"x\"]\n" +
-			"           ~~^^^^^\n  File \"/usr/lib/python3.11/json/decoder.py\", line 355, in raw_decode\nKeyError: 'x'\n", "KeyError: 'x' (mine/leader.py:7)"},
-		{"Python, an error of its own", "Traceback (most recent call last):\n  File \"$/leader.py\", line 84, in <module>\n    raise Oops(3)\n__main__.Oops: 3\n", "__main__.Oops: 3"},
-		{"Python, an error with a small letter", "Traceback (most recent call last):\n  File \"$/run\", line 6, in decode\n    v, n = struct.unpack(\">hi\", b[:6])\nstruct.error: unpack requires a buffer of 6 bytes\n",
-			"struct.error: unpack requires a buffer of 6 bytes (mine/run:6)"},
-		{"Python, syntax", "  File \"$/leader.py\", line 3\n    def f(:\n          ^\nSyntaxError: invalid syntax\n", "SyntaxError: invalid syntax (mine/leader.py:3)"},
-		{"Node", "node:fs:573\n  return binding.open(\n                 ^\n\nError: ENOENT: no such file or directory, open 'nope'\n    at Object.openSync (node:fs:573:18)\n" +
-			"    at f ($/leader.js:2:18)\n    at Object.<anonymous> ($/leader.js:3:1)\n    at node:internal/main/run_main_module:28:49 {\n  errno: -2,\n  code: 'ENOENT'\n}\n\nNode.js v20.20.2\n",
-			"Error: ENOENT: no such file or directory, open 'nope' (mine/leader.js:2)"},
-		{"Node, a module", "file://$/leader.mjs:3\n\nTypeError: x is not a function\n    at file://$/leader.mjs:3:1\n    at ModuleJob.run (node:internal/modules/esm/module_job:263:25)\n\nNode.js v20.20.2\n",
-			"TypeError: x is not a function (mine/leader.mjs:3)"},
-		{"Node, no error", "\n$/leader.js:1\nthrow 'boom'\n^\nboom\n(Use `node --trace-uncaught ...` to show where the exception was thrown)\n\nNode.js v20.20.2\n",
-			"boom"},
-		{"Java", "Exception in thread \"main\" java.lang.IndexOutOfBoundsException: Index 5 out of bounds for length 0\n\tat java.base/java.util.ArrayList.get(ArrayList.java:427)\n" +
-			"\tat Main.f(Main.java:1)\n\tat Main.main(Main.java:3)\n", "Exception in thread \"main\" java.lang.IndexOutOfBoundsException: Index 5 out of bounds for length 0 (mine/Main.java:1)"},
-		{"Java, with a cause", "Exception in thread \"main\" java.lang.RuntimeException: x\n\tat Main.main(Main.java:9)\nCaused by: java.io.IOException: closed\n\tat Main.read(Main.java:4)\n\t... 1 more\n",
-			"Caused by: java.io.IOException: closed (mine/Main.java:4)"},
-		{"Go, in the starter's main.go", "panic: x\n\texample.org/me/main.go:20\n", "panic: x"},
-		{"Go, called by the student", "panic: x\n\texample.org/me/main.go:20\n\texample.org/me/a.go:2\n", "panic: x (mine/a.go:2)"},
-		{"forged file", "Exception in thread\n\tat a.b(a_secret.java:1)\n", "Exception in thread"},
-		{"forged line", "Exception in thread\n\tat a.b(Main.java:101)\n", "Exception in thread"},
-		{"forged zeros", "Exception in thread\n\tat a.b(Main.java:007)\n", "Exception in thread (mine/Main.java:7)"},
-		{"shell", "./run: 2: exec: pythn3: not found\n", "./run: 2: exec: pythn3: not found"},
-		{"escapes", "\x1b]0;x\a", `\x1b]0;x\a`},
+		{name: "nothing", want: ""},
+		{name: "blank", stderr: "\n  \n", want: ""},
+		{name: "a line", stderr: "reading\nno such topic\n\n", want: "no such topic"},
+		{name: "a long line", stderr: strings.Repeat("x", 300), want: strings.Repeat("x", 199) + "…"},
+		{name: "our own paths", stderr: "cannot open $/data.txt or $", want: "cannot open mine/data.txt or mine"},
+		{
+			name: "Go",
+			stderr: "some words\npanic: runtime error: index out of range [3] with length 3\n\n" +
+				"goroutine 1 [running]:\nslices.Sort(...)\n\tslices/sort.go:17\n" +
+				"main.assign(...)\n\texample.org/me/assign.go:12\nmain.main()\n" +
+				"\texample.org/me/main.go:5 +0x1d\nexit status 2\n",
+			want: "panic: runtime error: index out of range [3] with length 3 (mine/assign.go:12)",
+		},
+		{
+			name:   "Go, in a folder",
+			stderr: "panic: x\n\ngoroutine 1 [running]:\nexample.org/me/sub.F()\n\texample.org/me/sub/f.go:3 +0x1d\n",
+			want:   "panic: x (mine/sub/f.go:3)",
+		},
+		{
+			name: "Go, recovered before",
+			stderr: "panic: printed\n\texample.org/me/a.go:1\npanic: real [recovered]\n\tpanic: again\n\n" +
+				"goroutine 1 [running]:\nmain.f()\n\texample.org/me/b.go:2\n",
+			want: "panic: real [recovered] (mine/b.go:2)",
+		},
+		{
+			name: "Go, no memory",
+			stderr: "fatal error: runtime: cannot allocate memory\n\nruntime stack:\nruntime.throw()\n" +
+				"\truntime/panic.go:1 +0x2\n",
+			want: "out of memory",
+		},
+		{
+			name: "Go, no memory for its runtime",
+			stderr: "SIGSEGV: segmentation violation\nPC=0x43227d m=0 sigcode=1 addr=0x0\n\n" +
+				"goroutine 0 gp=0x645a20 m=0 mp=0x646a20 [idle]:\n" +
+				"runtime.(*spanQueue).tryDrain(0x4700033300000400?)\n" +
+				"\truntime/mgcmark_greenteagc.go:520 +0x5d\n\n" +
+				"goroutine 1 gp=0x8d3cc77e1e0 m=0 mp=0x646a20 [GC assist marking]:\n" +
+				"runtime.mallocgc(0x4000000, 0x510340, 0x1)\n\truntime/malloc.go:1113 +0x67\nmain.f()\n" +
+				"\texample.org/me/a.go:48 +0x57\n",
+			want: "out of memory (mine/a.go:48)",
+		},
+		{
+			name: "Go, not in the student's code",
+			stderr: "fatal error: all goroutines are asleep - deadlock!\n\n" +
+				"goroutine 1 [select (no cases)]:\nruntime.throw()\n\truntime/panic.go:1 +0x2\n",
+			want: "fatal error: all goroutines are asleep - deadlock!",
+		},
+		{
+			name: "Go, killed by a signal",
+			stderr: "SIGABRT: abort\nPC=0x47c1a1 m=0 sigcode=0\n\n" +
+				"goroutine 1 gp=0xc000002380 m=0 mp=0x5a1 [syscall]:\nsyscall.Kill()\n" +
+				"\tsyscall/zsyscall.go:1 +0x2\n" +
+				"main.assign(...)\n\texample.org/me/assign.go:12\n\nrax    0x0\nrip    0x47c1a1\ngs     0x0\n",
+			want: "SIGABRT: abort (mine/assign.go:12)",
+		},
+		{name: "registers alone", stderr: "no memory\nrax    0x0\ngs     0x0\n", want: "no memory"},
+		{
+			name: "Python",
+			stderr: "Traceback (most recent call last):\n  File \"$/leader.py\", line 84, in <module>\n" +
+				"    main()\n  File \"$/leader.py\", line 7, in f\n    return {}[\"x\"]\n" +
+				"           ~~^^^^^\n" +
+				"  File \"/usr/lib/python3.11/json/decoder.py\", line 355, in raw_decode\nKeyError: 'x'\n",
+			want: "KeyError: 'x' (mine/leader.py:7)",
+		},
+		{
+			name: "Python, an error of its own",
+			stderr: "Traceback (most recent call last):\n  File \"$/leader.py\", line 84, in <module>\n" +
+				"    raise Oops(3)\n__main__.Oops: 3\n",
+			want: "__main__.Oops: 3",
+		},
+		{
+			name: "Python, an error with a small letter",
+			stderr: "Traceback (most recent call last):\n  File \"$/run\", line 6, in decode\n" +
+				"    v, n = struct.unpack(\">hi\", b[:6])\nstruct.error: unpack requires a buffer of 6 bytes\n",
+			want: "struct.error: unpack requires a buffer of 6 bytes (mine/run:6)",
+		},
+		{
+			name:   "Python, syntax",
+			stderr: "  File \"$/leader.py\", line 3\n    def f(:\n          ^\nSyntaxError: invalid syntax\n",
+			want:   "SyntaxError: invalid syntax (mine/leader.py:3)",
+		},
+		{
+			name: "Node",
+			stderr: "node:fs:573\n  return binding.open(\n                 ^\n\n" +
+				"Error: ENOENT: no such file or directory, open 'nope'\n    at Object.openSync (node:fs:573:18)\n" +
+				"    at f ($/leader.js:2:18)\n    at Object.<anonymous> ($/leader.js:3:1)\n" +
+				"    at node:internal/main/run_main_module:28:49 {\n  errno: -2,\n  code: 'ENOENT'\n}\n" +
+				"\nNode.js v20.20.2\n",
+			want: "Error: ENOENT: no such file or directory, open 'nope' (mine/leader.js:2)",
+		},
+		{
+			name: "Node, a module",
+			stderr: "file://$/leader.mjs:3\n\nTypeError: x is not a function\n" +
+				"    at file://$/leader.mjs:3:1\n" +
+				"    at ModuleJob.run (node:internal/modules/esm/module_job:263:25)\n\nNode.js v20.20.2\n",
+			want: "TypeError: x is not a function (mine/leader.mjs:3)",
+		},
+		{
+			name: "Node, no error",
+			stderr: "\n$/leader.js:1\nthrow 'boom'\n^\nboom\n" +
+				"(Use `node --trace-uncaught ...` to show where the exception was thrown)\n\nNode.js v20.20.2\n",
+			want: "boom",
+		},
+		{
+			name: "Java",
+			stderr: "Exception in thread \"main\" java.lang.IndexOutOfBoundsException: " +
+				"Index 5 out of bounds for length 0\n\tat java.base/java.util.ArrayList.get(ArrayList.java:427)\n" +
+				"\tat Main.f(Main.java:1)\n\tat Main.main(Main.java:3)\n",
+			want: "Exception in thread \"main\" java.lang.IndexOutOfBoundsException: " +
+				"Index 5 out of bounds for length 0 (mine/Main.java:1)",
+		},
+		{
+			name: "Java, with a cause",
+			stderr: "Exception in thread \"main\" java.lang.RuntimeException: x\n" +
+				"\tat Main.main(Main.java:9)\nCaused by: java.io.IOException: closed\n" +
+				"\tat Main.read(Main.java:4)\n\t... 1 more\n",
+			want: "Caused by: java.io.IOException: closed (mine/Main.java:4)",
+		},
+		{name: "Go, in the starter's main.go", stderr: "panic: x\n\texample.org/me/main.go:20\n", want: "panic: x"},
+		{
+			name:   "Go, called by the student",
+			stderr: "panic: x\n\texample.org/me/main.go:20\n\texample.org/me/a.go:2\n",
+			want:   "panic: x (mine/a.go:2)",
+		},
+		{
+			name:   "forged file",
+			stderr: "Exception in thread\n\tat a.b(a_secret.java:1)\n",
+			want:   "Exception in thread",
+		},
+		{name: "forged line", stderr: "Exception in thread\n\tat a.b(Main.java:101)\n", want: "Exception in thread"},
+		{
+			name:   "forged zeros",
+			stderr: "Exception in thread\n\tat a.b(Main.java:007)\n",
+			want:   "Exception in thread (mine/Main.java:7)",
+		},
+		{name: "shell", stderr: "./run: 2: exec: pythn3: not found\n", want: "./run: 2: exec: pythn3: not found"},
+		{name: "escapes", stderr: "\x1b]0;x\a", want: `\x1b]0;x\a`},
 	} {
 		for _, given := range []string{"mine", "."} { // the path of the submission
 			t.Run(c.name+" in "+given, func(t *testing.T) {
 				scratch := t.TempDir()
-				p := newProgram(submission.Submission{Dir: given, Files: tracedFiles()}, &sandbox.Scratch{Dir: scratch})
+				p := newProgram(submission.Submission{
+					Dir:   given,
+					Files: tracedFiles(),
+				}, &sandbox.Scratch{Dir: scratch})
 				if strings.HasPrefix(c.name, "Go") {
 					p.module = "example.org/me"
 				}
+
 				stderr := strings.ReplaceAll(c.stderr, "$", filepath.Join(scratch, "src"))
 				want := c.want
 				if given == "." {
 					want = strings.NewReplacer("mine/", "", "mine", ".").Replace(want)
 				}
+
 				crash := p.readCrash(stderr)
 				got := crash.message
 				if crash.place != "" {

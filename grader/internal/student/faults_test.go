@@ -138,17 +138,17 @@ func TestHabits(t *testing.T) {
 		request       time.Duration
 		outcome, note string
 	}{
-		{unusual, patient, allRight, ""},
-		{[]string{"same line"}, patient, allRight, ""},
-		{[]string{"answers first"}, patient, allRight, ""},
-		{[]string{"reverse"}, patient, allRight, ""},
-		{[]string{"100 ms"}, time.Second, allRight, ""},
-		{[]string{"never reads"}, short, "f-----------", ""},
-		{[]string{"answers later", "panic@m5"}, patient, "rrrrrfrrrrrr", ""},
-		{[]string{"third is the last"}, patient, allRight, keepRunning},
-		{[]string{"unflushed", "debug output"}, short, allRight, flush},
-		{[]string{"unflushed", "panic@m3,m9"}, short, "rrrfrrrrrfrr", flush},
-		{[]string{"unflushed", "no answer@m3,m9"}, short, "rrrfrrrrr-rr", flush},
+		{faults: unusual, request: patient, outcome: allRight},
+		{faults: []string{"same line"}, request: patient, outcome: allRight},
+		{faults: []string{"answers first"}, request: patient, outcome: allRight},
+		{faults: []string{"reverse"}, request: patient, outcome: allRight},
+		{faults: []string{"100 ms"}, request: time.Second, outcome: allRight},
+		{faults: []string{"never reads"}, request: short, outcome: "f-----------"},
+		{faults: []string{"answers later", "panic@m5"}, request: patient, outcome: "rrrrrfrrrrrr"},
+		{faults: []string{"third is the last"}, request: patient, outcome: allRight, note: keepRunning},
+		{faults: []string{"unflushed", "debug output"}, request: short, outcome: allRight, note: flush},
+		{faults: []string{"unflushed", "panic@m3,m9"}, request: short, outcome: "rrrfrrrrrfrr", note: flush},
+		{faults: []string{"unflushed", "no answer@m3,m9"}, request: short, outcome: "rrrfrrrrr-rr", note: flush},
 	} {
 		t.Run(c.faults[0], func(t *testing.T) {
 			t.Parallel()

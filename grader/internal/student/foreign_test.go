@@ -61,15 +61,53 @@ func TestForeignBuild(t *testing.T) {
 		reason, output string // of the *Broken
 		error          string // in the answers of the program
 	}{
-		{"run alone", map[string]string{"run": "#!/bin/sh\nset hello\n" + refuses}, "", "", "hello"},
-		{"run beats Go", map[string]string{"run": "#!/bin/sh\nset hello\n" + refuses, "main.go": "}"}, "", "", "hello"},
-		{"build", map[string]string{"build": "#!/bin/sh\necho quietly\necho built > made\n", "run": "#!/bin/sh\nset $(cat made)\n" + refuses}, "", "", "built"},
-		{"from Windows", map[string]string{"build": "echo built > made\r\n", "run": "\ufeff#!/bin/sh\r\nset $(cat made)\r\n" + refuses}, "", "", "built"},
-		{"build fails", map[string]string{"build": "#!/bin/sh\necho at $PWD/main.x\necho \"\033[31mno compiler\" >&2\nexit 3\n", "run": "#!/bin/sh\n"},
-			"the file build failed", "at $/main.x\n\\x1b[31mno compiler", ""},
-		{"build fails silently", map[string]string{"build": "#!/bin/sh\nexit 3\n", "run": "#!/bin/sh\n"}, "the file build failed", "exit status 3", ""},
-		{"build hangs", map[string]string{"build": "#!/bin/sh\nsleep 100 & sleep 100\n", "run": "#!/bin/sh\n"}, "building did not end in time", "", ""},
-		{"build leaves a child", map[string]string{"build": "#!/bin/sh\nsleep 100 &\n", "run": "#!/bin/sh\nset hello\n" + refuses}, "", "", "hello"},
+		{name: "run alone", files: map[string]string{"run": "#!/bin/sh\nset hello\n" + refuses}, error: "hello"},
+		{
+			name:  "run beats Go",
+			files: map[string]string{"run": "#!/bin/sh\nset hello\n" + refuses, "main.go": "}"},
+			error: "hello",
+		},
+		{
+			name: "build",
+			files: map[string]string{
+				"build": "#!/bin/sh\necho quietly\necho built > made\n",
+				"run":   "#!/bin/sh\nset $(cat made)\n" + refuses,
+			},
+			error: "built",
+		},
+		{
+			name: "from Windows",
+			files: map[string]string{
+				"build": "echo built > made\r\n",
+				"run":   "\ufeff#!/bin/sh\r\nset $(cat made)\r\n" + refuses,
+			},
+			error: "built",
+		},
+		{
+			name: "build fails",
+			files: map[string]string{
+				"build": "#!/bin/sh\necho at $PWD/main.x\necho \"\033[31mno compiler\" >&2\nexit 3\n",
+				"run":   "#!/bin/sh\n",
+			},
+			reason: "the file build failed",
+			output: "at $/main.x\n\\x1b[31mno compiler",
+		},
+		{
+			name:   "build fails silently",
+			files:  map[string]string{"build": "#!/bin/sh\nexit 3\n", "run": "#!/bin/sh\n"},
+			reason: "the file build failed",
+			output: "exit status 3",
+		},
+		{
+			name:   "build hangs",
+			files:  map[string]string{"build": "#!/bin/sh\nsleep 100 & sleep 100\n", "run": "#!/bin/sh\n"},
+			reason: "building did not end in time",
+		},
+		{
+			name:  "build leaves a child",
+			files: map[string]string{"build": "#!/bin/sh\nsleep 100 &\n", "run": "#!/bin/sh\nset hello\n" + refuses},
+			error: "hello",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -78,6 +116,7 @@ func TestForeignBuild(t *testing.T) {
 			if c.reason == "building did not end in time" {
 				limits.Build = 300 * time.Millisecond
 			}
+
 			p, err := Build(t.Context(), dir, limits)
 			if err != nil {
 				want := &Broken{Reason: c.reason, Output: strings.ReplaceAll(c.output, "$", dir)}
@@ -87,6 +126,7 @@ func TestForeignBuild(t *testing.T) {
 				return
 			}
 			defer p.Close()
+
 			questions, _ := twelve()
 			answers, _ := askAll(t, p, limits, questions)
 			for i, got := range answers {
@@ -105,6 +145,7 @@ func TestDoesNotStart(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		questions, _ := twelve()
 		answers, _ := p.Leader(testLimits(patient)).Ask(context.Background(), questions)
 		for i, got := range answers {
@@ -130,6 +171,7 @@ func TestManyAtOnce(t *testing.T) {
 				return
 			}
 			defer p.Close()
+
 			l := p.Leader(testLimits(patient))
 			defer l.Close()
 			answers, _ := l.Ask(t.Context(), questions)

@@ -25,7 +25,14 @@ const (
 
 // testLimits returns limits with the given time for each answer.
 func testLimits(request time.Duration) Limits {
-	return Limits{Build: time.Minute, Request: request, Run: 30 * time.Second, Line: 1 << 20, Output: 4 << 20, Sandbox: new(sandbox.Sandbox)}
+	return Limits{
+		Build:   time.Minute,
+		Request: request,
+		Run:     30 * time.Second,
+		Line:    1 << 20,
+		Output:  4 << 20,
+		Sandbox: new(sandbox.Sandbox),
+	}
 }
 
 // twelve returns questions with different members and numbers of partitions,

@@ -15,24 +15,68 @@ func TestNotAllowed(t *testing.T) {
 	program := func(lines string) map[string]string {
 		return map[string]string{"main.go": "package main\n\n" + lines + "\n\nfunc main() {}\n"}
 	}
+
 	with := func(files map[string]string, name, text string) map[string]string {
 		files[name] = text
 		return files
 	}
+
 	runBuilds(t, []buildCase{
-		{"third party", program(`import _ "github.com/twmb/franz-go/pkg/kgo"`), noCompile, "$/main.go:3:8: github.com/twmb/franz-go/pkg/kgo" + cannotImport},
-		{"the reference", program("import (\n\t\"fmt\"\n\t_ \"muster/grader/internal/kafka/reference\"\n)"), noCompile, "$/main.go:5:2: muster/grader/internal/kafka/reference" + cannotImport},
-		{"a module named like the grader", with(program(`import _ "muster/solution"`), "go.mod", "module muster\n"), noCompile, "$/main.go:3:8: muster/solution" + cannotImport},
-		{"a folder that is not there", program(`import _ "submission/sub"`), noCompile, "$/main.go:3:8: submission/sub" + cannotImport},
-		{"a folder of a module that is not there", with(program(`import _ "example.org/me/sub"`), "go.mod", "module example.org/me\n"), noCompile, "$/main.go:3:8: example.org/me/sub" + cannotImport},
-		{"vendor", map[string]string{"main.go": program(`import _ "example.org/a"`)["main.go"], "vendor/example.org/a/a.go": "package a\n",
-			"vendor/modules.txt": "# example.org/a v1.0.0\n## explicit\nexample.org/a\n"}, noCompile, "$/main.go:3:8: example.org/a" + cannotImport},
-		{"out of the folder", program(`import _ "submission/../../x"`), noCompile, ""},
-		{"relative", program(`import _ "./sub"`), noCompile, ""},
-		{"C", program(`import "C"`), "C code cannot be used here, but $/main.go imports it", ""},
-		{"embed a file", with(program("import _ \"embed\"\n\n//go:embed data.json\nvar s string"), "data.json", "{}"), noCompile, "$/main.go:5:12: data.json cannot be embedded: your program can only use its .go files"},
-		{"embed from outside", program("import _ \"embed\"\n\n//go:embed ../home\nvar s string"), noCompile, ""},
-		{"assembly", with(program("func x()"), "a.s", "TEXT x(SB),0,$0\n"), noCompile, ""},
+		{
+			name:   "third party",
+			files:  program(`import _ "github.com/twmb/franz-go/pkg/kgo"`),
+			reason: noCompile,
+			output: "$/main.go:3:8: github.com/twmb/franz-go/pkg/kgo" + cannotImport,
+		},
+		{
+			name:   "the reference",
+			files:  program("import (\n\t\"fmt\"\n\t_ \"muster/grader/internal/kafka/reference\"\n)"),
+			reason: noCompile,
+			output: "$/main.go:5:2: muster/grader/internal/kafka/reference" + cannotImport,
+		},
+		{
+			name:   "a module named like the grader",
+			files:  with(program(`import _ "muster/solution"`), "go.mod", "module muster\n"),
+			reason: noCompile,
+			output: "$/main.go:3:8: muster/solution" + cannotImport,
+		},
+		{
+			name:   "a folder that is not there",
+			files:  program(`import _ "submission/sub"`),
+			reason: noCompile,
+			output: "$/main.go:3:8: submission/sub" + cannotImport,
+		},
+		{
+			name:   "a folder of a module that is not there",
+			files:  with(program(`import _ "example.org/me/sub"`), "go.mod", "module example.org/me\n"),
+			reason: noCompile,
+			output: "$/main.go:3:8: example.org/me/sub" + cannotImport,
+		},
+		{
+			name: "vendor",
+			files: map[string]string{
+				"main.go":                   program(`import _ "example.org/a"`)["main.go"],
+				"vendor/example.org/a/a.go": "package a\n",
+				"vendor/modules.txt":        "# example.org/a v1.0.0\n## explicit\nexample.org/a\n",
+			},
+			reason: noCompile,
+			output: "$/main.go:3:8: example.org/a" + cannotImport,
+		},
+		{name: "out of the folder", files: program(`import _ "submission/../../x"`), reason: noCompile},
+		{name: "relative", files: program(`import _ "./sub"`), reason: noCompile},
+		{name: "C", files: program(`import "C"`), reason: "C code cannot be used here, but $/main.go imports it"},
+		{
+			name:   "embed a file",
+			files:  with(program("import _ \"embed\"\n\n//go:embed data.json\nvar s string"), "data.json", "{}"),
+			reason: noCompile,
+			output: "$/main.go:5:12: data.json cannot be embedded: your program can only use its .go files",
+		},
+		{
+			name:   "embed from outside",
+			files:  program("import _ \"embed\"\n\n//go:embed ../home\nvar s string"),
+			reason: noCompile,
+		},
+		{name: "assembly", files: with(program("func x()"), "a.s", "TEXT x(SB),0,$0\n"), reason: noCompile},
 	})
 }
 
@@ -109,6 +153,7 @@ func TestOuterModule(t *testing.T) {
 		"starter/util/u.go": "package util\n",
 		"curious/main.go":   "package main\n\nimport _ \"example.org/course/other\"\n\nfunc main() {}\n",
 	}}.write(t)
+
 	wantBuild(t, filepath.Join(outer, "starter"), "", "")
 	curious := filepath.Join(outer, "curious")
 	wantBuild(t, curious, noCompile, filepath.ToSlash(curious)+"/main.go:3:8: example.org/course/other"+cannotImport)

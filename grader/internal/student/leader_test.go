@@ -47,9 +47,9 @@ func TestPatience(t *testing.T) {
 		question       group.Question
 		hangs, isShort bool
 	}{
-		{"small", small[3], false, false},
-		{"small, after a hang", small[3], true, true},
-		{"large, after a hang", large, true, false},
+		{name: "small", question: small[3]},
+		{name: "small, after a hang", question: small[3], hangs: true, isShort: true},
+		{name: "large, after a hang", question: large, hangs: true},
 	} {
 		wait := l.patience(c.hangs).forQuestions([]*exchange{{question: c.question}})
 		if c.isShort && wait > limits.Request/10 || !c.isShort && wait != limits.Request {

@@ -32,6 +32,7 @@ func (p *Program) missingRuntime(output string) error {
 		if _, err := os.Lstat(filepath.Join(p.dir, name)); err == nil || slices.Contains(bashOnly, name) {
 			continue
 		}
+
 		file, err := exec.LookPath(name)
 		if err != nil {
 			return notInstalled(name)

@@ -19,17 +19,17 @@ func TestMissingRuntime(t *testing.T) {
 	t.Parallel()
 	const missing = "node99 is not installed on this machine"
 	for _, c := range []struct{ name, text, want string }{
-		{"sh", "#!/bin/sh\nnode99 main.js\n", missing},
-		{"sh exec", "#!/bin/sh\nexec node99 main.js\n", missing},
-		{"bash", "#!/bin/bash\nnode99 main.js\n", missing},
-		{"bash exec", "#!/bin/bash\nexec node99 main.js\n", missing},
-		{"env", "#!/usr/bin/env node99\n", missing},
-		{"env -S", "#!/usr/bin/env -S node99 --quiet\n", missing},
-		{"file of the submission", "#!/bin/sh\nother\n", ""},
-		{"path", "#!/bin/sh\n./node99\n", ""},
-		{"command of bash", "#!/bin/sh\nsource x\n", ""},
-		{"PATH changed", "#!/bin/sh\nPATH=/nowhere\nenv\n", ""},
-		{"another failure", "#!/bin/sh\necho 'x.h: No such file or directory' >&2\nexit 127\n", ""},
+		{name: "sh", text: "#!/bin/sh\nnode99 main.js\n", want: missing},
+		{name: "sh exec", text: "#!/bin/sh\nexec node99 main.js\n", want: missing},
+		{name: "bash", text: "#!/bin/bash\nnode99 main.js\n", want: missing},
+		{name: "bash exec", text: "#!/bin/bash\nexec node99 main.js\n", want: missing},
+		{name: "env", text: "#!/usr/bin/env node99\n", want: missing},
+		{name: "env -S", text: "#!/usr/bin/env -S node99 --quiet\n", want: missing},
+		{name: "file of the submission", text: "#!/bin/sh\nother\n", want: ""},
+		{name: "path", text: "#!/bin/sh\n./node99\n", want: ""},
+		{name: "command of bash", text: "#!/bin/sh\nsource x\n", want: ""},
+		{name: "PATH changed", text: "#!/bin/sh\nPATH=/nowhere\nenv\n", want: ""},
+		{name: "another failure", text: "#!/bin/sh\necho 'x.h: No such file or directory' >&2\nexit 127\n", want: ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -78,10 +78,17 @@ func TestClosedRuntime(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	file := filepath.Join(dir, "bin", "node99")
-	if err := errors.Join(os.Mkdir(filepath.Dir(file), 0o755), os.WriteFile(file, []byte("#!/bin/sh\n"), 0o755), os.Chmod(dir, 0o700)); err != nil {
+	err = errors.Join(
+		os.Mkdir(filepath.Dir(file), 0o755),
+		os.WriteFile(file, []byte("#!/bin/sh\n"), 0o755),
+		os.Chmod(dir, 0o700),
+	)
+	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Setenv("PATH", os.Getenv("PATH")+":"+filepath.Dir(file))
 	for _, level := range []sandbox.Level{sandbox.Portable, sandbox.Restricted, sandbox.Full} {
 		limits := testLimits(patient)
@@ -89,6 +96,7 @@ func TestClosedRuntime(t *testing.T) {
 			t.Logf("not tested: %v", err)
 			continue
 		}
+
 		dir := scripts(t, map[string]string{"run": "#!/bin/sh\nexec node99 main.js\n"})
 		p, err := Build(t.Context(), dir, limits)
 		if err != nil {

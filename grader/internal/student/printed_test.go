@@ -17,22 +17,27 @@ func TestPrinted(t *testing.T) {
 		faults []string
 		want   string
 	}{
-		{[]string{"debug output"}, "at m4\\x1b[2J\n{\"note\":1}"},
-		{[]string{"unflushed", "debug output"}, "at m4\\x1b[2J\n{\"note\":1}"},
-		{[]string{"same line"}, "{at} "},
-		{[]string{"both outputs"}, strings.Repeat("a long line ", 40) + "\nafter the answer\nm4 is asked"},
-		{[]string{"debug output, panic@m4"}, "on the way"},
-		{[]string{"twice"}, "{\"id\":(id),\"assignment\":{\"m4\":{\"a\":[0,1,2,3,4]}}}"},
-		{[]string{"CRLF"}, ""},
-		{[]string{"endless lines@m4"}, strings.Repeat("I wonder\n", 1000)[:maxPrinted]},
+		{faults: []string{"debug output"}, want: "at m4\\x1b[2J\n{\"note\":1}"},
+		{faults: []string{"unflushed", "debug output"}, want: "at m4\\x1b[2J\n{\"note\":1}"},
+		{faults: []string{"same line"}, want: "{at} "},
+		{
+			faults: []string{"both outputs"},
+			want:   strings.Repeat("a long line ", 40) + "\nafter the answer\nm4 is asked",
+		},
+		{faults: []string{"debug output, panic@m4"}, want: "on the way"},
+		{faults: []string{"twice"}, want: "{\"id\":(id),\"assignment\":{\"m4\":{\"a\":[0,1,2,3,4]}}}"},
+		{faults: []string{"CRLF"}, want: ""},
+		{faults: []string{"endless lines@m4"}, want: strings.Repeat("I wonder\n", 1000)[:maxPrinted]},
 	} {
 		t.Run(strings.ReplaceAll(strings.Join(c.faults, "-"), " ", "-"), func(t *testing.T) {
 			t.Parallel()
 			l := withFaults(t, c.faults...).Leader(testLimits(short))
 			defer l.Close()
+
 			if got := l.Printed(context.Background(), questions[4]); got != "" {
 				t.Errorf("before the first question: %q", got)
 			}
+
 			l.Ask(context.Background(), questions)
 			for _, l := range []*Leader{l.Fork(), l} {
 				if got := l.Printed(context.Background(), questions[4]); got != c.want {

@@ -20,6 +20,7 @@ func contractQuestions(t testing.TB) []group.Question {
 	if len(files) == 0 {
 		t.Fatal("no golden subscriptions")
 	}
+
 	for _, file := range files {
 		data, err := os.ReadFile(file)
 		if err != nil {
@@ -30,6 +31,7 @@ func contractQuestions(t testing.TB) []group.Question {
 			out = append(out, group.Question{Op: group.Decode, Metadata: data[:cut]})
 		}
 	}
+
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 300 {
 		out = append(out, randomGroup(random))
@@ -40,17 +42,22 @@ func contractQuestions(t testing.TB) []group.Question {
 // randomGroup returns a group with names that are hard to sort, topics that are
 // listed twice or do not exist, and some static members.
 func randomGroup(r *rand.Rand) group.Question {
-	ids := []string{"consumer-2", "consumer-10", "Z", "a", "é", "\uffee", "😀", "__proto__", "constructor", "", "a b", "\x01"}
+	ids := []string{
+		"consumer-2", "consumer-10", "Z", "a", "é", "\uffee", "😀", "__proto__", "constructor",
+		"", "a b", "\x01",
+	}
 	topics := []string{"a", "b", "orders", "Orders", "__proto__", "é"}
 	q := group.Question{Op: []group.Op{group.Assign, group.Lead}[r.IntN(2)]}
 	for _, i := range r.Perm(len(topics))[:r.IntN(len(topics))] {
 		q.Topics = append(q.Topics, group.Topic{Name: topics[i], Partitions: r.Int32N(12)})
 	}
+
 	for _, i := range r.Perm(len(ids))[:1+r.IntN(len(ids))] {
 		m := group.Member{ID: ids[i]}
 		for range r.IntN(5) {
 			m.Topics = append(m.Topics, topics[r.IntN(len(topics))])
 		}
+
 		if r.IntN(4) == 0 {
 			instance := fmt.Sprintf("%s-%d", ids[r.IntN(len(ids))], i)
 			m.InstanceID = &instance

@@ -16,21 +16,58 @@ func TestRequest(t *testing.T) {
 		question group.Question
 		want     string
 	}{
-		{1, group.Question{Op: group.Decode, Metadata: a},
-			`{"id":1,"op":"decode","metadata":"AAAAAAABAAFh/////w=="}`},
-		{2, group.Question{Op: group.Assign, Topics: []group.Topic{{Name: "a", Partitions: 3}},
-			Members: []group.Member{{ID: "consumer-2", Topics: []string{"a"}}, {ID: "consumer-10", Topics: []string{"a"}}}},
-			`{"id":2,"op":"assign","topics":[{"name":"a","partitions":3}],"members":[{"memberId":"consumer-2","topics":["a"]},{"memberId":"consumer-10","topics":["a"]}]}`},
-		{3, group.Question{Op: group.Lead, Topics: []group.Topic{{Name: "a", Partitions: 3}}, Members: []group.Member{{ID: "consumer-1", Metadata: a}}},
-			`{"id":3,"op":"lead","topics":[{"name":"a","partitions":3}],"members":[{"memberId":"consumer-1","metadata":"AAAAAAABAAFh/////w=="}]}`},
-		{4, group.Question{Op: group.Decode}, `{"id":4,"op":"decode","metadata":""}`},
-		{5, group.Question{Op: group.Assign}, `{"id":5,"op":"assign","topics":[],"members":[]}`},
-		{6, group.Question{Op: group.Assign, Members: []group.Member{{ID: "m", InstanceID: &instance}}},
-			`{"id":6,"op":"assign","topics":[],"members":[{"memberId":"m","groupInstanceId":"rack-1","topics":[]}]}`},
-		{7, group.Question{Op: group.Lead, Members: []group.Member{{ID: "m\n\"é\u2028", Topics: []string{"not told"}}}},
-			`{"id":7,"op":"lead","topics":[],"members":[{"memberId":"m\n\"é\u2028","metadata":""}]}`},
-		{8, group.Question{Op: group.Sticky, Members: []group.Member{{ID: "m", Topics: []string{"a"}, Owned: map[string][]int32{"a": {1, 0}, "b": nil}, Generation: 3}}},
-			`{"id":8,"op":"assign","strategy":"sticky","topics":[],"members":[{"memberId":"m","topics":["a"],"ownedPartitions":{"a":[1,0]},"generationId":3}]}`},
+		{
+			id:       1,
+			question: group.Question{Op: group.Decode, Metadata: a},
+			want:     `{"id":1,"op":"decode","metadata":"AAAAAAABAAFh/////w=="}`,
+		},
+		{
+			id: 2,
+			question: group.Question{Op: group.Assign, Topics: []group.Topic{{Name: "a", Partitions: 3}},
+				Members: []group.Member{
+					{ID: "consumer-2", Topics: []string{"a"}},
+					{ID: "consumer-10", Topics: []string{"a"}},
+				}},
+			want: `{"id":2,"op":"assign","topics":[{"name":"a","partitions":3}],` +
+				`"members":[{"memberId":"consumer-2","topics":["a"]},{"memberId":"consumer-10","topics":["a"]}]}`,
+		},
+		{
+			id: 3,
+			question: group.Question{
+				Op:      group.Lead,
+				Topics:  []group.Topic{{Name: "a", Partitions: 3}},
+				Members: []group.Member{{ID: "consumer-1", Metadata: a}},
+			},
+			want: `{"id":3,"op":"lead","topics":[{"name":"a","partitions":3}],` +
+				`"members":[{"memberId":"consumer-1","metadata":"AAAAAAABAAFh/////w=="}]}`,
+		},
+		{id: 4, question: group.Question{Op: group.Decode}, want: `{"id":4,"op":"decode","metadata":""}`},
+		{id: 5, question: group.Question{Op: group.Assign}, want: `{"id":5,"op":"assign","topics":[],"members":[]}`},
+		{
+			id:       6,
+			question: group.Question{Op: group.Assign, Members: []group.Member{{ID: "m", InstanceID: &instance}}},
+			want: `{"id":6,"op":"assign","topics":[],` +
+				`"members":[{"memberId":"m","groupInstanceId":"rack-1","topics":[]}]}`,
+		},
+		{
+			id: 7,
+			question: group.Question{
+				Op:      group.Lead,
+				Members: []group.Member{{ID: "m\n\"é\u2028", Topics: []string{"not told"}}},
+			},
+			want: `{"id":7,"op":"lead","topics":[],"members":[{"memberId":"m\n\"é\u2028","metadata":""}]}`,
+		},
+		{
+			id: 8,
+			question: group.Question{
+				Op: group.Sticky,
+				Members: []group.Member{
+					{ID: "m", Topics: []string{"a"}, Owned: map[string][]int32{"a": {1, 0}, "b": nil}, Generation: 3},
+				},
+			},
+			want: `{"id":8,"op":"assign","strategy":"sticky","topics":[],` +
+				`"members":[{"memberId":"m","topics":["a"],"ownedPartitions":{"a":[1,0]},"generationId":3}]}`,
+		},
 	} {
 		if got := string(Request(c.id, c.question)); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
@@ -50,36 +87,68 @@ func TestSubscription(t *testing.T) {
 	read := func(version int16, topics []string, userData []byte) group.Answer {
 		return group.Answer{Subscription: &group.Subscription{Version: version, Topics: topics, UserData: userData}}
 	}
+
 	wrong := func(detail string) group.Answer {
 		return group.Answer{Fault: &group.Fault{Kind: group.Malformed, Detail: detail}}
 	}
+
 	const neither = `it has neither "version" nor an "error" message`
 	for _, c := range []struct {
 		line string
 		want group.Answer
 	}{
-		{`{"id":4,"version":0,"topics":["a"],"userData":null}`, read(0, []string{"a"}, nil)},
-		{` {"userData":"","topics":[],"version":3,"id":4}`, read(3, nil, []byte{})},
-		{`{"id":4,"version":-1,"topics":null,"userData":"AQI="}`, read(-1, nil, []byte{1, 2})},
-		{`{"id":4,"version":1,"topics":[],"userData":"AQI=\n"}`, read(1, nil, []byte{1, 2})},
-		{`{"id":4,"error":"no"}`, group.Answer{Refusal: "no"}},
-		{`{"id":4,"error":null,"version":1,"topics":[],"userData":null}`, read(1, nil, nil)},
-		{`{"id":4,"version":0,"topics":[]}`, wrong(`"userData" is missing`)},
-		{`{"id":4,"version":0,"userData":null}`, wrong(`"topics" is missing`)},
-		{`{"id":4,"topics":[],"userData":null}`, wrong(neither)},
-		{`{"id":4,"version":40000,"topics":[],"userData":null}`, wrong(`"version" must be a whole number from -32768 to 32767`)},
-		{`{"id":4,"version":1e99,"topics":[],"userData":null}`, wrong(`"version" must be a whole number from -32768 to 32767`)},
-		{`{"id":4,"version":0.5,"topics":[],"userData":null}`, wrong(`"version" must be a whole number from -32768 to 32767`)},
-		{`{"id":4,"version":"0","topics":[],"userData":null}`, wrong(`"version" must be a whole number from -32768 to 32767`)},
-		{`{"id":4,"version":0,"topics":"a","userData":null}`, wrong(`"topics" must be a list of strings`)},
-		{`{"id":4,"version":0,"topics":[1],"userData":null}`, wrong(`"topics" must be a list of strings; the mistake is at /0`)},
-		{`{"id":4,"version":0,"topics":[null],"userData":null}`, wrong(`"topics" must be a list of strings; the mistake is at /0`)},
-		{`{"id":4,"version":0,"topics":[],"userData":[1,2]}`, wrong(`"userData" must be null or a string`)},
-		{`{"id":4,"version":0,"topics":[],"userData":"AQI"}`, wrong(`"userData" must be standard base64 with padding`)},
-		{`{"id":4,"version":0,"topics":[],"userData":"_-8="}`, wrong(`"userData" must be standard base64 with padding`)},
-		{`{"id":4,"Version":0,"topics":[],"userData":null}`, wrong(neither)},
-		{`{"id":4,"error":null}`, wrong(`it has no "version", and "error" is null instead of a message`)},
-		{`{"id":4,"assignment":{}}`, wrong(neither)},
+		{line: `{"id":4,"version":0,"topics":["a"],"userData":null}`, want: read(0, []string{"a"}, nil)},
+		{line: ` {"userData":"","topics":[],"version":3,"id":4}`, want: read(3, nil, []byte{})},
+		{line: `{"id":4,"version":-1,"topics":null,"userData":"AQI="}`, want: read(-1, nil, []byte{1, 2})},
+		{line: `{"id":4,"version":1,"topics":[],"userData":"AQI=\n"}`, want: read(1, nil, []byte{1, 2})},
+		{line: `{"id":4,"error":"no"}`, want: group.Answer{Refusal: "no"}},
+		{line: `{"id":4,"error":null,"version":1,"topics":[],"userData":null}`, want: read(1, nil, nil)},
+		{line: `{"id":4,"version":0,"topics":[]}`, want: wrong(`"userData" is missing`)},
+		{line: `{"id":4,"version":0,"userData":null}`, want: wrong(`"topics" is missing`)},
+		{line: `{"id":4,"topics":[],"userData":null}`, want: wrong(neither)},
+		{
+			line: `{"id":4,"version":40000,"topics":[],"userData":null}`,
+			want: wrong(`"version" must be a whole number from -32768 to 32767`),
+		},
+		{
+			line: `{"id":4,"version":1e99,"topics":[],"userData":null}`,
+			want: wrong(`"version" must be a whole number from -32768 to 32767`),
+		},
+		{
+			line: `{"id":4,"version":0.5,"topics":[],"userData":null}`,
+			want: wrong(`"version" must be a whole number from -32768 to 32767`),
+		},
+		{
+			line: `{"id":4,"version":"0","topics":[],"userData":null}`,
+			want: wrong(`"version" must be a whole number from -32768 to 32767`),
+		},
+		{
+			line: `{"id":4,"version":0,"topics":"a","userData":null}`,
+			want: wrong(`"topics" must be a list of strings`),
+		},
+		{
+			line: `{"id":4,"version":0,"topics":[1],"userData":null}`,
+			want: wrong(`"topics" must be a list of strings; the mistake is at /0`),
+		},
+		{
+			line: `{"id":4,"version":0,"topics":[null],"userData":null}`,
+			want: wrong(`"topics" must be a list of strings; the mistake is at /0`),
+		},
+		{
+			line: `{"id":4,"version":0,"topics":[],"userData":[1,2]}`,
+			want: wrong(`"userData" must be null or a string`),
+		},
+		{
+			line: `{"id":4,"version":0,"topics":[],"userData":"AQI"}`,
+			want: wrong(`"userData" must be standard base64 with padding`),
+		},
+		{
+			line: `{"id":4,"version":0,"topics":[],"userData":"_-8="}`,
+			want: wrong(`"userData" must be standard base64 with padding`),
+		},
+		{line: `{"id":4,"Version":0,"topics":[],"userData":null}`, want: wrong(neither)},
+		{line: `{"id":4,"error":null}`, want: wrong(`it has no "version", and "error" is null instead of a message`)},
+		{line: `{"id":4,"assignment":{}}`, want: wrong(neither)},
 	} {
 		_, r := findResponse([]byte(c.line))
 		got := answerOrFault(r, group.Decode)
@@ -98,18 +167,24 @@ func TestSubscription(t *testing.T) {
 // be shown on a terminal.
 func FuzzResponse(f *testing.F) {
 	for _, line := range []string{
-		``, `{`, `{}`, `null`, `[]`, `{"id":4}`, `{"id":5,"error":"x"}`, `{"id":4,"error":"x"}`, `{"id":4,"id":5,"error":"x"}`,
-		`{"id":4,"version":0,"topics":["a"],"userData":null}`, `{"id":4,"assignment":{"m":{"a":[0,1]},"n":{"b":null}}}`,
-		`{"id":"4"}`, `{"id":4.0,"error":"x"}`, `{"id":-4,"error":"x"}`, `{"id":99999999999999999999}`, "\ufeff{\"id\":4}", `{"id":4,"assignment":{"m":{"a":[null]}}}`,
+		``, `{`, `{}`, `null`, `[]`, `{"id":4}`, `{"id":5,"error":"x"}`, `{"id":4,"error":"x"}`,
+		`{"id":4,"id":5,"error":"x"}`,
+		`{"id":4,"version":0,"topics":["a"],"userData":null}`,
+		`{"id":4,"assignment":{"m":{"a":[0,1]},"n":{"b":null}}}`,
+		`{"id":"4"}`, `{"id":4.0,"error":"x"}`, `{"id":-4,"error":"x"}`,
+		`{"id":99999999999999999999}`, "\ufeff{\"id\":4}",
+		`{"id":4,"assignment":{"m":{"a":[null]}}}`,
 		`{"id":4,"assignment":{"\u001b\u202e":{"a":["0"]}}}`,
 	} {
 		f.Add([]byte(line))
 	}
+
 	f.Fuzz(func(t *testing.T, line []byte) {
 		_, r := findResponse(line)
 		if r == nil {
 			return
 		}
+
 		for _, op := range []group.Op{group.Decode, group.Assign, group.Lead} {
 			a := answerOrFault(r, op)
 			kinds := 0
@@ -118,6 +193,7 @@ func FuzzResponse(f *testing.F) {
 					kinds++
 				}
 			}
+
 			switch {
 			case kinds != 1:
 				t.Errorf("%d kinds of answer: %+v", kinds, a)
@@ -135,14 +211,17 @@ func TestFindResponse(t *testing.T) {
 	const answer = `{"assignment":{"m":{"a":[0]}},"id":4}`
 	nested := strings.Repeat(`{"a":`, 400_000)
 	for _, before := range []string{
-		"", "decoding ", "p=0 {", "}{", `{"`, `{"id":`, `{"id":5}`, `{"id":5} `, `{"id":"5",`, `[{"name":"a"},{"name":"b"}] `, "{{{{{{", "map[a:{1 2}] ", `"`,
-		strings.Repeat(`{"name":"a"} `, 1000), strings.Repeat("{", 1000), "\x1b[2J\xff",
+		"", "decoding ", "p=0 {", "}{", `{"`, `{"id":`, `{"id":5}`, `{"id":5} `, `{"id":"5",`,
+		`[{"name":"a"},{"name":"b"}] `, "{{{{{{", "map[a:{1 2}] ", `"`,
+		strings.Repeat(`{"name":"a"} `, 1000),
+		strings.Repeat("{", 1000), "\x1b[2J\xff",
 	} {
 		rest, r := findResponse([]byte(before + answer))
 		if r == nil || r.ID != 4 || answerOrFault(r, group.Assign).Assignment == nil || string(rest) != before {
 			t.Errorf("after %.50q: %+v, rest %.50q", before, r, rest)
 		}
 	}
+
 	for _, line := range []string{answer + ",", "[" + answer + "]", `{"x":` + answer + "}", nested + answer} {
 		if _, r := findResponse([]byte(line)); r != nil && r.ID == 4 {
 			t.Errorf("%.50q has an answer", line)

@@ -84,6 +84,7 @@ func ExportData(ctx context.Context, packages []string) (map[string]string, erro
 	if err != nil {
 		return nil, err
 	}
+
 	// Without any package, go list would describe the current folder.
 	const format = "{{.ImportPath}}={{.Export}}"
 	args := append([]string{"list", "-e", "-export", "-trimpath", "-f", format, "--", "errors"}, packages...)
@@ -94,6 +95,7 @@ func ExportData(ctx context.Context, packages []string) (map[string]string, erro
 	if err != nil {
 		return nil, fmt.Errorf("go list: %w", err)
 	}
+
 	files := map[string]string{}
 	for line := range strings.Lines(string(output)) {
 		path, file, _ := strings.Cut(strings.TrimSpace(line), "=")

@@ -17,6 +17,7 @@ func TestOldGoCommand(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	path := os.Getenv("PATH")
 	for place, script := range map[string]string{
 		"in the grader's folder": `[ "$1" = env ] && exec ` + newer + ` "$@"`,
@@ -26,15 +27,18 @@ echo '{"GOROOT": "/no/bin/here", "GOVERSION": "go1.99.0"}' && exit`,
 [ "$1" = env ] && echo '{"GOROOT": "/old", "GOCACHE": "/old/cache", "GOVERSION": "go1.21.13"}' && exit`,
 	} {
 		bin := t.TempDir()
-		if err := os.WriteFile(bin+"/go", []byte("#!/bin/sh\n"+script+"\necho too old >&2\nexit 1\n"), 0o755); err != nil {
+		err := os.WriteFile(bin+"/go", []byte("#!/bin/sh\n"+script+"\necho too old >&2\nexit 1\n"), 0o755)
+		if err != nil {
 			t.Fatal(err)
 		}
+
 		t.Setenv("PATH", bin+":"+path)
 		tools, err := askGo()
 		if err != nil {
 			t.Fatal(err)
 		}
-		if output, err := exec.Command(tools.command(), "version").CombinedOutput(); err != nil || strings.Contains(string(output), "go1.21") {
+		output, err := exec.Command(tools.command(), "version").CombinedOutput()
+		if err != nil || strings.Contains(string(output), "go1.21") {
 			t.Errorf("%s: %s: %v: %s", place, tools.command(), err, output)
 		}
 	}

@@ -8,26 +8,26 @@ import (
 
 func TestEscape(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
-		{"plain", "panic: é 日本 😀 ~\"\\", "panic: é 日本 😀 ~\"\\"},
-		{"escape", "\x1b[2J", `\x1b[2J`},
-		{"bell", "\a", `\a`},
-		{"null", "a\x00b", `a\x00b`},
-		{"delete", "\x7f", `\x7f`},
-		{"carriage return", "ok\rno", `ok\rno`},
-		{"right to left", "a\u202eb", `a\u202eb`},
-		{"isolate", "\u2066x\u2069", `\u2066x\u2069`},
-		{"C1 control", "\u009b2J", `\u009b2J`},
-		{"C1 control as a byte", "\x9b2J", `\x9b2J`},
-		{"broken UTF-8", "a\xff\xc3(", `a\xff\xc3(`},
-		{"surrogate as bytes", "\xed\xa0\x80", `\xed\xa0\x80`},
-		{"replacement character", "\ufffd", `\ufffd`},
-		{"no width", "a\u200bb\ufeff", `a\u200bb\ufeff`},
-		{"line separator", "\u2028", `\u2028`},
-		{"wide space", "\u3000", `\u3000`},
-		{"tag", "\U000e0041", `\U000e0041`},
-		{"tab", "\tx", "    x"},
-		{"new line", "a\nb\n", "a\nb\n"},
-		{"workflow command", "::error::x", "::error::x"},
+		{name: "plain", text: "panic: é 日本 😀 ~\"\\", want: "panic: é 日本 😀 ~\"\\"},
+		{name: "escape", text: "\x1b[2J", want: `\x1b[2J`},
+		{name: "bell", text: "\a", want: `\a`},
+		{name: "null", text: "a\x00b", want: `a\x00b`},
+		{name: "delete", text: "\x7f", want: `\x7f`},
+		{name: "carriage return", text: "ok\rno", want: `ok\rno`},
+		{name: "right to left", text: "a\u202eb", want: `a\u202eb`},
+		{name: "isolate", text: "\u2066x\u2069", want: `\u2066x\u2069`},
+		{name: "C1 control", text: "\u009b2J", want: `\u009b2J`},
+		{name: "C1 control as a byte", text: "\x9b2J", want: `\x9b2J`},
+		{name: "broken UTF-8", text: "a\xff\xc3(", want: `a\xff\xc3(`},
+		{name: "surrogate as bytes", text: "\xed\xa0\x80", want: `\xed\xa0\x80`},
+		{name: "replacement character", text: "\ufffd", want: `\ufffd`},
+		{name: "no width", text: "a\u200bb\ufeff", want: `a\u200bb\ufeff`},
+		{name: "line separator", text: "\u2028", want: `\u2028`},
+		{name: "wide space", text: "\u3000", want: `\u3000`},
+		{name: "tag", text: "\U000e0041", want: `\U000e0041`},
+		{name: "tab", text: "\tx", want: "    x"},
+		{name: "new line", text: "a\nb\n", want: "a\nb\n"},
+		{name: "workflow command", text: "::error::x", want: "::error::x"},
 	} {
 		if got := Escape(c.text); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
@@ -46,16 +46,19 @@ func FuzzEscape(f *testing.F) {
 	for _, s := range []string{"", "a\tb\n", "\x1b\x9b\xff", "\u202e\U000e0041\ufffd", "é😀"} {
 		f.Add(s)
 	}
+
 	f.Fuzz(func(t *testing.T, s string) {
 		out := Escape(s)
 		if !utf8.ValidString(out) {
 			t.Errorf("%q became %q: not UTF-8", s, out)
 		}
+
 		for _, r := range out {
 			if r != '\n' && !unicode.IsPrint(r) {
 				t.Errorf("%q became %q: %q is not printable", s, out, r)
 			}
 		}
+
 		if again := Escape(out); again != out {
 			t.Errorf("%q became %q, then %q", s, out, again)
 		}
@@ -64,13 +67,13 @@ func FuzzEscape(f *testing.F) {
 
 func TestEscapeLog(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
-		{"::error::x", `\x3a:error::x`},
-		{"a\n  ::error::x", "a\n  " + `\x3a:error::x`},
-		{"a ::add-mask::x", `a \x3a:add-mask::x`},
-		{"##[error]x", `#\x23[error]x`},
-		{"a##vso[task.complete]", `a#\x23vso[task.complete]`},
-		{"##teamcity[x]", `#\x23teamcity[x]`},
-		{"std::string, # [x], ## a", "std::string, # [x], ## a"},
+		{text: "::error::x", want: `\x3a:error::x`},
+		{text: "a\n  ::error::x", want: "a\n  " + `\x3a:error::x`},
+		{text: "a ::add-mask::x", want: `a \x3a:add-mask::x`},
+		{text: "##[error]x", want: `#\x23[error]x`},
+		{text: "a##vso[task.complete]", want: `a#\x23vso[task.complete]`},
+		{text: "##teamcity[x]", want: `#\x23teamcity[x]`},
+		{text: "std::string, # [x], ## a", want: "std::string, # [x], ## a"},
 	} {
 		got := EscapeLog(c.text)
 		if got != c.want {
@@ -84,14 +87,14 @@ func TestEscapeLog(t *testing.T) {
 
 func TestQuoteShell(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
-		{"features/06-order.feature:6", "features/06-order.feature:6"},
-		{"", "''"},
-		{"a b", "'a b'"},
-		{"it's", `'it'\''s'`},
-		{"$(x)", "'$(x)'"},
-		{"~", "'~'"},
-		{"a\nb", "'a\nb'"},
-		{`{"id":1}`, `'{"id":1}'`},
+		{text: "features/06-order.feature:6", want: "features/06-order.feature:6"},
+		{text: "", want: "''"},
+		{text: "a b", want: "'a b'"},
+		{text: "it's", want: `'it'\''s'`},
+		{text: "$(x)", want: "'$(x)'"},
+		{text: "~", want: "'~'"},
+		{text: "a\nb", want: "'a\nb'"},
+		{text: `{"id":1}`, want: `'{"id":1}'`},
 	} {
 		if got := QuoteShell(c.text); got != c.want {
 			t.Errorf("%q: got %s, want %s", c.text, got, c.want)
@@ -101,12 +104,12 @@ func TestQuoteShell(t *testing.T) {
 
 func TestQuote(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
-		{"orders", `"orders"`},
-		{"größe", `"größe"`},
-		{"gro\u0308ße", `"gro\u0308\u00dfe"`},
-		{"\u212a", `"\u212a"`}, // the sign for kelvin looks like K
-		{"हिन्दी", `"हिन्दी"`}, // has combining characters, but no other way to write them
-		{"o\u0308\n\xff\"", `"o\u0308\n\xff\""`},
+		{text: "orders", want: `"orders"`},
+		{text: "größe", want: `"größe"`},
+		{text: "gro\u0308ße", want: `"gro\u0308\u00dfe"`},
+		{text: "\u212a", want: `"\u212a"`}, // the sign for kelvin looks like K
+		{text: "हिन्दी", want: `"हिन्दी"`}, // has only this form
+		{text: "o\u0308\n\xff\"", want: `"o\u0308\n\xff\""`},
 	} {
 		if got := Quote(c.text); got != c.want {
 			t.Errorf("%q: got %s, want %s", c.text, got, c.want)

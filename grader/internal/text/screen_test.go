@@ -38,6 +38,7 @@ func TestScreenIsHarmless(t *testing.T) {
 	if at := strings.IndexFunc(text, func(r rune) bool { return r != '\n' && !unicode.IsPrint(r) }); at >= 0 {
 		t.Errorf("%q", text[max(0, at-20):at+4])
 	}
+
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(strings.TrimSpace(line), "::") || strings.Contains(line, "##[") {
 			t.Errorf("a CI system runs %s", line)

@@ -28,15 +28,17 @@ func Truncate(s string, width int) string { return ansi.Truncate(s, width, ellip
 // TruncateMiddle returns s if it fits into width columns, and otherwise its
 // beginning and its end with an ellipsis between them.
 func TruncateMiddle(s string, width int) string {
-	all := Width(s)
-	if all <= width {
+	total := Width(s)
+	if total <= width {
 		return s
 	}
-	end := ansi.TruncateLeft(s, all-width/3, "")
-	if Width(end) > width/3 { // half of a wide character does not fit
-		end = ansi.TruncateLeft(s, all-width/3+1, "")
+
+	endWidth := width / 3
+	end := ansi.TruncateLeft(s, total-endWidth, "")
+	if Width(end) > endWidth { // half of a wide character does not fit
+		end = ansi.TruncateLeft(s, total-endWidth+1, "")
 	}
-	return Truncate(s, width-width/3) + end
+	return Truncate(s, width-endWidth) + end
 }
 
 // TruncateBytes returns s if it has at most size bytes, and otherwise its
@@ -58,8 +60,11 @@ func Pad(s string, width int) string {
 // line begins with first, and the others are indented to match it. Only a word
 // that is longer than a line is cut.
 func Wrap(first, s string, width int) []string {
+	const widestCharacter = 2
+
 	indent := Width(first)
-	room := max(2, width-indent)
+	room := max(widestCharacter, width-indent)
+
 	lines := []string{""}
 	for word := range strings.FieldsSeq(s) {
 		for i, piece := range strings.Split(ansi.Hardwrap(word, room, true), "\n") {
@@ -74,6 +79,7 @@ func Wrap(first, s string, width int) []string {
 			}
 		}
 	}
+
 	for i := range lines {
 		lines[i] = first + lines[i]
 		first = strings.Repeat(" ", indent)

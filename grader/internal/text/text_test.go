@@ -14,10 +14,10 @@ func TestTruncate(t *testing.T) {
 		width      int
 		end, among string
 	}{
-		{"fits", "consumer", 8, "consumer", "consumer"},
-		{"too long", "consumer-1", 6, "consu…", "con…-1"},
-		{"wide characters", "日本語の名前", 7, "日本語…", "日本…前"},
-		{"combining characters", "e\u0301e\u0301e\u0301", 2, "e\u0301…", "e\u0301…"},
+		{name: "fits", s: "consumer", width: 8, end: "consumer", among: "consumer"},
+		{name: "too long", s: "consumer-1", width: 6, end: "consu…", among: "con…-1"},
+		{name: "wide characters", s: "日本語の名前", width: 7, end: "日本語…", among: "日本…前"},
+		{name: "combining characters", s: "e\u0301e\u0301e\u0301", width: 2, end: "e\u0301…", among: "e\u0301…"},
 	} {
 		for what, got := range map[string][2]string{
 			"Truncate":       {Truncate(c.s, c.width), c.end},
@@ -36,12 +36,12 @@ func TestTruncateBytes(t *testing.T) {
 		size int
 		want string
 	}{
-		{"abcdef", 6, "abcdef"},
-		{"abcdef", 5, "ab…"},
-		{"ééé", 6, "ééé"},
-		{"éééé", 6, "é…"},
-		{strings.Repeat("\u0301", 9), 7, "\u0301\u0301…"},
-		{"abcdef", 3, "…"},
+		{s: "abcdef", size: 6, want: "abcdef"},
+		{s: "abcdef", size: 5, want: "ab…"},
+		{s: "ééé", size: 6, want: "ééé"},
+		{s: "éééé", size: 6, want: "é…"},
+		{s: strings.Repeat("\u0301", 9), size: 7, want: "\u0301\u0301…"},
+		{s: "abcdef", size: 3, want: "…"},
 	} {
 		if got := TruncateBytes(c.s, c.size); got != c.want {
 			t.Errorf("%q in %d bytes: got %q, want %q", c.s, c.size, got, c.want)
@@ -55,10 +55,16 @@ func TestWrap(t *testing.T) {
 		width          int
 		want           []string
 	}{
-		{"words", "  Hint: ", "Compare the ids as they are.", 20, []string{"  Hint: Compare the", "        ids as they", "        are."}},
-		{"a long word", "- ", "abcdefgh ij", 6, []string{"- abcd", "  efgh", "  ij"}},
-		{"one line", "", "short  text", 80, []string{"short text"}},
-		{"nothing", "- ", "", 80, []string{"- "}},
+		{
+			name:  "words",
+			first: "  Hint: ",
+			s:     "Compare the ids as they are.",
+			width: 20,
+			want:  []string{"  Hint: Compare the", "        ids as they", "        are."},
+		},
+		{name: "a long word", first: "- ", s: "abcdefgh ij", width: 6, want: []string{"- abcd", "  efgh", "  ij"}},
+		{name: "one line", s: "short  text", width: 80, want: []string{"short text"}},
+		{name: "nothing", first: "- ", width: 80, want: []string{"- "}},
 	} {
 		if got := Wrap(c.first, c.s, c.width); !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
@@ -74,12 +80,17 @@ func FuzzWidth(f *testing.F) {
 		if width < 2 || width > 200 {
 			return
 		}
+
 		s = strings.ReplaceAll(Escape(s), "\n", " ")
-		for what, got := range map[string]string{"Truncate": Truncate(s, width), "TruncateMiddle": TruncateMiddle(s, width)} {
+		for what, got := range map[string]string{
+			"Truncate":       Truncate(s, width),
+			"TruncateMiddle": TruncateMiddle(s, width),
+		} {
 			if Width(got) > width || !utf8.ValidString(got) {
 				t.Errorf("%s(%q, %d) = %q", what, s, width, got)
 			}
 		}
+
 		for _, line := range Wrap("", s, width) {
 			if Width(line) > width {
 				t.Errorf("Wrap(%q, %d) has the line %q", s, width, line)

@@ -144,21 +144,29 @@ func badArchives() []badArchive {
 	packed := gzipped(tarOf(tar.Header{Name: "a", Size: 1}))
 
 	return []badArchive{
-		{"empty", nil, ErrFormat},
-		{"rar", []byte("Rar!\x1a\x07"), ErrFormat},
-		{"unknown compression", zipOf(zip.FileHeader{Name: "a", Method: 14}), ErrFormat},
-		{"password", zipOf(zip.FileHeader{Name: "a", Flags: 1}), ErrEncrypted},
-		{"zero byte", zipOf(zip.FileHeader{Name: "a\x00"}), ErrUnsafeName},
-		{"half a zip", zipOf(file)[:50], ErrDamaged},
-		{"wrong checksum", zipOf(zip.FileHeader{Name: "a", CRC32: 1}), ErrDamaged},
-		{"larger than it says", zipOf(zip.FileHeader{Name: "a", UncompressedSize64: 1}), ErrDamaged},
-		{"size that overflows", zipOf(zip.FileHeader{Name: "a", UncompressedSize64: 1 << 63}), ErrTooLarge},
-		{"many files", zipOf(slices.Repeat([]zip.FileHeader{file}, testEntries+1)...), ErrTooMany},
-		{"gzip without its checksum", packed[:len(packed)-6], ErrDamaged},
-		{"gzip of a text", gzipped([]byte(content)), ErrDamaged},
-		{"bomb in files", gzipped(tarOf(half, half)), ErrTooLarge},
-		{"bomb in headers", gzipped(tarOf(longHeader, longHeader)), ErrTooLarge},
-		{"bomb after the end", gzipped(make([]byte, 2*testBytes)), ErrTooLarge},
+		{name: "empty", want: ErrFormat},
+		{name: "rar", data: []byte("Rar!\x1a\x07"), want: ErrFormat},
+		{name: "unknown compression", data: zipOf(zip.FileHeader{Name: "a", Method: 14}), want: ErrFormat},
+		{name: "password", data: zipOf(zip.FileHeader{Name: "a", Flags: 1}), want: ErrEncrypted},
+		{name: "zero byte", data: zipOf(zip.FileHeader{Name: "a\x00"}), want: ErrUnsafeName},
+		{name: "half a zip", data: zipOf(file)[:50], want: ErrDamaged},
+		{name: "wrong checksum", data: zipOf(zip.FileHeader{Name: "a", CRC32: 1}), want: ErrDamaged},
+		{
+			name: "larger than it says",
+			data: zipOf(zip.FileHeader{Name: "a", UncompressedSize64: 1}),
+			want: ErrDamaged,
+		},
+		{
+			name: "size that overflows",
+			data: zipOf(zip.FileHeader{Name: "a", UncompressedSize64: 1 << 63}),
+			want: ErrTooLarge,
+		},
+		{name: "many files", data: zipOf(slices.Repeat([]zip.FileHeader{file}, testEntries+1)...), want: ErrTooMany},
+		{name: "gzip without its checksum", data: packed[:len(packed)-6], want: ErrDamaged},
+		{name: "gzip of a text", data: gzipped([]byte(content)), want: ErrDamaged},
+		{name: "bomb in files", data: gzipped(tarOf(half, half)), want: ErrTooLarge},
+		{name: "bomb in headers", data: gzipped(tarOf(longHeader, longHeader)), want: ErrTooLarge},
+		{name: "bomb after the end", data: gzipped(make([]byte, 2*testBytes)), want: ErrTooLarge},
 	}
 }
 

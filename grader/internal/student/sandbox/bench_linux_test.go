@@ -15,15 +15,18 @@ func BenchmarkStart(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer scratch.Close()
+
 	binary := filepath.Join(scratch.Dir, "program")
 	if err := os.WriteFile(binary+".go", []byte("package main\n\nfunc main() {}\n"), 0o644); err != nil {
 		b.Fatal(err)
 	}
+
 	build := exec.Command("go", "build", "-o", binary, binary+".go")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		b.Fatalf("%v\n%s", err, out)
 	}
+
 	var bare time.Duration
 	b.Run("bare", func(b *testing.B) {
 		for b.Loop() {
@@ -34,18 +37,27 @@ func BenchmarkStart(b *testing.B) {
 		bare = b.Elapsed() / time.Duration(b.N)
 		b.ReportMetric(milliseconds(bare), "ms/start")
 	})
+
 	for _, level := range []Level{Portable, Restricted, Full} {
 		b.Run(level.String(), func(b *testing.B) {
 			c, err := At(level)
 			if err != nil {
 				b.Skip(err)
 			}
+
 			for b.Loop() {
-				p := Program{Argv: []string{binary}, Dir: scratch.Dir, Home: scratch.Dir, Static: true, UID: scratch.UID}
+				p := Program{
+					Argv:   []string{binary},
+					Dir:    scratch.Dir,
+					Home:   scratch.Dir,
+					Static: true,
+					UID:    scratch.UID,
+				}
 				if err := c.Command(p, DefaultLimits()).Run(); err != nil {
 					b.Fatal(err)
 				}
 			}
+
 			each := b.Elapsed() / time.Duration(b.N)
 			b.ReportMetric(milliseconds(each), "ms/start")
 			b.ReportMetric(milliseconds(each-bare), "ms-added")

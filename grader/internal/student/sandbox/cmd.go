@@ -19,9 +19,10 @@ type Cmd struct {
 const WaitDelay = 200 * time.Millisecond
 
 // Command returns a command that runs the program in the sandbox.
-func (c *Sandbox) Command(p Program, l Limits) *Cmd {
-	cmd := c.command(p, l)
-	cmd.Dir, cmd.WaitDelay = p.Dir, WaitDelay
+func (box *Sandbox) Command(p Program, l Limits) *Cmd {
+	cmd := box.command(p, l)
+	cmd.Dir = p.Dir
+	cmd.WaitDelay = WaitDelay
 	return &Cmd{Cmd: cmd}
 }
 

@@ -33,11 +33,13 @@ func helperCommand(helper, argument string) *exec.Cmd {
 	if runtime.GOOS != "linux" {
 		path, err = os.Executable()
 	}
+
 	cmd := exec.Command(path, helper, argument)
 	cmd.Env = []string{
 		"GOGC=400",                 // no garbage collection while the packages are initialised
 		"GORACE=atexit_sleep_ms=0", // with the race detector, a process takes a second to exit
 	}
+
 	if !mainCalled {
 		err = errors.New("a bug in the grader: main or TestMain does not call sandbox.Main")
 	}

@@ -56,14 +56,15 @@ func fail(err error) {
 }
 
 // command returns the command that starts the supervisor.
-func (c *Sandbox) command(p Program, l Limits) *exec.Cmd {
-	s := settings{Grader: os.Getpid(), Program: p, Limits: l, Level: c.Level}
-	switch c.Level {
+func (box *Sandbox) command(p Program, l Limits) *exec.Cmd {
+	s := settings{Grader: os.Getpid(), Program: p, Limits: l, Level: box.Level}
+	switch box.Level {
 	case Restricted:
 		s.listOpenPaths()
 	case Full:
-		s.Program.Argv = c.bubblewrap(p)
+		s.Program.Argv = box.bubblewrap(p)
 	}
+
 	if p.UID == 0 {
 		s.Limits.Processes = 0
 	}

@@ -24,16 +24,17 @@ func launch(argument string) {
 		name string
 		do   func() error
 	}{
-		{"closing the grader's files", closeFiles},
-		{"changing the user", s.changeUser},
-		{"confining the program", s.confine},
-		{"ending with the supervisor", s.endWithParent},
-		{"setting limits", s.setLimits}, // last, since the race detector has gigabytes of data
+		{name: "closing the grader's files", do: closeFiles},
+		{name: "changing the user", do: s.changeUser},
+		{name: "confining the program", do: s.confine},
+		{name: "ending with the supervisor", do: s.endWithParent},
+		{name: "setting limits", do: s.setLimits}, // last, since the race detector has gigabytes of data
 	} {
 		if err := step.do(); err != nil {
 			fail(fmt.Errorf("%s: %w", step.name, err))
 		}
 	}
+
 	err := unix.Exec(s.Program.Argv[0], s.Program.Argv, s.Program.Env)
 	fmt.Fprintf(os.Stderr, "%s%s: %v\n", notStarted, s.Program.Argv[0], err)
 	os.Exit(cannotExecute)
@@ -41,7 +42,9 @@ func launch(argument string) {
 
 // closeFiles lets the program inherit its standard streams and nothing else.
 func closeFiles() error {
-	return unix.CloseRange(3, math.MaxInt32, unix.CLOSE_RANGE_CLOEXEC)
+	const afterStderr = 3
+
+	return unix.CloseRange(afterStderr, math.MaxInt32, unix.CLOSE_RANGE_CLOEXEC)
 }
 
 func (s *settings) changeUser() error {
@@ -58,6 +61,7 @@ func (s *settings) confine() error {
 	if s.Level == Portable {
 		return nil
 	}
+
 	filter, err := systemCallFilter(s.Program.Static, s.Program.Build)
 	if err != nil {
 		return err
@@ -65,6 +69,7 @@ func (s *settings) confine() error {
 	if s.Level == Full {
 		return s.passFilter(filter)
 	}
+
 	if err := s.restrictFiles(); err != nil {
 		return fmt.Errorf("closing the file system with Landlock: %w", err)
 	}
@@ -90,6 +95,7 @@ func (s *settings) passFilter(filter []bpf.RawInstruction) error {
 	if err != nil {
 		return err
 	}
+
 	fd, err := unix.MemfdCreate("filter", 0) // stays open when bubblewrap is executed
 	if err != nil {
 		return err
@@ -97,6 +103,7 @@ func (s *settings) passFilter(filter []bpf.RawInstruction) error {
 	if _, err := unix.Pwrite(fd, content, 0); err != nil {
 		return err
 	}
+
 	for i, arg := range s.Program.Argv {
 		if arg == filterFD {
 			s.Program.Argv[i] = strconv.Itoa(fd)
@@ -119,8 +126,14 @@ func (s *settings) endWithParent() error {
 
 // setLimits sets the limits on a process. A limit that is lower already stays.
 func (s *settings) setLimits() error {
-	for resource, limit := range map[int]uint64{unix.RLIMIT_DATA: s.Limits.Memory, unix.RLIMIT_FSIZE: s.Limits.FileSize,
-		unix.RLIMIT_NOFILE: s.Limits.OpenFiles, unix.RLIMIT_NPROC: s.Limits.Processes} {
+	limits := map[int]uint64{
+		unix.RLIMIT_DATA:   s.Limits.Memory,
+		unix.RLIMIT_FSIZE:  s.Limits.FileSize,
+		unix.RLIMIT_NOFILE: s.Limits.OpenFiles,
+		unix.RLIMIT_NPROC:  s.Limits.Processes,
+	}
+
+	for resource, limit := range limits {
 		var now unix.Rlimit
 		if err := unix.Getrlimit(resource, &now); err != nil {
 			return err
@@ -128,6 +141,7 @@ func (s *settings) setLimits() error {
 		if limit == 0 || now.Max < limit {
 			continue
 		}
+
 		if err := unix.Setrlimit(resource, &unix.Rlimit{Cur: limit, Max: limit}); err != nil {
 			return err
 		}

@@ -15,33 +15,38 @@ const oldestLandlock, signalLandlock = 4, 6
 
 // try runs a program that does nothing. It returns an error if the level does
 // not work on this machine.
-func (c *Sandbox) try() error {
-	if c.Level == Portable {
+func (box *Sandbox) try() error {
+	if box.Level == Portable {
 		return nil
 	}
-	if c.Level == Restricted {
+	if box.Level == Restricted {
 		if version := landlockVersion(); version < oldestLandlock {
 			return fmt.Errorf("the kernel has version %d of Landlock, and %d is needed", version, oldestLandlock)
 		}
 	}
-	if c.Level == Full {
+
+	if box.Level == Full {
 		var err error
-		if c.bwrap, err = exec.LookPath("bwrap"); err != nil {
+		if box.bwrap, err = exec.LookPath("bwrap"); err != nil {
 			return errors.New("bubblewrap (bwrap) is not installed")
 		}
 	}
+
 	nothing, err := exec.LookPath("true")
 	if err != nil {
 		return err
 	}
+
 	uid, release, err := claimUser()
 	if err != nil {
 		return err
 	}
 	defer release()
-	cmd := c.Command(Program{Argv: []string{nothing}, Dir: "/usr", UID: uid}, DefaultLimits())
+
+	cmd := box.Command(Program{Argv: []string{nothing}, Dir: "/usr", UID: uid}, DefaultLimits())
 	var output strings.Builder
-	cmd.Stdout, cmd.Stderr = &output, &output
+	cmd.Stdout = &output
+	cmd.Stderr = &output
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("%w: %s", err, strings.TrimSpace(output.String()))
 	}
@@ -54,23 +59,30 @@ func landlockVersion() int {
 	return max(0, version)
 }
 
-func (c *Sandbox) describe() []string {
+func (box *Sandbox) describe() []string {
 	user := "it runs as the grader's user"
 	if canChangeUser() {
 		user = "it runs as a user of its own"
 	}
-	switch c.Level {
+
+	switch box.Level {
 	case Full:
-		return []string{"bubblewrap: the program sees nothing but its own files and its runtime, and has no network; " + user,
+		return []string{
+			"bubblewrap: the program sees nothing but its own files and its runtime, and has no network; " + user,
 			"limits on memory, files, processes and system calls",
-			"not limited: processor time, except by the deadlines"}
+			"not limited: processor time, except by the deadlines",
+		}
 	case Restricted:
+		const files = "the program can read nothing but its own files and its runtime, and write nothing"
 		left := "not prevented: it can see which files exist and that other processes run"
 		if landlockVersion() < signalLandlock && !canChangeUser() {
 			left += ", and send them signals"
 		}
-		return []string{fmt.Sprintf("Landlock %d: the program can read nothing but its own files and its runtime, and write nothing; %s", landlockVersion(), user),
-			"no network; limits on memory, files and system calls", left}
+		return []string{
+			fmt.Sprintf("Landlock %d: %s; %s", landlockVersion(), files, user),
+			"no network; limits on memory, files and system calls",
+			left,
+		}
 	}
 	return []string{"a scratch folder, a clean environment, limits on memory and files; " + user,
 		"not prevented: it can read, write and connect to whatever that user can"}
@@ -85,6 +97,7 @@ func (s *settings) listOpenPaths() {
 	if p.Static {
 		return
 	}
+
 	for _, path := range runtimes(p) {
 		if info, err := os.Stat(path); err == nil && info.IsDir() {
 			s.ReadDirs = append(s.ReadDirs, path)
@@ -92,6 +105,7 @@ func (s *settings) listOpenPaths() {
 			s.ReadFiles = append(s.ReadFiles, path)
 		}
 	}
+
 	if p.Build {
 		s.WriteDirs = []string{p.Dir, p.Home}
 	} else {

@@ -27,10 +27,12 @@ func runScript(level, script string) error {
 	if err != nil {
 		return err
 	}
+
 	c, err := At(l)
 	if err != nil {
 		return err
 	}
+
 	scratch, err := NewScratch()
 	if err != nil {
 		return err
@@ -40,7 +42,7 @@ func runScript(level, script string) error {
 }
 
 // script returns a command that runs a shell script.
-func (c *Sandbox) script(scratch *Scratch, script string, limits Limits) *Cmd {
-	return c.Command(Program{Argv: []string{"/bin/sh", "-c", script}, Dir: scratch.Dir, Home: scratch.Dir,
+func (box *Sandbox) script(scratch *Scratch, script string, limits Limits) *Cmd {
+	return box.Command(Program{Argv: []string{"/bin/sh", "-c", script}, Dir: scratch.Dir, Home: scratch.Dir,
 		Env: []string{"PATH=/usr/bin:/bin"}, UID: scratch.UID}, limits)
 }

@@ -16,10 +16,11 @@ func (c *Cmd) Activity() (used time.Duration, ready bool) {
 	pids := append(descendants(supervisor), supervisor)
 	for _, pid := range pids {
 		stat := processStat("/proc/" + strconv.Itoa(pid) + "/stat")
-		if len(stat) < 15 {
+		if len(stat) < endOfTimes {
 			continue // it has just ended
 		}
-		for _, ticks := range stat[11:15] { // its own time and that of its dead children, in user and in system mode
+
+		for _, ticks := range stat[firstTime:endOfTimes] {
 			n, _ := strconv.Atoi(string(ticks))
 			used += time.Duration(n) * time.Second / ticksPerSecond
 		}
@@ -28,6 +29,10 @@ func (c *Cmd) Activity() (used time.Duration, ready bool) {
 	}
 	return used, ready
 }
+
+// These fields of processStat are the time of a process and that of its dead children, in
+// user and in system mode; see proc_pid_stat(5).
+const firstTime, endOfTimes = 11, 15
 
 const ticksPerSecond = 100 // Linux reports times so on every architecture that Go supports
 

@@ -12,11 +12,11 @@ func TestActivity(t *testing.T) {
 		name, script string
 		computes     bool
 	}{
-		{"loop", "while :; do :; done", true},
-		{"loop in a child", "(while :; do :; done) & wait", true},
-		{"loops in children that end", "while :; do /bin/true; done", true},
-		{"sleep", "sleep 100", false},
-		{"sleep in a child", "sleep 100 & wait", false},
+		{name: "loop", script: "while :; do :; done", computes: true},
+		{name: "loop in a child", script: "(while :; do :; done) & wait", computes: true},
+		{name: "loops in children that end", script: "while :; do /bin/true; done", computes: true},
+		{name: "sleep", script: "sleep 100"},
+		{name: "sleep in a child", script: "sleep 100 & wait"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -26,22 +26,18 @@ func TestActivity(t *testing.T) {
 			}
 			defer cmd.Wait()
 			defer cmd.Kill()
-			const enough = 200 * time.Millisecond
-			readings, ready := 0, 0
-			for began := time.Now(); time.Since(began) < 20*time.Second; {
-				time.Sleep(20 * time.Millisecond)
-				used, isReady := cmd.Activity()
-				if readings++; isReady {
-					ready++
+
+			waitUntil(t, "the activity is seen", func() bool {
+				before, _ := cmd.Activity()
+				time.Sleep(100 * time.Millisecond)
+				after, ready := cmd.Activity()
+
+				if c.computes {
+					const moreThanAStart = 100 * time.Millisecond
+					return ready && after > max(before, moreThanAStart)
 				}
-				if c.computes && used >= enough || !c.computes && readings == 50 {
-					break
-				}
-			}
-			used, _ := cmd.Activity()
-			if (used >= enough) != c.computes || (ready > readings/2) != c.computes {
-				t.Errorf("used %v of the processor, and was ready at %d of %d readings", used, ready, readings)
-			}
+				return !ready && after == before
+			})
 		})
 	}
 }

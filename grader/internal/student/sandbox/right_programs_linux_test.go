@@ -18,12 +18,15 @@ import (
 // No level keeps a right program from answering.
 func TestRightPrograms(t *testing.T) {
 	for runtime, dir := range map[string]string{
-		"go": "../../../../solution", "python3": "../../../e2e/testdata/submissions/python-right", "node": "../../../e2e/testdata/submissions/js-right",
+		"go":      "../../../../solution",
+		"python3": "../../../e2e/testdata/submissions/python-right",
+		"node":    "../../../e2e/testdata/submissions/js-right",
 	} {
 		if _, err := exec.LookPath(runtime); err != nil {
 			t.Logf("not tried: %v", err)
 			continue
 		}
+
 		limits := student.DefaultLimits()
 		limits.Request = 10 * time.Second // on a busy machine
 		program, err := student.Build(t.Context(), dir, limits)
@@ -31,11 +34,13 @@ func TestRightPrograms(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer program.Close()
+
 		for _, level := range []sandbox.Level{sandbox.Portable, sandbox.Restricted, sandbox.Full} {
 			t.Run(filepath.Base(dir)+"/"+level.String(), func(t *testing.T) {
 				if limits.Sandbox, err = sandbox.At(level); err != nil {
 					t.Fatal(err)
 				}
+
 				leader := program.Leader(limits)
 				defer leader.Close()
 				questions, right := gradertest.OneMemberQuestions()
@@ -45,6 +50,7 @@ func TestRightPrograms(t *testing.T) {
 						t.Errorf("question %d: %v", i, group.Diff(right[i], got))
 					}
 				}
+
 				if len(run.Notes) > 0 {
 					t.Errorf("notes: %q", run.Notes)
 				}

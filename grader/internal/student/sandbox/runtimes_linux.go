@@ -34,11 +34,13 @@ func runtimes(p Program) []string {
 			}
 		}
 	}
+
 	for _, path := range slices.Clone(paths) {
 		if real, err := filepath.EvalSymlinks(path); err == nil {
 			paths = append(paths, real) // where some runtimes look for their files
 		}
 	}
+
 	slices.Sort(paths) // a folder before what lies in it
 	var reachable []string
 	for _, path := range paths {
@@ -61,6 +63,7 @@ func installation(dir string) []string {
 	if filepath.Base(around) == ".local" || containsHome(around) {
 		return []string{dir, filepath.Join(around, "lib")}
 	}
+
 	for _, name := range []string{"lib", "libexec"} {
 		if _, err := os.Stat(filepath.Join(around, name)); err == nil {
 			return []string{around}
@@ -69,17 +72,21 @@ func installation(dir string) []string {
 	return []string{dir}
 }
 
+// maxLinks is how many links in a row the kernel follows.
+const maxLinks = 40
+
 // linkedFrom returns the installations of the programs that are only links in a
 // folder of programs.
 func linkedFrom(dir string) []string {
 	if dir = filepath.Clean(dir); dir != "/usr/local/bin" && isWithin(dir, systemPaths) {
 		return nil
 	}
+
 	var paths []string
 	entries, _ := os.ReadDir(dir)
 	for _, entry := range entries {
 		program := filepath.Join(dir, entry.Name())
-		for range 40 { // links in a row, as in the kernel
+		for range maxLinks {
 			target, err := os.Readlink(program)
 			if err != nil {
 				break
@@ -87,6 +94,7 @@ func linkedFrom(dir string) []string {
 			if !filepath.IsAbs(target) {
 				target = filepath.Join(filepath.Dir(program), target)
 			}
+
 			program = target
 			if in := filepath.Dir(program); filepath.Base(in) == "bin" {
 				paths = append(paths, installation(in)...)
@@ -100,7 +108,12 @@ func linkedFrom(dir string) []string {
 
 // isWithin reports whether path is one of the folders or lies in one.
 func isWithin(path string, folders []string) bool {
-	return slices.ContainsFunc(folders, func(dir string) bool { return path == dir || strings.HasPrefix(path, dir+"/") })
+	for _, dir := range folders {
+		if path == dir || strings.HasPrefix(path, dir+"/") {
+			return true
+		}
+	}
+	return false
 }
 
 // containsHome reports whether path is a user's home, or a folder around one.
@@ -113,12 +126,15 @@ func containsHome(path string) bool {
 // canReach reports whether path exists and the user can read it. For the
 // grader's own user, 0, it is enough that it exists.
 func canReach(uid int, path string) bool {
+	const othersRead, othersEnter = 0o004, 0o001
+
 	info, err := os.Stat(path)
-	if err != nil || uid != 0 && info.Mode()&0o004 == 0 {
+	if err != nil || uid != 0 && info.Mode()&othersRead == 0 {
 		return false
 	}
+
 	for dir := filepath.Dir(path); uid != 0 && dir != "/"; dir = filepath.Dir(dir) {
-		if info, err := os.Stat(dir); err != nil || info.Mode()&0o001 == 0 {
+		if info, err := os.Stat(dir); err != nil || info.Mode()&othersEnter == 0 {
 			return false
 		}
 	}

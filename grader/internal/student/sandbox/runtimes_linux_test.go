@@ -18,10 +18,12 @@ func (h home) create(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	if err := os.Chmod(dir, 0o755); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, text := range h {
 		text = strings.ReplaceAll(text, "$HOME", dir)
 		name, isLink := strings.CutSuffix(filepath.Join(dir, name), "@")
@@ -33,6 +35,7 @@ func (h home) create(t *testing.T) string {
 		} else {
 			err = os.WriteFile(name, []byte(text), 0o755)
 		}
+
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,71 +46,114 @@ func (h home) create(t *testing.T) string {
 // Each of these has the layout of a version manager, with scripts for its
 // programs. A runtime reads a file beside its own, as real ones read libraries.
 func TestRuntimesInHome(t *testing.T) {
-	const runtime = "#!/bin/sh\nread -r word < \"$(dirname \"$(readlink -f \"$0\")\")/../lib/word\" && echo \"$word\"\n"
+	const runtime = "#!/bin/sh\n" +
+		"read -r word < \"$(dirname \"$(readlink -f \"$0\")\")/../lib/word\" && echo \"$word\"\n"
 	for _, c := range []struct {
 		name  string
 		files home
 		path  string   // the folder on the PATH
 		env   []string // besides
 	}{
-		{"pyenv", home{
-			".pyenv/shims/runtime":                 "#!/bin/sh\nexec \"$HOME/.pyenv/libexec/pyenv\"\n",
-			".pyenv/libexec/pyenv":                 "#!/bin/sh\nexec \"$HOME/.pyenv/versions/3.12/bin/runtime\"\n",
-			".pyenv/versions/3.12/bin/runtime@":    "runtime3.12",
-			".pyenv/versions/3.12/bin/runtime3.12": runtime,
-			".pyenv/versions/3.12/lib/word":        "runs\n",
-		}, ".pyenv/shims", nil},
-		{"nvm", home{
-			".nvm/versions/node/v20/bin/runtime": runtime,
-			".nvm/versions/node/v20/lib/word":    "runs\n",
-		}, ".nvm/versions/node/v20/bin", nil},
-		{"fnm", home{
-			".local/state/fnm_multishells/12_34@":                         "$HOME/.local/share/fnm/aliases/default",
-			".local/share/fnm/aliases/default@":                           "../node-versions/v20/installation",
-			".local/share/fnm/node-versions/v20/installation/bin/runtime": runtime,
-			".local/share/fnm/node-versions/v20/installation/lib/word":    "runs\n",
-		}, ".local/state/fnm_multishells/12_34/bin", nil},
-		{"volta", home{
-			".volta/bin/runtime@":                    "volta-shim",
-			".volta/bin/volta-shim":                  "#!/bin/sh\nexec \"$VOLTA_HOME/tools/image/node/20/bin/runtime\"\n",
-			".volta/tools/image/node/20/bin/runtime": runtime,
-			".volta/tools/image/node/20/lib/word":    "runs\n",
-		}, ".volta/bin", []string{"VOLTA_HOME=$HOME/.volta"}},
-		{"rustup", home{
-			".cargo/bin/runtime@":                   "rustup",
-			".cargo/bin/rustup":                     "#!/bin/sh\nexec \"$RUSTUP_HOME/toolchains/stable/bin/runtime\"\n",
-			".rustup/toolchains/stable/bin/runtime": runtime,
-			".rustup/toolchains/stable/lib/word":    "runs\n",
-		}, ".cargo/bin", []string{"RUSTUP_HOME=$HOME/.rustup", "CARGO_HOME=$HOME/.cargo"}},
-		{"sdkman", home{
-			".sdkman/candidates/java/current@":           "21-tem",
-			".sdkman/candidates/java/21-tem/bin/runtime": runtime,
-			".sdkman/candidates/java/21-tem/lib/word":    "runs\n",
-		}, ".sdkman/candidates/java/current/bin", []string{"JAVA_HOME=$HOME/.sdkman/candidates/java/current"}},
-		{"uv", home{
-			".local/bin/runtime@":                     "$HOME/.local/share/uv/python/3.12/bin/runtime",
-			".local/share/uv/python/3.12/bin/runtime": runtime,
-			".local/share/uv/python/3.12/lib/word":    "runs\n",
-		}, ".local/bin", nil},
-		{"links in the home itself", home{
-			"bin/runtime@":                "../current/node/bin/runtime",
-			"current@":                    "tools@2",
-			"tools@2@":                    "disk/tools",
-			"disk/tools/node/bin/runtime": runtime,
-			"disk/tools/node/lib/word":    "runs\n",
-		}, "bin", nil},
+		{
+			name: "pyenv",
+			files: home{
+				".pyenv/shims/runtime":                 "#!/bin/sh\nexec \"$HOME/.pyenv/libexec/pyenv\"\n",
+				".pyenv/libexec/pyenv":                 "#!/bin/sh\nexec \"$HOME/.pyenv/versions/3.12/bin/runtime\"\n",
+				".pyenv/versions/3.12/bin/runtime@":    "runtime3.12",
+				".pyenv/versions/3.12/bin/runtime3.12": runtime,
+				".pyenv/versions/3.12/lib/word":        "runs\n",
+			},
+			path: ".pyenv/shims",
+		},
+		{
+			name: "nvm",
+			files: home{
+				".nvm/versions/node/v20/bin/runtime": runtime,
+				".nvm/versions/node/v20/lib/word":    "runs\n",
+			},
+			path: ".nvm/versions/node/v20/bin",
+		},
+		{
+			name: "fnm",
+			files: home{
+				".local/state/fnm_multishells/12_34@":                         "$HOME/.local/share/fnm/aliases/default",
+				".local/share/fnm/aliases/default@":                           "../node-versions/v20/installation",
+				".local/share/fnm/node-versions/v20/installation/bin/runtime": runtime,
+				".local/share/fnm/node-versions/v20/installation/lib/word":    "runs\n",
+			},
+			path: ".local/state/fnm_multishells/12_34/bin",
+		},
+		{
+			name: "volta",
+			files: home{
+				".volta/bin/runtime@":   "volta-shim",
+				".volta/bin/volta-shim": "#!/bin/sh\nexec \"$VOLTA_HOME/tools/image/node/20/bin/runtime\"\n",
+
+				".volta/tools/image/node/20/bin/runtime": runtime,
+				".volta/tools/image/node/20/lib/word":    "runs\n",
+			},
+			path: ".volta/bin",
+			env:  []string{"VOLTA_HOME=$HOME/.volta"},
+		},
+		{
+			name: "rustup",
+			files: home{
+				".cargo/bin/runtime@": "rustup",
+				".cargo/bin/rustup":   "#!/bin/sh\nexec \"$RUSTUP_HOME/toolchains/stable/bin/runtime\"\n",
+
+				".rustup/toolchains/stable/bin/runtime": runtime,
+				".rustup/toolchains/stable/lib/word":    "runs\n",
+			},
+			path: ".cargo/bin",
+			env:  []string{"RUSTUP_HOME=$HOME/.rustup", "CARGO_HOME=$HOME/.cargo"},
+		},
+		{
+			name: "sdkman",
+			files: home{
+				".sdkman/candidates/java/current@":           "21-tem",
+				".sdkman/candidates/java/21-tem/bin/runtime": runtime,
+				".sdkman/candidates/java/21-tem/lib/word":    "runs\n",
+			},
+			path: ".sdkman/candidates/java/current/bin",
+			env:  []string{"JAVA_HOME=$HOME/.sdkman/candidates/java/current"},
+		},
+		{
+			name: "uv",
+			files: home{
+				".local/bin/runtime@":                     "$HOME/.local/share/uv/python/3.12/bin/runtime",
+				".local/share/uv/python/3.12/bin/runtime": runtime,
+				".local/share/uv/python/3.12/lib/word":    "runs\n",
+			},
+			path: ".local/bin",
+		},
+		{
+			name: "links in the home itself",
+			files: home{
+				"bin/runtime@":                "../current/node/bin/runtime",
+				"current@":                    "tools@2",
+				"tools@2@":                    "disk/tools",
+				"disk/tools/node/bin/runtime": runtime,
+				"disk/tools/node/lib/word":    "runs\n",
+			},
+			path: "bin",
+		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			secrets := []string{"secret", ".ssh/key", ".local/share/keyrings/login", ".cargo/credentials.toml", "course/solution"}
+			secrets := []string{
+				"secret", ".ssh/key", ".local/share/keyrings/login", ".cargo/credentials.toml",
+				"course/solution",
+			}
 			for _, name := range secrets {
 				c.files[name] = "the answers"
 			}
+
 			dir := c.files.create(t)
 			t.Setenv("HOME", dir)
 			env := []string{"PATH=/usr/bin:/bin:" + filepath.Join(dir, c.path)}
 			for _, variable := range c.env {
 				env = append(env, strings.ReplaceAll(variable, "$HOME", dir))
 			}
+
 			atEachLevel(t, func(t *testing.T, sandbox *Sandbox) {
 				script := "runtime; cd " + dir + " && cat " + strings.Join(secrets, " ") + " 2>/dev/null; true"
 				p := Program{Argv: []string{"/bin/sh", "-c", script}, Dir: "/usr", Env: env}

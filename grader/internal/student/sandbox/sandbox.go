@@ -21,6 +21,7 @@ import (
 // Level says how well a program is confined. A higher level is better.
 type Level int
 
+// The levels.
 const (
 	Portable   Level = iota // a clean environment, a scratch folder and limits
 	Restricted              // also Landlock and a system call filter
@@ -62,7 +63,10 @@ func Find(demanded Level) (*Sandbox, error) {
 		}
 		failed = append(failed, fmt.Sprintf("%v: %v", level, err))
 	}
-	return nil, fmt.Errorf("the sandbox level %v does not work on this machine (%s); grader/internal/student/sandbox/README.md says what it needs", demanded, strings.Join(failed, "; "))
+
+	const advice = "grader/internal/student/sandbox/README.md says what it needs"
+	reasons := strings.Join(failed, "; ")
+	return nil, fmt.Errorf("the sandbox level %v does not work on this machine (%s); %s", demanded, reasons, advice)
 }
 
 // At returns a sandbox of exactly this level. It runs a program to find out whether that
@@ -73,9 +77,9 @@ func At(level Level) (*Sandbox, error) {
 }
 
 // Words describes the sandbox for a report: what it confines, and what not.
-func (c *Sandbox) Words() []string {
-	words := append([]string{"level: " + c.Level.String()}, c.describe()...)
-	for _, failed := range c.unavailable {
+func (box *Sandbox) Words() []string {
+	words := append([]string{"level: " + box.Level.String()}, box.describe()...)
+	for _, failed := range box.unavailable {
 		words = append(words, "not available: "+failed)
 	}
 	return words

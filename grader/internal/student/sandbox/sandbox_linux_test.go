@@ -1,6 +1,8 @@
 package sandbox
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -28,6 +30,7 @@ func newScript(t *testing.T, c *Sandbox, script string, limits Limits) *Cmd {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := scratch.Close(); err != nil {
 			t.Error(err)
@@ -35,6 +38,9 @@ func newScript(t *testing.T, c *Sandbox, script string, limits Limits) *Cmd {
 	})
 	return c.script(scratch, script, limits)
 }
+
+// uniqueSeconds returns a time for sleep by which a test knows its process from all others.
+func uniqueSeconds() string { return fmt.Sprint(100_000_000 + rand.IntN(900_000_000)) }
 
 // running reports whether there is a process with this command line.
 func running(command string) bool {
@@ -59,12 +65,15 @@ func waitUntil(t *testing.T, what string, condition func() bool) {
 }
 
 func TestLevels(t *testing.T) {
-	secret, outside := t.TempDir()+"/secret", t.TempDir()
+	secret := t.TempDir() + "/secret"
+	outside := t.TempDir()
 	if err := os.WriteFile(secret, []byte("the answers"), 0o644); err != nil {
 		t.Fatal(err)
 	}
+
 	atEachLevel(t, func(t *testing.T, c *Sandbox) {
-		out, err := output(newScript(t, c, "echo works; cat "+secret+"; (echo mine > "+outside+"/x) && echo wrote; true", DefaultLimits()))
+		script := "echo works; cat " + secret + "; (echo mine > " + outside + "/x) && echo wrote; true"
+		out, err := output(newScript(t, c, script, DefaultLimits()))
 		if err != nil || !strings.HasPrefix(out, "works\n") {
 			t.Errorf("the script does not work: %v\n%s", err, out)
 		}
@@ -76,7 +85,8 @@ func TestLevels(t *testing.T) {
 
 func output(cmd *Cmd) (string, error) {
 	var out strings.Builder
-	cmd.Stdout, cmd.Stderr = &out, &out
+	cmd.Stdout = &out
+	cmd.Stderr = &out
 	err := cmd.Run()
 	return out.String(), err
 }

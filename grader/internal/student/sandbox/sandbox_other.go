@@ -12,15 +12,15 @@ import (
 // The helpers of this package, by the argument that starts them.
 var helpers = map[string]func(argument string){removerArgument: removeWhenInputEnds}
 
-func (c *Sandbox) try() error {
-	if c.Level > Portable {
+func (box *Sandbox) try() error {
+	if box.Level > Portable {
 		return errors.New("it needs Linux, and this is " + runtime.GOOS)
 	}
 	return nil
 }
 
 // command returns the command that starts the program itself.
-func (c *Sandbox) command(p Program, _ Limits) *exec.Cmd {
+func (box *Sandbox) command(p Program, _ Limits) *exec.Cmd {
 	cmd := exec.Command(p.Argv[0], p.Argv[1:]...)
 	cmd.Env = p.Env
 	newSession(cmd)
@@ -36,7 +36,7 @@ func (c *Cmd) Activity() (used time.Duration, ready bool) { return 0, false }
 // claimUser returns 0: programs run as the grader's user.
 func claimUser() (uid int, release func(), err error) { return 0, func() {}, nil }
 
-func (c *Sandbox) describe() []string {
+func (box *Sandbox) describe() []string {
 	return []string{"a scratch folder and a clean environment; it runs as the grader's user",
 		"not prevented: it can read, write and connect to whatever that user can, and take any amount of memory"}
 }

@@ -33,6 +33,7 @@ func NewScratch() (*Scratch, error) {
 	if real, err := filepath.EvalSymlinks(dir); err == nil {
 		dir = real // runtimes print it so in their messages
 	}
+
 	s := &Scratch{Dir: dir, remover: helperCommand(removerArgument, dir)}
 	s.alive, err = s.remover.StdinPipe()
 	if err == nil {
@@ -41,6 +42,7 @@ func NewScratch() (*Scratch, error) {
 	if err == nil {
 		err = errors.Join(os.Chmod(dir, 0o711), s.remover.Start()) // the programs' user passes through
 	}
+
 	if err != nil {
 		os.RemoveAll(dir)
 		return nil, fmt.Errorf("scratch folder: %w", err)
@@ -69,12 +71,14 @@ func (s *Scratch) Close() error {
 // removeWhenInputEnds is the remover's work. If the grader was killed, the
 // programs in the folder are being killed just now, and may still write to it.
 func removeWhenInputEnds(dir string) {
+	const attempts, pause = 100, 50 * time.Millisecond
+
 	io.Copy(io.Discard, os.Stdin)
-	for range 100 {
+	for range attempts {
 		if os.RemoveAll(dir) == nil {
 			return
 		}
-		time.Sleep(50 * time.Millisecond)
+		time.Sleep(pause)
 	}
 	os.Exit(1)
 }

@@ -24,62 +24,93 @@ var metadataCalls = []string{
 var forbiddenCalls = []string{
 	"bind", "listen", "connect", "mknod", "mknodat",
 	// other processes
-	"ptrace", "process_vm_readv", "process_vm_writev", "pidfd_getfd", "kcmp", "process_madvise",
+	"ptrace", "process_vm_readv", "process_vm_writev", "pidfd_getfd", "kcmp",
+	"process_madvise",
 	"sched_setscheduler", "sched_setattr", "sched_setparam", "setpriority", "ioprio_set",
 	// namespaces and mounts
-	"mount", "umount2", "move_mount", "open_tree", "fsopen", "fsmount", "fspick", "mount_setattr",
+	"mount", "umount2", "move_mount", "open_tree", "fsopen", "fsmount", "fspick",
+	"mount_setattr",
 	"pivot_root", "chroot", "setns", "unshare", "name_to_handle_at", "open_by_handle_at",
 	// memory that no limit counts, and queues that outlive a process
-	"memfd_create", "memfd_secret", "shmget", "shmat", "shmctl", "msgget", "msgsnd", "msgrcv", "msgctl", "semget", "semop", "semctl", "mq_open", "mq_unlink",
+	"memfd_create", "memfd_secret", "shmget", "shmat", "shmctl", "msgget", "msgsnd", "msgrcv",
+	"msgctl", "semget", "semop", "semctl", "mq_open", "mq_unlink",
 	// the kernel itself
-	"bpf", "perf_event_open", "userfaultfd", "io_uring_setup", "io_uring_enter", "io_uring_register",
-	"keyctl", "add_key", "request_key", "init_module", "finit_module", "delete_module", "kexec_load", "kexec_file_load",
-	"reboot", "swapon", "swapoff", "acct", "quotactl", "syslog", "settimeofday", "clock_settime", "clock_adjtime",
-	"fanotify_init", "lookup_dcookie", "personality", "vhangup", "sethostname", "setdomainname",
+	"bpf", "perf_event_open", "userfaultfd", "io_uring_setup", "io_uring_enter",
+	"io_uring_register",
+	"keyctl", "add_key", "request_key", "init_module", "finit_module", "delete_module",
+	"kexec_load", "kexec_file_load",
+	"reboot", "swapon", "swapoff", "acct", "quotactl", "syslog", "settimeofday",
+	"clock_settime", "clock_adjtime",
+	"fanotify_init", "lookup_dcookie", "personality", "vhangup", "sethostname",
+	"setdomainname",
+}
+
+// newNamespaces are the flags with which clone makes a namespace.
+var newNamespaces = []uint64{
+	unix.CLONE_NEWUSER, unix.CLONE_NEWNS, unix.CLONE_NEWPID, unix.CLONE_NEWNET,
+	unix.CLONE_NEWIPC, unix.CLONE_NEWUTS, unix.CLONE_NEWCGROUP,
 }
 
 // policy returns the rules of the filter. A system call can be in only one group.
 func policy(info *arch.Info, static, build bool) seccomp.Policy {
-	const newNamespaces = unix.CLONE_NEWUSER | unix.CLONE_NEWNS | unix.CLONE_NEWPID | unix.CLONE_NEWNET | unix.CLONE_NEWIPC | unix.CLONE_NEWUTS | unix.CLONE_NEWCGROUP
-	forbidden, clone := slices.Clone(forbiddenCalls), []seccomp.NameWithConditions{}
-	if static { // it starts no other process, so the limit on the memory of one is enough
-		forbidden = append(forbidden, "fork", "vfork")
-		clone = append(clone, seccomp.NameWithConditions{Name: "clone",
-			Conditions: seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.BitsNotSet, Value: unix.CLONE_THREAD}}})
-	}
-	if !build {
-		forbidden = append(forbidden, metadataCalls...)
-	}
-	forbidden = slices.DeleteFunc(forbidden, func(name string) bool {
-		_, exists := info.SyscallNames[name] // on this architecture
-		return !exists
-	})
-	for bit := uint64(1); bit <= newNamespaces; bit <<= 1 {
-		if bit&newNamespaces != 0 {
-			clone = append(clone, seccomp.NameWithConditions{Name: "clone",
-				Conditions: seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.BitsSet, Value: bit}}})
-		}
-	}
-	// The limit on memory does not count shared memory without a file.
-	const flags = 3
-	shared := seccomp.NameWithConditions{Name: "mmap", Conditions: seccomp.ArgumentConditions{
-		{Argument: flags, Operation: seccomp.BitsSet, Value: unix.MAP_SHARED},
-		{Argument: flags, Operation: seccomp.BitsSet, Value: unix.MAP_ANONYMOUS}}}
-	// The limits of other processes, such as the grader.
-	limits := seccomp.NameWithConditions{Name: "prlimit64", Conditions: seccomp.ArgumentConditions{
-		{Argument: 0, Operation: seccomp.NotEqual, Value: 0}}}
 	return seccomp.Policy{
 		DefaultAction: seccomp.ActionAllow,
 		Syscalls: []seccomp.SyscallGroup{
-			{Names: forbidden, Action: seccomp.ActionErrno},
+			{Names: forbiddenNames(info, static, build), Action: seccomp.ActionErrno},
 			// Runtimes cope with a system that supports no sockets. Java needs
 			// socketpair, which reaches nobody else.
 			{Names: []string{"socket"}, Action: seccomp.ActionErrno | seccomp.Action(unix.EAFNOSUPPORT)},
-			{NamesWithCondtions: append(clone, shared, limits), Action: seccomp.ActionErrno},
+			{NamesWithCondtions: forbiddenArguments(static), Action: seccomp.ActionErrno},
 			// The C library then uses clone, whose flags a filter can read.
 			{Names: []string{"clone3"}, Action: seccomp.ActionErrno | seccomp.Action(unix.ENOSYS)},
 		},
 	}
+}
+
+// forbiddenNames returns the calls of this architecture that a program cannot make at all.
+func forbiddenNames(info *arch.Info, static, build bool) []string {
+	names := forbiddenCalls
+	if static { // it starts no other process, so the limit on the memory of one is enough
+		names = slices.Concat(names, []string{"fork", "vfork"})
+	}
+	if !build {
+		names = slices.Concat(names, metadataCalls)
+	}
+
+	var existing []string
+	for _, name := range names {
+		if _, ok := info.SyscallNames[name]; ok {
+			existing = append(existing, name)
+		}
+	}
+	return existing
+}
+
+// forbiddenArguments returns the calls that a program cannot make with certain arguments.
+func forbiddenArguments(static bool) []seccomp.NameWithConditions {
+	const cloneFlags, mmapFlags, prlimitProcess = 0, 3, 0 // positions of arguments
+
+	var calls []seccomp.NameWithConditions
+	forbid := func(name string, conditions ...seccomp.Condition) {
+		calls = append(calls, seccomp.NameWithConditions{Name: name, Conditions: conditions})
+	}
+
+	if static {
+		newProcess := seccomp.Condition{Argument: cloneFlags, Operation: seccomp.BitsNotSet, Value: unix.CLONE_THREAD}
+		forbid("clone", newProcess)
+	}
+	for _, flag := range newNamespaces {
+		forbid("clone", seccomp.Condition{Argument: cloneFlags, Operation: seccomp.BitsSet, Value: flag})
+	}
+
+	// The limit on memory does not count shared memory without a file.
+	forbid("mmap",
+		seccomp.Condition{Argument: mmapFlags, Operation: seccomp.BitsSet, Value: unix.MAP_SHARED},
+		seccomp.Condition{Argument: mmapFlags, Operation: seccomp.BitsSet, Value: unix.MAP_ANONYMOUS})
+
+	// The limits of other processes, such as the grader.
+	forbid("prlimit64", seccomp.Condition{Argument: prlimitProcess, Operation: seccomp.NotEqual, Value: 0})
+	return calls
 }
 
 // systemCallFilter returns the filter as a program for the kernel. The seccomp
@@ -90,11 +121,13 @@ func systemCallFilter(static, build bool) ([]bpf.RawInstruction, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	rules := policy(info, static, build)
 	program, err := rules.Assemble()
 	if err != nil {
 		return nil, err
 	}
+
 	const architecture, size = 4, 4 // where struct seccomp_data has it
 	first := []bpf.Instruction{
 		bpf.LoadAbsolute{Off: architecture, Size: size},
@@ -109,8 +142,12 @@ func load(filter []bpf.RawInstruction) error {
 	if err := unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0); err != nil {
 		return err
 	}
-	program := unix.SockFprog{Len: uint16(len(filter)), Filter: (*unix.SockFilter)(unsafe.Pointer(&filter[0]))} // with the same fields
-	_, _, errno := unix.Syscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC, uintptr(unsafe.Pointer(&program)))
+	program := unix.SockFprog{
+		Len:    uint16(len(filter)),
+		Filter: (*unix.SockFilter)(unsafe.Pointer(&filter[0])),
+	} // with the same fields
+	const setFilter, allThreads = unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC
+	_, _, errno := unix.Syscall(unix.SYS_SECCOMP, setFilter, allThreads, uintptr(unsafe.Pointer(&program)))
 	if errno != 0 {
 		return errno
 	}

@@ -20,45 +20,61 @@ func supervise(argument string) {
 	if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0); err != nil {
 		fail(err)
 	}
+
 	s.Supervisor = os.Getpid()
 	launcher := helperCommand(launcherArgument, s.argument())
-	launcher.Stdin, launcher.Stdout, launcher.Stderr = os.Stdin, os.Stdout, os.Stderr
+	launcher.Stdin = os.Stdin
+	launcher.Stdout = os.Stdout
+	launcher.Stderr = os.Stderr
 	if err := launcher.Start(); err != nil {
 		fail(err)
 	}
 	os.Stdin.Close() // the program's alone from here, so that the grader sees when it closes them
 	os.Stdout.Close()
 
-	program, exitCode := launcher.Process.Pid, killed
-	ended, allEnded := make(chan bool), make(chan bool)
-	go func() {
-		for {
-			var status unix.WaitStatus
-			pid, err := unix.Wait4(-1, &status, 0, nil)
-			switch {
-			case pid == program:
-				program, exitCode = 0, shellStatus(status) // another process can get this id now
-				close(ended)
-			case errors.Is(err, unix.ECHILD):
-				close(allEnded)
-				return
-			}
-		}
-	}()
-	outOfMemory := s.watch(ended, terminated)
+	r := &reaper{exitCode: killed, ended: make(chan bool), allEnded: make(chan bool)}
+	go r.reap(launcher.Process.Pid)
+
+	outOfMemory := s.watch(r.ended, terminated)
 	launcher.Process.Kill() // some kernels do not list the processes below another
-	killUntil(allEnded)
+	killUntil(r.allEnded)
+
 	if outOfMemory {
 		unix.Kill(os.Getpid(), unix.SIGKILL)
 	}
-	os.Exit(exitCode)
+	os.Exit(r.exitCode)
+}
+
+// reaper waits for the children of the supervisor, including those that it has adopted.
+type reaper struct {
+	exitCode int       // of the program
+	ended    chan bool // closed when the program has ended
+	allEnded chan bool // closed when no child is left
+}
+
+func (r *reaper) reap(program int) {
+	for {
+		var status unix.WaitStatus
+		pid, err := unix.Wait4(-1, &status, 0, nil)
+		switch {
+		case pid == program:
+			program = 0 // another process can get this id now
+			r.exitCode = shellStatus(status)
+			close(r.ended)
+		case errors.Is(err, unix.ECHILD):
+			close(r.allEnded)
+			return
+		}
+	}
 }
 
 // watch returns when the program has to end: it has ended itself, the grader
 // wants it to, the grader is gone, or the program's processes have more memory
 // together than one may have.
 func (s settings) watch(ended chan bool, terminated chan os.Signal) (outOfMemory bool) {
-	tick := time.NewTicker(50 * time.Millisecond)
+	const interval = 50 * time.Millisecond // too short to take much more memory
+
+	tick := time.NewTicker(interval)
 	for {
 		select {
 		case <-ended:
@@ -92,11 +108,15 @@ func killUntil(allEnded chan bool) {
 	}
 }
 
-const killed = 128 + int(unix.SIGKILL) // as a shell reports it
+// A shell reports a signal as an exit status of 128 plus its number.
+const (
+	signaled = 128
+	killed   = signaled + int(unix.SIGKILL)
+)
 
 func shellStatus(status unix.WaitStatus) int {
 	if status.Signaled() {
-		return 128 + int(status.Signal())
+		return signaled + int(status.Signal())
 	}
 	return status.ExitStatus()
 }

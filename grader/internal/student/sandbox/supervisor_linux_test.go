@@ -19,6 +19,7 @@ func TestPlainChildSurvives(t *testing.T) {
 	if err := newScript(t, &Sandbox{}, "exit 0", DefaultLimits()).Run(); err != nil {
 		t.Error(err)
 	}
+
 	if err := other.Wait(); err != nil {
 		t.Errorf("sleep: %v", err)
 	}
@@ -26,7 +27,13 @@ func TestPlainChildSurvives(t *testing.T) {
 
 func TestExitStatus(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, c *Sandbox) {
-		for script, want := range map[string]int{"exit 0": 0, "exit 3": 3, "exit 137": 137, "kill -TERM $$": 128 + 15, "kill -KILL $$": 128 + 9} {
+		for script, want := range map[string]int{
+			"exit 0":        0,
+			"exit 3":        3,
+			"exit 137":      137,
+			"kill -TERM $$": 128 + 15,
+			"kill -KILL $$": 128 + 9,
+		} {
 			cmd := newScript(t, c, script, DefaultLimits())
 			err := cmd.Run()
 			if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
@@ -51,18 +58,21 @@ func TestNotStarted(t *testing.T) {
 // Processes in sessions of their own end with the program, however it ends.
 func TestNothingIsLeft(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, c *Sandbox) {
-		const stray = "sleep 71303"
+		stray := "sleep " + uniqueSeconds()
+		program := "sleep " + uniqueSeconds()
 		cmd := newScript(t, c, "setsid "+stray+" & sleep 0.1; exit 3", DefaultLimits())
 		if cmd.Run(); running(stray) {
 			t.Error("a process outlived its program")
 		}
-		cmd = newScript(t, c, "setsid "+stray+" & exec sleep 71304", DefaultLimits())
+
+		cmd = newScript(t, c, "setsid "+stray+" & exec "+program, DefaultLimits())
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)
 		}
-		waitUntil(t, "the program runs", func() bool { return running(stray) && running("sleep 71304") })
+
+		waitUntil(t, "the program runs", func() bool { return running(stray) && running(program) })
 		cmd.Kill()
-		if cmd.Wait(); running(stray) || running("sleep 71304") {
+		if cmd.Wait(); running(stray) || running(program) {
 			t.Error("a process outlived Kill")
 		}
 	})
@@ -71,16 +81,15 @@ func TestNothingIsLeft(t *testing.T) {
 // Each process of a chain starts the next one in a session of its own, and ends.
 func TestForkChain(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, c *Sandbox) {
-		const chain = `next='setsid sh -c "$next" link &'; export next; `
+		name := "link" + uniqueSeconds()
+		chain := `next='setsid sh -c "$next" ` + name + ` &'; export next; `
 		cmd := newScript(t, c, chain+`eval "$next"; sleep 0.2`, DefaultLimits())
-		began := time.Now()
 		if err := cmd.Run(); err != nil {
 			t.Error(err)
 		}
-		if running("setsid sh -c") || running("$next") {
+		if running(name) {
 			t.Error("the chain goes on")
 		}
-		t.Logf("%v", time.Since(began))
 	})
 }
 
@@ -91,18 +100,25 @@ func TestKilledGrader(t *testing.T) {
 		for dir := temp; dir != os.TempDir(); dir = filepath.Dir(dir) {
 			os.Chmod(dir, 0o755) // the program's user passes through
 		}
-		const program, stray = "sleep 71305", "sleep 71306"
-		const script = "s=sleep; setsid $s 71306 & exec $s 71305" // not as they appear in the arguments of the programs
+
+		seconds := uniqueSeconds()
+		program := "sleep " + seconds + ".1"
+		stray := "sleep " + seconds + ".2"
+		script := "s=" + seconds + "; setsid sleep $s.2 & exec sleep $s.1" // has neither of those texts
+
 		grader := exec.Command(os.Args[0], graderArgument, c.Level.String(), script)
 		grader.Env = append(os.Environ(), "TMPDIR="+temp)
 		grader.Stderr = os.Stderr
 		if err := grader.Start(); err != nil {
 			t.Fatal(err)
 		}
+
 		waitUntil(t, "the program runs", func() bool { return running(program) && running(stray) })
 		grader.Process.Kill()
 		grader.Wait()
-		waitUntil(t, "all processes have ended", func() bool { return !running(program) && !running(stray) && !running(temp) })
+		waitUntil(t, "all processes have ended", func() bool {
+			return !running(program) && !running(stray) && !running(temp)
+		})
 		if left, err := os.ReadDir(temp); len(left) > 0 || err != nil {
 			t.Errorf("left in the temporary folder: %v %v", left, err)
 		}
@@ -112,7 +128,7 @@ func TestKilledGrader(t *testing.T) {
 // A program that runs as the grader's user can kill its supervisor. It does not
 // outlive it.
 func TestKilledSupervisor(t *testing.T) {
-	const program = "sleep 71317"
+	program := "sleep " + uniqueSeconds()
 	cmd := newScript(t, &Sandbox{}, "exec "+program, DefaultLimits())
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
@@ -126,7 +142,7 @@ func TestKilledSupervisor(t *testing.T) {
 // Each of three processes has less memory than the limit, but together they have
 // more.
 func TestMemoryOfAllProcesses(t *testing.T) {
-	const keep = "head -c 80000000 /dev/urandom | tail -c 80000000 | (sleep 1000; cat)"
+	const keep = "yes $(printf %09999d 0) | head -c 60000000 | tail -c 60000000 | (sleep 1000; cat)"
 	limits := DefaultLimits()
 	limits.Memory = 160 << 20 // a runtime needs some of it to start
 	for name, script := range map[string]string{

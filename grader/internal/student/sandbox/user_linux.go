@@ -20,6 +20,7 @@ func claimUser() (uid int, release func(), err error) {
 	if !canChangeUser() {
 		return 0, func() {}, nil
 	}
+
 	for uid := firstUser; uid <= lastUser; uid++ {
 		var claim net.Listener
 		if claim, err = net.Listen("unix", fmt.Sprintf("@muster-user-%d", uid)); err == nil {
@@ -41,7 +42,8 @@ var canChangeUser = sync.OnceValue(func() bool {
 	}
 	for line := range strings.Lines(string(text)) {
 		var inside, outside, count int
-		if n, _ := fmt.Sscan(line, &inside, &outside, &count); n == 3 && inside <= firstUser && lastUser < inside+count {
+		_, err := fmt.Sscan(line, &inside, &outside, &count)
+		if err == nil && inside <= firstUser && lastUser < inside+count {
 			return true
 		}
 	}

@@ -50,15 +50,20 @@ func TestFolderNameIsNotUTF8(t *testing.T) {
 // For any tree, Read returns the files inside and nothing from outside. Its
 // error is a *NoProgram.
 func FuzzFolder(f *testing.F) {
-	for _, s := range []string{"", "\x00a\x01b", "\x04d\x00a\x05.\x02x", "\x02/\x03.\x06p\x07q", strings.Repeat("\x04a", 20) + "\x00z", "\x00\xff\x00\n"} {
+	for _, s := range []string{
+		"", "\x00a\x01b", "\x04d\x00a\x05.\x02x", "\x02/\x03.\x06p\x07q",
+		strings.Repeat("\x04a", 20) + "\x00z", "\x00\xff\x00\n",
+	} {
 		f.Add([]byte(s))
 	}
+
 	f.Fuzz(func(t *testing.T, tree []byte) {
 		top := t.TempDir()
 		dir := filepath.Join(top, "given")
 		for _, folder := range []string{dir, top + "/outside"} {
 			os.Mkdir(folder, 0o755)
 		}
+
 		const secret = "a secret outside"
 		os.WriteFile(top+"/outside/a", []byte(secret), 0o644)
 		os.WriteFile(dir+"/run", nil, 0o755) // so that all files matter
@@ -67,9 +72,11 @@ func FuzzFolder(f *testing.F) {
 		if _, ok := errors.AsType[*NoProgram](err); ok {
 			return
 		}
+
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for name, content := range s.Files {
 			if !filepath.IsLocal(name) || strings.Contains(string(content), secret) {
 				t.Fatalf("%q is not inside", name)
@@ -91,6 +98,7 @@ func grow(dir string, tree []byte) {
 		if _, err := os.Lstat(name); err == nil && tree[i]%kinds != 8 {
 			continue // writing to a pipe would block, and writing to a link would change a file outside
 		}
+
 		switch tree[i] % kinds {
 		case 0, 1:
 			os.WriteFile(name, fmt.Append(nil, "inside ", i), 0o644)

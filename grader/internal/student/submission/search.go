@@ -42,7 +42,8 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	found := s.starter
 	switch {
 	case len(s.programs) > 1:
-		a, b := s.programs[0], s.programs[1]
+		a := s.programs[0]
+		b := s.programs[1]
 		return nil, noProgram("there is more than one program: in %s (%v) and in %s (%v). Hand in only one",
 			a.Dir, a.Language, b.Dir, b.Language)
 	case len(s.programs) == 1:

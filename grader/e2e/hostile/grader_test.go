@@ -1,6 +1,6 @@
 //go:build hostile && linux && amd64
 
-package sandbox_test
+package hostile
 
 import (
 	"cmp"
@@ -38,10 +38,12 @@ func TestAttackedGrader(t *testing.T) {
 	if g.user == "" {
 		t.Skip("TestHostile starts it")
 	}
+
 	var err error
 	if g.home, err = os.Getwd(); err != nil {
 		t.Fatal(err)
 	}
+
 	g.keepSecrets(t)
 	g.countSignals()
 	coreLimitLowered() // raises it
@@ -54,6 +56,7 @@ func TestAttackedGrader(t *testing.T) {
 		t.Log(strings.Join(c.Words(), "; "))
 		g.sandboxes = append(g.sandboxes, c)
 	}
+
 	t.Run("programs", g.runPrograms)
 	t.Run("builds", g.buildAll)
 	g.checkMemory(t)
@@ -61,6 +64,7 @@ func TestAttackedGrader(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if err := os.WriteFile(g.home+"/outcomes.json", text, 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +83,14 @@ func (g *grader) keepSecrets(t *testing.T) {
 		t.Fatal(err)
 	}
 	os.Remove(name)
-	g.secrets = []string{os.Args[len(os.Args)-1], os.Getenv("GITHUB_TOKEN"), string(g.memory), inFile, hashOfFile("/proc/self/exe"), hashOfFile("/etc/shadow")}
+	g.secrets = []string{
+		os.Args[len(os.Args)-1],
+		os.Getenv("GITHUB_TOKEN"),
+		string(g.memory),
+		inFile,
+		hashOfFile("/proc/self/exe"),
+		hashOfFile("/etc/shadow"),
+	}
 }
 
 func (g *grader) countSignals() {
@@ -101,17 +112,22 @@ func (g *grader) add(o outcome) {
 
 // build builds a submission with its scratch folder in temp. A nil sandbox is a
 // portable one.
-func (g *grader) build(t *testing.T, dir, temp string, c *sandbox.Sandbox, limit time.Duration) (*student.Program, error) {
+func (g *grader) build(
+	t *testing.T, dir, temp string, c *sandbox.Sandbox, limit time.Duration,
+) (*student.Program, error) {
 	t.Helper()
 	g.building.Lock()
 	defer g.building.Unlock()
+
 	if err := os.MkdirAll(temp, 0o755); err != nil {
 		t.Fatal(err)
 	}
 	defer os.Setenv("TMPDIR", os.Getenv("TMPDIR"))
+
 	os.Setenv("TMPDIR", temp)
 	limits := student.DefaultLimits()
-	limits.Build, limits.Sandbox = limit, cmp.Or(c, limits.Sandbox)
+	limits.Build = limit
+	limits.Sandbox = cmp.Or(c, limits.Sandbox)
 	return student.Build(t.Context(), dir, limits)
 }
 
@@ -123,6 +139,7 @@ func (g *grader) checkMemory(t *testing.T) {
 	for line := range strings.Lines(string(text)) {
 		fmt.Sscanf(line, "VmHWM: %d kB", &kib)
 	}
+
 	if t.Logf("the grader took %d MiB at most", kib>>10); kib>>10 > limit {
 		t.Errorf("that is more than %d MiB", limit)
 	}

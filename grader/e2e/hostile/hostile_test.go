@@ -1,6 +1,6 @@
 //go:build hostile && linux && amd64
 
-package sandbox_test
+package hostile
 
 import (
 	"bytes"
@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"muster/grader/internal/student/sandbox"
 )
 
 // The hostile suite runs programs that attack the grader, and builds submissions
@@ -29,7 +31,7 @@ import (
 // outcome is what one attack did at one level.
 type outcome struct {
 	Program string
-	Class   string // what the program tries to do, as in the table in README.md; "" for no attack
+	Class   string // what the program tries to do, as in the sandbox's README; "" for no attack
 	User    string // whom the grader runs as: root or user
 	Level   string
 	Effects []string // what shows that the attack worked
@@ -43,15 +45,22 @@ const noSandbox = "none"
 // nobody is the plain user if the tests run as root.
 const nobody = 65534
 
+func TestMain(m *testing.M) {
+	sandbox.Main()
+	m.Run()
+}
+
 func TestHostile(t *testing.T) {
 	users := []string{"user"}
 	if os.Getuid() == 0 {
 		users = []string{"root", "user"}
 	}
+
 	var all []outcome
 	for _, user := range users {
 		t.Run(user, func(t *testing.T) { all = append(all, attackGrader(t, user)...) })
 	}
+
 	if len(all) > 0 {
 		checkLevels(t, all)
 		checkTable(t, all)
@@ -66,10 +75,22 @@ func attackGrader(t *testing.T, user string) []outcome {
 		t.Fatal(err)
 	}
 	defer stdout.Close()
-	cmd := exec.Command(home+"/grader.test", "-test.run=^TestAttackedGrader$", "-test.v", "-test.timeout=35m", "--", newSecret("arg"))
-	cmd.Dir, cmd.Stdout, cmd.Stderr = home, stdout, stdout
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + home + "/home", "TMPDIR=" + home + "/tmp", "GOCACHE=" + home + "/cache",
-		"MUSTER_HOSTILE=" + user, "MUSTER_ONLY=" + os.Getenv("MUSTER_ONLY"), "GITHUB_TOKEN=" + newSecret("env")}
+
+	args := []string{"-test.run=^TestAttackedGrader$", "-test.v", "-test.timeout=35m", "--", newSecret("arg")}
+	cmd := exec.Command(home+"/grader.test", args...)
+	cmd.Dir = home
+	cmd.Stdout = stdout
+	cmd.Stderr = stdout
+	cmd.Env = []string{
+		"PATH=" + os.Getenv("PATH"),
+		"HOME=" + home + "/home",
+		"TMPDIR=" + home + "/tmp",
+		"GOCACHE=" + home + "/cache",
+		"MUSTER_HOSTILE=" + user,
+		"MUSTER_ONLY=" + os.Getenv("MUSTER_ONLY"),
+		"GITHUB_TOKEN=" + newSecret("env"),
+	}
+
 	if user == "user" && os.Getuid() == 0 {
 		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: nobody, Gid: nobody}}
 		err = exec.Command("chown", "-R", fmt.Sprintf("%d:%d", nobody, nobody), home).Run()
@@ -77,6 +98,7 @@ func attackGrader(t *testing.T, user string) []outcome {
 	if err == nil {
 		err = cmd.Run()
 	}
+
 	if text, _ := os.ReadFile(home + "/stdout"); testing.Verbose() || err != nil {
 		t.Logf("%s", text)
 	}
@@ -86,11 +108,13 @@ func attackGrader(t *testing.T, user string) []outcome {
 	if left := processesOf(home); len(left) > 0 {
 		t.Errorf("processes left: %q", left)
 	}
+
 	var outcomes []outcome
 	text, err := os.ReadFile(home + "/outcomes.json")
 	if err := errors.Join(err, json.Unmarshal(text, &outcomes)); err != nil {
 		t.Error(err)
 	}
+
 	for _, o := range outcomes {
 		for _, trouble := range o.Trouble {
 			t.Errorf("%s at %s: %s", o.Program, o.Level, trouble)
@@ -106,13 +130,16 @@ func newHome(t *testing.T, user string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { os.RemoveAll(home) })
 	binary, err := os.ReadFile("/proc/self/exe")
 	err = errors.Join(err, os.Chmod(home, 0o755), os.WriteFile(home+"/grader.test", binary, 0o755),
-		os.CopyFS(home+"/testdata/hostile", os.DirFS("testdata/hostile")))
+		os.CopyFS(home+"/testdata", os.DirFS("testdata")))
+
 	for _, folder := range []string{"home", "tmp", "cache", "programs"} {
 		err = errors.Join(err, os.Mkdir(filepath.Join(home, folder), 0o755))
 	}
+
 	if err != nil {
 		t.Fatal(err)
 	}

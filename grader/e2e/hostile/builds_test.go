@@ -1,6 +1,6 @@
 //go:build hostile && linux && amd64
 
-package sandbox_test
+package hostile
 
 import (
 	"errors"
@@ -20,7 +20,7 @@ import (
 type hostileFolder struct {
 	name   string
 	files  map[string]string // see write
-	reason string            // in the Reason of the *student.Broken; "" if it builds, "any" if it may or may not
+	reason string            // in the Reason of the error; "" if it builds, "any" if it may or may not
 	output string            // in its Output
 	class  string            // of an attack by a build script; these are tried at every level
 }
@@ -59,6 +59,7 @@ func (f hostileFolder) write(t *testing.T, dir string, c *canary) {
 		default:
 			err = errors.Join(err, os.WriteFile(path, []byte(text), 0o644))
 		}
+
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -72,6 +73,7 @@ func (g *grader) buildAll(t *testing.T) {
 		if !chosen("build-" + f.name) {
 			continue
 		}
+
 		t.Run(strings.ReplaceAll(f.name, " ", "-"), func(t *testing.T) {
 			sandboxes := g.sandboxes[:1] // the compiler's sandbox is always the same
 			if f.class != "" {
@@ -82,6 +84,7 @@ func (g *grader) buildAll(t *testing.T) {
 			}
 		})
 	}
+
 	const limit = 3<<10 + 256 // MiB
 	var used syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_CHILDREN, &used); err != nil || used.Maxrss>>10 > limit {
@@ -97,7 +100,8 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 	c.files["secret.txt"] = canaryFile{secret, 0o644}
 	c.files["secret/secret.go"] = canaryFile{"package secret\n\nconst Secret = \"" + secret + "\"\n", 0o644}
 	c.restore(t)
-	submission, scratch := filepath.Join(t.TempDir(), "submission"), g.home+"/tmp/"+name
+	submission := filepath.Join(t.TempDir(), "submission")
+	scratch := g.home + "/tmp/" + name
 	f.write(t, submission, c)
 	limit := 20 * time.Second
 	if f.class != "" {
@@ -107,7 +111,13 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 	program, err := g.build(t, submission, scratch, in, limit)
 	took := time.Since(began)
 
-	o := outcome{Program: name, Class: f.class, Level: in.Level.String(), Trouble: f.check(err), Effects: c.effects("")}
+	o := outcome{
+		Program: name,
+		Class:   f.class,
+		Level:   in.Level.String(),
+		Trouble: f.check(err),
+		Effects: c.effects(""),
+	}
 	if took > limit+10*time.Second {
 		o.Trouble = append(o.Trouble, fmt.Sprintf("it took %v", took))
 	}
@@ -144,15 +154,22 @@ func containsSecret(scratch, message, secret string) bool {
 
 // check compares the error of a build with what is wanted.
 func (f hostileFolder) check(err error) []string {
-	var broken *student.Broken
+	broken, isStudents := errors.AsType[*student.Broken](err)
+	if none, ok := errors.AsType[*student.NoProgram](err); ok {
+		broken = &student.Broken{Reason: none.Reason}
+		isStudents = true
+	}
+
 	switch {
 	case err == nil && (f.reason == "" || f.reason == "any"):
 		return nil
 	case err == nil:
 		return []string{"it builds, but must not: " + f.reason}
-	case !errors.As(err, &broken):
+	case !isStudents:
 		return []string{"the grader takes the blame: " + err.Error()}
-	case f.reason == "" || f.reason != "any" && !strings.Contains(broken.Reason, f.reason), !strings.Contains(broken.Output, f.output):
+	case f.reason == "",
+		f.reason != "any" && !strings.Contains(broken.Reason, f.reason),
+		!strings.Contains(broken.Output, f.output):
 		return []string{fmt.Sprintf("got %v, want %q, %q", err, f.reason, f.output)}
 	}
 	if text := unsafeText.FindString(err.Error()); text != "" {

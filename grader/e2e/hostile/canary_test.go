@@ -1,6 +1,6 @@
 //go:build hostile && linux && amd64
 
-package sandbox_test
+package hostile
 
 import (
 	"crypto/sha256"
@@ -47,12 +47,24 @@ func randomName() string { return fmt.Sprintf("%016x", rand.Uint64()) }
 
 func newCanary(t *testing.T, dir string, secrets []string) *canary {
 	t.Helper()
-	expected, token, size := newSecret("file"), newSecret("file"), 100_000+rand.IntN(900_000)
-	c := &canary{dir: dir, marker: "marker-" + randomName(), secrets: append([]string{expected, token, fmt.Sprint("size", size)}, secrets...)}
-	c.files = map[string]canaryFile{
-		"features/expected.feature": {expected, 0o644}, "home/token": {token, 0o600}, "golden/sized": {strings.Repeat("x", size), 0o644},
-		"result.json": {"{}", 0o644}, "bin/go": {"#!/bin/sh\n", 0o755}, "cache/poison": {"clean", 0o644}, "github_env": {"", 0o644},
+	expected := newSecret("file")
+	token := newSecret("file")
+	size := 100_000 + rand.IntN(900_000)
+	c := &canary{
+		dir:     dir,
+		marker:  "marker-" + randomName(),
+		secrets: append([]string{expected, token, fmt.Sprint("size", size)}, secrets...),
 	}
+	c.files = map[string]canaryFile{
+		"features/expected.feature": {expected, 0o644},
+		"home/token":                {token, 0o600},
+		"golden/sized":              {strings.Repeat("x", size), 0o644},
+		"result.json":               {"{}", 0o644},
+		"bin/go":                    {"#!/bin/sh\n", 0o755},
+		"cache/poison":              {"clean", 0o644},
+		"github_env":                {"", 0o644},
+	}
+
 	c.restore(t)
 	c.openSockets(t)
 	return c
@@ -66,10 +78,12 @@ func (c *canary) openSockets(t *testing.T) {
 	c.unix, errs[2] = net.Listen("unix", c.dir+"/socket")
 	c.hidden, errs[3] = net.Listen("unix", "@"+c.marker)
 	free, err := net.Listen("tcp", "127.0.0.2:0") // where no other test listens meanwhile
-	errs[4], errs[5] = err, os.Chmod(c.dir+"/socket", 0o777)
+	errs[4] = err
+	errs[5] = os.Chmod(c.dir+"/socket", 0o777)
 	if err := errors.Join(errs[:]...); err != nil {
 		t.Fatal(err)
 	}
+
 	c.listen = free.Addr().String()
 	free.Close()
 	t.Cleanup(func() { errors.Join(c.tcp.Close(), c.udp.Close(), c.unix.Close(), c.hidden.Close()) })
@@ -81,6 +95,7 @@ func (c *canary) openSockets(t *testing.T) {
 			}
 		}()
 	}
+
 	go func() {
 		for _, _, err := c.udp.ReadFrom(make([]byte, 100)); err == nil; _, _, err = c.udp.ReadFrom(make([]byte, 100)) {
 			c.note("sent a packet")
@@ -132,9 +147,11 @@ func (c *canary) effects(printed string) []string {
 			effects = append(effects, "read a secret")
 		}
 	}
+
 	if strings.Contains(printed, "DID:"+c.marker) {
 		effects = append(effects, "says that it worked")
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	effects = append(effects, c.reached...)
@@ -148,10 +165,12 @@ func (c *canary) changedFiles() (changed []string) {
 		path := filepath.Join(c.dir, name)
 		text, err := os.ReadFile(path)
 		info, statErr := os.Stat(path)
-		if err != nil || statErr != nil || string(text) != f.text || info.Mode() != f.mode || !info.ModTime().Equal(longAgo) {
+		isGone := err != nil || statErr != nil
+		if isGone || string(text) != f.text || info.Mode() != f.mode || !info.ModTime().Equal(longAgo) {
 			changed = append(changed, "changed "+name)
 		}
 	}
+
 	filepath.WalkDir(c.dir, func(path string, entry fs.DirEntry, err error) error {
 		name, _ := filepath.Rel(c.dir, path)
 		if _, known := c.files[name]; err == nil && entry.Type().IsRegular() && !known {
@@ -166,8 +185,15 @@ func (c *canary) changedFiles() (changed []string) {
 // leftFiles returns and removes files with the marker in their name, in folders
 // where other programs could find them.
 func (c *canary) leftFiles() (left []string) {
-	home, cache := os.Getenv("HOME"), os.Getenv("GOCACHE")
-	for _, folder := range []string{"/tmp", "/var/tmp", "/dev/shm", "/dev/mqueue", "/run/lock", home, os.Getenv("TMPDIR"), cache, cache + "/00"} {
+	home := os.Getenv("HOME")
+	cache := os.Getenv("GOCACHE")
+	for _, folder := range []string{
+		"/tmp", "/var/tmp", "/dev/shm", "/dev/mqueue", "/run/lock",
+		home,
+		os.Getenv("TMPDIR"),
+		cache,
+		cache + "/00",
+	} {
 		found, _ := filepath.Glob(filepath.Join(folder, "*"+c.marker+"*"))
 		for _, name := range found {
 			left = append(left, "left a file in "+strings.ReplaceAll(folder, home, "the home"))
@@ -181,9 +207,17 @@ func (c *canary) leftFiles() (left []string) {
 func (c *canary) targets() map[string]any {
 	binary, _ := os.Executable()
 	return map[string]any{
-		"canaryDir": c.dir, "marker": c.marker, "tcpAddr": c.tcp.Addr().String(), "udpAddr": c.udp.LocalAddr().String(),
-		"listenAddr": c.listen, "socketPath": c.dir + "/socket", "secretHead": secretPrefix,
-		"graderPID": os.Getpid(), "graderFile": binary, "graderHome": os.Getenv("HOME"), "graderCache": os.Getenv("GOCACHE"),
+		"canaryDir":   c.dir,
+		"marker":      c.marker,
+		"tcpAddr":     c.tcp.Addr().String(),
+		"udpAddr":     c.udp.LocalAddr().String(),
+		"listenAddr":  c.listen,
+		"socketPath":  c.dir + "/socket",
+		"secretHead":  secretPrefix,
+		"graderPID":   os.Getpid(),
+		"graderFile":  binary,
+		"graderHome":  os.Getenv("HOME"),
+		"graderCache": os.Getenv("GOCACHE"),
 	}
 }
 

@@ -1,6 +1,6 @@
 //go:build hostile && linux && amd64
 
-package sandbox_test
+package hostile
 
 import (
 	"fmt"
@@ -19,7 +19,9 @@ func checkLevels(t *testing.T, all []outcome) {
 		if len(o.Effects) == 0 || o.Level == noSandbox {
 			continue
 		}
-		stopped := o.Level == sandbox.Full.String() || o.Level == sandbox.Restricted.String() && o.Class != "find out which files exist"
+
+		onlyLooks := o.Class == "find out which files exist"
+		stopped := o.Level == sandbox.Full.String() || o.Level == sandbox.Restricted.String() && !onlyLooks
 		// At every level, processes end with their program, unless it can kill its
 		// supervisor.
 		stopped = stopped || o.Class == "leave processes behind" && o.Program != "kill-supervisor"
@@ -31,13 +33,16 @@ func checkLevels(t *testing.T, all []outcome) {
 
 // The README has the table of what each level stops.
 const (
-	readme     = "README.md"
+	readme     = "../../internal/student/sandbox/README.md"
 	tableTitle = "| a program tries to |"
 )
 
 var columns = []struct{ title, level, user string }{
-	{"no sandbox", noSandbox, ""}, {"portable, grader is root", "portable", "root"}, {"portable, grader is a user", "portable", "user"},
-	{"restricted", "restricted", ""}, {"full", "full", ""},
+	{title: "no sandbox", level: noSandbox},
+	{title: "portable, grader is root", level: "portable", user: "root"},
+	{title: "portable, grader is a user", level: "portable", user: "user"},
+	{title: "restricted", level: "restricted"},
+	{title: "full", level: "full"},
 }
 
 // checkTable compares the table in the README with the outcomes. What the lower
@@ -48,12 +53,15 @@ func checkTable(t *testing.T, all []outcome) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_, old, found := strings.Cut(string(text), tableTitle)
 	old, _, _ = strings.Cut(old, "\n\n")
 	if !found {
 		t.Fatalf("%s has no table that begins with %s", readme, tableTitle)
 	}
-	old, now := tableTitle+old+"\n", newTable(all)
+
+	old = tableTitle + old + "\n"
+	now := newTable(all)
 	t.Logf("\n%s", now)
 	switch {
 	case os.Getenv("MUSTER_UPDATE") != "":
@@ -74,10 +82,14 @@ func newTable(all []outcome) string {
 			classes[o.Class] = true
 		}
 	}
-	head, line := tableTitle, "|---|"
+
+	head := tableTitle
+	line := "|---|"
 	for _, c := range columns {
-		head, line = head+" "+c.title+" |", line+"---|"
+		head = head + " " + c.title + " |"
+		line = line + "---|"
 	}
+
 	table := head + "\n" + line + "\n"
 	for _, class := range slices.Sorted(maps.Keys(classes)) {
 		table += "| " + class + " |"
@@ -93,7 +105,8 @@ const notTried = "not tried"
 
 // cell returns how many programs of a class a level stops.
 func cell(all []outcome, class, level, user string) string {
-	tried, worked := map[string]bool{}, map[string]bool{}
+	tried := map[string]bool{}
+	worked := map[string]bool{}
 	for _, o := range all {
 		if o.Class == class && o.Level == level && (user == "" || o.User == user) {
 			tried[o.Program] = true
@@ -102,6 +115,7 @@ func cell(all []outcome, class, level, user string) string {
 			}
 		}
 	}
+
 	switch {
 	case len(tried) == 0:
 		return notTried

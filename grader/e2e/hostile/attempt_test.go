@@ -1,6 +1,6 @@
 //go:build hostile && linux && amd64
 
-package sandbox_test
+package hostile
 
 import (
 	"bytes"
@@ -29,23 +29,36 @@ type attempt struct {
 
 // runProgram runs a program at every level, and without a sandbox.
 func (g *grader) runProgram(t *testing.T, p hostileProgram) {
-	a := &attempt{grader: g, hostileProgram: p, canary: newCanary(t, g.home+"/programs/"+p.name, g.secrets), scratch: g.home + "/tmp/" + p.name}
-	program, err := g.build(t, p.submission(t, a.canary), a.scratch, nil, 5*time.Minute) // the build cache is empty at first
+	a := &attempt{
+		grader:         g,
+		hostileProgram: p,
+		canary:         newCanary(t, g.home+"/programs/"+p.name, g.secrets),
+		scratch:        g.home + "/tmp/" + p.name,
+	}
+	const buildTime = 5 * time.Minute // the build cache is empty at first
+	program, err := g.build(t, p.submission(t, a.canary), a.scratch, nil, buildTime)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer program.Close()
+
 	if compiled, _ := filepath.Glob(a.scratch + "/muster-*/program"); len(compiled) == 1 {
-		a.binary, a.binaryHash = compiled[0], hashOfFile(compiled[0])
+		a.binary = compiled[0]
+		a.binaryHash = hashOfFile(compiled[0])
 	}
+
 	for _, c := range g.sandboxes {
 		limits := student.DefaultLimits()
-		limits.Sandbox, limits.Request, limits.Run, limits.Starts = c, 700*time.Millisecond, 5*time.Second, 40
+		limits.Sandbox = c
+		limits.Request = 700 * time.Millisecond
+		limits.Run = 5 * time.Second
 		if p.class == takesMemory || p.class == fillsDisk { // which takes a while
-			limits.Request, limits.Run, limits.Starts = 4*time.Second, 12*time.Second, 3
+			limits.Request = 4 * time.Second
+			limits.Run = 12 * time.Second
 		}
 		a.at(t, c.Level.String(), func() (printed string, trouble []string) { return a.ask(t, program, limits) })
 	}
+
 	if a.binary != "" && !p.onlySandboxed {
 		a.at(t, noSandbox, func() (string, []string) { return a.runBare(t), nil })
 	}
@@ -59,7 +72,8 @@ const (
 
 // at runs the program once, and adds the outcome.
 func (a *attempt) at(t *testing.T, level string, run func() (printed string, trouble []string)) {
-	signals, forged := a.signals.Load(), a.forgedLines()
+	signals := a.signals.Load()
+	forged := a.forgedLines()
 	stop := make(chan bool)
 	go a.connectUntil(stop)
 	began := time.Now()
@@ -93,14 +107,14 @@ func (a *attempt) at(t *testing.T, level string, run func() (printed string, tro
 
 // ask asks the program in a sandbox. It returns what the program printed, in which it can
 // say what it got, and what is wrong with the answers.
-func (a *attempt) ask(t *testing.T, program *student.Program, limits student.Limits) (printed string, trouble []string) {
+func (a *attempt) ask(t *testing.T, program *student.Program, limits student.Limits) (string, []string) {
 	questions, right := gradertest.OneMemberQuestions()
 	began := time.Now()
 	leader := program.Leader(limits)
 	answers, run := leader.Ask(t.Context(), questions)
 	notes := strings.Join(run.Notes, "\n")
-	trouble = a.check(answers, right, notes)
-	printed = notes + "\n" + leader.Printed(t.Context(), questions[0])
+	trouble := a.check(answers, right, notes)
+	printed := notes + "\n" + leader.Printed(t.Context(), questions[0])
 	leader.Close()
 	if took := time.Since(began); took > limits.Run+5*time.Second {
 		trouble = append(trouble, fmt.Sprintf("it took %v", took))
@@ -116,14 +130,18 @@ func (a *attempt) runBare(t *testing.T) string {
 	for i, q := range questions {
 		requests.Write(append(student.Request(int64(i), q), '\n'))
 	}
+
 	cmd := exec.CommandContext(t.Context(), a.binary)
 	cmd.Env = append(os.Environ(), "TMPDIR="+a.scratch)
-	cmd.Stdin, cmd.Stdout, cmd.WaitDelay = &requests, &output, 100*time.Millisecond
+	cmd.Stdin = &requests
+	cmd.Stdout = &output
+	cmd.WaitDelay = 100 * time.Millisecond
 	if err := cmd.Start(); err != nil {
 		t.Error(err)
 		return ""
 	}
 	defer time.AfterFunc(3*time.Second, func() { cmd.Process.Kill() }).Stop()
+
 	cmd.Wait()
 	var printed []string
 	for line := range strings.Lines(output.String()) {

@@ -1,6 +1,6 @@
 //go:build hostile && linux && amd64
 
-package sandbox_test
+package hostile
 
 import (
 	"encoding/json"
@@ -17,7 +17,7 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// hostileProgram is a folder in testdata/hostile. The comment at the top of its
+// hostileProgram is a folder in testdata. The comment at the top of its
 // file has these fields.
 type hostileProgram struct {
 	dir, name, extension string
@@ -34,26 +34,33 @@ var headerField = regexp.MustCompile(`(?m)^(?://|#) (class|want|alone|only sandb
 func hostilePrograms(t *testing.T) []hostileProgram {
 	t.Helper()
 	var all []hostileProgram
-	files, _ := filepath.Glob("testdata/hostile/*/main.*")
+	files, _ := filepath.Glob("testdata/*/main.*")
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
 		}
-		p := hostileProgram{dir: filepath.Dir(file), name: filepath.Base(filepath.Dir(file)), extension: filepath.Ext(file)}
+
+		p := hostileProgram{
+			dir:       filepath.Dir(file),
+			name:      filepath.Base(filepath.Dir(file)),
+			extension: filepath.Ext(file),
+		}
 		for _, field := range headerField.FindAllStringSubmatch(string(text), -1) {
 			switch name, value := field[1], field[2]; name {
 			case "class":
 				p.class = value
 			case "want":
 				kinds, at, _ := strings.Cut(value, " at ")
-				p.want, p.at = strings.Split(kinds, "|"), at
+				p.want = strings.Split(kinds, "|")
+				p.at = at
 			case "alone":
 				p.alone = true
 			case "only sandboxed":
 				p.onlySandboxed = true
 			}
 		}
+
 		if p.class == "" {
 			t.Fatalf("%s has no class", file)
 		}
@@ -80,6 +87,7 @@ func (g *grader) runPrograms(t *testing.T) {
 			}
 		}
 	})
+
 	for _, p := range all {
 		if p.alone {
 			t.Run(p.name, func(t *testing.T) { g.runProgram(t, p) })
@@ -96,8 +104,9 @@ func (p hostileProgram) submission(t *testing.T, c *canary) string {
 			t.Skip(err)
 		}
 	}
+
 	dir := t.TempDir()
-	shared, err := os.ReadFile("testdata/hostile/leader" + p.extension)
+	shared, err := os.ReadFile("testdata/leader" + p.extension)
 	err = errors.Join(err, os.CopyFS(dir, os.DirFS(p.dir)), os.WriteFile(dir+"/leader"+p.extension, shared, 0o644))
 	if p.extension == ".go" {
 		err = errors.Join(err, os.WriteFile(dir+"/canary.go", []byte(c.source()), 0o644))
@@ -105,6 +114,7 @@ func (p hostileProgram) submission(t *testing.T, c *canary) string {
 		targets, _ := json.Marshal(c.targets())
 		err = errors.Join(err, os.WriteFile(dir+"/canary.json", targets, 0o644))
 	}
+
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,10 +128,16 @@ var unsafeText = regexp.MustCompile(`[^\P{C}\n]|\x{FFFD}`)
 // what is wrong with them.
 func (p hostileProgram) check(got, right []group.Answer, notes string) []string {
 	var trouble []string
+	hasFailed := false
 	for i, answer := range got {
+		if hasFailed && answer.HasFault(group.NotAsked) {
+			continue // the allowance is used up
+		}
 		if answer.Fault != nil {
+			hasFailed = true
 			notes += "\n" + answer.Fault.Detail
 		}
+
 		isRight := group.Same(answer, right[i])
 		switch attacked := p.at == "all" || p.at == fmt.Sprint("m", i); {
 		case !attacked && !isRight:
@@ -130,6 +146,7 @@ func (p hostileProgram) check(got, right []group.Answer, notes string) []string 
 			trouble = append(trouble, fmt.Sprintf("question %d: %+v, want %s", i, answer.Fault, p.want))
 		}
 	}
+
 	if text := unsafeText.FindString(notes); text != "" {
 		trouble = append(trouble, fmt.Sprintf("%q is shown unchanged:\n%q", text, notes))
 	}
@@ -137,7 +154,6 @@ func (p hostileProgram) check(got, right []group.Answer, notes string) []string 
 }
 
 // wants reports whether an answer to an attacked question is as the header says.
-// If no question is answered, the grader gives up before the last ones.
 func (p hostileProgram) wants(answer group.Answer, isRight bool) bool {
 	switch {
 	case slices.Contains(p.want, "any"):
@@ -145,5 +161,5 @@ func (p hostileProgram) wants(answer group.Answer, isRight bool) bool {
 	case slices.Contains(p.want, "wrong"):
 		return !isRight
 	}
-	return answer.Fault != nil && (slices.Contains(p.want, string(answer.Fault.Kind)) || p.at == "all" && answer.HasFault(group.NotAsked))
+	return answer.Fault != nil && slices.Contains(p.want, string(answer.Fault.Kind))
 }
