@@ -18,6 +18,13 @@ func TestMain(m *testing.M) { gradertest.Main(m, nil) }
 // ask returns the answers of the submission in dir.
 func ask(t *testing.T, dir string, questions []group.Question) []group.Answer {
 	t.Helper()
+	answers, _ := start(t, dir).Ask(t.Context(), questions)
+	return answers
+}
+
+// start builds the submission in dir, which runs until the test ends.
+func start(t *testing.T, dir string) group.Leader {
+	t.Helper()
 	limits := student.DefaultLimits()
 	limits.Request = time.Minute
 	limits.Run = 20 * time.Minute
@@ -25,11 +32,11 @@ func ask(t *testing.T, dir string, questions []group.Question) []group.Answer {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer program.Close()
+	t.Cleanup(func() { program.Close() })
+
 	submission := program.Leader(limits)
-	defer submission.Close()
-	answers, _ := submission.Ask(t.Context(), questions)
-	return answers
+	t.Cleanup(func() { submission.Close() })
+	return submission
 }
 
 // kafkaGroup is a group with an assignment for it.

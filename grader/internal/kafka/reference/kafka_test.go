@@ -4,18 +4,16 @@ package reference_test
 
 import (
 	"context"
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
+	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/gradertest"
-	"muster/grader/internal/grading"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
-	"muster/grader/internal/report"
-	"muster/grader/internal/student"
-	"muster/grader/internal/student/sandbox"
 )
 
 // TestKafka compares the reference and the solution with Kafka's own classes,
@@ -32,7 +30,7 @@ func TestKafka(t *testing.T) {
 	for _, strategy := range group.Strategies {
 		t.Run(string(strategy), func(t *testing.T) { compareStrategy(t, kafka, strategy) })
 	}
-	t.Run("as a submission", func(t *testing.T) { gradeKafka(t, kafka) })
+	t.Run("scenarios", func(t *testing.T) { checkScenarios(t, kafka) })
 }
 
 // compareWithKafka checks that Kafka, the reference and the solution give the
@@ -113,39 +111,52 @@ func following(q group.Question, a group.Answer) []group.Question {
 	return []group.Question{q}
 }
 
-// gradeKafka grades Kafka's classes. They must pass every check, except those
-// where Kafka is stricter than the exercise; that must be the only mistake in
-// the report.
-func gradeKafka(t *testing.T, dir string) {
-	course, err := grading.LoadCourse(grading.Sources{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	settings := grading.Settings{Limits: student.DefaultLimits(), Seed: 7, Budget: 0}
-	settings.Limits.Request, settings.Limits.Run = time.Minute, 20*time.Minute
-	if settings.Limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
-		t.Fatal(err)
-	}
-	r, err := grading.Grade(t.Context(), dir, course, settings)
-	if err != nil {
-		t.Fatal(err)
-	}
+// checkScenarios asks Kafka's classes every scenario of the course, plain and in disguise.
+// They must pass all, except those in which Kafka is stricter than the exercise.
+func checkScenarios(t *testing.T, kafkaDir string) {
+	kafka := reference.InRounds{Leader: start(t, kafkaDir)}
+	scenarios := courseScenarios(t)
+
 	stricter := 0
-	for i, check := range r.Checks {
-		want := report.Passed
-		if slices.ContainsFunc(subscriptionsIn(course.Questions()[i]), shortened.affects) {
-			want = report.Failed
+	for seed, s := range scenarios {
+		wantRefusal := slices.ContainsFunc(subscriptionsIn(s.Question), shortened.affects)
+		if wantRefusal {
 			stricter++
 		}
-		if check.Status != want {
-			t.Errorf("%s: got %s, want %s: %s", check.Name, check.Status, want, check.Message)
+
+		disguised, restore := questions.Disguise(s.Question, uint64(seed))
+		answers, _ := kafka.Ask(t.Context(), []group.Question{s.Question, disguised})
+		for _, a := range []group.Answer{answers[0], restore(answers[1])} {
+			problems := s.Problems(a)
+			if wantRefusal && a.Refusal == "" || !wantRefusal && problems != nil {
+				t.Errorf("%s: Kafka answers %+v: %q", s.Name, a, problems)
+			}
 		}
 	}
+
 	if stricter == 0 {
-		t.Error("Kafka is not stricter in any check")
+		t.Error("Kafka is not stricter in any scenario")
 	}
-	if len(r.Mistakes) != 1 || r.Mistakes[0].ID != "missing-tail-refused" {
-		t.Errorf("got mistakes %+v, want missing-tail-refused", r.Mistakes)
+	t.Logf("%d scenarios, and Kafka is stricter in %d", len(scenarios), stricter)
+}
+
+func courseScenarios(t *testing.T) []scenario.Scenario {
+	files, err := filepath.Glob("../../../../features/*/*.feature")
+	if err != nil {
+		t.Fatal(err)
 	}
-	t.Logf("%d of %d checks passed, and Kafka is stricter in %d", r.Passed, r.Total, stricter)
+
+	var all []scenario.Scenario
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		feature, faults := scenario.ParseFeature(file, text)
+		if faults != nil {
+			t.Fatal(faults)
+		}
+		all = append(all, feature.Scenarios...)
+	}
+	return all
 }
