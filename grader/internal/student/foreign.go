@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -119,12 +120,7 @@ func (p *Program) mainClass() string {
 // arguments in the sandbox. Windows and macOS have placeholders that only print advice.
 func (p *Program) findRuntime(ctx context.Context, limits Limits, names []string, args ...string) (string, error) {
 	problem := notInstalled(names[0])
-	for _, name := range names {
-		file, err := exec.LookPath(name)
-		if err != nil {
-			continue
-		}
-
+	for _, file := range lookPathAll(names) {
 		cmd := p.command(limits.Sandbox, append([]string{file}, args...), true)
 		output, err := p.runBuild(ctx, cmd, limits.Build)
 		if err != nil {
@@ -137,6 +133,20 @@ func (p *Program) findRuntime(ctx context.Context, limits Limits, names []string
 			file, firstErrors(output))
 	}
 	return "", problem
+}
+
+// lookPathAll returns every program on the PATH that has one of the names. The first one may
+// be in a home that submissions cannot enter.
+func lookPathAll(names []string) []string {
+	var files []string
+	for _, name := range names {
+		for _, dir := range filepath.SplitList(os.Getenv("PATH")) {
+			if file, err := exec.LookPath(filepath.Join(dir, name)); err == nil && filepath.IsAbs(file) {
+				files = append(files, file)
+			}
+		}
+	}
+	return files
 }
 
 var javaPosition = regexp.MustCompile(`(?m)^\.[/\\]`)
