@@ -2,6 +2,7 @@ define HELP
 Students
   make grade      grade starter/, or the folder in SUBMISSION=DIR
   make watch      grade again whenever you save a file
+  make new        begin in another language: LANGUAGE=python, javascript or java
   make example    check the examples that you wrote
   make steps      list the steps that an example can use
   make mistakes   list the mistakes that have a name
@@ -58,13 +59,16 @@ lab = .bin/lab$(exe)
 
 # Students
 
-.PHONY: grade help watch example steps mistakes live lab cluster member describe
+.PHONY: grade help new watch example steps mistakes live lab cluster member describe
 
 grade: build
 	@"$(grader)" grade --make --html .bin/report.html $(ARGS) $(call quoted,SUBMISSION)
 
 help:
 	@$(info $(HELP))exit 0
+
+new: build
+	@"$(grader)" new --make $(ARGS) "$(LANGUAGE)"
 
 watch: build
 	@"$(grader)" watch --make $(ARGS) $(call quoted,SUBMISSION)

@@ -19,6 +19,20 @@ import (
 	"muster/grader/internal/text"
 )
 
+func defineCheck() cli.Command {
+	c := &checkCommand{}
+	return cli.Command{
+		Name:  "check",
+		About: "for instructors: check the scenarios and show which mistakes they catch",
+		Flags: c.addFlags,
+		Run:   c.run,
+		Examples: []string{
+			"grader check",
+			"grader check --json matrix.json",
+		},
+	}
+}
+
 // checkCommand shows an instructor the rubric and what each known mistake would score. It
 // fails unless the course is sound: every @mistake tag is true, the solution passes every
 // check, bonus checks included, and the starter passes none.

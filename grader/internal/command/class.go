@@ -20,6 +20,23 @@ import (
 	"muster/grader/internal/text"
 )
 
+func defineClass() cli.Command {
+	c := &classCommand{}
+	return cli.Command{
+		Name:  "class",
+		Args:  "DIR",
+		About: "grade every folder in DIR and sum up the results",
+		Flags: c.addFlags,
+		Run:   c.run,
+		Examples: []string{
+			"grader class submissions",
+			"grader class --out results --jobs 4 submissions",
+			"grader class --shard 2/5 submissions",
+			`grader class --gradebook grades.csv --id Login --grade "Kafka leader" submissions`,
+		},
+	}
+}
+
 // classCommand grades every submission in a folder and sums up the results.
 type classCommand struct {
 	settings

@@ -13,6 +13,19 @@ import (
 	"muster/grader/internal/text"
 )
 
+func defineExample() cli.Command {
+	return cli.Command{
+		Name:  "example",
+		Args:  "[FILE]",
+		About: "check the examples that a student wrote, and suggest the next one",
+		Run:   runExample,
+		Examples: []string{
+			"grader example",
+			"grader example starter/examples.feature",
+		},
+	}
+}
+
 // runExample tells a student whether the examples in a file expect the right
 // answers, and which example to write next.
 func runExample(_ context.Context, std cli.Streams, args []string) error {

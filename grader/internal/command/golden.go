@@ -12,6 +12,18 @@ import (
 	"muster/grader/internal/course"
 )
 
+func defineGolden() cli.Command {
+	return cli.Command{
+		Name:  "golden",
+		Args:  "FILE.bin...",
+		About: "describe new messages of real clients in a .json file beside each",
+		Run:   runGolden,
+		Examples: []string{
+			"grader golden golden/sub-mine-v0.bin",
+		},
+	}
+}
+
 // runGolden describes new fixtures.
 func runGolden(_ context.Context, std cli.Streams, files []string) error {
 	for _, name := range files {

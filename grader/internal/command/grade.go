@@ -12,6 +12,23 @@ import (
 	"muster/grader/internal/report"
 )
 
+func defineGrade() cli.Command {
+	c := &gradeCommand{}
+	return cli.Command{
+		Name:  "grade",
+		Args:  "DIR",
+		About: "grade one submission",
+		Flags: c.addFlags,
+		Run:   c.run,
+		Examples: []string{
+			"grader grade starter",
+			"grader grade --json result.json solution",
+			"grader grade --junit junit.xml --gradescope results.json --disclose mistakes solution",
+			`grader grade --scenario "Seven partitions" starter`,
+		},
+	}
+}
+
 // gradeCommand grades one submission.
 type gradeCommand struct {
 	settings

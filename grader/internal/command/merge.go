@@ -9,6 +9,20 @@ import (
 	"muster/grader/internal/cli"
 )
 
+func defineMerge() cli.Command {
+	c := &mergeCommand{}
+	return cli.Command{
+		Name:  "merge",
+		Args:  "DIR...",
+		About: "join the results of the parts of a class",
+		Flags: c.addFlags,
+		Run:   c.run,
+		Examples: []string{
+			"grader merge --out results part-1 part-2",
+		},
+	}
+}
+
 // mergeCommand joins the results of the parts of a class.
 type mergeCommand struct {
 	out       string

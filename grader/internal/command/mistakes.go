@@ -10,6 +10,19 @@ import (
 	"muster/grader/internal/report"
 )
 
+func defineMistakes() cli.Command {
+	return cli.Command{
+		Name:  "mistakes",
+		Args:  "[ID...]",
+		About: "list the mistakes that have a name, or explain some of them",
+		Run:   runMistakes,
+		Examples: []string{
+			"grader mistakes",
+			"grader mistakes arrival-order",
+		},
+	}
+}
+
 // runMistakes lists the mistakes that have a name, or explains some of them.
 func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 	if len(ids) == 0 {

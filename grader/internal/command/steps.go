@@ -8,6 +8,17 @@ import (
 	"muster/grader/internal/course/scenario"
 )
 
+func defineSteps() cli.Command {
+	return cli.Command{
+		Name:  "steps",
+		About: "show every step that a scenario can use, with an example",
+		Run:   runSteps,
+		Examples: []string{
+			"grader steps",
+		},
+	}
+}
+
 // runSteps prints an example of every step that a scenario can use.
 func runSteps(_ context.Context, std cli.Streams, _ []string) error {
 	for _, s := range scenario.Steps() {

@@ -16,6 +16,20 @@ import (
 	"muster/grader/internal/report"
 )
 
+func defineWatch() cli.Command {
+	c := &watchCommand{}
+	return cli.Command{
+		Name:  "watch",
+		Args:  "DIR",
+		About: "grade a submission again whenever one of its files is saved",
+		Flags: c.addFlags,
+		Run:   c.run,
+		Examples: []string{
+			"grader watch starter",
+		},
+	}
+}
+
 // watchCommand grades a submission again whenever one of its files is saved.
 type watchCommand struct {
 	settings

@@ -18,6 +18,17 @@ type Style struct {
 	All  bool // every check, and every problem in full
 }
 
+// Command returns what to type to run a command of the grader on a submission.
+func (s Style) Command(name, submission string) string {
+	switch {
+	case !s.Make:
+		return "grader " + name + " " + text.QuoteShell(submission)
+	case submission == "starter": // which make takes unless it is told otherwise
+		return "make " + name
+	}
+	return "make " + name + " SUBMISSION=" + text.QuoteShell(submission)
+}
+
 // screen draws the parts of a report.
 type screen struct{ *text.Screen }
 

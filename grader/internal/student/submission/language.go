@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -83,6 +84,19 @@ var languages = [...]struct {
 		},
 	},
 	Other: {name: "another language", mainFile: "run"},
+}
+
+// ParseLanguage returns the language of this name, in any case. It returns an error if
+// there is no starter for it.
+func ParseLanguage(name string) (Language, error) {
+	var names []string
+	for l := range Other {
+		if strings.EqualFold(name, l.String()) {
+			return l, nil
+		}
+		names = append(names, strings.ToLower(l.String()))
+	}
+	return 0, fmt.Errorf("LANGUAGE must be one of %s, not %q", strings.Join(names, ", "), name)
 }
 
 func (l Language) String() string { return languages[l].name }
