@@ -23,21 +23,23 @@ func ask(t *testing.T, knobs reference.Knobs, q group.Question) group.Answer {
 func TestSampleCatchesEveryMistake(t *testing.T) {
 	const want = 3 // so that no mistake hangs on one question
 
-	for _, m := range mistake.Catalogue() {
-		if len(m.Variants) == 0 {
-			continue
-		}
-
-		sample := questions.Sample(m.Op())
-		for i, knobs := range m.Variants {
-			caught := 0
-			for _, q := range sample {
-				if caught < want && reference.Judge(q, ask(t, knobs, q)) != nil {
-					caught++
-				}
+	for _, op := range group.Ops {
+		sample := questions.Sample(op)
+		for _, m := range mistake.Catalogue() {
+			if len(m.Ops) == 0 || m.Ops[0] != op {
+				continue
 			}
-			if caught < want {
-				t.Errorf("%s, variant %d: caught %d times, want %d", m.ID, i, caught, want)
+
+			for i, knobs := range m.Variants {
+				caught := 0
+				for _, q := range sample {
+					if caught < want && reference.Judge(q, ask(t, knobs, q)) != nil {
+						caught++
+					}
+				}
+				if caught < want {
+					t.Errorf("%s, variant %d: caught %d times, want %d", m.ID, i, caught, want)
+				}
 			}
 		}
 	}
