@@ -114,9 +114,14 @@ func (f *folder) isBorrowed(name string) bool {
 	case "node_modules", "vendor":
 		return true
 	case "grader", "solution":
-		return f.folders["grader"] != nil || f.folders["golden"] != nil
+		return f.isCourse()
 	}
 	return f.folders[name].isPythonEnvironment()
+}
+
+// isCourse reports whether f is a clone of the course's own repository.
+func (f *folder) isCourse() bool {
+	return f.folders["grader"] != nil || f.folders["golden"] != nil
 }
 
 func (f *folder) isPythonEnvironment() bool { return f.hasFile("pyvenv.cfg") }
@@ -166,6 +171,11 @@ func (s *search) archivesIn(f *folder) []*folder {
 // noteUnusable looks for files that seem to be work, but are in none of the languages in
 // which f has a program.
 func (s *search) noteUnusable(f *folder, present []Language) {
+	if solution := f.folders["solution"]; solution != nil && f.isCourse() && s.unusable == nil {
+		s.unusable = noProgram("%s belongs to the course, and there is no other work. Put your program into %s",
+			solution.path, path.Join(f.path, starterFolder))
+	}
+
 	for _, name := range slices.Concat(f.links, f.fileNames()) {
 		extension := strings.ToLower(path.Ext(name))
 		mayBeWork := slices.Contains(workExtensions, extension) || name == Other.MainFile()

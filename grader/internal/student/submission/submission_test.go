@@ -135,7 +135,7 @@ func TestShapes(t *testing.T) {
 		{name: "work in the starter", files: handout(texts{"starter/run": "x"}), dir: "starter", language: Other},
 		{
 			name:     "whole repository",
-			files:    handout(texts{"solution/main.go": work, "grader/main.go": work}),
+			files:    handout(texts{"solution/main.go": work, "grader/main.go": work, "starter/assign.go": assignor}),
 			dir:      "starter",
 			language: Go,
 		},
@@ -213,6 +213,11 @@ func TestNoProgram(t *testing.T) {
 	}{
 		{name: "nothing", files: texts{"notes.txt": ""}, reason: "there is no program in"},
 		{name: "no package main", files: texts{"a.go": "package kafka"}, reason: "a.go" + notAProgram},
+		{
+			name:   "whole repository",
+			files:  handout(texts{"solution/main.go": work, "grader/main.go": work}),
+			reason: "solution belongs to the course",
+		},
 		{name: "two folders", files: texts{"a/main.go": work, "b/main.go": otherWork}, reason: several},
 		{name: "two languages", files: texts{"main.go": work, "main.py": "x"}, reason: several},
 		{name: "folder and zip", files: texts{"a/main.go": otherWork, "a.zip": packed}, reason: several},
