@@ -11,6 +11,8 @@ Students
   make cluster    start a cluster for experiments in several terminals
   make member     join its group: make member ID=A
   make describe   show who owns what in that group
+  make offsets    find its commits in __consumer_offsets
+  make delete-group   delete the group and its commits
 
 Instructors
   make check      check that the scenarios, solution and starter fit together
@@ -59,7 +61,8 @@ lab = .bin/lab$(exe)
 
 # Students
 
-.PHONY: grade help new watch example steps mistakes live lab cluster member describe
+.PHONY: grade help new watch example steps mistakes
+.PHONY: live lab cluster member describe offsets delete-group
 
 grade: build
 	@"$(grader)" grade --make --html .bin/report.html $(ARGS) $(call quoted,SUBMISSION)
@@ -95,8 +98,8 @@ cluster: build-lab
 member: build-lab
 	@"$(lab)" member $(ARGS) $(ID)
 
-describe: build-lab
-	@"$(lab)" describe $(ARGS)
+describe offsets delete-group: build-lab
+	@"$(lab)" $@ $(ARGS)
 
 # Instructors
 
@@ -117,7 +120,7 @@ class: build
 TAGGED = hostile foreign steady slips proof kafka interop browser
 
 # The packages in which goroutines share data.
-CONCURRENT = ./grader/internal/class ./grader/lab/internal/live ./grader/lab
+CONCURRENT = ./grader/internal/class ./grader/lab/...
 
 .PHONY: test lint build build-lab race sandbox $(TAGGED) fuzz bench
 

@@ -4,106 +4,174 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"runtime"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/text"
-	"muster/grader/lab/internal/live"
+	"muster/grader/lab/internal/apache"
+	"muster/grader/lab/internal/cluster"
+	"muster/grader/lab/internal/wait"
 )
 
-// defaultBroker is where the cluster of make cluster runs, and many others.
-const defaultBroker = "127.0.0.1:9092"
+const (
+	defaultPort  = 9092
+	defaultTopic = "orders"
 
-// groupFlags are the flags of members of a group and of those who describe it.
-type groupFlags struct {
-	brokers []string
-	group   string
-}
+	// maxPartitions keeps a typing error from filling the memory.
+	maxPartitions = 1000
+)
 
-func (g *groupFlags) addFlags(f *pflag.FlagSet) {
-	f.StringSliceVar(&g.brokers, "brokers", []string{defaultBroker}, "the brokers of the cluster (host:port, ...)")
-	f.StringVar(&g.group, "group.id", "readers", "the name of the group")
-}
+// defaultBrokers are those of --kafka: three, so that a majority is left when one dies.
+// An embedded cluster has only the first.
+var defaultBrokers = []string{"127.0.0.1:9092", "127.0.0.1:9093", "127.0.0.1:9094"}
 
-// clusterCommand runs a cluster that everybody on this machine can use, until the
-// command is stopped.
+// clusterCommand runs a cluster and writes records to it, until the command is stopped.
 type clusterCommand struct {
-	port, delay int // delay is in ms
-	brokers     []string
-	topic       string
-	partitions  int32
-	every       time.Duration
+	kafka      bool
+	brokers    []string
+	port       int
+	topics     []string
+	partitions int32
+	every      time.Duration
+	delayMS    int32
 }
 
 func (o *clusterCommand) addFlags(f *pflag.FlagSet) {
-	f.IntVar(&o.port, "port", 9092, "the port of the cluster")
-	f.StringSliceVar(&o.brokers, "brokers", nil, "create the topic on the cluster of these brokers, and delete it in the end")
-	f.StringVar(&o.topic, "topic", "orders", "the topic that is created")
-	f.Int32Var(&o.partitions, "partitions", 6, "how many partitions it has")
+	f.BoolVar(&o.kafka, "kafka", false, "start three brokers of Apache Kafka; needs a JDK and Maven")
+	f.StringSliceVar(&o.brokers, "brokers", nil, brokersUsage+"; the topics are deleted in the end")
+	f.IntVar(&o.port, "port", defaultPort, "the port of the first broker (0: any free one)")
+	f.StringSliceVar(&o.topics, "topic", []string{defaultTopic}, "the topics to create")
+	f.Int32Var(&o.partitions, "partitions", 6, "how many partitions each of them has")
 	f.DurationVar(&o.every, "every", time.Second, "how often each partition gets a record")
-	f.IntVar(&o.delay, "group.initial.rebalance.delay.ms", 3000, "how long a new group waits for more members")
+	f.Int32Var(&o.delayMS, "group.initial.rebalance.delay.ms", defaultNewGroupDelay,
+		"how long a new group waits for more members")
 }
 
-func (o *clusterCommand) run(ctx context.Context, std cli.Streams, _ []string) (err error) {
-	if o.partitions < 1 || o.partitions > 1000 || o.every <= 0 || o.delay < 0 {
-		return errors.New("--partitions must be from 1 to 1000, --every more than 0, and the delay not negative")
+func (o *clusterCommand) check() error {
+	switch {
+	case o.partitions < 1 || o.partitions > maxPartitions:
+		return fmt.Errorf("--partitions must be from 1 to %d", maxPartitions)
+	case o.every <= 0:
+		return errors.New("--every must be more than 0")
+	case o.delayMS < 0:
+		return errors.New("--group.initial.rebalance.delay.ms must not be negative")
+	case len(o.topics) == 0:
+		return errors.New("--topic must name a topic")
+	case o.kafka && len(o.brokers) > 0:
+		return errors.New("use --kafka or --brokers, not both")
 	}
-	newGroup := time.Duration(o.delay) * time.Millisecond
-	c, err := openCluster(ctx, o.brokers, o.port, live.Timeouts{NewGroup: newGroup, Heartbeat: 3 * time.Second, Session: 45 * time.Second})
-	if err != nil && len(o.brokers) == 0 {
-		return fmt.Errorf("%w (choose another port with --port, if a program uses %d)", err, o.port)
-	} else if err != nil {
+	return nil
+}
+
+func (o *clusterCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	if err := o.check(); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, c.Close()) }()
-	if err := c.CreateTopic(ctx, o.topic, o.partitions); err != nil {
+	if o.kafka {
+		return o.runKafka(ctx, std)
+	}
+
+	c, err := openCluster(ctx, o.brokers, o.port, cluster.Timeouts{
+		NewGroup:  milliseconds(o.delayMS),
+		Heartbeat: milliseconds(defaultHeartbeat),
+		Session:   milliseconds(defaultSession),
+	})
+	if err != nil {
 		return err
 	}
-	join := "make member ID=1"
-	if address := strings.Join(c.Brokers, ","); address != defaultBroker {
-		join += " ARGS='--brokers " + address + "'"
+
+	about := "A cluster runs at " + c.Brokers[0] + "."
+	if c.IsEmbedded() {
+		about += " It speaks Kafka's protocol, but is not Kafka."
 	}
-	text.WriteParagraphs(std.Out, fmt.Sprintf("A Kafka cluster runs at %s. Its topic %s has %d partitions, and each of them gets a record every %v.",
-		strings.Join(c.Brokers, ", "), o.topic, o.partitions, o.every), "", "Start members of a group in other terminals, with ID=1, ID=2 and so on:")
-	fmt.Fprintln(std.Out, "\n  "+join+"\n\nmake describe shows the group. Ctrl+C ends the cluster.")
-	for tick := time.NewTicker(o.every); ; {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-			if err := c.Produce(ctx, map[string][]int32{o.topic: live.Partitions(o.partitions)}); err != nil && ctx.Err() == nil {
-				return err
-			}
+	return errors.Join(o.serve(ctx, std.Out, c, about), c.Close())
+}
+
+func (o *clusterCommand) runKafka(ctx context.Context, std cli.Streams) error {
+	progress := cli.NewProgress(std.Err)
+	kafka, err := apache.Start(ctx, apache.Config{
+		Brokers:       len(defaultBrokers),
+		Port:          o.port,
+		NewGroupDelay: milliseconds(o.delayMS),
+		Progress:      progress.Start,
+	})
+	progress.Done()
+	if err != nil {
+		return err
+	}
+	defer kafka.Close()
+
+	c, err := cluster.Connect(ctx, kafka.Addresses())
+	if err != nil {
+		return err
+	}
+	defer c.Disconnect()
+	c.Brokers = kafka.Addresses()
+
+	about := []string{"Apache Kafka is ready. It survives the death of one broker."}
+	for _, b := range kafka.Brokers {
+		about = append(about, fmt.Sprintf("Broker %d runs at %s. To kill it: %s",
+			b.ID, b.Address, killCommand(b.Process.Pid)))
+	}
+	return o.serve(ctx, std.Out, c, about...)
+}
+
+// serve creates the topics, says how to go on, and writes records until the context ends.
+func (o *clusterCommand) serve(ctx context.Context, out io.Writer, c *cluster.Cluster, about ...string) error {
+	var topics []group.Topic
+	for _, name := range o.topics {
+		topic := group.Topic{Name: name, Partitions: o.partitions}
+		if err := c.CreateTopic(ctx, topic); err != nil {
+			return err
+		}
+		topics = append(topics, topic)
+		about = append(about, fmt.Sprintf("The topic %s has %s.", name, text.Count(int(o.partitions), "partition")))
+	}
+
+	about = append(about,
+		fmt.Sprintf("Each partition gets a record every %v. Ctrl+C ends this.", o.every),
+		"",
+		"Start members of a group in other terminals, with ID=1, ID=2 and so on:")
+	if err := text.WriteParagraphs(out, about...); err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "\n  %s\n", o.joinCommand(c))
+
+	for wait.For(ctx, o.every) == nil {
+		if err := c.Produce(ctx, topics).FirstErr(); err != nil && ctx.Err() == nil {
+			return fmt.Errorf("producing records: %w", err)
 		}
 	}
+	return nil
 }
 
-// openCluster returns the cluster of the brokers or, if there are none, an embedded
-// one.
-func openCluster(ctx context.Context, brokers []string, port int, t live.Timeouts) (*live.Cluster, error) {
-	if len(brokers) > 0 {
-		return live.Connect(ctx, brokers)
+// joinCommand returns the command that starts a member on the cluster.
+func (o *clusterCommand) joinCommand(c *cluster.Cluster) string {
+	var flags []string
+	if c.Brokers[0] != defaultBrokers[0] {
+		flags = append(flags, "--brokers", strings.Join(c.Brokers, ","))
 	}
-	return live.Embedded(port, t)
+	if !slices.Equal(o.topics, []string{defaultTopic}) {
+		flags = append(flags, "--topic", strings.Join(o.topics, ","))
+	}
+
+	if len(flags) == 0 {
+		return "make member ID=1"
+	}
+	return "make member ID=1 ARGS=" + text.QuoteShell(strings.Join(flags, " "))
 }
 
-// describe shows the state of a group and who owns what, like Kafka's own tool.
-func (g *groupFlags) describe(ctx context.Context, std cli.Streams, _ []string) error {
-	c, err := live.Connect(ctx, g.brokers)
-	if err != nil {
-		return err
+// killCommand returns the command that ends a process at once.
+func killCommand(pid int) string {
+	if runtime.GOOS == "windows" {
+		return fmt.Sprint("taskkill /f /pid ", pid)
 	}
-	defer c.Close()
-	state, partitions, err := c.Describe(ctx, g.group)
-	if err != nil {
-		return err
-	}
-	if err := text.WriteTable(std.Out, state); err != nil {
-		return err
-	}
-	fmt.Fprintln(std.Out)
-	return text.WriteTable(std.Out, partitions)
+	return fmt.Sprint("kill -9 ", pid)
 }

@@ -19,7 +19,8 @@ import (
 type coordinatorCommand struct{ partitions int32 }
 
 func (c *coordinatorCommand) addFlags(f *pflag.FlagSet) {
-	f.Int32Var(&c.partitions, "partitions", 50, "how many partitions __consumer_offsets has (offsets.topic.num.partitions)")
+	f.Int32Var(&c.partitions, "partitions", 50,
+		"how many partitions __consumer_offsets has (offsets.topic.num.partitions)")
 }
 
 func (c *coordinatorCommand) run(_ context.Context, std cli.Streams, groups []string) error {
@@ -31,29 +32,34 @@ func (c *coordinatorCommand) run(_ context.Context, std cli.Streams, groups []st
 			return fmt.Errorf("%q cannot be a group.id: it must be text, and not empty", group)
 		}
 	}
-	return writePartitions(std.Out, groups, c.partitions)
+
+	var out strings.Builder
+	if len(groups) == 1 {
+		explainPartition(&out, groups[0], c.partitions)
+	} else {
+		for _, group := range groups {
+			fmt.Fprintf(&out, "partition %2d  %q\n", offsetsPartition(group, c.partitions), group)
+		}
+	}
+	_, err := io.WriteString(std.Out, out.String())
+	return err
 }
 
-// writePartitions writes the partitions of several groups or, for a single one,
-// how its partition is calculated.
-func writePartitions(w io.Writer, groups []string, partitions int32) error {
-	var out strings.Builder
-	for _, group := range groups {
-		hash, partition := javaHash(group), offsetsPartition(group, partitions)
-		if len(groups) > 1 {
-			fmt.Fprintf(&out, "partition %2d  %q\n", partition, group)
-			continue
-		}
-		note := ""
-		if hash == math.MinInt32 {
-			note = "   2147483648 does not fit into 32 bits, so Kafka uses 0"
-		}
-		fmt.Fprintf(&out, "Group %q\n  hash   %12d   for each UTF-16 unit: 31 * hash + unit, in 32 bits\n", group, hash)
-		fmt.Fprintf(&out, "  abs    %12d%s\n  %-6s %12d\n\n", kafkaAbs(hash), note, fmt.Sprint("mod ", partitions), partition)
-		fmt.Fprintf(&out, "The group's offsets are in partition %d of __consumer_offsets.\nThe broker that leads this partition is its coordinator.\n", partition)
+// explainPartition writes how the partition of a group is calculated.
+func explainPartition(out *strings.Builder, group string, partitions int32) {
+	hash := javaHash(group)
+	partition := offsetsPartition(group, partitions)
+	note := ""
+	if hash == math.MinInt32 {
+		note = "   2147483648 does not fit into 32 bits, so Kafka uses 0"
 	}
-	_, err := io.WriteString(w, out.String())
-	return err
+
+	fmt.Fprintf(out, "Group %q\n", group)
+	fmt.Fprintf(out, "  hash   %12d   for each UTF-16 unit: 31 * hash + unit, in 32 bits\n", hash)
+	fmt.Fprintf(out, "  abs    %12d%s\n", kafkaAbs(hash), note)
+	fmt.Fprintf(out, "  mod %-2d %12d\n\n", partitions, partition)
+	fmt.Fprintf(out, "The group's offsets are in partition %d of __consumer_offsets.\n", partition)
+	fmt.Fprintln(out, "The broker that leads this partition is its coordinator.")
 }
 
 // offsetsPartition returns the partition of __consumer_offsets that has a

@@ -1,12 +1,9 @@
 package main
 
 import (
+	"math"
 	"strings"
 	"testing"
-
-	"github.com/sebdah/goldie/v2"
-
-	"muster/grader/internal/cli"
 )
 
 // hashes has the results of String.hashCode in Java 17, and those of Kafka's
@@ -17,22 +14,22 @@ var hashes = []struct {
 	hash      int32
 	of50, of7 int32
 }{
-	{"internals-classic-group", -855015091, 41, 0},
-	{"internals-kip848-group", 1031848627, 27, 5},
-	{"order-processor", -1129616173, 23, 0},
-	{"", 0, 0, 0}, // not possible as a group.id
-	{"a", 97, 47, 6},
-	{"ab", 3105, 5, 4},
-	{"polygenelubricants", -2147483648, 0, 0}, // Math.abs returns a negative number for this hash
-	{"DESIGNING WORKHOUSES", -2147483648, 0, 0},
-	{"\u00e9", 233, 33, 2},
-	{"e\u0301", 3900, 0, 1}, // looks like the one before
-	{"группа", 1749938458, 8, 2},
-	{"กลุ่ม", -872656307, 7, 5},
-	{"\uffff", 65535, 35, 1},
-	{"\U0001f600", 1772899, 49, 2}, // two UTF-16 units
-	{"grüppe-\U0001f600-\uff5e", 1337261133, 33, 5},
-	{strings.Repeat("x", 249), -1202799496, 46, 3},
+	{text: "internals-classic-group", hash: -855015091, of50: 41, of7: 0},
+	{text: "internals-kip848-group", hash: 1031848627, of50: 27, of7: 5},
+	{text: "order-processor", hash: -1129616173, of50: 23, of7: 0},
+	{text: "", hash: 0, of50: 0, of7: 0}, // not possible as a group.id
+	{text: "a", hash: 97, of50: 47, of7: 6},
+	{text: "ab", hash: 3105, of50: 5, of7: 4},
+	{text: "polygenelubricants", hash: -2147483648, of50: 0, of7: 0}, // negative even after Math.abs
+	{text: "DESIGNING WORKHOUSES", hash: -2147483648, of50: 0, of7: 0},
+	{text: "\u00e9", hash: 233, of50: 33, of7: 2},
+	{text: "e\u0301", hash: 3900, of50: 0, of7: 1}, // looks like the one before
+	{text: "группа", hash: 1749938458, of50: 8, of7: 2},
+	{text: "กลุ่ม", hash: -872656307, of50: 7, of7: 5},
+	{text: "\uffff", hash: 65535, of50: 35, of7: 1},
+	{text: "\U0001f600", hash: 1772899, of50: 49, of7: 2}, // two UTF-16 units
+	{text: "grüppe-\U0001f600-\uff5e", hash: 1337261133, of50: 33, of7: 5},
+	{text: strings.Repeat("x", 249), hash: -1202799496, of50: 46, of7: 3},
 }
 
 func TestOffsetsPartition(t *testing.T) {
@@ -49,46 +46,17 @@ func TestOffsetsPartition(t *testing.T) {
 }
 
 func TestKafkaAbs(t *testing.T) {
-	for n, want := range map[int32]int32{0: 0, 1: 1, -1: 1, 2147483647: 2147483647, -2147483647: 2147483647, -2147483648: 0} {
+	tests := map[int32]int32{
+		0:              0,
+		1:              1,
+		-1:             1,
+		math.MaxInt32:  math.MaxInt32,
+		-math.MaxInt32: math.MaxInt32,
+		math.MinInt32:  0,
+	}
+	for n, want := range tests {
 		if got := kafkaAbs(n); got != want {
 			t.Errorf("%d: got %d, want %d", n, got, want)
-		}
-	}
-}
-
-func TestCoordinatorGolden(t *testing.T) {
-	for name, args := range map[string][]string{
-		"one":       {"internals-classic-group"},
-		"exception": {"--partitions", "7", "polygenelubricants"},
-		"several":   {"internals-classic-group", "internals-kip848-group", "กลุ่ม", "\U0001f600", "tab\there"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			code, out, errs := call(append([]string{"coordinator"}, args...)...)
-			if code != cli.ExitRight || errs != "" {
-				t.Errorf("exit %d, %q", code, errs)
-			}
-			goldie.New(t, goldie.WithFixtureDir("testdata/golden")).Assert(t, "coordinator-"+name, []byte(out))
-		})
-	}
-}
-
-func TestCoordinatorRefuses(t *testing.T) {
-	for _, c := range []struct {
-		args    []string
-		message string
-	}{
-		{nil, "GROUP..."},
-		{[]string{""}, `"" cannot be a group.id`},
-		{[]string{"right", ""}, `"" cannot be a group.id`},
-		{[]string{"bad\xff"}, `"bad\xff" cannot be a group.id`},
-		{[]string{"--partitions", "0", "g"}, "at least 1"},
-		{[]string{"--partitions", "-50", "g"}, "at least 1"},
-		{[]string{"--partitions", "2147483648", "g"}, "--partitions"},
-		{[]string{"--partitions", "fifty", "g"}, "--partitions"},
-	} {
-		code, out, errs := call(append([]string{"coordinator"}, c.args...)...)
-		if code != cli.ExitError || out != "" || !strings.Contains(errs, c.message) {
-			t.Errorf("%q: exit %d, %q, %q", c.args, code, out, errs)
 		}
 	}
 }

@@ -20,6 +20,7 @@ import (
 // Kafka's own classes.
 func TestKafkaFacts(t *testing.T) {
 	dir := gradertest.Kafka(t)
+
 	var groups []string
 	for _, c := range hashes {
 		groups = append(groups, c.text)
@@ -32,8 +33,10 @@ func TestKafkaFacts(t *testing.T) {
 		}
 		groups = append(groups, string(name))
 	}
+
 	java := exec.Command("java", "-cp", filepath.Join(dir, "lib", "*"), "Facts.java")
-	java.Dir, java.Stderr = dir, os.Stderr
+	java.Dir = dir
+	java.Stderr = os.Stderr
 	for _, g := range groups {
 		java.Args = append(java.Args, base64.StdEncoding.EncodeToString([]byte(g)))
 	}
@@ -41,6 +44,7 @@ func TestKafkaFacts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var facts struct {
 		Partitions map[string]int32
 		Defaults   map[string]string
@@ -53,6 +57,7 @@ func TestKafkaFacts(t *testing.T) {
 			t.Errorf("%q: got partition %d, want %d", g, offsetsPartition(g, 50), want)
 		}
 	}
+
 	for _, s := range timing.ByName("java").Settings {
 		if want := facts.Defaults[s.Name]; fmt.Sprint(s.Value) != want {
 			t.Errorf("%s: got default %d, want %s", s.Name, s.Value, want)

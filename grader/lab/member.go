@@ -6,131 +6,204 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/text"
+	"muster/grader/lab/internal/cluster"
 	"muster/grader/lab/internal/live"
+	"muster/grader/lab/internal/timing"
 )
 
-// memberCommand runs a consumer in a group until the command is stopped. It prints
-// what the consumer notices.
+// memberCommand runs a consumer until the command is stopped, and prints what it notices.
 type memberCommand struct {
-	flags *pflag.FlagSet
 	groupFlags
-	protocol, program  string
-	session, heartbeat int // in ms
-	config             live.ConsumerConfig
-}
-
-func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string) (err error) {
-	if m.config.Assignor, err = chooseAssignor(m.protocol, m.config.Assignor); err != nil {
-		return err
-	}
-	if m.config.Assignor == live.Consumer && (m.flags.Changed("session.timeout.ms") || m.flags.Changed("heartbeat.interval.ms")) {
-		return errors.New("with --protocol consumer, the brokers set the session timeout and the heartbeat interval")
-	}
-	m.config.Program = &live.Program{}
-	if m.program != "" {
-		if m.config.Assignor != live.Range && m.config.Assignor != live.RoundRobin {
-			return errors.New("--program needs --assignor range or roundrobin, for which there is only one right answer")
-		}
-		program, limits, err := buildProgram(ctx, std, m.program)
-		if err != nil {
-			return err
-		}
-		defer program.Close()
-		leader := program.Leader(limits)
-		defer leader.Close()
-		m.config.Program.Leader = leader
-	}
-	c, err := live.Connect(ctx, m.brokers)
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-	p := &memberPrinter{out: std.Out, program: m.program != "", changes: []live.Event{{Kind: live.Add, Member: args[0]}}, read: map[string][]int32{}}
-	m.config.Name, m.config.ClientID, m.config.Group, m.config.OnEvent = args[0], "member-"+args[0], m.group, p.print
-	m.config.SessionTimeout, m.config.Heartbeat = time.Duration(m.session)*time.Millisecond, time.Duration(m.heartbeat)*time.Millisecond
-	text.WriteParagraphs(std.Out, fmt.Sprintf("Member %s joins the group %s. Ctrl+C lets it leave; kill -9 %d ends it without a word.", args[0], m.group, os.Getpid()))
-	member, err := c.Join(m.config)
-	if err != nil {
-		return err
-	}
-	<-ctx.Done()
-	member.Leave()
-	if m.config.InstanceID != "" {
-		text.WriteParagraphs(std.Out, "A static member does not say that it leaves. The others get its partitions when its session timeout is over.")
-	}
-	return nil
+	flags       *pflag.FlagSet
+	topics      []string
+	protocol    protocol
+	assignors   []string
+	program     string
+	instanceID  string
+	sessionMS   int32
+	heartbeatMS int32
+	rebalanceMS int32
+	work        time.Duration
 }
 
 func (m *memberCommand) addFlags(f *pflag.FlagSet) {
 	m.flags = f
 	m.groupFlags.addFlags(f)
-	f.StringSliceVar(&m.config.Topics, "topic", []string{"orders"}, "the topics to read")
-	f.StringVar(&m.protocol, "protocol", "classic", "classic; or consumer, the new protocol, in which no member leads")
-	f.StringVar(&m.config.Assignor, "assignor", live.Range, "range, roundrobin, sticky or cooperative-sticky; all members of a group need the same")
-	f.StringVar(&m.program, "program", "", "for range and roundrobin: let the program in this folder make the assignment when this member leads")
-	f.IntVar(&m.session, "session.timeout.ms", 45000, "how long the group waits for the member when it is silent")
-	f.IntVar(&m.heartbeat, "heartbeat.interval.ms", 3000, "time between two heartbeats")
-	f.StringVar(&m.config.InstanceID, "group.instance.id", "", "the name that makes the member static")
+	m.protocol.addFlag(f)
+
+	f.StringSliceVar(&m.topics, "topic", []string{defaultTopic}, "the topics to read")
+	f.StringSliceVar(&m.assignors, "assignor", []string{live.Range},
+		"range, roundrobin, sticky or cooperative-sticky; or several, the preferred one first")
+	f.StringVar(&m.program, "program", "", "let the program in this `folder` decide when the member leads")
+	f.StringVar(&m.instanceID, "group.instance.id", "", "the `name` that makes the member static")
+	f.Int32Var(&m.sessionMS, timing.Session, defaultSession, "how long the member may be silent")
+	f.Int32Var(&m.heartbeatMS, timing.Heartbeat, defaultHeartbeat, "time between two heartbeats")
+	f.Int32Var(&m.rebalanceMS, timing.Rebalance, defaultRebalance,
+		"how long a rebalance waits; the longest of all members counts")
+	f.DurationVar(&m.work, "work", 0, "how long the member works on the records of one poll")
 }
 
-// memberPrinter prints what a member notices.
+func (m *memberCommand) checkFlags() error {
+	for _, name := range []string{"assignor", "program", timing.Session, timing.Heartbeat} {
+		if m.protocol == consumer && m.flags.Changed(name) {
+			return fmt.Errorf("leave out --%s: with --protocol consumer, the broker decides", name)
+		}
+	}
+	for _, name := range m.assignors {
+		if !slices.Contains(live.Assignors, name) {
+			return fmt.Errorf("--assignor is %q, but must be one of %s", name, strings.Join(live.Assignors, ", "))
+		}
+	}
+
+	if len(m.topics) == 0 || len(m.assignors) == 0 {
+		return errors.New("--topic and --assignor must not be empty")
+	}
+	if min(m.sessionMS, m.heartbeatMS, m.rebalanceMS) <= 0 || m.work < 0 {
+		return errors.New("the times must be more than 0")
+	}
+	return nil
+}
+
+// checkCluster returns an error if the member would wait in vain.
+func (m *memberCommand) checkCluster(ctx context.Context, c *cluster.Cluster) error {
+	existing, err := c.Topics(ctx)
+	if err != nil {
+		return err
+	}
+	for _, topic := range m.topics {
+		if !slices.Contains(existing, topic) {
+			return fmt.Errorf("there is no topic %q; for --topic, the cluster has %s", topic, group.Names(existing))
+		}
+	}
+	return c.CheckProtocol(ctx, m.group, m.protocol == classic)
+}
+
+func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string) error {
+	if err := m.checkFlags(); err != nil {
+		return err
+	}
+	c, err := cluster.Connect(ctx, m.brokers)
+	if err != nil {
+		return err
+	}
+	defer c.Close()
+	if err := m.checkCluster(ctx, c); err != nil {
+		return err
+	}
+
+	printer := &memberPrinter{out: std.Out}
+	config := m.consumerConfig(args[0])
+	config.OnEvent = printer.event
+	text.WriteParagraphs(std.Out,
+		fmt.Sprintf("Member %s joins the group %s.", config.Name, m.group),
+		"Ctrl+C stops it. To end it without a word: "+killCommand(os.Getpid()))
+
+	if m.program != "" {
+		program, err := buildProgram(ctx, std, m.program, m.assignors...)
+		if err != nil {
+			return err
+		}
+		defer program.close()
+
+		config.Decider.Program = program
+		printer.build(program, m.assignors, nil)
+		program.watch(ctx, func(err error) { printer.build(program, m.assignors, err) })
+	}
+
+	member, err := live.Join(c, config)
+	if err != nil {
+		return err
+	}
+	<-ctx.Done()
+	member.Leave()
+	return nil
+}
+
+func (m *memberCommand) consumerConfig(name string) live.ConsumerConfig {
+	config := live.ConsumerConfig{
+		Name:             name,
+		ClientID:         "member-" + name,
+		InstanceID:       m.instanceID,
+		Group:            m.group,
+		Topics:           m.topics,
+		Assignors:        m.assignors,
+		Decider:          &live.Decider{},
+		Heartbeat:        milliseconds(m.heartbeatMS),
+		SessionTimeout:   milliseconds(m.sessionMS),
+		RebalanceTimeout: milliseconds(m.rebalanceMS),
+		Work:             m.work,
+	}
+	if m.protocol == consumer {
+		config.Assignors = []string{live.Consumer}
+	}
+	return config
+}
+
+// memberPrinter prints what a member notices. It is safe for concurrent use.
 type memberPrinter struct {
-	out     io.Writer
-	program bool // the student's program makes the assignments
-
-	mu      sync.Mutex
-	changes []live.Event       // of its partitions
-	failure string             // the last one
-	read    map[string][]int32 // the partitions of the records since the last line about records
-	printed time.Time          // when that was
+	mu  sync.Mutex
+	out io.Writer
 }
 
-func (p *memberPrinter) print(e live.Event) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	switch says := e.String(); e.Kind {
-	case live.Assigned, live.Revoked, live.Lost:
-		p.printRead()
-		p.changes = append(p.changes, e)
-		if owned := live.Owned(p.changes, e.Member); len(e.Partitions) > 0 || e.Kind == live.Assigned && owned == "nothing" {
-			p.line(says + ". It has " + owned + ".")
-		}
-	case live.Read: // at most one line in a second
-		for topic, partitions := range e.Partitions {
-			p.read[topic] = append(p.read[topic], partitions...)
-		}
-		if time.Since(p.printed) > time.Second {
-			p.printRead()
-		}
-	case live.Failed: // it tries again and again
-		if says != p.failure {
-			p.line(says)
-		}
-		p.failure = says
-	case live.Leads:
-		p.line(says)
-	case live.Answered:
-		if p.program {
-			p.line(says)
-		}
+func (p *memberPrinter) event(e live.Event) {
+	switch {
+	case e.Text == "":
+	case e.Owned != nil:
+		p.line(fmt.Sprintf("%s. It has %v.", e.Text, e.Owned))
+	default:
+		p.line(e.Text)
+	}
+
+	if e.Answer != nil {
+		p.decision(e.Answer)
 	}
 }
 
-// printRead prints what was read since the last line about records.
-func (p *memberPrinter) printRead() {
-	if len(p.read) > 0 {
-		p.line(live.Event{Kind: live.Read, Partitions: p.read}.String())
-		p.read, p.printed = map[string][]int32{}, time.Now()
+func (p *memberPrinter) decision(d *live.Decision) {
+	problems := strings.Join(d.Problems, "; ")
+	switch {
+	case d.Err != nil:
+		p.line("your program could not be asked: " + d.Err.Error())
+	case d.Verdict == live.Right:
+		p.line("your program's answer is right")
+	case d.Verdict == live.Wrong:
+		p.line("WRONG " + problems)
+	case d.Verdict == live.NotCounted:
+		p.line("your program's answer is not Kafka's, in a case that your course does not count: " + problems)
+	}
+}
+
+// build says what the program can do after a build that ended with err.
+func (p *memberPrinter) build(program live.Program, assignors []string, err error) {
+	if err != nil {
+		p.line("Your program was not built again: " + err.Error())
+		return
+	}
+
+	for _, assignor := range assignors {
+		leads, says := program.Status(assignor)
+		if !leads {
+			says += " Meanwhile, Kafka's rule decides."
+		}
+		p.line(says)
 	}
 }
 
 func (p *memberPrinter) line(says string) {
-	text.WriteLine(p.out, time.Now().Format("15:04:05.000 ")+says)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	screen := text.NewScreen(cli.StyleFor(p.out))
+	screen.Wrap(time.Now().Format("15:04:05.000 "), text.Escape(says))
+	screen.Print(p.out)
 }

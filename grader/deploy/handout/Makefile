@@ -10,7 +10,7 @@ endif
 grader = bin/grader-$(system)
 lab = bin/lab-$(system)
 
-.PHONY: watch grade example steps live lab cluster member describe mistakes
+.PHONY: watch grade example steps live lab cluster member describe offsets delete-group mistakes
 watch: ; @$(grader) watch --make $(ARGS) "$$SUBMISSION"
 grade: ; @$(grader) grade --make --html report.html $(ARGS) "$$SUBMISSION"
 example: ; @$(grader) example "$$SUBMISSION/examples.feature" || [ $$? = 1 ] # 1 is a wrong example
@@ -19,5 +19,5 @@ live: ; @$(lab) live $(ARGS) "$$SUBMISSION"
 lab: ; @$(lab) page $(ARGS) "$$SUBMISSION"
 cluster: ; @$(lab) cluster $(ARGS)
 member: ; @$(lab) member $(ARGS) $(ID)
-describe: ; @$(lab) describe $(ARGS)
+describe offsets delete-group: ; @$(lab) $@ $(ARGS)
 mistakes: ; @$(grader) mistakes $(ARGS)

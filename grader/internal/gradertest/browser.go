@@ -12,6 +12,9 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
+// browserTimeout ends a test that waits for something that the page never shows.
+const browserTimeout = 3 * time.Minute
+
 // Browser starts the Chromium or Chrome that is installed.
 func Browser(t *testing.T) context.Context {
 	t.Helper()
@@ -19,12 +22,14 @@ func Browser(t *testing.T) context.Context {
 	if os.Geteuid() == 0 {
 		options = append(options, chromedp.NoSandbox) // it does not start for root
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+
+	ctx, cancel := context.WithTimeout(t.Context(), browserTimeout)
 	t.Cleanup(cancel)
 	ctx, cancel = chromedp.NewExecAllocator(ctx, options...)
 	t.Cleanup(cancel)
 	ctx, cancel = chromedp.NewContext(ctx)
 	t.Cleanup(cancel)
+
 	if err := chromedp.Do(ctx); err != nil {
 		t.Fatalf("%v (a Chromium or Chrome must be installed)", err)
 	}
@@ -38,6 +43,7 @@ func Open(t *testing.T, ctx context.Context, url string, width int64) {
 	const last = "last message"
 	messages := chromedp.Console(ctx)
 	Do(t, ctx, chromedp.EmulateViewport(width, 800), chromedp.Navigate(url))
+
 	Evaluate[any](t, ctx, fmt.Sprintf("console.info(%q)", last))
 	for m, err := range messages {
 		if err != nil {

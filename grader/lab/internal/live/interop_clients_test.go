@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -23,36 +24,66 @@ type library struct {
 	name, folder string
 	needs        []string // commands
 	install      func(t *testing.T, source, target string)
-	command      func(source, target string) []string
+	command      []string // $SOURCE is its folder, and $TARGET where it is installed
 }
 
 var libraries = []library{
-	{"java", "java", []string{"java", "javac", "mvn"}, installJava, func(source, target string) []string {
-		return []string{"java", "-Xmx256m", "-cp", filepath.Join(target, "lib", "*"), filepath.Join(source, "Member.java")}
-	}},
-	{"librdkafka", "python", []string{"python3"}, installPython, func(source, target string) []string {
-		return []string{filepath.Join(target, "bin", "python"), filepath.Join(source, "librdkafka.py")}
-	}},
-	{"kafka-python", "python", []string{"python3"}, installPython, func(source, target string) []string {
-		return []string{filepath.Join(target, "bin", "python"), filepath.Join(source, "kafka_python.py")}
-	}},
-	{"kafkajs", "kafkajs", []string{"node", "npm"}, installNode, func(_, target string) []string {
-		return []string{"node", filepath.Join(target, "member.js")}
-	}},
-	{"sarama", "go", []string{"go"}, installGo, func(_, target string) []string { return []string{filepath.Join(target, "sarama")} }},
-	{"kafka-go", "go", []string{"go"}, installGo, func(_, target string) []string { return []string{filepath.Join(target, "kafka-go")} }},
+	{
+		name:    "java",
+		folder:  "java",
+		needs:   []string{"java", "javac", "mvn"},
+		install: installJava,
+		command: []string{"java", "-Xmx256m", "-cp", "$TARGET/lib/*", "$SOURCE/Member.java"},
+	},
+	{
+		name:    "librdkafka",
+		folder:  "python",
+		needs:   []string{"python3"},
+		install: installPython,
+		command: []string{"$TARGET/bin/python", "$SOURCE/librdkafka.py"},
+	},
+	{
+		name:    "kafka-python",
+		folder:  "python",
+		needs:   []string{"python3"},
+		install: installPython,
+		command: []string{"$TARGET/bin/python", "$SOURCE/kafka_python.py"},
+	},
+	{
+		name:    "kafkajs",
+		folder:  "kafkajs",
+		needs:   []string{"node", "npm"},
+		install: installNode,
+		command: []string{"node", "$TARGET/member.js"},
+	},
+	{
+		name:    "sarama",
+		folder:  "go",
+		needs:   []string{"go"},
+		install: installGo,
+		command: []string{"$TARGET/sarama"},
+	},
+	{
+		name:    "kafka-go",
+		folder:  "go",
+		needs:   []string{"go"},
+		install: installGo,
+		command: []string{"$TARGET/kafka-go"},
+	},
 }
 
 func installJava(t *testing.T, source, target string) {
 	if err := os.RemoveAll(filepath.Join(target, "lib")); err != nil { // it may have other versions
 		t.Fatal(err)
 	}
-	runIn(t, source, "mvn", "--batch-mode", "--quiet", "-Dstyle.color=never", "dependency:copy-dependencies", "-DoutputDirectory="+filepath.Join(target, "lib"))
+	runIn(t, source, "mvn", "--batch-mode", "--quiet", "-Dstyle.color=never",
+		"dependency:copy-dependencies", "-DoutputDirectory="+filepath.Join(target, "lib"))
 }
 
 func installPython(t *testing.T, source, target string) {
 	runIn(t, source, "python3", "-m", "venv", target)
-	runIn(t, source, filepath.Join(target, "bin", "python"), "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "-r", "requirements.txt")
+	pip := filepath.Join(target, "bin", "pip")
+	runIn(t, source, pip, "install", "--quiet", "--disable-pip-version-check", "-r", "requirements.txt")
 }
 
 func installNode(t *testing.T, source, target string) {
@@ -86,6 +117,7 @@ func installClients(t *testing.T) map[string][]string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	programs := map[string][]string{}
 	installed := map[string]bool{}
 	for _, l := range libraries {
@@ -93,6 +125,7 @@ func installClients(t *testing.T) map[string][]string {
 			t.Logf("%s is left out: this machine has no %s", l.name, command)
 			continue
 		}
+
 		source, err := filepath.Abs(filepath.Join("testdata", "interop", l.folder))
 		if err != nil {
 			t.Fatal(err)
@@ -105,8 +138,13 @@ func installClients(t *testing.T) map[string][]string {
 			l.install(t, source, target)
 			installed[l.folder] = true
 		}
-		programs[l.name] = l.command(source, target)
+
+		folders := strings.NewReplacer("$SOURCE", source, "$TARGET", target)
+		for _, word := range l.command {
+			programs[l.name] = append(programs[l.name], folders.Replace(word))
+		}
 	}
+
 	if len(programs) == 0 {
 		t.Skip("this machine can run none of the clients")
 	}
@@ -151,12 +189,16 @@ func startClient(t *testing.T, name string, command []string) *client {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if err := c.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
 	c.input = input
 	go c.readOutput(t, output)
-	t.Cleanup(func() { c.cmd.Process.Kill(); c.cmd.Wait() })
+	t.Cleanup(func() {
+		c.cmd.Process.Kill()
+		c.cmd.Wait()
+	})
 	return c
 }
 
@@ -170,6 +212,7 @@ func (c *client) readOutput(t *testing.T, output io.Reader) {
 			t.Errorf("%s printed %q: %v", c.name, lines.Text(), err)
 			continue
 		}
+
 		c.mu.Lock()
 		if line.Read != nil {
 			c.records = append(c.records, *line.Read)
@@ -186,6 +229,7 @@ func (c *client) stop(t *testing.T) {
 	c.input.Close()
 	done := make(chan error, 1)
 	go func() { done <- c.cmd.Wait() }()
+
 	select {
 	case err := <-done:
 		if err != nil {

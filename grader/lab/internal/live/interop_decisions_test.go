@@ -18,9 +18,9 @@ import (
 
 // decisions has what the leader of a group decides.
 type decisions struct {
-	mu         sync.Mutex
-	last       group.Assignment
-	difference string // between an answer and the reference's
+	t    *testing.T
+	mu   sync.Mutex
+	last group.Assignment
 }
 
 func (d *decisions) add(e live.Event) {
@@ -29,10 +29,11 @@ func (d *decisions) add(e live.Event) {
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if !e.Answer.Right() {
-		d.difference = fmt.Sprintf("got %v, want %v", e.Answer.Got, e.Answer.Expected)
+
+	if e.Answer.Verdict != live.Right {
+		d.t.Errorf("%s: %q, %v", e.Answer.Verdict, e.Answer.Problems, e.Answer.Err)
 	}
-	d.last = e.Answer.Got
+	d.last = e.Answer.Sent
 }
 
 // waitFor waits until the last decision is for the leader and exactly these
@@ -46,8 +47,10 @@ func (d *decisions) compare(clients []*client) string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if len(d.last) != len(clients)+1 {
-		return fmt.Sprintf("the last decision is for %v, not for the leader and %d clients", slices.Sorted(maps.Keys(d.last)), len(clients))
+		ids := slices.Sorted(maps.Keys(d.last))
+		return fmt.Sprintf("the last decision is for %v, not for the leader and %d clients", ids, len(clients))
 	}
+
 	for _, c := range clients {
 		id := ""
 		for member := range d.last {
@@ -55,6 +58,7 @@ func (d *decisions) compare(clients []*client) string {
 				id = member
 			}
 		}
+
 		c.mu.Lock()
 		owned := c.partitions
 		c.mu.Unlock()

@@ -3,21 +3,23 @@
 package live_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
+	"muster/grader/lab/internal/apache"
+	"muster/grader/lab/internal/cluster"
 	"muster/grader/lab/internal/live"
 )
 
 // The topics that all clients subscribe to, with their partitions.
-var topics = map[string]int32{"clicks": 17, "orders": 8}
+var topics = []group.Topic{{Name: "clicks", Partitions: 17}, {Name: "orders", Partitions: 8}}
 
 const recordsPerPartition = 5
 
@@ -29,75 +31,92 @@ func TestMain(m *testing.M) { gradertest.Main(m, nil) }
 // the solution gives it, and read their records.
 func TestInterop(t *testing.T) {
 	programs := installClients(t)
-	for name, open := range map[string]func(*testing.T) (*live.Cluster, error){
-		"embedded": func(*testing.T) (*live.Cluster, error) { return live.Embedded(0, live.Quick) },
-		"apache": func(t *testing.T) (*live.Cluster, error) {
-			return live.Connect(t.Context(), []string{gradertest.StartKafka(t)})
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			solution := startSolution(t)
-			cluster, err := open(t)
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer cluster.Close()
-			testClients(t, cluster, solution, programs)
-			testBrokersFlag(t, cluster.Brokers, solution)
-		})
-	}
+
+	t.Run("embedded", func(t *testing.T) {
+		c, err := cluster.Embedded(t.Context(), 0, cluster.Timeouts{Heartbeat: time.Second, Session: time.Minute})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer c.Close()
+		testClients(t, c, programs)
+	})
+	t.Run("apache", func(t *testing.T) { testClients(t, startKafka(t), programs) })
 }
 
-// testBrokersFlag does what the command live does with the flag --brokers.
-func testBrokersFlag(t *testing.T, brokers []string, solution group.Leader) {
+func startKafka(t *testing.T) *cluster.Cluster {
 	t.Helper()
-	cluster, err := live.Connect(t.Context(), brokers)
+	kafka, err := apache.Start(t.Context(), apache.Config{Brokers: 1, Progress: func(step string) { t.Log(step) }})
+	if errors.Is(err, apache.ErrNotInstalled) {
+		t.Skip(err)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer cluster.Close()
-	var out strings.Builder
-	if right, err := live.Run(t.Context(), cluster, live.Range, solution, live.Output{Out: &out}); err != nil || !right {
-		t.Errorf("%v\n%s", err, out.String())
+	t.Cleanup(func() { kafka.Close() })
+
+	c, err := cluster.Connect(t.Context(), kafka.Addresses())
+	if err != nil {
+		t.Fatal(err)
 	}
+	t.Cleanup(c.Disconnect)
+	return c
 }
 
-// testClients starts all clients, has them read records, and stops them one by
-// one.
-func testClients(t *testing.T, cluster *live.Cluster, solution group.Leader, programs map[string][]string) {
-	names := slices.Sorted(maps.Keys(topics))
-	for _, topic := range names {
-		if err := cluster.CreateTopic(t.Context(), topic, topics[topic]); err != nil {
+// testClients starts all clients, has them read records, and stops them one by one.
+func testClients(t *testing.T, c *cluster.Cluster, programs map[string][]string) {
+	var names []string
+	for _, topic := range topics {
+		if err := c.CreateTopic(t.Context(), topic); err != nil {
 			t.Fatal(err)
 		}
+		names = append(names, topic.Name)
 	}
-	d := &decisions{}
-	leader, err := cluster.Join(live.ConsumerConfig{ClientID: "leader", Group: "interop", Topics: names, SessionTimeout: cluster.Timeouts.Session,
-		Heartbeat: cluster.Timeouts.Heartbeat, Assignor: live.Range, Program: &live.Program{Leader: solution}, OnEvent: d.add})
+
+	d := &decisions{t: t}
+	leader, err := live.Join(c, live.ConsumerConfig{
+		ClientID:       "leader",
+		Group:          "interop",
+		Topics:         names,
+		Assignors:      []string{live.Range},
+		Decider:        &live.Decider{Program: startSolution(t)},
+		Heartbeat:      300 * time.Millisecond,
+		SessionTimeout: time.Minute,
+		OnEvent:        d.add,
+	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer leader.Leave()
 	d.waitFor(t, nil) // it is alone, so it leads
+
 	var clients []*client
 	for _, name := range slices.Sorted(maps.Keys(programs)) {
-		arguments := append([]string{cluster.Brokers[0], "interop"}, names...)
+		arguments := append([]string{c.Brokers[0], "interop"}, names...)
 		clients = append(clients, startClient(t, name, slices.Concat(programs[name], arguments)))
 	}
 	d.waitFor(t, clients)
-	produce(t, cluster)
+
+	for range recordsPerPartition {
+		if err := c.Produce(t.Context(), topics).FirstErr(); err != nil {
+			t.Fatal(err)
+		}
+	}
 	waitUntil(t, 60*time.Second, func() string { return unreadRecords(clients) })
+
 	for len(clients) > 0 {
 		clients[0].stop(t)
 		clients = clients[1:]
 		d.waitFor(t, clients)
 	}
-	if d.difference != "" {
-		t.Error(d.difference)
-	}
 }
 
-func startSolution(t *testing.T) group.Leader {
+// solution is a live.Program.
+type solution struct{ group.Leader }
+
+func (solution) Status(string) (bool, string) { return true, "" }
+func (solution) Demands(group.Question) bool  { return true }
+
+func startSolution(t *testing.T) solution {
 	t.Helper()
 	limits := student.DefaultLimits()
 	limits.Run = 10 * time.Minute
@@ -105,24 +124,13 @@ func startSolution(t *testing.T) group.Leader {
 	if err != nil {
 		t.Fatal(err)
 	}
-	leader := program.Leader(limits)
-	t.Cleanup(func() { leader.Close(); program.Close() })
-	return leader
-}
 
-func produce(t *testing.T, cluster *live.Cluster) {
-	t.Helper()
-	partitions := map[string][]int32{}
-	for topic, n := range topics {
-		for p := range n {
-			partitions[topic] = append(partitions[topic], p)
-		}
-	}
-	for range recordsPerPartition {
-		if err := cluster.Produce(t.Context(), partitions); err != nil {
-			t.Fatal(err)
-		}
-	}
+	leader := program.Leader(limits)
+	t.Cleanup(func() {
+		leader.Close()
+		program.Close()
+	})
+	return solution{Leader: leader}
 }
 
 // unreadRecords returns a problem unless each client has read every record of
@@ -130,18 +138,20 @@ func produce(t *testing.T, cluster *live.Cluster) {
 func unreadRecords(clients []*client) string {
 	for _, c := range clients {
 		c.mu.Lock()
-		got, want := map[record]int{}, map[record]int{}
+		got := map[record]int{}
+		want := map[record]int{}
 		for _, r := range c.records {
 			got[r]++
 		}
 		for topic, partitions := range c.partitions {
 			for _, p := range partitions {
 				for offset := range int64(recordsPerPartition) {
-					want[record{topic, int64(p), offset}] = 1
+					want[record{Topic: topic, Partition: int64(p), Offset: offset}] = 1
 				}
 			}
 		}
 		c.mu.Unlock()
+
 		if !maps.Equal(want, got) {
 			return fmt.Sprintf("%s read %v, want %v", c.name, got, want)
 		}

@@ -1,111 +1,293 @@
 package live
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
 	"muster/grader/internal/kafka/group"
+	"muster/grader/lab/internal/cluster"
+	"muster/grader/lab/internal/requestlog"
 )
 
-// Event is something that happened in a group. Everything that is said or shown
-// about the group is calculated from its events.
-type Event struct {
-	At         float64            `json:"at"` // seconds since the journal began
-	Kind       EventKind          `json:"kind"`
-	Member     string             `json:"member,omitempty"`
-	ID         string             `json:"id,omitempty"`         // the member's id; for Add, its client id
-	Generation int32              `json:"generation,omitempty"` // of the member; with the consumer protocol, its epoch
-	Topics     []string           `json:"topics,omitempty"`     // that the member subscribes to; for Add
-	Partitions map[string][]int32 `json:"partitions,omitempty"` // by topic
-	Offset     int64              `json:"offset,omitempty"`     // for Read
-	Text       string             `json:"text,omitempty"`
-	Answer     *Answer            `json:"answer,omitempty"`
-	Request    *Request           `json:"request,omitempty"`
-}
-
-// EventKind is the kind of an event. The first ones are also those of an Action:
-// what somebody does to the group.
-type EventKind string
-
-// The kinds of events.
 const (
-	Add           EventKind = "add"        // a member starts
-	Stop          EventKind = "stop"       // it leaves, as with Ctrl+C
-	Kill          EventKind = "kill"       // it ends without a word, as with kill -9
-	Disconnect    EventKind = "disconnect" // it runs on, but reaches no broker any more
-	Pause         EventKind = "pause"      // it does nothing for a while, as with kill -STOP
-	Resume        EventKind = "resume"     // and goes on
-	Restart       EventKind = "restart"    // Stop and Add, for an Action only
-	AddPartitions EventKind = "partitions" // Partitions has all that the topic has from now on
+	// A group is quiet this many seconds after its last event: no session lasts longer.
+	quietAfter = 60
 
-	Assigned EventKind = "ASSIGNED" // the member owns these partitions from now on
-	Revoked  EventKind = "REVOKED"  // it gives them back, and can still commit offsets
-	Lost     EventKind = "LOST"     // they were taken away, and it cannot commit offsets any more
+	// recentHeartbeats is how many of a member's heartbeats are kept in a quiet time.
+	recentHeartbeats = 5
 
-	Leads     EventKind = "leads"     // the member is about to make an assignment
-	Answered  EventKind = "answered"  // the program has answered the leader's question
-	State     EventKind = "state"     // Text is the new state of the group, as its coordinator says
-	Requested EventKind = "requested" // a member's request was answered
-	Failed    EventKind = "failed"    // the member cannot join or read; Text says why
-	Produced  EventKind = "produced"  // each of the partitions has a new record
-	Read      EventKind = "read"      // the member has read a record, and committed the offset
+	// maxRequests limits memory in a group that never becomes quiet.
+	maxRequests = 5000
 )
 
-// Answer is what a program answered when it led the group.
-type Answer struct {
-	Took     float64          `json:"took"`
-	Expected group.Assignment `json:"expected"`          // by Kafka's assignor
-	Got      group.Assignment `json:"got,omitempty"`     // nil if the answer is no assignment
-	Problem  string           `json:"problem,omitempty"` // why it is none
-	Err      error            `json:"-"`                 // why the program could not be asked; not its fault
+// Request is a request of a member, with its response.
+type Request struct {
+	requestlog.Entry
+	At float64 // when the response came, as in a Timeline
 }
 
-// Right reports whether the answer means the same as that of Kafka's assignor.
-func (a *Answer) Right() bool {
-	return a.Got != nil && group.Same(group.Answer{Assignment: a.Expected}, group.Answer{Assignment: a.Got})
+// journal writes a Timeline. Its exported methods are safe for concurrent use; the others
+// need the lock.
+type journal struct {
+	clock func() time.Duration // since the lab began
+
+	mu       sync.Mutex
+	timeline Timeline
+	requests []Request
+	counts   map[string]int      // of all requests, by API
+	routine  map[string][]string // by client: the APIs that are kept once since its last news
 }
 
-// lastAnswer returns the last answer of the program, or nil.
-func lastAnswer(events []Event) *Answer {
-	for _, e := range slices.Backward(events) {
-		if e.Answer != nil {
-			return e.Answer
+func newJournal(clock func() time.Duration) *journal {
+	return &journal{clock: clock, counts: map[string]int{}, routine: map[string][]string{}}
+}
+
+// now returns a later time at each call, even if the system's clock is coarse.
+func (j *journal) now() float64 {
+	const tick = 1e-6
+	j.timeline.End = max(j.clock().Seconds(), j.timeline.End+tick)
+	return j.timeline.End
+}
+
+// Timeline returns a copy of the timeline until now.
+func (j *journal) Timeline() *Timeline {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.updateStep()
+
+	// Lists that are only appended to can be shared.
+	t := j.timeline
+	t.Steps = slices.Clone(t.Steps)
+	t.States = slices.Clone(t.States)
+	t.Partitions = slices.Clone(t.Partitions)
+	for i, p := range t.Partitions {
+		t.Partitions[i].Lag = slices.Clone(p.Lag)
+	}
+	t.Members = slices.Clone(t.Members)
+	for i, m := range t.Members {
+		t.Members[i].Heartbeats = slices.Clone(m.Heartbeats)
+	}
+	return &t
+}
+
+// AddStep ends the last step and begins another.
+func (j *journal) AddStep(a Action) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	j.updateStep()
+	j.timeline.Steps = append(j.timeline.Steps, Step{Action: a, Title: a.String(), At: j.now()})
+}
+
+// updateStep extends the last step until now, unless it has settled.
+func (j *journal) updateStep() {
+	now := j.now()
+	if j.timeline.IsSettled() {
+		return
+	}
+
+	step := &j.timeline.Steps[len(j.timeline.Steps)-1]
+	*step = Step{Action: step.Action, Title: step.Title, At: step.At, Until: now}
+	for _, p := range j.timeline.Partitions {
+		step.addCost(p.Changes)
+	}
+}
+
+// AddPartitions gives each partition of a topic a lane. All members subscribe to a new topic.
+func (j *journal) AddPartitions(topic group.Topic, label string) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	t := &j.timeline
+
+	if j.partition(topic.Name, 0) == nil {
+		for i, m := range t.Members {
+			t.Members[i].topics = append(slices.Clip(m.topics), topic.Name)
+		}
+	}
+	for number := range topic.Partitions {
+		if j.partition(topic.Name, number) == nil {
+			t.Partitions = append(t.Partitions, PartitionLane{Topic: topic.Name, Label: label, Number: number})
+		}
+	}
+
+	slices.SortStableFunc(t.Partitions, func(a, b PartitionLane) int { return cmp.Compare(a.Topic, b.Topic) })
+	j.updateReaders()
+}
+
+// AddAction records what is done to a member.
+func (j *journal) AddAction(kind ActionKind, config ConsumerConfig) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	m := j.member(config.Name)
+	m.LastAction = kind
+	if kind == Add {
+		m.SortsAs = cmp.Or(config.InstanceID, config.ClientID)
+		m.Static = config.InstanceID != ""
+		m.memberID = ""
+		m.clientID = config.ClientID
+		m.topics = config.Topics
+		m.owned = nil
+	}
+
+	event := Event{At: j.now(), Kind: Acted, Member: m.Name, Text: verbs[kind]}
+	j.timeline.Events = append(j.timeline.Events, event)
+	j.updateReaders()
+}
+
+// AddEvent records what a member reports.
+func (j *journal) AddEvent(e Event) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	e.At = j.now()
+	if e.Text != "" {
+		j.timeline.Events = append(j.timeline.Events, e)
+	}
+
+	m := j.member(e.Member)
+	if e.Kind == Assigned {
+		m.memberID = e.MemberID
+		m.generation = e.Generation
+	}
+	if e.Owned != nil {
+		m.owned = e.Owned
+		j.updateReaders()
+	}
+}
+
+func (j *journal) updateReaders() {
+	if len(j.timeline.Members) == 0 {
+		return
+	}
+
+	now := j.now()
+	for i := range j.timeline.Partitions {
+		p := &j.timeline.Partitions[i]
+		var readers []string
+		for _, m := range j.timeline.Members {
+			if m.IsActive() && m.owned.has(p.Topic, p.Number) && slices.Contains(m.topics, p.Topic) {
+				readers = append(readers, m.Name)
+			}
+		}
+		if len(p.Changes) == 0 || !slices.Equal(readers, p.Readers()) {
+			p.Changes = append(p.Changes, ReaderChange{At: now, Readers: readers})
+		}
+	}
+}
+
+// AddState records what the coordinator says about the group.
+func (j *journal) AddState(g cluster.Group) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	t := &j.timeline
+
+	change := StateChange{At: j.now(), State: g.State}
+	if g.State == cluster.Stable {
+		change.Generation = g.Epoch
+		if d := t.LastDecision(); d != nil {
+			change.Generation = d.generation
+		}
+	}
+	if last := t.State(); last.State != change.State || last.Generation != change.Generation {
+		t.States = append(t.States, change)
+	}
+}
+
+// Settle ends the last step if the members agree with what the coordinator says.
+func (j *journal) Settle(g cluster.Group) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	if t := &j.timeline; !t.IsSettled() && t.agreesWith(g) {
+		j.updateStep()
+		t.Steps[len(t.Steps)-1].Settled = true
+	}
+}
+
+// AddRequest records a request. Of a client's routine requests it keeps only the first of
+// each kind, until the client has news again.
+func (j *journal) AddRequest(e requestlog.Entry) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	i := slices.IndexFunc(j.timeline.Members, func(m MemberLane) bool { return m.clientID == e.ClientID })
+	if i < 0 {
+		return
+	}
+	r := Request{Entry: e, At: j.now()}
+	j.addToLane(&j.timeline.Members[i], r)
+	j.counts[e.API()]++
+
+	switch {
+	case !e.IsRoutine():
+		delete(j.routine, e.ClientID)
+	case slices.Contains(j.routine[e.ClientID], e.API()):
+		return
+	default:
+		j.routine[e.ClientID] = append(j.routine[e.ClientID], e.API())
+	}
+	j.requests = append(j.requests, r)
+	j.requests = j.requests[max(0, len(j.requests)-maxRequests):]
+}
+
+func (j *journal) addToLane(m *MemberLane, r Request) {
+	switch api := kmsg.Key(r.Key); api {
+	case kmsg.JoinGroup, kmsg.SyncGroup:
+		m.Waits = append(m.Waits, Wait{API: api.Name(), From: r.At - r.Took().Seconds(), To: r.At})
+
+	case kmsg.Heartbeat, kmsg.ConsumerGroupHeartbeat:
+		quietSince := j.timeline.Events[len(j.timeline.Events)-1].At + quietAfter
+		if old := len(m.Heartbeats) - recentHeartbeats; old >= 0 && m.Heartbeats[old] > quietSince {
+			m.Heartbeats = slices.Delete(m.Heartbeats, old, old+1)
+		}
+		m.Heartbeats = append(m.Heartbeats, r.At)
+	}
+}
+
+// AddProduced records that a record was written, and the lag just before it.
+func (j *journal) AddProduced(r *kgo.Record) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	p := j.partition(r.Topic, r.Partition)
+	p.sampleLag(j.now())
+	p.produced = r.Offset + 1
+}
+
+// AddRead records that a member has read a record.
+func (j *journal) AddRead(r *kgo.Record) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	if p := j.partition(r.Topic, r.Partition); p != nil {
+		p.read = max(p.read, r.Offset+1)
+	}
+}
+
+// partition returns the lane of a partition, or nil.
+func (j *journal) partition(topic string, number int32) *PartitionLane {
+	for i, p := range j.timeline.Partitions {
+		if p.Topic == topic && p.Number == number {
+			return &j.timeline.Partitions[i]
 		}
 	}
 	return nil
 }
 
-// Journal collects the events of a group. All its methods can be called at the
-// same time.
-type Journal struct {
-	mu     sync.Mutex
-	began  time.Time
-	events []Event
-}
-
-// Add adds an event that happens now.
-func (j *Journal) Add(e Event) {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	e.At = j.now()
-	if e.Request != nil {
-		e.Request.At = e.At
+// member returns the lane of a member, and adds it if there is none.
+func (j *journal) member(name string) *MemberLane {
+	t := &j.timeline
+	for i, m := range t.Members {
+		if m.Name == name {
+			return &t.Members[i]
+		}
 	}
-	j.events = append(j.events, e)
+	t.Members = append(t.Members, MemberLane{Name: name})
+	return &t.Members[len(t.Members)-1]
 }
-
-// Events returns the events so far, which must not be changed.
-func (j *Journal) Events() []Event {
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	return slices.Clip(j.events)
-}
-
-// UntilNow returns the events so far, and one without a kind that happens now.
-func (j *Journal) UntilNow() []Event {
-	return append(j.Events(), Event{At: j.now()})
-}
-
-// now returns the seconds since the journal began.
-func (j *Journal) now() float64 { return time.Since(j.began).Seconds() }

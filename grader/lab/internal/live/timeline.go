@@ -1,47 +1,176 @@
 package live
 
-// Timeline is a picture of a group over time. All times are in seconds since the
-// journal began.
+import (
+	"slices"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// Timeline is what has happened in a Lab. All times are in seconds since it began.
+// It does not grow while the group is quiet.
 type Timeline struct {
-	End        float64      `json:"end"`
-	Group      []Span       `json:"group"` // its states
-	Partitions []Partition  `json:"partitions"`
-	Members    []MemberLane `json:"members"`
-	Answers    []Span       `json:"answers"` // of the program that leads the group
-	Requests   []Request    `json:"requests"`
+	End        float64         `json:"end"`
+	Steps      []Step          `json:"steps"`
+	States     []StateChange   `json:"states"`
+	Partitions []PartitionLane `json:"partitions"`
+	Members    []MemberLane    `json:"members"`
+	Events     []Event         `json:"events"`
 }
 
-// Span is something that lasted for a time.
-type Span struct {
-	From       float64 `json:"from"`
-	To         float64 `json:"to"`
-	Text       string  `json:"text,omitempty"`
-	Owner      string  `json:"owner,omitempty"`
-	Generation int32   `json:"generation,omitempty"`
-	Right      *bool   `json:"right,omitempty"`
+// Step is an action, and what it has cost until the group settled or the next one began.
+type Step struct {
+	Action  Action  `json:"action"`
+	Title   string  `json:"title"`
+	At      float64 `json:"at"`
+	Until   float64 `json:"until"`
+	Settled bool    `json:"settled"`
+
+	Stopped int     `json:"stopped"` // partitions that had a reader, and then had none
+	Moved   int     `json:"moved"`   // partitions that have another reader in the end
+	Unread  float64 `json:"unread"`  // seconds without a reader, added up over all partitions
 }
 
-// Partition is a partition, with the members that read it and when.
-type Partition struct {
-	Topic  string  `json:"topic"`
-	Number int32   `json:"number"`
-	Owners []Span  `json:"owners"` // where there is none, nobody reads
-	Lag    []Point `json:"lag"`    // how many records are still to be read: the least in each half second
-
-	produced, read int64 // records until now
+// StateChange is the state of the group from a time on, as its coordinator says.
+type StateChange struct {
+	At         float64 `json:"at"`
+	State      string  `json:"state"`
+	Generation int32   `json:"generation"` // 0 unless the group is stable
 }
 
-// Point is a value from a time on.
-type Point struct {
-	At    float64 `json:"at"`
-	Value float64 `json:"value"`
+// PartitionLane is what has happened to a partition since the first member started.
+type PartitionLane struct {
+	Topic   string         `json:"topic"`
+	Label   string         `json:"label"` // the topic without the prefix of its cluster
+	Number  int32          `json:"number"`
+	Changes []ReaderChange `json:"changes"`
+	Lag     []LagPoint     `json:"lag"` // between two points, it is a straight line
+
+	produced, read int64 // the offsets of the next records
+	lagChange      int64 // between the last two samples
 }
 
-// MemberLane is what a member did.
+// ReaderChange says who reads a partition from a time on. There can be several readers if
+// the leader makes a mistake, or if a member has missed a rebalance.
+type ReaderChange struct {
+	At      float64  `json:"at"`
+	Readers []string `json:"readers"`
+}
+
+// LagPoint says how many records were still to be read.
+type LagPoint struct {
+	At      float64 `json:"at"`
+	Records int64   `json:"records"`
+}
+
+// MemberLane is what a member has done.
 type MemberLane struct {
-	Name       string    `json:"name"`
-	Running    bool      `json:"running"` // at the end
-	Waits      []Span    `json:"waits"`   // for the answer to a JoinGroup or SyncGroup request
-	Heartbeats []float64 `json:"heartbeats"`
-	Events     []Span    `json:"events"` // ASSIGNED and so on, and what was done to it
+	Name       string     `json:"name"`
+	SortsAs    string     `json:"sortsAs"` // how its member id begins, in the classic protocol
+	Static     bool       `json:"static"`
+	LastAction ActionKind `json:"lastAction"`
+	Waits      []Wait     `json:"waits"`
+	Heartbeats []float64  `json:"heartbeats"` // without those in long quiet times
+
+	memberID   string
+	clientID   string
+	topics     []string
+	owned      Partitions
+	generation int32
+}
+
+// Wait is the time for which a member waited for the response to JoinGroup or SyncGroup.
+type Wait struct {
+	API  string  `json:"api"`
+	From float64 `json:"from"`
+	To   float64 `json:"to"`
+}
+
+// IsActive reports whether the member runs and can reach the group.
+func (m *MemberLane) IsActive() bool { return m.LastAction == Add || m.LastAction == Resume }
+
+// Readers returns who reads the partition now.
+func (p *PartitionLane) Readers() []string {
+	if len(p.Changes) == 0 {
+		return nil
+	}
+	return p.Changes[len(p.Changes)-1].Readers
+}
+
+// IsSettled reports whether the last step has had all its effects.
+func (t *Timeline) IsSettled() bool { return len(t.Steps) == 0 || t.Steps[len(t.Steps)-1].Settled }
+
+// State returns the present state of the group.
+func (t *Timeline) State() StateChange {
+	if len(t.States) == 0 {
+		return StateChange{}
+	}
+	return t.States[len(t.States)-1]
+}
+
+// LastDecision returns what the leader has last decided, or nil.
+func (t *Timeline) LastDecision() *Decision {
+	for _, e := range slices.Backward(t.Events) {
+		if e.Answer != nil {
+			return e.Answer
+		}
+	}
+	return nil
+}
+
+// topics returns the topics, in the order of their lanes.
+func (t *Timeline) topics() []group.Topic {
+	var topics []group.Topic
+	for _, p := range t.Partitions {
+		if p.Number == 0 {
+			topics = append(topics, group.Topic{Name: p.Topic})
+		}
+		topics[len(topics)-1].Partitions++
+	}
+	return topics
+}
+
+// addCost adds what the step has cost one partition.
+func (s *Step) addCost(changes []ReaderChange) {
+	var before, after []string // the last readers before the step, and at its end
+	stopped := false
+
+	for i, c := range changes {
+		if c.At >= s.Until {
+			break
+		}
+		if len(c.Readers) > 0 {
+			after = c.Readers
+			if c.At < s.At {
+				before = c.Readers
+			}
+			continue
+		}
+
+		end := s.Until
+		if i+1 < len(changes) {
+			end = min(end, changes[i+1].At)
+		}
+		s.Unread += max(0, end-max(c.At, s.At))
+		stopped = stopped || c.At >= s.At && after != nil
+	}
+
+	if stopped {
+		s.Stopped++
+	}
+	if before != nil && !slices.Equal(before, after) {
+		s.Moved++
+	}
+}
+
+// sampleLag adds the present lag. A point that continues a straight line replaces its end.
+func (p *PartitionLane) sampleLag(at float64) {
+	point := LagPoint{At: at, Records: max(0, p.produced-p.read)}
+	if n := len(p.Lag); n > 0 {
+		change := point.Records - p.Lag[n-1].Records
+		if n > 1 && change == p.lagChange {
+			p.Lag = p.Lag[:n-1]
+		}
+		p.lagChange = change
+	}
+	p.Lag = append(p.Lag, point)
 }

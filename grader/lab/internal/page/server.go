@@ -1,5 +1,7 @@
-// Package page shows a consumer group in the browser: who reads which partition,
-// and when nobody does. People can change the group and go back in time.
+// Package page shows a consumer group in the browser: who reads which partition, and when
+// nobody does. People can change the group, go back in time, and compare strategies.
+//
+// The server has all state that tabs share. The scripts in web/ draw it.
 package page
 
 import (
@@ -8,109 +10,141 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
+	"muster/grader/lab/internal/cluster"
 	"muster/grader/lab/internal/live"
 )
 
-// What the page says about a group, and Server.Start must keep to.
-const (
-	YourProgram = "your program" // the strategy with which the student's program leads the group
-	Handover    = time.Second    // how long members need to finish their work before they give partitions back
-)
+// headerTimeout closes connections on which no request comes.
+const headerTimeout = 10 * time.Second
 
-// Lab is a group that people can change. Its methods can be called at the same
-// time.
-type Lab interface {
-	Do(ctx context.Context, a live.Action) error
-	Timeline() live.Timeline
-	Close() error
-}
+// sessionTimeouts are those to choose from, in ms: from Kafka's minimum to its default.
+var sessionTimeouts = []int{6000, 15000, 45000}
 
-// Server serves the page on this computer only.
+// Server serves the page, on this computer only.
 type Server struct {
-	// Start starts a lab with the strategy and the session timeout of the action.
-	Start func(ctx context.Context, settings live.Action) (Lab, error)
-	State // only with Strategies and Story
+	// OpenCluster returns the cluster for a new story. The server closes it.
+	OpenCluster func(context.Context, cluster.Timeouts) (*cluster.Cluster, error)
+	Strategies  []string     // to choose from; the first story has the first
+	Program     live.Program // may be nil
 
 	listener net.Listener
-	mu       sync.Mutex
-	lab      Lab // the current one
+
+	mu    sync.Mutex
+	story *story
 }
 
-// State is what the page shows.
-type State struct {
-	Settings   live.Action   `json:"settings"`
-	Steps      []step        `json:"steps"` // what people have done to the group
-	Timeline   live.Timeline `json:"timeline"`
-	Strategies []string      `json:"strategies"` // that people can choose
-	Story      []live.Action `json:"story"`      // what the page does at the beginning
+// state is what the page shows.
+type state struct {
+	Now             run      `json:"now"`
+	Before          *run     `json:"before"`  // the same story with other settings, or null
+	ToPlay          int      `json:"toPlay"`  // how many of its steps are not over yet
+	Program         string   `json:"program"` // what the student's program can do; "" if there is none
+	Strategies      []string `json:"strategies"`
+	SessionTimeouts []int    `json:"sessionTimeouts"`
 }
 
-type step struct {
-	At     float64     `json:"at"` // in seconds, as in the timeline
-	Action live.Action `json:"action"`
-}
-
-// Listen opens a port of 127.0.0.1, or any free one if port is 0, and starts the
-// first lab.
-func (s *Server) Listen(ctx context.Context, port int, settings live.Action) (url string, err error) {
+// Listen opens a port of 127.0.0.1, or any free one if port is 0, and begins the first story.
+func (s *Server) Listen(ctx context.Context, port int) (url string, err error) {
 	s.listener, err = net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port))
 	if err != nil {
-		return "", fmt.Errorf("opening a port for the page (0 stands for any free one): %w", err)
+		return "", fmt.Errorf("opening a port for the page (--port 0 takes any free one): %w", err)
 	}
-	if err := s.start(ctx, settings); err != nil {
+
+	first := settings{Strategy: s.Strategies[0], SessionTimeoutMS: sessionTimeouts[0], UseProgram: true}
+	if s.story, err = s.newStory(ctx, first, nil); err != nil {
 		return "", errors.Join(err, s.listener.Close())
 	}
 	return "http://" + s.listener.Addr().String() + "/", nil
 }
 
-// Serve serves the page until ctx is done. Then it closes the lab.
+// Serve serves the page until ctx is done. Then it ends the story.
 func (s *Server) Serve(ctx context.Context) error {
-	server := http.Server{Handler: s.handler(), ReadHeaderTimeout: 10 * time.Second}
-	defer context.AfterFunc(ctx, func() { server.Close() })()
+	server := http.Server{Handler: s.handler(), ReadHeaderTimeout: headerTimeout}
+	stop := context.AfterFunc(ctx, func() { server.Close() })
+	defer stop()
+
 	err := server.Serve(s.listener)
 	if errors.Is(err, http.ErrServerClosed) {
 		err = nil
 	}
-	lab, _ := s.current()
-	return errors.Join(err, lab.Close())
+	return errors.Join(err, s.current().close())
 }
 
-func (s *Server) current() (Lab, State) {
+func (s *Server) current() *story {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.lab, s.State
+	return s.story
 }
 
-// start replaces the lab by a new one.
-func (s *Server) start(ctx context.Context, settings live.Action) error {
-	lab, err := s.Start(ctx, settings)
+func (s *Server) state() state {
+	story := s.current()
+	return state{
+		Now:             story.run(),
+		Before:          story.before,
+		ToPlay:          int(story.toPlay.Load()),
+		Program:         s.programStatus(story.settings),
+		Strategies:      s.Strategies,
+		SessionTimeouts: sessionTimeouts,
+	}
+}
+
+func (s *Server) programStatus(chosen settings) string {
+	switch {
+	case s.Program == nil:
+		return ""
+	case chosen.Strategy == live.Consumer:
+		return "With KIP-848 no member leads, so your program is not asked."
+	case !chosen.UseProgram:
+		return "Your program is not asked in this story."
+	}
+
+	leads, says := s.Program.Status(chosen.Strategy)
+	if !leads {
+		says += " Meanwhile, Kafka's rule decides."
+	}
+	return says
+}
+
+// startRequest asks for a new story.
+type startRequest struct {
+	Settings settings `json:"settings"`
+	Replay   bool     `json:"replay"` // with the steps of the present one
+}
+
+// start replaces the story by a new one.
+func (s *Server) start(ctx context.Context, r startRequest) error {
+	if !slices.Contains(s.Strategies, r.Settings.Strategy) {
+		return fmt.Errorf("the strategy must be one of %v", s.Strategies)
+	}
+	if !slices.Contains(sessionTimeouts, r.Settings.SessionTimeoutMS) {
+		return fmt.Errorf("the session timeout must be one of %v ms", sessionTimeouts)
+	}
+
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	last := s.story
+
+	var before *run
+	if r.Replay {
+		before = new(last.run())
+	}
+	next, err := s.newStory(ctx, r.Settings, before)
 	if err != nil {
 		return err
 	}
-	s.mu.Lock()
-	last := s.lab
-	s.lab, s.Settings, s.Steps = lab, settings, nil
-	s.mu.Unlock()
-	if last == nil {
-		return nil
-	}
-	return last.Close()
+	s.story = next
+	return last.close()
 }
 
-// do does what a person asks for, and remembers it.
+// do does what a person asks for.
 func (s *Server) do(ctx context.Context, a live.Action) error {
-	lab, _ := s.current()
-	at := lab.Timeline().End
-	if err := lab.Do(ctx, a); err != nil {
-		return err
+	story := s.current()
+	if story.toPlay.Load() > 0 {
+		return errors.New("wait until the story has been played")
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.lab == lab {
-		s.Steps = append(s.Steps, step{at, a})
-	}
-	return nil
+	return story.lab.Do(ctx, a)
 }

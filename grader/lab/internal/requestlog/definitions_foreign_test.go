@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 // kafkaClients is the version of the Java client whose jar has Kafka's message
@@ -35,27 +37,31 @@ func TestDefinitions(t *testing.T) {
 	if _, err := exec.LookPath("mvn"); err != nil {
 		t.Skipf("Kafka's message definitions are downloaded with Maven: %v", err)
 	}
+
 	dir := t.TempDir()
-	download := exec.Command("mvn", "-q", "dependency:copy", "-Dartifact=org.apache.kafka:kafka-clients:"+kafkaClients, "-DoutputDirectory="+dir)
+	artifact := "-Dartifact=org.apache.kafka:kafka-clients:" + kafkaClients
+	download := exec.Command("mvn", "-q", "dependency:copy", artifact, "-DoutputDirectory="+dir)
 	if out, err := download.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
+
 	jar, err := zip.OpenReader(filepath.Join(dir, "kafka-clients-"+kafkaClients+".jar"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer jar.Close()
+
 	for key, a := range apis {
 		for kind, fields := range map[string][]field{"Request": a.request, "Response": a.response} {
 			d := readDefinition(t, &jar.Reader, a.name, kind)
 			if kind == "Request" && d.Key != key {
 				t.Errorf("the key of %s is %d, not %d", a.name, d.Key, key)
 			}
+
 			valid := versionsOf(d.Valid)
 			for v := valid.first; v <= valid.last; v++ {
-				want, got := definedFields(d.Fields, v), tableFields(fields, v)
-				if !slices.Equal(want, got) {
-					t.Errorf("%s %s version %d\ngot  %v\nwant %v", a.name, kind, v, got, want)
+				if diff := cmp.Diff(definedFields(d.Fields, v), tableFields(fields, v)); diff != "" {
+					t.Errorf("%s %s version %d (-want +got):\n%s", a.name, kind, v, diff)
 				}
 			}
 		}
@@ -69,6 +75,7 @@ func readDefinition(t *testing.T, jar *zip.Reader, api, kind string) definition 
 	for _, word := range strings.Split(api, "_") {
 		name += word[:1] + strings.ToLower(word[1:])
 	}
+
 	f, err := jar.Open("common/message/" + name + kind + ".json")
 	if err != nil {
 		t.Fatal(err)
@@ -78,6 +85,7 @@ func readDefinition(t *testing.T, jar *zip.Reader, api, kind string) definition 
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	text = regexp.MustCompile(`(?m)^\s*//.*$`).ReplaceAll(text, nil)
 	var d struct {
 		definition
@@ -86,6 +94,7 @@ func readDefinition(t *testing.T, jar *zip.Reader, api, kind string) definition 
 	if err := json.Unmarshal(text, &d); err != nil {
 		t.Fatal(err)
 	}
+
 	for i, f := range d.Fields {
 		d.Fields[i] = f.resolve(d.Common)
 	}
@@ -99,6 +108,7 @@ func (d definition) resolve(common []definition) definition {
 			d.Fields = slices.Clone(c.Fields)
 		}
 	}
+
 	for i, f := range d.Fields {
 		d.Fields[i] = f.resolve(common)
 	}
@@ -111,8 +121,7 @@ func versionsOf(text string) field {
 	if !strings.ContainsAny(text, "-+") {
 		text += "-" + text
 	}
-	match := fieldPattern.FindAllStringSubmatch("x:"+strings.Replace(text, "+", "-", 1), -1)
-	return parseFields(&match)[0]
+	return parseFields("x:" + strings.Replace(text, "+", "-", 1))[0]
 }
 
 // definedFields lists the fields that a version has by Kafka's definitions.
@@ -122,6 +131,7 @@ func definedFields(fields []definition, version int16) []string {
 		if in := versionsOf(f.Versions); version < in.first || version > in.last {
 			continue
 		}
+
 		nullable := ""
 		if f.Nullable != "" { // the table does not say since which version
 			nullable = "?"
@@ -138,6 +148,7 @@ func tableFields(fields []field, version int16) []string {
 		if version < f.first || version > f.last {
 			continue
 		}
+
 		nullable := ""
 		if f.nullable {
 			nullable = "?"

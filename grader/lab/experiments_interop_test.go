@@ -1,0 +1,108 @@
+//go:build interop && unix
+
+package main
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"syscall"
+	"testing"
+
+	"muster/grader/internal/cli"
+)
+
+func allExperiments(t *testing.T) []string {
+	files, err := filepath.Glob("testdata/experiments/*.txtar")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+func TestExperimentsEmbedded(t *testing.T) { runExperiments(t, "", allExperiments(t)...) }
+
+// The same transcripts hold on Apache Kafka, except where they say [kafka].
+func TestExperimentsOnKafka(t *testing.T) {
+	for _, command := range []string{"java", "mvn"} {
+		if _, err := exec.LookPath(command); err != nil {
+			t.Skip(err)
+		}
+	}
+	kafka := runUntilEnd(t, "cluster", "--kafka", "--port=0")
+	brokers := mustAwait(t, kafka, `--brokers ([^']+)`)[1]
+
+	t.Run("transcripts", func(t *testing.T) { runExperiments(t, brokers, allExperiments(t)...) })
+	t.Run("story", func(t *testing.T) {
+		if code, stdout, stderr := call("live", "--brokers", brokers, "../../solution"); code != cli.ExitRight {
+			t.Errorf("exit %d\n%s\n%s", code, stdout, stderr)
+		}
+	})
+	t.Run("coordinator dies", func(t *testing.T) { testCoordinatorDies(t, kafka, brokers) })
+}
+
+func testCoordinatorDies(t *testing.T, kafka *terminal, brokers string) {
+	member := runUntilEnd(t, "member", "1", "--brokers", brokers)
+	mustAwait(t, member, "reads orders")
+	first, _ := awaitCommit(t, brokers, "", "")
+
+	kill := regexp.MustCompile(`Broker ` + first + ` .* kill -9 (\d+)`).FindStringSubmatch(kafka.output())
+	pid, _ := strconv.Atoi(kill[1])
+	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
+		t.Fatal(err)
+	}
+
+	_, offset := awaitCommit(t, brokers, first, "")
+	awaitCommit(t, brokers, first, offset) // the member reads on
+}
+
+// lastCommit matches the output of lab offsets. For Kafka's own classes, the group
+// "readers" belongs to partition 28.
+var lastCommit = regexp.MustCompile(`(?s)__consumer_offsets 28 +orders +0 +(\d+).*Broker (\d) leads`)
+
+// awaitCommit waits until lab offsets shows another coordinator and another offset.
+func awaitCommit(t *testing.T, brokers, oldCoordinator, oldOffset string) (coordinator, offset string) {
+	t.Helper()
+	var stdout, stderr string
+	var match []string
+	err := eventually(func() bool {
+		_, stdout, stderr = call("offsets", "--brokers", brokers)
+		match = lastCommit.FindStringSubmatch(stdout)
+		return match != nil && match[1] != oldOffset && match[2] != oldCoordinator
+	})
+
+	t.Log(stdout, stderr)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return match[2], match[1]
+}
+
+// runUntilEnd runs a command, and presses Ctrl+C at the end of the test.
+func runUntilEnd(t *testing.T, args ...string) *terminal {
+	t.Helper()
+	term, err := openTerminal(args...)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	t.Cleanup(func() {
+		term.Process.Signal(os.Interrupt)
+		if err := term.Wait(); err != nil {
+			t.Error(err)
+		}
+		t.Log(term.close())
+	})
+	return term
+}
+
+func mustAwait(t *testing.T, term *terminal, pattern string) []string {
+	t.Helper()
+	match, err := term.await(pattern)
+	if err != nil {
+		t.Fatalf("no %q: %v", pattern, err)
+	}
+	return match
+}

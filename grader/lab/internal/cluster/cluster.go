@@ -1,0 +1,146 @@
+// Package cluster connects to a Kafka cluster, or embeds one, and manages its topics
+// and groups.
+//
+// The embedded cluster is franz-go's kfake, which speaks Kafka's protocol but is not
+// Kafka. The file kfake.go has all known differences.
+package cluster
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+
+	"muster/grader/lab/internal/requestlog"
+)
+
+const (
+	// AdminClientID is the client id of the requests that a Cluster itself sends.
+	AdminClientID = "muster"
+
+	// brokerTimeout limits connecting and cleaning up, during which a person waits.
+	brokerTimeout = 10 * time.Second
+)
+
+// Cluster is a Kafka cluster. It is safe for concurrent use.
+type Cluster struct {
+	Brokers  []string        // where clients find it, as host:port
+	Requests *requestlog.Log // has at least the requests on connections from Dial
+
+	// Prefix makes the name of a topic or group unique on a cluster that is shared.
+	Prefix string
+
+	id       string
+	embedded *embedded // nil unless the cluster runs in this process
+	client   *kgo.Client
+	admin    *kadm.Client
+
+	mu     sync.Mutex
+	topics []string // for Close to delete
+	groups []string // likewise
+}
+
+// Connect returns the cluster of the first broker (host:port) that accepts a connection.
+func Connect(ctx context.Context, brokers []string) (*Cluster, error) {
+	ctx, cancel := context.WithTimeout(ctx, brokerTimeout)
+	defer cancel()
+
+	for _, broker := range brokers {
+		conn, err := new(net.Dialer).DialContext(ctx, "tcp", broker)
+		if err != nil {
+			continue
+		}
+		conn.Close()
+
+		c := &Cluster{
+			Brokers:  []string{broker},
+			Requests: &requestlog.Log{},
+			Prefix:   "muster-" + strings.ToLower(rand.Text()[:6]) + "-",
+		}
+		if err := c.connect(ctx); err != nil {
+			return nil, fmt.Errorf("%s must be a Kafka broker without TLS: %w", broker, err)
+		}
+		return c, nil
+	}
+	return nil, fmt.Errorf("no broker answers at %s (is it running? make cluster starts one)",
+		strings.Join(brokers, ", "))
+}
+
+func (c *Cluster) connect(ctx context.Context) error {
+	client, err := kgo.NewClient(append(c.ClientOptions(AdminClientID),
+		kgo.RecordPartitioner(kgo.ManualPartitioner()),
+		kgo.DisableIdempotentWrite())...)
+	if err != nil {
+		return err
+	}
+	c.client = client
+	c.admin = kadm.NewClient(client)
+
+	metadata, err := c.admin.BrokerMetadata(ctx)
+	if err != nil {
+		client.Close()
+		return err
+	}
+	c.id = metadata.Cluster
+	return nil
+}
+
+// ClientOptions returns the options of a client that finds new partitions within a second.
+func (c *Cluster) ClientOptions(clientID string) []kgo.Opt {
+	return []kgo.Opt{
+		kgo.SeedBrokers(c.Brokers...),
+		kgo.ClientID(clientID),
+		kgo.DisableClientMetrics(),
+		kgo.MetadataMinAge(100 * time.Millisecond),
+		kgo.MetadataMaxAge(time.Second),
+	}
+}
+
+// Dial opens a connection to a broker. Its requests appear in c.Requests.
+func (c *Cluster) Dial(ctx context.Context, network, address string) (net.Conn, error) {
+	dialer := net.Dialer{Timeout: brokerTimeout}
+	conn, err := dialer.DialContext(ctx, network, address)
+	if err != nil || c.embedded != nil { // an embedded broker logs its own end
+		return conn, err
+	}
+	return c.Requests.Client(conn), nil
+}
+
+// IsEmbedded reports whether the cluster is an embedded one, in this process or another.
+func (c *Cluster) IsEmbedded() bool { return c.id == embeddedID }
+
+// Close stops a cluster that runs in this process. On any other, it deletes what
+// CreateTopic and NewGroup have made.
+func (c *Cluster) Close() error {
+	defer c.Disconnect()
+	if c.embedded != nil {
+		c.embedded.close()
+		return nil
+	}
+
+	ctx, cancel := context.WithTimeout(context.Background(), brokerTimeout)
+	defer cancel()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	var errs []error
+	for _, group := range c.groups {
+		errs = append(errs, c.disband(ctx, group))
+	}
+	for _, topic := range c.topics {
+		if _, err := c.admin.DeleteTopic(ctx, topic); err != nil {
+			errs = append(errs, fmt.Errorf("deleting the topic %s: %w", topic, err))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// Disconnect closes the connections to the cluster, and leaves everything on it as it is.
+func (c *Cluster) Disconnect() { c.client.Close() }

@@ -1,0 +1,123 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"muster/grader/lab/internal/wait"
+)
+
+// States of a group, by Kafka's names. The consumer protocol has more.
+const (
+	Preparing  = "PreparingRebalance"
+	Completing = "CompletingRebalance"
+	Stable     = "Stable"
+	Empty      = "Empty"
+	Dead       = "Dead" // there is no such group
+)
+
+// Group is what a coordinator says about a group, in one form for both protocols.
+type Group struct {
+	kadm.DescribedConsumerGroup
+	Classic bool // it uses the classic protocol, not that of KIP-848
+}
+
+// NewGroup returns the name for a group that Close will delete.
+func (c *Cluster) NewGroup() string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	name := fmt.Sprintf("%sgroup-%d", c.Prefix, len(c.groups)+1)
+	c.groups = append(c.groups, name)
+	return name
+}
+
+// Describe asks the coordinator about a group. One that does not exist is Dead.
+func (c *Cluster) Describe(ctx context.Context, name string) (Group, error) {
+	if all, err := c.admin.DescribeConsumerGroups(ctx, name); err == nil && all[name].Err == nil {
+		return Group{DescribedConsumerGroup: all[name]}, nil
+	}
+
+	all, err := c.admin.DescribeGroups(ctx, name)
+	classic := all[name]
+	if err = cmp.Or(err, classic.Err); errors.Is(err, kerr.GroupIDNotFound) {
+		classic.State = Dead
+	} else if err != nil {
+		return Group{}, fmt.Errorf("describing the group %s: %w", name, err)
+	}
+
+	g := kadm.DescribedConsumerGroup{
+		Group:        name,
+		State:        classic.State,
+		AssignorName: classic.Protocol,
+		Coordinator:  classic.Coordinator,
+	}
+	for _, m := range classic.Members {
+		alone := kadm.DescribedGroup{Members: []kadm.DescribedGroupMember{m}}
+		g.Members = append(g.Members, kadm.ConsumerGroupMember{
+			MemberID:   m.MemberID,
+			InstanceID: m.InstanceID,
+			ClientID:   m.ClientID,
+			Assignment: alone.AssignedPartitions(),
+		})
+	}
+	return Group{DescribedConsumerGroup: g, Classic: true}, nil
+}
+
+// RemoveMembers removes all members of a group, as an administrator would.
+func (c *Cluster) RemoveMembers(ctx context.Context, name string) error {
+	g, err := c.Describe(ctx, name)
+	if err != nil {
+		return err
+	}
+	for _, m := range g.Members {
+		if _, err := c.client.Request(ctx, g.leaveRequest(m)); err != nil {
+			return fmt.Errorf("removing %s from its group: %w", m.MemberID, err)
+		}
+	}
+	return nil
+}
+
+func (g Group) leaveRequest(m kadm.ConsumerGroupMember) kmsg.Request {
+	if g.Classic {
+		member := kmsg.LeaveGroupRequestMember{MemberID: m.MemberID, InstanceID: m.InstanceID}
+		return &kmsg.LeaveGroupRequest{Group: g.Group, Members: []kmsg.LeaveGroupRequestMember{member}}
+	}
+
+	const leaveEpoch = -1
+	heartbeat := kmsg.NewPtrConsumerGroupHeartbeatRequest()
+	heartbeat.Group = g.Group
+	heartbeat.MemberID = m.MemberID
+	heartbeat.InstanceID = m.InstanceID
+	heartbeat.MemberEpoch = leaveEpoch
+	return heartbeat
+}
+
+// DeleteGroup deletes a group and its offsets. It returns kerr.NonEmptyGroup if the group
+// has members, and kerr.GroupIDNotFound if there is no such group.
+func (c *Cluster) DeleteGroup(ctx context.Context, name string) error {
+	_, err := c.admin.DeleteGroup(ctx, name)
+	return err
+}
+
+// disband removes the members of a group and deletes it. It may have to try again,
+// because a member can send JoinGroup just before it is killed.
+func (c *Cluster) disband(ctx context.Context, name string) error {
+	var err error
+	wait.Until(ctx, func() bool {
+		if err = c.RemoveMembers(ctx, name); err == nil {
+			err = c.DeleteGroup(ctx, name)
+		}
+		return !errors.Is(err, kerr.NonEmptyGroup)
+	})
+	if errors.Is(err, kerr.GroupIDNotFound) {
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,225 @@
+package live
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// maxPartitions of a topic keeps the picture of a lab readable.
+const maxPartitions = 100
+
+// Action is something that is done to the group of a Lab.
+type Action struct {
+	Kind       ActionKind `json:"kind"`
+	Member     string     `json:"member,omitzero"`     // for Add, "" stands for the next letter
+	Static     bool       `json:"static,omitzero"`     // for Add
+	Topic      string     `json:"topic,omitzero"`      // for Grow; without the cluster's prefix
+	Partitions int32      `json:"partitions,omitzero"` // how many the topic is to have
+}
+
+// ActionKind is the kind of an action.
+type ActionKind string
+
+// The kinds of actions.
+const (
+	Add        ActionKind = "add"        // start a member
+	Stop       ActionKind = "stop"       // as with Ctrl+C
+	Kill       ActionKind = "kill"       // as with kill -9
+	Pause      ActionKind = "pause"      // as with kill -STOP
+	Resume     ActionKind = "resume"     // as with kill -CONT
+	Disconnect ActionKind = "disconnect" // it runs on, but reaches no broker
+	Restart    ActionKind = "restart"    // Stop if it runs, then Add
+	Grow       ActionKind = "partitions" // add partitions to a topic, or create it for all members
+)
+
+var verbs = map[ActionKind]string{
+	Add:        "joins",
+	Stop:       "stops",
+	Kill:       "is killed",
+	Pause:      "is paused",
+	Resume:     "goes on",
+	Disconnect: "loses its connection",
+	Restart:    "restarts",
+}
+
+// String says what happens, such as "A joins".
+func (a Action) String() string {
+	if a.Kind == Grow {
+		return fmt.Sprintf("%s gets %d partitions", a.Topic, a.Partitions)
+	}
+	return a.Member + " " + verbs[a.Kind]
+}
+
+// Do does something to the group. It does not wait until the group has settled.
+func (l *Lab) Do(ctx context.Context, a Action) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	if a.Kind == Grow {
+		return l.grow(ctx, a)
+	}
+	if a.Kind == Add && a.Member == "" {
+		a.Member = l.nextName()
+	}
+	if err := l.check(a); err != nil {
+		return err
+	}
+	l.journal.AddStep(a)
+
+	m := l.running[a.Member]
+	switch a.Kind {
+	case Add:
+		l.isStatic[a.Member] = a.Static
+		return l.start(a.Member)
+	case Restart:
+		if m != nil {
+			l.end(m, Stop)
+		}
+		return l.start(a.Member)
+	case Stop, Kill:
+		l.end(m, a.Kind)
+		return nil
+	}
+
+	l.journal.AddAction(a.Kind, m.config)
+	switch a.Kind {
+	case Pause:
+		m.network.pause()
+	case Resume:
+		m.network.resume()
+	case Disconnect:
+		m.network.disconnect()
+	}
+	return nil
+}
+
+// nextName returns the first letter that no member has had, or "".
+func (l *Lab) nextName() string {
+	for letter := 'A'; letter <= 'Z'; letter++ {
+		if _, taken := l.isStatic[string(letter)]; !taken {
+			return string(letter)
+		}
+	}
+	return ""
+}
+
+// check returns an error if an action on a member is not possible now.
+func (l *Lab) check(a Action) error {
+	_, known := l.isStatic[a.Member]
+	switch {
+	case verbs[a.Kind] == "":
+		return fmt.Errorf("there is no action %q", a.Kind)
+	case a.Kind == Add && a.Member == "":
+		return errors.New("all names from A to Z are taken; start a new story")
+	case a.Kind == Add && known:
+		return fmt.Errorf("there is a member %s already", a.Member)
+	case l.ending[a.Member]:
+		return fmt.Errorf("%s is still stopping; try again in a moment", a.Member)
+	case a.Kind == Add, a.Kind == Restart && known:
+		return nil
+	case l.running[a.Member] == nil:
+		return fmt.Errorf("no member %q is running", a.Member)
+	}
+	return nil
+}
+
+// end stops or kills a member. That takes time, so it releases l.mu meanwhile.
+func (l *Lab) end(m *Member, kind ActionKind) {
+	name := m.config.Name
+	l.journal.AddAction(kind, m.config)
+	delete(l.running, name)
+	l.ending[name] = true
+
+	l.mu.Unlock()
+	if kind == Kill {
+		m.Kill()
+	} else {
+		m.Leave()
+	}
+	l.mu.Lock()
+
+	delete(l.ending, name)
+}
+
+func (l *Lab) start(name string) error {
+	if l.ctx.Err() != nil {
+		return errors.New("this story is over")
+	}
+
+	config := l.consumerConfig(name)
+	l.decider.names.Store(cmp.Or(config.InstanceID, config.ClientID), name)
+	l.journal.AddAction(Add, config)
+
+	m, err := Join(l.cluster, config)
+	if err == nil {
+		l.running[name] = m
+	}
+	return err
+}
+
+func (l *Lab) consumerConfig(name string) ConsumerConfig {
+	special := l.config.Consumers[name]
+	config := ConsumerConfig{
+		Name:           name,
+		ClientID:       cmp.Or(special.ClientID, "member-"+name),
+		InstanceID:     special.InstanceID,
+		Group:          l.group,
+		Topics:         l.withPrefix(special.Topics),
+		MissingTopics:  l.withPrefix(special.MissingTopics),
+		Assignors:      []string{l.config.Assignor},
+		Decider:        l.decider,
+		Heartbeat:      l.config.Timeouts.Heartbeat,
+		SessionTimeout: cmp.Or(special.SessionTimeout, l.config.Timeouts.Session),
+		Handover:       l.config.Handover,
+		OnEvent:        l.onEvent,
+		OnRecord:       l.journal.AddRead,
+	}
+
+	if l.isStatic[name] {
+		// Kafka puts static members first. With this id, plain sorting does too.
+		config.InstanceID = "fixed-" + name
+	}
+	if config.Topics == nil {
+		for _, t := range l.Timeline().topics() {
+			config.Topics = append(config.Topics, t.Name)
+		}
+	}
+	return config
+}
+
+func (l *Lab) withPrefix(topics []string) []string {
+	var names []string
+	for _, topic := range topics {
+		names = append(names, l.cluster.Prefix+topic)
+	}
+	return names
+}
+
+func (l *Lab) grow(ctx context.Context, a Action) error {
+	topic := group.Topic{Name: l.cluster.Prefix + a.Topic, Partitions: a.Partitions}
+	has := countPartitions(l.Timeline().topics(), []string{topic.Name})
+	if a.Partitions <= has || a.Partitions > maxPartitions {
+		return fmt.Errorf("topic %q has %d partitions, and can only grow, up to %d", a.Topic, has, maxPartitions)
+	}
+
+	change := l.cluster.GrowTopic
+	if has == 0 {
+		change = l.cluster.CreateTopic
+	}
+	if err := change(ctx, topic); err != nil {
+		return err
+	}
+	l.journal.AddStep(a)
+	l.journal.AddPartitions(topic, a.Topic)
+
+	if has == 0 {
+		for _, m := range l.running {
+			m.subscribe(topic.Name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,165 @@
+package live
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
+)
+
+// The ways in which a group can decide who owns which partition, by Kafka's names.
+const (
+	Range             = "range"
+	RoundRobin        = "roundrobin"
+	Sticky            = "sticky"
+	CooperativeSticky = "cooperative-sticky"
+	Consumer          = "consumer" // the protocol of KIP-848: the coordinator decides, and nobody leads
+)
+
+// Assignors are the partition assignors of the classic protocol.
+var Assignors = []string{Range, RoundRobin, Sticky, CooperativeSticky}
+
+// Ops has the kind of question that a leader gets with each of the Assignors.
+var Ops = map[string]group.Op{
+	Range:             group.Lead,
+	RoundRobin:        group.RoundRobin,
+	Sticky:            group.Sticky,
+	CooperativeSticky: group.Cooperative,
+}
+
+// errNoAssignment makes franz-go join again, and ask again.
+var errNoAssignment = errors.New("the leader returned no assignment")
+
+// balancer is a kgo.GroupBalancer that asks the member's Decider.
+type balancer struct {
+	member   *Member
+	assignor string
+}
+
+func (b balancer) ProtocolName() string { return b.assignor }
+func (b balancer) IsCooperative() bool  { return b.assignor == CooperativeSticky }
+
+// JoinGroupMetadata returns the member's subscription.
+func (b balancer) JoinGroupMetadata(_ []string, owned map[string][]int32, generation int32) []byte {
+	m := b.member
+	m.mu.Lock()
+	defer m.mu.Unlock()
+
+	switch b.assignor {
+	case CooperativeSticky:
+		return kgo.CooperativeStickyBalancer().JoinGroupMetadata(m.topics, owned, generation)
+	case Sticky:
+		// The member has given everything back. Like Kafka's StickyAssignor, it says what it had.
+		return kgo.StickyBalancer().JoinGroupMetadata(m.topics, m.assignment.Owned, m.assignment.Generation)
+	}
+
+	const latestVersion = 3
+	subscription := kmsg.NewConsumerMemberMetadata()
+	subscription.Version = latestVersion
+	subscription.Topics = m.topics
+	return subscription.AppendTo(nil)
+}
+
+// ParseSyncAssignment also accepts no bytes, which a member gets if the leader omits it.
+func (balancer) ParseSyncAssignment(assignment []byte) (map[string][]int32, error) {
+	if len(assignment) == 0 {
+		return map[string][]int32{}, nil
+	}
+	return kgo.ParseConsumerSyncAssignment(assignment)
+}
+
+// topicSet has the topics whose partitions franz-go is to look up.
+type topicSet = map[string]struct{}
+
+// MemberBalancer begins a rebalance in which the member leads.
+func (b balancer) MemberBalancer(joined []kmsg.JoinGroupResponseMember) (kgo.GroupMemberBalancer, topicSet, error) {
+	r := rebalance{balancer: b}
+	topics := topicSet{}
+	for _, j := range joined {
+		m := b.readMember(j)
+		r.members = append(r.members, m)
+		for _, topic := range m.Topics {
+			topics[topic] = struct{}{}
+		}
+	}
+	return r, topics, nil
+}
+
+// readMember decodes as much of a subscription as is valid. A new member has generation -1
+// in Kafka, but none in the exercise.
+func (b balancer) readMember(j kmsg.JoinGroupResponseMember) group.Member {
+	head, _ := wire.ReadHead(j.ProtocolMetadata)
+	m := group.Member{ID: j.MemberID, InstanceID: j.InstanceID, Topics: head.Topics}
+
+	switch b.assignor {
+	case Range:
+		m.Metadata = slices.Clone(j.ProtocolMetadata)
+	case Sticky:
+		var before kmsg.StickyMemberMetadata
+		before.ReadFrom(head.UserData)
+		m.Generation = max(0, before.Generation)
+		m.Owned = Partitions{}
+		for _, t := range before.CurrentAssignment {
+			m.Owned[t.Topic] = t.Partitions
+		}
+	case CooperativeSticky:
+		var whole kmsg.ConsumerMemberMetadata
+		whole.ReadFrom(j.ProtocolMetadata)
+		m.Generation = max(0, whole.Generation)
+		m.Owned = Partitions{}
+		for _, t := range whole.OwnedPartitions {
+			m.Owned[t.Topic] = t.Partitions
+		}
+	}
+	return m
+}
+
+// rebalance is a kgo.GroupMemberBalancerOrError.
+type rebalance struct {
+	balancer
+	members []group.Member
+}
+
+// Balance is never called, because there is BalanceOrError.
+func (rebalance) Balance(map[string]int32) kgo.IntoSyncAssignment { return nil }
+
+func (r rebalance) BalanceOrError(partitions map[string]int32) (kgo.IntoSyncAssignment, error) {
+	q := group.Question{Op: Ops[r.assignor], Members: r.members}
+	for _, name := range slices.Sorted(maps.Keys(partitions)) {
+		q.Topics = append(q.Topics, group.Topic{Name: name, Partitions: partitions[name]})
+	}
+
+	m := r.member
+	<-m.started
+	d := m.config.Decider.decide(m.alive, r.assignor, q)
+	_, d.generation = m.client.GroupMetadata()
+	m.report(Event{Kind: Leads, Text: "leads the group with " + r.assignor, Answer: d})
+
+	if d.Sent == nil {
+		return nil, errNoAssignment
+	}
+	return syncAssignment(d.Sent), nil
+}
+
+// syncAssignment is an assignment that franz-go can put into a SyncGroup request.
+type syncAssignment group.Assignment
+
+func (a syncAssignment) IntoSyncAssignment() []kmsg.SyncGroupRequestGroupAssignment {
+	var all []kmsg.SyncGroupRequestGroupAssignment
+	for _, id := range slices.Sorted(maps.Keys(a)) {
+		share := kmsg.NewConsumerMemberAssignment()
+		for _, topic := range slices.Sorted(maps.Keys(a[id])) {
+			share.Topics = append(share.Topics, kmsg.ConsumerMemberAssignmentTopic{
+				Topic:      topic,
+				Partitions: slices.Sorted(slices.Values(a[id][topic])),
+			})
+		}
+		all = append(all, kmsg.SyncGroupRequestGroupAssignment{MemberID: id, MemberAssignment: share.AppendTo(nil)})
+	}
+	return all
+}

@@ -1,0 +1,218 @@
+package live
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"sync"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+)
+
+// maxProblems is how many sentences about one answer a person will read.
+const maxProblems = 4
+
+// Program is a student's program in its course. It must be safe for concurrent use.
+type Program interface {
+	group.Leader
+
+	// Status reports whether the program can lead with an assignor now, and says so in sentences.
+	Status(assignor string) (leads bool, says string)
+
+	// Demands reports whether the course demands the right answer to q.
+	Demands(q group.Question) bool
+}
+
+// Verdict says what the answer of a Program is worth.
+type Verdict string
+
+// The verdicts.
+const (
+	NotAsked   Verdict = "not asked" // the reference has answered
+	Right      Verdict = "right"
+	Wrong      Verdict = "wrong"
+	NotCounted Verdict = "not counted" // it differs from Kafka's, but the course allows that
+)
+
+// Decision is what the leader made of one rebalance.
+type Decision struct {
+	Verdict  Verdict  `json:"verdict"`
+	Problems []string `json:"problems"` // what is wrong; safe to print
+
+	// Expected is the right assignment, by the names of the members. It is nil if several
+	// are right.
+	Expected group.Assignment `json:"expected,omitempty"`
+
+	Sent    group.Assignment `json:"-"` // by member id; nil if the answer is no assignment
+	Omitted []string         `json:"-"` // the names of the members that Sent lacks
+	Err     error            `json:"-"` // why the program could not be asked; not its fault
+
+	question   group.Question
+	nextRound  *group.Question // what cooperative-sticky must ask next, or nil
+	generation int32
+}
+
+// Decider makes and judges the assignments of a group. The members in one process share it.
+type Decider struct {
+	Program Program // if it is nil or cannot lead, the reference does
+
+	names sync.Map // of members, by their ids without the random part
+
+	mu   sync.Mutex
+	last Decision
+}
+
+// decide answers a question whose members have Topics, even for group.Lead.
+func (d *Decider) decide(ctx context.Context, assignor string, q group.Question) *Decision {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+
+	d.sortByArrival(q.Members)
+	if next := d.last.nextRound; next != nil && isSameGroup(*next, q) {
+		q.Earlier = next.Earlier
+	}
+
+	names := d.namesOf(q.Members)
+	answer := reference.Leader{}.Answer(q)
+	decision := Decision{Verdict: NotAsked, question: q}
+	if !q.Op.HasManyAnswers() {
+		decision.Expected = names.rename(answer).Assignment
+	}
+
+	if d.programLeads(assignor) {
+		answers, run := d.Program.Ask(ctx, []group.Question{q})
+		decision.Err = run.Err
+		if run.Err == nil {
+			answer = answers[0]
+			decision.Verdict, decision.Problems = d.judge(ctx, q, answer, names)
+		}
+	}
+
+	decision.Sent = answer.Assignment
+	for _, m := range q.Members {
+		if _, named := decision.Sent[m.ID]; !named {
+			decision.Omitted = append(decision.Omitted, names.of(m.ID))
+		}
+	}
+	if next, ok := reference.NextRound(q, answer); ok {
+		decision.nextRound = &next
+	}
+	d.last = decision
+	return &decision
+}
+
+func (d *Decider) programLeads(assignor string) bool {
+	if d.Program == nil {
+		return false
+	}
+	leads, _ := d.Program.Status(assignor)
+	return leads
+}
+
+func (d *Decider) judge(ctx context.Context, q group.Question, a group.Answer, names memberNames) (Verdict, []string) {
+	problems := reference.Judge(q, a)
+	if len(problems) == 0 {
+		return Right, nil
+	}
+
+	if named := names.problems(q, a); len(named) > 0 {
+		problems = named
+	}
+	if more := len(problems) - maxProblems; more > 1 {
+		problems = append(problems[:maxProblems], fmt.Sprintf("and %d more differences", more))
+	}
+
+	if !d.Program.Demands(q) && !d.failsWithoutStatic(ctx, q) {
+		return NotCounted, problems
+	}
+	return Wrong, problems
+}
+
+// failsWithoutStatic reports whether the program makes a mistake that counts if no member is
+// static. Static members may be a bonus, but they do not excuse other mistakes.
+func (d *Decider) failsWithoutStatic(ctx context.Context, q group.Question) bool {
+	q.Members = slices.Clone(q.Members)
+	for i := range q.Members {
+		q.Members[i].InstanceID = nil
+	}
+	if !d.Program.Demands(q) {
+		return false
+	}
+
+	answers, run := d.Program.Ask(ctx, []group.Question{q})
+	return run.Err == nil && len(reference.Judge(q, answers[0])) > 0
+}
+
+// sortByArrival puts new members after those of the last question. franz-go sorts them by
+// id, which would hide that a program does not.
+func (d *Decider) sortByArrival(members []group.Member) {
+	seniority := map[string]int{}
+	for i, m := range d.last.question.Members {
+		seniority[m.ID] = len(d.last.question.Members) - i
+	}
+	slices.SortStableFunc(members, func(a, b group.Member) int {
+		return cmp.Compare(seniority[b.ID], seniority[a.ID])
+	})
+}
+
+// isSameGroup reports whether two questions have the same topics, members and owners.
+func isSameGroup(a, b group.Question) bool {
+	return slices.Equal(a.Topics, b.Topics) && slices.EqualFunc(a.Members, b.Members, isSameMember)
+}
+
+func isSameMember(a, b group.Member) bool {
+	ownedByA := group.Answer{Assignment: group.Assignment{a.ID: a.Owned}}
+	ownedByB := group.Answer{Assignment: group.Assignment{b.ID: b.Owned}}
+	return slices.Equal(a.Topics, b.Topics) && group.Same(ownedByA, ownedByB)
+}
+
+// memberNames has a short, unique name for member ids.
+type memberNames map[string]string
+
+// randomPart is what a coordinator adds to a client id or an instance id.
+var randomPart = regexp.MustCompile(`-[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}$`)
+
+func (d *Decider) namesOf(members []group.Member) memberNames {
+	names := memberNames{}
+	taken := map[string]bool{}
+	for _, m := range members {
+		name := randomPart.ReplaceAllString(m.ID, "")
+		if known, ok := d.names.Load(name); ok {
+			name = known.(string)
+		}
+		if !taken[name] {
+			taken[name] = true
+			names[m.ID] = name
+		}
+	}
+	return names
+}
+
+func (n memberNames) of(id string) string { return cmp.Or(n[id], id) }
+
+func (n memberNames) rename(a group.Answer) group.Answer {
+	if a.Assignment != nil {
+		a.Assignment = a.Assignment.Renamed(n.of)
+	}
+	return a
+}
+
+// problems says what is wrong with an answer, with names in place of ids.
+func (n memberNames) problems(q group.Question, a group.Answer) []string {
+	if !q.Op.HasManyAnswers() { // the right answer depends on the ids
+		return group.Diff(n.rename(reference.Leader{}.Answer(q)), n.rename(a))
+	}
+
+	named := group.Question{Op: q.Op, Topics: q.Topics}
+	for _, m := range q.Members {
+		m.ID = n.of(m.ID)
+		named.Members = append(named.Members, m)
+	}
+	for _, earlier := range q.Earlier {
+		named.Earlier = append(named.Earlier, earlier.Renamed(n.of))
+	}
+	return reference.Judge(named, n.rename(a))
+}

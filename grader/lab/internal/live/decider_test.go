@@ -1,0 +1,84 @@
+package live
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+)
+
+// program is the reference as a Program.
+type program struct {
+	reference.Leader
+	notWritten, notDemanded bool
+}
+
+func (p program) Status(string) (bool, string) { return !p.notWritten, "" }
+func (p program) Demands(group.Question) bool  { return !p.notDemanded }
+
+func TestVerdicts(t *testing.T) {
+	const random = "-0f8fad5b-d9cb-469f-a165-70867728950e"
+	q := group.Question{
+		Op:     group.Cooperative,
+		Topics: []group.Topic{{Name: "t", Partitions: 2}},
+		Members: []group.Member{
+			{ID: "old" + random, Topics: []string{"t"}, Owned: Partitions{"t": {0, 1}}},
+			{ID: "new" + random, Topics: []string{"t"}},
+		},
+	}
+	hasty := reference.Leader{Knobs: reference.Knobs{MovesAtOnce: true}}
+
+	tests := map[Verdict]program{
+		Right:      {},
+		Wrong:      {Leader: hasty},
+		NotCounted: {Leader: hasty, notDemanded: true},
+		NotAsked:   {Leader: hasty, notWritten: true},
+	}
+	for want, p := range tests {
+		d := (&Decider{Program: p}).decide(t.Context(), CooperativeSticky, q)
+		differs := want == Wrong || want == NotCounted
+
+		if d.Verdict != want || strings.Contains(fmt.Sprint(d.Problems), `"old"`) != differs {
+			t.Errorf("got %s, %q; want %s", d.Verdict, d.Problems, want)
+		}
+		if movedAtOnce := len(d.Sent["new"+random]["t"]) > 0; movedAtOnce != differs {
+			t.Errorf("%s: the group gets %v", want, d.Sent)
+		}
+	}
+}
+
+// lessonProgram ignores that members are static, in a course that allows that.
+type lessonProgram struct{ program }
+
+func (lessonProgram) Demands(q group.Question) bool { return q.Members[1].InstanceID == nil }
+
+func (p lessonProgram) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
+	q := questions[0]
+	q.Members = slices.Clone(q.Members)
+	q.Members[1].InstanceID = nil
+	return []group.Answer{p.Answer(q)}, group.Run{}
+}
+
+func TestStaticMembersAsBonus(t *testing.T) {
+	q := group.Question{
+		Op:     group.RoundRobin,
+		Topics: []group.Topic{{Name: "t", Partitions: 12}},
+		Members: []group.Member{
+			{ID: "a", Topics: []string{"t"}},
+			{ID: "z", Topics: []string{"t"}, InstanceID: new("z")},
+			{ID: "b", Topics: []string{"t"}},
+		},
+	}
+
+	for want, knobs := range map[Verdict]reference.Knobs{NotCounted: {}, Wrong: {ArrivalOrder: true}} {
+		var p lessonProgram
+		p.Knobs = knobs
+		if d := (&Decider{Program: p}).decide(t.Context(), RoundRobin, q); d.Verdict != want {
+			t.Errorf("got %s, want %s", d.Verdict, want)
+		}
+	}
+}

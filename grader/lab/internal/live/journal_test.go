@@ -1,0 +1,92 @@
+package live
+
+import (
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/lab/internal/cluster"
+	"muster/grader/lab/internal/requestlog"
+)
+
+// In a quiet group the journal stops growing, even if a partition has no reader.
+func TestQuietGroup(t *testing.T) {
+	var now time.Duration
+	j := newJournal(func() time.Duration { return now })
+	j.AddPartitions(group.Topic{Name: "t", Partitions: 2}, "t")
+	j.AddAction(Add, ConsumerConfig{Name: "A", ClientID: "a", Topics: []string{"t"}})
+
+	sizesAt := func(end time.Duration) map[string]int {
+		for ; now < end; now += time.Second {
+			addQuietSecond(j, int64(now.Seconds()))
+		}
+		timeline := j.Timeline()
+		return map[string]int{
+			"requests":    len(j.requests),
+			"events":      len(timeline.Events),
+			"states":      len(timeline.States),
+			"heartbeats":  len(timeline.Members[0].Heartbeats),
+			"steady lag":  len(timeline.Partitions[0].Lag),
+			"growing lag": len(timeline.Partitions[1].Lag),
+		}
+	}
+	if diff := cmp.Diff(sizesAt(2*time.Minute), sizesAt(time.Hour)); diff != "" {
+		t.Errorf("(-after two minutes +after an hour):\n%s", diff)
+	}
+
+	if lag := j.Timeline().Partitions[1].Lag; lag[len(lag)-1].Records != 3599 {
+		t.Errorf("the lag of the unread partition is %v", lag)
+	}
+	if len(j.requests) != 2 {
+		t.Errorf("%d requests are kept, want a heartbeat and a commit", len(j.requests))
+	}
+}
+
+func addQuietSecond(j *journal, offset int64) {
+	j.AddState(cluster.Group{})
+	j.AddProduced(&kgo.Record{Topic: "t", Partition: 0, Offset: offset})
+	j.AddProduced(&kgo.Record{Topic: "t", Partition: 1, Offset: offset})
+	j.AddRead(&kgo.Record{Topic: "t", Partition: 0, Offset: offset})
+
+	for _, api := range []kmsg.Key{kmsg.Heartbeat, kmsg.OffsetCommit} {
+		j.AddRequest(requestlog.Entry{Key: api.Int16(), ClientID: "a", Response: api.Response()})
+	}
+}
+
+// The step lasts from second 10 to second 20.
+func TestCost(t *testing.T) {
+	change := func(at float64, readers ...string) ReaderChange { return ReaderChange{At: at, Readers: readers} }
+	tests := map[string]struct {
+		changes []ReaderChange
+		want    Step
+	}{
+		"stops later": {changes: []ReaderChange{change(1, "A"), change(21)}},
+		"is new":      {changes: []ReaderChange{change(11), change(14, "A")}, want: Step{Unread: 3}},
+		"comes back": {
+			changes: []ReaderChange{change(1, "A"), change(11), change(13, "A")},
+			want:    Step{Stopped: 1, Unread: 2},
+		},
+		"stops twice and moves": {
+			changes: []ReaderChange{change(1, "A"), change(11), change(12, "A"), change(13), change(15, "B")},
+			want:    Step{Stopped: 1, Moved: 1, Unread: 3},
+		},
+		"has stopped earlier": {
+			changes: []ReaderChange{change(1, "A"), change(5), change(12, "B")},
+			want:    Step{Moved: 1, Unread: 2},
+		},
+		"stays unread": {changes: []ReaderChange{change(1, "A"), change(16)}, want: Step{Stopped: 1, Unread: 4}},
+	}
+
+	for name, test := range tests {
+		got := Step{At: 10, Until: 20}
+		got.addCost(test.changes)
+		if diff := cmp.Diff(test.want, got, cmpopts.IgnoreFields(Step{}, "At", "Until")); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}

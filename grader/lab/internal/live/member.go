@@ -1,0 +1,203 @@
+package live
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kgo"
+
+	"muster/grader/lab/internal/cluster"
+)
+
+const (
+	// commitInterval is shorter than Kafka's 5 s, so that the lag of a healthy member is low.
+	commitInterval = time.Second
+
+	// fetchWait limits how long a new partition waits for the fetch of the others to end.
+	fetchWait = 250 * time.Millisecond
+
+	// leaveTimeout limits Leave. A member that waits in JoinGroup cannot leave before the
+	// rebalance ends, which can take a minute.
+	leaveTimeout = 5 * time.Second
+)
+
+// ConsumerConfig describes a consumer that joins a group.
+type ConsumerConfig struct {
+	Name          string // what it is called in events
+	ClientID      string
+	InstanceID    string // group.instance.id of a static member, or ""
+	Group         string
+	Topics        []string
+	MissingTopics []string // subscribed to as well, although they do not exist
+	Assignors     []string // in order of preference; or only Consumer
+	Decider       *Decider // makes the assignment when the member leads
+
+	Heartbeat        time.Duration
+	SessionTimeout   time.Duration
+	RebalanceTimeout time.Duration // 0 for a minute
+	Work             time.Duration // for the records of one poll
+	Handover         time.Duration // to clean up when it gives partitions back
+
+	// OnEvent can be called by several goroutines at once. A rebalance waits for it.
+	OnEvent func(Event)
+	// OnRecord is called with each record that is read. It may be nil.
+	OnRecord func(*kgo.Record)
+}
+
+// Member is a real consumer in a group.
+type Member struct {
+	config  ConsumerConfig
+	network *network
+	client  *kgo.Client
+	started chan struct{} // closed when client is set
+
+	alive       context.Context
+	kill        context.CancelFunc
+	stopPolling context.CancelFunc
+	polling     sync.WaitGroup
+
+	// working is full while records are worked on or partitions change. Unlike a mutex it
+	// is fair, so a rebalance waits for one poll at most.
+	working  chan struct{}
+	lastRead map[partition]*kgo.Record // has all partitions that are owned; nil before the first record
+
+	mu         sync.Mutex
+	topics     []string
+	assignment Event  // the last one of the kind Assigned
+	failure    string // the last one since then
+}
+
+// Join starts a consumer. It does not wait until the consumer is in the group.
+func Join(c *cluster.Cluster, config ConsumerConfig) (*Member, error) {
+	m := &Member{
+		config:   config,
+		network:  newNetwork(c),
+		started:  make(chan struct{}),
+		working:  make(chan struct{}, 1),
+		lastRead: map[partition]*kgo.Record{},
+		topics:   slices.Concat(config.Topics, config.MissingTopics),
+	}
+	m.alive, m.kill = context.WithCancel(context.Background())
+
+	client, err := kgo.NewClient(slices.Concat(c.ClientOptions(config.ClientID), m.options())...)
+	if err != nil {
+		return nil, fmt.Errorf("starting the consumer %s: %w", config.ClientID, err)
+	}
+	m.client = client
+	close(m.started)
+
+	ctx, cancel := context.WithCancel(m.alive)
+	m.stopPolling = cancel
+	m.polling.Go(func() { m.poll(ctx) })
+	return m, nil
+}
+
+func (m *Member) options() []kgo.Opt {
+	options := []kgo.Opt{
+		kgo.WithContext(m.alive),
+		kgo.Dialer(m.network.dial),
+		kgo.ConsumerGroup(m.config.Group),
+		kgo.ConsumeTopics(m.config.Topics...),
+		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
+		kgo.FetchMaxWait(fetchWait),
+		kgo.HeartbeatInterval(m.config.Heartbeat),
+		kgo.SessionTimeout(m.config.SessionTimeout),
+		kgo.RebalanceTimeout(cmp.Or(m.config.RebalanceTimeout, time.Minute)),
+		kgo.AutoCommitMarks(),
+		kgo.AutoCommitInterval(commitInterval),
+		kgo.OnPartitionsAssigned(m.onAssigned),
+		kgo.OnPartitionsRevoked(m.onRevoked),
+		kgo.OnPartitionsLost(m.onLost),
+	}
+	if m.config.InstanceID != "" {
+		options = append(options, kgo.InstanceID(m.config.InstanceID))
+	}
+
+	if slices.Contains(m.config.Assignors, Consumer) {
+		// For franz-go, this balancer stands for the brokers' default assignor, uniform.
+		return append(options, kgo.Balancers(kgo.CooperativeStickyBalancer()), kgo.ServerSideBalancer())
+	}
+	var balancers []kgo.GroupBalancer
+	for _, assignor := range m.config.Assignors {
+		balancers = append(balancers, balancer{member: m, assignor: assignor})
+	}
+	return append(options, kgo.Balancers(balancers...))
+}
+
+// report passes on an event, unless the member was killed.
+func (m *Member) report(e Event) {
+	if m.alive.Err() == nil {
+		e.Member = m.config.Name
+		m.config.OnEvent(e)
+	}
+}
+
+// reportFailure reports an error once, although the client tries again and again.
+func (m *Member) reportFailure(err error) {
+	failure := explainFailure(err)
+	m.mu.Lock()
+	isNew := failure != m.failure
+	m.failure = failure
+	m.mu.Unlock()
+
+	if isNew {
+		m.report(Event{Kind: Failed, Text: failure})
+	}
+}
+
+func explainFailure(err error) string {
+	switch {
+	case errors.Is(err, kerr.InconsistentGroupProtocol):
+		return "cannot join (error 23): the others have another assignor. " +
+			"make describe shows it, and --assignor sets it"
+	case errors.Is(err, kerr.InvalidSessionTimeout):
+		return "cannot join (error 26): the broker refuses its session timeout. " +
+			"By default, Kafka accepts 6 seconds to 30 minutes"
+	case errors.Is(err, kerr.UnknownMemberID):
+		return "was removed from the group (error 25), and joins again"
+	case errors.Is(err, errNoAssignment):
+		return "has no assignment to send, and tries again"
+	}
+	return "cannot read: " + err.Error()
+}
+
+// subscribe adds a topic to the member's subscription.
+func (m *Member) subscribe(topic string) {
+	m.mu.Lock()
+	m.topics = append(m.topics, topic)
+	m.mu.Unlock()
+
+	m.client.AddConsumeTopics(topic)
+}
+
+// Leave ends the consumer as Ctrl+C does: it gives back its partitions and leaves the group.
+func (m *Member) Leave() {
+	m.network.resume()
+	m.stopPolling()
+	ctx, cancel := context.WithTimeout(m.alive, leaveTimeout)
+	defer cancel()
+
+	says := "has left the group"
+	if err := m.client.LeaveGroupContext(ctx); m.config.InstanceID != "" {
+		says = "has ended. It is static, so the group keeps its place until its session timeout is over"
+	} else if err != nil {
+		says = "has ended, but could not tell the group"
+	}
+	m.report(Event{Kind: Ended, Text: says})
+	m.Kill()
+}
+
+// Kill ends the consumer as kill -9 does: it tells nobody, and reports no more events.
+func (m *Member) Kill() {
+	m.network.disconnect()
+	m.kill()
+	m.network.resume()
+	m.client.Close()
+	m.polling.Wait()
+}

@@ -1,0 +1,176 @@
+package live
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kgo"
+
+	"muster/grader/lab/internal/wait"
+)
+
+// commitTimeout limits the commit for which a rebalance waits.
+const commitTimeout = 3 * time.Second
+
+type partition struct {
+	topic  string
+	number int32
+}
+
+// poll reads records until the context ends. It goes on during a rebalance, with the
+// partitions that the member keeps.
+func (m *Member) poll(ctx context.Context) {
+	for {
+		fetches := m.client.PollFetches(ctx)
+		if ctx.Err() != nil {
+			return
+		}
+
+		if err := fetches.Err(); err != nil {
+			m.reportFailure(err)
+		}
+		if records := fetches.Records(); len(records) > 0 {
+			m.work(ctx, records)
+		}
+	}
+}
+
+// work processes the records of one poll, and marks them for the next commit.
+func (m *Member) work(ctx context.Context, records []*kgo.Record) {
+	m.working <- struct{}{}
+	defer func() { <-m.working }()
+	if wait.For(ctx, m.config.Work) != nil {
+		return
+	}
+
+	var first []*kgo.Record
+	for _, r := range records {
+		p := partition{topic: r.Topic, number: r.Partition}
+		last, owned := m.lastRead[p]
+		if !owned { // it was revoked just after the poll
+			continue
+		}
+		if last == nil {
+			first = append(first, r)
+		}
+
+		m.lastRead[p] = r
+		m.client.MarkCommitRecords(r)
+		if m.config.OnRecord != nil {
+			m.config.OnRecord(r)
+		}
+	}
+
+	if len(first) > 0 {
+		m.report(Event{Kind: Reads, Text: "reads " + formatOffsets(first, "from", 0)})
+	}
+}
+
+func (m *Member) onAssigned(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
+	m.changePartitions(Assigned, partitions)
+}
+
+func (m *Member) onRevoked(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
+	m.commit(m.changePartitions(Revoked, partitions))
+	if Partitions(partitions).count() > 0 {
+		wait.For(m.alive, m.config.Handover)
+	}
+}
+
+// onLost tries to commit too. A real program need not: this shows that it is too late.
+func (m *Member) onLost(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
+	m.commit(m.changePartitions(Lost, partitions))
+}
+
+// changePartitions waits for the work in hand, adds or removes partitions, and reports
+// that. It returns the last record that was read from each removed partition.
+func (m *Member) changePartitions(kind EventKind, changed Partitions) (last []*kgo.Record) {
+	<-m.started
+	m.working <- struct{}{}
+	defer func() { <-m.working }()
+
+	for topic, numbers := range changed {
+		for _, number := range numbers {
+			p := partition{topic: topic, number: number}
+			if kind == Assigned {
+				m.lastRead[p] = nil
+				continue
+			}
+			if r := m.lastRead[p]; r != nil {
+				last = append(last, r)
+			}
+			delete(m.lastRead, p)
+		}
+	}
+
+	e := Event{Kind: kind, Owned: m.owned()}
+	e.MemberID, e.Generation = m.client.GroupMetadata()
+	isIdle := kind == Assigned && len(e.Owned) == 0
+	if changed.count() > 0 || isIdle {
+		e.Text = fmt.Sprintf("%s %v", kind, changed)
+	}
+
+	if kind == Assigned {
+		m.mu.Lock()
+		m.assignment = e
+		m.failure = ""
+		m.mu.Unlock()
+	}
+	m.report(e)
+	return last
+}
+
+func (m *Member) owned() Partitions {
+	owned := Partitions{}
+	for p := range m.lastRead {
+		owned[p.topic] = append(owned[p.topic], p.number)
+	}
+	for _, numbers := range owned {
+		slices.Sort(numbers)
+	}
+	return owned
+}
+
+// commit commits the offsets after the records, and reports the result.
+func (m *Member) commit(records []*kgo.Record) {
+	if len(records) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(m.alive, commitTimeout)
+	defer cancel()
+
+	err := m.client.CommitRecords(ctx, records...)
+	if err == nil {
+		m.report(Event{Kind: Committed, Text: "commits " + formatOffsets(records, "at", 1)})
+		return
+	}
+
+	reason := "its commit gets no answer"
+	if refusal, ok := errors.AsType[*kerr.Error](err); ok {
+		reason = "its commit is refused with " + refusal.Message
+	}
+	m.report(Event{Kind: Refused, Text: reason + ". Records since the last commit are read again"})
+}
+
+// formatOffsets returns text such as "orders 0-2 from offset 7, orders 3 from offset 8".
+// It adds shift to the offset of each record.
+func formatOffsets(records []*kgo.Record, preposition string, shift int64) string {
+	slices.SortFunc(records, func(a, b *kgo.Record) int { return cmp.Compare(a.Offset, b.Offset) })
+
+	var parts []string
+	alike := Partitions{}
+	for i, r := range records {
+		alike[r.Topic] = append(alike[r.Topic], r.Partition)
+		if i == len(records)-1 || records[i+1].Offset != r.Offset {
+			parts = append(parts, fmt.Sprintf("%v %s offset %d", alike, preposition, r.Offset+shift))
+			clear(alike)
+		}
+	}
+	return strings.Join(parts, ", ")
+}

@@ -1,0 +1,85 @@
+package live
+
+import (
+	"slices"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/lab/internal/cluster"
+)
+
+// agreesWith reports whether the members and their coordinator agree that no rebalance is
+// going on or still to come.
+func (t *Timeline) agreesWith(g cluster.Group) bool {
+	inGroup := map[string]bool{}
+	for _, m := range g.Members {
+		inGroup[m.MemberID] = true
+	}
+
+	var active []MemberLane
+	for _, m := range t.Members {
+		switch {
+		case m.IsActive() && !inGroup[m.memberID]:
+			return false
+		case m.IsActive():
+			active = append(active, m)
+		case g.Classic && m.LastAction == Disconnect && len(m.owned) > 0:
+			return false // it is going to notice that it has lost them
+		}
+	}
+
+	switch {
+	case len(active) != len(g.Members):
+		return false
+	case len(active) == 0:
+		return true
+	case g.State != cluster.Stable:
+		return false
+	case g.Classic:
+		return t.followsLeader(active)
+	}
+	return t.isReadOnce(active)
+}
+
+// followsLeader reports whether the last decision is final, is about the present topics,
+// and has reached all members. If it is wrong, partitions may have no reader.
+func (t *Timeline) followsLeader(active []MemberLane) bool {
+	d := t.LastDecision()
+	if d == nil || d.nextRound != nil || d.generation != t.State().Generation {
+		return false
+	}
+
+	var wantedThen, wantedNow int32
+	for _, m := range d.question.Members {
+		wantedThen += countPartitions(d.question.Topics, m.Topics)
+	}
+	for _, m := range active {
+		if m.generation != d.generation {
+			return false
+		}
+		wantedNow += countPartitions(t.topics(), m.topics)
+	}
+	return wantedThen == wantedNow
+}
+
+// countPartitions returns how many partitions the topics with the given names have.
+func countPartitions(topics []group.Topic, names []string) int32 {
+	var n int32
+	for _, t := range topics {
+		if slices.Contains(names, t.Name) {
+			n += t.Partitions
+		}
+	}
+	return n
+}
+
+// isReadOnce reports whether each partition that a member subscribes to has one reader.
+func (t *Timeline) isReadOnce(active []MemberLane) bool {
+	for _, p := range t.Partitions {
+		for _, m := range active {
+			if slices.Contains(m.topics, p.Topic) && len(p.Readers()) != 1 {
+				return false
+			}
+		}
+	}
+	return true
+}

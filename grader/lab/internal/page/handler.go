@@ -1,0 +1,139 @@
+package page
+
+import (
+	"context"
+	"embed"
+	"fmt"
+	"io/fs"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+
+	"muster/grader/internal/report"
+	"muster/grader/lab/internal/requestlog"
+	"muster/grader/lab/internal/wait"
+)
+
+const (
+	// updateInterval makes the picture move smoothly enough.
+	updateInterval = 250 * time.Millisecond
+
+	// shownRequests is enough for a rebalance of three members.
+	shownRequests = 20
+
+	securityPolicy = "default-src 'self'; img-src data:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'"
+)
+
+//go:embed web
+var files embed.FS
+
+// handler refuses requests for another host and from other pages. Otherwise a page from
+// the internet could kill members.
+func (s *Server) handler() http.Handler {
+	web, _ := fs.Sub(files, "web") // the name is valid
+	mux := http.NewServeMux()
+	mux.Handle("GET /", http.FileServerFS(web))
+	mux.HandleFunc("GET /style.css", serveStyleSheet)
+	mux.HandleFunc("GET /events", s.serveEvents)
+	mux.HandleFunc("GET /requests", s.serveRequests)
+	mux.HandleFunc("POST /start", withBody(s.start))
+	mux.HandleFunc("POST /do", withBody(s.do))
+	guarded := http.NewCrossOriginProtection().Handler(mux)
+
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !isLoopback(r.Host) {
+			http.Error(w, fmt.Sprintf("Open http://%v/ instead.", s.listener.Addr()), http.StatusForbidden)
+			return
+		}
+		w.Header().Set("Content-Security-Policy", securityPolicy)
+		guarded.ServeHTTP(w, r)
+	})
+}
+
+// isLoopback reports whether a host is this computer. Its port may have been forwarded.
+func isLoopback(host string) bool {
+	name := (&url.URL{Host: host}).Hostname()
+	return name == "localhost" || net.ParseIP(name).IsLoopback()
+}
+
+// withBody returns a handler that calls do with the JSON of the request.
+func withBody[T any](do func(context.Context, T) error) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		var body T
+		err := json.UnmarshalRead(r.Body, &body)
+		if err == nil {
+			err = do(r.Context(), body)
+		}
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusBadRequest)
+		}
+	}
+}
+
+func serveStyleSheet(w http.ResponseWriter, _ *http.Request) {
+	w.Header().Set("Content-Type", "text/css; charset=utf-8")
+	w.Write(report.StyleSheet)
+}
+
+// serveEvents sends the state again and again, as server-sent events.
+func (s *Server) serveEvents(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Content-Type", "text/event-stream")
+	for {
+		data, err := json.Marshal(s.state(), jsontext.AllowInvalidUTF8(true))
+		if err != nil {
+			return
+		}
+
+		fmt.Fprintf(w, "data: %s\n\n", data)
+		if http.NewResponseController(w).Flush() != nil || wait.For(r.Context(), updateInterval) != nil {
+			return
+		}
+	}
+}
+
+// request is a request of a member, as the page shows it.
+type request struct {
+	At       float64              `json:"at"`
+	Client   string               `json:"client"`
+	API      string               `json:"api"`
+	Why      string               `json:"why"`
+	Request  jsontext.Value       `json:"request"`
+	Response jsontext.Value       `json:"response"`
+	Messages []requestlog.Message `json:"messages"`
+}
+
+// serveRequests sends the last requests that were sent before a time, the newest first.
+func (s *Server) serveRequests(w http.ResponseWriter, r *http.Request) {
+	at, err := strconv.ParseFloat(r.FormValue("at"), 64)
+	if err != nil {
+		http.Error(w, "at is not a number of seconds", http.StatusBadRequest)
+		return
+	}
+
+	var found []request
+	for _, logged := range slices.Backward(s.current().lab.Requests()) {
+		if sent := logged.At - logged.Took().Seconds(); sent > at {
+			continue
+		}
+		body, response := logged.Bodies()
+		found = append(found, request{
+			At:       logged.At,
+			Client:   logged.ClientID,
+			API:      logged.API(),
+			Why:      logged.Explain(),
+			Request:  jsontext.Value(body),
+			Response: jsontext.Value(response),
+			Messages: logged.Messages(),
+		})
+		if len(found) == shownRequests {
+			break
+		}
+	}
+	json.MarshalWrite(w, found) // if this fails, the browser has gone
+}

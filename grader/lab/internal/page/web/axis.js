@@ -1,0 +1,94 @@
+// The time axis. A place on it is in seconds too, but quiet times are cut out.
+
+const MARGIN = 2; // seconds that are shown before and after something happens
+const SHORTEST_CUT = 3; // a quiet time that is shorter stays
+const CUT_WIDTH = 0.6; // the room for the mark of a cut
+const LONGEST_STEP = 60; // after this, a step that never settles counts as quiet
+const SMALLEST_WIDTH = 20;
+const GROWTH = 1.3; // the picture has spare room, so that it rarely changes its scale
+const MOST_TICKS = 7; // their labels must fit on a phone
+const SMALLEST_LAG_SCALE = 10;
+
+// busyTimes returns when something happens, in order. The present always counts.
+function busyTimes({ steps, events, end }) {
+  const times = [
+    ...steps.map((step) => ({ from: step.at, to: Math.min(step.until, step.at + LONGEST_STEP) })),
+    ...events.map((event) => ({ from: event.at, to: event.at })),
+    { from: end, to: end },
+  ];
+  return times
+    .map(({ from, to }) => ({ from: Math.max(0, from - MARGIN), to: Math.min(end, to + MARGIN) }))
+    .sort((a, b) => a.from - b.from);
+}
+
+class Axis {
+  // shown are the times between the cuts, each with the place where it begins.
+  shown = [];
+
+  constructor(timeline) {
+    for (const { from, to } of busyTimes(timeline)) {
+      const last = this.shown.at(-1);
+      if (last && from < last.to + SHORTEST_CUT) {
+        last.to = Math.max(last.to, to);
+      } else {
+        this.shown.push({ from, to, place: last ? this.length + CUT_WIDTH : 0 });
+      }
+    }
+  }
+
+  get length() {
+    const { from, to, place } = this.shown.at(-1);
+    return place + to - from;
+  }
+
+  get cuts() {
+    return this.shown.slice(1).map((after, i) => ({ from: this.shown[i].to, to: after.from }));
+  }
+
+  // ticks are round times that are far enough apart for a label.
+  get ticks() {
+    const room = this.width / MOST_TICKS;
+    const interval = Math.ceil(room / 5) * 5;
+
+    const ticks = [];
+    for (const { from, to } of this.shown) {
+      for (let time = Math.ceil(from / interval) * interval; time <= to; time += interval) {
+        if (!ticks.length || this.place(time) - this.place(ticks.at(-1)) >= room) ticks.push(time);
+      }
+    }
+    return ticks;
+  }
+
+  shows(time) {
+    return this.shown.some(({ from, to }) => from <= time && time <= to);
+  }
+
+  place(time) {
+    const part = this.shown.findLast(({ from }) => from <= time);
+    return part ? part.place + Math.min(time, part.to) - part.from : 0;
+  }
+
+  time(place) {
+    const part = this.shown.findLast((p) => p.place <= place) ?? this.shown[0];
+    return Math.min(part.from + place - part.place, part.to);
+  }
+
+  // x returns where a time is in a lane, from 0 to 1.
+  x(time) {
+    return this.place(time) / this.width;
+  }
+}
+
+// axes returns an axis for each timeline. All have the same width, in seconds, and the same
+// lagScale, in records, so that their pictures can be compared.
+export function axes(timelines) {
+  const all = timelines.map((timeline) => new Axis(timeline));
+
+  let width = SMALLEST_WIDTH;
+  while (all.some((axis) => axis.length > width)) width *= GROWTH;
+
+  const points = timelines.flatMap((timeline) => timeline.partitions).flatMap((p) => p.lag);
+  const lagScale = points.reduce((most, p) => Math.max(most, p.records), SMALLEST_LAG_SCALE);
+
+  return all.map((axis) => Object.assign(axis, { width, lagScale }));
+}

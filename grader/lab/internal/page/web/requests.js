@@ -1,0 +1,60 @@
+// The requests until a moment, and the bytes in them, field by field.
+import { html, nothing } from "./lit-html.js";
+import { page, update } from "./page.js";
+import { seconds } from "./timeline.js";
+
+let loaded = [];
+let query = ""; // the last one that was sent
+let expanded = null; // the time of the request whose content is shown
+
+// load asks for the requests until a moment. While the page is live, it asks once a second.
+async function load(time) {
+  const at = page.time ?? Math.ceil(time);
+  const wanted = `requests?at=${at}&story=${page.state.now.id}`;
+  if (wanted === query) return;
+  query = wanted;
+
+  const found = await fetch(wanted).then((response) => response.json()).catch(() => []);
+  if (wanted === query) {
+    loaded = found;
+    page.draw();
+  }
+}
+
+function bytes({ name, member, fields }) {
+  const field = ({ hex, path, value }) => html`<li><code>${hex}</code><span>${path}</span><b>${value}</b></li>`;
+  return html`<p>${name}${member && ` of ${member}`}, field by field:</p>
+    <ol class="bytes">${fields.map(field)}</ol>`;
+}
+
+function json(title, value) {
+  return html`<p>${title}</p><pre class="scroll" tabindex="0">${JSON.stringify(value, null, 2)}</pre>`;
+}
+
+function entry({ at, client, api, why, request, response, messages }) {
+  const isExpanded = expanded === at;
+  const toggle = () => {
+    expanded = isExpanded ? null : at;
+    page.draw();
+  };
+
+  return html`<li>
+    <button class="quiet" aria-expanded=${isExpanded} data-api=${api} @click=${toggle}>
+      ${seconds(at)} <strong>${client} ${api}</strong>
+    </button>
+    ${why}
+    ${isExpanded ? [messages.map(bytes), json("Request", request), json("Response", response)] : nothing}
+  </li>`;
+}
+
+export function requests(time) {
+  if (page.showsRequests) load(time);
+
+  const toggle = (event) => update({ showsRequests: event.target.open });
+  return html`<details class="card" id="requests" .open=${page.showsRequests} @toggle=${toggle}>
+    <summary><h2>Requests sent until ${seconds(time)}</h2></summary>
+    <p class="soft">The times are those of the responses, the newest first. Heartbeats and commits that
+      only repeat themselves are left out. JOIN_GROUP has the bytes that your program reads.</p>
+    <ol class="calls">${loaded.map(entry)}</ol>
+  </details>`;
+}

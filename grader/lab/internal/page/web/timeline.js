@@ -1,0 +1,50 @@
+// What a timeline says about a moment. See the type Timeline in live/timeline.go.
+
+export const seconds = (n) => `${n.toFixed(1)} s`;
+export const partitionName = ({ label, number }) => `${label} ${number}`;
+export const isRunning = (member) => member.lastAction !== "stop" && member.lastAction !== "kill";
+
+// lastBefore returns the last entry of a list that is not later than a moment.
+export const lastBefore = (list, time) => list.findLast((entry) => entry.at <= time);
+
+export const readers = (partition, time) => lastBefore(partition.changes, time)?.readers ?? [];
+
+// decisions returns the events in which a leader has made an assignment.
+export const decisions = ({ events }) => events.filter((event) => event.answer);
+
+// spans adds to each change the time for which it lasts: from and to.
+export function spans(changes, end) {
+  return changes.map((change, i) => ({ ...change, from: change.at, to: changes[i + 1]?.at ?? end }));
+}
+
+// lag returns how many records of a partition are still to be read.
+export function lag(partition, time) {
+  const before = lastBefore(partition.lag, time);
+  const after = partition.lag.find((point) => point.at > time);
+  if (!before || !after) return before?.records ?? 0;
+
+  const share = (time - before.at) / (after.at - before.at);
+  return before.records + share * (after.records - before.records);
+}
+
+// lastStep returns the last step that was done to a member until a moment.
+export function lastStep({ steps }, member, time) {
+  return lastBefore(steps.filter((step) => step.action.member === member.name), time);
+}
+
+// activeMembers returns the members that run and are not paused.
+export function activeMembers(timeline, time) {
+  const activeAfter = ["add", "restart", "resume"];
+  return timeline.members.filter((m) => activeAfter.includes(lastStep(timeline, m, time)?.action.kind));
+}
+
+// silentMembers returns those that are gone without a word, and whose sessions last.
+// Static members never say that they leave.
+export function silentMembers({ timeline, settings }, time) {
+  return timeline.members.filter((member) => {
+    const step = lastStep(timeline, member, time);
+    const kind = step?.action.kind;
+    const isSilent = kind === "kill" || kind === "pause" || (kind === "stop" && member.static);
+    return isSilent && time < step.at + settings.sessionTimeoutMs / 1000;
+  });
+}

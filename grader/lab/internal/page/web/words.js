@@ -1,0 +1,85 @@
+// What the page says about the group, in sentences.
+import { activeMembers, lastBefore, readers, silentMembers } from "./timeline.js";
+
+export const strategyName = (strategy) => (strategy === "consumer" ? "KIP-848" : strategy);
+
+// RULES say how each strategy decides.
+export const RULES = {
+  range: "Range sorts the members by their ids and gives each of them one piece of every topic.",
+  roundrobin: "Round robin sorts the members by their ids and hands out the partitions one by one.",
+  sticky: "Sticky leaves partitions where they are, as long as everybody has an equal share.",
+  "cooperative-sticky":
+    "Cooperative-sticky moves few partitions, and members go on reading what they keep.",
+  consumer: "With KIP-848 the coordinator decides, and tells each member only about its own share.",
+};
+
+// list writes partitions as "orders 0, 1 and clicks 2".
+function list(partitions) {
+  return Object.entries(Object.groupBy(partitions, (p) => p.label))
+    .map(([topic, all]) => `${topic} ${all.map((p) => p.number).join(", ")}`)
+    .join(" and ");
+}
+
+// shares says how many partitions each member reads.
+export function shares(timeline, time) {
+  const count = (name) => timeline.partitions.filter((p) => readers(p, time).includes(name)).length;
+  return activeMembers(timeline, time).map(({ name }) => `${name} has ${count(name) || "none"}`).join(", ");
+}
+
+// summary says who reads what at a moment, and why nobody reads the rest.
+export function summary(run, time) {
+  const { timeline } = run;
+  const existing = timeline.partitions.filter((p) => lastBefore(p.changes, time));
+  if (!existing.length) return "Nobody is in the group, so nobody reads.";
+
+  const shared = existing.filter((p) => readers(p, time).length > 1);
+  const unread = existing.filter((p) => !readers(p, time).length);
+  const sentences = [];
+  if (shared.length) {
+    sentences.push(`Several members read ${list(shared)}, so records there are processed twice.`);
+  }
+  if (unread.length) sentences.push(whyUnread(run, unread, time));
+  return sentences.join(" ") || `Every partition is read. ${shares(timeline, time)}.`;
+}
+
+function whyUnread(run, unread, time) {
+  const { timeline, settings } = run;
+  const nobodyReads = `Nobody reads ${list(unread)}.`;
+  const state = lastBefore(timeline.states, time)?.state ?? "Dead";
+  if (state === "Empty" || state === "Dead") return "Nobody is in the group, so nobody reads.";
+
+  const lastReaders = unread.flatMap((p) =>
+    lastBefore(p.changes.filter((change) => change.readers.length), time)?.readers ?? []);
+  const silent = silentMembers(run, time)
+    .map((member) => member.name)
+    .filter((name) => state === "PreparingRebalance" || lastReaders.includes(name));
+  if (silent.length) {
+    const wait = `the group waits until the session ends, after ${settings.sessionTimeoutMs / 1000} s`;
+    return `${nobodyReads} ${silent.join(" and ")} fell silent, and ${wait}.`;
+  }
+
+  if (state === "Stable") return nobodyReads;
+  if (state !== "PreparingRebalance") return `Rebalance: nobody reads ${list(unread)}.`;
+
+  const before = lastBefore(timeline.states.filter((change) => change.state !== state), time)?.state;
+  return before === "Stable" || before === "CompletingRebalance"
+    ? `Rebalance: the group waits until every member has joined again. ${nobodyReads}`
+    : "The group is new. It waits a moment for more members before anybody reads.";
+}
+
+// nextIdea returns something to try that has not been done yet.
+export function nextIdea({ now, before }) {
+  const actions = now.timeline.steps.map((step) => step.action);
+  const count = (kind) => actions.filter((action) => action.kind === kind).length;
+
+  if (count("add") < 1) return "Add a member. Which partitions does it get?";
+  if (count("add") < 2) return "Add a second member. Who gives something up, and for how long does nobody read?";
+  if (count("add") < 3) return "Add a third member.";
+  if (!count("stop")) return "Stop a member. It says goodbye. How long do its partitions wait?";
+  if (!count("kill")) return "Kill a member. It cannot say goodbye. How long do its partitions wait now?";
+  if (!before) return "Play the same story with another strategy. Which one stops fewer partitions?";
+  if (!count("partitions")) return "Add a topic, and have four members. Are their shares equal? With range too?";
+  if (!actions.some((action) => action.static)) return "Add a static member, and restart it. Who stops?";
+  if (!count("pause")) return "Pause a member for longer than its session, then resume it. Can it commit?";
+  return "Add more members than there are partitions. What does the last one do?";
+}

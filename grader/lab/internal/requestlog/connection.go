@@ -1,0 +1,147 @@
+package requestlog
+
+import (
+	"encoding/binary"
+	"net"
+	"sync"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kbin"
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// lengthSize is the size in bytes of the length that begins a frame.
+const lengthSize = 4
+
+// connection is one end of a connection. It pairs the requests and responses by
+// their correlation ids.
+type connection struct {
+	net.Conn
+	log      *Log
+	atBroker bool // this is the broker's end, not the client's
+
+	mu        sync.Mutex
+	requests  []byte          // the beginning of the next request
+	responses []byte          // and of the next response
+	pending   map[int32]Entry // requests without a response, by correlation id
+}
+
+func (c *connection) Read(b []byte) (int, error) {
+	n, err := c.Conn.Read(b)
+	if c.atBroker {
+		c.readRequests(b[:n])
+	} else {
+		c.readResponses(b[:n])
+	}
+	return n, err
+}
+
+// Write logs the bytes before it sends them, so that nobody can react to them earlier.
+func (c *connection) Write(b []byte) (int, error) {
+	sent := b
+	if c.atBroker {
+		sent = c.readResponses(b)
+	} else {
+		c.readRequests(b)
+	}
+
+	if _, err := c.Conn.Write(sent); err != nil {
+		return 0, err
+	}
+	return len(b), nil
+}
+
+func (c *connection) readRequests(b []byte) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.requests = readFrames(append(c.requests, b...), c.addRequest)
+}
+
+// readResponses returns the bytes to send in place of b: those of a corrected
+// response, if b is a whole response and Log.Correct has changed it.
+func (c *connection) readResponses(b []byte) []byte {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	sent := b
+	c.responses = readFrames(append(c.responses, b...), func(frame []byte) {
+		if corrected := c.addResponse(frame); corrected != nil && lengthSize+len(frame) == len(b) {
+			sent = corrected
+		}
+	})
+	return sent
+}
+
+func (c *connection) addRequest(frame []byte) {
+	r := kbin.Reader{Src: frame}
+	e := Entry{Key: r.Int16(), Version: r.Int16(), CorrelationID: r.Int32(), Sent: time.Now()}
+	clientID := r.NullableString()
+	if !r.Ok() || apis[e.Key].name == "" && c.log.correction(e.Key) == nil {
+		return
+	}
+
+	e.Request = kmsg.RequestForKey(e.Key)
+	if e.Version < 0 || e.Version > e.Request.MaxVersion() {
+		return
+	}
+	e.Request.SetVersion(e.Version)
+	if e.Request.IsFlexible() {
+		kmsg.SkipTags(&r)
+	}
+	if !r.Ok() || e.Request.ReadFrom(r.Src) != nil {
+		return
+	}
+
+	if clientID != nil {
+		e.ClientID = *clientID
+	}
+	c.pending[e.CorrelationID] = e
+}
+
+// addResponse returns the response with its length if it was corrected, or nil.
+func (c *connection) addResponse(frame []byte) (corrected []byte) {
+	r := kbin.Reader{Src: frame}
+	id := r.Int32()
+	e, ok := c.pending[id]
+	if !ok || !r.Ok() {
+		return nil
+	}
+	delete(c.pending, id)
+
+	e.Response = e.Request.ResponseKind()
+	if e.Response.IsFlexible() {
+		kmsg.SkipTags(&r)
+	}
+	header := len(frame) - len(r.Src)
+	if !r.Ok() || e.Response.ReadFrom(r.Src) != nil {
+		return nil
+	}
+
+	if correct := c.log.correction(e.Key); correct != nil {
+		correct(&e)
+		corrected = e.Response.AppendTo(append(make([]byte, lengthSize), frame[:header]...))
+		binary.BigEndian.PutUint32(corrected, uint32(len(corrected)-lengthSize))
+	}
+
+	e.Answered = time.Now()
+	if apis[e.Key].name != "" {
+		c.log.publish(e)
+	}
+	return corrected
+}
+
+// readFrames calls f with each frame that b begins with, and returns the rest. A
+// frame is a length of four bytes, then that many bytes.
+func readFrames(b []byte, f func(frame []byte)) []byte {
+	for len(b) >= lengthSize {
+		length := binary.BigEndian.Uint32(b)
+		if uint64(length) > uint64(len(b)-lengthSize) {
+			break
+		}
+
+		b = b[lengthSize:]
+		f(b[:length])
+		b = b[length:]
+	}
+	return b
+}

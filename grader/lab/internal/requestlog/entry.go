@@ -1,0 +1,122 @@
+package requestlog
+
+import (
+	"fmt"
+	"reflect"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"muster/grader/internal/kafka/wire"
+)
+
+// Entry is a request and the response to it.
+type Entry struct {
+	Key, Version   int16 // of the API
+	CorrelationID  int32
+	ClientID       string
+	Sent, Answered time.Time
+	Request        kmsg.Request
+	Response       kmsg.Response
+}
+
+// API returns the name of the request's API as in Kafka's request log, such as JOIN_GROUP.
+func (e Entry) API() string { return apis[e.Key].name }
+
+// Took returns how long the client waited for the response.
+func (e Entry) Took() time.Duration { return e.Answered.Sub(e.Sent) }
+
+// ErrorCode returns the error code of the response, or 0. For a commit, it is that of the
+// first partition that was refused.
+func (e Entry) ErrorCode() int16 {
+	if commit, ok := e.Response.(*kmsg.OffsetCommitResponse); ok {
+		for _, t := range commit.Topics {
+			for _, p := range t.Partitions {
+				if p.ErrorCode != 0 {
+					return p.ErrorCode
+				}
+			}
+		}
+	}
+
+	if f := reflect.ValueOf(e.Response).Elem().FieldByName("ErrorCode"); f.IsValid() {
+		return int16(f.Int())
+	}
+	return 0
+}
+
+// IsRoutine reports whether this is an accepted commit, or a heartbeat without news.
+func (e Entry) IsRoutine() bool {
+	switch response := e.Response.(type) {
+	case *kmsg.HeartbeatResponse, *kmsg.OffsetCommitResponse:
+		return e.ErrorCode() == 0
+	case *kmsg.ConsumerGroupHeartbeatResponse:
+		request := e.Request.(*kmsg.ConsumerGroupHeartbeatRequest)
+		hasNews := request.MemberEpoch <= 0 || request.Topics != nil || response.Assignment != nil
+		return e.ErrorCode() == 0 && !hasNews
+	}
+	return false
+}
+
+// The fields that hold a subscription and an assignment, by Kafka's names.
+const (
+	subscriptionField = "metadata"
+	assignmentField   = "assignment"
+)
+
+// Message is a subscription or an assignment in a request or its response.
+type Message struct {
+	Name   string         `json:"name"`   // "metadata" or "assignment"
+	Member string         `json:"member"` // whose it is; "" for the sender's own
+	Fields []MessageField `json:"fields"` // up to the first invalid one
+}
+
+// MessageField is a field of a Message.
+type MessageField struct {
+	Path  string `json:"path"`
+	Hex   string `json:"hex"` // such as "00 03"
+	Value string `json:"value"`
+}
+
+// Messages returns the subscriptions and assignments in the request and its response.
+func (e Entry) Messages() []Message {
+	var all []Message
+	switch request := e.Request.(type) {
+	case *kmsg.JoinGroupRequest:
+		for _, p := range request.Protocols {
+			all = appendMessage(all, subscriptionField, "", p.Metadata)
+		}
+		for _, m := range e.Response.(*kmsg.JoinGroupResponse).Members {
+			all = appendMessage(all, subscriptionField, m.MemberID, m.ProtocolMetadata)
+		}
+
+	case *kmsg.SyncGroupRequest:
+		for _, a := range request.GroupAssignment {
+			all = appendMessage(all, assignmentField, a.MemberID, a.MemberAssignment)
+		}
+		all = appendMessage(all, assignmentField, "", e.Response.(*kmsg.SyncGroupResponse).MemberAssignment)
+	}
+	return all
+}
+
+func appendMessage(all []Message, name, member string, b []byte) []Message {
+	if len(b) == 0 {
+		return all
+	}
+
+	m := Message{Name: name, Member: member}
+	_, fields, _ := decode(name, b)
+	for _, f := range fields {
+		hex := fmt.Sprintf("% x", b[f.Offset:f.Offset+f.Length])
+		m.Fields = append(m.Fields, MessageField{Path: f.Path, Hex: hex, Value: f.Value})
+	}
+	return append(all, m)
+}
+
+// decode reads the bytes of the field with the given name.
+func decode(name string, b []byte) (any, []wire.Field, error) {
+	if name == subscriptionField {
+		return wire.ReadSubscription(b)
+	}
+	return wire.ReadAssignment(b)
+}

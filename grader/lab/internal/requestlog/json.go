@@ -1,0 +1,100 @@
+package requestlog
+
+import (
+	"bytes"
+	"encoding/base64"
+	"fmt"
+	"reflect"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+)
+
+// Header returns the header of the request, written as in Kafka's request log.
+func (e Entry) Header() string {
+	clientID, _ := jsontext.AppendQuote(nil, e.ClientID) // what is not UTF-8 is replaced
+	const format = `{"requestApiKey":%d,"requestApiVersion":%d,"correlationId":%d,` +
+		`"clientId":%s,"requestApiKeyName":%q}`
+	return fmt.Sprintf(format, e.Key, e.Version, e.CorrelationID, clientID, e.API())
+}
+
+// Bodies returns the request and the response, written as in Kafka's request
+// log: JSON with the field names of Kafka's message definitions, only those of
+// the request's version, and bytes in base64.
+func (e Entry) Bodies() (request, response string) {
+	return encoder{version: e.Version}.bodies(e)
+}
+
+// DecodedBodies is like Bodies, but valid subscriptions and assignments are objects.
+func (e Entry) DecodedBodies() (request, response string) {
+	return encoder{version: e.Version, decodes: true}.bodies(e)
+}
+
+// encoder writes the structs of package kmsg as JSON.
+type encoder struct {
+	version int16
+	decodes bool
+}
+
+func (e encoder) bodies(entry Entry) (request, response string) {
+	api := apis[entry.Key]
+	return e.write(entry.Request, api.request), e.write(entry.Response, api.response)
+}
+
+// write returns the JSON of a request or response.
+func (e encoder) write(message any, fields []field) string {
+	var text bytes.Buffer
+	out := jsontext.NewEncoder(&text, jsontext.AllowInvalidUTF8(true))
+	e.writeStruct(out, reflect.ValueOf(message).Elem(), fields)
+	return string(bytes.TrimSpace(text.Bytes()))
+}
+
+// writeStruct writes a struct of package kmsg. In a request or response, a
+// field Version comes before the fields of the message.
+func (e encoder) writeStruct(out *jsontext.Encoder, v reflect.Value, fields []field) {
+	offset := 0
+	if v.Type().Field(0).Name == "Version" {
+		offset = 1
+	}
+
+	out.WriteToken(jsontext.BeginObject)
+	for i, f := range fields {
+		if e.version >= f.first && e.version <= f.last {
+			out.WriteToken(jsontext.String(f.name))
+			e.writeValue(out, v.Field(offset+i), f)
+		}
+	}
+	out.WriteToken(jsontext.EndObject)
+}
+
+func (e encoder) writeValue(out *jsontext.Encoder, v reflect.Value, f field) {
+	switch kind := v.Kind(); {
+	case (kind == reflect.Pointer || kind == reflect.Slice) && v.IsNil() && f.nullable:
+		out.WriteToken(jsontext.Null)
+	case kind == reflect.Pointer:
+		e.writeValue(out, v.Elem(), f)
+	case kind == reflect.Struct:
+		e.writeStruct(out, v, f.fields)
+	case kind == reflect.Array: // a topic id, in the form of Kafka's class Uuid
+		id := v.Interface().([16]byte)
+		out.WriteToken(jsontext.String(base64.RawURLEncoding.EncodeToString(id[:])))
+	case kind == reflect.Slice && f.fields != nil:
+		out.WriteToken(jsontext.BeginArray)
+		for i := range v.Len() {
+			e.writeStruct(out, v.Index(i), f.fields)
+		}
+		out.WriteToken(jsontext.EndArray)
+	default:
+		e.writePlain(out, f.name, v.Interface())
+	}
+}
+
+func (e encoder) writePlain(out *jsontext.Encoder, name string, value any) {
+	if b, ok := value.([]byte); ok && e.decodes {
+		if decoded, _, err := decode(name, b); err == nil {
+			json.MarshalEncode(out, decoded, json.FormatNilSliceAsNull(true))
+			return
+		}
+	}
+	json.MarshalEncode(out, value)
+}

@@ -1,0 +1,85 @@
+// Package requestlog reads the requests of a consumer group, and the responses
+// to them, from the connections between Kafka's clients and brokers. It writes
+// them as Kafka's own request log does, and explains what each is for.
+package requestlog
+
+import (
+	"net"
+	"sync"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// Log passes on an Entry for each request that is answered on one of its
+// connections, if the request belongs to one of the APIs that a consumer group
+// uses. It skips what it cannot read.
+type Log struct {
+	mu          sync.Mutex
+	subscribers []func(Entry)
+	corrections map[kmsg.Key]func(*Entry)
+}
+
+// Correct lets f change each response of an API before the client gets it. This works
+// only on the brokers' side, and only if the broker writes each response at once.
+func (l *Log) Correct(api kmsg.Key, f func(*Entry)) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	if l.corrections == nil {
+		l.corrections = map[kmsg.Key]func(*Entry){}
+	}
+	l.corrections[api] = f
+}
+
+// correction returns what Correct was given for an API, or nil.
+func (l *Log) correction(key int16) func(*Entry) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.corrections[kmsg.Key(key)]
+}
+
+// Subscribe has f called with every new entry, one at a time. If the log is on the
+// brokers' side, f returns before the client gets the response, so the entries are in
+// the order of cause and effect.
+func (l *Log) Subscribe(f func(Entry)) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.subscribers = append(l.subscribers, f)
+}
+
+func (l *Log) publish(e Entry) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, f := range l.subscribers {
+		f(e)
+	}
+}
+
+// Listen is net.Listen for a broker. The log reads every connection that is
+// accepted.
+func (l *Log) Listen(network, address string) (net.Listener, error) {
+	listener, err := net.Listen(network, address)
+	if err != nil {
+		return nil, err
+	}
+	return loggedListener{Listener: listener, log: l}, nil
+}
+
+type loggedListener struct {
+	net.Listener
+	log *Log
+}
+
+func (l loggedListener) Accept() (net.Conn, error) {
+	conn, err := l.Listener.Accept()
+	if err != nil {
+		return nil, err
+	}
+	return &connection{Conn: conn, log: l.log, atBroker: true, pending: map[int32]Entry{}}, nil
+}
+
+// Client returns conn, a client's connection to a broker, as one that the log
+// reads.
+func (l *Log) Client(conn net.Conn) net.Conn {
+	return &connection{Conn: conn, log: l, pending: map[int32]Entry{}}
+}

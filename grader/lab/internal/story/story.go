@@ -1,0 +1,141 @@
+// Package story does the same nine things to a group of real consumers each time, and
+// explains what happens.
+package story
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"muster/grader/internal/text"
+	"muster/grader/lab/internal/cluster"
+	"muster/grader/lab/internal/live"
+	"muster/grader/lab/internal/wait"
+)
+
+const (
+	// settleTimeout is longer than two of Kafka's default session timeouts.
+	settleTimeout = 2 * time.Minute
+
+	// reminderInterval is how often a long wait is explained.
+	reminderInterval = 5 * time.Second
+)
+
+// Quick are the timeouts on an embedded cluster, for people who do not want to wait.
+var Quick = cluster.Timeouts{
+	NewGroup:  300 * time.Millisecond,
+	Heartbeat: 100 * time.Millisecond,
+	Session:   3 * time.Second,
+}
+
+var (
+	errNotSettled   = errors.New("the group did not settle within two minutes")
+	errNoAssignment = errors.New("the leader returned no assignment")
+)
+
+// Config says who leads the group, and how to show the story.
+type Config struct {
+	Program live.Program // leads with range; nil for the consumer protocol, which has no leader
+	Out     io.Writer
+	Style   text.Style
+	Explain bool                        // show the members' requests
+	Wait    func(context.Context) error // called before each step; may be nil
+}
+
+type story struct {
+	Config
+	lab *live.Lab
+}
+
+// Run tells the story with a new group, and reports whether the program made no mistake.
+// The error is never the program's fault.
+func Run(ctx context.Context, c *cluster.Cluster, config Config) (right bool, err error) {
+	labConfig := live.LabConfig{
+		Assignor:  live.Range,
+		Program:   config.Program,
+		Topics:    topics,
+		Timeouts:  Quick,
+		Consumers: consumers,
+	}
+	if config.Program == nil {
+		labConfig.Assignor = live.Consumer
+	}
+	if !c.IsEmbedded() {
+		labConfig.Timeouts.Session = cluster.KafkaMinSession
+	}
+
+	lab, err := live.StartLab(ctx, c, labConfig)
+	if err != nil {
+		return false, err
+	}
+	defer lab.Close()
+
+	s := story{Config: config, lab: lab}
+	err = s.introduce(c)
+	for i := 0; i < len(steps) && err == nil; i++ {
+		err = s.runStep(ctx, steps[i])
+	}
+	if ctx.Err() != nil {
+		return false, context.Cause(ctx)
+	}
+	return s.conclude(err)
+}
+
+func (s story) runStep(ctx context.Context, step step) error {
+	if s.Wait != nil {
+		if err := s.Wait(ctx); err != nil {
+			return err
+		}
+	}
+
+	began := s.lab.Timeline().End
+	if err := s.announce(step, began); err != nil {
+		return err
+	}
+	err := s.perform(ctx, step)
+	return errors.Join(err, s.describe(began, err == nil && !step.deletesGroup))
+}
+
+func (s story) perform(ctx context.Context, step step) error {
+	for _, a := range step.actions {
+		if err := s.lab.Do(ctx, a); err != nil {
+			return err
+		}
+	}
+	if step.deletesGroup {
+		return s.lab.DeleteGroup(ctx)
+	}
+	return s.settle(ctx)
+}
+
+// settle waits until the group has settled, or cannot.
+func (s story) settle(ctx context.Context) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, settleTimeout, errNotSettled)
+	defer cancel()
+
+	reminded := time.Now()
+	var failure error
+	err := wait.Until(ctx, func() bool {
+		t := s.lab.Timeline()
+		if time.Since(reminded) > reminderInterval {
+			reminded = time.Now()
+			fmt.Fprintf(s.Out, "  %s still waiting. The group is %s.\n", sinceStart(t.End), t.State().State)
+		}
+		failure = leaderFailure(t.LastDecision())
+		return failure != nil || t.IsSettled()
+	})
+	return errors.Join(err, failure)
+}
+
+// leaderFailure returns an error if the story cannot go on after a decision.
+func leaderFailure(d *live.Decision) error {
+	switch {
+	case d == nil:
+		return nil
+	case d.Sent == nil:
+		return errNoAssignment
+	}
+	return d.Err
+}

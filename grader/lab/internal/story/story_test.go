@@ -1,0 +1,314 @@
+package story
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/sebdah/goldie/v2"
+	"github.com/twmb/franz-go/pkg/kerr"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/text"
+	"muster/grader/lab/internal/cluster"
+	"muster/grader/lab/internal/requestlog"
+)
+
+// program is a live.Program that answers with a function.
+type program struct {
+	answer func(group.Question) group.Answer
+	err    error
+}
+
+func (p program) Status(string) (bool, string) { return true, "" }
+func (p program) Demands(group.Question) bool  { return true }
+
+func (p program) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
+	return []group.Answer{p.answer(questions[0])}, group.Run{Err: p.err}
+}
+
+// withKnobs returns a program that, like most, ignores that a member is static.
+func withKnobs(k reference.Knobs) program {
+	return program{answer: func(q group.Question) group.Answer {
+		q.Members = slices.Clone(q.Members)
+		for i := range q.Members {
+			q.Members[i].InstanceID = nil
+		}
+		return reference.Leader{Knobs: k}.Answer(q)
+	}}
+}
+
+var rightProgram = withKnobs(reference.Knobs{})
+
+// fromSecondMember returns a program that is right until there are two members.
+func fromSecondMember(then group.Answer) program {
+	return program{answer: func(q group.Question) group.Answer {
+		if len(q.Members) < 2 {
+			return rightProgram.answer(q)
+		}
+		return then
+	}}
+}
+
+func embedded(t *testing.T) *cluster.Cluster {
+	t.Helper()
+	c, err := cluster.Embedded(t.Context(), 0, Quick)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { c.Close() })
+	return c
+}
+
+// result is what a story has shown and sent.
+type result struct {
+	right    bool
+	output   string
+	requests []requestlog.Entry
+}
+
+func tell(t *testing.T, c *cluster.Cluster, config Config) result {
+	t.Helper()
+	var mu sync.Mutex
+	var requests []requestlog.Entry
+	c.Requests.Subscribe(func(e requestlog.Entry) {
+		mu.Lock()
+		defer mu.Unlock()
+		requests = append(requests, e)
+	})
+
+	var out strings.Builder
+	config.Out = &out
+	right, err := Run(t.Context(), c, config)
+	if err != nil {
+		t.Fatalf("%v\n%s", err, &out)
+	}
+
+	mu.Lock()
+	defer mu.Unlock()
+	return result{right: right, output: out.String(), requests: slices.Clone(requests)}
+}
+
+// check checks the verdict, parts of the output, and that the output suits a terminal.
+func (r result) check(t *testing.T, right bool, parts ...string) {
+	t.Helper()
+	if r.right != right {
+		t.Errorf("right is %v", r.right)
+	}
+	for line := range strings.SplitSeq(r.output, "\n") {
+		if text.Width(line) > text.Columns || strings.ContainsRune(line, '\x1b') {
+			t.Errorf("not for a terminal: %q", line)
+		}
+	}
+
+	unwrapped := strings.Join(strings.Fields(r.output), " ")
+	for _, part := range parts {
+		if !strings.Contains(unwrapped, part) {
+			t.Errorf("the output lacks %q", part)
+		}
+	}
+	if t.Failed() {
+		t.Log(r.output)
+	}
+}
+
+// sentBy returns the requests with which a client has joined and left, and their error codes.
+func (r result) sentBy(clientID string) []string {
+	var sent []string
+	for _, e := range r.requests {
+		dependsOnTiming := e.IsRoutine() || strings.HasPrefix(e.API(), "OFFSET_") ||
+			e.ErrorCode() == kerr.UnknownMemberID.Code
+		if e.ClientID == clientID && !dependsOnTiming {
+			sent = append(sent, fmt.Sprint(e.API(), " ", e.ErrorCode()))
+		}
+	}
+	return slices.Compact(sent)
+}
+
+// varying is what differs from one run to the next.
+var varying = []struct{ pattern, replacement string }{
+	{pattern: `(?m)^.* still waiting\..*\n`},
+	{pattern: `( ?) *\+\d+\.\d\ds`, replacement: "$1+0.00s"},
+	{pattern: `(?s)Requests: .*`},
+	// A new group is in these states for too short a time to be seen for sure.
+	{pattern: `(?s)Dead, .*?Stable\s+\(generation\s+1\)`, replacement: "Dead, ..., Stable (generation 1)"},
+}
+
+func TestClassic(t *testing.T) {
+	t.Parallel()
+	r := tell(t, embedded(t), Config{Program: rightProgram})
+	r.check(t, true)
+
+	output := r.output
+	for _, v := range varying {
+		output = regexp.MustCompile(v.pattern).ReplaceAllString(output, v.replacement)
+	}
+	goldie.New(t).Assert(t, "steps", []byte(output))
+
+	var (
+		find   = []string{"FIND_COORDINATOR 0"}
+		getID  = []string{"JOIN_GROUP 79"}
+		join   = []string{"JOIN_GROUP 0", "SYNC_GROUP 0"}
+		rejoin = []string{"HEARTBEAT 27", "JOIN_GROUP 0", "SYNC_GROUP 0"}
+		leave  = []string{"LEAVE_GROUP 0"}
+	)
+	want := map[string][]string{
+		// When clicks grows, A joins without being told to.
+		"consumer-2":  slices.Concat(find, getID, join, slices.Repeat(rejoin, 5), join, leave),
+		"consumer-10": slices.Concat(find, getID, join, slices.Repeat(rejoin, 3)),
+		"consumer-3":  slices.Concat(find, getID, join, rejoin, leave),
+		// D is static: it needs no id, and never leaves.
+		"Worker-1": slices.Concat(find, join, rejoin, rejoin, find, join, rejoin),
+	}
+	for client, requests := range want {
+		if diff := cmp.Diff(requests, r.sentBy(client)); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", client, diff)
+		}
+	}
+}
+
+func TestConsumerProtocol(t *testing.T) {
+	t.Parallel()
+	tell(t, embedded(t), Config{Explain: true}).check(t, true,
+		"JOIN_GROUP 0, SYNC_GROUP 0, HEARTBEAT 0,", "LEAVE_GROUP 0,", `"serverAssignor":"uniform"`,
+		"# Epoch 0:", "# Epoch -1:", "# Epoch -2:", "The response has an assignment", "assignment is null")
+}
+
+// shared returns an embedded cluster that is used like any other. Nothing may be left on it.
+func shared(t *testing.T) *cluster.Cluster {
+	t.Helper()
+	owner := embedded(t)
+	c, err := cluster.Connect(t.Context(), owner.Brokers)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	t.Cleanup(func() {
+		closeErr := c.Close()
+		topics, topicsErr := owner.Topics(context.Background())
+		g, groupErr := owner.Describe(context.Background(), c.Prefix+"group-1")
+		if err := errors.Join(closeErr, topicsErr, groupErr); err != nil || len(topics) > 0 || g.State != cluster.Dead {
+			t.Errorf("left behind: the topics %v and a group that is %s; %v", topics, g.State, err)
+		}
+	})
+	return c
+}
+
+func TestExplainOnSharedCluster(t *testing.T) {
+	t.Parallel()
+	c := shared(t)
+	r := tell(t, c, Config{Program: rightProgram, Explain: true})
+	r.check(t, true,
+		c.Prefix+"orders 0-6",
+		`"requestApiKeyName":"OFFSET_COMMIT"`,
+		`"metadata":{"version":3,`,
+		`"assignedPartitions":[{"topic":`,
+		`"errorCode":79`,
+		`"errorCode":27`,
+		"# The member is alive. Nothing has changed.")
+
+	for _, e := range r.requests {
+		if says := e.Explain(); says == "" || len("  # "+says) > text.Columns {
+			t.Errorf("%s with error %d: %q", e.API(), e.ErrorCode(), says)
+		}
+	}
+}
+
+// mistake is a wrong program, and parts of what the story says about it.
+type mistake struct {
+	program program
+	want    []string
+}
+
+// testMistakes tells all stories at once, since they mostly wait.
+func testMistakes(t *testing.T, mistakes map[string]mistake) {
+	var running sync.WaitGroup
+	for name, m := range mistakes {
+		test := func(t *testing.T) { tell(t, embedded(t), Config{Program: m.program}).check(t, false, m.want...) }
+		running.Go(func() { t.Run(name, test) })
+	}
+	running.Wait()
+}
+
+// nonsense returns an assignment of the right form that makes no sense.
+func nonsense(q group.Question) group.Answer {
+	a := rightProgram.answer(q).Assignment
+	for _, topics := range a {
+		topics["orders"] = append(topics["orders"], -1, math.MinInt32, math.MaxInt32, 0, 0)
+		topics[""] = []int32{0}
+		topics["\x1b[2J"] = []int32{3}
+		topics["__consumer_offsets"] = []int32{0, 1}
+	}
+	a["nobody"] = map[string][]int32{"orders": {0}}
+	a[""] = map[string][]int32{"": {0}}
+	a[strings.Repeat("x", 40_000)] = map[string][]int32{"\x00": {0}}
+	return group.Answer{Assignment: a}
+}
+
+// More are tried with the build tag proof.
+func TestMistakes(t *testing.T) {
+	t.Parallel()
+	crash := &group.Fault{Kind: group.Exited, Detail: "your program crashed"}
+	testMistakes(t, map[string]mistake{
+		"overlap": {
+			program: withKnobs(reference.Knobs{RangeEnd: reference.ClosedInside}),
+			want: []string{
+				`WRONG your answer has partition 4 of topic "orders" 2 times: for "A", "B"`,
+				"orders 4: read by A and B instead of A",
+				"your program's answer was not that of Kafka's range assignor",
+			},
+		},
+		"nonsense": {
+			program: program{answer: nonsense},
+			want:    []string{`\x1b[2J`, "more differences", "In 7 of 7 rebalances"},
+		},
+		"no assignment": {
+			program: fromSecondMember(group.Answer{Subscription: &group.Subscription{}}),
+			want:    []string{"B joins", "the run stops here: your answer is a subscription."},
+		},
+		"crash": {
+			program: fromSecondMember(group.Answer{Fault: crash}),
+			want:    []string{"the run stops here: your program crashed."},
+		},
+	})
+}
+
+func TestEarlyEndCleansUp(t *testing.T) {
+	t.Parallel()
+	refusing := fromSecondMember(group.Answer{Refusal: "no"})
+	tell(t, shared(t), Config{Program: refusing}).check(t, false, "the run stops here: your answer is an error")
+}
+
+// What is not the program's fault is an error, not a verdict.
+func TestErrors(t *testing.T) {
+	t.Parallel()
+	want := errors.New("something else went wrong")
+	check := func(ctx context.Context, name string, config Config) {
+		if right, err := Run(ctx, embedded(t), config); right || !errors.Is(err, want) {
+			t.Errorf("%s: %v, %v", name, right, err)
+		}
+	}
+
+	notStarted := program{answer: rightProgram.answer, err: want}
+	check(t.Context(), "not started", Config{Program: notStarted, Out: io.Discard})
+
+	reader, brokenPipe := io.Pipe()
+	reader.CloseWithError(want)
+	check(t.Context(), "output fails", Config{Program: rightProgram, Out: brokenPipe})
+
+	ctx, interrupt := context.WithCancelCause(t.Context())
+	interrupted := program{answer: func(group.Question) group.Answer {
+		interrupt(want)
+		return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
+	}}
+	check(ctx, "interrupted", Config{Program: interrupted, Out: io.Discard})
+}

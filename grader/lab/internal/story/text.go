@@ -1,0 +1,193 @@
+package story
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/text"
+	"muster/grader/lab/internal/cluster"
+	"muster/grader/lab/internal/live"
+)
+
+// shownEvents are the kinds of events that do not depend on when records arrive.
+var shownEvents = []live.EventKind{live.Acted, live.Assigned, live.Revoked, live.Lost}
+
+// countedAPIs are in the order in which a member needs them.
+var countedAPIs = []string{
+	"FIND_COORDINATOR", "JOIN_GROUP", "SYNC_GROUP", "HEARTBEAT",
+	"OFFSET_FETCH", "OFFSET_COMMIT", "LEAVE_GROUP", "CONSUMER_GROUP_HEARTBEAT",
+}
+
+// byProtocol returns the text for the story's protocol, on one line.
+func (s story) byProtocol(classic, consumer string) string {
+	chosen := classic
+	if s.Program == nil {
+		chosen = cmp.Or(consumer, classic)
+	}
+	return strings.Join(strings.Fields(chosen), " ")
+}
+
+func (s story) introduce(c *cluster.Cluster) error {
+	where := "The group is on the cluster at " + c.Brokers[0] + "."
+	if c.IsEmbedded() {
+		where = "The group is on an embedded cluster (franz-go's kfake, which speaks Kafka's " +
+			"protocol but is not Kafka)."
+	}
+	where += " Times are in seconds since the start."
+	if s.Explain {
+		where += " Heartbeats and commits that only repeat themselves are left out."
+	}
+	return text.WriteParagraphs(s.Out, s.byProtocol(classicIntroduction, consumerIntroduction), where)
+}
+
+// announce says what is going to happen in a step.
+func (s story) announce(step step, now float64) error {
+	screen := text.NewScreen(s.Style)
+	screen.Title(sinceStart(now)+"  ", step.title, "")
+	for _, a := range step.actions {
+		if c := consumers[a.Member]; a.Kind == live.Add {
+			topics := strings.Join(c.Topics, " and ")
+			screen.Wrap("  ", fmt.Sprintf("%s is %s, and subscribes to %s.", a.Member, c.ClientID, topics))
+		}
+	}
+	screen.Wrap("  ", s.byProtocol(step.classic, step.consumer))
+	return screen.Print(s.Out)
+}
+
+// describe says what has happened since a step began.
+func (s story) describe(began float64, settled bool) error {
+	screen := text.NewScreen(s.Style)
+	t := s.lab.Timeline()
+
+	for _, r := range s.lab.Requests() {
+		if s.Explain && r.At > began {
+			describeRequest(screen, r)
+		}
+	}
+	screen.Wrap("  group: ", s.states(t, began))
+
+	for _, m := range t.Members {
+		for _, e := range t.Events {
+			if e.At > began && e.Member == m.Name && slices.Contains(shownEvents, e.Kind) {
+				screen.Wrap(fmt.Sprintf("  %s %8s ", m.Name, sinceStart(e.At)), e.Text)
+			}
+		}
+	}
+
+	for _, e := range t.Events {
+		if d := e.Answer; e.At > began && d != nil && d.Sent != nil && d.Verdict == live.Wrong {
+			for _, problem := range d.Problems {
+				screen.Wrong(problem)
+			}
+		}
+	}
+	if d := t.LastDecision(); settled && d != nil && d.Verdict == live.Wrong {
+		describeHarm(screen, t, d)
+	}
+	return screen.Print(s.Out)
+}
+
+// states lists the states that the group has had since a time.
+func (s story) states(t *live.Timeline, since float64) string {
+	var states []string
+	for _, change := range t.States {
+		if change.At <= since {
+			states = nil
+		}
+		states = append(states, change.State)
+	}
+
+	list := strings.Join(slices.Compact(states), ", ")
+	if now := t.State(); now.State == cluster.Stable {
+		list += fmt.Sprintf(" (%s %d)", s.byProtocol("generation", "epoch"), now.Generation)
+	}
+	return list
+}
+
+// describeHarm says how the group differs from one with a right leader.
+func describeHarm(screen *text.Screen, t *live.Timeline, d *live.Decision) {
+	harmed := map[string]live.Partitions{} // by what is wrong with them
+	for _, p := range t.Partitions {
+		owners := d.Expected.Owners(p.Topic)[p.Number]
+		if slices.Equal(p.Readers(), owners) {
+			continue
+		}
+		harm := "read by " + listMembers(p.Readers()) + " instead of " + listMembers(owners)
+		if harmed[harm] == nil {
+			harmed[harm] = live.Partitions{}
+		}
+		harmed[harm][p.Topic] = append(harmed[harm][p.Topic], p.Number)
+	}
+	for _, harm := range slices.Sorted(maps.Keys(harmed)) {
+		screen.Wrong(harmed[harm].String() + ": " + harm)
+	}
+
+	for _, name := range d.Omitted {
+		screen.Wrong(name + " gets no assignment, because your answer does not name it; some clients fail then")
+	}
+}
+
+func listMembers(names []string) string { return cmp.Or(strings.Join(names, " and "), "nobody") }
+
+// describeRequest writes a request as Kafka's request log does, but with its bytes decoded.
+func describeRequest(screen *text.Screen, r live.Request) {
+	request, response := r.DecodedBodies()
+	line := fmt.Sprintf(`"requestHeader":%s,"request":%s,"response":%s,"totalTimeMs":%.3f`,
+		r.Header(), request, response, r.Took().Seconds()*1000)
+
+	screen.Title(sinceStart(r.At)+"  ", r.API(), "  "+r.ClientID)
+	screen.Wrap("  ", text.Escape(strings.ReplaceAll(line, ",", ", "))) // so that lines can break
+	screen.Wrap("  # ", r.Explain())
+}
+
+// conclude says how the story has ended; stopped is why it did so early, or nil.
+func (s story) conclude(stopped error) (right bool, err error) {
+	t := s.lab.Timeline()
+	verdicts := map[live.Verdict]int{}
+	rebalances := 0
+	for _, e := range t.Events {
+		if e.Answer != nil {
+			verdicts[e.Answer.Verdict]++
+			rebalances++
+		}
+	}
+
+	var says string
+	switch {
+	case errors.Is(stopped, errNoAssignment):
+		says = "The group has no assignment, so the run stops here: " +
+			strings.Join(t.LastDecision().Problems, "; ") +
+			". In a real group all members would now wait, and your program would be asked again and again."
+	case errors.Is(stopped, errNotSettled) && verdicts[live.Wrong] > 0:
+		says = "Your program gave a wrong answer, and " + errNotSettled.Error() + "."
+	case stopped != nil:
+		return false, fmt.Errorf("after %.1f s: %w", t.End, stopped)
+	case s.Program == nil:
+		says = "After each step except the last, each partition that somebody wanted to read had exactly one owner."
+	case verdicts[live.Wrong] > 0:
+		says = fmt.Sprintf("In %d of %d rebalances, your program's answer was not that of Kafka's range "+
+			"assignor. The lines with WRONG show the difference, and what it did to the group.",
+			verdicts[live.Wrong], rebalances)
+	case verdicts[live.NotCounted] > 0:
+		says = fmt.Sprintf("Your program led the group through %d rebalances. In %d of them its answer was "+
+			"not Kafka's, in cases that your course does not count.", rebalances, verdicts[live.NotCounted])
+	default:
+		says = fmt.Sprintf("Right: your program led the group through %d rebalances, each time with the answer "+
+			"of Kafka's range assignor. These were only a few cases; make grade checks many more.", rebalances)
+	}
+	return verdicts[live.Wrong] == 0, text.WriteParagraphs(s.Out, "", says, s.countRequests())
+}
+
+func (s story) countRequests() string {
+	var counts []string
+	for _, api := range countedAPIs {
+		counts = append(counts, fmt.Sprintf("%s %d", api, s.lab.CountRequests(api)))
+	}
+	return "Requests: " + strings.Join(counts, ", ") + "."
+}
+
+func sinceStart(seconds float64) string { return fmt.Sprintf("+%.2fs", seconds) }

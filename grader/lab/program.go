@@ -1,0 +1,191 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"sync"
+	"time"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
+	"muster/grader/internal/grading"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student"
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
+	"muster/grader/lab/internal/live"
+	"muster/grader/lab/internal/wait"
+)
+
+// watchInterval is how often a submission is checked for changes.
+const watchInterval = time.Second
+
+// studentProgram is a submission as a live.Program. It must be closed.
+type studentProgram struct {
+	dir       string
+	assignors []string // with which it may be asked to lead
+	course    *course.Course
+	limits    student.Limits
+	files     *submission.Submission // as they were before the last build
+
+	watching     sync.WaitGroup
+	stopWatching context.CancelFunc
+
+	asking sync.Mutex // held while the program runs, so that it is not removed
+	mu     sync.Mutex
+	build  build
+}
+
+// build is one version of a submission.
+type build struct {
+	program   *student.Program // nil if it cannot be built
+	time      time.Time
+	obstacles map[string]string // why it cannot lead, by assignor
+}
+
+// buildProgram builds the program in a folder. One that is broken is no error, because
+// the student can fix it while the lab runs.
+func buildProgram(ctx context.Context, std cli.Streams, dir string, assignors ...string) (*studentProgram, error) {
+	progress := cli.NewProgress(std.Err)
+	defer progress.Done()
+	progress.Start("building " + dir)
+
+	s := &studentProgram{dir: dir, assignors: assignors, limits: student.DefaultLimits()}
+	var err error
+	if s.course, err = grading.LoadCourse(course.Sources{}); err != nil {
+		return nil, err
+	}
+	if s.limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
+		return nil, err
+	}
+
+	s.hasChanged()
+	if err := s.rebuild(ctx); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// watch builds the program again whenever it changes, and then calls onBuild.
+func (s *studentProgram) watch(ctx context.Context, onBuild func(error)) {
+	ctx, s.stopWatching = context.WithCancel(ctx)
+	s.watching.Go(func() {
+		for wait.For(ctx, watchInterval) == nil {
+			if !s.hasChanged() {
+				continue
+			}
+			if err := s.rebuild(ctx); ctx.Err() == nil {
+				onBuild(err)
+			}
+		}
+	})
+}
+
+// hasChanged reports whether the files differ from those of the last call.
+func (s *studentProgram) hasChanged() bool {
+	last := s.files
+	s.files, _ = submission.Read(s.dir) // the build reports the same error
+	return !reflect.DeepEqual(last, s.files)
+}
+
+func (s *studentProgram) rebuild(ctx context.Context) error {
+	program, err := student.Build(ctx, s.dir, s.limits)
+	_, isBroken := errors.AsType[*student.Broken](err)
+	_, isMissing := errors.AsType[*student.NoProgram](err)
+	if err != nil && !isBroken && !isMissing {
+		return err
+	}
+
+	next := build{program: program, time: time.Now(), obstacles: map[string]string{}}
+	for _, assignor := range s.assignors {
+		if next.obstacles[assignor], err = s.findObstacle(ctx, program, assignor); err != nil {
+			return errors.Join(err, program.Close())
+		}
+	}
+	s.replace(next)
+	return nil
+}
+
+// findObstacle says why a program cannot lead with an assignor, or returns "".
+func (s *studentProgram) findObstacle(ctx context.Context, p *student.Program, assignor string) (string, error) {
+	if p == nil {
+		return "Your program cannot be built. To see the error, run make grade.", nil
+	}
+	leader := p.Leader(s.limits)
+	defer leader.Close()
+
+	isWritten := implements(ctx, leader, assignor)
+	_, run := leader.Ask(ctx, nil)
+	switch {
+	case ctx.Err() != nil || run.Err != nil:
+		return "", cmp.Or(context.Cause(ctx), run.Err)
+	case run.NotStarted != "":
+		return "Your program cannot be started. To see why, run make grade.", nil
+	case !isWritten:
+		return "Your program cannot lead with " + assignor + " yet. For the next step, run make grade.", nil
+	}
+	return "", nil
+}
+
+// implements reports whether a program has the code to lead with an assignor, right or wrong.
+func implements(ctx context.Context, leader group.Leader, assignor string) bool {
+	if assignor == live.Range {
+		return grading.Implements(ctx, leader, group.Decode) && grading.Implements(ctx, leader, group.Assign)
+	}
+	return grading.Implements(ctx, leader, live.Ops[assignor])
+}
+
+func (s *studentProgram) replace(next build) {
+	s.asking.Lock()
+	defer s.asking.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	if s.build.program != nil {
+		s.build.program.Close()
+	}
+	s.build = next
+}
+
+func (s *studentProgram) current() build {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.build
+}
+
+// Ask starts the program anew each time, so that its limits apply to one rebalance.
+func (s *studentProgram) Ask(ctx context.Context, questions []group.Question) ([]group.Answer, group.Run) {
+	s.asking.Lock()
+	defer s.asking.Unlock()
+
+	program := s.current().program
+	if program == nil {
+		return make([]group.Answer, len(questions)), group.Run{Err: errors.New("it cannot be built any more")}
+	}
+	leader := program.Leader(s.limits)
+	defer leader.Close()
+	return leader.Ask(ctx, questions)
+}
+
+func (s *studentProgram) Status(assignor string) (leads bool, says string) {
+	b := s.current()
+	if obstacle := b.obstacles[assignor]; obstacle != "" {
+		return false, obstacle
+	}
+
+	built := b.time.Format(time.TimeOnly)
+	return true, fmt.Sprintf("Your program, built at %s, is ready to lead with %s.", built, assignor)
+}
+
+func (s *studentProgram) Demands(q group.Question) bool { return s.course.Demands(q) }
+
+func (s *studentProgram) close() {
+	if s.stopWatching != nil {
+		s.stopWatching()
+	}
+	s.watching.Wait()
+	s.replace(build{})
+}
