@@ -36,6 +36,7 @@ func TestQuickExperiments(t *testing.T) {
 //	signal ID SIGNAL      send INT, KILL, STOP or CONT; for INT, wait for a normal exit
 //	[!] sees ID PATTERN   wait for output after the last match; with !, there must be none
 //	owners DIGITS         wait until lab describe names these members, one for each partition
+//	shares DIGITS         the same, in any order
 func runExperiments(t *testing.T, brokers string, files ...string) {
 	testscript.Run(t, testscript.Params{
 		Files: files,
@@ -46,6 +47,7 @@ func runExperiments(t *testing.T, brokers string, files ...string) {
 			"signal":  sendSignal,
 			"sees":    sees,
 			"owners":  awaitOwners,
+			"shares":  awaitShares,
 		},
 		Condition: func(name string) (bool, error) { return name == "kafka" && brokers != "", nil },
 		Setup: func(env *testscript.Env) error {
@@ -185,17 +187,30 @@ func sees(ts *testscript.TestScript, negated bool, args []string) {
 var ownerColumn = regexp.MustCompile(`(?m)^\w.* member-(\d) *$`)
 
 func awaitOwners(ts *testscript.TestScript, _ bool, args []string) {
-	var owners string
+	awaitGroup(ts, func(owners []byte) bool { return string(owners) == args[0] })
+}
+
+func awaitShares(ts *testscript.TestScript, _ bool, args []string) {
+	awaitGroup(ts, func(owners []byte) bool {
+		slices.Sort(owners)
+		return string(owners) == args[0]
+	})
+}
+
+// awaitGroup waits until the group is stable, with the wanted digit for each partition.
+func awaitGroup(ts *testscript.TestScript, wanted func(owners []byte) bool) {
+	var table, problem string
 	err := eventually(func() bool {
 		time.Sleep(200 * time.Millisecond) // each call opens connections
-		_, table, _ := call("describe", "--brokers", ts.Getenv("BROKERS"), "--group.id", ts.Name())
-		owners = ""
+		_, table, problem = call("describe", "--brokers", ts.Getenv("BROKERS"), "--group.id", ts.Name())
+
+		var owners []byte
 		for _, row := range ownerColumn.FindAllStringSubmatch(table, -1) {
-			owners += row[1]
+			owners = append(owners, row[1]...)
 		}
-		return owners == args[0] && strings.Contains(table, "Stable")
+		return wanted(owners) && strings.Contains(table, "Stable")
 	})
 	if err != nil {
-		ts.Fatalf("the owners are %q", owners)
+		ts.Fatalf("the group is not as wanted:\n%s%s", table, problem)
 	}
 }

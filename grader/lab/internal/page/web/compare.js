@@ -42,7 +42,10 @@ function costCells(steps) {
   if (!steps.length) return html`<td class="first" colspan="3"></td>`;
 
   const sum = (field) => steps.reduce((total, step) => total + step[field], 0);
-  return html`<td class="first">${sum("stopped")}</td><td>${sum("moved")}</td><td>${sum("unread").toFixed(1)}</td>`;
+  const unfinished = steps.at(-1).settled ? "" : "*";
+  return html`<td class="first">${sum("stopped")}</td>
+    <td>${sum("moved")}</td>
+    <td>${sum("unread").toFixed(1)}${unfinished}</td>`;
 }
 
 function costTable(before, now) {
@@ -62,7 +65,8 @@ function costTable(before, now) {
 
   return html`<table id="compare">
     <caption>How many partitions stopped, how many moved to another member, and for how many seconds
-      they were unread, added up. A member needs a second to give partitions back.</caption>
+      they were unread, added up. A member needs a second to give partitions back.
+      * means that the group had not settled yet.</caption>
     <thead>
       <tr><td></td>${heading("before", before)}${heading("now", now)}</tr>
       <tr><td></td>${columns}${columns}</tr>

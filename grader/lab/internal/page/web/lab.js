@@ -23,7 +23,7 @@ function controls({ partitions }, disabled) {
 
   return html`<form class="controls" @submit=${addMember}>
     <button class="main" ?disabled=${disabled}>Add a member</button>
-    <label><input type="checkbox" name="static"> static: keeps its partitions during a restart</label>
+    <label><input type="checkbox" name="static"> static: survives a restart</label>
     ${Object.entries(topics).map(([topic, all]) =>
       growButton(`Add a partition to ${topic}`, { topic, partitions: all.length + 1 }))}
     ${topics[SECOND_TOPIC.topic] ? nothing : growButton("Add a topic", SECOND_TOPIC)}

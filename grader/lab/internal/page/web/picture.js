@@ -140,7 +140,7 @@ export function programLane(view) {
 export function stepLane(view) {
   const marks = view.timeline.steps.map((step, i) =>
     mark(view.axis, step.at, { kind: "step", text: i + 1, title: step.title }));
-  return lane(view, { kind: "ruler steps", label: "step", track: marks });
+  return lane(view, { kind: "ruler step-marks", label: "step", track: marks });
 }
 
 export function tickLane(view) {

@@ -54,7 +54,7 @@ export function requests(time) {
   return html`<details class="card" id="requests" .open=${page.showsRequests} @toggle=${toggle}>
     <summary><h2>Requests sent until ${seconds(time)}</h2></summary>
     <p class="soft">The times are those of the responses, the newest first. Heartbeats and commits that
-      only repeat themselves are left out. JOIN_GROUP has the bytes that your program reads.</p>
+      only repeat themselves are left out. JOIN_GROUP has the bytes that a leader reads.</p>
     <ol class="calls">${loaded.map(entry)}</ol>
   </details>`;
 }
