@@ -14,7 +14,7 @@ function wantedPartitions(topics, members, before = {}) {
 }
 
 function collect(members, partitions) {
-  const result = Object.fromEntries(members.map((m) => [m.id, {}]));
+  const result = Object.fromEntries(members.map((m) => [m.id, Object.create(null)]));
   for (const p of partitions) (result[p.owner][p.name] ??= []).push(p.number);
   return result;
 }
