@@ -2,6 +2,8 @@ define HELP
 Students
   make grade      grade starter/, or the folder in SUBMISSION=DIR
   make watch      grade again whenever you save a file
+  make hint       work out the right answer to the case that make grade shows
+  make trace      watch your Go code run on that case
   make new        begin in another language: LANGUAGE=python, javascript or java
   make example    check the examples that you wrote
   make steps      list the steps that an example can use
@@ -61,7 +63,7 @@ lab = .bin/lab$(exe)
 
 # Students
 
-.PHONY: grade help new watch example steps mistakes
+.PHONY: grade help hint trace new watch example steps mistakes
 .PHONY: live lab cluster member describe offsets delete-group
 
 grade: build
@@ -70,11 +72,14 @@ grade: build
 help:
 	@$(info $(HELP))exit 0
 
+hint trace: build
+	@"$(grader)" $@ --make $(ARGS) $(call quoted,SUBMISSION)
+
 new: build
 	@"$(grader)" new --make $(ARGS) "$(LANGUAGE)"
 
 watch: build
-	@"$(grader)" watch --make $(ARGS) $(call quoted,SUBMISSION)
+	@"$(grader)" watch --make --html .bin/report.html $(ARGS) $(call quoted,SUBMISSION)
 
 # Exit code 1 is a wrong example, which the grader has already explained.
 example: build

@@ -21,6 +21,8 @@ func Program() cli.Program {
 		Commands: []cli.Command{
 			defineGrade(),
 			defineWatch(),
+			defineHint(),
+			defineTrace(),
 			defineNew(),
 			defineExample(),
 			defineClass(),

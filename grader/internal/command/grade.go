@@ -8,6 +8,7 @@ import (
 
 	"muster/grader/internal/class"
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
@@ -47,25 +48,38 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) 
 		return err
 	}
 
+	g.Trace = g.page() != ""
+	r, err := g.grade(ctx, std, args[0], course, func(*report.Report) {})
+	if err == nil && r.Verdict != report.Pass {
+		return cli.ErrWrong
+	}
+	return err
+}
+
+// grade grades a submission and writes the result, as much of it as possible at once. It
+// calls begin before it prints the report. The report is nil only if there is an error.
+func (g *gradeCommand) grade(
+	ctx context.Context, std cli.Streams, path string, c *course.Course, begin func(*report.Report),
+) (*report.Report, error) {
 	progress := cli.NewProgress(std.Err)
+	g.previewed = false
 	g.Progress = func(step string) { progress.Start(step) }
 	g.Preview = func(r *report.Report) {
 		progress.Done()
+		begin(r)
 		g.preview(std.Out, r)
 		progress = cli.NewProgress(std.Err)
 	}
-	r, err := grading.Grade(ctx, args[0], course, g.Settings)
+
+	r, err := grading.Grade(ctx, path, c, g.Settings)
 	progress.Done()
 	if r == nil {
-		return err
+		return nil, err
 	}
 
 	// The mark is shown and saved even if something failed.
-	if err := errors.Join(err, g.write(std, r)); err != nil {
-		return err
+	if !g.previewed {
+		begin(r)
 	}
-	if r.Verdict != report.Pass {
-		return cli.ErrWrong
-	}
-	return nil
+	return r, errors.Join(err, g.write(std, r))
 }

@@ -12,48 +12,66 @@ import (
 	"muster/grader/internal/report"
 )
 
+// audience are the flags that say who reads a report.
+type audience struct {
+	disclose report.Disclosure
+	fromMake bool
+}
+
+func (a *audience) addFlags(f *pflag.FlagSet) {
+	a.disclose = report.Full
+	f.Func("disclose", "the `level` of detail, where others can read it: full, which is the default; "+
+		"mistakes (no questions, no answers, nothing that the program printed); or counts", a.disclose.Set)
+	addMakeFlag(f, &a.fromMake)
+}
+
+func (a *audience) style(w io.Writer) report.Style {
+	return report.Style{Style: cli.StyleFor(w), Make: a.fromMake}
+}
+
+// format is a kind of file that a flag can name.
+type format struct {
+	flag     string
+	about    string
+	write    func(io.Writer, *report.Report) error
+	complete bool // --disclose does not apply
+}
+
+const pageFlag = "html"
+
+var formats = []format{
+	{flag: "json", write: report.WriteJSON, about: "as JSON, whatever --disclose says", complete: true},
+	{flag: "junit", write: report.WriteJUnit, about: "as JUnit XML, for GitLab, Jenkins and others"},
+	{flag: "gradescope", write: report.WriteGradescope, about: "for a Gradescope autograder"},
+	{flag: pageFlag, write: report.WriteHTML, about: "as a single HTML page, with a trace"},
+}
+
 // outputs are the places that a result is written to.
 type outputs struct {
-	files    []output
-	disclose report.Disclosure
-	quiet    bool
-	github   bool
-	fromMake bool
-	all      bool
+	audience
+	files  map[string]*string // by the flag of the format; "" if it was not given
+	quiet  bool
+	github bool
+	all    bool
 
 	previewed bool // the first half of the report is on the terminal
 }
 
-// output is a file that a flag names.
-type output struct {
-	flag, about string
-	write       func(io.Writer, *report.Report) error
-	path        string // "" if the flag was not given
-}
-
 func (o *outputs) addFlags(f *pflag.FlagSet) {
-	o.disclose, o.files = report.Full, []output{
-		{flag: "json", write: report.WriteJSON,
-			about: "write the complete result to this file, whatever --disclose says"},
-		{flag: "junit", write: report.WriteJUnit,
-			about: "write the result to this file as JUnit XML, for GitLab, Jenkins and others"},
-		{flag: "gradescope", write: report.WriteGradescope,
-			about: "write the result to this file for a Gradescope autograder (results/results.json)"},
-		{flag: "html", write: report.WriteHTML,
-			about: "write the result to this file as a single HTML page"},
+	o.audience.addFlags(f)
+	o.files = map[string]*string{}
+	for _, format := range formats {
+		o.files[format.flag] = f.String(format.flag, "", "write the result to this `file` "+format.about)
 	}
-	for i := range o.files {
-		out := &o.files[i]
-		f.StringVar(&out.path, out.flag, "", out.about)
-	}
+
 	f.BoolVar(&o.quiet, "quiet", false, "print one line instead of the report")
-	f.BoolVar(&o.all, "all", false, "show every check, and every mistake in full")
+	f.BoolVar(&o.all, "all", false, "show every rule, and every problem in full")
 	f.BoolVar(&o.github, "github", os.Getenv("GITHUB_ACTIONS") == "true",
 		"print annotations for GitHub Actions and write the summary of the step (default: on there)")
-	f.Func("disclose", "the `level` of detail, where others can read it: full, which is the default; mistakes (no questions,\n"+
-		"no answers, nothing that the program printed); or counts", o.disclose.Set)
-	addMakeFlag(f, &o.fromMake)
 }
+
+// page returns the name of the HTML file, or "".
+func (o *outputs) page() string { return *o.files[pageFlag] }
 
 // addMakeFlag adds the flag with which the Makefile asks for reports that suggest
 // make commands.
@@ -66,22 +84,25 @@ func addMakeFlag(f *pflag.FlagSet, fromMake *bool) {
 // written.
 func (o *outputs) write(std cli.Streams, r *report.Report) error {
 	shown := r.Disclosed(o.disclose)
-	errs := []error{o.show(std.Out, shown)}
-	for _, out := range o.files {
-		if out.path == "" {
+	var errs []error
+	for _, format := range formats {
+		path, content := *o.files[format.flag], shown
+		if path == "" {
 			continue
 		}
-		content := shown
-		if out.flag == "json" {
+		if format.complete {
 			content = r
 		}
-		err := cli.Try(func() error { return report.Save(out.path, out.write, content) })
-		if err != nil {
-			errs = append(errs, fmt.Errorf("--%s: %w", out.flag, err))
-		} else if out.flag == "html" && !o.quiet {
-			fmt.Fprintln(std.Out, "See it in your browser:", out.path)
+		if err := cli.Try(func() error { return report.Save(path, format.write, content) }); err != nil {
+			errs = append(errs, fmt.Errorf("--%s: %w", format.flag, err))
 		}
 	}
+
+	style := o.style(std.Out)
+	if errs == nil {
+		style.Page = o.page()
+	}
+	errs = append(errs, o.show(std.Out, shown, style))
 	if o.github {
 		errs = append(errs,
 			cli.Try(func() error { return report.WriteGitHub(std.Out, shown) }),
@@ -99,23 +120,27 @@ func (o *outputs) preview(w io.Writer, r *report.Report) {
 
 // show prints the report, or what is left of it. If the drawing fails, it still prints the
 // mark and the failing case.
-func (o *outputs) show(w io.Writer, shown *report.Report) error {
+func (o *outputs) show(w io.Writer, shown *report.Report, style report.Style) error {
 	if o.quiet {
 		return report.WriteQuiet(w, shown)
 	}
+
+	saveReplay(shown)
 
 	write := report.WriteTerminal
 	if o.previewed {
 		write = report.WriteAdvice
 	}
-	if err := cli.Try(func() error { return write(w, shown, o.style(w)) }); err != nil {
+	if err := cli.Try(func() error { return write(w, shown, style) }); err != nil {
 		return errors.Join(err, report.WriteBare(w, shown))
 	}
 	return nil
 }
 
 func (o *outputs) style(w io.Writer) report.Style {
-	return report.Style{Style: cli.StyleFor(w), Make: o.fromMake, All: o.all}
+	style := o.audience.style(w)
+	style.All = o.all
+	return style
 }
 
 // appendSummary appends to the summary of a GitHub step. It does nothing if

@@ -3,16 +3,13 @@ package command
 import (
 	"context"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"strings"
 	"time"
 
-	"github.com/spf13/pflag"
-
 	"muster/grader/internal/cli"
-	"muster/grader/internal/course"
-	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
 
@@ -32,49 +29,95 @@ func defineWatch() cli.Command {
 
 // watchCommand grades a submission again whenever one of its files is saved.
 type watchCommand struct {
-	settings
-	course   *course.Course
-	dir      string
-	fromMake bool
-	std      cli.Streams
-	last     *report.Report // of the last run of a program that could be built
+	gradeCommand
+	std  cli.Streams
+	last *report.Report // of the last run of a program that could be asked
 }
 
-func (w *watchCommand) addFlags(f *pflag.FlagSet) {
-	w.settings.addFlags(f)
-	addMakeFlag(f, &w.fromMake)
-}
+// run grades the newest files until ctx ends. If they change while they are graded, that
+// run is stopped.
+func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) error {
+	dir := args[0]
+	course, err := w.prepare()
+	if err != nil {
+		return err
+	}
+	if _, err := os.Stat(dir); err != nil {
+		return err
+	}
 
-// run grades the newest files until ctx ends. If they change while they are
-// graded, that run is stopped and prints nothing.
-func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) (err error) {
-	w.std, w.dir = std, args[0]
-	if w.course, err = w.prepare(); err != nil {
-		return err
-	}
-	if _, err := os.Stat(w.dir); err != nil {
-		return err
-	}
+	w.std = std
+	w.Trace = true
+	keys := cli.NewKeyboard(os.Stdin)
 	for ctx.Err() == nil {
 		unchanged, stop := context.WithCancel(ctx)
-		files := listFiles(w.dir)
+		files := listFiles(dir)
 		go func() {
-			waitForChange(unchanged, w.dir, files)
+			waitForChange(unchanged, dir, files)
 			stop()
 		}()
-		progress := cli.NewProgress(std.Err)
-		w.Progress = progress.Start
-		r, err := grading.Grade(unchanged, w.dir, w.course, w.Settings)
-		progress.Done()
-		if unchanged.Err() == nil {
-			w.print(r, err)
+
+		r, err := w.grade(unchanged, std, dir, course, w.begin)
+		if err != nil && unchanged.Err() == nil {
+			fmt.Fprintln(std.Err, "grader watch:", err)
 		}
-		<-unchanged.Done()
+		if quit := w.offerHelp(unchanged, keys, r); quit {
+			stop()
+			break
+		}
 	}
 	return nil
 }
 
-const lookEvery = 300 * time.Millisecond
+// begin clears the screen, and prints what is different from the last result.
+func (w *watchCommand) begin(r *report.Report) {
+	w.clear()
+	if !r.HasRun() {
+		return
+	}
+
+	r = r.Disclosed(w.disclose)
+	if w.last != nil {
+		report.WriteChanges(w.std.Out, w.last, r, w.style(w.std.Out))
+	}
+	w.last = r
+}
+
+func (w *watchCommand) clear() {
+	const clearScreen = "\x1b[H\x1b[2J\x1b[3J" // also the lines that were scrolled away
+	if cli.CanErase(w.std.Out) {
+		fmt.Fprint(w.std.Out, clearScreen)
+	}
+}
+
+// views are what the keys show.
+var views = map[byte]func(io.Writer, *report.Report, report.Style) error{
+	'h': report.WriteHint,
+	't': report.WriteTrace,
+	'r': report.WriteTerminal,
+}
+
+// offerHelp shows views of a report, which may be nil, until ctx ends or the student quits.
+func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *report.Report) (quit bool) {
+	for ctx.Err() == nil {
+		fmt.Fprintln(w.std.Out, "Watching. Save to grade again, or press: h hint, t trace, r report, q quit")
+
+		key := keys.Wait(ctx, "htrq")
+		if key == 'q' || key == cli.Interrupt {
+			return true
+		}
+		if write := views[key]; write != nil && r != nil {
+			w.clear()
+			show := func() error { return write(w.std.Out, r.Disclosed(w.disclose), w.style(w.std.Out)) }
+			if err := cli.Try(show); err != nil {
+				fmt.Fprintln(w.std.Err, "grader watch:", err)
+			}
+		}
+	}
+	return false
+}
+
+const lookEvery = 100 * time.Millisecond
 
 // waitForChange returns when the files in dir are no longer those in the list, or when
 // ctx ends. It looks again and again, because many network drives and containers do
@@ -105,29 +148,4 @@ func listFiles(dir string) string {
 		return nil
 	})
 	return list.String()
-}
-
-// print clears the screen, and prints what is different from the last result and
-// then the report.
-func (w *watchCommand) print(r *report.Report, err error) {
-	const clear = "\x1b[H\x1b[2J\x1b[3J" // also the lines that were scrolled away
-	style := report.Style{Style: cli.StyleFor(w.std.Out)}
-	style.Make = w.fromMake
-	if cli.CanErase(w.std.Out) {
-		fmt.Fprint(w.std.Out, clear)
-	}
-	if err != nil {
-		fmt.Fprintln(w.std.Err, "grader watch:", err)
-	}
-	if r != nil {
-		if w.last != nil && r.Verdict != report.Broken {
-			report.WriteChanges(w.std.Out, w.last, r, style)
-			fmt.Fprintln(w.std.Out)
-		}
-		report.WriteTerminal(w.std.Out, r, style)
-		if r.Verdict != report.Broken {
-			w.last = r
-		}
-	}
-	fmt.Fprintf(w.std.Out, "Watching %s. Save a file to grade it again; Ctrl+C ends.\n", w.dir)
 }

@@ -25,6 +25,8 @@ type Counterexample struct {
 	Got      string `json:"got"`
 	Printed  string `json:"printed,omitempty"` // what the program printed beside its answer
 
+	Evidence *evidence.Case `json:"-"` // what it was drawn from
+
 	Members []Member `json:"members,omitempty"`
 	Strips  []Strip  `json:"strips,omitempty"`
 	Bytes   *Bytes   `json:"bytes,omitempty"`
@@ -87,6 +89,7 @@ func NewCounterexample(c *evidence.Case) *Counterexample {
 
 func plainCounterexample(c *evidence.Case) *Counterexample {
 	return &Counterexample{
+		Evidence: c,
 		Request:  string(student.Request(1, c.Question)),
 		Expected: DescribeAnswer(c.Expected),
 		Got:      DescribeAnswer(c.Got),

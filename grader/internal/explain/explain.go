@@ -2,7 +2,8 @@
 // cannot change it.
 //
 // The packages below it each know one thing: mistake has names, condition says what is
-// wrong and when, and line finds where to look. Problems decides what is said.
+// wrong and when, line finds where to look, and trace shows the program at work.
+// Problems decides what is said.
 package explain
 
 import (
@@ -14,6 +15,7 @@ import (
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/text"
@@ -48,9 +50,18 @@ type Step struct {
 	Passes func(context.Context, group.Leader) bool
 }
 
-// LineFinder returns the line to look at for a step of a part, or nil. It can take
-// seconds, so it also gets the problems so far, to show the first one meanwhile.
-type LineFinder func(part Part, step Step, soFar []Problem) *line.Place
+// Source is the help that needs the program's source code. It can take seconds.
+type Source interface {
+	// Begin is called before the other methods, with the problems so far. The first of them
+	// stays the first, so it can be shown meanwhile.
+	Begin([]Problem)
+
+	// Line returns the line to look at for a step of a part, or nil.
+	Line(context.Context, Part, Step) *line.Place
+
+	// Trace returns what the program does for a question, or nil.
+	Trace(context.Context, group.Question) *trace.Trace
+}
 
 // Problems decides what is said about a program, and in which order:
 //
@@ -58,9 +69,10 @@ type LineFinder func(part Part, step Step, soFar []Problem) *line.Place
 //     is decoding and assigning, so it waits until both are right.
 //  2. Within a part, wrong answers get names where possible, and conditions otherwise.
 //     These are sorted by the first rule that they make fail.
-//  3. The first problem gets a line, unless its name already says what the cause is. If
-//     that line repairs the whole part, the part's other symptoms are left out.
-func Problems(ctx context.Context, parts []Part, findLine LineFinder) []Problem {
+//  3. The first problem gets the worked answer and a trace. It also gets a line, unless its
+//     name already says what the cause is. If that line repairs the whole part, the part's
+//     other symptoms are left out.
+func Problems(ctx context.Context, parts []Part, source Source) []Problem {
 	var drafts, unwritten []draft
 	for _, part := range parts {
 		switch {
@@ -76,15 +88,28 @@ func Problems(ctx context.Context, parts []Part, findLine LineFinder) []Problem 
 	for _, d := range drafts {
 		problems = append(problems, d.problem(ctx))
 	}
-	if len(drafts) == 0 || !drafts[0].Symptom || problems[0].Case == nil {
+	if len(drafts) == 0 {
+		return nil
+	}
+
+	first, step := &problems[0], drafts[0].part.Steps[drafts[0].step]
+	if first.Case == nil {
+		if first.Task != "" && len(step.Failed) > 0 {
+			first.Worked = WorkedAnswer(step.Failed[0].Question)
+		}
 		return problems
 	}
 
-	first := drafts[0]
-	place := findLine(*first.part, first.part.Steps[first.step], problems)
-	problems[0].Line = place
+	first.Worked = WorkedAnswer(first.Case.Evidence.Question)
+	source.Begin(problems)
+	first.Trace = source.Trace(ctx, first.Case.Evidence.Question)
+	if drafts[0].Symptom {
+		first.Line = source.Line(ctx, *drafts[0].part, step)
+	}
+
+	repairsPart := first.Line != nil && first.Line.Fixes == first.Line.Of
 	for i := len(drafts) - 1; i > 0; i-- {
-		if place != nil && place.Fixes == place.Of && drafts[i].part == first.part && drafts[i].Symptom {
+		if repairsPart && drafts[i].part == drafts[0].part && drafts[i].Symptom {
 			problems = slices.Delete(problems, i, i+1)
 		}
 	}

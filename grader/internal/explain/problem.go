@@ -6,10 +6,11 @@ import (
 
 	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/trace"
 )
 
 // Problem is one thing to fix. Every kind of help fills this type. Text that comes from
-// the program is escaped, and is only in Detail, CrashedAt, Case and Line.
+// the program is escaped, and is only in Detail, CrashedAt, Case, Line and Trace.
 type Problem struct {
 	Level string `json:"level"` // the id of the level of Rule
 	Rule  string `json:"rule"`  // the first rule that fails because of it
@@ -36,6 +37,10 @@ type Problem struct {
 
 	Case *Counterexample `json:"case"`           // the simplest in which it shows, or nil
 	Line *line.Place     `json:"line,omitempty"` // where to look, or nil
+
+	// Only the first problem has these.
+	Worked []string     `json:"worked,omitempty"` // the way to the right answer to Case, or to a first example
+	Trace  *trace.Trace `json:"trace,omitempty"`  // what the program does for Case, or nil
 }
 
 // Exercise is the file that lessons are sections of.

@@ -25,11 +25,12 @@ import (
 type Settings struct {
 	Limits student.Limits
 	Budget time.Duration // for finding the line to look at; 0 finds none
+	Trace  bool          // record what a Go program does for the first case
 
 	// Progress is called with what is being done. It may be nil.
 	Progress func(step string)
 
-	// Preview is called before the search for a line, with a report that has the final
+	// Preview is called before the line and the trace, with a report that has the final
 	// mark and first problem. It may be nil.
 	Preview func(*report.Report)
 }

@@ -9,6 +9,7 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/line"
+	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
@@ -27,19 +28,11 @@ func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict) (help, 
 	var h help
 	var parts []explain.Part
 
-	findLine := func(part explain.Part, step explain.Step, soFar []explain.Problem) *line.Place {
-		if a.Budget == 0 {
-			return nil
-		}
+	preview := func(soFar []explain.Problem) {
 		h.problems = soFar
 		if a.Preview != nil {
 			a.Preview(a.report(verdicts, score(verdicts), h))
 		}
-
-		a.progress("looking for the line in")
-		ctx, cancel := context.WithTimeout(ctx, a.Budget)
-		defer cancel()
-		return a.program.findLine(ctx, part, step)
 	}
 
 	err := cli.Try(func() error {
@@ -50,7 +43,7 @@ func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict) (help, 
 		}
 		parts = a.failingParts(verdicts)
 		h.examples = askExamples(ctx, a.program, mostTelling(verdicts))
-		h.problems = explain.Problems(ctx, parts, findLine)
+		h.problems = explain.Problems(ctx, parts, source{attempt: a, preview: preview})
 		return nil
 	})
 
@@ -61,6 +54,33 @@ func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict) (help, 
 		h.problems = explain.Plain(parts)
 	}
 	return h, err
+}
+
+// source gives as much of the help from source code as the settings ask for.
+type source struct {
+	*attempt
+	preview func([]explain.Problem)
+}
+
+func (s source) Begin(soFar []explain.Problem) { s.preview(soFar) }
+
+func (s source) Line(ctx context.Context, part explain.Part, step explain.Step) *line.Place {
+	if s.Budget == 0 {
+		return nil
+	}
+
+	s.progress("looking for the line in")
+	ctx, cancel := context.WithTimeout(ctx, s.Budget)
+	defer cancel()
+	return s.program.findLine(ctx, part, step)
+}
+
+func (s source) Trace(ctx context.Context, q group.Question) *trace.Trace {
+	if !s.Settings.Trace || !s.program.isTraceable() {
+		return nil
+	}
+	s.progress("tracing")
+	return s.program.trace(ctx, q)
 }
 
 // mostTelling returns the session that has learnt most about the program, such as that it

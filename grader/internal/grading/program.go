@@ -6,8 +6,10 @@ import (
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/line"
+	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 )
 
 // program is what grading needs of a submission that was built.
@@ -27,6 +29,10 @@ type program interface {
 
 	// findLine returns the line to look at, or nil.
 	findLine(context.Context, explain.Part, explain.Step) *line.Place
+
+	// trace returns what the program does for a question, or nil. It needs isTraceable.
+	trace(context.Context, group.Question) *trace.Trace
+	isTraceable() bool
 }
 
 // session is a series of questions to a program, with limits of its own.
@@ -64,6 +70,13 @@ func (p process) findLine(ctx context.Context, part explain.Part, _ explain.Step
 	return place
 }
 
+func (p process) isTraceable() bool { return p.Language == submission.Go }
+
+func (p process) trace(ctx context.Context, q group.Question) *trace.Trace {
+	t, _ := trace.Run(ctx, p.Program, p.limits, q) // a report is complete without it
+	return t
+}
+
 // requestTask is the task of a student who did not begin with a starter.
 func requestTask(op group.Op) string {
 	if op.IsStrategy() {
@@ -84,3 +97,7 @@ func (inProcess) Close()                                {}
 func (inProcess) Printed(context.Context, group.Question) string { return "" }
 
 func (inProcess) findLine(context.Context, explain.Part, explain.Step) *line.Place { return nil }
+
+func (inProcess) isTraceable() bool { return false }
+
+func (inProcess) trace(context.Context, group.Question) *trace.Trace { return nil }

@@ -43,6 +43,7 @@ func (a *attempt) report(verdicts []*levelVerdict, mark report.Mark, h help) *re
 	if a.program != nil {
 		r.Build.OK = true
 		r.Source, r.StartCommand = a.program.origin()
+		r.Traceable = a.program.isTraceable()
 		r.Next, r.Lesson = a.nextStep(r)
 	}
 	return r

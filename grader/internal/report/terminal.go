@@ -14,8 +14,9 @@ import (
 // Style is how a terminal report looks.
 type Style struct {
 	text.Style
-	Make bool // commands in the report use make, because the user did
-	All  bool // every check, and every problem in full
+	Make bool   // commands in the report use make, because the user did
+	All  bool   // every check, and every problem in full
+	Page string // the file that has the same report as a page, or ""
 }
 
 // Command returns what to type to run a command of the grader on a submission.
@@ -82,18 +83,27 @@ func WriteAdvice(w io.Writer, r *Report, style Style) error {
 	s := newScreen(style.Style)
 	if len(r.Problems) == 0 {
 		s.Wrap("  Read: ", r.Lesson)
+		s.Wrap("  Page: ", style.Page)
 		return s.Print(w)
 	}
 
 	first := r.Problems[0]
+	if first.Hint == "" && first.Worked != nil && !r.Traceable {
+		s.worked(first)
+	}
 	s.advice(first)
 	if style.All {
 		s.problems(r)
 	} else if toFix := r.ToFix(); len(toFix) > 1 {
 		s.Wrap("  Then: ", titles(toFix[1:]))
 	}
+	s.Wrap("  Page: ", style.Page)
+
 	if first.Case != nil {
-		s.request(first.Case.Request, r.StartCommand)
+		s.runCase(r, style)
+	} else if first.Worked != nil {
+		s.Line("To see a first example, step by step:")
+		s.command(style.Command("hint", r.Submission))
 	}
 	return s.Print(w)
 }

@@ -29,6 +29,9 @@ const (
 	Length                    // its length
 )
 
+// SortMembers returns the members in Kafka's order.
+func SortMembers(members []group.Member) []group.Member { return new(Knobs).sortMembers(members) }
+
 // sortMembers returns the members in the order in which they get partitions.
 // In Kafka, static members come first, sorted by group.instance.id, then the
 // others, sorted by member id.

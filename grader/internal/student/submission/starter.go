@@ -31,11 +31,24 @@ func (l Language) Starter() Files {
 	return files
 }
 
-// IsPlumbing reports whether a file is an unchanged one of the starter in which the student
-// has nothing to write, such as main.go.
+// plumbingMark is in every file of a starter in which the student has nothing to write.
+const plumbingMark = "You do not need to read or change this file."
+
+// IsPlumbing reports whether a file is one of the starter's in which the student has nothing
+// to write, such as main.go. It may be from another version of the starter, but it must not
+// have become the home of the student's functions.
 func (l Language) IsPlumbing(name string, content []byte) bool {
-	original, ok := l.Starter()[name]
-	return ok && bytes.Equal(content, original) && l.functionsIn(name) == nil
+	if _, ok := l.Starter()[name]; !ok || !bytes.Contains(content, []byte(plumbingMark)) {
+		return false
+	}
+
+	alone := &Submission{Language: l, Files: Files{name: content}}
+	for _, f := range languages[l].functions {
+		if alone.defines(f.name) {
+			return false
+		}
+	}
+	return true
 }
 
 // functionsIn returns the functions that the student is to write in a file.

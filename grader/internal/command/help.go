@@ -1,0 +1,75 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"github.com/spf13/pflag"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/grading"
+	"muster/grader/internal/report"
+)
+
+func defineHint() cli.Command {
+	c := &helpCommand{write: report.WriteHint}
+	return cli.Command{
+		Name:     "hint",
+		Args:     "DIR",
+		About:    "work out the right answer to the case that grade shows",
+		Flags:    c.addFlags,
+		Run:      c.run,
+		Examples: []string{"grader hint starter"},
+	}
+}
+
+func defineTrace() cli.Command {
+	c := &helpCommand{write: report.WriteTrace}
+	c.Trace = true
+	return cli.Command{
+		Name:     "trace",
+		Args:     "DIR",
+		About:    "show each line that a Go program runs for that case, with its values",
+		Flags:    c.addFlags,
+		Run:      c.run,
+		Examples: []string{"grader trace starter"},
+	}
+}
+
+// helpCommand grades a submission, and shows more about its first problem. Grading is
+// deterministic, so that is the problem which the student has just seen.
+type helpCommand struct {
+	settings
+	audience
+	write func(io.Writer, *report.Report, report.Style) error
+}
+
+func (h *helpCommand) addFlags(f *pflag.FlagSet) {
+	h.settings.addFlags(f)
+	h.audience.addFlags(f)
+}
+
+func (h *helpCommand) run(ctx context.Context, std cli.Streams, args []string) error {
+	h.noLine = true
+	course, err := h.prepare()
+	if err != nil {
+		return err
+	}
+
+	progress := cli.NewProgress(std.Err)
+	h.Progress = progress.Start
+	r, err := grading.Grade(ctx, args[0], course, h.Settings)
+	progress.Done()
+	if r == nil {
+		return err
+	}
+
+	if err := errors.Join(err, h.write(std.Out, r.Disclosed(h.disclose), h.style(std.Out))); err != nil {
+		return err
+	}
+	if !r.HasRun() {
+		return cli.ErrWrong
+	}
+	return nil
+}

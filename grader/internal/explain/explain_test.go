@@ -1,0 +1,124 @@
+package explain
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
+	"muster/grader/internal/kafka/reference"
+)
+
+// asDrawn returns the group that a reader takes from a picture. It has only the
+// subscriptions and generations from the question, since those are words.
+func asDrawn(x *Counterexample) group.Question {
+	asked := x.Evidence.Question
+	q := group.Question{Op: asked.Op}
+	for _, strip := range x.Strips {
+		topic := group.Topic{Name: strip.Topic}
+		for _, cell := range strip.Cells {
+			if cell.Exists {
+				topic.Partitions++
+			}
+		}
+		q.Topics = append(q.Topics, topic)
+	}
+
+	for i, m := range x.Members {
+		member := asked.Members[i]
+		member.ID = m.ID
+		member.Owned = map[string][]int32{}
+		for _, strip := range x.Strips {
+			for _, cell := range strip.Cells {
+				if cell.Earlier != nil && slices.Contains(cell.Earlier[0], m.Mark) {
+					member.Owned[strip.Topic] = append(member.Owned[strip.Topic], cell.Partition)
+				}
+			}
+		}
+		q.Members = append(q.Members, member)
+	}
+	return q
+}
+
+func TestProgramFailsOnTheCaseAsItIsDrawn(t *testing.T) {
+	for _, test := range []struct {
+		op    group.Op
+		knobs reference.Knobs
+	}{
+		{op: group.Assign, knobs: reference.Knobs{ArrivalOrder: true}},
+		{op: group.Lead, knobs: reference.Knobs{TopicsOf: reference.FirstArrived}},
+		{op: group.RoundRobin, knobs: reference.Knobs{TopicsAsListed: true}},
+		{op: group.Sticky, knobs: reference.Knobs{ForgetsOwned: true}},
+		{op: group.Cooperative, knobs: reference.Knobs{MovesAtOnce: true}},
+	} {
+		program := reference.Leader{Knobs: test.knobs}
+		wrong := evidence.Ask(t.Context(), program, questions.Draw(test.op, 3, 40)).Wrong()
+		if len(wrong) == 0 {
+			t.Errorf("%s: no answer is wrong", test.op)
+		}
+
+		for _, c := range wrong {
+			x := NewCounterexample(evidence.Shrink(t.Context(), program, c, (*evidence.Case).Wrong))
+			if q := asDrawn(x); reference.Judge(q, program.Answer(q)) == nil {
+				t.Errorf("the program is right about the picture of %s", x.Request)
+			}
+			if !slices.ContainsFunc(x.Strips, Strip.hasWrongCell) {
+				t.Errorf("nothing is marked in the picture of %s", x.Request)
+			}
+		}
+	}
+}
+
+func TestMisreadNumberIsMarked(t *testing.T) {
+	q := group.Question{Op: group.Decode, Metadata: []byte("\x00\x00\x00\x00\x00\x01\x00\x01a\xff\xff\xff\xff")}
+	for knobs, want := range map[reference.Knobs]string{
+		{LittleEndian: reference.NamePart}: "6: the length of a name is 1, but you read 256",
+		{CountWidth: 2}:                    "2: the number of topics has 4 bytes, but you read 2",
+		{SkipsVersion: true}:               "0: here is the version, but you read the number of topics",
+	} {
+		b := drawBytes(evidence.New(q, reference.Leader{Knobs: knobs}.Answer(q)))
+		b.markMisreading(knobs, q.Metadata)
+		if got := fmt.Sprint(b.Mark, ": ", b.Wrong); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestWorkedAnswer(t *testing.T) {
+	q := group.Question{
+		Op:     group.Assign,
+		Topics: []group.Topic{{Name: "b", Partitions: 1}, {Name: "a", Partitions: 3}},
+		Members: []group.Member{
+			{ID: "c2", Topics: []string{"a"}},
+			{ID: "c10", Topics: []string{"a", "a"}},
+			{ID: "c3", Topics: []string{"x"}},
+		},
+	}
+	want := []string{
+		"Sort the members by id, as text, one character at a time: c10, c2, c3.",
+		"Nobody subscribes to topic b, so skip it.",
+		"Topic a has 3 partitions and 2 subscribers: c10, c2. Each gets 3 / 2 = 1.",
+		"That leaves 1. The first members get one more each: c10.",
+		"Hand them out in this order, from partition 0: c10 gets 0 1; c2 gets 2.",
+		"Nobody gets anything of a topic that is not in the list: x.",
+		"A member without partitions is still in the answer, with an empty entry: c3.",
+	}
+	if diff := cmp.Diff(want, WorkedAnswer(q)); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestEveryQuestionCanBeWorkedOut(t *testing.T) {
+	for _, op := range group.Ops {
+		for _, q := range questions.Draw(op, 1, 100) {
+			if steps := WorkedAnswer(q); len(steps) == 0 || strings.Contains(strings.Join(steps, ""), "%!") {
+				t.Fatalf("%+v: %q", q, steps)
+			}
+		}
+	}
+}

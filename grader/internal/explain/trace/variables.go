@@ -1,0 +1,112 @@
+package trace
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+)
+
+// The functions here choose what is shown beside a line. They return only expressions that
+// cannot fail where they are evaluated, and that have no effect.
+
+// isVariable uses the parser's own scopes. They do not know the other files of a package,
+// but the type checker could be kept busy for hours by a hostile program.
+func isVariable(name *ast.Ident) bool {
+	return name.Obj != nil && name.Obj.Kind == ast.Var
+}
+
+func parameters(function *ast.FuncType) []string {
+	var names []string
+	for _, field := range function.Params.List {
+		for _, name := range field.Names {
+			names = append(names, name.Name)
+		}
+	}
+	return names
+}
+
+// operands returns the variables that a node uses, and that exist before it.
+func operands(node ast.Node) []string {
+	var names []string
+	ast.Inspect(node, func(n ast.Node) bool {
+		if name, ok := n.(*ast.Ident); ok && isVariable(name) {
+			if declared := name.Obj.Pos(); declared < node.Pos() || declared >= node.End() {
+				names = append(names, name.Name)
+			}
+		}
+		_, isFunction := n.(*ast.FuncLit)
+		return !isFunction
+	})
+	return names
+}
+
+// results returns what a statement may have changed. s may be nil.
+func results(s ast.Stmt) []string {
+	switch s := s.(type) {
+	case *ast.AssignStmt:
+		return append(targets(s.Lhs...), addressed(s)...)
+	case *ast.IncDecStmt:
+		return targets(s.X)
+	case *ast.DeclStmt:
+		return declared(s.Decl.(*ast.GenDecl))
+	case *ast.ExprStmt:
+		// A call such as sort.Strings(ids) changes its arguments. A statement after a panic
+		// would make the compiler miss a return.
+		if call, ok := ast.Unparen(s.X).(*ast.CallExpr); ok && types.ExprString(call.Fun) != "panic" {
+			return operands(s)
+		}
+	}
+	return nil
+}
+
+// targets returns what is assigned to: a variable, a field of one, or the whole map or
+// slice of an element.
+func targets(left ...ast.Expr) []string {
+	var names []string
+	for _, e := range left {
+		switch e := ast.Unparen(e).(type) {
+		case *ast.Ident:
+			names = append(names, e.Name)
+		case *ast.SelectorExpr:
+			if _, isField := e.X.(*ast.Ident); isField && len(left) == 1 {
+				names = append(names, types.ExprString(e))
+			} else {
+				names = append(names, operands(e.X)...)
+			}
+		case *ast.IndexExpr:
+			names = append(names, targets(e.X)...)
+		case *ast.StarExpr:
+			names = append(names, targets(e.X)...)
+		}
+	}
+	return names
+}
+
+// addressed returns the variables whose address is passed on, as to binary.Read.
+func addressed(s ast.Stmt) []string {
+	var names []string
+	ast.Inspect(s, func(n ast.Node) bool {
+		if address, ok := n.(*ast.UnaryExpr); ok && address.Op == token.AND {
+			if _, isLiteral := address.X.(*ast.CompositeLit); !isLiteral {
+				names = append(names, operands(address)...)
+			}
+		}
+		_, isFunction := n.(*ast.FuncLit)
+		return !isFunction
+	})
+	return names
+}
+
+func declared(declaration *ast.GenDecl) []string {
+	if declaration.Tok != token.VAR {
+		return nil
+	}
+
+	var names []string
+	for _, spec := range declaration.Specs {
+		for _, name := range spec.(*ast.ValueSpec).Names {
+			names = append(names, name.Name)
+		}
+	}
+	return names
+}

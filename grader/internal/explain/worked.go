@@ -1,0 +1,264 @@
+package explain
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/kafka/wire"
+	"muster/grader/internal/text"
+)
+
+// maxWorkedSteps fit on a screen or two. Only a group that is wrong because of its size
+// has more.
+const maxWorkedSteps = 24
+
+// WorkedAnswer returns the way to a right answer, a sentence or two for each step. It never
+// shows code. The results in it are the reference's, so they cannot differ from the marks.
+func WorkedAnswer(q group.Question) []string {
+	w := &working{Question: q, right: reference.Leader{}.Answer(q)}
+	switch q.Op {
+	case group.Decode:
+		w.decode()
+	case group.Lead:
+		w.lead()
+	case group.Assign:
+		w.byRange()
+	case group.RoundRobin:
+		w.inTurn()
+	case group.Sticky, group.Cooperative:
+		w.sticky()
+	}
+
+	if more := len(w.steps) - maxWorkedSteps; more > 1 {
+		return append(w.steps[:maxWorkedSteps], fmt.Sprintf("And so on, for %d more steps.", more))
+	}
+	return w.steps
+}
+
+type working struct {
+	group.Question
+	right group.Answer
+	steps []string
+}
+
+func (w *working) say(format string, args ...any) {
+	const maxColumns = 300
+	w.steps = append(w.steps, text.TruncateMiddle(fmt.Sprintf(format, args...), maxColumns))
+}
+
+func (w *working) decode() {
+	end := 0
+	for _, f := range wire.Fields(w.Metadata) {
+		end = min(f.Offset+f.Length, len(w.Metadata))
+		if f.Length > 0 {
+			w.say("At byte %d, read %s (%s): %s is %s.", f.Offset, text.Count(f.Length, "byte"),
+				group.UserData(w.Metadata[f.Offset:end]), fieldName(f.Path), f.Value)
+		}
+	}
+
+	s, err := wire.ReadHead(w.Metadata)
+	if invalid, ok := errors.AsType[*wire.Error](err); ok {
+		w.say("Stop at byte %d (%s: %s). The answer is an error.", invalid.Offset, invalid.Field, invalid.Reason)
+		return
+	}
+	if len(s.UserData) == 0 {
+		w.say("This length means that the user data is %s.", group.UserData(s.UserData))
+	}
+	if rest := len(w.Metadata) - end; rest > 0 {
+		w.say("Ignore the rest (%s).", text.Count(rest, "byte"))
+	}
+	w.say("The answer is: %s.", DescribeAnswer(w.right))
+}
+
+// fieldName returns the path of a wire.Field in words.
+func fieldName(path string) string {
+	switch path {
+	case "version":
+		return "the version"
+	case "topics.count":
+		return "the number of topics"
+	case "userData.length":
+		return "the length of the user data"
+	case "userData":
+		return "the user data"
+	}
+	if strings.HasSuffix(path, ".length") {
+		return "the length of the next name"
+	}
+	return "the name"
+}
+
+func (w *working) lead() {
+	for _, m := range w.Members {
+		s, err := wire.ReadHead(m.Metadata)
+		if err != nil {
+			w.say("The bytes of %s are invalid (%v). So the whole answer is an error.", name(m.ID), err)
+			return
+		}
+		w.say("Decode the bytes of %s. Its topics are: %s.", name(m.ID), names(s.Topics))
+	}
+	w.byRange()
+}
+
+func (w *working) byRange() {
+	w.sortMembers()
+	for _, t := range w.Topics {
+		ids := w.subscribers(t.Name)
+		n, m := int(t.Partitions), len(ids)
+		if m == 0 {
+			w.say("Nobody subscribes to topic %s, so skip it.", name(t.Name))
+			continue
+		}
+
+		w.say("Topic %s has %s and %s: %s. Each gets %d / %d = %d.",
+			name(t.Name), text.Count(n, "partition"), text.Count(m, "subscriber"), names(ids), n, m, n/m)
+		if n%m > 0 {
+			w.say("That leaves %d. The first members get one more each: %s.", n%m, names(ids[:n%m]))
+		}
+		w.say("Hand them out in this order, from partition 0: %s.", w.shares(t.Name))
+	}
+	w.finish()
+}
+
+func (w *working) inTurn() {
+	w.sortMembers()
+	topics := slices.SortedFunc(slices.Values(w.Topics), func(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) })
+	w.say("Take the topics in the order of their names. The turn goes on from one topic to the next.")
+
+	turn := 0
+	for _, t := range topics {
+		owners := w.right.Assignment.Owners(t.Name)
+		if len(owners) == 0 {
+			w.say("Topic %s has no partitions or no subscribers, so the turn stays where it is.", name(t.Name))
+		}
+		for _, p := range slices.Sorted(maps.Keys(owners)) {
+			owner := owners[p][0]
+			if next := w.Members[turn].ID; next != owner {
+				w.say("It is the turn of %s, which does not want %s. Go on to the next that does.", name(next), name(t.Name))
+			}
+			w.say("Partition %d of %s goes to %s.", p, name(t.Name), name(owner))
+			turn = (slices.IndexFunc(w.Members, func(m group.Member) bool { return m.ID == owner }) + 1) % len(w.Members)
+		}
+	}
+	w.finish()
+}
+
+func (w *working) sticky() {
+	goal := reference.Leader{}.Answer(group.Question{Op: group.Sticky, Topics: w.Topics, Members: w.Members}).Assignment
+	if slices.ContainsFunc(w.Members, func(m group.Member) bool { return m.Generation != 0 }) {
+		w.say("If two members claim a partition, only the one with the higher generation had it.")
+	}
+
+	var loads []string
+	for _, m := range w.Members {
+		loads = append(loads, fmt.Sprintf("%s from %d to %d", name(m.ID), count(m.Owned), count(goal[m.ID])))
+	}
+	w.say("Count the partitions of all topics together. One balanced result takes %s.", strings.Join(loads, ", "))
+
+	for _, t := range w.Topics {
+		owners, now := goal.Owners(t.Name), w.right.Assignment.Owners(t.Name)
+		for _, p := range slices.Sorted(maps.Keys(owners)) {
+			partition := fmt.Sprintf("Partition %d of %s", p, name(t.Name))
+			switch owner, old := owners[p][0], w.formerOwner(t.Name, p); {
+			case old == nil:
+				w.say("%s had no owner, and goes to %s.", partition, name(owner))
+			case old.ID == owner:
+				w.say("%s stays with %s.", partition, name(owner))
+			case now[p] == nil:
+				w.say("%s has to leave %s, which still reads it. It gets no owner in this round.", partition, name(old.ID))
+			default:
+				w.say("%s moves from %s to %s.", partition, name(old.ID), name(owner))
+			}
+		}
+	}
+	w.finish()
+}
+
+// formerOwner returns the member with the newest claim to a partition, or nil.
+func (w *working) formerOwner(topic string, p int32) *group.Member {
+	var owner *group.Member
+	for _, m := range w.Members {
+		if slices.Contains(m.Owned[topic], p) && (owner == nil || m.Generation > owner.Generation) {
+			owner = &m
+		}
+	}
+	return owner
+}
+
+func (w *working) sortMembers() {
+	w.Members = reference.SortMembers(w.Members)
+	if len(w.Members) < 2 {
+		return
+	}
+
+	var ids []string
+	for _, m := range w.Members {
+		ids = append(ids, m.ID)
+	}
+	if w.Members[0].InstanceID != nil {
+		w.say("Static members come first, by instance id, and then the others by id: %s.", names(ids))
+	} else {
+		w.say("Sort the members by id, as text, one character at a time: %s.", names(ids))
+	}
+}
+
+func (w *working) subscribers(topic string) []string {
+	var ids []string
+	for _, m := range w.Members {
+		if slices.Contains(evidence.Subscribed(m), topic) {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
+}
+
+func (w *working) shares(topic string) string {
+	var shares []string
+	for _, id := range w.subscribers(topic) {
+		shares = append(shares, name(id)+" gets "+group.Partitions(w.right.Assignment[id][topic]))
+	}
+	return strings.Join(shares, "; ")
+}
+
+// finish says what is true of every strategy.
+func (w *working) finish() {
+	if unlisted := unlistedTopics(evidence.New(w.Question, w.right)); len(unlisted) > 0 {
+		w.say("Nobody gets anything of a topic that is not in the list: %s.", names(unlisted))
+	}
+
+	var idle []string
+	for _, m := range w.Members {
+		if count(w.right.Assignment[m.ID]) == 0 {
+			idle = append(idle, m.ID)
+		}
+	}
+	if idle != nil {
+		w.say("A member without partitions is still in the answer, with an empty entry: %s.", names(idle))
+	}
+	if len(w.Members) == 0 {
+		w.say("The group has no members, so the assignment is empty.")
+	}
+}
+
+func count(owned map[string][]int32) int {
+	n := 0
+	for _, partitions := range owned {
+		n += len(partitions)
+	}
+	return n
+}
+
+func names(all []string) string {
+	var shown []string
+	for _, s := range all {
+		shown = append(shown, name(s))
+	}
+	return cmp.Or(strings.Join(shown, ", "), "none")
+}
