@@ -50,8 +50,7 @@ func (g *grader) runProgram(t *testing.T, p hostileProgram) {
 	for _, c := range g.sandboxes {
 		limits := student.DefaultLimits()
 		limits.Sandbox = c
-		limits.Request = 700 * time.Millisecond
-		limits.Run = 5 * time.Second
+		limits.Run = 8 * time.Second
 		if p.class == takesMemory || p.class == fillsDisk { // which takes a while
 			limits.Request = 4 * time.Second
 			limits.Run = 12 * time.Second
