@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/spf13/pflag"
+	"github.com/twmb/franz-go/pkg/kerr"
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/kafka/group"
@@ -145,7 +146,9 @@ func (o *clusterCommand) serve(ctx context.Context, out io.Writer, c *cluster.Cl
 	fmt.Fprintf(out, "\n  %s\n", o.joinCommand(c))
 
 	for wait.For(ctx, o.every) == nil {
-		if err := c.Produce(ctx, topics).FirstErr(); err != nil && ctx.Err() == nil {
+		// While a broker starts or dies, a round of records may be left out.
+		err := c.Produce(ctx, topics).FirstErr()
+		if err != nil && !kerr.IsRetriable(err) && ctx.Err() == nil {
 			return fmt.Errorf("producing records: %w", err)
 		}
 	}

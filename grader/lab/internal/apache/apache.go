@@ -254,5 +254,10 @@ func (k *Kafka) waitUntilReady(ctx context.Context) error {
 	}
 	defer admin.Close()
 
-	return wait.Until(ctx, func() bool { return admin.FindGroupCoordinators(ctx, "any").Ok() })
+	for !admin.FindGroupCoordinators(ctx, "any").Ok() {
+		if err := wait.For(ctx, time.Second); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -7,11 +7,16 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/lab/internal/wait"
 )
 
-// CreateTopic creates a topic. Clients can use it at once or a moment later.
+// topicTimeout is how long brokers that have just started may need to learn of a topic.
+const topicTimeout = time.Minute
+
+// CreateTopic creates a topic, and waits until all brokers know it.
 func (c *Cluster) CreateTopic(ctx context.Context, t group.Topic) error {
 	const defaultReplication = -1
 	var configs map[string]*string
@@ -23,9 +28,24 @@ func (c *Cluster) CreateTopic(ctx context.Context, t group.Topic) error {
 	}
 
 	c.mu.Lock()
-	defer c.mu.Unlock()
 	c.topics = append(c.topics, t.Name)
-	return nil
+	c.mu.Unlock()
+
+	unknown := fmt.Errorf("the topic %s was created, but not all brokers know it", t.Name)
+	ctx, cancel := context.WithTimeoutCause(ctx, topicTimeout, unknown)
+	defer cancel()
+	return wait.Until(ctx, func() bool { return c.allBrokersKnow(ctx, t.Name) })
+}
+
+func (c *Cluster) allBrokersKnow(ctx context.Context, topic string) bool {
+	for _, broker := range c.client.DiscoveredBrokers() {
+		request := kmsg.MetadataRequest{Topics: []kmsg.MetadataRequestTopic{{Topic: &topic}}}
+		response, err := request.RequestWith(ctx, broker)
+		if err != nil || len(response.Topics) != 1 || response.Topics[0].ErrorCode != 0 {
+			return false
+		}
+	}
+	return true
 }
 
 // GrowTopic adds partitions to a topic, until it has t.Partitions.
