@@ -1,11 +1,12 @@
-package grading
+package e2e
 
 import (
 	"bytes"
-	"io"
-	"os"
+	"encoding/json"
 	"path/filepath"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/sebdah/goldie/v2"
 
@@ -13,65 +14,97 @@ import (
 	"muster/grader/internal/report"
 )
 
-// TestScreens has what students in many situations read: the first screen in the
-// terminal, the page in the browser, and the summary in Markdown. It is for people to
-// read, too. Each sentence must be true and lead to the next step.
+type edits = []gradertest.Edit
+
+var assignNotWritten = edits{
+	gradertest.After(gradertest.AssignBegins, `return nil, errors.New("AssignRange is not written yet")`),
+	gradertest.ImportInAssign("errors"),
+}
+
+var (
+	unsortedMembers   = gradertest.Edit{Old: gradertest.Descending.Old, New: "return 0"}
+	topicCountedTwice = gradertest.Edit{Old: "if !slices.Contains(subscribers[topic], m.ID) {", New: "if true {"}
+	remainderDropped  = gradertest.Edit{Old: "int32(i) < remainder", New: "int32(i) < 0*remainder"}
+	noEntryAtFirst    = gradertest.Edit{Old: "assignment[m.ID] = map[string][]int32{}", New: "_ = m.ID"}
+	entryOnDemand     = gradertest.After(gradertest.InnerLoop,
+		"if assignment[id] == nil { assignment[id] = map[string][]int32{} }")
+	versionZeroRefused = gradertest.Edit{Old: "s.Version < 0", New: "s.Version <= 0"}
+)
+
+// screens are changes to the solution, by the name of the golden file.
+var screens = map[string]edits{
+	"right":              {},
+	"assign-not-written": assignNotWritten,
+	"half-a-decoder":     append(edits{{Old: "s.Topics = append(", New: "_ = append("}}, assignNotWritten...),
+	"does-not-compile":   {{Old: "start := int32(0)", New: "start := 0"}},
+	"endless-loop":       {gradertest.After(gradertest.AssignBegins, "for {}")},
+	"crash":              {{Old: "if len(ids) == 0 {", New: "if len(ids) < 0 {"}},
+	"wrong-order":        {gradertest.Descending},
+	"wrong-shares":       {{Old: "int32(i) < remainder", New: "int32(i) >= int32(len(ids))-remainder"}},
+	"wrong-bytes":        {{Old: "binary.BigEndian.Uint16(b)", New: "binary.LittleEndian.Uint16(b)"}},
+	"four-mistakes":      {unsortedMembers, topicCountedTwice, remainderDropped, noEntryAtFirst, entryOnDemand},
+
+	// The line must not promise more than its level, and odd syntax must not lose it.
+	"version-0-refused": {
+		versionZeroRefused,
+		gradertest.Descending,
+		gradertest.After("\treturn s, in.err\n}\n", "func hello() () { println() }"),
+	},
+	"start-outside-of-the-loop": {
+		{Old: "\t\tstart := int32(0)\n", New: ""},
+		gradertest.After(gradertest.AssignBegins, "start := int32(0)"),
+	},
+
+	"round-robin-by-range":    {{Old: "return AssignRoundRobin(", New: "return AssignRange("}},
+	"round-robin-starts-over": {{Old: "wanted := func(m Member)", New: "next = 0; wanted := func(m Member)"}},
+	"round-robin-slip":        {{Old: "p)\n\t\t\tnext = (next + 1)", New: "p)\n\t\t\tnext = (next + 2)"}},
+	"round-robin-never-ends":  {{Old: "!slices.ContainsFunc(members, wanted)", New: "len(members) == 0"}},
+
+	"sticky-forgets":          {{Old: "slices.Contains(before[id][p.topic], p.number)", New: "false"}},
+	"sticky-never-takes-away": {{Old: "if most == 1 {", New: "if most > 0 {"}},
+	"sticky-by-round-robin":   {{Old: `"sticky"] = AssignSticky`, New: `"sticky"] = strategies["roundrobin"]`}},
+	"sticky-half-written":     {{Old: "s.owner[p]; !owned {", New: "s.owner[p]; owned {"}},
+	"sticky-state-kept": {
+		{Old: "map[string]int{}}", New: "kept}"},
+		{Old: "// partition is one partition of a topic.", New: "var kept = map[string]int{}"},
+	},
+	"sticky-ignores-generations": {
+		{Old: "m.GenerationID == latest[partition{topic, p}]", New: "true"},
+		gradertest.After("func init() {\n", "// with the strategies"),
+	},
+
+	"cooperative-at-once":  {{Old: "if other != id && slices", New: "if other == id+id && slices"}},
+	"cooperative-own-lost": {{Old: "if other != id && slices", New: "if other+id != id && slices"}},
+}
+
+// The golden files have the first screen that students read in many situations. They are
+// for people to read, too: each sentence must be true, and lead to the next step.
 func TestScreens(t *testing.T) {
-	golden, err := filepath.Abs("testdata/screens")
-	if err != nil {
-		t.Fatal(err)
-	}
-	unwrittenAssign := []string{gradertest.AssignBegins, gradertest.AssignBegins + "if true { return nil, errors.New(\"AssignRange in assign.go is not written yet\") }\n",
-		"\t\"slices\"\n", "\t\"errors\"\n\t\"slices\"\n"}
-	const topics = "s.Topics = append(s.Topics, string(in.bytes(int(length), field)))"
-	screens := map[string][]string{
-		"right":                     {},
-		"assign-not-written":        unwrittenAssign,
-		"half-a-decoder":            append([]string{topics, "_ = string(in.bytes(int(length), field))"}, unwrittenAssign...),
-		"does-not-compile":          {"start := int32(0)", "start := 0"},
-		"endless-loop":              {gradertest.AssignBegins, gradertest.AssignBegins + "for {}\n"},
-		"crash":                     {"if len(ids) == 0 {", "if len(ids) < 0 {"},
-		"wrong-order":               {gradertest.ByID, gradertest.Descending},
-		"wrong-shares":              {"if int32(i) < remainder {", "if int32(i) >= int32(len(ids))-remainder {"},
-		"wrong-bytes":               {"binary.BigEndian.Uint16(b)", "binary.LittleEndian.Uint16(b)"},
-		"four-mistakes":             {gradertest.ByID, "return 0", "if !slices.Contains(subscribers[topic], m.ID) {", "if true {", "if int32(i) < remainder {", "if int32(i) < 0*remainder {", "assignment[m.ID] = map[string][]int32{}", "_ = m.ID", "assignment[id][topic.Name] = append(assignment[id][topic.Name], p)", "if assignment[id] == nil { assignment[id] = map[string][]int32{} }\nassignment[id][topic.Name] = append(assignment[id][topic.Name], p)"},
-		"version-0-refused":         {"s.Version < 0", "s.Version <= 0"},
-		"round-robin-by-range":      {"return AssignRoundRobin(topics, members)", "return AssignRange(topics, members)"},
-		"round-robin-starts-over":   {"\t\tfor p := range topic.Partitions {\n", "\t\tnext = 0\n\t\tfor p := range topic.Partitions {\n"},
-		"round-robin-slip":          {"\t\t\tnext = (next + 1) % len(members)\n\t\t}\n", "\t\t\tnext = (next + 2) % len(members)\n\t\t}\n"},
-		"round-robin-never-ends":    {"if !slices.ContainsFunc(members, wanted) {", "if len(members) == 0 {"},
-		"sticky-forgets":            {"if slices.Contains(before[id][p.topic], p.number) {", "if false {"},
-		"sticky-never-takes-away":   {"if most == 1 {", "if most > 0 {"},
-		"sticky-by-round-robin":     {`strategies["sticky"] = AssignSticky`, `strategies["sticky"] = strategies["roundrobin"]`},
-		"sticky-state-kept":         {"s := sharing{subscribersByTopic(members), map[partition]string{}, map[string]int{}}", "s := sharing{subscribersByTopic(members), map[partition]string{}, kept}", "// partition is one partition of a topic.", "var kept = map[string]int{}\n"},
-		"sticky-half-written":       {"if _, owned := s.owner[p]; !owned {", "if _, owned := s.owner[p]; owned {"},
-		"cooperative-at-once":       {"if other != id && slices", "if other == id+id && slices"},
-		"cooperative-own-lost":      {"if other != id && slices", "if other+id != id && slices"},
-		"start-outside-of-the-loop": {"\t\tstart := int32(0)\n", "", "\tfor _, topic := range topics {\n", "\tstart := int32(0)\n\tfor _, topic := range topics {\n"},
-	}
-	root := t.TempDir()
+	t.Parallel()
+	withLine := settings()
+	withLine.Budget = time.Hour
+
 	for name, changes := range screens {
-		if err := os.Rename(gradertest.Solution(t, changes...), filepath.Join(root, name)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	t.Chdir(root) // so that the folders have short names, which are the same each time
-	for name := range screens {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			r := gradeDir(t, name, 1)
-			r.Sandbox = []string{"level: full"} // whatever this machine has
-			for surface, write := range map[string]func(io.Writer) error{
-				"":      func(w io.Writer) error { return report.WriteTerminal(w, r, report.Style{Make: true}) },
-				".html": func(w io.Writer) error { return report.WriteHTML(w, r) },
-				".md":   func(w io.Writer) error { return report.WriteSummary(w, r, "") },
-			} {
-				var out bytes.Buffer
-				if err := write(&out); err != nil {
-					t.Fatal(err)
-				}
-				goldie.New(t, goldie.WithFixtureDir(golden)).Assert(t, name+surface, out.Bytes())
+			dir := gradertest.Solution(t, changes...)
+			r := asStarter(gradeWith(t, dir, must(builtIn()), withLine))
+
+			var screen bytes.Buffer
+			if err := report.WriteTerminal(&screen, r, report.Style{Make: true}); err != nil {
+				t.Fatal(err)
 			}
+			goldie.New(t, goldie.WithFixtureDir("testdata/screens")).Assert(t, name, screen.Bytes())
 		})
 	}
+}
+
+// asStarter returns the report as if its folder were called starter.
+func asStarter(r *report.Report) *report.Report {
+	dir := filepath.ToSlash(r.Submission)
+	r.Submission = "starter"
+	text := strings.ReplaceAll(string(must(json.Marshal(r))), dir, "starter")
+
+	renamed := new(report.Report)
+	return must(renamed, json.Unmarshal([]byte(text), renamed))
 }

@@ -1,12 +1,10 @@
 //go:build steady
 
-package grading
+package e2e
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
-	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -15,8 +13,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"muster/grader/internal/report"
 )
 
 // TestBusyMachine grades right programs next to six processes that only burn
@@ -46,29 +42,11 @@ func TestSmallProcessor(t *testing.T) {
 
 func gradeRightPrograms(t *testing.T) {
 	graded := map[string]bool{} // by the compiler
-	all := submissions(t)
-	for _, name := range slices.Sorted(maps.Keys(all)) {
-		language, _, _ := strings.Cut(name, "-")
-		compiler := cmp.Or(compilers[language], "go")
-		if len(all[name]) > 0 || graded[compiler] && os.Getenv("STEADY") != "all" {
-			continue
+	for _, s := range samples(t) {
+		if s.isRight() && (!graded[s.compiler()] || os.Getenv("STEADY") == "all") {
+			graded[s.compiler()] = true
+			t.Run(s.name, func(t *testing.T) { s.check(t, must(builtIn())) })
 		}
-		graded[compiler] = true
-		t.Run(name, func(t *testing.T) {
-			if compiler != "go" {
-				needCompiler(t, compiler)
-			}
-			s := testSettings(t)
-			s.Limits.Build, s.Limits.Request, s.Limits.Run = 10*time.Minute, 2*time.Second, time.Minute
-			s.Seed, s.Budget = 3, time.Second
-			r, err := Grade(t.Context(), filepath.Join("../../e2e/testdata/submissions", name), testCourse(), s)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if r.Verdict != report.Pass || len(r.Mistakes) > 0 {
-				t.Errorf("verdict %s, %d of %d passed, named %+v, notes %q", r.Verdict, r.Passed, r.Total, r.Mistakes, r.Notes)
-			}
-		})
 	}
 }
 

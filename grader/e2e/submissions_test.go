@@ -1,50 +1,82 @@
-package grading
+//go:build foreign || steady
+
+package e2e
 
 import (
 	"encoding/json"
-	"os"
+	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student"
 )
 
-// submissions returns the programs in testdata/submissions and the mistakes to
-// name for each. Their authors knew the contract and a list of mistakes, but not
-// the grader.
-func submissions(t testing.TB) map[string][]string {
-	t.Helper()
-	text, err := os.ReadFile("../../e2e/testdata/submissions/expect.json")
-	if err != nil {
+// sample is a program in testdata/submissions. Its author knew the contract and a list of
+// mistakes, but not the grader.
+type sample struct {
+	name     string
+	mistakes []string // sorted
+}
+
+func samples(t *testing.T) []sample {
+	var mistakes map[string][]string
+	if err := json.Unmarshal([]byte(gradertest.ReadFile(t, "testdata/submissions/expect.json")), &mistakes); err != nil {
 		t.Fatal(err)
 	}
-	var all map[string][]string
-	if err := json.Unmarshal(text, &all); err != nil {
-		t.Fatal(err)
+
+	var all []sample
+	for _, name := range slices.Sorted(maps.Keys(mistakes)) {
+		all = append(all, sample{name: name, mistakes: slices.Sorted(slices.Values(mistakes[name]))})
 	}
 	return all
 }
 
-// checkSubmission grades one of them and compares the mistakes that are named.
-func checkSubmission(t *testing.T, name string, want []string, seed uint64) {
-	t.Helper()
-	r := gradeDir(t, filepath.Join("../../e2e/testdata/submissions", name), seed)
-	if r.Verdict == report.Broken {
-		t.Fatalf("broken: %s", r.Build.Output)
+func (s sample) isRight() bool { return len(s.mistakes) == 0 }
+
+// compiler returns what the sample needs besides Go, or "".
+func (s sample) compiler() string {
+	compilers := map[string]string{
+		"python": "python3", "py": "python3", "js": "node", "c": "gcc", "java": "javac", "rust": "rustc",
 	}
-	slices.Sort(want)
+	language, _, _ := strings.Cut(s.name, "-")
+	return compilers[language]
+}
+
+// check grades the sample, and compares the mistakes that are named.
+func (s sample) check(t *testing.T, c *course.Course) {
+	if s.compiler() != "" {
+		needCompiler(t, s.compiler())
+	}
+
+	r := gradeWith(t, filepath.Join("testdata/submissions", s.name), c, settings())
 	got := namedIn(r)
-	if len(got) == 0 && len(r.Conditions) > 0 {
+	if got == nil && len(r.Problems) > 0 {
 		got = []string{mistake.Unknown} // it is described, but has no name
 	}
-	if !slices.Equal(got, want) {
-		t.Errorf("named %v, want %v: %+v", got, want, r.Mistakes)
+	t.Logf("%s: %s, %v, %v", s.name, r.Verdict, r.Points, got)
+
+	if !slices.Equal(got, s.mistakes) || (r.Verdict == report.Pass) != s.isRight() {
+		t.Errorf("want %v. %s %s", s.mistakes, r.Next, r.Build.Output)
 	}
-	// Right answers that are not flushed are right, but the student is told.
-	right := len(want) == 0 || slices.Equal(want, []string{mistake.Unflushed})
-	if (r.Verdict == report.Pass) != right {
-		t.Errorf("verdict %s", r.Verdict)
+}
+
+// needCompiler skips a test if submissions cannot run a compiler here: it is not installed,
+// or it is in a home folder that they cannot read.
+func needCompiler(t *testing.T, command string) {
+	t.Helper()
+	dir := t.TempDir()
+	gradertest.WriteFile(t, filepath.Join(dir, "run"), "#!/bin/sh\n")
+	gradertest.WriteFile(t, filepath.Join(dir, "build"), "#!/bin/sh\nexec "+command+" --version\n")
+
+	program, err := student.Build(t.Context(), dir, settings().Limits)
+	if err != nil {
+		t.Skipf("submissions cannot run %s here: %v", command, err)
 	}
+	program.Close()
 }

@@ -24,7 +24,7 @@ func defineGrade() cli.Command {
 		Examples: []string{
 			"grader grade starter",
 			"grader grade --json result.json solution",
-			"grader grade --junit junit.xml --gradescope results.json --disclose mistakes solution",
+			"grader grade --junit junit.xml --disclose mistakes solution",
 			`grader grade --scenario "Seven partitions" starter`,
 		},
 	}

@@ -8,6 +8,7 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 func defineMistakes() cli.Command {
@@ -26,11 +27,13 @@ func defineMistakes() cli.Command {
 // runMistakes lists the mistakes that have a name, or explains some of them.
 func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 	if len(ids) == 0 {
+		s := text.NewScreen(cli.StyleFor(std.Out))
 		for _, m := range mistake.Catalogue() {
-			fmt.Fprintf(std.Out, "%-31s %s\n", m.ID, m.Title)
+			s.Wrap(fmt.Sprintf("%-31s ", m.ID), m.Title)
 		}
-		return nil
+		return s.Print(std.Out)
 	}
+
 	for _, id := range ids {
 		m, ok := mistake.ByID(id)
 		if !ok {

@@ -93,7 +93,8 @@ func (o *outputs) write(std cli.Streams, r *report.Report) error {
 		if format.complete {
 			content = r
 		}
-		if err := cli.Try(func() error { return report.Save(path, format.write, content) }); err != nil {
+		save := func(r *report.Report) error { return report.Save(path, format.write, r) }
+		if err := report.Safely(content, save); err != nil {
 			errs = append(errs, fmt.Errorf("--%s: %w", format.flag, err))
 		}
 	}
@@ -106,7 +107,7 @@ func (o *outputs) write(std cli.Streams, r *report.Report) error {
 	if o.github {
 		errs = append(errs,
 			cli.Try(func() error { return report.WriteGitHub(std.Out, shown) }),
-			cli.Try(func() error { return appendSummary(shown) }))
+			report.Safely(shown, appendSummary))
 	}
 	return errors.Join(errs...)
 }
@@ -118,8 +119,7 @@ func (o *outputs) preview(w io.Writer, r *report.Report) {
 	o.previewed = !o.quiet && cli.Try(write) == nil
 }
 
-// show prints the report, or what is left of it. If the drawing fails, it still prints the
-// mark and the failing case.
+// show prints the report, or what is left of it.
 func (o *outputs) show(w io.Writer, shown *report.Report, style report.Style) error {
 	if o.quiet {
 		return report.WriteQuiet(w, shown)
@@ -131,10 +131,7 @@ func (o *outputs) show(w io.Writer, shown *report.Report, style report.Style) er
 	if o.previewed {
 		write = report.WriteAdvice
 	}
-	if err := cli.Try(func() error { return write(w, shown, style) }); err != nil {
-		return errors.Join(err, report.WriteBare(w, shown))
-	}
-	return nil
+	return report.Safely(shown, func(r *report.Report) error { return write(w, r, style) })
 }
 
 func (o *outputs) style(w io.Writer) report.Style {
@@ -150,10 +147,13 @@ func appendSummary(r *report.Report) error {
 	if name == "" {
 		return nil
 	}
+
 	f, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
 	if err != nil {
 		return fmt.Errorf("the step's summary: %w", err)
 	}
-	files := os.ExpandEnv("$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA/") // of the commit that is graded
-	return errors.Join(report.WriteSummary(f, r, files), f.Close())
+	defer f.Close()
+
+	files := os.ExpandEnv("$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA/") // of the graded commit
+	return report.WriteSummary(f, r, files)
 }

@@ -1,219 +1,143 @@
 package command
 
 import (
-	"bytes"
-	"encoding/json"
-	"encoding/xml"
-	"errors"
-	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
 )
 
-// wrongReport is a report as a grading makes it, with words of the program.
+// wrongReport has the word SECRET where a program can put one.
 func wrongReport() *report.Report {
 	r := report.New("somebody")
-	r.Build.OK = true
-	r.Next = "One thing to mend: you go astray."
-	r.Checks = []report.Check{{Kind: "scenario", Name: "One topic", Rule: "Topics", File: "features/1.feature", Line: 6, Tags: []string{},
-		Status: report.Failed, Message: "topics: a, you gave SECRET"}}
-	r.Mistakes = []report.Mistake{{ID: "astray", Title: "You go astray", Lesson: report.Exercise + "#your-task"}}
-	r.Count()
+	r.Verdict = report.Fail
+	r.Score = report.Score{Passed: 1, Total: 2, Points: 25 * course.Point, Of: 100 * course.Point}
+	r.Next = "One thing to fix: you go astray."
+	r.Problems = []explain.Problem{{
+		ID:     "astray",
+		Title:  "You go astray",
+		Lesson: explain.LessonLink("Your task"),
+		Case:   &explain.Counterexample{Request: "{}", Expected: "right", Got: "SECRET"},
+	}}
 	return r
 }
 
-func allOutputs() *outputs {
+// everyOutput asks for every file there is, and returns their paths by name.
+func everyOutput(t *testing.T) (*outputs, map[string]string) {
+	t.Helper()
 	o := &outputs{}
 	o.addFlags(pflag.NewFlagSet("", pflag.ContinueOnError))
-	return o
-}
-
-// everything asks for every file there is, in dir, and the summary of a step.
-func everything(t *testing.T, dir string) (o *outputs, names []string) {
-	t.Helper()
-	o = allOutputs()
 	o.github = true
-	for i := range o.files {
-		o.files[i].path = filepath.Join(dir, o.files[i].flag)
-		names = append(names, o.files[i].flag)
-	}
-	t.Setenv("GITHUB_STEP_SUMMARY", filepath.Join(dir, "summary"))
-	return o, append(names, "summary")
-}
 
-// TestEveryOutputIsTried lets each output fail in turn: all others are there, and the
-// error has its name.
-func TestEveryOutputIsTried(t *testing.T) {
-	_, names := everything(t, "")
-	for _, bad := range names {
-		t.Run(bad, func(t *testing.T) {
-			dir := t.TempDir()
-			o, names := everything(t, dir)
-			if err := os.Mkdir(filepath.Join(dir, bad), 0o755); err != nil { // in the place of the file
-				t.Fatal(err)
-			}
-			for i := range o.files {
-				if o.files[i].flag == bad && i%2 == 1 { // by a panic, too
-					o.files[i].write = func(io.Writer, *report.Report) error { panic("oh") }
-				}
-			}
-			var out bytes.Buffer
-			err := o.write(cli.Streams{Out: &out, Err: io.Discard}, wrongReport())
-			if err == nil || !strings.Contains(err.Error(), bad) {
-				t.Errorf("the error is: %v", err)
-			}
-			for _, name := range names {
-				info, err := os.Stat(filepath.Join(dir, name))
-				if name != bad && (err != nil || !info.Mode().IsRegular() || info.Size() == 0) {
-					t.Errorf("%s was not written: %v", name, err)
-				}
-			}
-			if announced := strings.Contains(out.String(), "\nSee it in your browser: "+filepath.Join(dir, "html")+"\n"); announced != (bad != "html") {
-				t.Errorf("the page is announced: %v", announced)
-			}
-			if !strings.Contains(out.String(), "Read: starter") || !strings.Contains(out.String(), "\n::error ") {
-				t.Errorf("shown: %s", &out)
-			}
-		})
-	}
-}
-
-// TestFilesAreWrittenThoughNobodyReads shuts standard output.
-func TestFilesAreWrittenThoughNobodyReads(t *testing.T) {
 	dir := t.TempDir()
-	o, names := everything(t, dir)
-	shut, err := os.Open(os.DevNull) // to read only
-	if err != nil {
-		t.Fatal(err)
+	files := map[string]string{"summary": filepath.Join(dir, "summary")}
+	for flag, path := range o.files {
+		*path = filepath.Join(dir, flag)
+		files[flag] = *path
 	}
-	defer shut.Close()
-	if err := o.write(cli.Streams{Out: shut, Err: io.Discard}, wrongReport()); err == nil {
-		t.Error("no error")
-	}
-	for _, name := range names {
-		if _, err := os.Stat(filepath.Join(dir, name)); err != nil {
-			t.Error(err)
-		}
-	}
+	t.Setenv("GITHUB_STEP_SUMMARY", files["summary"])
+	return o, files
 }
 
-// TestOnlyTheRecordIsWhole discloses counts: the answers are in the JSON and
-// nowhere else.
-func TestOnlyTheRecordIsWhole(t *testing.T) {
-	dir := t.TempDir()
-	o, names := everything(t, dir)
-	o.disclose = report.Counts
-	var out bytes.Buffer
-	if err := o.write(cli.Streams{Out: &out, Err: io.Discard}, wrongReport()); err != nil {
-		t.Fatal(err)
-	}
-	texts := map[string]string{"standard output": out.String()}
-	for _, name := range names {
-		text, err := os.ReadFile(filepath.Join(dir, name))
-		if err != nil {
+func printed(o *outputs, r *report.Report) (string, error) {
+	var out strings.Builder
+	err := o.write(cli.Streams{Out: &out, Err: io.Discard}, r)
+	return out.String(), err
+}
+
+func TestOneFailedOutputLosesNoOther(t *testing.T) {
+	_, all := everyOutput(t)
+	for bad := range all {
+		o, files := everyOutput(t)
+		if err := os.Mkdir(files[bad], 0o755); err != nil { // in the place of the file
 			t.Fatal(err)
 		}
-		texts[name] = string(text)
+
+		out, err := printed(o, wrongReport())
+		if err == nil || !strings.Contains(err.Error(), bad) {
+			t.Errorf("%s: the error is %v", bad, err)
+		}
+		if !strings.Contains(out, "25 of 100 points") || !strings.Contains(out, "\n::error ") {
+			t.Errorf("%s: the terminal has %s", bad, out)
+		}
+		for name, file := range files {
+			if name != bad && !strings.Contains(gradertest.ReadFile(t, file), "astray") {
+				t.Errorf("%s: %s has no result", bad, name)
+			}
+		}
 	}
-	for name, text := range texts {
-		if told := strings.Contains(text, "SECRET"); told != (name == "json") {
+}
+
+func TestFailedDrawingLosesNoMark(t *testing.T) {
+	r := wrongReport()
+	ragged := []explain.Cell{{Earlier: [][]string{{"c1"}}}, {}}
+	r.Problems[0].Case.Strips = []explain.Strip{{Topic: "a", Cells: ragged}}
+
+	o, files := everyOutput(t)
+	out, err := printed(o, r)
+	if err == nil || !strings.Contains(err.Error(), "case.go") {
+		t.Errorf("the error has no stack trace: %v", err)
+	}
+	if !strings.Contains(out, "25 of 100 points") || !strings.Contains(out, "yours: SECRET") {
+		t.Errorf("the terminal has %s", out)
+	}
+	for name, file := range files {
+		if text := gradertest.ReadFile(t, file); !strings.Contains(text, "25") || !strings.Contains(text, "SECRET") {
+			t.Errorf("%s lacks the mark or the case", name)
+		}
+	}
+}
+
+func TestFilesAreWrittenThoughNobodyReads(t *testing.T) {
+	o, files := everyOutput(t)
+	reader, closed := io.Pipe()
+	reader.Close()
+
+	if err := o.write(cli.Streams{Out: closed, Err: io.Discard}, wrongReport()); err == nil {
+		t.Error("no error")
+	}
+	for _, file := range files {
+		gradertest.ReadFile(t, file)
+	}
+}
+
+func TestOnlyTheJSONIsWhole(t *testing.T) {
+	o, files := everyOutput(t)
+	o.disclose = report.Counts
+	if out, err := printed(o, wrongReport()); err != nil || strings.Contains(out, "SECRET") {
+		t.Errorf("%v\n%s", err, out)
+	}
+
+	for name, file := range files {
+		if text := gradertest.ReadFile(t, file); strings.Contains(text, "SECRET") != (name == "json") {
 			t.Errorf("%s: %s", name, text)
 		}
 	}
 }
 
-// TestSummaryIsAdded wants what earlier commands of a step wrote to stay, and
-// links that lead to the files of the commit.
+// What earlier commands of a step wrote stays, and links lead to the files of the commit.
 func TestSummaryIsAdded(t *testing.T) {
-	o, _ := everything(t, t.TempDir())
-	name := os.Getenv("GITHUB_STEP_SUMMARY")
-	gradertest.WriteFile(t, name, "before\n")
-	for variable, value := range map[string]string{"GITHUB_SERVER_URL": "https://example.org", "GITHUB_REPOSITORY": "a/b", "GITHUB_SHA": "123"} {
-		t.Setenv(variable, value)
-	}
-	if err := o.write(cli.Streams{Out: io.Discard, Err: io.Discard}, wrongReport()); err != nil {
+	o, files := everyOutput(t)
+	gradertest.WriteFile(t, files["summary"], "before\n")
+	t.Setenv("GITHUB_SERVER_URL", "https://example.org")
+	t.Setenv("GITHUB_REPOSITORY", "a/b")
+	t.Setenv("GITHUB_SHA", "123")
+
+	if _, err := printed(o, wrongReport()); err != nil {
 		t.Fatal(err)
 	}
-	text, err := os.ReadFile(name)
-	if err != nil || !strings.HasPrefix(string(text), "before\n## somebody") || !strings.Contains(string(text), "(<https://example.org/a/b/blob/123/starter/README.md#your-task>)") {
-		t.Errorf("%v %s", err, text)
-	}
-}
-
-// TestOutputFlags grades with every flag at once, as a CI job on GitHub does,
-// a program that prints orders of its own.
-func TestOutputFlags(t *testing.T) {
-	dir := gradertest.Solution(t, gradertest.MainBegins, gradertest.MainBegins+`fmt.Println("::error::owned"); fmt.Println("##[error]owned")`+"\n",
-		"return assignment, nil", "return nil, nil")
-	to := t.TempDir()
-	t.Setenv("GITHUB_ACTIONS", "true")
-	t.Setenv("GITHUB_STEP_SUMMARY", filepath.Join(to, "summary"))
-	files := map[string]func([]byte, any) error{"json": json.Unmarshal, "junit": xml.Unmarshal, "gradescope": json.Unmarshal}
-	for _, shown := range []string{"--quiet", "--quiet=false"} {
-		args := []string{"grade", "--budget", "50ms", shown, "--disclose", "mistakes"}
-		for flag := range files {
-			args = append(args, "--"+flag, filepath.Join(to, flag))
-		}
-		code, out, errs := call(append(args, dir)...)
-		if code != cli.ExitWrong || errs != "" {
-			t.Fatalf("exit %d: %s", code, errs)
-		}
-		for flag, read := range files {
-			text, err := os.ReadFile(filepath.Join(to, flag))
-			if err == nil {
-				err = read(text, &struct{}{})
-			}
-			if err != nil {
-				t.Errorf("%s: %v", flag, err)
-			}
-		}
-		orders := regexp.MustCompile(`(?m)^\s*::.*$|.*##\[.*`).FindAllString(out, -1)
-		if len(orders) != 1 || !strings.HasPrefix(orders[0], "::error title=") || strings.Contains(out, "owned") {
-			t.Errorf("orders %q in\n%s", orders, out)
-		}
-		if lines := strings.Count(out, "\n"); (lines == 2) != (shown == "--quiet") {
-			t.Errorf("%s: %d lines", shown, lines)
-		}
-	}
-}
-
-// TestOutputsAreJoined wants every trouble told, not the first alone.
-func TestOutputsAreJoined(t *testing.T) {
-	nowhere := filepath.Join(t.TempDir(), "no", "folder")
-	o := allOutputs()
-	for i := range o.files {
-		o.files[i].path = filepath.Join(nowhere, o.files[i].flag)
-	}
-	err := o.write(cli.Streams{Out: io.Discard, Err: io.Discard}, wrongReport())
-	for _, out := range o.files {
-		if !errors.Is(err, os.ErrNotExist) || !strings.Contains(fmt.Sprint(err), "--"+out.flag+": ") {
-			t.Errorf("%s: %v", out.flag, err)
-		}
-	}
-}
-
-// TestNotStarted pretends, once asked, that it could not be started, and says
-// a request where the reason belongs: that is no compiler's output.
-func TestNotStarted(t *testing.T) {
-	dir := t.TempDir()
-	gradertest.WriteFile(t, filepath.Join(dir, "run"), "#!/bin/sh\nread -r line\necho \"the program cannot be started: $line\" >&2\nexit 1\n")
-	code, _, r := result(t, dir)
-	if code != cli.ExitWrong || r.Verdict != report.Broken || !r.Build.OK || !strings.Contains(r.Build.Output, "decode") {
-		t.Errorf("exit %d, %s, %+v", code, r.Verdict, r.Build)
-	}
-	for _, level := range []string{"mistakes", "counts"} {
-		if _, out, errs := call("grade", "--disclose", level, dir); strings.Contains(out+errs, "decode") || !strings.HasPrefix(out, "Your program builds, but it does not start.\n") {
-			t.Errorf("%s shows %s%s", level, out, errs)
-		}
+	const link = "(<https://example.org/a/b/blob/123/starter/README.md#your-task>)"
+	text := gradertest.ReadFile(t, files["summary"])
+	if !strings.HasPrefix(text, "before\n## somebody") || !strings.Contains(text, link) {
+		t.Error(text)
 	}
 }

@@ -17,7 +17,7 @@ func Kafka(t testing.TB) string {
 		}
 	}
 
-	source := filepath.Join(root(), "grader/internal/kafka/reference/testdata/kafka")
+	source := filepath.Join(Root(), "grader/internal/kafka/reference/testdata/kafka")
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(source)); err != nil {
 		t.Fatal(err)

@@ -21,8 +21,8 @@ import (
 // Program answers the requests in in, as its file of data says.
 type Program func(file string, in io.Reader, out io.Writer) error
 
-// mutant is the name of the program that Mutant makes submissions of.
-const mutant = "-mutant"
+// MutantFlag is the name of the program that Mutant makes submissions of.
+const MutantFlag = "-mutant"
 
 // Main is what TestMain calls in packages that use Mutant or Submission: the
 // test binary is also the program of those submissions. More programs than
@@ -31,7 +31,7 @@ func Main(m *testing.M, programs map[string]Program) {
 	sandbox.Main()
 	if len(os.Args) == 3 {
 		program := programs[os.Args[1]]
-		if os.Args[1] == mutant {
+		if os.Args[1] == MutantFlag {
 			program = lead
 		}
 		if program != nil {
@@ -49,7 +49,7 @@ func Main(m *testing.M, programs map[string]Program) {
 // Mutant returns the folder of a submission that leads as k says. It knows only the
 // given strategies, and ignores all others, as most programs do.
 func Mutant(t testing.TB, k reference.Knobs, strategies ...group.Op) string {
-	return Submission(t, mutant, mutation{k, strategies})
+	return Submission(t, MutantFlag, mutation{k, strategies})
 }
 
 // mutation is the data of a Mutant.

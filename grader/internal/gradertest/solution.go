@@ -3,53 +3,69 @@ package gradertest
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 )
 
-// Places in the solution that tests change.
+// Edit replaces the first occurrence of some text in the solution.
+type Edit struct{ Old, New string }
+
+// After returns the edit that adds code behind some text.
+func After(text, code string) Edit { return Edit{Old: text, New: text + code + "\n"} }
+
+// Places in the solution where tests add code.
 const (
 	MainBegins   = "func main() {\n"
 	DecodeBegins = "func DecodeSubscription(metadata []byte) (Subscription, error) {\n"
 	AssignBegins = "func AssignRange(topics []Topic, members []Member) (Assignment, error) {\n"
 	InnerLoop    = "for p := start; p < start+count; p++ {\n"
-	ByID         = "return compareStrings(a.ID, b.ID)"
-	Descending   = "return compareStrings(b.ID, a.ID)"
 )
 
-// Solution returns the folder of a copy of the solution in which some text is
-// replaced, once each: old, new, old, new and so on. Like most students' programs, it
-// has nothing beyond the lesson, unless that is what is replaced.
-func Solution(t testing.TB, changes ...string) string {
+// Descending sorts the members the wrong way round.
+var Descending = Edit{Old: "return compareStrings(a.ID, b.ID)", New: "return compareStrings(b.ID, a.ID)"}
+
+// ImportInAssign returns the edit that lets assign.go use a package.
+func ImportInAssign(name string) Edit { return After("\t\"unicode/utf16\"\n", `"`+name+`"`) }
+
+// Solution returns the folder of an edited copy of the solution. Like most students'
+// programs, it has nothing beyond the lesson, unless that is what is edited.
+func Solution(t testing.TB, edits ...Edit) string {
 	t.Helper()
-	names, texts := []string{"main.go", "decode.go", "assign.go", "strategies.go"}, []string{}
-	for _, name := range names {
-		source, err := os.ReadFile(filepath.Join(root(), "solution", name))
-		if err != nil {
-			t.Fatal(err)
-		}
-		texts = append(texts, string(source))
-	}
-	beyond := texts[3]
-	for i := 0; i < len(changes); i += 2 {
-		at := slices.IndexFunc(texts, func(text string) bool { return strings.Contains(text, changes[i]) })
-		if at < 0 {
-			t.Fatalf("the solution has no %q to change", changes[i])
-		}
-		texts[at] = strings.Replace(texts[at], changes[i], changes[i+1], 1)
-	}
 	dir := t.TempDir()
-	for i, name := range names {
-		if texts[i] != beyond {
-			WriteFile(t, filepath.Join(dir, name), texts[i])
+	for _, name := range []string{"main.go", "decode.go", "assign.go", "strategies.go"} {
+		source := ReadFile(t, filepath.Join(Root(), "solution", name))
+
+		var elsewhere []Edit
+		for _, edit := range edits {
+			if !strings.Contains(source, edit.Old) {
+				elsewhere = append(elsewhere, edit)
+			}
+			source = strings.Replace(source, edit.Old, edit.New, 1)
 		}
+		if name != "strategies.go" || len(edits) > 0 {
+			WriteFile(t, filepath.Join(dir, name), source)
+		}
+		edits = elsewhere
+	}
+
+	if len(edits) > 0 {
+		t.Fatalf("the solution has no %q to change", edits[0].Old)
 	}
 	return dir
 }
 
-// root returns the root folder of the repository.
-func root() string {
+// ReadFile returns the text of a file.
+func ReadFile(t testing.TB, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+// Root returns the root folder of the repository.
+func Root() string {
 	dir := packageDir
 	for dir != filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {

@@ -130,7 +130,7 @@ func askExamples(ctx context.Context, p program, earlier session) []report.Check
 
 	leader := p.start(earlier)
 	defer leader.Close()
-	askProbes(ctx, leader, verdicts, (*checkVerdict).publishedProbes)
+	askPublished(ctx, leader, verdicts)
 
 	var checks []report.Check
 	for _, verdict := range verdicts {

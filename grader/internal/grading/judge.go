@@ -97,12 +97,12 @@ func (r *ruleVerdict) ask(ctx context.Context, leader group.Leader) group.Run {
 		}
 	}
 
-	var run group.Run
 	for _, checks := range [][]*checkVerdict{required, bonus} {
-		askProbes(ctx, leader, checks, (*checkVerdict).publishedProbes)
-		run = askProbes(ctx, leader, checks, (*checkVerdict).unseenProbes)
+		askPublished(ctx, leader, checks)
+		askUnseen(ctx, leader, checks)
 	}
 
+	_, run := leader.Ask(ctx, nil)
 	for _, check := range r.checks {
 		if check.Conduct && run.Unflushed {
 			check.fail(report.Failed, "your answers come only after the input has ended")
@@ -114,42 +114,48 @@ func (r *ruleVerdict) ask(ctx context.Context, leader group.Leader) group.Run {
 	return run
 }
 
-func (c *checkVerdict) publishedProbes() []course.Probe {
-	if c.Probe == nil {
-		return nil
-	}
-	return []course.Probe{*c.Probe}
-}
-
-func (c *checkVerdict) unseenProbes() []course.Probe {
-	if !c.passed() {
-		return nil
-	}
-	return c.Unseen()
-}
-
-// askProbes asks some probes of each check, all in one call, and records the answers.
-func askProbes(
-	ctx context.Context, leader group.Leader, checks []*checkVerdict, probesOf func(*checkVerdict) []course.Probe,
-) group.Run {
-	type pending struct {
-		check *checkVerdict
-		probe course.Probe
-	}
-	var open []pending
-	var asked []group.Question
+// askPublished asks the published question of each check that has one.
+func askPublished(ctx context.Context, leader group.Leader, checks []*checkVerdict) {
 	for _, check := range checks {
-		for _, probe := range probesOf(check) {
-			open = append(open, pending{check: check, probe: probe})
-			asked = append(asked, probe.Question)
+		if check.Probe != nil {
+			check.waiting = []course.Probe{*check.Probe}
 		}
 	}
+	askWaiting(ctx, leader, checks)
+}
 
-	answers, run := reference.InRounds{Leader: leader}.Ask(ctx, asked)
-	for i, p := range open {
-		p.check.record(p.probe, answers[i])
+// askUnseen asks the other questions of the checks that have not failed yet.
+func askUnseen(ctx context.Context, leader group.Leader, checks []*checkVerdict) {
+	for _, check := range checks {
+		if check.passed() {
+			check.waiting = check.Unseen()
+		}
 	}
-	return run
+	askWaiting(ctx, leader, checks)
+}
+
+// askWaiting asks the probes that are waiting, in growing portions, and records the answers.
+func askWaiting(ctx context.Context, leader group.Leader, checks []*checkVerdict) {
+	const firstPortion = 64 // probes of one check
+
+	for portion := firstPortion; ; portion *= 2 {
+		var owners []*checkVerdict
+		var asked []group.Question
+		for _, check := range checks {
+			for _, probe := range check.nextProbes(portion) {
+				owners = append(owners, check)
+				asked = append(asked, probe.Question)
+			}
+		}
+		if asked == nil {
+			return
+		}
+
+		answers, _ := reference.InRounds{Leader: leader}.Ask(ctx, asked)
+		for i, check := range owners {
+			check.record(answers[i])
+		}
+	}
 }
 
 // isWritten reports whether there is code behind the answers. There is none if they have

@@ -120,6 +120,7 @@ func searched(verdicts []*levelVerdict) report.Searched {
 	asked, skipped := 0, 0
 	for _, level := range verdicts {
 		for _, check := range level.checks() {
+			skipped += len(check.waiting)
 			for _, a := range check.answers {
 				switch {
 				case check.Kind != course.Generated:

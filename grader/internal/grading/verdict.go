@@ -23,9 +23,10 @@ type ruleVerdict struct {
 
 type checkVerdict struct {
 	*course.Check
-	status  string   // report.Passed and so on
-	reasons []string // why it did not pass
-	answers []answer // to its probes
+	status  string         // report.Passed and so on
+	reasons []string       // why it did not pass
+	answers []answer       // to its probes
+	waiting []course.Probe // that have not been asked
 }
 
 // answer is what the program said to a probe.
@@ -69,8 +70,31 @@ func (c *checkVerdict) passed() bool { return c.status == report.Passed }
 
 func (c *checkVerdict) counts() bool { return c.Counts }
 
-// record judges the answer to a probe. The first one that fails decides the verdict.
-func (c *checkVerdict) record(probe course.Probe, got group.Answer) {
+// enoughWrongAnswers are all that an explanation needs from one check. The first of them
+// has decided the verdict, and wrong answers can be very slow.
+const enoughWrongAnswers = 40
+
+// nextProbes returns up to n of the waiting probes. It returns none if the check has failed
+// often enough, or if the program has used up its allowance for crashes and hangs.
+func (c *checkVerdict) nextProbes(n int) []course.Probe {
+	wrong := 0
+	for _, a := range c.answers {
+		if a.failed {
+			wrong++
+		}
+		if wrong == enoughWrongAnswers || a.HasFault(group.NotAsked) {
+			return nil
+		}
+	}
+	return c.waiting[:min(n, len(c.waiting))]
+}
+
+// record judges the answer to the first waiting probe. The first one that fails decides
+// the verdict.
+func (c *checkVerdict) record(got group.Answer) {
+	probe := c.waiting[0]
+	c.waiting = c.waiting[1:]
+
 	reasons := probe.Judge(got)
 	isFirst := len(c.answers) == 0
 	c.answers = append(c.answers, answer{

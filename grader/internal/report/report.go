@@ -142,7 +142,7 @@ func (c Check) place() string {
 // not here, because students may get this file.
 type Searched struct {
 	Questions int  `json:"questions"` // how many generated questions it was asked
-	Complete  bool `json:"complete"`  // none of them was left out because of a limit
+	Complete  bool `json:"complete"`  // none was left out, as after many wrong answers
 }
 
 // New returns a report without a mark. Its lists are empty and not nil, so that they are

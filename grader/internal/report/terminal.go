@@ -321,17 +321,6 @@ func WriteQuiet(w io.Writer, r *Report) error {
 	return text.WriteLine(w, strings.Join(parts, ", "))
 }
 
-// WriteBare writes the mark and the first failing case without drawing anything. It is for
-// when another writer has failed.
-func WriteBare(w io.Writer, r *Report) error {
-	if err := WriteQuiet(w, r); err != nil || len(r.Problems) == 0 || r.Problems[0].Case == nil {
-		return err
-	}
-	c := r.Problems[0].Case
-	_, err := fmt.Fprint(w, text.EscapeLog("request: "+c.Request+"\nexpected: "+c.Expected+"\ngot: "+c.Got+"\n"))
-	return err
-}
-
 // WriteChanges writes how many checks pass or fail now and did not before, from one report
 // on a submission to the next, and the names of the first that fail.
 func WriteChanges(w io.Writer, before, after *Report, style Style) error {

@@ -1,0 +1,31 @@
+//go:build foreign
+
+package e2e
+
+import (
+	"testing"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/grading"
+)
+
+// Each starter gets the welcome, and a solution that is built on it finishes all levels.
+func TestLanguages(t *testing.T) {
+	t.Parallel()
+	runScripts(t, "testdata/languages")
+}
+
+func TestSampleSubmissions(t *testing.T) {
+	t.Parallel()
+	otherSeed := must(grading.LoadCourse(course.Sources{Seed: 100}))
+
+	for _, s := range samples(t) {
+		t.Run(s.name, func(t *testing.T) {
+			t.Parallel()
+			s.check(t, must(builtIn()))
+			if s.isRight() { // nothing may ever be said against it
+				s.check(t, otherSeed)
+			}
+		})
+	}
+}

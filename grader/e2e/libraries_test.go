@@ -1,0 +1,91 @@
+//go:build interop
+
+package e2e
+
+import (
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/report"
+)
+
+// TestLibraries grades the solution with the strategies of real client libraries.
+func TestLibraries(t *testing.T) {
+	sticky := []string{"sticky", "cooperative"}
+	for _, test := range []struct {
+		library  string
+		without  string   // a strategy that is left out
+		done     []string // those of the sticky levels that are right
+		mistakes []string // in the first level that is not
+	}{
+		{library: "sarama", done: sticky, mistakes: []string{"partitions-as-text"}},
+		{library: "sarama", without: "roundrobin", done: sticky},
+		{library: "kafka-go", mistakes: []string{"turn-starts-over"}},
+		{library: "kafka-python", done: sticky, mistakes: []string{"crash"}},
+		{library: "kafka-python", without: "roundrobin", done: sticky},
+	} {
+		t.Run(test.library+"/"+test.without, func(t *testing.T) {
+			r := grade(t, withLibrary(t, test.library, test.without))
+			isAccused := test.mistakes == nil && len(r.Problems) > 0
+			if r.Verdict != report.Pass || !slices.Equal(namedIn(r), test.mistakes) || isAccused {
+				t.Errorf("verdict %s, named %v: %s", r.Verdict, namedIn(r), r.Next)
+			}
+
+			for _, l := range r.Levels {
+				if slices.Contains(sticky, l.ID) && slices.Contains(test.done, l.ID) != (l.State == report.Done) {
+					t.Errorf("%s: %s, %d of %d", l.ID, l.State, l.Passed, l.Total)
+				}
+			}
+		})
+	}
+}
+
+// withLibrary returns the folder of a submission that is right, but has a library's
+// strategies, without one of them.
+func withLibrary(t *testing.T, library, without string) string {
+	if library == "kafka-python" {
+		return withKafkaPython(t, without)
+	}
+
+	const clients = "../lab/internal/live/testdata/interop/go/" // its module has the libraries
+	source := gradertest.Solution(t)
+	for _, name := range []string{"go.mod", "go.sum"} {
+		gradertest.WriteFile(t, filepath.Join(source, name), gradertest.ReadFile(t, clients+name))
+	}
+	strategies := gradertest.ReadFile(t, "testdata/libraries/"+library+".go")
+	strategies = strings.Replace(strategies, `["`+without+`"]`, `["another"]`, 1)
+	gradertest.WriteFile(t, filepath.Join(source, "strategies.go"), strategies)
+
+	dir := t.TempDir()
+	runIn(t, source, "go", "build", "-o", filepath.Join(dir, "leader"), ".")
+	gradertest.WriteFile(t, filepath.Join(dir, "run"), "#!/bin/sh\nexec ./leader\n")
+	return dir
+}
+
+func withKafkaPython(t *testing.T, without string) string {
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip("kafka-python needs Python")
+	}
+	dir := t.TempDir()
+	runIn(t, dir, "python3", "-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile",
+		"--target", "lib", "kafka-python==3.0.12")
+
+	lesson := gradertest.ReadFile(t, "testdata/submissions/python-right/leader.py")
+	program := strings.TrimSuffix(lesson, "main()\n") + gradertest.ReadFile(t, "testdata/libraries/kafka-python.py")
+	gradertest.WriteFile(t, filepath.Join(dir, "leader.py"), strings.Replace(program, `"`+without+`":`, `"another":`, 1))
+	gradertest.WriteFile(t, filepath.Join(dir, "run"), "#!/bin/sh\nPYTHONPATH=lib exec python3 leader.py\n")
+	return dir
+}
+
+func runIn(t *testing.T, dir, name string, args ...string) {
+	t.Helper()
+	cmd := exec.Command(name, args...)
+	cmd.Dir = dir
+	if output, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%s: %v\n%s", cmd, err, output)
+	}
+}

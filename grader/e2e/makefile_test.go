@@ -1,0 +1,77 @@
+//go:build unix
+
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/gradertest"
+)
+
+// recorder stands in for a program, and prints its arguments, one in each line.
+const recorder = "#!/bin/sh\nprintf '%s\\n' \"$@\"\n"
+
+// runMake runs make in the root of the repository, with recorders for go and our programs.
+func runMake(t *testing.T, args ...string) string {
+	t.Helper()
+	if _, err := exec.LookPath("make"); err != nil {
+		t.Skip(err)
+	}
+	bin := t.TempDir()
+	fake := filepath.Join(bin, "go")
+	gradertest.WriteFile(t, fake, recorder)
+
+	cmd := exec.Command("make", append([]string{"-s", "grader=" + fake, "lab=" + fake}, args...)...)
+	cmd.Dir = gradertest.Root()
+	cmd.Env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "GOLDIE_UPDATE=1"}
+	output, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("make %q: %v\n%s", args, err, output)
+	}
+	return string(output)
+}
+
+func TestMakePassesAnyFolderName(t *testing.T) {
+	for _, target := range []string{"grade", "watch", "trace", "live", "class"} {
+		for _, folder := range []string{"it's mine", `a "b" c`, "Übung für Łukasz", "a;b&c", "`x`"} {
+			output := runMake(t, target, "SUBMISSION="+folder, "SUBMISSIONS="+folder)
+			if !strings.HasSuffix(output, "\n"+folder+"\n") {
+				t.Errorf("make %s %q:\n%s", target, folder, output)
+			}
+		}
+	}
+}
+
+func TestFirstBuild(t *testing.T) {
+	output := runMake(t, "build", "grader=not-there")
+	if !strings.HasPrefix(output, "Building the grader. The first time this takes a minute") {
+		t.Errorf("it does not say that it takes long:\n%s", output)
+	}
+	if !strings.Contains(output, "\n-buildvcs=false\n") {
+		t.Errorf("it fails if the folder belongs to another user:\n%s", output)
+	}
+}
+
+func TestMakeTestDoesNotRewriteGoldenFiles(t *testing.T) {
+	if output := runMake(t, "test", `GOTEST=echo "update: $$GOLDIE_UPDATE"`); strings.Contains(output, "update: 1") {
+		t.Error(output)
+	}
+}
+
+func TestHelpListsEveryTarget(t *testing.T) {
+	help := runMake(t, "help")
+	targets := regexp.MustCompile(`(?m)^(?:([a-z -]+):|TAGGED = (.*))`)
+
+	for _, match := range targets.FindAllStringSubmatch(gradertest.ReadFile(t, "../../Makefile"), -1) {
+		for target := range strings.FieldsSeq(match[1] + match[2]) {
+			if target != "help" && !strings.Contains(help, "make "+target+" ") {
+				t.Errorf("make help does not list %s", target)
+			}
+		}
+	}
+}

@@ -1,0 +1,117 @@
+package e2e
+
+import (
+	"cmp"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
+)
+
+// documents returns the Markdown files of the repository, apart from test data.
+func documents(t *testing.T) []string {
+	t.Helper()
+	all := []string{"../../README.md"}
+	collect := func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.Name() == "testdata" {
+			return fs.SkipDir
+		}
+		if filepath.Ext(name) == ".md" {
+			all = append(all, name)
+		}
+		return err
+	}
+
+	for _, dir := range []string{"features", "golden", "starter", "grader"} {
+		if err := filepath.WalkDir(filepath.Join("../..", dir), collect); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return all
+}
+
+// page is a text in Markdown, with its blocks of code taken out.
+type page struct {
+	prose  string
+	blocks []codeBlock
+}
+
+type codeBlock struct{ kind, text string }
+
+func readPage(t *testing.T, name string) page {
+	t.Helper()
+	var p page
+	for i, part := range strings.Split("\n"+gradertest.ReadFile(t, name), "\n```") {
+		if i%2 == 0 {
+			p.prose += part
+			continue
+		}
+		kind, code, _ := strings.Cut(part, "\n")
+		p.blocks = append(p.blocks, codeBlock{kind: kind, text: code})
+	}
+	return p
+}
+
+var (
+	heading     = regexp.MustCompile(`(?m)^#+ (.+)$`)
+	notInAnchor = regexp.MustCompile(`[^\p{L}\p{N} _-]`)
+	localLink   = regexp.MustCompile(`\]\(([^):]*)\)`)
+)
+
+// checkLink follows a link from a file. Anchors are made as GitHub makes them.
+func checkLink(t *testing.T, from, link string) {
+	t.Helper()
+	file, anchor, _ := strings.Cut(link, "#")
+	target := filepath.Join(filepath.Dir(from), cmp.Or(file, filepath.Base(from)))
+	if _, err := os.Stat(target); err != nil {
+		t.Errorf("%s: %v", from, err)
+		return
+	}
+
+	isTarget := func(match []string) bool {
+		return strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(match[1]), ""), " ", "-") == anchor
+	}
+	if anchor != "" && !slices.ContainsFunc(heading.FindAllStringSubmatch(readPage(t, target).prose, -1), isTarget) {
+		t.Errorf("%s: %s: no such heading", from, link)
+	}
+}
+
+func TestLinks(t *testing.T) {
+	followed := 0
+	for _, name := range documents(t) {
+		for _, match := range localLink.FindAllStringSubmatch(readPage(t, name).prose, -1) {
+			checkLink(t, name, match[1])
+			followed++
+		}
+	}
+	if followed == 0 {
+		t.Error("no link was found")
+	}
+}
+
+func TestLinksInReports(t *testing.T) {
+	for _, m := range mistake.Catalogue() {
+		checkLink(t, "../../README.md", explain.Describe(m).Lesson)
+	}
+	for _, level := range must(builtIn()).Levels {
+		checkLink(t, "../../README.md", explain.LessonLink(level.Lesson))
+	}
+}
+
+// Each block of commands says whether it must succeed or fail: the CI script runs those.
+func TestEveryCommandIsRun(t *testing.T) {
+	for _, name := range documents(t) {
+		for _, b := range readPage(t, name).blocks {
+			if strings.HasPrefix(b.kind, "sh") && b.kind != "sh run" && b.kind != "sh fails" {
+				t.Errorf("%s: ```%s is neither run nor fails:\n%s", name, b.kind, b.text)
+			}
+		}
+	}
+}

@@ -1,0 +1,80 @@
+package e2e
+
+import (
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"muster/grader/internal/gradertest"
+)
+
+func TestCommands(t *testing.T) {
+	t.Parallel()
+	runScripts(t, "testdata/commands")
+}
+
+// runScripts runs the transcripts in a folder. $ROOT is the repository, and they have these
+// commands besides those of testscript:
+//
+//	grader ARG...         run the grader, which must succeed
+//	exits N grader ARG... run it, and expect this exit code
+//	copy FROM TO          copy a folder
+//	edit FILE OLD NEW     replace the first occurrence of a text; \n is a newline
+func runScripts(t *testing.T, dir string) {
+	testscript.Run(t, testscript.Params{
+		Dir:           filepath.Join(gradertest.Root(), "grader", "e2e", dir),
+		Setup:         setUpScript,
+		UpdateScripts: os.Getenv("GOLDIE_UPDATE") != "",
+		Cmds: map[string]func(*testscript.TestScript, bool, []string){
+			"grader": func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, "0", args) },
+			"exits":  func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, args[0], args[2:]) },
+			"copy":   copyFolder,
+			"edit":   editFile,
+		},
+	})
+}
+
+// setUpScript keeps the user's environment, since the go command needs its cache.
+func setUpScript(env *testscript.Env) error {
+	for _, variable := range os.Environ() {
+		if name, value, _ := strings.Cut(variable, "="); name != "" && name != "WORK" && !strings.HasPrefix(name, "GITHUB_") {
+			env.Setenv(name, value)
+		}
+	}
+	env.Setenv("TMPDIR", os.TempDir()) // a submission may run as a user that cannot enter $WORK
+	env.Setenv("ROOT", gradertest.Root())
+	return nil
+}
+
+func runGrader(ts *testscript.TestScript, want string, args []string) {
+	code := 0
+	err := ts.Exec(must(os.Executable()), args...)
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		code = exit.ExitCode()
+	} else {
+		ts.Check(err)
+	}
+
+	if strconv.Itoa(code) != want {
+		ts.Fatalf("the exit code is %d, not %s", code, want)
+	}
+}
+
+func copyFolder(ts *testscript.TestScript, _ bool, args []string) {
+	ts.Check(os.CopyFS(ts.MkAbs(args[1]), os.DirFS(ts.MkAbs(args[0]))))
+}
+
+func editFile(ts *testscript.TestScript, _ bool, args []string) {
+	newlines := strings.NewReplacer(`\n`, "\n")
+	before, after, found := strings.Cut(ts.ReadFile(args[0]), newlines.Replace(args[1]))
+	if !found {
+		ts.Fatalf("%s has no %q", args[0], args[1])
+	}
+	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(before+newlines.Replace(args[2])+after), 0o644))
+}

@@ -1,0 +1,65 @@
+package e2e
+
+import (
+	"bufio"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/gradertest"
+)
+
+// A student presses keys, breaks a file and fixes it.
+func TestWatch(t *testing.T) {
+	t.Parallel()
+	dir := gradertest.Solution(t, gradertest.Descending)
+	page := filepath.Join(t.TempDir(), "report.html")
+	right := gradertest.ReadFile(t, "../../solution/assign.go")
+
+	watch := exec.CommandContext(t.Context(), must(os.Executable()), "watch", "--github=false", "--html", page, dir)
+	keys := must(watch.StdinPipe())
+	output := bufio.NewScanner(must(watch.StdoutPipe()))
+	if err := watch.Start(); err != nil {
+		t.Fatal(err)
+	}
+
+	expect := func(want string) {
+		t.Helper()
+		screen := ""
+		for output.Scan() && !strings.HasPrefix(output.Text(), "Watching.") {
+			screen += output.Text() + "\n"
+		}
+		if !strings.Contains(screen, want) {
+			t.Fatalf("there is no %q in:\n%s", want, screen)
+		}
+	}
+	save := func(source string) { // as editors do, so that no half of a file is graded
+		hidden := filepath.Join(dir, ".assign.go.swp")
+		gradertest.WriteFile(t, hidden, source)
+		if err := os.Rename(hidden, filepath.Join(dir, "assign.go")); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	expect("in the wrong direction")
+	if !strings.Contains(gradertest.ReadFile(t, page), "Your code on this case") {
+		t.Error("the page has no trace")
+	}
+	io.WriteString(keys, "h")
+	expect("Sort the members by id")
+	io.WriteString(keys, "t")
+	expect(`ids=["c2", "c1"]`)
+
+	save(right + "var _ = brokenOnPurpose\n")
+	expect("undefined: brokenOnPurpose")
+	save(right)
+	expect(" newly passing, 0 newly failing")
+
+	io.WriteString(keys, "q")
+	if err := watch.Wait(); err != nil {
+		t.Error(err)
+	}
+}

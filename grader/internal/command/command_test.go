@@ -1,0 +1,78 @@
+package command
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/text"
+)
+
+// TestMain lets the test binary be the grader too, since the class command runs its own
+// program for each submission. The transcripts of the commands are in package e2e.
+func TestMain(m *testing.M) {
+	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") {
+		Main()
+	}
+	gradertest.Main(m, nil)
+}
+
+// call runs a command as main does.
+func call(args ...string) (code int, out, errs string) {
+	var o, e bytes.Buffer
+	code = Program().Run(context.Background(), cli.Streams{Out: &o, Err: &e}, args)
+	return code, o.String(), e.String()
+}
+
+// checkOutput checks that a command succeeds and prints some texts, in lines that fit.
+func checkOutput(t *testing.T, command string, texts ...string) {
+	t.Helper()
+	code, out, errs := call(strings.Fields(command)...)
+	if code != cli.ExitRight || errs != "" {
+		t.Errorf("%s: exit %d, %s", command, code, errs)
+	}
+
+	for _, want := range texts {
+		if !strings.Contains(strings.Join(strings.Fields(out), " "), want) {
+			t.Errorf("%s does not print %q", command, want)
+		}
+	}
+	for line := range strings.Lines(out) {
+		if text.Width(line) > text.Columns && !strings.HasPrefix(line, "echo ") {
+			t.Errorf("%s: too wide: %s", command, line)
+		}
+	}
+}
+
+func TestHelp(t *testing.T) {
+	for _, c := range Program().Commands {
+		checkOutput(t, "help", "grader "+c.Name)
+		checkOutput(t, c.Name+" --help", c.About, c.Examples[0])
+	}
+}
+
+func TestMistakes(t *testing.T) {
+	var ids []string
+	for _, m := range mistake.Catalogue() {
+		ids = append(ids, m.ID)
+		texts := []string{m.Title, m.What, "Hint: " + m.Hint, "Read: starter/"}
+		if len(m.Variants) > 0 {
+			texts = append(texts, "A small case")
+		}
+		checkOutput(t, "mistakes "+m.ID, texts...)
+	}
+	checkOutput(t, "mistakes", ids...)
+}
+
+func TestPanicIsABugWithAStackTrace(t *testing.T) {
+	var errs bytes.Buffer
+	code := Program().Run(t.Context(), cli.Streams{Out: nil, Err: &errs}, []string{"steps"}) // writing to nil panics
+	if said := errs.String(); code != cli.ExitError || !strings.Contains(said, "bug") || !strings.Contains(said, "steps.go") {
+		t.Errorf("exit %d, %s", code, said)
+	}
+}

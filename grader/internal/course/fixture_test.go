@@ -1,0 +1,38 @@
+package course
+
+import (
+	"encoding/json"
+	"errors"
+	"io/fs"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"muster/golden"
+)
+
+// What the grader says about each message is what was written by hand.
+func TestDescribeFixture(t *testing.T) {
+	names, err := fs.Glob(golden.Files, "*.bin")
+	if err != nil || len(names) == 0 {
+		t.Fatal("no fixtures: ", err)
+	}
+
+	for _, name := range names {
+		stem := strings.TrimSuffix(name, ".bin")
+		want, q, err := readFixture(golden.Files, stem)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var got description
+		text, err := DescribeFixture(stem, q.Metadata)
+		if err := errors.Join(err, json.Unmarshal(text, &got)); err != nil {
+			t.Fatal(name, err)
+		}
+		if diff := cmp.Diff(want.Subscription, got.Subscription) + cmp.Diff(want.Assignment, got.Assignment); diff != "" {
+			t.Errorf("%s:\n%s", name, diff)
+		}
+	}
+}

@@ -1,0 +1,67 @@
+package grading
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/course/scenario"
+	"muster/grader/internal/gradertest"
+)
+
+// Each question leads to an example that catches the mistake it is about. The file has what
+// students answer, in any order.
+func TestQuestionsLeadToExamples(t *testing.T) {
+	answers, faults := scenario.ParseExamples("mine", []byte(gradertest.ReadFile(t, "testdata/examples.feature")))
+	if faults != nil {
+		t.Fatal(faults)
+	}
+
+	if first := ReviewExamples(builtIn(), scenario.Feature{}); first.Question == "" || first.Caught > 0 {
+		t.Errorf("without examples: %+v", first)
+	}
+	if last := ReviewExamples(builtIn(), answers); last.Question != "" || last.Wrong != nil {
+		t.Errorf("with all examples: %+v", last)
+	}
+}
+
+type withExamples struct {
+	inProcess
+	text string
+}
+
+func (p withExamples) examples() []byte { return []byte(p.text) }
+
+func TestAskExamples(t *testing.T) {
+	const examples = `Feature: Mine
+  Scenario: Right
+    Given topic "a" has 2 partitions
+    And member "c1" subscribes to "a"
+    And member "c2" subscribes to "a"
+    When the leader assigns the partitions
+    Then member "c1" owns partition 0 of "a"
+  Scenario: Wrong
+    Given the bytes "00 00 00 00 00 00 ff ff ff ff"
+    When the subscription is decoded
+    Then the user data is empty
+`
+	for _, test := range []struct {
+		program gradertest.LeaderFunc
+		text    string
+		want    string // the line and the status of each example
+	}{
+		{program: right, text: examples, want: "2 passed; 8 not tried; "},
+		{program: making("descending-order"), text: examples, want: "2 failed; 8 not tried; "},
+		{program: right, text: examples + "    And so on\n", want: "12 not tried; "},
+		{program: right, text: "\xff\x00", want: "1 not tried; "},
+		{program: right, text: examples + strings.Repeat("# and so on\n", 2000), want: "1 not tried; "},
+	} {
+		got := ""
+		for _, e := range askExamples(t.Context(), withExamples{inProcess{test.program}, test.text}, nil) {
+			got += fmt.Sprint(e.Line, " ", e.Status, "; ")
+		}
+		if got != test.want {
+			t.Errorf("got %q, want %q", got, test.want)
+		}
+	}
+}

@@ -1,0 +1,31 @@
+package report
+
+import (
+	"muster/grader/internal/cli"
+	"muster/grader/internal/explain"
+)
+
+// Safely calls write with r. If that panics or fails, it calls it again with a report that
+// has nothing to draw, so that a bug in a picture never loses a mark. It returns the first
+// error all the same.
+func Safely(r *Report, write func(*Report) error) error {
+	err := cli.Try(func() error { return write(r) })
+	if err != nil {
+		cli.Try(func() error { return write(r.withoutPictures()) })
+	}
+	return err
+}
+
+// withoutPictures returns the report with each case as its request and both answers.
+func (r *Report) withoutPictures() *Report {
+	plain := *r
+	plain.Checks = withoutMessages(r.Checks)
+	plain.Problems = withoutCases(r.Problems)
+	for i, p := range r.Problems {
+		if c := p.Case; c != nil {
+			plain.Problems[i].Case = &explain.Counterexample{Request: c.Request, Expected: c.Expected, Got: c.Got}
+		}
+	}
+	plain.Traceable = false // so that the request is shown
+	return &plain
+}
