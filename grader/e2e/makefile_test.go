@@ -65,7 +65,7 @@ func TestMakeTestDoesNotRewriteGoldenFiles(t *testing.T) {
 
 func TestHelpListsEveryTarget(t *testing.T) {
 	help := runMake(t, "help")
-	targets := regexp.MustCompile(`(?m)^(?:([a-z -]+):|TAGGED = (.*))`)
+	targets := regexp.MustCompile(`(?m)^(?:([a-z][a-z -]*):|TAGGED = (.*))`)
 
 	for _, match := range targets.FindAllStringSubmatch(gradertest.ReadFile(t, "../../Makefile"), -1) {
 		for target := range strings.FieldsSeq(match[1] + match[2]) {

@@ -15,12 +15,13 @@ import (
 	"muster/grader/internal/gradertest"
 )
 
-// documents returns the Markdown files of the repository, apart from test data.
+// documents returns the Markdown files of the repository, apart from test data and the
+// files for the handout, whose links work only there.
 func documents(t *testing.T) []string {
 	t.Helper()
 	all := []string{"../../README.md"}
 	collect := func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && entry.Name() == "testdata" {
+		if err == nil && (entry.Name() == "testdata" || entry.Name() == "handout") {
 			return fs.SkipDir
 		}
 		if filepath.Ext(name) == ".md" {

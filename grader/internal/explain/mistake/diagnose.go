@@ -127,6 +127,7 @@ func brokenRules(op group.Op, cases evidence.Cases) []Finding {
 		if m.CloserHint != nil {
 			m.Hint = cmp.Or(m.CloserHint(cases), m.Hint)
 		}
+		m.Hint = cmp.Or(hintIfClaimsCompete(wrong), m.Hint)
 		findings = append(findings, Finding{Mistake: m, Shows: shows})
 	}
 	return findings
@@ -165,7 +166,8 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 	program.Close()
 	third, _ := program.Ask(ctx, cases.Questions())
 	if len(changed) >= beyondChance && slices.EqualFunc(second, third, group.Same) {
-		return &Finding{Mistake: Named(OldValues), Shows: (*evidence.Case).Wrong, Case: changed.Clearest()}
+		const detail = "This answer came after other requests. Asked alone, your program may get it right."
+		return &Finding{Mistake: Named(OldValues), Shows: (*evidence.Case).Wrong, Case: changed.Clearest(), Detail: detail}
 	}
 	return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: changed.Clearest()}
 }

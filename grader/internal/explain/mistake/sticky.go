@@ -139,6 +139,27 @@ func hintIfEverythingMoves(all evidence.Cases) string {
 	return ""
 }
 
+// hintIfClaimsCompete fits a program that is only wrong if two members claim a partition.
+func hintIfClaimsCompete(wrong evidence.Cases) string {
+	if slices.ContainsFunc(wrong, not(hasCompetingClaims)) {
+		return ""
+	}
+	return "If two members say that they had a partition, the one with the higher generation is right. " +
+		"Which of them does your program believe?"
+}
+
+func hasCompetingClaims(c *evidence.Case) bool {
+	before := c.First.Before()[0]
+	for _, t := range c.First.Topics {
+		for _, claimants := range before.Owners(t.Name) {
+			if len(claimants) > 1 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // formerOwners returns the members that had something before.
 func formerOwners(q group.Question) []group.Member {
 	var owners []group.Member
