@@ -52,7 +52,7 @@ func grade(t testing.TB, dir string) *report.Report {
 
 func gradeWith(t testing.TB, dir string, c *course.Course, s grading.Settings) *report.Report {
 	t.Helper()
-	r, err := grading.Grade(t.Context(), dir, c, s)
+	r, err := grading.Grade(t.Context(), dir, grading.Loaded(c), s)
 	if err != nil {
 		t.Fatal(err)
 	}

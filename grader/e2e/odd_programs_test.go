@@ -90,7 +90,7 @@ func TestInterrupted(t *testing.T) {
 			cancel()
 		}
 	}
-	r, err := grading.Grade(ctx, gradertest.Solution(t), must(builtIn()), s)
+	r, err := grading.Grade(ctx, gradertest.Solution(t), builtIn, s)
 	if r != nil || !errors.Is(err, grading.ErrInterrupted) {
 		t.Errorf("report %v, error %v", r, err)
 	}

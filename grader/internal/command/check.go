@@ -77,7 +77,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	s.Gap()
 	isSound := len(coverage.Untrue) == 0
 	for _, dir := range []string{"solution", "starter"} {
-		r, err := grading.Grade(ctx, dir, loaded, c.Settings)
+		r, err := grading.Grade(ctx, dir, grading.Loaded(loaded), c.Settings)
 		if err != nil {
 			return err
 		}

@@ -8,7 +8,6 @@ import (
 
 	"muster/grader/internal/class"
 	"muster/grader/internal/cli"
-	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
@@ -43,7 +42,7 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	ctx = class.StopWithClass(ctx)
-	course, err := g.prepare()
+	course, err := g.start()
 	if err != nil {
 		return err
 	}
@@ -59,7 +58,7 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) 
 // grade grades a submission and writes the result, as much of it as possible at once. It
 // calls begin before it prints the report. The report is nil only if there is an error.
 func (g *gradeCommand) grade(
-	ctx context.Context, std cli.Streams, path string, c *course.Course, begin func(*report.Report),
+	ctx context.Context, std cli.Streams, path string, c grading.Loader, begin func(*report.Report),
 ) (*report.Report, error) {
 	progress := cli.NewProgress(std.Err)
 	g.previewed = false

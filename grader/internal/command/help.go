@@ -52,7 +52,7 @@ func (h *helpCommand) addFlags(f *pflag.FlagSet) {
 
 func (h *helpCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	h.noLine = true
-	course, err := h.prepare()
+	course, err := h.start()
 	if err != nil {
 		return err
 	}

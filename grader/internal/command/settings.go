@@ -2,6 +2,7 @@ package command
 
 import (
 	"errors"
+	"sync"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -40,8 +41,17 @@ func (s *settings) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&s.noLine, "no-line", false, "do not say in which line of a Go program to look")
 }
 
-// prepare checks the settings, finds the best sandbox, and returns the checks to run.
+// prepare is like start, but waits for the course.
 func (s *settings) prepare() (*course.Course, error) {
+	load, err := s.start()
+	if err != nil {
+		return nil, err
+	}
+	return load()
+}
+
+// start checks the settings, finds the best sandbox, and begins to load the course.
+func (s *settings) start() (grading.Loader, error) {
 	if s.Limits.Request <= 0 || s.Limits.Run <= 0 || s.Budget < 0 {
 		return nil, errors.New("--deadline and --limit must be more than 0, and --budget not less")
 	}
@@ -53,10 +63,14 @@ func (s *settings) prepare() (*course.Course, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.Limits.Sandbox, err = sandbox.Find(level); err != nil {
-		return nil, err
-	}
 
+	load := sync.OnceValues(s.loadCourse)
+	go load()
+	s.Limits.Sandbox, err = sandbox.Find(level)
+	return load, err
+}
+
+func (s *settings) loadCourse() (*course.Course, error) {
 	loaded, err := grading.LoadCourse(s.sources)
 	if err != nil {
 		return nil, err

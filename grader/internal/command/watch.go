@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
 
@@ -57,7 +58,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 			stop()
 		}()
 
-		r, err := w.grade(unchanged, std, dir, course, w.begin)
+		r, err := w.grade(unchanged, std, dir, grading.Loaded(course), w.begin)
 		if err != nil && unchanged.Err() == nil {
 			fmt.Fprintln(std.Err, "grader watch:", err)
 		}

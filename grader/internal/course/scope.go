@@ -1,7 +1,6 @@
 package course
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"unicode/utf16"
@@ -22,14 +21,16 @@ type Mutant struct {
 // may depend on that rule either.
 func (c *Course) tolerate(mutants []Mutant) {
 	var scenarios []*Check
+	tagged := map[string][]*Check{} // by mistake; trying these first saves nine tenths of the time
 	for check := range c.Checks() {
-		if check.Kind == Scenario && !check.Bonus {
-			scenarios = append(scenarios, check)
+		if check.Kind != Scenario || check.Bonus {
+			continue
+		}
+		scenarios = append(scenarios, check)
+		for _, id := range check.Mistakes() {
+			tagged[id] = append(tagged[id], check)
 		}
 	}
-	slices.SortStableFunc(scenarios, func(a, b *Check) int { // small groups take the least time
-		return cmp.Compare(len(a.Probe.Question.Members), len(b.Probe.Question.Members))
-	})
 
 	for _, m := range mutants {
 		level := c.Teaching(m.Op)
@@ -40,7 +41,7 @@ func (c *Course) tolerate(mutants []Mutant) {
 		// What is worth nothing has no say in a level that counts.
 		isOptional := level.Points() == 0
 		catches := func(s *Check) bool { return (s.Counts || isOptional) && s.Catches(m.Knobs) }
-		if !slices.ContainsFunc(scenarios, catches) {
+		if !slices.ContainsFunc(tagged[m.Mistake], catches) && !slices.ContainsFunc(scenarios, catches) {
 			c.tolerated = append(c.tolerated, m.Knobs)
 		}
 	}

@@ -43,17 +43,31 @@ func LoadCourse(from course.Sources) (*course.Course, error) {
 	return course.Load(from, mistake.Mutants())
 }
 
+// Loader waits for a course that may still be loading. That takes about as long as a
+// compiler does, so the two run side by side.
+type Loader = func() (*course.Course, error)
+
+// Loaded returns the Loader of a course that is there already.
+func Loaded(c *course.Course) Loader { return func() (*course.Course, error) { return c, nil } }
+
 // Grade builds the submission at path and grades it. If only the explanation fails, Grade
 // returns both a Report with the mark, and the error.
-func Grade(ctx context.Context, path string, c *course.Course, s Settings) (*report.Report, error) {
-	a := &attempt{Settings: s, path: path, course: c}
+func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.Report, error) {
+	a := &attempt{Settings: s, path: path}
 
 	a.progress("building")
-	built, err := student.Build(ctx, path, s.Limits)
-	if err != nil {
-		return a.withoutAnswers(ctx, err)
+	built, buildErr := student.Build(ctx, path, s.Limits)
+	if buildErr == nil {
+		defer built.Close()
 	}
-	defer built.Close()
+
+	var err error
+	if a.course, err = load(); err != nil {
+		return nil, err
+	}
+	if buildErr != nil {
+		return a.withoutAnswers(ctx, buildErr)
+	}
 
 	a.program = process{Program: built, limits: s.Limits}
 	return a.grade(ctx)
