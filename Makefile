@@ -19,7 +19,7 @@ Students
 Instructors
   make check      check that the scenarios, solution and starter fit together
   make handout    create what students receive: make handout OUT=../handout
-  make class      grade a class: make class SUBMISSIONS=DIR
+  make class      grade a class: make class SUBMISSIONS=export.zip
 
 Contributors (grader/README.md says what each one needs)
   make test       run the tests that need only Go

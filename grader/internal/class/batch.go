@@ -1,85 +1,136 @@
+// Package class grades many submissions:
+//
+//	export -> uploads -> records -> summary -> terminal, page, spreadsheet
+//	                           \--> gradebook
+//
+// Each upload is graded by the grade command in a process of its own, so that a crash costs
+// one result. The records are files in a Store. A run that was stopped can be continued,
+// and the parts that several machines have graded can be merged.
 package class
 
 import (
+	"cmp"
 	"context"
+	"path/filepath"
 	"runtime"
+	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
 
+	"muster/grader/internal/class/export"
 	"muster/grader/internal/report"
-	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
-// Batch grades submissions, several at a time.
+// Batch grades a part of a class, several uploads at a time.
 type Batch struct {
-	Submissions []Submission
-	Store       Store
-	// GradeOne grades the submission in dir. The error says why it could not.
-	GradeOne func(ctx context.Context, dir string) (*report.Report, error)
-	Settings string       // everything but the submission that a result depends on
-	Jobs     int          // submissions at a time; 0 for one per processor
-	Fresh    bool         // also grade submissions that have a current result
-	Done     func(Result) // is called for each submission, one call at a time
+	Part  Part
+	Store Store
+
+	// GradeOne grades the upload at path. If something failed that does not affect the mark,
+	// it returns both a report and the error.
+	GradeOne func(ctx context.Context, path string) (*report.Report, error)
+
+	Settings string       // what a result depends on, besides the upload and the part's Terms
+	Jobs     int          // uploads at a time; 0 for one per processor
+	Fresh    bool         // also grade uploads that have a current record
+	Done     func(Result) // is called for each upload, one call at a time
 }
 
-// Result is the result of one submission. If it could not be graded, the
-// verdict is report.NotGraded.
+// Result says what became of one upload.
 type Result struct {
-	Submission
+	Name   string
 	Report *report.Report
-	Old    bool // the submission has not changed since an earlier run
+	Old    bool // the upload has not changed since an earlier run
 }
 
-// Grade grades the submissions that have no result for their present content,
-// and stores the results. It stops if ctx ends or a result cannot be stored, and
-// returns an error then; the results so far stay in the store.
+// Grade grades the uploads that have no record for their present content, and marks the part
+// as finished. It returns an error if ctx ends or a record cannot be stored; the records so
+// far stay in the store.
 func (b Batch) Grade(ctx context.Context) error {
-	jobs := b.Jobs
-	if jobs <= 0 {
-		jobs = runtime.GOMAXPROCS(0)
+	if err := b.Store.begin(b.Part); err != nil {
+		return err
 	}
-	running, ctx := errgroup.WithContext(ctx)
-	running.SetLimit(jobs)
+
+	running, runningCtx := errgroup.WithContext(ctx)
+	running.SetLimit(cmp.Or(b.Jobs, runtime.GOMAXPROCS(0)))
 	var mu sync.Mutex // for Done
-	for _, s := range b.Submissions {
+	for _, u := range b.Part.Uploads {
+		if runningCtx.Err() != nil {
+			break
+		}
+
+		sums := checksumsOf(u) // one at a time, since an archive can take much memory
 		running.Go(func() error {
-			result, err := b.grade(ctx, s)
+			result, err := b.grade(runningCtx, u, sums)
 			if err != nil {
 				return err
 			}
+
 			mu.Lock()
 			defer mu.Unlock()
 			b.Done(result)
 			return nil
 		})
 	}
-	return running.Wait()
+
+	if err := cmp.Or(running.Wait(), ctx.Err()); err != nil {
+		return err
+	}
+	return b.Store.finish(b.Part)
 }
 
-// grade returns the result of one submission. The error is that of ctx, or of
-// storing the result.
-func (b Batch) grade(ctx context.Context, s Submission) (Result, error) {
+// grade stores the record of one upload. The error is that of ctx or of the store.
+func (b Batch) grade(ctx context.Context, u export.Upload, sums checksums) (Result, error) {
+	key := ""
+	if sums.files != "" {
+		key = checksum(sums.files, b.Settings, b.Part.Course, b.Part.Seed)
+	}
+
+	r, err := b.Store.read(u.Name)
+	isCurrent := err == nil && !b.Fresh && key != "" && r.Key == key && r.Trouble == ""
+	if !isCurrent {
+		r = b.newRecord(ctx, u)
+		r.Key = key
+		r.Program = sums.program
+	}
 	if ctx.Err() != nil {
 		return Result{}, ctx.Err()
 	}
-	var record Record
-	if work, err := submission.Read(s.Dir); err == nil { // otherwise GradeOne reports the same problem
-		record.Key = checksum(work.Files, b.Settings+"\x00"+work.Dir+"\x00"+string(work.Examples))
-		record.Program = ownChecksum(work.Files)
+
+	// An old record is written too, since its pages may have to disclose less now.
+	result := Result{Name: u.Name, Report: r.Report, Old: isCurrent}
+	return result, b.Store.write(u.Name, r, b.Part.Disclose)
+}
+
+func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
+	if u.Problem != "" {
+		return record{Document: notGraded(u.Name, u.Problem).Document()}
 	}
-	old, err := b.Store.Read(s.Name)
-	if err == nil && !b.Fresh && record.Key != "" && record.Key == old.Key {
-		return Result{s, old.Report, true}, nil
+
+	graded, err := b.GradeOne(ctx, u.Path)
+	if graded == nil {
+		const apology = "The grader had a problem, which your instructor can see. This does not mean 0 points."
+		graded = notGraded(filepath.Base(u.Path), apology)
 	}
-	record.Report, err = b.GradeOne(ctx, s.Dir)
-	if ctx.Err() != nil {
-		return Result{}, ctx.Err()
+	graded.StartCommand = "" // the student's folders are not the instructor's
+
+	r := record{Document: graded.Document()}
+	if err != nil {
+		r.Trouble = text.Escape(err.Error())
 	}
-	if err != nil { // the submission may not be at fault
-		record = Record{Report: report.New(s.Dir)}
-		record.Verdict, record.Next = report.NotGraded, text.Escape(err.Error())
-	}
-	return Result{s, record.Report, false}, b.Store.Write(s.Name, record)
+	return r
+}
+
+func notGraded(name, reason string) *report.Report {
+	r := report.New(name)
+	r.Next = reason
+	return r
+}
+
+// firstLine returns the reason of an error without the stack trace below it.
+func firstLine(s string) string {
+	line, _, _ := strings.Cut(s, "\n")
+	return line
 }

@@ -2,101 +2,135 @@ package class
 
 import (
 	"crypto/sha256"
-	_ "embed"
-	"encoding/json"
 	"fmt"
 	"go/scanner"
 	"go/token"
 	"go/types"
+	"io"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
+	"muster/grader/internal/class/export"
+	"muster/grader/internal/cli"
 	"muster/grader/internal/student/submission"
 )
 
-// checksum returns a checksum of a submission's files and of the settings that
-// it is graded with.
-func checksum(files submission.Files, settings string) string {
-	content, _ := json.Marshal(files) // sorted by name; bytes and numbers can always be written
-	return fmt.Sprintf("%x", sha256.Sum256(append(content, settings...)))
+// checksums stand for the program in an upload. Comparing a class takes one look-up for each
+// student, and no source code stays in memory.
+type checksums struct {
+	// files changes with everything that a report can show. It is "" without a program.
+	files string
+
+	// program stands for the code that the student wrote, and is "" if there is none. It
+	// stays the same if somebody only renames things, edits comments or formats the code.
+	program string
 }
 
-// handedOut has the checksums of the files in starter/ and solution/, one a line.
-//
-//go:embed handed_out.txt
-var handedOut string
+func checksum(texts ...string) string {
+	sum := sha256.New()
+	for _, s := range texts {
+		fmt.Fprintln(sum, len(s))
+		io.WriteString(sum, s)
+	}
+	return fmt.Sprintf("%x", sum.Sum(nil))
+}
 
-// ownChecksum returns a checksum of the source code that the student wrote. It
-// stays the same if somebody only renames things, edits comments, formats the code
-// or moves it to other files. It is empty if there is no such code.
-func ownChecksum(files submission.Files) string {
-	sums := slices.DeleteFunc(fileChecksums(files), func(sum string) bool { return strings.Contains(handedOut, sum) })
-	if len(sums) == 0 {
+// checksumsOf returns none if the upload cannot be read. Grading it will tell why.
+func checksumsOf(u export.Upload) checksums {
+	var work *submission.Submission
+	read := func() (err error) {
+		work, err = submission.Read(u.Path)
+		return err
+	}
+	if u.Problem != "" || cli.Try(read) != nil {
+		return checksums{}
+	}
+
+	inUpload := strings.TrimPrefix(work.Dir, filepath.ToSlash(filepath.Clean(u.Path)))
+	about := fmt.Sprintln(inUpload, work.MainPackage, work.ImportPath, work.Added, work.LeftOut, work.Folders)
+	all := []string{filepath.Base(u.Path), about, string(work.Examples)}
+	for _, name := range work.Files.Names() {
+		all = append(all, name, fmt.Sprintf("%x", sha256.Sum256(work.Files[name])))
+	}
+	return checksums{files: checksum(all...), program: ownChecksum(work.Language, work.Files)}
+}
+
+// ownChecksum leaves out what everybody was given.
+func ownChecksum(language submission.Language, files submission.Files) string {
+	given := []string{codeChecksum("", nil)} // that of a file without code
+	for name, content := range language.Starter() {
+		given = append(given, codeChecksum(name, content))
+	}
+
+	var sums []string
+	for name, content := range files {
+		isCode := name != "go.mod" && !strings.HasPrefix(path.Base(name), ".")
+		if !isCode || language.IsPlumbing(name, content) {
+			continue
+		}
+		if sum := codeChecksum(name, content); !slices.Contains(given, sum) {
+			sums = append(sums, sum)
+		}
+	}
+
+	if sums == nil {
 		return ""
 	}
-	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(sums, " "))))
-}
-
-// fileChecksums returns a checksum of each file with source code, without its
-// names, comments and formatting.
-func fileChecksums(files submission.Files) []string {
-	var sums []string
-	for name, file := range files {
-		if name == "go.mod" || name == submission.ExamplesFile || isHidden(path.Base(name)) {
-			continue
-		}
-		normalize := joinLines
-		if path.Ext(name) == ".go" {
-			normalize = joinTokens
-		}
-		if code := normalize(string(file)); code != "" {
-			sums = append(sums, fmt.Sprintf("%x", sha256.Sum256([]byte(code))))
-		}
-	}
 	slices.Sort(sums)
-	return sums
+	return checksum(sums...)
 }
 
-// joinTokens returns the tokens of a Go file. Each name becomes a number. Names after a
-// dot stay, because they mostly belong to the library: LittleEndian and BigEndian are
-// not the same program.
-func joinTokens(source string) string {
+// codeChecksum returns a checksum of a file without its comments and formatting.
+func codeChecksum(name string, content []byte) string {
+	const maxSource = 1 << 20 // nobody types more bytes, and scanning them takes much memory
+
+	sum := sha256.New()
+	switch {
+	case len(content) > maxSource:
+		sum.Write(content)
+	case path.Ext(name) == ".go":
+		writeTokens(sum, content)
+	default:
+		writeLines(sum, string(content))
+	}
+	return string(sum.Sum(nil))
+}
+
+// writeTokens writes the tokens of a Go file, with a number for each name. Names after a dot
+// stay, because most belong to the library: LittleEndian and BigEndian are not the same.
+func writeTokens(w io.Writer, source []byte) {
 	var s scanner.Scanner
-	fset := token.NewFileSet()
-	s.Init(fset.AddFile("", fset.Base(), len(source)), []byte(source), func(token.Position, string) {}, 0)
+	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
+
 	numbers := map[string]int{}
-	afterDot := false
-	var out strings.Builder
+	previous := token.ILLEGAL
 	for {
-		_, kind, text := s.Scan()
+		_, kind, literal := s.Scan()
 		switch {
 		case kind == token.EOF:
-			return out.String()
+			return
 		case kind == token.SEMICOLON: // the scanner adds some at line ends
-			continue
-		case kind == token.IDENT && !afterDot && types.Universe.Lookup(text) == nil:
-			if _, ok := numbers[text]; !ok {
-				numbers[text] = len(numbers)
+		case kind == token.IDENT && previous != token.PERIOD && types.Universe.Lookup(literal) == nil:
+			if _, ok := numbers[literal]; !ok {
+				numbers[literal] = len(numbers)
 			}
-			text = fmt.Sprint("#", numbers[text])
-		case !kind.IsLiteral():
-			text = kind.String()
+			fmt.Fprintln(w, kind, numbers[literal])
+		default:
+			fmt.Fprintln(w, kind, literal)
 		}
-		out.WriteString(text + " ")
-		afterDot = kind == token.PERIOD
+		previous = kind
 	}
 }
 
-// joinLines returns the lines of a file in an unknown language without spaces and
-// without comments that have their own line.
-func joinLines(source string) string {
-	var out strings.Builder
+// writeLines writes a file in another language without spaces, and without the comments
+// that have a line of their own.
+func writeLines(w io.Writer, source string) {
 	for line := range strings.Lines(source) {
 		code := strings.Join(strings.Fields(line), "")
 		if !strings.HasPrefix(code, "#") && !strings.HasPrefix(code, "//") {
-			out.WriteString(code)
+			io.WriteString(w, code)
 		}
 	}
-	return out.String()
 }

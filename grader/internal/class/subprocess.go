@@ -1,90 +1,128 @@
 package class
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
+	"muster/grader/internal/cli"
 	"muster/grader/internal/report"
 )
 
-// Command grades submissions by running a grade command for each.
-type Command struct {
-	Args    []string      // the program and its arguments, without --json and the folder
-	Timeout time.Duration // for one submission
+// Subprocess grades uploads by running a grade command for each.
+type Subprocess struct {
+	Program string
+	Args    []string // without --json, --seed and the upload
+	Seed    uint64
+	Timeout time.Duration // for one try
 }
 
-// gracePeriod is how long a process may take to end after it was asked to.
-const gracePeriod = 5 * time.Second
+// Job is what a grade command is told on its standard input, where no submission can read it.
+type Job struct {
+	Seed uint64
+	Dir  string // to work in, so that the report has no path but that within the upload
+}
 
-// underClass is set in the environment of the processes that Grade starts.
-const underClass = "MUSTER_UNDER_CLASS"
+const (
+	jobVariable = "MUSTER_UNDER_CLASS" // is set if there is a Job to read
+	jobFormat   = "%d %q\n"
 
-// Grade runs the command for the submission in dir and returns its result. The
-// error says why there is none.
-func (c Command) Grade(ctx context.Context, dir string) (*report.Report, error) {
-	file, err := os.CreateTemp("", "muster-result-")
+	// gracePeriod is how long a process may take to end after it was asked to.
+	gracePeriod = 5 * time.Second
+)
+
+// Grade is a GradeOne for a Batch. If the command ends without a mark, Grade tries once more
+// without the search for a line, which does most with the student's code.
+func (s Subprocess) Grade(ctx context.Context, path string) (*report.Report, error) {
+	r, first := s.try(ctx, path)
+	if r != nil || ctx.Err() != nil {
+		return r, first
+	}
+
+	r, err := s.try(ctx, path, "--no-line")
+	return r, cmp.Or(err, fmt.Errorf("graded with --no-line, because the first try failed: %w", first))
+}
+
+// try returns the report if the command has written one, however it ended.
+func (s Subprocess) try(ctx context.Context, path string, flags ...string) (*report.Report, error) {
+	dir, err := os.MkdirTemp("", "muster-result-")
 	if err != nil {
 		return nil, err
 	}
-	file.Close()
-	defer os.Remove(file.Name())
-	ctx, cancel := context.WithTimeoutCause(ctx, c.Timeout, fmt.Errorf("grading took more than %v: this is a bug in the grader, please report it", c.Timeout))
+	defer os.RemoveAll(dir)
+
+	file, err := filepath.Abs(filepath.Join(dir, "result.json"))
+	if err != nil {
+		return nil, err
+	}
+	args := slices.Concat(s.Args, flags, []string{"--json", file, "--", filepath.Base(path)})
+	failure := s.run(ctx, args, Job{Seed: s.Seed, Dir: filepath.Dir(path)})
+
+	r := &report.Report{}
+	if err := readJSON(file, r); err != nil {
+		return nil, cmp.Or(failure, fmt.Errorf("the result cannot be read: %w", err))
+	}
+	return r, failure
+}
+
+// run runs the command. A wrong submission is not an error.
+func (s Subprocess) run(ctx context.Context, args []string, job Job) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, s.Timeout, fmt.Errorf("grading took more than %v", s.Timeout))
 	defer cancel()
-	cmd := exec.CommandContext(ctx, c.Args[0], append(c.Args[1:len(c.Args):len(c.Args)], "--json", file.Name(), "--", dir)...)
-	// The other processors have submissions of their own.
-	cmd.Env = append(os.Environ(), underClass+"=1", "GOMAXPROCS=1")
-	stdin, err := cmd.StdinPipe() // see StopWithClass
+
+	// The other processors have uploads of their own.
+	cmd := exec.CommandContext(ctx, s.Program, args...)
+	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", jobVariable+"=1", SeedVariable+"=")
+
+	stdin, err := cmd.StdinPipe()
 	if err != nil {
-		return nil, err
+		return err
 	}
-	cmd.Cancel, cmd.WaitDelay = stdin.Close, gracePeriod
+	cmd.Cancel = stdin.Close // see ReceiveJob
+	cmd.WaitDelay = gracePeriod
+	go fmt.Fprintf(stdin, jobFormat, job.Seed, job.Dir)
+
 	_, err = cmd.Output()
-	var exit *exec.ExitError
+	exit, hasExited := errors.AsType[*exec.ExitError](err)
 	switch {
 	case ctx.Err() != nil:
-		return nil, context.Cause(ctx)
-	case errors.As(err, &exit) && exit.ExitCode() == 1: // the submission has mistakes
-	case exit != nil:
-		return nil, failure(exit)
-	case err != nil:
-		return nil, err
+		return context.Cause(ctx)
+	case !hasExited:
+		return err
+	case exit.ExitCode() == cli.ExitWrong:
+		return nil
 	}
-	r := &report.Report{}
-	if err := readJSON(file.Name(), r); err != nil {
-		return nil, fmt.Errorf("the result cannot be read: %w", err)
-	}
-	return r, nil
+	return errors.New(cmp.Or(strings.TrimSpace(string(exit.Stderr)), exit.String()))
 }
 
-// failure returns an error with the first line that the process printed: that
-// of a panic is the one with the reason.
-func failure(exit *exec.ExitError) error {
-	reason, _, _ := strings.Cut(strings.TrimSpace(string(exit.Stderr)), "\n")
-	if reason == "" {
-		reason = exit.String()
+// ReceiveJob returns the job of this process, or nil if no Subprocess has started it.
+//
+// The context ends when the job is no longer wanted, even if the class was killed by kill -9.
+// The sign for that is the end of standard input, which works on every system.
+func ReceiveJob(ctx context.Context) (context.Context, *Job, error) {
+	if os.Getenv(jobVariable) == "" {
+		return ctx, nil, nil
 	}
-	return errors.New(strings.TrimPrefix(reason, "grader grade: "))
-}
 
-// StopWithClass returns a context that also ends when this process was started by
-// Grade and is no longer wanted, or the process that started it has ended, even by
-// kill -9. The sign for both is the end of standard input, which works on every system.
-func StopWithClass(ctx context.Context) context.Context {
-	if os.Getenv(underClass) == "" {
-		return ctx
+	job := &Job{}
+	if _, err := fmt.Fscanf(os.Stdin, jobFormat, &job.Seed, &job.Dir); err != nil {
+		return ctx, nil, fmt.Errorf("reading the job from the class: %w", err)
 	}
+
 	ctx, stop := context.WithCancel(ctx)
 	go func() {
 		io.Copy(io.Discard, os.Stdin)
 		stop()
 		time.Sleep(gracePeriod)
-		os.Exit(2)
+		os.Exit(cli.ExitError)
 	}()
-	return ctx
+	return ctx, job, nil
 }

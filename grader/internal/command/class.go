@@ -5,167 +5,223 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
 	"os"
-	"path/filepath"
-	"slices"
+	"runtime/debug"
+	"strconv"
 	"time"
 
 	"github.com/spf13/pflag"
-	"golang.org/x/mod/sumdb/dirhash"
 
 	"muster/grader/internal/class"
+	"muster/grader/internal/class/export"
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
+	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/text"
 )
 
 func defineClass() cli.Command {
-	c := &classCommand{}
+	c := &classCommand{shard: class.Whole, disclose: report.Full}
 	return cli.Command{
 		Name:  "class",
-		Args:  "DIR",
-		About: "grade every folder in DIR and sum up the results",
+		Args:  "EXPORT",
+		About: "grade what Canvas, Moodle or Gradescope has exported, or a folder of submissions",
 		Flags: c.addFlags,
 		Run:   c.run,
 		Examples: []string{
-			"grader class submissions",
-			"grader class --out results --jobs 4 submissions",
-			"grader class --shard 2/5 submissions",
-			`grader class --gradebook grades.csv --id Login --grade "Kafka leader" submissions`,
+			"grader class submissions.zip",
+			"grader class --gradebook grades.csv submissions.zip",
+			`grader class --gradebook grades.csv --id Login --grade "Kafka leader" clones`,
+			"grader class --shard 2/5 --out part-2 submissions.zip",
 		},
 	}
 }
 
-// classCommand grades every submission in a folder and sums up the results.
+// classCommand grades every submission in an export and sums up the results.
 type classCommand struct {
 	settings
+	classResults
 	gradeFlags *pflag.FlagSet // those of settings, which the grade command has too
 	shard      class.Shard
-	out        string
-	jobs       int
+	disclose   report.Disclosure
+	jobs       uint16
 	fresh      bool
-	gradebook  class.Gradebook
 }
+
+const seedFlag = "seed"
+
+// classMemory is when the garbage collector stops saving time, in bytes. Without it, a few
+// huge uploads in a row would be left in memory together.
+const classMemory = 256 << 20
 
 func (c *classCommand) addFlags(f *pflag.FlagSet) {
 	c.gradeFlags = pflag.NewFlagSet("grade", pflag.ContinueOnError)
 	c.settings.addFlags(c.gradeFlags)
+	c.gradeFlags.Lookup(seedFlag).Usage += " (default: $" + class.SeedVariable + ", or a secret one)"
 	f.AddFlagSet(c.gradeFlags)
-	c.shard = class.Shard{Index: 1, Count: 1}
+	c.classResults.addFlags(f)
+
 	f.Func("shard", "grade only part `I/N` of the submissions; grader merge joins the results", c.shard.Set)
-	f.StringVar(&c.out, "out", "results", "write the results to this folder")
-	f.IntVar(&c.jobs, "jobs", 0, "grade this many submissions at a time (0: one per processor)")
+	f.Func("disclose", "the `level` of detail in the students' pages and notes: "+
+		"full, which is the default, mistakes or counts", c.disclose.Set)
+	f.Uint16Var(&c.jobs, "jobs", 0, "grade `N` submissions at a time (default: one per processor)")
 	f.BoolVar(&c.fresh, "fresh", false, "also grade submissions that have not changed since they were graded")
-	addGradebookFlags(f, &c.gradebook)
 }
 
-func addGradebookFlags(f *pflag.FlagSet, g *class.Gradebook) {
-	f.StringVar(&g.File, "gradebook", "", "write the points into this CSV file, which Canvas, Moodle or another platform exported")
-	f.StringVar(&g.ID, "id", "", "the column of the gradebook with the ids that the folders are named after")
-	f.StringVar(&g.Grade, "grade", "", "the column of the gradebook for the points")
-}
-
-// run grades a class. A wrong submission is a result like any other; the exit code
-// only says whether all could be graded.
 func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	all, err := class.Find(args[0], c.out)
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(classMemory))
+
+	if c.shard != class.Whole && c.gradebook.File != "" {
+		return errors.New("a shard has only some of the grades: give --gradebook to grader merge")
+	}
+	loaded, err := c.prepare()
 	if err != nil {
 		return err
 	}
-	if err := c.gradebook.Check(); err != nil {
-		return err
-	}
-	batch, err := c.newBatch(c.shard.Of(all))
-	if err != nil {
-		return err
-	}
+	c.warnOfVisibleSeed(std.Err)
+
 	progress := cli.NewProgress(std.Err)
-	progress.Start("grading the first submissions")
-	batch.Done = showResults(std.Err, progress, len(batch.Submissions))
+	defer progress.Done()
+	progress.Start("reading the submissions")
+	all, err := export.Open(args[0], c.store.Dir)
+	if err != nil {
+		return err
+	}
+	defer all.Close()
+
+	book, err := c.openGradebook(all.Platform)
+	if err != nil {
+		return err
+	}
+	batch, err := c.newBatch(all.Roster, loaded)
+	if err != nil {
+		return err
+	}
+
+	progress.Update("grading the first submissions")
+	counter := classProgress{log: std.Err, line: progress, total: len(batch.Part.Uploads), began: time.Now()}
+	batch.Done = counter.show
 	err = batch.Grade(ctx)
 	progress.Done()
-	if ctx.Err() != nil {
+
+	switch {
+	case ctx.Err() != nil:
 		return errors.New("stopped; run the same command again to grade the other submissions")
-	}
-	if err != nil {
+	case err != nil:
 		return err
 	}
-	summary, err := batch.Store.Summarize(all) // other parts may have their results in the same folder
-	if err != nil {
-		return err
-	}
-	return finishClass(std, summary, c.out, c.gradebook)
+	return c.summarize(std.Out, batch.Part.Roster, book)
 }
 
-// newBatch prepares the grading of submissions. It returns an error if the
-// settings are wrong, so that each submission does not report it again.
-func (c *classCommand) newBatch(submissions []class.Submission) (class.Batch, error) {
-	if _, err := c.prepare(); err != nil {
+func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
+	if c.gradeFlags.Changed(seedFlag) && c.Limits.Sandbox.Level == sandbox.Portable {
+		text.WriteParagraphs(w, "In this machine's sandbox, a submission can read --seed in the command line. "+
+			"To keep it secret, leave it out or set "+class.SeedVariable+".")
+	}
+}
+
+// seed returns the instructor's seed, or else a secret one.
+func (c *classCommand) seed(all export.Roster) (uint64, error) {
+	given := os.Getenv(class.SeedVariable)
+	switch {
+	case c.gradeFlags.Changed(seedFlag):
+		return c.sources.Seed, nil
+	case given == "":
+		return c.store.ChooseSeed(c.shard, all.Uploads)
+	}
+
+	seed, err := strconv.ParseUint(given, 0, 64)
+	if err != nil {
+		return 0, fmt.Errorf("%s must be a whole number of up to 19 digits", class.SeedVariable)
+	}
+	return seed, nil
+}
+
+func (c *classCommand) newBatch(all export.Roster, loaded *course.Course) (class.Batch, error) {
+	seed, err := c.seed(all)
+	if err != nil {
 		return class.Batch{}, err
 	}
 	self, err := os.Executable()
 	if err != nil {
 		return class.Batch{}, fmt.Errorf("finding the grader itself: %w", err)
 	}
+	tools, err := describeTools(self)
+	if err != nil {
+		return class.Batch{}, err
+	}
+
+	grade := class.Subprocess{Program: self, Args: c.gradeArgs(), Seed: seed, Timeout: c.timeout(loaded)}
+	terms := fmt.Sprintf("%s %q %v %v", loaded.Sum, c.only, c.Limits.Request, c.Limits.Run)
+	batch := class.Batch{
+		Part:     class.NewPart(all, c.shard, terms, seed, c.disclose),
+		Store:    c.store,
+		GradeOne: grade.Grade,
+		Settings: fmt.Sprintln(tools, grade.Args, c.Limits.Sandbox.Level, placesOfChecks(loaded)),
+		Jobs:     int(c.jobs),
+		Fresh:    c.fresh,
+	}
+	return batch, c.store.KeepSeed(seed)
+}
+
+// gradeArgs returns the arguments of the grade command. The seed is not among them.
+func (c *classCommand) gradeArgs() []string {
 	args := []string{"grade", "--quiet", "--github=false"}
 	c.gradeFlags.VisitAll(func(f *pflag.Flag) {
-		if f.Changed {
+		if f.Changed && f.Name != seedFlag {
 			args = append(args, "--"+f.Name+"="+f.Value.String())
 		}
 	})
-	settings, err := c.describe(self, args)
-	const slack = 30 * time.Second
-	grade := class.Command{Args: append([]string{self}, args...), Timeout: c.Limits.Build + c.Limits.Run + slack}
-	return class.Batch{Submissions: submissions, Store: class.Store{Dir: c.out}, GradeOne: grade.Grade,
-		Settings: settings, Jobs: c.jobs, Fresh: c.fresh}, err
+	return args
 }
 
-// describe returns everything but the submission that a result depends on: the
-// settings, the course, this grader and its Go. Other runtimes are not included.
-func (c *classCommand) describe(self string, args []string) (string, error) {
-	goVersion, err := student.GoVersion()
-	if err != nil {
-		return "", err
-	}
+// timeout returns when a grade command counts as hung. It has limits of its own, so this is
+// only a backstop.
+func (c *classCommand) timeout(loaded *course.Course) time.Duration {
+	const (
+		sessionsPerLevel = 2 // one to judge, and one to explain
+		busyMachine      = 2 // the limits count the program's own time, not that on the wall
+	)
+
+	asking := c.Limits.Run * time.Duration(sessionsPerLevel*len(loaded.Levels))
+	return busyMachine * (c.Limits.Build + asking + c.Budget)
+}
+
+// describeTools identifies this grader and its Go. Other runtimes are not included.
+func describeTools(self string) (string, error) {
+	goVersion, _ := student.GoVersion() // without Go, the submissions that need it say so
 	binary, err := os.ReadFile(self)
-	if err != nil {
-		return "", err
-	}
-	out := fmt.Sprintf("%q %v %q %x", args, c.Limits.Sandbox.Level, goVersion, sha256.Sum256(binary))
-	for _, dir := range []string{c.sources.Features, c.sources.Golden} {
-		if dir == "" { // built in, so the binary has it
-			continue
-		}
-		if dir, err = filepath.EvalSymlinks(dir); err != nil {
-			return "", err
-		}
-		sum, err := dirhash.HashDir(dir, "", dirhash.DefaultHash)
-		if err != nil {
-			return "", err
-		}
-		out += " " + sum
-	}
-	return out, nil
+	return fmt.Sprintf("%s %x", goVersion, sha256.Sum256(binary)), err
 }
 
-// finishClass prints the summary of a class whose results are in dir, fills in the
-// gradebook if there is one, and returns the exit code.
-func finishClass(std cli.Streams, summary *report.Class, dir string, gradebook class.Gradebook) error {
-	if err := report.WriteClassTerminal(std.Out, summary, dir); err != nil {
-		return err
+// placesOfChecks returns what reports show of a course, although no mark depends on it.
+func placesOfChecks(c *course.Course) []string {
+	var places []string
+	for check := range c.Checks() {
+		places = append(places, fmt.Sprintln(check.File, check.Line, check.Tags))
 	}
-	if gradebook.File != "" {
-		said, err := gradebook.Fill(summary)
-		if err != nil {
-			return err
-		}
-		for _, sentence := range said {
-			text.WriteLine(std.Out, sentence)
-		}
+	return places
+}
+
+// startJob is start for a grade command, which a class may have given a job.
+func (s *settings) startJob(job *class.Job) (grading.Loader, error) {
+	if job == nil {
+		return s.start()
 	}
-	if slices.ContainsFunc(summary.Submissions, func(e report.ClassEntry) bool { return e.Verdict == report.NotGraded }) {
-		return errors.New("some submissions were not graded")
+
+	s.sources.Seed = job.Seed
+	s.sources.AsHandedOut = s.only.Name == "" // --scenario may name a file by its real path
+	load, err := s.start()
+	if err != nil {
+		return nil, err
 	}
-	return nil
+
+	if _, err := load(); err != nil { // now, since its folders may be relative
+		return nil, err
+	}
+	return load, os.Chdir(job.Dir)
 }

@@ -3,7 +3,6 @@ package command
 import (
 	"fmt"
 	"io"
-	"strings"
 	"time"
 
 	"muster/grader/internal/class"
@@ -12,27 +11,37 @@ import (
 	"muster/grader/internal/text"
 )
 
-// showResults returns a function that shows one result after the other: in the line of
-// progress if there is a terminal, and otherwise each on a line of its own.
-func showResults(w io.Writer, progress *cli.Progress, total int) func(class.Result) {
-	began, graded := time.Now(), 0 // submissions that have not changed are not graded
-	var done report.Class          // only the verdicts
-	return func(r class.Result) {
-		done.Submissions = append(done.Submissions, report.ClassEntry{Verdict: r.Report.Verdict})
-		unchanged := " (unchanged)"
-		if !r.Old {
-			unchanged = ""
-			graded++
-		}
-		if !progress.IsVisible() {
-			text.WriteLine(w, fmt.Sprintf("%d/%d %s: %s. %s%s", len(done.Submissions), total, r.Name, r.Report.Verdict, r.Report.Next, unchanged))
-			return
-		}
-		summary := strings.TrimSuffix(done.Count(), ".")
-		if left := total - len(done.Submissions); left > 0 && graded > 0 {
-			took := time.Since(began) / time.Duration(graded) * time.Duration(left)
-			summary += fmt.Sprintf("; %d to go, about %v", left, took.Round(time.Second))
-		}
-		progress.Update(summary)
+// classProgress shows how far a class is: in one line on a terminal, and otherwise with a
+// line in the log for each submission.
+type classProgress struct {
+	log   io.Writer
+	line  *cli.Progress
+	began time.Time
+
+	total  int
+	done   int
+	graded int // of those that are done; the others had not changed
+}
+
+func (p *classProgress) show(r class.Result) {
+	verdict := report.VerdictInSentence(r.Report.Verdict)
+	p.done++
+	if r.Old {
+		verdict += " (unchanged)"
+	} else {
+		p.graded++
 	}
+
+	if !p.line.IsVisible() {
+		const maxName = 40 // columns, which leaves room for the rest
+		text.WriteLine(p.log, fmt.Sprintf("%d/%d %s: %s", p.done, p.total, text.Truncate(r.Name, maxName), verdict))
+		return
+	}
+
+	status := fmt.Sprintf("%d of %d submissions done", p.done, p.total)
+	if left := p.total - p.done; left > 0 && p.graded > 0 {
+		each := time.Since(p.began) / time.Duration(p.graded)
+		status += fmt.Sprintf(", about %v to go", (each * time.Duration(left)).Round(time.Second))
+	}
+	p.line.Update(status)
 }

@@ -41,8 +41,11 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	ctx = class.StopWithClass(ctx)
-	course, err := g.start()
+	ctx, job, err := class.ReceiveJob(ctx)
+	if err != nil {
+		return err
+	}
+	course, err := g.startJob(job)
 	if err != nil {
 		return err
 	}

@@ -3,9 +3,6 @@ package command
 import (
 	"context"
 
-	"github.com/spf13/pflag"
-
-	"muster/grader/internal/class"
 	"muster/grader/internal/cli"
 )
 
@@ -19,28 +16,26 @@ func defineMerge() cli.Command {
 		Run:   c.run,
 		Examples: []string{
 			"grader merge --out results part-1 part-2",
+			"grader merge --gradebook grades.csv part-1 part-2",
 		},
 	}
 }
 
 // mergeCommand joins the results of the parts of a class.
-type mergeCommand struct {
-	out       string
-	gradebook class.Gradebook
-}
-
-func (m *mergeCommand) addFlags(f *pflag.FlagSet) {
-	f.StringVar(&m.out, "out", "results", "write the joined results to this folder")
-	addGradebookFlags(f, &m.gradebook)
-}
+type mergeCommand struct{ classResults }
 
 func (m *mergeCommand) run(_ context.Context, std cli.Streams, parts []string) error {
-	if err := m.gradebook.Check(); err != nil {
-		return err
-	}
-	summary, err := class.Store{Dir: m.out}.Merge(parts)
+	progress := cli.NewProgress(std.Err)
+	progress.Start("joining the parts")
+	roster, err := m.store.Merge(parts)
+	progress.Done()
 	if err != nil {
 		return err
 	}
-	return finishClass(std, summary, m.out, m.gradebook)
+
+	book, err := m.openGradebook(roster.Platform)
+	if err != nil {
+		return err
+	}
+	return m.summarize(std.Out, roster, book)
 }

@@ -25,6 +25,9 @@ type Sources struct {
 	Features string // the folder of the feature files
 	Golden   string // the folder of the messages of real clients
 	Seed     uint64 // see Course.Seed
+
+	// AsHandedOut calls the folders features and golden, as students know them.
+	AsHandedOut bool
 }
 
 // Load reads a course and validates it. mutants are the known mistakes. The error is a
@@ -39,6 +42,11 @@ func Load(from Sources, mutants []Mutant) (*Course, error) {
 	goldenFiles, err := openTree(from.Golden, "golden", golden.Files)
 	if err != nil {
 		return nil, err
+	}
+
+	if from.AsHandedOut {
+		featureFiles.name = "features"
+		goldenFiles.name = "golden"
 	}
 
 	folders, err := l.readFolders(featureFiles)

@@ -10,7 +10,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-//go:embed *.tmpl *.css class.js
+//go:embed *.tmpl *.css
 var templateFiles embed.FS
 
 // StyleSheet has the colours and the common parts of all pages.
@@ -21,10 +21,8 @@ var StyleSheet []byte
 // templates are the templates of all pages. html/template escapes whatever a
 // report holds, wherever it is put.
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
-	"escape":            text.EscapeLine,
-	"verdictInSentence": verdictInSentence,
-	"studentPage":       studentPage,
-}).ParseFS(templateFiles, "*.tmpl", "*.css", "class.js"))
+	"escape": text.EscapeLine,
+}).ParseFS(templateFiles, "*.tmpl", "*.css"))
 
 // WriteHTML writes the report as one HTML page that needs no other file and no
 // script. Parts that the report does not have leave no gap.
@@ -42,6 +40,18 @@ func WriteHTML(w io.Writer, r *Report) error {
 		page.Reading = findLesson(r.Lesson)
 	}
 	return writePage(w, "report", page)
+}
+
+// CaseHTML draws a case for another page that uses StyleSheet. It leaves out what belongs to
+// one program: what that printed, and how to try it.
+func CaseHTML(c *explain.Counterexample) (template.HTML, error) {
+	view := newCaseView(c, "")
+	view.Request = ""
+	view.Printed = ""
+
+	var drawing bytes.Buffer
+	err := writePage(&drawing, "case", view)
+	return template.HTML(drawing.String()), err
 }
 
 // writePage executes a template. If that fails, it writes nothing.

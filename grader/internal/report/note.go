@@ -1,37 +1,144 @@
 package report
 
 import (
+	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/text"
 )
 
-// WriteNote writes a short note to the student in Markdown: how far the program is,
-// and what to fix first. It can be sent by mail or pasted as a comment.
+// WriteNote writes a short note to the student in Markdown: what was graded, what to fix
+// first, where points were lost, and why the student may have seen another mark. It can be
+// sent by mail or pasted as a comment.
 func WriteNote(w io.Writer, r *Report) error {
-	m := &markdown{}
-	score := ""
-	if r.Of > 0 {
-		score = "**" + r.PointsInWords() + ".** "
+	n := &note{report: r}
+	n.result()
+	n.firstProblem()
+	n.code(r.Build.Output)
+
+	if r.Verdict == Fail {
+		n.list("Where you lost points:", n.lostPoints())
+		n.list("If you saw another mark:", n.differences())
+		n.list("These checks fail:", n.failingChecks())
 	}
-	m.paragraph(score, plain(r.Next), "")
-	if problems := r.ToFix(); len(problems) > 0 {
-		first := problems[0]
-		m.paragraph("", plain(first.What), "")
-		m.paragraph("**Hint:** ", plain(first.Hint), "")
-		if file, heading, _ := strings.Cut(first.Lesson, "#"); heading != "" {
-			m.paragraph("**Read:** \"", strings.ToUpper(heading[:1])+strings.ReplaceAll(heading[1:], "-", " "), "\" in "+file)
-		}
-	}
-	m.code(r.Build.Output)
-	_, err := io.WriteString(w, strings.TrimSpace(m.String())+"\n")
+
+	_, err := io.WriteString(w, strings.TrimSpace(n.String())+"\n")
 	return err
 }
 
-var markup = regexp.MustCompile("[\\\\`*_\\[\\]<>|&]")
+// note collects the note about a report.
+type note struct {
+	markdown
+	report *Report
+}
 
-// plain escapes text so that it shows in Markdown as it is. It leaves most
-// punctuation alone, because some platforms show comments as plain text.
-func plain(s string) string { return markup.ReplaceAllString(text.EscapeLine(s), `\$0`) }
+func (n *note) result() {
+	r := n.report
+	if r.Verdict == NotGraded {
+		n.paragraph("**Not graded.** ", plain(r.Next), "")
+		return
+	}
+
+	n.paragraph("**"+text.Capitalize(r.PointsInWords())+".** ", plain(r.Next), "")
+	if r.Source != "" {
+		n.paragraph("", plain(r.Source), "")
+	} else {
+		n.paragraph("Graded the program in ", plain(r.Submission), ".")
+	}
+}
+
+func (n *note) firstProblem() {
+	problems := n.report.ToFix()
+	if len(problems) == 0 {
+		return
+	}
+
+	n.paragraph("", plain(problems[0].What), "")
+	n.paragraph("**Hint:** ", plain(problems[0].Hint), "")
+	n.paragraph("**Read:** ", plain(problems[0].Lesson), "")
+}
+
+// list writes a title and its items, or nothing if there are none.
+func (n *note) list(title string, items []string) {
+	if len(items) == 0 {
+		return
+	}
+
+	n.paragraph("**", title, "**")
+	for _, item := range items {
+		n.WriteString("- " + plain(item) + "\n")
+	}
+	n.WriteString("\n")
+}
+
+func (n *note) lostPoints() []string {
+	var lines []string
+	for _, rule := range n.report.rules() {
+		if rule.Points < rule.Of {
+			const line = "%s: %s (%d of %d checks pass)"
+			lines = append(lines, fmt.Sprintf(line, rule.Label, rule.PointsInWords(), rule.Passed, rule.Total))
+		}
+	}
+	return lines
+}
+
+// differences returns the ways in which the rules that cost points can differ from what the
+// student has run. Which files the student had is not known.
+func (n *note) differences() []string {
+	var hidden course.Points
+	var kinds []course.Kind // of the checks of the other rules
+	for _, rule := range n.report.rules() {
+		switch kind := rule.Checks[0].Kind; {
+		case kind == course.Scenario && rule.File == "":
+			hidden += rule.Of - rule.Points
+		case rule.Points < rule.Of:
+			kinds = append(kinds, kind)
+		}
+	}
+
+	var reasons []string
+	if hidden > 0 {
+		const reason = "Hidden scenarios, which only your instructor has, cost you %v of the points."
+		reasons = append(reasons, fmt.Sprintf(reason, hidden))
+	}
+	if kinds != nil {
+		reasons = append(reasons, "Some questions and names are drawn at random. "+
+			"The whole class got the same ones, but your own runs may have had others.")
+	}
+	if slices.Contains(kinds, course.Scenario) {
+		reasons = append(reasons, "If a failing scenario is not in your features folder, it was added later.")
+	}
+	return reasons
+}
+
+// failingChecks names the first failing checks of each rule that has a file to look at.
+func (n *note) failingChecks() []string {
+	const maxPerRule = 5 // keeps the note short enough for a comment
+
+	var lines []string
+	for _, rule := range n.report.rules() {
+		var failing []string
+		for _, check := range rule.WithResult(false) {
+			if check.File != "" && !check.Bonus && check.Status != NotTried {
+				failing = append(failing, fmt.Sprintf("%s (%s)", check.Name, check.place()))
+			}
+		}
+
+		if more := len(failing) - maxPerRule; more > 1 {
+			failing = append(failing[:maxPerRule], fmt.Sprintf("and %d more of %s", more, rule.Label))
+		}
+		lines = append(lines, failing...)
+	}
+	return lines
+}
+
+// markup matches what Markdown may act on. An underscore inside a word is not among that.
+var markup = regexp.MustCompile("[\\\\`*\\[\\]<>|&]|\\b_+|_+\\b")
+
+// plain escapes text so that it shows in Markdown as it is. It leaves most punctuation
+// alone, because some platforms show comments as plain text.
+func plain(s string) string { return markup.ReplaceAllStringFunc(text.EscapeLine(s), inline) }

@@ -22,8 +22,8 @@ var verdictWords = map[string]string{
 	NotGraded: "Not graded",
 }
 
-// verdictInSentence returns a verdict as it reads in the middle of a sentence.
-func verdictInSentence(verdict string) string { return strings.ToLower(verdictWords[verdict]) }
+// VerdictInSentence returns a verdict as it reads in the middle of a sentence.
+func VerdictInSentence(verdict string) string { return strings.ToLower(verdictWords[verdict]) }
 
 // VerdictInWords returns the verdict for people. A program of which only some checks were
 // run is not called right.

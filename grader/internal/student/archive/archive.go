@@ -65,6 +65,9 @@ func (e Entry) Read() ([]byte, error) {
 	return content, nil
 }
 
+// Open is like Read, for a file that may be too large for memory.
+func (e Entry) Open() (io.ReadCloser, error) { return e.open() }
+
 var extension = regexp.MustCompile(`(?i)\.(zip|tar|tgz|gz)$`)
 
 // HasExtension reports whether a file is named like an archive that Entries can read.

@@ -1,0 +1,91 @@
+package export
+
+import (
+	"fmt"
+	"regexp"
+
+	"muster/grader/internal/student/archive"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+// Canvas puts all files into one folder. The names come from its lib/content_zipper.rb:
+//
+//	leeann_1001_55501_assign.go       name, user id, file id, file
+//	raybob_LATE_1002_55504_work.zip   older versions write "late"
+//	kimcem_1003_text.html             or link.html
+//	LATE_anon_x7Fq2_55505_assign.go   with anonymous grading
+//
+// A student's name is in lower case, and has no number between underscores.
+const (
+	canvasName = `[^_\s\p{Lu}]*(?:_+\d*[^_\d\s\p{Lu}][^_\s\p{Lu}]*)*?_*?`
+	canvasFile = `(?:\d+_((?s).+)|(?:text|link)\.html)$`
+)
+
+var (
+	canvasNamed     = regexp.MustCompile(`^(` + canvasName + `)_(LATE_|late_)?(\d+)_` + canvasFile)
+	canvasAnonymous = regexp.MustCompile(`^(LATE_)?(anon_[[:alnum:]]{5})_` + canvasFile)
+)
+
+func parseCanvas(it item) (piece, bool) {
+	p := piece{item: it, platform: Canvas}
+	if m := canvasAnonymous.FindStringSubmatch(it.name); m != nil {
+		p.late = m[1] != ""
+		p.owner = m[2]
+		p.student.IDs = []string{p.owner}
+		p.file = m[3]
+	} else if m := canvasNamed.FindStringSubmatch(it.name); m != nil {
+		p.owner = m[1] + "_" + m[3]
+		p.late = m[2] != ""
+		p.student.IDs = []string{withoutExtension(it.name), m[3]}
+		p.file = m[4]
+	} else {
+		return piece{}, false
+	}
+
+	p.isText = p.file == ""
+	if it.isDir { // Canvas exports none, so somebody has unpacked a whole upload
+		p.owner = it.name
+	}
+	return p, true
+}
+
+// copySuffix matches what Canvas and browsers add to a name that was used before, as in
+// assign-1.go and "assign (2).go". Canvas can also add a UUID.
+var copySuffix = regexp.MustCompile(
+	`^(.+?)(?:-\d+| ?\(\d+\)|-[[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12})+(\.\w+)?$`)
+
+// restoreNames removes the suffixes of copies. Files that differ only in them, such as
+// part-1.go and part-2.go, keep their names. If they are versions of a file of the starter,
+// restoreNames returns that problem, and does not guess which one counts.
+func restoreNames(files []piece) (problem string) {
+	byOriginal := map[string][]*piece{}
+	for i, p := range files {
+		if p.platform != Canvas || archive.HasExtension(p.file) {
+			continue
+		}
+
+		original := copySuffix.ReplaceAllString(p.file, "$1$2")
+		if others := byOriginal[original]; others != nil && isInStarter(original) {
+			const twoVersions = "There are two versions of %s: %s and %s. Hand in only one."
+			return text.EscapeLine(fmt.Sprintf(twoVersions, original, others[0].file, p.file))
+		}
+		byOriginal[original] = append(byOriginal[original], &files[i])
+	}
+
+	for original, versions := range byOriginal {
+		if len(versions) == 1 {
+			versions[0].file = original
+		}
+	}
+	return ""
+}
+
+func isInStarter(file string) bool {
+	for _, l := range []submission.Language{submission.Go, submission.Python, submission.JavaScript, submission.Java} {
+		if l.Starter()[file] != nil {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,107 @@
+package export
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// gradescopeMetadata is the file that says whose each folder is:
+//
+//	submission_9001:
+//	  :submitters:
+//	  - :name: Ann Lee
+//	    :sid: '1001'
+//	    :email: ann@example.edu
+//	  :results: ...
+const gradescopeMetadata = "submission_metadata.yml"
+
+type gradescopeEntry struct {
+	Submitters []struct {
+		Name  string `yaml:":name"`
+		SID   string `yaml:":sid"`
+		Email string `yaml:":email"`
+	} `yaml:":submitters"`
+}
+
+// addGradescope adds the uploads that the metadata lists, and returns the other items.
+func (e *Export) addGradescope(items []item) (others []item, err error) {
+	byName := map[string]item{}
+	for _, it := range items {
+		byName[it.name] = it
+	}
+
+	metadata := byName[gradescopeMetadata]
+	entries, err := readSubmitters(metadata.path)
+	if err := cmp.Or(metadata.err, err); err != nil {
+		return nil, fmt.Errorf("%s cannot be read, so export the submissions again: %w", metadata.name, err)
+	}
+
+	for _, folder := range slices.Sorted(maps.Keys(entries)) {
+		u := entries[folder].upload(folder)
+		u.Path = byName[folder].path
+		u.Problem = byName[folder].problem()
+		if u.Path == "" {
+			u.Problem = "The export lists this submission, but has no files of it."
+		}
+		e.Uploads = append(e.Uploads, u)
+	}
+
+	for _, it := range items {
+		if _, isListed := entries[it.name]; !isListed && it.name != gradescopeMetadata {
+			others = append(others, it)
+		}
+	}
+	return others, nil
+}
+
+// upload names the upload after its students, since the folder changes with each attempt.
+func (g gradescopeEntry) upload(folder string) Upload {
+	var students []Student
+	var names []string
+	for _, s := range g.Submitters {
+		students = append(students, Student{Name: s.Name, IDs: []string{s.SID, s.Email}})
+		names = append(names, s.Name+"_"+cmp.Or(s.SID, s.Email))
+	}
+
+	if students == nil {
+		return Upload{Name: folder, Students: []Student{{IDs: []string{folder}}}}
+	}
+	return Upload{Name: strings.Join(names, " + "), Students: students}
+}
+
+// readSubmitters parses only the lines about submitters. The others have the results of
+// every attempt with what the programs printed, which can be too much to hold in memory.
+func readSubmitters(name string) (map[string]gradescopeEntry, error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+
+	var kept []byte
+	isWanted := false
+	lines := bufio.NewScanner(file)
+	lines.Buffer(nil, maxBytes)
+	for lines.Scan() {
+		switch line := lines.Text(); {
+		case strings.HasPrefix(line, "submission_"), strings.HasPrefix(line, "  :submitters:"):
+			isWanted = true
+		case strings.HasPrefix(line, "  :"):
+			isWanted = false
+		}
+		if isWanted {
+			kept = fmt.Appendln(kept, lines.Text())
+		}
+	}
+
+	var entries map[string]gradescopeEntry
+	err = cmp.Or(lines.Err(), yaml.Unmarshal(kept, &entries))
+	return entries, err
+}

@@ -1,0 +1,175 @@
+package export
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"math"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/student/archive"
+	"muster/grader/internal/text"
+)
+
+// Limits on one item of a packed export. Package submission reads no more than this either.
+const (
+	maxEntries = 50_000
+	maxBytes   = 256 << 20
+)
+
+var errNotRegular = errors.New("it is a link or a special file")
+
+// unpack unpacks the archive e.root, and makes the result the root. Each item has limits of
+// its own, so that no student can use up those of another.
+func (e *Export) unpack() error {
+	packed := e.root
+	e.root = filepath.Join(e.scratch, "unpacked")
+	if err := os.Mkdir(e.root, 0o700); err != nil {
+		return err
+	}
+
+	// If one folder holds everything, the items are what it holds.
+	tops := map[string]bool{}
+	_, err := walk(packed, func(entry archive.Entry) { tops[firstElements(entry.Name, 1)] = true })
+	if err != nil {
+		return err
+	}
+	depth := 1
+	if len(tops) == 1 {
+		depth = 2
+	}
+
+	budgets := map[string]*archive.Budget{}
+	unsafe, err := walk(packed, func(entry archive.Entry) {
+		owner := firstElements(entry.Name, depth)
+		if budgets[owner] == nil {
+			budgets[owner] = newBudget(owner)
+		}
+		if e.damaged[owner] != nil {
+			return
+		}
+		if err := e.unpackEntry(entry, budgets[owner]); err != nil {
+			e.markDamaged(owner, err)
+		}
+	})
+	e.Skipped = append(e.Skipped, unsafe...)
+	return err
+}
+
+func newBudget(owner string) *archive.Budget {
+	if path.Base(owner) == gradescopeMetadata { // it has every result of the whole class
+		return &archive.Budget{Entries: 1, Bytes: 16 * maxBytes}
+	}
+	return &archive.Budget{Entries: maxEntries, Bytes: maxBytes}
+}
+
+// walk visits the entries of an archive, except for what tools have left in it. It returns
+// a description of each entry whose name is not safe.
+func walk(name string, visit func(archive.Entry)) (unsafe []string, err error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+
+	info, err := file.Stat()
+	if err != nil {
+		return nil, err
+	}
+
+	unlimited := archive.Budget{Entries: math.MaxInt, Bytes: math.MaxInt64}
+	budget := unlimited
+	for entry, err := range archive.Entries(file, info.Size(), &budget) {
+		budget = unlimited // an entry can claim any size
+
+		elements := strings.Split(entry.Name, "/")
+		folders := elements[:max(1, len(elements)-1)]
+		switch {
+		case errors.Is(err, archive.ErrUnsafeName):
+			unsafe = append(unsafe, fmt.Sprintf("a file (%v)", err))
+		case err != nil:
+			return nil, err
+		case !slices.ContainsFunc(folders, isHidden):
+			visit(entry)
+		}
+	}
+	return unsafe, nil
+}
+
+// firstElements returns up to n elements of a path.
+func firstElements(name string, n int) string {
+	elements := strings.Split(name, "/")
+	return path.Join(elements[:min(n, len(elements))]...)
+}
+
+// unpackEntry writes a file or creates a folder. Links are left out.
+func (e *Export) unpackEntry(entry archive.Entry, budget *archive.Budget) error {
+	local, err := filepath.Localize(entry.Name)
+	if err != nil {
+		return archive.ErrUnsafeName
+	}
+	target := filepath.Join(e.root, local)
+
+	budget.Entries--
+	budget.Bytes -= entry.Size
+	switch {
+	case budget.Entries < 0:
+		return archive.ErrTooMany
+	case entry.Type.IsDir():
+		return os.MkdirAll(target, 0o700)
+	case !entry.Type.IsRegular():
+		return os.MkdirAll(filepath.Dir(target), 0o700)
+	}
+
+	return createFile(target, func() (io.ReadCloser, error) {
+		if budget.Bytes < 0 {
+			return nil, archive.ErrTooLarge
+		}
+		return entry.Open()
+	})
+}
+
+// createFile creates a new file with its folders, and copies into it what open returns. The
+// file stays even if open fails, so that its student is not forgotten.
+func createFile(name string, open func() (io.ReadCloser, error)) error {
+	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+		return err
+	}
+	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+
+	content, err := open()
+	if err == nil {
+		_, err = io.Copy(file, content)
+		content.Close()
+	}
+	return errors.Join(err, file.Close())
+}
+
+func (e *Export) markDamaged(owner string, err error) {
+	err = withoutPath(err)
+	e.damaged[owner] = err
+	e.damaged[firstElements(owner, 1)] = err // in case that is the folder of the only student
+
+	if _, missing := os.Lstat(filepath.Join(e.root, owner)); missing != nil {
+		e.Skipped = append(e.Skipped, text.EscapeLine(fmt.Sprintf("%s (%v)", owner, err)))
+	}
+}
+
+// withoutPath returns an error that does not name a temporary file.
+func withoutPath(err error) error {
+	if errors.Is(err, fs.ErrExist) {
+		return errors.New("two files have the same name")
+	}
+	if inPath, ok := errors.AsType[*fs.PathError](err); ok {
+		return inPath.Err
+	}
+	return err
+}

@@ -1,0 +1,96 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/report"
+	"muster/grader/internal/text"
+)
+
+// verdictCount is how many submissions have a verdict.
+type verdictCount struct {
+	Verdict string
+	Words   string
+	Count   int
+}
+
+// verdicts counts the right submissions, and those of each other verdict that occurs.
+func (c *Class) verdicts() []verdictCount {
+	byVerdict := map[string]int{}
+	for _, e := range c.Submissions {
+		byVerdict[e.Verdict]++
+	}
+
+	var counts []verdictCount
+	for _, verdict := range []string{report.Pass, report.Fail, report.Broken, report.NotGraded} {
+		if n := byVerdict[verdict]; n > 0 || verdict == report.Pass {
+			counts = append(counts, verdictCount{Verdict: verdict, Words: report.VerdictInSentence(verdict), Count: n})
+		}
+	}
+	return counts
+}
+
+// headline says how many submissions have which verdict.
+func (c *Class) headline() string {
+	var counts []string
+	for _, v := range c.verdicts() {
+		counts = append(counts, fmt.Sprintf("%d %s", v.Count, v.Words))
+	}
+	return fmt.Sprintf("%s: %s.", text.Count(len(c.Submissions), "submission"), strings.Join(counts, ", "))
+}
+
+// tenths is how many steps a distribution has below full points.
+const tenths = 10
+
+// distribution describes the points of the submissions that were graded.
+type distribution struct {
+	Graded     int
+	Median, Of course.Points
+	Columns    [tenths + 1]column // the last is for full points
+}
+
+// column counts the submissions with From points or more, and less than the next column's.
+type column struct {
+	From   course.Points
+	Count  int
+	Height int // in percent of the highest
+}
+
+// distribution returns nil if nobody could earn points.
+func (c *Class) distribution() *distribution {
+	d := &distribution{}
+	var points []course.Points
+	for _, e := range c.Submissions {
+		if e.Score != nil && e.Of > 0 {
+			points = append(points, e.Points)
+			d.Of = e.Of
+			d.Columns[tenths*e.Points/e.Of].Count++
+		}
+	}
+	if points == nil {
+		return nil
+	}
+
+	slices.Sort(points)
+	d.Graded = len(points)
+	d.Median = (points[(d.Graded-1)/2] + points[d.Graded/2]) / 2
+
+	highest := 0
+	for _, col := range d.Columns {
+		highest = max(highest, col.Count)
+	}
+	for i, col := range d.Columns {
+		d.Columns[i].From = d.Of * course.Points(i) / tenths
+		d.Columns[i].Height = percent(col.Count, highest)
+	}
+	return d
+}
+
+func (d *distribution) String() string {
+	return fmt.Sprintf("The median of %s is %v of %v points.", text.Count(d.Graded, "mark"), d.Median, d.Of)
+}
+
+func percent(part, whole int) int { return 100 * part / max(1, whole) }

@@ -1,0 +1,80 @@
+package summary
+
+import (
+	"cmp"
+	"embed"
+	"html/template"
+	"io"
+	"net/url"
+	"slices"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/report"
+)
+
+//go:embed page.tmpl page.css page.js
+var pageFiles embed.FS
+
+var pageFunctions = template.FuncMap{
+	"describeGradebook": describeGradebook,
+	"drawCase":          report.CaseHTML,
+	"percent":           percent,
+	"rank":              rank,
+	"signed":            signed,
+	"studentPage":       studentPage,
+}
+
+// page is what the template shows.
+type page struct {
+	*Class
+	StyleSheet   template.CSS
+	Verdicts     []verdictCount
+	Concerns     []concern
+	OldGrades    []concern
+	Distribution *distribution
+	Graded       int
+	Students     []Entry // by rank
+}
+
+// WriteHTML writes a class as one page, which links to the pages of the students and needs
+// no other file.
+func WriteHTML(w io.Writer, c *Class) error {
+	p := page{
+		Class:        c,
+		StyleSheet:   template.CSS(report.StyleSheet),
+		Verdicts:     c.verdicts(),
+		Concerns:     c.concerns(),
+		Distribution: c.distribution(),
+		Students:     slices.SortedStableFunc(slices.Values(c.Submissions), byRank),
+	}
+	for _, e := range c.Submissions {
+		if e.Score != nil {
+			p.Graded++
+		}
+	}
+	if o := c.Gradebook; o != nil {
+		p.OldGrades = []concern{
+			{Title: "Kept", Why: "These cells were not empty.", Who: o.Kept, NoPages: true},
+			{Title: "Replaced", Why: "You asked for this with --overwrite.", Who: o.Replaced, NoPages: true},
+		}
+	}
+
+	templates, err := template.New("").Funcs(pageFunctions).ParseFS(pageFiles, "page.*")
+	if err != nil {
+		return err
+	}
+	return templates.ExecuteTemplate(w, "class", p)
+}
+
+// rank orders submissions by their points, after those that were not graded.
+func rank(e Entry) course.Points {
+	if e.Score == nil {
+		return -course.Point
+	}
+	return e.Points
+}
+
+func byRank(a, b Entry) int { return cmp.Compare(rank(a), rank(b)) }
+
+// studentPage returns the address of a student's page, as seen from that of the class.
+func studentPage(name string) string { return StudentsFolder + "/" + url.PathEscape(name+".html") }

@@ -1,0 +1,58 @@
+// Sorts and searches the table of students. The page is complete without it.
+"use strict";
+
+const table = document.getElementById("entries");
+const headings = Array.from(table.tHead.rows[0].cells);
+const students = Array.from(table.tBodies[0].rows, readRow);
+const search = document.getElementById("search");
+const collator = new Intl.Collator("en", { numeric: true });
+
+// readRow reads a row once, so that a large class is sorted and searched quickly.
+function readRow(row) {
+  return { row, text: row.textContent.toLowerCase(), keys: Array.from(row.cells, sortKey) };
+}
+
+function sortKey(cell) {
+  return "key" in cell.dataset ? Number(cell.dataset.key) : cell.textContent;
+}
+
+function compareKeys(a, b) {
+  return typeof a === "number" ? a - b : collator.compare(a, b);
+}
+
+// sortBy sorts by a column: upwards at first, and downwards the next time.
+function sortBy(column) {
+  const descending = headings[column].getAttribute("aria-sort") === "ascending";
+  for (const heading of headings) {
+    heading.setAttribute("aria-sort", "none");
+  }
+  headings[column].setAttribute("aria-sort", descending ? "descending" : "ascending");
+
+  const direction = descending ? -1 : 1;
+  students.sort((a, b) => direction * compareKeys(a.keys[column], b.keys[column]));
+  table.tBodies[0].replaceChildren(...students.map((student) => student.row));
+}
+
+function addSortButton(heading, column) {
+  const button = document.createElement("button");
+  button.type = "button";
+  button.textContent = heading.textContent;
+  button.addEventListener("click", () => sortBy(column));
+  heading.replaceChildren(button);
+}
+
+// showMatches shows the rows that have every word of the query.
+function showMatches(query) {
+  const words = query.toLowerCase().split(/\s+/);
+  for (const student of students) {
+    student.row.hidden = !words.every((word) => student.text.includes(word));
+  }
+
+  const shown = students.filter((student) => !student.row.hidden);
+  const count = shown.length + " of " + students.length;
+  search.querySelector("[role=status]").textContent = query === "" ? "" : count;
+}
+
+headings.forEach(addSortButton);
+search.querySelector("input").addEventListener("input", (event) => showMatches(event.target.value));
+search.hidden = false;

@@ -1,0 +1,193 @@
+// Package summary sums up the reports of a class for the instructor, and writes that for
+// the terminal, as a page and as a spreadsheet.
+package summary
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/report"
+)
+
+// Class is the result of grading a class. It holds no times, so that the same submissions
+// always have the same result.
+type Class struct {
+	Schema      int          `json:"schema"`
+	Submissions []Entry      `json:"submissions"` // in the order in which they were added
+	Mistakes    []Card       `json:"mistakes"`    // the most frequent first
+	Levels      []LevelCount `json:"levels"`
+
+	// Same lists the submissions whose own code differs only in names, comments and layout.
+	Same [][]string `json:"same"`
+
+	Skipped   []string           `json:"skipped,omitempty"` // files of the export that are nobody's
+	Gradebook *gradebook.Outcome `json:"gradebook,omitempty"`
+}
+
+// Entry is one submission of a class.
+type Entry struct {
+	Name    string `json:"name"`
+	Late    bool   `json:"late,omitempty"`
+	Program string `json:"program"`           // a checksum of the student's own code, or ""
+	Trouble string `json:"trouble,omitempty"` // what went wrong in the grader
+
+	// Add takes these from the report.
+	Verdict       string   `json:"verdict"`
+	*report.Score          // nil if it was not graded
+	Started       bool     `json:"started"`  // something is written
+	Mistakes      []string `json:"mistakes"` // their ids
+	ToFix         []string `json:"toFix"`    // the titles of its problems, in order
+	Next          string   `json:"next"`
+
+	Before *Entry `json:"before,omitempty"` // in the previous run, if that was different
+}
+
+// Card is one thing to teach, and the submissions that need it.
+type Card struct {
+	ID    string                  `json:"id"` // of the mistake; "" if it has no name
+	Title string                  `json:"title"`
+	What  string                  `json:"what"`
+	By    []string                `json:"by"`   // names of submissions
+	Case  *explain.Counterexample `json:"case"` // the smallest in the class, or null
+}
+
+// LevelCount says how many submissions are done with a level.
+type LevelCount struct {
+	ID    string      `json:"id"`
+	Title string      `json:"title"`
+	Done  int         `json:"done"`
+	Rules []RuleCount `json:"rules"`
+
+	position int // in the course
+}
+
+// RuleCount says how many submissions pass all checks of a rule.
+type RuleCount struct {
+	Name   string `json:"name"`
+	Passed int    `json:"passed"`
+}
+
+// New returns an empty class. Its lists are not nil, so that they are never null in JSON.
+func New() *Class {
+	return &Class{
+		Schema:      report.Schema,
+		Submissions: []Entry{},
+		Mistakes:    []Card{},
+		Levels:      []LevelCount{},
+		Same:        [][]string{},
+	}
+}
+
+// Add adds a submission. It keeps little of the report, so a class can be large.
+func (c *Class) Add(e Entry, r *report.Report) {
+	e.Verdict = r.Verdict
+	e.Next = r.Next
+	if r.Verdict != report.NotGraded {
+		e.Score = new(r.Score)
+	}
+
+	e.Mistakes = []string{}
+	for _, p := range r.Document().Mistakes {
+		e.Mistakes = append(e.Mistakes, p.ID)
+	}
+
+	e.ToFix = []string{}
+	if r.Verdict != report.Pass { // what a right program can fix is beyond the course
+		for _, p := range r.ToFix() {
+			e.ToFix = append(e.ToFix, p.Title)
+			c.addProblem(e.Name, p)
+		}
+	}
+
+	for i, level := range r.Levels {
+		e.Started = e.Started || level.State != report.Untouched
+		if level.IsShown() {
+			c.addLevel(i, level)
+		}
+	}
+	c.Submissions = append(c.Submissions, e)
+}
+
+// cardFor returns the empty card of a problem. Conditions are worded for one program, and
+// would spread one mistake over many cards; they share the card of their rule.
+func cardFor(p explain.Problem) Card {
+	switch {
+	case p.ID != "" && p.ID != mistake.Unknown:
+		return Card{ID: p.ID, Title: p.Title, What: p.What}
+	case p.CrashedAt != "":
+		return cardFor(explain.Describe(mistake.Named(mistake.Crash)))
+	}
+	return Card{Title: fmt.Sprintf("Other mistakes in %q (%s)", p.Rule, p.Level)}
+}
+
+func (c Card) key() string { return cmp.Or(c.ID, c.Title) }
+
+func (c *Class) addProblem(name string, p explain.Problem) {
+	card := findOrAdd(&c.Mistakes, cardFor(p), Card.key)
+	if len(card.By) == 0 || card.By[len(card.By)-1] != name {
+		card.By = append(card.By, name)
+	}
+	if p.Case != nil && (card.Case == nil || len(p.Case.Request) < len(card.Case.Request)) {
+		card.Case = p.Case
+	}
+}
+
+func (l LevelCount) key() string { return l.ID }
+func (r RuleCount) key() string  { return r.Name }
+
+func (c *Class) addLevel(position int, l report.Level) {
+	level := findOrAdd(&c.Levels, LevelCount{ID: l.ID, Title: l.Title, position: position}, LevelCount.key)
+	if l.State == report.Done {
+		level.Done++
+	}
+
+	for _, rule := range l.Rules {
+		count := findOrAdd(&level.Rules, RuleCount{Name: rule.Name}, RuleCount.key)
+		if rule.IsFull() {
+			count.Passed++
+		}
+	}
+}
+
+// findOrAdd returns the element of a list with the key of v. If there is none, it adds v.
+func findOrAdd[T any](list *[]T, v T, key func(T) string) *T {
+	for i, other := range *list {
+		if key(other) == key(v) {
+			return &(*list)[i]
+		}
+	}
+	*list = append(*list, v)
+	return &(*list)[len(*list)-1]
+}
+
+// Finish completes a class after the last Add. previous is the run before, or nil.
+func (c *Class) Finish(previous *Class) {
+	slices.SortFunc(c.Levels, func(a, b LevelCount) int { return a.position - b.position })
+	slices.SortFunc(c.Mistakes, func(a, b Card) int {
+		return cmp.Or(len(b.By)-len(a.By), strings.Compare(a.key(), b.key()))
+	})
+
+	c.findSame()
+	if previous != nil {
+		c.compare(previous)
+	}
+}
+
+func (c *Class) findSame() {
+	byProgram := map[string][]string{}
+	for _, e := range c.Submissions {
+		byProgram[e.Program] = append(byProgram[e.Program], e.Name)
+	}
+
+	for program, names := range byProgram {
+		if program != "" && len(names) > 1 {
+			c.Same = append(c.Same, names)
+		}
+	}
+	slices.SortFunc(c.Same, func(a, b []string) int { return cmp.Or(len(b)-len(a), slices.Compare(a, b)) })
+}

@@ -1,0 +1,68 @@
+package command
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"github.com/spf13/pflag"
+
+	"muster/grader/internal/class"
+	"muster/grader/internal/class/export"
+	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/class/summary"
+	"muster/grader/internal/report"
+)
+
+// classResults are the flags that say where the results of a class go.
+type classResults struct {
+	store     class.Store
+	gradebook gradebook.Options
+}
+
+func (c *classResults) addFlags(f *pflag.FlagSet) {
+	f.StringVar(&c.store.Dir, "out", "results", "write the results to this `folder`")
+
+	g := &c.gradebook
+	f.StringVar(&g.File, "gradebook", "", "fill in a copy of this CSV `file` from your platform")
+	f.StringVar(&g.ID, "id", "", "the gradebook's `column` with the students' ids, if it is not found")
+	f.StringVar(&g.Grade, "grade", "", "the gradebook's `column` for the points, if it is not found")
+	f.BoolVar(&g.Overwrite, "overwrite", false, "also replace grades that the gradebook has already, and EX")
+}
+
+// openGradebook returns nil if no gradebook was named.
+func (c *classResults) openGradebook(platform export.Platform) (*gradebook.Book, error) {
+	if c.gradebook == (gradebook.Options{}) {
+		return nil, nil
+	}
+	if c.gradebook.File == "" {
+		return nil, errors.New("--id, --grade and --overwrite need --gradebook FILE")
+	}
+
+	given, _ := os.Stat(c.gradebook.File) // if it is missing, Open says so
+	written, _ := os.Stat(c.store.GradebookFile())
+	if os.SameFile(given, written) {
+		return nil, fmt.Errorf("the filled gradebook would replace %s: move it, or use --out", c.gradebook.File)
+	}
+	return gradebook.Open(c.gradebook, platform)
+}
+
+// summarize writes and prints the summary of a class. A wrong or unusable submission is a
+// result like any other, but it is an error if the grader's trouble has cost a mark.
+func (c *classResults) summarize(w io.Writer, roster export.Roster, book *gradebook.Book) error {
+	result, err := c.store.Summarize(roster, book)
+	if err != nil {
+		return err
+	}
+	if err := summary.WriteTerminal(w, result, c.store.Dir); err != nil {
+		return err
+	}
+
+	for _, e := range result.Submissions {
+		if e.Verdict == report.NotGraded && e.Trouble != "" {
+			return errors.New(`fix what is listed under "Not graded", and grade again`)
+		}
+	}
+	return nil
+}
