@@ -45,6 +45,7 @@ export SUBMISSION ?= starter
 export SUBMISSIONS ?= submissions
 ARGS ?=
 GOTEST ?= go test
+GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
 
 # With these set, tests would rewrite their golden files and pass.
 unexport GOLDIE_UPDATE GOLDIE_CLEAN
@@ -134,8 +135,7 @@ test:
 	$(GOTEST) -parallel 4 -timeout 30m ./...
 
 lint:
-	test -z "$$(gofmt -l $$(git ls-files '*.go' | grep -v /testdata/) | tee /dev/stderr)"
-	go vet -tags "sandbox $(TAGGED)" ./...
+	$(GOLANGCI_LINT) run
 
 build:
 	$(call compile,$(grader),./grader)

@@ -36,11 +36,20 @@ var standardLevels = []standardLevel{
 	},
 	{
 		id: "kafka-order", op: group.Assign, extra: true,
-		title: "Kafka's own order", lesson: "Bonus: static members and wide characters",
+		title: "Kafka's own order", lesson: "beyond.md#Bonus: static members and wide characters",
 	},
-	{id: "round-robin", op: group.RoundRobin, title: "Assign by round-robin", lesson: "Round-robin"},
-	{id: "sticky", op: group.Sticky, title: "Sticky: few moves", lesson: "Sticky"},
-	{id: "cooperative", op: group.Cooperative, title: "Cooperative: two steps", lesson: "Cooperative-sticky"},
+	{
+		id: "round-robin", op: group.RoundRobin,
+		title: "Assign by round-robin", lesson: "beyond.md#Round-robin",
+	},
+	{
+		id: "sticky", op: group.Sticky,
+		title: "Sticky: few moves", lesson: "beyond.md#Sticky",
+	},
+	{
+		id: "cooperative", op: group.Cooperative,
+		title: "Cooperative: two steps", lesson: "beyond.md#Cooperative-sticky",
+	},
 }
 
 // folder is a level as the instructor wrote it.

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"path"
 	"regexp"
 	"strings"
 
@@ -43,19 +44,26 @@ type Problem struct {
 	Trace  *trace.Trace `json:"trace,omitempty"`  // what the program does for Case, or nil
 }
 
-// Exercise is the file that lessons are sections of.
+// Exercise is the first page of the exercise.
 const Exercise = "starter/README.md"
 
 var punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
 
 // LessonLink returns the address of a heading of the exercise, as Markdown viewers make it.
-// Without a heading it is that of the whole text.
+// A heading on another page is written like "beyond.md#Sticky". Without a heading, the
+// address is that of the first page.
 func LessonLink(heading string) string {
 	if heading == "" {
 		return Exercise
 	}
+
+	page := Exercise
+	if other, rest, ok := strings.Cut(heading, "#"); ok {
+		page = path.Join(path.Dir(Exercise), other)
+		heading = rest
+	}
 	anchor := punctuation.ReplaceAllString(strings.ToLower(heading), "")
-	return Exercise + "#" + strings.ReplaceAll(anchor, " ", "-")
+	return page + "#" + strings.ReplaceAll(anchor, " ", "-")
 }
 
 // Describe returns what the catalogue says about a mistake.

@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"html/template"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
-	"sync"
 
 	"muster/grader/internal/explain"
 
@@ -28,19 +28,20 @@ var (
 
 var root = "." // is different in tests
 
-// exercise returns the text of the exercise. The page has no lessons if the person who
-// grades is in another folder.
-var exercise = sync.OnceValue(func() string {
-	text, _ := os.ReadFile(filepath.Join(root, explain.Exercise)) // none is as good as an empty one
+// readPage returns a page of the exercise. A report has no lessons if the person who grades
+// is in another folder.
+func readPage(name string) string {
+	text, _ := os.ReadFile(filepath.Join(root, name)) // none is as good as an empty one
 	return strings.ReplaceAll(string(text), "\r\n", "\n")
-})
+}
 
 // findLesson returns the section that the Lesson of a mistake names, or nil.
 // Links in it are plain text, since a page shows only this section.
 func findLesson(link string) *lesson {
-	for _, section := range headingMark.Split(exercise(), -1)[1:] {
+	page, _, _ := strings.Cut(link, "#")
+	for _, section := range headingMark.Split(readPage(page), -1)[1:] {
 		heading, content, _ := strings.Cut(section, "\n")
-		if explain.LessonLink(heading) != link {
+		if explain.LessonLink(path.Base(page)+"#"+heading) != link {
 			continue
 		}
 		content = markdownLink.ReplaceAllString(content, "$1")

@@ -19,7 +19,7 @@ const (
 // The headings of the exercise that explain what a program has to do.
 const (
 	taskHeading     = "Your task"
-	contractHeading = "The contract for other languages"
+	contractHeading = "contract.md#The contract for other languages"
 )
 
 var programMistakes = []Mistake{

@@ -2,7 +2,7 @@ package mistake
 
 import "muster/grader/internal/kafka/reference"
 
-const turnHeading = "Round-robin" // of the exercise
+const turnHeading = "beyond.md#Round-robin" // of the exercise
 
 var roundRobinMistakes = []Mistake{
 	{

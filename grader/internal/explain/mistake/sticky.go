@@ -10,8 +10,8 @@ import (
 
 // The headings of the exercise that explain the sticky strategies.
 const (
-	stickyHeading      = "Sticky"
-	cooperativeHeading = "Cooperative-sticky"
+	stickyHeading      = "beyond.md#Sticky"
+	cooperativeHeading = "beyond.md#Cooperative-sticky"
 )
 
 // stickyMistakes has a row for each rule. A question has many right answers, so it is
