@@ -76,7 +76,8 @@ func withKafkaPython(t *testing.T, without string) string {
 
 	lesson := gradertest.ReadFile(t, "testdata/submissions/python-right/leader.py")
 	program := strings.TrimSuffix(lesson, "main()\n") + gradertest.ReadFile(t, "testdata/libraries/kafka-python.py")
-	gradertest.WriteFile(t, filepath.Join(dir, "leader.py"), strings.Replace(program, `"`+without+`":`, `"another":`, 1))
+	program = strings.Replace(program, `"`+without+`":`, `"another":`, 1)
+	gradertest.WriteFile(t, filepath.Join(dir, "leader.py"), program)
 	gradertest.WriteFile(t, filepath.Join(dir, "run"), "#!/bin/sh\nPYTHONPATH=lib exec python3 leader.py\n")
 	return dir
 }

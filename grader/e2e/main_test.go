@@ -2,9 +2,7 @@
 package e2e
 
 import (
-	"os"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 
@@ -18,13 +16,7 @@ import (
 )
 
 // TestMain lets the test binary be the grader, too: transcripts start it with a command.
-func TestMain(m *testing.M) {
-	sandbox.Main()
-	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-test.") && os.Args[1] != gradertest.MutantFlag {
-		command.Main()
-	}
-	gradertest.Main(m, nil)
-}
+func TestMain(m *testing.M) { gradertest.Main(m, command.Main) }
 
 var (
 	builtIn     = sync.OnceValues(func() (*course.Course, error) { return grading.LoadCourse(course.Sources{}) })

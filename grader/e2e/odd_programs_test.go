@@ -73,7 +73,8 @@ func TestPretence(t *testing.T) {
 	if !strings.Contains(out.String(), "\n    PASS\n") {
 		t.Errorf("the output is not shown:\n%s", &out)
 	}
-	if obeyed := regexp.MustCompile(`(?m)^(PASS|\{"schema| *::)|[\x1b\r\x{202e}]`).FindString(out.String()); obeyed != "" {
+	orders := regexp.MustCompile(`(?m)^(PASS|\{"schema| *::)|[\x1b\r\x{202e}]`)
+	if obeyed := orders.FindString(out.String()); obeyed != "" {
 		t.Errorf("something could obey %q", obeyed)
 	}
 }

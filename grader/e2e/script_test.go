@@ -43,7 +43,8 @@ func runScripts(t *testing.T, dir string) {
 // setUpScript keeps the user's environment, since the go command needs its cache.
 func setUpScript(env *testscript.Env) error {
 	for _, variable := range os.Environ() {
-		if name, value, _ := strings.Cut(variable, "="); name != "" && name != "WORK" && !strings.HasPrefix(name, "GITHUB_") {
+		name, value, _ := strings.Cut(variable, "=")
+		if name != "" && name != "WORK" && !strings.HasPrefix(name, "GITHUB_") {
 			env.Setenv(name, value)
 		}
 	}

@@ -26,7 +26,8 @@ type sample struct {
 
 func samples(t *testing.T) []sample {
 	var mistakes map[string][]string
-	if err := json.Unmarshal([]byte(gradertest.ReadFile(t, "testdata/submissions/expect.json")), &mistakes); err != nil {
+	expected := gradertest.ReadFile(t, "testdata/submissions/expect.json")
+	if err := json.Unmarshal([]byte(expected), &mistakes); err != nil {
 		t.Fatal(err)
 	}
 

@@ -3,7 +3,6 @@ package command
 import (
 	"bytes"
 	"context"
-	"os"
 	"strings"
 	"testing"
 
@@ -15,12 +14,7 @@ import (
 
 // TestMain lets the test binary be the grader too, since the class command runs its own
 // program for each submission. The transcripts of the commands are in package e2e.
-func TestMain(m *testing.M) {
-	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") {
-		Main()
-	}
-	gradertest.Main(m, nil)
-}
+func TestMain(m *testing.M) { gradertest.Main(m, Main) }
 
 // call runs a command as main does.
 func call(args ...string) (code int, out, errs string) {

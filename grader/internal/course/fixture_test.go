@@ -31,7 +31,8 @@ func TestDescribeFixture(t *testing.T) {
 		if err := errors.Join(err, json.Unmarshal(text, &got)); err != nil {
 			t.Fatal(name, err)
 		}
-		if diff := cmp.Diff(want.Subscription, got.Subscription) + cmp.Diff(want.Assignment, got.Assignment); diff != "" {
+		diff := cmp.Diff(want.Subscription, got.Subscription) + cmp.Diff(want.Assignment, got.Assignment)
+		if diff != "" {
 			t.Errorf("%s:\n%s", name, diff)
 		}
 	}

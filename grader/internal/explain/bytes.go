@@ -76,7 +76,8 @@ func (b *Bytes) markDifference(want, got group.Subscription) {
 		}
 	}
 	if len(got.Topics) != len(want.Topics) {
-		b.markField("topics.count", "%s, but your answer has %d", text.Count(len(want.Topics), "topic"), len(got.Topics))
+		topics := text.Count(len(want.Topics), "topic")
+		b.markField("topics.count", "%s, but your answer has %d", topics, len(got.Topics))
 		return
 	}
 

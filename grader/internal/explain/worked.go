@@ -129,7 +129,8 @@ func (w *working) byRange() {
 
 func (w *working) inTurn() {
 	w.sortMembers()
-	topics := slices.SortedFunc(slices.Values(w.Topics), func(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) })
+	byName := func(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) }
+	topics := slices.SortedFunc(slices.Values(w.Topics), byName)
 	w.say("Take the topics in the order of their names. The turn goes on from one topic to the next.")
 
 	turn := 0
@@ -141,10 +142,12 @@ func (w *working) inTurn() {
 		for _, p := range slices.Sorted(maps.Keys(owners)) {
 			owner := owners[p][0]
 			if next := w.Members[turn].ID; next != owner {
-				w.say("It is the turn of %s, which does not want %s. Go on to the next that does.", name(next), name(t.Name))
+				const skipped = "It is the turn of %s, which does not want %s. Go on to the next that does."
+				w.say(skipped, name(next), name(t.Name))
 			}
 			w.say("Partition %d of %s goes to %s.", p, name(t.Name), name(owner))
-			turn = (slices.IndexFunc(w.Members, func(m group.Member) bool { return m.ID == owner }) + 1) % len(w.Members)
+			served := slices.IndexFunc(w.Members, func(m group.Member) bool { return m.ID == owner })
+			turn = (served + 1) % len(w.Members)
 		}
 	}
 	w.finish()
@@ -172,7 +175,8 @@ func (w *working) sticky() {
 			case old.ID == owner:
 				w.say("%s stays with %s.", partition, name(owner))
 			case now[p] == nil:
-				w.say("%s has to leave %s, which still reads it. It gets no owner in this round.", partition, name(old.ID))
+				const waits = "%s has to leave %s, which still reads it. It gets no owner in this round."
+				w.say(waits, partition, name(old.ID))
 			default:
 				w.say("%s moves from %s to %s.", partition, name(old.ID), name(owner))
 			}

@@ -23,7 +23,8 @@ func exampleChecks(examples scenario.Feature) []*course.Check {
 	var checks []*course.Check
 	for _, s := range examples.Scenarios {
 		probe := &course.Probe{Question: s.Question, Judge: s.Problems}
-		checks = append(checks, &course.Check{Kind: exampleKind, Name: s.Name, File: s.File, Line: s.Line, Probe: probe})
+		check := &course.Check{Kind: exampleKind, Name: s.Name, File: s.File, Line: s.Line, Probe: probe}
+		checks = append(checks, check)
 	}
 	return checks
 }

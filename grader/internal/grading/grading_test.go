@@ -68,7 +68,11 @@ func making(id string) gradertest.LeaderFunc {
 
 func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
 	t.Parallel()
-	three := reference.Knobs{SortKey: reference.AllDigits, AcrossTopics: reference.PooledAlike, OmittedMembers: reference.OmitIdle}
+	three := reference.Knobs{
+		SortKey:        reference.AllDigits,
+		AcrossTopics:   reference.PooledAlike,
+		OmittedMembers: reference.OmitIdle,
+	}
 	together := grade(t, builtIn(), reference.Leader{Knobs: three}.Answer).Points
 
 	for id, rule := range map[string]string{

@@ -19,8 +19,11 @@ import (
 type help struct {
 	problems []explain.Problem
 	examples []report.Check
-	cases    map[*checkVerdict]*explain.Counterexample // in a run of only some checks
+	cases    drawings // in a run of only some checks
 }
+
+// drawings has the case of each check that failed.
+type drawings map[*checkVerdict]*explain.Counterexample
 
 // explain finds out what the student should do next. Whatever goes wrong in it, it returns
 // at least the first failing case, and an error with a stack trace.
@@ -178,9 +181,9 @@ func (r *ruleVerdict) isPassedBy(ctx context.Context, other group.Leader) bool {
 }
 
 // drawFailures returns the first wrong answer of each check, as it was asked.
-func (a *attempt) drawFailures(ctx context.Context, verdicts []*levelVerdict) map[*checkVerdict]*explain.Counterexample {
+func (a *attempt) drawFailures(ctx context.Context, verdicts []*levelVerdict) drawings {
 	const maxPrinted = 3 // finding out what a program prints takes a new process each time
-	cases := map[*checkVerdict]*explain.Counterexample{}
+	cases := drawings{}
 	for _, level := range verdicts {
 		program := a.program.start(level.session)
 		defer program.Close()

@@ -48,7 +48,8 @@ func (l *levelVerdict) ask(ctx context.Context, p program) error {
 	// A program that ignores the strategy answers by range, which is sometimes right by luck.
 	if l.Teaches.IsStrategy() && !Implements(ctx, l.session, l.Teaches) {
 		for _, check := range l.checks() {
-			check.reasons = []string{"your program does not know this strategy yet: it answers with an error, or by range"}
+			const unknown = "your program does not know this strategy yet: it answers with an error, or by range"
+			check.reasons = []string{unknown}
 		}
 		_, l.run = l.session.Ask(ctx, nil)
 		return startError(l.run)

@@ -96,9 +96,10 @@ func letterCaseProofs() []proof {
 	var p proof
 	for _, pair := range [][2]string{{"Bob", "ann"}, {"Dan", "cat"}, {"Max", "eve"}, {"Sam", "kim"}, {"Zoe", "tom"}} {
 		capital, small := pair[0], pair[1]
+		control := sharing(2, text.Capitalize(small), strings.ToLower(capital))
 		p = append(p,
 			comparison{base: base, changed: sharing(2, capital, small), holds: changesPlaces},
-			comparison{base: base, changed: sharing(2, text.Capitalize(small), strings.ToLower(capital)), holds: staysInPlace})
+			comparison{base: base, changed: control, holds: staysInPlace})
 	}
 	return []proof{p}
 }

@@ -14,6 +14,9 @@ import (
 // laterFields follow the user data in version 3: no owned partitions, generation -1, no rack.
 const laterFields = "\x00\x00\x00\x00" + "\xff\xff\xff\xff" + "\xff\xff"
 
+// wrongLengths has two names that only a program finds which ignores their lengths.
+const wrongLengths = "\x00\x00\x00\x00\x00\x02\x00\x01orders\x00\x01users\x00\x00\x00\x00"
+
 // decoderExperiments returns the experiments about reading a subscription. Most of them
 // start with bytes whose topics the program finds, and change one field.
 func decoderExperiments() []experiment {
@@ -45,7 +48,7 @@ func decoderExperiments() []experiment {
 		otherFormat("wrong-length-width", "\x00\x00"+"\x00\x00\x00\x01"+"\x00\x00\x00\x02ab"),
 		{id: "metadata-as-text", affects: isAnswered, proofs: []proof{{{
 			base:    plain,
-			changed: group.Question{Metadata: []byte("\x00\x00\x00\x00\x00\x02\x00\x01orders\x00\x01users\x00\x00\x00\x00")},
+			changed: group.Question{Metadata: []byte(wrongLengths)},
 			holds:   func(_, changed *evidence.Case) bool { return returnsTopics(changed, "orders", "users") },
 		}}}},
 	}

@@ -158,7 +158,8 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 		both.Again = &again.Got
 		changed = append(changed, &both)
 	}
-	if len(changed) == 0 {
+	shown := changed.Clearest()
+	if shown == nil {
 		return nil
 	}
 
@@ -167,9 +168,9 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 	third, _ := program.Ask(ctx, cases.Questions())
 	if len(changed) >= beyondChance && slices.EqualFunc(second, third, group.Same) {
 		const detail = "This answer came after other requests. Asked alone, your program may get it right."
-		return &Finding{Mistake: Named(OldValues), Shows: (*evidence.Case).Wrong, Case: changed.Clearest(), Detail: detail}
+		return &Finding{Mistake: Named(OldValues), Shows: (*evidence.Case).Wrong, Case: shown, Detail: detail}
 	}
-	return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: changed.Clearest()}
+	return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
 }
 
 // isShuffled reports whether chance alone can be the reason for an answer. Another order

@@ -194,7 +194,8 @@ func TestFamiliesAreNamedHoweverTheyAreWritten(t *testing.T) {
 
 func TestSortingByHashIsNotCalledNumeric(t *testing.T) {
 	for salt := range 8 {
-		byHash := draft{key: func(id string) string { return fmt.Sprint(crc32.ChecksumIEEE(fmt.Append(nil, id, salt))) }}
+		hash := func(id string) string { return fmt.Sprint(crc32.ChecksumIEEE(fmt.Append(nil, id, salt))) }
+		byHash := draft{key: hash}
 		got := diagnose(t, gradertest.LeaderFunc(byHash.answer), group.Assign)
 		if strings.Contains(strings.Join(got, " "), "order") {
 			t.Errorf("salt %d: named %q", salt, got)

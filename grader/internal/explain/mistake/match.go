@@ -106,7 +106,8 @@ func deciding(op group.Op, found []hypothesis, cases evidence.Cases) []group.Que
 		return firstSmall(op, func(q group.Question) bool { return !group.Same(first.predict(q), found[i].predict(q)) })
 	}
 	if v := first.unproven(cases); v != nil {
-		return firstSmall(op, func(q group.Question) bool { return hasWrongResult(evidence.New(q, v.alone().predict(q))) })
+		h := v.alone()
+		return firstSmall(op, func(q group.Question) bool { return hasWrongResult(evidence.New(q, h.predict(q))) })
 	}
 	return nil
 }

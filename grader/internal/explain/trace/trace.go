@@ -79,7 +79,8 @@ func parse(lines []string, sites []Step) *Trace {
 	for _, line := range lines {
 		var kind, values string
 		var site int
-		if _, err := fmt.Sscanf(line, recorder.Format, &kind, &site, &values); err != nil || site < 0 || site >= len(sites) {
+		_, err := fmt.Sscanf(line, recorder.Format, &kind, &site, &values)
+		if err != nil || site < 0 || site >= len(sites) {
 			continue
 		}
 		if kind == recorder.Stopped {
