@@ -11,14 +11,12 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kversion"
 
 	"muster/grader/lab/internal/cluster"
 )
 
 const (
-	// commitInterval is shorter than Kafka's 5 s, so that the lag of a healthy member is low.
-	commitInterval = time.Second
-
 	// fetchWait limits how long a new partition waits for the fetch of the others to end.
 	fetchWait = 250 * time.Millisecond
 
@@ -109,8 +107,8 @@ func (m *Member) options() []kgo.Opt {
 		kgo.HeartbeatInterval(m.config.Heartbeat),
 		kgo.SessionTimeout(m.config.SessionTimeout),
 		kgo.RebalanceTimeout(cmp.Or(m.config.RebalanceTimeout, time.Minute)),
-		kgo.AutoCommitMarks(),
-		kgo.AutoCommitInterval(commitInterval),
+		kgo.DisableAutoCommit(),
+		kgo.MaxVersions(kversion.V4_0_0()), // later, OFFSET_COMMIT has topic ids instead of names
 		kgo.OnPartitionsAssigned(m.onAssigned),
 		kgo.OnPartitionsRevoked(m.onRevoked),
 		kgo.OnPartitionsLost(m.onLost),

@@ -11,11 +11,13 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"muster/grader/lab/internal/requestlog"
 	"muster/grader/lab/internal/wait"
 )
 
-// commitTimeout limits the commit for which a rebalance waits.
+// commitTimeout limits a commit, because a rebalance may wait for it.
 const commitTimeout = 3 * time.Second
 
 type partition struct {
@@ -41,7 +43,7 @@ func (m *Member) poll(ctx context.Context) {
 	}
 }
 
-// work processes the records of one poll, and marks them for the next commit.
+// work processes the records of one poll, and commits them.
 func (m *Member) work(ctx context.Context, records []*kgo.Record) {
 	m.working <- struct{}{}
 	defer func() { <-m.working }()
@@ -61,7 +63,6 @@ func (m *Member) work(ctx context.Context, records []*kgo.Record) {
 		}
 
 		m.lastRead[p] = r
-		m.client.MarkCommitRecords(r)
 		if m.config.OnRecord != nil {
 			m.config.OnRecord(r)
 		}
@@ -70,6 +71,7 @@ func (m *Member) work(ctx context.Context, records []*kgo.Record) {
 	if len(first) > 0 {
 		m.report(Event{Kind: Reads, Text: "reads " + formatOffsets(first, "from", 0)})
 	}
+	m.commit(m.positions()) // if this fails, the next one makes up for it
 }
 
 func (m *Member) onAssigned(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
@@ -77,7 +79,7 @@ func (m *Member) onAssigned(_ context.Context, _ *kgo.Client, partitions map[str
 }
 
 func (m *Member) onRevoked(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
-	m.commit(m.changePartitions(Revoked, partitions))
+	m.commitLast(m.changePartitions(Revoked, partitions))
 	if Partitions(partitions).count() > 0 {
 		wait.For(m.alive, m.config.Handover)
 	}
@@ -85,7 +87,7 @@ func (m *Member) onRevoked(_ context.Context, _ *kgo.Client, partitions map[stri
 
 // onLost tries to commit too. A real program need not: this shows that it is too late.
 func (m *Member) onLost(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
-	m.commit(m.changePartitions(Lost, partitions))
+	m.commitLast(m.changePartitions(Lost, partitions))
 }
 
 // changePartitions waits for the work in hand, adds or removes partitions, and reports
@@ -137,15 +139,64 @@ func (m *Member) owned() Partitions {
 	return owned
 }
 
-// commit commits the offsets after the records, and reports the result.
-func (m *Member) commit(records []*kgo.Record) {
+// positions returns the last record that was read from each partition that the member owns.
+func (m *Member) positions() []*kgo.Record {
+	var records []*kgo.Record
+	for _, r := range m.lastRead {
+		if r != nil {
+			records = append(records, r)
+		}
+	}
+	return records
+}
+
+// commit commits the offsets after the records, one for each partition.
+//
+// It sends the request itself. franz-go's own commits wait while the member joins, so a
+// cooperative member would stop reading. And if one is refused, franz-go joins again
+// without calling OnPartitionsLost.
+func (m *Member) commit(records []*kgo.Record) error {
 	if len(records) == 0 {
-		return
+		return nil
 	}
 	ctx, cancel := context.WithTimeout(m.alive, commitTimeout)
 	defer cancel()
 
-	err := m.client.CommitRecords(ctx, records...)
+	response, err := m.commitRequest(records).RequestWith(ctx, m.client)
+	if err != nil {
+		return err
+	}
+	return kerr.ErrorForCode(requestlog.Entry{Response: response}.ErrorCode())
+}
+
+func (m *Member) commitRequest(records []*kgo.Record) *kmsg.OffsetCommitRequest {
+	request := kmsg.NewPtrOffsetCommitRequest()
+	request.Group = m.config.Group
+	request.MemberID, request.Generation = m.client.GroupMetadata()
+	if m.config.InstanceID != "" {
+		request.InstanceID = &m.config.InstanceID
+	}
+
+	byTopic := map[string][]kmsg.OffsetCommitRequestTopicPartition{}
+	for _, r := range records {
+		p := kmsg.NewOffsetCommitRequestTopicPartition()
+		p.Partition = r.Partition
+		p.Offset = r.Offset + 1
+		byTopic[r.Topic] = append(byTopic[r.Topic], p)
+	}
+	for topic, partitions := range byTopic {
+		request.Topics = append(request.Topics, kmsg.OffsetCommitRequestTopic{Topic: topic, Partitions: partitions})
+	}
+	return request
+}
+
+// commitLast commits for partitions that the member no longer owns, and reports the result.
+func (m *Member) commitLast(records []*kgo.Record) {
+	if len(records) == 0 {
+		return
+	}
+
+	err := m.commit(records)
 	if err == nil {
 		m.report(Event{Kind: Committed, Text: "commits " + formatOffsets(records, "at", 1)})
 		return
@@ -155,7 +206,7 @@ func (m *Member) commit(records []*kgo.Record) {
 	if refusal, ok := errors.AsType[*kerr.Error](err); ok {
 		reason = "its commit is refused with " + refusal.Message
 	}
-	m.report(Event{Kind: Refused, Text: reason + ". Records since the last commit are read again"})
+	m.report(Event{Kind: Refused, Text: reason + ". Any records since the last commit are read again"})
 }
 
 // formatOffsets returns text such as "orders 0-2 from offset 7, orders 3 from offset 8".

@@ -117,7 +117,8 @@ func TestInvalidFrames(t *testing.T) {
 		"empty":              {frame: []byte{0, 0, 0, 0}, entries: 2},
 		"impossible length":  {frame: []byte{0xff, 0xff, 0xff, 0xff}, entries: 0},
 	} {
-		if got := entriesOf(append([]message{{fromClient: true, bytes: c.frame}}, joining()...)); len(got) != c.entries {
+		invalid := []message{{fromClient: true, bytes: c.frame}}
+		if got := entriesOf(append(invalid, joining()...)); len(got) != c.entries {
 			t.Errorf("%s: got %d entries, want %d", name, len(got), c.entries)
 		}
 	}

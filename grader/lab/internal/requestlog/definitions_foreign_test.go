@@ -136,7 +136,8 @@ func definedFields(fields []definition, version int16) []string {
 		if f.Nullable != "" { // the table does not say since which version
 			nullable = "?"
 		}
-		out = append(out, fmt.Sprint(strings.ToLower(f.Name[:1])+f.Name[1:], nullable, definedFields(f.Fields, version)))
+		name := strings.ToLower(f.Name[:1]) + f.Name[1:]
+		out = append(out, fmt.Sprint(name, nullable, definedFields(f.Fields, version)))
 	}
 	return out
 }
