@@ -1,0 +1,106 @@
+package platforms
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/report"
+)
+
+// A class that is killed by kill -9 leaves no process behind. When it is continued, a student
+// gets what the grade command says with the seed of the first run.
+func TestKilledAndContinued(t *testing.T) {
+	t.Parallel()
+	dir := gradertest.Tree{"class/ann/ill.txt": ""}.Write(t, t.TempDir())
+	gradertest.ReadTree(t, gradertest.Solution(t, gradertest.Descending)).Write(t, dir+"/class/bob")
+	gradertest.ReadTree(t, "testdata/course").Write(t, dir+"/features")
+
+	temporary := openTempDir(t) // every process of the class has it in its arguments
+	grader := func(args string) *exec.Cmd {
+		cmd := exec.Command("/proc/self/exe", strings.Fields(args+" --features features")...)
+		cmd.Dir = dir
+		cmd.Env = append(os.Environ(), "TMPDIR="+temporary)
+		return cmd
+	}
+
+	killAfterFirstResult(t, grader("class --jobs 2 class"))
+	waitForProcesses(t, temporary)
+	seed := gradertest.ReadFile(t, dir+"/results/seed.txt")
+
+	if printed, err := grader("class class").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, printed)
+	}
+	grader("grade --quiet --json alone.json class/bob --seed " + seed).Run() // bob fails
+
+	alone := readReport(t, dir+"/alone.json")
+	inClass := readReport(t, dir+"/results/submissions/bob.json")
+	alone.Submission = "bob"
+	alone.StartCommand = ""
+	if diff := cmp.Diff(alone, inClass); diff != "" {
+		t.Errorf("(-alone +in the class):\n%s", diff)
+	}
+}
+
+// openTempDir returns a temporary folder that the users of submissions can enter.
+func openTempDir(t *testing.T) string {
+	dir, err := os.MkdirTemp("", "muster-killed-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { os.RemoveAll(dir) })
+
+	if err := os.Chmod(dir, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+func killAfterFirstResult(t *testing.T, cmd *exec.Cmd) {
+	log, err := cmd.StderrPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+
+	bufio.NewScanner(log).Scan()
+	cmd.Process.Kill()
+	cmd.Wait()
+}
+
+// waitForProcesses waits until no process has dir in its arguments.
+func waitForProcesses(t *testing.T, dir string) {
+	for began := time.Now(); processWith(dir) != nil; time.Sleep(50 * time.Millisecond) {
+		if time.Since(began) > time.Minute {
+			t.Fatalf("this still runs: %q", processWith(dir))
+		}
+	}
+}
+
+func processWith(argument string) []byte {
+	files, _ := filepath.Glob("/proc/[0-9]*/cmdline")
+	for _, file := range files {
+		if command, _ := os.ReadFile(file); bytes.Contains(command, []byte(argument)) {
+			return command
+		}
+	}
+	return nil
+}
+
+func readReport(t *testing.T, file string) (r report.Report) {
+	if err := json.Unmarshal([]byte(gradertest.ReadFile(t, file)), &r); err != nil {
+		t.Fatal(err)
+	}
+	return r
+}

@@ -1,0 +1,78 @@
+// Package platforms tests the way from each platform's export to its gradebook, with real
+// programs and a small course. Package export has more shapes of uploads.
+package platforms
+
+import (
+	"archive/zip"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"muster/grader/internal/class"
+	"muster/grader/internal/command"
+	"muster/grader/internal/gradertest"
+)
+
+// TestMain lets the test binary be the grader too.
+func TestMain(m *testing.M) {
+	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") {
+		command.Main()
+	}
+	os.Unsetenv(class.SeedVariable)
+	gradertest.Main(m, nil)
+}
+
+// TestPlatforms runs the transcripts. They have the folders course, right (the solution) and
+// wrong (it sorts the members backwards), the program $GRADER, and two more commands:
+//
+//	zip FILE FOLDER      pack what is in a folder
+//	secret FILE OTHER... check that the text of a file is in none of the others
+func TestPlatforms(t *testing.T) {
+	t.Parallel()
+	folders := map[string]string{
+		"course": filepath.Join("testdata", "course"),
+		"right":  gradertest.Solution(t),
+		"wrong":  gradertest.Solution(t, gradertest.Descending),
+	}
+
+	testscript.Run(t, testscript.Params{
+		Dir:   "testdata",
+		Setup: func(env *testscript.Env) error { return setUp(env, folders) },
+		Cmds:  map[string]func(*testscript.TestScript, bool, []string){"zip": pack, "secret": checkSecret},
+	})
+}
+
+func setUp(env *testscript.Env, folders map[string]string) error {
+	for name, from := range folders {
+		if err := os.CopyFS(filepath.Join(env.WorkDir, name), os.DirFS(from)); err != nil {
+			return err
+		}
+	}
+
+	// The go command needs the user's cache, and submissions may be unable to enter $WORK.
+	self, err := os.Executable()
+	env.Vars = append(os.Environ(), "WORK="+env.WorkDir, "GRADER="+self)
+	return err
+}
+
+func pack(ts *testscript.TestScript, _ bool, args []string) {
+	file, err := os.Create(ts.MkAbs(args[0]))
+	ts.Check(err)
+	defer file.Close()
+
+	w := zip.NewWriter(file)
+	ts.Check(w.AddFS(os.DirFS(ts.MkAbs(args[1]))))
+	ts.Check(w.Close())
+}
+
+func checkSecret(ts *testscript.TestScript, _ bool, args []string) {
+	secret := strings.TrimSpace(ts.ReadFile(args[0]))
+	for _, file := range args[1:] {
+		if strings.Contains(ts.ReadFile(file), secret) {
+			ts.Fatalf("%s has %q", file, secret)
+		}
+	}
+}

@@ -1,0 +1,112 @@
+package export
+
+import (
+	"archive/zip"
+	"io"
+	"io/fs"
+	"math"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// withEntries returns an export with some entries, and then the work of zoe.
+func withEntries(t *testing.T, headers []zip.FileHeader) string {
+	var content strings.Builder
+	w := zip.NewWriter(&content)
+	for _, header := range headers {
+		if _, err := w.CreateRaw(&header); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	file, err := w.Create("zoe/assign.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	io.WriteString(file, code)
+	w.Close()
+	return zipFile(t, content.String())
+}
+
+func TestHostileEntries(t *testing.T) {
+	type entries = []zip.FileHeader
+	link := zip.FileHeader{Name: "eve/assign.go"}
+	link.SetMode(fs.ModeSymlink)
+
+	for name, test := range map[string]struct {
+		entries entries
+		want    string // in eve's problem, or in what is skipped
+	}{
+		"escape":      {entries: entries{{Name: "eve/../zoe/assign.go"}}, want: "not allowed"},
+		"backslashes": {entries: entries{{Name: `eve\..\..\x`}}, want: "not allowed"},
+		"absolute":    {entries: entries{{Name: "/etc/x"}}, want: "not allowed"},
+		"deep":        {entries: entries{{Name: strings.Repeat("eve/", 5000) + "x"}}, want: "not allowed"},
+		"link":        {entries: entries{link}, want: "no code"},
+		"bomb":        {entries: entries{{Name: "eve.zip", UncompressedSize64: math.MaxUint64}}, want: "too large"},
+		"cut off":     {entries: entries{{Name: "eve/a", UncompressedSize64: 9}}, want: "cannot be read"},
+		"checksum":    {entries: entries{{Name: "eve/a", CRC32: 1}}, want: "checksum"},
+		"password":    {entries: entries{{Name: "eve/a", Flags: 1}}, want: "password"},
+		"twice":       {entries: entries{{Name: "eve/a"}, {Name: "eve/a"}}, want: "same name"},
+		"in a file":   {entries: entries{{Name: "eve/a"}, {Name: "eve/a/b"}}, want: "cannot be read"},
+		"many":        {entries: slices.Repeat(entries{{Name: "eve/"}}, maxEntries+1), want: "too many"},
+	} {
+		e := open(t, withEntries(t, test.entries))
+		all := describe(e)
+		if zoe := all[len(all)-1]; zoe != (found{Name: "zoe", IDs: "zoe"}) {
+			t.Errorf("%s: the next student has %+v", name, zoe)
+		}
+
+		said := all[0].Problem + strings.Join(e.Skipped, " ")
+		if !strings.Contains(said, test.want) || strings.Contains(said, e.scratch) {
+			t.Errorf("%s: got %q, want %q", name, said, test.want)
+		}
+	}
+}
+
+// Whatever eve calls her file and puts into it, nobody else gets it or loses their work.
+func FuzzOneStudent(f *testing.F) {
+	f.Add("assign-1.go", code)
+	f.Add("x_1_2_a.zip", "PK")
+	f.Add("x_1_assignsubmission_file/assign.go", "")
+	f.Add("../submission_metadata.yml", "[")
+	f.Add("..", "")
+
+	f.Fuzz(func(t *testing.T, name, content string) {
+		for ann, eve := range map[string]string{
+			"ann_1_5_":                     "eve_2_6_",
+			"ann_1_assignsubmission_file_": "eve_2_assignsubmission_file_",
+			"ann_1_assignsubmission_file/": "eve_2_assignsubmission_file/",
+		} {
+			files := tree{ann + "assign.go": code, eve + name[:min(len(name), 2000)]: content}
+			all := describe(open(t, zipFile(t, files.Zip(t))))
+			if all[0] != (found{Name: "ann_1", IDs: "1"}) || len(all) > 2 || len(all) == 2 && all[1].IDs == "1" {
+				t.Errorf("%q: got %+v", eve+name, all)
+			}
+		}
+	})
+}
+
+// Any file is refused, or has uploads with safe names inside the temporary folder.
+func FuzzOpen(f *testing.F) {
+	f.Add(tree{"a_1_2_x.go": code, "B_3_assignsubmission_file/x": ""}.Zip(f), metadata)
+
+	f.Fuzz(func(t *testing.T, packed, metadata string) {
+		for _, content := range []string{packed, tree{gradescopeMetadata: metadata}.Zip(t)} {
+			e, err := Open(zipFile(t, content), "results")
+			if err != nil {
+				continue
+			}
+			t.Cleanup(e.Close)
+
+			for _, u := range e.Uploads {
+				isInside := strings.HasPrefix(u.Path, filepath.Clean(e.scratch))
+				if path.Base(u.Name) != u.Name || u.Problem == "" && !isInside {
+					t.Errorf("got %+v", u)
+				}
+			}
+		}
+	})
+}

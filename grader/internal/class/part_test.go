@@ -1,0 +1,53 @@
+package class
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/class/export"
+	"muster/grader/internal/report"
+)
+
+// Each upload is in one part, and the sizes of the parts differ by one at most.
+func TestParts(t *testing.T) {
+	var all export.Roster
+	for size := range 30 {
+		for count := 1; count <= 12; count++ {
+			var joined export.Roster
+			var sizes []int
+			for i := range count {
+				part := NewPart(all, Shard{Index: i + 1, Count: count}, "", 0, report.Full)
+				joined.Uploads = append(joined.Uploads, part.Uploads...)
+				sizes = append(sizes, len(part.Uploads))
+			}
+
+			joined.Sort()
+			if diff := cmp.Diff(all, joined); diff != "" || slices.Max(sizes)-slices.Min(sizes) > 1 {
+				t.Fatalf("%d in parts of %v (-want +got):\n%s", size, sizes, diff)
+			}
+		}
+		all.Uploads = append(all.Uploads, export.Upload{Name: fmt.Sprintf("%02d", size)})
+	}
+}
+
+func TestParseShard(t *testing.T) {
+	for _, good := range []string{"1/1", "2/5", "5/5", "100/200"} {
+		var s Shard
+		if err := s.Set(good); err != nil || s.String() != good {
+			t.Errorf("%s: got %v, %v", good, s, err)
+		}
+	}
+
+	for _, bad := range []string{
+		"", "0/5", "6/5", "1/0", "-1/5", "1", "1/", "/5", "1/5/5", "1/5 ", "a/b", "01/5", "1.5/5",
+		"99999999999999999999/1",
+	} {
+		s := Whole
+		if err := s.Set(bad); err == nil || s != Whole {
+			t.Errorf("%q: got %v, %v", bad, s, err)
+		}
+	}
+}

@@ -1,0 +1,214 @@
+package summary
+
+import (
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/sebdah/goldie/v2"
+
+	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/report"
+	"muster/grader/internal/text"
+)
+
+var numericOrder = explain.Problem{
+	ID:    "numeric-member-order",
+	Title: "You sort member ids as numbers",
+	Case:  &explain.Counterexample{Request: "{}", Expected: "c10 first", Got: "c2 first"},
+}
+
+// graded returns a report with some of 100 points.
+func graded(points course.Points, problems ...explain.Problem) *report.Report {
+	r := report.New("x")
+	r.Verdict = report.Fail
+	r.Score = report.Score{Passed: int(points), Total: 100, Points: points * course.Point, Of: 100 * course.Point}
+	r.Problems = problems
+
+	rules := []report.Rule{{Name: "The order of members", Score: r.Score}}
+	r.Levels = []report.Level{{ID: "range", Title: "Range", State: report.Begun, Score: r.Score, Rules: rules}}
+	switch points {
+	case 0:
+		r.Levels[0].State = report.Untouched
+	case 100:
+		r.Levels[0].State = report.Done
+		r.Verdict = report.Pass
+	}
+	return r
+}
+
+// smallClass has everything that a class can have.
+func smallClass() *Class {
+	broken := graded(0)
+	broken.Verdict = report.Broken
+	broken.Next = "The program does not compile."
+	noProgram := report.New("x")
+	noProgram.Next = "There is no program in finn."
+
+	previous := New()
+	previous.Add(Entry{Name: "ada", Program: "1"}, graded(70))
+	previous.Add(Entry{Name: "ben-10", Program: "3"}, graded(85, numericOrder))
+	previous.Add(Entry{Name: "cem"}, graded(100))
+	previous.Add(Entry{Name: "finn"}, graded(100))
+
+	c := New()
+	c.Add(Entry{Name: "ada", Program: "2"}, graded(100))
+	c.Add(Entry{Name: "ben-10", Program: "4"}, graded(85, numericOrder))
+	c.Add(Entry{Name: "ben-2", Program: "4", Trouble: "no page"}, graded(85, numericOrder))
+	c.Add(Entry{Name: "cem"}, broken)
+	c.Add(Entry{Name: "eve", Late: true}, graded(6, explain.Problem{ID: mistake.HardCoded, Title: "You use a table"}))
+	c.Add(Entry{Name: "finn"}, noProgram)
+	c.Add(Entry{Name: "gül", Trouble: "python3 is not installed"}, report.New("x"))
+	c.Add(Entry{Name: "hana"}, graded(0))
+	c.Finish(previous)
+
+	c.Gradebook = &gradebook.Outcome{
+		Column:  "Lab",
+		Maximum: 25,
+		Filled:  5,
+		Kept:    []gradebook.Remark{{Name: "cem", Detail: "EX"}},
+		LeftOut: []gradebook.Remark{{Name: "ida", Detail: "no submission"}},
+		Missing: []gradebook.Remark{{Name: "ida"}},
+	}
+	return c
+}
+
+// classOf returns a class that has s wherever a student or a platform chooses the text.
+func classOf(s string) *Class {
+	problem := explain.Problem{Title: s, Rule: s, Case: &explain.Counterexample{Request: s, Expected: s, Got: s}}
+	remarks := []gradebook.Remark{{Name: s, Detail: s}}
+
+	c := New()
+	c.Add(Entry{Name: s, Program: "1", Trouble: s}, graded(50, problem))
+	c.Add(Entry{Name: s, Program: "1", Trouble: s}, report.New(s))
+	c.Finish(nil)
+	c.Skipped = []string{s}
+	c.Gradebook = &gradebook.Outcome{Column: s, Kept: remarks, Replaced: remarks, Missing: remarks, Unmatched: remarks}
+	return c
+}
+
+func written(t *testing.T, write func(io.Writer, *Class) error, c *Class) string {
+	t.Helper()
+	var out strings.Builder
+	if err := write(&out, c); err != nil {
+		t.Fatal(err)
+	}
+	return out.String()
+}
+
+func writeTerminal(w io.Writer, c *Class) error { return WriteTerminal(w, c, ".") }
+
+func TestGolden(t *testing.T) {
+	for name, c := range map[string]*Class{"class": smallClass(), "empty": New()} {
+		goldie.New(t).Assert(t, name+".terminal", []byte(written(t, writeTerminal, c)))
+		goldie.New(t).Assert(t, name+".csv", []byte(written(t, WriteCSV, c)))
+	}
+}
+
+func TestPage(t *testing.T) {
+	rest := written(t, WriteHTML, smallClass())
+	for _, want := range []string{
+		"Who needs you", "Not graded: 2", "There is no program in finn.", "python3 is not installed",
+		"Handed in nothing: 1", "<li>ida</li>", "Hard-coded answers: 1", `href="submissions/eve.html"`,
+		"is 45.5 of 100 points", "3 from 0 points", "2 from 80 points", "0 from 90 points", "1 from 100 points",
+		"Kept: 1", "What to teach next", "c10 first", "What works",
+		"finn</a></th>\n" + `<td data-key="-1"></td>`, "does not compile", "late", "The same program",
+	} {
+		var found bool
+		if _, rest, found = strings.Cut(rest, want); !found {
+			t.Fatalf("%q is missing or out of order", want)
+		}
+	}
+
+	if empty := written(t, WriteHTML, New()); strings.Count(empty, "<h2>") != 1 {
+		t.Error("an empty class has empty sections")
+	}
+}
+
+func TestHostileText(t *testing.T) {
+	c := classOf(`"><img src=x> ::error::x ##[error] ` + strings.Repeat("x", 200))
+	if strings.Contains(written(t, WriteHTML, c), "<img") {
+		t.Error("the page has markup from a student")
+	}
+
+	for line := range strings.Lines(written(t, writeTerminal, c)) {
+		isCommand := strings.HasPrefix(strings.TrimSpace(line), "::") || strings.Contains(line, "##[")
+		if isCommand || text.Width(line) > text.Columns {
+			t.Errorf("the terminal has %q", line)
+		}
+	}
+}
+
+func TestSpreadsheetFormulas(t *testing.T) {
+	for _, name := range []string{"=1+1", "+1", "-1", "@SUM(A1)", "\tx", "\rx"} {
+		if got := written(t, WriteCSV, classOf(name)); !strings.Contains(got, "'"+name) {
+			t.Errorf("%q: got %q", name, got)
+		}
+	}
+}
+
+func TestOneCardForOneMistake(t *testing.T) {
+	crash := explain.Describe(mistake.Named(mistake.Crash))
+	crash.CrashedAt = "assign.go:7"
+	condition := func(title string) explain.Problem { return explain.Problem{Title: title, Rule: "Order", Level: "a"} }
+
+	c := New()
+	c.Add(Entry{Name: "ann"}, graded(50, crash, condition("Wrong with at least 2 members"), condition("Wrong")))
+	c.Add(Entry{Name: "bob"}, graded(50, explain.Problem{Title: "It crashes on valid bytes", CrashedAt: "x.go:9"}))
+	c.Add(Entry{Name: "cem"}, graded(50, condition("Wrong with digits")))
+	c.Add(Entry{Name: "dora"}, graded(100, numericOrder))
+	c.Finish(nil)
+
+	want := []Card{
+		{Title: `Other mistakes in "Order" (a)`, By: []string{"ann", "cem"}},
+		{ID: crash.ID, Title: crash.Title, What: crash.What, By: []string{"ann", "bob"}},
+	}
+	if diff := cmp.Diff(want, c.Mistakes); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+// Nobody is said to have handed in nothing while there is work without an owner.
+func TestMissingInDoubt(t *testing.T) {
+	if slices.ContainsFunc(classOf("x").concerns(), func(c concern) bool { return c.Title == "Handed in nothing" }) {
+		t.Error("a student is accused")
+	}
+}
+
+// The first run after a change shows it, and so does the same run again. The next change
+// hides it.
+func TestChanges(t *testing.T) {
+	type student struct {
+		program        string
+		points, gained course.Points
+		stuck          bool
+	}
+
+	var previous *Class
+	for run, students := range [][]student{
+		{{program: "a", points: 10}, {program: "b", points: 10}},
+		{{program: "a2", points: 30, gained: 20, stuck: true}, {program: "b", points: 10}},
+		{{program: "a2", points: 30, gained: 20, stuck: true}, {program: "b", points: 10}},
+		{{program: "a2", points: 30}, {program: "b2", points: 5, gained: -5, stuck: true}},
+		{{program: "a3", points: 30, stuck: true}, {program: "b3", points: 5, stuck: true}},
+		{{program: "a3", points: 30}, {program: "b3", points: 40, gained: 35}}, // the course has changed
+	} {
+		c := New()
+		for i, name := range []string{"ann", "bob"} {
+			c.Add(Entry{Name: name, Program: students[i].program}, graded(students[i].points, numericOrder))
+		}
+		c.Finish(previous)
+		previous = c
+
+		for i, e := range c.Submissions {
+			if want := students[i]; e.Gained() != want.gained*course.Point || e.isStuck() != want.stuck {
+				t.Errorf("run %d: %s gained %v, stuck: %v", run+1, e.Name, e.Gained(), e.isStuck())
+			}
+		}
+	}
+}

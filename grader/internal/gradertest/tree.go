@@ -1,0 +1,64 @@
+package gradertest
+
+import (
+	"archive/zip"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Tree has the contents of files, by their relative paths with slashes.
+type Tree map[string]string
+
+// ReadTree returns the files in a folder and below it.
+func ReadTree(t testing.TB, dir string) Tree {
+	t.Helper()
+	tree := Tree{}
+	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			tree[name] = ReadFile(t, filepath.Join(dir, name))
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tree
+}
+
+// Write writes the files into dir, and returns dir.
+func (tree Tree) Write(t testing.TB, dir string) string {
+	t.Helper()
+	for name, content := range tree {
+		file := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		WriteFile(t, file, content)
+	}
+	return dir
+}
+
+// Zip returns the content of a zip file with the files. It accepts any name.
+func (tree Tree) Zip(t testing.TB) string {
+	t.Helper()
+	var content strings.Builder
+	w := zip.NewWriter(&content)
+	for _, name := range slices.Sorted(maps.Keys(tree)) {
+		file, err := w.Create(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		io.WriteString(file, tree[name]) // fails only for a folder
+	}
+
+	if err := w.Close(); err != nil {
+		t.Fatal(err)
+	}
+	return content.String()
+}

@@ -1,0 +1,53 @@
+package report
+
+import (
+	"strings"
+	"testing"
+
+	"muster/grader/internal/course"
+)
+
+// A note gives only those reasons for another mark that apply to the rule that failed.
+func TestNoteExplainsTheMark(t *testing.T) {
+	const (
+		hidden = "Hidden scenarios, which only your instructor has, cost you 7.5 of the points."
+		random = "drawn at random"
+		added  = "it was added later"
+		named  = "- Seven partitions (features/a.feature:3)"
+	)
+
+	for _, test := range []struct {
+		kind     course.Kind
+		file     string
+		disclose Disclosure
+		want     string
+	}{
+		{kind: course.Scenario, file: "features/a.feature", disclose: Full, want: random + added + named},
+		{kind: course.Scenario, file: "features/a.feature", disclose: Counts, want: random + added},
+		{kind: course.Scenario, disclose: Full, want: hidden},
+		{kind: course.Generated, disclose: Full, want: random},
+	} {
+		score := Score{Passed: 1, Total: 2, Points: 250, Of: 1000}
+		rules := []Rule{{Name: "Ranges", File: test.file, Score: score}, {Name: "Secret"}}
+
+		r := New("ann_1001")
+		r.Mark = Mark{Verdict: Fail, Score: score, Levels: []Level{{Rules: rules}}}
+		r.Checks = []Check{
+			{Kind: test.kind, Rule: "Ranges", Name: "Seven partitions", File: test.file, Line: 3, Status: Failed},
+			{Kind: course.Scenario, Rule: "Secret", Status: Passed},
+		}
+
+		var note strings.Builder
+		if err := WriteNote(&note, r.Disclosed(test.disclose)); err != nil {
+			t.Fatal(err)
+		}
+
+		always := []string{"Graded the program in ann_1001.", "- 1.1 Ranges: 2.5 of 10 points (1 of 2 checks pass)"}
+		want := test.want + strings.Join(always, "")
+		for _, sentence := range append(always, hidden, random, added, named, "Secret") {
+			if strings.Contains(note.String(), sentence) != strings.Contains(want, sentence) {
+				t.Errorf("%+v is wrong about %q:\n%s", test, sentence, &note)
+			}
+		}
+	}
+}
