@@ -127,7 +127,8 @@ func TestDisclose(t *testing.T) {
 		b.Part.Disclose = d
 		files := gradertest.ReadTree(t, run(t, b))
 
-		for file, want := range map[string]bool{"s1.html": d == report.Full, "s1.md": d == report.Full, "s1.json": true} {
+		isFull := d == report.Full
+		for file, want := range map[string]bool{"s1.html": isFull, "s1.md": isFull, "s1.json": true} {
 			if got := strings.Contains(files["submissions/"+file], "Why x?"); got != want {
 				t.Errorf("%s: %s has the hint: %v", d, file, got)
 			}

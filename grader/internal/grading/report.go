@@ -58,7 +58,10 @@ func (a *attempt) withoutAnswers(ctx context.Context, err error) (*report.Report
 	if missing, ok := errors.AsType[*student.NoProgram](err); ok {
 		r := report.New(a.path)
 		r.Course = a.course.Sum
-		r.Next = text.Capitalize(missing.Reason) + "."
+		r.Next = missing.Reason + "."
+		if !strings.HasPrefix(r.Next, a.path) { // the name of a file stays as it is
+			r.Next = text.Capitalize(r.Next)
+		}
 		return r, nil
 	}
 

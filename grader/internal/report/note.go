@@ -95,7 +95,7 @@ func (n *note) differences() []string {
 		switch kind := rule.Checks[0].Kind; {
 		case kind == course.Scenario && rule.File == "":
 			hidden += rule.Of - rule.Points
-		case rule.Points < rule.Of:
+		case rule.Points < rule.Of && n.isWritten(rule):
 			kinds = append(kinds, kind)
 		}
 	}
@@ -115,6 +115,14 @@ func (n *note) differences() []string {
 	return reasons
 }
 
+// isWritten reports whether the program has code for the level of a rule. If not, the rule
+// fails whatever is asked.
+func (n *note) isWritten(rule ruleView) bool {
+	return slices.ContainsFunc(n.report.Levels, func(l Level) bool {
+		return l.ID == rule.Checks[0].Level && l.State != Untouched
+	})
+}
+
 // failingChecks names the first failing checks of each rule that has a file to look at.
 func (n *note) failingChecks() []string {
 	const maxPerRule = 5 // keeps the note short enough for a comment
@@ -123,7 +131,7 @@ func (n *note) failingChecks() []string {
 	for _, rule := range n.report.rules() {
 		var failing []string
 		for _, check := range rule.WithResult(false) {
-			if check.File != "" && !check.Bonus && check.Status != NotTried {
+			if check.File != "" && !check.Bonus && check.Status != NotTried && n.isWritten(rule) {
 				failing = append(failing, fmt.Sprintf("%s (%s)", check.Name, check.place()))
 			}
 		}

@@ -19,19 +19,21 @@ func TestNoteExplainsTheMark(t *testing.T) {
 	for _, test := range []struct {
 		kind     course.Kind
 		file     string
+		state    string
 		disclose Disclosure
 		want     string
 	}{
 		{kind: course.Scenario, file: "features/a.feature", disclose: Full, want: random + added + named},
 		{kind: course.Scenario, file: "features/a.feature", disclose: Counts, want: random + added},
 		{kind: course.Scenario, disclose: Full, want: hidden},
+		{kind: course.Scenario, file: "features/a.feature", state: Untouched, disclose: Full},
 		{kind: course.Generated, disclose: Full, want: random},
 	} {
 		score := Score{Passed: 1, Total: 2, Points: 250, Of: 1000}
 		rules := []Rule{{Name: "Ranges", File: test.file, Score: score}, {Name: "Secret"}}
 
 		r := New("ann_1001")
-		r.Mark = Mark{Verdict: Fail, Score: score, Levels: []Level{{Rules: rules}}}
+		r.Mark = Mark{Verdict: Fail, Score: score, Levels: []Level{{State: test.state, Rules: rules}}}
 		r.Checks = []Check{
 			{Kind: test.kind, Rule: "Ranges", Name: "Seven partitions", File: test.file, Line: 3, Status: Failed},
 			{Kind: course.Scenario, Rule: "Secret", Status: Passed},

@@ -21,7 +21,7 @@ import (
 // Moodle translates all of its words, so its columns are told by the shape of their cells.
 var (
 	canvasAssignment  = regexp.MustCompile(` \(\d+\)$`)
-	moodleParticipant = regexp.MustCompile(`^(\D+)(\d+)$`)
+	moodleParticipant = regexp.MustCompile(`^([^\da-z]\D{2,})(\d+)$`) // but not a login such as s101
 	maximumHeading    = regexp.MustCompile(`(?i)(max points|maximum grade)$`)
 	nameHeading       = regexp.MustCompile(`(?i)^(student|((full|first|last) ?)?name)$`)
 

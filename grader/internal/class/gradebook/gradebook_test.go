@@ -178,6 +178,13 @@ func TestMoodleTeam(t *testing.T) {
 	}
 }
 
+func TestLoginIsNoParticipant(t *testing.T) {
+	const file = "id,lab\ns101,\ns102,\n"
+	if got, _ := fill(t, file, named, export.Moodle, grade(50, "101")); got != file {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestErrors(t *testing.T) {
 	for _, test := range []struct {
 		file    string

@@ -132,8 +132,12 @@ func (c *Class) addProblem(name string, p explain.Problem) {
 	if len(card.By) == 0 || card.By[len(card.By)-1] != name {
 		card.By = append(card.By, name)
 	}
+
 	if p.Case != nil && (card.Case == nil || len(p.Case.Request) < len(card.Case.Request)) {
-		card.Case = p.Case
+		card.Case = new(*p.Case)
+		if p.CrashedAt != "" { // the case is shown to the class, and the path has a name in it
+			card.Case.Got = "the program crashes"
+		}
 	}
 }
 

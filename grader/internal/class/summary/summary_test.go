@@ -154,7 +154,8 @@ func TestSpreadsheetFormulas(t *testing.T) {
 
 func TestOneCardForOneMistake(t *testing.T) {
 	crash := explain.Describe(mistake.Named(mistake.Crash))
-	crash.CrashedAt = "assign.go:7"
+	crash.CrashedAt = "ann/assign.go:7"
+	crash.Case = &explain.Counterexample{Got: "panic (ann/assign.go:7)"}
 	condition := func(title string) explain.Problem { return explain.Problem{Title: title, Rule: "Order", Level: "a"} }
 
 	c := New()
@@ -164,9 +165,10 @@ func TestOneCardForOneMistake(t *testing.T) {
 	c.Add(Entry{Name: "dora"}, graded(100, numericOrder))
 	c.Finish(nil)
 
+	anonymous := &explain.Counterexample{Got: "the program crashes"}
 	want := []Card{
 		{Title: `Other mistakes in "Order" (a)`, By: []string{"ann", "cem"}},
-		{ID: crash.ID, Title: crash.Title, What: crash.What, By: []string{"ann", "bob"}},
+		{ID: crash.ID, Title: crash.Title, What: crash.What, By: []string{"ann", "bob"}, Case: anonymous},
 	}
 	if diff := cmp.Diff(want, c.Mistakes); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

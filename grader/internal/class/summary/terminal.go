@@ -121,7 +121,7 @@ func (s *screen) table(title string, n int, row func(i int) (number any, words s
 
 func (s *screen) gradebook(o *gradebook.Outcome) {
 	s.Gap()
-	s.Wrap("", describeGradebook(o))
+	s.Wrap("", "Gradebook: "+describeGradebook(o))
 	s.remarks("Replaced:", o.Replaced)
 	s.remarks("Kept (--overwrite replaces those that have a mark):", o.Kept)
 	s.remarks("Left out:", o.LeftOut)
@@ -132,6 +132,6 @@ func describeGradebook(o *gradebook.Outcome) string {
 	if o.Maximum > 0 {
 		scale = fmt.Sprintf("The points are scaled to a maximum of %v.", o.Maximum)
 	}
-	return fmt.Sprintf(`Gradebook: %d filled in, %d kept, %d left out, in the column "%s". %s`,
+	return fmt.Sprintf(`%d filled in, %d kept, %d left out, in the column "%s". %s`,
 		o.Filled, len(o.Kept), len(o.LeftOut), o.Column, scale)
 }
