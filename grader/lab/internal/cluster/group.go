@@ -22,6 +22,12 @@ const (
 	Dead       = "Dead" // there is no such group
 )
 
+// The epochs with which a member of the consumer protocol says goodbye.
+const (
+	leaveEpoch = -1 // for good
+	awayEpoch  = -2 // it is static, and will be back
+)
+
 // Group is what a coordinator says about a group, in one form for both protocols.
 type Group struct {
 	kadm.DescribedConsumerGroup
@@ -90,7 +96,6 @@ func (g Group) leaveRequest(m kadm.ConsumerGroupMember) kmsg.Request {
 		return &kmsg.LeaveGroupRequest{Group: g.Group, Members: []kmsg.LeaveGroupRequestMember{member}}
 	}
 
-	const leaveEpoch = -1
 	heartbeat := kmsg.NewPtrConsumerGroupHeartbeatRequest()
 	heartbeat.Group = g.Group
 	heartbeat.MemberID = m.MemberID

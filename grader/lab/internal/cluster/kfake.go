@@ -28,6 +28,7 @@ var corrections = []correction{
 	{name: "topic names", install: (*embedded).nameTopics},
 	{name: "replica lists", install: (*embedded).fillReplicaLists},
 	{name: "static restart", install: (*embedded).keepStaticMembers},
+	{name: "static session", install: (*embedded).expireStaticMembers},
 	{name: "waiting members", install: (*embedded).keepWaitingMembers},
 	{name: "new group", install: (*embedded).delayNewGroups},
 }
@@ -170,6 +171,28 @@ func (e *embedded) isInStableGroup(group, instanceID string) bool {
 		}
 	}
 	return false
+}
+
+// expireStaticMembers ends the session of a static member of the consumer protocol that
+// has said that it will be back. kfake would keep its partitions for ever.
+func (e *embedded) expireStaticMembers() {
+	sessions := map[string]*time.Timer{} // by member id
+
+	e.before(kmsg.ConsumerGroupHeartbeat, func(r kmsg.Request) {
+		heartbeat := *r.(*kmsg.ConsumerGroupHeartbeatRequest)
+		if session := sessions[heartbeat.MemberID]; session != nil {
+			session.Stop()
+			delete(sessions, heartbeat.MemberID)
+		}
+		if heartbeat.MemberEpoch != awayEpoch {
+			return
+		}
+
+		// If the member is back by then under a new id, this has no effect.
+		heartbeat.MemberEpoch = leaveEpoch
+		leave := func() { heartbeat.RequestWith(e.ctx, e.client) }
+		sessions[heartbeat.MemberID] = time.AfterFunc(e.timeouts.Session, leave)
+	})
 }
 
 // keepWaitingMembers sends heartbeats for members that wait in JoinGroup or SyncGroup.

@@ -25,6 +25,7 @@ var probes = map[string]func(probe) bool{
 	"topic names":     probe.namesTopics,
 	"replica lists":   probe.hasReplicaLists,
 	"static restart":  probe.keepsStaticMember,
+	"static session":  probe.expiresStaticMember,
 	"waiting members": probe.keepsWaitingMember,
 	"new group":       probe.delaysNewGroup,
 }
@@ -77,7 +78,7 @@ func newProbe(t *testing.T, corrections ...correction) probe {
 	p := probe{t: t, ctx: ctx}
 
 	var err error
-	timeouts := Timeouts{NewGroup: time.Hour, Heartbeat: time.Second, Session: time.Minute}
+	timeouts := Timeouts{NewGroup: time.Hour, Heartbeat: time.Second, Session: shortSession}
 	p.Cluster, err = embed(ctx, 0, timeouts, corrections)
 	p.check(err)
 	t.Cleanup(func() { p.Close() })
@@ -170,6 +171,7 @@ func (p probe) joinWithHeartbeat() *kmsg.ConsumerGroupHeartbeatResponse {
 	request := kmsg.ConsumerGroupHeartbeatRequest{
 		Group:                  "g",
 		MemberID:               "m",
+		InstanceID:             new("i"),
 		RebalanceTimeoutMillis: 60_000,
 		SubscribedTopicNames:   []string{"t"},
 		Topics:                 []kmsg.ConsumerGroupHeartbeatRequestTopic{},
@@ -215,6 +217,20 @@ func (p probe) keepsStaticMember() bool {
 	restarted.request.Protocols[0].Metadata = []byte("other bytes")
 	p.join(restarted)
 	return p.joined(restarted).Generation == generation
+}
+
+func (p probe) expiresStaticMember() bool {
+	away := kmsg.NewPtrConsumerGroupHeartbeatRequest()
+	away.Group = "g"
+	away.MemberID = *p.joinWithHeartbeat().MemberID
+	away.InstanceID = new("i")
+	away.MemberEpoch = awayEpoch
+	_, err := away.RequestWith(p.ctx, p.client)
+	p.check(err)
+
+	ctx, cancel := context.WithTimeout(p.ctx, 2*shortSession)
+	defer cancel()
+	return wait.Until(ctx, func() bool { return len(p.embedded.GroupInfo("g").Members) == 0 }) == nil
 }
 
 func (p probe) keepsWaitingMember() bool {
