@@ -2,8 +2,8 @@ package mistake
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"muster/grader/internal/explain/evidence"
@@ -34,7 +34,6 @@ func decoderExperiments() []experiment {
 		afterChange("null-user-data-refused", plain, null, Named("null-user-data-refused").Needs),
 		afterChange("first-topic-only", plain, twoNames, hasOnlyFirstTopic),
 		afterChange("last-topic-only", plain, twoNames, hasOnlyLastTopic),
-		afterChange("length-in-characters", plain, subscription(0, nil, laterFields, "é"), readsPastWideName),
 		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), dropsUserData),
 
 		afterRightData("null-user-data-as-empty", plain, null, hasEmptyForNull),
@@ -46,6 +45,11 @@ func decoderExperiments() []experiment {
 			"\x00\x00"+"\x01\x00\x00\x00"+"\x00\x02ab",
 			"\x00\x00"+"\x00\x00\x00\x01"+"\x02\x00ab"),
 		otherFormat("wrong-length-width", "\x00\x00"+"\x00\x00\x00\x01"+"\x00\x00\x00\x02ab"),
+		{id: "length-in-characters", affects: hasWideName, proofs: []proof{{{
+			base:    group.Question{Metadata: []byte("\x00\x00" + "\x00\x00\x00\x01" + "\x00\x01é" + "\x00\x00\x00\x00")},
+			changed: subscription(0, []byte{}, "", "é"),
+			holds:   findsOnlyInBase("é"),
+		}}}},
 		{id: "metadata-as-text", affects: isAnswered, proofs: []proof{{{
 			base:    plain,
 			changed: group.Question{Metadata: []byte(wrongLengths)},
@@ -76,17 +80,21 @@ func afterRightData(id string, base, changed group.Question, symptom predicate) 
 // Kafka's format, but finds it in another. Each of heads ends after the name.
 func otherFormat(id string, heads ...string) experiment {
 	const emptyUserData = "\x00\x00\x00\x00"
-	holds := func(other, kafka *evidence.Case) bool { return returnsTopics(other, "ab") && !findsTopics(kafka) }
 
 	e := experiment{id: id, affects: not(findsTopics)}
 	for _, head := range heads {
 		e.proofs = append(e.proofs, proof{{
 			base:    group.Question{Metadata: []byte(head + emptyUserData)},
 			changed: subscription(0, []byte{}, "", "ab"),
-			holds:   holds,
+			holds:   findsOnlyInBase("ab"),
 		}})
 	}
 	return e
+}
+
+// findsOnlyInBase holds if the program finds a topic in another format, but not in Kafka's.
+func findsOnlyInBase(topic string) outcome {
+	return func(other, kafka *evidence.Case) bool { return returnsTopics(other, topic) && !findsTopics(kafka) }
 }
 
 // invalidBytesFindings needs no more questions: the answers show what a program that can
@@ -134,18 +142,10 @@ func hasOnlyLastTopic(c *evidence.Case) bool {
 	return want != nil && len(want.Topics) > 1 && returnsTopics(c, want.Topics[len(want.Topics)-1])
 }
 
-func readsPastWideName(c *evidence.Case) bool {
-	want, got := c.Expected.Subscription, c.Got.Subscription
-	if want == nil || got == nil {
-		return false
-	}
-
-	for i, name := range want.Topics[:min(len(want.Topics), len(got.Topics))] {
-		if read := got.Topics[i]; read != name {
-			return strings.HasPrefix(read, name) && utf8.RuneCountInString(read) == len(name)
-		}
-	}
-	return false
+func hasWideName(c *evidence.Case) bool {
+	isWide := func(name string) bool { return utf8.RuneCountInString(name) < len(name) }
+	s := cmp.Or(c.Expected.Subscription, c.Got.Subscription)
+	return s != nil && slices.ContainsFunc(s.Topics, isWide)
 }
 
 func dropsUserData(c *evidence.Case) bool {

@@ -61,7 +61,7 @@ func runExperiments(ctx context.Context, program group.Leader, op group.Op, all,
 	}
 
 	if op == group.Decode {
-		findings = append(findings, invalidBytesFindings(all, wrong)...)
+		findings = append(findings, invalidBytesFindings(all, unexplained(wrong, findings))...)
 	}
 	return findings
 }
