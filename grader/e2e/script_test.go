@@ -48,7 +48,6 @@ func setUpScript(env *testscript.Env) error {
 			env.Setenv(name, value)
 		}
 	}
-	env.Setenv("TMPDIR", os.TempDir()) // a submission may run as a user that cannot enter $WORK
 	env.Setenv("ROOT", gradertest.Root())
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 )
 
 // Leader asks a student's program, as a group.Leader. It keeps one process for as long as
@@ -202,8 +203,14 @@ func isBadFile(err error) bool {
 		errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOEXEC)
 }
 
+// cannotStart records why the program does not start. That is the student's fault only if
+// the student has written the script that starts it.
 func (l *Leader) cannotStart(reason string) {
 	l.notStarted = "your program does not start: " + l.program.readable(reason)
+	if l.err == nil && l.program.Language != submission.Other {
+		l.err = errors.New("this machine does not start the program that was built; " +
+			"if its folder for temporary files allows no programs, set TMPDIR to another one")
+	}
 }
 
 // converse asks the running process, and ends it if it cannot be asked again. It returns

@@ -26,28 +26,56 @@ const removerArgument = "-muster-remover"
 
 // NewScratch makes a scratch folder. Close removes it.
 func NewScratch() (*Scratch, error) {
-	dir, err := os.MkdirTemp("", "muster-")
+	uid, release, err := claimUser()
 	if err != nil {
-		return nil, fmt.Errorf("scratch folder: %w", err)
-	}
-	if real, err := filepath.EvalSymlinks(dir); err == nil {
-		dir = real // runtimes print it so in their messages
+		return nil, err
 	}
 
-	s := &Scratch{Dir: dir, remover: helperCommand(removerArgument, dir)}
-	s.alive, err = s.remover.StdinPipe()
-	if err == nil {
-		s.UID, s.releaseUser, err = claimUser()
-	}
-	if err == nil {
-		err = errors.Join(os.Chmod(dir, 0o711), s.remover.Start()) // the programs' user passes through
-	}
-
-	if err != nil {
-		os.RemoveAll(dir)
+	s := &Scratch{UID: uid, releaseUser: release}
+	if err := s.create(); err != nil {
+		release()
+		os.RemoveAll(s.Dir)
 		return nil, fmt.Errorf("scratch folder: %w", err)
 	}
 	return s, nil
+}
+
+func (s *Scratch) create() error {
+	parent, err := s.parent()
+	if err != nil {
+		return err
+	}
+	if s.Dir, err = os.MkdirTemp(parent, "muster-"); err != nil {
+		return err
+	}
+
+	s.remover = helperCommand(removerArgument, s.Dir)
+	if s.alive, err = s.remover.StdinPipe(); err != nil {
+		return err
+	}
+	return errors.Join(os.Chmod(s.Dir, 0o711), s.remover.Start()) // the programs' user passes through
+}
+
+// parent returns the folder for temporary files. That of root may be closed to the
+// submission's user, and then no program would start.
+func (s *Scratch) parent() (string, error) {
+	for _, dir := range []string{os.TempDir(), "/tmp"} {
+		if real, err := filepath.EvalSymlinks(dir); err == nil {
+			dir = real // runtimes print it so in their messages
+		}
+		if dir, err := filepath.Abs(dir); err == nil && (s.UID == 0 || isOpenToAll(dir)) {
+			return dir, nil
+		}
+	}
+	return "", fmt.Errorf("other users cannot enter %s; set TMPDIR to a folder that they can", os.TempDir())
+}
+
+func isOpenToAll(dir string) bool {
+	info, err := os.Stat(dir)
+	if err != nil || info.Mode()&0o001 == 0 {
+		return false
+	}
+	return dir == filepath.Dir(dir) || isOpenToAll(filepath.Dir(dir))
 }
 
 // GiveAway makes the submission's user the owner of a folder.
