@@ -56,7 +56,8 @@ type Source interface {
 	// stays the first, so it can be shown meanwhile.
 	Begin([]Problem)
 
-	// Line returns the line to look at for a step of a part, or nil.
+	// Line returns the line to look at for a step of a part, or nil. The first of the
+	// step's cases is the one that the student sees.
 	Line(context.Context, Part, Step) *line.Place
 
 	// Trace returns what the program does for a question, or nil.
@@ -104,10 +105,11 @@ func Problems(ctx context.Context, parts []Part, source Source) []Problem {
 	source.Begin(problems)
 	first.Trace = source.Trace(ctx, first.Case.Evidence.Question)
 	if drafts[0].Symptom {
+		step.Failed = slices.Concat(evidence.Cases{first.Case.Evidence}, step.Failed)
 		first.Line = source.Line(ctx, *drafts[0].part, step)
 	}
 
-	repairsPart := first.Line != nil && first.Line.Fixes == first.Line.Of
+	repairsPart := first.Line != nil && first.Line.Repairs == line.WholeOp
 	for i := len(drafts) - 1; i > 0; i-- {
 		if repairsPart && drafts[i].part == drafts[0].part && drafts[i].Symptom {
 			problems = slices.Delete(problems, i, i+1)

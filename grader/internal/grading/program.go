@@ -62,11 +62,16 @@ func (p process) origin() (source, startCommand string) { return p.Source, p.Sta
 
 func (p process) examples() []byte { return p.Examples }
 
-func (p process) findLine(ctx context.Context, part explain.Part, _ explain.Step) *line.Place {
-	if part.Op.HasManyAnswers() {
-		return nil
+func (p process) findLine(ctx context.Context, part explain.Part, step explain.Step) *line.Place {
+	goal := line.Goal{Cases: part.Cases, Failed: step.Failed}
+	goal.Rules = append(goal.Rules, step.Passes)
+	for _, other := range part.Steps {
+		if other.Level != step.Level || other.Rule != step.Rule {
+			goal.Rules = append(goal.Rules, other.Passes)
+		}
 	}
-	place, _ := line.Find(ctx, p.Dir, p.limits, part.Cases.WithoutLarge()) // a report is complete without it
+
+	place, _ := line.Find(ctx, p.Program, p.limits, goal) // a report is complete without it
 	return place
 }
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"go/ast"
 	"go/token"
-	"strings"
+	"slices"
 )
 
 // insert inserts a text in front of what begins at a position.
@@ -26,13 +26,29 @@ func (r *rewriter) separate(e *ast.BinaryExpr) {
 }
 
 // apply returns the source of a file with all insertions.
-func (r *rewriter) apply(f *ast.File) string {
+func (r *rewriter) apply(f *ast.File) []byte {
 	file := r.fset.File(f.Pos())
-	source := r.text[file.Name()]
-	var out strings.Builder
-	for i := range len(source) + 1 {
-		out.WriteString(r.behind[file.Pos(i)] + r.before[file.Pos(i)])
-		out.WriteString(source[i:min(i+1, len(source))])
+
+	var out []byte
+	for i, b := range slices.Concat(r.Files[file.Name()], []byte("\n")) {
+		at := file.Pos(i)
+		out = append(out, r.behind[at]+r.before[at]...)
+		out = append(out, b)
 	}
-	return out.String()
+	return out
+}
+
+// inSwitches returns the source for a name of package switches.
+func inSwitches(name string) string { return switchesName + "." + name }
+
+// call returns the source of a call of a function of package switches.
+func call(function string, args ...any) string { return openCall(function, args...) + ")" }
+
+// openCall is like call, but more arguments and the bracket are still to follow.
+func openCall(function string, args ...any) string {
+	code := inSwitches(function) + "("
+	for _, arg := range args {
+		code += fmt.Sprint(arg) + ", "
+	}
+	return code
 }

@@ -1,6 +1,10 @@
 package line
 
-import "strings"
+import (
+	"strings"
+
+	"muster/grader/internal/explain/line/switches"
+)
 
 // kind is the kind of an edit. The simplest ones come first.
 type kind int
@@ -14,7 +18,7 @@ const (
 	calculation
 	overwritten
 	otherValue
-	longLoop // no edit: a loop that does not end in time
+	longLoop // leaves a loop that does not end; that is no repair
 	notAlways
 	notReset
 	unsorted
@@ -30,8 +34,8 @@ var prompts = map[kind]string{
 	direction:       "Which of the two should be the smaller one?",
 	otherComparison: "When is this true, and when should it be?",
 	andOr:           "Do both conditions have to be true, or is one enough?",
-	otherNumber:     "Which number do you get here in the smallest case, and which one do you need?",
-	calculation:     "Work this out by hand for the smallest case. Is the result the number you need?",
+	otherNumber:     "Which number do you get here in this case, and which one do you need?",
+	calculation:     "Work this out by hand for this case. Is the result the number you need?",
 	overwritten:     "What happens to the old value of X here?",
 	otherValue:      "What does X contain here, and what do you need?",
 	notReset:        "Which value does X have each time your program gets here?",
@@ -43,21 +47,21 @@ var prompts = map[kind]string{
 }
 
 func (k kind) question(about string) string {
-	const tooLong = 40
-	if len(about) > tooLong || strings.Contains(about, "\n") {
+	const maxQuoted = 40 // bytes; more would hide the question
+	if len(about) > maxQuoted || strings.Contains(about, "\n") {
 		return strings.ReplaceAll(prompts[k], "X", "this value")
 	}
 	return strings.ReplaceAll(prompts[k], "X", "`"+about+"`")
 }
 
-// comparisonKind returns the kind of an edit that replaces a comparison by
-// another one. Their numbers in musterCompare are 1 for <, 2 for <=, 3 for > and 4
-// for >=.
-func comparisonKind(was, now int) kind {
-	switch from, to := min(was, now), max(was, now); {
-	case to <= 4 && from%2 == 1 && to == from+1:
+// comparisonKind returns the kind of an edit that replaces a comparison by another one.
+func comparisonKind(was, now switches.Action) kind {
+	swaps := func(a, b switches.Action) bool { return was == a && now == b || was == b && now == a }
+
+	switch {
+	case swaps(switches.Less, switches.LessOrEqual), swaps(switches.Greater, switches.GreaterOrEqual):
 		return boundary
-	case to <= 4 && to == from+2:
+	case swaps(switches.Less, switches.Greater), swaps(switches.LessOrEqual, switches.GreaterOrEqual):
 		return direction
 	}
 	return otherComparison

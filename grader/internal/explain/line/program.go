@@ -1,7 +1,9 @@
 package line
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"go/ast"
 	"go/build"
 	"go/importer"
@@ -9,82 +11,98 @@ import (
 	"go/token"
 	"go/types"
 	"io"
-	"maps"
 	"os"
-	"regexp"
-	"slices"
+	"path"
 	"strconv"
-	"strings"
 
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 )
 
-// program is the source of a submission: one package, with its types.
-type program struct {
-	text  map[string]string // of each file
-	fset  *token.FileSet
-	files []*ast.File
-	pkg   *types.Package
-	info  *types.Info
+// maxSourceBytes is many times the size of a program for all levels.
+const maxSourceBytes = 256 << 10
+
+var errTooLarge = errors.New("the program is too large to try edits")
+
+// source is the main package of a submission.
+type source struct {
+	Files    submission.Files
+	Module   string
+	Plumbing map[string]bool   // the files that the student need not read
+	Exports  map[string]string // for each import, the file that has its types
 }
 
-// lineComment matches a comment that changes the numbers of lines.
-var lineComment = regexp.MustCompile(`(?m)^//line |/\*line `)
+func sourceOf(ctx context.Context, p *student.Program) (s source, err error) {
+	s = source{Files: submission.Files{}, Module: p.Module(), Plumbing: map[string]bool{}}
 
-// load reads and type-checks the Go files in dir. It returns nil if they are not a
-// program of a single package that can be compiled, or larger than any program of the
-// exercise.
-func load(ctx context.Context, dir string) (*program, error) {
-	p := &program{text: map[string]string{}, fset: token.NewFileSet(), info: &types.Info{
-		Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}, Selections: map[*ast.SelectorExpr]*types.Selection{},
-	}}
-	work, err := submission.Read(dir)
-	if err != nil {
-		return nil, err
-	}
-	files := work.Files
-	const maxSize = 256 << 10
-	size := 0
 	var imports []string
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if strings.Contains(name, "/") {
+	size := 0
+	for name, content := range p.Files {
+		if path.Dir(name) != p.MainPackage || !isCompiled(name, content) {
 			continue
 		}
-		if compiled, _ := build.Default.MatchFile(dir, name); !compiled {
-			continue
+		if size += len(content); size > maxSourceBytes {
+			return s, errTooLarge
 		}
-		text := string(files[name])
-		parsed, err := parser.ParseFile(p.fset, name, text, parser.SkipObjectResolution)
-		if size += len(text); err != nil || size > maxSize || lineComment.MatchString(text) {
-			return nil, nil
+
+		header, err := parser.ParseFile(token.NewFileSet(), name, content, parser.ImportsOnly)
+		if err != nil {
+			return s, err
 		}
-		p.files, p.text[name] = append(p.files, parsed), text
-		for _, spec := range parsed.Imports {
-			path, _ := strconv.Unquote(spec.Path.Value)
-			imports = append(imports, path)
+		for _, spec := range header.Imports {
+			imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+			imports = append(imports, imported)
 		}
+
+		s.Files[name] = content
+		s.Plumbing[name] = p.Language.IsPlumbing(name, content)
 	}
-	exports, err := student.ExportData(ctx, imports)
-	if err != nil {
-		return nil, err
+
+	s.Exports, err = student.ExportData(ctx, imports)
+	return s, err
+}
+
+// isCompiled reports whether the name and the build constraints of a file let it in.
+func isCompiled(name string, content []byte) bool {
+	compiler := build.Default
+	compiler.CgoEnabled = false
+	compiler.OpenFile = func(string) (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content)), nil }
+
+	matches, _ := compiler.MatchFile(path.Split(name))
+	return matches && path.Ext(name) == ".go"
+}
+
+// program is a source with its syntax and types.
+type program struct {
+	source
+	fset   *token.FileSet
+	syntax []*ast.File
+	pkg    *types.Package
+	info   *types.Info
+}
+
+func typeCheck(s source) (p *program, err error) {
+	p = &program{source: s, fset: token.NewFileSet()}
+	for _, name := range s.Files.Names() {
+		file, err := parser.ParseFile(p.fset, name, s.Files[name], parser.SkipObjectResolution)
+		if err != nil {
+			return nil, err
+		}
+		p.syntax = append(p.syntax, file)
 	}
-	open := func(path string) (io.ReadCloser, error) { return os.Open(exports[path]) }
+
+	open := func(path string) (io.ReadCloser, error) { return os.Open(s.Exports[path]) }
 	config := types.Config{Importer: importer.ForCompiler(p.fset, "gc", open)}
-	if p.pkg, err = config.Check("main", p.fset, p.files, p.info); err != nil {
-		return nil, nil
-	}
-	return p, nil
+	p.info = &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}}
+	p.pkg, err = config.Check("main", p.fset, p.syntax, p.info)
+	return p, err
 }
 
-// source returns the text of a node, as the student wrote it.
-func (p *program) source(n ast.Node) string {
-	from, to := p.fset.Position(n.Pos()), p.fset.Position(n.End())
-	return p.text[from.Filename][from.Offset:to.Offset]
-}
+// position returns the real position, whatever //line comments say.
+func (p *program) position(at token.Pos) token.Position { return p.fset.PositionFor(at, false) }
 
-// line returns the line of code at a position.
-func (p *program) line(at token.Pos) string {
-	position := p.fset.Position(at)
-	return strings.TrimSpace(strings.Split(p.text[position.Filename], "\n")[position.Line-1])
+// text returns a node as the student wrote it.
+func (p *program) text(n ast.Node) string {
+	from := p.position(n.Pos())
+	return string(p.Files[from.Filename][from.Offset:p.position(n.End()).Offset])
 }

@@ -4,96 +4,139 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
-	"strings"
+	"path"
+	"slices"
+
+	"muster/grader/internal/explain/line/switches"
+	"muster/grader/internal/student/submission"
 )
 
-// edit is a small change of the program, which can be switched on while it runs.
-type edit struct {
-	slot, number int
-	kind         kind
-	at           token.Pos
-	block        token.Pos // the beginning of the block, if something is missing at its end
-	depth        int       // the number of blocks around it
-	fields       int       // the number of fields that it uses
-	about        string    // the variable that the question to the student is about
+// switchesName is the folder and the name of package switches in the student's program.
+const switchesName = "musterswitches"
+
+// rewritten is a program that contains all its edits.
+type rewritten struct {
+	Files submission.Files
+	Edits []edit // in the order in which to try them
 }
 
-// rewriter adds the edits to the files of a program. It inserts statements, and
-// calls of the functions in inserted.go around expressions. So edits inside each
-// other need no special care.
+// rewriter adds the edits to the files of a program. It only inserts statements, and calls
+// around expressions. So edits inside each other need no special care.
 type rewriter struct {
 	*program
 	edits          []edit
 	slots          int
 	before, behind map[token.Pos]string         // what is inserted there
-	fixed          map[ast.Node]bool            // expressions that are not a value there, but assigned to, for instance
+	fixed          map[ast.Node]bool            // expressions that cannot become a call
 	loops          map[*ast.BlockStmt]token.Pos // by their bodies
 	labels         map[token.Pos]token.Pos      // by the statements behind them
-	loopNumbers    []token.Pos                  // where each loop begins; see musterRound
-	function       function                     // around the current statement
+	around         surroundings                 // of the current statement
 }
 
-type function struct {
-	results  *ast.FieldList
-	isInLoop bool // whether a loop is around the current statement
-	newRound bool // whether the body of a loop begins with the next statement
-	depth    int  // the number of blocks around it
+type surroundings struct {
+	results  *ast.FieldList // of the function
+	isInLoop bool
+	depth    int // the number of blocks
 }
 
-func (r *rewriter) slot() int {
+func rewrite(s source) (*rewritten, error) {
+	p, err := typeCheck(s)
+	if err != nil {
+		return nil, err
+	}
+	r := &rewriter{
+		program: p,
+		before:  map[token.Pos]string{},
+		behind:  map[token.Pos]string{},
+		fixed:   map[ast.Node]bool{},
+		loops:   map[*ast.BlockStmt]token.Pos{},
+		labels:  map[token.Pos]token.Pos{},
+	}
+
+	files := submission.Files{}
+	for _, f := range p.syntax {
+		name := p.position(f.Pos()).Filename
+		files[name] = r.rewriteFile(f, s.Plumbing[name])
+	}
+	if r.slots > switches.MaxSlots {
+		return nil, errTooLarge
+	}
+
+	slices.SortStableFunc(r.edits, compareEdits)
+	return &rewritten{Files: files, Edits: r.edits}, nil
+}
+
+// newSlot returns what all edits at a position have in common.
+func (r *rewriter) newSlot(at token.Pos) edit {
 	r.slots++
-	return r.slots
-}
-
-func (r *rewriter) add(e edit) {
-	e.depth = r.function.depth
-	r.edits = append(r.edits, e)
-}
-
-// addAll adds the edits with the numbers from first to last.
-func (r *rewriter) addAll(e edit, first, last int) {
-	for e.number = first; e.number <= last; e.number++ {
-		r.add(e)
+	position := r.position(at)
+	return edit{
+		Switch: switches.Switch{Slot: r.slots},
+		File:   position.Filename,
+		Line:   position.Line,
+		depth:  r.around.depth,
 	}
 }
 
-// replacements are names in the standard library, and what they are replaced by
-// while edits are tried.
-var replacements = [][2]string{
-	{"os.Stdin", "musterInput"}, {"os.Exit", "musterExit"},
-	{"log.Fatalf", "musterExit"}, {"log.Fatalln", "musterExit"}, {"log.Fatal", "musterExit"},
+// add adds an edit like e for each action.
+func (r *rewriter) add(e edit, k kind, actions ...switches.Action) {
+	e.Kind = k
+	for _, action := range actions {
+		e.Action = action
+		r.edits = append(r.edits, e)
+	}
 }
 
-// rewrite returns the new text of a file.
-func (r *rewriter) rewrite(f *ast.File) string {
-	for _, d := range f.Decls {
-		if d, ok := d.(*ast.FuncDecl); ok && d.Body != nil {
-			if d.Recv == nil && d.Name.Name == "main" {
-				r.insert(d.Name.Pos(), "muster")
-			}
-			r.rewriteFunction(d.Type, d.Body)
+func (r *rewriter) rewriteFile(f *ast.File, isPlumbing bool) []byte {
+	r.insert(f.Name.End(), "; import %s %q", switchesName, path.Join(r.Module, switchesName))
+	r.keepImport(f, inSwitches("Run"))
+
+	for _, declaration := range f.Decls {
+		function, ok := declaration.(*ast.FuncDecl)
+		if !ok || function.Body == nil {
+			continue
+		}
+
+		if function.Recv == nil && function.Name.Name == "main" {
+			r.insert(function.Name.Pos(), "muster")
+			r.insert(f.FileEnd, "\nfunc main() { %s }\n", call("Run", "mustermain"))
+		}
+		if !isPlumbing {
+			r.rewriteFunction(function.Type, function.Body)
 		}
 	}
-	text := r.apply(f)
-	uses := "" // of imports that would be unused otherwise
-	for _, names := range replacements {
-		if strings.Contains(text, names[0]) {
-			text = strings.ReplaceAll(text, names[0], names[1])
-			uses += "\nvar _ = " + names[0] + "\n"
+
+	for n := range ast.Preorder(f) {
+		if name, ok := n.(*ast.SelectorExpr); ok && standIns[r.text(name)] != "" {
+			r.wrap(name, inSwitches(standIns[r.text(name)])+"/*", "*/")
+			r.keepImport(f, r.text(name))
 		}
 	}
-	return text + uses
+	return r.apply(f)
 }
+
+// standIns are the names in package switches that replace some of the standard library.
+var standIns = map[string]string{
+	"os.Stdin":    "Stdin",
+	"os.Exit":     "Exit",
+	"log.Fatal":   "Exit",
+	"log.Fatalf":  "Exit",
+	"log.Fatalln": "Exit",
+}
+
+// keepImport uses a name of another package, since an unused import does not compile.
+func (r *rewriter) keepImport(f *ast.File, name string) { r.insert(f.FileEnd, "\nvar _ = %s\n", name) }
 
 func (r *rewriter) rewriteFunction(t *ast.FuncType, body *ast.BlockStmt) {
-	outer := r.function
-	r.function = function{results: t.Results}
-	r.insert(body.Lbrace+1, "musterRound(0); ")
+	outer := r.around
+	defer func() { r.around = outer }()
+	r.around = surroundings{results: t.Results}
+
+	r.insert(body.Lbrace+1, "%s; ", call("Spend", 1))
 	r.visit(body)
-	if t.Results != nil {
+	if t.Results.NumFields() > 0 {
 		r.insert(body.Rbrace, "; panic(0)") // the last statement may be an if now
 	}
-	r.function = outer
 }
 
 // visit adds edits to a node and everything in it.
@@ -102,6 +145,7 @@ func (r *rewriter) visit(n ast.Node) {
 		if e, ok := n.(ast.Expr); ok && r.info.Types[e].IsType() {
 			return false
 		}
+
 		r.markFixed(n)
 		switch n := n.(type) {
 		case *ast.FuncLit:
@@ -144,11 +188,14 @@ func (r *rewriter) markFixed(n ast.Node) {
 		_, is := r.info.TypeOf(e).Underlying().(*types.Array)
 		return is
 	}
+
 	switch n := n.(type) {
 	case *ast.DeferStmt:
 		mark(n.Call)
 	case *ast.GoStmt:
 		mark(n.Call)
+	case *ast.ExprStmt:
+		mark(n.X)
 	case *ast.IncDecStmt:
 		mark(n.X)
 	case *ast.AssignStmt:
@@ -180,6 +227,7 @@ func (r *rewriter) typeName(t types.Type) string {
 		known = known && p == r.pkg
 		return ""
 	})
+
 	if !known {
 		return ""
 	}

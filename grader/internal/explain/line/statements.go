@@ -7,81 +7,101 @@ import (
 	"go/token"
 	"go/types"
 	"strings"
+
+	"muster/grader/internal/explain/line/switches"
 )
 
 // changeAssignment tries += or append for =.
 func (r *rewriter) changeAssignment(s *ast.AssignStmt) {
-	target, t := r.source(s.Lhs[0]), r.info.TypeOf(s.Lhs[0])
-	if len(s.Lhs) > 1 || s.Tok != token.ASSIGN || target == "_" { // which has no type
+	t := r.info.TypeOf(s.Lhs[0]) // nil for _
+	if len(s.Lhs) > 1 || s.Tok != token.ASSIGN || t == nil {
 		return
 	}
-	function := "musterAdd"
+
+	function := "SetNumber"
 	if _, isSlice := t.Underlying().(*types.Slice); isSlice {
-		function = "musterAppend"
+		function = "SetList"
 	} else if !isInteger(t) {
 		return
 	}
-	slot := r.slot()
-	r.wrap(s.Rhs[0], fmt.Sprintf("%s(%d, %s, ", function, slot, target), ")")
-	r.add(edit{slot: slot, number: 1, kind: overwritten, at: s.Pos(), about: target})
+
+	slot := r.newSlot(s.Pos())
+	slot.About = r.text(s.Lhs[0])
+	r.wrap(s.Rhs[0], openCall(function, slot.Slot, slot.About), ")")
+	r.add(slot, overwritten, switches.Toggle)
 }
 
-// visitList adds edits to the statements of a block, or of a clause if block is
-// nil.
+// visitList adds edits to the statements of a block, or of a clause if block is nil.
 func (r *rewriter) visitList(list []ast.Stmt, block *ast.BlockStmt) {
-	outer := r.function
-	defer func() { r.function = outer }()
-	r.function.depth++
-	if loop, ok := r.loops[block]; ok {
-		r.loopNumbers = append(r.loopNumbers, loop)
-		r.insert(cmp.Or(r.labels[loop], loop), "musterBegin(%d); ", len(r.loopNumbers))
-		r.insert(block.Lbrace+1, "if musterRound(%d) { break }; ", len(r.loopNumbers))
-		r.function.isInLoop, r.function.newRound = true, true
+	outer := r.around
+	defer func() { r.around = outer }()
+	r.around.depth++
+
+	loop, isLoopBody := r.loops[block]
+	if isLoopBody {
+		r.limitLoop(loop, block)
+		r.around.isInLoop = true
 	}
-	ends := block == nil
-	for _, s := range list {
+
+	reachesEnd := block != nil
+	for i, s := range list {
 		switch s.(type) {
-		case *ast.CaseClause:
-			r.visit(s)
-			ends = true
-			continue
-		case *ast.ReturnStmt, *ast.BranchStmt:
-			ends = true
+		case *ast.CaseClause, *ast.ReturnStmt, *ast.BranchStmt:
+			reachesEnd = false
 		}
-		r.addSteps(s.Pos(), token.NoPos)
-		r.addGuards(s)
+
+		if _, isClause := s.(*ast.CaseClause); !isClause {
+			r.addSteps(r.newSlot(s.Pos()), s.Pos(), isLoopBody && i == 0)
+			r.addGuards(s)
+		}
 		r.visit(s)
 	}
-	if !ends {
+
+	if reachesEnd {
+		slot := r.newSlot(block.Rbrace)
+		slot.BlockLine = r.position(block.Lbrace).Line
 		r.insert(block.Rbrace, "; ")
-		r.addSteps(block.Rbrace, block.Lbrace)
+		r.addSteps(slot, block.Rbrace, false)
 	}
+}
+
+// limitLoop counts the rounds of a loop, and adds the edit that leaves it.
+func (r *rewriter) limitLoop(loop token.Pos, body *ast.BlockStmt) {
+	slot := r.newSlot(loop)
+	r.insert(cmp.Or(r.labels[loop], loop), "%s; ", call("BeginLoop", slot.Slot))
+	r.insert(body.Lbrace+1, "if %s { break }; ", call("LeavesLoop", slot.Slot))
+	r.add(slot, longLoop, switches.Toggle)
 }
 
 // addGuards adds an if before a statement, which leaves the loop or the function,
 // and one around it, each with many conditions.
 func (r *rewriter) addGuards(s ast.Stmt) {
 	conditions := r.conditions(s.Pos())
-	slot := r.slot()
-	r.insert(s.Pos(), "if musterAt(%d) > 0 { musterChoose(%s); ", slot, strings.Join(conditions, ", "))
-	add := func(k kind, chosen int) {
-		r.addAll(edit{slot: slot, kind: k, at: s.Pos()}, 64*chosen, 64*chosen+2*len(conditions)-1)
+	slot := r.newSlot(s.Pos())
+	add := func(k kind, wayOut int) {
+		slot.Y = wayOut
+		for slot.X = range conditions {
+			r.add(slot, k, switches.If, switches.Unless)
+		}
 	}
-	for i, exit := range r.exits() {
-		r.insert(s.Pos(), "if musterChosen == %d { %s }; ", i+2, exit)
-		add(missingGuard, i+2)
+
+	code := call("Guard", strings.Join(conditions, ", "))
+	for i, jump := range r.jumps() {
+		code += fmt.Sprintf("; if %s == %d { %s }", inSwitches("WayOut"), switches.FirstJump+i, jump)
+		add(missingGuard, switches.FirstJump+i)
 	}
-	r.insert(s.Pos(), "}; ")
+	r.insert(s.Pos(), "if %s { %s }; ", call("IsOn", slot.Slot), code)
+
 	if canBeSkipped(s) {
-		r.wrap(s, "if musterChosen != 1 { ", " }")
-		add(notAlways, 1)
+		r.wrap(s, fmt.Sprintf("if %s != %d { ", inSwitches("WayOut"), switches.Skip), " }")
+		add(notAlways, switches.Skip)
 	}
 }
 
 // canBeSkipped reports whether a statement can be the body of an if.
 func canBeSkipped(s ast.Stmt) bool {
 	switch s := s.(type) {
-	case *ast.DeclStmt, *ast.LabeledStmt:
+	case *ast.DeclStmt, *ast.LabeledStmt, *ast.EmptyStmt:
 		return false
 	case *ast.AssignStmt:
 		return s.Tok != token.DEFINE
@@ -91,34 +111,39 @@ func canBeSkipped(s ast.Stmt) bool {
 	return true
 }
 
-// exits returns the statements that could end a loop or the function early.
-func (r *rewriter) exits() []string {
-	var out []string
-	if r.function.isInLoop {
-		out = append(out, "continue", "break")
+// jumps returns the statements that could end a loop or the function early.
+func (r *rewriter) jumps() []string {
+	var jumps []string
+	if r.around.isInLoop {
+		jumps = append(jumps, "continue", "break")
 	}
-	if r.function.results == nil {
-		return append(out, "return")
+	if r.around.results.NumFields() == 0 {
+		return append(jumps, "return")
 	}
-	var zero []string
-	for _, field := range r.function.results.List {
+
+	var zeros []string
+	var lastType string
+	for _, field := range r.around.results.List {
+		lastType = r.text(field.Type)
 		for range max(1, len(field.Names)) {
-			zero = append(zero, "*new("+r.source(field.Type)+")")
+			zeros = append(zeros, "*new("+lastType+")")
 		}
 	}
-	out = append(out, "return "+strings.Join(zero, ", "))
-	if last := len(zero) - 1; zero[last] == "*new(error)" {
-		zero[last] = "musterError"
-		out = append(out, "return "+strings.Join(zero, ", "))
+	jumps = append(jumps, "return "+strings.Join(zeros, ", "))
+
+	if lastType == "error" {
+		zeros[len(zeros)-1] = inSwitches("ErrRefused")
+		jumps = append(jumps, "return "+strings.Join(zeros, ", "))
 	}
-	return out
+	return jumps
 }
 
 // conditions returns what an if could ask at a place: nothing at first, and then
 // something about the nearest variables.
 func (r *rewriter) conditions(at token.Pos) []string {
-	const most = 8 // of each sort
-	alone, pairs := []string{}, []string{"true"}
+	var alone []string
+	pairs := []string{"true"}
+
 	values := r.values(at)
 	values = append(values, entries(values)...)
 	for _, x := range values {
@@ -131,13 +156,14 @@ func (r *rewriter) conditions(at token.Pos) []string {
 		case hasInfo(x.typ, types.IsBoolean):
 			alone = append(alone, "bool("+x.text+")")
 		}
+
 		for _, y := range values {
-			if element != nil && types.Identical(y.typ, element) && len(pairs) <= most {
-				pairs = append(pairs, fmt.Sprintf("musterHas(%d, %s, %s)", len(pairs), x.text, y.text))
+			if element != nil && types.Identical(y.typ, element) && len(pairs) <= maxChoices {
+				pairs = append(pairs, call("Has", len(pairs), x.text, y.text))
 			}
 		}
 	}
-	return append(pairs, alone[:min(len(alone), most)]...)
+	return append(pairs, alone[:min(len(alone), maxChoices)]...)
 }
 
 // elementOf returns the type of what a list or the keys of a map contain, or nil.

@@ -8,6 +8,10 @@ import (
 	"strings"
 )
 
+// maxChoices limits the values or conditions of one sort at one place. A slip is nearly
+// always about one of the nearest variables.
+const maxChoices = 8
+
 // value is an expression that means something at some place of the program.
 type value struct {
 	text string
@@ -22,12 +26,14 @@ func (r *rewriter) values(at token.Pos) []value {
 	inner := r.pkg.Scope().Innermost(at)
 	for scope := inner; scope != types.Universe; scope = scope.Parent() {
 		for _, name := range scope.Names() {
-			_, o := inner.LookupParent(name, at)
-			if v, ok := o.(*types.Var); ok && v.Parent() == scope && name != "_" {
-				all = append(all, value{name, v.Type(), true})
+			_, visible := inner.LookupParent(name, at)
+			v, isVariable := visible.(*types.Var)
+			if isVariable && v.Parent() == scope && !r.Plumbing[r.position(v.Pos()).Filename] {
+				all = append(all, value{text: name, typ: v.Type(), safe: true})
 			}
 		}
 	}
+
 	for _, v := range slices.Clone(all) {
 		all = append(all, r.fields(v)...)
 	}
@@ -36,15 +42,16 @@ func (r *rewriter) values(at token.Pos) []value {
 
 // fields returns the fields of a struct.
 func (r *rewriter) fields(v value) []value {
-	t, safe := v.typ, v.safe
-	if p, ok := t.Underlying().(*types.Pointer); ok {
-		t, safe = p.Elem(), false // it may be nil
+	if p, ok := v.typ.Underlying().(*types.Pointer); ok {
+		v.typ = p.Elem()
+		v.safe = false // it may be nil
 	}
+
 	var fields []value
-	if s, ok := t.Underlying().(*types.Struct); ok {
+	if s, ok := v.typ.Underlying().(*types.Struct); ok {
 		for f := range s.Fields() {
-			if f.Exported() || f.Pkg() == r.pkg {
-				fields = append(fields, value{v.text + "." + f.Name(), f.Type(), safe})
+			if f.Exported() || f.Pkg() == r.pkg && f.Name() != "_" {
+				fields = append(fields, value{text: v.text + "." + f.Name(), typ: f.Type(), safe: v.safe})
 			}
 		}
 	}
@@ -57,7 +64,7 @@ func entries(values []value) []value {
 	for _, m := range values {
 		for _, key := range values {
 			if t, ok := m.typ.Underlying().(*types.Map); ok && types.Identical(key.typ, t.Key()) {
-				entries = append(entries, value{m.text + "[" + key.text + "]", t.Elem(), false})
+				entries = append(entries, value{text: m.text + "[" + key.text + "]", typ: t.Elem()})
 			}
 		}
 	}
@@ -66,18 +73,20 @@ func entries(values []value) []value {
 
 // alternatives returns values that could stand in place of e.
 func (r *rewriter) alternatives(e ast.Expr, t types.Type) []string {
-	const most = 8
-	var out []string
-	text, base := r.source(e), "."
-	if s, ok := e.(*ast.SelectorExpr); ok {
-		base = r.source(s.X) + "." // its other fields are safe too
-	}
+	selector, isField := e.(*ast.SelectorExpr)
+
+	var found []string
 	for _, v := range r.values(e.Pos()) {
-		if (v.safe || strings.HasPrefix(v.text, base)) && v.text != text && types.Identical(v.typ, t) && len(out) < most {
-			out = append(out, v.text)
+		isSibling := isField && strings.HasPrefix(v.text, r.text(selector.X)+".") // as safe as e
+		if (v.safe || isSibling) && v.text != r.text(e) && types.Identical(v.typ, t) {
+			found = append(found, v.text)
 		}
 	}
-	return out
+	return found[:min(len(found), maxChoices)]
+}
+
+func isBytes(t types.Type) bool {
+	return types.Identical(t.Underlying(), types.NewSlice(types.Typ[types.Byte]))
 }
 
 func isInteger(t types.Type) bool { return hasInfo(t, types.IsInteger) }

@@ -1,0 +1,85 @@
+// Package line finds the line of a wrong Go program where the student should look.
+//
+// It relies on this: if one small change makes wrong answers right and breaks nothing, the
+// mistake is where the change is. So it tries thousands of small changes, which are called
+// edits, such as < instead of <=, another variable, or a missing sort.
+//
+// Compiling a program for each edit would take minutes. Instead, one program contains all
+// of them (rewriter.go). Each operator, for instance, becomes a call into package switches,
+// which knows the other operators too:
+//
+//	if i <= remainder {
+//	if switches.Compare(17, LessOrEqual, i, remainder) {
+//
+// That program runs in the sandbox, and between questions it gets orders to switch on
+// another edit (runner.go). Counts limit the search (search.go) and no clocks, so the same
+// program gets the same line on any machine.
+//
+// The student gets the line and a question (kinds.go), but never the edit.
+package line
+
+import (
+	"context"
+	_ "embed"
+	"maps"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
+)
+
+// Goal is what an edit has to repair. All its cases are of one op.
+type Goal struct {
+	Cases  evidence.Cases // all answers, right and wrong
+	Failed evidence.Cases // the case that the student sees, then those that fail the current rule
+
+	// Rules report whether another program passes each rule that this one fails. The
+	// current rule comes first.
+	Rules []func(context.Context, group.Leader) bool
+}
+
+// Find returns where the student should look. It returns nil if it finds nothing, or if the
+// program is not in Go. It returns an error if edits cannot be put into the program.
+func Find(ctx context.Context, p *student.Program, limits student.Limits, goal Goal) (*Place, error) {
+	goal.Failed = goal.Failed.Wrong().WithoutLarge()
+	if p.Language != submission.Go || len(goal.Failed) == 0 {
+		return nil, nil
+	}
+
+	changed, err := rewriteInChild(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	built, err := p.BuildFiles(ctx, changed.complete(p.Files), limits)
+	if err != nil {
+		return nil, err
+	}
+	defer built.Close()
+
+	s := &search{Goal: goal, runner: newRunner(built, limits)}
+	defer s.close()
+
+	found := s.find(ctx, changed.Edits)
+	if found == nil || ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	return newPlace(p.Files, found, len(goal.Cases.Wrong())), nil
+}
+
+var (
+	//go:embed switches/switches.go
+	switchesSource []byte
+
+	//go:embed switches/edits.go
+	editsSource []byte
+)
+
+// complete returns all files of the program with the edits.
+func (r *rewritten) complete(original submission.Files) submission.Files {
+	files := maps.Clone(original)
+	maps.Copy(files, r.Files)
+	files[switchesName+"/switches.go"] = switchesSource
+	files[switchesName+"/edits.go"] = editsSource
+	return files
+}

@@ -1,0 +1,240 @@
+package line
+
+import (
+	"cmp"
+	"context"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
+	"muster/grader/internal/kafka/reference"
+)
+
+const (
+	// editsAtOnce is large enough to be fast, and small enough to stop soon after a find.
+	editsAtOnce = 256
+
+	// A rule has few checks, so an edit can pass it by luck. A true repair also helps on
+	// random questions that the rule does not have: on at least minFreshFixes of freshQuestions.
+	freshQuestions = 300
+	minFreshFixes  = 10
+
+	// screenCases wrong answers and as many right ones refute nearly all edits.
+	screenCases = 20
+)
+
+// search looks for the edit that repairs most.
+type search struct {
+	Goal
+	*runner
+	fresh    evidence.Cases // the answers to random questions, without an edit
+	screen   evidence.Cases // a few of required, the case that the student sees first
+	required evidence.Cases // what must be right with any edit
+}
+
+// repair is an edit, and what it achieves.
+type repair struct {
+	edit
+	scope      Scope
+	fixes      int // among Goal.Cases
+	freshFixes int
+}
+
+// find returns the first edit that repairs the whole op. If there is none, it returns the
+// endless loop, or else the edit that repairs the rule and most else, or nil.
+func (s *search) find(ctx context.Context, edits []edit) *repair {
+	if !s.reproduces(ctx) {
+		return nil
+	}
+	loops, changes := s.reachedEdits(ctx, edits)
+	loop := s.endlessLoop(ctx, loops)
+
+	s.chooseCases(ctx)
+	if s.allRight(ctx, edit{}, s.Failed) { // then any edit would seem to help
+		return nil
+	}
+
+	var best *repair
+	for some := range slices.Chunk(changes, editsAtOnce) {
+		for _, e := range s.sieve(ctx, some, s.screen, quick) {
+			if s.repairsOp(ctx, e) {
+				return &repair{edit: e, scope: WholeOp, fixes: len(s.Cases.Wrong())}
+			}
+			if loop == nil && !e.isCrude() {
+				best = s.betterForRule(ctx, e, best)
+			}
+		}
+	}
+	return cmp.Or(loop, best)
+}
+
+// reproduces asks the first case without an edit. It reports whether the program has an
+// answer if it had one before. It has none if it reads the next request before it answers.
+func (s *search) reproduces(ctx context.Context) bool {
+	again := s.ask(ctx, edit{}, s.Failed[:1], thorough)[0]
+	return (again.Got.Fault == nil) == (s.Failed[0].Got.Fault == nil) && s.spent < searchBudget
+}
+
+// reachedEdits returns the edits in code that has run. No others can help.
+func (s *search) reachedEdits(ctx context.Context, edits []edit) (loops, changes []edit) {
+	var trials []*trial
+	bySlot := map[int]*trial{}
+	for _, e := range edits {
+		if bySlot[e.Slot] == nil {
+			bySlot[e.Slot] = &trial{Switch: e.Switch}
+			trials = append(trials, bySlot[e.Slot])
+		}
+	}
+	s.run(ctx, trials)
+
+	for _, e := range edits {
+		switch {
+		case !bySlot[e.Slot].reached:
+		case e.Kind == longLoop:
+			loops = append(loops, e)
+		default:
+			changes = append(changes, e)
+		}
+	}
+	return loops, changes
+}
+
+// endlessLoop returns the loop that keeps the program from answering the first case in
+// time. It returns nil if the student is shown another problem, or if no loop is the reason.
+func (s *search) endlessLoop(ctx context.Context, loops []edit) *repair {
+	late := s.Failed[:1].WithFault(group.TimedOut)
+	if len(late) == 0 {
+		return nil
+	}
+
+	for _, loop := range loops {
+		if s.ask(ctx, loop, late, thorough)[0].Got.Fault == nil {
+			return &repair{edit: loop, scope: Nothing}
+		}
+	}
+	return nil
+}
+
+func (s *search) chooseCases(ctx context.Context) {
+	const seed = 0x6c696e65 // any that the course does not use
+
+	var unasked evidence.Cases
+	for _, q := range questions.Draw(s.Failed[0].Question.Op, seed, freshQuestions) {
+		unasked = append(unasked, &evidence.Case{Question: q})
+	}
+	s.fresh = s.ask(ctx, edit{}, unasked.WithoutLarge(), quick)
+
+	// Neighbours are alike, so a wrong edit shows sooner in another order.
+	right := slices.Concat(s.Cases.WithoutLarge(), s.fresh).Filter(isRight)
+	rand.New(rand.NewPCG(seed, 0)).Shuffle(len(right), reflect.Swapper(right))
+	s.required = slices.Concat(s.Failed, right)
+
+	right = s.ask(ctx, edit{}, right[:min(len(right), screenCases)], quick).Filter(isRight)
+	for i := range screenCases {
+		for _, cases := range []evidence.Cases{s.Failed, right} {
+			if i < len(cases) {
+				s.screen = append(s.screen, cases[i])
+			}
+		}
+	}
+}
+
+func isRight(c *evidence.Case) bool { return !c.Wrong() }
+
+func (s *search) repairsOp(ctx context.Context, e edit) bool {
+	if !s.allRight(ctx, e, slices.Concat(s.fresh.Wrong(), s.Cases.WithoutLarge().Wrong(), s.required)) {
+		return false
+	}
+
+	s.restart()
+	for _, passes := range s.Rules {
+		if !passes(ctx, edited{runner: s.runner, edit: e}) {
+			return false
+		}
+	}
+	return true
+}
+
+// betterForRule returns e if it repairs the current rule and more answers than best does.
+// Otherwise it returns best, which may be nil.
+func (s *search) betterForRule(ctx context.Context, e edit, best *repair) *repair {
+	if s.spent >= searchBudget {
+		return best
+	}
+	freshFixes := s.countFixes(ctx, e, s.fresh)
+	if freshFixes < minFreshFixes || best != nil && freshFixes <= best.freshFixes || !s.allRight(ctx, e, s.required) {
+		return best
+	}
+
+	s.restart()
+	if !s.Rules[0](ctx, edited{runner: s.runner, edit: e}) {
+		return best
+	}
+	return &repair{edit: e, scope: OneRule, fixes: s.countFixes(ctx, e, s.Cases), freshFixes: freshFixes}
+}
+
+func (s *search) countFixes(ctx context.Context, e edit, cases evidence.Cases) int {
+	return len(s.ask(ctx, e, cases.WithoutLarge().Wrong(), quick).Filter(isRight))
+}
+
+func (s *search) allRight(ctx context.Context, e edit, cases evidence.Cases) bool {
+	return len(s.sieve(ctx, []edit{e}, cases, thorough)) > 0
+}
+
+// sieve returns the edits with which all cases are right, or none if the budget is spent.
+// Most edits fail at once, so it asks one case first, and then more and more at a time.
+func (s *search) sieve(ctx context.Context, edits []edit, cases evidence.Cases, p patience) []edit {
+	for n := 1; len(cases) > 0 && len(edits) > 0; n = min(3*n, len(cases)) {
+		if s.spent >= searchBudget {
+			return nil
+		}
+
+		var trials []*trial
+		for _, e := range edits {
+			trials = append(trials, newTrial(e, cases[:n], p))
+		}
+		s.run(ctx, trials)
+
+		var kept []edit
+		for i, t := range trials {
+			if slices.EqualFunc(cases[:n], t.answers, accepts) {
+				kept = append(kept, edits[i])
+			}
+		}
+		edits = kept
+		cases = cases[n:]
+	}
+	return edits
+}
+
+// accepts reports whether a is a right answer to the question of a case.
+func accepts(c *evidence.Case, a group.Answer) bool {
+	if !c.Question.Op.HasManyAnswers() || a.Assignment == nil {
+		return group.Same(c.Expected, a)
+	}
+	return reference.Judge(c.Question, a) == nil
+}
+
+// ask returns the same cases as the program answers them with an edit.
+func (s *search) ask(ctx context.Context, e edit, cases evidence.Cases, p patience) evidence.Cases {
+	t := newTrial(e, cases, p)
+	s.run(ctx, []*trial{t})
+
+	var answered evidence.Cases
+	for i, q := range t.questions {
+		answered = append(answered, evidence.New(q, t.answers[i]))
+	}
+	return answered
+}
+
+func newTrial(e edit, cases evidence.Cases, p patience) *trial {
+	t := &trial{Switch: e.Switch}
+	for _, c := range cases {
+		t.questions = append(t.questions, c.Question)
+	}
+	t.rounds = p.rounds(t.questions)
+	return t
+}
