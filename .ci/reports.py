@@ -61,14 +61,18 @@ def check_gradescope(file, record):
     tests = results["tests"]
     assert set(results) <= {"score", "output", "output_format", "visibility", "stdout_visibility", "tests"}, set(results)
     assert results["stdout_visibility"] == "hidden" and results["visibility"] == "visible"
-    shown = [level for level in record["levels"] if level["of"] > 0 or level["state"] != "untouched"]
+
+    rules = {(check["level"], check["rule"]) for check in record["checks"]}
     points = sum(level["points"] for level in record["levels"])
-    assert abs(results["score"] - points) < 0.01 and abs(sum(t["score"] for t in tests) - points) < 0.01, (results["score"], points)
-    assert sum(t["max_score"] for t in tests) == sum(level["of"] for level in record["levels"]) == 100
-    assert len(tests) == (1 if record["verdict"] == "broken" else 1 + len(shown) + len(record["checks"]))
+    assert abs(results["score"] - points) < 0.01, (results["score"], points)
+    assert abs(sum(t["score"] for t in tests) - points) < 0.01
+    assert round(sum(t["max_score"] for t in tests), 2) == sum(level["of"] for level in record["levels"]) == 100
+    assert len(tests) == (1 if record["verdict"] == "broken" else len(rules))
+    assert len({t["name"] for t in tests}) == len(tests), "two tests have one name"
+
     for test in tests:
         assert test["status"] in ("passed", "failed") and test["output_format"] == "text", test
-        assert isinstance(test["number"], str) and isinstance(test["name"], str), test
+        assert isinstance(test["name"], str), test
         assert 0 <= test["score"] <= test["max_score"], test
 
 

@@ -1,10 +1,13 @@
 package report
 
 import (
-	"fmt"
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/explain"
 )
 
 var workflowCommand = regexp.MustCompile(`^::(error|warning) ([^:]*)::(.*)$`)
@@ -21,6 +24,7 @@ func annotationsOf(t *testing.T, r *Report) []annotation {
 		if parts == nil {
 			t.Fatalf("not a command: %q", line)
 		}
+
 		a := annotation{level: parts[1], message: unescape.Replace(parts[3])}
 		fields := map[string]*string{"file": &a.file, "line": &a.line, "col": &a.column, "title": &a.title}
 		for _, property := range strings.Split(parts[2], ",") {
@@ -38,36 +42,53 @@ func annotationsOf(t *testing.T, r *Report) []annotation {
 // failedBuild returns the report on a build with this output.
 func failedBuild(dir, output string) *Report {
 	r := New(dir)
-	r.Verdict, r.Next, r.Build.Output = Broken, "Your program does not compile.", output
+	r.Verdict = Broken
+	r.Next = "No build."
+	r.Build.Output = output
 	return r
 }
 
 func TestAnnotations(t *testing.T) {
-	unflushed, failing, unfinished := right(), oneMistake(), right()
-	unflushed.Mistakes = []Mistake{numericOrder}
-	failing.Mistakes = nil // as with --scenario, which does not look for mistakes
-	unfinished.Verdict, unfinished.Next = Fail, "Every check passed, but not every extra question could be asked."
-	const compile = "Your program does not compile"
-	for name, c := range map[string]struct {
-		r    *Report
-		want []annotation
-	}{
-		"right":      {right(), nil},
-		"mistake":    {oneMistake(), []annotation{{"error", "", "", "", numericOrder.Title, numericOrder.What + "\nHint: " + numericOrder.Hint + "\nRead: " + numericOrder.Lesson}}},
-		"unflushed":  {unflushed, []annotation{{"warning", "", "", "", numericOrder.Title, numericOrder.What + "\nHint: " + numericOrder.Hint + "\nRead: " + numericOrder.Lesson}}},
-		"checks":     {failing, []annotation{{"error", "features/06-order.feature", "6", "", failing.Checks[1].Name, failing.Checks[1].Message}}},
-		"unfinished": {unfinished, []annotation{{"error", "", "", "", wholeProgram, unfinished.Next}}},
-		"counts":     {oneMistake().Disclosed(Counts), []annotation{{"error", "", "", "", wholeProgram, "One thing to fix."}}},
-		"compiler": {failedBuild("./a,b", "a,b/x.go:2:3: 50% of a:b\n    more\na,b/y.go:7: no column\n... and more"), []annotation{
-			{"error", "a,b/x.go", "2", "3", compile, "50% of a:b\n    more"}, {"error", "a,b/y.go", "7", "", compile, "no column"}}},
-		"whole file":    {failedBuild("a", "a/x.c: only Go can be compiled here"), []annotation{{"error", "a/x.c", "", "", compile, "only Go can be compiled here"}}},
-		"here":          {failedBuild(".", "x.go:2:3: no"), []annotation{{"error", "x.go", "2", "3", compile, "no"}}},
-		"Windows":       {failedBuild("C:/a", "C:/a/x.go:2:3: no"), []annotation{{"error", "C:/a/x.go", "2", "3", compile, "no"}}},
-		"foreign files": {failedBuild("a", "features/01.feature:2:3: no"), []annotation{{"error", "", "", "", wholeProgram, compile + ".\nfeatures/01.feature:2:3: no"}}},
-		"no place":      {failedBuild("a", "make: no rule"), []annotation{{"error", "", "", "", wholeProgram, compile + ".\nmake: no rule"}}},
+	beyond := right()
+	beyond.Problems = []explain.Problem{{Title: "Odd", What: "Why.", Hint: "How?", Lesson: "here"}}
+	selected := crash()
+	selected.Problems = nil
+
+	for want, r := range map[string]*Report{
+		"": right(),
+		"::warning title=Odd::Why.%0AHint: How?%0ARead: here":                  beyond,
+		"::error title=check 1::failed: The order":                             crash().Disclosed(Counts),
+		"::error title=The whole program::There is no program in this folder.": notGraded(),
+
+		"::error file=features/range.feature,line=6,title=10 before 2::panic: integer divide by zero": selected,
 	} {
-		if got := annotationsOf(t, c.r); fmt.Sprint(got) != fmt.Sprint(c.want) {
-			t.Errorf("%s:\ngot  %q\nwant %q", name, got, c.want)
+		if got := strings.TrimSpace(written(t, WriteGitHub, r)); got != want {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
+func TestCompilerAnnotations(t *testing.T) {
+	at := func(file, line, column, message string) annotation {
+		return annotation{level: "error", title: "No build", file: file, line: line, column: column, message: message}
+	}
+	whole := func(output string) annotation {
+		return annotation{level: "error", title: wholeProgram, message: "No build.\n" + output}
+	}
+
+	for r, want := range map[*Report][]annotation{
+		failedBuild("./a,b", "a,b/x.go:2:3: 50% of a:b\n    more\na,b/y.go:7: no column\n... and more"): {
+			at("a,b/x.go", "2", "3", "50% of a:b\n    more"),
+			at("a,b/y.go", "7", "", "no column"),
+		},
+		failedBuild("a", "a/x.c: not Go"):        {at("a/x.c", "", "", "not Go")},
+		failedBuild(".", "x.go:2:3: no"):         {at("x.go", "2", "3", "no")},
+		failedBuild("C:/a", "C:/a/x.go:2:3: no"): {at("C:/a/x.go", "2", "3", "no")},
+		failedBuild("a", "other/x.go:2:3: no"):   {whole("other/x.go:2:3: no")},
+		failedBuild("a", "make: no rule"):        {whole("make: no rule")},
+	} {
+		if diff := cmp.Diff(want, annotationsOf(t, r), cmp.AllowUnexported(annotation{})); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", r.Build.Output, diff)
 		}
 	}
 }
@@ -75,7 +96,7 @@ func TestAnnotations(t *testing.T) {
 // GitHub shows at most 10 annotations of a step.
 func TestMaxAnnotations(t *testing.T) {
 	r := hostile()
-	r.Mistakes, r.Conditions = nil, nil
+	r.Problems = nil
 	if got := annotationsOf(t, r); len(got) != 10 {
 		t.Errorf("%d annotations, want 10", len(got))
 	}

@@ -6,27 +6,30 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/explain"
 	"muster/grader/internal/kafka/wire"
 )
 
 // Every byte is in one field, in order, and one field has what is wrong.
 func TestFieldViews(t *testing.T) {
-	far := *farBytes("long").Bytes
-	far.Mark = 304 // where a field begins
 	eight := strings.Fields("00 01 02 03 04 05 06 07")
-	for name, b := range map[string]Bytes{
-		"ends too early":      *userData.Bytes,
-		"long":                far,
-		"after the end":       {Hex: eight, Fields: []wire.Field{{Path: "userData", Offset: 0, Length: 8, Value: ""}}, Mark: 8},
-		"an empty field":      {Hex: eight, Fields: []wire.Field{{Path: "length", Offset: 0, Length: 2, Value: "0"}, {Path: "name", Offset: 2, Length: 0, Value: ""}, {Path: "rest", Offset: 2, Length: 6, Value: ""}}, Mark: 2},
-		"an empty last field": {Hex: eight, Fields: []wire.Field{{Path: "length", Offset: 0, Length: 8, Value: "0"}, {Path: "name", Offset: 8, Length: 0, Value: ""}}, Mark: 8},
+	emptyInside := []wire.Field{{Length: 2}, {Path: "name", Offset: 2}, {Offset: 2, Length: 6}}
+	emptyLast := []wire.Field{{Length: 8}, {Path: "name", Offset: 8}}
+
+	for name, b := range map[string]explain.Bytes{
+		"ends too early":      {Hex: eight, Fields: []wire.Field{{Length: 6}}, Mark: 6},
+		"long":                *farBytes().Bytes,
+		"after the end":       {Hex: eight, Fields: []wire.Field{{Length: 8}}, Mark: 8},
+		"an empty field":      {Hex: eight, Fields: emptyInside, Mark: 2},
+		"an empty last field": {Hex: eight, Fields: emptyLast, Mark: 8},
 		"no field":            {Hex: eight},
-		"no byte":             {Hex: []string{}},
+		"no byte":             {},
 	} {
 		b.Wrong = "here"
+
 		var hex []string
 		marks := 0
-		for _, v := range b.views() {
+		for _, v := range newCaseView(&explain.Counterexample{Bytes: &b}, "").Fields() {
 			if v.Wrong {
 				marks++
 				if len(hex) != b.Mark || v.Path == "name" {
@@ -35,6 +38,7 @@ func TestFieldViews(t *testing.T) {
 			}
 			hex = append(hex, strings.Fields(v.Hex)...)
 		}
+
 		if !slices.Equal(hex, b.Hex) || marks != 1 {
 			t.Errorf("%s: %d marks, and the bytes %s, want %s", name, marks, hex, b.Hex)
 		}
@@ -44,13 +48,9 @@ func TestFieldViews(t *testing.T) {
 // The tables on a page have all partitions in order, their owners, and a mark for
 // each that differs.
 func TestStripsShowEveryCell(t *testing.T) {
-	for _, s := range samples {
-		r := s.make()
+	for _, r := range []*Report{oneMistake(), hostile()} {
 		var want, got []string
-		for _, p := range r.problems() {
-			if p.Case == nil || p.Case.ByOrder {
-				continue
-			}
+		for _, p := range r.Problems {
 			for _, strip := range p.Case.Strips {
 				for _, c := range strip.Cells {
 					want = append(want, fmt.Sprint(c.Partition))
@@ -59,14 +59,16 @@ func TestStripsShowEveryCell(t *testing.T) {
 					want = append(want, strings.Join(c.Expected, ""))
 				}
 				for _, c := range strip.Cells {
-					want = append(want, fmt.Sprint(strings.Join(c.Got, ""), c.Differs()))
+					want = append(want, fmt.Sprint(strings.Join(c.Got, ""), c.Wrong))
 				}
 			}
 		}
+
 		for strip := range elements(parse(t, reportHTML(t, r))) {
 			if attribute(strip, "class") != "strip" {
 				continue
 			}
+
 			row := 0
 			for n := range elements(strip) {
 				text := strings.Trim(textIn(n), "-.")
@@ -82,8 +84,9 @@ func TestStripsShowEveryCell(t *testing.T) {
 				}
 			}
 		}
+
 		if !slices.Equal(got, want) {
-			t.Errorf("%s shows %q, want %q", s.name, got, want)
+			t.Errorf("%s shows %q, want %q", r.Submission, got, want)
 		}
 	}
 }

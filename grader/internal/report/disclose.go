@@ -14,7 +14,7 @@ type Disclosure string
 // The levels of disclosure. Each shows less than the one before.
 const (
 	Full     Disclosure = "full"     // everything
-	Mistakes Disclosure = "mistakes" // the checks and the mistakes by name, but no questions, answers or output of the program
+	Mistakes Disclosure = "mistakes" // names of checks and mistakes, but no questions, answers or output
 	Counts   Disclosure = "counts"   // only how many checks of each rule passed
 )
 
@@ -89,8 +89,14 @@ func withoutCases(problems []explain.Problem) []explain.Problem {
 	kept := []explain.Problem{}
 	for _, p := range problems {
 		kept = append(kept, explain.Problem{
-			Level: p.Level, Rule: p.Rule, ID: p.ID, Task: p.Task,
-			Title: p.Title, What: p.What, Hint: p.Hint, Lesson: p.Lesson,
+			Level:  p.Level,
+			Rule:   p.Rule,
+			ID:     p.ID,
+			Task:   p.Task,
+			Title:  p.Title,
+			What:   p.What,
+			Hint:   p.Hint,
+			Lesson: p.Lesson,
 		})
 	}
 	return kept
@@ -115,8 +121,13 @@ func Anonymous(checks []Check) []Check {
 			c.Status = Failed
 		}
 		numbered = append(numbered, Check{
-			Kind: c.Kind, Name: fmt.Sprint("check ", i+1), Rule: c.Rule, Level: c.Level,
-			Tags: []string{}, Status: c.Status, Bonus: c.Bonus,
+			Kind:   c.Kind,
+			Name:   fmt.Sprint("check ", i+1),
+			Rule:   c.Rule,
+			Level:  c.Level,
+			Tags:   []string{},
+			Status: c.Status,
+			Bonus:  c.Bonus,
 		})
 	}
 	return numbered

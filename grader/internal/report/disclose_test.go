@@ -4,11 +4,12 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"muster/grader/internal/text"
+	"github.com/google/go-cmp/cmp"
 )
 
 // markedReport returns a report in which every text and number is different, and
@@ -17,9 +18,14 @@ func markedReport(verdict string, built bool) (*Report, map[string]string) {
 	r := &Report{}
 	fields := map[string]string{}
 	mark(reflect.ValueOf(r).Elem(), "", fields)
-	r.Verdict, r.Build.OK, r.Withheld = verdict, built, 0
+
+	r.Verdict = verdict
+	r.Build.OK = built
+	r.Problems[0].Task = ""
 	for i := range r.Checks {
-		r.Checks[i].Status, r.Checks[i].Kind, r.Checks[i].Bonus = Failed, "scenario", false
+		r.Checks[i].Status = Failed
+		r.Checks[i].Level = r.Levels[0].ID
+		r.Checks[i].Rule = r.Levels[0].Rules[0].Name
 	}
 	return r, fields
 }
@@ -29,7 +35,9 @@ func mark(v reflect.Value, path string, fields map[string]string) {
 	switch v.Kind() {
 	case reflect.Struct:
 		for i := range v.NumField() {
-			mark(v.Field(i), strings.TrimPrefix(path+"."+v.Type().Field(i).Name, "."), fields)
+			if field := v.Type().Field(i); field.IsExported() && field.Tag.Get("json") != "-" {
+				mark(v.Field(i), strings.TrimPrefix(path+"."+field.Name, "."), fields)
+			}
 		}
 	case reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))
@@ -39,7 +47,7 @@ func mark(v reflect.Value, path string, fields map[string]string) {
 		mark(v.Index(0), path, fields)
 		mark(v.Index(1), path, fields)
 	case reflect.String:
-		value := fmt.Sprintf("mark%03d", len(fields))
+		value := fmt.Sprintf("mark%04d", len(fields))
 		fields[value] = path
 		v.SetString(value)
 	case reflect.Int, reflect.Int32, reflect.Uint64:
@@ -49,67 +57,66 @@ func mark(v reflect.Value, path string, fields map[string]string) {
 	}
 }
 
-// disclosed lists the fields that each level shows.
-var disclosed = map[Disclosure][]string{
-	Mistakes: {"Submission", "Passed", "Total", "Checks.Name", "Checks.Rule", "Checks.File", "Checks.Line", "Checks.Tags",
-		"Levels.ID", "Levels.Title", "Levels.Task", "Levels.Lesson", "Levels.State", "Levels.Passed", "Levels.Total", "Levels.Of", "Checks.Level",
-		"Conditions.Says", "Conditions.Level", "Mistakes.ID", "Mistakes.Level", "Mistakes.Title", "Mistakes.What", "Mistakes.Hint", "Mistakes.Lesson", "Mistakes.OneOf",
-		"Searched.Groups", "Searched.Bounds", "Searched.Drawn"},
-	Counts: {"Submission", "Passed", "Total", "Checks.Rule", "Checks.Level",
-		"Levels.ID", "Levels.Title", "Levels.Task", "Levels.Lesson", "Levels.State", "Levels.Passed", "Levels.Total", "Levels.Of"},
-}
+// shownFields returns the fields that any writer shows, apart from the mark.
+func shownFields(t *testing.T, r *Report, fields map[string]string) []string {
+	marks := regexp.MustCompile(`mark\d{4}|9000\d{5}`)
 
-// afterFailedBuild lists what is shown besides if the program was never started.
-var afterFailedBuild = []string{"Build.Output", "Next"}
+	shown := map[string]bool{}
+	for _, w := range writers {
+		output := strings.ReplaceAll(written(t, w.write, r), ",", "") // 900,000,001
+		for _, value := range marks.FindAllString(output, -1) {
+			if field := fields[value]; field != "" && !strings.HasPrefix(field, "Mark.") {
+				shown[field] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(shown))
+}
 
 // TestDisclosure looks for every field of a report in the output of all writers.
 // Each allowed field is shown by some writer, and no other field by any.
 func TestDisclosure(t *testing.T) {
-	for _, level := range []Disclosure{Mistakes, Counts} {
-		for _, verdict := range []string{Pass, Fail, Broken} {
-			for _, built := range []bool{true, false} {
-				r, fields := markedReport(verdict, built)
-				allowed := slices.Clone(disclosed[level])
-				if verdict == Broken && !built {
-					allowed = append(allowed, afterFailedBuild...)
-				}
-				shown := map[string]bool{}
-				for _, w := range writers {
-					output := strings.ReplaceAll(written(t, w.write, r.Disclosed(level)), ",", "") // 900,000,001
-					for value, field := range fields {
-						if !strings.Contains(output, value) {
-							continue
-						}
-						shown[field] = true
-						if !slices.Contains(allowed, field) {
-							t.Errorf("%s of %s (built: %v) by %s shows %s", level, verdict, built, w.name, field)
-						}
-					}
-				}
-				if got := slices.Sorted(maps.Keys(shown)); !slices.Equal(got, slices.Sorted(slices.Values(allowed))) {
-					t.Errorf("%s of %s (built: %v) shows only %v", level, verdict, built, got)
-				}
-			}
+	const (
+		always = "Submission Source Course Checks.Kind "
+		names  = "Checks.Name Checks.File Checks.Line Checks.Tags Problems.Level Problems.Rule Problems.ID " +
+			"Problems.Task Problems.Title Problems.What Problems.Hint Problems.Lesson "
+	)
+
+	for _, c := range []struct {
+		level   Disclosure
+		verdict string
+		built   bool
+		want    string
+	}{
+		{level: Mistakes, verdict: Pass, built: true, want: names + "Next"},
+		{level: Mistakes, verdict: Fail, built: true, want: names + "Next"},
+		{level: Mistakes, verdict: Broken, built: true, want: names},
+		{level: Mistakes, verdict: Broken, want: names + "Next Build.Output"},
+		{level: Counts, verdict: Pass, built: true},
+		{level: Counts, verdict: Fail, built: true},
+		{level: Counts, verdict: Broken, built: true},
+		{level: Counts, verdict: Broken, want: "Next Build.Output"},
+	} {
+		r, fields := markedReport(c.verdict, c.built)
+		r.NotRun = 0
+
+		want := slices.Sorted(strings.FieldsSeq(always + c.want))
+		if diff := cmp.Diff(want, shownFields(t, r.Disclosed(c.level), fields)); diff != "" {
+			t.Errorf("%s of %s, built: %v (-want +got):\n%s", c.level, c.verdict, c.built, diff)
 		}
 	}
 }
 
-// TestFullDisclosure also shows that TestDisclosure would find every field.
+// This also shows that TestDisclosure would find every field.
 func TestFullDisclosure(t *testing.T) {
 	r, fields := markedReport(Fail, true)
-	result := written(t, text.WriteJSON, r.Disclosed(Full))
-	if result != written(t, text.WriteJSON, r) {
-		t.Error("something is withheld")
-	}
-	missing := map[string]bool{}
+	result := written(t, WriteJSON, r.Disclosed(Full))
+
 	for value, field := range fields {
-		if !strings.Contains(result, value) {
-			missing[field] = true
+		isUnmarked := slices.Contains([]string{"Checks.Status", "Checks.Level", "Checks.Rule", "Problems.Task"}, field)
+		if !isUnmarked && !strings.HasPrefix(field, "Mark.") && !strings.Contains(result, value) {
+			t.Errorf("%s is withheld", field)
 		}
-	}
-	unmarked := []string{"Checks.Kind", "Checks.Status", "Verdict", "Withheld"}
-	if got := slices.Sorted(maps.Keys(missing)); !slices.Equal(got, unmarked) {
-		t.Errorf("not found: %v, want %v", got, unmarked)
 	}
 }
 
@@ -130,28 +137,15 @@ func TestOwnBuildIsWithheld(t *testing.T) {
 // Counts do not show which check of a rule failed.
 func TestCountsHaveNoOrder(t *testing.T) {
 	withFailed := func(failed int) *Report {
-		r := right()
-		r.Verdict = Fail
-		for i := range r.Checks {
-			r.Checks[i].Kind, r.Checks[i].Rule, r.Checks[i].Level, r.Checks[i].Bonus = "scenario", "one rule", ReadLevel, false
-		}
-		r.fail(failed, Unanswered, "x")
-		return r
+		r := crash()
+		r.Checks = slices.Repeat(r.Checks[:1], 3)
+		r.Checks[failed].Status = Unanswered
+		return r.Disclosed(Counts)
 	}
-	for _, w := range writers {
-		first, last := written(t, w.write, withFailed(0).Disclosed(Counts)), written(t, w.write, withFailed(3).Disclosed(Counts))
-		if first != last {
-			t.Errorf("%s:\n%s\n%s", w.name, first, last)
-		}
-	}
-}
 
-func TestDisclosedGolden(t *testing.T) {
-	notStarted := sample(Broken, "Your program does not start: x.")
-	notStarted.Build.Output = "your program does not start: x"
-	for name, r := range map[string]*Report{"two-mistakes": twoMistakes(), "right": right(), "broken": brokenBuild(), "not-started": notStarted} {
-		for _, level := range []Disclosure{Mistakes, Counts} {
-			golden(t, name+"."+string(level), terminal(t, r.Disclosed(level), Style{}))
+	for _, w := range writers {
+		if diff := cmp.Diff(written(t, w.write, withFailed(0)), written(t, w.write, withFailed(2))); diff != "" {
+			t.Errorf("%s:\n%s", w.name, diff)
 		}
 	}
 }

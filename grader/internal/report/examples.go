@@ -12,13 +12,14 @@ import (
 
 // Examples is what is known about the examples that a student wrote.
 type Examples struct {
-	File          string
-	Right         int             // examples that expect the right answer
-	Wrong         []Check         // the others; their messages are the right answers
-	Reason        explain.Problem // leads to the answer that the first wrong one expects; may be empty
-	Caught, Known int             // how many of the known mistakes an example catches
-	Missed        string          // the title of a frequent mistake that no example catches, or ""
-	Question      string          // leads to an example that catches it
+	File     string
+	Right    int             // examples that expect the right answer
+	Wrong    []Check         // the others; their messages are the right answers
+	Reason   explain.Problem // leads to the answer that the first wrong one expects; may be empty
+	Known    int             // how many mistakes are known
+	Caught   int             // how many of them an example catches
+	Missed   string          // the title of a frequent mistake that no example catches, or ""
+	Question string          // leads to an example that catches it
 }
 
 // WriteExamples writes what the examples achieve, and then one thing to do: to
@@ -27,6 +28,7 @@ func WriteExamples(w io.Writer, e *Examples, style text.Style) error {
 	s := newScreen(style)
 	s.Line(fmt.Sprintf("Examples with the right answer:  %2d of %d", e.Right, e.Right+len(e.Wrong)))
 	s.Line(fmt.Sprintf("Known mistakes that they catch:  %2d of %d\n", e.Caught, e.Known))
+
 	switch {
 	case len(e.Wrong) > 0:
 		s.wrongExample(e)
@@ -46,10 +48,12 @@ func (s screen) wrongExample(e *Examples) {
 	s.Wrap("", s.Bold(fmt.Sprintf("%s:%d: %s", e.File, first.Line, first.Name)))
 	s.Line("This example expects a wrong answer. The right one is:")
 	s.Indent("    ", first.Message)
+
 	if e.Reason.ID != "" {
 		s.Wrap("", "A program gives your answer if it makes this mistake: "+text.Clause(e.Reason.Title)+".")
 		s.Line("Read: " + e.Reason.Lesson)
 	}
+
 	s.Line("\nDo you see why? Correct the example, and run the same command again.")
 }
 
@@ -60,6 +64,7 @@ func (r *Report) ExamplesInWords() string {
 	if n == 0 {
 		return ""
 	}
+
 	if i := slices.IndexFunc(r.Examples, func(c Check) bool { return c.Status != Passed }); i >= 0 {
 		problem, _, _ := strings.Cut(r.Examples[i].Message, "\n")
 		return fmt.Sprintf("line %d: %s", r.Examples[i].Line, problem)

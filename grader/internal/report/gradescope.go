@@ -19,6 +19,7 @@ type (
 		StdoutVisibility string           `json:"stdout_visibility"`
 		Tests            []gradescopeTest `json:"tests"`
 	}
+
 	gradescopeTest struct {
 		Score        course.Points `json:"score"`
 		MaxScore     course.Points `json:"max_score"`
@@ -34,7 +35,12 @@ type (
 // WriteGradescope writes the report as Gradescope's results.json, with a test for each
 // rule. If the program did not run, one test for the whole program says why.
 func WriteGradescope(w io.Writer, r *Report) error {
-	out := gradescope{Output: plainText(r), OutputFormat: "text", Visibility: "visible", StdoutVisibility: "hidden"}
+	out := gradescope{
+		Output:           plainText(r),
+		OutputFormat:     "text",
+		Visibility:       "visible",
+		StdoutVisibility: "hidden",
+	}
 	if !r.HasRun() {
 		out.add(gradescopeTest{Name: wholeProgram, MaxScore: r.Of, Output: r.Next}, false)
 		return text.WriteJSON(w, out)
@@ -43,19 +49,26 @@ func WriteGradescope(w io.Writer, r *Report) error {
 	for _, rule := range r.rules() {
 		output := fmt.Sprintf("%d of %d checks passed", rule.Passed, rule.Total)
 		for _, c := range rule.WithResult(false) {
-			output += strings.TrimRight(fmt.Sprintf("\n\n%s: %s %s\n%s", c.Status, c.Name, c.place(), c.Message), " \n")
+			failure := fmt.Sprintf("%s: %s %s\n%s", c.Status, c.Name, c.place(), c.Message)
+			output += "\n\n" + strings.TrimSpace(failure)
 		}
-		out.add(gradescopeTest{Name: rule.Label, Score: rule.Points, MaxScore: rule.Of, Output: output}, rule.IsFull())
+
+		test := gradescopeTest{Name: rule.Label, Score: rule.Points, MaxScore: rule.Of, Output: output}
+		out.add(test, rule.IsFull())
 	}
 	return text.WriteJSON(w, out)
 }
 
 // add adds a test and its score.
 func (g *gradescope) add(t gradescopeTest, passed bool) {
-	t.Status, t.NameFormat, t.OutputFormat, t.Visibility = "failed", "text", "text", "visible"
+	t.NameFormat = "text"
+	t.OutputFormat = "text"
+	t.Visibility = "visible"
+	t.Status = "failed"
 	if passed {
 		t.Status = "passed"
 	}
+
 	g.Score += t.Score
 	g.Tests = append(g.Tests, t)
 }

@@ -27,7 +27,7 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 // WriteHTML writes the report as one HTML page that needs no other file and no
 // script. Parts that the report does not have leave no gap.
 func WriteHTML(w io.Writer, r *Report) error {
-	page := reportPage{Report: r, Rules: r.rules()}
+	page := reportPage{Report: r, Rules: r.rules(), Exercise: exercise()}
 	for _, p := range r.ToFix() {
 		page.Cards = append(page.Cards, problemView{
 			Problem: p,
@@ -36,6 +36,7 @@ func WriteHTML(w io.Writer, r *Report) error {
 			Reading: findLesson(p.Lesson),
 		})
 	}
+
 	if page.Cards == nil {
 		page.Reading = findLesson(r.Lesson)
 	}
@@ -67,9 +68,10 @@ func writePage(w io.Writer, name string, data any) error {
 // reportPage is what the template of a report shows.
 type reportPage struct {
 	*Report
-	Cards   []problemView
-	Rules   []ruleView
-	Reading *lesson // what the exercise says about the next level, if nothing is to fix
+	Cards    []problemView
+	Rules    []ruleView
+	Exercise []lesson
+	Reading  *lesson // what the exercise says about the next level, if nothing is to fix
 }
 
 // problemView is something to fix.

@@ -1,91 +1,42 @@
 package report
 
 import (
-	"encoding/json"
 	"fmt"
-	"io"
 	"reflect"
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"golang.org/x/net/html"
 )
 
-// testPages returns a page for every sample, for a report with much withheld, and
-// for classes.
+// testPages returns a page for every sample, and for reports with much withheld.
 func testPages(t *testing.T) map[string]string {
 	t.Helper()
-	out := map[string]string{"bare": reportHTML(t, bare())}
-	for _, s := range samples {
-		out[s.name] = reportHTML(t, s.make())
+	pages := map[string]string{}
+	for name, r := range samples() {
+		pages[name] = reportHTML(t, r)
 	}
-	out["class"] = classHTML(t, smallClass())
-	out["class-empty"] = classHTML(t, NewClass())
-	return out
+	for _, d := range []Disclosure{Mistakes, Counts} {
+		pages[string(d)] = reportHTML(t, twoProblems().Disclosed(d))
+	}
+	return pages
 }
 
 func reportHTML(t *testing.T, r *Report) string {
 	t.Helper()
-	var out strings.Builder
-	if err := WriteHTML(&out, r); err != nil {
-		t.Fatal(err)
-	}
-	return out.String()
+	return written(t, WriteHTML, r)
 }
 
-func classHTML(t *testing.T, c *Class) string {
-	t.Helper()
-	var out strings.Builder
-	if err := WriteClassHTML(&out, c); err != nil {
-		t.Fatal(err)
-	}
-	return out.String()
-}
-
-func BenchmarkClassHTML(b *testing.B) {
-	c := bigClass(2000)
-	for b.Loop() {
-		if err := WriteClassHTML(io.Discard, c); err != nil {
-			b.Fatal(err)
-		}
-	}
-}
-
-// bare returns a report without the names and messages of its checks.
-func bare() *Report {
-	r := oneMistake()
-	r.Counterexample, r.Searched.Seed = nil, 0
-	for i := range r.Checks {
-		r.Checks[i].Name, r.Checks[i].File, r.Checks[i].Line, r.Checks[i].Message = "", "", 0, ""
-	}
-	return r
-}
-
-func TestHTMLGolden(t *testing.T) {
-	for name, page := range testPages(t) {
-		t.Run(name, func(t *testing.T) { golden(t, name+".html", page) })
-	}
-}
-
-// A rule of which only bonus checks did not pass has no red sign, unless only bonus
-// checks were selected.
+// A rule that is worth nothing has no red sign.
 func TestBonusSign(t *testing.T) {
-	check := func(status string, bonus bool) Check { return Check{Name: "x", Status: status, Bonus: bonus} }
-	for _, c := range []struct {
-		checks []Check
-		sign   string
-	}{
-		{[]Check{check(Passed, false), check(Passed, true)}, Passed},
-		{[]Check{check(Passed, false), check(Failed, true)}, "missed"},
-		{[]Check{check(Unanswered, false), check(Failed, true)}, Failed},
-		{[]Check{check(Passed, true), check(Failed, true)}, Failed},
-	} {
-		r := New("x")
-		r.Checks = c.checks
-		r.Count()
-		v := r.rules()[0]
-		if v.Sign != c.sign || len(v.Missed)+len(v.Kept) != 2 {
-			t.Errorf("%v: %s, want %s; %v", c.checks, v.Sign, c.sign, v)
+	page := reportHTML(t, oneMistake())
+	for _, want := range []string{`"sign passed">1.1`,
+		`"sign failed">2.1`,
+		`"sign missed">3.1`} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the page has no %s", want)
 		}
 	}
 }
@@ -93,40 +44,29 @@ func TestBonusSign(t *testing.T) {
 // Markup, scripts and addresses in a text of a report add no element or attribute
 // to the page.
 func TestPagesAreHarmless(t *testing.T) {
+	want := skeleton(t, reportHTML(t, filled(twoProblems(), "word")))
+
 	for _, evil := range []string{
-		`<script>alert(1)</script>`, `</style><img src=x onerror=alert(1)>`, `" onclick="alert(1)`, `' autofocus onfocus='alert(1)`,
-		`javascript:alert(1)`, `</title></svg><iframe src="//x.invalid">`, `{{.}}<!--`, `;background:url(//x.invalid)`, "\u202e\u0000`",
+		`<script>alert(1)</script>`,
+		`</style><img src=x onerror=alert(1)>`,
+		`" onclick="alert(1)`,
+		`' autofocus onfocus='alert(1)`,
+		`javascript:alert(1)`,
+		`</title></svg><iframe src="//x.invalid">`,
+		`{{.}}<!--`,
+		`;background:url(//x.invalid)`, "\u202e\u0000`",
 	} {
-		for name, page := range map[string]func(text string) string{
-			"report": func(text string) string {
-				r := filled(t, *twoMistakes(), text)
-				return reportHTML(t, &r)
-			},
-			"class": func(text string) string {
-				c := filled(t, *smallClass(), text)
-				return classHTML(t, &c)
-			},
-		} {
-			if got, want := skeleton(t, page(evil)), skeleton(t, page("word")); got != want {
-				t.Errorf("%s with %s has the elements\n%s\nwant\n%s", name, evil, got, want)
-			}
+		got := skeleton(t, reportHTML(t, filled(twoProblems(), evil)))
+		if diff := cmp.Diff(want, got); diff != "" {
+			t.Errorf("%s changes the elements:\n%s", evil, diff)
 		}
 	}
 }
 
-// filled returns a copy of v with every text replaced.
-func filled[T any](t *testing.T, v T, text string) T {
-	t.Helper()
-	var out T
-	data, err := json.Marshal(v)
-	if err == nil {
-		err = json.Unmarshal(data, &out) // a deep copy
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	fillTexts(reflect.ValueOf(&out), text)
-	return out
+// filled replaces every text in r, and returns r.
+func filled(r *Report, text string) *Report {
+	fillTexts(reflect.ValueOf(r), text)
+	return r
 }
 
 // fillTexts sets every text in v, except states that must be valid.

@@ -2,56 +2,62 @@ package report
 
 import (
 	"encoding/json"
-	"errors"
-	"os"
-	"reflect"
 	"strings"
 	"testing"
 
-	"muster/grader/internal/text"
+	"github.com/google/go-cmp/cmp"
 )
 
-// A result that was written with this schema still reads the same: every field is
-// there, with its name. Other programs rely on them.
-func TestOldResult(t *testing.T) {
-	old, err := os.ReadFile("testdata/result-schema-1.json")
-	if err != nil {
+// Scripts rely on these fields. None may be renamed or removed without a new Schema.
+func TestFixedFields(t *testing.T) {
+	var result map[string]any
+	if err := json.Unmarshal([]byte(written(t, WriteJSON, twoProblems())), &result); err != nil {
 		t.Fatal(err)
 	}
-	var r Report
-	if err := json.Unmarshal(old, &r); err != nil {
-		t.Fatal(err)
+
+	for path, fields := range map[string]string{
+		"":                     "schema submission verdict passed total searched notes sandbox next",
+		"build":                "ok output own",
+		"levels":               "id state passed total points of",
+		"levels rules":         "name file passed total points of",
+		"checks":               "kind name rule file line tags status message bonus",
+		"mistakes":             "id title what hint lesson detail explains of",
+		"mistakes case":        "request expected got",
+		"conditions":           "says exactly explains of case",
+		"places":               "file line code fixes of",
+		"counterexample":       "request expected got",
+		"counterexample bytes": "hex fields mark wrong",
+	} {
+		for field := range strings.FieldsSeq(fields) {
+			if objectAt(result, path)[field] == nil {
+				t.Errorf("%q has no field %s", path, field)
+			}
+		}
 	}
-	var want, got any
-	err = errors.Join(json.Unmarshal(old, &want), json.Unmarshal([]byte(written(t, text.WriteJSON, &r)), &got))
-	if err != nil {
-		t.Fatal(err)
-	}
-	checkContains(t, "result", got, want)
 }
 
-// checkContains checks that got has everything that want has. Objects may have
-// more fields.
-func checkContains(t *testing.T, path string, got, want any) {
-	t.Helper()
-	switch want := want.(type) {
-	case map[string]any:
-		object, _ := got.(map[string]any)
-		for name, v := range want {
-			checkContains(t, path+"."+name, object[name], v)
+// objectAt follows the names in path. Of a list it takes the first element.
+func objectAt(object map[string]any, path string) map[string]any {
+	for name := range strings.FieldsSeq(path) {
+		value := object[name]
+		if list, _ := value.([]any); len(list) > 0 {
+			value = list[0]
 		}
-	case []any:
-		list, _ := got.([]any)
-		if len(list) != len(want) {
-			t.Errorf("%s has %d elements, want %d", path, len(list), len(want))
-			return
-		}
-		for i, v := range want {
-			checkContains(t, path, list[i], v)
-		}
-	default:
-		if !reflect.DeepEqual(got, want) {
-			t.Errorf("%s is %v, want %v", path, got, want)
+		object, _ = value.(map[string]any)
+	}
+	return object
+}
+
+// A result that is read back gives the same reports.
+func TestReadBack(t *testing.T) {
+	var read Report
+	if err := json.Unmarshal([]byte(written(t, WriteJSON, twoProblems())), &read); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, w := range writers {
+		if diff := cmp.Diff(written(t, w.write, twoProblems()), written(t, w.write, &read)); diff != "" {
+			t.Errorf("%s:\n%s", w.name, diff)
 		}
 	}
 }
@@ -59,34 +65,8 @@ func checkContains(t *testing.T, path string, got, want any) {
 // Only a counterexample may be null, so that readers of a result need not ask
 // whether a list is there.
 func TestJSONHasNoNullLists(t *testing.T) {
-	result := strings.ReplaceAll(written(t, text.WriteJSON, New("x")), `"counterexample": null`, "")
+	result := strings.ReplaceAll(written(t, WriteJSON, New("x")), `"counterexample": null`, "")
 	if strings.Contains(result, "null") {
 		t.Error(result)
-	}
-}
-
-func TestCount(t *testing.T) {
-	r := sample(Fail, "")
-	r.fail(0, Failed, "")
-	r.fail(2, Failed, "") // a bonus check
-	if r.Passed != 2 || r.Total != 3 {
-		t.Errorf("%d of %d passed, want 2 of 3", r.Passed, r.Total)
-	}
-}
-
-// A very long strip shows the partitions that differ, and those that only the
-// program's answer has.
-func TestNewStrip(t *testing.T) {
-	s := NewStrip("t", 100, nil, map[int32][]string{50: {"A"}, -1: {"A"}, 200: {"B"}})
-	for _, c := range s.Cells {
-		if c.Exists != (c.Partition == 50) || !c.Differs() {
-			t.Errorf("%+v", c)
-		}
-	}
-	if len(s.Cells) != 3 {
-		t.Errorf("%d cells, want 3", len(s.Cells))
-	}
-	if same := NewStrip("t", 100, nil, nil); len(same.Cells) != 60 {
-		t.Errorf("%d cells without a difference, want 60", len(same.Cells))
 	}
 }

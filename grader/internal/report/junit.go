@@ -24,6 +24,7 @@ type (
 		Time     int          `xml:"time,attr"`
 		Suites   []junitSuite `xml:"testsuite"`
 	}
+
 	junitSuite struct {
 		Name     string      `xml:"name,attr"`
 		Tests    int         `xml:"tests,attr"`
@@ -34,6 +35,7 @@ type (
 		Cases    []junitCase `xml:"testcase"`
 		Out      string      `xml:"system-out,omitempty"`
 	}
+
 	junitCase struct {
 		Name    string        `xml:"name,attr"`
 		Class   string        `xml:"classname,attr"`
@@ -42,6 +44,7 @@ type (
 		Line    int           `xml:"line,attr,omitempty"`
 		Outcome *junitOutcome // nil if it passed
 	}
+
 	junitOutcome struct {
 		XMLName xml.Name // failure, error or skipped
 		Message string   `xml:"message,attr"`
@@ -53,21 +56,16 @@ type (
 // WriteJUnit writes the report as JUnit XML, with a test suite for each rule and a
 // test case for each check. A wrong answer is a failure, and a missing one an error.
 // A check is skipped if it was not tried, or if it is a bonus and did not pass. The
-// first suite has one case for the verdict: no check shows that the build failed, or
-// that an answer beyond the checks was wrong.
+// first suite has one case for the verdict: no check shows that the build failed.
 func WriteJUnit(w io.Writer, r *Report) error {
 	run := junitRun{Name: text.EscapeLine(r.Submission)}
 	run.add(junitSuite{Name: wholeProgram, Cases: []junitCase{junitVerdict(r)}, Out: plainText(r)})
-	for _, rule := range r.rules() {
-		if r.Verdict == Broken { // so no check was tried
-			break
+	if r.HasRun() {
+		for _, rule := range r.rules() {
+			run.add(junitRule(rule))
 		}
-		suite := junitSuite{Name: rule.Label}
-		for _, c := range rule.Checks {
-			suite.Cases = append(suite.Cases, junitCheck(c, rule.Label))
-		}
-		run.add(suite)
 	}
+
 	out, err := xml.MarshalIndent(run, "", "  ")
 	if err != nil {
 		return err
@@ -76,44 +74,77 @@ func WriteJUnit(w io.Writer, r *Report) error {
 	return err
 }
 
+// The elements that a junitOutcome can be.
+var (
+	junitFailure = xml.Name{Local: "failure"}
+	junitError   = xml.Name{Local: "error"}
+	junitSkipped = xml.Name{Local: "skipped"}
+)
+
 func junitVerdict(r *Report) junitCase {
 	c := junitCase{Name: "The program builds, and every answer is right", Class: wholeProgram}
-	switch r.Verdict {
-	case Fail:
-		var mistakes []string
-		for _, m := range r.ToFix() {
-			mistakes = append(mistakes, titleWithID(m))
+	if r.Verdict == Pass {
+		return c
+	}
+
+	c.Outcome = &junitOutcome{XMLName: junitError, Message: r.Next, Type: r.Verdict, Text: r.Build.Output}
+	if r.HasRun() {
+		var titles []string
+		for _, p := range r.ToFix() {
+			titles = append(titles, titleWithID(p))
 		}
-		c.Outcome = &junitOutcome{xml.Name{Local: "failure"}, r.Next, r.Verdict, strings.Join(mistakes, "\n")}
-	case Broken, NotGraded:
-		c.Outcome = &junitOutcome{xml.Name{Local: "error"}, r.Next, r.Verdict, r.Build.Output}
+		c.Outcome.XMLName = junitFailure
+		c.Outcome.Text = strings.Join(titles, "\n")
 	}
 	return c
 }
 
-func junitCheck(check Check, class string) junitCase {
-	c := junitCase{Name: check.Name, Class: class, File: check.File, Line: check.Line}
-	if check.Status == Passed {
-		return c
+func junitRule(rule ruleView) junitSuite {
+	suite := junitSuite{Name: rule.Label}
+	for _, check := range rule.Checks {
+		suite.Cases = append(suite.Cases, junitCase{
+			Name:    check.Name,
+			Class:   rule.Label,
+			File:    check.File,
+			Line:    check.Line,
+			Outcome: outcomeOf(check),
+		})
 	}
-	element := map[string]string{Failed: "failure", Unanswered: "error", NotTried: "skipped"}[check.Status]
-	message, _, _ := strings.Cut(check.Message, "\n")
-	if check.Bonus {
-		element, message = "skipped", "did not pass, but bonus checks do not count"
+	return suite
+}
+
+func outcomeOf(c Check) *junitOutcome {
+	firstLine, _, _ := strings.Cut(c.Message, "\n")
+	message := cmp.Or(firstLine, c.Status)
+	outcome := &junitOutcome{XMLName: junitSkipped, Message: message, Type: c.Status, Text: c.Message}
+
+	switch {
+	case c.Status == Passed:
+		return nil
+	case c.Bonus:
+		outcome.Message = "did not pass, but bonus checks do not count"
+	case c.Status == Failed:
+		outcome.XMLName = junitFailure
+	case c.Status == Unanswered:
+		outcome.XMLName = junitError
 	}
-	c.Outcome = &junitOutcome{xml.Name{Local: element}, cmp.Or(message, check.Status), check.Status, check.Message}
-	return c
+	return outcome
 }
 
 // add adds a suite and counts its cases.
 func (run *junitRun) add(s junitSuite) {
-	count := map[string]int{}
+	count := map[xml.Name]int{}
 	for _, c := range s.Cases {
 		if c.Outcome != nil {
-			count[c.Outcome.XMLName.Local]++
+			count[c.Outcome.XMLName]++
 		}
 	}
-	s.Tests, s.Failures, s.Errors, s.Skipped = len(s.Cases), count["failure"], count["error"], count["skipped"]
+
+	s.Tests = len(s.Cases)
+	s.Failures = count[junitFailure]
+	s.Errors = count[junitError]
+	s.Skipped = count[junitSkipped]
+
 	run.Suites = append(run.Suites, s)
 	run.Tests += s.Tests
 	run.Failures += s.Failures

@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"html/template"
 	"os"
-	"path"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 
 	"muster/grader/internal/explain"
 
@@ -18,6 +18,7 @@ import (
 // lesson is a section of the exercise, without the sections inside it.
 type lesson struct {
 	Heading string
+	Anchor  string // its id in the page
 	Text    template.HTML
 }
 
@@ -26,30 +27,40 @@ var (
 	markdownLink = regexp.MustCompile(`\[([^\]]+)\]\([^)]+\)`)
 )
 
-var root = "." // is different in tests
+// root is the folder that explain.Exercise is relative to. Tests run in another one.
+var root = "."
 
-// readPage returns a page of the exercise. A report has no lessons if the person who grades
-// is in another folder.
-func readPage(name string) string {
-	text, _ := os.ReadFile(filepath.Join(root, name)) // none is as good as an empty one
-	return strings.ReplaceAll(string(text), "\r\n", "\n")
+// exercise returns the sections of the exercise. A page has them all, so that its links work
+// wherever it is sent. There are none if the person who grades is in another folder.
+var exercise = sync.OnceValue(func() []lesson {
+	source, _ := os.ReadFile(filepath.Join(root, explain.Exercise)) // none is as good as an empty one
+	sections := headingMark.Split(strings.ReplaceAll(string(source), "\r\n", "\n"), -1)
+
+	var lessons []lesson
+	for _, section := range sections[1:] {
+		heading, content, _ := strings.Cut(section, "\n")
+		_, anchor, _ := strings.Cut(explain.LessonLink(heading), "#")
+		lessons = append(lessons, lesson{Heading: heading, Anchor: anchor, Text: toHTML(content)})
+	}
+	return lessons
+})
+
+// toHTML converts Markdown. Links become plain text, since a page has no files beside it.
+func toHTML(markdown string) template.HTML {
+	markdown = markdownLink.ReplaceAllString(markdown, "$1")
+
+	var out bytes.Buffer
+	converter := goldmark.New(goldmark.WithExtensions(extension.Table))
+	_ = converter.Convert([]byte(markdown), &out) // writing to a buffer cannot fail
+	return template.HTML(strings.ReplaceAll(out.String(), "<th>", `<th scope="col">`))
 }
 
-// findLesson returns the section that the Lesson of a mistake names, or nil.
-// Links in it are plain text, since a page shows only this section.
+// findLesson returns the section that the Lesson of a problem names, or nil.
 func findLesson(link string) *lesson {
-	page, _, _ := strings.Cut(link, "#")
-	for _, section := range headingMark.Split(readPage(page), -1)[1:] {
-		heading, content, _ := strings.Cut(section, "\n")
-		if explain.LessonLink(path.Base(page)+"#"+heading) != link {
-			continue
+	for _, l := range exercise() {
+		if explain.LessonLink(l.Heading) == link {
+			return &l
 		}
-		content = markdownLink.ReplaceAllString(content, "$1")
-		var out bytes.Buffer
-		if err := goldmark.New(goldmark.WithExtensions(extension.Table)).Convert([]byte(content), &out); err != nil {
-			return nil
-		}
-		return &lesson{heading, template.HTML(strings.ReplaceAll(out.String(), "<th>", `<th scope="col">`))}
 	}
 	return nil
 }

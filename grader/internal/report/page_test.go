@@ -22,11 +22,12 @@ func TestPages(t *testing.T) {
 			if !strings.HasPrefix(text, pageStart) {
 				t.Errorf("it starts with %.60q", text)
 			}
+
 			root := parse(t, text)
 			checkHeadings(t, root)
 			checkLabels(t, root)
 			checkIDs(t, root)
-			checkSelfContained(t, root, strings.HasPrefix(name, "class"))
+			checkSelfContained(t, root)
 			checkNotEmpty(t, root)
 		})
 	}
@@ -35,17 +36,20 @@ func TestPages(t *testing.T) {
 // checkHeadings checks that there is one h1, that it comes first, and that no level
 // is left out.
 func checkHeadings(t *testing.T, root *html.Node) {
+	heading := regexp.MustCompile("^h[1-6]$")
 	level := 0
 	for n := range elements(root) {
-		if !regexp.MustCompile("^h[1-6]$").MatchString(n.Data) {
+		if !heading.MatchString(n.Data) {
 			continue
 		}
+
 		here := int(n.Data[1] - '0')
 		if here > level+1 || (here == 1) != (level == 0) {
 			t.Errorf("%s %q comes after h%d", n.Data, textIn(n), level)
 		}
 		level = here
 	}
+
 	if level == 0 {
 		t.Error("no heading")
 	}
@@ -98,18 +102,14 @@ func checkIDs(t *testing.T, root *html.Node) {
 	}
 }
 
-// checkSelfContained checks that the page needs no other file, links only into the
-// exercise or to a student's page, and has no script unless it is the page of a class.
-func checkSelfContained(t *testing.T, root *html.Node, hasScript bool) {
-	lesson := regexp.MustCompile(`^(starter/README\.md#[a-z-]+|submissions/[^/]+\.html)$`)
+// checkSelfContained checks that the page needs no other file, and has no script.
+func checkSelfContained(t *testing.T, root *html.Node) {
 	loading := []string{"src", "srcset", "data", "poster", "action", "formaction", "background", "ping", "xlink:href"}
-	scripts := 0
+
 	for n := range elements(root) {
 		switch n.Data {
-		case "link", "base", "iframe", "object", "embed", "img", "image", "use", "form":
+		case "link", "base", "iframe", "object", "embed", "img", "image", "use", "form", "script":
 			t.Errorf("<%s>", n.Data)
-		case "script":
-			scripts++
 		case "style":
 			css := textIn(n)
 			if strings.Contains(css, "url(") || strings.Contains(css, "@import") {
@@ -119,26 +119,25 @@ func checkSelfContained(t *testing.T, root *html.Node, hasScript bool) {
 				t.Error("the style sheet is not complete")
 			}
 		}
+
 		for _, a := range n.Attr {
-			inside := strings.HasPrefix(a.Val, "#") || lesson.MatchString(a.Val)
+			inside := strings.HasPrefix(a.Val, "#")
 			if slices.Contains(loading, a.Key) || strings.HasPrefix(a.Key, "on") || a.Key == "href" && !inside {
 				t.Errorf("<%s %s=%q>", n.Data, a.Key, a.Val)
 			}
 		}
-	}
-	if want := map[bool]int{true: 1}[hasScript]; scripts != want {
-		t.Errorf("%d scripts, want %d", scripts, want)
 	}
 }
 
 // checkNotEmpty checks that parts which a report does not have leave no heading and
 // no empty box.
 func checkNotEmpty(t *testing.T, root *html.Node) {
-	withText := []string{"p", "h1", "h2", "h3", "ul", "ol", "li", "dl", "dt", "dd", "pre", "code", "strong", "summary", "figure", "a"}
+	withText := strings.Fields("p h1 h2 h3 ul ol li dl dt dd pre code strong summary figure a")
 	for n := range elements(root) {
 		if slices.Contains(withText, n.Data) && textIn(n) == "" {
 			t.Errorf("an empty <%s> in <%s %v>", n.Data, n.Parent.Data, n.Parent.Attr)
 		}
+
 		if n.Data == "section" || n.Data == "details" {
 			first := n.FirstChild.NextSibling
 			if strings.TrimSpace(textIn(n)) == textIn(first) {

@@ -2,200 +2,200 @@ package report
 
 import (
 	"fmt"
+	"math"
+	"slices"
 	"strings"
 
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/explain/line"
+	"muster/grader/internal/explain/trace"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
 )
 
-// Levels of the exercise.
+// samples returns the reports that every writer is tested with.
+func samples() map[string]*Report {
+	return map[string]*Report{
+		"right":        right(),
+		"one-mistake":  oneMistake(),
+		"two-problems": twoProblems(),
+		"crash":        crash(),
+		"broken":       brokenBuild(),
+		"not-graded":   notGraded(),
+		"hostile":      hostile(),
+	}
+}
+
+// The indexes of the checks of a sample. Each is alone in its rule and its level.
 const (
-	ReadLevel  = "read"
-	RangeLevel = "range"
+	readCheck = iota
+	rangeCheck
+	bonusCheck
 )
 
-// samples are the reports that every writer is tested with.
-var samples = []struct {
-	name string
-	make func() *Report
-}{
-	{"right", right},
-	{"one-mistake", oneMistake},
-	{"two-mistakes", twoMistakes},
-	{"wrong-order", wrongOrder},
-	{"crash", crash},
-	{"broken", brokenBuild},
-	{"hostile", hostile},
-}
-
-// sample returns a report in which every check passed.
-func sample(verdict, next string) *Report {
-	r := New("path/to/submission")
-	r.Verdict, r.Next, r.Build.OK, r.StartCommand = verdict, next, true, "go run ./path/to/submission"
-	r.Sandbox = []string{"a scratch folder", "a clean environment"}
-	r.Checks = []Check{
-		{Kind: "scenario", Name: "One topic", Rule: "The topics of a subscription", File: "features/01-topics.feature", Line: 6, Level: ReadLevel, Tags: []string{"@mistake:little-endian-lengths"}},
-		{Kind: "scenario", Name: "Consumer 10 comes before consumer 2", Rule: "The order of members", File: "features/06-order.feature", Line: 6, Level: RangeLevel, Tags: []string{}},
-		{Kind: "scenario", Name: "Static members come first", Rule: "Kafka's own order, beyond the lesson", File: "features/13-bonus.feature", Line: 7, Level: "kafka-order", Tags: []string{"@bonus"}, Bonus: true},
-		{Kind: "fixture", Name: "java: sub-java-4.0.0-range-v3", Rule: "Bytes of real clients", File: "golden/sub-java-4.0.0-range-v3.bin", Level: ReadLevel, Tags: []string{}},
-	}
-	for i := range r.Checks {
-		r.Checks[i].Status = Passed
-	}
-	r.Levels = []Level{
-		{ID: ReadLevel, Title: "Read a subscription", Task: "write DecodeSubscription in decode.go", State: Done, Passed: 2, Total: 2, Points: 40, Of: 40},
-		{ID: RangeLevel, Title: "Assign by range", Task: "write AssignRange in assign.go", State: Done, Passed: 1, Total: 1, Points: 40, Of: 40},
-		{ID: "kafka-order", Title: "Kafka's own order", State: Done, Passed: 1, Total: 1},
-	}
-	r.Searched = Searched{Groups: 42337, Bounds: "up to 3 members, 2 topics and 5 partitions each", Complete: true, Seed: 20260901, Drawn: 300}
-	r.Count()
-	return r
-}
-
 func right() *Report {
-	r := sample(Pass, "Your program is right: it passes every check that counts.")
-	r.Notes = []string{"Your program stopped once although its input had not ended."}
+	const levelPoints = 50 * course.Point
+
+	r := New("path/to/submission")
+	r.Verdict = Pass
+	r.Next = "Your program is right: it passes every check that counts."
+	r.Build.OK = true
+	r.StartCommand = "go run ./path/to/submission"
+	r.Traceable = true
+	r.Sandbox = []string{"a scratch folder", "a clean environment"}
+	r.Searched = Searched{Questions: 3000, Complete: true}
+	r.Score = Score{Passed: 2, Total: 2, Points: 2 * levelPoints, Of: 2 * levelPoints}
+
+	r.addLevel("Read a subscription", levelPoints, Check{Level: "read", Rule: "User data", Name: "Null"})
+	r.addLevel("Assign by range", levelPoints, Check{Level: "range", Rule: "The order", Name: "10 before 2"})
+	r.addLevel("Kafka's own order", 0, Check{Level: "order", Rule: "Static members", Name: "First", Bonus: true})
 	return r
 }
 
-func (r *Report) fail(i int, status, message string) {
-	r.Checks[i].Status, r.Checks[i].Message = status, message
-	for l := range r.Levels {
-		if r.Levels[l].ID == r.Checks[i].Level {
-			r.Levels[l].State, r.Levels[l].Passed = Begun, r.Levels[l].Passed-1
-			r.Levels[l].Points = float64(r.Levels[l].Of * r.Levels[l].Passed / r.Levels[l].Total)
-		}
+// addLevel adds a level with one check that passed.
+func (r *Report) addLevel(title string, points course.Points, c Check) {
+	c.Kind = "scenario"
+	c.File = "features/" + c.Level + ".feature"
+	c.Line = 6
+	c.Tags = []string{}
+	c.Status = Passed
+	r.Checks = append(r.Checks, c)
+
+	score := Score{Passed: 1, Total: 1, Points: points, Of: points}
+	rule := Rule{Name: c.Rule, File: c.File, Score: score}
+	r.Levels = append(r.Levels, Level{ID: c.Level, Title: title, State: Done, Score: score, Rules: []Rule{rule}})
+}
+
+// fail makes a check fail, and takes its points away.
+func (r *Report) fail(check int, status, message string) {
+	r.Checks[check].Status = status
+	r.Checks[check].Message = message
+
+	level := &r.Levels[check]
+	level.State = Begun
+	level.Score = Score{Total: 1, Of: level.Of}
+	level.Rules[0].Score = level.Score
+
+	if !r.Checks[check].Bonus {
+		r.Verdict = Fail
+		r.Passed--
+		r.Points -= level.Of
 	}
-	r.Count()
 }
 
-var numericOrder = Mistake{
-	ID: "numeric-member-order", Level: RangeLevel, Title: "You sort member ids as numbers",
-	What:     "Member ids are text, and Kafka compares them character by character. consumer-10 comes before consumer-2, because 1 comes before 2.",
-	Hint:     "Compare the ids as they are, without taking them apart.",
-	Lesson:   "starter/README.md#order-of-the-members",
-	Explains: 2, Of: 2,
+// sharing returns a group in which all members subscribe to the only topic.
+func sharing(topic group.Topic, ids ...string) group.Question {
+	q := group.Question{Op: group.Assign, Topics: []group.Topic{topic}}
+	for _, id := range ids {
+		q.Members = append(q.Members, group.Member{ID: id, Topics: []string{topic.Name}})
+	}
+	return q
 }
 
-// group is a question that a program with numericOrder answers wrong.
-var group = Counterexample{
-	Request:  `{"id":1,"op":"assign","topics":[{"name":"a","partitions":1}],"members":[{"memberId":"c10","topics":["a"]},{"memberId":"c2","topics":["a"]}]}`,
-	Expected: `{"c10":{"a":[0]},"c2":{}}`,
-	Got:      `{"c10":{},"c2":{"a":[0,7]}}`,
-	Members:  []Member{{Mark: "A", ID: "c10", Topics: []string{"a"}}, {Mark: "B", ID: "c2", Topics: []string{"a"}}},
-	Strips: []Strip{
-		{Topic: "a", Cells: []Cell{
-			{Partition: 0, Exists: true, Expected: []string{"A"}, Got: []string{"B"}},
-			{Partition: 7, Expected: []string{}, Got: []string{"B"}},
-		}},
-		{Topic: "empty", Cells: []Cell{}},
-	},
+func drawn(q group.Question, got group.Answer) *explain.Counterexample {
+	return explain.NewCounterexample(evidence.New(q, got))
 }
 
-// userData is a subscription that ends too early.
-var userData = Counterexample{
-	Request:  `{"id":1,"op":"decode","metadata":"AAAAAAAAAAA="}`,
-	Expected: "an error (the bytes are not valid)",
-	Got:      "version 0, topics none, userData empty",
-	Bytes: &Bytes{
-		Hex:    strings.Fields("00 00 00 00 00 00 00 00"),
-		Fields: []wire.Field{{Path: "version", Offset: 0, Length: 2, Value: "0"}, {Path: "topics.count", Offset: 2, Length: 4, Value: "0"}},
-		Mark:   6, Wrong: "userData.length: needs 4 bytes, 2 left",
-		Got: []string{"version 0", "topics none", "userData empty"},
-	},
+func numericOrder() explain.Problem {
+	q := sharing(group.Topic{Name: "a", Partitions: 1}, "c10", "c2")
+	return explain.Problem{
+		Level:    "range",
+		Rule:     "The order",
+		ID:       "numeric-member-order",
+		Title:    "You sort member ids as numbers",
+		What:     "Member ids are text, and Kafka compares them character by character.",
+		Hint:     "Does your code take the ids apart?",
+		Lesson:   "starter/README.md#order-of-the-members",
+		Explains: 2,
+		Of:       2,
+		Case:     drawn(q, group.Answer{Assignment: group.Assignment{"c10": {}, "c2": {"a": {0, 7}}}}),
+		Worked:   []string{"Sort the members: c10, c2.", "c10 gets partition 0."},
+	}
 }
 
 func oneMistake() *Report {
-	r := sample(Fail, "One thing to fix: you sort member ids as numbers.")
-	r.fail(1, Failed, `"c10", topic "a": 0, your answer is none (missing 0)`+"\n"+`"c2", topic "a": none, your answer is 0 7 (extra 0 7)`)
-	r.fail(2, Failed, `"C1", topic "a": 0, your answer is 1 (missing 0, extra 1)`)
-	r.Mistakes = []Mistake{numericOrder}
-	c := group
-	r.Counterexample, r.Mistakes[0].Case = &c, &c
+	r := right()
+	r.fail(rangeCheck, Failed, "c10: missing 0\nc2: extra 0 7")
+	r.fail(bonusCheck, Failed, "c1: missing 0")
+	r.Next = "One thing to fix: you sort member ids as numbers."
+	r.Problems = []explain.Problem{numericOrder()}
 	return r
 }
 
-// wrongOrder differs only by the order of the members.
-func wrongOrder() *Report {
-	r := sample(Fail, "One thing to fix: you do not sort the members.")
-	r.Examples = []Check{{Kind: "example", Name: "Mine", Line: 4, Status: Passed}}
-	r.fail(1, Failed, `"anna", topic "orders": 0 1, your answer is 2 (missing 0 1, extra 2)`)
-	r.Mistakes = []Mistake{{ID: "arrival-order", Level: RangeLevel, Title: "You do not sort the members", What: "Kafka sorts the members by id.",
-		Hint: "In which order is your list of members?", Lesson: "starter/README.md#order-of-the-members", Explains: 1, Of: 1,
-		Case: &Counterexample{
-			Request:  `{"id":1,"op":"assign","topics":[{"name":"orders","partitions":3}],"members":[{"memberId":"zoe","topics":["orders"]},{"memberId":"anna","topics":["orders"]}]}`,
-			Expected: `{"anna":{"orders":[0,1]},"zoe":{"orders":[2]}}`, Got: `{"anna":{"orders":[2]},"zoe":{"orders":[0,1]}}`,
-			Members: []Member{{Mark: "A", ID: "anna", Topics: []string{"orders"}}, {Mark: "B", ID: "zoe", Topics: []string{"orders"}}},
-			Arrival: []string{"zoe", "anna"}, ByOrder: true,
-			Strips: []Strip{{Topic: "orders", Cells: []Cell{
-				{Partition: 0, Exists: true, Expected: []string{"A"}, Got: []string{"B"}},
-				{Partition: 1, Exists: true, Expected: []string{"A"}, Got: []string{"B"}},
-				{Partition: 2, Exists: true, Expected: []string{"B"}, Got: []string{"A"}}}}},
-		}}}
+// twoProblems begins with a condition, which has a line and a trace.
+func twoProblems() *Report {
+	const code = "if length < -1 {"
+	q := group.Question{Op: group.Decode, Metadata: wire.AppendHead(nil, group.Subscription{})}
+	empty := explain.Problem{
+		Level:    "read",
+		Rule:     "User data",
+		Title:    "You return empty user data instead of null.",
+		Lesson:   "starter/README.md#the-bytes-of-a-subscription",
+		Exactly:  true,
+		Explains: 9,
+		Of:       9,
+		Case:     drawn(q, group.Answer{Subscription: &group.Subscription{UserData: []byte{}}}),
+		Worked:   []string{"The length -1 means null."},
+		Line: &line.Place{
+			File:     "decode.go",
+			Line:     42,
+			Code:     code,
+			Question: "When is this true?",
+			Repairs:  line.WholeOp,
+			Fixes:    9,
+			Of:       9,
+		},
+		Trace: &trace.Trace{Steps: []trace.Step{
+			{File: "decode.go", Line: 30, Code: "version := in.int16()", Values: "version=0"},
+			{File: "decode.go", Line: 42, Code: code, Values: "false, length=-1", Skipped: 3},
+		}},
+	}
+
+	r := oneMistake()
+	r.fail(readCheck, Failed, "userData: null, your answer is empty")
+	r.Next = "Start here: you return empty user data instead of null."
+	r.Problems = []explain.Problem{empty, numericOrder()}
 	return r
 }
 
 // crash has no answer to draw, only the group that was asked.
 func crash() *Report {
-	r := sample(Fail, "One thing to fix: your program crashes (assign.go:31).")
-	r.fail(1, Unanswered, "your program ended with exit status 2 before it answered: panic: integer divide by zero")
-	r.Mistakes = []Mistake{{ID: "no-subscriber-crash", Level: RangeLevel, Title: "Your program crashes (assign.go:31)", What: "Nobody has to want a topic.",
-		Hint: "By what does your code divide?", Lesson: "starter/README.md#only-subscribers-share-a-topic", Explains: 1, Of: 1,
-		Case: &Counterexample{
-			Request:  `{"id":1,"op":"assign","topics":[{"name":"a","partitions":1}],"members":[{"memberId":"b","topics":[]}]}`,
-			Expected: `{"b":{}}`, Got: "your program ended with exit status 2 before it answered: panic: integer divide by zero",
-			Members: []Member{{Mark: "b", ID: "b", Topics: []string{}}}, Facts: []string{"topic a has 1 partition"},
-		}}}
-	return r
-}
+	fault := &group.Fault{Kind: group.Exited, Detail: "panic: integer divide by zero"}
 
-func twoMistakes() *Report {
-	r := sample(Fail, "2 things to fix. Start with this one: you do not refuse invalid bytes.")
-	r.StartCommand = ""
-	r.fail(0, Unanswered, "no answer in 2s")
-	r.Checks[0].Tags = []string{"@mistake:bad-bytes-accepted"}
-	r.fail(1, Failed, `"c10", topic "a": 0, your answer is none (missing 0)`)
-	invalidBytes := Mistake{ID: "bad-bytes-accepted", Level: ReadLevel, Title: "You do not refuse invalid bytes", What: "Kafka refuses a subscription that ends in the middle of a field.",
-		Hint: "Are there 4 bytes left when you read a length?", Lesson: "starter/README.md#your-task", Detail: "All other subscriptions are read right.",
-		Explains: 1, Of: 2, OneOf: []string{"bad-bytes-accepted", "trailing-bytes-refused + unsigned-lengths", "user-data-ignored"}}
-	r.Mistakes = []Mistake{invalidBytes, numericOrder}
-	bytes := userData
-	r.Counterexample, r.Mistakes[0].Case, r.Mistakes[1].Case = &bytes, &bytes, &group
-	r.Conditions = []Condition{{Level: ReadLevel, Says: "You refuse valid bytes, exactly when the user data is null.", Exactly: true, Explains: 9, Of: 12, Case: &bytes}}
-	r.Places = []Place{{File: "assign.go", Line: 42, Code: "if i <= r {", Question: "Which member is the last to get an extra partition?", Level: RangeLevel, Fixes: 3, Of: 3}}
+	r := right()
+	r.fail(rangeCheck, Unanswered, fault.Detail)
+	r.Next = "Start here: your program crashes."
+	r.Examples = []Check{{Name: "Mine", Line: 4, Status: Passed}}
+	r.Problems = []explain.Problem{{
+		Level:     "range",
+		Rule:      "The order",
+		ID:        "crash",
+		Title:     "Your program crashes",
+		Hint:      "By what does your code divide?",
+		Lesson:    "starter/README.md#only-subscribers-share-a-topic",
+		CrashedAt: "assign.go:31",
+		Case:      drawn(sharing(group.Topic{Name: "a", Partitions: 1}), group.Answer{Fault: fault}),
+	}}
 	return r
 }
 
 func brokenBuild() *Report {
-	r := sample(Broken, "Your program does not compile.")
-	r.Build = Build{Output: "path/to/submission/decode.go:28:19: too many return values\n    have (number)\n    want ()\n" +
-		"path/to/submission/decode.go:31:2: undefined: aNameThatIsLongerThanAnyScreenIsWide_" + strings.Repeat("x", 80)}
+	r := right()
 	for i := range r.Checks {
-		r.fail(i, Unanswered, "the program does not build")
+		r.fail(i, NotTried, "")
 	}
-	r.Searched, r.Sandbox, r.StartCommand = Searched{}, []string{}, ""
+
+	r.Verdict = Broken
+	r.Next = "Your program does not compile."
+	r.Build = Build{Output: "path/to/submission/decode.go:28:19: too many return values\n    have (number)"}
 	return r
 }
 
-// hostile is the report on a program that prints whatever might act on a terminal
-// or a CI system. Its text is escaped, as in every report.
-func hostile() *Report {
-	r := sample(Fail, "One thing to fix: "+evil+".")
-	r.Submission = "it's a path; rm -rf $HOME"
-	r.StartCommand = "go run './##[error]'"
-	long := strings.Repeat("a-name-without-spaces-", 6)
-	for i := range 20 {
-		r.Checks = append(r.Checks, Check{Kind: "fixture", Name: long + fmt.Sprint(i), Rule: "数" + long, File: "golden/" + long + ".bin",
-			Tags: []string{}, Status: Unanswered, Message: "::set-output name=x::y\n" + strings.Repeat(evil+"\n", 9) + long})
-	}
-	r.Checks[len(r.Checks)-1].Tags = []string{"@mistake:crash"}
-	r.Count()
-	r.Mistakes = []Mistake{{ID: "crash", Title: "Your program crashes", What: evil, Detail: "The error message: " + long + evil, Hint: "Look.", Lesson: "starter/README.md#your-task"}}
-	r.Counterexample = crowd(long)
-	bytes := farBytes(long)
-	r.Mistakes[0].Case = r.Counterexample
-	r.Conditions = []Condition{{Level: ReadLevel, Says: evil, Case: &bytes}}
-	r.Notes = []string{"::error file=a.go::no\n  " + evil}
-	r.Counterexample.Printed = "::error file=a.go::no\n" + evil + "\n" + strings.Repeat("語", 70) + strings.Repeat("\n"+long, 30)
+func notGraded() *Report {
+	r := New("path/to/submission")
+	r.Next = "There is no program in this folder."
 	return r
 }
 
@@ -203,28 +203,53 @@ func hostile() *Report {
 const evil = `\x1b[2J\x1b]0;owned\x07 ::error::fail ##[error] ##vso[x] \u202egnp.exe \x0d100 of 100 checks passed` +
 	" ]]></failure><script>x()</script> ![x](http://a.example) |**x** www.a.example %0A::error::x ````"
 
-// crowd has 30 members and a request that is too long to show.
-func crowd(long string) *Counterexample {
-	c := &Counterexample{Request: `{"id":1,"members":"` + long + strings.Repeat("m", 5000) + `"}`, Expected: "{" + long + long + "}", Got: evil}
-	strip := Strip{Topic: "topic-" + long}
-	for i := range 30 {
-		mark := string(rune('A' + i))
-		c.Members = append(c.Members, Member{Mark: mark, ID: fmt.Sprint(i) + long, Topics: []string{long, "b"}})
-		strip.Cells = append(strip.Cells, Cell{Partition: int32(i), Exists: true, Expected: []string{mark}, Got: []string{"A", "B", mark, "?"}})
+var longName = strings.Repeat("a-name-without-spaces-", 6)
+
+// hostile is the report on a program that prints whatever might act on a terminal
+// or a CI system. Its text is escaped, as in every report.
+func hostile() *Report {
+	r := twoProblems()
+	r.Submission = "it's a path; rm -rf $HOME"
+	r.Source = evil
+	r.StartCommand = "go run './##[error]'"
+	r.Notes = []string{"::error file=a.go::no\n  " + evil}
+	r.Examples = []Check{{Status: Failed, Message: evil}}
+	for i := range 20 {
+		c := r.Checks[readCheck]
+		c.Name = fmt.Sprint("数", longName, i)
+		c.File = "golden/" + longName + ".bin"
+		c.Message = "::set-output name=x::y\n" + strings.Repeat(evil+"\n", 9) + longName
+		r.Checks = append(r.Checks, c)
 	}
-	strip.Cells = append(strip.Cells, Cell{Partition: -2147483648, Expected: []string{}, Got: []string{"A"}})
-	c.Strips = []Strip{strip}
-	return c
+
+	first := &r.Problems[0]
+	first.Detail = longName + evil
+	first.CrashedAt = evil
+	first.Line = &line.Place{File: "##[error].go", Code: "::error::" + evil, Question: evil}
+	first.Trace.Steps[0] = trace.Step{File: "::error::.go", Code: evil, Values: "::error::" + evil}
+	first.Case = crowd()
+	first.Case.Printed = r.Notes[0] + "\n" + strings.Repeat("語", 70) + strings.Repeat("\n"+longName, 30)
+
+	r.Problems[1].Case = farBytes()
+	return r
 }
 
-// farBytes is a long subscription in which the program goes wrong at byte 300.
-func farBytes(long string) Counterexample {
-	b := &Bytes{Mark: 300, Wrong: "topic 40 is " + long + ", your program reads nothing"}
-	for i := range 400 {
-		b.Hex = append(b.Hex, fmt.Sprintf("%02x", i%256))
+// crowd has 30 members, a stranger, and a request that is too long to show.
+func crowd() *explain.Counterexample {
+	var ids []string
+	got := group.Assignment{evil: {longName: {math.MinInt32}}}
+	for i := range 30 {
+		ids = append(ids, fmt.Sprint(i, longName))
+		got[ids[i]] = map[string][]int32{longName: {0}}
 	}
-	for i := range 60 {
-		b.Fields = append(b.Fields, wire.Field{Offset: 8 * i, Length: 8, Path: fmt.Sprintf("topics[%d]", i), Value: long})
-	}
-	return Counterexample{Request: `{"id":1,"note":"a\tb\\it's"}`, Expected: evil, Got: long, Bytes: b}
+	return drawn(sharing(group.Topic{Name: longName, Partitions: 2}, ids...), group.Answer{Assignment: got})
+}
+
+// farBytes is a long subscription of which the program gets the last topic wrong.
+func farBytes() *explain.Counterexample {
+	s := group.Subscription{Topics: slices.Repeat([]string{longName}, 12)}
+	q := group.Question{Op: group.Decode, Metadata: wire.AppendHead(nil, s)}
+
+	s.Topics[len(s.Topics)-1] = evil
+	return drawn(q, group.Answer{Subscription: &s})
 }

@@ -23,6 +23,7 @@ func TestSaveFails(t *testing.T) {
 	if err != nil || !json.Valid(before) {
 		t.Fatal(err)
 	}
+
 	full := errors.New("the disk is full")
 	err = Save(name, func(w io.Writer, half string) error {
 		io.WriteString(w, half)
@@ -31,6 +32,7 @@ func TestSaveFails(t *testing.T) {
 	if !errors.Is(err, full) {
 		t.Errorf("the error is %v", err)
 	}
+
 	if after, _ := os.ReadFile(name); string(after) != string(before) {
 		t.Errorf("the old result became %q", after)
 	}
@@ -68,6 +70,7 @@ func TestSaveThroughLink(t *testing.T) {
 	if err := os.Symlink(file, link); err != nil {
 		t.Fatal(err)
 	}
+
 	if err := saveJSON(link, right()); err != nil {
 		t.Fatal(err)
 	}

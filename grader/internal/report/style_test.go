@@ -1,10 +1,8 @@
 package report
 
 import (
-	"errors"
 	"maps"
 	"math"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -19,6 +17,7 @@ func TestContrast(t *testing.T) {
 	if a, b := slices.Sorted(maps.Keys(light)), slices.Sorted(maps.Keys(dark)); !slices.Equal(a, b) {
 		t.Errorf("light has %v, dark %v", a, b)
 	}
+
 	for name, scheme := range map[string]map[string]string{"light": light, "dark": dark} {
 		pairs := 0
 		for ink, fore := range scheme {
@@ -26,6 +25,7 @@ func TestContrast(t *testing.T) {
 				if !strings.HasPrefix(ink, "--ink") || !strings.HasPrefix(paper, "--paper") {
 					continue
 				}
+
 				pairs++
 				if got := contrast(t, fore, back); got < 4.5 {
 					t.Errorf("%s: %s on %s is %.2f to 1", name, ink, paper, got)
@@ -54,36 +54,36 @@ func TestContrastOfKnownColours(t *testing.T) {
 // whole style sheet.
 func TestColoursAreVariables(t *testing.T) {
 	_, _, rest := schemes(t)
-	if literals := regexp.MustCompile(`#[0-9a-fA-F]{3,8};|\b(rgb|hsl|oklch)a?\(`).FindAllString(rest, -1); literals != nil {
+	literal := regexp.MustCompile(`#[0-9a-fA-F]{3,8};|\b(rgb|hsl|oklch)a?\(`)
+	if literals := literal.FindAllString(rest, -1); literals != nil {
 		t.Errorf("colours that are not variables: %v", literals)
 	}
+
+	const paper = `var\(--paper[a-z0-9-]*\)`
+	const bar = `linear-gradient\(to right, ` + paper + ` var\(--share\), transparent 0\)`
 	allowed := map[string]*regexp.Regexp{
 		"color":      regexp.MustCompile(`^(var\(--ink[a-z-]*\)|inherit)$`),
-		"background": regexp.MustCompile(`^(var\(--paper[a-z0-9-]*\)|none|linear-gradient\(to right, var\(--paper[a-z0-9-]*\) var\(--share\), transparent 0\))$`),
+		"background": regexp.MustCompile(`^(none|` + paper + `|` + bar + `)$`),
 		"fill":       regexp.MustCompile(`^(var\(--(ink|paper)[a-z0-9-]*\)|none)$`),
 	}
-	for _, m := range regexp.MustCompile(`(?:^|[\s{;])(color|background|fill): ([^;]*);`).FindAllStringSubmatch(rest, -1) {
+
+	declaration := regexp.MustCompile(`(?:^|[\s{;])(color|background|fill): ([^;]*);`)
+	for _, m := range declaration.FindAllStringSubmatch(rest, -1) {
 		if !allowed[m[1]].MatchString(m[2]) {
 			t.Errorf("%s: %s", m[1], m[2])
 		}
 	}
 }
 
-// schemes returns the variables of both colour schemes, and the rest of both style sheets.
+// schemes returns the variables of both colour schemes, and the rest of the style sheet.
 func schemes(t *testing.T) (light, dark map[string]string, rest string) {
 	t.Helper()
-	css, err := os.ReadFile("style.css")
-	classCSS, classErr := os.ReadFile("class.css")
-	if err := errors.Join(err, classErr); err != nil {
-		t.Fatal(err)
-	}
-	css = append(css, classCSS...)
 	blocks := regexp.MustCompile(`(?s):root \{.*?\}`)
-	roots := blocks.FindAllString(string(css), -1)
+	roots := blocks.FindAllString(string(StyleSheet), -1)
 	if len(roots) != 2 {
 		t.Fatalf("%d blocks of variables, want two", len(roots))
 	}
-	return variables(roots[0]), variables(roots[1]), blocks.ReplaceAllString(string(css), "")
+	return variables(roots[0]), variables(roots[1]), blocks.ReplaceAllString(string(StyleSheet), "")
 }
 
 func variables(block string) map[string]string {
@@ -107,6 +107,7 @@ func luminance(t *testing.T, colour string) float64 {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	linear := func(shift int) float64 {
 		c := float64(n>>shift&0xff) / 255
 		if c <= 0.04045 {

@@ -11,6 +11,15 @@ import (
 	"muster/grader/internal/text"
 )
 
+// These limits keep a summary as small as WriteSummary promises.
+const (
+	maxSummaryProblems = 8
+	maxInlineBytes     = 1 << 10
+	maxCodeBytes       = 8 << 10
+	maxCodeLines       = 120
+	maxCodeLineBytes   = 2 << 10
+)
+
 // WriteSummary writes the report in Markdown, for the summary of a step in GitHub
 // Actions. Links into the exercise begin with base, the address of the
 // repository's files with a slash at the end; they are relative if it is empty.
@@ -19,7 +28,6 @@ import (
 // large the report is. Nothing in the report acts as Markdown or HTML: output of
 // the program is in code blocks, and all other text is escaped.
 func WriteSummary(w io.Writer, r *Report, base string) error {
-	const maxMistakes = 8
 	m := &markdown{}
 	m.paragraph("## ", inline(r.Submission), ": "+strings.ToLower(r.VerdictInWords()))
 	if r.Of > 0 {
@@ -28,14 +36,13 @@ func WriteSummary(w io.Writer, r *Report, base string) error {
 	m.paragraph("", inline(r.Source), "")
 	m.paragraph("**", inline(r.Next), "**")
 	m.code(r.Build.Output)
+
 	problems := r.ToFix()
-	for _, mistake := range problems[:min(len(problems), maxMistakes)] {
-		m.mistake(mistake, base)
-		s := newScreen(text.Style{})
-		s.counterexample(smallCase, newCaseView(mistake.Case, r.StartCommand))
-		m.code(s.String())
+	for _, p := range problems[:min(len(problems), maxSummaryProblems)] {
+		m.problem(p, base, r.StartCommand)
 	}
 	m.rules(r)
+
 	_, err := io.WriteString(w, m.String())
 	return err
 }
@@ -50,14 +57,24 @@ func (m *markdown) paragraph(before, text, after string) {
 	}
 }
 
-func (m *markdown) mistake(mistake explain.Problem, base string) {
-	m.paragraph("### ", inline(titleWithID(mistake)), "")
-	m.paragraph("", inline(mistake.What), "")
-	m.code(details(mistake))
-	m.paragraph("Hint: ", inline(mistake.Hint), "")
-	file, heading, _ := strings.Cut(mistake.Lesson, "#")
-	address := base + (&url.URL{Path: file, Fragment: heading}).String()
-	m.paragraph("Read: [", inline(mistake.Lesson), "](<"+address+">)")
+func (m *markdown) problem(p explain.Problem, base, startCommand string) {
+	m.paragraph("### ", inline(titleWithID(p)), "")
+	m.paragraph("", inline(p.What), "")
+	m.code(details(p))
+
+	if p.Line != nil {
+		m.paragraph("", inline(p.Line.LookAt()+". "+p.Line.Promise()+" "+p.Line.Question), "")
+	} else {
+		m.paragraph("Hint: ", inline(p.Hint), "")
+	}
+
+	file, heading, _ := strings.Cut(p.Lesson, "#")
+	address := url.URL{Path: file, Fragment: heading}
+	m.paragraph("Read: [", inline(p.Lesson), "](<"+base+address.String()+">)")
+
+	s := newScreen(text.Style{})
+	s.counterexample(smallCase, newCaseView(p.Case, startCommand))
+	m.code(s.String())
 }
 
 func (m *markdown) rules(r *Report) {
@@ -74,18 +91,19 @@ func (m *markdown) rules(r *Report) {
 
 // code writes a code block. Each line is indented, so no line of the code can end it.
 func (m *markdown) code(code string) {
-	const maxLines, maxBytes, maxLineBytes = 120, 8 << 10, 2 << 10
 	code = strings.Trim(code, "\n")
 	if code == "" {
 		return
 	}
-	start, lines := m.Len(), strings.Split(code, "\n")
+
+	start := m.Len()
+	lines := strings.Split(code, "\n")
 	for i, line := range lines {
-		if i == maxLines || m.Len()-start > maxBytes {
+		if i == maxCodeLines || m.Len()-start > maxCodeBytes {
 			fmt.Fprintf(m, "    ... and %s\n", text.Count(len(lines)-i, "more line"))
 			break
 		}
-		m.WriteString("    " + text.TruncateBytes(text.Escape(line), maxLineBytes) + "\n")
+		m.WriteString("    " + text.TruncateBytes(text.Escape(line), maxCodeLineBytes) + "\n")
 	}
 	m.WriteString("\n")
 }
@@ -95,7 +113,6 @@ var punctuation = regexp.MustCompile(`[[:punct:]]`)
 // inline escapes text for use within a line of Markdown. A backslash before any
 // punctuation character takes away its meaning.
 func inline(s string) string {
-	const maxBytes = 1 << 10
 	s = text.Escape(strings.Join(strings.Fields(s), " "))
-	return punctuation.ReplaceAllString(text.TruncateBytes(s, maxBytes), `\$0`)
+	return punctuation.ReplaceAllString(text.TruncateBytes(s, maxInlineBytes), `\$0`)
 }

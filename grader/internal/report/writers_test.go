@@ -8,27 +8,43 @@ import (
 	"testing"
 	"unicode"
 
+	"github.com/google/go-cmp/cmp"
 	"github.com/sebdah/goldie/v2"
 
 	"muster/grader/internal/text"
 )
 
+type writeFunc = func(io.Writer, *Report) error
+
+type writer struct {
+	name     string
+	write    writeFunc
+	isLog    bool // it writes to a terminal or to the log of a CI job
+	isScreen bool // it keeps to 80 columns
+}
+
+var inColour = Style{Style: text.Style{Colour: true}}
+
 // writers are all writers of a Report.
-var writers = []struct {
-	name  string
-	write func(io.Writer, *Report) error
-	log   bool // it writes to a terminal or to the log of a CI job
-}{
-	{"json", text.WriteJSON[*Report], false},
-	{"terminal", func(w io.Writer, r *Report) error { return WriteTerminal(w, r, Style{}) }, true},
-	{"colour", func(w io.Writer, r *Report) error { return WriteTerminal(w, r, Style{Colour: true, Make: true}) }, true},
-	{"quiet", WriteQuiet, true},
-	{"junit", WriteJUnit, false},
-	{"gradescope", WriteGradescope, false},
-	{"github", WriteGitHub, true},
-	{"summary", func(w io.Writer, r *Report) error { return WriteSummary(w, r, "") }, false},
-	{"html", WriteHTML, false},
-	{"note", WriteNote, false},
+var writers = []writer{
+	{name: "terminal", write: with(WriteTerminal, Style{}), isLog: true, isScreen: true},
+	{name: "colour", write: with(WriteTerminal, inColour), isLog: true, isScreen: true},
+	{name: "all", write: with(WriteTerminal, Style{All: true}), isLog: true, isScreen: true},
+	{name: "hint", write: with(WriteHint, Style{}), isLog: true, isScreen: true},
+	{name: "trace", write: with(WriteTrace, Style{}), isLog: true, isScreen: true},
+	{name: "quiet", write: WriteQuiet, isLog: true},
+	{name: "bare", write: WriteBare, isLog: true},
+	{name: "github", write: WriteGitHub, isLog: true},
+	{name: "json", write: WriteJSON},
+	{name: "junit", write: WriteJUnit},
+	{name: "gradescope", write: WriteGradescope},
+	{name: "summary", write: with(WriteSummary, "")},
+	{name: "html", write: WriteHTML},
+}
+
+// with sets the last argument of a writer.
+func with[T any](write func(io.Writer, *Report, T) error, option T) writeFunc {
+	return func(w io.Writer, r *Report) error { return write(w, r, option) }
 }
 
 func written(t *testing.T, write func(io.Writer, *Report) error, r *Report) string {
@@ -40,42 +56,60 @@ func written(t *testing.T, write func(io.Writer, *Report) error, r *Report) stri
 	return out.String()
 }
 
-var styleSheet = regexp.MustCompile(`(?s)<style>.*</style>`)
+// copied matches what a page takes from other files: the style sheet and the exercise.
+var copied = regexp.MustCompile(`(?s)<style>.*</style>|<blockquote.*?</blockquote>`)
 
-// golden compares text with a file in testdata/golden. With GOLDIE_UPDATE=1 it
-// writes the file. Style sheets are left out, since style.css has them already.
+// golden compares text with a file in testdata/golden. GOLDIE_UPDATE=1 writes the file.
 func golden(t *testing.T, name, got string) {
 	t.Helper()
-	got = styleSheet.ReplaceAllString(got, "<style></style>")
+	got = copied.ReplaceAllString(got, "<!-- left out -->")
 	goldie.New(t, goldie.WithFixtureDir("testdata/golden")).Assert(t, name, []byte(got))
 }
 
+// Each format has a golden file, all of the same report.
 func TestGolden(t *testing.T) {
-	for _, s := range samples {
-		for _, w := range writers {
-			t.Run(s.name+"."+w.name, func(t *testing.T) { golden(t, s.name+"."+w.name, written(t, w.write, s.make())) })
-		}
+	for _, w := range writers {
+		golden(t, w.name, written(t, w.write, twoProblems()))
 	}
 }
 
 func isUnprintable(r rune) bool { return r != '\n' && !unicode.IsPrint(r) }
 
-// Nothing that a program printed is a command for GitHub Actions, Azure Pipelines
-// or a terminal.
-func TestLogsAreHarmless(t *testing.T) {
-	for _, s := range samples {
-		for _, w := range writers {
-			if !w.log {
-				continue
-			}
-			log := colourCode.ReplaceAllString(written(t, w.write, s.make()), "")
-			for line := range strings.Lines(log) {
-				command := strings.HasPrefix(strings.TrimSpace(line), "::") && w.name != "github"
-				if command || strings.Contains(line, "##[") || strings.Contains(line, "##vso[") || strings.ContainsFunc(line, isUnprintable) {
-					t.Errorf("%s of %s: %q", w.name, s.name, line)
-				}
+// toPaste matches the only lines that may be wider than a screen.
+var toPaste = regexp.MustCompile(`(?m)^ *(echo|printf) .*\n`)
+
+// checkWriters checks that every writer can write a report, that screens are not too wide,
+// and that nothing is a command for GitHub Actions, Azure Pipelines or a terminal.
+func checkWriters(t *testing.T, r *Report) {
+	t.Helper()
+	for _, w := range writers {
+		output := colourCode.ReplaceAllString(written(t, w.write, r), "")
+		if w.isScreen {
+			checkWidth(t, toPaste.ReplaceAllString(output, ""))
+		}
+
+		for line := range strings.Lines(output) {
+			isForGitHub := strings.HasPrefix(strings.TrimSpace(line), "::") && w.name != "github"
+			isForAzure := strings.Contains(line, "##[") || strings.Contains(line, "##vso[")
+			if w.isLog && (isForGitHub || isForAzure || strings.ContainsFunc(line, isUnprintable)) {
+				t.Errorf("%s writes %q", w.name, line)
 			}
 		}
+	}
+}
+
+func TestWriters(t *testing.T) {
+	for name, r := range samples() {
+		t.Run(name, func(t *testing.T) {
+			before := written(t, WriteJSON, r)
+			for _, d := range []Disclosure{Full, Mistakes, Counts} {
+				checkWriters(t, r.Disclosed(d))
+			}
+
+			if diff := cmp.Diff(before, written(t, WriteJSON, r)); diff != "" {
+				t.Errorf("the report has changed:\n%s", diff)
+			}
+		})
 	}
 }
 
@@ -86,12 +120,14 @@ func TestPathsAreHarmless(t *testing.T) {
 		for _, w := range writers {
 			r := oneMistake()
 			r.Submission = path
+
 			output := colourCode.ReplaceAllString(written(t, w.write, r), "")
 			if w.name != "json" && strings.ContainsFunc(output, isUnprintable) {
 				t.Errorf("%s: %q", w.name, output)
 			}
+
 			for _, command := range []string{"\n::error::x", " ::error::x", "##["} {
-				if w.log && strings.Contains(output, command) {
+				if w.isLog && strings.Contains(output, command) {
 					t.Errorf("%s: %q", w.name, output)
 				}
 			}
@@ -111,22 +147,8 @@ func TestWritersReturnErrors(t *testing.T) {
 			t.Errorf("%s: %v", w.name, err)
 		}
 	}
-	if err := WriteMistake(closedWriter{}, numericOrder, Style{}); !errors.Is(err, errClosed) {
-		t.Errorf("mistake: %v", err)
-	}
-}
 
-func TestWritersDoNotChangeReports(t *testing.T) {
-	for _, s := range samples {
-		r := s.make()
-		before := written(t, text.WriteJSON, r)
-		for _, d := range []Disclosure{Full, Mistakes, Counts} {
-			for _, w := range writers {
-				written(t, w.write, r.Disclosed(d))
-			}
-		}
-		if after := written(t, text.WriteJSON, r); after != before {
-			t.Errorf("%s became\n%s", s.name, after)
-		}
+	if err := WriteMistake(closedWriter{}, numericOrder(), text.Style{}); !errors.Is(err, errClosed) {
+		t.Errorf("mistake: %v", err)
 	}
 }
