@@ -143,10 +143,10 @@ func (p Part) isHalfOfLead() bool { return p.Op == group.Decode || p.Op == group
 // draft is a problem whose case has not been chosen yet.
 type draft struct {
 	mistake.Finding
-	part    *Part
-	step    int            // the index of the first step that fails because of it
-	cases   evidence.Cases // the wrong answers in which it shows
-	exactly bool           // see Problem.Exactly
+	part  *Part
+	step  int                  // the index of the first step that fails because of it
+	cases evidence.Cases       // the wrong answers in which it shows
+	when  *condition.Condition // if that is its title
 }
 
 func named(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
@@ -167,28 +167,29 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	var drafts []draft
 	wrong := p.Cases.Wrong()
 	unexplained := wrong
-	add := func(f mistake.Finding, exactly bool) {
-		d := draft{Finding: f, part: p, cases: wrong.Filter(f.Shows), exactly: exactly}
+	add := func(f mistake.Finding, when *condition.Condition) {
+		d := draft{Finding: f, part: p, cases: wrong.Filter(f.Shows), when: when}
 		d.step = p.firstStepWith(f.Shows)
 		drafts = append(drafts, d)
 		unexplained = unexplained.Without(d.cases)
 	}
 
 	for _, f := range mistake.Diagnose(ctx, p.Program, p.Op, p.Cases) {
-		add(f, false)
+		add(f, nil)
 	}
-	for _, c := range p.conditions(unexplained) {
-		add(finding(c), c.Exactly)
+	for _, c := range p.conditions(ctx, unexplained) {
+		add(finding(c), &c)
 	}
 
 	// The student's next step is never left without a problem.
 	if failed := p.Steps[0].Failed.Wrong(); len(failed) > 0 && len(failed.Without(unexplained)) == 0 {
 		f := named(mistake.Unknown)
 		f.Shows = func(c *evidence.Case) bool { return c.Got.Fault == nil }
-		if found := p.conditions(failed); len(found) > 0 {
-			f = finding(found[0])
+		if found := p.conditions(ctx, failed); len(found) > 0 {
+			add(finding(found[0]), &found[0])
+		} else {
+			add(f, nil)
 		}
-		add(f, false)
 	}
 
 	slices.SortStableFunc(drafts, func(a, b draft) int { return cmp.Compare(a.step, b.step) })
@@ -207,11 +208,8 @@ func (p *Part) firstStepWith(shows func(*evidence.Case) bool) int {
 }
 
 // conditions describes some wrong answers in sentences that are true of all answers.
-func (p *Part) conditions(wrong evidence.Cases) []condition.Condition {
-	if len(wrong) == 0 {
-		return nil
-	}
-	return condition.Find(wrong.WithoutLarge(), p.Cases.Without(wrong).WithoutLarge())
+func (p *Part) conditions(ctx context.Context, wrong evidence.Cases) []condition.Condition {
+	return condition.Find(ctx, p.Program, wrong, p.Cases.Without(wrong))
 }
 
 // finding returns a condition as a mistake without a name.
@@ -248,7 +246,8 @@ func (d draft) problem(ctx context.Context) Problem {
 	p.Detail = d.Detail
 	p.OneOf = d.OneOf
 	p.Distinct = d.Exact
-	p.Exactly = d.exactly
+	p.Condition = d.when
+	p.Exactly = d.when != nil && d.when.Exactly
 	p.Explains = len(d.cases)
 	p.Of = len(d.part.Cases.Wrong())
 
@@ -265,7 +264,14 @@ func (d draft) problem(ctx context.Context) Problem {
 	if c.Got.Fault != nil {
 		p.CrashedAt = c.Got.Fault.Place
 	}
-	p.Detail = cmp.Or(p.Detail, d.detail(c))
+	if c.Got.Fault != nil && d.Symptom && d.ID != "" && p.Detail == "" {
+		if found := d.part.conditions(ctx, d.cases); len(found) > 0 && found[0].SaysWhen() {
+			p.Condition = &found[0]
+			p.Detail = found[0].Says
+		}
+		return p
+	}
+	p.Detail = cmp.Or(p.Detail, detail(c))
 	return p
 }
 
@@ -295,13 +301,9 @@ func isSameFault(a, b *group.Fault) bool {
 	return a.Kind == b.Kind && a.Place == b.Place
 }
 
-// detail says when a fault happens, or how an answer breaks a rule. It may return "".
-func (d draft) detail(c *evidence.Case) string {
+// detail says how an answer breaks a rule. It may return "".
+func detail(c *evidence.Case) string {
 	switch {
-	case c.Got.Fault != nil && d.Symptom && d.ID != "":
-		if found := d.part.conditions(d.cases); len(found) > 0 && found[0].SaysWhen() {
-			return found[0].Says
-		}
 	case c.Question.Op.HasManyAnswers() && c.Got.Assignment != nil:
 		_, how := reference.BrokenRule(c.Question, c.Got)
 		return text.Capitalize(how) + "."

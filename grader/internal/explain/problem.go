@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"muster/grader/internal/explain/condition"
 	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
@@ -38,6 +39,9 @@ type Problem struct {
 
 	Case *Counterexample `json:"case"`           // the simplest in which it shows, or nil
 	Line *line.Place     `json:"line,omitempty"` // where to look, or nil
+
+	// Condition is what Title or Detail says about when the program is wrong, or nil.
+	Condition *condition.Condition `json:"-"`
 
 	// Only the first problem has these.
 	Worked []string     `json:"worked,omitempty"` // the way to the right answer to Case, or to a first example

@@ -1,19 +1,19 @@
 package condition
 
 import (
-	"math"
 	"slices"
 	"strings"
+
+	"muster/grader/internal/text"
 )
 
-// claim is a statement about a program: it has a symptom where some facts are
-// true.
+// claim is a statement about a program: it has a symptom where some facts are true.
 type claim struct {
 	about    kind
 	symptom  int
-	facts    set // at most two; none if the symptom is always there, or if it is not known when
+	facts    set // none if the symptom is always there, or if it is not known when
+	premise  set // what the symptom needs, if the claim is false without saying so
 	strength strength
-	words    *observation // has the words for the symptom and the facts
 }
 
 // strength says how the symptom and the facts are connected.
@@ -25,38 +25,52 @@ const (
 	when                      // where the facts are true, everything is wrong, mostly in this way
 	only                      // the symptom does not occur elsewhere
 	exactly                   // both, and always in this way
-	later                     // the same for hasEarlierTopic, and all other topics are right
+	later                     // the same for vocabulary.notFirst, and all other topics are right
 )
 
-// isRefutedBy reports whether an observation shows that the claim is false.
-func (c claim) isRefutedBy(p pattern) bool {
-	if p.about != c.about || !p.possible.has(1<<c.symptom) {
+func (c claim) words() *vocabulary { return vocabularies()[c.about] }
+
+func (c claim) needs() set { return c.words().symptoms[c.symptom].needs }
+
+func (c claim) canShowIn(o observation) bool {
+	return o.about == c.about && (o.holds.has(c.needs()) || o.shows.has(setOf(c.symptom)))
+}
+
+// isRefutedBy reports whether an observation shows that the claim is false. A sentence
+// with "when" is taken at its word. Others speak of the things that can have the symptom.
+func (c claim) isRefutedBy(o observation) bool {
+	saysWhen := c.facts != 0 && c.strength != later
+	if o.about != c.about || !saysWhen && !c.canShowIn(o) {
 		return false
 	}
-	holds, shows := p.holds.has(c.facts), p.shows.has(1<<c.symptom)
+
+	holds := o.holds.has(c.facts | c.premise)
+	shows := o.shows.has(setOf(c.symptom))
 	switch c.strength {
 	case when:
-		return holds && p.shows == 0
+		return holds && o.shows == 0
 	case only:
 		return shows && !holds
 	case exactly:
 		return shows != holds
 	case later:
-		return holds && !shows || !holds && p.shows != 0
+		return holds && !shows || !holds && o.shows != 0
 	}
 	return false
 }
 
-func (c claim) isShownBy(p pattern) bool {
-	return p.about == c.about && p.shows.has(1<<c.symptom) && p.holds.has(c.facts)
+func (c claim) appliesTo(o observation) bool {
+	return o.about == c.about && o.holds.has(c.facts|c.premise)
 }
 
-func (c claim) describes(a answer) bool {
-	return slices.ContainsFunc(a.observations, func(o *observation) bool { return c.isShownBy(o.pattern) })
+func (c claim) isShownBy(o observation) bool {
+	return c.appliesTo(o) && (o.shows &^ o.spoiled).has(setOf(c.symptom))
 }
+
+func (c claim) describes(a answer) bool { return slices.ContainsFunc(a.observations, c.isShownBy) }
 
 // isGeneral reports whether the symptom fits whatever is wrong.
-func (c claim) isGeneral() bool { return c.symptom == len(c.words.symptoms)-1 }
+func (c claim) isGeneral() bool { return c.symptom == len(c.words().symptoms)-1 }
 
 // isNews reports whether c says more than what was found before.
 func (c claim) isNews(found []Condition) bool {
@@ -70,117 +84,27 @@ func (c claim) isNews(found []Condition) bool {
 	return c.strength > often || !c.isGeneral()
 }
 
-// learn returns the claim about the symptom of c that has the fewest exceptions.
-// None of the patterns refutes it.
-func (c claim) learn(all tally) claim {
-	best, total := c, all.count(c)
-	if total.shown+total.explained > total.right+total.other {
-		best.strength = often
-	}
-	fewestExceptions := math.MaxInt
-	for _, facts := range combinations(len(c.words.facts)) {
-		c.facts = facts
-		there := all.count(c)
-		c.strength = total.strength(there, len(c.facts.list()))
-		exceptions := there.right + total.shown - there.shown
-		exceptions *= len(c.facts.list()) // a longer condition has to be much better
-		if c.strength > sometimes && exceptions < fewestExceptions {
-			best, fewestExceptions = c, exceptions
-		}
-	}
-	if best.strength == exactly && total.other == 0 && best.condition() == hasEarlierTopic {
-		best.strength = later
-	}
-	return best
-}
-
-// counts says how many things there are of each kind.
-type counts struct {
-	shown     int // they have a certain symptom
-	explained int // they have it too, but another claim describes them
-	other     int // they are wrong in another way
-	right     int
-}
-
-// count counts the things for which the facts of a claim are true.
-func (t tally) count(c claim) counts {
-	var sum counts
-	for p, n := range t {
-		switch {
-		case p.about != c.about || !p.possible.has(1<<c.symptom) || !p.holds.has(c.facts):
-		case p.shows == 0:
-			sum.right += n
-		case !p.shows.has(1 << c.symptom):
-			sum.other += n
-		case p.explained:
-			sum.explained += n
-		default:
-			sum.shown += n
-		}
-	}
-	return sum
-}
-
-// strength returns how a symptom is connected with some facts. there counts the
-// things for which these are true, and total counts all.
-func (total counts) strength(there counts, facts int) strength {
-	// Enough answers rule out that there are no exceptions just by chance.
-	const mostChance, enough = 1e-4, 12
-	without, withoutThere := total.right+total.other, there.right+there.other // the symptom
-	isSufficientAmong := func(others int) bool {
-		return there.right == 0 && (facts == 0 || there.shown*others >= enough*(total.shown+others))
-	}
-	isNecessary := there.shown == total.shown && there.explained == total.explained
-	if facts > 0 {
-		share := float64(withoutThere+1) / float64(without+1)
-		isNecessary = isNecessary && without-withoutThere >= fewest && math.Pow(share, float64(total.shown)) < mostChance
-	}
-	switch {
-	case there.shown < fewest || facts > 1 && (there.shown < enough || !isNecessary):
-		return sometimes
-	case isNecessary && isSufficientAmong(without) && there.other == 0:
-		return exactly
-	case isSufficientAmong(total.right) && there.other <= there.shown && 2*there.shown >= total.shown: // or it would sound like an exception
-		return when
-	case isNecessary && facts > 0 && 3*there.right <= 2*total.right:
-		return only
-	}
-	return sometimes
-}
-
-// combinations returns the sets of up to two of n facts, smallest first.
-func combinations(n int) []set {
-	sets := []set{0}
-	for i := range n {
-		sets = append(sets, 1<<i)
-	}
-	for i := range n {
-		for j := range i {
-			sets = append(sets, 1<<i|1<<j)
-		}
-	}
-	return sets
-}
-
 // condition returns the facts in words.
 func (c claim) condition() string {
-	var facts []string
-	for _, i := range c.facts.list() {
-		facts = append(facts, c.words.facts[i])
+	var clauses []string
+	opening := ""
+	for _, i := range slices.Concat(c.facts.list(), c.premise.list()) {
+		f := c.words().facts[i]
+		if f.opening == opening {
+			clauses = append(clauses, f.says)
+		} else {
+			clauses = append(clauses, f.opening+f.says)
+		}
+		opening = f.opening
 	}
-	condition := strings.Join(facts, " and ")
-	if strings.HasPrefix(condition, "the topic has ") {
-		return strings.ReplaceAll(condition, " and the topic has ", " and ")
-	}
-	return condition
+	return strings.Join(clauses, " and ")
 }
 
 // sentence returns the claim in words. smallest is the smallest answer that it
 // describes.
 func (c claim) sentence(smallest answer) string {
-	says := c.words.symptoms[c.symptom]
+	says := c.words().symptoms[c.symptom].says
 	switch {
-	case c.strength <= often && strings.HasPrefix(says, "some "):
 	case c.strength == sometimes:
 		says = "sometimes " + says
 	case c.strength == often:
@@ -195,16 +119,45 @@ func (c claim) sentence(smallest answer) string {
 	default:
 		says += " when " + c.condition()
 	}
-	return strings.ToUpper(says[:1]) + says[1:] + "." + c.example(smallest)
+	return text.Capitalize(says) + "." + c.example(smallest)
 }
 
 // example returns a sentence with a particular symptom of an answer, if that of c
 // is the general one.
 func (c claim) example(a answer) string {
 	for _, o := range a.observations {
-		if shown := o.shows.list(); c.isGeneral() && c.isShownBy(o.pattern) && shown[0] != c.symptom {
-			return " For example, " + o.symptoms[shown[0]] + "."
+		if shown := o.shows.list(); c.isGeneral() && c.isShownBy(o) && shown[0] != c.symptom {
+			return " For example, " + c.words().symptoms[shown[0]].says + "."
 		}
 	}
 	return ""
+}
+
+func (c claim) split(answers []answer) (described, others []answer) {
+	for _, a := range answers {
+		if c.describes(a) {
+			described = append(described, a)
+		} else {
+			others = append(others, a)
+		}
+	}
+	return described, others
+}
+
+// strengthWeights say that to know when a program is wrong is worth many vague answers.
+var strengthWeights = map[strength]float64{sometimes: 1, often: 1, when: 6, only: 6, exactly: 8, later: 8}
+
+// weight is higher for a claim that says more exactly, and in fewer words, what is wrong.
+func (c claim) weight() float64 {
+	const (
+		vagueness  = 0.25 // what the least telling symptom loses
+		afterValid = 1e-6 // valid bytes come first
+	)
+
+	weight := strengthWeights[c.strength] / float64(max(1, c.facts.len()))
+	weight *= 1 - vagueness*float64(c.symptom)/float64(len(c.words().symptoms))
+	if c.about == invalidBytes {
+		weight *= afterValid
+	}
+	return weight
 }

@@ -5,143 +5,196 @@
 //
 // An answer is about several things that a program has to get right, such as
 // the topics of a group. Each of them has facts ("the user data is null"), and
-// symptoms if it is wrong ("you refuse valid bytes"). The files observe_*.go list
-// them. Then package condition looks for the facts that are true wherever a
-// symptom occurs, and nowhere else (claim.go).
+// symptoms if it is wrong ("you refuse valid bytes"). bytes.go, group.go and topic.go
+// list them. Find looks for the facts that are true wherever a
+// symptom occurs, and nowhere else (learn.go). Then it asks the program more, to
+// refute what it has found.
 package condition
 
 import (
+	"cmp"
+	"context"
 	"slices"
 
 	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
+	"muster/grader/internal/kafka/reference"
 )
 
 // Condition describes wrong answers.
 type Condition struct {
-	Says     string         // one or two short sentences for the student
-	Exactly  bool           // whether the answers are wrong in this way in the cases that it names, and in no others
-	Explains int            // how many of the wrong answers it describes
-	Smallest *evidence.Case // the smallest of them
+	Says    string // one or two short sentences for the student
+	Exactly bool   // the answers are wrong in this way in the cases that it names, and in no others
 
-	claim claim
+	claim    claim
+	explains int // how many of the wrong answers it describes
 }
 
 // SaysWhen reports whether c names the cases in which the answers are wrong.
 func (c Condition) SaysWhen() bool { return c.claim.facts != 0 }
 
 // Describes reports whether a wrong answer is one of those that c speaks of.
-func (c Condition) Describes(e *evidence.Case) bool {
-	return !e.IsLarge() && c.claim.describes(answer{e, observe(e)})
+func (c Condition) Describes(wrong *evidence.Case) bool {
+	return !wrong.IsLarge() && c.claim.describes(observe(wrong))
 }
 
-// Contradicts reports whether evidence shows that what c says is false.
-func (c Condition) Contradicts(e *evidence.Case) bool {
-	return slices.ContainsFunc(observe(e), func(o *observation) bool { return c.claim.isRefutedBy(o.pattern) })
+// Contradicts reports whether an answer shows that what c says is false.
+func (c Condition) Contradicts(other *evidence.Case) bool {
+	return slices.ContainsFunc(observe(other).observations, c.claim.isRefutedBy)
 }
 
-// fewest is how many wrong answers there must be to say anything about them.
-const fewest = 5
-
-// Find describes the wrong answers to one op, the most useful description
-// first. What it says is true of the rest of the evidence, too.
-func Find(wrong, rest evidence.Cases) []Condition {
-	const most = 3
-	if len(wrong) == 0 {
+// Find describes some wrong answers to one op, the one to begin with first. What it says is
+// true of the rest of the program's answers too, and of those to further questions.
+func Find(ctx context.Context, program group.Leader, wrong, rest evidence.Cases) []Condition {
+	toDescribe := observeAll(wrong)
+	if len(toDescribe) == 0 {
 		return nil
 	}
-	left := observeAll(wrong)
-	all := slices.Concat(left, observeAll(rest))
-	var found []Condition
-	for len(found) < most {
-		c := best(count(all, found), left)
-		if c.Explains < fewest || !c.claim.isNews(found) {
-			break
-		}
-		found = append(found, c)
-		left = slices.DeleteFunc(left, c.claim.describes)
+	all := slices.Concat(toDescribe, observeAll(rest))
+
+	found := describe(toDescribe, all)
+	if slices.ContainsFunc(found, Condition.isRefutable) {
+		further := evidence.Ask(ctx, program, challenges(found, all))
+		found = describe(toDescribe, slices.Concat(all, observeAll(further)))
 	}
-	if len(found) == 0 {
-		return describeSmallest(left)
+
+	if wrong[0].Question.Op == group.Decode {
+		slices.SortStableFunc(found, inOrderOfBytes)
 	}
 	return found
 }
 
-// describeSmallest says what is wrong with the smallest of a few wrong answers.
-func describeSmallest(wrong []answer) []Condition {
-	var cases evidence.Cases
-	for _, a := range wrong {
-		cases = append(cases, a.Case)
+func (c Condition) isRefutable() bool { return c.claim.strength > often }
+
+func inOrderOfBytes(a, b Condition) int {
+	return cmp.Or(cmp.Compare(a.claim.about, b.claim.about), cmp.Compare(a.claim.symptom, b.claim.symptom))
+}
+
+// challenges returns new questions. A program that crashes or hangs is not asked for long,
+// so those come first that it answers well if the conditions are true.
+func challenges(found []Condition, asked []answer) []group.Question {
+	const (
+		seed  = 0x7768656e // any that the course does not use
+		count = 500        // about a twentieth of a second
+	)
+
+	op := asked[0].Question.Op
+	pool := questions.Draw(op, seed, count)
+	if len(asked) < count { // it has not got far into the small ones
+		pool = append(pool, questions.Sample(op)...)
 	}
-	for _, o := range observe(cases.Smallest()) {
+
+	var safe, risky []group.Question
+	for _, q := range pool {
+		right := evidence.New(q, reference.Leader{}.Answer(q))
+		switch {
+		case right.IsLarge():
+		case isCovered(observe(right), found):
+			risky = append(risky, q)
+		default:
+			safe = append(safe, q)
+		}
+	}
+	return append(safe, risky...)
+}
+
+func isCovered(a answer, found []Condition) bool {
+	for _, c := range found {
+		if slices.ContainsFunc(a.observations, c.claim.appliesTo) {
+			return true
+		}
+	}
+	return false
+}
+
+// describe returns descriptions of the wrong answers, the most useful first.
+func describe(wrong, all []answer) []Condition {
+	const maxConditions = 3 // more are only variations
+
+	var found []Condition
+	for len(found) < maxConditions && len(wrong) >= minShown {
+		c := mostUseful(newTally(all, found), wrong)
+		if c.explains == 0 || !c.claim.isNews(found) {
+			break
+		}
+		found = append(found, c)
+		_, wrong = c.claim.split(wrong)
+	}
+
+	if found == nil {
+		return describeClearest(wrong)
+	}
+	return found
+}
+
+// describeClearest says what is wrong with one of a few wrong answers.
+func describeClearest(wrong []answer) []Condition {
+	for _, o := range clearest(wrong).observations {
 		if shown := o.shows.list(); len(shown) > 0 {
-			return []Condition{newCondition(claim{about: o.about, symptom: shown[0], words: o}, wrong)}
+			return []Condition{newCondition(claim{about: o.about, symptom: shown[0]}, wrong)}
 		}
 	}
 	return nil
 }
 
-// best returns the most useful description of wrong answers.
-func best(all tally, wrong []answer) Condition {
-	var best Condition
+func clearest(answers []answer) answer {
+	var cases evidence.Cases
+	for _, a := range answers {
+		cases = append(cases, a.Case)
+	}
+	return observe(cases.Clearest())
+}
+
+// mostUseful returns the best description of wrong answers, or the zero Condition.
+func mostUseful(all tally, wrong []answer) Condition {
+	var best claim
+	highest := 0.0
 	for about := range kinds {
-		words, symptoms := symptomsOf(about, wrong)
-		for _, symptom := range symptoms.list() {
-			c := claim{about: about, symptom: symptom, words: words}.learn(all)
-			if d := newCondition(c, wrong); d.Explains >= fewest && d.usefulness() > best.usefulness() {
-				best = d
+		for _, symptom := range symptomsOf(about, wrong).list() {
+			c := claim{about: about, symptom: symptom}.learn(all)
+			described, _ := c.split(wrong)
+			if usefulness := float64(len(described)) * c.weight(); len(described) >= minShown && usefulness > highest {
+				best = c
+				highest = usefulness
 			}
 		}
 	}
-	return best
+
+	if highest == 0 {
+		return Condition{}
+	}
+	return newCondition(best, wrong)
 }
 
-// symptomsOf returns the symptoms of the things of one kind, and an observation
-// with the words for them. It leaves out the general symptom if all things that
-// are wrong have another one in common.
-func symptomsOf(about kind, answers []answer) (words *observation, symptoms set) {
+// symptomsOf returns the symptoms of the things of one kind. It leaves out the general
+// symptom if all things that are wrong have another one in common.
+func symptomsOf(about kind, answers []answer) set {
+	var symptoms set
 	common := ^set(0)
 	for _, a := range answers {
 		for _, o := range a.observations {
 			if o.about == about && o.shows != 0 {
-				words, symptoms, common = o, symptoms|o.shows, common&o.shows
+				symptoms |= o.shows
+				common &= o.shows
 			}
 		}
 	}
-	if words != nil {
-		if general := set(1) << (len(words.symptoms) - 1); common&^general != 0 {
-			symptoms &^= general
-		}
+
+	general := setOf(len(vocabularies()[about].symptoms) - 1)
+	if common&^general != 0 {
+		return symptoms &^ general
 	}
-	return words, symptoms
+	return symptoms
 }
 
-// newCondition returns what a claim says about wrong answers.
+// newCondition returns what a claim says about wrong answers. It must describe one of them.
 func newCondition(c claim, wrong []answer) Condition {
-	var described evidence.Cases
-	for _, a := range wrong {
-		if c.describes(a) {
-			described = append(described, a.Case)
-		}
+	described, _ := c.split(wrong)
+	return Condition{
+		Says:     c.sentence(clearest(described)),
+		Exactly:  c.strength >= exactly,
+		claim:    c,
+		explains: len(described),
 	}
-	if len(described) == 0 {
-		return Condition{}
-	}
-	smallest := described.Clearest()
-	return Condition{Says: c.sentence(answer{smallest, observe(smallest)}), Exactly: c.strength >= exactly, Explains: len(described), Smallest: smallest, claim: c}
-}
-
-// usefulness is higher for a description of more answers that says more exactly,
-// and in fewer words, when they are wrong.
-func (c Condition) usefulness() float64 {
-	n := float64(c.Explains) * map[strength]float64{sometimes: 1, often: 1, when: 6, only: 6, exactly: 8, later: 8}[c.claim.strength]
-	if len(c.claim.facts.list()) > 1 {
-		n /= 2
-	}
-	if c.claim.words != nil { // the most telling symptoms come first
-		n *= 1 - float64(c.claim.symptom)/float64(4*len(c.claim.words.symptoms))
-	}
-	if c.claim.about == invalidBytes {
-		n /= 1e6 // valid bytes come first
-	}
-	return n
 }

@@ -1,6 +1,7 @@
 package condition
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,107 +11,86 @@ import (
 
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
 )
 
-// evidence has questions with Kafka's answers.
-type cases []evidence.Case
-
-func newEvidence(questions ...group.Question) cases {
-	var all cases
-	for _, q := range questions {
-		all = append(all, evidence.Case{Question: q, Expected: reference.Leader{}.Answer(q)})
-	}
-	return all
+// asked is similar to what the grader asks a program.
+var asked = map[group.Op][]group.Question{
+	group.Decode: slices.Concat(questions.Sample(group.Decode), questions.Draw(group.Decode, 1, 100)),
+	group.Assign: slices.Concat(questions.Sample(group.Assign), questions.Draw(group.Assign, 1, 100)),
 }
 
-var (
-	// asked is similar to what the grader asks a program.
-	asked = newEvidence(slices.Concat(questions.Random(1, 450), questions.SmallSubscriptions()[:1500], questions.SmallGroups()[:500])...)
-	fresh = newEvidence(questions.Random(2, 2000)...)
-)
+// sentences returns what is said about a program's answers to one op. Its answers to
+// fresh questions must not contradict that.
+func sentences(t *testing.T, program gradertest.LeaderFunc, op group.Op) string {
+	t.Helper()
+	cases := evidence.Ask(t.Context(), program, asked[op])
+	fresh := evidence.Ask(t.Context(), program, questions.Draw(op, 2, 200))
+	wrong := cases.Wrong()
 
-// of returns the evidence on one op with the answers of a program.
-func (all cases) of(program func(group.Question) group.Answer, op group.Op) (wrong, right evidence.Cases) {
-	for _, e := range all {
-		if e.Question.Op != op {
-			continue
-		}
-		e.Got = program(e.Question)
-		if e.Wrong() {
-			wrong = append(wrong, &e)
-		} else {
-			right = append(right, &e)
-		}
-	}
-	return wrong, right
-}
-
-// describe returns what is said about a program's answers to one op, and how much
-// of it is contradicted by its answers to fresh questions.
-func describe(program func(group.Question) group.Answer, op group.Op) (says []string, contradicted int) {
-	wrong, right := fresh.of(program, op)
-	for _, c := range Find(asked.of(program, op)) {
+	var says []string
+	for _, c := range Find(t.Context(), program, wrong, cases.Without(wrong)) {
 		says = append(says, c.Says)
-		if slices.ContainsFunc(slices.Concat(wrong, right), c.Contradicts) {
-			contradicted++
+		if i := slices.IndexFunc(fresh, c.Contradicts); i >= 0 {
+			t.Errorf("%q is false for %+v", c.Says, fresh[i].Question)
 		}
 	}
-	return says, contradicted
+
+	if says == nil && len(wrong) > 0 {
+		t.Errorf("nothing is said about %+v", wrong[0])
+	}
+	return strings.Join(says, " ")
 }
 
-// TestKnownMistakes describes a program for each variant of each known mistake.
-// The golden file has all that is said.
+// The golden file has what is said about the most usual form of each known mistake.
 func TestKnownMistakes(t *testing.T) {
 	var out strings.Builder
-	total, contradicted := 0, 0
 	for _, m := range mistake.Catalogue() {
-		seen := map[string]bool{}
-		for _, k := range m.Variants {
-			op := group.Assign
-			if m.Part == mistake.Decoder {
-				op = group.Decode
-			}
-			program := reference.Leader{Knobs: k}.Answer
-			says, n := describe(program, op)
-			if len(says) == 0 {
-				if wrong, _ := asked.of(program, op); len(wrong) >= fewest {
-					t.Errorf("%s: nothing is said about %+v", m.ID, k)
-				}
-				continue
-			}
-			total, contradicted = total+len(says), contradicted+n
-			if text := strings.Join(says, "\n    "); !seen[text] {
-				seen[text] = true
-				fmt.Fprintf(&out, "%s\n    %s\n", m.ID, text)
-			}
+		if len(m.Variants) > 0 && asked[m.Ops[0]] != nil {
+			program := reference.Leader{Knobs: m.Variants[0]}
+			fmt.Fprintf(&out, "%s\n    %s\n", m.ID, sentences(t, program.Answer, m.Ops[0]))
 		}
-	}
-	// A few conditions have exceptions that are too rare for the first questions.
-	if 50*contradicted > total {
-		t.Errorf("%d of %d descriptions are false", contradicted, total)
 	}
 	goldie.New(t, goldie.WithFixtureDir("testdata/golden")).Assert(t, "conditions", []byte(out.String()))
 }
 
-// A few wrong answers do not show when a program is wrong, so only the smallest is
-// described.
+// A few wrong answers do not show when a program is wrong.
 func TestFewWrongAnswers(t *testing.T) {
-	wrong, right := asked.of(reference.Leader{Knobs: reference.Knobs{NullAsEmpty: true}}.Answer, group.Decode)
-	if found := Find(wrong[:fewest-1], right); len(found) != 1 || found[0].Says != "Sometimes you return empty user data instead of null." {
-		t.Errorf("%d answers are described like this: %+v", fewest-1, found)
+	program := reference.Leader{Knobs: reference.Knobs{NullAsEmpty: true}}
+	cases := evidence.Ask(t.Context(), program, asked[group.Decode])
+	wrong := cases.Wrong()
+	right := cases.Without(wrong)
+
+	found := Find(t.Context(), program, wrong[:minShown-1], right)
+	if len(found) != 1 || found[0].Says != "Sometimes you return empty user data instead of null." {
+		t.Errorf("a few answers are described like this: %+v", found)
 	}
-	c := Find(wrong, right)[0]
-	if !c.Exactly || c.Explains != len(wrong) || len(c.Smallest.Question.Metadata) != 10 { // version, count and length
-		t.Errorf("%+v does not describe all %d answers, of which the smallest has 10 bytes", c, len(wrong))
+
+	if c := Find(t.Context(), program, wrong, right)[0]; !c.Exactly || len(wrong.Filter(c.Describes)) != len(wrong) {
+		t.Errorf("%+v does not describe all %d answers", c, len(wrong))
 	}
 }
 
-// An assignment by topic has the topics where the members should be.
+// The answers so far fit "exactly when the user data is null", since none is of version 0.
+func TestFurtherQuestionsRefute(t *testing.T) {
+	program := decoder(refuses(func(s subscription) bool { return s.UserData == nil && s.Version > 0 }))
+	cases := evidence.Ask(t.Context(), program, asked[group.Decode]).Filter(func(c *evidence.Case) bool {
+		return !bytes.HasPrefix(c.Question.Metadata, []byte{0, 0})
+	})
+
+	const want = "You refuse valid bytes, exactly when the version is 1 or higher and the user data is null."
+	if got := Find(t.Context(), program, cases.Wrong(), cases.Without(cases.Wrong()))[0].Says; got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+// An assignment by topic has the topics where the members should be. That does not
+// always make a stranger, since a member can have the name of a topic.
 func TestAssignmentByTopic(t *testing.T) {
-	wrong, right := asked.of(func(q group.Question) group.Answer {
+	program := func(q group.Question) group.Answer {
 		byTopic := group.Assignment{}
 		for id, owned := range (reference.Leader{}).Answer(q).Assignment {
 			for topic, partitions := range owned {
@@ -121,8 +101,9 @@ func TestAssignmentByTopic(t *testing.T) {
 			}
 		}
 		return group.Answer{Assignment: byTopic}
-	}, group.Assign)
-	if found := Find(wrong, right); found[0].Says != "Your answer has a member that is not in the group, exactly when a topic has subscribers and partitions." {
-		t.Errorf("%+v", found)
 	}
+
+	checkSlip(t, program, group.Assign,
+		"Your answer has a member that is not in the group, but only when a topic has subscribers and partitions. "+
+			"Often a member is missing from your answer.")
 }

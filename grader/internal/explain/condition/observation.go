@@ -3,9 +3,12 @@ package condition
 import (
 	"math/bits"
 	"slices"
+	"sync"
 
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/kafka/wire"
 )
 
 // kind is a kind of thing that a program has to get right.
@@ -15,95 +18,159 @@ const (
 	validBytes kind = iota
 	invalidBytes
 	wholeGroup
+	stickyGroup // a group with many right answers
 	topicOfGroup
 	memberOfGroup
 	kinds // how many there are
 )
 
-// observation is what an answer shows about one thing: its facts, and its
-// symptoms if it is wrong.
+// observation is what an answer shows about one thing. The numbers in its sets are those of
+// the vocabulary of its kind.
 type observation struct {
-	pattern
-	isWrong  bool
-	facts    []string // for each bit of pattern.facts, such as "the user data is null"
-	symptoms []string // such as "you refuse valid bytes"; the last one fits whatever is wrong
-}
-
-// pattern is an observation without words. Each bit of a set is a fact or a
-// symptom.
-type pattern struct {
 	about     kind
 	holds     set  // the facts that are true
-	possible  set  // the symptoms that the thing can have
 	shows     set  // the symptoms that it has; none if it is right
+	spoiled   set  // the symptoms that may only follow from an earlier one
 	explained bool // whether a claim describes it already
 }
 
-func newObservation(about kind, isWrong bool) *observation {
-	const most = 32 // facts or symptoms of a thing
-	return &observation{pattern: pattern{about: about}, isWrong: isWrong, facts: make([]string, 0, most), symptoms: make([]string, 0, most)}
+// vocabulary is what can be said about the things of one kind.
+type vocabulary struct {
+	facts    []fact
+	symptoms []symptom // the most telling first; the last one fits whatever is wrong
+	notFirst set       // the fact that another topic was shared out before, if there is one
 }
 
-// fact adds a fact. says follows "exactly when".
-func (o *observation) fact(says string, isTrue bool) {
+// fact is something about a question. Its words follow "exactly when".
+type fact struct {
+	opening string // such as "the topic has "; two facts in a row say it once
+	says    string
+}
+
+// symptom is a way to be wrong.
+type symptom struct {
+	says  string // such as "you refuse valid bytes"
+	needs set    // the facts without which it cannot be expected
+}
+
+// observer makes an observation. The same calls fill the vocabulary, so the words stand
+// next to the code that makes them true.
+type observer struct {
+	observation
+	isWrong         bool
+	facts, symptoms int         // so far
+	words           *vocabulary // nil unless it is being filled
+}
+
+// dictionary has the vocabulary of each kind.
+type dictionary [kinds]*vocabulary
+
+func (d dictionary) observer(about kind, isWrong bool) *observer {
+	return &observer{observation: observation{about: about}, isWrong: isWrong, words: d[about]}
+}
+
+// vocabularies observes one thing of each kind for its words.
+var vocabularies = sync.OnceValue(func() (d dictionary) {
+	for about := range kinds {
+		d[about] = &vocabulary{}
+	}
+
+	for _, q := range []group.Question{
+		{Op: group.Decode},
+		{Op: group.Decode, Metadata: wire.AppendHead(nil, group.Subscription{})},
+		{Op: group.Assign, Topics: []group.Topic{{}}, Members: []group.Member{{}}},
+		{Op: group.Sticky},
+	} {
+		d.observe(evidence.New(q, reference.Leader{}.Answer(q)))
+	}
+	return d
+})
+
+// fact adds a fact, and returns the set of only it.
+func (o *observer) fact(says string, isTrue bool) set { return o.addFact(fact{says: says}, isTrue) }
+
+func (o *observer) topicHas(what string, isTrue bool) set {
+	return o.addFact(fact{opening: "the topic has ", says: what}, isTrue)
+}
+
+func (o *observer) addFact(f fact, isTrue bool) set {
+	this := setOf(o.facts)
+	o.facts++
+
 	if isTrue {
-		o.holds |= 1 << len(o.facts)
+		o.holds |= this
 	}
-	o.facts = append(o.facts, says)
+	if o.words != nil {
+		o.words.facts = append(o.words.facts, f)
+	}
+	return this
 }
 
-// symptom adds a symptom. The most telling ones come first.
-func (o *observation) symptom(says string, isPossible, isShown bool) {
-	if isPossible {
-		o.possible |= 1 << len(o.symptoms)
-		if o.isWrong && isShown {
-			o.shows |= 1 << len(o.symptoms)
-		}
+// symptom adds a symptom that every thing of the kind can have.
+func (o *observer) symptom(says string, isShown bool) { o.symptomIf(0, says, isShown) }
+
+// symptomIf adds a symptom that means something only where some facts are true.
+func (o *observer) symptomIf(needs set, says string, isShown bool) {
+	o.addSymptom(symptom{says: says, needs: needs}, isShown && o.holds.has(needs))
+}
+
+func (o *observer) addSymptom(s symptom, isShown bool) {
+	if o.isWrong && isShown {
+		o.shows |= setOf(o.symptoms)
 	}
-	o.symptoms = append(o.symptoms, says)
+	o.symptoms++
+
+	if o.words != nil {
+		o.words.symptoms = append(o.words.symptoms, s)
+	}
 }
 
 // answer is an answer with all that it shows.
 type answer struct {
 	*evidence.Case
-	observations []*observation
+	observations []observation
 }
 
+func observe(c *evidence.Case) answer { return answer{Case: c, observations: dictionary{}.observe(c)} }
+
 func observeAll(cases evidence.Cases) []answer {
-	answers := make([]answer, len(cases))
-	for i, e := range cases {
-		answers[i] = answer{e, observe(e)}
+	var answers []answer
+	for _, c := range cases.WithoutLarge() {
+		answers = append(answers, observe(c))
 	}
 	return answers
 }
 
-func observe(e *evidence.Case) []*observation {
-	if e.Question.Op == group.Decode {
-		return []*observation{observeBytes(e)}
+func (d dictionary) observe(c *evidence.Case) []observation {
+	if c.Question.Op == group.Decode {
+		return []observation{d.observeBytes(c)}
 	}
-	return observeGroup(e)
+	return d.observeGroup(c)
 }
 
-// tally says how often each pattern was observed.
-type tally map[pattern]int
+// tally says how often each observation was made.
+type tally map[observation]int
 
-// count counts the patterns in answers, of which found describes some.
-func count(answers []answer, found []Condition) tally {
+// newTally counts the observations in answers, of which found describes some.
+func newTally(answers []answer, found []Condition) tally {
 	t := tally{}
 	for _, a := range answers {
 		for _, o := range a.observations {
-			p := o.pattern
-			p.explained = slices.ContainsFunc(found, func(c Condition) bool { return c.claim.isShownBy(p) })
-			t[p]++
+			o.explained = slices.ContainsFunc(found, func(c Condition) bool { return c.claim.isShownBy(o) })
+			t[o]++
 		}
 	}
 	return t
 }
 
-// set is a set of small numbers.
+// set is a set of numbers below 64.
 type set uint64
 
+func setOf(n int) set { return 1 << n }
+
 func (s set) has(all set) bool { return s&all == all }
+
+func (s set) len() int { return bits.OnesCount64(uint64(s)) }
 
 func (s set) list() []int {
 	var list []int

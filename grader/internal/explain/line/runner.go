@@ -16,6 +16,8 @@ const (
 	searchBudget = 60_000
 	restartCost  = 500          // an edit ends the process
 	hangCost     = searchBudget // the program waits, or is busy outside its own code
+
+	roundsPerRequest = 1000 // of a loop that does not end
 )
 
 // runner asks the program that contains all edits.
@@ -99,6 +101,12 @@ func (r *runner) record(t *trial, toOrder group.Answer, answers []group.Answer) 
 		r.spent += restartCost
 	}
 
+	for i, a := range t.answers {
+		if a.Refusal == switches.TooLong {
+			t.answers[i] = group.Answer{Fault: &group.Fault{Kind: group.TimedOut}}
+			r.spent += min(t.rounds/roundsPerRequest, restartCost)
+		}
+	}
 	if r.spent >= searchBudget {
 		t.answers = append(t.answers, slices.Repeat([]group.Answer{noAnswer}, len(t.open()))...)
 	}
@@ -135,8 +143,8 @@ func (e edited) Ask(ctx context.Context, questions []group.Question) ([]group.An
 type patience int
 
 const (
-	quick    patience = 20    // enough for an ordinary program; many edits make a loop endless
-	thorough patience = 2_000 // enough for a clumsy one
+	quick    patience = 8   // enough for an ordinary program; many edits make a loop endless
+	thorough patience = 500 // enough for a clumsy one
 )
 
 func (p patience) rounds(questions []group.Question) int {

@@ -74,8 +74,8 @@ func (s *search) find(ctx context.Context, edits []edit) *repair {
 // reproduces asks the first case without an edit. It reports whether the program has an
 // answer if it had one before. It has none if it reads the next request before it answers.
 func (s *search) reproduces(ctx context.Context) bool {
-	again := s.ask(ctx, edit{}, s.Failed[:1], thorough)[0]
-	return (again.Got.Fault == nil) == (s.Failed[0].Got.Fault == nil) && s.spent < searchBudget
+	again := s.askFirst(ctx, edit{})
+	return (again.Fault == nil) == (s.Failed[0].Got.Fault == nil) && s.spent < searchBudget
 }
 
 // reachedEdits returns the edits in code that has run. No others can help.
@@ -102,20 +102,23 @@ func (s *search) reachedEdits(ctx context.Context, edits []edit) (loops, changes
 	return loops, changes
 }
 
-// endlessLoop returns the loop that keeps the program from answering the first case in
-// time. It returns nil if the student is shown another problem, or if no loop is the reason.
+// endlessLoop returns the loop in which the program runs out of time or memory on the first
+// case. It returns nil if the student is shown another problem, or if no loop is the reason.
 func (s *search) endlessLoop(ctx context.Context, loops []edit) *repair {
-	late := s.Failed[:1].WithFault(group.TimedOut)
-	if len(late) == 0 {
+	if !s.askFirst(ctx, edit{}).HasFault(group.TimedOut) {
 		return nil
 	}
 
 	for _, loop := range loops {
-		if s.ask(ctx, loop, late, thorough)[0].Got.Fault == nil {
+		if s.askFirst(ctx, loop).Fault == nil {
 			return &repair{edit: loop, scope: Nothing}
 		}
 	}
 	return nil
+}
+
+func (s *search) askFirst(ctx context.Context, e edit) group.Answer {
+	return s.ask(ctx, e, s.Failed[:1], thorough)[0].Got
 }
 
 func (s *search) chooseCases(ctx context.Context) {

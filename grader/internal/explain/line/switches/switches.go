@@ -34,6 +34,7 @@ const (
 	Reached    = "switches: reached"     // to an order: the process has been at that slot
 	NotReached = "switches: not reached" // to an order
 	NoOrder    = "switches: no order"    // to a question before the first order of the process
+	TooLong    = "switches: too long"    // to a question that has taken too many rounds
 )
 
 // MaxSlots is many times what a program for all levels has.
@@ -133,7 +134,11 @@ func (in *input) refuse(reason string) {
 
 // finish prints an answer without content. It counts only if the program has given none.
 func (in *input) finish() {
-	if in.open != nil {
+	switch {
+	case in.open == nil:
+	case rounds > maxRounds:
+		in.refuse(TooLong)
+	default:
 		fmt.Printf("%s}\n", in.open)
 	}
 	in.open = nil
