@@ -3,6 +3,7 @@ package report
 import (
 	"bytes"
 	"html/template"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -20,6 +21,7 @@ type lesson struct {
 	Heading string
 	Anchor  string // its id in the page
 	Text    template.HTML
+	link    string // see explain.LessonLink
 }
 
 var (
@@ -33,17 +35,29 @@ var root = "."
 // exercise returns the sections of the exercise. A page has them all, so that its links work
 // wherever it is sent. There are none if the person who grades is in another folder.
 var exercise = sync.OnceValue(func() []lesson {
-	source, _ := os.ReadFile(filepath.Join(root, explain.Exercise)) // none is as good as an empty one
-	sections := headingMark.Split(strings.ReplaceAll(string(source), "\r\n", "\n"), -1)
+	folder := os.DirFS(filepath.Join(root, filepath.Dir(explain.Exercise)))
+	pages, _ := fs.Glob(folder, "*.md") // the pattern is valid
 
 	var lessons []lesson
-	for _, section := range sections[1:] {
-		heading, content, _ := strings.Cut(section, "\n")
-		_, anchor, _ := strings.Cut(explain.LessonLink(heading), "#")
-		lessons = append(lessons, lesson{Heading: heading, Anchor: anchor, Text: toHTML(content)})
+	for _, page := range pages {
+		source, _ := fs.ReadFile(folder, page) // none is as good as an empty one
+		lessons = append(lessons, sections(page, string(source))...)
 	}
 	return lessons
 })
+
+func sections(page, source string) []lesson {
+	source = strings.ReplaceAll(source, "\r\n", "\n")
+
+	var lessons []lesson
+	for _, section := range headingMark.Split(source, -1)[1:] {
+		heading, content, _ := strings.Cut(section, "\n")
+		link := explain.LessonLink(page + "#" + heading)
+		_, anchor, _ := strings.Cut(link, "#")
+		lessons = append(lessons, lesson{Heading: heading, Anchor: anchor, Text: toHTML(content), link: link})
+	}
+	return lessons
+}
 
 // toHTML converts Markdown. Links become plain text, since a page has no files beside it.
 func toHTML(markdown string) template.HTML {
@@ -58,7 +72,7 @@ func toHTML(markdown string) template.HTML {
 // findLesson returns the section that the Lesson of a problem names, or nil.
 func findLesson(link string) *lesson {
 	for _, l := range exercise() {
-		if explain.LessonLink(l.Heading) == link {
+		if l.link == link {
 			return &l
 		}
 	}

@@ -33,12 +33,12 @@ var writers = []writer{
 	{name: "hint", write: with(WriteHint, Style{}), isLog: true, isScreen: true},
 	{name: "trace", write: with(WriteTrace, Style{}), isLog: true, isScreen: true},
 	{name: "quiet", write: WriteQuiet, isLog: true},
-	{name: "bare", write: WriteBare, isLog: true},
 	{name: "github", write: WriteGitHub, isLog: true},
 	{name: "json", write: WriteJSON},
 	{name: "junit", write: WriteJUnit},
 	{name: "gradescope", write: WriteGradescope},
 	{name: "summary", write: with(WriteSummary, "")},
+	{name: "note", write: WriteNote},
 	{name: "html", write: WriteHTML},
 }
 
@@ -73,7 +73,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-func isUnprintable(r rune) bool { return r != '\n' && !unicode.IsPrint(r) }
+func isUnprintable(r rune) bool { return r != '\n' && r != '\t' && !unicode.IsPrint(r) }
 
 // toPaste matches the only lines that may be wider than a screen.
 var toPaste = regexp.MustCompile(`(?m)^ *(echo|printf) .*\n`)
@@ -150,5 +150,18 @@ func TestWritersReturnErrors(t *testing.T) {
 
 	if err := WriteMistake(closedWriter{}, numericOrder(), text.Style{}); !errors.Is(err, errClosed) {
 		t.Errorf("mistake: %v", err)
+	}
+}
+
+func TestSafely(t *testing.T) {
+	r := twoProblems()
+	r.Problems[0].Case.Bytes.Fields[0].Offset = -1 // which cannot be drawn
+
+	var out strings.Builder
+	err := Safely(r, func(r *Report) error { return WriteTerminal(&out, r, Style{}) })
+	for _, want := range []string{r.PointsInWords(), r.Problems[0].Case.Request} {
+		if err == nil || !strings.Contains(out.String(), want) {
+			t.Errorf("error %v, and no %s in\n%s", err, want, &out)
+		}
 	}
 }
