@@ -1,6 +1,6 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"cmp"
@@ -14,13 +14,13 @@ import (
 type slipDrawer struct {
 	*rand.Rand
 	slips  int // in each program
-	styles []*slipStock
+	styles []*slipPool
 	drawn  int // programs
 	turn   int // which kind comes next
 }
 
-// slipStock has the slips of one style that were not drawn yet.
-type slipStock struct {
+// slipPool has the slips of one style that were not drawn yet.
+type slipPool struct {
 	style
 	source *checkedSource
 	drawn  int
@@ -35,19 +35,20 @@ func newSlipDrawer(t *testing.T, seed uint64, slips int) *slipDrawer {
 		if err != nil {
 			t.Fatalf("%s: %v", s.name, err)
 		}
-		stock := &slipStock{style: s, source: source, byKind: map[string][]slip{}}
+
+		pool := &slipPool{style: s, source: source, byKind: map[string][]slip{}}
 		for _, kind := range slipKinds {
 			slips := findSlips(s, source, kind)
 			d.Shuffle(len(slips), func(i, j int) { slips[i], slips[j] = slips[j], slips[i] })
-			stock.byKind[kind.name] = slips
+			pool.byKind[kind.name] = slips
 		}
-		d.styles = append(d.styles, stock)
+		d.styles = append(d.styles, pool)
 	}
 	return d
 }
 
 // take returns the next slip of a kind, and whether there is one.
-func (s *slipStock) take(kind string) (next slip, ok bool) {
+func (s *slipPool) take(kind string) (next slip, ok bool) {
 	slips := s.byKind[kind]
 	if len(slips) == 0 {
 		return slip{}, false
@@ -61,12 +62,14 @@ func (d *slipDrawer) next() (p slippedProgram, ok bool) {
 	for range slipKinds {
 		kind := slipKinds[d.turn%len(slipKinds)].name
 		d.turn++
-		slices.SortStableFunc(d.styles, func(a, b *slipStock) int { return cmp.Compare(a.drawn, b.drawn) })
-		for _, stock := range d.styles {
-			if p, ok = d.programWith(kind, stock); ok {
-				stock.drawn++
+
+		slices.SortStableFunc(d.styles, func(a, b *slipPool) int { return cmp.Compare(a.drawn, b.drawn) })
+		for _, pool := range d.styles {
+			if p, ok = d.programWith(kind, pool); ok {
+				pool.drawn++
 				d.drawn++
-				p.number, p.style = d.drawn, stock.name
+				p.number = d.drawn
+				p.style = pool.name
 				return p, true
 			}
 		}
@@ -76,18 +79,19 @@ func (d *slipDrawer) next() (p slippedProgram, ok bool) {
 
 // programWith returns the next program of one style that has a slip of the given
 // kind and compiles. Further slips can be of any kind.
-func (d *slipDrawer) programWith(kind string, stock *slipStock) (p slippedProgram, ok bool) {
-	for first, more := stock.take(kind); more; first, more = stock.take(kind) {
+func (d *slipDrawer) programWith(kind string, pool *slipPool) (p slippedProgram, ok bool) {
+	for first, more := pool.take(kind); more; first, more = pool.take(kind) {
 		slips := []slip{first}
 		for _, i := range d.Perm(len(slipKinds)) {
 			if len(slips) == d.slips {
 				break
 			}
-			if s, ok := stock.take(slipKinds[i].name); ok {
+			if s, ok := pool.take(slipKinds[i].name); ok {
 				slips = append(slips, s)
 			}
 		}
-		if p, ok = stock.source.with(slips); ok {
+
+		if p, ok = pool.source.with(slips); ok {
 			return p, true
 		}
 	}

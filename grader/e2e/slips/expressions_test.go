@@ -1,6 +1,6 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"go/ast"
@@ -11,6 +11,39 @@ import (
 )
 
 type findSlip = func(f *slipFinder, n ast.Node, parents []ast.Node)
+
+// What can be written in place of an operator or a name.
+var (
+	otherComparisons = map[token.Token][]string{
+		token.LSS: {"<=", ">"},
+		token.LEQ: {"<", ">="},
+		token.GTR: {">=", "<"},
+		token.GEQ: {">", "<="},
+	}
+	otherArithmetic = map[token.Token][]string{
+		token.ADD: {"-"},
+		token.SUB: {"+"},
+		token.MUL: {"+", "/"},
+		token.QUO: {"%", "*"},
+		token.REM: {"/"},
+	}
+	opposites = map[token.Token][]string{
+		token.EQL:  {"!="},
+		token.NEQ:  {"=="},
+		token.LAND: {"||"},
+		token.LOR:  {"&&"},
+	}
+	otherNumberTypes = map[string][]string{
+		"int8":      {"uint8"},
+		"int16":     {"uint16", "int32"},
+		"int32":     {"uint32", "int16"},
+		"uint16":    {"uint32"},
+		"uint32":    {"uint16"},
+		"Uint16":    {"Uint32"},
+		"Uint32":    {"Uint16"},
+		"BigEndian": {"LittleEndian"},
+	}
+)
 
 // replaceOperator returns a function that finds binary operators and the texts
 // that can be written in place of them.
@@ -25,7 +58,8 @@ func replaceOperator(by map[token.Token][]string) findSlip {
 }
 
 func invertCondition(f *slipFinder, n ast.Node, parents []ast.Node) {
-	replaceOperator(map[token.Token][]string{token.EQL: {"!="}, token.NEQ: {"=="}, token.LAND: {"||"}, token.LOR: {"&&"}})(f, n, parents)
+	replaceOperator(opposites)(f, n, parents)
+
 	switch n := n.(type) {
 	case *ast.UnaryExpr:
 		if n.Op == token.NOT {
@@ -44,6 +78,7 @@ func addOrSubtractOne(f *slipFinder, n ast.Node, parents []ast.Node) {
 	if !ok || !f.isInteger(e) {
 		return
 	}
+
 	switch p := parent(parents).(type) {
 	case *ast.BinaryExpr:
 		if p.Op.Precedence() != token.LSS.Precedence() {
@@ -71,6 +106,7 @@ func changeConstant(f *slipFinder, n ast.Node, _ []ast.Node) {
 		if err != nil || n.Kind != token.INT {
 			return
 		}
+
 		f.replace(n, strconv.Itoa(v+1))
 		if v > 0 {
 			f.replace(n, strconv.Itoa(v-1))
@@ -97,6 +133,7 @@ func dropAppend(f *slipFinder, n ast.Node, _ []ast.Node) {
 			f.replace(n, f.source(n.Args[1]))
 			return
 		}
+
 		list := types.TypeString(f.info.TypeOf(n), types.RelativeTo(f.pkg))
 		f.replace(n, list+"{"+f.source(n.Args[1])+"}")
 	case *ast.AssignStmt:
@@ -112,6 +149,7 @@ func swapOperands(f *slipFinder, n ast.Node, _ []ast.Node) {
 			f.add(f.edit(a.Pos(), a.End(), f.source(b)), f.edit(b.Pos(), b.End(), f.source(a)))
 		}
 	}
+
 	switch n := n.(type) {
 	case *ast.BinaryExpr:
 		if n.Op == token.SUB || n.Op == token.QUO || n.Op == token.REM {
@@ -119,7 +157,9 @@ func swapOperands(f *slipFinder, n ast.Node, _ []ast.Node) {
 		}
 	case *ast.CallExpr:
 		for i := 1; i < len(n.Args); i++ {
-			if a, b := f.info.TypeOf(n.Args[i-1]), f.info.TypeOf(n.Args[i]); a != nil && b != nil && types.Identical(a, b) {
+			a := f.info.TypeOf(n.Args[i-1])
+			b := f.info.TypeOf(n.Args[i])
+			if a != nil && b != nil && types.Identical(a, b) {
 				swap(n.Args[i-1], n.Args[i])
 			}
 		}
@@ -137,9 +177,11 @@ func useOtherVariable(f *slipFinder, n ast.Node, _ []ast.Node) {
 	if !ok || used.IsField() {
 		return
 	}
+
 	for scope := f.pkg.Scope().Innermost(id.Pos()); scope != nil && scope != types.Universe; scope = scope.Parent() {
 		for _, name := range scope.Names() {
-			if other, ok := scope.Lookup(name).(*types.Var); ok && name != id.Name && types.Identical(other.Type(), used.Type()) {
+			other, ok := scope.Lookup(name).(*types.Var)
+			if ok && name != id.Name && types.Identical(other.Type(), used.Type()) {
 				f.replace(id, name)
 			}
 		}
@@ -151,10 +193,7 @@ func useOtherVariable(f *slipFinder, n ast.Node, _ []ast.Node) {
 func changeNumberType(f *slipFinder, n ast.Node, parents []ast.Node) {
 	switch n := n.(type) {
 	case *ast.Ident:
-		f.replace(n, map[string][]string{
-			"int8": {"uint8"}, "int16": {"uint16", "int32"}, "int32": {"uint32", "int16"}, "uint16": {"uint32"}, "uint32": {"uint16"},
-			"Uint16": {"Uint32"}, "Uint32": {"Uint16"}, "BigEndian": {"LittleEndian"},
-		}[n.Name]...)
+		f.replace(n, otherNumberTypes[n.Name]...)
 	case *ast.CallExpr: // int(int16(x)): without int16 the number has no sign
 		if outer, ok := parent(parents).(*ast.CallExpr); ok && f.info.Types[outer.Fun].IsType() &&
 			f.info.Types[n.Fun].IsType() && strings.HasPrefix(f.source(n.Fun), "int") {

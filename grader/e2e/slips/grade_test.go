@@ -1,112 +1,101 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"context"
-	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain/evidence"
-	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
-	"muster/grader/internal/student/sandbox"
 )
 
-// gradedSlip is a program with a slip, and what was said about it.
-type gradedSlip struct {
-	judgement
-	right bool          // the slip changes no answer
-	took  time.Duration // to build and grade it
-	said  []statement
+// graded is a program with a slip, what is known of it, and what was said about it.
+type graded struct {
+	slippedProgram
+	report *report.Report
+	took   time.Duration // to build and grade it
+
+	answers evidence.Cases // to the questions of the judge
+	right   bool           // the slip changes none of them
+	changes bool           // some answer changes when the question is asked again
+	said    []statement
 }
 
-// gradeSlipped writes a program to dir, grades it as make grade does, and judges
-// the report by other questions.
-func gradeSlipped(t *testing.T, p slippedProgram, dir string) gradedSlip {
+var builtInCourse = sync.OnceValues(func() (*course.Course, error) { return grading.LoadCourse(course.Sources{}) })
+
+// grade writes a program to dir, grades it as make grade does, and judges the report.
+func grade(t *testing.T, p slippedProgram, dir string) graded {
 	t.Helper()
 	for name, text := range p.text {
-		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		gradertest.WriteFile(t, filepath.Join(dir, name), text)
 	}
-	s := Settings{Limits: student.DefaultLimits(), Budget: 2 * time.Second}
-	var err error
-	if s.Limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
-		t.Fatal(err)
-	}
+
 	begin := time.Now()
-	program, err := student.Build(t.Context(), dir, s.Limits)
+	settings := grading.Settings{Limits: student.DefaultLimits(), Budget: time.Minute}
+	r, err := grading.Grade(t.Context(), dir, builtInCourse, settings)
 	if err != nil {
 		t.Fatalf("program %d: %v", p.number, err)
 	}
-	defer program.Close()
-	r, err := gradeProgram(t.Context(), dir, program, testCourse(), s)
-	if err != nil {
-		t.Fatalf("program %d: %v", p.number, err)
-	}
-	g := gradedSlip{judgement: judgement{slippedProgram: p, report: r}, took: time.Since(begin)}
-	g.judge(t.Context(), program, s.Limits)
-	g.said = append(g.names(), g.lines()...)
-	if len(r.Mistakes)+len(r.Conditions) > 0 {
-		g.said = append(g.said, g.conditions(conditionsOf(t.Context(), program, s, r.Places))...)
-	}
+	g := graded{slippedProgram: p, report: r, took: time.Since(begin)}
+
+	g.ask(t, dir)
+	g.said = g.statements()
 	g.answers = nil // they take much memory
 	return g
 }
 
-// judge asks the program itself, and compares the report with the answers.
-func (g *gradedSlip) judge(ctx context.Context, program *student.Program, limits student.Limits) {
-	limits.Run = 20 * time.Second // enough to judge programs that crash or hang
+// ask asks the program itself: new random questions, small ones, and the cases of the report.
+func (g *graded) ask(t *testing.T, dir string) {
+	const seed, fresh = 1 << 40, 600
+
+	limits := student.DefaultLimits()
+	program, err := student.Build(t.Context(), dir, limits)
+	if err != nil {
+		t.Fatalf("program %d: %v", g.number, err)
+	}
+	defer program.Close()
 	leader := program.Leader(limits)
 	defer leader.Close()
-	ask := func(questions []group.Question) evidence.Cases {
-		answers, _ := leader.Ask(ctx, questions)
-		return mistake.NewEvidence(questions, answers, false)
+
+	ask := func(some ...group.Question) {
+		g.answers = append(g.answers, evidence.Ask(t.Context(), leader, some)...)
 	}
-	const fresh = 3000
-	var small []group.Question
-	for i, q := range questions.SmallSubscriptions() {
-		if i%10 == 0 {
-			small = append(small, q)
+	for _, op := range []group.Op{group.Decode, group.Assign, group.Lead} {
+		ask(questions.Draw(op, seed, fresh)...)
+		ask(questions.Sample(op)...)
+	}
+
+	for _, p := range g.report.Problems {
+		if p.Case != nil {
+			ask(p.Case.Evidence.Question)
+		}
+		if isAboutChange(p) {
+			leader.Close()
+			g.changes = answersChange(t.Context(), leader, g.answers.About(opOf(p)))
 		}
 	}
-	checks, _ := leader.Ask(ctx, testCourse().Questions())
-	g.answers = slices.Concat((&attempt{course: testCourse(), answers: checks}).cases(""), ask(questions.Random(1<<40, fresh)), ask(small))
-	isWrong := slices.ContainsFunc(g.answers, (*evidence.Case).Wrong)
-	if !isWrong && g.report.Verdict != report.Pass { // maybe because of something rare
-		isWrong = slices.ContainsFunc(ask(questions.SmallGroups()), (*evidence.Case).Wrong)
-	}
-	g.right = !isWrong
-	if named := namedIn(g.report); slices.Contains(named, mistake.Nondeterministic) || slices.Contains(named, mistake.OldValues) {
-		another := program.Leader(limits)
-		defer another.Close()
-		g.changes = answersChange(ctx, another, g.answers)
-	}
+	g.right = len(g.answers.Wrong()) == 0
 }
 
-// answersChange reports whether a new process answers differently if the questions
-// come in another order.
-func answersChange(ctx context.Context, program group.Leader, answers evidence.Cases) bool {
-	for _, op := range []group.Op{group.Lead, group.Decode, group.Lead, group.Assign} {
-		var before evidence.Cases
-		var questions []group.Question
-		for _, e := range slices.Backward(answers) {
-			if e.Question.Op == op {
-				before, questions = append(before, e), append(questions, e.Question)
-			}
-		}
-		again, _ := program.Ask(ctx, questions)
-		for i, e := range before {
-			if !again[i].HasFault(group.NotAsked) && !group.Same(again[i], e.Got) {
-				return true
-			}
+// answersChange reports whether a program answers differently in the opposite order.
+func answersChange(ctx context.Context, program group.Leader, before evidence.Cases) bool {
+	slices.Reverse(before)
+	again, _ := program.Ask(ctx, before.Questions())
+
+	for i, c := range before {
+		if !again[i].HasFault(group.NotAsked) && !group.Same(again[i], c.Got) {
+			return true
 		}
 	}
 	return false

@@ -1,123 +1,155 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"fmt"
 	"slices"
-	"strings"
 
+	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/report"
+)
+
+// The kinds of statements.
+const (
+	byName      = "name"
+	byCondition = "condition"
+	byLine      = "line"
 )
 
 // statement is something that a report says about a program.
 type statement struct {
-	witness string // "name", "condition" or "line"
-	title   string // what people read first
-	detail  string
-	wrong   string // why it is false, or ""
+	kind  string
+	text  string
+	wrong string // why it is false, or ""
 }
 
-// judgement is a report about a wrong program, and what is known of the program.
-type judgement struct {
-	slippedProgram
-	report  *report.Report
-	answers evidence.Cases // to the checks, and to questions that the grader did not ask
-	changes bool           // whether some answer changes when the question is asked again
-}
-
-// named returns the mistakes that have a name.
-func (j judgement) named() []report.Mistake {
-	return slices.DeleteFunc(slices.Clone(j.report.Mistakes), func(m report.Mistake) bool { return m.ID == mistake.Unknown })
-}
-
-func (j judgement) names() []statement {
-	var out []statement
-	for _, m := range j.named() {
-		out = append(out, statement{"name", m.Title, fmt.Sprintf("(%s) %s", m.ID, m.Detail), j.falseMistake(m)})
+// statements returns all that the report says, in its order.
+func (g graded) statements() []statement {
+	var all []statement
+	for _, p := range g.report.Problems {
+		if p.ID != "" && p.ID != mistake.Unknown {
+			all = append(all, statement{kind: byName, text: p.Title + " (" + p.ID + ")", wrong: g.falseName(p)})
+		}
+		if p.Condition != nil {
+			all = append(all, statement{kind: byCondition, text: p.Condition.Says, wrong: g.falseCondition(p)})
+		}
+		if l := p.Line; l != nil {
+			text := fmt.Sprintf("%s (repairs: %s): %s %s", l.LookAt(), l.Repairs, l.Code, l.Question)
+			all = append(all, statement{kind: byLine, text: text, wrong: g.falseLine(l)})
+		}
 	}
-	return out
+	return all
 }
 
-// falseMistake returns why the program does not make a mistake that is named, or "".
-func (j judgement) falseMistake(m report.Mistake) string {
-	row, _ := mistake.ByID(m.ID)
-	if m.OneOf != nil {
-		for _, key := range m.OneOf {
-			ids := strings.Split(key, " + ")
-			if first, _ := mistake.ByID(ids[0]); j.falseName(0, ids, first.Part) == "" {
+func opOf(p explain.Problem) group.Op {
+	if p.Case == nil {
+		return ""
+	}
+	return p.Case.Evidence.Question.Op
+}
+
+func (g graded) falseCondition(p explain.Problem) string {
+	if c := g.answers.About(opOf(p)).Filter(p.Condition.Contradicts).Smallest(); c != nil {
+		return "not here: " + show(c)
+	}
+	return ""
+}
+
+// falseLine demands that a slip is near, unless the line is only said to be an endless loop.
+func (g graded) falseLine(p *line.Place) string {
+	const near = 2 // lines
+
+	if p.Repairs == line.Nothing && len(g.answers.WithFault(group.TimedOut)) > 0 {
+		return ""
+	}
+	for _, slip := range g.slips {
+		for _, n := range slip.lines {
+			if p.File == slip.file && max(n-p.Line, p.Line-n) <= near {
 				return ""
 			}
 		}
-		return "it makes none of " + strings.Join(m.OneOf, ", ")
 	}
-	if row.Part == mistake.Program {
-		return j.falseBehaviour(m)
-	}
-	together := j.idsOf(row.Part)
-	return j.falseName(slices.Index(together, m.ID), together, row.Part)
+	return "the slip is not there"
 }
 
-// idsOf returns the ids of the mistakes in one part that are named.
-func (j judgement) idsOf(part mistake.Part) []string {
+var (
+	// faultsOf has the faults that a name claims, and nothing more.
+	faultsOf = map[string][]group.FaultKind{
+		mistake.Crash:     {group.Exited, group.Closed},
+		mistake.NoAnswer:  {group.TimedOut},
+		mistake.WrongForm: {group.Malformed},
+		mistake.TooMuch:   {group.Flooded},
+	}
+
+	// misreading are the mistakes that consist in reading a number in another way.
+	misreading = []string{
+		"metadata-as-text", "little-endian-lengths", "unsigned-lengths", "unsigned-name-length", "wrong-length-width",
+	}
+)
+
+func isAboutChange(p explain.Problem) bool {
+	return p.ID == mistake.Nondeterministic || p.ID == mistake.OldValues
+}
+
+func (g graded) falseName(p explain.Problem) string {
+	answers := g.answers.About(opOf(p)).WithoutLarge()
+	hasFault := func(kind group.FaultKind) bool { return len(answers.WithFault(kind)) > 0 }
+
+	switch {
+	case slices.ContainsFunc(faultsOf[p.ID], hasFault), isAboutChange(p) && g.changes:
+		return ""
+	case len(variantsOf(p.ID)) == 0:
+		return "it does not behave like that"
+	case slices.Contains(misreading, p.ID) && !slices.ContainsFunc(g.slips, changedLine.isAboutNumbers):
+		return "the program reads all numbers as it should"
+	}
+	return g.misfit(p, answers)
+}
+
+// misfit compares the program with the reference that makes all mistakes named in its op.
+func (g graded) misfit(p explain.Problem, answers evidence.Cases) string {
+	const oddCases = 2 // in which any program may differ
+
 	var ids []string
-	for _, m := range j.named() {
-		if row, _ := mistake.ByID(m.ID); row.Part == part {
-			ids = append(ids, m.ID)
+	isWholeTruth := true
+	for _, other := range g.report.Problems {
+		if opOf(other) != opOf(p) {
+			continue
 		}
+		if len(variantsOf(other.ID)) > 0 {
+			ids = append(ids, other.ID)
+		}
+		isWholeTruth = isWholeTruth && other.Distinct
 	}
-	return ids
+	if len(ids) > 2*len(g.slips) {
+		return fmt.Sprintf("%d slips do not make %d mistakes", len(g.slips), len(ids))
+	}
+
+	best := bestFit(ids, answers)
+	needsResult := !mistake.Named(p.ID).OnlyFails && !slices.Contains(misreading, p.ID)
+	switch {
+	case len(best.accused) > oddCases:
+		return fmt.Sprintf("%d right answers would be wrong: %s", len(best.accused), show(best.accused.Smallest()))
+	case isWholeTruth && len(best.others) > oddCases:
+		return fmt.Sprintf("%d wrong answers would be others: %s", len(best.others), show(best.others.Smallest()))
+	case len(best.explained) == 0:
+		return "it explains no wrong answer"
+	case needsResult && !best.shows(slices.Index(ids, p.ID)):
+		return "the wrong answers that it explains are errors or crashes, which can have any cause"
+	}
+	return ""
 }
 
-// share returns which part of the wrong answers the names are said to explain.
-func (j judgement) share() float64 {
-	explained, of := 0, 1
-	for _, m := range j.named() {
-		explained, of = explained+m.Explains, max(of, m.Of)
-	}
-	if len(j.named()) < len(j.report.Mistakes) || len(j.report.Conditions) > 0 {
-		explained = min(explained, of-1) // the report says that there is more
-	}
-	return float64(explained) / float64(of)
+func (c changedLine) isAboutNumbers() bool {
+	return c.kind == wrongNumberType || c.kind == changedConstant
 }
 
-// about returns the answers that show what the program does in one part: those to
-// the op of the part, or to lead if only those can be wrong. Faults that have a
-// name of their own are left out.
-func (j judgement) about(part mistake.Part) evidence.Cases {
-	crashes := slices.Contains(namedIn(j.report), mistake.Crash)
-	to := func(op group.Op) evidence.Cases {
-		return slices.DeleteFunc(slices.Clone(j.answers), func(e *evidence.Case) bool {
-			return e.Question.Op != op || e.Got.Fault != nil && (crashes || !e.Got.HasFault(group.Exited))
-		})
-	}
-	answers := to(map[mistake.Part]group.Op{mistake.Decoder: group.Decode, mistake.Assignor: group.Assign}[part])
-	if slices.ContainsFunc(answers, (*evidence.Case).Wrong) {
-		return answers
-	}
-	return to(group.Lead)
-}
-
-// lines returns the places to look at. The slip must be at most two lines away, unless
-// the report only says that a loop does not end in time.
-func (j judgement) lines() []statement {
-	var out []statement
-	for _, p := range j.report.Places {
-		s := statement{"line", fmt.Sprintf("Look at %s:%d", p.File, p.Line), p.Code + " " + p.Question, "the slip is not there"}
-		if p.Fixes == 0 && slices.ContainsFunc(j.answers, func(e *evidence.Case) bool { return e.Got.HasFault(group.TimedOut) }) {
-			s.wrong = ""
-		}
-		for _, slip := range j.slips {
-			for _, line := range slip.lines {
-				if p.File == slip.file && max(line-p.Line, p.Line-line) <= 2 {
-					s.wrong = ""
-				}
-			}
-		}
-		out = append(out, s)
-	}
-	return out
+// show returns a question with both answers.
+func show(c *evidence.Case) string {
+	x := explain.NewCounterexample(c)
+	return fmt.Sprintf("%s\n      right: %s\n      got:   %s", x.Request, x.Expected, x.Got)
 }

@@ -1,11 +1,12 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"slices"
 	"strings"
 )
 
@@ -14,30 +15,34 @@ type slipKind struct {
 	name string
 	// find adds the slips of this kind that are possible at a node. parents are the
 	// nodes around it, from the file to the one that it is in.
-	find func(f *slipFinder, n ast.Node, parents []ast.Node)
+	find findSlip
 }
 
+// The kinds that can make a program misread a number.
+const (
+	changedConstant = "changed constant"
+	wrongNumberType = "wrong type of number"
+)
+
 var slipKinds = []slipKind{
-	{"comparison", replaceOperator(map[token.Token][]string{
-		token.LSS: {"<=", ">"}, token.LEQ: {"<", ">="}, token.GTR: {">=", "<"}, token.GEQ: {">", "<="}})},
-	{"arithmetic", replaceOperator(map[token.Token][]string{
-		token.ADD: {"-"}, token.SUB: {"+"}, token.MUL: {"+", "/"}, token.QUO: {"%", "*"}, token.REM: {"/"}})},
-	{"inverted condition", invertCondition},
-	{"off by one", addOrSubtractOne},
-	{"changed constant", changeConstant},
-	{"= for append or +=", dropAppend},
-	{"swapped operands", swapOperands},
-	{"wrong variable", useOtherVariable},
-	{"wrong type of number", changeNumberType},
-	{"variable outside the loop", moveOutOfLoop},
-	{"wrong loop range", changeLoopRange},
-	{"break or continue", swapBranch},
-	{"early return", returnInLoop},
-	{":= for =", shadow},
-	{"dropped statement", dropStatement},
-	{"dropped if", dropIf},
-	{"missing sort", dropSort},
-	{"missing entry for a member", dropEntry},
+	{name: "comparison", find: replaceOperator(otherComparisons)},
+	{name: "arithmetic", find: replaceOperator(otherArithmetic)},
+	{name: "inverted condition", find: invertCondition},
+	{name: "off by one", find: addOrSubtractOne},
+	{name: changedConstant, find: changeConstant},
+	{name: "= for append or +=", find: dropAppend},
+	{name: "swapped operands", find: swapOperands},
+	{name: "wrong variable", find: useOtherVariable},
+	{name: wrongNumberType, find: changeNumberType},
+	{name: "variable outside the loop", find: moveOutOfLoop},
+	{name: "wrong loop range", find: changeLoopRange},
+	{name: "break or continue", find: swapBranch},
+	{name: "early return", find: returnInLoop},
+	{name: ":= for =", find: shadow},
+	{name: "dropped statement", find: dropStatement},
+	{name: "dropped if", find: dropIf},
+	{name: "missing sort", find: dropSort},
+	{name: "missing entry for a member", find: dropEntry},
 }
 
 // slip is a small mistake that can be put into a program.
@@ -56,18 +61,16 @@ type slipFinder struct {
 // findSlips returns all slips of one kind that are possible in the parts of a
 // program. Some of them do not compile.
 func findSlips(s style, source *checkedSource, kind slipKind) []slip {
-	f := &slipFinder{source, kind.name, nil}
+	f := &slipFinder{checkedSource: source, kind: kind.name}
+	isPart := func(n ast.Node) bool { return s.isPart(f.source(n)) }
+
 	for _, file := range source.files {
 		ast.PreorderStack(file, nil, func(n ast.Node, parents []ast.Node) bool {
-			if s.isPart(f.source(n)) {
-				ast.PreorderStack(n, parents, func(n ast.Node, parents []ast.Node) bool {
-					if call, ok := n.(*ast.CallExpr); ok && isMessage(f.source(call.Fun)) {
-						return false
-					}
-					kind.find(f, n, parents)
-					return true
-				})
+			if call, ok := n.(*ast.CallExpr); ok && isMessage(f.source(call.Fun)) {
 				return false
+			}
+			if isPart(n) || slices.ContainsFunc(parents, isPart) {
+				kind.find(f, n, parents)
 			}
 			return true
 		})
@@ -75,7 +78,7 @@ func findSlips(s style, source *checkedSource, kind slipKind) []slip {
 	return f.slips
 }
 
-func (f *slipFinder) add(edits ...edit) { f.slips = append(f.slips, slip{f.kind, edits}) }
+func (f *slipFinder) add(edits ...edit) { f.slips = append(f.slips, slip{kind: f.kind, edits: edits}) }
 
 // replace adds a slip for each text that can stand in place of a node.
 func (f *slipFinder) replace(n ast.Node, texts ...string) {

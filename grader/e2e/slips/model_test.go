@@ -1,6 +1,6 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"reflect"
@@ -27,8 +27,9 @@ func (m model) and(more mistake.Mistake, variant reference.Knobs) model {
 			all.Field(i).Set(knob)
 		}
 	}
-	m.mistakes = append(m.mistakes[:len(m.mistakes):len(m.mistakes)], more)
-	m.variants = append(m.variants[:len(m.variants):len(m.variants)], variant)
+
+	m.mistakes = append(slices.Clip(m.mistakes), more)
+	m.variants = append(slices.Clip(m.variants), variant)
 	return m
 }
 
@@ -43,12 +44,23 @@ func (m model) without(i int) model {
 	return rest
 }
 
+// variantsOf returns the known ways to make a mistake, or one of its family.
+func variantsOf(id string) []reference.Knobs {
+	var variants []reference.Knobs
+	for _, m := range mistake.Catalogue() {
+		if id != "" && (m.ID == id || m.Family == id) {
+			variants = append(variants, m.Variants...)
+		}
+	}
+	return variants
+}
+
 // withEach returns a model for each way in which the mistake with an id can be made
 // as well.
 func (m model) withEach(id string) []model {
 	row, _ := mistake.ByID(id)
 	var all []model
-	for _, variant := range row.Variants {
+	for _, variant := range variantsOf(id) {
 		all = append(all, m.and(row, variant))
 	}
 	return all
@@ -61,6 +73,7 @@ func (m model) explains(e *evidence.Case) bool {
 	if group.Same(predicted, e.Got) {
 		return true
 	}
+
 	for i, row := range m.mistakes {
 		others := func(e *evidence.Case) bool { return m.without(i).explains(e) }
 		if row.Accepts != nil && row.Accepts(e, predicted, others) {
@@ -80,7 +93,10 @@ type fit struct {
 
 // differences says how far the model is from the program. The report says that there
 // is more wrong than the names explain, but never that right answers are wrong.
-func (f fit) differences() int { return len(f.others) + 50*len(f.accused) }
+func (f fit) differences() int {
+	const accusationWeight = 50
+	return len(f.others) + accusationWeight*len(f.accused)
+}
 
 // bestFit returns the model of mistakes that fits the answers best. It tries all
 // ways to make the last two, and keeps what fits best for those before.
@@ -90,6 +106,7 @@ func bestFit(ids []string, answers evidence.Cases) fit {
 		all = []model{bestFit(ids[:n-2], answers).model}
 		ids = ids[n-2:]
 	}
+
 	for _, id := range ids {
 		var more []model
 		for _, m := range all {
@@ -97,7 +114,8 @@ func bestFit(ids []string, answers evidence.Cases) fit {
 		}
 		all = more
 	}
-	best := fit{others: answers}
+
+	best := fit{accused: answers}
 	for _, m := range all {
 		if f := m.fit(answers, best.differences()); f.differences() < best.differences() {
 			best = f
@@ -113,6 +131,7 @@ func (m model) fit(answers evidence.Cases, tooMany int) fit {
 		if f.differences() >= tooMany {
 			break
 		}
+
 		switch explains := m.explains(e); {
 		case explains && e.Wrong():
 			f.explained = append(f.explained, e)

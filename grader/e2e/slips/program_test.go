@@ -1,6 +1,6 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"fmt"
@@ -33,10 +33,12 @@ func (c *checkedSource) with(slips []slip) (p slippedProgram, ok bool) {
 	if overlap(edits) {
 		return p, false
 	}
+
 	wrong, err := checkSource(apply(c.text, edits))
 	if err != nil {
 		return p, false
 	}
+
 	p.text = wrong.text
 	for _, s := range slips {
 		changed := changedLine{kind: s.kind, file: s.edits[0].file}
@@ -69,6 +71,7 @@ func diffLines(before, after string) string {
 	for len(old) > 0 && len(now) > 0 && old[len(old)-1] == now[len(now)-1] {
 		old, now = old[:len(old)-1], now[:len(now)-1]
 	}
+
 	var diff strings.Builder
 	list := func(sign string, lines, others []string) {
 		for _, line := range lines {

@@ -1,6 +1,6 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"cmp"
@@ -9,39 +9,48 @@ import (
 	"strconv"
 	"testing"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
 )
+
+func TestMain(m *testing.M) { gradertest.Main(m, nil) }
 
 // TestSlips puts a slip into right programs, grades them, and judges what is said
 // about them. Variables of the environment choose the programs: N is how many
 // wrong ones there are, SEED draws others, SLIPS is how many slips each of them
 // has, and ONLY is the number of the only one to grade.
 func TestSlips(t *testing.T) {
-	n, seed, slips, only := fromEnv(t, "N", 300), fromEnv(t, "SEED", 1), fromEnv(t, "SLIPS", 1), fromEnv(t, "ONLY", 0)
+	n := fromEnv(t, "N", 300)
+	seed := fromEnv(t, "SEED", 1)
+	slips := fromEnv(t, "SLIPS", 1)
+	only := fromEnv(t, "ONLY", 0)
 	if only == 0 {
-		fmt.Printf("To see the report on a program, and to keep its folder: make slips SEED=%d SLIPS=%d ONLY=number\n", seed, slips)
-		checkStyles(t)
+		fmt.Printf("To see a report and keep the program: make slips SEED=%d SLIPS=%d ONLY=number\n", seed, slips)
 	}
+
 	programs := newSlipDrawer(t, uint64(seed), slips)
-	var graded gradedSlips
-	for wrong := 0; wrong < n; {
+	var wrong, right []graded
+	for len(wrong) < n {
 		p, ok := programs.next()
 		switch {
 		case !ok:
-			t.Fatalf("there are only %d different wrong programs", wrong)
-		case only == 0:
-			g := gradeSlipped(t, p, t.TempDir())
-			g.print()
-			graded = append(graded, g)
-			if !g.right {
-				wrong++
-			}
-		case only == p.number:
+			t.Fatalf("there are only %d different wrong programs", len(wrong))
+		case p.number < only:
+			continue
+		case p.number == only:
 			lookAt(t, p)
 			return
 		}
+
+		g := grade(t, p, t.TempDir())
+		g.print()
+		if g.right {
+			right = append(right, g)
+		} else {
+			wrong = append(wrong, g)
+		}
 	}
-	graded.summarize(t, slips)
+	summarize(t, wrong, right, slips)
 }
 
 // fromEnv returns a number from the environment.
@@ -59,7 +68,8 @@ func lookAt(t *testing.T, p slippedProgram) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	g := gradeSlipped(t, p, dir)
+
+	g := grade(t, p, dir)
 	g.print()
 	fmt.Printf("\nThe program is in %s. This is its report:\n\n", dir)
 	if err := report.WriteTerminal(os.Stdout, g.report, report.Style{}); err != nil {
@@ -67,11 +77,14 @@ func lookAt(t *testing.T, p slippedProgram) {
 	}
 }
 
-// checkStyles checks that the programs are right before slips are put into them.
-func checkStyles(t *testing.T) {
+// The programs are right before slips are put into them.
+func TestStyles(t *testing.T) {
 	for _, s := range styles {
-		if g := gradeSlipped(t, slippedProgram{style: s.name, text: s.source(t)}, t.TempDir()); !g.right || g.report.Verdict != report.Pass {
-			t.Errorf("%s: %s", s.name, g.report.Next)
-		}
+		t.Run(s.name, func(t *testing.T) {
+			t.Parallel()
+			if g := grade(t, slippedProgram{text: s.source(t)}, t.TempDir()); !g.right || !g.isAccepted() {
+				t.Error(g.report.Next)
+			}
+		})
 	}
 }

@@ -1,6 +1,6 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"cmp"
@@ -27,7 +27,7 @@ type checkedSource struct {
 
 // standardLibrary reads the packages that programs import.
 var standardLibrary = sync.OnceValue(func() types.Importer {
-	return importer.ForCompiler(token.NewFileSet(), "source", nil)
+	return importer.ForCompiler(token.NewFileSet(), "gc", nil)
 })
 
 // checkSource returns the program in the given files, or an error if it does not
@@ -35,6 +35,7 @@ var standardLibrary = sync.OnceValue(func() types.Importer {
 func checkSource(text map[string]string) (*checkedSource, error) {
 	c := &checkedSource{text: text, fset: token.NewFileSet(),
 		info: &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Uses: map[*ast.Ident]types.Object{}}}
+
 	for _, name := range slices.Sorted(maps.Keys(text)) {
 		file, err := parser.ParseFile(c.fset, name, text[name], parser.SkipObjectResolution)
 		if err != nil {
@@ -42,6 +43,7 @@ func checkSource(text map[string]string) (*checkedSource, error) {
 		}
 		c.files = append(c.files, file)
 	}
+
 	var unused []edit
 	var wrong []error
 	config := types.Config{Importer: standardLibrary(), Error: func(err error) {
@@ -52,6 +54,7 @@ func checkSource(text map[string]string) (*checkedSource, error) {
 		}
 		wrong = append(wrong, err)
 	}}
+
 	c.pkg, _ = config.Check("main", c.fset, c.files, c.info) // its error is the first of wrong
 	c.text = apply(c.text, unused)
 	return c, errors.Join(wrong...)
@@ -66,7 +69,7 @@ type edit struct {
 
 func (c *checkedSource) edit(from, to token.Pos, text string) edit {
 	start := c.fset.Position(from)
-	return edit{start.Filename, start.Offset, c.fset.Position(to).Offset, text}
+	return edit{file: start.Filename, start: start.Offset, end: c.fset.Position(to).Offset, text: text}
 }
 
 // source returns the text of a node.
@@ -81,7 +84,8 @@ func (c *checkedSource) without(n ast.Node) edit {
 	text := c.text[e.file]
 	start := len(strings.TrimRight(text[:e.start], "\t"))
 	if text[start-1] == '\n' && strings.HasPrefix(text[e.end:], "\n") {
-		e.start, e.end = start, e.end+1
+		e.start = start
+		e.end++
 	}
 	return e
 }

@@ -1,6 +1,6 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"go/ast"
@@ -19,6 +19,7 @@ func moveOutOfLoop(f *slipFinder, n ast.Node, parents []ast.Node) {
 	if label, ok := parent(parents).(*ast.LabeledStmt); ok {
 		n = label
 	}
+
 	for _, s := range body.List {
 		assign, ok := s.(*ast.AssignStmt)
 		if _, isDeclaration := s.(*ast.DeclStmt); isDeclaration || ok && assign.Tok == token.DEFINE {
@@ -76,6 +77,7 @@ func returnInLoop(f *slipFinder, n ast.Node, parents []ast.Node) {
 		}
 		break
 	}
+
 	if body := loopBody(n); body != nil {
 		f.add(f.insert("\t"+statement, body.Rbrace))
 	}
@@ -94,6 +96,7 @@ func dropStatement(f *slipFinder, n ast.Node, parents []ast.Node) {
 	if !isStatement(n, parents) {
 		return
 	}
+
 	switch n := n.(type) {
 	case *ast.ExprStmt, *ast.IncDecStmt:
 		f.add(f.without(n))
@@ -111,6 +114,7 @@ func dropIf(f *slipFinder, n ast.Node, parents []ast.Node) {
 	if !ok || s.Else != nil || !isStatement(n, parents) {
 		return
 	}
+
 	f.add(f.without(s))
 	switch s.Body.List[len(s.Body.List)-1].(type) {
 	case *ast.ReturnStmt, *ast.BranchStmt: // nothing after it would ever run
@@ -124,6 +128,7 @@ func dropSort(f *slipFinder, n ast.Node, parents []ast.Node) {
 	if !ok {
 		return
 	}
+
 	switch name := f.source(call.Fun); {
 	case strings.HasPrefix(name, "slices.Sorted"):
 		f.replace(call, "slices.Collect("+f.source(call.Args[0])+")")
@@ -139,22 +144,29 @@ func dropSort(f *slipFinder, n ast.Node, parents []ast.Node) {
 // member gets a partition.
 func dropEntry(f *slipFinder, n ast.Node, parents []ast.Node) {
 	entry, ok := n.(*ast.AssignStmt)
-	if !ok || len(entry.Lhs) != 1 || !isStatement(n, parents) || !strings.Contains(f.source(entry.Rhs[0]), "map[string][]int") {
+	if !ok || len(entry.Lhs) != 1 || !isStatement(n, parents) {
 		return
 	}
+	empty := f.source(entry.Rhs[0])
+	if !strings.Contains(empty, "map[string][]int") {
+		return
+	}
+
 	var all ast.Node = entry
 	if loop := parents[len(parents)-2]; loopBody(loop) != nil && len(loopBody(loop).List) == 1 {
 		all = loop // nothing else is in it
 	}
+
 	ast.Inspect(parents[0], func(n ast.Node) bool {
 		given, ok := n.(*ast.AssignStmt)
 		if !ok || len(given.Lhs) != 1 {
 			return true
 		}
+
 		if topic, ok := given.Lhs[0].(*ast.IndexExpr); ok {
 			if member, ok := topic.X.(*ast.IndexExpr); ok {
 				id := f.source(member)
-				f.add(f.without(all), f.insert("if "+id+" == nil { "+id+" = "+f.source(entry.Rhs[0])+" }", given.Pos()))
+				f.add(f.without(all), f.insert("if "+id+" == nil { "+id+" = "+empty+" }", given.Pos()))
 			}
 		}
 		return true

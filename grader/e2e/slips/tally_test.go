@@ -1,11 +1,10 @@
 //go:build slips
 
-package grading
+package slips
 
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -14,81 +13,72 @@ import (
 
 // The targets, in percent.
 const (
-	mostFalse      = 1  // of all statements
-	leastExplained = 85 // of the programs: by a name or a line
-	leastTrueFirst = 90 // of the programs with two slips: the first statement is true
+	noTarget     = 0
+	always       = 100
+	minTrue      = 99 // of all statements
+	minExplained = 85 // of the programs: by a name or a line
+	minTrueFirst = 90 // of the programs with two slips: the first statement is true
 )
 
-// gradedSlips are the programs of one run.
-type gradedSlips []gradedSlip
+// says returns a test of whether a program gets a statement of one of these kinds.
+func says(kinds ...string) func(graded) bool {
+	return func(g graded) bool {
+		return slices.ContainsFunc(g.said, func(s statement) bool { return slices.Contains(kinds, s.kind) })
+	}
+}
 
-func (all gradedSlips) count(is func(gradedSlip) bool) int {
+func (s statement) isTrue() bool  { return s.wrong == "" }
+func (g graded) beginsTrue() bool { return len(g.said) > 0 && g.said[0].isTrue() }
+func (g graded) isCaught() bool   { return g.report.Verdict == report.Fail }
+func (g graded) isAccepted() bool { return g.report.Verdict == report.Pass && len(g.said) == 0 }
+
+// summarize prints a table, and fails the test if a target is missed.
+func summarize(t *testing.T, wrong, right []graded, slips int) {
+	var statements []statement
+	var times []time.Duration
+	for _, g := range wrong {
+		statements = append(statements, g.said...)
+		times = append(times, g.took)
+	}
+	slices.Sort(times)
+	fmt.Printf("\n%d wrong programs, %.1f s each (median)\n", len(wrong), times[len(times)/2].Seconds())
+
+	row(t, "caught", wrong, graded.isCaught, always)
+	for _, kind := range []string{byName, byLine, byCondition} {
+		row(t, "explained by a "+kind, wrong, says(kind), noTarget)
+	}
+	if slips == 1 {
+		row(t, "explained by a name or a line", wrong, says(byName, byLine), minExplained)
+		row(t, "explained by anything", wrong, says(byName, byLine, byCondition), always)
+		row(t, "statements are true", statements, statement.isTrue, minTrue)
+	} else {
+		row(t, "statements are true", statements, statement.isTrue, noTarget)
+		row(t, "begin with something true", wrong, graded.beginsTrue, minTrueFirst)
+	}
+	row(t, "are right in spite of the slip, and are not accused", right, graded.isAccepted, always)
+}
+
+// row prints of how many something is true, and compares that with a target.
+func row[T any](t *testing.T, name string, all []T, is func(T) bool, target int) {
 	n := 0
-	for _, g := range all {
-		if is(g) {
+	for _, x := range all {
+		if is(x) {
 			n++
 		}
 	}
-	return n
-}
+	fmt.Printf("%6d of %-6d %s\n", n, len(all), name)
 
-// says reports whether one of the witnesses says something about the program.
-func (g gradedSlip) says(witnesses ...string) bool {
-	return slices.ContainsFunc(g.said, func(s statement) bool { return slices.Contains(witnesses, s.witness) })
-}
-
-// beginsTrue reports whether the first sentence of the report has something true
-// about the program.
-func (g gradedSlip) beginsTrue() bool {
-	return slices.ContainsFunc(g.said, func(s statement) bool {
-		return s.wrong == "" && strings.Contains(strings.ToLower(g.report.Next), strings.ToLower(s.title))
-	})
-}
-
-// summarize prints a table, and fails the test if a target is missed.
-func (all gradedSlips) summarize(t *testing.T, slips int) {
-	right := all.count(func(g gradedSlip) bool { return g.right })
-	accused := all.count(func(g gradedSlip) bool { return g.right && (g.report.Verdict != report.Pass || len(g.said) > 0) })
-	wrong := slices.DeleteFunc(slices.Clone(all), func(g gradedSlip) bool { return g.right })
-	slices.SortFunc(wrong, func(a, b gradedSlip) int { return int(a.took - b.took) })
-	fmt.Printf("\n%d wrong programs, %v each (median)\n", len(wrong), wrong[len(wrong)/2].took.Round(100*time.Millisecond))
-
-	row := func(name string, n, of, least int) {
-		fmt.Printf("%6d of %-6d %s\n", n, of, name)
-		exceptions := of * (100 - least) / 100
-		if least < 100 {
-			exceptions = max(1, exceptions) // in a small sample
-		}
-		if of-n > exceptions {
-			t.Errorf("%s: %d of %d, want %d %%", name, n, of, least)
-		}
+	exceptions := len(all) * (always - target) / always
+	if target < always {
+		exceptions = max(1, exceptions) // in a small sample
 	}
-	row("caught", wrong.count(func(g gradedSlip) bool { return g.report.Verdict == report.Fail }), len(wrong), 100)
-	for _, witness := range []string{"name", "line", "condition"} {
-		row("explained by a "+witness, wrong.count(func(g gradedSlip) bool { return g.says(witness) }), len(wrong), 0)
+	if len(all)-n > exceptions {
+		t.Errorf("%s: %d of %d, want %d %%", name, n, len(all), target)
 	}
-	statements, isTrue := 0, 0
-	for _, g := range wrong {
-		for _, s := range g.said {
-			statements++
-			if s.wrong == "" {
-				isTrue++
-			}
-		}
-	}
-	if slips == 1 {
-		row("explained by a name or a line", wrong.count(func(g gradedSlip) bool { return g.says("name", "line") }), len(wrong), leastExplained)
-		row("explained by anything", wrong.count(func(g gradedSlip) bool { return len(g.said) > 0 }), len(wrong), 100)
-		row("statements are true", isTrue, statements, 100-mostFalse)
-	} else {
-		row("statements are true", isTrue, statements, 0)
-		row("begin with something true", wrong.count(gradedSlip.beginsTrue), len(wrong), leastTrueFirst)
-	}
-	row("programs are right in spite of the slip, and nothing is said against them", right-accused, right, 100)
 }
 
 // print describes a program, and what was said about it.
-func (g gradedSlip) print() {
+func (g graded) print() {
 	fmt.Printf("\n%d. %s (%.1f s)\n", g.number, g.style, g.took.Seconds())
 	for _, s := range g.slips {
 		fmt.Printf("  %s at %s:%d\n%s", s.kind, s.file, s.lines[0], s.diff)
@@ -96,12 +86,14 @@ func (g gradedSlip) print() {
 	if g.right {
 		fmt.Println("  This changes no answer.")
 	}
+
 	for _, s := range g.said {
-		fmt.Printf("  %s: %s %s\n", s.witness, s.title, s.detail)
+		fmt.Printf("  %s: %s\n", s.kind, s.text)
 		if s.wrong != "" {
 			fmt.Printf("    THIS IS FALSE: %s\n", s.wrong)
 		}
 	}
+
 	switch passed := g.report.Verdict == report.Pass; {
 	case g.right && !passed:
 		fmt.Println("  NOTHING IS WRONG, but the grader says so")
