@@ -105,7 +105,9 @@ func (s *search) reachedEdits(ctx context.Context, edits []edit) (loops, changes
 // endlessLoop returns the loop in which the program runs out of time or memory on the first
 // case. It returns nil if the student is shown another problem, or if no loop is the reason.
 func (s *search) endlessLoop(ctx context.Context, loops []edit) *repair {
-	if !s.askFirst(ctx, edit{}).HasFault(group.TimedOut) {
+	shown := s.Failed[0].Got
+	neverAnswers := shown.HasFault(group.TimedOut) || shown.HasFault(group.Exited)
+	if !neverAnswers || !s.askFirst(ctx, edit{}).HasFault(group.TimedOut) {
 		return nil
 	}
 

@@ -38,7 +38,7 @@ func decoderExperiments() []experiment {
 
 		afterRightData("null-user-data-as-empty", plain, null, hasEmptyForNull),
 		afterRightData("empty-user-data-as-null", plain, subscription(0, []byte{}, "", "a"), hasNullForEmpty),
-		afterRightData("unsigned-lengths", withTail, subscription(0, nil, "\x07", "a"), hasTailForNull),
+		afterRightData("unsigned-lengths", withTail, subscription(0, nil, laterFields, "a"), hasTailForNull),
 
 		otherFormat("little-endian-lengths",
 			"\x00\x00"+"\x01\x00\x00\x00"+"\x02\x00ab",
