@@ -125,7 +125,7 @@ func (g graded) misfit(p explain.Problem, answers evidence.Cases) string {
 		}
 		isWholeTruth = isWholeTruth && other.Distinct
 	}
-	if len(ids) > 2*len(g.slips) {
+	if isWholeTruth && len(ids) > 2*len(g.slips) { // only then does the report count them
 		return fmt.Sprintf("%d slips do not make %d mistakes", len(g.slips), len(ids))
 	}
 

@@ -73,8 +73,13 @@ type Score struct {
 // IsFull reports whether every check passed.
 func (s Score) IsFull() bool { return s.Passed == s.Total }
 
-// Percent returns how many of a hundred checks passed.
-func (s Score) Percent() int { return 100 * s.Passed / max(1, s.Total) }
+// Percent returns the share of the points, or of the checks if they are worth nothing.
+func (s Score) Percent() int {
+	if s.Of > 0 {
+		return int(100 * s.Points / s.Of)
+	}
+	return 100 * s.Passed / max(1, s.Total)
+}
 
 // The states of a level.
 const (

@@ -52,7 +52,8 @@ func (r *Report) SearchedInWords() string {
 	if r.Searched.Questions == 0 || r.Verdict != Pass {
 		return ""
 	}
-	return "Besides the scenarios, your program was asked " + text.Count(r.Searched.Questions, "generated question") + "."
+	questions := text.Count(r.Searched.Questions, "generated question")
+	return "Besides the scenarios, your program was asked " + questions + "."
 }
 
 func titleWithID(p explain.Problem) string {

@@ -85,6 +85,10 @@ func challenges(found []Condition, asked []answer) []group.Question {
 		pool = append(pool, questions.Sample(op)...)
 	}
 
+	if !slices.ContainsFunc(asked, func(a answer) bool { return a.Got.Fault != nil }) {
+		return pool
+	}
+
 	var safe, risky []group.Question
 	for _, q := range pool {
 		right := evidence.New(q, reference.Leader{}.Answer(q))

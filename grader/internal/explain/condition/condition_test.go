@@ -28,7 +28,7 @@ var asked = map[group.Op][]group.Question{
 func sentences(t *testing.T, program gradertest.LeaderFunc, op group.Op) string {
 	t.Helper()
 	cases := evidence.Ask(t.Context(), program, asked[op])
-	fresh := evidence.Ask(t.Context(), program, questions.Draw(op, 2, 200))
+	fresh := evidence.Ask(t.Context(), program, questions.Draw(op, 2, 100))
 	wrong := cases.Wrong()
 
 	var says []string

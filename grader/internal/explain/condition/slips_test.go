@@ -130,7 +130,7 @@ func TestSlipsInAssignRange(t *testing.T) {
 			slip: "i < partitions gets one more",
 			want: "You hand out partitions that do not exist, " +
 				"exactly when there are at least as many partitions as subscribers " +
-				"and the topic has partitions to share out.",
+				"and the topic has at least one subscriber.",
 		},
 		{
 			slip: "the last topic is lost",
@@ -149,12 +149,12 @@ func TestSlipsInAssignRange(t *testing.T) {
 		{
 			slip: "one subscriber is taken for no",
 			want: "Nobody gets a partition, exactly when the topic has only one subscriber " +
-				"and partitions to share out.",
+				"and at least one partition.",
 		},
 		{
 			slip: "skips if there are too few",
 			want: "Nobody gets a partition, exactly when there are more subscribers than partitions " +
-				"and the topic has partitions to share out.",
+				"and the topic has at least one partition.",
 		},
 		{
 			slip: "divides by zero",

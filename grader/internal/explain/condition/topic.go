@@ -160,7 +160,8 @@ func (g *consumerGroup) factsOfTopic(o *observer, t topic) (is topicFacts) {
 	o.topicHas("only one partition", n == 1)
 	is.severalPartitions = o.topicHas("two or more partitions", n > 1)
 	is.notForAll = o.fact("some members do not subscribe to the topic", m < len(g.members))
-	is.shared = o.topicHas("partitions to share out", t.isShared())
+	is.shared = o.topicHas("at least one subscriber", m > 0) | o.topicHas("at least one partition", n > 0)
+	is.shared |= o.topicHas("partitions to share out", t.isShared())
 	is.listed = o.fact("the topic is in the list of topics", t.isListed)
 	is.unlisted = o.fact("a member subscribes to it although it is not in the list", !t.isListed)
 	return is

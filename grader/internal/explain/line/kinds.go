@@ -16,6 +16,7 @@ const (
 	andOr
 	otherNumber
 	calculation
+	sharedMemory
 	overwritten
 	otherValue
 	longLoop // leaves a loop that does not end; that is no repair
@@ -36,6 +37,7 @@ var prompts = map[kind]string{
 	andOr:           "Do both conditions have to be true, or is one enough?",
 	otherNumber:     "Which number do you get here in this case, and which one do you need?",
 	calculation:     "Work this out by hand for this case. Is the result the number you need?",
+	sharedMemory:    "Slices can share their memory. What happens to X when the other one changes later?",
 	overwritten:     "What happens to the old value of X here?",
 	otherValue:      "What does X contain here, and what do you need?",
 	notReset:        "Which value does X have each time your program gets here?",

@@ -119,8 +119,8 @@ func TestFind(t *testing.T) {
 			declarations: oddSyntax,
 			want:         &Place{Line: 22, Repairs: WholeOp},
 		},
-		"a missing sort": {
-			slips: slips{"slices.Sort(ids)": ""},
+		"a missing sort, and edits that end the process": {
+			slips: slips{"slices.Sort(ids)": strings.Repeat("if len(ids) < 0 { go panic(0); select {} }; ", 2)},
 			want:  &Place{Line: 20, Before: true, Repairs: WholeOp},
 		},
 		"two slips, one in the rule": {

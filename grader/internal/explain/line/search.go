@@ -166,9 +166,11 @@ func (s *search) repairsOp(ctx context.Context, e edit) bool {
 // betterForRule returns e if it repairs the current rule and more answers than best does.
 // Otherwise it returns best, which may be nil.
 func (s *search) betterForRule(ctx context.Context, e edit, best *repair) *repair {
-	if s.spent >= searchBudget {
+	isKnown := best != nil && best.Slot == e.Slot // the simpler edit has the better question
+	if isKnown || s.spent >= searchBudget {
 		return best
 	}
+
 	freshFixes := s.countFixes(ctx, e, s.fresh)
 	if freshFixes < minFreshFixes || best != nil && freshFixes <= best.freshFixes || !s.allRight(ctx, e, s.required) {
 		return best

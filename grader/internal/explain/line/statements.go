@@ -11,7 +11,7 @@ import (
 	"muster/grader/internal/explain/line/switches"
 )
 
-// changeAssignment tries += or append for =.
+// changeAssignment tries +=, append or a copy for =.
 func (r *rewriter) changeAssignment(s *ast.AssignStmt) {
 	t := r.info.TypeOf(s.Lhs[0]) // nil for _
 	if len(s.Lhs) > 1 || s.Tok != token.ASSIGN || t == nil {
@@ -28,7 +28,10 @@ func (r *rewriter) changeAssignment(s *ast.AssignStmt) {
 	slot := r.newSlot(s.Pos())
 	slot.About = r.text(s.Lhs[0])
 	r.wrap(s.Rhs[0], openCall(function, slot.Slot, slot.About), ")")
-	r.add(slot, overwritten, switches.Toggle)
+	r.add(slot, overwritten, switches.Add)
+	if !isInteger(t) {
+		r.add(slot, sharedMemory, switches.Copy)
+	}
 }
 
 // visitList adds edits to the statements of a block, or of a clause if block is nil.

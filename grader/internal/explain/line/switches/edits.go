@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"sort"
 )
 
@@ -42,6 +43,7 @@ const (
 	// In place of a value:
 	Offset // by X
 	Negate
+	Copy
 	Constant    // X
 	Alternative // number X
 
@@ -198,11 +200,14 @@ func SetNumber[T integer](slot int, old, assigned T) T {
 	return assigned
 }
 
-// SetList returns what is assigned to a list. The edit is to append it.
+// SetList returns what is assigned to a list. The edits are to copy it, or to append it.
 //
 //go:noinline
 func SetList[S ~[]E, E any](slot int, old, assigned S) S {
-	if IsOn(slot) {
+	switch action(slot, None) {
+	case Copy:
+		return slices.Clone(assigned)
+	case Add:
 		Spend(len(assigned)) // it may become twice as long each time
 		return append(old, assigned...)
 	}
