@@ -69,6 +69,7 @@ func (g *graded) ask(t *testing.T, dir string) {
 	defer leader.Close()
 
 	ask := func(some ...group.Question) {
+		leader.Close() // as in grading, one op does not see what another has left behind
 		g.answers = append(g.answers, evidence.Ask(t.Context(), leader, some)...)
 	}
 	for _, op := range []group.Op{group.Decode, group.Assign, group.Lead} {

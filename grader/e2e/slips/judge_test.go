@@ -136,6 +136,7 @@ func (g graded) misfit(p explain.Problem, answers evidence.Cases) string {
 		return fmt.Sprintf("%d right answers would be wrong: %s", len(best.accused), show(best.accused.Smallest()))
 	case isWholeTruth && len(best.others) > oddCases:
 		return fmt.Sprintf("%d wrong answers would be others: %s", len(best.others), show(best.others.Smallest()))
+	case len(g.slips) > 1: // another slip may change every answer
 	case len(best.explained) == 0:
 		return "it explains no wrong answer"
 	case needsResult && !best.shows(slices.Index(ids, p.ID)):

@@ -37,7 +37,7 @@ var prompts = map[kind]string{
 	andOr:           "Do both conditions have to be true, or is one enough?",
 	otherNumber:     "Which number do you get here in this case, and which one do you need?",
 	calculation:     "Work this out by hand for this case. Is the result the number you need?",
-	sharedMemory:    "Slices can share their memory. What happens to X when the other one changes later?",
+	sharedMemory:    "Slices can share their memory. Which other slice uses the memory of X?",
 	overwritten:     "What happens to the old value of X here?",
 	otherValue:      "What does X contain here, and what do you need?",
 	notReset:        "Which value does X have each time your program gets here?",

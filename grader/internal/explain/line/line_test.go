@@ -114,18 +114,14 @@ func TestFind(t *testing.T) {
 		declarations string
 		want         *Place
 	}{
-		"a comparison beside odd syntax": {
-			slips:        slips{"(i) <": "(i) <="},
-			declarations: oddSyntax,
-			want:         &Place{Line: 22, Repairs: WholeOp},
-		},
 		"a missing sort, and edits that end the process": {
 			slips: slips{"slices.Sort(ids)": strings.Repeat("if len(ids) < 0 { go panic(0); select {} }; ", 2)},
 			want:  &Place{Line: 20, Before: true, Repairs: WholeOp},
 		},
-		"two slips, one in the rule": {
-			slips: slips{"(i) <": "(i) <=", "slices.Sort(ids)": ""},
-			want:  &Place{Line: 22, Repairs: OneRule},
+		"two slips, one in the rule, beside odd syntax": {
+			declarations: oddSyntax,
+			slips:        slips{"(i) <": "(i) <=", "slices.Sort(ids)": ""},
+			want:         &Place{Line: 22, Repairs: OneRule},
 		},
 		"an endless loop that hides another slip": {
 			slips: slips{"slices.Sort(ids)": "for len(ids) > 1 {}"},

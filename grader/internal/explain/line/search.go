@@ -166,13 +166,17 @@ func (s *search) repairsOp(ctx context.Context, e edit) bool {
 // betterForRule returns e if it repairs the current rule and more answers than best does.
 // Otherwise it returns best, which may be nil.
 func (s *search) betterForRule(ctx context.Context, e edit, best *repair) *repair {
-	isKnown := best != nil && best.Slot == e.Slot // the simpler edit has the better question
-	if isKnown || s.spent >= searchBudget {
+	if s.spent >= searchBudget {
 		return best
 	}
 
+	// The simpler edit came first, and a few more fixes can be luck.
+	needed := minFreshFixes
+	if best != nil {
+		needed += best.freshFixes
+	}
 	freshFixes := s.countFixes(ctx, e, s.fresh)
-	if freshFixes < minFreshFixes || best != nil && freshFixes <= best.freshFixes || !s.allRight(ctx, e, s.required) {
+	if freshFixes < needed || !s.allRight(ctx, e, s.required) {
 		return best
 	}
 
