@@ -66,8 +66,9 @@ func TestMakeTestDoesNotRewriteGoldenFiles(t *testing.T) {
 func TestHelpListsEveryTarget(t *testing.T) {
 	help := runMake(t, "help")
 	targets := regexp.MustCompile(`(?m)^(?:([a-z][a-z -]*):|TAGGED = (.*))`)
+	rules := gradertest.ReadFile(t, "../../Makefile") + gradertest.ReadFile(t, "../deploy/handout/student.mk")
 
-	for _, match := range targets.FindAllStringSubmatch(gradertest.ReadFile(t, "../../Makefile"), -1) {
+	for _, match := range targets.FindAllStringSubmatch(rules, -1) {
 		for target := range strings.FieldsSeq(match[1] + match[2]) {
 			if target != "help" && !strings.Contains(help, "make "+target+" ") {
 				t.Errorf("make help does not list %s", target)

@@ -19,15 +19,17 @@ func TestCommands(t *testing.T) {
 	runScripts(t, "testdata/commands")
 }
 
-// runScripts runs the transcripts in a folder. $ROOT is the repository, and they have these
-// commands besides those of testscript:
+func runScripts(t *testing.T, dir string) { testscript.Run(t, scriptParams(dir)) }
+
+// scriptParams describes the transcripts in a folder. $ROOT is the repository, and they have
+// these commands besides those of testscript:
 //
 //	grader ARG...         run the grader, which must succeed
 //	exits N grader ARG... run it, and expect this exit code
 //	copy FROM TO          copy a folder
 //	edit FILE OLD NEW     replace the first occurrence of a text; \n is a newline
-func runScripts(t *testing.T, dir string) {
-	testscript.Run(t, testscript.Params{
+func scriptParams(dir string) testscript.Params {
+	return testscript.Params{
 		Dir:           filepath.Join(gradertest.Root(), "grader", "e2e", dir),
 		Setup:         setUpScript,
 		UpdateScripts: os.Getenv("GOLDIE_UPDATE") != "",
@@ -37,7 +39,7 @@ func runScripts(t *testing.T, dir string) {
 			"copy":   copyFolder,
 			"edit":   editFile,
 		},
-	})
+	}
 }
 
 // setUpScript keeps the user's environment, since the go command needs its cache.

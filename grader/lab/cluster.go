@@ -168,7 +168,7 @@ func (o *clusterCommand) joinCommand(c *cluster.Cluster) string {
 	if len(flags) == 0 {
 		return "make member ID=1"
 	}
-	return "make member ID=1 ARGS=" + text.QuoteShell(strings.Join(flags, " "))
+	return "make member ID=1 ARGS=" + text.QuoteArgument(strings.Join(flags, " "))
 }
 
 // killCommand returns the command that ends a process at once.

@@ -5,6 +5,7 @@ package main
 
 import (
 	"muster/grader/internal/cli"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/student/sandbox"
 )
 
@@ -117,8 +118,9 @@ func program() cli.Program {
 	}
 
 	return cli.Program{
-		Name:     "lab",
-		About:    "forms groups of real Kafka consumers, to watch and to control.",
-		Commands: commands,
+		Name:      "lab",
+		About:     "forms groups of real Kafka consumers, to watch and to control.",
+		Commands:  commands,
+		CourseSum: grading.OwnCourseSum,
 	}
 }

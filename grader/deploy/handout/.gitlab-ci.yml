@@ -1,14 +1,14 @@
-# Grades the program after every push. Other people may be able to read the log, so
-# it shows mistakes, but no questions and no answers.
+# Grades the program after every push. This is feedback, not a mark: whoever can push
+# here can change the scenarios and this file. Other people may be able to read the log,
+# so it shows mistakes, but no questions and no answers.
 grade:
   image: golang:1.26.8-bookworm
   timeout: 15 minutes
-  variables:
-    SUBMISSION: starter # the folder of the program
-  before_script:
-    - chmod +x bin/* # Git on Windows does not record that a file is a program
   script:
-    - bin/grader-linux-amd64 grade --disclose mistakes --junit junit.xml "$SUBMISSION"
+    # For Java or JavaScript, first install default-jdk-headless or nodejs with apt-get.
+    - make programs
+    # The grader finds the folder that you work in.
+    - make grade SUBMISSION=. ARGS="--disclose mistakes --junit junit.xml"
   artifacts:
     when: always
     reports:

@@ -9,7 +9,6 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"runtime"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -36,6 +35,9 @@ type Program struct {
 	Name     string
 	About    string // the rest of a sentence that begins with Name
 	Commands []Command
+
+	// CourseSum identifies the course that the program uses, for --version.
+	CourseSum func() (string, error)
 }
 
 // Command is one thing that a program can do.
@@ -106,15 +108,6 @@ func Try(f func() error) (err error) {
 		}
 	}()
 	return f()
-}
-
-func (p Program) printVersion(w io.Writer) error {
-	version := "(unknown)"
-	if info, ok := debug.ReadBuildInfo(); ok {
-		version = info.Main.Version // with the commit, if the go command knew it
-	}
-	_, err := fmt.Fprintln(w, p.Name, version, runtime.Version(), runtime.GOOS+"/"+runtime.GOARCH)
-	return err
 }
 
 func (p Program) printUsage(w io.Writer) error {

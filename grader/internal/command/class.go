@@ -8,7 +8,6 @@ import (
 	"io"
 	"os"
 	"runtime/debug"
-	"strconv"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -61,7 +60,7 @@ const classMemory = 256 << 20
 func (c *classCommand) addFlags(f *pflag.FlagSet) {
 	c.gradeFlags = pflag.NewFlagSet("grade", pflag.ContinueOnError)
 	c.settings.addFlags(c.gradeFlags)
-	c.gradeFlags.Lookup(seedFlag).Usage += " (default: $" + class.SeedVariable + ", or a secret one)"
+	c.seedOption.Usage += " (default: a secret one)"
 	f.AddFlagSet(c.gradeFlags)
 	c.classResults.addFlags(f)
 
@@ -118,7 +117,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 }
 
 func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
-	if c.gradeFlags.Changed(seedFlag) && c.Limits.Sandbox.Level == sandbox.Portable {
+	if c.seedOption.Changed && c.Limits.Sandbox.Level == sandbox.Portable {
 		text.WriteParagraphs(w, "In this machine's sandbox, a submission can read --seed in the command line. "+
 			"To keep it secret, leave it out or set "+class.SeedVariable+".")
 	}
@@ -126,19 +125,10 @@ func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
 
 // seed returns the instructor's seed, or else a secret one.
 func (c *classCommand) seed(all export.Roster) (uint64, error) {
-	given := os.Getenv(class.SeedVariable)
-	switch {
-	case c.gradeFlags.Changed(seedFlag):
+	if c.seedOption.Changed || os.Getenv(class.SeedVariable) != "" {
 		return c.sources.Seed, nil
-	case given == "":
-		return c.store.ChooseSeed(c.shard, all.Uploads)
 	}
-
-	seed, err := strconv.ParseUint(given, 0, 64)
-	if err != nil {
-		return 0, fmt.Errorf("%s must be a whole number of up to 19 digits", class.SeedVariable)
-	}
-	return seed, nil
+	return c.store.ChooseSeed(c.shard, all.Uploads)
 }
 
 func (c *classCommand) newBatch(all export.Roster, loaded *course.Course) (class.Batch, error) {

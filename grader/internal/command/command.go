@@ -4,6 +4,7 @@ package command
 
 import (
 	"muster/grader/internal/cli"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/student/sandbox"
 )
 
@@ -16,8 +17,9 @@ func Main() {
 // Program returns the grader with all its commands.
 func Program() cli.Program {
 	return cli.Program{
-		Name:  "grader",
-		About: "grades programs that do the job of a Kafka consumer group leader.",
+		Name:      "grader",
+		About:     "grades programs that do the job of a Kafka consumer group leader.",
+		CourseSum: grading.OwnCourseSum,
 		Commands: []cli.Command{
 			defineGrade(),
 			defineWatch(),
@@ -25,6 +27,7 @@ func Program() cli.Program {
 			defineTrace(),
 			defineNew(),
 			defineExample(),
+			defineHandout(),
 			defineClass(),
 			defineMerge(),
 			defineCheck(),

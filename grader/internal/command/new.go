@@ -64,7 +64,7 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 	}
 
 	function, file := language.Function(group.Decode)
-	style := report.Style{Make: n.fromMake}
+	style := report.Style{Program: cli.Invocation("./grader"), Make: n.fromMake}
 	s := text.NewScreen(cli.StyleFor(std.Out))
 	s.Wrap("", fmt.Sprintf("%s is ready. Read %s, and begin with %s in %s. To see your next step:",
 		dir, explain.Exercise, function, file))

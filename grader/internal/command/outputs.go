@@ -26,7 +26,7 @@ func (a *audience) addFlags(f *pflag.FlagSet) {
 }
 
 func (a *audience) style(w io.Writer) report.Style {
-	return report.Style{Style: cli.StyleFor(w), Make: a.fromMake}
+	return report.Style{Style: cli.StyleFor(w), Program: cli.Invocation("./grader"), Make: a.fromMake}
 }
 
 // format is a kind of file that a flag can name.

@@ -2,11 +2,14 @@ package command
 
 import (
 	"errors"
+	"fmt"
+	"os"
 	"sync"
 	"time"
 
 	"github.com/spf13/pflag"
 
+	"muster/grader/internal/class"
 	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/student"
@@ -23,12 +26,16 @@ type settings struct {
 	only    course.Selection
 	sandbox string // the level that is demanded
 	noLine  bool
+
+	seedOption *pflag.Flag
 }
 
 func (s *settings) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&s.sources.Features, "features", "", "folder of feature files, in place of those built in")
 	f.StringVar(&s.sources.Golden, "golden", "", "folder of real clients' messages, in place of those built in")
-	f.Uint64Var(&s.sources.Seed, "seed", 0, "draw the random questions and disguises from this number")
+	f.Uint64Var(&s.sources.Seed, seedFlag, 0,
+		"draw the random questions and disguises from this number, or from $"+class.SeedVariable)
+	s.seedOption = f.Lookup(seedFlag)
 	f.StringVar(&s.only.Name, "scenario", "", "run only the checks with this in their name, or at this file or file:line")
 	f.StringVar(&s.only.Tags, "tag", "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
 
@@ -55,6 +62,9 @@ func (s *settings) start() (grading.Loader, error) {
 	if s.Limits.Request <= 0 || s.Limits.Run <= 0 || s.Budget < 0 {
 		return nil, errors.New("--deadline and --limit must be more than 0, and --budget not less")
 	}
+	if err := s.readSeed(); err != nil {
+		return nil, err
+	}
 	if s.noLine {
 		s.Budget = 0
 	}
@@ -76,4 +86,17 @@ func (s *settings) loadCourse() (*course.Course, error) {
 		return nil, err
 	}
 	return loaded.Select(s.only)
+}
+
+// readSeed takes the seed from the environment, unless the command line has one.
+func (s *settings) readSeed() error {
+	given := os.Getenv(class.SeedVariable)
+	if given == "" || s.seedOption.Changed {
+		return nil
+	}
+
+	if s.seedOption.Value.Set(given) != nil {
+		return fmt.Errorf("%s must be a whole number of up to 19 digits", class.SeedVariable)
+	}
+	return nil
 }

@@ -14,13 +14,12 @@ import (
 	"strconv"
 	"strings"
 
-	"muster/features"
 	"muster/golden"
 	"muster/grader/internal/course/scenario"
 )
 
-// Sources say what a course is made from. The zero Sources is the course that was built
-// into the grader.
+// Sources say what a course is made from. The zero Sources is the program's own course:
+// the one that was built into it, or that of its handout.
 type Sources struct {
 	Features string // the folder of the feature files
 	Golden   string // the folder of the messages of real clients
@@ -35,11 +34,11 @@ type Sources struct {
 func Load(from Sources, mutants []Mutant) (*Course, error) {
 	l := &loader{course: &Course{Seed: from.Seed}, mutants: mutants}
 
-	featureFiles, err := openTree(from.Features, "features", features.Files)
+	featureFiles, err := openTree(from.Features, "features", ownFeatures)
 	if err != nil {
 		return nil, err
 	}
-	goldenFiles, err := openTree(from.Golden, "golden", golden.Files)
+	goldenFiles, err := openTree(from.Golden, "golden", ownGolden)
 	if err != nil {
 		return nil, err
 	}
@@ -97,13 +96,16 @@ type tree struct {
 	name string
 }
 
-// openTree opens the folder dir, or the built-in one if dir is empty.
-func openTree(dir, builtInName string, builtIn fs.FS) (tree, error) {
+func ownGolden() (fs.FS, error) { return golden.Files, nil }
+
+// openTree opens the folder dir, or the program's own if dir is empty.
+func openTree(dir, ownName string, own func() (fs.FS, error)) (tree, error) {
 	if dir == "" {
-		return tree{FS: builtIn, name: builtInName}, nil
+		files, err := own()
+		return tree{FS: files, name: ownName}, err
 	}
 	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-		return tree{}, fmt.Errorf("--%s %s: not a folder that can be read", builtInName, dir)
+		return tree{}, fmt.Errorf("--%s %s: not a folder that can be read", ownName, dir)
 	}
 	return tree{FS: os.DirFS(dir), name: filepath.ToSlash(dir)}, nil
 }

@@ -43,6 +43,15 @@ func LoadCourse(from course.Sources) (*course.Course, error) {
 	return course.Load(from, mistake.Mutants())
 }
 
+// OwnCourseSum returns the checksum of the course that is used unless a flag names another.
+func OwnCourseSum() (string, error) {
+	c, err := LoadCourse(course.Sources{})
+	if err != nil {
+		return "", err
+	}
+	return c.Sum, nil
+}
+
 // Loader waits for a course that may still be loading. That takes about as long as a
 // compiler does, so the two run side by side.
 type Loader = func() (*course.Course, error)

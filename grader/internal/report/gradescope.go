@@ -12,12 +12,12 @@ import (
 // The results.json of a Gradescope autograder, as Gradescope documents it.
 type (
 	gradescope struct {
-		Score            course.Points    `json:"score"`
+		Score            *course.Points   `json:"score,omitempty"`
 		Output           string           `json:"output"`
 		OutputFormat     string           `json:"output_format"`
 		Visibility       string           `json:"visibility"`
 		StdoutVisibility string           `json:"stdout_visibility"`
-		Tests            []gradescopeTest `json:"tests"`
+		Tests            []gradescopeTest `json:"tests,omitempty"`
 	}
 
 	gradescopeTest struct {
@@ -34,6 +34,9 @@ type (
 
 // WriteGradescope writes the report as Gradescope's results.json, with a test for each
 // rule. If the program did not run, one test for the whole program says why.
+//
+// Gradescope has no word for "not graded". Such a result has no score and no tests; since
+// Gradescope requires one of them, it is a failed run of the autograder and not a mark.
 func WriteGradescope(w io.Writer, r *Report) error {
 	out := gradescope{
 		Output:           plainText(r),
@@ -41,6 +44,11 @@ func WriteGradescope(w io.Writer, r *Report) error {
 		Visibility:       "visible",
 		StdoutVisibility: "hidden",
 	}
+	if r.Verdict == NotGraded {
+		return text.WriteJSON(w, out)
+	}
+
+	out.Score = new(course.Points)
 	if !r.HasRun() {
 		out.add(gradescopeTest{Name: wholeProgram, MaxScore: r.Of, Output: r.Next}, false)
 		return text.WriteJSON(w, out)
@@ -69,6 +77,6 @@ func (g *gradescope) add(t gradescopeTest, passed bool) {
 		t.Status = "passed"
 	}
 
-	g.Score += t.Score
+	*g.Score += t.Score
 	g.Tests = append(g.Tests, t)
 }

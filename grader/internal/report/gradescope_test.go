@@ -39,3 +39,10 @@ func TestGradescopeScores(t *testing.T) {
 		}
 	}
 }
+
+func TestGradescopeHasNoScoreForWhatWasNotGraded(t *testing.T) {
+	r := &Report{Mark: Mark{Verdict: NotGraded}, Next: "There is no program."}
+	if got := written(t, WriteGradescope, r); strings.Contains(got, `score"`) || !strings.Contains(got, r.Next) {
+		t.Error(got)
+	}
+}

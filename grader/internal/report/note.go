@@ -89,11 +89,12 @@ func (n *note) lostPoints() []string {
 // differences returns the ways in which the rules that cost points can differ from what the
 // student has run. Which files the student had is not known.
 func (n *note) differences() []string {
-	var hidden course.Points
+	var hidden, hiddenWorth course.Points
 	var kinds []course.Kind // of the checks of the other rules
 	for _, rule := range n.report.rules() {
 		switch kind := rule.Checks[0].Kind; {
 		case kind == course.Scenario && rule.File == "":
+			hiddenWorth += rule.Of
 			hidden += rule.Of - rule.Points
 		case rule.Points < rule.Of && n.isWritten(rule):
 			kinds = append(kinds, kind)
@@ -104,6 +105,10 @@ func (n *note) differences() []string {
 	if hidden > 0 {
 		const reason = "Hidden scenarios, which only your instructor has, cost you %v of the points."
 		reasons = append(reasons, fmt.Sprintf(reason, hidden))
+	} else if hiddenWorth > 0 {
+		const reason = "You pass the hidden scenarios, which only your instructor has. " +
+			"They are worth %v of the points, so other rules may be worth less than you saw."
+		reasons = append(reasons, fmt.Sprintf(reason, hiddenWorth))
 	}
 	if kinds != nil {
 		reasons = append(reasons, "Some questions and names are drawn at random. "+

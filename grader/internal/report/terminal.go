@@ -1,9 +1,11 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -14,20 +16,22 @@ import (
 // Style is how a terminal report looks.
 type Style struct {
 	text.Style
-	Make bool   // commands in the report use make, because the user did
-	All  bool   // every check, and every problem in full
-	Page string // the file that has the same report as a page, or ""
+	Program string // what to type to start the grader, if that is known
+	Make    bool   // commands in the report use make, because the user did
+	All     bool   // every check, and every problem in full
+	Page    string // the file that has the same report as a page, or ""
 }
 
 // Command returns what to type to run a command of the grader on a submission.
 func (s Style) Command(name, submission string) string {
+	folder := text.QuoteArgument(filepath.ToSlash(submission))
 	switch {
 	case !s.Make:
-		return "grader " + name + " " + text.QuoteShell(submission)
+		return cmp.Or(s.Program, "grader") + " " + name + " " + folder
 	case submission == "starter": // which make takes unless it is told otherwise
 		return "make " + name
 	}
-	return "make " + name + " SUBMISSION=" + text.QuoteShell(submission)
+	return "make " + name + " SUBMISSION=" + folder
 }
 
 // screen draws the parts of a report.

@@ -2,6 +2,7 @@ package text
 
 import (
 	"regexp"
+	"runtime"
 	"strconv"
 	"strings"
 
@@ -56,7 +57,23 @@ func Quote(s string) string {
 	return strconv.QuoteToASCII(s)
 }
 
-var shellWord = regexp.MustCompile(`^[\w/.,:@%+=-]+$`)
+// Words that need no quotes.
+var (
+	shellWord   = regexp.MustCompile(`^[\w/.,:@%+=-]+$`)
+	windowsWord = regexp.MustCompile(`^[\w/\\.:-]+$`)
+)
+
+// QuoteArgument returns a path or a list of flags as one word for this system's shell.
+// The shells of Windows have only double quotes in common, and no path there has any.
+func QuoteArgument(s string) string {
+	switch {
+	case runtime.GOOS != "windows":
+		return QuoteShell(s)
+	case windowsWord.MatchString(s):
+		return s
+	}
+	return `"` + s + `"`
+}
 
 // QuoteShell returns s as one word for a POSIX shell, in single quotes if it
 // needs them.

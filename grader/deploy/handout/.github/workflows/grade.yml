@@ -1,14 +1,12 @@
-# Grades the program after every push. Other people may be able to read the log, so
-# it shows mistakes, but no questions and no answers.
+# Grades the program after every push. This is feedback, not a mark: whoever can push
+# here can change the scenarios and this file. Other people may be able to read the log,
+# so it shows mistakes, but no questions and no answers.
 name: grade
 on: [push, workflow_dispatch]
 permissions:
   contents: read
-env:
-  SUBMISSION: starter # the folder of the program
 jobs:
   grade:
-    if: github.actor != 'github-classroom[bot]' # it only creates the repository
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
@@ -19,6 +17,6 @@ jobs:
         with:
           go-version: 1.26.8
           cache: false
-      # Git on Windows does not record that a file is a program.
-      - run: chmod +x bin/*
-      - run: bin/grader-linux-amd64 grade --sandbox restricted --disclose mistakes "$SUBMISSION"
+      - run: make programs
+      # The grader finds the folder that you work in.
+      - run: make grade SUBMISSION=. ARGS="--disclose mistakes"

@@ -1,0 +1,85 @@
+//go:build rehearsal
+
+package e2e
+
+import (
+	"io/fs"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rogpeppe/go-internal/testscript"
+)
+
+// TestRehearsal plays a whole course. $SITE is a web server that publishes the folder
+// handout-programs, $SYSTEM is this system, and there are three more commands:
+//
+//	absent TEXT PATH...  check that a text is in no file there, in small letters or capitals
+//	await PATTERN        wait until such a file exists
+//	remember NAME FILE   set a variable to the text of a file
+func TestRehearsal(t *testing.T) {
+	params := scriptParams("testdata/rehearsal")
+	params.Setup = setUpRehearsal
+	params.Cmds["absent"] = checkAbsent
+	params.Cmds["await"] = awaitFile
+	params.Cmds["remember"] = rememberFile
+	testscript.Run(t, params)
+}
+
+func setUpRehearsal(env *testscript.Env) error {
+	site := httptest.NewServer(http.FileServer(http.Dir(filepath.Join(env.WorkDir, "handout-programs"))))
+	env.Defer(site.Close)
+
+	err := setUpScript(env)
+	env.Setenv("SITE", site.URL)
+	env.Setenv("SYSTEM", runtime.GOOS+"-"+runtime.GOARCH)
+	env.Setenv("no_proxy", "127.0.0.1")
+
+	// The instructor's grader then shares compiled packages with the handout's.
+	env.Setenv("GOFLAGS", "-trimpath")
+	env.Setenv("CGO_ENABLED", "0")
+
+	// Nothing is inherited from the make that runs this test.
+	env.Setenv("MAKEFLAGS", "")
+	env.Setenv("MAKELEVEL", "")
+	return err
+}
+
+func checkAbsent(ts *testscript.TestScript, _ bool, args []string) {
+	secret := strings.ToLower(args[0])
+	search := func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		content, err := os.ReadFile(name)
+		if strings.Contains(strings.ToLower(entry.Name()+string(content)), secret) {
+			ts.Fatalf("%s has %q", name, secret)
+		}
+		return err
+	}
+
+	for _, path := range args[1:] {
+		ts.Check(filepath.WalkDir(ts.MkAbs(path), search))
+	}
+}
+
+func awaitFile(ts *testscript.TestScript, _ bool, args []string) {
+	const backstop = 5 * time.Minute
+
+	began := time.Now()
+	for must(filepath.Glob(ts.MkAbs(args[0]))) == nil {
+		if time.Since(began) > backstop {
+			ts.Fatalf("there is still no %s", args[0])
+		}
+		time.Sleep(10 * time.Millisecond)
+	}
+}
+
+func rememberFile(ts *testscript.TestScript, _ bool, args []string) {
+	ts.Setenv(args[0], strings.TrimSpace(ts.ReadFile(args[1])))
+}

@@ -1,0 +1,119 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
+	"muster/grader/internal/grading"
+	"muster/grader/internal/handout"
+	"muster/grader/internal/student"
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/text"
+)
+
+func defineHandout() cli.Command {
+	c := &handoutCommand{Handout: handout.Handout{Source: "."}}
+	return cli.Command{
+		Name:  "handout",
+		Args:  "DIR",
+		About: "create or update what students receive",
+		Flags: c.addFlags,
+		Run:   c.run,
+		Examples: []string{
+			"grader handout --url https://example.edu/kafka ../handout",
+			"grader handout --systems linux-amd64,darwin-arm64 ../handout",
+		},
+	}
+}
+
+// handoutCommand makes a handout from the source in the working directory.
+type handoutCommand struct{ handout.Handout }
+
+func (h *handoutCommand) addFlags(f *pflag.FlagSet) {
+	f.StringVar(&h.URL, "url", "", "the `address` of the folder in which you will publish the programs")
+	f.StringSliceVar(&h.Systems, "systems", nil, "build only for some of "+strings.Join(handout.AllSystems, ", "))
+}
+
+func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string) error {
+	h.Dir = args[0]
+	if h.Dir == "" {
+		return errors.New("name a folder: make handout OUT=../handout")
+	}
+	if len(h.Systems) == 0 {
+		h.Systems = handout.AllSystems
+	}
+	if err := h.Check(); err != nil {
+		return err
+	}
+
+	progress := cli.NewProgress(std.Err)
+	s := text.NewScreen(cli.StyleFor(std.Out))
+	err := h.writeRepository(ctx, s, progress)
+	if err == nil {
+		err = h.writePrograms(ctx, s, progress)
+	}
+	progress.Done()
+	return errors.Join(s.Print(std.Out), err)
+}
+
+func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, progress *cli.Progress) error {
+	progress.Start("checking the starter")
+	whole, err := grading.LoadCourse(course.Sources{Features: "features"})
+	if err != nil {
+		return err
+	}
+	if err := checkUnsolved(ctx, s, whole); err != nil {
+		return err
+	}
+
+	if err := h.WriteRepository(whole); err != nil {
+		return err
+	}
+	public, err := grading.LoadCourse(course.Sources{Features: filepath.Join(h.Dir, "features")})
+	if err != nil {
+		return fmt.Errorf("the handout does not work without the hidden rules: %w", err)
+	}
+
+	s.Wrap("", fmt.Sprintf("%s is the students' repository: course %s, %v points.", h.Dir, public.Sum, public.Points()))
+	if public.Sum != whole.Sum {
+		s.Wrap("", fmt.Sprintf("With its hidden rules, your course has %v points.", whole.Points()))
+	}
+	return nil
+}
+
+func (h *handoutCommand) writePrograms(ctx context.Context, s *text.Screen, progress *cli.Progress) error {
+	changed, err := h.WritePrograms(ctx, func(system string) { progress.Start("building for " + system) })
+	if err != nil {
+		return err
+	}
+
+	s.Gap()
+	if changed {
+		s.Wrap("", "The programs are new. Publish the repository, and the files in "+h.ProgramsDir()+
+			". Then students run make programs.")
+	} else {
+		s.Wrap("", "The programs have not changed. Publish only the repository.")
+	}
+	return nil
+}
+
+// checkUnsolved returns an error if somebody has done a part of the exercise in the starter.
+func checkUnsolved(ctx context.Context, s *text.Screen, c *course.Course) (err error) {
+	limits := student.DefaultLimits()
+	if limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
+		return err
+	}
+
+	r, err := grading.Grade(ctx, "starter", grading.Loaded(c), grading.Settings{Limits: limits})
+	if err == nil && !printProgram(s, r, false) {
+		return errors.New("the starter cannot be handed out like this")
+	}
+	return err
+}

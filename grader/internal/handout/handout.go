@@ -1,0 +1,171 @@
+// Package handout creates what students receive: a small repository with the exercise and
+// its public scenarios, and beside it the grader and the lab in an archive for each system.
+package handout
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/course"
+)
+
+// template is the folder of the files that only a handout has.
+const template = "grader/deploy/handout"
+
+// settingsFile tells the handout's Makefile where the archives are. It also marks a folder
+// as a handout, in which files may be replaced.
+const settingsFile = "programs.mk"
+
+// starterTypes are the files of the starter that are handed out. A backup such as
+// assign.go.bak may hold the instructor's solution.
+var starterTypes = []string{".go", ".md", ".feature", ".png", ".jpg", ".svg", ".pdf"}
+
+var (
+	plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`) // means nothing else to make or a shell
+	goLine   = regexp.MustCompile(`(?m)^go \S+`)
+)
+
+// Handout is a handout to create or to update.
+type Handout struct {
+	Source  string   // the root of Muster
+	Dir     string   // the students' repository
+	URL     string   // of the folder in which the archives are published; "" keeps the last one
+	Systems []string // some of AllSystems
+}
+
+// Check returns an error if a field is invalid, or if Dir holds something else than a handout.
+func (h Handout) Check() error {
+	if _, err := os.Stat(filepath.Join(h.Source, template)); err != nil {
+		return errors.New("a handout is made from Muster's source: run this in its root folder")
+	}
+	if h.URL != "" && !plainURL.MatchString(h.URL) {
+		return fmt.Errorf("%q is not the address of a folder, such as https://example.edu/kafka", h.URL)
+	}
+	for _, system := range h.Systems {
+		if !slices.Contains(AllSystems, system) {
+			return fmt.Errorf("there is no system %q; choose from %s", system, strings.Join(AllSystems, ","))
+		}
+	}
+
+	if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err == nil {
+		return nil
+	}
+	entries, _ := os.ReadDir(h.Dir) // if it is not just missing, writing fails too
+	for _, entry := range entries {
+		if entry.Name() != ".git" {
+			return fmt.Errorf("%s is no handout, and has %s in it: name a new or empty folder", h.Dir, entry.Name())
+		}
+	}
+	return nil
+}
+
+// WriteRepository writes the students' files. The folders features and starter are replaced
+// as a whole; what the instructor has added elsewhere stays. The files of c must be named
+// relative to Source.
+func (h Handout) WriteRepository(c *course.Course) error {
+	files, err := h.readFiles(c)
+	if err != nil {
+		return err
+	}
+	if err := h.writeSettings(); err != nil {
+		return err
+	}
+
+	for _, folder := range []string{"features", "starter"} {
+		if err := os.RemoveAll(filepath.Join(h.Dir, folder)); err != nil {
+			return err
+		}
+	}
+	for name, content := range files {
+		if err := writeFile(h.Dir, name, content); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (h Handout) writeSettings() error {
+	settings := "# Where make programs finds the archives.\n"
+	if h.URL != "" {
+		settings += "FROM = " + strings.TrimRight(h.URL, "/") + "\n"
+	} else if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err == nil {
+		return nil
+	} else {
+		settings += "FROM = .\n"
+	}
+	return writeFile(h.Dir, settingsFile, []byte(settings))
+}
+
+// readFiles returns the content of the students' files by their names.
+func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
+	source := os.DirFS(h.Source)
+	origins := map[string]string{"LICENSE": "LICENSE", "go.mod": "go.mod", "lab.md": "grader/lab/README.md"}
+	for _, name := range publicFeatures(c) {
+		origins[name] = name
+	}
+
+	own, ownErr := listFiles(source, template)
+	starter, starterErr := listFiles(source, "starter")
+	if err := errors.Join(ownErr, starterErr); err != nil {
+		return nil, err
+	}
+	for _, name := range own {
+		origins[strings.TrimPrefix(name, template+"/")] = name
+	}
+	for _, name := range starter {
+		if slices.Contains(starterTypes, path.Ext(name)) && !strings.Contains(name, "/.") {
+			origins[name] = name
+		}
+	}
+
+	files := map[string][]byte{}
+	for name, origin := range origins {
+		content, err := fs.ReadFile(source, origin)
+		if err != nil {
+			return nil, err
+		}
+		files[name] = content
+	}
+	files["go.mod"] = fmt.Appendf(nil, "module exercise\n\n%s\n", goLine.Find(files["go.mod"]))
+	return files, nil
+}
+
+// publicFeatures returns the files of the rules that are not hidden. Copying the folder
+// without the hidden ones would give away their backups, and the instructor's notes.
+func publicFeatures(c *course.Course) []string {
+	var names []string
+	for _, level := range c.Levels {
+		for _, rule := range level.Rules {
+			if !rule.Hidden && rule.Checks[0].Kind == course.Scenario {
+				names = append(names, rule.File)
+			}
+		}
+	}
+	return names
+}
+
+func listFiles(source fs.FS, dir string) ([]string, error) {
+	var names []string
+	err := fs.WalkDir(source, dir, func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			names = append(names, name)
+		}
+		return err
+	})
+	return names, err
+}
+
+func writeFile(dir, name string, content []byte) error {
+	file := filepath.Join(dir, name)
+	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+		return err
+	}
+	return os.WriteFile(file, content, 0o666)
+}

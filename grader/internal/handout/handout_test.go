@@ -1,0 +1,92 @@
+package handout
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/gradertest"
+)
+
+// The programs are built by the rehearsal in package e2e.
+
+var source = gradertest.Tree{
+	"LICENSE":                 "",
+	"go.mod":                  "module muster\n\ngo 1.26.0\n\nrequire example.com/library v1.0.0\n",
+	"grader/lab/README.md":    "",
+	template + "/.gitignore":  "",
+	"features/1/a.feature":    "",
+	"features/1/b.feature":    "",
+	"features/1/b.feature~":   "",
+	"features/2/c.feature":    "",
+	"features/exam.md":        "",
+	"solution/assign.go":      "",
+	"starter/assign.go":       "",
+	"starter/assign.go.bak":   "",
+	"starter/.history/old.go": "",
+}
+
+func rule(file string) *course.Rule {
+	return &course.Rule{File: file, Checks: []*course.Check{{Kind: course.Scenario}}}
+}
+
+func write(t *testing.T, h Handout, rules ...*course.Rule) {
+	t.Helper()
+	if err := h.Check(); err != nil {
+		t.Fatal(err)
+	}
+	if err := h.WriteRepository(&course.Course{Levels: []*course.Level{{Rules: rules}}}); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestUpdate(t *testing.T) {
+	h := Handout{
+		Source: source.Write(t, t.TempDir()),
+		Dir:    gradertest.Tree{".git/HEAD": ""}.Write(t, t.TempDir()),
+		URL:    "https://example.edu/kafka/",
+	}
+	kept := rule("features/1/a.feature")
+	hiddenLater := rule("features/1/b.feature")
+	write(t, h, kept, hiddenLater, rule("features/2/c.feature"))
+
+	gradertest.Tree{"dates.md": ""}.Write(t, h.Dir)
+	hiddenLater.Hidden = true
+	h.URL = ""
+	write(t, h, kept, hiddenLater)
+
+	got, err := listFiles(os.DirFS(h.Dir), ".")
+	want := []string{
+		".git/HEAD", ".gitignore", "LICENSE", "dates.md", "features/1/a.feature",
+		"go.mod", "lab.md", "programs.mk", "starter/assign.go",
+	}
+	if diff := cmp.Diff(want, got); diff != "" || err != nil {
+		t.Errorf("%v (-want +got):\n%s", err, diff)
+	}
+
+	for file, end := range map[string]string{"go.mod": "go 1.26.0\n", settingsFile: "https://example.edu/kafka\n"} {
+		if content := gradertest.ReadFile(t, filepath.Join(h.Dir, file)); !strings.HasSuffix(content, end) {
+			t.Errorf("%s does not end in %q:\n%s", file, end, content)
+		}
+	}
+}
+
+func TestCheck(t *testing.T) {
+	root := source.Write(t, t.TempDir())
+	empty := t.TempDir()
+
+	for want, h := range map[string]Handout{
+		"its root folder": {Source: empty, Dir: empty},
+		"is no handout":   {Source: root, Dir: root},
+		"not the address": {Source: root, Dir: empty, URL: "https://example.edu/$(x)"},
+		"choose from":     {Source: root, Dir: empty, Systems: []string{"linux"}},
+	} {
+		if err := h.Check(); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%+v: got %v, want %q", h, err, want)
+		}
+	}
+}
