@@ -2,16 +2,17 @@
 # part, and the last job joins the results. Start it by hand, under Actions.
 #
 # Copy to   .github/workflows/class.yml in a private repository of yours that
-#           has a folder for each submission in submissions/. The log and the
-#           results contain names, so keep it private.
-# Change    MUSTER_REPO and MUSTER_REF; part, for more or fewer machines.
-# Secrets   MUSTER_SEED: a number that students do not know, from which the extra
-#           questions are drawn. Without it they follow from each program's files.
+#           has the platform's export, or a folder for each student (delete .git
+#           in clones, or Git commits them empty). Keep it private: the results
+#           contain names and the seed.
+# Change    the values below env; part, for more or fewer machines.
+# Secrets   MUSTER_SEED, if you like: a number that students do not know. Without
+#           it, the parts work out a secret seed from the programs of the class.
 #           MUSTER_TOKEN: a token that can read MUSTER_REPO, if it is private.
 #
-# The artifact "results" has class.html, class.csv, class.json and a result for
-# each submission. A part is red if a submission could not be graded; the other
-# results are joined anyway.
+# Download the artifact "results", and begin with class.html.
+# A part fails if you have to repair something, such as a missing runtime. The
+# results are joined all the same, unless a part is missing or unfinished.
 name: class
 on: workflow_dispatch
 permissions:
@@ -19,7 +20,8 @@ permissions:
 env:
   MUSTER_REPO: OWNER/muster # your copy of Muster
   MUSTER_REF: COMMIT # the commit to grade with
-  SUBMISSIONS: submissions # the folder of the submissions
+  SUBMISSIONS: submissions.zip # the export, or a folder
+  GRADEBOOK: "" # a CSV file to fill in, if you have one
 jobs:
   grade:
     strategy:
@@ -48,7 +50,7 @@ jobs:
       # sandbox needs. The restricted sandbox works.
       - run: >-
           .bin/grader class --shard "$SHARD" --sandbox restricted
-          --seed "${MUSTER_SEED:-0}" --out ../results "../$SUBMISSIONS"
+          --out ../results "../$SUBMISSIONS"
         working-directory: .muster
         env:
           SHARD: ${{ matrix.part }}/${{ strategy.job-total }}
@@ -59,11 +61,15 @@ jobs:
           name: part-${{ matrix.part }}
           path: results
           include-hidden-files: true
+          overwrite: true # when a part runs again
   merge:
     needs: grade
     if: ${{ !cancelled() }}
     runs-on: ubuntu-24.04
     steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           repository: ${{ env.MUSTER_REPO }}
@@ -81,11 +87,10 @@ jobs:
           path: parts
       - run: go build -buildvcs=false -o .bin/grader ./grader
         working-directory: .muster
-      - run: .bin/grader merge --out ../results ../parts/*
-        working-directory: .muster
-      # The exit code is 2 if a submission could not be graded. The results exist.
+      - run: .muster/.bin/grader merge --gradebook "$GRADEBOOK" parts/*
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         if: ${{ !cancelled() }}
         with:
           name: results
           path: results
+          overwrite: true

@@ -3,20 +3,21 @@
 #
 # Before    Build the image (see Containerfile) and push it to a registry that the
 #           cluster can read. Create a PersistentVolumeClaim "class" that several
-#           nodes can mount, with a folder for each submission in submissions/.
+#           nodes can mount, with the platform's export as submissions.zip.
 # Change    image, in two places; completions, parallelism and PARTS, for more or
 #           fewer parts. Nodes need Linux 6.7 or newer for the restricted sandbox.
-# Secret    muster, with the key seed: a number that students do not know, from
-#           which the extra questions are drawn. Without it they follow from each
-#           program's files.
+#           To fill in a gradebook, add --gradebook /class/grades.csv to merge.
+# Secret    muster, with the key seed, if you like: a number that students do not
+#           know. Without it, the parts work out a secret seed from the programs.
 # Run
 #   kubectl apply -f kubernetes-class.yml
 #   kubectl get job muster-class --watch
 #   kubectl patch job muster-merge --patch '{"spec":{"suspend":false}}'
 #           The second command shows when all parts are done; then run the
-#           third. The results are in results/ of the claim: class.html,
-#           class.csv, class.json and a result for each submission. A part fails
-#           if a submission could not be graded; the others are joined anyway.
+#           third. The results are in results/ of the claim.
+#
+# A part fails if you have to repair something, such as a missing runtime. The
+# results are joined all the same, unless a part is missing or unfinished.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -44,7 +45,7 @@ spec:
             - >-
               part=$((JOB_COMPLETION_INDEX + 1));
               exec grader class --shard "$part/$PARTS" --sandbox restricted
-              --seed "${MUSTER_SEED:-0}" --out "/class/parts/$part" /class/submissions
+              --out "/class/parts/$part" /class/submissions.zip
           env:
             - name: PARTS
               value: "5"

@@ -1,21 +1,29 @@
 #!/usr/bin/env bash
 # Sets up the image of a Gradescope autograder, once, as root. It installs
-# bubblewrap, Go and the grader.
+# bubblewrap, the languages of the starters, and the grader.
 #
 # Copy to   the root of a zip file, next to run_autograder, with Muster in muster/.
 #           In the root folder of Muster, this command creates it:
 #   git archive -o gradescope.zip --add-file=grader/deploy/gradescope/setup.sh --add-file=grader/deploy/gradescope/run_autograder --prefix=muster/ HEAD
-# Change    nothing here, but SEED in run_autograder. Upload the zip file and choose
-#           Ubuntu 22.04 or newer. Give the assignment as many points as the
-#           solution gets: one for each check, and one for the whole program.
+# Change    nothing, but commit your scenarios first. Upload the zip file, choose
+#           Ubuntu 22.04 or newer, and 2 GB of memory or more. Give the assignment
+#           the points that make check prints last: 100, unless you changed them.
 set -euo pipefail
 
 AUTOGRADER=${AUTOGRADER:-/autograder} # only tests change it
 GO_VERSION=1.26.8
 GO_SHA256=d0f743b33e8d8945e6b1f432edd15785c70507121d6e2a723b21285eddf8b57b # for linux-amd64, from go.dev/dl
 
-apt-get update -q
-apt-get install -q -y --no-install-recommends bubblewrap ca-certificates curl
+if ! hash bwrap curl python3 node javac; then
+	apt-get update -q
+	apt-get install -q -y --no-install-recommends bubblewrap ca-certificates curl python3 nodejs openjdk-17-jdk-headless
+fi
+
+# With the Node of Ubuntu 22.04, a right program would fail. Without any it is not graded.
+if ! node -e 'process.exit(parseInt(process.versions.node) >= 18 ? 0 : 1)'; then
+	echo "JavaScript is not graded: it needs a base image with Node 18 or newer."
+	apt-get remove -q -y nodejs
+fi
 
 # The Go in Ubuntu's packages is too old.
 export PATH=/usr/local/go/bin:$PATH
@@ -35,3 +43,6 @@ go build -buildvcs=false -o .bin/grader ./grader
 
 # Submissions run as another user and must not read the solution or the seed.
 chmod 700 "$AUTOGRADER/source"
+
+# Everybody who is graded with this image gets the same random questions.
+od -An -N8 -tu8 /dev/urandom | tr -d ' ' > "$AUTOGRADER/source/seed.txt"

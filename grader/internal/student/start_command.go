@@ -17,13 +17,13 @@ func (p *Program) startCommand() string {
 		return ""
 	}
 
-	dir := text.QuoteShell(p.Dir)
+	dir := text.QuoteArgument(p.Dir)
 	switch p.Language {
 	case submission.Go:
 		return p.goRunCommand()
 	case submission.Python, submission.JavaScript:
 		runtime := strings.TrimSuffix(filepath.Base(p.argv[0]), ".exe")
-		return runtime + " " + text.QuoteShell(p.path(p.Language.MainFile()))
+		return runtime + " " + text.QuoteArgument(p.path(p.Language.MainFile()))
 	case submission.Java:
 		return fmt.Sprintf("(cd %s && javac -d %s *.java && java -cp %[2]s %s)", dir, classFolder, p.mainClass())
 	}
@@ -38,15 +38,15 @@ func (p *Program) goRunCommand() string {
 	main := p.path(p.MainPackage)
 	switch {
 	case p.ImportPath == "": // outside a module, the go command needs the names of the files
-		command := "go run -C " + text.QuoteShell(main)
+		command := "go run -C " + text.QuoteArgument(main)
 		for _, name := range p.Files.Names() {
 			if path.Dir(name) == "." && path.Ext(name) == ".go" {
-				command += " " + text.QuoteShell(name)
+				command += " " + text.QuoteArgument(name)
 			}
 		}
 		return command
 	case p.Files["go.mod"] == nil && path.Dir(main) == "." && filepath.IsLocal(main):
-		return "go run " + text.QuoteShell("./"+main) // in the module of the working directory
+		return "go run " + text.QuoteArgument("./"+main) // in the module of the working directory
 	}
-	return "go run -C " + text.QuoteShell(main) + " ."
+	return "go run -C " + text.QuoteArgument(main) + " ."
 }
