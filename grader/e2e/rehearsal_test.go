@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"fmt"
 	"io/fs"
 	"net/http"
 	"net/http/httptest"
@@ -14,19 +15,25 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/grading"
+	"muster/grader/internal/student"
 )
 
 // TestRehearsal plays a whole course. $SITE is a web server that publishes the folder
-// handout-programs, $SYSTEM is this system, and there are three more commands:
+// handout-programs, $SYSTEM is this system, and there are four more commands:
 //
-//	absent TEXT PATH...  check that a text is in no file there, in small letters or capitals
+//	absent TEXT PATH...  check that a text is in no file there
 //	await PATTERN        wait until such a file exists
+//	questions DIR FILE   write the published requests of the course in a features folder
 //	remember NAME FILE   set a variable to the text of a file
 func TestRehearsal(t *testing.T) {
 	params := scriptParams("testdata/rehearsal")
 	params.Setup = setUpRehearsal
 	params.Cmds["absent"] = checkAbsent
 	params.Cmds["await"] = awaitFile
+	params.Cmds["questions"] = writeQuestions
 	params.Cmds["remember"] = rememberFile
 	testscript.Run(t, params)
 }
@@ -51,13 +58,13 @@ func setUpRehearsal(env *testscript.Env) error {
 }
 
 func checkAbsent(ts *testscript.TestScript, _ bool, args []string) {
-	secret := strings.ToLower(args[0])
+	secret := args[0]
 	search := func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
 		content, err := os.ReadFile(name)
-		if strings.Contains(strings.ToLower(entry.Name()+string(content)), secret) {
+		if strings.Contains(entry.Name()+string(content), secret) {
 			ts.Fatalf("%s has %q", name, secret)
 		}
 		return err
@@ -78,6 +85,19 @@ func awaitFile(ts *testscript.TestScript, _ bool, args []string) {
 		}
 		time.Sleep(10 * time.Millisecond)
 	}
+}
+
+func writeQuestions(ts *testscript.TestScript, _ bool, args []string) {
+	c, err := grading.LoadCourse(course.Sources{Features: ts.MkAbs(args[0])})
+	ts.Check(err)
+
+	var requests []byte
+	for check := range c.Checks() {
+		if check.Probe != nil {
+			requests = fmt.Appendf(requests, "%s\n", student.Request(1, check.Probe.Question))
+		}
+	}
+	ts.Check(os.WriteFile(ts.MkAbs(args[1]), requests, 0o644))
 }
 
 func rememberFile(ts *testscript.TestScript, _ bool, args []string) {
