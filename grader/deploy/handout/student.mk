@@ -53,9 +53,10 @@ new: build
 watch: build
 	@"$(grader)" watch --make --html .bin/report.html $(ARGS) $(call quoted,SUBMISSION)
 
-# Exit code 1 is a wrong example, which the grader has already explained.
+# Exit code 1 is a wrong example, which the grader has already explained. Only a Unix
+# shell can keep make from adding its own error.
 example: build
-	@"$(grader)" example $(call quoted,SUBMISSION)/examples.feature || [ $$? = 1 ]
+	@"$(grader)" example $(call quoted,SUBMISSION)/examples.feature $(if $(exe),,|| [ $$? = 1 ])
 
 steps: build
 	@"$(grader)" steps
