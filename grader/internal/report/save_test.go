@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 
 	"muster/grader/internal/text"
@@ -62,6 +63,10 @@ func TestSaveToDevice(t *testing.T) {
 
 // A link stays, and the file that it leads to is replaced.
 func TestSaveThroughLink(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("an ordinary user cannot create links")
+	}
+
 	dir := t.TempDir()
 	file, link := filepath.Join(dir, "file.json"), filepath.Join(dir, "link.json")
 	if err := os.WriteFile(file, []byte("old"), 0o600); err != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -93,11 +94,18 @@ func TestTerminalFitsOnScreen(t *testing.T) {
 }
 
 func TestCommand(t *testing.T) {
+	apostrophe := `'it'\''s mine'`
+	dollar := `'$(x)'`
+	if runtime.GOOS == "windows" {
+		apostrophe = `"it's mine"`
+		dollar = `"$(x)"`
+	}
+
 	for want, got := range map[string]string{
-		`grader hint starter`:         Style{}.Command("hint", "starter"),
-		`grader hint 'it'\''s mine'`:  Style{}.Command("hint", "it's mine"),
-		`make hint`:                   Style{Make: true}.Command("hint", "starter"),
-		`make hint SUBMISSION='$(x)'`: Style{Make: true}.Command("hint", "$(x)"),
+		`grader hint starter`:            Style{}.Command("hint", "starter"),
+		`grader hint ` + apostrophe:      Style{}.Command("hint", "it's mine"),
+		`make hint`:                      Style{Make: true}.Command("hint", "starter"),
+		`make hint SUBMISSION=` + dollar: Style{Make: true}.Command("hint", "$(x)"),
 	} {
 		if got != want {
 			t.Errorf("got %s, want %s", got, want)

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -212,6 +213,10 @@ func TestStartCommand(t *testing.T) {
 		"(cd mine && ./run)":            {Dir: "mine", Language: submission.Other},
 		"":                              {Dir: "mine.zip", Packed: true},
 	} {
+		if runtime.GOOS == "windows" {
+			want = strings.ReplaceAll(want, "'", `"`)
+		}
+
 		p := Program{Submission: s, argv: []string{"/usr/bin/python3"}}
 		if got := p.startCommand(); got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -3,6 +3,7 @@ package export
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -218,7 +219,7 @@ func TestClassOfOne(t *testing.T) {
 func TestWhatIsNoUpload(t *testing.T) {
 	dir := tree{"bob/assign.go": code, "results/class.json": "", "cem.rar": ""}.Write(t, t.TempDir())
 	want := []found{{Name: "bob", IDs: "bob"}}
-	if os.Symlink(filepath.Join(dir, "bob"), filepath.Join(dir, "zoe")) == nil {
+	if runtime.GOOS != "windows" && os.Symlink(filepath.Join(dir, "bob"), filepath.Join(dir, "zoe")) == nil {
 		want = append(want, found{Name: "zoe", IDs: "zoe"})
 	}
 
