@@ -102,7 +102,8 @@ func printScores(ctx context.Context, s *text.Screen, c *course.Course, coverage
 		if err != nil {
 			return err
 		}
-		s.Line(fmt.Sprintf("%-33s %6v  caught by %s", m.ID, mark.Points, text.Count(len(coverage.By[m.ID]), "scenario")))
+		scenarios := text.Count(len(coverage.By[m.ID]), "scenario")
+		s.Line(fmt.Sprintf("%-33s %6v  caught by %s", m.ID, mark.Points, scenarios))
 	}
 	return nil
 }

@@ -66,7 +66,8 @@ func TestMistakes(t *testing.T) {
 func TestPanicIsABugWithAStackTrace(t *testing.T) {
 	var errs bytes.Buffer
 	code := Program().Run(t.Context(), cli.Streams{Out: nil, Err: &errs}, []string{"steps"}) // writing to nil panics
-	if said := errs.String(); code != cli.ExitError || !strings.Contains(said, "bug") || !strings.Contains(said, "steps.go") {
+	said := errs.String()
+	if code != cli.ExitError || !strings.Contains(said, "bug") || !strings.Contains(said, "steps.go") {
 		t.Errorf("exit %d, %s", code, said)
 	}
 }

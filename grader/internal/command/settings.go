@@ -36,7 +36,8 @@ func (s *settings) addFlags(f *pflag.FlagSet) {
 	f.Uint64Var(&s.sources.Seed, seedFlag, 0,
 		"draw the random questions and disguises from this number, or from $"+class.SeedVariable)
 	s.seedOption = f.Lookup(seedFlag)
-	f.StringVar(&s.only.Name, "scenario", "", "run only the checks with this in their name, or at this file or file:line")
+	f.StringVar(&s.only.Name, "scenario", "",
+		"run only the checks with this in their name, or at this file or file:line")
 	f.StringVar(&s.only.Tags, "tag", "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
 
 	s.Limits = student.DefaultLimits()

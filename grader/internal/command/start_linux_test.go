@@ -13,12 +13,14 @@ import (
 func TestStartRunsNoGoCommand(t *testing.T) {
 	bin := t.TempDir()
 	log := filepath.Join(bin, "log")
-	if err := os.WriteFile(filepath.Join(bin, "go"), []byte("#!/bin/sh\necho \"go $*\" >> "+log+"\n"), 0o755); err != nil {
+	script := "#!/bin/sh\necho \"go $*\" >> " + log + "\n"
+	if err := os.WriteFile(filepath.Join(bin, "go"), []byte(script), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	path := bin + ":/usr/bin:/bin"
 	t.Setenv("PATH", path)
-	program := sandbox.Program{Argv: []string{"/bin/sh", "-c", "echo program >> " + log}, Dir: bin, Env: []string{"PATH=" + path}}
+	argv := []string{"/bin/sh", "-c", "echo program >> " + log}
+	program := sandbox.Program{Argv: argv, Dir: bin, Env: []string{"PATH=" + path}}
 	if err := new(sandbox.Sandbox).Command(program, sandbox.DefaultLimits()).Run(); err != nil {
 		t.Fatal(err)
 	}
