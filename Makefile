@@ -24,6 +24,7 @@ Contributors (grader/README.md says what each one needs)
   make windows    use the handout for Windows under Wine
   make fuzz       feed random input to every parser
   make bench      measure speed
+  make pictures   take the pictures of the README again
 
 Pass flags with ARGS, for example: make grade ARGS=--help
 endef
@@ -55,7 +56,7 @@ class: build
 # Contributors
 
 # Each of these targets runs the tests with the build tag of its name.
-TAGGED = hostile foreign steady slips proof kafka interop browser rehearsal
+TAGGED = hostile foreign steady slips proof kafka interop browser rehearsal pictures
 
 # The packages in which goroutines share data.
 CONCURRENT = ./grader/internal/class ./grader/lab/...
@@ -64,7 +65,7 @@ CONCURRENT = ./grader/internal/class ./grader/lab/...
 
 # Many tests wait for programs, so more of them run at a time than there are processors.
 test:
-	$(GOTEST) -parallel 4 -timeout 30m ./...
+	$(GOTEST) -p 4 -parallel 4 -timeout 30m ./...
 
 lint:
 	$(GOLANGCI_LINT) run

@@ -180,6 +180,9 @@ func (p *Program) buildOther(ctx context.Context, limits Limits) error {
 	}
 
 	p.argv = []string{filepath.Join(p.dir, "run")}
+	if _, err := exec.LookPath(p.argv[0]); err != nil { // the copy has its executable bit
+		return errCannotExecute
+	}
 	if _, ok := p.Files["build"]; !ok {
 		return nil
 	}

@@ -203,13 +203,15 @@ func isBadFile(err error) bool {
 		errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOEXEC)
 }
 
+var errCannotExecute = errors.New("this machine does not start the program; " +
+	"if its folder for temporary files allows no programs, set TMPDIR to another one")
+
 // cannotStart records why the program does not start. That is the student's fault only if
 // the student has written the script that starts it.
 func (l *Leader) cannotStart(reason string) {
 	l.notStarted = "your program does not start: " + l.program.readable(reason)
 	if l.err == nil && l.program.Language != submission.Other {
-		l.err = errors.New("this machine does not start the program that was built; " +
-			"if its folder for temporary files allows no programs, set TMPDIR to another one")
+		l.err = errCannotExecute
 	}
 }
 

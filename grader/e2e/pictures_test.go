@@ -1,0 +1,127 @@
+//go:build pictures
+
+package e2e
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"html"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/report"
+	"muster/grader/internal/text"
+)
+
+// These tests take the pictures of the README, of real output.
+
+const pictureWidth, pictureHeight = 1000, 760
+
+var sortsByLength = gradertest.Edit{
+	Old: gradertest.Descending.Old,
+	New: "if len(a.ID) != len(b.ID) { return len(a.ID) - len(b.ID) }\n" + gradertest.Descending.Old,
+}
+
+func show(t *testing.T, url string) context.Context {
+	browser := gradertest.Browser(t)
+	gradertest.Open(t, browser, url, pictureWidth)
+	gradertest.Do(t, browser, chromedp.EmulateViewport(pictureWidth, pictureHeight))
+	return browser
+}
+
+func showHTML(t *testing.T, page string) context.Context {
+	file := filepath.Join(t.TempDir(), "page.html")
+	gradertest.WriteFile(t, file, page)
+	return show(t, "file://"+file)
+}
+
+func takePicture(t *testing.T, browser context.Context, name string) {
+	picture := must(chromedp.Run(browser, chromedp.CaptureScreenshot()))
+	if err := os.WriteFile(filepath.Join(gradertest.Root(), ".github", "pictures", name), picture, 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestPictureOfTheTerminal(t *testing.T) {
+	r := asStarter(grade(t, gradertest.Solution(t, sortsByLength)))
+	var screen strings.Builder
+	if err := report.WriteTerminal(&screen, r, report.Style{Style: text.Style{Colour: true}, Make: true}); err != nil {
+		t.Fatal(err)
+	}
+
+	const terminal = `<meta charset="utf-8"><body style="background:#1f2328;color:#d8dee4;margin:24px">` +
+		`<pre style="font-size:19px;line-height:25px">$ make grade` + "\n"
+	colours := strings.NewReplacer(
+		"\x1b[1m", `<span style="color:#fff;font-weight:bold">`,
+		"\x1b[31m", `<span style="color:#ff8182">`,
+		"\x1b[32m", `<span style="color:#6fdd8b">`,
+		"\x1b[0m", "</span>")
+	takePicture(t, showHTML(t, terminal+colours.Replace(html.EscapeString(screen.String()))), "terminal.png")
+}
+
+func TestPictureOfTheTrace(t *testing.T) {
+	withTrace := settings()
+	withTrace.Trace = true
+	r := asStarter(gradeWith(t, gradertest.Solution(t, sortsByLength), must(builtIn()), withTrace))
+	var page strings.Builder
+	if err := report.WriteHTML(&page, r); err != nil {
+		t.Fatal(err)
+	}
+
+	browser := showHTML(t, page.String())
+	gradertest.Evaluate[any](t, browser, `document.querySelector(".case").scrollIntoView(); scrollBy(0, -50); null`)
+	takePicture(t, browser, "trace.png")
+}
+
+func TestPictureOfTheClass(t *testing.T) {
+	class, results := t.TempDir(), t.TempDir()
+	for name, changes := range map[string]edits{
+		"ann": {}, "bob": {sortsByLength}, "cat": {sortsByLength, topicCountedTwice}, "dan": screens["crash"],
+		"eve": screens["four-mistakes"], "finn": screens["does-not-compile"], "gus": assignNotWritten,
+		"hana": screens["sticky-forgets"], "ivo": {sortsByLength, noEntryAtFirst, entryOnDemand},
+	} {
+		if err := os.Rename(gradertest.Solution(t, changes...), filepath.Join(class, name)); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	must(exec.Command(must(os.Executable()), "class", "--out", results, class).Output())
+	takePicture(t, show(t, "file://"+filepath.Join(results, "class.html")), "class.png")
+}
+
+func TestPictureOfTheLab(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "lab")
+	must(exec.Command("go", "build", "-buildvcs=false", "-o", program, "../lab").Output())
+	lab := exec.CommandContext(t.Context(), program, "page", "../../solution")
+	output := bufio.NewReader(must(lab.StdoutPipe()))
+	if err := lab.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { lab.Wait() })
+
+	browser := show(t, regexp.MustCompile(`http://\S+`).FindString(must(output.ReadString('\n'))))
+	for _, step := range []struct {
+		click   string
+		seconds time.Duration // until the group has settled, and a little longer
+	}{
+		{click: "[name=guesses]"},
+		{click: ".main", seconds: 6},
+		{click: ".main", seconds: 5},
+		{click: ".main", seconds: 5},
+		{click: "[aria-label='Kill A']", seconds: 12},
+	} {
+		gradertest.Do(t, browser, chromedp.WaitVisible(chromedp.CSS(step.click)))
+		gradertest.Evaluate[any](t, browser, fmt.Sprintf("document.querySelector(%q).click()", step.click))
+		time.Sleep(step.seconds * time.Second)
+	}
+	takePicture(t, browser, "lab.png")
+}
