@@ -46,7 +46,7 @@ func decoderExperiments() []experiment {
 			"\x00\x00"+"\x00\x00\x00\x01"+"\x02\x00ab"),
 		otherFormat("wrong-length-width", "\x00\x00"+"\x00\x00\x00\x01"+"\x00\x00\x00\x02ab"),
 		{id: "length-in-characters", affects: hasWideName, proofs: []proof{{{
-			base:    group.Question{Metadata: []byte("\x00\x00" + "\x00\x00\x00\x01" + "\x00\x01é" + "\x00\x00\x00\x00")},
+			base:    group.Question{Metadata: []byte("\x00\x00\x00\x00\x00\x01" + "\x00\x01é" + "\x00\x00\x00\x00")},
 			changed: subscription(0, []byte{}, "", "é"),
 			holds:   findsOnlyInBase("é"),
 		}}}},
