@@ -59,15 +59,18 @@ func limitProcessor(t *testing.T, quota, period time.Duration) error {
 	if err != nil {
 		return err
 	}
+
 	group := filepath.Join(controller, "muster-steady-"+strconv.Itoa(os.Getpid()))
 	if err := os.Mkdir(group, 0o755); err != nil {
 		return err
 	}
 	t.Cleanup(func() { os.Remove(group) })
+
 	move := func(group string) error {
 		return os.WriteFile(filepath.Join(group, "cgroup.procs"), []byte(strconv.Itoa(os.Getpid())), 0)
 	}
 	t.Cleanup(func() { move(filepath.Join(controller, before)) })
+
 	microseconds := func(d time.Duration) []byte { return strconv.AppendInt(nil, d.Microseconds(), 10) }
 	return errors.Join(
 		os.WriteFile(filepath.Join(group, "cpu.cfs_period_us"), microseconds(period), 0),
@@ -81,6 +84,7 @@ func currentGroup() (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	for line := range bytes.Lines(text) {
 		fields := strings.SplitN(strings.TrimSpace(string(line)), ":", 3)
 		if len(fields) == 3 && slices.Contains(strings.Split(fields[1], ","), "cpu") {

@@ -20,7 +20,11 @@ func (c *Cmd) Activity() (used time.Duration, ready bool) {
 			continue // it has just ended
 		}
 
-		for _, ticks := range stat[firstTime:endOfTimes] {
+		times := stat[firstTime:endOfTimes]
+		if pid == supervisor { // what it spends on watching is not the program's time
+			times = stat[firstChildTime:endOfTimes]
+		}
+		for _, ticks := range times {
 			n, _ := strconv.Atoi(string(ticks))
 			used += time.Duration(n) * time.Second / ticksPerSecond
 		}
@@ -32,7 +36,7 @@ func (c *Cmd) Activity() (used time.Duration, ready bool) {
 
 // These fields of processStat are the time of a process and that of its dead children, in
 // user and in system mode; see proc_pid_stat(5).
-const firstTime, endOfTimes = 11, 15
+const firstTime, firstChildTime, endOfTimes = 11, 13, 15
 
 const ticksPerSecond = 100 // Linux reports times so on every architecture that Go supports
 
