@@ -105,7 +105,7 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	}
 
 	mark := score(verdicts)
-	help, err := a.explain(ctx, verdicts)
+	help, err := a.explain(ctx, verdicts, mark)
 	if ctx.Err() != nil {
 		return nil, ErrInterrupted
 	}

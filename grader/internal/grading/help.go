@@ -27,14 +27,14 @@ type drawings map[*checkVerdict]*explain.Counterexample
 
 // explain finds out what the student should do next. Whatever goes wrong in it, it returns
 // at least the first failing case, and an error with a stack trace.
-func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict) (help, error) {
+func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict, mark report.Mark) (help, error) {
 	var h help
 	var parts []explain.Part
 
 	preview := func(soFar []explain.Problem) {
 		h.problems = soFar
 		if a.Preview != nil {
-			a.Preview(a.report(verdicts, score(verdicts), h))
+			a.Preview(a.report(verdicts, mark, h))
 		}
 	}
 
@@ -44,7 +44,7 @@ func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict) (help, 
 			h.cases = a.drawFailures(ctx, verdicts)
 			return nil
 		}
-		parts = a.failingParts(verdicts)
+		parts = a.failingParts(verdicts, mark)
 		h.examples = askExamples(ctx, a.program, mostTelling(verdicts))
 		h.problems = explain.Problems(ctx, parts, source{attempt: a, preview: preview})
 		return nil
@@ -100,9 +100,9 @@ func mostTelling(verdicts []*levelVerdict) session {
 // failingParts sorts the verdicts by op, and returns the ops with a failing rule. While
 // the mark is not complete, that is a rule that counts. After that, it is one of the first
 // level that is begun and not done.
-func (a *attempt) failingParts(verdicts []*levelVerdict) []explain.Part {
+func (a *attempt) failingParts(verdicts []*levelVerdict, mark report.Mark) []explain.Part {
 	parts := a.partsOf(verdicts, (*checkVerdict).counts)
-	if score(verdicts).Verdict != report.Pass {
+	if mark.Verdict != report.Pass {
 		return parts
 	}
 
