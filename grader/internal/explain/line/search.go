@@ -130,7 +130,12 @@ func (s *search) chooseCases(ctx context.Context) {
 	for _, q := range questions.Draw(s.Failed[0].Question.Op, seed, freshQuestions) {
 		unasked = append(unasked, &evidence.Case{Question: q})
 	}
-	s.fresh = s.ask(ctx, edit{}, unasked.WithoutLarge(), quick)
+	for some := range slices.Chunk(unasked.WithoutLarge(), screenCases) {
+		s.fresh = append(s.fresh, s.ask(ctx, edit{}, some, quick)...)
+		if len(s.fresh.WithFault(group.TimedOut)) >= screenCases { // each is slow, and they are alike
+			break
+		}
+	}
 
 	// Neighbours are alike, so a wrong edit shows sooner in another order.
 	right := slices.Concat(s.Cases.WithoutLarge(), s.fresh).Filter(isRight)

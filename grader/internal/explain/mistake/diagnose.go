@@ -140,6 +140,11 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 	cases = cases.WithoutLarge().Filter(isAnswered)
 	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
 
+	const enoughWrong = 64 // a wrong answer can be very slow
+	if wrong := cases.Wrong(); len(wrong) > enoughWrong {
+		cases = cases.Without(wrong[enoughWrong:])
+	}
+
 	program.Close()
 	second, _ := program.Ask(ctx, cases.Questions())
 
