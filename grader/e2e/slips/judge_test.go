@@ -125,7 +125,7 @@ func (g graded) misfit(p explain.Problem, answers evidence.Cases) string {
 		}
 		isWholeTruth = isWholeTruth && other.Distinct
 	}
-	if isWholeTruth && len(ids) > 2*len(g.slips) { // only then does the report count them
+	if len(ids) > 2*len(g.slips) {
 		return fmt.Sprintf("%d slips do not make %d mistakes", len(g.slips), len(ids))
 	}
 
@@ -136,7 +136,6 @@ func (g graded) misfit(p explain.Problem, answers evidence.Cases) string {
 		return fmt.Sprintf("%d right answers would be wrong: %s", len(best.accused), show(best.accused.Smallest()))
 	case isWholeTruth && len(best.others) > oddCases:
 		return fmt.Sprintf("%d wrong answers would be others: %s", len(best.others), show(best.others.Smallest()))
-	case len(g.slips) > 1: // another slip may change every answer
 	case len(best.explained) == 0:
 		return "it explains no wrong answer"
 	case needsResult && !best.shows(slices.Index(ids, p.ID)):

@@ -63,6 +63,11 @@ func runExperiments(ctx context.Context, program group.Leader, op group.Op, all,
 	if op == group.Decode {
 		findings = append(findings, invalidBytesFindings(all, unexplained(wrong, findings))...)
 	}
+
+	// That a program fails on some input does not say why: one slip can have several such effects.
+	for i, f := range findings {
+		findings[i].Symptom = f.Symptom || f.OnlyFails
+	}
 	return findings
 }
 
