@@ -191,6 +191,35 @@ func TestDemands(t *testing.T) {
 	}
 }
 
+// A tiny course demands few of the generated questions, or none.
+func TestNoCheckIsFree(t *testing.T) {
+	const badBytes = `Feature: D
+  Scenario: Half a version
+    Given the bytes "00"
+    When the subscription is decoded
+    Then the bytes are refused
+`
+	refusal := group.Answer{Refusal: "no"}
+	nothing := group.Answer{Assignment: group.Assignment{}}
+
+	for _, test := range []struct {
+		file, text string
+		answer     group.Answer
+	}{
+		{file: "1-read/d.feature", text: badBytes, answer: refusal},
+		{file: "2-range/a.feature", text: ruleA, answer: refusal},
+		{file: "2-range/a.feature", text: ruleA, answer: nothing},
+		{file: "2-range/a.feature", text: "@hidden\n" + ruleA, answer: refusal},
+	} {
+		fails := func(p course.Probe) bool { return p.Judge(test.answer) != nil }
+		for check := range mustLoad(t, files{test.file: test.text}).Checks() {
+			if !slices.ContainsFunc(check.Unseen(), fails) {
+				t.Errorf("%s: %q passes with %+v", test.file, check.Name, test.answer)
+			}
+		}
+	}
+}
+
 func TestSelect(t *testing.T) {
 	c := mustLoad(t, files{"2-range/a.feature": ruleA, "2-range/c.feature": bonusRule})
 	for selection, want := range map[course.Selection]string{

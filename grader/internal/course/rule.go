@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/kafka/group"
@@ -45,7 +46,8 @@ func (c *Course) newCheck(kind Kind, name string, published Probe) *Check {
 		seed := c.seedFor(name)
 		probes := []Probe{published.disguised(seed)}
 		if published.acceptsRefusal() {
-			probes = append(probes, control(published.Question.Op, seed))
+			const says = "an error is right here, but your program has no result for plain valid bytes either"
+			probes = append(probes, control(published.Question.Op, seed, says))
 		}
 		return probes
 	}
@@ -75,12 +77,12 @@ func (p Probe) disguised(seed uint64) Probe {
 }
 
 // control returns a probe that passes with any result, but not with an error.
-func control(op group.Op, seed uint64) Probe {
+func control(op group.Op, seed uint64, failure string) Probe {
 	judge := func(a group.Answer) []string {
 		if a.Subscription != nil || a.Assignment != nil {
 			return nil
 		}
-		return []string{"an error is right here, but your program has no result for plain valid bytes either"}
+		return []string{failure}
 	}
 	return Probe{Question: plainQuestion(op, seed), Judge: judge}
 }
@@ -105,9 +107,9 @@ func plainQuestion(op group.Op, seed uint64) group.Question {
 // generatedRule returns the rule that asks an op beyond the scenarios, without points.
 func (c *Course) generatedRule(op group.Op) *Rule {
 	seed := c.seedFor(string(op))
-	plain := func() []Probe { return c.demanded(plainQuestion(op, seed)) }
-	bySize := func() []Probe { return c.demanded(questions.Sample(op)...) }
-	random := func() []Probe { return c.demanded(questions.Draw(op, seed, randomQuestions)...) }
+	plain := func() []Probe { return c.demanded(op, plainQuestion(op, seed)) }
+	bySize := func() []Probe { return c.demanded(op, questions.Sample(op)...) }
+	random := func() []Probe { return c.demanded(op, questions.Draw(op, seed, randomQuestions)...) }
 
 	return &Rule{Name: generatedName, Checks: []*Check{
 		{Kind: Generated, Op: op, Name: "Answers at once and keeps running", Unseen: plain, Conduct: true},
@@ -117,14 +119,45 @@ func (c *Course) generatedRule(op group.Op) *Rule {
 }
 
 // demanded returns a probe for each of the questions whose answer the course demands.
-func (c *Course) demanded(all ...group.Question) []Probe {
+// A tiny course may demand none that takes any work. Then a substitute is asked too, so
+// that no check gives its points away.
+func (c *Course) demanded(op group.Op, all ...group.Question) []Probe {
 	var probes []Probe
 	for _, q := range all {
 		if c.Demands(q) {
 			probes = append(probes, referenceProbe(q))
 		}
 	}
+
+	if !slices.ContainsFunc(probes, Probe.takesWork) {
+		probes = append(probes, c.substitute(op)...)
+	}
 	return probes
+}
+
+// takesWork reports whether neither an error nor an empty result passes.
+func (p Probe) takesWork() bool {
+	empty := group.Answer{Subscription: &group.Subscription{}}
+	if p.Question.Op != group.Decode {
+		empty = group.Answer{Assignment: group.Assignment{}}
+		for _, m := range p.Question.Members {
+			empty.Assignment[m.ID] = nil
+		}
+	}
+	return !p.acceptsRefusal() && p.Judge(empty) != nil
+}
+
+// substitute returns the probes of the first public scenario of an op that counts and
+// takes work, or else a control.
+func (c *Course) substitute(op group.Op) []Probe {
+	for _, rule := range c.Teaching(op).Rules {
+		for _, check := range rule.Checks {
+			if !rule.Hidden && check.Kind == Scenario && check.Counts && check.Probe.takesWork() {
+				return append([]Probe{*check.Probe}, check.Unseen()...)
+			}
+		}
+	}
+	return []Probe{control(op, c.seedFor(string(op)), "your program has no result for a plain valid question")}
 }
 
 // referenceProbe returns a probe that judges the whole answer by the reference.
