@@ -43,6 +43,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 		inProgram := path.Join(dir, name)
 		switch {
 		case !s.Language.needs(inProgram) && inProgram != ExamplesFile:
+			s.unread = append(s.unread, inProgram)
 			continue
 		case len(s.Files) == maxFiles:
 			return noProgram("more than %d files: submit only the program", maxFiles)

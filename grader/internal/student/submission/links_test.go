@@ -39,6 +39,14 @@ func TestIrregularFiles(t *testing.T) {
 	checkNoProgram(t, dir, "beside.go is a link")
 }
 
+func TestStarterDoesNotReplaceLink(t *testing.T) {
+	dir := writeFolder(t, texts{"decode.go": decoder})
+	if err := os.Symlink("../assign.go", dir+"/assign.go"); err != nil {
+		t.Fatal(err)
+	}
+	checkNoProgram(t, dir, "assign.go is a link")
+}
+
 func TestFolderNameIsNotUTF8(t *testing.T) {
 	dir := writeFolder(t, texts{"a/main.go": work})
 	if err := os.Rename(dir+"/a", dir+"/\xdcbung"); err != nil {

@@ -55,52 +55,93 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	}
 
 	found.addStarterFiles()
+	if err := found.checkAdded(); err != nil {
+		return nil, err
+	}
 	found.Source = found.describe(top)
 	return found, nil
 }
 
-// visit looks for programs in f and below it. What lies below a program belongs to it,
-// except for the handout's starter folder.
+// visit looks for programs in f and below it.
 func (s *search) visit(f *folder) error {
 	if len(s.programs) > 1 {
 		return nil
 	}
 
 	present := s.languagesIn(f)
-	hasWork := false
+	var work *Submission
 	for _, language := range present {
 		program, err := s.load(f, language)
 		if err != nil {
 			return err
 		}
 
-		if program.isUntouched() {
+		if program.IsUntouched() {
 			s.starter = cmp.Or(s.starter, program)
-			continue
-		}
-		hasWork = true
-		if !slices.ContainsFunc(s.programs, program.equal) {
-			s.programs = append(s.programs, program)
+		} else {
+			work = program
+			s.add(program)
 		}
 	}
 
-	var below []*folder
-	for _, name := range f.folderNames() {
-		if name == starterFolder || !hasWork && !f.isBorrowed(name) {
-			below = append(below, f.folders[name])
-		}
-	}
-	if !hasWork {
-		below = append(below, s.archivesIn(f)...)
-		s.noteUnusable(f, present)
+	if work != nil {
+		return s.visitBelow(f, work)
 	}
 
+	below := s.foldersIn(f)
+	s.noteUnusable(f, present)
 	for _, inner := range below {
 		if err := s.visit(inner); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (s *search) add(program *Submission) {
+	if !slices.ContainsFunc(s.programs, program.equal) {
+		s.programs = append(s.programs, program)
+	}
+}
+
+// visitBelow looks for a second program below the one in f. What lies there belongs to
+// the first, except for the handout's starter folder, and for a complete program below a
+// mere draft, such as a try.go.
+func (s *search) visitBelow(f *folder, first *Submission) error {
+	if starter := f.folders[starterFolder]; starter != nil {
+		if err := s.visit(starter); err != nil {
+			return err
+		}
+	}
+	if first.Language == Other || first.isComplete() {
+		return nil
+	}
+
+	below := search{reader: s.reader}
+	for _, inner := range below.foldersIn(f) {
+		if inner != f.folders[starterFolder] {
+			_ = below.visit(inner) // what cannot be read there must not cost a mark
+		}
+	}
+
+	for _, program := range below.programs {
+		canBeImported := program.Language == first.Language && program.Language != Go
+		if program.isComplete() && !canBeImported {
+			s.add(program)
+		}
+	}
+	return nil
+}
+
+// foldersIn returns the folders and archives in f that may have the student's program.
+func (s *search) foldersIn(f *folder) []*folder {
+	var folders []*folder
+	for _, name := range f.folderNames() {
+		if name == starterFolder || !f.isBorrowed(name) {
+			folders = append(folders, f.folders[name])
+		}
+	}
+	return append(folders, s.archivesIn(f)...)
 }
 
 func (s *Submission) equal(other *Submission) bool {
@@ -184,11 +225,15 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 		switch {
 		case s.unusable != nil || !mayBeWork || isHidden(name):
 		case !f.hasFile(name):
-			s.unusable = noProgram("%s is a link or a special file. Hand in the file itself", path.Join(f.path, name))
+			s.unusable = notRegular(path.Join(f.path, name))
 		case !isPresent:
 			s.unusable = noProgram("%s is not a program that can be started. %s", path.Join(f.path, name), expected)
 		}
 	}
+}
+
+func notRegular(file string) error {
+	return noProgram("%s is a link or a special file. Hand in the file itself", file)
 }
 
 // isHidden reports whether a file is hidden, like the ._main.go that macOS adds.

@@ -5,6 +5,7 @@ import (
 	"embed"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/kafka/group"
@@ -62,9 +63,9 @@ func (l Language) functionsIn(file string) []string {
 	return names
 }
 
-// isUntouched reports whether the program has only unchanged files of the starter. Those
+// IsUntouched reports whether the program has only unchanged files of the starter. Those
 // use no folders, so whatever lies in one is not a part of this program.
-func (s *Submission) isUntouched() bool {
+func (s *Submission) IsUntouched() bool {
 	starter := s.Language.Starter()
 	unchanged := 0
 	for name, content := range s.Files {
@@ -77,6 +78,13 @@ func (s *Submission) isUntouched() bool {
 		}
 	}
 	return unchanged > 0
+}
+
+// isComplete reports whether the program defines both functions of the lesson.
+func (s *Submission) isComplete() bool {
+	decode, _ := s.Language.Function(group.Decode)
+	assign, _ := s.Language.Function(group.Assign)
+	return s.Language != Other && s.defines(decode) && s.defines(assign)
 }
 
 // addStarterFiles adds the missing files of the starter that the program needs. A program
@@ -99,6 +107,26 @@ func (s *Submission) addStarterFiles() {
 			s.Added = append(s.Added, name)
 		}
 	}
+}
+
+// checkAdded returns an error if an unfinished file of the starter has taken the place of
+// one that the student did hand in: as a link, or with a name such as assign.go.txt.
+func (s *Submission) checkAdded() error {
+	for _, added := range s.Added {
+		if s.Language.functionsIn(added) == nil {
+			continue
+		}
+		if slices.Contains(s.LeftOut, added) {
+			return notRegular(path.Join(s.Dir, added))
+		}
+
+		for _, name := range s.unread {
+			if strings.HasPrefix(strings.ToLower(name), strings.ToLower(added)) {
+				return noProgram("%s is not read, because of its name. Call it %s", path.Join(s.Dir, name), added)
+			}
+		}
+	}
+	return nil
 }
 
 // lacks reports whether the starter's main file cannot do without one of its other files.

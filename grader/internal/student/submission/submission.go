@@ -47,6 +47,8 @@ type Submission struct {
 
 	MainPackage string // for Go: its folder within Dir, usually "."
 	ImportPath  string // for Go: that of Dir, by the nearest go.mod in or above it, or ""
+
+	unread []string // the files in Dir that are not of the language
 }
 
 // NoProgram is the error of a submission that cannot be graded until the student acts: it

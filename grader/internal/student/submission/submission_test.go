@@ -26,6 +26,7 @@ const (
 	otherWork = work + "// again\n"
 	decoder   = "package main\n\n// See func AssignRange.\nfunc DecodeSubscription() {}\n"
 	assignor  = "package main\n\nfunc AssignRange() {}\n"
+	python    = "def decode_subscription(): pass\ndef assign_range(): pass\n"
 )
 
 // texts are the contents of files by their paths.
@@ -170,6 +171,8 @@ func TestShapes(t *testing.T) {
 			dir:      "a",
 			language: JavaScript,
 		},
+		{name: "Python with a package", files: texts{"main.py": "x", "a/assign.py": python}, language: Python},
+		{name: "run above its program", files: texts{"run": "x", "a/main.py": python}, language: Other},
 		{name: "Java", files: texts{"src/main/java/Main.java": "x"}, dir: "src/main/java", language: Java},
 		{name: "run decides", files: texts{"run": "x", "main.py": "x", "main.go": work}, language: Other},
 	} {
@@ -225,6 +228,22 @@ func TestNoProgram(t *testing.T) {
 			name:   "draft above the work",
 			files:  handout(texts{"try.go": work, "starter/assign.go": assignor}),
 			reason: several,
+		},
+		{
+			name:   "draft above another folder",
+			files:  texts{"try.go": work, "a/assign.go": assignor, "a/decode.go": decoder},
+			reason: several,
+		},
+		{name: "draft above Python", files: texts{"try.go": work, "a/main.py": python}, reason: several},
+		{
+			name:   "a part and a zip of the whole",
+			files:  texts{"decode.go": decoder, "a.zip": zipped(texts{"assign.go": assignor, "decode.go": decoder})},
+			reason: several,
+		},
+		{
+			name:   "saved as text",
+			files:  texts{"decode.go": decoder, "Assign.go.txt": assignor},
+			reason: "Assign.go.txt is not read",
 		},
 		{
 			name:   "starter and a script",
