@@ -13,6 +13,7 @@ import (
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/class/summary"
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 // classResults are the flags that say where the results of a class go.
@@ -54,6 +55,11 @@ func (c *classResults) summarize(w io.Writer, roster export.Roster, book *gradeb
 	result, err := c.store.Summarize(roster, book)
 	if err != nil {
 		return err
+	}
+
+	if _, err := os.Stat(c.store.GradebookFile()); err == nil && book == nil {
+		text.WriteParagraphs(w, "Do not import "+c.store.GradebookFile()+": it is from an earlier run. "+
+			"To fill in the new marks, add --gradebook FILE.")
 	}
 	if err := summary.WriteTerminal(w, result, c.store.Dir); err != nil {
 		return err

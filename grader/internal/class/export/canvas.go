@@ -32,7 +32,7 @@ func parseCanvas(it item) (piece, bool) {
 	if m := canvasAnonymous.FindStringSubmatch(it.name); m != nil {
 		p.late = m[1] != ""
 		p.owner = m[2]
-		p.student.IDs = []string{p.owner}
+		p.student = Student{IDs: []string{p.owner}, Anonymous: true}
 		p.file = m[3]
 	} else if m := canvasNamed.FindStringSubmatch(it.name); m != nil {
 		p.owner = m[1] + "_" + m[3]

@@ -52,6 +52,8 @@ type Upload struct {
 type Student struct {
 	Name string   `json:"name"` // if the platform gives it
 	IDs  []string `json:"ids"`  // what a gradebook may call the student, the most exact first
+
+	Anonymous bool `json:"anonymous,omitempty"` // the platform's gradebook has none of the IDs
 }
 
 // Export is an open export. The paths of its uploads are valid until Close.

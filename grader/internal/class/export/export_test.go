@@ -204,6 +204,7 @@ func TestClassOfOne(t *testing.T) {
 	for folder, want := range map[string]found{
 		"ann-lee":                       {Name: "ann-lee", IDs: "ann-lee"},
 		"kafka-leader-ann":              {Name: "kafka-leader-ann", IDs: "ann"},
+		"kafka_leader_ann":              {Name: "kafka_leader_ann", IDs: "ann"},
 		"Ann_101_assignsubmission_file": {Name: "Ann_101", IDs: "101"},
 		"leeann_1001_5_work":            {Name: "leeann_1001_5_work", IDs: "1001"},
 	} {

@@ -49,7 +49,7 @@ func (e *Export) addFolders(items []item) {
 			// Most of the class has the name of the assignment. In a class of one, a single
 			// word is more likely a first name, as in ann-lee.
 			isCommon := 2*uses[prefix] > len(uploads)
-			if isCommon && (len(uploads) > 1 || strings.Count(prefix, "-") > 1) {
+			if isCommon && (len(uploads) > 1 || len(prefixes(prefix)) > 1) {
 				ids = append(ids, strings.TrimPrefix(u.Name, prefix))
 			}
 		}
@@ -58,11 +58,11 @@ func (e *Export) addFolders(items []item) {
 	}
 }
 
-// prefixes returns the beginnings of a name that end in a hyphen, the shortest first.
+// prefixes returns the beginnings of a name that end in - or _, the shortest first.
 func prefixes(name string) []string {
 	var all []string
 	for i, r := range name {
-		if r == '-' {
+		if r == '-' || r == '_' {
 			all = append(all, name[:i+1])
 		}
 	}

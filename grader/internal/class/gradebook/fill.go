@@ -74,6 +74,8 @@ func (b *Book) Fill(grades []Grade) ([]byte, *Outcome) {
 			remark.Detail = old
 			if hasPoints {
 				remark.Detail += " (the program earns " + b.format(*owner) + ")"
+			} else if owner != nil {
+				remark.Detail += " (the submission is not graded)"
 			}
 			o.Kept = append(o.Kept, remark)
 		case owner != nil:
@@ -85,6 +87,9 @@ func (b *Book) Fill(grades []Grade) ([]byte, *Outcome) {
 		default:
 			o.Missing = append(o.Missing, remark)
 			remark.Detail = "no submission"
+			if o.Unmatched != nil { // one of those may be this student's
+				remark.Detail = "no submission has this id"
+			}
 			o.LeftOut = append(o.LeftOut, remark)
 		}
 	}
@@ -109,7 +114,9 @@ func (b *Book) match(grades []Grade, o *Outcome) map[string]*Grade {
 		for _, student := range g.Students {
 			switch id, rank := bestID(student, rows); {
 			case teams[lettersOf(student.Name)]:
-				leaveOut(g, "it is the work of a team")
+				leaveOut(g, "it is the work of a team, and the export does not name its members")
+			case id == "" && student.Anonymous:
+				leaveOut(g, "grading is anonymous, so the export does not say whose it is")
 			case id == "" && len(g.Students) > 1:
 				leaveOut(g, "no row has the id of "+student.Name)
 			case id == "":

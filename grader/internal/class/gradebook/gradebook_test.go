@@ -119,7 +119,7 @@ func TestOldGrades(t *testing.T) {
 		Filled: 1,
 		Kept: []Remark{
 			{Name: "ann", Detail: "EX (the program earns 10)"},
-			{Name: "bob", Detail: "75"},
+			{Name: "bob", Detail: "75 (the submission is not graded)"},
 			{Name: "finn", Detail: "60"},
 		},
 		LeftOut: []Remark{{Name: "cem", Detail: "not graded"}, {Name: "dora", Detail: "no submission"}},
@@ -175,6 +175,16 @@ func TestMoodleTeam(t *testing.T) {
 	got, outcome := fill(t, file, Options{}, export.Moodle, grade(50, "Team A", "12"))
 	if got != file || len(outcome.Unmatched) != 1 {
 		t.Errorf("got %q and %+v", got, outcome)
+	}
+}
+
+func TestAnonymous(t *testing.T) {
+	anonymous := grade(50, "anon_x7Fq2")
+	anonymous.Students[0].Anonymous = true
+
+	_, o := fill(t, "id,lab\n101,\n", named, export.Canvas, anonymous)
+	if !strings.Contains(o.Unmatched[0].Detail, "anonymous") || o.LeftOut[0].Detail != "no submission has this id" {
+		t.Errorf("got %+v", o)
 	}
 }
 

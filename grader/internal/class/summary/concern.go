@@ -29,6 +29,7 @@ func (c *Class) concerns() []concern {
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public questions."}
 		broken    = concern{Title: "Does not run", Why: "The program does not build or start, and has 0 points."}
 		untouched = concern{Title: "Not started", Why: "Nothing is written yet."}
+		noPoints  = concern{Title: "No points", Why: "The program starts, but passes no check."}
 		stuck     = concern{Title: "Stuck", Why: "The program has changed, but the first thing to fix is the same."}
 	)
 
@@ -49,13 +50,15 @@ func (c *Class) concerns() []concern {
 			broken.add(e.Name, "")
 		case !e.Started:
 			untouched.add(e.Name, "")
+		case e.Passed == 0:
+			noPoints.add(e.Name, "")
 		case e.isStuck():
 			stuck.add(e.Name, "")
 		}
 	}
 
 	missing, unmatched := c.gradebookConcerns()
-	all := []concern{notGraded, missing, unmatched, skipped, troubled, hardCoded, broken, untouched, stuck}
+	all := []concern{notGraded, missing, unmatched, skipped, troubled, hardCoded, broken, untouched, noPoints, stuck}
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
 }
 

@@ -103,6 +103,18 @@ func written(t *testing.T, write func(io.Writer, *Class) error, c *Class) string
 
 func writeTerminal(w io.Writer, c *Class) error { return WriteTerminal(w, c, ".") }
 
+// A right program can earn nothing because of how it is started.
+func TestNoPointsIsAConcern(t *testing.T) {
+	r := graded(0)
+	r.Levels[0].State = report.Begun
+	c := New()
+	c.Add(Entry{Name: "ada"}, r)
+
+	if got := c.concerns(); len(got) != 1 || got[0].Title != "No points" {
+		t.Errorf("got %+v", got)
+	}
+}
+
 func TestGolden(t *testing.T) {
 	for name, c := range map[string]*Class{"class": smallClass(), "empty": New()} {
 		goldie.New(t).Assert(t, name+".terminal", []byte(written(t, writeTerminal, c)))
