@@ -95,7 +95,7 @@ func (p Part) differenceFrom(other Part) string {
 	case p.Shard.Count != other.Shard.Count:
 		return "divide the class differently: use the same N in --shard I/N"
 	case p.Class != other.Class:
-		return "have different students: grade both from the same export"
+		return "have different students or files: grade both from the same export"
 	case p.Course != other.Course:
 		return "were graded with different courses or limits: grade both with the same files and flags"
 	case p.Seed != other.Seed:
@@ -106,6 +106,8 @@ func (p Part) differenceFrom(other Part) string {
 	return ""
 }
 
+// checkComplete reads each record and drops it. Copying reads it again, so that the records
+// of a large class need not fit into memory.
 func (p storedPart) checkComplete() error {
 	if !p.Finished {
 		return fmt.Errorf("%v is not finished: run its command again to continue it", p)

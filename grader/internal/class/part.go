@@ -42,7 +42,7 @@ type Part struct {
 
 // Terms are what all parts of a class have in common.
 type Terms struct {
-	Class    string            `json:"class"`   // a checksum of the names of all uploads
+	Class    string            `json:"class"`   // a checksum of the names and programs of all uploads
 	Course   string            `json:"course"`  // the course and the flags that can change a mark
 	Seed     string            `json:"seedSum"` // a checksum of it
 	Disclose report.Disclosure `json:"disclose"`
@@ -52,14 +52,14 @@ type Terms struct {
 func NewPart(all export.Roster, shard Shard, course string, seed uint64, d report.Disclosure) Part {
 	p := Part{Shard: shard, Roster: export.Roster{Platform: all.Platform, Skipped: all.Skipped}}
 
-	var names []string
+	var class []string
 	for i, u := range all.Uploads {
-		names = append(names, u.Name)
+		class = append(class, u.Name, checksumsOf(u).source)
 		if i%shard.Count == shard.Index-1 {
 			p.Uploads = append(p.Uploads, u)
 		}
 	}
 
-	p.Terms = Terms{Class: checksum(names...), Course: course, Seed: checksum(fmt.Sprint(seed)), Disclose: d}
+	p.Terms = Terms{Class: checksum(class...), Course: course, Seed: checksum(fmt.Sprint(seed)), Disclose: d}
 	return p
 }

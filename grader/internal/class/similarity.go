@@ -23,6 +23,9 @@ type checksums struct {
 	// files changes with everything that a report can show. It is "" without a program.
 	files string
 
+	// source changes with the files of the program, but not with where the upload lies.
+	source string
+
 	// program stands for the code that the student wrote, and is "" if there is none. It
 	// stays the same if somebody only renames things, edits comments or formats the code.
 	program string
@@ -48,13 +51,19 @@ func checksumsOf(u export.Upload) checksums {
 		return checksums{}
 	}
 
+	var contents []string
+	for _, name := range work.Files.Names() {
+		contents = append(contents, name, fmt.Sprintf("%x", sha256.Sum256(work.Files[name])))
+	}
+	source := checksum(contents...)
+
 	inUpload := strings.TrimPrefix(work.Dir, filepath.ToSlash(filepath.Clean(u.Path)))
 	about := fmt.Sprintln(inUpload, work.MainPackage, work.ImportPath, work.Added, work.LeftOut, work.Folders)
-	all := []string{filepath.Base(u.Path), about, string(work.Examples)}
-	for _, name := range work.Files.Names() {
-		all = append(all, name, fmt.Sprintf("%x", sha256.Sum256(work.Files[name])))
+	return checksums{
+		files:   checksum(filepath.Base(u.Path), about, string(work.Examples), source),
+		source:  source,
+		program: ownChecksum(work.Language, work.Files),
 	}
-	return checksums{files: checksum(all...), program: ownChecksum(work.Language, work.Files)}
 }
 
 // ownChecksum leaves out what everybody was given.
