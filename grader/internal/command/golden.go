@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -24,24 +25,29 @@ func defineGolden() cli.Command {
 	}
 }
 
-// runGolden describes new fixtures.
 func runGolden(_ context.Context, std cli.Streams, files []string) error {
-	for _, name := range files {
-		if err := describeFixture(std, name); err != nil {
-			return fmt.Errorf("%s: %w", name, err)
+	for _, file := range files {
+		if err := describeFixture(std.Out, file); err != nil {
+			return fmt.Errorf("%s: %w", file, err)
 		}
 	}
 	return nil
 }
 
-// describeFixture writes what the message in a .bin file says to the .json
-// file beside it. It does not overwrite one.
-func describeFixture(std cli.Streams, name string) error {
-	stem, isBin := strings.CutSuffix(name, ".bin")
+// describeFixture writes what the message in a .bin file says to a new .json file beside
+// it, and to w.
+func describeFixture(w io.Writer, binFile string) error {
+	stem, isBin := strings.CutSuffix(binFile, ".bin")
 	if !isBin {
 		return errors.New("the name of a fixture must end in .bin")
 	}
-	message, err := os.ReadFile(name)
+
+	jsonFile := stem + ".json"
+	if _, err := os.Stat(jsonFile); err == nil { // it may have the instructor's note
+		return fmt.Errorf("%s is already there;\ndelete it to describe the message again", jsonFile)
+	}
+
+	message, err := os.ReadFile(binFile)
 	if err != nil {
 		return err
 	}
@@ -49,11 +55,10 @@ func describeFixture(std cli.Streams, name string) error {
 	if err != nil {
 		return err
 	}
-	out, err := os.OpenFile(stem+".json", os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
-	if err != nil {
-		return fmt.Errorf("%w (delete it to describe the message again)", err)
+
+	if err := os.WriteFile(jsonFile, description, 0o666); err != nil {
+		return err
 	}
-	fmt.Fprintf(std.Out, "%s.json\n%s", stem, description)
-	_, err = out.Write(description)
-	return errors.Join(err, out.Close())
+	_, err = fmt.Fprintf(w, "%s\n%s", jsonFile, description)
+	return err
 }
