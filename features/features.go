@@ -6,5 +6,5 @@ import "embed"
 
 // Files holds this whole folder, so that a file in the wrong place is noticed.
 //
-//go:embed *
+//go:embed all:*
 var Files embed.FS

@@ -15,6 +15,7 @@ import (
 	"muster/grader/internal/handout"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -72,6 +73,9 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 	if err := checkUnsolved(ctx, s, whole); err != nil {
 		return err
 	}
+	if err := checkStarterKnown(); err != nil {
+		return err
+	}
 
 	if err := h.WriteRepository(whole); err != nil {
 		return err
@@ -114,6 +118,17 @@ func checkUnsolved(ctx context.Context, s *text.Screen, c *course.Course) (err e
 	r, err := grading.Grade(ctx, "starter", grading.Loaded(c), grading.Settings{Limits: limits})
 	if err == nil && !printProgram(s, r, false) {
 		return errors.New("the starter cannot be handed out like this")
+	}
+	return err
+}
+
+// checkStarterKnown returns an error if the grader's copy of the starter is out of date. It
+// would take the starter in an upload for a second program of the student.
+func checkStarterKnown() error {
+	starter, err := submission.Read("starter")
+	if err == nil && !starter.IsUntouched() {
+		return errors.New("starter/ has changed, and the grader keeps a copy of it. To update that, run:\n" +
+			"  go generate ./grader/internal/student/submission")
 	}
 	return err
 }

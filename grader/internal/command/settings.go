@@ -55,7 +55,29 @@ func (s *settings) prepare() (*course.Course, error) {
 	if err != nil {
 		return nil, err
 	}
-	return load()
+
+	loaded, err := load()
+	if err != nil {
+		return nil, err
+	}
+	return loaded, s.checkBuiltIn(loaded)
+}
+
+// checkBuiltIn returns an error if the grader runs in Muster's root folder, and the course
+// there is not the one that is built in.
+func (s *settings) checkBuiltIn(builtIn *course.Course) error {
+	if _, notInRoot := os.Stat("features/features.go"); notInRoot != nil || s.sources.Features != "" {
+		return nil
+	}
+
+	fromFolder := *s
+	fromFolder.sources.Features = "features"
+	written, err := fromFolder.loadCourse()
+	if err == nil && written.Sum != builtIn.Sum {
+		return errors.New("features/ differs from the course that is built into this grader. " +
+			"If it has links, replace them with their files. Then run: make build")
+	}
+	return err
 }
 
 // start checks the settings, finds the best sandbox, and begins to load the course.
