@@ -47,6 +47,30 @@ func TestMakePassesAnyFolderName(t *testing.T) {
 	}
 }
 
+// Scripts stand in for the tools of Windows. The archive's content is its checksum.
+func TestWindowsVerifiesArchive(t *testing.T) {
+	dir := gradertest.Tree{
+		"programs.mk":     "FROM = .\n",
+		"programs.sha256": "aaaa  muster-linux-amd64.tar.gz\nbbbb  muster-windows-amd64.tar.gz\n",
+	}.Write(t, t.TempDir())
+	for tool, script := range map[string]string{"certutil": `cat "$2"`, "findstr": `grep "$@"`, "tar": "true"} {
+		gradertest.WriteFile(t, filepath.Join(dir, tool), "#!/bin/sh\n"+script+"\n")
+	}
+	handout := filepath.Join(gradertest.Root(), "grader/deploy/handout")
+
+	for checksum, want := range map[string]string{"aaaa": "does not match", "bbbb": "are ready"} {
+		gradertest.WriteFile(t, filepath.Join(dir, "muster-windows-amd64.tar.gz"), checksum)
+
+		cmd := exec.Command("make", "-f", handout+"/Makefile", "-I", handout,
+			"OS=Windows_NT", "grader=true", "programs")
+		cmd.Dir = dir
+		cmd.Env = []string{"PATH=" + dir + ":" + os.Getenv("PATH")}
+		if output, err := cmd.CombinedOutput(); !strings.Contains(string(output), want) {
+			t.Errorf("%s: got %v, want %q in:\n%s", checksum, err, want, output)
+		}
+	}
+}
+
 func TestFirstBuild(t *testing.T) {
 	output := runMake(t, "build", "grader=not-there")
 	if !strings.HasPrefix(output, "Building the grader. The first time this takes a minute") {
