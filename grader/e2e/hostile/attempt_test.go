@@ -99,7 +99,7 @@ func (a *attempt) at(t *testing.T, level string, run func() (printed string, tro
 	}
 	a.restore(t)
 	if testing.Verbose() {
-		t.Logf("%-10s %5d ms  %q %v %q", level, took.Milliseconds(), o.Effects, trouble, printed)
+		t.Logf("%-10s %5d ms  %q %v %.120q", level, took.Milliseconds(), o.Effects, trouble, printed)
 	}
 	a.add(o)
 }

@@ -136,7 +136,7 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 	if f.class == "" {
 		o.Trouble = append(o.Trouble, o.Effects...)
 	}
-	t.Logf("%-10s %5d ms  %q %q %v", in.Level, took.Milliseconds(), o.Effects, o.Trouble, err)
+	t.Logf("%-10s %5d ms  %q %q %.200v", in.Level, took.Milliseconds(), o.Effects, o.Trouble, err)
 	g.add(o)
 }
 
