@@ -34,6 +34,9 @@ export OUT
 GOTEST ?= go test
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
 
+# Submissions and handouts are built so, too. Then Go compiles its library only once.
+export GOFLAGS += -trimpath
+
 # With these set, tests would rewrite their golden files and pass.
 unexport GOLDIE_UPDATE GOLDIE_CLEAN
 
@@ -64,8 +67,9 @@ CONCURRENT = ./grader/internal/class ./grader/lab/...
 .PHONY: test lint build build-lab race sandbox $(TAGGED) windows fuzz bench
 
 # Many tests wait for programs, so more of them run at a time than there are processors.
+# Vetting is a part of make lint.
 test:
-	$(GOTEST) -p 4 -parallel 4 -timeout 30m ./...
+	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./...
 
 lint:
 	$(GOLANGCI_LINT) run
