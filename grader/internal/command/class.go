@@ -60,6 +60,7 @@ const classMemory = 256 << 20
 func (c *classCommand) addFlags(f *pflag.FlagSet) {
 	c.gradeFlags = pflag.NewFlagSet("grade", pflag.ContinueOnError)
 	c.settings.addFlags(c.gradeFlags)
+	c.addLineFlags(c.gradeFlags)
 	c.seedOption.Usage += " (default: a secret one)"
 	f.AddFlagSet(c.gradeFlags)
 	c.classResults.addFlags(f)

@@ -37,7 +37,9 @@ type gradeCommand struct {
 
 func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.settings.addFlags(f)
+	g.addLineFlags(f)
 	g.outputs.addFlags(f)
+	g.addCIFlags(f)
 }
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) error {

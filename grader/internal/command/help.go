@@ -51,7 +51,6 @@ func (h *helpCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (h *helpCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	h.noLine = true
 	course, err := h.start()
 	if err != nil {
 		return err

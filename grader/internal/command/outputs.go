@@ -64,8 +64,12 @@ func (o *outputs) addFlags(f *pflag.FlagSet) {
 		o.files[format.flag] = f.String(format.flag, "", "write the result to this `file` "+format.about)
 	}
 
-	f.BoolVar(&o.quiet, "quiet", false, "print one line instead of the report")
 	f.BoolVar(&o.all, "all", false, "show every rule, and every problem in full")
+}
+
+// addCIFlags adds the flags for a run that nobody watches.
+func (o *outputs) addCIFlags(f *pflag.FlagSet) {
+	f.BoolVar(&o.quiet, "quiet", false, "print one line instead of the report")
 	f.BoolVar(&o.github, "github", os.Getenv("GITHUB_ACTIONS") == "true",
 		"print annotations for GitHub Actions and write the summary of the step (default: on there)")
 }

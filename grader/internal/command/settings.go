@@ -44,7 +44,10 @@ func (s *settings) addFlags(f *pflag.FlagSet) {
 	f.DurationVar(&s.Limits.Request, "deadline", s.Limits.Request, "how long the program may take for one answer")
 	f.DurationVar(&s.Limits.Run, "limit", s.Limits.Run, "how long all answers of one level may take")
 	f.StringVar(&s.sandbox, "sandbox", "", "refuse to run below this sandbox level: full, restricted or portable")
+}
 
+// addLineFlags adds the flags of a command that searches for the line to look at.
+func (s *settings) addLineFlags(f *pflag.FlagSet) {
 	f.DurationVar(&s.Budget, "budget", lineBudget, "how long to search for the line to look at; never changes a mark")
 	f.BoolVar(&s.noLine, "no-line", false, "do not say in which line of a Go program to look")
 }

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/pflag"
+
 	"muster/grader/internal/cli"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
@@ -33,6 +35,12 @@ type watchCommand struct {
 	gradeCommand
 	std  cli.Streams
 	last *report.Report // of the last run of a program that could be asked
+}
+
+func (w *watchCommand) addFlags(f *pflag.FlagSet) {
+	w.settings.addFlags(f)
+	w.addLineFlags(f)
+	w.outputs.addFlags(f)
 }
 
 // run grades the newest files until ctx ends. If they change while they are graded, that
