@@ -3,7 +3,6 @@ package sandbox
 import (
 	"bytes"
 	"os"
-	"path/filepath"
 	"strconv"
 	"time"
 )
@@ -40,9 +39,21 @@ const firstTime, firstChildTime, endOfTimes = 11, 13, 15
 
 const ticksPerSecond = 100 // Linux reports times so on every architecture that Go supports
 
+// threadFiles returns the path of a file in /proc for each thread of a process. It is called
+// many times a second, and filepath.Glob would list the folder of every thread.
+func threadFiles(pid int, name string) []string {
+	dir := "/proc/" + strconv.Itoa(pid) + "/task/"
+	threads, _ := os.ReadDir(dir) // there are none if it has just ended
+
+	var files []string
+	for _, thread := range threads {
+		files = append(files, dir+thread.Name()+"/"+name)
+	}
+	return files
+}
+
 func hasReadyThread(pid int) bool {
-	files, _ := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*/stat")
-	for _, file := range files {
+	for _, file := range threadFiles(pid, "stat") {
 		if stat := processStat(file); len(stat) > 0 && (stat[0][0] == 'R' || stat[0][0] == 'D') {
 			return true
 		}
@@ -59,8 +70,7 @@ func processStat(file string) [][]byte {
 
 func descendants(pid int) []int {
 	var all []int
-	files, _ := filepath.Glob("/proc/" + strconv.Itoa(pid) + "/task/*/children") // a file for each thread
-	for _, file := range files {
+	for _, file := range threadFiles(pid, "children") {
 		text, _ := os.ReadFile(file)
 		for word := range bytes.FieldsSeq(text) {
 			if child, err := strconv.Atoi(string(word)); err == nil {
