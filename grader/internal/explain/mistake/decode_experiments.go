@@ -3,7 +3,9 @@ package mistake
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"muster/grader/internal/explain/evidence"
@@ -34,7 +36,7 @@ func decoderExperiments() []experiment {
 		afterChange("null-user-data-refused", plain, null, Named("null-user-data-refused").Needs),
 		afterChange("first-topic-only", plain, twoNames, hasOnlyFirstTopic),
 		afterChange("last-topic-only", plain, twoNames, hasOnlyLastTopic),
-		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), dropsUserData),
+		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), ignoresUserData),
 
 		afterRightData("null-user-data-as-empty", plain, null, hasEmptyForNull),
 		afterRightData("empty-user-data-as-null", plain, subscription(0, []byte{}, "", "a"), hasNullForEmpty),
@@ -151,6 +153,15 @@ func hasWideName(c *evidence.Case) bool {
 func dropsUserData(c *evidence.Case) bool {
 	return findsTopics(c) && len(c.Got.Subscription.UserData) == 0 &&
 		group.UserData(c.Got.Subscription.UserData) != group.UserData(c.Expected.Subscription.UserData)
+}
+
+// ignoresUserData includes that such a program does not notice if the user data is invalid.
+func ignoresUserData(c *evidence.Case) bool {
+	_, err := wire.ReadHead(c.Question.Metadata)
+	if invalid, ok := errors.AsType[*wire.Error](err); ok {
+		return c.Got.Subscription != nil && strings.HasPrefix(invalid.Field, "userData")
+	}
+	return dropsUserData(c)
 }
 
 func hasEmptyForNull(c *evidence.Case) bool { return dropsUserData(c) && hasNullUserData(c) }
