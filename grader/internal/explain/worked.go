@@ -165,35 +165,25 @@ func (w *working) sticky() {
 	}
 	w.say("Count the partitions of all topics together. One balanced result takes %s.", strings.Join(loads, ", "))
 
+	claims := w.Claims()
 	for _, t := range w.Topics {
 		owners, now := goal.Owners(t.Name), w.right.Assignment.Owners(t.Name)
 		for _, p := range slices.Sorted(maps.Keys(owners)) {
 			partition := fmt.Sprintf("Partition %d of %s", p, name(t.Name))
-			switch owner, old := owners[p][0], w.formerOwner(t.Name, p); {
+			switch owner, old := owners[p][0], claims[group.Partition{Topic: t.Name, Number: p}]; {
 			case old == nil:
 				w.say("%s had no owner, and goes to %s.", partition, name(owner))
-			case old.ID == owner:
+			case old[0].ID == owner:
 				w.say("%s stays with %s.", partition, name(owner))
 			case now[p] == nil:
 				const waits = "%s has to leave %s, which still reads it. It gets no owner in this round."
-				w.say(waits, partition, name(old.ID))
+				w.say(waits, partition, name(old[0].ID))
 			default:
-				w.say("%s moves from %s to %s.", partition, name(old.ID), name(owner))
+				w.say("%s moves from %s to %s.", partition, name(old[0].ID), name(owner))
 			}
 		}
 	}
 	w.finish()
-}
-
-// formerOwner returns the member with the newest claim to a partition, or nil.
-func (w *working) formerOwner(topic string, p int32) *group.Member {
-	var owner *group.Member
-	for _, m := range w.Members {
-		if slices.Contains(m.Owned[topic], p) && (owner == nil || m.Generation > owner.Generation) {
-			owner = &m
-		}
-	}
-	return owner
 }
 
 func (w *working) sortMembers() {

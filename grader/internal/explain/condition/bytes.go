@@ -71,7 +71,7 @@ func (o *observer) topics(got, want []string) {
 	o.fact("a topic name is empty", slices.Contains(want, ""))
 	o.fact("a topic name has a letter such as é", slices.ContainsFunc(want, hasLongLetter))
 	o.fact("a topic name has 256 bytes or more", slices.ContainsFunc(want, needsHighByte))
-	o.fact("a topic is there twice", hasDuplicate(want))
+	o.fact("a topic is there twice", evidence.RepeatsTopic(group.Member{Topics: want}))
 	o.fact("the topics are not in alphabetical order", !slices.IsSorted(want))
 
 	hasSameNames := slices.Equal(sorted(got), sorted(want))
@@ -122,5 +122,3 @@ func (d dictionary) observeInvalidBytes(c *evidence.Case, reason *wire.Error) ob
 }
 
 func sorted[T cmp.Ordered](list []T) []T { return slices.Sorted(slices.Values(list)) }
-
-func hasDuplicate(names []string) bool { return len(slices.Compact(sorted(names))) < len(names) }

@@ -111,7 +111,7 @@ func (g *consumerGroup) factsOfGroup(o *observer) {
 
 	o.fact("a member subscribes to a topic that is not in the list of topics", hasTopic(topic.isUnlisted))
 	o.fact("a member subscribes to nothing", slices.ContainsFunc(g.members, wantsNothing))
-	o.fact("a member lists a topic twice", slices.ContainsFunc(g.members, repeatsTopic))
+	o.fact("a member lists a topic twice", slices.ContainsFunc(g.members, evidence.RepeatsTopic))
 }
 
 // observeMember returns what the answer shows about a member. The symptoms of the
@@ -151,6 +151,5 @@ func (g *consumerGroup) observeMember(m group.Member) observation {
 func compareIDs(a, b group.Member) int { return cmp.Compare(a.ID, b.ID) }
 
 func wantsNothing(m group.Member) bool { return len(m.Topics) == 0 }
-func repeatsTopic(m group.Member) bool { return hasDuplicate(m.Topics) }
 func hasCapital(m group.Member) bool   { return strings.ToLower(m.ID) != m.ID }
 func hasDigit(m group.Member) bool     { return strings.ContainsAny(m.ID, "0123456789") }

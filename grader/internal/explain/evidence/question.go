@@ -18,6 +18,12 @@ func Subscribed(m group.Member) []string {
 	return m.Topics
 }
 
+// RepeatsTopic reports whether a member lists a topic twice.
+func RepeatsTopic(m group.Member) bool {
+	topics := slices.Sorted(slices.Values(Subscribed(m)))
+	return len(slices.Compact(topics)) < len(topics)
+}
+
 // splitSubscription returns what valid bytes say, and the bytes after the user data.
 func splitSubscription(metadata []byte) (s group.Subscription, tail []byte, ok bool) {
 	if metadata == nil {

@@ -402,6 +402,18 @@ var assignorMistakes = []Mistake{
 		Variants: []reference.Knobs{{RangeLength: reference.EachTakesAll}},
 	},
 	{
+		ID:      "same-entry-for-all",
+		Ops:     inAssignors,
+		Symptom: true,
+		Title:   "All members have the same entry in your answer",
+		What: "Each member needs a map of its own, from topics to partitions. If you make one map " +
+			"and store it for every member, it is not copied. What you then write for one " +
+			"member shows up for all of them. So some partitions have many owners, and others " +
+			"may have none at all.",
+		Hint: "Find the code that makes the entry of a member. Does it run once, or once for " +
+			"each member?",
+	},
+	{
 		ID:     "one-takes-all",
 		Ops:    inRange,
 		Plain:  true,

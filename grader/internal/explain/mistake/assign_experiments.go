@@ -23,10 +23,16 @@ func assignorExperiments() []experiment {
 		{id: "arrival-order", proofs: arrivalProofs(), affects: arrivesUnsorted, describe: describeOrder},
 		{id: topicsNotIndependent, proofs: secondTopicProofs(), affects: hasTopics, describe: describeSecondTopic},
 		{id: "empty-members-dropped", proofs: idleProofs(), affects: lacksOnlyMembers},
+		{id: "same-entry-for-all", affects: hasEqualEntries, proofs: []proof{{
+			{base: withStranger, changed: sharing(2, "c1", "c2"), holds: bothHaveEqualEntries},
+			{base: three, changed: apart("a", "b"), holds: bothHaveEqualEntries},
+			{base: two, changed: joined(sharing(2), "c1"), holds: leavesUnwantedTopic},
+		}}},
 		{id: "unsubscribed-topic", affects: hasStrangers, proofs: []proof{
-			{{base: two, changed: joined(sharing(2, "c1"), "c3"), holds: gives("c3", "a")}},
-			{{base: two, changed: withStranger, holds: gives("c3", "a")}},
-			{{base: two, changed: joined(two, "c3", "x"), holds: gives("c3", "a")}},
+			{{base: two, changed: joined(sharing(2, "c1"), "c3"), holds: servesStranger}},
+			{{base: two, changed: withStranger, holds: servesStranger}},
+			{{base: two, changed: joined(two, "c3", "x"), holds: servesStranger}},
+			{{base: two, changed: joined(sharing(2), "c3"), holds: servesStranger}},
 		}},
 		{id: "divides-by-all-members", affects: hasStrangers, proofs: []proof{{
 			{base: two, changed: withStranger, holds: changes("a")},
@@ -43,7 +49,7 @@ func assignorExperiments() []experiment {
 		{id: "unknown-topic-assigned", affects: hasUnknownTopic, proofs: []proof{
 			{{base: two, changed: joined(sharing(1), "c1", "a", "x"), holds: gives("c1", "x")}},
 		}},
-		{id: "duplicate-subscription-counted", affects: hasDuplicate, proofs: []proof{
+		{id: "duplicate-subscription-counted", affects: repeatsTopic, proofs: []proof{
 			{{base: two, changed: joined(sharing(6, "c1"), "c2", "a", "a"), holds: changes("a")}},
 		}},
 		{id: "no-subscriber-crash", affects: Named("no-subscriber-crash").Needs, proofs: []proof{
@@ -251,6 +257,17 @@ func gives(id, topic string) outcome {
 	return func(_, changed *evidence.Case) bool { return len(changed.Got.Assignment[id][topic]) > 0 }
 }
 
+// servesStranger holds if c3 gets a share of topic a, and not just the entry of another member.
+func servesStranger(base, changed *evidence.Case) bool {
+	return gives("c3", "a")(base, changed) && !hasEqualEntries(changed)
+}
+
+func bothHaveEqualEntries(base, changed *evidence.Case) bool {
+	return hasContent(changed.Got) && hasEqualEntries(base) && hasEqualEntries(changed)
+}
+
+func leavesUnwantedTopic(_, changed *evidence.Case) bool { return !isAssigned(changed, "a") }
+
 func losesOnlyLastShare(base, changed *evidence.Case) bool {
 	rest := shares(base, "a")
 	rest[len(rest)-1] = nil
@@ -296,11 +313,13 @@ func hasStrangers(c *evidence.Case) bool {
 	})
 }
 
-func hasDuplicate(c *evidence.Case) bool {
-	return anyMember(c, func(m group.Member) bool {
-		topics := slices.Sorted(slices.Values(evidence.Subscribed(m)))
-		return len(slices.Compact(topics)) < len(topics)
-	})
+func repeatsTopic(c *evidence.Case) bool { return anyMember(c, evidence.RepeatsTopic) }
+
+// hasEqualEntries reports whether there are several members, and all get the same.
+func hasEqualEntries(c *evidence.Case) bool {
+	got, members := c.Got.Assignment, c.Question.Members
+	differs := func(m group.Member) bool { return !maps.EqualFunc(got[m.ID], got[members[0].ID], slices.Equal) }
+	return got != nil && len(members) > 1 && !anyMember(c, differs)
 }
 
 func lacksMembers(c *evidence.Case) bool {

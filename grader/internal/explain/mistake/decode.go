@@ -93,6 +93,18 @@ var decoderMistakes = []Mistake{
 		Needs:    func(c *evidence.Case) bool { return hasNullUserData(c) && c.Got.Refusal != "" },
 	},
 	{
+		ID:     "null-user-data-crash",
+		Ops:    inDecode,
+		Lesson: nullHeading,
+		Title:  "Your program crashes if the user data is null",
+		What: "The length of the user data can be -1, written as ff ff ff ff. It means null, so " +
+			"there are no bytes to read. If your type of number has no minus sign, you get " +
+			"4294967295 in place of -1. Many members send no user data, so a leader has to " +
+			"expect this, also when it only wants the topics.",
+		Hint: "Follow the bytes ff ff ff ff through your code. Which number do you get, and what " +
+			"do you do with it?",
+	},
+	{
 		ID:     "unsigned-name-length",
 		Ops:    inDecode,
 		Lesson: badHeading,

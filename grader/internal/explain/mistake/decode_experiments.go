@@ -25,21 +25,24 @@ func decoderExperiments() []experiment {
 	data := []byte{7}
 	plain := subscription(0, data, "", "a")
 	null := subscription(0, nil, "", "a")
+	empty := subscription(0, []byte{}, "", "a")
 	withTail := subscription(0, data, laterFields, "a")
 	twoNames := subscription(0, data, "", "a", "b")
+	version1 := func(tail string) group.Question { return subscription(1, data, tail, "a") }
 
 	return []experiment{
 		afterChange("newer-version-refused", withTail, subscription(9, data, laterFields, "a"), refusesNewer),
 		afterChange("trailing-bytes-refused", plain, withTail, refusesTail),
-		afterChange("missing-tail-refused", subscription(1, data, laterFields, "a"), subscription(1, data, "", "a"),
-			refusesNewer),
+		afterChange("missing-tail-refused", version1(laterFields), version1(""), refusesNewer).
+			provided(version1("\x00"), isRefused), // or a check of the length is only off by one
+		afterChange("null-user-data-crash", plain, null, crashesOnNull).provided(empty, findsTopics),
 		afterChange("null-user-data-refused", plain, null, Named("null-user-data-refused").Needs),
 		afterChange("first-topic-only", plain, twoNames, hasOnlyFirstTopic),
 		afterChange("last-topic-only", plain, twoNames, hasOnlyLastTopic),
 		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), ignoresUserData),
 
 		afterRightData("null-user-data-as-empty", plain, null, hasEmptyForNull),
-		afterRightData("empty-user-data-as-null", plain, subscription(0, []byte{}, "", "a"), hasNullForEmpty),
+		afterRightData("empty-user-data-as-null", plain, empty, hasNullForEmpty),
 		afterRightData("unsigned-lengths", withTail, subscription(0, nil, laterFields, "a"), hasTailForNull),
 
 		otherFormat("little-endian-lengths",
@@ -70,6 +73,15 @@ func subscription(version int16, userData []byte, tail string, topics ...string)
 func afterChange(id string, base, changed group.Question, symptom predicate) experiment {
 	holds := func(base, changed *evidence.Case) bool { return findsTopics(base) && symptom(changed) }
 	return experiment{id: id, affects: symptom, proofs: []proof{{{base: base, changed: changed, holds: holds}}}}
+}
+
+// provided adds a question to each proof, whose answer rules out another cause.
+func (e experiment) provided(control group.Question, isAsExpected predicate) experiment {
+	holds := func(_, c *evidence.Case) bool { return isAsExpected(c) }
+	for i, p := range e.proofs {
+		e.proofs[i] = append(p, comparison{base: p[0].base, changed: control, holds: holds})
+	}
+	return e
 }
 
 // afterRightData is like afterChange, but the program must also find the user data of base.
@@ -133,6 +145,8 @@ func refusesNewer(c *evidence.Case) bool {
 }
 
 func refusesTail(c *evidence.Case) bool { return !isInvalid(c) && isRefused(c) && len(tail(c)) > 0 }
+
+func crashesOnNull(c *evidence.Case) bool { return hasNullUserData(c) && crashes(c) }
 
 func hasOnlyFirstTopic(c *evidence.Case) bool {
 	want := c.Expected.Subscription

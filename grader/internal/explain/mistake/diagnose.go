@@ -171,11 +171,33 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 	const beyondChance = 10 // random answers can repeat, but not so many
 	program.Close()
 	third, _ := program.Ask(ctx, cases.Questions())
-	if len(changed) >= beyondChance && slices.EqualFunc(second, third, group.Same) {
-		const detail = "This answer came after other requests. Asked alone, your program may get it right."
-		return &Finding{Mistake: Named(OldValues), Shows: (*evidence.Case).Wrong, Case: shown, Detail: detail}
+	if len(changed) < beyondChance || !slices.EqualFunc(second, third, group.Same) {
+		return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
 	}
-	return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
+
+	if c := rightAlone(ctx, program, changed); c != nil {
+		const detail = "This answer came after other requests. Asked alone, your program gets it right."
+		return &Finding{Mistake: Named(OldValues), Shows: (*evidence.Case).Wrong, Case: c, Detail: detail}
+	}
+
+	// A new process is wrong too, so another mistake comes first. What changes may be no
+	// more than an address that the program returns in place of a value.
+	never := func(*evidence.Case) bool { return false }
+	return &Finding{Mistake: Named(Nondeterministic), Shows: never, Case: shown}
+}
+
+// rightAlone returns a wrong case that a new process answers right, or nil if it finds none.
+func rightAlone(ctx context.Context, program Subject, wrong evidence.Cases) *evidence.Case {
+	const maxProcesses = 8
+	for range min(maxProcesses, len(wrong)) {
+		clearest := evidence.Cases{wrong.Clearest()}
+		program.Close()
+		if alone := evidence.Ask(ctx, program, clearest.Questions()); len(alone) > 0 && !alone[0].Wrong() {
+			return clearest[0]
+		}
+		wrong = wrong.Without(clearest)
+	}
+	return nil
 }
 
 // isShuffled reports whether chance alone can be the reason for an answer. Another order

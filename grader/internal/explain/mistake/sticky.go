@@ -55,11 +55,11 @@ var stickyMistakes = []Mistake{
 		Title:  "You move partitions that could stay",
 		What: "When a partition moves, its new owner has to start again where the old one " +
 			"stopped, and that costs time. So a member keeps what it had before, as long as the " +
-			"balance is as good as it can be. Your program gives a partition to another member, " +
+			"balance is as good as it can be. Your program takes a partition from its owner, " +
 			"although nothing is better after that.",
 		Hint: "Count what each member had, and what it may keep. How does your program choose the " +
 			"member that has to give something up?",
-		CloserHint: hintIfEverythingMoves,
+		CloserHint: hintAboutMoves,
 		Variants:   []reference.Knobs{{ForgetsOwned: true}},
 		Breaks:     reference.Unmoved,
 	},
@@ -121,17 +121,18 @@ func hintIfNothingMoves(all evidence.Cases) string {
 	return "A new member joins a group in which every partition has an owner. What does it get from your program?"
 }
 
-// hintIfEverythingMoves fits a program that moves even the only partition of a group.
-func hintIfEverythingMoves(all evidence.Cases) string {
+// hintAboutMoves fits a program that holds partitions back, or that moves even the only
+// partition of a group.
+func hintAboutMoves(all evidence.Cases) string {
 	for _, c := range all.Wrong() {
 		q := c.Question
 		isOnlyOne := len(q.Topics) == 1 && q.Topics[0].Partitions == 1 && len(formerOwners(q)) == 1
 		switch {
-		case !isOnlyOne || c.BrokenRule() != reference.Unmoved:
+		case c.BrokenRule() != reference.Unmoved:
 		case q.Op == group.Cooperative:
 			return "Nothing should change for a member that can keep its partition, not even for one round. " +
-				"Does your program see who had it?"
-		default:
+				"Why does your program take this one away?"
+		case isOnlyOne:
 			return "Give every partition back to the member that had it, and only then look at what is " +
 				"left over. Where does your program start?"
 		}

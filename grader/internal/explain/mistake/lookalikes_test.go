@@ -1,0 +1,90 @@
+package mistake
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+)
+
+// The programs in this file look as if they made another mistake than they do.
+
+var right = reference.Leader{}.Answer
+
+func TestOneByteTooStrictExpectsNoFields(t *testing.T) {
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		q.Metadata = q.Metadata[:max(0, len(q.Metadata)-1)] // as with >= in place of >
+		return right(q)
+	})
+
+	if got := diagnose(t, program, group.Decode); got != nil {
+		t.Errorf("named %q", got)
+	}
+}
+
+func TestOneMapForAllMembers(t *testing.T) {
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		answer := right(q)
+		shared := map[string][]int32{}
+		for _, m := range reference.SortMembers(q.Members) {
+			maps.Copy(shared, answer.Assignment[m.ID])
+			answer.Assignment[m.ID] = shared
+		}
+		return answer
+	})
+
+	if got := diagnose(t, program, group.Assign); !slices.Equal(got, []string{"same-entry-for-all"}) {
+		t.Errorf("named %q", got)
+	}
+}
+
+// addresses returns the address of each name in place of its text, as toString does for an
+// array in Java. Each process has the same addresses.
+type addresses struct {
+	gradertest.LeaderFunc
+	next int
+}
+
+func (a *addresses) Close() { a.next = 0 }
+
+func TestAddressesAreNoOldValues(t *testing.T) {
+	program := &addresses{}
+	program.LeaderFunc = func(q group.Question) group.Answer {
+		answer := right(q)
+		if s := answer.Subscription; s != nil {
+			for i := range s.Topics {
+				program.next++
+				s.Topics[i] = fmt.Sprint("[B@", program.next)
+			}
+		}
+		return answer
+	}
+
+	cases := sample(t, program, group.Decode)
+	for _, f := range Diagnose(t.Context(), program, group.Decode, cases) {
+		if f.ID != Nondeterministic || slices.ContainsFunc(cases, f.Shows) {
+			t.Errorf("%s is taken for the reason", f.ID)
+		}
+	}
+}
+
+func TestCrashOnNullUserData(t *testing.T) {
+	hasNoData := func(c *evidence.Case) bool { return !isInvalid(c) && len(c.Expected.Subscription.UserData) == 0 }
+
+	for want, crashesOn := range map[string]predicate{"null-user-data-crash": hasNullUserData, Crash: hasNoData} {
+		program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+			if crashesOn(evidence.New(q, right(q))) {
+				return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
+			}
+			return right(q)
+		})
+		if got := diagnose(t, program, group.Decode); !slices.Equal(got, []string{want}) {
+			t.Errorf("named %q, want %s", got, want)
+		}
+	}
+}
