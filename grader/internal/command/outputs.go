@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"runtime"
 
 	"github.com/spf13/pflag"
 
@@ -26,7 +27,12 @@ func (a *audience) addFlags(f *pflag.FlagSet) {
 }
 
 func (a *audience) style(w io.Writer) report.Style {
-	return report.Style{Style: cli.StyleFor(w), Program: cli.Invocation("./grader"), Make: a.fromMake}
+	return report.Style{
+		Style:   cli.StyleFor(w),
+		Program: cli.Invocation("./grader"),
+		Make:    a.fromMake,
+		Windows: runtime.GOOS == "windows",
+	}
 }
 
 // format is a kind of file that a flag can name.

@@ -78,11 +78,18 @@ func (s screen) worked(p explain.Problem) {
 
 // runCase shows the command with which the student can watch the program on the first case.
 func (s screen) runCase(r *Report, style Style) {
-	if r.Traceable {
+	request := r.Problems[0].Case.Request
+	switch {
+	case r.Traceable:
 		s.Line("To watch your code run on this case:")
 		s.command(style.Command("trace", r.Submission))
-	} else {
-		s.request(r.Problems[0].Case.Request, r.StartCommand)
+	case style.Windows && r.StartCommand != "" && canShow(r.StartCommand) && canShow(request):
+		// No way to quote a request works in both cmd and PowerShell.
+		s.Line("To try it yourself, run the first line and paste the second. Ctrl+C ends it:")
+		s.Paste(r.StartCommand)
+		s.Paste(request)
+	default:
+		s.request(request, r.StartCommand)
 	}
 }
 

@@ -34,14 +34,19 @@ func (s screen) counterexample(title string, v *caseView) {
 
 // request shows a command that sends a request to the program.
 func (s screen) request(request, start string) {
-	const maxBytes = 1500
 	title, command := tryIt(request, start)
-	if len(request) > maxBytes || !text.CanPaste(command) {
+	if !canShow(command) {
 		s.Line("The request cannot be shown here. --json FILE writes it to a file.")
 		return
 	}
 	s.Line(title + ":")
 	s.Paste(command)
+}
+
+// canShow reports whether a line is short and plain enough to be copied from a terminal.
+func canShow(line string) bool {
+	const maxBytes = 1500
+	return len(line) <= maxBytes && text.CanPaste(line)
 }
 
 // picture shows what was asked, and both answers.

@@ -18,6 +18,7 @@ type Style struct {
 	text.Style
 	Program string // what to type to start the grader, if that is known
 	Make    bool   // commands in the report use make, because the user did
+	Windows bool   // commands have to do without the quotes of a POSIX shell
 	All     bool   // every check, and every problem in full
 	Page    string // the file that has the same report as a page, or ""
 }
@@ -92,7 +93,7 @@ func WriteAdvice(w io.Writer, r *Report, style Style) error {
 	}
 
 	first := r.Problems[0]
-	if first.Hint == "" && first.Worked != nil && !r.Traceable {
+	if first.What == "" && first.Worked != nil && !r.Traceable {
 		s.worked(first)
 	}
 	s.advice(first)
@@ -153,11 +154,11 @@ func (s screen) steps(steps []step) {
 		case "now":
 			cell = s.Bold(cell)
 		}
-		rows[i%len(rows)] += " " + cell
+		rows[i%len(rows)] += "  " + cell
 	}
 
 	for _, row := range rows {
-		s.Line("       " + row)
+		s.Line("      " + row)
 	}
 }
 

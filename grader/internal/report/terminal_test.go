@@ -127,6 +127,16 @@ func TestTryIt(t *testing.T) {
 	}
 }
 
+func TestRequestIsNotQuotedOnWindows(t *testing.T) {
+	r := crash()
+	r.Traceable = false
+
+	want := "\n" + r.StartCommand + "\n" + r.Problems[0].Case.Request + "\n"
+	if got := written(t, with(WriteTerminal, Style{Windows: true}), r); !strings.HasSuffix(got, want) {
+		t.Errorf("got %s, want it to end with %s", got, want)
+	}
+}
+
 func TestQuiet(t *testing.T) {
 	for want, r := range map[string]*Report{
 		"pass, 2 of 2, 100 of 100 points":       right(),

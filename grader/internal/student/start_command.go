@@ -25,7 +25,9 @@ func (p *Program) startCommand() string {
 		runtime := strings.TrimSuffix(filepath.Base(p.argv[0]), ".exe")
 		return runtime + " " + text.QuoteArgument(p.path(p.Language.MainFile()))
 	case submission.Java:
-		return fmt.Sprintf("(cd %s && javac -d %s *.java && java -cp %[2]s %s)", dir, classFolder, p.mainClass())
+		// Without cd, since cmd would stay in that folder.
+		classes := text.QuoteArgument(p.path(classFolder))
+		return fmt.Sprintf("(javac -d %s %s/*.java && java -cp %[1]s %[3]s)", classes, dir, p.mainClass())
 	}
 
 	if _, ok := p.Files["build"]; ok {
