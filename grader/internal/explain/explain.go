@@ -10,6 +10,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/explain/condition"
 	"muster/grader/internal/explain/evidence"
@@ -256,9 +257,19 @@ func (d draft) problem(ctx context.Context) Problem {
 		return p
 	}
 	p.Case = NewCounterexample(c)
-	p.Case.Printed = d.part.Program.Printed(ctx, c.Question)
+	if printed := d.part.Program.Printed(ctx, c.Question); !strings.HasSuffix(p.Case.Got, ": "+printed) {
+		p.Case.Printed = printed // a fault does not quote it already
+	}
 	if d.Knobs != nil && p.Case.Bytes != nil {
 		p.Case.Bytes.markMisreading(*d.Knobs, c.Question.Metadata)
+	}
+
+	if d.when != nil {
+		p.Title = d.when.WithExample(c)
+		p.Hint = d.when.Hint(c)
+	}
+	if d.ID == mistake.Crash {
+		p.explainCrash(c.Question.Op, c.Got.Fault.Cause)
 	}
 
 	if c.Got.Fault != nil {

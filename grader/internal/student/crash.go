@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/text"
 )
@@ -32,6 +33,15 @@ var (
 
 	// Lines that explain nothing. The last kind shows a register.
 	noMessage = regexp.MustCompile(`^\s+at |^Node\.js v|^\(Use .node |^\s*\}?$|^\w+\s+0x[0-9a-f]+$`)
+)
+
+// The messages of these runtimes for each group.Cause.
+var (
+	outOfRange = regexp.MustCompile(`runtime error: .*out of range|IndexError|struct\.error: .*buffer|` +
+		`RangeError.*(?:OUT_OF_|outside the bounds)|(?:OutOfBounds|BufferUnderflow|NegativeArraySize)Exception`)
+	missingValue = regexp.MustCompile(`entry in nil map|nil pointer dereference|KeyError|'NoneType' object|` +
+		`properties of (?:undefined|null)|NullPointerException`)
+	divisionByZero = regexp.MustCompile(`integer divide by zero|ZeroDivisionError|Exception: / by zero`)
 )
 
 // A call in a stack trace. The groups are the file and the line.
@@ -75,6 +85,19 @@ func (p *Program) readCrash(stderr string) crash {
 	c.exhausted = exhaustion.MatchString(c.message)
 	c.message = text.Truncate(text.Escape(p.clean.Replace(strings.TrimSpace(c.message))), maxColumns)
 	return c
+}
+
+// cause returns what the message means, or "".
+func (c crash) cause() group.Cause {
+	switch {
+	case outOfRange.MatchString(c.message):
+		return group.OutOfRange
+	case missingValue.MatchString(c.message):
+		return group.MissingValue
+	case divisionByZero.MatchString(c.message):
+		return group.DivisionByZero
+	}
+	return ""
 }
 
 func lastMessage(stderr string) string {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 )
@@ -185,6 +186,35 @@ func TestReadCrash(t *testing.T) {
 					t.Errorf("got  %s\nwant %s", got, want)
 				}
 			})
+		}
+	}
+}
+
+func TestCauseOfCrash(t *testing.T) {
+	for want, messages := range map[group.Cause][]string{
+		group.OutOfRange: {
+			"panic: runtime error: slice bounds out of range [8:1]",
+			"struct.error: unpack requires a buffer of 2 bytes",
+			`RangeError [ERR_OUT_OF_RANGE]: The value of "offset" is out of range.`,
+			`Exception in thread "main" java.nio.BufferUnderflowException`,
+		},
+		group.MissingValue: {
+			"panic: assignment to entry in nil map",
+			"KeyError: 'c1'",
+			"TypeError: Cannot set properties of undefined (setting 'a')",
+			`Exception in thread "main" java.lang.NullPointerException`,
+		},
+		group.DivisionByZero: {
+			"panic: runtime error: integer divide by zero",
+			"ZeroDivisionError: integer division or modulo by zero",
+			`Exception in thread "main" java.lang.ArithmeticException: / by zero`,
+		},
+		"": {"", "panic: the version is out of range", "RangeError: Maximum call stack size exceeded"},
+	} {
+		for _, message := range messages {
+			if got := (crash{message: message}).cause(); got != want {
+				t.Errorf("%s: got %q, want %q", message, got, want)
+			}
 		}
 	}
 }

@@ -119,6 +119,7 @@ func (c *conversation) crashed() *failure {
 	crash := c.program.readCrash(c.process.stderr.String())
 
 	fault := faultf(group.Exited, "your program %s before it answered", c.process.howEnded())
+	fault.Cause = crash.cause()
 	if crash.message != "" {
 		fault.Detail += ": " + crash.message
 	}

@@ -116,11 +116,13 @@ func (c *Class) Add(e Entry, r *report.Report) {
 // cardFor returns the empty card of a problem. Conditions are worded for one program, and
 // would spread one mistake over many cards; they share the card of their rule.
 func cardFor(p explain.Problem) Card {
+	isNamed := p.ID != "" && p.ID != mistake.Unknown
 	switch {
-	case p.ID != "" && p.ID != mistake.Unknown:
+	case p.ID == mistake.Crash, !isNamed && p.CrashedAt != "":
+		crash := mistake.Named(mistake.Crash) // p.What is about one cause
+		return Card{ID: crash.ID, Title: crash.Title, What: crash.What}
+	case isNamed:
 		return Card{ID: p.ID, Title: p.Title, What: p.What}
-	case p.CrashedAt != "":
-		return cardFor(explain.Describe(mistake.Named(mistake.Crash)))
 	}
 	return Card{Title: fmt.Sprintf("Other mistakes in %q (%s)", p.Rule, p.Level)}
 }

@@ -166,6 +166,8 @@ func TestSpreadsheetFormulas(t *testing.T) {
 
 func TestOneCardForOneMistake(t *testing.T) {
 	crash := explain.Describe(mistake.Named(mistake.Crash))
+	general := crash.What
+	crash.What = "Your code divides by 0."
 	crash.CrashedAt = "ann/assign.go:7"
 	crash.Case = &explain.Counterexample{Got: "panic (ann/assign.go:7)"}
 	condition := func(title string) explain.Problem { return explain.Problem{Title: title, Rule: "Order", Level: "a"} }
@@ -180,7 +182,7 @@ func TestOneCardForOneMistake(t *testing.T) {
 	anonymous := &explain.Counterexample{Got: "the program crashes"}
 	want := []Card{
 		{Title: `Other mistakes in "Order" (a)`, By: []string{"ann", "cem"}},
-		{ID: crash.ID, Title: crash.Title, What: crash.What, By: []string{"ann", "bob"}, Case: anonymous},
+		{ID: crash.ID, Title: crash.Title, What: general, By: []string{"ann", "bob"}, Case: anonymous},
 	}
 	if diff := cmp.Diff(want, c.Mistakes); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

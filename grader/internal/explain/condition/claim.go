@@ -100,12 +100,11 @@ func (c claim) condition() string {
 	return strings.Join(clauses, " and ")
 }
 
-// sentence returns the claim in words. smallest is the smallest answer that it
-// describes.
-func (c claim) sentence(smallest answer) string {
+// sentence returns the claim in words.
+func (c claim) sentence() string {
 	says := c.words().symptoms[c.symptom].says
 	switch {
-	case c.strength == sometimes:
+	case c.strength == sometimes, c.strength == only && c.words().ordinary.has(c.facts):
 		says = "sometimes " + says
 	case c.strength == often:
 		says = "often " + says
@@ -119,18 +118,16 @@ func (c claim) sentence(smallest answer) string {
 	default:
 		says += " when " + c.condition()
 	}
-	return text.Capitalize(says) + "." + c.example(smallest)
+	return text.Capitalize(says) + "."
 }
 
-// example returns a sentence with a particular symptom of an answer, if that of c
-// is the general one.
-func (c claim) example(a answer) string {
-	for _, o := range a.observations {
-		if shown := o.shows.list(); c.isGeneral() && c.isShownBy(o) && shown[0] != c.symptom {
-			return " For example, " + c.words().symptoms[shown[0]].says + "."
-		}
+// symptomIn returns the symptom of c or, if that is the general one, the most telling one
+// of an answer.
+func (c claim) symptomIn(a answer) int {
+	if i := slices.IndexFunc(a.observations, c.isShownBy); i >= 0 && c.isGeneral() {
+		return a.observations[i].shows.list()[0]
 	}
-	return ""
+	return c.symptom
 }
 
 func (c claim) split(answers []answer) (described, others []answer) {

@@ -39,6 +39,24 @@ func (c Condition) Describes(wrong *evidence.Case) bool {
 	return !wrong.IsLarge() && c.claim.describes(observe(wrong))
 }
 
+// WithExample returns Says. If that leaves open how the answers are wrong, it adds how the
+// one is wrong that the student sees.
+func (c Condition) WithExample(shown *evidence.Case) string {
+	if i := c.claim.symptomIn(observe(shown)); i != c.claim.symptom {
+		return c.Says + " For example, " + c.claim.words().symptoms[i].says + "."
+	}
+	return c.Says
+}
+
+// Hint returns a question about the wrong answer that the student sees, or "".
+func (c Condition) Hint(shown *evidence.Case) string {
+	hint := c.claim.words().symptoms[c.claim.symptomIn(observe(shown))].hint
+	if hint == shareHint && shown.Question.Op == group.RoundRobin { // which has no ranges
+		return turnHint
+	}
+	return hint
+}
+
 // Contradicts reports whether an answer shows that what c says is false.
 func (c Condition) Contradicts(other *evidence.Case) bool {
 	return slices.ContainsFunc(observe(other).observations, c.claim.isRefutedBy)
@@ -196,7 +214,7 @@ func symptomsOf(about kind, answers []answer) set {
 func newCondition(c claim, wrong []answer) Condition {
 	described, _ := c.split(wrong)
 	return Condition{
-		Says:     c.sentence(clearest(described)),
+		Says:     c.sentence(),
 		Exactly:  c.strength >= exactly,
 		claim:    c,
 		explains: len(described),

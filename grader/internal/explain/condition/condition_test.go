@@ -33,7 +33,7 @@ func sentences(t *testing.T, program gradertest.LeaderFunc, op group.Op) string 
 
 	var says []string
 	for _, c := range Find(t.Context(), program, wrong, cases.Without(wrong)) {
-		says = append(says, c.Says)
+		says = append(says, c.WithExample(wrong.Filter(c.Describes).Clearest()))
 		if i := slices.IndexFunc(fresh, c.Contradicts); i >= 0 {
 			t.Errorf("%q is false for %+v", c.Says, fresh[i].Question)
 		}

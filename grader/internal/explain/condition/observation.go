@@ -39,6 +39,7 @@ type vocabulary struct {
 	facts    []fact
 	symptoms []symptom // the most telling first; the last one fits whatever is wrong
 	notFirst set       // the fact that another topic was shared out before, if there is one
+	ordinary set       // the facts that a reader takes for granted, so "only when" would mislead
 }
 
 // fact is something about a question. Its words follow "exactly when".
@@ -51,6 +52,7 @@ type fact struct {
 type symptom struct {
 	says  string // such as "you refuse valid bytes"
 	needs set    // the facts without which it cannot be expected
+	hint  string // may be empty
 }
 
 // observer makes an observation. The same calls fill the vocabulary, so the words stand
@@ -59,6 +61,7 @@ type observer struct {
 	observation
 	isWrong         bool
 	facts, symptoms int         // so far
+	hint            string      // for the symptoms that are added next
 	words           *vocabulary // nil unless it is being filled
 }
 
@@ -121,6 +124,7 @@ func (o *observer) addSymptom(s symptom, isShown bool) {
 	o.symptoms++
 
 	if o.words != nil {
+		s.hint = o.hint
 		o.words.symptoms = append(o.words.symptoms, s)
 	}
 }

@@ -134,7 +134,7 @@ func TestSlipsInAssignRange(t *testing.T) {
 		},
 		{
 			slip: "the last topic is lost",
-			want: "Nobody gets a partition, exactly when the topic is the last in the list " +
+			want: "Nobody gets any partition of a topic, exactly when the topic is the last in the list " +
 				"and the topic has partitions to share out.",
 		},
 		{
@@ -143,17 +143,17 @@ func TestSlipsInAssignRange(t *testing.T) {
 		},
 		{
 			slip: "stops at an unwanted topic",
-			want: "Nobody gets a partition, exactly when an earlier topic has no subscribers " +
+			want: "Nobody gets any partition of a topic, exactly when an earlier topic has no subscribers " +
 				"and the topic has partitions to share out.",
 		},
 		{
 			slip: "one subscriber is taken for no",
-			want: "Nobody gets a partition, exactly when the topic has only one subscriber " +
+			want: "Nobody gets any partition of a topic, exactly when the topic has only one subscriber " +
 				"and at least one partition.",
 		},
 		{
 			slip: "skips if there are too few",
-			want: "Nobody gets a partition, exactly when there are more subscribers than partitions " +
+			want: "Nobody gets any partition of a topic, exactly when there are more subscribers than partitions " +
 				"and the topic has at least one partition.",
 		},
 		{

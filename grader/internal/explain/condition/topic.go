@@ -64,8 +64,11 @@ func (g *consumerGroup) observeTopic(i int) observation {
 	divisible := contested | is.severalPartitions
 
 	o.symptomIf(is.unlisted, "you assign a topic that is not in the list of topics", true)
+	o.hint = strangerHint
 	o.symptomIf(withOthers, "a member that does not subscribe to the topic gets partitions", got.toOthers > 0)
-	o.symptomIf(is.shared, "nobody gets a partition", got.handedOut == 0)
+	o.hint = skippedHint
+	o.symptomIf(is.shared, "nobody gets any partition of a topic", got.handedOut == 0)
+	o.hint = shareHint
 	o.symptomIf(divisible, "the first subscriber gets the whole topic", isDivided && len(got.shares[0]) == n)
 	o.symptomIf(divisible, "the last subscriber gets the whole topic", isDivided && len(got.shares[m-1]) == n)
 	o.symptomIf(is.shared|is.plentiful, "no subscriber gets more than one partition", got.largest <= 1)
@@ -82,7 +85,9 @@ func (g *consumerGroup) observeTopic(i int) observation {
 	hasRightRanges := inRanges && slices.EqualFunc(inOrder(got.shares), inOrder(right), slices.Equal)
 	misplacesExtras := hasRightSizes && !slices.Equal(sizes(got.shares), sizes(right))
 	o.symptomIf(contested, "the sizes of the ranges are wrong", inRanges && !hasRightSizes)
+	o.hint = orderHint
 	o.symptomIf(contested, "the right ranges go to the wrong members", hasRightRanges)
+	o.hint = shareHint
 	o.symptomIf(is.uneven, "the extra partitions go to the wrong members", misplacesExtras)
 	o.symptomIf(contested, "the partitions go to the wrong members", isDivided)
 
@@ -164,6 +169,9 @@ func (g *consumerGroup) factsOfTopic(o *observer, t topic) (is topicFacts) {
 	is.shared |= o.topicHas("partitions to share out", t.isShared())
 	is.listed = o.fact("the topic is in the list of topics", t.isListed)
 	is.unlisted = o.fact("a member subscribes to it although it is not in the list", !t.isListed)
+	if o.words != nil {
+		o.words.ordinary = is.shared
+	}
 	return is
 }
 

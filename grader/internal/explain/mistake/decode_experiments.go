@@ -27,6 +27,7 @@ func decoderExperiments() []experiment {
 	null := subscription(0, nil, "", "a")
 	empty := subscription(0, []byte{}, "", "a")
 	withTail := subscription(0, data, laterFields, "a")
+	nullWithTail := subscription(0, nil, laterFields, "a")
 	twoNames := subscription(0, data, "", "a", "b")
 	version1 := func(tail string) group.Question { return subscription(1, data, tail, "a") }
 
@@ -36,14 +37,15 @@ func decoderExperiments() []experiment {
 		afterChange("missing-tail-refused", version1(laterFields), version1(""), refusesNewer).
 			provided(version1("\x00"), isRefused), // or a check of the length is only off by one
 		afterChange("null-user-data-crash", plain, null, crashesOnNull).provided(empty, findsTopics),
-		afterChange("null-user-data-refused", plain, null, Named("null-user-data-refused").Needs),
+		afterChange("null-user-data-refused", plain, null, Named("null-user-data-refused").Needs).
+			provided(nullWithTail, isRefused),
 		afterChange("first-topic-only", plain, twoNames, hasOnlyFirstTopic),
 		afterChange("last-topic-only", plain, twoNames, hasOnlyLastTopic),
 		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), ignoresUserData),
 
 		afterRightData("null-user-data-as-empty", plain, null, hasEmptyForNull),
 		afterRightData("empty-user-data-as-null", plain, empty, hasNullForEmpty),
-		afterRightData("unsigned-lengths", withTail, subscription(0, nil, laterFields, "a"), hasTailForNull),
+		afterRightData("unsigned-lengths", withTail, nullWithTail, hasTailForNull),
 
 		otherFormat("little-endian-lengths",
 			"\x00\x00"+"\x01\x00\x00\x00"+"\x02\x00ab",

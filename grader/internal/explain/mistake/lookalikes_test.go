@@ -27,6 +27,20 @@ func TestOneByteTooStrictExpectsNoFields(t *testing.T) {
 	}
 }
 
+func TestRefusingALengthAtTheEndIsNotAboutNull(t *testing.T) {
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		c := evidence.New(q, right(q))
+		if !isInvalid(c) && len(c.Got.Subscription.UserData)+len(tail(c)) == 0 {
+			return group.Answer{Refusal: "too short"}
+		}
+		return c.Got
+	})
+
+	if got := diagnose(t, program, group.Decode); got != nil {
+		t.Errorf("named %q", got)
+	}
+}
+
 func TestOneMapForAllMembers(t *testing.T) {
 	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
 		answer := right(q)

@@ -41,8 +41,8 @@ var programMistakes = []Mistake{
 			"request after the other, as long as there is input. If a real leader crashes, the " +
 			"whole group has to start again, and nobody reads any messages until then. The best " +
 			"clue is the error message of your program.",
-		Hint: "Read the error message of your program. Which line does it name, and what is " +
-			"special about the request?",
+		Hint: "Read the error message of your program. What does it say that your code " +
+			"does wrong in this case?",
 	},
 	{
 		ID:      NoAnswer,
@@ -64,8 +64,8 @@ var programMistakes = []Mistake{
 			"or it has the wrong type, for example text in place of a number. So nobody can say " +
 			"whether the result is right. The exercise shows what an answer to each kind of " +
 			"request looks like.",
-		Hint: "Put one of your answers next to the example and compare them, one field after the " +
-			"other. What is the first difference?",
+		Hint: "Look at the line that your program printed. Which value is missing or has the " +
+			"wrong type, and where in your code does it come from?",
 	},
 	{
 		ID:      TooMuch,

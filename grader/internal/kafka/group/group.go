@@ -96,7 +96,18 @@ type Fault struct {
 	Kind   FaultKind
 	Detail string // for the student: one or more sentences that are safe to print
 	Place  string // the file and line of the submission where it crashed, such as "assign.go:12", or ""
+	Cause  Cause  // of a crash, or "" if the error message is not a known one
 }
+
+// Cause is what the error message of a crash means, in any language.
+type Cause string
+
+// The causes.
+const (
+	OutOfRange     Cause = "out of range"  // an index or a size
+	MissingValue   Cause = "missing value" // nil, null, or a key that a map does not have
+	DivisionByZero Cause = "division by zero"
+)
 
 // FaultKind is the kind of a fault.
 type FaultKind string

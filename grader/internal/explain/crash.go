@@ -1,0 +1,32 @@
+package explain
+
+import "muster/grader/internal/kafka/group"
+
+// explainCrash replaces the general words about a crash by what the error message means, if
+// that is known.
+func (p *Problem) explainCrash(op group.Op, cause group.Cause) {
+	switch {
+	case cause == group.OutOfRange && op == group.Decode:
+		p.What = "The error means that a position or a size does not fit. A range from a to b " +
+			"ends before b, and b is a position, not a length. A huge number often comes from " +
+			"reading a length at the wrong place."
+		p.Hint = "The version is in bytes 0 and 1, and each field starts where the one before it " +
+			"ends. From which byte to which does your code read when it crashes?"
+
+	case cause == group.OutOfRange:
+		p.What = "The error means that a position or a size does not fit. A list of n elements " +
+			"has the positions 0 to n-1, and an empty list has none."
+		p.Hint = "How long is the list in this case, and which position does your code ask for?"
+
+	case cause == group.MissingValue:
+		p.What = "The error means that your code uses a value that is not there. For example, a " +
+			"new map has no entries: a map or a list inside it has to be made before you can " +
+			"add to it."
+		p.Hint = "Which value is missing when your program crashes, and which line should have made it?"
+
+	case cause == group.DivisionByZero:
+		p.What = "The error means that your code divides by 0, or takes the remainder of that."
+		p.Hint = "Look at the number that you divide by. Should it be 0 in this case, and if not, " +
+			"which earlier line makes it 0?"
+	}
+}
