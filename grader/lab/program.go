@@ -117,7 +117,11 @@ func (s *studentProgram) findObstacle(ctx context.Context, p *student.Program, a
 	leader := p.Leader(s.limits)
 	defer leader.Close()
 
-	isWritten := implements(ctx, leader, assignor)
+	isWritten := true
+	for _, op := range neededOps(assignor) {
+		isWritten = isWritten && grading.Implements(ctx, leader, op)
+	}
+
 	_, run := leader.Ask(ctx, nil)
 	switch {
 	case ctx.Err() != nil || run.Err != nil:
@@ -130,12 +134,13 @@ func (s *studentProgram) findObstacle(ctx context.Context, p *student.Program, a
 	return "", nil
 }
 
-// implements reports whether a program has the code to lead with an assignor, right or wrong.
-func implements(ctx context.Context, leader group.Leader, assignor string) bool {
+// neededOps returns what a program must implement to lead with an assignor. For range,
+// group.Lead would not tell: a group without members can be led without a decoder.
+func neededOps(assignor string) []group.Op {
 	if assignor == live.Range {
-		return grading.Implements(ctx, leader, group.Decode) && grading.Implements(ctx, leader, group.Assign)
+		return []group.Op{group.Decode, group.Assign}
 	}
-	return grading.Implements(ctx, leader, live.Ops[assignor])
+	return []group.Op{live.Ops[assignor]}
 }
 
 func (s *studentProgram) replace(next build) {

@@ -180,20 +180,23 @@ func isPlaceholder(a group.Answer) bool {
 	return strings.Contains(a.Refusal, "not written yet") || strings.Contains(a.Refusal, "not implemented")
 }
 
-// Implements reports whether a program has code for a strategy, right or wrong. It has none
-// if it always answers with an error, or just as it does without the strategy.
-func Implements(ctx context.Context, program group.Leader, strategy group.Op) bool {
+// Implements reports whether a program has code for an op, right or wrong. It has none if it
+// always answers with an error, or if it answers for a strategy just as it does without it.
+func Implements(ctx context.Context, program group.Leader, op group.Op) bool {
 	const seed, groups = 1, 30 // enough that range and every other strategy differ on many
-	asked := questions.Draw(strategy, seed, groups)
+	asked := questions.Draw(op, seed, groups)
 	answers, _ := program.Ask(ctx, asked)
 
-	for i := range asked {
-		asked[i].Op = group.Assign
+	var byRange []group.Answer
+	if op.IsStrategy() {
+		for i := range asked {
+			asked[i].Op = group.Assign
+		}
+		byRange, _ = program.Ask(ctx, asked)
 	}
-	byRange, _ := program.Ask(ctx, asked)
 
 	for i, a := range answers {
-		isOwn := strategy == group.Assign || !group.Same(a, byRange[i])
+		isOwn := !op.IsStrategy() || !group.Same(a, byRange[i])
 		if isOwn && a.Refusal == "" && !a.HasFault(group.NotAsked) {
 			return true
 		}
