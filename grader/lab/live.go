@@ -50,7 +50,7 @@ func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) e
 		defer program.close()
 
 		if leads, says := program.Status(live.Range); !leads {
-			return cmp.Or(text.WriteParagraphs(std.Out, says), cli.ErrWrong)
+			return cmp.Or(text.WriteParagraphs(std.Out, says), writeNextStep(std.Out, args[0]), cli.ErrWrong)
 		}
 		config.Program = program
 	}
@@ -63,9 +63,7 @@ func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) e
 	if err = errors.Join(err, c.Close()); err != nil || right {
 		return err
 	}
-
-	const next = "Next: run make grade. It says what is wrong in your program."
-	return cmp.Or(text.WriteParagraphs(std.Out, "", next), cli.ErrWrong)
+	return cmp.Or(writeNextStep(std.Out, args[0]), cli.ErrWrong)
 }
 
 // waitForEnter waits for a line, or for the end of the input.

@@ -1,12 +1,14 @@
 package main
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/text"
 )
 
 // Package story tests what is said. Here the leaders are real programs.
@@ -22,7 +24,7 @@ func TestLive(t *testing.T) {
 		"mistake": {
 			dir:  gradertest.Mutant(t, reference.Knobs{RefuseFrom: 1}),
 			code: cli.ExitWrong,
-			want: "Next: run make grade",
+			want: "the run stops here",
 		},
 	}
 
@@ -32,6 +34,12 @@ func TestLive(t *testing.T) {
 			code, stdout, stderr := call("live", test.dir)
 			if code != test.code || stderr != "" || !strings.Contains(stdout, test.want) {
 				t.Errorf("exit %d, want %d and %q\n%s\n%s", code, test.code, test.want, stdout, stderr)
+			}
+
+			// Plain "make grade" would grade another program.
+			next := "\n  make grade SUBMISSION=" + text.QuoteArgument(filepath.ToSlash(test.dir)) + "\n"
+			if code == cli.ExitWrong && !strings.HasSuffix(stdout, next) {
+				t.Errorf("the output does not end with %q:\n%s", next, stdout)
 			}
 		})
 	}

@@ -101,7 +101,7 @@ func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string)
 		return err
 	}
 
-	printer := &memberPrinter{out: std.Out}
+	printer := &memberPrinter{out: std.Out, program: m.program}
 	config := m.consumerConfig(args[0])
 	config.OnEvent = printer.event
 	text.WriteParagraphs(std.Out,
@@ -151,6 +151,8 @@ func (m *memberCommand) consumerConfig(name string) live.ConsumerConfig {
 
 // memberPrinter prints what a member notices. It is safe for concurrent use.
 type memberPrinter struct {
+	program string // the folder of the student's program, or ""
+
 	mu  sync.Mutex
 	out io.Writer
 }
@@ -178,6 +180,7 @@ func (p *memberPrinter) decision(d *live.Decision) {
 		p.line("your program's answer is right")
 	case d.Verdict == live.Wrong:
 		p.line("WRONG " + problems)
+		p.nextStep()
 	case d.Verdict == live.NotCounted:
 		p.line("your program's answer is not Kafka's, in a case that your course does not count: " + problems)
 	}
@@ -192,11 +195,19 @@ func (p *memberPrinter) build(program live.Program, assignors []string, err erro
 
 	for _, assignor := range assignors {
 		leads, says := program.Status(assignor)
-		if !leads {
-			says += " Meanwhile, Kafka's rule decides."
+		if leads {
+			p.line(says)
+			continue
 		}
-		p.line(says)
+		p.line(says + " Meanwhile, Kafka's rule decides.")
+		p.nextStep()
 	}
+}
+
+func (p *memberPrinter) nextStep() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	writeNextStep(p.out, p.program)
 }
 
 func (p *memberPrinter) line(says string) {

@@ -39,6 +39,7 @@ func (p *pageCommand) run(ctx context.Context, std cli.Streams, args []string) e
 		defer program.close()
 
 		server.Program = program
+		server.GradeCommand = gradeCommand(args[0])
 		program.watch(ctx, func(err error) {
 			if err != nil {
 				text.WriteParagraphs(std.Err, "Your program was not built again: "+err.Error())

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"reflect"
 	"sync"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
@@ -101,8 +103,15 @@ func (s *studentProgram) rebuild(ctx context.Context) error {
 
 	next := build{program: program, time: time.Now(), obstacles: map[string]string{}}
 	for _, assignor := range s.assignors {
-		if next.obstacles[assignor], err = s.findObstacle(ctx, program, assignor); err != nil {
-			return errors.Join(err, program.Close())
+		switch {
+		case isMissing:
+			next.obstacles[assignor] = "The lab finds no program that it can run."
+		case isBroken:
+			next.obstacles[assignor] = "Your program cannot be built."
+		default:
+			if next.obstacles[assignor], err = s.findObstacle(ctx, program, assignor); err != nil {
+				return errors.Join(err, program.Close())
+			}
 		}
 	}
 	s.replace(next)
@@ -111,9 +120,6 @@ func (s *studentProgram) rebuild(ctx context.Context) error {
 
 // findObstacle says why a program cannot lead with an assignor, or returns "".
 func (s *studentProgram) findObstacle(ctx context.Context, p *student.Program, assignor string) (string, error) {
-	if p == nil {
-		return "Your program cannot be built. To see the error, run make grade.", nil
-	}
 	leader := p.Leader(s.limits)
 	defer leader.Close()
 
@@ -127,9 +133,9 @@ func (s *studentProgram) findObstacle(ctx context.Context, p *student.Program, a
 	case ctx.Err() != nil || run.Err != nil:
 		return "", cmp.Or(context.Cause(ctx), run.Err)
 	case run.NotStarted != "":
-		return "Your program cannot be started. To see why, run make grade.", nil
+		return "Your program cannot be started.", nil
 	case !isWritten:
-		return "Your program cannot lead with " + assignor + " yet. For the next step, run make grade.", nil
+		return "Your program cannot lead with " + assignor + " yet.", nil
 	}
 	return "", nil
 }
@@ -186,6 +192,15 @@ func (s *studentProgram) Status(assignor string) (leads bool, says string) {
 }
 
 func (s *studentProgram) Demands(q group.Question) bool { return s.course.Demands(q) }
+
+// gradeCommand returns the command that grades the program in a folder.
+func gradeCommand(dir string) string { return report.Style{Make: true}.Command("grade", dir) }
+
+// writeNextStep sends the author of a program that is not right to the grader.
+func writeNextStep(out io.Writer, dir string) error {
+	_, err := fmt.Fprintf(out, "\nTo see what to do next, run:\n  %s\n", gradeCommand(dir))
+	return err
+}
 
 func (s *studentProgram) close() {
 	if s.stopWatching != nil {

@@ -22,7 +22,7 @@ func TestProgramChanges(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer s.close()
-	if leads, says := s.Status(live.Range); leads || !strings.Contains(says, "cannot be built") {
+	if leads, says := s.Status(live.Range); leads || !strings.Contains(says, "no program") {
 		t.Errorf("an empty folder: %v, %q", leads, says)
 	}
 

@@ -135,7 +135,7 @@ func TestBrowserGuess(t *testing.T) {
 	b.click(".question .owner-2")
 	b.await("#verdict", `^Right: B should get orders 5\. But your program gave it to A\.$`)
 	b.await("#summary", "A has 6, B has none")
-	b.await("#mistakes", `(?s)is wrong.*"B"`)
+	b.await("#mistakes", `(?s)is wrong. make grade SUBMISSION=mine .*"B"`)
 
 	b.click(".main")
 	b.do(chromedp.KeyEvent(kb.Enter)) // the first answer has the focus

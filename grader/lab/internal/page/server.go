@@ -27,9 +27,10 @@ var sessionTimeouts = []int{6000, 15000, 45000}
 // Server serves the page, on this computer only.
 type Server struct {
 	// OpenCluster returns the cluster for a new story. The server closes it.
-	OpenCluster func(context.Context, cluster.Timeouts) (*cluster.Cluster, error)
-	Strategies  []string     // to choose from; the first story has the first
-	Program     live.Program // may be nil
+	OpenCluster  func(context.Context, cluster.Timeouts) (*cluster.Cluster, error)
+	Strategies   []string     // to choose from; the first story has the first
+	Program      live.Program // may be nil
+	GradeCommand string       // what to type to grade the Program
 
 	listener net.Listener
 
@@ -43,6 +44,7 @@ type state struct {
 	Before          *run     `json:"before"`  // the same story with other settings, or null
 	ToPlay          int      `json:"toPlay"`  // how many of its steps are not over yet
 	Program         string   `json:"program"` // what the student's program can do; "" if there is none
+	GradeCommand    string   `json:"gradeCommand"`
 	Strategies      []string `json:"strategies"`
 	SessionTimeouts []int    `json:"sessionTimeouts"`
 }
@@ -87,6 +89,7 @@ func (s *Server) state() state {
 		Before:          story.before,
 		ToPlay:          int(story.toPlay.Load()),
 		Program:         s.programStatus(story.settings),
+		GradeCommand:    s.GradeCommand,
 		Strategies:      s.Strategies,
 		SessionTimeouts: sessionTimeouts,
 	}
@@ -104,7 +107,7 @@ func (s *Server) programStatus(chosen settings) string {
 
 	leads, says := s.Program.Status(chosen.Strategy)
 	if !leads {
-		says += " Meanwhile, Kafka's rule decides."
+		says += " Meanwhile, Kafka's rule decides. To see what to do next, run: " + s.GradeCommand
 	}
 	return says
 }

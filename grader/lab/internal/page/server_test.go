@@ -21,7 +21,12 @@ import (
 // serve starts a server for one test, and returns its address.
 func serve(t *testing.T, program live.Program) string {
 	t.Helper()
-	s := &Server{OpenCluster: withoutDelay, Strategies: live.Assignors, Program: program}
+	s := &Server{
+		OpenCluster:  withoutDelay,
+		Strategies:   live.Assignors,
+		Program:      program,
+		GradeCommand: "make grade SUBMISSION=mine",
+	}
 	url, err := s.Listen(t.Context(), 0)
 	if err != nil {
 		t.Fatal(err)

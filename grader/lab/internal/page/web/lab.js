@@ -90,7 +90,7 @@ function rule({ timeline, settings: { strategy } }, time) {
 
 // mistakes says what was wrong with an answer of the student's program. It stays for the rest
 // of the step: after a crash, the group shrinks and gets right answers for a while.
-function mistakes(timeline, time) {
+function mistakes({ now: { timeline }, gradeCommand }, time) {
   const past = decisions(timeline).filter((event) => event.at <= time);
   const stepBegan = lastBefore(timeline.steps, time)?.at;
   const recent = past.filter((event) => event.at >= stepBegan || event === past.at(-1));
@@ -99,7 +99,8 @@ function mistakes(timeline, time) {
 
   const answer = `Your program's answer at ${seconds(event.at)}`;
   const heading = event.answer.verdict === "wrong"
-    ? html`<p class="wrong">${answer} is wrong. <code>make grade</code> helps you to find out why.</p>`
+    ? html`<p class="wrong">${answer} is wrong. <code>${gradeCommand}</code> helps you to find out why.
+        When you have saved a fix, the next rebalance uses it.</p>`
     : html`<p>${answer} is not Kafka's, in a case that your course does not count.</p>`;
   return html`<div id="mistakes">
     ${heading}<ul>${event.answer.problems.map((problem) => html`<li>${problem}</li>`)}</ul>
@@ -129,7 +130,7 @@ function headline(state, time) {
     <p role="status" id="summary">${when}${summary(state.now, time)}</p>
     <p role="status" id="verdict">${page.guess ? verdict(timeline, page.guess) : nothing}</p>
     ${page.problem ? html`<p role="alert" class="wrong">${page.problem}</p>` : nothing}
-    ${mistakes(timeline, time)}
+    ${mistakes(state, time)}
     ${failures(timeline, time)}
     ${advice(state)}
     ${controls(timeline, state.toPlay > 0)}
