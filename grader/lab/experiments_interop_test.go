@@ -54,6 +54,11 @@ func testCoordinatorDies(t *testing.T, kafka *terminal, brokers string) {
 		t.Fatal(err)
 	}
 
+	// For some seconds, the other brokers still name the dead one. The command waits.
+	if code, _, stderr := call("offsets", "--brokers", brokers); code != cli.ExitRight {
+		t.Errorf("just after the death: exit %d\n%s", code, stderr)
+	}
+
 	_, offset := awaitCommit(t, brokers, first, "")
 	awaitCommit(t, brokers, first, offset) // the member reads on
 }

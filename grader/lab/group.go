@@ -34,10 +34,16 @@ type groupAction func(context.Context, io.Writer, *cluster.Cluster, cluster.Grou
 // command returns a command that finds the group and calls action.
 func (g *groupFlags) command(action groupAction) func(context.Context, cli.Streams, []string) error {
 	return func(ctx context.Context, std cli.Streams, _ []string) error {
+		c, err := cluster.Connect(ctx, g.brokers)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+
 		progress := cli.NewProgress(std.Err)
 		progress.Start("waiting for the coordinator")
 		var out strings.Builder
-		err := g.withGroup(ctx, &out, action)
+		err = cluster.RetryDuringFailover(ctx, func() error { return g.withGroup(ctx, &out, c, action) })
 		progress.Done()
 
 		_, writeErr := io.WriteString(std.Out, out.String())
@@ -45,16 +51,10 @@ func (g *groupFlags) command(action groupAction) func(context.Context, cli.Strea
 	}
 }
 
-func (g *groupFlags) withGroup(ctx context.Context, out io.Writer, action groupAction) error {
-	c, err := cluster.Connect(ctx, g.brokers)
-	if err != nil {
-		return err
-	}
-	defer c.Close()
-
+func (g *groupFlags) withGroup(ctx context.Context, out io.Writer, c *cluster.Cluster, action groupAction) error {
 	described, err := c.Describe(ctx, g.group)
 	if err != nil {
-		return fmt.Errorf("%w (if a broker has just died, try again in ten seconds)", err)
+		return err
 	}
 	if described.State == cluster.Dead {
 		return fmt.Errorf("there is no group %q (make member ID=1 starts a member)", g.group)
@@ -137,8 +137,8 @@ func showCommits(ctx context.Context, out io.Writer, c *cluster.Cluster, g clust
 func deleteGroup(ctx context.Context, out io.Writer, c *cluster.Cluster, g cluster.Group) error {
 	err := c.DeleteGroup(ctx, g.Group)
 	if errors.Is(err, kerr.NonEmptyGroup) {
-		return fmt.Errorf("the group %q still has members. Stop them first; "+
-			"one that is static or was killed stays until its session timeout is over", g.Group)
+		return fmt.Errorf("the group %q still has members. Stop them first.\n"+
+			"One that is static or was killed stays until its session timeout is over", g.Group)
 	}
 	if err != nil {
 		return fmt.Errorf("deleting the group %q: %w", g.Group, err)

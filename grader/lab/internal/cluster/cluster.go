@@ -69,7 +69,7 @@ func Connect(ctx context.Context, brokers []string) (*Cluster, error) {
 		}
 		return c, nil
 	}
-	return nil, fmt.Errorf("no broker answers at %s (is it running? make cluster starts one)",
+	return nil, fmt.Errorf("no broker answers at %s\n(is it running? make cluster starts one)",
 		strings.Join(brokers, ", "))
 }
 

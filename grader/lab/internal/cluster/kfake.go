@@ -35,10 +35,10 @@ var corrections = []correction{
 
 // The differences that cannot be corrected.
 var (
-	errNoOffsetsTopic = errors.New("the embedded cluster has no __consumer_offsets. " +
+	errNoOffsetsTopic = errors.New("the embedded cluster has no __consumer_offsets.\n" +
 		"Start Apache Kafka instead: make cluster ARGS=--kafka")
-	errMixedProtocols = errors.New("this group uses the other --protocol. " +
-		"Kafka can mix both in one group, but the embedded cluster cannot. " +
+	errMixedProtocols = errors.New("this group uses the other --protocol.\n" +
+		"Kafka can mix both in one group, but the embedded cluster cannot.\n" +
 		"Choose another --group.id, or start Apache Kafka: make cluster ARGS=--kafka")
 )
 
@@ -223,8 +223,9 @@ func (e *embedded) repeatDuring(state string, heartbeat kmsg.HeartbeatRequest) {
 	}
 }
 
-// delayNewGroups lets a group without members wait in PreparingRebalance, so that members
-// that start together need only one rebalance (group.initial.rebalance.delay.ms).
+// delayNewGroups lets a group without members wait in PreparingRebalance
+// (group.initial.rebalance.delay.ms). Unlike Kafka, it does not wait longer when more members
+// come, and kfake then takes them one by one, which can cost a short extra generation.
 func (e *embedded) delayNewGroups() {
 	var deadlines sync.Map // time.Time by group
 

@@ -3,11 +3,14 @@ package cluster
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
@@ -36,7 +39,12 @@ func (c *Cluster) Positions(ctx context.Context, g Group) ([]Position, error) {
 	}
 
 	ends, err := c.admin.ListEndOffsets(ctx, topics.Topics()...)
-	if err != nil {
+	ends.Each(func(end kadm.ListedOffset) {
+		if errors.Is(end.Err, kerr.UnknownTopicOrPartition) { // a wrong leader can assign any topic
+			delete(ends[end.Topic], end.Partition)
+		}
+	})
+	if err = cmp.Or(err, ends.Error()); err != nil {
 		return nil, fmt.Errorf("listing the offsets of the topics: %w", err)
 	}
 	var positions []Position

@@ -1,0 +1,42 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"net"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
+
+	"muster/grader/lab/internal/wait"
+)
+
+const (
+	// failoverTimeout is several times what Kafka needs to replace a broker that has died.
+	failoverTimeout = time.Minute
+
+	// retryInterval spares the brokers that are busy taking over.
+	retryInterval = 500 * time.Millisecond
+)
+
+// RetryDuringFailover calls f again for as long as it fails because a broker has died and
+// no other has taken over yet. It returns the last result.
+func RetryDuringFailover(ctx context.Context, f func() error) error {
+	ctx, cancel := context.WithTimeout(ctx, failoverTimeout)
+	defer cancel()
+
+	for {
+		if err := f(); !isFailover(err) || wait.For(ctx, retryInterval) != nil {
+			return err
+		}
+	}
+}
+
+func isFailover(err error) bool {
+	if shards, ok := errors.AsType[*kadm.ShardErrors](err); ok {
+		err = shards.Errs[0].Err
+	}
+	_, isUnreachable := errors.AsType[*net.OpError](err)
+	return isUnreachable || kerr.IsRetriable(err)
+}

@@ -1,0 +1,29 @@
+package cluster
+
+import (
+	"errors"
+	"net"
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
+)
+
+func TestRetryDuringFailover(t *testing.T) {
+	refused := &net.OpError{Op: "dial", Err: errors.New("connection refused")}
+	results := []error{
+		&kadm.ShardErrors{Errs: []kadm.ShardError{{Err: refused}}},
+		kerr.CoordinatorLoadInProgress,
+		kerr.NonEmptyGroup, // the answer of the new coordinator
+		nil,
+	}
+
+	calls := 0
+	err := RetryDuringFailover(t.Context(), func() error {
+		calls++
+		return results[calls-1]
+	})
+	if !errors.Is(err, kerr.NonEmptyGroup) {
+		t.Errorf("got %v after %d calls", err, calls)
+	}
+}
