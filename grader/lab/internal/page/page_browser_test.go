@@ -177,6 +177,30 @@ func TestBrowserDrawing(t *testing.T) {
 
 	checkScales(t, b)
 	checkSummaries(b)
+	checkEditedProgram(b)
+}
+
+// checkEditedProgram checks what the page says when a program has crashed and was edited.
+func checkEditedProgram(b tab) {
+	afterCrash := func(next live.Verdict) state {
+		return state{Now: run{Timeline: &live.Timeline{
+			End:   10,
+			Steps: []live.Step{{Until: 6, Settled: true}},
+			Events: []live.Event{
+				{At: 1, Answer: &live.Decision{Verdict: live.Wrong, Problems: []string{"it crashed"}}},
+				{At: 2, Kind: live.Failed, Member: "A", Text: "tries again"},
+				{At: 5, Answer: &live.Decision{Verdict: next}},
+			},
+		}}}
+	}
+
+	b.show(afterCrash(live.Right))
+	b.await("#mistakes", `(?s)at 1.0 s is wrong.*at 5.0 s, is right\.$`)
+	b.await(".failure", `^A at 2.0 s: tries again\.$`)
+
+	b.show(afterCrash(live.NotAsked)) // it no longer builds
+	b.await("#mistakes", `the next rebalance uses it\.$`)
+	b.await(".answers .aside", "^not asked$")
 }
 
 // checkScales checks that a second is equally wide in both pictures, whichever is longer.

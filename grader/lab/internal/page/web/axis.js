@@ -59,6 +59,13 @@ class Axis {
     return ticks;
   }
 
+  // shownParts returns what the cuts leave of a span of time.
+  shownParts(span) {
+    return this.shown
+      .map(({ from, to }) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) }))
+      .filter(({ from, to }) => from < to);
+  }
+
   shows(time) {
     return this.shown.some(({ from, to }) => from <= time && time <= to);
   }

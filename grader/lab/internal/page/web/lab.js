@@ -92,28 +92,35 @@ function rule({ timeline, settings: { strategy } }, time) {
 // of the step: after a crash, the group shrinks and gets right answers for a while.
 function mistakes({ now: { timeline }, gradeCommand }, time) {
   const past = decisions(timeline).filter((event) => event.at <= time);
-  const stepBegan = lastBefore(timeline.steps, time)?.at;
-  const recent = past.filter((event) => event.at >= stepBegan || event === past.at(-1));
+  const step = lastBefore(timeline.steps, time);
+  const recent = past.filter((event) => event.at >= step?.at || event === past.at(-1));
   const event = recent.findLast(({ answer }) => answer.problems.length);
   if (!event) return nothing;
 
   const answer = `Your program's answer at ${seconds(event.at)}`;
   const heading = event.answer.verdict === "wrong"
-    ? html`<p class="wrong">${answer} is wrong. <code>${gradeCommand}</code> helps you to find out why.
-        When you have saved a fix, the next rebalance uses it.</p>`
+    ? html`<p class="wrong">${answer} is wrong. <code>${gradeCommand}</code> helps you to find out why.</p>`
     : html`<p>${answer} is not Kafka's, in a case that your course does not count.</p>`;
+  const last = past.at(-1);
+  const outlook = step?.settled && last.answer.verdict === "right"
+    ? html`<strong>Its latest answer, at ${seconds(last.at)}, is right.</strong>`
+    : "When you have saved a change, the next rebalance uses it.";
+
   return html`<div id="mistakes">
     ${heading}<ul>${event.answer.problems.map((problem) => html`<li>${problem}</li>`)}</ul>
+    <p>${outlook}</p>
   </div>`;
 }
 
 // failures says what has gone wrong for the members in the step of a moment.
 function failures({ steps, events }, time) {
   const stepBegan = lastBefore(steps, time)?.at;
-  const sentences = events
-    .filter(({ at, kind }) => stepBegan <= at && at <= time && (kind === "failed" || kind === "refused"))
-    .map(({ member, text }) => `${member}: ${text}.`);
-  return [...new Set(sentences)].map((sentence) => html`<p class="failure">${sentence}</p>`);
+  const found = events
+    .filter(({ at, kind }) => stepBegan <= at && at <= time && (kind === "failed" || kind === "refused"));
+  const latest = new Map(found.map((event) => [event.member + event.text, event]));
+
+  return [...latest.values()].map(({ at, member, text }) =>
+    html`<p class="failure">${member} at ${seconds(at)}: ${text}.</p>`);
 }
 
 function advice(state) {

@@ -113,11 +113,14 @@ export function groupLane(view, counter) {
     return generation ? `${state}, ${counter} ${generation}` : state;
   };
 
+  // A state has a bar on each side of a cut, whose mark would hide a part of its name.
+  const bars = (span) => axis.shownParts(span).map((part) =>
+    bar(axis, part, { kind: span.state, text: describe(span) }));
+
   return lane(view, {
     kind: "group",
     label: "group",
-    track: spans(timeline.states, timeline.end).map((span) =>
-      bar(axis, span, { kind: span.state, text: describe(span) })),
+    track: spans(timeline.states, timeline.end).map(bars),
     aside: describe(lastBefore(timeline.states, time)),
   });
 }
@@ -133,7 +136,7 @@ export function programLane(view) {
     label: "your program",
     track: answered.map(({ at, answer: { verdict, problems } }) =>
       mark(view.axis, at, { kind: verdict, text: SIGNS[verdict], title: problems.join("\n") })),
-    aside: lastBefore(answered, view.time)?.answer.verdict,
+    aside: lastBefore(decisions(view.timeline), view.time)?.answer.verdict,
   });
 }
 
