@@ -25,8 +25,11 @@ func TestLibraries(t *testing.T) {
 		{library: "sarama", done: sticky, mistakes: []string{"partitions-as-text"}},
 		{library: "sarama", without: "roundrobin", done: sticky},
 		{library: "kafka-go", mistakes: []string{"turn-starts-over"}},
-		{library: "kafka-python", done: sticky, mistakes: []string{"crash"}},
-		{library: "kafka-python", without: "roundrobin", done: sticky},
+
+		// In larger groups, its sticky assignor can take a partition from a member and give it
+		// another one instead. Its cooperative one also sends no generation.
+		{library: "kafka-python", mistakes: []string{"crash"}},
+		{library: "kafka-python", without: "roundrobin", mistakes: []string{"unneeded-move"}},
 	} {
 		t.Run(test.library+"/"+test.without, func(t *testing.T) {
 			r := grade(t, withLibrary(t, test.library, test.without))
