@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"muster/grader/internal/cli"
+	"muster/grader/lab/internal/wait"
 )
 
 func allExperiments(t *testing.T) []string {
@@ -32,6 +33,9 @@ func TestExperimentsOnKafka(t *testing.T) {
 		}
 	}
 	kafka := runUntilEnd(t, "cluster", "--kafka", "--port=0")
+
+	// The download and the start can outlast a test's patience. The lab says if it gives up.
+	wait.Until(t.Context(), func() bool { return kafka.output() != "" })
 	brokers := mustAwait(t, kafka, `--brokers ([^']+)`)[1]
 
 	t.Run("transcripts", func(t *testing.T) { runExperiments(t, brokers, allExperiments(t)...) })
