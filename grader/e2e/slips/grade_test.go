@@ -26,10 +26,11 @@ type graded struct {
 	report *report.Report
 	took   time.Duration // to build and grade it
 
-	answers evidence.Cases // to the questions of the judge
-	right   bool           // the slip changes none of them
-	changes bool           // some answer changes when the question is asked again
-	said    []statement
+	answers   evidence.Cases // to the questions of the judge
+	right     bool           // the slip changes none of them
+	changes   bool           // some answer changes when the question is asked again
+	witnessed []string       // the ids of names that a witness confirms
+	said      []statement
 }
 
 var builtInCourse = sync.OnceValues(func() (*course.Course, error) { return grading.LoadCourse(course.Sources{}) })
@@ -80,6 +81,12 @@ func (g *graded) ask(t *testing.T, dir string) {
 	for _, p := range g.report.Problems {
 		if p.Case != nil {
 			ask(p.Case.Evidence.Question)
+		}
+		// A distinct mistake claims more: that it is all that is wrong.
+		if confirms := witnesses[p.ID]; confirms != nil && !p.Distinct {
+			if confirms(t.Context(), leader, g.answers.About(opOf(p)).WithoutLarge()) {
+				g.witnessed = append(g.witnessed, p.ID)
+			}
 		}
 		if isAboutChange(p) {
 			leader.Close()

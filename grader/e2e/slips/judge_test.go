@@ -129,6 +129,11 @@ func (g graded) misfit(p explain.Problem, answers evidence.Cases) string {
 		return fmt.Sprintf("%d slips do not make %d mistakes", len(g.slips), len(ids))
 	}
 
+	if slices.Contains(g.witnessed, p.ID) {
+		return ""
+	}
+	ids = slices.DeleteFunc(ids, func(id string) bool { return slices.Contains(g.witnessed, id) })
+
 	best := bestFit(ids, answers)
 	needsResult := !mistake.Named(p.ID).OnlyFails && !slices.Contains(misreading, p.ID)
 	switch {

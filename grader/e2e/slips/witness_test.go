@@ -1,0 +1,56 @@
+//go:build slips
+
+package slips
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/kafka/group"
+)
+
+// witnesses test the titles that describe a behaviour, which a program can have in more ways
+// than the reference knows. They use the judge's own questions, and none of the experiments.
+var witnesses = map[string]func(context.Context, group.Leader, evidence.Cases) bool{
+	"topics-not-independent": dividesOtherwiseAlone,
+	"unsubscribed-topic":     servesStrangers,
+	"user-data-ignored":      neverReturnsUserData,
+}
+
+// dividesOtherwiseAlone reports whether a topic has other owners if it is the only one.
+func dividesOtherwiseAlone(ctx context.Context, program group.Leader, answers evidence.Cases) bool {
+	for _, c := range answers.Wrong() {
+		for _, topic := range c.Question.Topics {
+			q := c.Question
+			q.Topics = []group.Topic{topic}
+			again, _ := program.Ask(ctx, []group.Question{q})
+
+			together, alone := c.Got.Assignment.Owners(topic.Name), again[0].Assignment.Owners(topic.Name)
+			if len(together) > 0 && len(alone) > 0 && !maps.EqualFunc(together, alone, slices.Equal) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func servesStrangers(_ context.Context, _ group.Leader, answers evidence.Cases) bool {
+	for _, c := range answers {
+		for _, m := range c.Question.Members {
+			for topic, partitions := range c.Got.Assignment[m.ID] {
+				if len(partitions) > 0 && !slices.Contains(evidence.Subscribed(m), topic) {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+func neverReturnsUserData(_ context.Context, _ group.Leader, answers evidence.Cases) bool {
+	return !slices.ContainsFunc(answers, func(c *evidence.Case) bool {
+		return c.Got.Subscription != nil && len(c.Got.Subscription.UserData) > 0
+	})
+}
