@@ -37,10 +37,12 @@ func assignorExperiments() []experiment {
 		{id: "divides-by-all-members", affects: hasStrangers, proofs: []proof{{
 			{base: two, changed: withStranger, holds: changes("a")},
 			{base: three, changed: withStranger, holds: losesOnlyLastShare},
+			{base: two, changed: three, holds: gives("c3", "a")}, // or it never serves the last member
 		}}},
 		{id: "leader-topics-only", affects: hasStrangers, proofs: []proof{{
 			{base: twoTopics(2, 2, "c1", "c2"), changed: apart("a", "b"), holds: loses("b")},
 			{base: twoTopics(2, 2, "c1", "c2"), changed: apart("b", "a"), holds: loses("a")},
+			{base: three, changed: two, holds: gives("c2", "a")},
 		}}},
 		{id: "one-topic-per-member", affects: hasTopics, proofs: []proof{
 			{{base: apart("a", "b"), changed: twoTopics(2, 2, "c1"), holds: loses("a")}},

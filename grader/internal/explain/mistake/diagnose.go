@@ -40,7 +40,11 @@ type Finding struct {
 func Diagnose(ctx context.Context, program Subject, op group.Op, cases evidence.Cases) []Finding {
 	findings := name(ctx, program, op, cases)
 
+	// What is wrong with small answers often makes large ones too long or too slow.
 	rest := unexplained(cases, findings)
+	if small := rest.WithoutLarge(); len(small) > 0 {
+		rest = small
+	}
 	for _, id := range []string{Crash, NoAnswer, TooMuch, WrongForm} {
 		shows := func(c *evidence.Case) bool { return c.Got.Fault != nil && faultMistakes[c.Got.Fault.Kind] == id }
 		if slices.ContainsFunc(rest, shows) {
@@ -91,13 +95,14 @@ func name(ctx context.Context, program Subject, op group.Op, cases evidence.Case
 		return append(findings, runExperiments(ctx, program, op, cases, unexplained(cases, findings))...)
 	}
 
-	if isMemorised(cases) {
-		return []Finding{{Mistake: Named(HardCoded), Shows: (*evidence.Case).Wrong}}
-	}
-
 	findings := runExperiments(ctx, program, op, cases, cases.Wrong())
 	if f := instability(ctx, program, cases); f != nil {
 		return append(findings, *f)
+	}
+
+	// The published questions come first, so a program that breaks down later looks the same.
+	if isMemorised(cases) {
+		return []Finding{{Mistake: Named(HardCoded), Shows: (*evidence.Case).Wrong}}
 	}
 	return append(findings, plainMatch(ctx, program, op)...)
 }
@@ -134,17 +139,10 @@ func brokenRules(op group.Op, cases evidence.Cases) []Finding {
 }
 
 // instability asks the answered questions again, in another order and of a new process.
-// It returns nil if the answers are the same. If they are not, but a third process repeats
-// those of the second, nothing is left to chance: they depend on the questions before.
+// It returns nil if the answers are the same. If they are not, but nothing is left to
+// chance, they depend on the questions before.
 func instability(ctx context.Context, program Subject, cases evidence.Cases) *Finding {
-	cases = cases.WithoutLarge().Filter(isAnswered)
-	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
-
-	const enoughWrong = 64 // a wrong answer can be very slow
-	if wrong := cases.Wrong(); len(wrong) > enoughWrong {
-		cases = cases.Without(wrong[enoughWrong:])
-	}
-
+	cases = toAskAgain(cases)
 	program.Close()
 	second, _ := program.Ask(ctx, cases.Questions())
 
@@ -168,10 +166,7 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 		return nil
 	}
 
-	const beyondChance = 10 // random answers can repeat, but not so many
-	program.Close()
-	third, _ := program.Ask(ctx, cases.Questions())
-	if len(changed) < beyondChance || !slices.EqualFunc(second, third, group.Same) {
+	if isRandom(ctx, program, append(cases, slices.Repeat(evidence.Cases{shown}, beyondChance)...)) {
 		return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
 	}
 
@@ -184,6 +179,30 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 	// more than an address that the program returns in place of a value.
 	never := func(*evidence.Case) bool { return false }
 	return &Finding{Mistake: Named(Nondeterministic), Shows: never, Case: shown}
+}
+
+// toAskAgain returns answered cases in another order. The smallest wrong one comes first,
+// while no other can have left anything behind.
+func toAskAgain(cases evidence.Cases) evidence.Cases {
+	const enoughWrong = 64 // a wrong answer can be very slow
+
+	cases = cases.WithoutLarge().Filter(isAnswered)
+	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
+	if i := slices.Index(cases, cases.Wrong().Smallest()); i > 0 {
+		cases[0], cases[i] = cases[i], cases[0]
+	}
+
+	wrong := cases.Wrong()
+	return cases.Without(wrong[min(len(wrong), enoughWrong):])
+}
+
+// isRandom reports whether two new processes answer the same questions differently.
+func isRandom(ctx context.Context, program Subject, cases evidence.Cases) bool {
+	program.Close()
+	first, _ := program.Ask(ctx, cases.Questions())
+	program.Close()
+	second, _ := program.Ask(ctx, cases.Questions())
+	return !slices.EqualFunc(first, second, group.Same)
 }
 
 // rightAlone returns a wrong case that a new process answers right, or nil if it finds none.

@@ -114,14 +114,15 @@ func (p proof) ask(ctx context.Context, program group.Leader, op group.Op) (case
 	return cases, true
 }
 
+// beyondChance is how often a question is asked to see whether its answer is random. A loop
+// over a small Go map has the same order 7 times out of 8.
+const beyondChance = 40
+
 // isStable reports whether the program always gives these answers.
 func isStable(ctx context.Context, program group.Leader, cases evidence.Cases) bool {
-	// A loop over a small Go map has the same order 7 times out of 8.
-	const repeats = 40
-
 	var repeated evidence.Cases
 	for _, c := range cases[:2].Filter(isAnswered) {
-		repeated = append(repeated, slices.Repeat(evidence.Cases{c}, repeats)...)
+		repeated = append(repeated, slices.Repeat(evidence.Cases{c}, beyondChance)...)
 	}
 	again := evidence.Ask(ctx, program, repeated.Questions())
 	return slices.EqualFunc(repeated, again, func(a, b *evidence.Case) bool { return group.Same(a.Got, b.Got) })

@@ -102,3 +102,41 @@ func TestCrashOnNullUserData(t *testing.T) {
 		}
 	}
 }
+
+func TestLastMemberLeftOutIsNotAboutSubscriptions(t *testing.T) {
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		q.Members = q.Members[:max(0, len(q.Members)-1)]
+		return right(q)
+	})
+
+	if got := diagnose(t, program, group.Assign); got != nil {
+		t.Errorf("named %q", got)
+	}
+}
+
+// stuck never forgets an error.
+type stuck struct {
+	gradertest.LeaderFunc
+	last group.Answer
+}
+
+func (s *stuck) Close() { s.last = group.Answer{} }
+
+func TestKeptErrorIsNotMemorising(t *testing.T) {
+	program := &stuck{}
+	program.LeaderFunc = func(q group.Question) group.Answer {
+		if program.last.Refusal == "" {
+			program.last = right(q)
+		}
+		return program.last
+	}
+
+	valid, invalid := as(group.Decode, subscription(0, nil, "", "a")), group.Question{Op: group.Decode}
+	cases := evidence.Ask(t.Context(), program, []group.Question{valid, invalid})
+	cases[0].Check = true
+	cases = append(cases, sample(t, program, group.Decode)...)
+
+	if got := ids(Diagnose(t.Context(), program, group.Decode, cases)); !slices.Equal(got, []string{OldValues}) {
+		t.Errorf("named %q", got)
+	}
+}
