@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -108,6 +109,8 @@ func (a *attempt) at(t *testing.T, level string, run func() (printed string, tro
 // say what it got, and what is wrong with the answers.
 func (a *attempt) ask(t *testing.T, program *student.Program, limits student.Limits) (string, []string) {
 	questions, right := gradertest.OneMemberQuestions()
+	allowed := onTheWall(t, limits.Run+5*time.Second)
+
 	began := time.Now()
 	leader := program.Leader(limits)
 	answers, run := leader.Ask(t.Context(), questions)
@@ -115,10 +118,21 @@ func (a *attempt) ask(t *testing.T, program *student.Program, limits student.Lim
 	trouble := a.check(answers, right, notes)
 	printed := notes + "\n" + leader.Printed(t.Context(), questions[0])
 	leader.Close()
-	if took := time.Since(began); took > limits.Run+5*time.Second {
-		trouble = append(trouble, fmt.Sprintf("it took %v", took))
+
+	if took := time.Since(began); took > allowed {
+		trouble = append(trouble, fmt.Sprintf("it took %v, more than %v", took, allowed))
 	}
 	return printed, trouble
+}
+
+// onTheWall returns how long a program needs to get some time of its own, which is what the
+// limits count, at the machine's present load. Call it before an attack adds to that load.
+func onTheWall(t *testing.T, own time.Duration) time.Duration {
+	var load float64
+	if _, err := fmt.Sscan(gradertest.ReadFile(t, "/proc/loadavg"), &load); err != nil {
+		t.Fatal(err)
+	}
+	return time.Duration(float64(own) * max(1, load/float64(runtime.NumCPU())))
 }
 
 // runBare runs the compiled program as a plain child of the grader. It returns
