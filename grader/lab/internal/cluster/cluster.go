@@ -47,11 +47,13 @@ type Cluster struct {
 	groups []string // likewise
 }
 
-// Connect returns the cluster of the first broker (host:port) that accepts a connection.
+// Connect returns the cluster of the first broker (host:port) that answers.
 func Connect(ctx context.Context, brokers []string) (*Cluster, error) {
 	ctx, cancel := context.WithTimeout(ctx, brokerTimeout)
 	defer cancel()
 
+	failure := fmt.Errorf("no broker answers at %s\n(is it running? make cluster starts one)",
+		strings.Join(brokers, ", "))
 	for _, broker := range brokers {
 		conn, err := new(net.Dialer).DialContext(ctx, "tcp", broker)
 		if err != nil {
@@ -65,12 +67,12 @@ func Connect(ctx context.Context, brokers []string) (*Cluster, error) {
 			Prefix:   "muster-" + strings.ToLower(rand.Text()[:6]) + "-",
 		}
 		if err := c.connect(ctx); err != nil {
-			return nil, fmt.Errorf("%s must be a Kafka broker without TLS: %w", broker, err)
+			failure = fmt.Errorf("%s must be a Kafka broker without TLS: %w", broker, err)
+			continue // it may have died just now
 		}
 		return c, nil
 	}
-	return nil, fmt.Errorf("no broker answers at %s\n(is it running? make cluster starts one)",
-		strings.Join(brokers, ", "))
+	return nil, failure
 }
 
 func (c *Cluster) connect(ctx context.Context) error {

@@ -27,3 +27,19 @@ func TestRetryDuringFailover(t *testing.T) {
 		t.Errorf("got %v after %d calls", err, calls)
 	}
 }
+
+func TestConnectSkipsDyingBroker(t *testing.T) {
+	p := newProbe(t)
+	dying, err := net.Listen("tcp", "127.0.0.1:0")
+	p.check(err)
+	go func() {
+		defer dying.Close()
+		if conn, err := dying.Accept(); err == nil {
+			conn.Close()
+		}
+	}()
+
+	c, err := Connect(p.ctx, []string{dying.Addr().String(), p.Brokers[0]})
+	p.check(err)
+	c.Disconnect()
+}
