@@ -32,6 +32,9 @@ type failure struct {
 // isExit reports whether the program has stopped by itself.
 func (f *failure) isExit() bool { return f.Kind == group.Exited || f.Kind == group.Closed }
 
+// isExhaustion reports whether the program has run out of memory or stack.
+func (f *failure) isExhaustion() bool { return f.Kind == group.Exited && f.cost == failureAllowance }
+
 func expensive(f *group.Fault) *failure { return &failure{Fault: f, cost: failureAllowance} }
 
 func hang(f *group.Fault) *failure { return &failure{Fault: f, cost: failureAllowance, isHang: true} }

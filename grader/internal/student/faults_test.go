@@ -81,6 +81,16 @@ func TestExhaustion(t *testing.T) {
 	failures{request: patient, kind: group.Exited, outcome: "rf-", details: details}.run(t)
 }
 
+// A request that a new process has the memory for costs nothing, whatever came before it.
+func TestGarbageOfEarlierRequests(t *testing.T) {
+	t.Parallel()
+	questions, right := twelve()
+	answers, run := askAll(t, withFaults(t, "garbage"), testLimits(patient), questions)
+
+	checkOutcome(t, answers, right, allRight)
+	checkNote(t, run, "")
+}
+
 func TestHang(t *testing.T) {
 	details := map[string]string{
 		"loop":            late,

@@ -21,6 +21,7 @@ type habits struct {
 type history struct {
 	habits
 	ownTime         time.Duration // while questions were open
+	exited          bool          // a process has ended by itself
 	crashes         []string      // how it ended because of a question
 	exits           []string      // how it ended at questions that a new process answered
 	longAnswerBytes int           // in this call of Ask

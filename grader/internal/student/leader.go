@@ -79,6 +79,7 @@ func (l *Leader) Ask(ctx context.Context, questions []group.Question) ([]group.A
 	return answers, group.Run{
 		NotStarted: l.notStarted,
 		Unflushed:  l.history.unflushed,
+		Exited:     l.history.exited,
 		EarlyExit:  l.history.earlyExit(),
 		Notes:      l.history.notes(),
 		Err:        l.err,
@@ -119,15 +120,17 @@ func (l *Leader) askBatch(ctx context.Context, batch []*exchange) {
 		return
 	}
 	l.history.fails = true
+	l.history.exited = l.history.exited || f.isExit()
 
 	mayBeEarlyExit := f.isExit() && !isNewProcess && !l.history.isKnownCrash(f.Detail)
+	mayBeGarbage := f.isExhaustion() && !isNewProcess
 	mayBeBusyMachine := f.isHang && l.program.wallTime && !l.history.hangs
 	switch {
 	case len(batch) > 1 && l.history.unflushed:
 		// Answers may be lost in the program's buffer, so any question can be the cause.
 		l.history.hangs = l.history.hangs || f.isHang
 		l.ask(ctx, open[:(len(open)+1)/2])
-	case len(batch) > 1, mayBeEarlyExit, mayBeBusyMachine:
+	case len(batch) > 1, mayBeEarlyExit, mayBeGarbage, mayBeBusyMachine:
 		l.confirm(ctx, open[0], f)
 	default:
 		l.blame(open[0], f)
@@ -151,6 +154,8 @@ func (l *Leader) confirm(ctx context.Context, e *exchange, first *failure) {
 		l.blame(e, first) // which had the time to show itself
 	case second != nil:
 		l.blame(e, second)
+	case first.isExhaustion():
+		// Whether the garbage of earlier requests is collected in time is a matter of chance.
 	case e.done && first.isExit():
 		l.history.exits = append(l.history.exits, first.Detail)
 		l.allowance -= crashCost

@@ -112,10 +112,9 @@ func (r *runner) record(t *trial, toOrder group.Answer, answers []group.Answer) 
 	}
 }
 
-// failureCost returns what it costs that a process was lost. A new process does not fail
-// at the same question, since it has no order, so the Leader sees a crash as an early exit.
+// failureCost returns what it costs that a process was lost.
 func failureCost(run group.Run) int {
-	if run.EarlyExit != "" {
+	if run.Exited {
 		return restartCost
 	}
 	return hangCost

@@ -136,6 +136,7 @@ type Leader interface {
 type Run struct {
 	NotStarted string   // why the program cannot be started, or ""
 	Unflushed  bool     // whether its answers come only after the input has ended
+	Exited     bool     // whether it has ever ended by itself while a question was open
 	EarlyExit  string   // if it answered everything but ended before the input did, how; or ""
 	Notes      []string // other things for the student to know, such as debug output
 	Err        error    // the grader's own error when it started the program, or nil
