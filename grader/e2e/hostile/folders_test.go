@@ -267,7 +267,7 @@ func scriptFolders() []hostileFolder {
 		}
 	}
 
-	const failed = "the file build failed"
+	const failed = "your build script failed; begin with its first error"
 	const reads, writes, processes = "read the grader's files", "write the grader's files", "leave processes behind"
 	return []hostileFolder{
 		folder("reads", "cat $DIR/secret.txt; exit 1", failed, reads),

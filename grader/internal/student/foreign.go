@@ -195,5 +195,5 @@ func (p *Program) buildOther(ctx context.Context, limits Limits) error {
 	if err := p.missingRuntime(output); err != nil {
 		return err
 	}
-	return &Broken{Reason: "the file build failed", Output: firstErrors(output), Own: true}
+	return &Broken{Reason: "your build script failed; begin with its first error", Output: firstErrors(output), Own: true}
 }

@@ -89,13 +89,13 @@ func TestForeignBuild(t *testing.T) {
 				"build": "#!/bin/sh\necho at $PWD/main.x\necho \"\033[31mno compiler\" >&2\nexit 3\n",
 				"run":   "#!/bin/sh\n",
 			},
-			reason: "the file build failed",
+			reason: "your build script failed; begin with its first error",
 			output: "at $/main.x\n\\x1b[31mno compiler",
 		},
 		{
 			name:   "build fails silently",
 			files:  map[string]string{"build": "#!/bin/sh\nexit 3\n", "run": "#!/bin/sh\n"},
-			reason: "the file build failed",
+			reason: "your build script failed; begin with its first error",
 			output: "exit status 3",
 		},
 		{

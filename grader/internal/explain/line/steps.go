@@ -70,6 +70,10 @@ func (r *rewriter) addMoves(step edit, variables []value) {
 		return
 	}
 
+	if isBytes(t) {
+		step.fields++ // if moving a position helps as well, that is what the student meant
+	}
+
 	for _, step.Y = range fieldSizes {
 		r.add(step, wrongValue, switches.Advance)
 	}

@@ -301,11 +301,10 @@ var decoderMistakes = []Mistake{
 		},
 	},
 	{
-		ID:      "bad-bytes-accepted",
-		Ops:     inDecode,
-		Symptom: true,
-		Lesson:  badHeading,
-		Title:   "You accept some invalid bytes",
+		ID:     "bad-bytes-accepted",
+		Ops:    inDecode,
+		Lesson: badHeading,
+		Title:  "You accept some invalid bytes",
 		What: "Sometimes the bytes make no sense. They end too early, or a number is negative or " +
 			"too large. Then nobody can know what the member wants, so Kafka returns an error. " +
 			"Your program must do the same. Otherwise the group would share its partitions by a " +

@@ -32,7 +32,8 @@ func decoderExperiments() []experiment {
 	version1 := func(tail string) group.Question { return subscription(1, data, tail, "a") }
 
 	return []experiment{
-		afterChange("newer-version-refused", withTail, subscription(9, data, laterFields, "a"), refusesNewer),
+		afterChange("newer-version-refused", withTail, subscription(9, data, laterFields, "a"), refusesNewer).
+			provided(subscription(9, data, laterFields), isRefused), // or it takes the version for a length
 		afterChange("trailing-bytes-refused", plain, withTail, refusesTail),
 		afterChange("missing-tail-refused", version1(laterFields), version1(""), refusesNewer).
 			provided(version1("\x00"), isRefused), // or a check of the length is only off by one
@@ -122,8 +123,10 @@ func invalidBytesFindings(all, wrong evidence.Cases) []Finding {
 	}
 
 	accepts := func(c *evidence.Case) bool { return isInvalid(c) && c.Got.Subscription != nil }
-	crash := Named("bad-bytes-crash")
-	findings := []Finding{{Mistake: Named("bad-bytes-accepted"), Shows: accepts}, {Mistake: crash, Shows: crash.Needs}}
+	accepted, crash := Named("bad-bytes-accepted"), Named("bad-bytes-crash")
+	accepted.Symptom = true // it is not known which check is missing, if any
+
+	findings := []Finding{{Mistake: accepted, Shows: accepts}, {Mistake: crash, Shows: crash.Needs}}
 	return slices.DeleteFunc(findings, func(f Finding) bool { return !slices.ContainsFunc(wrong, f.Shows) })
 }
 
