@@ -4,7 +4,9 @@ package slips
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/evidence"
@@ -59,6 +61,8 @@ func (g graded) falseCondition(p explain.Problem) string {
 	return ""
 }
 
+var removedSort = regexp.MustCompile(`- (?:sort\.\w+|slices\.Sort\w*)\((\w+)`)
+
 // falseLine demands that a slip is near, unless the line is only said to be an endless loop.
 func (g graded) falseLine(p *line.Place) string {
 	const near = 2 // lines
@@ -67,6 +71,13 @@ func (g graded) falseLine(p *line.Place) string {
 		return ""
 	}
 	for _, slip := range g.slips {
+		// A list can be sorted anywhere before it is used.
+		if list := removedSort.FindStringSubmatch(slip.diff); list != nil && p.Before {
+			if strings.Contains(p.Question, "order are the elements of `"+list[1]+"`") {
+				return ""
+			}
+		}
+
 		for _, n := range slip.lines {
 			if p.File == slip.file && max(n-p.Line, p.Line-n) <= near {
 				return ""
