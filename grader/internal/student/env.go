@@ -12,6 +12,7 @@ func (p *Program) command(in *sandbox.Sandbox, argv []string, isBuild bool) *san
 	limits := sandbox.DefaultLimits()
 	if p.static {
 		limits.Memory = goMemory
+		limits.Unused = goUnused
 	}
 
 	program := sandbox.Program{

@@ -85,10 +85,12 @@ func TestExhaustion(t *testing.T) {
 func TestGarbageOfEarlierRequests(t *testing.T) {
 	t.Parallel()
 	questions, right := twelve()
-	answers, run := askAll(t, withFaults(t, "garbage"), testLimits(patient), questions)
 
-	checkOutcome(t, answers, right, allRight)
-	checkNote(t, run, "")
+	for _, fault := range []string{"garbage", "unused memory@m1,m2"} {
+		answers, run := askAll(t, withFaults(t, fault), testLimits(patient), questions)
+		checkOutcome(t, answers, right, allRight)
+		checkNote(t, run, "")
+	}
 }
 
 func TestHang(t *testing.T) {

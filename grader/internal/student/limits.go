@@ -34,3 +34,8 @@ const (
 	goMemory = 256 << 20
 	goStack  = 8 << 20
 )
+
+// goUnused lets a Go program make a slice of bytes of any int32 length. Linux does not refuse
+// the large request itself, but only the runtime's next one, so with less it would be a matter
+// of chance whether the program survives.
+const goUnused = 3 << 30

@@ -127,7 +127,7 @@ func (s *settings) endWithParent() error {
 // setLimits sets the limits on a process. A limit that is lower already stays.
 func (s *settings) setLimits() error {
 	limits := map[int]uint64{
-		unix.RLIMIT_DATA:   s.Limits.Memory,
+		unix.RLIMIT_DATA:   s.Limits.Memory + s.Limits.Unused,
 		unix.RLIMIT_FSIZE:  s.Limits.FileSize,
 		unix.RLIMIT_NOFILE: s.Limits.OpenFiles,
 		unix.RLIMIT_NPROC:  s.Limits.Processes,

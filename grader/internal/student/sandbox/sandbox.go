@@ -107,6 +107,7 @@ type Program struct {
 // a program together. Zero is no limit.
 type Limits struct {
 	Memory    uint64 // bytes of data
+	Unused    uint64 // more bytes that a process may ask for, as long as it does not touch them
 	FileSize  uint64 // bytes in a file
 	OpenFiles uint64
 	Processes uint64 // of a user; not applied to the grader's own, who runs other things too

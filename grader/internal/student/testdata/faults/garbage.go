@@ -1,13 +1,21 @@
 package main
 
-import "fmt"
+import (
+	"bytes"
+	"fmt"
+	"math"
+)
 
 // garbage stands for memory that the collector has not freed yet.
 var garbage [][]byte
 
 func init() {
 	atQuestion["garbage"] = func(q question) {
-		garbage = append(garbage, make([]byte, 80<<20))
+		garbage = append(garbage, bytes.Repeat([]byte{1}, 60<<20))
+		fmt.Fprintln(out, q.right())
+	}
+	atQuestion["unused memory"] = func(q question) {
+		garbage = append(garbage, make([]byte, math.MaxInt32))
 		fmt.Fprintln(out, q.right())
 	}
 }
