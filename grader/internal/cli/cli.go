@@ -80,8 +80,25 @@ func (p Program) Run(ctx context.Context, std Streams, args []string) (exitCode 
 	case errors.Is(err, ErrWrong):
 		return ExitWrong
 	}
-	fmt.Fprintf(std.Err, "%s %s: %v\n", p.Name, args[0], err)
+
+	message := fmt.Sprintf("%s %s: %v", p.Name, args[0], err)
+	if isTerminal(std.Err) { // in a log, one line is easier to search for
+		message = wrapError(message)
+	}
+	fmt.Fprintln(std.Err, message)
 	return ExitError
+}
+
+// wrapError breaks long lines between words. Those that are indented, such as commands to
+// paste, stay as they are.
+func wrapError(message string) string {
+	lines := strings.Split(message, "\n")
+	for i, line := range lines {
+		if text.Width(line) > text.Columns && line == strings.TrimLeft(line, " \t") {
+			lines[i] = strings.Join(text.Wrap("", line, text.Columns), "\n")
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 func (p Program) run(ctx context.Context, std Streams, name string, args []string) error {
