@@ -66,7 +66,9 @@ func (c *conversation) malformed(problem string, line []byte) *group.Fault {
 }
 
 func (c *conversation) oversized(line []byte) *failure {
-	return expensive(c.malformed("your answer is much longer than the right one", line))
+	fault := c.malformed("your answer is much longer than the right one", line)
+	fault.Cause = group.Oversized
+	return expensive(fault)
 }
 
 // strayAnswer returns the failure of a program that printed c.stray in place of an answer.

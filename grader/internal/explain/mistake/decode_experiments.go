@@ -42,7 +42,8 @@ func decoderExperiments() []experiment {
 			provided(nullWithTail, isRefused),
 		afterChange("first-topic-only", plain, twoNames, hasOnlyFirstTopic),
 		afterChange("last-topic-only", plain, twoNames, hasOnlyLastTopic),
-		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), ignoresUserData),
+		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), ignoresUserData).
+			provided(subscription(0, data, ""), dropsUserData), // or it only loses its place after a name
 
 		afterRightData("null-user-data-as-empty", plain, null, hasEmptyForNull),
 		afterRightData("empty-user-data-as-null", plain, empty, hasNullForEmpty),

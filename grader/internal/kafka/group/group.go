@@ -99,7 +99,7 @@ type Fault struct {
 	Cause  Cause  // of a crash, or "" if the error message is not a known one
 }
 
-// Cause is what the error message of a crash means, in any language.
+// Cause is what is known about the reason for a fault, in any language.
 type Cause string
 
 // The causes.
@@ -107,6 +107,7 @@ const (
 	OutOfRange     Cause = "out of range"  // an index or a size
 	MissingValue   Cause = "missing value" // nil, null, or a key that a map does not have
 	DivisionByZero Cause = "division by zero"
+	Oversized      Cause = "oversized" // the answer was too long to be read
 )
 
 // FaultKind is the kind of a fault.
