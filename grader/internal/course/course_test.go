@@ -87,7 +87,7 @@ func TestRubric(t *testing.T) {
 			want:  "range: B=13.34 A=13.33 G=13.33",
 		},
 		"a tag changes only its rule": {
-			files: files{"2-range/a.feature": "@points:7.5\n" + ruleA},
+			files: files{"2-range/a.feature": "@points:7.5 @week-3 @by:ann\n" + ruleA},
 			want:  "range: A=7.5 G=20",
 		},
 		"points of a level": {
@@ -137,6 +137,7 @@ func TestFaults(t *testing.T) {
 	for _, test := range []struct{ file, text, want string }{
 		{file: b, text: "@points=30\n" + ruleB, want: "b.feature:1: @points=30 looks like a mistyped @points"},
 		{file: b, text: "@point:30\n" + ruleB, want: "b.feature:1: @point:30 looks like"},
+		{file: b, text: "@pts:3\n" + ruleB, want: "b.feature:1: @pts:3 has a number, but gives no points"},
 		{file: b, text: "@Hiden\n" + ruleB, want: "b.feature:1: @Hiden looks like a mistyped @hidden"},
 		{file: b, text: "@points:-5\n" + ruleB, want: `b.feature:1: "-5" is not a number of points`},
 		{file: b, text: "@points:1\n@points:2\n" + ruleB, want: "b.feature:2: there is already a tag @points"},

@@ -61,14 +61,15 @@ func (l *loader) checkTags(feature scenario.Feature) {
 }
 
 func (l *loader) checkTag(file string, tag scenario.Tag, aboveFeature bool) {
-	known, ok := similarTag(tag.Name)
-	if !ok {
-		return
-	}
-
+	known, isKnown := similarTag(tag.Name)
 	name, value, hasValue := strings.Cut(tag.Name, ":")
 	isNamed := func(m Mutant) bool { return m.Mistake == value }
+
 	switch {
+	case !isKnown && decimal.MatchString(value):
+		l.fault(file, tag.Line, tag.Name+" has a number, but gives no points",
+			fmt.Sprintf("write %s:%s for points, or %s-%[2]s for a tag of your own", pointsTag, value, name))
+	case !isKnown: // the instructor's own
 	case name != known.name || hasValue != (known.example != ""):
 		l.fault(file, tag.Line, fmt.Sprintf("%s looks like a mistyped %s", tag.Name, known.name),
 			"write it like "+known.name+known.example+", or choose a name that is less similar")
