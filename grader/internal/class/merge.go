@@ -92,6 +92,8 @@ func checkParts(parts []storedPart) error {
 // differenceFrom returns the rest of a sentence on why two parts do not fit, or "".
 func (p Part) differenceFrom(other Part) string {
 	switch {
+	case p.Grader != other.Grader:
+		return "were graded by different versions of Muster: grade both with the same one"
 	case p.Shard.Count != other.Shard.Count:
 		return "divide the class differently: use the same N in --shard I/N"
 	case p.Class != other.Class:

@@ -50,6 +50,8 @@ func TestMergeRefuses(t *testing.T) {
 	damaged := func(files tree) string { return files.Write(t, run(t, fakeBatch(t, class, second))) }
 
 	resubmitted := tree{"s0/run": "fail"}.Write(t, fakeClass(t, 4))
+	older := NewPart(all, second, "course", 7, report.Full)
+	older.Grader = "0.9.0"
 
 	for want, dirs := range map[string][]string{
 		"missing parts: 2/2":    {first},
@@ -58,6 +60,7 @@ func TestMergeRefuses(t *testing.T) {
 		"divide the class":      {first, run(t, fakeBatch(t, class, Shard{Index: 2, Count: 3}))},
 		"different students":    {first, run(t, fakeBatch(t, fakeClass(t, 5), second))},
 		"or files":              {first, run(t, fakeBatch(t, resubmitted, second))},
+		"different versions":    {first, graded(older)},
 		"different courses":     {first, graded(NewPart(all, second, "other", 7, report.Full))},
 		"different seeds":       {first, graded(NewPart(all, second, "course", 8, report.Full))},
 		"the same --disclose":   {first, graded(NewPart(all, second, "course", 7, report.Counts))},

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"muster/grader/internal/class/export"
+	"muster/grader/internal/cli"
 	"muster/grader/internal/report"
 )
 
@@ -42,6 +43,7 @@ type Part struct {
 
 // Terms are what all parts of a class have in common.
 type Terms struct {
+	Grader   string            `json:"grader"`  // its version; builds differ from machine to machine
 	Class    string            `json:"class"`   // a checksum of the names and programs of all uploads
 	Course   string            `json:"course"`  // the course and the flags that can change a mark
 	Seed     string            `json:"seedSum"` // a checksum of it
@@ -60,6 +62,12 @@ func NewPart(all export.Roster, shard Shard, course string, seed uint64, d repor
 		}
 	}
 
-	p.Terms = Terms{Class: checksum(class...), Course: course, Seed: checksum(fmt.Sprint(seed)), Disclose: d}
+	p.Terms = Terms{
+		Grader:   cli.Version,
+		Class:    checksum(class...),
+		Course:   course,
+		Seed:     checksum(fmt.Sprint(seed)),
+		Disclose: d,
+	}
 	return p
 }

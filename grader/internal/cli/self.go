@@ -12,7 +12,9 @@ import (
 	"muster/grader/internal/text"
 )
 
-const version = "1.0.0"
+// Version is that of Muster. It must change with every release that can change a mark, since
+// only parts of a class with the same one are merged.
+const Version = "1.0.0"
 
 // printVersion prints the version, the first digits of the program's SHA-256, and the course.
 func (p Program) printVersion(w io.Writer) error {
@@ -25,7 +27,7 @@ func (p Program) printVersion(w io.Writer) error {
 		return err
 	}
 	fmt.Fprintf(w, "%s %s, build %.6x (%s %s/%s)\n",
-		p.Name, version, sha256.Sum256(binary), runtime.Version(), runtime.GOOS, runtime.GOARCH)
+		p.Name, Version, sha256.Sum256(binary), runtime.Version(), runtime.GOOS, runtime.GOARCH)
 
 	sum, err := p.CourseSum()
 	if err != nil {
