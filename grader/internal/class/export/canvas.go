@@ -1,12 +1,10 @@
 package export
 
 import (
-	"fmt"
 	"regexp"
 
 	"muster/grader/internal/student/archive"
 	"muster/grader/internal/student/submission"
-	"muster/grader/internal/text"
 )
 
 // Canvas puts all files into one folder. The names come from its lib/content_zipper.rb:
@@ -50,27 +48,15 @@ func parseCanvas(it item) (piece, bool) {
 	return p, true
 }
 
-// copySuffix matches what Canvas and browsers add to a name that was used before, as in
-// assign-1.go and "assign (2).go". Canvas can also add a UUID.
-var copySuffix = regexp.MustCompile(
-	`^(.+?)(?:-\d+| ?\(\d+\)|-[[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12})+(\.\w+)?$`)
-
-// restoreNames removes the suffixes of copies. Files that differ only in them, such as
-// part-1.go and part-2.go, keep their names. If they are versions of a file of the starter,
-// restoreNames returns that problem, and does not guess which one counts.
-func restoreNames(files []piece) (problem string) {
+// restoreNames removes the suffixes that Canvas gives to a name that was used before. Files
+// that differ only in them, such as part-1.go and part-2.go, keep their names.
+func restoreNames(files []piece) {
 	byOriginal := map[string][]*piece{}
 	for i, p := range files {
-		if p.platform != Canvas || archive.HasExtension(p.file) {
-			continue
+		if p.platform == Canvas && !archive.HasExtension(p.file) {
+			original := submission.OriginalName(p.file)
+			byOriginal[original] = append(byOriginal[original], &files[i])
 		}
-
-		original := copySuffix.ReplaceAllString(p.file, "$1$2")
-		if others := byOriginal[original]; others != nil && isInStarter(original) {
-			const twoVersions = "There are two versions of %s: %s and %s. Hand in only one."
-			return text.EscapeLine(fmt.Sprintf(twoVersions, original, others[0].file, p.file))
-		}
-		byOriginal[original] = append(byOriginal[original], &files[i])
 	}
 
 	for original, versions := range byOriginal {
@@ -78,14 +64,4 @@ func restoreNames(files []piece) (problem string) {
 			versions[0].file = original
 		}
 	}
-	return ""
-}
-
-func isInStarter(file string) bool {
-	for _, l := range []submission.Language{submission.Go, submission.Python, submission.JavaScript, submission.Java} {
-		if l.Starter()[file] != nil {
-			return true
-		}
-	}
-	return false
 }

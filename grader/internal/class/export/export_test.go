@@ -1,6 +1,7 @@
 package export
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -62,6 +63,15 @@ func hasCode(u Upload) bool {
 	return err == nil && string(work.Files["assign.go"]) == code
 }
 
+// wantNotGraded checks that the export or package submission refuses an upload.
+func wantNotGraded(t *testing.T, u Upload, reason string) {
+	t.Helper()
+	_, err := submission.Read(u.Path)
+	if got := fmt.Sprint(u.Problem, err); !strings.Contains(got, reason) {
+		t.Errorf("%s: got %q, want %q", u.Name, got, reason)
+	}
+}
+
 // check reads files as a folder, as a zip file, and as a zip file of that folder.
 func check(t *testing.T, files tree, platform Platform, want []found) {
 	t.Helper()
@@ -94,8 +104,6 @@ func TestCanvas(t *testing.T) {
 		"van_dyk2_late_1004_55_assign.go":   code,
 		"王明_1005_56_assign.go":              code,
 		"kim_1006_link.html":                "<a>",
-		"two_1007_57_assign.go":             code,
-		"two_1007_58_assign-1.go":           code,
 		"LATE_anon_x7Fq2_59_assign.go":      code,
 		"anon_10010_60_assign.go":           code,
 
@@ -109,15 +117,15 @@ func TestCanvas(t *testing.T) {
 		{Name: "leeann_1001", IDs: "1001"},
 		{Name: "leeann_1002", IDs: "1002"},
 		{Name: "raybob_1003", IDs: "1003", Late: true},
-		{
-			Name:    "two_1007",
-			IDs:     "1007",
-			Problem: "There are two versions of assign.go: assign.go and assign-1.go. Hand in only one.",
-		},
 		{Name: "uma_1009", IDs: "1009"},
 		{Name: "van_dyk2_1004", IDs: "1004", Late: true},
 		{Name: "王明_1005", IDs: "1005"},
 	})
+}
+
+func TestCanvasKeepsBothVersions(t *testing.T) {
+	files := tree{"ann_1_57_assign.go": code, "ann_1_58_assign-1.go": code}
+	wantNotGraded(t, open(t, zipFile(t, files.Zip(t))).Uploads[0], "two versions")
 }
 
 func TestMoodle(t *testing.T) {

@@ -44,7 +44,7 @@ func TestHostileEntries(t *testing.T) {
 		"backslashes": {entries: entries{{Name: `eve\..\..\x`}}, want: "not allowed"},
 		"absolute":    {entries: entries{{Name: "/etc/x"}}, want: "not allowed"},
 		"deep":        {entries: entries{{Name: strings.Repeat("eve/", 5000) + "x"}}, want: "not allowed"},
-		"link":        {entries: entries{link}, want: "no code"},
+		"in a link":   {entries: entries{link, {Name: link.Name + "/a"}}, want: "cannot be read"},
 		"bomb":        {entries: entries{{Name: "eve.zip", UncompressedSize64: math.MaxUint64}}, want: "too large"},
 		"cut off":     {entries: entries{{Name: "eve/a", UncompressedSize64: 9}}, want: "cannot be read"},
 		"checksum":    {entries: entries{{Name: "eve/a", CRC32: 1}}, want: "checksum"},
@@ -63,6 +63,17 @@ func TestHostileEntries(t *testing.T) {
 		if !strings.Contains(said, test.want) || strings.Contains(said, e.scratch) {
 			t.Errorf("%s: got %q, want %q", name, said, test.want)
 		}
+	}
+}
+
+// The unfinished file of the starter must not take the place of a link, and earn points.
+func TestLinkIsNotGraded(t *testing.T) {
+	for _, eve := range []string{"eve/", "eve_1_2_"} {
+		link := zip.FileHeader{Name: eve + "assign.go"}
+		link.SetMode(fs.ModeSymlink)
+
+		e := open(t, withEntries(t, []zip.FileHeader{link, {Name: eve + "decode.go"}}))
+		wantNotGraded(t, e.Uploads[0], "is a link")
 	}
 }
 

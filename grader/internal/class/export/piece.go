@@ -72,10 +72,7 @@ func (e *Export) gather(pieces []piece) (dir, problem string) {
 		return work[0].path, ""
 	}
 
-	if problem := restoreNames(work); problem != "" {
-		return "", problem
-	}
-
+	restoreNames(work)
 	dir = filepath.Join(e.scratch, strconv.Itoa(len(e.Uploads)), safeName(work[0].owner))
 	for _, p := range work {
 		if p.isDir || !filepath.IsLocal(p.file) {

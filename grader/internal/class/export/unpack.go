@@ -107,7 +107,7 @@ func firstElements(name string, n int) string {
 	return path.Join(elements[:min(n, len(elements))]...)
 }
 
-// unpackEntry writes a file or creates a folder. Links are left out.
+// unpackEntry creates a file, a folder or a dead link.
 func (e *Export) unpackEntry(entry archive.Entry, budget *archive.Budget) error {
 	local, err := filepath.Localize(entry.Name)
 	if err != nil {
@@ -123,7 +123,7 @@ func (e *Export) unpackEntry(entry archive.Entry, budget *archive.Budget) error 
 	case entry.Type.IsDir():
 		return os.MkdirAll(target, 0o700)
 	case !entry.Type.IsRegular():
-		return os.MkdirAll(filepath.Dir(target), 0o700)
+		return createDeadLink(target)
 	}
 
 	return createFile(target, func() (io.ReadCloser, error) {
@@ -132,6 +132,20 @@ func (e *Export) unpackEntry(entry archive.Entry, budget *archive.Budget) error 
 		}
 		return entry.Open()
 	})
+}
+
+// createDeadLink creates a link to itself, through which nothing can be read or written.
+// Package submission then decides whether the program can do without it, as in a folder.
+func createDeadLink(name string) error {
+	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+		return err
+	}
+	if os.Symlink(filepath.Base(name), name) == nil {
+		return nil
+	}
+
+	// Not every user of Windows may create links.
+	return createFile(name, func() (io.ReadCloser, error) { return nil, errNotRegular })
 }
 
 // createFile creates a new file with its folders, and copies into it what open returns. The

@@ -87,11 +87,13 @@ func (r *reader) read(f *folder, name string) ([]byte, error) {
 }
 
 // normalize undoes what editors on Windows do to text: byte order marks, UTF-16 and CRLF.
-// It leaves binary files, which have zero bytes, as they are.
+// It leaves binary files as they are.
 func normalize(content []byte) []byte {
 	decoded, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), content)
-	if err != nil || bytes.IndexByte(decoded, 0) >= 0 {
+	if err != nil || isBinary(decoded) {
 		return content
 	}
 	return bytes.ReplaceAll(decoded, []byte("\r\n"), []byte("\n"))
 }
+
+func isBinary(content []byte) bool { return bytes.IndexByte(content, 0) >= 0 }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -54,12 +55,30 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 		return nil, noProgram("there is no program in %s. %s", top.path, expected)
 	}
 
+	if err := cmp.Or(found.checkCopies(), found.checkRunScript()); err != nil {
+		return nil, err
+	}
+
 	found.addStarterFiles()
 	if err := found.checkAdded(); err != nil {
 		return nil, err
 	}
 	found.Source = found.describe(top)
 	return found, nil
+}
+
+var goCommand = regexp.MustCompile(`(?m)^[^#\n]*\bgo[ \t]+(run|build)\b`)
+
+// checkRunScript returns an error if the file run compiles Go. In the sandbox that takes
+// longer than an answer may, so a right program would earn 0 points. The script cannot simply
+// be ignored, since it may choose the files or pass arguments.
+func (s *Submission) checkRunScript() error {
+	script := s.Files[Other.MainFile()]
+	if isBinary(script) || !goCommand.Match(script) {
+		return nil
+	}
+	return noProgram("%s uses the go command, but the grader builds Go programs itself. Delete this file",
+		path.Join(s.Dir, Other.MainFile()))
 }
 
 // visit looks for programs in f and below it.

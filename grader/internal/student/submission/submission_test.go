@@ -174,6 +174,9 @@ func TestShapes(t *testing.T) {
 		{name: "Python with a package", files: texts{"main.py": "x", "a/assign.py": python}, language: Python},
 		{name: "run above its program", files: texts{"run": "x", "a/main.py": python}, language: Other},
 		{name: "Java", files: texts{"src/main/java/Main.java": "x"}, dir: "src/main/java", language: Java},
+		{name: "numbered parts", files: texts{"part-1.go": work, "part-2.go": decoder}, language: Go},
+		{name: "run without go", files: texts{"run": "# like go run\ncargo run"}, language: Other},
+		{name: "run is a binary", files: texts{"run": "\x00 go build"}, language: Other},
 		{name: "run decides", files: texts{"run": "x", "main.py": "x", "main.go": work}, language: Other},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -250,6 +253,15 @@ func TestNoProgram(t *testing.T) {
 			files:  handout(texts{"starter/leader.py": "x"}),
 			reason: "leader.py" + notAProgram,
 		},
+		{
+			name:   "downloaded twice",
+			files:  texts{"assign.go": assignor, "assign (1).go": assignor},
+			reason: "assign (1).go and assign.go look like two versions",
+		},
+		{name: "copy in Python", files: texts{"assign.py": "", "assign - Copy.py": python}, reason: "two versions"},
+		{name: "two copies", files: texts{"main-1.go": work, "main copy 2.go": work}, reason: "two versions"},
+		{name: "go run", files: texts{"main.go": work, "run": "#!/bin/sh\nexec go run *.go"}, reason: "go command"},
+		{name: "go build", files: texts{"a/main.go": work, "run": "cd a && go build && ./a"}, reason: "go command"},
 		{name: "starter and a rar", files: handout(texts{"work.rar": "x"}), reason: "work.rar" + notAProgram},
 		{
 			name:   "starter and half a zip",
