@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"muster/grader/internal/course/scenario"
 )
 
 // Selection picks some of the checks. The zero Selection picks all.
@@ -21,13 +19,13 @@ func (c *Course) Select(s Selection) (*Course, error) {
 	if s == (Selection{}) {
 		return c, nil
 	}
-	hasTags, err := scenario.ParseTagFilter(s.Tags)
+	hasTags, err := parseTagFilter(s.Tags)
 	if err != nil {
 		return nil, err
 	}
 
 	picked := c.filter(func(check *Check) bool {
-		isTagged := s.Tags == "" || check.Kind == Scenario && hasTags(scenario.Scenario{Tags: check.Tags})
+		isTagged := s.Tags == "" || check.Kind == Scenario && hasTags(check.Tags)
 		return isTagged && check.isCalled(s.Name)
 	})
 	checks := slices.Collect(picked.Checks())

@@ -26,13 +26,13 @@ func (f Fault) Error() string {
 // can be graded.
 type FaultyFiles struct{ Faults []Fault }
 
-func (b *FaultyFiles) Error() string {
+func (e *FaultyFiles) Error() string {
 	const shown = 10
 	lines := []string{"fix these files first:"}
-	for _, f := range b.Faults[:min(shown, len(b.Faults))] {
+	for _, f := range e.Faults[:min(shown, len(e.Faults))] {
 		lines = append(lines, "  "+f.Error())
 	}
-	if more := len(b.Faults) - shown; more > 0 {
+	if more := len(e.Faults) - shown; more > 0 {
 		lines = append(lines, fmt.Sprintf("  ... and %d more", more))
 	}
 	return strings.Join(lines, "\n")

@@ -23,6 +23,7 @@ func splitNames(list string) []string {
 func numberedNames(count, first, last string, room budget) ([]string, error) {
 	prefix := strings.TrimRight(first, "0123456789")
 	digits := len(first) - len(prefix)
+
 	from, err1 := strconv.Atoi(first[len(prefix):])
 	to, err2 := strconv.Atoi(strings.TrimPrefix(last, prefix))
 	n, err3 := strconv.Atoi(count)

@@ -135,7 +135,7 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 	case q.Op == "":
 		p.fault(line, fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
 	case !questions.Fair(q) && q.Op.IsStrategy():
-		const advice = `see "What you are never asked" in starter/README.md`
+		const advice = `see "What you are never asked" in starter/beyond.md`
 		p.fault(line, "the exercise does not say what is right for this group", advice)
 
 	case !questions.Fair(q):

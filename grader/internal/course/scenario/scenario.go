@@ -5,7 +5,6 @@ package scenario
 
 import (
 	"slices"
-	"strings"
 
 	"muster/grader/internal/kafka/group"
 )
@@ -43,22 +42,6 @@ type check struct {
 	line     int
 	member   string                      // the id of the only member that it is about, or ""
 	problems func(group.Answer) []string // one sentence for each problem
-}
-
-// Bonus reports whether the scenario goes beyond the lesson. Such a scenario
-// is reported, but does not count.
-func (s Scenario) Bonus() bool { return slices.Contains(s.Tags, "@bonus") }
-
-// Mistakes returns the ids in the scenario's @mistake:ID tags: the mistakes
-// that it claims to catch.
-func (s Scenario) Mistakes() []string {
-	var ids []string
-	for _, t := range s.Tags {
-		if id, ok := strings.CutPrefix(t, "@mistake:"); ok {
-			ids = append(ids, id)
-		}
-	}
-	return ids
 }
 
 // maxProblems limits how many problems Problems returns, because an answer can be

@@ -80,11 +80,6 @@ func TestShapes(t *testing.T) {
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Fatal(diff)
 	}
-
-	ruled := feature.Scenarios[3]
-	if !ruled.Bonus() || feature.Scenarios[0].Bonus() || !cmp.Equal(ruled.Mistakes(), []string{"a", "b"}) {
-		t.Errorf("tags of %q: bonus %v, mistakes %v", ruled.Name, ruled.Bonus(), ruled.Mistakes())
-	}
 }
 
 // Line ends and a byte order mark make no difference.

@@ -1,4 +1,4 @@
-package scenario
+package course
 
 import (
 	"fmt"
@@ -11,12 +11,12 @@ const tagTerm = `\s*~?@[^\s@|&;,]+\s*`
 
 var tagFilter = regexp.MustCompile(`^` + tagTerm + `((&&|,)` + tagTerm + `)*$`)
 
-// ParseTagFilter parses a tag filter, written as for godog, and returns a function that
+// parseTagFilter parses a tag filter, written as for godog, and returns a function that
 // reports whether a scenario matches. "~@a" means not @a, "@a && @b" means
 // both, and "@a,@b" means one of them. An empty filter matches every scenario.
-func ParseTagFilter(filter string) (func(Scenario) bool, error) {
+func parseTagFilter(filter string) (func(tags []string) bool, error) {
 	if strings.TrimSpace(filter) == "" {
-		return func(Scenario) bool { return true }, nil
+		return func([]string) bool { return true }, nil
 	}
 	if !tagFilter.MatchString(filter) {
 		const advice = "write @a, ~@a for not, @a && @b for both, @a,@b for either"
@@ -24,14 +24,16 @@ func ParseTagFilter(filter string) (func(Scenario) bool, error) {
 	}
 
 	alternatives := strings.Split(filter, ",")
-	return func(s Scenario) bool { return slices.ContainsFunc(alternatives, s.matchesAll) }, nil
+	return func(tags []string) bool {
+		return slices.ContainsFunc(alternatives, func(terms string) bool { return matchesAll(tags, terms) })
+	}, nil
 }
 
-// matchesAll reports whether the scenario matches terms such as "@a && ~@b".
-func (s Scenario) matchesAll(terms string) bool {
+// matchesAll reports whether tags match terms such as "@a && ~@b".
+func matchesAll(tags []string, terms string) bool {
 	for term := range strings.SplitSeq(terms, "&&") {
 		tag, negated := strings.CutPrefix(strings.TrimSpace(term), "~")
-		if slices.Contains(s.Tags, tag) == negated {
+		if slices.Contains(tags, tag) == negated {
 			return false
 		}
 	}

@@ -1,4 +1,4 @@
-package scenario
+package course
 
 import (
 	"strconv"
@@ -6,9 +6,9 @@ import (
 	"testing"
 )
 
-var tagged = []Scenario{{}, {Tags: []string{"@a"}}, {Tags: []string{"@a", "@b"}}}
+var tagLists = [][]string{{}, {"@a"}, {"@a", "@b"}}
 
-func TestTags(t *testing.T) {
+func TestTagFilters(t *testing.T) {
 	for _, c := range []struct{ filter, matches string }{
 		{filter: "", matches: "true true true"},
 		{filter: "  ", matches: "true true true"},
@@ -22,15 +22,15 @@ func TestTags(t *testing.T) {
 		{filter: "@c", matches: "false false false"},
 		{filter: "@mistake:pooled-topics", matches: "false false false"},
 	} {
-		match, err := ParseTagFilter(c.filter)
+		match, err := parseTagFilter(c.filter)
 		if err != nil {
 			t.Errorf("%q: %v", c.filter, err)
 			continue
 		}
 
 		var got []string
-		for _, s := range tagged {
-			got = append(got, strconv.FormatBool(match(s)))
+		for _, tags := range tagLists {
+			got = append(got, strconv.FormatBool(match(tags)))
 		}
 
 		if strings.Join(got, " ") != c.matches {
@@ -46,7 +46,7 @@ func TestInvalidTagFilters(t *testing.T) {
 		"not @slow", "@a or @b", "@a and @b", "@a @b", "@a,,@b", "@a,", ",", "a", "@", "~", "~a", "~~@a", "!@a",
 		"@a &&", "&& @a", "@a && b", "(@a)", "@a@b", "@a|@b", "@a&@b", "@a;@b",
 	} {
-		match, err := ParseTagFilter(filter)
+		match, err := parseTagFilter(filter)
 		if err == nil || match != nil {
 			t.Errorf("%q: want an error", filter)
 			continue
