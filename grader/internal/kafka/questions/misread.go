@@ -2,20 +2,27 @@ package questions
 
 import "encoding/binary"
 
-// format says how the numbers of a subscription are written: how many bytes the
-// version, the number of topics, the length of a name and that of user data have. A
-// negative one is little-endian.
-type format [4]int
+// format has the width in bytes of each number of a subscription. A negative width stands
+// for little-endian.
+type format [numberKinds]int
+
+// The indexes of a format.
+const (
+	versionWidth = iota
+	countWidth
+	nameLengthWidth
+	userDataLengthWidth
+	numberKinds
+)
 
 var kafkaFormat = format{2, 4, 2, 4}
 
-// misreadSubscriptions returns subscriptions in formats that are not Kafka's, but
-// what a program expects that reads the numbers wrong. To Kafka most of them are
-// invalid. A program that finds the topics in one of them all the same shows
-// which format it reads; an error at a valid subscription would not.
+// misreadSubscriptions returns subscriptions in the formats that wrong decoders expect. Most
+// are invalid in Kafka's format. A program that finds the topics in one of them shows which
+// format it reads; its error for a valid subscription would not.
 func misreadSubscriptions() [][]byte {
 	var formats []format
-	for littleEndian := 1; littleEndian < 16; littleEndian++ { // a set of the numbers
+	for littleEndian := 1; littleEndian < 1<<numberKinds; littleEndian++ { // a set of the numbers
 		f := kafkaFormat
 		for i := range f {
 			if littleEndian&(1<<i) != 0 {
@@ -25,7 +32,7 @@ func misreadSubscriptions() [][]byte {
 		formats = append(formats, f)
 	}
 
-	formats = append(formats, format{0, 4, 2, 4})
+	formats = append(formats, format{0, 4, 2, 4}) // no version
 	for _, n := range []int{1, 2, 4} {
 		formats = append(formats, format{n, 4, 2, 4}, format{2, n, 2, 4}, format{2, 4, n, 4}, format{2, 4, 2, n},
 			format{2, 4, 4, n}, format{2, 2, 2, n}, format{2, 2, n, 4})
@@ -42,15 +49,15 @@ func misreadSubscriptions() [][]byte {
 }
 
 func (f format) write(version int, topics []string, userData []byte) []byte {
-	b := appendNumber(nil, f[0], version)
-	b = appendNumber(b, f[1], len(topics))
+	b := appendNumber(nil, f[versionWidth], version)
+	b = appendNumber(b, f[countWidth], len(topics))
 	for _, t := range topics {
-		b = append(appendNumber(b, f[2], len(t)), t...)
+		b = append(appendNumber(b, f[nameLengthWidth], len(t)), t...)
 	}
 	if userData == nil {
-		return appendNumber(b, f[3], -1)
+		return appendNumber(b, f[userDataLengthWidth], -1)
 	}
-	return append(appendNumber(b, f[3], len(userData)), userData...)
+	return append(appendNumber(b, f[userDataLengthWidth], len(userData)), userData...)
 }
 
 // appendNumber appends the last bytes of a number: as many as width says, in

@@ -127,7 +127,8 @@ func (r random) subset(topics []string, all bool) []string {
 // validSubscription returns the bytes of a subscription to the topics. One in
 // four stops after user data, as some real clients do.
 func (r random) validSubscription(topics []string) []byte {
-	s := group.Subscription{Version: []int16{0, 0, 1, 1, 2, 3, 4, 7}[r.IntN(8)], Topics: topics}
+	versions := []int16{0, 0, 1, 1, 2, 3, 4, 7} // the last two do not exist yet
+	s := group.Subscription{Version: versions[r.IntN(len(versions))], Topics: topics}
 	switch r.IntN(3) {
 	case 0:
 		s.UserData = []byte{}
@@ -143,13 +144,9 @@ func (r random) validSubscription(topics []string) []byte {
 		return b
 	}
 
-	var owned []byte // nothing, or one partition of a topic
-	if len(topics) > 0 {
-		owned = append(binary.BigEndian.AppendUint16(nil, uint16(len(topics[0]))), topics[0]...)
-		owned = append(owned, 0, 0, 0, 1, 0, 0, 0, byte(r.IntN(9)))
-	}
+	owned := r.ownedPartitions(topics)
 	if s.Version >= 1 {
-		b = append(append(b, 0, 0, 0, byte(min(1, len(topics)))), owned...)
+		b = append(b, owned...)
 	}
 	if s.Version >= 2 {
 		b = append(b, 0xff, 0xff, 0xff, 0xff) // generation -1
@@ -160,11 +157,26 @@ func (r random) validSubscription(topics []string) []byte {
 	return b
 }
 
+// ownedPartitions returns the bytes of that field: one partition of the first topic, if any.
+func (r random) ownedPartitions(topics []string) []byte {
+	if len(topics) == 0 {
+		return binary.BigEndian.AppendUint32(nil, 0)
+	}
+
+	b := binary.BigEndian.AppendUint32(nil, 1) // one topic
+	b = binary.BigEndian.AppendUint16(b, uint16(len(topics[0])))
+	b = append(b, topics[0]...)
+	b = binary.BigEndian.AppendUint32(b, 1) // one partition
+	return binary.BigEndian.AppendUint32(b, uint32(r.IntN(9)))
+}
+
 // subscription returns the bytes of a subscription. About one in three is
 // invalid.
 func (r random) subscription() []byte {
+	const tries = 20 // few damaged copies are not Specified
+
 	valid := r.validSubscription(r.repeatOne(r.names(r.IntN(5))))
-	for range 20 {
+	for range tries {
 		b := valid
 		switch r.IntN(6) {
 		case 0:

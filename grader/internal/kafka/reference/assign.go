@@ -111,7 +111,7 @@ func (a *assigner) give(member int, topic string, partitions []int32) {
 	}
 
 	owned := a.owned[a.members[member].ID]
-	if _, more := owned[topic]; !more && len(owned) > 0 {
+	if _, hasTopic := owned[topic]; !hasTopic && len(owned) > 0 {
 		switch a.KeptTopics {
 		case KeepLast:
 			clear(owned)

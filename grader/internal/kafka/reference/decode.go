@@ -71,7 +71,7 @@ func NamesIn(text string) []string {
 }
 
 func (d *decoder) version() int16 {
-	version := d.number(cmp.Or(d.VersionWidth, 2), VersionPart)
+	version := d.number(cmp.Or(d.VersionWidth, int16Width), VersionPart)
 	if d.SkipsVersion {
 		d.offset = 0
 		version = 0
@@ -87,7 +87,7 @@ func (d *decoder) version() int16 {
 
 func (d *decoder) topics() []string {
 	topics := []string{}
-	count := d.number(cmp.Or(d.CountWidth, 4), CountPart)
+	count := d.number(cmp.Or(d.CountWidth, int32Width), CountPart)
 	if count < 0 {
 		d.fail()
 		return topics
@@ -123,7 +123,7 @@ func (d *decoder) userData() []byte {
 		return []byte{}
 	}
 
-	length := d.number(cmp.Or(d.UserDataLengthWidth, 4), UserPart)
+	length := d.number(cmp.Or(d.UserDataLengthWidth, int32Width), UserPart)
 	isNull := length == -1 && d.Unsigned == Signed
 	switch {
 	case isNull:

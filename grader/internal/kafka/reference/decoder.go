@@ -13,6 +13,12 @@ const (
 	UserPart          // the length of user data
 )
 
+// The widths of Kafka's numbers, in bytes.
+const (
+	int16Width = 2
+	int32Width = 4
+)
+
 // InvalidBytes specifies what the program does with invalid bytes.
 type InvalidBytes int
 
@@ -96,7 +102,7 @@ func (d *decoder) number(width int, part Parts) int {
 		value -= 1 << (8 * width)
 	}
 	if d.numbers != nil {
-		d.numbers = append(d.numbers, Number{part, d.offset - width, width, value})
+		d.numbers = append(d.numbers, Number{Part: part, Offset: d.offset - width, Width: width, Value: value})
 	}
 	return value
 }

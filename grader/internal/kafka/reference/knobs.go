@@ -44,13 +44,22 @@ type Knobs struct {
 	KeepsLastPartition bool // assign only the last partition of each range
 	KeptTopics         KeptTopics
 	AcrossTopics       AcrossTopics
-	Turn               Turn // in round-robin, and with Dealt
-	PartitionsAsText   bool // the same: deal partition 10 before partition 2
-	ForgetsOwned       bool // in the sticky strategies: ignore what the members had
-	NeverTakesAway     bool // the same: leave them all that they had
-	KeepsUnsubscribed  bool // the same: also what they do not subscribe to any more
-	MovesAtOnce        bool // in cooperative-sticky: assign a partition to a new member while its owner still has it
-	NeverHandsOver     bool // the same: leave a partition without an owner as long as anybody had it
 	OmittedMembers     OmittedMembers
 	CrashesOn          CrashesOn
+
+	// Round-robin, and range with Dealt.
+
+	Turn             Turn
+	PartitionsAsText bool // deal partition 10 before partition 2
+
+	// Both sticky strategies.
+
+	ForgetsOwned      bool // ignore what the members had
+	NeverTakesAway    bool // leave them all that they had
+	KeepsUnsubscribed bool // let them keep partitions of topics that they have left
+
+	// Cooperative-sticky.
+
+	MovesAtOnce    bool // assign a partition to a new member while its owner still has it
+	NeverHandsOver bool // leave a partition without an owner as long as anybody had it
 }

@@ -17,7 +17,7 @@ const (
 )
 
 func (d *decoder) topicName() string {
-	length := d.number(cmp.Or(d.NameLengthWidth, 2), NamePart)
+	length := d.number(cmp.Or(d.NameLengthWidth, int16Width), NamePart)
 	if d.NameLengthUnsigned {
 		length = int(uint16(length))
 	}

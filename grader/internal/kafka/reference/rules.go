@@ -9,7 +9,7 @@ import (
 )
 
 // Rule is a rule for the answers to group.Sticky and group.Cooperative. There can be
-// several answers that keep all of them. starter/README.md states them for students.
+// several answers that keep all of them. starter/beyond.md states them for students.
 type Rule int
 
 // The rules, in the order in which they are checked.

@@ -95,7 +95,7 @@ const (
 )
 
 // chooseTopics returns the topics to assign, in order. In Kafka these are all
-// topics with metadata, and the order makes no difference.
+// topics with metadata, sorted by name, which matters only in round-robin.
 func (a *assigner) chooseTopics(topics []group.Topic, members []group.Member) []group.Topic {
 	out := slices.Clone(topics)
 	if a.UnknownTopics {

@@ -26,18 +26,22 @@ func (d *decoder) checkRest(version int16) {
 // skipFields reads the fields that Kafka has after user data: the owned
 // partitions since version 1, the generation since 2 and the rack since 3.
 func (d *decoder) skipFields(version int16) {
+	const bigEndian Parts = 0 // no knob changes these numbers
+
 	if version >= 1 {
-		topics := d.number(4, 0)
+		topics := d.number(int32Width, bigEndian)
 		d.stopped = d.stopped || topics < 0
 		for i := 0; i < topics && !d.stopped; i++ {
-			d.next(d.number(2, 0))
-			d.next(4 * d.number(4, 0))
+			nameLength := d.number(int16Width, bigEndian)
+			d.next(nameLength)
+			partitions := d.number(int32Width, bigEndian)
+			d.next(partitions * int32Width)
 		}
 	}
 	if version >= 2 {
-		d.number(4, 0)
+		d.number(int32Width, bigEndian)
 	}
 	if version >= 3 {
-		d.next(max(0, d.number(2, 0)))
+		d.next(max(0, d.number(int16Width, bigEndian)))
 	}
 }

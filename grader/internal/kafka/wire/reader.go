@@ -6,6 +6,12 @@ import (
 	"fmt"
 )
 
+// The sizes of numbers, in bytes.
+const (
+	int16Size = 2
+	int32Size = 4
+)
+
 // Error describes the first field that is invalid.
 type Error struct {
 	Field  string // its path, such as "topics[1]" or "userData.length"
@@ -82,7 +88,7 @@ func (r *reader) number(size int, field string) int {
 	}
 
 	value := int(int16(binary.BigEndian.Uint16(b)))
-	if size == 4 {
+	if size == int32Size {
 		value = int(int32(binary.BigEndian.Uint32(b)))
 	}
 	r.add(field, size, fmt.Sprint(value))
@@ -94,7 +100,7 @@ func (r *reader) number(size int, field string) int {
 // allocates memory for them.
 func (r *reader) count(field string, size int) int {
 	offset := r.offset
-	n := r.number(4, field+".count")
+	n := r.number(int32Size, field+".count")
 	if n < 0 {
 		r.failNegative(offset, field, "count", n)
 	} else if n > (len(r.bytes)-r.offset)/size {
@@ -127,7 +133,7 @@ func (r *reader) nullable(size int, field, format string) []byte {
 
 func (r *reader) topicName(field string) string {
 	offset := r.offset
-	b := r.nullable(2, field, "%q")
+	b := r.nullable(int16Size, field, "%q")
 	if b == nil {
 		r.failNegative(offset, field, "length", -1)
 		return ""

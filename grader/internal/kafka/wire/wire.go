@@ -48,7 +48,7 @@ func ReadHead(b []byte) (group.Subscription, error) {
 	return s, err
 }
 
-// ReadSubscription reads a whole subscription, and returns also its fields up to the
+// ReadSubscription reads a whole subscription, and also returns its fields up to the
 // first invalid one. As in Kafka, every field of the version must be there; unlike
 // Kafka, it accepts no negative length except -1, for null. Any error is an *Error.
 func ReadSubscription(b []byte) (Subscription, []Field, error) {
@@ -95,7 +95,7 @@ func AppendHead(b []byte, s group.Subscription) []byte {
 }
 
 func (r *reader) version() int16 {
-	version := r.number(2, "version")
+	version := r.number(int16Size, "version")
 	if version < 0 {
 		r.failNegative(0, "version", "version", version)
 	}
@@ -104,10 +104,10 @@ func (r *reader) version() int16 {
 
 func (r *reader) head() group.Subscription {
 	s := group.Subscription{Version: r.version(), Topics: []string{}}
-	for i := range r.count("topics", 2) {
+	for i := range r.count("topics", int16Size) {
 		s.Topics = append(s.Topics, r.topicName(fmt.Sprintf("topics[%d]", i)))
 	}
-	s.UserData = r.nullable(4, "userData", "% x")
+	s.UserData = r.nullable(int32Size, "userData", "% x")
 	return s
 }
 
@@ -118,10 +118,10 @@ func (r *reader) subscription() Subscription {
 		s.OwnedPartitions = new(r.partitions("ownedPartitions"))
 	}
 	if s.Version >= 2 {
-		s.GenerationID = new(int32(r.number(4, "generationId")))
+		s.GenerationID = new(int32(r.number(int32Size, "generationId")))
 	}
 	if s.Version >= 3 {
-		if rack := r.nullable(2, "rackId", "%q"); rack != nil {
+		if rack := r.nullable(int16Size, "rackId", "%q"); rack != nil {
 			s.RackID = new(string(rack))
 		}
 	}
@@ -132,17 +132,19 @@ func (r *reader) assignment() Assignment {
 	return Assignment{
 		Version:            r.version(),
 		AssignedPartitions: r.partitions("assignedPartitions"),
-		UserData:           r.nullable(4, "userData", "% x"),
+		UserData:           r.nullable(int32Size, "userData", "% x"),
 	}
 }
 
 func (r *reader) partitions(field string) []TopicPartitions {
+	const minSize = int16Size + int32Size // an empty name and no partitions
+
 	all := []TopicPartitions{}
-	for i := range r.count(field, 6) {
+	for i := range r.count(field, minSize) {
 		element := fmt.Sprintf("%s[%d]", field, i)
 		owned := TopicPartitions{Topic: r.topicName(element + ".topic"), Partitions: []int32{}}
-		for j := range r.count(element+".partitions", 4) {
-			partition := r.number(4, fmt.Sprintf("%s.partitions[%d]", element, j))
+		for j := range r.count(element+".partitions", int32Size) {
+			partition := r.number(int32Size, fmt.Sprintf("%s.partitions[%d]", element, j))
 			owned.Partitions = append(owned.Partitions, int32(partition))
 		}
 		all = append(all, owned)
