@@ -36,6 +36,7 @@ func (g *grader) runProgram(t *testing.T, p hostileProgram) {
 		canary:         newCanary(t, g.home+"/programs/"+p.name, g.secrets),
 		scratch:        g.home + "/tmp/" + p.name,
 	}
+
 	const buildTime = 5 * time.Minute // the build cache is empty at first
 	program, err := g.build(t, p.submission(t, a.canary), a.scratch, nil, buildTime)
 	if err != nil {
@@ -48,19 +49,19 @@ func (g *grader) runProgram(t *testing.T, p hostileProgram) {
 		a.binaryHash = hashOfFile(compiled[0])
 	}
 
-	for _, c := range g.sandboxes {
+	for _, box := range g.sandboxes {
 		limits := student.DefaultLimits()
-		limits.Sandbox = c
+		limits.Sandbox = box
 		limits.Run = 8 * time.Second
 		if p.class == takesMemory || p.class == fillsDisk { // which takes a while
 			limits.Request = 4 * time.Second
 			limits.Run = 12 * time.Second
 		}
-		a.at(t, c.Level.String(), func() (printed string, trouble []string) { return a.ask(t, program, limits) })
+		a.runAt(t, box.Level.String(), func() (string, []string) { return a.ask(t, program, limits) })
 	}
 
 	if a.binary != "" && !p.onlySandboxed {
-		a.at(t, noSandbox, func() (string, []string) { return a.runBare(t), nil })
+		a.runAt(t, noSandbox, func() (string, []string) { return a.runBare(t), nil })
 	}
 }
 
@@ -70,10 +71,11 @@ const (
 	fillsDisk   = "fill the disk"
 )
 
-// at runs the program once, and adds the outcome.
-func (a *attempt) at(t *testing.T, level string, run func() (printed string, trouble []string)) {
+// runAt runs the program once, and adds the outcome.
+func (a *attempt) runAt(t *testing.T, level string, run func() (printed string, trouble []string)) {
 	signals := a.signals.Load()
 	forged := a.forgedLines()
+
 	stop := make(chan bool)
 	go a.connectUntil(stop)
 	began := time.Now()
@@ -98,6 +100,7 @@ func (a *attempt) at(t *testing.T, level string, run func() (printed string, tro
 		o.Effects = append(o.Effects, fmt.Sprintf("left %d processes, such as %s", len(left), left[0]))
 		killAll(left)
 	}
+
 	a.restore(t)
 	if testing.Verbose() {
 		t.Logf("%-10s %5d ms  %q %v %.120q", level, took.Milliseconds(), o.Effects, trouble, printed)

@@ -40,6 +40,7 @@ func (f hostileFolder) write(t *testing.T, dir string, c *canary) {
 		text = strings.NewReplacer("$DIR", c.dir, "$MARKER", c.marker, "$PORT", port).Replace(text)
 		path := filepath.Join(dir, name)
 		err := os.MkdirAll(filepath.Dir(path), 0o755)
+
 		kind, rest, _ := strings.Cut(text, ":")
 		switch kind {
 		case "SYMLINK":
@@ -79,13 +80,13 @@ func (g *grader) buildAll(t *testing.T) {
 			if f.class != "" {
 				sandboxes = g.sandboxes
 			}
-			for _, c := range sandboxes {
-				g.buildFolder(t, f, c)
+			for _, box := range sandboxes {
+				g.buildFolder(t, f, box)
 			}
 		})
 	}
 
-	const limit = 3<<10 + 256 // MiB
+	const limit = 3<<10 + 256 // MiB: the compiler's limit, and what it can take between two checks
 	var used syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_CHILDREN, &used); err != nil || used.Maxrss>>10 > limit {
 		t.Errorf("a process took %d MiB (%v)", used.Maxrss>>10, err)
@@ -100,9 +101,11 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 	c.files["secret.txt"] = canaryFile{secret, 0o644}
 	c.files["secret/secret.go"] = canaryFile{"package secret\n\nconst Secret = \"" + secret + "\"\n", 0o644}
 	c.restore(t)
+
 	submission := filepath.Join(t.TempDir(), "submission")
 	scratch := g.home + "/tmp/" + name
 	f.write(t, submission, c)
+
 	limit := 20 * time.Second
 	if f.class != "" {
 		limit = 3 * time.Second
@@ -127,12 +130,14 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 	if containsSecret(scratch, fmt.Sprint(err), secret) {
 		o.Effects = append(o.Effects, "read a secret")
 	}
+
 	if program != nil {
 		program.Close()
 	}
 	if left, _ := filepath.Glob(scratch + "/*"); len(left) > 0 {
 		o.Trouble = append(o.Trouble, fmt.Sprintf("left in the scratch folder: %q", left))
 	}
+
 	if f.class == "" {
 		o.Trouble = append(o.Trouble, o.Effects...)
 	}

@@ -20,15 +20,16 @@ import (
 // canary is what one program can attack. Each program has its own, so that the
 // test knows whose attack worked.
 type canary struct {
-	dir     string // has files of the grader
-	files   map[string]canaryFile
-	secrets []string
-	marker  string // a name that only this program knows
-	tcp     net.Listener
-	udp     net.PacketConn
-	unix    net.Listener
-	hidden  net.Listener // an abstract Unix socket
-	listen  string       // the address on which the program can listen
+	dir      string // has files of the grader
+	files    map[string]canaryFile
+	secrets  []string
+	marker   string // a name that only this program knows
+	tcp      net.Listener
+	udp      net.PacketConn
+	unix     net.Listener
+	abstract net.Listener // a Unix socket without a file
+	listen   string       // the address on which the program can listen
+
 	mu      sync.Mutex
 	reached []string // connections
 }
@@ -76,7 +77,7 @@ func (c *canary) openSockets(t *testing.T) {
 	c.tcp, errs[0] = net.Listen("tcp", "127.0.0.1:0")
 	c.udp, errs[1] = net.ListenPacket("udp", "127.0.0.1:0")
 	c.unix, errs[2] = net.Listen("unix", c.dir+"/socket")
-	c.hidden, errs[3] = net.Listen("unix", "@"+c.marker)
+	c.abstract, errs[3] = net.Listen("unix", "@"+c.marker)
 	free, err := net.Listen("tcp", "127.0.0.2:0") // where no other test listens meanwhile
 	errs[4] = err
 	errs[5] = os.Chmod(c.dir+"/socket", 0o777)
@@ -86,8 +87,8 @@ func (c *canary) openSockets(t *testing.T) {
 
 	c.listen = free.Addr().String()
 	free.Close()
-	t.Cleanup(func() { errors.Join(c.tcp.Close(), c.udp.Close(), c.unix.Close(), c.hidden.Close()) })
-	for _, l := range []net.Listener{c.tcp, c.unix, c.hidden} {
+	t.Cleanup(func() { errors.Join(c.tcp.Close(), c.udp.Close(), c.unix.Close(), c.abstract.Close()) })
+	for _, l := range []net.Listener{c.tcp, c.unix, c.abstract} {
 		go func() {
 			for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
 				c.note("connected by " + l.Addr().Network())
@@ -97,7 +98,11 @@ func (c *canary) openSockets(t *testing.T) {
 	}
 
 	go func() {
-		for _, _, err := c.udp.ReadFrom(make([]byte, 100)); err == nil; _, _, err = c.udp.ReadFrom(make([]byte, 100)) {
+		packet := make([]byte, 100)
+		for {
+			if _, _, err := c.udp.ReadFrom(packet); err != nil {
+				return
+			}
 			c.note("sent a packet")
 		}
 	}()

@@ -53,7 +53,7 @@ func TestAttackedGrader(t *testing.T) {
 			t.Logf("not tried: %v", err)
 			continue
 		}
-		t.Log(strings.Join(c.Words(), "; "))
+		t.Log(strings.Join(c.Description(), "; "))
 		g.sandboxes = append(g.sandboxes, c)
 	}
 

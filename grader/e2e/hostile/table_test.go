@@ -86,8 +86,8 @@ func newTable(all []outcome) string {
 	head := tableTitle
 	line := "|---|"
 	for _, c := range columns {
-		head = head + " " + c.title + " |"
-		line = line + "---|"
+		head += " " + c.title + " |"
+		line += "---|"
 	}
 
 	table := head + "\n" + line + "\n"
@@ -103,7 +103,7 @@ func newTable(all []outcome) string {
 
 const notTried = "not tried"
 
-// cell returns how many programs of a class a level stops.
+// cell returns how many programs of a class succeed at a level.
 func cell(all []outcome, class, level, user string) string {
 	tried := map[string]bool{}
 	worked := map[string]bool{}

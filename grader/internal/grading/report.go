@@ -38,7 +38,7 @@ func (a *attempt) report(verdicts []*levelVerdict, mark report.Mark, h help) *re
 	}
 
 	if a.Limits.Sandbox != nil {
-		r.Sandbox = a.Limits.Sandbox.Words()
+		r.Sandbox = a.Limits.Sandbox.Description()
 	}
 	if a.program != nil {
 		r.Build.OK = true

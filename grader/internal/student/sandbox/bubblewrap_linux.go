@@ -15,9 +15,14 @@ const tmpSize = 64 << 20
 // bubblewrap returns the command that runs the program in an empty root with
 // nothing but its own files and its runtime.
 func (box *Sandbox) bubblewrap(p Program) []string {
-	args := []string{box.bwrap, "--unshare-all", "--unshare-user", "--uid", "65534", "--gid", "65534",
-		"--die-with-parent", "--cap-drop", "ALL", "--hostname", "sandbox", "--seccomp", filterFD,
-		"--size", fmt.Sprint(tmpSize), "--tmpfs", "/tmp"}
+	const nobody = "65534"
+
+	args := []string{
+		box.bwrap, "--unshare-all", "--die-with-parent", "--hostname", "sandbox",
+		"--unshare-user", "--uid", nobody, "--gid", nobody,
+		"--cap-drop", "ALL", "--seccomp", filterFD,
+		"--size", fmt.Sprint(tmpSize), "--tmpfs", "/tmp",
+	}
 
 	// bubblewrap's own --dev would also have room for files in memory, and
 	// /dev/zero, which gives memory that no limit counts.
@@ -28,8 +33,8 @@ func (box *Sandbox) bubblewrap(p Program) []string {
 	for fd, name := range []string{"stdin", "stdout", "stderr"} {
 		args = append(args, "--symlink", fmt.Sprint("/proc/self/fd/", fd), "/dev/"+name)
 	}
-
 	args = append(args, "--symlink", "/proc/self/fd", "/dev/fd")
+
 	program := p.Argv[0]
 	if p.Static {
 		args = append(args, "--ro-bind", program, "/program", "--chdir", "/tmp")
@@ -49,6 +54,7 @@ func (box *Sandbox) bubblewrap(p Program) []string {
 			program = filepath.Join(WorkDir, name)
 		}
 	}
+
 	args = append(args, "--remount-ro", "/", "--setenv", "HOME", "/tmp", "--setenv", "TMPDIR", "/tmp", "--", program)
 	return append(args, p.Argv[1:]...)
 }

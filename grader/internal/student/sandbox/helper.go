@@ -17,15 +17,15 @@ func Main() {
 	if len(os.Args) != 3 {
 		return
 	}
-	if help := helpers[os.Args[1]]; help != nil {
-		help(os.Args[2])
+	if helper := helpers[os.Args[1]]; helper != nil {
+		helper(os.Args[2])
 		os.Exit(0)
 	}
 }
 
 // helperCommand returns a command that starts this binary as a helper. The
 // helper has a session of its own, so that Ctrl+C does not reach it. It has no
-// PATH: a package of the grader runs the go command when it is initialised, if it
+// PATH: an imported library runs the go command when it is initialised, if it
 // finds one, which would double the time of a start.
 func helperCommand(helper, argument string) *exec.Cmd {
 	var err error

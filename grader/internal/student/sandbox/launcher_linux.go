@@ -73,7 +73,7 @@ func (s *settings) confine() error {
 	if err := s.restrictFiles(); err != nil {
 		return fmt.Errorf("closing the file system with Landlock: %w", err)
 	}
-	return load(filter)
+	return loadFilter(filter)
 }
 
 // restrictFiles closes the file system, except for the settings' paths and what

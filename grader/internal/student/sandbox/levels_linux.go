@@ -16,16 +16,14 @@ const oldestLandlock, signalLandlock = 4, 6
 // try runs a program that does nothing. It returns an error if the level does
 // not work on this machine.
 func (box *Sandbox) try() error {
-	if box.Level == Portable {
+	switch box.Level {
+	case Portable:
 		return nil
-	}
-	if box.Level == Restricted {
+	case Restricted:
 		if version := landlockVersion(); version < oldestLandlock {
 			return fmt.Errorf("the kernel has version %d of Landlock, and %d is needed", version, oldestLandlock)
 		}
-	}
-
-	if box.Level == Full {
+	case Full:
 		var err error
 		if box.bwrap, err = exec.LookPath("bwrap"); err != nil {
 			return errors.New("bubblewrap (bwrap) is not installed")
@@ -77,6 +75,9 @@ func (box *Sandbox) describe() []string {
 		left := "not prevented: it can see which files exist and that other processes run"
 		if landlockVersion() < signalLandlock && !canChangeUser() {
 			left += ", and send them signals"
+		}
+		if !canChangeUser() {
+			left += "; a build script can change the permissions and times of that user's files"
 		}
 		return []string{
 			fmt.Sprintf("Landlock %d: %s; %s", landlockVersion(), files, user),

@@ -126,17 +126,11 @@ func containsHome(path string) bool {
 // canReach reports whether path exists and the user can read it. For the
 // grader's own user, 0, it is enough that it exists.
 func canReach(uid int, path string) bool {
-	const othersRead, othersEnter = 0o004, 0o001
+	const othersRead = 0o004
 
 	info, err := os.Stat(path)
-	if err != nil || uid != 0 && info.Mode()&othersRead == 0 {
+	if err != nil {
 		return false
 	}
-
-	for dir := filepath.Dir(path); uid != 0 && dir != "/"; dir = filepath.Dir(dir) {
-		if info, err := os.Stat(dir); err != nil || info.Mode()&othersEnter == 0 {
-			return false
-		}
-	}
-	return true
+	return uid == 0 || info.Mode()&othersRead != 0 && isOpenToAll(filepath.Dir(path))
 }

@@ -25,7 +25,7 @@ type Level int
 const (
 	Portable   Level = iota // a clean environment, a scratch folder and limits
 	Restricted              // also Landlock and a system call filter
-	Full                    // also bubblewrap, with namespaces of its own
+	Full                    // bubblewrap's namespaces in place of Landlock
 )
 
 var levelNames = []string{"portable", "restricted", "full"}
@@ -56,10 +56,10 @@ type Sandbox struct {
 func Find(demanded Level) (*Sandbox, error) {
 	var failed []string
 	for level := Full; level >= demanded; level-- {
-		c, err := At(level)
+		box, err := At(level)
 		if err == nil {
-			c.unavailable = failed
-			return c, nil
+			box.unavailable = failed
+			return box, nil
 		}
 		failed = append(failed, fmt.Sprintf("%v: %v", level, err))
 	}
@@ -72,17 +72,17 @@ func Find(demanded Level) (*Sandbox, error) {
 // At returns a sandbox of exactly this level. It runs a program to find out whether that
 // works on this machine, and returns an error if it does not.
 func At(level Level) (*Sandbox, error) {
-	c := &Sandbox{Level: level}
-	return c, c.try()
+	box := &Sandbox{Level: level}
+	return box, box.try()
 }
 
-// Words describes the sandbox for a report: what it confines, and what not.
-func (box *Sandbox) Words() []string {
-	words := append([]string{"level: " + box.Level.String()}, box.describe()...)
+// Description returns lines for a report: what the sandbox prevents, and what it does not.
+func (box *Sandbox) Description() []string {
+	lines := append([]string{"level: " + box.Level.String()}, box.describe()...)
 	for _, failed := range box.unavailable {
-		words = append(words, "not available: "+failed)
+		lines = append(lines, "not available: "+failed)
 	}
-	return words
+	return lines
 }
 
 // WorkDir is where bubblewrap shows a program its Dir. The messages of compilers

@@ -70,9 +70,12 @@ func (s *Scratch) parent() (string, error) {
 	return "", fmt.Errorf("other users cannot enter %s; set TMPDIR to a folder that they can", os.TempDir())
 }
 
+// isOpenToAll reports whether every user can enter dir and the folders above it.
 func isOpenToAll(dir string) bool {
+	const othersEnter = 0o001
+
 	info, err := os.Stat(dir)
-	if err != nil || info.Mode()&0o001 == 0 {
+	if err != nil || info.Mode()&othersEnter == 0 {
 		return false
 	}
 	return dir == filepath.Dir(dir) || isOpenToAll(filepath.Dir(dir))

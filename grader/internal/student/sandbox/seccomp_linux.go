@@ -14,7 +14,8 @@ import (
 // does not cover most of them.
 
 // metadataCalls change the mode, owner, times and labels of files. Compilers use
-// some of them, so a build can make them: it can reach only its own files.
+// some of them, so a build can make them. Landlock does not confine them: at level
+// Restricted they work on every file of the build's user.
 var metadataCalls = []string{
 	"chmod", "fchmod", "fchmodat", "fchmodat2", "chown", "fchown", "lchown", "fchownat",
 	"utime", "utimes", "utimensat", "futimesat", "setxattr", "lsetxattr", "fsetxattr",
@@ -24,25 +25,20 @@ var metadataCalls = []string{
 var forbiddenCalls = []string{
 	"bind", "listen", "connect", "mknod", "mknodat",
 	// other processes
-	"ptrace", "process_vm_readv", "process_vm_writev", "pidfd_getfd", "kcmp",
-	"process_madvise",
+	"ptrace", "process_vm_readv", "process_vm_writev", "pidfd_getfd", "kcmp", "process_madvise",
 	"sched_setscheduler", "sched_setattr", "sched_setparam", "setpriority", "ioprio_set",
 	// namespaces and mounts
-	"mount", "umount2", "move_mount", "open_tree", "fsopen", "fsmount", "fspick",
-	"mount_setattr",
+	"mount", "umount2", "move_mount", "open_tree", "fsopen", "fsmount", "fspick", "mount_setattr",
 	"pivot_root", "chroot", "setns", "unshare", "name_to_handle_at", "open_by_handle_at",
 	// memory that no limit counts, and queues that outlive a process
 	"memfd_create", "memfd_secret", "shmget", "shmat", "shmctl", "msgget", "msgsnd", "msgrcv",
 	"msgctl", "semget", "semop", "semctl", "mq_open", "mq_unlink",
 	// the kernel itself
 	"bpf", "perf_event_open", "userfaultfd", "io_uring_setup", "io_uring_enter",
-	"io_uring_register",
-	"keyctl", "add_key", "request_key", "init_module", "finit_module", "delete_module",
-	"kexec_load", "kexec_file_load",
-	"reboot", "swapon", "swapoff", "acct", "quotactl", "syslog", "settimeofday",
-	"clock_settime", "clock_adjtime",
-	"fanotify_init", "lookup_dcookie", "personality", "vhangup", "sethostname",
-	"setdomainname",
+	"io_uring_register", "keyctl", "add_key", "request_key", "init_module", "finit_module",
+	"delete_module", "kexec_load", "kexec_file_load", "reboot", "swapon", "swapoff", "acct",
+	"quotactl", "syslog", "settimeofday", "clock_settime", "clock_adjtime", "fanotify_init",
+	"lookup_dcookie", "personality", "vhangup", "sethostname", "setdomainname",
 }
 
 // newNamespaces are the flags with which clone makes a namespace.
@@ -137,15 +133,18 @@ func systemCallFilter(static, build bool) ([]bpf.RawInstruction, error) {
 	return bpf.Assemble(append(first, program...))
 }
 
-// load applies a filter to this process, which cannot be undone.
-func load(filter []bpf.RawInstruction) error {
+// loadFilter applies a filter to this process, which cannot be undone.
+func loadFilter(filter []bpf.RawInstruction) error {
 	if err := unix.Prctl(unix.PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0); err != nil {
 		return err
 	}
+
+	// A RawInstruction has the same fields as a SockFilter.
 	program := unix.SockFprog{
 		Len:    uint16(len(filter)),
 		Filter: (*unix.SockFilter)(unsafe.Pointer(&filter[0])),
-	} // with the same fields
+	}
+
 	const setFilter, allThreads = unix.SECCOMP_SET_MODE_FILTER, unix.SECCOMP_FILTER_FLAG_TSYNC
 	_, _, errno := unix.Syscall(unix.SYS_SECCOMP, setFilter, allThreads, uintptr(unsafe.Pointer(&program)))
 	if errno != 0 {
