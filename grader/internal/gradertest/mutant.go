@@ -73,14 +73,6 @@ func Mutant(t testing.TB, knobs reference.Knobs, strategies ...group.Op) string 
 	return dir
 }
 
-// WriteFile writes an executable file.
-func WriteFile(t testing.TB, name, text string) {
-	t.Helper()
-	if err := os.WriteFile(name, []byte(text), 0o755); err != nil {
-		t.Fatal(err)
-	}
-}
-
 // request is a line of the contract. A Mutant reads and writes those itself, and not with
 // the code that is tested.
 type request struct {

@@ -11,8 +11,11 @@ import (
 // and the right answers.
 func OneMemberQuestions() (questions []group.Question, right []group.Answer) {
 	for i := range 12 {
-		q := group.Question{Op: group.Assign, Topics: []group.Topic{{Name: "a", Partitions: int32(i + 1)}},
-			Members: []group.Member{{ID: fmt.Sprint("m", i), Topics: []string{"a"}}}}
+		q := group.Question{
+			Op:      group.Assign,
+			Topics:  []group.Topic{{Name: "a", Partitions: int32(i + 1)}},
+			Members: []group.Member{{ID: fmt.Sprint("m", i), Topics: []string{"a"}}},
+		}
 		questions = append(questions, q)
 		right = append(right, reference.Leader{}.Answer(q))
 	}

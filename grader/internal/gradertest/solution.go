@@ -1,7 +1,6 @@
 package gradertest
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -53,28 +52,3 @@ func Solution(t testing.TB, edits ...Edit) string {
 	}
 	return dir
 }
-
-// ReadFile returns the text of a file.
-func ReadFile(t testing.TB, name string) string {
-	t.Helper()
-	text, err := os.ReadFile(name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return string(text)
-}
-
-// Root returns the root folder of the repository.
-func Root() string {
-	dir := packageDir
-	for dir != filepath.Dir(dir) {
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
-			break
-		}
-		dir = filepath.Dir(dir)
-	}
-	return dir
-}
-
-// packageDir is the folder in which the tests were started; some leave it.
-var packageDir, _ = os.Getwd()

@@ -23,12 +23,12 @@ type Style struct {
 type Screen struct {
 	strings.Builder
 	colour bool
-	narrow int // the width of paragraphs, or 0 for the usual one
+	width  int // of paragraphs; 0 for Columns
 }
 
 // NewScreen returns an empty screen.
 func NewScreen(style Style) *Screen {
-	return &Screen{colour: style.Colour, narrow: min(style.Width, Columns)}
+	return &Screen{colour: style.Colour, width: min(style.Width, Columns)}
 }
 
 // Print writes the lines to w.
@@ -62,7 +62,7 @@ func (s *Screen) Wrap(first, paragraph string) {
 	if first != "" && paragraph == "" {
 		return
 	}
-	for _, line := range Wrap(first, EscapeLog(paragraph), cmp.Or(s.narrow, Columns)) {
+	for _, line := range Wrap(first, EscapeLog(paragraph), cmp.Or(s.width, Columns)) {
 		s.Paste(EscapeLog(line)) // again: a long word may have been cut before a "::"
 	}
 }

@@ -29,10 +29,13 @@ var (
 	decimal = regexp.MustCompile(`^(\d+(?:[., ]\d{3})*)([.,])(\d+)$`)
 )
 
-const noColumn = -1
+const (
+	noColumn         = -1
+	moodleNameColumn = 1 // after the identifier
+)
 
-// only returns the column that is wanted, or noColumn if there is none or more than one.
-func (t *table) only(isWanted func(column int) bool) int {
+// onlyColumn returns the column that is wanted, or noColumn if there is none or more than one.
+func (t *table) onlyColumn(isWanted func(column int) bool) int {
 	found := noColumn
 	for column := range t.header {
 		if !isWanted(column) {
@@ -49,9 +52,9 @@ func (t *table) only(isWanted func(column int) bool) int {
 // named returns the column with a name. Canvas's number after it may be left out.
 func (t *table) named(name string) int {
 	if slices.Contains(t.header, name) {
-		return t.only(func(column int) bool { return t.header[column] == name })
+		return t.onlyColumn(func(column int) bool { return t.header[column] == name })
 	}
-	return t.only(func(column int) bool { return canvasAssignment.ReplaceAllString(t.header[column], "") == name })
+	return t.onlyColumn(func(column int) bool { return canvasAssignment.ReplaceAllString(t.header[column], "") == name })
 }
 
 // isWorksheet reports whether each row begins as in Moodle: with the same word and a number.

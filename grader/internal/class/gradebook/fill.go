@@ -178,13 +178,11 @@ func (b *Book) idOf(row []cell) string {
 // teams returns what may be the names of teams in Moodle's worksheet, by lettersOf. The
 // number in a team's folder is the team's, and a participant can have the same one.
 func (b *Book) teams() map[string]bool {
-	const firstColumn = 2 // after the identifier and the name
-
 	teams := map[string]bool{}
 	for _, row := range b.rows {
-		for column := firstColumn; b.isMoodle && column < b.grade; column++ {
+		for column := moodleNameColumn + 1; b.isMoodle && column < b.grade; column++ {
 			// A login can have the same letters as the student's name.
-			if name := lettersOf(row[column].text); name != "" && name != lettersOf(row[1].text) {
+			if name := lettersOf(row[column].text); name != "" && name != lettersOf(row[moodleNameColumn].text) {
 				teams[name] = true
 			}
 		}
@@ -203,7 +201,8 @@ func (b *Book) label(row []cell) string {
 	var names []string
 	for column, heading := range b.header {
 		// With blind marking, Moodle's second column is the status, right before the grade.
-		isName := nameHeading.MatchString(heading) || b.isMoodle && column == 1 && b.grade > 2
+		isMoodleName := b.isMoodle && column == moodleNameColumn && b.grade > column+1
+		isName := isMoodleName || nameHeading.MatchString(heading)
 		if isName && column != b.id && row[column].text != "" {
 			names = append(names, row[column].text)
 		}

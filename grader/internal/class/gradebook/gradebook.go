@@ -53,7 +53,7 @@ func parse(content []byte, o Options, platform export.Platform) (*Book, error) {
 	if b.id, err = b.choose("--id", o.ID, b.findID(platform)); err != nil {
 		return nil, err
 	}
-	if b.grade, err = b.choose("--grade", o.Grade, b.only(b.isAssignment)); err != nil {
+	if b.grade, err = b.choose("--grade", o.Grade, b.onlyColumn(b.isAssignment)); err != nil {
 		return nil, err
 	}
 	if b.id == b.grade {

@@ -53,7 +53,7 @@ func (e Entry) isStuck() bool {
 
 // Changes says how many submissions have changed since the previous run, or returns "".
 func (c *Class) Changes() string {
-	var gained, lost, level int
+	var gained, lost, same int
 	for _, e := range c.Submissions {
 		switch {
 		case e.Gained() > 0:
@@ -61,13 +61,13 @@ func (c *Class) Changes() string {
 		case e.Gained() < 0:
 			lost++
 		case e.Before != nil:
-			level++
+			same++
 		}
 	}
 
-	if gained+lost+level == 0 {
+	if gained+lost+same == 0 {
 		return ""
 	}
 	return fmt.Sprintf("Since the previous run, %d gained points, %d lost points, "+
-		"and %d changed without a difference in points.", gained, lost, level)
+		"and %d changed without a difference in points.", gained, lost, same)
 }

@@ -20,7 +20,7 @@ func (c *concern) add(name, detail string) {
 	c.Who = append(c.Who, gradebook.Remark{Name: name, Detail: detail})
 }
 
-// concerns returns those that somebody has. Students without a mark come first.
+// concerns returns the concerns that apply to somebody. Students without a mark come first.
 func (c *Class) concerns() []concern {
 	var (
 		notGraded = concern{Title: "Not graded", Why: "They have no mark, not even 0."}
