@@ -59,8 +59,8 @@ type Loader = func() (*course.Course, error)
 // Loaded returns the Loader of a course that is there already.
 func Loaded(c *course.Course) Loader { return func() (*course.Course, error) { return c, nil } }
 
-// Grade builds the submission at path and grades it. If only the explanation fails, Grade
-// returns both a Report with the mark, and the error.
+// Grade builds the submission at path and grades it. If something fails after the mark is
+// known, such as the explanation, Grade returns both a Report with the mark, and the error.
 func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.Report, error) {
 	a := &attempt{Settings: s, path: path}
 
@@ -100,16 +100,16 @@ type attempt struct {
 func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	a.progress("asking")
 	verdicts, err := judge(ctx, a.program, a.course)
-	if err != nil {
+	if err != nil && !errors.Is(err, errBeyondMark) {
 		return a.withoutAnswers(ctx, err)
 	}
 
 	mark := score(verdicts)
-	help, err := a.explain(ctx, verdicts, mark)
+	help, helpErr := a.explain(ctx, verdicts, mark)
 	if ctx.Err() != nil {
 		return nil, ErrInterrupted
 	}
-	return a.report(verdicts, mark, help), err
+	return a.report(verdicts, mark, help), errors.Join(err, helpErr)
 }
 
 func (a *attempt) progress(doing string) {

@@ -259,6 +259,21 @@ func TestFailedExplanationKeepsTheMark(t *testing.T) {
 	}
 }
 
+func TestTroubleInALevelWithoutPointsKeepsTheMark(t *testing.T) {
+	t.Parallel()
+	leader := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		if q.Op == group.Sticky {
+			panic("a bug in the grader")
+		}
+		return reference.Leader{}.Answer(q)
+	})
+
+	r, err := GradeLeader(t.Context(), "right", leader, builtIn())
+	if r == nil || !r.IsFull() || err == nil || !strings.Contains(err.Error(), "grading_test.go") {
+		t.Errorf("want full points and a stack trace, got the error %v", err)
+	}
+}
+
 func TestScenariosCatchEveryMistake(t *testing.T) {
 	t.Parallel()
 	if c := Cover(builtIn()); len(c.Uncaught)+len(c.Untrue)+len(c.Idle) > 0 {

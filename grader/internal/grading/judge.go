@@ -3,6 +3,7 @@ package grading
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -16,6 +17,9 @@ import (
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 )
+
+// errBeyondMark is part of an error that came after the mark was complete.
+var errBeyondMark = errors.New("the mark stands, but a level without points could not be checked")
 
 // judge asks a program the course's questions, and judges its answers. Each level has a
 // process and limits of its own, so none can cost another its points. Levels that do not
@@ -33,7 +37,10 @@ func judge(ctx context.Context, p program, c *course.Course) ([]*levelVerdict, e
 		}
 
 		err := asking.Wait()
-		if counting && (err != nil || score(levels).Verdict != report.Pass) {
+		if err != nil && !counting {
+			return levels, fmt.Errorf("%w: %w", errBeyondMark, err)
+		}
+		if err != nil || score(levels).Verdict != report.Pass {
 			return levels, err
 		}
 	}
