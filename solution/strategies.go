@@ -53,7 +53,11 @@ func emptyAssignment(members []Member) Assignment {
 // AssignSticky shares the partitions of all topics evenly. It starts from what the
 // members had, and moves a partition only if the balance demands it.
 func AssignSticky(topics []Topic, members []Member, before Assignment) (Assignment, error) {
-	s := sharing{subscribersByTopic(members), map[partition]string{}, map[string]int{}}
+	s := sharing{
+		subscribers: subscribersByTopic(members),
+		owner:       map[partition]string{},
+		load:        map[string]int{},
+	}
 
 	var all []partition // that somebody wants
 	for _, topic := range topics {

@@ -65,7 +65,7 @@ var screens = map[string]edits{
 	"sticky-by-round-robin":   {{Old: `"sticky"] = AssignSticky`, New: `"sticky"] = strategies["roundrobin"]`}},
 	"sticky-half-written":     {{Old: "s.owner[p]; !owned {", New: "s.owner[p]; owned {"}},
 	"sticky-state-kept": {
-		{Old: "map[string]int{}}", New: "kept}"},
+		{Old: "map[string]int{},", New: "kept,"},
 		{Old: "// partition is one partition of a topic.", New: "var kept = map[string]int{}"},
 	},
 	"sticky-ignores-generations": {
