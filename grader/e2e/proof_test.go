@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"slices"
 	"testing"
 
 	"muster/grader/internal/explain/mistake"
@@ -19,17 +20,22 @@ func TestEveryMistakeIsNamed(t *testing.T) {
 
 		t.Run(m.ID, func(t *testing.T) {
 			t.Parallel()
-			want := m.ID
-			if want == "never-handed-over" { // its first round already takes too much away
-				want = "unneeded-move"
+			want := []string{m.ID}
+			if m.ID == "never-handed-over" { // its first round can also take too much away
+				want = append(want, "unneeded-move")
 			}
 
 			r := grade(t, gradertest.Mutant(t, m.Variants[0], m.Ops[0]))
-			if len(r.Problems) != 1 || r.Problems[0].ID != want {
+			if len(r.Problems) != len(want) || !slices.Equal(namedIn(r), want) {
 				t.Fatalf("named %v among %d problems", namedIn(r), len(r.Problems))
 			}
-			if p := r.Problems[0]; p.Explains != p.Of || len(p.Case.Members) > maxMembers {
-				t.Errorf("explains %d of %d, with the case %s", p.Explains, p.Of, p.Case.Request)
+
+			explained := 0
+			for _, p := range r.Problems {
+				explained += p.Explains
+			}
+			if p := r.Problems[0]; explained != p.Of || len(p.Case.Members) > maxMembers {
+				t.Errorf("explains %d of %d, with the case %s", explained, p.Of, p.Case.Request)
 			}
 		})
 	}
