@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"runtime"
 
 	"github.com/spf13/pflag"
 
@@ -31,7 +30,6 @@ func (a *audience) style(w io.Writer) report.Style {
 		Style:   cli.StyleFor(w),
 		Program: cli.Invocation("./grader"),
 		Make:    a.fromMake,
-		Windows: runtime.GOOS == "windows",
 	}
 }
 

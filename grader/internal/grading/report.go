@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -43,6 +44,7 @@ func (a *attempt) report(verdicts []*levelVerdict, mark report.Mark, h help) *re
 	if a.program != nil {
 		r.Build.OK = true
 		r.Source, r.StartCommand = a.program.origin()
+		r.Windows = runtime.GOOS == "windows"
 		r.Traceable = a.program.isTraceable()
 		r.Next, r.Lesson = a.nextStep(r)
 	}

@@ -15,16 +15,16 @@ type caseView struct {
 	explain.Counterexample
 	ExpectedLabel string
 	GotLabel      string
-	start         string // the command that starts the program, or ""
+	shell         shell
 }
 
 // newCaseView returns nil if there is no case.
-func newCaseView(c *explain.Counterexample, start string) *caseView {
+func newCaseView(c *explain.Counterexample, sh shell) *caseView {
 	if c == nil {
 		return nil
 	}
 
-	v := &caseView{Counterexample: *c, ExpectedLabel: "Kafka", GotLabel: "yours", start: start}
+	v := &caseView{Counterexample: *c, ExpectedLabel: "Kafka", GotLabel: "yours", shell: sh}
 	if c.OneOf {
 		v.ExpectedLabel = "could be"
 	}
@@ -108,11 +108,8 @@ func (v *caseView) Colour(mark string) string {
 	return fmt.Sprint("owner-", i%colours+1)
 }
 
-// Command returns the shell command that asks the program this case.
-func (v *caseView) Command() string {
-	_, command := tryIt(v.Request, v.start)
-	return command
-}
+// TryIt says how to ask the program this case.
+func (v *caseView) TryIt() instructions { return v.shell.tryIt(v.Request) }
 
 // fieldView is a field of a subscription, or what an answer says about it.
 type fieldView struct {

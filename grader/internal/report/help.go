@@ -23,7 +23,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	if p.Case != nil {
 		s.Wrap("  ", p.What)
 		s.Gap()
-		s.picture(newCaseView(p.Case, ""), inFull)
+		s.picture(newCaseView(p.Case, shell{}), inFull)
 	}
 	s.Gap()
 	s.worked(p)
@@ -54,7 +54,7 @@ func WriteTrace(w io.Writer, r *Report, style Style) error {
 	s := newScreen(style.Style)
 	s.trace(p.Trace)
 	s.Gap()
-	s.picture(newCaseView(p.Case, ""), inFull)
+	s.picture(newCaseView(p.Case, shell{}), inFull)
 	s.Gap()
 	s.Line("Which is the first value that you did not expect? To see the right steps:")
 	s.command(style.Command("hint", r.Submission))
@@ -78,19 +78,12 @@ func (s screen) worked(p explain.Problem) {
 
 // runCase shows the command with which the student can watch the program on the first case.
 func (s screen) runCase(r *Report, style Style) {
-	request := r.Problems[0].Case.Request
-	switch {
-	case r.Traceable:
-		s.Line("To watch your code run on this case:")
-		s.command(style.Command("trace", r.Submission))
-	case style.Windows && r.StartCommand != "" && canShow(r.StartCommand) && canShow(request):
-		// No way to quote a request works in both cmd and PowerShell.
-		s.Line("To try it yourself, run the first line and paste the second. Ctrl+C ends it:")
-		s.Paste(r.StartCommand)
-		s.Paste(request)
-	default:
-		s.request(request, r.StartCommand)
+	if !r.Traceable {
+		s.request(r.Problems[0].Case.Request, r.shell())
+		return
 	}
+	s.Line("To watch your code run on this case:")
+	s.command(style.Command("trace", r.Submission))
 }
 
 func (s screen) command(command string) { s.Indent("  ", text.EscapeLine(command)) }

@@ -32,7 +32,7 @@ func WriteHTML(w io.Writer, r *Report) error {
 		page.Cards = append(page.Cards, problemView{
 			Problem: p,
 			Details: details(p),
-			Case:    newCaseView(p.Case, r.StartCommand),
+			Case:    newCaseView(p.Case, r.shell()),
 			Reading: findLesson(p.Lesson),
 		})
 	}
@@ -46,7 +46,7 @@ func WriteHTML(w io.Writer, r *Report) error {
 // CaseHTML draws a case for another page that uses StyleSheet. It leaves out what belongs to
 // one program: what that printed, and how to try it.
 func CaseHTML(c *explain.Counterexample) (template.HTML, error) {
-	view := newCaseView(c, "")
+	view := newCaseView(c, shell{})
 	view.Request = ""
 	view.Printed = ""
 

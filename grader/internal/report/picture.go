@@ -29,18 +29,20 @@ func (s screen) counterexample(title string, v *caseView) {
 	}
 	s.Title("", title+":", "")
 	s.picture(v, inFull)
-	s.request(v.Request, v.start)
+	s.request(v.Request, v.shell)
 }
 
 // request shows a command that sends a request to the program.
-func (s screen) request(request, start string) {
-	title, command := tryIt(request, start)
-	if !canShow(command) {
+func (s screen) request(request string, sh shell) {
+	try := sh.tryIt(request)
+	if !canShow(strings.Join(try.Lines, " ")) {
 		s.Line("The request cannot be shown here. --json FILE writes it to a file.")
 		return
 	}
-	s.Line(title + ":")
-	s.Paste(command)
+	s.Line(try.Title + ":")
+	for _, line := range try.Lines {
+		s.Paste(line)
+	}
 }
 
 // canShow reports whether a line is short and plain enough to be copied from a terminal.

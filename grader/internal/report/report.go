@@ -45,6 +45,7 @@ type Report struct {
 	// StartCommand is a shell command that starts the program, such as "go run ./starter",
 	// or empty. Reports show it with a request to pipe in.
 	StartCommand string `json:"startCommand,omitempty"`
+	Windows      bool   `json:"-"`                   // commands cannot use the quotes of a POSIX shell
 	Traceable    bool   `json:"traceable,omitempty"` // the trace command knows its language
 }
 

@@ -78,16 +78,37 @@ func details(p explain.Problem) string {
 	return strings.Join(sentences, " ")
 }
 
-// tryIt returns a shell command that sends a request to the program, and a title for it.
-// If start is empty, the command only prints the request.
-func tryIt(request, start string) (title, command string) {
-	command = "echo " + text.QuoteShell(request)
+// shell is where the student can try a request.
+type shell struct {
+	start   string // the command that starts the program, or ""
+	windows bool
+}
+
+func (r *Report) shell() shell { return shell{start: r.StartCommand, windows: r.Windows} }
+
+// instructions are lines to paste, and what to do with them.
+type instructions struct {
+	Title string
+	Lines []string
+}
+
+// tryIt says how to send a request to the program.
+func (sh shell) tryIt(request string) instructions {
+	command := "echo " + text.QuoteShell(request)
 	if strings.Contains(request, `\`) { // which echo changes in some shells
 		command = `printf '%s\n' ` + text.QuoteShell(request)
 	}
 
-	if start == "" || !text.CanPaste(start) {
-		return "To try it yourself, pipe this into your program", command
+	say := func(how string, lines ...string) instructions {
+		return instructions{Title: "To try it yourself" + how, Lines: lines}
 	}
-	return "To try it yourself", command + " | " + start
+	switch canStart := sh.start != "" && text.CanPaste(sh.start); {
+	case sh.windows && canStart: // no way to quote a request works in both cmd and PowerShell
+		return say(", run the first line and paste the second. Ctrl+C ends it", sh.start, request)
+	case sh.windows:
+		return say(", start your program and paste this", request)
+	case canStart:
+		return say("", command+" | "+sh.start)
+	}
+	return say(", pipe this into your program", command)
 }

@@ -39,7 +39,7 @@ func WriteSummary(w io.Writer, r *Report, base string) error {
 
 	problems := r.ToFix()
 	for _, p := range problems[:min(len(problems), maxSummaryProblems)] {
-		m.problem(p, base, r.StartCommand)
+		m.problem(p, base, r.shell())
 	}
 	m.rules(r)
 
@@ -57,7 +57,7 @@ func (m *markdown) paragraph(before, text, after string) {
 	}
 }
 
-func (m *markdown) problem(p explain.Problem, base, startCommand string) {
+func (m *markdown) problem(p explain.Problem, base string, sh shell) {
 	m.paragraph("### ", inline(titleWithID(p)), "")
 	m.paragraph("", inline(p.What), "")
 	m.code(details(p))
@@ -73,7 +73,7 @@ func (m *markdown) problem(p explain.Problem, base, startCommand string) {
 	m.paragraph("Read: [", inline(p.Lesson), "](<"+base+address.String()+">)")
 
 	s := newScreen(text.Style{})
-	s.counterexample(smallCase, newCaseView(p.Case, startCommand))
+	s.counterexample(smallCase, newCaseView(p.Case, sh))
 	m.code(s.String())
 }
 

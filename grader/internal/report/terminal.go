@@ -18,7 +18,6 @@ type Style struct {
 	text.Style
 	Program string // what to type to start the grader, if that is known
 	Make    bool   // commands in the report use make, because the user did
-	Windows bool   // commands have to do without the quotes of a POSIX shell
 	All     bool   // every check, and every problem in full
 	Page    string // the file that has the same report as a page, or ""
 }
@@ -174,7 +173,7 @@ func (s screen) firstProblem(p explain.Problem) {
 	s.Wrap("  ", text.Truncate(details(p), maxDetails))
 	if p.Case != nil {
 		s.Gap()
-		s.picture(newCaseView(p.Case, ""), brief)
+		s.picture(newCaseView(p.Case, shell{}), brief)
 	}
 }
 
@@ -216,7 +215,7 @@ func firstSentences(paragraph string, columns int) string {
 func (s screen) problems(r *Report) {
 	for _, p := range r.ToFix() {
 		s.Gap()
-		s.problem(p, newCaseView(p.Case, r.StartCommand))
+		s.problem(p, newCaseView(p.Case, r.shell()))
 	}
 }
 
@@ -266,7 +265,7 @@ func (s screen) failures(r *Report) {
 			s.Gap()
 			s.Indent("  ", c.Source)
 		}
-		s.counterexample("The answers", newCaseView(c.Case, r.StartCommand))
+		s.counterexample("The answers", newCaseView(c.Case, r.shell()))
 	}
 
 	if rest := failures[inFull:]; len(rest) > 0 {
@@ -297,7 +296,7 @@ func plainText(r *Report) string {
 
 // WriteMistake explains a mistake of the catalogue.
 func WriteMistake(w io.Writer, p explain.Problem, style text.Style) error {
-	view := newCaseView(p.Case, "")
+	view := newCaseView(p.Case, shell{})
 	if view != nil {
 		view.GotLabel = "wrong"
 	}

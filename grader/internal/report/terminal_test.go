@@ -121,7 +121,7 @@ func TestTryIt(t *testing.T) {
 		{request: `{"id":1}`, start: "'##[error]/run'", want: `echo '{"id":1}'`},
 		{request: `{"id":1}`, start: "'a\nb/run'", want: `echo '{"id":1}'`},
 	} {
-		if _, got := tryIt(c.request, c.start); got != c.want {
+		if got := strings.Join(shell{start: c.start}.tryIt(c.request).Lines, "\n"); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
 		}
 	}
@@ -130,10 +130,19 @@ func TestTryIt(t *testing.T) {
 func TestRequestIsNotQuotedOnWindows(t *testing.T) {
 	r := crash()
 	r.Traceable = false
+	r.Windows = true
 
 	want := "\n" + r.StartCommand + "\n" + r.Problems[0].Case.Request + "\n"
-	if got := written(t, with(WriteTerminal, Style{Windows: true}), r); !strings.HasSuffix(got, want) {
+	if got := written(t, with(WriteTerminal, Style{}), r); !strings.HasSuffix(got, want) {
 		t.Errorf("got %s, want it to end with %s", got, want)
+	}
+
+	for _, r.StartCommand = range []string{r.StartCommand, ""} {
+		for _, w := range writers {
+			if got := written(t, w.write, r); strings.Contains(got, "echo ") {
+				t.Errorf("%s has a POSIX command:\n%s", w.name, got)
+			}
+		}
 	}
 }
 
