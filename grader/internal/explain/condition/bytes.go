@@ -28,7 +28,7 @@ func (d dictionary) observeBytes(c *evidence.Case) observation {
 	o := d.observer(validBytes, c.Wrong())
 	o.symptom("your program crashes on valid bytes", c.Got.HasFault(group.Exited))
 	o.unusable(c.Got)
-	o.hint = refusalHint
+	o.hint = readingHint
 	o.symptom("you refuse valid bytes", c.Got.Refusal != "")
 
 	// In the order of the bytes, since one wrong field spoils those after it.

@@ -4,6 +4,8 @@ package condition
 // They ask for the value that is most likely to show it.
 const (
 	refusalHint = "Find the line that this error comes from. Which values does it see in this case?"
+	readingHint = "Find the line that this error comes from, and look at each number that your code " +
+		"reads before it. Which is the first value that does not fit these bytes?"
 	versionHint = "The version is 256 times byte 0, plus byte 1. Which bytes does your code read, " +
 		"and how does it make a number of them?"
 	countHint = "The number of topics is an int32 in bytes 2 to 5. Which number does your code get " +
@@ -11,7 +13,7 @@ const (
 	nameHint = "A name follows the 2 bytes of its length, and is UTF-8. Which length does your code " +
 		"get, which bytes does it take, and how does it turn them into text?"
 	userDataHint = "After the last name come 4 bytes with the length of the user data. At which byte " +
-		"does your code read them, and which number does it get?"
+		"does your code read them, which number does it get, and which bytes does it then take?"
 
 	skippedHint = "Print the name of each topic in your loop, and the subscribers that you find for " +
 		"it. Is one of them missing, or do the partitions get lost later?"

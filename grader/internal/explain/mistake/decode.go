@@ -241,7 +241,7 @@ var decoderMistakes = []Mistake{
 		Title:  "You never return the user data",
 		What: "After the topics comes the user data: first its length, in 4 bytes, and then that " +
 			"many bytes. It is extra data for the leader, and it is part of your answer. In " +
-			"your answer it is always null, or always empty, whatever the member sent. Null is " +
+			"your answer it is always null or empty, whatever the member sent. Null is " +
 			"right only if the length is -1.",
 		Hint: "You can read the user data in the same way as a name: first the length, then the " +
 			"bytes. What does your program do after the last topic?",
@@ -249,6 +249,7 @@ var decoderMistakes = []Mistake{
 			{NoUserData: reference.StopsBefore},
 			{NoUserData: reference.ReadButDropped},
 			{NoUserData: reference.AlwaysEmpty},
+			{NoUserData: reference.ReadButEmptied},
 		},
 	},
 	{

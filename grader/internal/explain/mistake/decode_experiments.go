@@ -29,31 +29,37 @@ func decoderExperiments() []experiment {
 	withTail := subscription(0, data, laterFields, "a")
 	nullWithTail := subscription(0, nil, laterFields, "a")
 	twoNames := subscription(0, data, "", "a", "b")
+	long := subscription(0, bytes.Repeat(data, 100), "", "a")
+	shortLength := group.Question{Metadata: []byte("\x00\x00\x00\x00\x00\x01\x00\x01a" + "\x00\x04data")}
 	version1 := func(tail string) group.Question { return subscription(1, data, tail, "a") }
 
 	return []experiment{
-		afterChange("newer-version-refused", withTail, subscription(9, data, laterFields, "a"), refusesNewer).
+		after(findsTopics, "newer-version-refused", withTail, subscription(9, data, laterFields, "a"), refusesNewer).
 			provided(subscription(9, data, laterFields), isRefused), // or it takes the version for a length
-		afterChange("trailing-bytes-refused", plain, withTail, refusesTail),
-		afterChange("missing-tail-refused", version1(laterFields), version1(""), refusesNewer).
+		after(findsTopics, "trailing-bytes-refused", plain, withTail, refusesTail),
+		after(isRight, "missing-tail-refused", version1(laterFields), version1(""), refusesNewer).
 			provided(version1("\x00"), isRefused), // or a check of the length is only off by one
-		afterChange("null-user-data-crash", plain, null, crashesOnNull).provided(empty, findsTopics),
-		afterChange("null-user-data-refused", plain, null, Named("null-user-data-refused").Needs).
+		after(keepsItsPlace, "null-user-data-crash", plain, null, crashesOnNull).
+			provided(empty, keepsItsPlace),
+		after(findsTopics, "null-user-data-refused", plain, null, Named("null-user-data-refused").Needs).
 			provided(nullWithTail, isRefused),
-		afterChange("first-topic-only", plain, twoNames, hasOnlyFirstTopic),
-		afterChange("last-topic-only", plain, twoNames, hasOnlyLastTopic),
-		afterChange("user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), ignoresUserData).
-			provided(subscription(0, data, ""), dropsUserData), // or it only loses its place after a name
+		after(findsTopics, "first-topic-only", plain, twoNames, hasOnlyFirstTopic),
+		after(findsTopics, "last-topic-only", plain, twoNames, hasOnlyLastTopic),
+		after(findsTopics, "user-data-ignored", plain, subscription(0, []byte("data"), "", "a"), ignoresUserData).
+			provided(subscription(0, data, ""), dropsUserData). // or it only loses its place after a name
+			provided(long, dropsUserData).                      // or it takes the length for a position
+			provided(shortLength, not(returnsData)),
 
-		afterRightData("null-user-data-as-empty", plain, null, hasEmptyForNull),
-		afterRightData("empty-user-data-as-null", plain, empty, hasNullForEmpty),
-		afterRightData("unsigned-lengths", withTail, nullWithTail, hasTailForNull),
+		after(isRight, "null-user-data-as-empty", plain, null, hasEmptyForNull),
+		after(isRight, "empty-user-data-as-null", plain, empty, hasNullForEmpty),
+		after(isRight, "unsigned-lengths", withTail, nullWithTail, hasTailForNull),
 
 		otherFormat("little-endian-lengths",
 			"\x00\x00"+"\x01\x00\x00\x00"+"\x02\x00ab",
 			"\x00\x00"+"\x01\x00\x00\x00"+"\x00\x02ab",
 			"\x00\x00"+"\x00\x00\x00\x01"+"\x02\x00ab"),
 		otherFormat("wrong-length-width", "\x00\x00"+"\x00\x00\x00\x01"+"\x00\x00\x00\x02ab"),
+		after(returnsData, "wrong-length-width", shortLength, plain, dropsUserData),
 		{id: "length-in-characters", affects: hasWideName, proofs: []proof{{{
 			base:    group.Question{Metadata: []byte("\x00\x00\x00\x00\x00\x01" + "\x00\x01é" + "\x00\x00\x00\x00")},
 			changed: subscription(0, []byte{}, "", "é"),
@@ -72,10 +78,10 @@ func subscription(version int16, userData []byte, tail string, topics ...string)
 	return group.Question{Metadata: append(head, tail...)}
 }
 
-// afterChange returns an experiment in which the program finds the topics of base, and
-// has a symptom for changed.
-func afterChange(id string, base, changed group.Question, symptom predicate) experiment {
-	holds := func(base, changed *evidence.Case) bool { return findsTopics(base) && symptom(changed) }
+// after returns an experiment in which the program copes with base, and has a symptom for
+// changed.
+func after(copes predicate, id string, base, changed group.Question, symptom predicate) experiment {
+	holds := func(base, changed *evidence.Case) bool { return copes(base) && symptom(changed) }
 	return experiment{id: id, affects: symptom, proofs: []proof{{{base: base, changed: changed, holds: holds}}}}
 }
 
@@ -86,12 +92,6 @@ func (e experiment) provided(control group.Question, isAsExpected predicate) exp
 		e.proofs[i] = append(p, comparison{base: p[0].base, changed: control, holds: holds})
 	}
 	return e
-}
-
-// afterRightData is like afterChange, but the program must also find the user data of base.
-func afterRightData(id string, base, changed group.Question, symptom predicate) experiment {
-	holds := func(base, changed *evidence.Case) bool { return !base.Wrong() && symptom(changed) }
-	return experiment{id: id, affects: symptom, proofs: []proof{{{base: base, changed: changed, holds: holds}}}}
 }
 
 // otherFormat returns an experiment in which the program does not find the topic "ab" in
@@ -139,6 +139,18 @@ func returnsTopics(c *evidence.Case, topics ...string) bool {
 
 func findsTopics(c *evidence.Case) bool {
 	return !isInvalid(c) && returnsTopics(c, c.Expected.Subscription.Topics...)
+}
+
+func isRight(c *evidence.Case) bool { return !c.Wrong() }
+
+// keepsItsPlace reports whether the program gets past the names, whatever it makes of them.
+func keepsItsPlace(c *evidence.Case) bool {
+	got, want := c.Got.Subscription, c.Expected.Subscription
+	return findsTopics(c) || got != nil && bytes.Equal(got.UserData, want.UserData)
+}
+
+func returnsData(c *evidence.Case) bool {
+	return c.Got.Subscription != nil && string(c.Got.Subscription.UserData) == "data"
 }
 
 // tail returns the bytes after the user data of a valid subscription.

@@ -158,3 +158,90 @@ func TestTooManyPartitionsAreNoFaultOfForm(t *testing.T) {
 		t.Errorf("named %q", got)
 	}
 }
+
+func TestAppendingToOneMapForAllMembers(t *testing.T) {
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		answer := right(q)
+		shared := map[string][]int32{}
+		for _, m := range reference.SortMembers(q.Members) {
+			for topic, partitions := range answer.Assignment[m.ID] {
+				shared[topic] = append(shared[topic], partitions...)
+			}
+			answer.Assignment[m.ID] = shared
+		}
+		return answer
+	})
+
+	if got := diagnose(t, program, group.Assign); !slices.Equal(got, []string{"same-entry-for-all"}) {
+		t.Errorf("named %q", got)
+	}
+}
+
+// careless returns a decoder that accepts invalid bytes, and changes what it has read.
+func careless(change func(*group.Subscription)) gradertest.LeaderFunc {
+	return func(q group.Question) group.Answer {
+		answer := mutant(reference.Knobs{InvalidBytes: reference.InvalidClamped})(q)
+		change(answer.Subscription)
+		return answer
+	}
+}
+
+func TestLostUserData(t *testing.T) {
+	const ignored, width = "user-data-ignored", "wrong-length-width"
+
+	for name, test := range map[string]struct {
+		program gradertest.LeaderFunc
+		want    string
+	}{
+		"copied into an empty slice": {
+			program: careless(func(s *group.Subscription) { s.UserData = s.UserData[:0] }),
+			want:    ignored,
+		},
+		"its length has two bytes": {
+			program: mutant(reference.Knobs{UserDataLengthWidth: 2, InvalidBytes: reference.InvalidClamped}),
+			want:    width,
+		},
+		"its length is taken for its end": {
+			program: careless(func(s *group.Subscription) {
+				start := len(subscription(0, nil, "", s.Topics...).Metadata)
+				s.UserData = s.UserData[:max(0, len(s.UserData)-start)]
+			}),
+		},
+	} {
+		got := diagnose(t, test.program, group.Decode)
+		for _, id := range []string{ignored, width} {
+			if slices.Contains(got, id) != (id == test.want) {
+				t.Errorf("%s: named %q", name, got)
+			}
+		}
+	}
+}
+
+func TestReadingTooFarExpectsNoFields(t *testing.T) {
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		c := evidence.New(q, right(q))
+		if isInvalid(c) || len(tail(c)) < 4 {
+			return group.Answer{Refusal: "too short"}
+		}
+		c.Got.Subscription.UserData = tail(c)
+		return c.Got
+	})
+
+	if got := diagnose(t, program, group.Decode); slices.Contains(got, "missing-tail-refused") {
+		t.Errorf("named %q", got)
+	}
+}
+
+func TestCrashOnNullBesideWrongNames(t *testing.T) {
+	wrongNames := careless(func(s *group.Subscription) { s.Topics = append(s.Topics, "") })
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		if hasNullUserData(evidence.New(q, right(q))) {
+			return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
+		}
+		return wrongNames(q)
+	})
+
+	if got := diagnose(t, program, group.Decode); !slices.Contains(got, "null-user-data-crash") {
+		t.Errorf("named %q", got)
+	}
+}

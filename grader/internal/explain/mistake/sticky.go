@@ -133,8 +133,8 @@ func hintAboutMoves(all evidence.Cases) string {
 			return "Nothing should change for a member that can keep its partition, not even for one round. " +
 				"Why does your program take this one away?"
 		case isOnlyOne:
-			return "Give every partition back to the member that had it, and only then look at what is " +
-				"left over. Where does your program start?"
+			return "Any member may have the larger share, not only the first. Does your program " +
+				"start from what each member had, and who may then keep one more?"
 		}
 	}
 	return ""

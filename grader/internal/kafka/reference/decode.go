@@ -38,6 +38,7 @@ const (
 	StopsBefore                      // it is null, and its bytes are not read
 	ReadButDropped                   // it is null, but its bytes must be valid
 	AlwaysEmpty                      // it has no bytes, and none are read
+	ReadButEmptied                   // it has no bytes, but null stays null
 )
 
 // decode returns the version, topics and user data of a subscription, or a
@@ -140,6 +141,8 @@ func (d *decoder) userData() []byte {
 		isNull && !d.NullAsEmpty,
 		len(data) == 0 && d.EmptyAsNull:
 		return nil
+	case d.NoUserData == ReadButEmptied:
+		return []byte{}
 	}
 	return data
 }
