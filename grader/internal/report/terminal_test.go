@@ -139,7 +139,8 @@ func TestRequestIsNotQuotedOnWindows(t *testing.T) {
 
 	for _, r.StartCommand = range []string{r.StartCommand, ""} {
 		for _, w := range writers {
-			if got := written(t, w.write, r); strings.Contains(got, "echo ") {
+			got, _, _ := strings.Cut(written(t, w.write, r), `class="exercise"`) // which is for all systems
+			if strings.Contains(got, "echo ") {
 				t.Errorf("%s has a POSIX command:\n%s", w.name, got)
 			}
 		}
