@@ -166,7 +166,8 @@ func withoutRepeats(drafts []draft) []draft {
 // drafts returns what is wrong with a part, in order.
 func (p *Part) drafts(ctx context.Context) []draft {
 	var drafts []draft
-	wrong := p.Cases.Wrong()
+	cases := p.worthExplaining(p.Cases)
+	wrong := cases.Wrong()
 	unexplained := wrong
 	add := func(f mistake.Finding, when *condition.Condition) {
 		d := draft{Finding: f, part: p, cases: wrong.Filter(f.Shows), when: when}
@@ -175,7 +176,7 @@ func (p *Part) drafts(ctx context.Context) []draft {
 		unexplained = unexplained.Without(d.cases)
 	}
 
-	for _, f := range mistake.Diagnose(ctx, p.Program, p.Op, p.Cases) {
+	for _, f := range mistake.Diagnose(ctx, p.Program, p.Op, cases) {
 		add(f, nil)
 	}
 	for _, c := range p.conditions(ctx, unexplained) {
@@ -183,7 +184,8 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	}
 
 	// The student's next step is never left without a problem.
-	if failed := p.Steps[0].Failed.Wrong(); len(failed) > 0 && len(failed.Without(unexplained)) == 0 {
+	failed := p.worthExplaining(p.Steps[0].Failed).Wrong()
+	if len(failed) > 0 && len(failed.Without(unexplained)) == 0 {
 		f := named(mistake.Unknown)
 		f.Shows = func(c *evidence.Case) bool { return c.Got.Fault == nil }
 		if found := p.conditions(ctx, failed); len(found) > 0 {
@@ -195,6 +197,16 @@ func (p *Part) drafts(ctx context.Context) []draft {
 
 	slices.SortStableFunc(drafts, func(a, b draft) int { return cmp.Compare(a.step, b.step) })
 	return append(drafts, p.conduct()...)
+}
+
+// worthExplaining leaves out the answers that were too long to read, if the next step has
+// other wrong ones. They are mostly the same mistake in a larger group, and slow to shrink.
+func (p *Part) worthExplaining(cases evidence.Cases) evidence.Cases {
+	wasRead := func(c *evidence.Case) bool { return c.Got.Fault == nil || c.Got.Fault.Cause != group.Oversized }
+	if slices.ContainsFunc(p.Steps[0].Failed.Wrong(), wasRead) {
+		return cases.Filter(wasRead)
+	}
+	return cases
 }
 
 // firstStepWith returns the index of the first step with such a wrong answer, or of the

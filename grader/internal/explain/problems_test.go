@@ -2,6 +2,7 @@ package explain
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 
@@ -82,5 +83,49 @@ func TestQuotedOutputIsNotShownAgain(t *testing.T) {
 		if p.Case.Printed != want {
 			t.Errorf("of %q, %q is shown", output, p.Case.Printed)
 		}
+	}
+}
+
+func TestTooManyPartitionsAreNoFaultOfForm(t *testing.T) {
+	tripled := func(q group.Question) group.Answer {
+		q.Topics = slices.Clone(q.Topics)
+		for i := range q.Topics {
+			q.Topics[i].Partitions *= 3
+		}
+		return reference.Leader{}.Answer(q)
+	}
+	oneEntry := reference.Leader{Knobs: reference.Knobs{OneEntry: true}}.Answer
+
+	for want, answer := range map[string]gradertest.LeaderFunc{"": tripled, "same-entry-for-all": oneEntry} {
+		program := printing{LeaderFunc: func(q group.Question) group.Answer {
+			if len(q.Members) > 3 {
+				return group.Answer{Fault: &group.Fault{Kind: group.Malformed, Cause: group.Oversized}}
+			}
+			return answer(q)
+		}}
+
+		cases := evidence.Ask(t.Context(), program, questions.Draw(group.Assign, 1, 200))
+		part := Part{Op: group.Assign, Program: program, Cases: cases, Steps: []Step{{Failed: cases}}}
+		for _, d := range part.drafts(t.Context()) {
+			if d.ID != want || strings.Contains(d.Title, "form") {
+				t.Errorf("got %q (%s), want the name %q", d.Title, d.ID, want)
+			}
+		}
+	}
+}
+
+func TestConditionCanBeAboutWhatMembersHad(t *testing.T) {
+	program := printing{LeaderFunc: func(q group.Question) group.Answer {
+		for _, topic := range q.Topics {
+			if len(q.Before()[0].Owners(topic.Name)) > 0 {
+				return group.Answer{Refusal: "owned"}
+			}
+		}
+		return reference.Leader{}.Answer(q)
+	}}
+
+	p := firstProblem(t, program, group.Sticky, (*evidence.Case).Wrong)
+	if !strings.Contains(p.Title, "a member had a partition before") {
+		t.Errorf("the title is %q", p.Title)
 	}
 }

@@ -95,8 +95,18 @@ func (g *consumerGroup) observeRules() observation {
 	o.symptom("a partition moves without need", rule == reference.Unmoved)
 	o.symptom("your answer breaks a rule", true)
 
+	o.fact("a member had a partition before", slices.ContainsFunc(g.members, hadPartitions))
 	g.factsOfGroup(o)
 	return o.observation
+}
+
+func hadPartitions(m group.Member) bool {
+	for _, partitions := range m.Owned {
+		if len(partitions) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func (g *consumerGroup) factsOfGroup(o *observer) {

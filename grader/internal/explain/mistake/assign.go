@@ -412,6 +412,7 @@ var assignorMistakes = []Mistake{
 			"may have none at all.",
 		Hint: "Find the code that makes the entry of a member. Does it run once, or once for " +
 			"each member?",
+		Variants: []reference.Knobs{{OneEntry: true}},
 	},
 	{
 		ID:     "one-takes-all",

@@ -42,7 +42,7 @@ func Diagnose(ctx context.Context, program Subject, op group.Op, cases evidence.
 
 	// What is wrong with small answers often makes large ones too long or too slow.
 	rest := unexplained(cases, findings)
-	if small := rest.WithoutLarge().Filter(not(wasTooLong)); len(small) > 0 {
+	if small := rest.WithoutLarge(); len(small) > 0 {
 		rest = small
 	}
 	for _, id := range []string{Crash, NoAnswer, TooMuch, WrongForm} {
@@ -52,10 +52,6 @@ func Diagnose(ctx context.Context, program Subject, op group.Op, cases evidence.
 		}
 	}
 	return findings
-}
-
-func wasTooLong(c *evidence.Case) bool {
-	return c.Got.Fault != nil && c.Got.Fault.Cause == group.Oversized
 }
 
 // unexplained returns the wrong answers in which none of the findings shows.

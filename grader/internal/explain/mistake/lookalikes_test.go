@@ -141,24 +141,6 @@ func TestKeptErrorIsNotMemorising(t *testing.T) {
 	}
 }
 
-func TestTooManyPartitionsAreNoFaultOfForm(t *testing.T) {
-	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
-		if len(q.Members) > 3 {
-			return group.Answer{Fault: &group.Fault{Kind: group.Malformed, Cause: group.Oversized}}
-		}
-
-		q.Topics = slices.Clone(q.Topics)
-		for i := range q.Topics {
-			q.Topics[i].Partitions *= 3
-		}
-		return right(q)
-	})
-
-	if got := diagnose(t, program, group.Assign); got != nil {
-		t.Errorf("named %q", got)
-	}
-}
-
 func TestAppendingToOneMapForAllMembers(t *testing.T) {
 	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
 		answer := right(q)

@@ -23,6 +23,9 @@ func (k *Knobs) assign(topics []group.Topic, members []group.Member, divide func
 	a := &assigner{Knobs: k, members: k.sortMembers(members), owned: make(group.Assignment, len(members))}
 	for _, m := range members {
 		a.owned[m.ID] = map[string][]int32{} // stays empty if the member gets nothing
+		if k.OneEntry {
+			a.owned[m.ID] = a.owned[members[0].ID]
+		}
 	}
 
 	a.subscribers = a.findSubscribers()

@@ -44,6 +44,7 @@ type Knobs struct {
 	KeepsLastPartition bool // assign only the last partition of each range
 	KeptTopics         KeptTopics
 	AcrossTopics       AcrossTopics
+	OneEntry           bool // all members share one entry of the assignment
 	OmittedMembers     OmittedMembers
 	CrashesOn          CrashesOn
 
