@@ -262,7 +262,7 @@ func (d draft) problem(ctx context.Context) Problem {
 	p.Condition = d.when
 	p.Exactly = d.when != nil && d.when.Exactly
 	p.Explains = len(d.cases)
-	p.Of = len(d.part.Cases.Wrong())
+	p.Of = len(d.part.worthExplaining(d.part.Cases).Wrong())
 
 	c := d.simplestCase(ctx)
 	if c == nil {

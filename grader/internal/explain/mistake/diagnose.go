@@ -104,6 +104,11 @@ func name(ctx context.Context, program Subject, op group.Op, cases evidence.Case
 	if isMemorised(cases) {
 		return []Finding{{Mistake: Named(HardCoded), Shows: (*evidence.Case).Wrong}}
 	}
+
+	hidesRanges := func(f Finding) bool { return f.ID == "same-entry-for-all" }
+	if slices.ContainsFunc(findings, hidesRanges) {
+		return findings
+	}
 	return append(findings, plainMatch(ctx, program, op)...)
 }
 
