@@ -148,9 +148,6 @@ func agreed(found []hypothesis) []Finding {
 		}
 		// It is a reason if the other mistake alone leads to another answer, or if it is enough.
 		isReason := func(c *evidence.Case) bool {
-			if wasTooLong(c) { // and so cannot be compared
-				return !group.Same(v.alone().predict(c.Question), c.Expected)
-			}
 			return h.explains(c) && (!h.without(v.ID).explains(c) || v.alone().explains(c))
 		}
 		findings = append(findings, Finding{Mistake: *v.Mistake, Shows: isReason, Exact: true})
