@@ -19,6 +19,10 @@ const laterFields = "\x00\x00\x00\x00" + "\xff\xff\xff\xff" + "\xff\xff"
 // wrongLengths has two names that only a program finds which ignores their lengths.
 const wrongLengths = "\x00\x00\x00\x00\x00\x02\x00\x01orders\x00\x01users\x00\x00\x00\x00"
 
+// shortReversedCount has the topic "ab" for a program that gets both the size and the byte
+// order of the count wrong.
+const shortReversedCount = "\x00\x00" + "\x01\x00" + "\x02\x00ab"
+
 // decoderExperiments returns the experiments about reading a subscription. Most of them
 // start with bytes whose topics the program finds, and change one field.
 func decoderExperiments() []experiment {
@@ -57,8 +61,9 @@ func decoderExperiments() []experiment {
 		otherFormat("little-endian-lengths",
 			"\x00\x00"+"\x01\x00\x00\x00"+"\x02\x00ab",
 			"\x00\x00"+"\x01\x00\x00\x00"+"\x00\x02ab",
-			"\x00\x00"+"\x00\x00\x00\x01"+"\x02\x00ab"),
-		otherFormat("wrong-length-width", "\x00\x00"+"\x00\x00\x00\x01"+"\x00\x00\x00\x02ab"),
+			"\x00\x00"+"\x00\x00\x00\x01"+"\x02\x00ab",
+			shortReversedCount),
+		otherFormat("wrong-length-width", "\x00\x00"+"\x00\x00\x00\x01"+"\x00\x00\x00\x02ab", shortReversedCount),
 		after(returnsData, "wrong-length-width", shortLength, plain, dropsUserData),
 		{id: "length-in-characters", affects: hasWideName, proofs: []proof{{{
 			base:    group.Question{Metadata: []byte("\x00\x00\x00\x00\x00\x01" + "\x00\x01é" + "\x00\x00\x00\x00")},

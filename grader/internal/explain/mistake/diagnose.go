@@ -91,8 +91,14 @@ func name(ctx context.Context, program Subject, op group.Op, cases evidence.Case
 		for i := range findings {
 			findings[i].demonstrate(ctx, program, op)
 		}
-		// All answers are explained, but maybe not the crashes.
-		return append(findings, runExperiments(ctx, program, op, cases, unexplained(cases, findings))...)
+
+		// Crashes can be left, and the answers about whose reason the hypotheses disagree.
+		for _, more := range runExperiments(ctx, program, op, cases, unexplained(cases, findings)) {
+			if !slices.ContainsFunc(findings, func(f Finding) bool { return f.is(more.ID) }) {
+				findings = append(findings, more)
+			}
+		}
+		return findings
 	}
 
 	findings := runExperiments(ctx, program, op, cases, cases.Wrong())

@@ -74,7 +74,7 @@ func runExperiments(ctx context.Context, program group.Leader, op group.Op, all,
 // demonstrate adds the two cases of an experiment to a finding that was made without it.
 func (f *Finding) demonstrate(ctx context.Context, program group.Leader, op group.Op) {
 	for _, e := range experimentsFor(op) {
-		if e.describe != nil && (e.id == f.ID || e.id == f.Family) {
+		if e.describe != nil && f.is(e.id) {
 			f.Case, f.Detail = e.run(ctx, program, op)
 		}
 	}

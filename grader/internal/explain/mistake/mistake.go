@@ -123,3 +123,6 @@ func (m Mistake) Illustration() *evidence.Case {
 	mutant := reference.Leader{Knobs: m.Variants[0]}
 	return evidence.Ask(context.Background(), mutant, questions.Sample(m.Ops[0])).Wrong().Clearest()
 }
+
+// is reports whether id names this mistake or its family.
+func (m Mistake) is(id string) bool { return id == m.ID || id == m.Family }
