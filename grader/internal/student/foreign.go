@@ -195,5 +195,7 @@ func (p *Program) buildOther(ctx context.Context, limits Limits) error {
 	if err := p.missingRuntime(output); err != nil {
 		return err
 	}
-	return &Broken{Reason: "your build script failed; begin with its first error", Output: firstErrors(output), Own: true}
+
+	const reason = "your build script failed; begin with its first error"
+	return &Broken{Reason: reason, Output: firstErrors(output), Own: true}
 }

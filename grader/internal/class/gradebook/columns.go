@@ -54,7 +54,8 @@ func (t *table) named(name string) int {
 	if slices.Contains(t.header, name) {
 		return t.onlyColumn(func(column int) bool { return t.header[column] == name })
 	}
-	return t.onlyColumn(func(column int) bool { return canvasAssignment.ReplaceAllString(t.header[column], "") == name })
+	hasTitle := func(column int) bool { return canvasAssignment.ReplaceAllString(t.header[column], "") == name }
+	return t.onlyColumn(hasTitle)
 }
 
 // isWorksheet reports whether each row begins as in Moodle: with the same word and a number.
