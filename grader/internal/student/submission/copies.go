@@ -18,7 +18,7 @@ var copyName = regexp.MustCompile(`^(.+?)(?:` + numberSuffix + `|` + wordSuffix 
 func OriginalName(name string) string { return copyName.ReplaceAllString(name, "$1$2") }
 
 // checkCopies returns an error if there are two versions of a file of a starter. Only the
-// student knows which one counts.
+// student knows which one counts. A single copy is an error if the program needs its old name.
 func (s *Submission) checkCopies() error {
 	byOriginal := map[string]string{}
 	for _, name := range s.Files.Names() {
@@ -29,7 +29,18 @@ func (s *Submission) checkCopies() error {
 		}
 		byOriginal[original] = name
 	}
+
+	// Only in Go do the names of files not matter.
+	for _, original := range s.Language.Starter().Names() {
+		if name, ok := byOriginal[original]; ok && name != original && s.Language != Go {
+			return misnamed(path.Join(s.Dir, name), original)
+		}
+	}
 	return nil
+}
+
+func misnamed(file, rightName string) error {
+	return noProgram("%s is not read, because of its name. Call it %s", file, rightName)
 }
 
 func isInStarter(file string) bool {

@@ -60,14 +60,14 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	}
 
 	found.addStarterFiles()
-	if err := found.checkAdded(); err != nil {
+	if err := found.checkStubs(); err != nil {
 		return nil, err
 	}
 	found.Source = found.describe(top)
 	return found, nil
 }
 
-var goCommand = regexp.MustCompile(`(?m)^[^#\n]*\bgo[ \t]+(run|build)\b`)
+var goCommand = regexp.MustCompile(`(?m)^[^#\n]*\bgo[ \t]+(-C \S+ )?(run|build)\b`)
 
 // checkRunScript returns an error if the file run compiles Go. In the sandbox that takes
 // longer than an answer may, so a right program would earn 0 points. The script cannot simply
@@ -144,12 +144,18 @@ func (s *search) visitBelow(f *folder, first *Submission) error {
 	}
 
 	for _, program := range below.programs {
-		canBeImported := program.Language == first.Language && program.Language != Go
-		if program.isComplete() && !canBeImported {
+		if program.isComplete() && !first.canImport(program) {
 			s.add(program)
 		}
 	}
 	return nil
+}
+
+// canImport reports whether a program below s can be a part of it. One in an archive cannot,
+// and neither can a main package of Go.
+func (s *Submission) canImport(other *Submission) bool {
+	isInOther := func(name string) bool { return path.Dir(path.Join(s.Dir, name)) == other.Dir }
+	return s.Language == other.Language && s.Language != Go && slices.ContainsFunc(s.Files.Names(), isInOther)
 }
 
 // foldersIn returns the folders and archives in f that may have the student's program.

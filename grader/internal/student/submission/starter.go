@@ -109,20 +109,26 @@ func (s *Submission) addStarterFiles() {
 	}
 }
 
-// checkAdded returns an error if an unfinished file of the starter has taken the place of
+// checkStubs returns an error if an unfinished file of the starter has taken the place of
 // one that the student did hand in: as a link, or with a name such as assign.go.txt.
-func (s *Submission) checkAdded() error {
-	for _, added := range s.Added {
-		if s.Language.functionsIn(added) == nil {
+func (s *Submission) checkStubs() error {
+	starter := s.Language.Starter()
+	for _, stub := range starter.Names() {
+		if s.Language.functionsIn(stub) == nil || !bytes.Equal(s.Files[stub], starter[stub]) {
 			continue
 		}
-		if slices.Contains(s.LeftOut, added) {
-			return notRegular(path.Join(s.Dir, added))
+		if slices.Contains(s.LeftOut, stub) {
+			return notRegular(path.Join(s.Dir, stub))
 		}
 
+		// Beside a file that was handed in, assign.go~ is only an editor's backup.
+		prefix := strings.ToLower(stub)
+		if !slices.Contains(s.Added, stub) {
+			prefix += ".txt"
+		}
 		for _, name := range s.unread {
-			if strings.HasPrefix(strings.ToLower(name), strings.ToLower(added)) {
-				return noProgram("%s is not read, because of its name. Call it %s", path.Join(s.Dir, name), added)
+			if strings.HasPrefix(strings.ToLower(name), prefix) {
+				return misnamed(path.Join(s.Dir, name), stub)
 			}
 		}
 	}

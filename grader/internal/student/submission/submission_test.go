@@ -259,6 +259,17 @@ func TestNoProgram(t *testing.T) {
 			reason: "assign (1).go and assign.go look like two versions",
 		},
 		{name: "copy in Python", files: texts{"assign.py": "", "assign - Copy.py": python}, reason: "two versions"},
+		{name: "lone copy in Python", files: texts{"main.py": "x", "assign (1).py": python}, reason: "is not read"},
+		{
+			name:   "saved as text beside the stub",
+			files:  handout(texts{"starter/decode.go": decoder, "starter/assign.go.txt": assignor}),
+			reason: "assign.go.txt is not read",
+		},
+		{
+			name:   "a part and a zip of the whole, in Python",
+			files:  texts{"main.py": "x", "a.zip": zipped(texts{"assign.py": python})},
+			reason: several,
+		},
 		{name: "two copies", files: texts{"main-1.go": work, "main copy 2.go": work}, reason: "two versions"},
 		{name: "go run", files: texts{"main.go": work, "run": "#!/bin/sh\nexec go run *.go"}, reason: "go command"},
 		{name: "go build", files: texts{"a/main.go": work, "run": "cd a && go build && ./a"}, reason: "go command"},
