@@ -35,7 +35,7 @@ type Problem struct {
 
 	Exactly  bool `json:"exactly"`  // the condition holds for these wrong answers and no others
 	Explains int  `json:"explains"` // how many wrong answers it can be a reason for
-	Of       int  `json:"of"`       // how many wrong answers there are to its kind of request
+	Of       int  `json:"of"`       // how many wrong answers to its kind of request were examined
 
 	Case *Counterexample `json:"case"`           // the simplest in which it shows, or nil
 	Line *line.Place     `json:"line,omitempty"` // where to look, or nil

@@ -28,8 +28,8 @@ var (
 	goOutOfMemory = regexp.MustCompile(`(?m)^fatal error: .*(?:out of memory|cannot allocate memory)|` +
 		`^SIGSEGV: (?s:.*)\nruntime\.(?:mallocgc|gcBgMarkWorker)\(`)
 
-	exhaustion = regexp.MustCompile(`out of memory|MemoryError|` +
-		`stack overflow|StackOverflowError|RecursionError|Maximum call stack`)
+	noMemory = regexp.MustCompile(`out of memory|MemoryError`)
+	noStack  = regexp.MustCompile(`stack overflow|StackOverflowError|RecursionError|Maximum call stack`)
 
 	// Lines that explain nothing. The last kind shows a register.
 	noMessage = regexp.MustCompile(`^\s+at |^Node\.js v|^\(Use .node |^\s*\}?$|^\w+\s+0x[0-9a-f]+$`)
@@ -54,9 +54,8 @@ var (
 
 // crash is what a program's standard error says about its end.
 type crash struct {
-	message   string // safe to show; "" if there is none
-	place     string // in the student's own code, such as "assign.go:12", or ""
-	exhausted bool   // it ran out of memory or stack
+	message string // safe to show; "" if there is none
+	place   string // in the student's own code, such as "assign.go:12", or ""
 }
 
 // readCrash finds the line of a program's standard error that says why it crashed. If no
@@ -82,7 +81,6 @@ func (p *Program) readCrash(stderr string) crash {
 		}
 	}
 
-	c.exhausted = exhaustion.MatchString(c.message)
 	c.message = text.Truncate(text.Escape(p.clean.Replace(strings.TrimSpace(c.message))), maxColumns)
 	return c
 }

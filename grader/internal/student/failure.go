@@ -17,6 +17,10 @@ const (
 	// crashCost is the cost of a failure that takes no more than a new process.
 	crashCost = 1
 
+	// maxRefills is how often a Leader gives a program fresh memory for free. That is enough
+	// for all requests with a false length. A program that needs more does not keep running.
+	maxRefills = 200
+
 	// A program that runs out of time after printing floodBytes is said to flood. So the
 	// fault does not depend on whether it reaches Limits.Output or Limits.Request first.
 	floodBytes = 16 << 10
@@ -25,15 +29,13 @@ const (
 // failure is a fault after which a process cannot be asked again.
 type failure struct {
 	*group.Fault
-	cost   int
-	isHang bool // the grader had to wait for it
+	cost        int
+	isHang      bool // the grader had to wait for it
+	outOfMemory bool
 }
 
 // isExit reports whether the program has stopped by itself.
 func (f *failure) isExit() bool { return f.Kind == group.Exited || f.Kind == group.Closed }
-
-// isExhaustion reports whether the program has run out of memory or stack.
-func (f *failure) isExhaustion() bool { return f.Kind == group.Exited && f.cost == failureAllowance }
 
 func expensive(f *group.Fault) *failure { return &failure{Fault: f, cost: failureAllowance} }
 
@@ -133,8 +135,9 @@ func (c *conversation) crashed() *failure {
 		fault.Place = crash.place
 	}
 
-	if crash.exhausted || c.process.cmd.OutOfMemory() {
-		return expensive(fault)
+	outOfMemory := noMemory.MatchString(crash.message) || c.process.cmd.OutOfMemory()
+	if outOfMemory || noStack.MatchString(crash.message) {
+		return &failure{Fault: fault, cost: failureAllowance, outOfMemory: outOfMemory}
 	}
 	return &failure{Fault: fault, cost: crashCost}
 }

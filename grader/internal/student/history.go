@@ -22,6 +22,7 @@ type history struct {
 	habits
 	ownTime         time.Duration // while questions were open
 	exited          bool          // a process has ended by itself
+	refills         int           // requests that only a new process had enough memory for
 	crashes         []string      // how it ended because of a question
 	exits           []string      // how it ended at questions that a new process answered
 	longAnswerBytes int           // in this call of Ask

@@ -66,7 +66,7 @@ func policy(info *arch.Info, static, build bool) seccomp.Policy {
 // forbiddenNames returns the calls of this architecture that a program cannot make at all.
 func forbiddenNames(info *arch.Info, static, build bool) []string {
 	names := forbiddenCalls
-	if static { // it starts no other process, so the limit on the memory of one is enough
+	if static { // it needs no other process
 		names = slices.Concat(names, []string{"fork", "vfork"})
 	}
 	if !build {

@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"fmt"
-	"math"
 )
 
 // garbage stands for memory that the collector has not freed yet.
@@ -15,7 +14,7 @@ func init() {
 		fmt.Fprintln(out, q.right())
 	}
 	atQuestion["unused memory"] = func(q question) {
-		garbage = append(garbage, make([]byte, math.MaxInt32))
+		garbage = append(garbage, make([]byte, 400<<20))
 		fmt.Fprintln(out, q.right())
 	}
 }
