@@ -94,6 +94,8 @@ var (
 		mistake.NoAnswer:  {group.TimedOut},
 		mistake.WrongForm: {group.Malformed},
 		mistake.TooMuch:   {group.Flooded},
+
+		"null-user-data-crash": {group.Exited},
 	}
 
 	// misreading are the mistakes that consist in reading a number in another way.
