@@ -33,10 +33,11 @@ func TruncateMiddle(s string, width int) string {
 		return s
 	}
 
+	// Wide characters and combining marks can leave more than was asked for.
 	endWidth := width / 3
-	end := ansi.TruncateLeft(s, total-endWidth, "")
-	if Width(end) > endWidth { // half of a wide character does not fit
-		end = ansi.TruncateLeft(s, total-endWidth+1, "")
+	end := s
+	for cut := total - endWidth; Width(end) > endWidth; cut += Width(end) - endWidth {
+		end = ansi.TruncateLeft(s, cut, "")
 	}
 	return Truncate(s, width-endWidth) + end
 }
