@@ -22,9 +22,10 @@ type strength int
 const (
 	sometimes strength = iota // the symptom occurs
 	often                     // it occurs more often than not
-	when                      // where the facts are true, everything is wrong, mostly in this way
+	usually                   // where the facts are true, everything is wrong, mostly in this way
+	when                      // the same, but always in this way
 	only                      // the symptom does not occur elsewhere
-	exactly                   // both, and always in this way
+	exactly                   // both when and only
 	later                     // the same for vocabulary.notFirst, and all other topics are right
 )
 
@@ -47,8 +48,10 @@ func (c claim) isRefutedBy(o observation) bool {
 	holds := o.holds.has(c.facts | c.premise)
 	shows := o.shows.has(setOf(c.symptom))
 	switch c.strength {
-	case when:
+	case usually:
 		return holds && o.shows == 0
+	case when:
+		return holds && !shows
 	case only:
 		return shows && !holds
 	case exactly:
@@ -79,7 +82,7 @@ func (c claim) isNews(found []Condition) bool {
 	case len(found) == 0:
 		return true
 	case slices.ContainsFunc(found, hasSameSymptom):
-		return c.strength == when
+		return c.strength == usually || c.strength == when
 	}
 	return c.strength > often || !c.isGeneral()
 }
@@ -103,6 +106,10 @@ func (c claim) condition() string {
 // sentence returns the claim in words.
 func (c claim) sentence() string {
 	says := c.words().symptoms[c.symptom].says
+	if c.strength == usually {
+		says = "usually " + says
+	}
+
 	switch {
 	case c.strength == sometimes, c.strength == only && c.words().ordinary.has(c.facts):
 		says = "sometimes " + says
@@ -142,7 +149,9 @@ func (c claim) split(answers []answer) (described, others []answer) {
 }
 
 // strengthWeights say that to know when a program is wrong is worth many vague answers.
-var strengthWeights = map[strength]float64{sometimes: 1, often: 1, when: 6, only: 6, exactly: 8, later: 8}
+var strengthWeights = map[strength]float64{
+	sometimes: 1, often: 1, usually: 6, when: 6, only: 6, exactly: 8, later: 8,
+}
 
 // weight is higher for a claim that says more exactly, and in fewer words, what is wrong.
 func (c claim) weight() float64 {

@@ -107,3 +107,25 @@ func TestAssignmentByTopic(t *testing.T) {
 		"Your answer has a member that is not in the group, but only when a topic has subscribers and partitions. "+
 			"Often a member is missing from your answer.")
 }
+
+// Every answer to null is wrong, but not every one is a refusal.
+func TestExceptionsAreAdmitted(t *testing.T) {
+	program := func(q group.Question) group.Answer {
+		answer := reference.Leader{}.Answer(q)
+		switch s := answer.Subscription; {
+		case s == nil || s.UserData != nil:
+		case len(q.Metadata)%11 == 0:
+			s.Version++
+		default:
+			return group.Answer{Refusal: "null"}
+		}
+		return answer
+	}
+
+	cases := evidence.Ask(t.Context(), gradertest.LeaderFunc(program), asked[group.Decode])
+	refused := cases.Wrong().Filter(func(c *evidence.Case) bool { return c.Got.Refusal != "" })
+	found := Find(t.Context(), gradertest.LeaderFunc(program), refused, cases.Without(refused))
+	if want := "Usually you refuse valid bytes when the user data is null."; found[0].Says != want {
+		t.Errorf("got  %s\nwant %s", found[0].Says, want)
+	}
+}

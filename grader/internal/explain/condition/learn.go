@@ -51,6 +51,12 @@ func (c claim) learn(all tally) claim {
 			fewestExceptions = exceptions
 		}
 	}
+
+	always := best
+	always.strength = when
+	if best.strength == usually && !all.refutes(always) {
+		return always
+	}
 	return best
 }
 
@@ -156,7 +162,7 @@ func (n counts) strength(there counts, facts int) strength {
 	case isNecessary && isSufficientAmong(n.without()) && there.other == 0:
 		return exactly
 	case isSufficientAmong(n.right) && isTypical:
-		return when
+		return usually
 	case isNecessary && narrowsDown:
 		return only
 	}

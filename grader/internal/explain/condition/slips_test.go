@@ -89,7 +89,7 @@ func TestSlipsInDecodeSubscription(t *testing.T) {
 		{
 			slip: keepsLastTopicOrCrashes,
 			want: "Your program crashes on valid bytes, " +
-				"exactly when the user data is null. You return only the last topic.",
+				"exactly when the user data is null. Usually you return only the last topic.",
 		},
 		{
 			slip: sortsTopics,
