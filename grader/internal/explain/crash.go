@@ -28,5 +28,22 @@ func (p *Problem) explainCrash(op group.Op, cause group.Cause) {
 		p.What = "The error means that your code divides by 0, or takes the remainder of that."
 		p.Hint = "Look at the number that you divide by. Should it be 0 in this case, and if not, " +
 			"which earlier line makes it 0?"
+
+	case cause == group.Deadlock:
+		p.What = "The error means that every goroutine waits for another one, so none can go on. " +
+			"For example, sending to a full channel waits until somebody receives. The exercise " +
+			"can be done without goroutines."
+		p.Hint = "What does your code wait for when it stops, and which line should end that wait?"
+
+	case cause == group.StackOverflow:
+		p.What = "The error means that too many calls have begun and not returned. Usually a " +
+			"function calls itself again and again."
+		p.Hint = "Find the function that calls itself. When should it stop, and does each call get " +
+			"nearer to that?"
+
+	case cause == group.OutOfMemory:
+		p.What = "The error means that your program asks for far more memory than the exercise " +
+			"needs. Usually a list grows in a loop that does not end, or is made with a huge size."
+		p.Hint = "Which of your lists gets very large in this case, and which number decides its size?"
 	}
 }

@@ -23,7 +23,7 @@ type conversation struct {
 	idleSince time.Time     // the end of the last call of ask
 	answers   int           // from this process
 	lastWait  time.Duration // for the last of them
-	printed   bytes.Buffer  // the beginning of its other standard output
+	printed   head          // the beginning of its other standard output
 
 	// These belong to the last call of ask.
 	asked    []*exchange

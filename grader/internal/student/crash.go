@@ -28,9 +28,6 @@ var (
 	goOutOfMemory = regexp.MustCompile(`(?m)^fatal error: .*(?:out of memory|cannot allocate memory)|` +
 		`^SIGSEGV: (?s:.*)\nruntime\.(?:mallocgc|gcBgMarkWorker)\(`)
 
-	noMemory = regexp.MustCompile(`out of memory|MemoryError`)
-	noStack  = regexp.MustCompile(`stack overflow|StackOverflowError|RecursionError|Maximum call stack`)
-
 	// Lines that explain nothing. The last kind shows a register.
 	noMessage = regexp.MustCompile(`^\s+at |^Node\.js v|^\(Use .node |^\s*\}?$|^\w+\s+0x[0-9a-f]+$`)
 )
@@ -42,6 +39,9 @@ var (
 	missingValue = regexp.MustCompile(`entry in nil map|nil pointer dereference|KeyError|'NoneType' object|` +
 		`properties of (?:undefined|null)|NullPointerException`)
 	divisionByZero = regexp.MustCompile(`integer divide by zero|ZeroDivisionError|Exception: / by zero`)
+	deadlock       = regexp.MustCompile(`all goroutines are asleep`)
+	stackOverflow  = regexp.MustCompile(`stack overflow|StackOverflowError|RecursionError|Maximum call stack`)
+	outOfMemory    = regexp.MustCompile(`out of memory|MemoryError`)
 )
 
 // A call in a stack trace. The groups are the file and the line.
@@ -88,6 +88,12 @@ func (p *Program) readCrash(stderr string) crash {
 // cause returns what the message means, or "".
 func (c crash) cause() group.Cause {
 	switch {
+	case outOfMemory.MatchString(c.message):
+		return group.OutOfMemory
+	case stackOverflow.MatchString(c.message):
+		return group.StackOverflow
+	case deadlock.MatchString(c.message):
+		return group.Deadlock
 	case outOfRange.MatchString(c.message):
 		return group.OutOfRange
 	case missingValue.MatchString(c.message):

@@ -209,7 +209,10 @@ func TestCauseOfCrash(t *testing.T) {
 			"ZeroDivisionError: integer division or modulo by zero",
 			`Exception in thread "main" java.lang.ArithmeticException: / by zero`,
 		},
-		"": {"", "panic: the version is out of range", "RangeError: Maximum call stack size exceeded"},
+		group.Deadlock:      {"fatal error: all goroutines are asleep - deadlock!"},
+		group.StackOverflow: {"fatal error: stack overflow", "RangeError: Maximum call stack size exceeded"},
+		group.OutOfMemory:   {"out of memory", "MemoryError", "java.lang.OutOfMemoryError: Java heap space"},
+		"":                  {"", "panic: the version is out of range"},
 	} {
 		for _, message := range messages {
 			if got := (crash{message: message}).cause(); got != want {

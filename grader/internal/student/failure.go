@@ -29,9 +29,8 @@ const (
 // failure is a fault after which a process cannot be asked again.
 type failure struct {
 	*group.Fault
-	cost        int
-	isHang      bool // the grader had to wait for it
-	outOfMemory bool
+	cost   int
+	isHang bool // the grader had to wait for it
 }
 
 // isExit reports whether the program has stopped by itself.
@@ -127,6 +126,9 @@ func (c *conversation) crashed() *failure {
 
 	fault := faultf(group.Exited, "your program %s before it answered", c.process.howEnded())
 	fault.Cause = crash.cause()
+	if c.process.cmd.OutOfMemory() {
+		fault.Cause = group.OutOfMemory
+	}
 	if crash.message != "" {
 		fault.Detail += ": " + crash.message
 	}
@@ -135,9 +137,8 @@ func (c *conversation) crashed() *failure {
 		fault.Place = crash.place
 	}
 
-	outOfMemory := noMemory.MatchString(crash.message) || c.process.cmd.OutOfMemory()
-	if outOfMemory || noStack.MatchString(crash.message) {
-		return &failure{Fault: fault, cost: failureAllowance, outOfMemory: outOfMemory}
+	if fault.Cause == group.OutOfMemory || fault.Cause == group.StackOverflow {
+		return expensive(fault)
 	}
 	return &failure{Fault: fault, cost: crashCost}
 }

@@ -123,7 +123,7 @@ func (l *Leader) askBatch(ctx context.Context, batch []*exchange) {
 	l.history.exited = l.history.exited || f.isExit()
 
 	mayBeEarlyExit := f.isExit() && !isNewProcess && !l.history.isKnownCrash(f.Detail)
-	mayBeGarbage := f.outOfMemory && !isNewProcess
+	mayBeGarbage := f.Cause == group.OutOfMemory && !isNewProcess
 	mayBeBusyMachine := f.isHang && l.program.wallTime && !l.history.hangs
 	switch {
 	case len(batch) > 1 && l.history.unflushed:
@@ -154,7 +154,7 @@ func (l *Leader) confirm(ctx context.Context, e *exchange, first *failure) {
 		l.blame(e, first) // which had the time to show itself
 	case second != nil:
 		l.blame(e, second)
-	case first.outOfMemory && l.history.refills < maxRefills:
+	case first.Cause == group.OutOfMemory && l.history.refills < maxRefills:
 		// Whether the garbage of earlier requests is collected in time is a matter of chance.
 		l.history.refills++
 	case e.done && first.isExit():

@@ -39,12 +39,23 @@ func (l *Leader) Printed(ctx context.Context, q group.Question) string {
 	}
 	l.Close()
 
-	stderr := c.process.stderr.String()
+	stderr := string(c.process.logged)
 	if crash := crashReport.FindStringIndex(stderr); crash != nil {
 		stderr = stderr[:crash[0]]
 	}
-	output := c.printed.String() + stderr
-	return strings.TrimRight(l.program.readable(output[:min(len(output), maxPrinted)]), "\n")
+	output := string(c.printed) + stderr
+	if len(output) >= maxPrinted {
+		output = output[:maxPrinted] + "..."
+	}
+	return strings.TrimRight(l.program.readable(output), "\n")
+}
+
+// head keeps the first maxPrinted bytes that are written to it.
+type head []byte
+
+func (h *head) Write(b []byte) (int, error) {
+	*h = append(*h, b[:min(len(b), maxPrinted-len(*h))]...)
+	return len(b), nil
 }
 
 // readToEnd ends the input, and reads what the program prints after its last answer.
@@ -70,11 +81,8 @@ func (c *conversation) addPrinted(line []byte) {
 		return
 	}
 	c.history.prints = true
-
-	if c.printed.Len() < maxPrinted {
-		c.printed.Write(line)
-		c.printed.WriteByte('\n')
-	}
+	c.printed.Write(line)
+	c.printed.Write([]byte("\n"))
 
 	// An answer follows the debug output, so the last such line is the most likely one.
 	isFlood := c.silence.printed-int64(len(line)) > floodBytes

@@ -27,7 +27,8 @@ func TestPrinted(t *testing.T) {
 		{faults: []string{"debug output, panic@m4"}, want: "on the way"},
 		{faults: []string{"twice"}, want: "{\"id\":(id),\"assignment\":{\"m4\":{\"a\":[0,1,2,3,4]}}}"},
 		{faults: []string{"CRLF"}, want: ""},
-		{faults: []string{"endless lines@m4"}, want: strings.Repeat("I wonder\n", 1000)[:maxPrinted]},
+		{faults: []string{"endless lines@m4"}, want: strings.Repeat("I wonder\n", 1000)[:maxPrinted] + "..."},
+		{faults: []string{"long log@m4"}, want: ("first\n" + strings.Repeat("again\n", 2000))[:maxPrinted] + "..."},
 	} {
 		t.Run(strings.ReplaceAll(strings.Join(c.faults, "-"), " ", "-"), func(t *testing.T) {
 			t.Parallel()

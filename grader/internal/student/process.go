@@ -27,6 +27,7 @@ type process struct {
 	stdin    io.WriteCloser
 	stdout   *os.File
 	stderr   *tail
+	logged   head          // the beginning of stderr; complete when gone is closed
 	blocks   chan []byte   // its output, in whole lines; closed after the last one
 	longLine []byte        // the beginning of a line above the limit; set before blocks is closed
 	gone     chan struct{} // closed when the process has ended
@@ -54,7 +55,7 @@ func (p *Program) start(limits Limits) (*process, error) {
 		gone:   make(chan struct{}),
 	}
 	cmd.Stdout = programsEnd
-	cmd.Stderr = proc.stderr
+	cmd.Stderr = io.MultiWriter(proc.stderr, &proc.logged)
 	if err := cmd.Start(); err != nil {
 		stdout.Close()
 		return nil, err

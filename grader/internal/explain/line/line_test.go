@@ -127,6 +127,10 @@ func TestFind(t *testing.T) {
 			slips: slips{"slices.Sort(ids)": "for len(ids) > 1 {}"},
 			want:  &Place{Line: 18, Repairs: Nothing},
 		},
+		"a slip that is a deadlock in larger groups": {
+			slips: slips{"(i) <": "(i) <=", "end++": "end++; if n > 2 && int32(i) == t.Partitions%n { select {} }"},
+			want:  &Place{Line: 22, Repairs: WholeOp},
+		},
 		"only luck passes the rule": {
 			slips: slips{"t.Partitions/n": "n>>30"},
 		},

@@ -46,7 +46,7 @@ type repair struct {
 // find returns the first edit that repairs the whole op. If there is none, it returns the
 // endless loop, or else the edit that repairs the rule and most else, or nil.
 func (s *search) find(ctx context.Context, edits []edit) *repair {
-	if !s.reproduces(ctx) {
+	if !s.survives(ctx) || !s.reproduces(ctx) {
 		return nil
 	}
 	loops, changes := s.reachedEdits(ctx, edits)
@@ -76,6 +76,12 @@ func (s *search) find(ctx context.Context, edits []edit) *repair {
 func (s *search) reproduces(ctx context.Context) bool {
 	again := s.askFirst(ctx, edit{})
 	return (again.Fault == nil) == (s.Failed[0].Got.Fault == nil) && s.spent < searchBudget
+}
+
+// survives reports whether the process outlives the first case. If not, as in a deadlock,
+// nearly every edit ends it too, and the budget would go on starting processes.
+func (s *search) survives(ctx context.Context) bool {
+	return !s.ask(ctx, edit{}, s.Failed[:1], quick)[0].Got.HasFault(group.Exited)
 }
 
 // reachedEdits returns the edits in code that has run. No others can help.
@@ -132,7 +138,9 @@ func (s *search) chooseCases(ctx context.Context) {
 	}
 	for some := range slices.Chunk(unasked.WithoutLarge(), screenCases) {
 		s.fresh = append(s.fresh, s.ask(ctx, edit{}, some, quick)...)
-		if len(s.fresh.WithFault(group.TimedOut)) >= screenCases { // each is slow, and they are alike
+
+		// Questions without an answer are slow, and they are alike.
+		if len(s.fresh.WithFault(group.TimedOut)) >= screenCases || s.spent > searchBudget/10 {
 			break
 		}
 	}

@@ -107,6 +107,9 @@ const (
 	OutOfRange     Cause = "out of range"  // an index or a size
 	MissingValue   Cause = "missing value" // nil, null, or a key that a map does not have
 	DivisionByZero Cause = "division by zero"
+	Deadlock       Cause = "deadlock"
+	StackOverflow  Cause = "stack overflow"
+	OutOfMemory    Cause = "out of memory"
 	Oversized      Cause = "oversized" // the answer was too long to be read
 )
 

@@ -15,6 +15,10 @@ func init() {
 	atQuestion["closes stdout"] = func(question) { os.Stdout.Close() }
 	atQuestion["endless line"] = func(question) { endless(bytes.Repeat([]byte("x"), 1<<16)) }
 	atQuestion["endless lines"] = func(question) { endless(bytes.Repeat([]byte("I wonder\n"), 1<<12)) }
+	atQuestion["long log"] = func(q question) {
+		fmt.Fprint(os.Stderr, "first\n", strings.Repeat("again\n", 100_000))
+		fmt.Println(q.right())
+	}
 	atQuestion["8 MiB line"] = func(q question) {
 		fmt.Println(strings.Repeat(" ", 8<<20) + q.right())
 	}
