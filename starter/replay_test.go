@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"testing"
@@ -17,11 +18,16 @@ func TestLastCase(t *testing.T) {
 		t.Skip(`there is no case to replay; "make grade" saves one when it shows one`)
 	}
 	var last struct {
+		Earlier json.RawMessage // if the mistake shows only after another request
 		Request json.RawMessage
 		Right   replayedAnswer
 		Wrong   *replayedAnswer // your last answer, if there are many right ones
 	}
 	if err := json.Unmarshal(saved, &last); err != nil {
+		t.Fatal(err)
+	}
+
+	if err := serve(bytes.NewReader(last.Earlier), io.Discard); err != nil {
 		t.Fatal(err)
 	}
 

@@ -16,6 +16,7 @@ const (
 
 // replay is the content of replayFile; starter/replay_test.go reads it.
 type replay struct {
+	Earlier json.RawMessage `json:"earlier,omitempty"`
 	Request json.RawMessage `json:"request"`
 	Right   replayAnswer    `json:"right"`
 	Wrong   *replayAnswer   `json:"wrong,omitempty"` // if Right is only one of many
@@ -50,7 +51,11 @@ func saveReplay(shown *report.Report) {
 	}
 
 	c := shown.Problems[0].Case
-	saved := replay{Request: json.RawMessage(c.Request), Right: *newReplayAnswer(c.Evidence.Expected)}
+	saved := replay{
+		Earlier: json.RawMessage(c.Earlier),
+		Request: json.RawMessage(c.Request),
+		Right:   *newReplayAnswer(c.Evidence.Expected),
+	}
 	if c.OneOf {
 		saved.Wrong = newReplayAnswer(c.Evidence.Got)
 	}

@@ -20,7 +20,8 @@ import (
 // Counterexample is a request that the program got and answered wrong, ready to be drawn.
 // Members and Strips show a group, and Bytes a subscription, all in the request's order.
 type Counterexample struct {
-	Request  string `json:"request"` // a line for the program's standard input
+	Request  string `json:"request"`           // a line for the program's standard input
+	Earlier  string `json:"earlier,omitempty"` // a line that must come first for the answer to be wrong
 	Expected string `json:"expected"`
 	Got      string `json:"got"`
 	Printed  string `json:"printed,omitempty"` // what the program printed beside its answer
@@ -84,7 +85,20 @@ func NewCounterexample(c *evidence.Case) *Counterexample {
 	if c.Again != nil {
 		x.addFact("Another time, your program gave a different answer to the same request.")
 	}
+	if c.Earlier != nil {
+		x.Earlier = string(student.Request(1, *c.Earlier))
+		x.Request = string(student.Request(2, c.Question))
+		x.addFact("This is the second of two requests. Your code runs once for each.")
+	}
 	return x
+}
+
+// Input returns the lines to send to the program. The answer to the last one is wrong.
+func (x *Counterexample) Input() []string {
+	if x.Earlier == "" {
+		return []string{x.Request}
+	}
+	return []string{x.Earlier, x.Request}
 }
 
 func plainCounterexample(c *evidence.Case) *Counterexample {

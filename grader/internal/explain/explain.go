@@ -61,8 +61,8 @@ type Source interface {
 	// step's cases is the one that the student sees.
 	Line(context.Context, Part, Step) *line.Place
 
-	// Trace returns what the program does for a question, or nil.
-	Trace(context.Context, group.Question) *trace.Trace
+	// Trace returns what the program does for a case, or nil.
+	Trace(context.Context, *evidence.Case) *trace.Trace
 }
 
 // Problems decides what is said about a program, and in which order:
@@ -104,7 +104,7 @@ func Problems(ctx context.Context, parts []Part, source Source) []Problem {
 
 	first.Worked = WorkedAnswer(first.Case.Evidence.Question)
 	source.Begin(problems)
-	first.Trace = source.Trace(ctx, first.Case.Evidence.Question)
+	first.Trace = source.Trace(ctx, first.Case.Evidence)
 	if drafts[0].Symptom {
 		step.Failed = slices.Concat(evidence.Cases{first.Case.Evidence}, step.Failed)
 		first.Line = source.Line(ctx, *drafts[0].part, step)
@@ -313,7 +313,8 @@ func (d draft) simplestCase(ctx context.Context) *evidence.Case {
 	start = cmp.Or(start, d.cases.Clearest())
 
 	return evidence.Shrink(ctx, d.part.Program, start, func(c *evidence.Case) bool {
-		return d.Shows(c) && isSameFault(c.Got.Fault, start.Got.Fault)
+		isSame := d.Shows(c) && isSameFault(c.Got.Fault, start.Got.Fault)
+		return isSame && (d.when == nil || d.when.IsAsTelling(c, start))
 	})
 }
 

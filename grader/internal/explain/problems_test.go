@@ -67,6 +67,9 @@ func TestCrashIsExplainedByItsCause(t *testing.T) {
 		{op: group.Assign, cause: group.OutOfRange, want: "the list"},
 		{op: group.Assign, cause: group.MissingValue, want: "missing"},
 		{op: group.Assign, cause: group.DivisionByZero, want: "divide"},
+		{op: group.Assign, cause: group.Deadlock, want: "wait"},
+		{op: group.Assign, cause: group.StackOverflow, want: "calls itself"},
+		{op: group.Decode, cause: group.OutOfMemory, want: "large"},
 		{op: group.Assign, want: "error message"},
 	} {
 		program := printing{LeaderFunc: failingWith(group.Fault{Kind: group.Exited, Cause: test.cause})}
@@ -127,5 +130,23 @@ func TestConditionCanBeAboutWhatMembersHad(t *testing.T) {
 	p := firstProblem(t, program, group.Sticky, (*evidence.Case).Wrong)
 	if !strings.Contains(p.Title, "a member had a partition before") {
 		t.Errorf("the title is %q", p.Title)
+	}
+}
+
+// Version 0 would make a simpler case, but that is wrong for a reason of a later step.
+func TestShrinkingKeepsTheFirstWrongField(t *testing.T) {
+	program := printing{LeaderFunc: func(q group.Question) group.Answer {
+		answer := reference.Leader{}.Answer(q)
+		if s := answer.Subscription; s != nil {
+			*s = group.Subscription{Version: 2 * s.Version, Topics: []string{"a"}}
+		}
+		return answer
+	}}
+
+	hasWrongVersion := func(c *evidence.Case) bool {
+		return c.Got.Subscription != nil && c.Got.Subscription.Version != c.Expected.Subscription.Version
+	}
+	if p := firstProblem(t, program, group.Decode, hasWrongVersion); !hasWrongVersion(p.Case.Evidence) {
+		t.Errorf("%q is said about %s", p.Title, p.Case.Got)
 	}
 }

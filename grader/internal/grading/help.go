@@ -78,12 +78,12 @@ func (s source) Line(ctx context.Context, part explain.Part, step explain.Step) 
 	return s.program.findLine(ctx, part, step)
 }
 
-func (s source) Trace(ctx context.Context, q group.Question) *trace.Trace {
+func (s source) Trace(ctx context.Context, c *evidence.Case) *trace.Trace {
 	if !s.Settings.Trace || !s.program.isTraceable() {
 		return nil
 	}
 	s.progress("tracing")
-	return s.program.trace(ctx, q)
+	return s.program.trace(ctx, c.Conversation())
 }
 
 // mostTelling returns the session that has learnt most about the program, such as that it

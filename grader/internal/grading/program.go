@@ -31,7 +31,7 @@ type program interface {
 	findLine(context.Context, explain.Part, explain.Step) *line.Place
 
 	// trace returns what the program does for a question, or nil. It needs isTraceable.
-	trace(context.Context, group.Question) *trace.Trace
+	trace(context.Context, []group.Question) *trace.Trace
 	isTraceable() bool
 }
 
@@ -77,8 +77,8 @@ func (p process) findLine(ctx context.Context, part explain.Part, step explain.S
 
 func (p process) isTraceable() bool { return p.Language == submission.Go }
 
-func (p process) trace(ctx context.Context, q group.Question) *trace.Trace {
-	t, _ := trace.Run(ctx, p.Program, p.limits, q) // a report is complete without it
+func (p process) trace(ctx context.Context, questions []group.Question) *trace.Trace {
+	t, _ := trace.Run(ctx, p.Program, p.limits, questions) // a report is complete without it
 	return t
 }
 
@@ -105,4 +105,4 @@ func (inProcess) findLine(context.Context, explain.Part, explain.Step) *line.Pla
 
 func (inProcess) isTraceable() bool { return false }
 
-func (inProcess) trace(context.Context, group.Question) *trace.Trace { return nil }
+func (inProcess) trace(context.Context, []group.Question) *trace.Trace { return nil }

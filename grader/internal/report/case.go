@@ -109,7 +109,7 @@ func (v *caseView) Colour(mark string) string {
 }
 
 // TryIt says how to ask the program this case.
-func (v *caseView) TryIt() instructions { return v.shell.tryIt(v.Request) }
+func (v *caseView) TryIt() instructions { return v.shell.tryIt(v.Input()...) }
 
 // fieldView is a field of a subscription, or what an answer says about it.
 type fieldView struct {

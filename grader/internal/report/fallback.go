@@ -23,7 +23,12 @@ func (r *Report) withoutPictures() *Report {
 	plain.Problems = withoutCases(r.Problems)
 	for i, p := range r.Problems {
 		if c := p.Case; c != nil {
-			plain.Problems[i].Case = &explain.Counterexample{Request: c.Request, Expected: c.Expected, Got: c.Got}
+			plain.Problems[i].Case = &explain.Counterexample{
+				Earlier:  c.Earlier,
+				Request:  c.Request,
+				Expected: c.Expected,
+				Got:      c.Got,
+			}
 		}
 	}
 	plain.Traceable = false // so that the request is shown

@@ -79,7 +79,7 @@ func (s screen) worked(p explain.Problem) {
 // runCase shows the command with which the student can watch the program on the first case.
 func (s screen) runCase(r *Report, style Style) {
 	if !r.Traceable {
-		s.request(r.Problems[0].Case.Request, r.shell())
+		s.tryIt(r.shell().tryIt(r.Problems[0].Case.Input()...))
 		return
 	}
 	s.Line("To watch your code run on this case:")

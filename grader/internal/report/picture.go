@@ -29,12 +29,11 @@ func (s screen) counterexample(title string, v *caseView) {
 	}
 	s.Title("", title+":", "")
 	s.picture(v, inFull)
-	s.request(v.Request, v.shell)
+	s.tryIt(v.TryIt())
 }
 
-// request shows a command that sends a request to the program.
-func (s screen) request(request string, sh shell) {
-	try := sh.tryIt(request)
+// tryIt shows how to send a case to the program.
+func (s screen) tryIt(try instructions) {
 	if !canShow(strings.Join(try.Lines, " ")) {
 		s.Line("The request cannot be shown here. --json FILE writes it to a file.")
 		return
@@ -65,9 +64,21 @@ func (s screen) picture(v *caseView, limits room) {
 		s.Wrap("  "+answer.Label+": ", text.Truncate(answer.Text, limits.answer))
 	}
 	if v.Printed != "" {
-		s.Line("  Your program also printed:")
-		lines := strings.Split(v.Printed, "\n")
-		s.List(limits.printed, len(lines), "    ", func(i int) { s.Line("    " + lines[i]) })
+		s.printed(v.Printed, limits.printed)
+	}
+}
+
+// printed shows the first lines of a program's output. It does not count the others, since
+// a report has only the beginning of a long output.
+func (s screen) printed(output string, maxLines int) {
+	lines := strings.Split(output, "\n")
+	if len(lines) > maxLines+1 {
+		lines = append(lines[:maxLines], "... and more")
+	}
+
+	s.Line("  Your program also printed:")
+	for _, line := range lines {
+		s.Line("    " + line)
 	}
 }
 

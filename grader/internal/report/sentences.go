@@ -92,11 +92,14 @@ type instructions struct {
 	Lines []string
 }
 
-// tryIt says how to send a request to the program.
-func (sh shell) tryIt(request string) instructions {
-	command := "echo " + text.QuoteShell(request)
-	if strings.Contains(request, `\`) { // which echo changes in some shells
-		command = `printf '%s\n' ` + text.QuoteShell(request)
+// tryIt says how to send one or more requests to the program.
+func (sh shell) tryIt(requests ...string) instructions {
+	command := "echo"
+	if len(requests) > 1 || strings.Contains(requests[0], `\`) { // which echo changes in some shells
+		command = `printf '%s\n'`
+	}
+	for _, request := range requests {
+		command += " " + text.QuoteShell(request)
 	}
 
 	say := func(how string, lines ...string) instructions {
@@ -104,9 +107,10 @@ func (sh shell) tryIt(request string) instructions {
 	}
 	switch canStart := sh.start != "" && text.CanPaste(sh.start); {
 	case sh.windows && canStart: // no way to quote a request works in both cmd and PowerShell
-		return say(", run the first line and paste the second. Ctrl+C ends it", sh.start, request)
+		lines := append([]string{sh.start}, requests...)
+		return say(", run the first line and paste the rest. Ctrl+C ends it", lines...)
 	case sh.windows:
-		return say(", start your program and paste this", request)
+		return say(", start your program and paste this", requests...)
 	case canStart:
 		return say("", command+" | "+sh.start)
 	}

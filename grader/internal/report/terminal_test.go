@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"muster/grader/internal/explain"
 	"muster/grader/internal/text"
 )
 
@@ -124,6 +125,15 @@ func TestTryIt(t *testing.T) {
 		if got := strings.Join(shell{start: c.start}.tryIt(c.request).Lines, "\n"); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
 		}
+	}
+}
+
+func TestTryItSendsTheEarlierRequestFirst(t *testing.T) {
+	c := &explain.Counterexample{Earlier: `{"id":0}`, Request: `{"id":1}`}
+
+	const want = `printf '%s\n' '{"id":0}' '{"id":1}' | starter/run`
+	if got := newCaseView(c, shell{start: "starter/run"}).TryIt().Lines[0]; got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
 

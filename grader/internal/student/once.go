@@ -10,10 +10,10 @@ import (
 // Module returns the path below which the folders of a Go program are imported.
 func (p *Program) Module() string { return p.module }
 
-// RunOnce gives a new process one request with the id 1, as a student would in a shell, and
+// RunOnce gives a new process requests with the ids from 1 on, as a student would in a shell, and
 // returns the lines of its standard output. It stops the process at limits.Request of its
 // own time, or at limits.Output. The lines are not escaped.
-func (p *Program) RunOnce(ctx context.Context, limits Limits, q group.Question) ([]string, error) {
+func (p *Program) RunOnce(ctx context.Context, limits Limits, questions []group.Question) ([]string, error) {
 	process, err := p.start(limits)
 	if err != nil {
 		return nil, err
@@ -23,7 +23,9 @@ func (p *Program) RunOnce(ctx context.Context, limits Limits, q group.Question) 
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
-		process.stdin.Write(append(Request(1, q), '\n')) // fails if the program does not read it
+		for i, q := range questions {
+			process.stdin.Write(append(Request(int64(i+1), q), '\n')) // fails if the program does not read it
+		}
 		process.stdin.Close()
 	}()
 	go func() {

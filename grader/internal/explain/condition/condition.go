@@ -48,6 +48,12 @@ func (c Condition) WithExample(shown *evidence.Case) string {
 	return c.Says
 }
 
+// IsAsTelling reports whether a wrong answer is as good an example of c as another one. For
+// bytes, that means that it does not go wrong at a later field.
+func (c Condition) IsAsTelling(wrong, other *evidence.Case) bool {
+	return c.claim.symptomIn(observe(wrong)) <= c.claim.symptomIn(observe(other))
+}
+
 // Hint returns a question about the wrong answer that the student sees, or "".
 func (c Condition) Hint(shown *evidence.Case) string {
 	hint := c.claim.words().symptoms[c.claim.symptomIn(observe(shown))].hint

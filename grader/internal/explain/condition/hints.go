@@ -19,8 +19,8 @@ const (
 		"it. Is one of them missing, or do the partitions get lost later?"
 	strangerHint = "Find the line that gives a partition to a member. What makes sure " +
 		"that this very member wants the topic?"
-	shareHint = "For each subscriber, print where its range starts and how many partitions it gets. " +
-		"Which is the first number that does not fit Kafka's row?"
+	shareHint = "Print the subscribers that you find for the topic, and which partitions each gets. " +
+		"Which is the first value that does not fit Kafka's row?"
 	orderHint = "Print the subscribers just before you hand out the partitions. In which order are they?"
 	turnHint  = "Print whose turn it is before each partition. When is it the wrong member for the " +
 		"first time?"

@@ -13,11 +13,20 @@ import (
 // Case is a question with a right answer and the program's.
 type Case struct {
 	Question group.Question
-	First    group.Question // the first round of Question; the same if there is only one
-	Expected group.Answer   // Kafka's answer, or Got if that is one of many right ones
-	Got      group.Answer   // the program's answer
-	Check    bool           // whether the question is published, as a scenario or a fixture
-	Again    *group.Answer  // the program's second answer, if it was different
+	First    group.Question  // the first round of Question; the same if there is only one
+	Expected group.Answer    // Kafka's answer, or Got if that is one of many right ones
+	Got      group.Answer    // the program's answer
+	Check    bool            // whether the question is published, as a scenario or a fixture
+	Again    *group.Answer   // the program's second answer, if it was different
+	Earlier  *group.Question // what a new process must be asked first to answer Got; usually nil
+}
+
+// Conversation returns what a new process must be asked, in order, for Got to be its last answer.
+func (c *Case) Conversation() []group.Question {
+	if c.Earlier == nil {
+		return []group.Question{c.Question}
+	}
+	return []group.Question{*c.Earlier, c.Question}
 }
 
 // New returns the case of an answer. If the question took several rounds, the case is

@@ -93,8 +93,8 @@ var assignorMistakes = []Mistake{
 			"first member and with partition 0. So a topic is divided in the same way, whatever " +
 			"other topics there are. The first members then often get more than the others. " +
 			"That looks unfair, but it is right.",
-		Hint: "Nothing may be left over from the topic before. Which of your variables or lists " +
-			"is used for more than one topic?",
+		Hint: "Print each topic and the subscribers that you find for it. Which of your " +
+			"variables or lists is used for more than one topic?",
 	},
 	{
 		ID:     "global-assignment",

@@ -243,8 +243,8 @@ var decoderMistakes = []Mistake{
 			"many bytes. It is extra data for the leader, and it is part of your answer. In " +
 			"your answer it is always null or empty, whatever the member sent. Null is " +
 			"right only if the length is -1.",
-		Hint: "You can read the user data in the same way as a name: first the length, then the " +
-			"bytes. What does your program do after the last topic?",
+		Hint: "User data is read like a name: first the length, then the bytes. Does your code " +
+			"read them, and how many of them arrive in what you return?",
 		Variants: []reference.Knobs{
 			{NoUserData: reference.StopsBefore},
 			{NoUserData: reference.ReadButDropped},

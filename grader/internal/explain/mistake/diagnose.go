@@ -182,7 +182,8 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 	}
 
 	if c := rightAlone(ctx, program, changed); c != nil {
-		const detail = "This answer came after other requests. Asked alone, your program gets it right."
+		const detail = "Asked alone, your program gets this case right. Here it was not the first request."
+		c = cmp.Or(afterOneQuestion(ctx, program, c, cases), c)
 		return &Finding{Mistake: Named(OldValues), Shows: (*evidence.Case).Wrong, Case: c, Detail: detail}
 	}
 
@@ -226,6 +227,24 @@ func rightAlone(ctx context.Context, program Subject, wrong evidence.Cases) *evi
 			return clearest[0]
 		}
 		wrong = wrong.Without(clearest)
+	}
+	return nil
+}
+
+// afterOneQuestion returns c as a new process gets it wrong after a single question, which is
+// its own or one of the others. It returns nil if it finds no such question.
+func afterOneQuestion(ctx context.Context, program Subject, c *evidence.Case, others evidence.Cases) *evidence.Case {
+	const maxOthers = 7 // each takes a process
+
+	for _, earlier := range slices.Concat(evidence.Cases{c}, others[:min(len(others), maxOthers)]) {
+		program.Close()
+		answers, _ := program.Ask(ctx, []group.Question{earlier.First, c.First})
+
+		isFirstRound := answers[1].Asked == nil
+		if second := evidence.New(c.First, answers[1]); isFirstRound && isAnswered(second) && second.Wrong() {
+			second.Earlier = &earlier.First
+			return second
+		}
 	}
 	return nil
 }

@@ -23,12 +23,11 @@ var stickyMistakes = []Mistake{
 		Lesson: stickyHeading,
 		Title:  "Your assignment is not valid",
 		What: "In the end, each partition has exactly one owner that subscribes to its topic, and " +
-			"every member is in the answer. What a member had before does not change that. It " +
-			"may have left a topic since then, or the topic may be gone. A member that gets " +
-			"nothing is still in the answer, with an empty entry. Your program breaks one of " +
-			"these rules.",
-		Hint: "Follow your program step by step with this case. Which step should make sure that " +
-			"the rule holds?",
+			"every member is in the answer. What a member had before does not change that. A " +
+			"member that gets nothing is still in the answer, with an empty entry. Your program " +
+			"breaks one of these rules.",
+		Hint: "Print your assignment after each step: what is kept, what is handed out, and each " +
+			"move. After which step is the rule broken?",
 		Variants: []reference.Knobs{{KeepsUnsubscribed: true}},
 		Breaks:   reference.Valid,
 	},
@@ -72,8 +71,8 @@ var stickyMistakes = []Mistake{
 			"partition that has to move still has a reader. If the new owner gets it at once, " +
 			"two members read the same messages. Instead, the partition first belongs to " +
 			"nobody. Its old owner then stops, the group asks again, and the new owner gets it.",
-		Hint: "Your program knows who had each partition. What does it do if that is not the " +
-			"member that gets it?",
+		Hint: "Just before you answer, print who had each partition and who gets it. Is the " +
+			"first still as in this case, and what does your code do where the two differ?",
 		Variants: []reference.Knobs{{MovesAtOnce: true}},
 		Breaks:   reference.Free,
 	},

@@ -1,4 +1,4 @@
-// Package trace runs a student's Go program on one question, and records each line that
+// Package trace runs a student's Go program on one case, and records each line that
 // runs with its values. It needs no known cause, and works with any number of bugs.
 //
 // It builds a copy of the program with calls of package recorder around each statement
@@ -21,7 +21,7 @@ import (
 //go:embed recorder/recorder.go
 var recorderSource []byte
 
-// Trace is what a program did for one request. All its text is safe to print.
+// Trace is what a program did for one case. All its text is safe to print.
 type Trace struct {
 	Steps   []Step `json:"steps"`
 	Stopped bool   `json:"stopped"` // the program was still running after thousands of steps
@@ -51,7 +51,7 @@ const maxOutput = 16 << 20
 
 // Run traces a Go program. The error is a *student.Broken if the program uses something
 // that the inserted calls do not allow for.
-func Run(ctx context.Context, program *student.Program, limits student.Limits, q group.Question) (*Trace, error) {
+func Run(ctx context.Context, program *student.Program, limits student.Limits, asked []group.Question) (*Trace, error) {
 	files, sites := instrument(program.Files, path.Join(program.Module(), recorderName))
 	files[recorderName+"/recorder.go"] = recorderSource
 
@@ -62,7 +62,7 @@ func Run(ctx context.Context, program *student.Program, limits student.Limits, q
 	defer traced.Close()
 
 	limits.Output = maxOutput
-	lines, err := traced.RunOnce(ctx, limits, q)
+	lines, err := traced.RunOnce(ctx, limits, asked)
 	if err != nil {
 		return nil, err
 	}

@@ -67,7 +67,7 @@ func TestRun(t *testing.T) {
 		{"15 true: v=2", "15 true: v=2", "stopped"},
 	} {
 		q := group.Question{Op: group.Decode, Metadata: []byte{0, byte(version)}}
-		trace, err := Run(t.Context(), program, limits, q)
+		trace, err := Run(t.Context(), program, limits, []group.Question{q})
 		if err != nil {
 			t.Fatal(err)
 		}
