@@ -45,6 +45,27 @@ func TestProgramsWithoutAnswers(t *testing.T) {
 	}
 }
 
+// Such a program has no error message, so none is to be read.
+func TestProgramThatEndsTooEarly(t *testing.T) {
+	t.Parallel()
+	for name, changes := range map[string]edits{
+		"at once": {gradertest.After(gradertest.MainBegins, "os.Exit(0)")},
+		"after some requests": {
+			gradertest.After(gradertest.AssignBegins, "if calls++; calls > 100 { os.Exit(0) }"),
+			gradertest.ImportInAssign("os"),
+			{Old: gradertest.MainBegins, New: "var calls int\n" + gradertest.MainBegins},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := grade(t, gradertest.Solution(t, changes...)).Problems[0]
+			if p.Title != "Your program ends too early" || strings.Contains(p.What+p.Hint, "error message") {
+				t.Errorf("%s. %s %s", p.Title, p.What, p.Hint)
+			}
+		})
+	}
+}
+
 // pretence prints what could be mistaken for the grader's own output, or what a terminal or
 // a CI system could obey.
 const pretence = `

@@ -1,6 +1,9 @@
 package explain
 
-import "muster/grader/internal/kafka/group"
+import (
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/kafka/group"
+)
 
 // explainCrash replaces the general words about a crash by what the error message means, if
 // that is known.
@@ -45,5 +48,19 @@ func (p *Problem) explainCrash(op group.Op, cause group.Cause) {
 		p.What = "The error means that your program asks for far more memory than the exercise " +
 			"needs. Usually a list grows in a loop that does not end, or is made with a huge size."
 		p.Hint = "Which of your lists gets very large in this case, and which number decides its size?"
+
+	case cause == group.Finished:
+		p.explainEarlyEnd()
 	}
+}
+
+// explainEarlyEnd replaces the words about a crash for a program that may have no error
+// message to read.
+func (p *Problem) explainEarlyEnd() {
+	p.Title = "Your program ends too early"
+	p.What = "A leader has to read one request after the other and answer each, as long as there " +
+		"is input. Your program ended while a request was waiting."
+	p.Hint = "What ends it: an error, a call of exit, or a main function that has no loop over " +
+		"all requests?"
+	p.Lesson = LessonLink(mistake.ContractHeading)
 }

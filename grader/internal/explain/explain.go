@@ -241,7 +241,7 @@ func (p *Part) conduct() []draft {
 	}
 	if p.Run.EarlyExit != "" {
 		f := named(mistake.Crash)
-		f.Detail = "It stops before its input ends, and answers the same request after a new start."
+		f.Detail = "After a new start, it answers the same request."
 		drafts = append(drafts, draft{Finding: f, part: p, step: last})
 	}
 	return drafts
@@ -266,6 +266,9 @@ func (d draft) problem(ctx context.Context) Problem {
 
 	c := d.simplestCase(ctx)
 	if c == nil {
+		if d.ID == mistake.Crash { // no request is the cause
+			p.explainEarlyEnd()
+		}
 		return p
 	}
 	p.Case = NewCounterexample(c)

@@ -70,6 +70,7 @@ func TestCrashIsExplainedByItsCause(t *testing.T) {
 		{op: group.Assign, cause: group.Deadlock, want: "wait"},
 		{op: group.Assign, cause: group.StackOverflow, want: "calls itself"},
 		{op: group.Decode, cause: group.OutOfMemory, want: "large"},
+		{op: group.Decode, cause: group.Finished, want: "a call of exit"},
 		{op: group.Assign, want: "error message"},
 	} {
 		program := printing{LeaderFunc: failingWith(group.Fault{Kind: group.Exited, Cause: test.cause})}

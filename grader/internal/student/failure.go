@@ -126,8 +126,11 @@ func (c *conversation) crashed() *failure {
 
 	fault := faultf(group.Exited, "your program %s before it answered", c.process.howEnded())
 	fault.Cause = crash.cause()
-	if c.process.cmd.OutOfMemory() {
+	switch {
+	case c.process.cmd.OutOfMemory():
 		fault.Cause = group.OutOfMemory
+	case c.process.cmd.ProcessState.Success() && fault.Cause == "":
+		fault.Cause = group.Finished
 	}
 	if crash.message != "" {
 		fault.Detail += ": " + crash.message

@@ -19,7 +19,7 @@ const (
 // The headings of the exercise that explain what a program has to do.
 const (
 	taskHeading     = "Your task"
-	contractHeading = "contract.md#The contract for other languages"
+	ContractHeading = "contract.md#The contract for other languages"
 )
 
 var programMistakes = []Mistake{
@@ -58,7 +58,7 @@ var programMistakes = []Mistake{
 	{
 		ID:      WrongForm,
 		Symptom: true,
-		Lesson:  contractHeading,
+		Lesson:  ContractHeading,
 		Title:   "Your answers do not have the right form",
 		What: "Your program prints an answer, but the grader cannot read it. A field is missing, " +
 			"or it has the wrong type, for example text in place of a number. So nobody can say " +
@@ -70,7 +70,7 @@ var programMistakes = []Mistake{
 	{
 		ID:      TooMuch,
 		Symptom: true,
-		Lesson:  contractHeading,
+		Lesson:  ContractHeading,
 		Title:   "Your program prints too much",
 		What: "Your program printed much more than any answer needs, so the grader stopped it. " +
 			"The usual reason is a loop that prints something and never ends. You may print " +
@@ -81,7 +81,7 @@ var programMistakes = []Mistake{
 	},
 	{
 		ID:     Unflushed,
-		Lesson: contractHeading,
+		Lesson: ContractHeading,
 		Title:  "Your answers come only after the input has ended",
 		What: "There are two usual reasons. Your program may read the whole input before it " +
 			"answers the first request. Or it does not flush: many languages collect what you " +

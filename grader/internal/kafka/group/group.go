@@ -110,6 +110,7 @@ const (
 	Deadlock       Cause = "deadlock"
 	StackOverflow  Cause = "stack overflow"
 	OutOfMemory    Cause = "out of memory"
+	Finished       Cause = "finished"  // the program ended with exit status 0
 	Oversized      Cause = "oversized" // the answer was too long to be read
 )
 
