@@ -196,7 +196,7 @@ func instability(ctx context.Context, program Subject, cases evidence.Cases) *Fi
 // toAskAgain returns answered cases in another order. The smallest wrong one comes first,
 // while no other can have left anything behind.
 func toAskAgain(cases evidence.Cases) evidence.Cases {
-	const enoughWrong = 64 // a wrong answer can be very slow
+	const enoughWrong = 64 // the answers of a wrong program can be very slow
 
 	cases = cases.WithoutLarge().Filter(isAnswered)
 	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
@@ -204,8 +204,10 @@ func toAskAgain(cases evidence.Cases) evidence.Cases {
 		cases[0], cases[i] = cases[i], cases[0]
 	}
 
-	wrong := cases.Wrong()
-	return cases.Without(wrong[min(len(wrong), enoughWrong):])
+	if wrong := cases.Wrong(); len(wrong) > enoughWrong {
+		return cases[:slices.Index(cases, wrong[enoughWrong])]
+	}
+	return cases
 }
 
 // isRandom reports whether two new processes answer the same questions differently.
