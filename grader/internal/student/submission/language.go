@@ -28,14 +28,13 @@ var languages = [...]struct {
 	name       string
 	mainFile   string
 	extensions []string // of the files that a program needs
-	keyword    string   // a regular expression for what precedes a function's name where it is defined
+	keyword    string   // a regular expression for what precedes a function's name where it is defined; not for Go
 	functions  map[group.Op]function
 }{
 	Go: {
 		name:       "Go",
 		mainFile:   "main.go",
 		extensions: []string{".go"},
-		keyword:    `func`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "DecodeSubscription", file: "decode.go"},
 			group.Assign:      {name: "AssignRange", file: "assign.go"},

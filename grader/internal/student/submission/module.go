@@ -1,8 +1,12 @@
 package submission
 
 import (
+	"bytes"
+	"go/build"
 	"go/parser"
+	"go/scanner"
 	"go/token"
+	"io"
 	"os"
 	"path"
 	"path/filepath"
@@ -28,6 +32,34 @@ func (r *reader) hasMainPackage(f *folder) bool {
 		if err != nil || file.Name.Name == "main" {
 			return true
 		}
+	}
+	return false
+}
+
+// isCompiled reports whether the go command reads a file. It skips one that begins with
+// //go:build ignore, for example. A file with a fault counts, as the build fails on it.
+func isCompiled(name string, content []byte) bool {
+	platform := build.Default
+	platform.OpenFile = func(string) (io.ReadCloser, error) {
+		return io.NopCloser(bytes.NewReader(content)), nil
+	}
+
+	matches, err := platform.MatchFile(".", name)
+	return matches || err != nil
+}
+
+// hasGoFunction reports whether Go source defines a function, outside of comments and
+// strings. The source need not be free of syntax errors.
+func hasGoFunction(source []byte, function string) bool {
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
+
+	for previous := token.ILLEGAL; previous != token.EOF; {
+		_, current, literal := s.Scan()
+		if previous == token.FUNC && literal == function {
+			return true
+		}
+		previous = current
 	}
 	return false
 }

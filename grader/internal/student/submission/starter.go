@@ -43,9 +43,8 @@ func (l Language) IsPlumbing(name string, content []byte) bool {
 		return false
 	}
 
-	alone := &Submission{Language: l, Files: Files{name: content}}
 	for _, f := range languages[l].functions {
-		if alone.defines(f.name) {
+		if l.defines(name, content, f.name) {
 			return false
 		}
 	}
@@ -151,13 +150,20 @@ func (s *Submission) lacks(file string, main []byte) bool {
 
 // defines reports whether a file at the top of the program defines a function.
 func (s *Submission) defines(function string) bool {
-	const notInComment = `(?m)^[^/#\n]*`
-
-	definition := regexp.MustCompile(notInComment + `(?:` + languages[s.Language].keyword + `)\s+` + function + `\b`)
 	for name, content := range s.Files {
-		if path.Dir(name) == "." && definition.Match(content) {
+		if path.Dir(name) == "." && s.Language.defines(name, content, function) {
 			return true
 		}
 	}
 	return false
+}
+
+// defines reports whether a file of this language defines a function.
+func (l Language) defines(file string, content []byte, function string) bool {
+	const notInComment = `(?m)^[^/#\n]*`
+
+	if l == Go {
+		return isCompiled(file, content) && hasGoFunction(content, function)
+	}
+	return regexp.MustCompile(notInComment + `(?:` + languages[l].keyword + `)\s+` + function + `\b`).Match(content)
 }

@@ -117,6 +117,18 @@ func TestShapes(t *testing.T) {
 			language: Go,
 			added:    "main.go",
 		},
+		{
+			name:     "main in a comment",
+			files:    texts{"assign.go": assignor + "/*\nfunc main() {}\n*/\n", "decode.go": decoder},
+			language: Go,
+			added:    "main.go",
+		},
+		{
+			name:     "main in a file that is not compiled",
+			files:    texts{"assign.go": assignor, "decode.go": decoder, "try.go": "//go:build ignore\n\n" + work},
+			language: Go,
+			added:    "main.go",
+		},
 		{name: "one file", files: texts{"decode.go": decoder}, language: Go, added: "assign.go main.go"},
 		{name: "handout", files: handout(texts{"starter/assign.go": assignor}), dir: "starter", language: Go},
 		{name: "untouched handout", files: handout(nil), dir: "starter", language: Go},
