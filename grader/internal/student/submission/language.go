@@ -30,6 +30,8 @@ var languages = [...]struct {
 	extensions []string // of the files that a program needs
 	keyword    string   // a regular expression for what precedes a function's name where it is defined; not for Go
 	functions  map[group.Op]function
+
+	loadsByName bool // the starter's main file loads the others by their names
 }{
 	Go: {
 		name:       "Go",
@@ -55,6 +57,7 @@ var languages = [...]struct {
 			group.Sticky:      {name: "assign_sticky", file: "strategies.py"},
 			group.Cooperative: {name: "assign_cooperative", file: "strategies.py"},
 		},
+		loadsByName: true,
 	},
 	JavaScript: {
 		name:       "JavaScript",
@@ -68,6 +71,7 @@ var languages = [...]struct {
 			group.Sticky:      {name: "assignSticky", file: "strategies.js"},
 			group.Cooperative: {name: "assignCooperative", file: "strategies.js"},
 		},
+		loadsByName: true,
 	},
 	Java: {
 		name:       "Java",

@@ -100,8 +100,11 @@ func (s *Submission) addStarterFiles() {
 		return
 	}
 
+	// An unchanged main.py imports each file, wherever the student has put the functions.
+	needsAll := languages[s.Language].loadsByName && (!hasMain || bytes.Equal(main, starter[mainFile]))
+
 	for _, name := range starter.Names() {
-		if _, exists := s.Files[name]; !exists && s.lacks(name, starter[mainFile]) {
+		if _, exists := s.Files[name]; !exists && (needsAll || s.lacks(name, starter[mainFile])) {
 			s.Files[name] = starter[name]
 			s.Added = append(s.Added, name)
 		}
@@ -109,7 +112,8 @@ func (s *Submission) addStarterFiles() {
 }
 
 // checkStubs returns an error if an unfinished file of the starter has taken the place of
-// one that the student did hand in: as a link, or with a name such as assign.go.txt.
+// one that the student did hand in: as a link, or with a name such as assign.go.txt or
+// Assign.js.
 func (s *Submission) checkStubs() error {
 	starter := s.Language.Starter()
 	for _, stub := range starter.Names() {
@@ -118,6 +122,12 @@ func (s *Submission) checkStubs() error {
 		}
 		if slices.Contains(s.LeftOut, stub) {
 			return notRegular(path.Join(s.Dir, stub))
+		}
+
+		for _, name := range s.Files.Names() {
+			if languages[s.Language].loadsByName && name != stub && strings.EqualFold(name, stub) {
+				return misnamed(path.Join(s.Dir, name), stub)
+			}
 		}
 
 		// Beside a file that was handed in, assign.go~ is only an editor's backup.

@@ -183,6 +183,12 @@ func TestShapes(t *testing.T) {
 			dir:      "a",
 			language: JavaScript,
 		},
+		{
+			name:     "Python with a function in another file",
+			files:    texts{"decode.py": "", "assign.py": "def assign_sticky(): pass\n"},
+			language: Python,
+			added:    "main.py strategies.py",
+		},
 		{name: "Python with a package", files: texts{"main.py": "x", "a/assign.py": python}, language: Python},
 		{name: "run above its program", files: texts{"run": "x", "a/main.py": python}, language: Other},
 		{name: "Java", files: texts{"src/main/java/Main.java": "x"}, dir: "src/main/java", language: Java},
@@ -271,6 +277,11 @@ func TestNoProgram(t *testing.T) {
 			reason: "assign (1).go and assign.go look like two versions",
 		},
 		{name: "copy in Python", files: texts{"assign.py": "", "assign - Copy.py": python}, reason: "two versions"},
+		{
+			name:   "capital letter in JavaScript",
+			files:  texts{"decode.js": "", "Assign.js": "function assignRange() {}\n"},
+			reason: "Assign.js is not read",
+		},
 		{name: "lone copy in Python", files: texts{"main.py": "x", "assign (1).py": python}, reason: "is not read"},
 		{
 			name:   "saved as text beside the stub",
