@@ -91,9 +91,34 @@ func (b *Book) findID(platform export.Platform) int {
 	case platform == export.Gradescope && b.pointsPossible() != nil:
 		return b.named("SIS User ID")
 	case platform == export.Gradescope:
-		return b.named("SID")
+		return b.fullest("SID", "Email") // a student need not have an SID
 	}
 	return noColumn
+}
+
+// fullest returns the first of the named columns with the most cells that are not empty,
+// or noColumn if the table has none of them.
+func (t *table) fullest(names ...string) int {
+	found := noColumn
+	most := -1
+	for _, name := range names {
+		column := t.named(name)
+		if column == noColumn {
+			continue
+		}
+
+		filled := 0
+		for _, row := range t.rows {
+			if row[column].text != "" {
+				filled++
+			}
+		}
+		if filled > most {
+			found = column
+			most = filled
+		}
+	}
+	return found
 }
 
 // isAssignment reports whether a platform has made a column for the points of an assignment.

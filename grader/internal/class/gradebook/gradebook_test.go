@@ -104,6 +104,20 @@ func TestFormats(t *testing.T) {
 	}
 }
 
+// Gradescope demands an email address of each student, but no SID.
+func TestStudentsWithoutSID(t *testing.T) {
+	const header = "Name,SID,Email,Total Score,Max Points\n"
+	const file = header + "Ann,101,ann@a.edu,,10\nBob,,bob@a.edu,,10\nCem,,cem@a.edu,,10\n"
+	const want = header + "Ann,101,ann@a.edu,8,10\nBob,,bob@a.edu,5,10\nCem,,cem@a.edu,,10\n"
+
+	ann := grade(80, "101", "ann@a.edu")
+	bob := grade(50, "", "bob@a.edu")
+	got, outcome := fill(t, file, Options{}, export.Gradescope, ann, bob)
+	if diff := cmp.Diff([]Remark{{Name: "Cem (cem@a.edu)"}}, outcome.Missing); diff != "" || got != want {
+		t.Errorf("got %q (-want +got):\n%s", got, diff)
+	}
+}
+
 func TestOldGrades(t *testing.T) {
 	const file = "id,lab\nann,EX\nbob,75\ncem,\ndora,\neve,\nfinn,60\n"
 	grades := []Grade{
