@@ -139,6 +139,7 @@ func TestFaults(t *testing.T) {
 		{file: b, text: "@point:30\n" + ruleB, want: "b.feature:1: @point:30 looks like"},
 		{file: b, text: "@pts:3\n" + ruleB, want: "b.feature:1: @pts:3 has a number, but gives no points"},
 		{file: b, text: "@Hiden\n" + ruleB, want: "b.feature:1: @Hiden looks like a mistyped @hidden"},
+		{file: b, text: "@hidden-exam\n" + ruleB, want: "b.feature:1: @hidden-exam looks like a mistyped @hidden"},
 		{file: b, text: "@points:-5\n" + ruleB, want: `b.feature:1: "-5" is not a number of points`},
 		{file: b, text: "@points:1\n@points:2\n" + ruleB, want: "b.feature:2: there is already a tag @points"},
 		{file: b, text: "Feature: B\n@points:5" + rangeScenario, want: "b.feature:2: @points is about a whole file"},

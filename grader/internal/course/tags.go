@@ -45,6 +45,14 @@ func similarTag(tag string) (knownTag, bool) {
 			return known, true
 		}
 	}
+
+	// Whoever writes @hidden-exam must not find the exam in the handout.
+	words := strings.Split(strings.TrimPrefix(name, "@"), "-")
+	for _, known := range knownTags {
+		if slices.Contains(words, strings.TrimPrefix(known.name, "@")) {
+			return known, true
+		}
+	}
 	return knownTag{}, false
 }
 
