@@ -225,9 +225,11 @@ func (p *Part) conditions(ctx context.Context, wrong evidence.Cases) []condition
 	return condition.Find(ctx, p.Program, wrong, p.Cases.Without(wrong))
 }
 
-// finding returns a condition as a mistake without a name.
+// finding returns a condition as a mistake without a name. It is never shown with a crash
+// or another fault, since those have names.
 func finding(c condition.Condition) mistake.Finding {
-	return mistake.Finding{Mistake: mistake.Mistake{Title: c.Says, Symptom: true}, Shows: c.Describes}
+	shows := func(wrong *evidence.Case) bool { return wrong.Got.Fault == nil && c.Describes(wrong) }
+	return mistake.Finding{Mistake: mistake.Mistake{Title: c.Says, Symptom: true}, Shows: shows}
 }
 
 // conduct returns what is wrong with a program apart from its answers.

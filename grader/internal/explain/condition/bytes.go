@@ -59,6 +59,7 @@ func (o *observer) version(got, want int16) {
 	o.fact("the version is 2 or higher", want >= 2)
 	o.fact("the version is 3 or higher", want >= 3)
 	o.fact("the version is 4 or higher", want >= 4)
+	o.fact("the version is 256 or higher", want > math.MaxUint8)
 
 	o.hint = versionHint
 	o.symptom("you return the wrong version", got != want)

@@ -34,7 +34,7 @@ func (c claim) words() *vocabulary { return vocabularies()[c.about] }
 func (c claim) needs() set { return c.words().symptoms[c.symptom].needs }
 
 func (c claim) canShowIn(o observation) bool {
-	return o.about == c.about && (o.holds.has(c.needs()) || o.shows.has(setOf(c.symptom)))
+	return o.about == c.about && !o.missing && (o.holds.has(c.needs()) || o.shows.has(setOf(c.symptom)))
 }
 
 // isRefutedBy reports whether an observation shows that the claim is false. A sentence
@@ -49,7 +49,7 @@ func (c claim) isRefutedBy(o observation) bool {
 	shows := o.shows.has(setOf(c.symptom))
 	switch c.strength {
 	case usually:
-		return holds && o.shows == 0
+		return holds && o.shows == 0 && !o.missing
 	case when:
 		return holds && !shows
 	case only:

@@ -129,3 +129,36 @@ func TestExceptionsAreAdmitted(t *testing.T) {
 		t.Errorf("got  %s\nwant %s", found[0].Says, want)
 	}
 }
+
+// A group without an answer shows no symptom, so it is an exception to "exactly when".
+func TestHangIsAnException(t *testing.T) {
+	dealing := reference.Leader{Knobs: reference.Knobs{RangeLength: reference.NobodyGets}}
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		if len(q.Members) == 3 {
+			return group.Answer{Fault: &group.Fault{Kind: group.TimedOut}}
+		}
+		return dealing.Answer(q)
+	})
+
+	cases := evidence.Ask(t.Context(), program, asked[group.Assign])
+	wrong := cases.Wrong().Without(cases.WithFault(group.TimedOut))
+	found := Find(t.Context(), program, wrong, cases.Without(wrong))
+	if says := found[0].Says; found[0].Exactly || !strings.Contains(says, "cannot be shared evenly") {
+		t.Errorf("got %s", says)
+	}
+}
+
+func TestVersionOfOneByte(t *testing.T) {
+	program := func(q group.Question) group.Answer {
+		answer := reference.Leader{}.Answer(q)
+		if s := answer.Subscription; s != nil {
+			s.Version &= 0xff
+		}
+		return answer
+	}
+
+	const want = "You return the wrong version, exactly when the version is 256 or higher."
+	if got := sentences(t, program, group.Decode); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}

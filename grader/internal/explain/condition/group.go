@@ -55,15 +55,24 @@ func (d dictionary) observeGroup(c *evidence.Case) []observation {
 	}
 
 	all := []observation{g.observeWhole()}
-	if all[0].shows == 0 {
-		for i := range g.topics {
-			all = append(all, g.observeTopic(i))
-		}
-		for _, m := range g.members {
-			all = append(all, g.observeMember(m))
+	if g.HasStranger() {
+		return all
+	}
+
+	var parts []observation
+	for i := range g.topics {
+		parts = append(parts, g.observeTopic(i))
+	}
+	for _, m := range g.members {
+		parts = append(parts, g.observeMember(m))
+	}
+
+	if g.Got.Assignment == nil {
+		for i, o := range parts {
+			parts[i] = observation{about: o.about, holds: o.holds, missing: true}
 		}
 	}
-	return all
+	return append(all, parts...)
 }
 
 // observeWhole returns what the answer shows about the group as a whole.

@@ -32,6 +32,7 @@ type observation struct {
 	shows     set  // the symptoms that it has; none if it is right
 	spoiled   set  // the symptoms that may only follow from an earlier one
 	explained bool // whether a claim describes it already
+	missing   bool // its group got no assignment, so it is not right and has no symptom
 }
 
 // vocabulary is what can be said about the things of one kind.
