@@ -125,6 +125,9 @@ func (r *response) missing(field string) error {
 	return errors.New(`the text of the "error" is empty`)
 }
 
+var errNotBase64 = errors.New(`"userData" must be standard base64 with padding. ` +
+	"In a starter, return bytes and not text: its main file makes the base64")
+
 func (r *response) subscription() (*group.Subscription, error) {
 	var s group.Subscription
 	var userData *string
@@ -139,7 +142,7 @@ func (r *response) subscription() (*group.Subscription, error) {
 	if userData != nil {
 		data, err := base64.StdEncoding.DecodeString(*userData)
 		if err != nil {
-			return nil, errors.New(`"userData" must be standard base64 with padding`)
+			return nil, errNotBase64
 		}
 		s.UserData = append([]byte{}, data...)
 	}

@@ -140,11 +140,11 @@ func TestSubscription(t *testing.T) {
 		},
 		{
 			line: `{"id":4,"version":0,"topics":[],"userData":"AQI"}`,
-			want: wrong(`"userData" must be standard base64 with padding`),
+			want: wrong(errNotBase64.Error()),
 		},
 		{
 			line: `{"id":4,"version":0,"topics":[],"userData":"_-8="}`,
-			want: wrong(`"userData" must be standard base64 with padding`),
+			want: wrong(errNotBase64.Error()),
 		},
 		{line: `{"id":4,"Version":0,"topics":[],"userData":null}`, want: wrong(neither)},
 		{line: `{"id":4,"error":null}`, want: wrong(`it has no "version", and "error" is null instead of a message`)},
