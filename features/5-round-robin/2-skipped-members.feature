@@ -30,6 +30,20 @@ Feature: Members that are skipped
       | bob    | 1 |     |
       | cat    |   | 0 2 |
 
+  Scenario: The last member is skipped
+    The turn then goes on with the first one.
+
+    Given topic "a" has 3 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "b"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | a   |
+      | ann    | 0 2 |
+      | bob    | 1   |
+      | cat    |     |
+
   Scenario: Nobody wants a topic
     A program that looks for a subscriber until it finds one never ends here.
 

@@ -27,10 +27,21 @@ func match(ctx context.Context, program group.Leader, op group.Op, cases evidenc
 		}
 		cases = slices.Concat(cases, more)
 		found = simplest(variants, cases)
-	}
 
+		if !slices.ContainsFunc(more, isAnswered) { // the same crashes would follow
+			break
+		}
+	}
 	found = slices.DeleteFunc(found, func(h hypothesis) bool { return h.unproven(cases) != nil })
-	return agreed(found)
+
+	// A program that fails is not asked everything, and a second crash can look like the first.
+	findings := agreed(found)
+	if slices.ContainsFunc(cases, crashes) {
+		for i := range findings {
+			findings[i].Exact = false
+		}
+	}
+	return findings
 }
 
 // simplest returns the hypotheses that explain all answers with the fewest mistakes. A

@@ -41,8 +41,8 @@ var stickyMistakes = []Mistake{
 			"together. It comes before everything else: members keep what they had only as far " +
 			"as this rule allows it. So if a member joins, the others have to give something " +
 			"up.",
-		Hint: "Look at the two members that are named here. Why does your program stop before it " +
-			"has moved that partition?",
+		Hint: "Look at the two members that are named here. Which part of your code should " +
+			"notice that one has two more than the other?",
 		CloserHint: hintIfNothingMoves,
 		Variants:   []reference.Knobs{{NeverTakesAway: true}},
 		Breaks:     reference.Balanced,

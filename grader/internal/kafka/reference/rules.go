@@ -262,10 +262,18 @@ func (c *ruleChecker) checkBalanced() {
 		return // the next round decides
 	}
 
-	if i, to, ok := c.bestMove(); ok {
-		const format = "%s has %d partitions and %s has %d, but %s could go from one to the other"
-		p := c.partitions[i]
-		c.blame(p.Partition, Balanced, format, c.id(p.owner), c.load[p.owner], c.id(to), c.load[to], p)
+	i, to, ok := c.bestMove()
+	if !ok {
+		return
+	}
+
+	// Any of these could move, so none is more to blame than the others.
+	const format = "%s has %d partitions and %s has %d, although %[3]s could take one from %[1]s"
+	from := c.partitions[i].owner
+	for _, p := range c.partitions {
+		if p.owner == from && slices.Contains(p.subscribers, to) {
+			c.blame(p.Partition, Balanced, format, c.id(from), c.load[from], c.id(to), c.load[to])
+		}
 	}
 }
 

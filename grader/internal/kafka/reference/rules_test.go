@@ -51,7 +51,7 @@ func TestBrokenRule(t *testing.T) {
 			rounds:    "AAB AAB",
 			rule:      reference.Balanced,
 			sentence:  `"A" has 2 partitions and "C" has 0`,
-			offending: []int32{0},
+			offending: []int32{0, 1},
 		},
 		{
 			op:        group.Sticky,
