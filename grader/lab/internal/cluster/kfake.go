@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -27,6 +28,7 @@ var corrections = []correction{
 	{name: "one leader", install: (*embedded).nameOneLeader},
 	{name: "topic names", install: (*embedded).nameTopics},
 	{name: "replica lists", install: (*embedded).fillReplicaLists},
+	{name: "group types", install: (*embedded).ignoreCaseOfTypes},
 	{name: "static restart", install: (*embedded).keepStaticMembers},
 	{name: "static session", install: (*embedded).expireStaticMembers},
 	{name: "waiting members", install: (*embedded).keepWaitingMembers},
@@ -133,6 +135,17 @@ func (e *embedded) fillReplicaLists() {
 				t.Partitions[i].EligibleLeaderReplicas = []int32{}
 				t.Partitions[i].LastKnownELR = []int32{}
 			}
+		}
+	})
+}
+
+// ignoreCaseOfTypes corrects ListGroups. kafka-consumer-groups asks for the types "Classic"
+// and "Consumer", which kfake finds only in lower case.
+func (e *embedded) ignoreCaseOfTypes() {
+	e.before(kmsg.ListGroups, func(r kmsg.Request) {
+		types := r.(*kmsg.ListGroupsRequest).TypesFilter
+		for i, name := range types {
+			types[i] = strings.ToLower(name)
 		}
 	})
 }

@@ -24,6 +24,7 @@ var probes = map[string]func(probe) bool{
 	"one leader":      probe.hasOneLeader,
 	"topic names":     probe.namesTopics,
 	"replica lists":   probe.hasReplicaLists,
+	"group types":     probe.listsGroupsByType,
 	"static restart":  probe.keepsStaticMember,
 	"static session":  probe.expiresStaticMember,
 	"waiting members": probe.keepsWaitingMember,
@@ -208,6 +209,15 @@ func (p probe) hasReplicaLists() bool {
 
 	partition := response.Topics[0].Partitions[0]
 	return partition.EligibleLeaderReplicas != nil && partition.LastKnownELR != nil
+}
+
+func (p probe) listsGroupsByType() bool {
+	p.joinWithHeartbeat()
+
+	request := kmsg.ListGroupsRequest{TypesFilter: []string{"Classic", "Consumer"}}
+	response, err := request.RequestWith(p.ctx, p.client)
+	p.check(err)
+	return len(response.Groups) == 1
 }
 
 func (p probe) keepsStaticMember() bool {
