@@ -21,6 +21,11 @@ import (
 	"muster/grader/lab/internal/timing"
 )
 
+// staticRestartWarning is for a static member of the consumer protocol.
+const staticRestartWarning = "If you restart this member, the embedded cluster takes it back at once. " +
+	"Kafka refuses it until its session timeout is over, because its client, franz-go, leaves " +
+	"the instance id out of its last heartbeat."
+
 // memberCommand runs a consumer until the command is stopped, and prints what it notices.
 type memberCommand struct {
 	groupFlags
@@ -107,6 +112,9 @@ func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string)
 	text.WriteParagraphs(std.Out,
 		fmt.Sprintf("Member %s joins the group %s.", config.Name, m.group),
 		"Ctrl+C stops it. To end it without a word: "+killCommand(os.Getpid()))
+	if m.protocol == consumer && m.instanceID != "" {
+		text.WriteParagraphs(std.Out, staticRestartWarning)
+	}
 
 	if m.program != "" {
 		program, err := buildProgram(ctx, std, m.program, m.assignors...)
