@@ -59,7 +59,8 @@ def check_junit(file, schema, record, level):
 def check_gradescope(file, record):
     results = json.loads(file.read_text(encoding="utf-8"))
     tests = results["tests"]
-    assert set(results) <= {"score", "output", "output_format", "visibility", "stdout_visibility", "tests"}, set(results)
+    fields = {"score", "output", "output_format", "visibility", "stdout_visibility", "tests"}
+    assert set(results) <= fields, set(results)
     assert results["stdout_visibility"] == "hidden" and results["visibility"] == "visible"
 
     rules = {(check["level"], check["rule"]) for check in record["checks"]}
