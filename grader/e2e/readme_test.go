@@ -13,6 +13,7 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/handout"
 )
 
 // documents returns the Markdown files of the repository, apart from test data and the
@@ -84,9 +85,10 @@ func checkLink(t *testing.T, from, link string) {
 	}
 }
 
-func TestLinks(t *testing.T) {
+func checkLinks(t *testing.T, names []string) {
+	t.Helper()
 	followed := 0
-	for _, name := range documents(t) {
+	for _, name := range names {
 		for _, match := range localLink.FindAllStringSubmatch(readPage(t, name).prose, -1) {
 			checkLink(t, name, match[1])
 			followed++
@@ -95,6 +97,24 @@ func TestLinks(t *testing.T) {
 	if followed == 0 {
 		t.Error("no link was found")
 	}
+}
+
+func TestLinks(t *testing.T) { checkLinks(t, documents(t)) }
+
+// The handout has only some of the files, and the lab's guide is in another place there.
+func TestLinksInHandout(t *testing.T) {
+	h := handout.Handout{Source: gradertest.Root(), Dir: t.TempDir()}
+	if err := h.WriteRepository(must(builtIn())); err != nil {
+		t.Fatal(err)
+	}
+
+	var names []string
+	for _, pattern := range []string{"*.md", "*/*.md"} {
+		for _, name := range must(fs.Glob(os.DirFS(h.Dir), pattern)) {
+			names = append(names, filepath.Join(h.Dir, name))
+		}
+	}
+	checkLinks(t, names)
 }
 
 func TestLinksInReports(t *testing.T) {
