@@ -10,7 +10,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/sync/errgroup"
 
+	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/report"
 )
 
@@ -133,5 +135,26 @@ func TestDisclose(t *testing.T) {
 				t.Errorf("%s: %s has the hint: %v", d, file, got)
 			}
 		}
+	}
+}
+
+func TestPageWithoutPictures(t *testing.T) {
+	const request = "a request"
+	cannotBeDrawn := &explain.Bytes{Hex: []string{"00"}, Fields: []wire.Field{{Offset: -1, Length: 1}}}
+	r := report.New("ann")
+	r.Verdict = report.Fail
+	r.Problems = []explain.Problem{{Case: &explain.Counterexample{Request: request, Bytes: cannotBeDrawn}}}
+
+	store := Store{Dir: t.TempDir()}
+	tree{"submissions/ann.html": "an old page"}.Write(t, store.Dir)
+	if err := store.write("ann", record{Document: r.Document()}, report.Full); err != nil {
+		t.Fatal(err)
+	}
+
+	if page := gradertest.ReadFile(t, store.studentFile("ann", ".html")); !strings.Contains(page, request) {
+		t.Errorf("the page lacks the case:\n%s", page)
+	}
+	if saved, err := store.read("ann"); err != nil || saved.Trouble == "" {
+		t.Errorf("the instructor is not told; error %v", err)
 	}
 }

@@ -113,12 +113,17 @@ func readJSON(file string, v any) error {
 func (s Store) write(name string, r record, d report.Disclosure) error {
 	shown := r.Disclosed(d)
 	err := errors.Join(
-		save(s.studentFile(name, ".html"), report.WriteHTML, shown),
-		save(s.studentFile(name, ".md"), report.WriteNote, shown))
+		saveReport(s.studentFile(name, ".html"), report.WriteHTML, shown),
+		saveReport(s.studentFile(name, ".md"), report.WriteNote, shown))
 	if err != nil {
 		r.Trouble = cmp.Or(r.Trouble, text.Escape(err.Error()))
 	}
 	return report.Save(s.studentFile(name, ".json"), text.WriteJSON, r)
+}
+
+// saveReport is like save, but if the cases cannot be drawn, it writes them as plain text.
+func saveReport(name string, write func(io.Writer, *report.Report) error, r *report.Report) error {
+	return report.Safely(r, func(r *report.Report) error { return save(name, write, r) })
 }
 
 // save is report.Save for a writer that may panic. If it fails, no older file is left that
