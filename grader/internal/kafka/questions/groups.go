@@ -1,7 +1,6 @@
 package questions
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
@@ -14,9 +13,6 @@ const (
 	maxTopics     = 2
 	maxPartitions = 5 // of each topic
 )
-
-// Bounds describes this size. Small has all such groups, and Sample only some.
-var Bounds = fmt.Sprintf("up to %d members, %d topics and %d partitions each", maxMembers, maxTopics, maxPartitions)
 
 // memberIDs has, for each number of members, the ids that they get, in order of
 // arrival. Most lists are traps: the order of arrival is not the order of the
@@ -87,7 +83,7 @@ func (f family) group(index int, ids []string) group.Question {
 	return q
 }
 
-// smallGroups returns all groups up to Bounds, in order of size. A group of up to two
+// smallGroups returns all groups of Small, in order of size. A group of up to two
 // members is there once for each list of memberIDs, a larger one with one of the lists.
 func smallGroups() []group.Question {
 	var all []group.Question

@@ -27,7 +27,7 @@ func Small(op group.Op) []group.Question {
 }
 
 // Sample returns the 600 to 1,000 questions of an op that every program is asked, whatever
-// the seed. They begin with the smallest. Most are a selection of those within Bounds; the
+// the seed. They begin with the smallest. Most are a selection of those of Small; the
 // others take one size at a time through its middle values.
 //
 // Questions share their slices, so callers must copy what they change.
