@@ -10,7 +10,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/explain/condition"
 	"muster/grader/internal/explain/evidence"
@@ -274,8 +273,8 @@ func (d draft) problem(ctx context.Context) Problem {
 		return p
 	}
 	p.Case = NewCounterexample(c)
-	if printed := d.part.Program.Printed(ctx, c.Question); !strings.HasSuffix(p.Case.Got, ": "+printed) {
-		p.Case.Printed = printed // a fault does not quote it already
+	if printed := d.part.Program.Printed(ctx, c.Question); c.Got.Fault == nil || c.Got.Fault.Quote != printed {
+		p.Case.Printed = printed
 	}
 	if d.Knobs != nil && p.Case.Bytes != nil {
 		p.Case.Bytes.markMisreading(*d.Knobs, c.Question.Metadata)

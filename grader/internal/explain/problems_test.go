@@ -81,7 +81,7 @@ func TestCrashIsExplainedByItsCause(t *testing.T) {
 }
 
 func TestQuotedOutputIsNotShownAgain(t *testing.T) {
-	exits := failingWith(group.Fault{Kind: group.Exited, Detail: "it ended: no topic 1"})
+	exits := failingWith(group.Fault{Kind: group.Exited, Detail: "it ended: no topic 1", Quote: "no topic 1"})
 	for output, want := range map[string]string{"no topic 1": "", "1": "1"} {
 		p := firstProblem(t, printing{LeaderFunc: exits, output: output}, group.Decode, (*evidence.Case).Wrong)
 		if p.Case.Printed != want {

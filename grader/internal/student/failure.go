@@ -63,7 +63,11 @@ func (c *conversation) malformed(problem string, line []byte) *group.Fault {
 	const maxColumns, maxBytes = 120, 1 << 10
 
 	quote := c.program.readable(string(bytes.TrimSpace(line[:min(len(line), maxBytes)])))
-	return faultf(group.Malformed, "%s. Your program printed: %s", problem, text.Truncate(quote, maxColumns))
+	quote = text.Truncate(quote, maxColumns)
+
+	fault := faultf(group.Malformed, "%s. Your program printed: %s", problem, quote)
+	fault.Quote = quote
+	return fault
 }
 
 func (c *conversation) oversized(line []byte) *failure {
@@ -134,6 +138,7 @@ func (c *conversation) crashed() *failure {
 	}
 	if crash.message != "" {
 		fault.Detail += ": " + crash.message
+		fault.Quote = crash.message
 	}
 	if crash.place != "" {
 		fault.Detail += " (" + text.EscapeLine(c.program.path(crash.place)) + ")"

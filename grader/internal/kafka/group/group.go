@@ -95,6 +95,7 @@ func (a Answer) HasFault(kind FaultKind) bool { return a.Fault != nil && a.Fault
 type Fault struct {
 	Kind   FaultKind
 	Detail string // for the student: one or more sentences that are safe to print
+	Quote  string // the part of Detail that the program has printed, or ""
 	Place  string // the file and line of the submission where it crashed, such as "assign.go:12", or ""
 	Cause  Cause  // of a crash, or "" if the error message is not a known one
 }
