@@ -30,13 +30,23 @@ func (r *rewriter) visitExpression(e ast.Expr) bool {
 	}
 
 	if c, ok := e.(*ast.CallExpr); ok && r.text(c.Fun) == "make" && r.info.Types[c.Fun].IsBuiltin() {
-		for _, size := range c.Args[1:] {
-			if r.info.Types[size].Value == nil {
-				r.wrap(size, openCall("Size"), ")")
-			}
-		}
+		r.changeMake(c.Args[1:])
 	}
 	return !isConstant
+}
+
+// changeMake limits the sizes in a call of make, and tries an empty list.
+func (r *rewriter) changeMake(sizes []ast.Expr) {
+	for i, size := range sizes {
+		if r.info.Types[size].Value != nil {
+			continue
+		}
+
+		r.wrap(size, openCall("Size"), ")")
+		if i == 0 {
+			r.add(r.replaceValue(size, "Number", notEmpty, nil), notEmpty, switches.Constant)
+		}
+	}
 }
 
 var (

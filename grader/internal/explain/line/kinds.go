@@ -16,6 +16,7 @@ const (
 	andOr
 	otherNumber
 	calculation
+	notEmpty
 	sharedMemory
 	overwritten
 	otherValue
@@ -37,6 +38,7 @@ var prompts = map[kind]string{
 	andOr:           "Do both conditions have to be true, or is one enough?",
 	otherNumber:     "Which number do you get here in this case, and which one do you need?",
 	calculation:     "Work this out by hand for this case. Is the result the number you need?",
+	notEmpty:        "How many elements does this list have before you add the first one?",
 	sharedMemory:    "Slices can share their memory. Which other slice uses the memory of X?",
 	overwritten:     "What happens to the old value of X here?",
 	otherValue:      "What does X contain here, and what do you need?",

@@ -123,6 +123,10 @@ func TestFind(t *testing.T) {
 			slips:        slips{"(i) <": "(i) <=", "slices.Sort(ids)": ""},
 			want:         &Place{Line: 22, Repairs: OneRule},
 		},
+		"appending to a list that is made with a length, beside another slip": {
+			slips: slips{"var ids []string": "ids := make([]string, len(members))", "slices.Sort(ids)": ""},
+			want:  &Place{Line: 12, Repairs: OneRule},
+		},
 		"an endless loop that hides another slip": {
 			slips: slips{"slices.Sort(ids)": "for len(ids) > 1 {}"},
 			want:  &Place{Line: 18, Repairs: Nothing},
