@@ -21,6 +21,8 @@ const (
 		"that this very member wants the topic?"
 	shareHint = "Print the subscribers that you find for the topic, and which partitions each gets. " +
 		"Which is the first value that does not fit Kafka's row?"
+	growthHint = "Print the list of a member each time that you give it a partition. How often does " +
+		"that happen, and what becomes of the partitions that it had?"
 	orderHint = "Print the subscribers just before you hand out the partitions. In which order are they?"
 	turnHint  = "Print whose turn it is before each partition. When is it the wrong member for the " +
 		"first time?"

@@ -116,7 +116,7 @@ func TestSlipsInAssignRange(t *testing.T) {
 		},
 		{
 			slip: "= for append of partitions",
-			want: "No subscriber gets more than one partition.",
+			want: "No subscriber gets more than one partition of a topic.",
 		},
 		{
 			slip: "<= for < in the comparison",

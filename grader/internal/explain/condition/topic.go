@@ -71,7 +71,9 @@ func (g *consumerGroup) observeTopic(i int) observation {
 	o.hint = shareHint
 	o.symptomIf(divisible, "the first subscriber gets the whole topic", isDivided && len(got.shares[0]) == n)
 	o.symptomIf(divisible, "the last subscriber gets the whole topic", isDivided && len(got.shares[m-1]) == n)
-	o.symptomIf(is.shared|is.plentiful, "no subscriber gets more than one partition", got.largest <= 1)
+	o.hint = growthHint
+	o.symptomIf(is.shared|is.plentiful, "no subscriber gets more than one partition of a topic", got.largest <= 1)
+	o.hint = shareHint
 
 	// These can also show where they cannot be expected.
 	o.addSymptom(symptom{says: "you hand out partitions that do not exist", needs: is.shared}, got.invented > 0)
