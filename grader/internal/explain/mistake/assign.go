@@ -483,6 +483,17 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
+		ID:    "built-in-name",
+		Ops:   inAssignors,
+		Title: "You fail if a topic has a name that your language uses itself",
+		What: "A topic can have any name. In JavaScript, every {} already has properties such as " +
+			"constructor and toString, so it looks as if these topics were in it. A Map has no " +
+			"such entries, and neither has an object from Object.create(null). With other " +
+			"names, your program gets this case right.",
+		Hint: "Find the line where you test whether a topic is there already. What does that test " +
+			"say for this name, before you have added it?",
+	},
+	{
 		ID:        "no-subscriber-crash",
 		Ops:       inAssignors,
 		OnlyFails: true,

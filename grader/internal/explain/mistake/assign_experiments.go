@@ -58,6 +58,10 @@ func assignorExperiments() []experiment {
 			{{base: withStranger, changed: joined(sharing(1), "c1"), holds: beginsToCrash}},
 			{{base: withStranger, changed: sharing(1), holds: beginsToCrash}},
 		}},
+		{id: "built-in-name", affects: hasBuiltInName, proofs: []proof{{
+			{base: named("a"), changed: named("constructor"), holds: beginsToFail},
+			{base: named("constructive"), changed: named("toString"), holds: beginsToFail},
+		}}},
 		{id: "turn-starts-over", affects: hasTopics, proofs: []proof{{
 			{base: only("b", twoTopics(1, 2, "c1", "c2")), changed: twoTopics(1, 2, "c1", "c2"), holds: keeps("b")},
 			{base: twoTopics(1, 3, "c1", "c2", "c3"), changed: twoTopics(2, 3, "c1", "c2", "c3"), holds: keeps("b")},
@@ -169,6 +173,11 @@ func sharing(partitions int32, ids ...string) group.Question {
 	return only("a", twoTopics(partitions, 0, ids...))
 }
 
+// named returns a group of one member and one topic with this name.
+func named(topic string) group.Question {
+	return joined(group.Question{Topics: []group.Topic{{Name: topic, Partitions: 1}}}, "c1", topic)
+}
+
 // twoTopics returns a group whose members all want the topics a and b.
 func twoTopics(a, b int32, ids ...string) group.Question {
 	q := group.Question{Topics: []group.Topic{{Name: "a", Partitions: a}, {Name: "b", Partitions: b}}}
@@ -278,7 +287,16 @@ func losesOnlyLastShare(base, changed *evidence.Case) bool {
 
 func beginsToCrash(base, changed *evidence.Case) bool { return isAnswered(base) && crashes(changed) }
 
+func beginsToFail(base, changed *evidence.Case) bool { return !base.Wrong() && changed.Wrong() }
+
 // The cases that each mistake can affect.
+
+// hasBuiltInName reports whether a topic is called like a property of every JavaScript object.
+func hasBuiltInName(c *evidence.Case) bool {
+	return slices.ContainsFunc(c.Question.Topics, func(t group.Topic) bool {
+		return t.Name == "constructor" || t.Name == "toString"
+	})
+}
 
 // anyMember reports whether the answer is an assignment, and some member has a property.
 func anyMember(c *evidence.Case, has func(group.Member) bool) bool {
@@ -317,11 +335,12 @@ func hasStrangers(c *evidence.Case) bool {
 
 func repeatsTopic(c *evidence.Case) bool { return anyMember(c, evidence.RepeatsTopic) }
 
-// hasEqualEntries reports whether there are several members, and all get the same.
+// hasEqualEntries reports whether there are several members, all get the same, and the
+// answer has no other keys.
 func hasEqualEntries(c *evidence.Case) bool {
 	got, members := c.Got.Assignment, c.Question.Members
 	differs := func(m group.Member) bool { return !maps.EqualFunc(got[m.ID], got[members[0].ID], slices.Equal) }
-	return got != nil && len(members) > 1 && !anyMember(c, differs)
+	return got != nil && len(members) > 1 && !anyMember(c, differs) && !c.HasStranger()
 }
 
 func lacksMembers(c *evidence.Case) bool {

@@ -118,14 +118,20 @@ func (p proof) ask(ctx context.Context, program group.Leader, op group.Op) (case
 // over a small Go map has the same order 7 times out of 8.
 const beyondChance = 40
 
-// isStable reports whether the program always gives these answers.
+// isStable reports whether the program always gives the first two answers. Beside a fault,
+// all that matters about the other one is that there is an answer.
 func isStable(ctx context.Context, program group.Leader, cases evidence.Cases) bool {
+	answered := cases[:2].Filter(isAnswered)
+
 	var repeated evidence.Cases
-	for _, c := range cases[:2].Filter(isAnswered) {
+	for _, c := range answered {
 		repeated = append(repeated, slices.Repeat(evidence.Cases{c}, beyondChance)...)
 	}
+
 	again := evidence.Ask(ctx, program, repeated.Questions())
-	return slices.EqualFunc(repeated, again, func(a, b *evidence.Case) bool { return group.Same(a.Got, b.Got) })
+	return slices.EqualFunc(repeated, again, func(a, b *evidence.Case) bool {
+		return group.Same(a.Got, b.Got) || len(answered) == 1 && isAnswered(b)
+	})
 }
 
 // as returns a question as one of an op. For group.Lead, the members send bytes.

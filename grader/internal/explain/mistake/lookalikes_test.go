@@ -227,3 +227,63 @@ func TestCrashOnNullBesideWrongNames(t *testing.T) {
 		t.Errorf("named %q", got)
 	}
 }
+
+// In Java, toString of some bytes is their address.
+func TestCrashOnNullBesideChangingNames(t *testing.T) {
+	address := 0
+	addresses := careless(func(s *group.Subscription) {
+		for i := range s.Topics {
+			address++
+			s.Topics[i] = fmt.Sprint("[B@", address)
+		}
+	})
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		if hasNullUserData(evidence.New(q, right(q))) {
+			return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
+		}
+		return addresses(q)
+	})
+
+	if got := diagnose(t, program, group.Decode); !slices.Contains(got, "null-user-data-crash") {
+		t.Errorf("named %q", got)
+	}
+}
+
+func TestTopicsAsKeysAreNoSharedEntry(t *testing.T) {
+	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		byTopic := group.Assignment{}
+		for id, owned := range right(q).Assignment {
+			for topic, partitions := range owned {
+				if byTopic[topic] == nil {
+					byTopic[topic] = map[string][]int32{}
+				}
+				byTopic[topic][id] = partitions
+			}
+		}
+		return group.Answer{Assignment: byTopic}
+	})
+
+	if got := diagnose(t, program, group.Assign); got != nil {
+		t.Errorf("named %q", got)
+	}
+}
+
+func TestBuiltInName(t *testing.T) {
+	isInherited := func(name string) bool { return name == "constructor" || name == "toString" }
+	isLong := func(name string) bool { return len(name) > 5 }
+
+	for want, crashesOn := range map[string]func(string) bool{"built-in-name": isInherited, Crash: isLong} {
+		program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+			if slices.ContainsFunc(q.Topics, func(t group.Topic) bool { return crashesOn(t.Name) }) {
+				return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
+			}
+			return right(q)
+		})
+
+		asked := []group.Question{as(group.RoundRobin, named("a")), as(group.RoundRobin, named("constructor"))}
+		found := Diagnose(t.Context(), program, group.RoundRobin, evidence.Ask(t.Context(), program, asked))
+		if len(found) != 1 || found[0].ID != want {
+			t.Errorf("found %+v, want %s", found, want)
+		}
+	}
+}
