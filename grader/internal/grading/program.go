@@ -30,7 +30,7 @@ type program interface {
 	// findLine returns the line to look at, or nil.
 	findLine(context.Context, explain.Part, explain.Step) *line.Place
 
-	// trace returns what the program does for a question, or nil. It needs isTraceable.
+	// trace returns what the program does for the questions, or nil. It needs isTraceable.
 	trace(context.Context, []group.Question) *trace.Trace
 	isTraceable() bool
 }

@@ -10,9 +10,9 @@ import (
 // Module returns the path below which the folders of a Go program are imported.
 func (p *Program) Module() string { return p.module }
 
-// RunOnce gives a new process requests with the ids from 1 on, as a student would in a shell, and
-// returns the lines of its standard output. It stops the process at limits.Request of its
-// own time, or at limits.Output. The lines are not escaped.
+// RunOnce sends requests to a new process, as a student would in a shell, and returns the
+// lines of its standard output. Request ids begin at 1. It stops the process at limits.Request
+// of its own time, or at limits.Output. The lines are not escaped.
 func (p *Program) RunOnce(ctx context.Context, limits Limits, questions []group.Question) ([]string, error) {
 	process, err := p.start(limits)
 	if err != nil {

@@ -118,8 +118,8 @@ func (p proof) ask(ctx context.Context, program group.Leader, op group.Op) (case
 // over a small Go map has the same order 7 times out of 8.
 const beyondChance = 40
 
-// isStable reports whether the program always gives the first two answers. Beside a fault,
-// all that matters about the other one is that there is an answer.
+// isStable reports whether the program answers the first two cases the same way each time.
+// If one of them is a fault, such as a crash, any answer to the other one will do.
 func isStable(ctx context.Context, program group.Leader, cases evidence.Cases) bool {
 	answered := cases[:2].Filter(isAnswered)
 

@@ -16,6 +16,16 @@ import (
 
 var right = reference.Leader{}.Answer
 
+// crashingIf returns a program that crashes in some cases, and answers like another in the rest.
+func crashingIf(crashesOn predicate, otherwise gradertest.LeaderFunc) gradertest.LeaderFunc {
+	return func(q group.Question) group.Answer {
+		if crashesOn(evidence.New(q, right(q))) {
+			return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
+		}
+		return otherwise(q)
+	}
+}
+
 func TestOneByteTooStrictExpectsNoFields(t *testing.T) {
 	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
 		q.Metadata = q.Metadata[:max(0, len(q.Metadata)-1)] // as with >= in place of >
@@ -91,12 +101,7 @@ func TestCrashOnNullUserData(t *testing.T) {
 	hasNoData := func(c *evidence.Case) bool { return !isInvalid(c) && len(c.Expected.Subscription.UserData) == 0 }
 
 	for want, crashesOn := range map[string]predicate{"null-user-data-crash": hasNullUserData, Crash: hasNoData} {
-		program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
-			if crashesOn(evidence.New(q, right(q))) {
-				return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
-			}
-			return right(q)
-		})
+		program := crashingIf(crashesOn, right)
 		if got := diagnose(t, program, group.Decode); !slices.Equal(got, []string{want}) {
 			t.Errorf("named %q, want %s", got, want)
 		}
@@ -216,12 +221,7 @@ func TestReadingTooFarExpectsNoFields(t *testing.T) {
 
 func TestCrashOnNullBesideWrongNames(t *testing.T) {
 	wrongNames := careless(func(s *group.Subscription) { s.Topics = append(s.Topics, "") })
-	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
-		if hasNullUserData(evidence.New(q, right(q))) {
-			return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
-		}
-		return wrongNames(q)
-	})
+	program := crashingIf(hasNullUserData, wrongNames)
 
 	if got := diagnose(t, program, group.Decode); !slices.Contains(got, "null-user-data-crash") {
 		t.Errorf("named %q", got)
@@ -237,12 +237,7 @@ func TestCrashOnNullBesideChangingNames(t *testing.T) {
 			s.Topics[i] = fmt.Sprint("[B@", address)
 		}
 	})
-	program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
-		if hasNullUserData(evidence.New(q, right(q))) {
-			return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
-		}
-		return addresses(q)
-	})
+	program := crashingIf(hasNullUserData, addresses)
 
 	if got := diagnose(t, program, group.Decode); !slices.Contains(got, "null-user-data-crash") {
 		t.Errorf("named %q", got)
@@ -273,12 +268,9 @@ func TestBuiltInName(t *testing.T) {
 	isLong := func(name string) bool { return len(name) > 5 }
 
 	for want, crashesOn := range map[string]func(string) bool{"built-in-name": isInherited, Crash: isLong} {
-		program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
-			if slices.ContainsFunc(q.Topics, func(t group.Topic) bool { return crashesOn(t.Name) }) {
-				return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
-			}
-			return right(q)
-		})
+		program := crashingIf(func(c *evidence.Case) bool {
+			return slices.ContainsFunc(c.Question.Topics, func(t group.Topic) bool { return crashesOn(t.Name) })
+		}, right)
 
 		asked := []group.Question{as(group.RoundRobin, named("a")), as(group.RoundRobin, named("constructor"))}
 		found := Diagnose(t.Context(), program, group.RoundRobin, evidence.Ask(t.Context(), program, asked))
