@@ -6,13 +6,9 @@ package main
 import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/grading"
-	"muster/grader/internal/student/sandbox"
 )
 
-func main() {
-	sandbox.Main()
-	program().Main()
-}
+func main() { program().Main() }
 
 func program() cli.Program {
 	var (

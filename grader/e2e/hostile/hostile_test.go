@@ -15,8 +15,6 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"muster/grader/internal/student/sandbox"
 )
 
 // The hostile suite runs programs that attack the grader, and builds submissions
@@ -44,11 +42,6 @@ const noSandbox = "none"
 
 // nobody is the plain user if the tests run as root.
 const nobody = 65534
-
-func TestMain(m *testing.M) {
-	sandbox.Main()
-	m.Run()
-}
 
 func TestHostile(t *testing.T) {
 	users := []string{"user"}

@@ -9,11 +9,8 @@ import (
 	"strconv"
 	"testing"
 
-	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
 )
-
-func TestMain(m *testing.M) { gradertest.Main(m, nil) }
 
 // TestSlips puts a slip into right programs, grades them, and judges what is said
 // about them. Variables of the environment choose the programs: N is how many

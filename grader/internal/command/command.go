@@ -5,14 +5,10 @@ package command
 import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/grading"
-	"muster/grader/internal/student/sandbox"
 )
 
 // Main runs the grader and exits.
-func Main() {
-	sandbox.Main()
-	Program().Main()
-}
+func Main() { Program().Main() }
 
 // Program returns the grader with all its commands.
 func Program() cli.Program {

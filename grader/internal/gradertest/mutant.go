@@ -16,18 +16,15 @@ import (
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
-	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/text"
 )
 
 // mutantFlag makes a test binary the program of a Mutant.
 const mutantFlag = "-mutant"
 
-// Main is what TestMain calls in packages that start submissions. It lets the test binary
-// be the sandbox's helper and the program of a Mutant, too. If the binary is started with a
-// command, Main calls program, which may be nil.
+// Main is what TestMain calls to let the test binary be the program of a Mutant, too. If the
+// binary is started with a command, Main calls program, which may be nil.
 func Main(m *testing.M, program func()) {
-	sandbox.Main()
 	switch {
 	case len(os.Args) == 3 && os.Args[1] == mutantFlag:
 		if err := lead(os.Args[2], os.Stdin, os.Stdout); err != nil {

@@ -4,8 +4,6 @@ import (
 	"flag"
 	"sync"
 	"testing"
-
-	"muster/grader/internal/student/sandbox"
 )
 
 // built holds the programs that the tests share, by their folder.
@@ -15,7 +13,6 @@ var built = struct {
 }{programs: map[string]*Program{}}
 
 func TestMain(m *testing.M) {
-	sandbox.Main()
 	flag.Parse()
 	flag.Set("test.parallel", "8") // most of the time is spent waiting
 

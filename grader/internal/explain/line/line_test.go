@@ -19,8 +19,6 @@ import (
 	"muster/grader/internal/student/submission"
 )
 
-func TestMain(m *testing.M) { gradertest.Main(m, nil) }
-
 // assignor is the body of a right AssignRange.
 const assignor = `
 	a := Assignment{}

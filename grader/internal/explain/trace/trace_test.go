@@ -17,14 +17,8 @@ import (
 	"muster/grader/internal/explain/trace/recorder"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
-	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 )
-
-func TestMain(m *testing.M) {
-	sandbox.Main()
-	os.Exit(m.Run())
-}
 
 // decoder ends, crashes or loops, depending on the version.
 const decoder = `package main

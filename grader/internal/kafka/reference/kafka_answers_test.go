@@ -7,13 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/student"
 )
-
-func TestMain(m *testing.M) { gradertest.Main(m, nil) }
 
 // ask returns the answers of the submission in dir.
 func ask(t *testing.T, dir string, questions []group.Question) []group.Answer {

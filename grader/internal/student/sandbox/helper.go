@@ -1,19 +1,15 @@
 package sandbox
 
 import (
-	"errors"
 	"os"
 	"os/exec"
 	"runtime"
 )
 
-var mainCalled bool
-
-// Main must be the first call in main, and in TestMain of every package whose
-// tests run submissions. This package starts the binary again as a helper; in
-// such a process Main does the helper's work and does not return.
-func Main() {
-	mainCalled = true
+// This package starts the binary again as a helper. In such a process, init does the
+// helper's work and does not return. That works in every binary, and spares each start
+// of a program the initialisation of the packages that come later.
+func init() {
 	if len(os.Args) != 3 {
 		return
 	}
@@ -38,10 +34,6 @@ func helperCommand(helper, argument string) *exec.Cmd {
 	cmd.Env = []string{
 		"GOGC=400",                 // no garbage collection while the packages are initialised
 		"GORACE=atexit_sleep_ms=0", // with the race detector, a process takes a second to exit
-	}
-
-	if !mainCalled {
-		err = errors.New("a bug in the grader: main or TestMain does not call sandbox.Main")
 	}
 	if err != nil {
 		cmd.Err = err

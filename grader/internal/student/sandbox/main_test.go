@@ -11,7 +11,6 @@ import (
 const graderArgument = "run-script"
 
 func TestMain(m *testing.M) {
-	Main()
 	if len(os.Args) == 4 && os.Args[1] == graderArgument {
 		if err := runScript(os.Args[2], os.Args[3]); err != nil {
 			fmt.Fprintln(os.Stderr, err)

@@ -8,7 +8,7 @@
 // The supervisor adopts every process that the program leaves behind, and kills
 // them all when the program ends or the grader does. The program itself starts
 // as a launcher, which gives up its rights before it executes the program. Both
-// are this binary again; see Main.
+// are this binary again; see helper.go.
 package sandbox
 
 import (

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/lab/internal/apache"
@@ -22,9 +21,6 @@ import (
 var topics = []group.Topic{{Name: "clicks", Partitions: 17}, {Name: "orders", Partitions: 8}}
 
 const recordsPerPartition = 5
-
-// TestMain lets the sandbox start this binary again, to run the solution.
-func TestMain(m *testing.M) { gradertest.Main(m, nil) }
 
 // TestInterop lets the solution lead a group of other people's clients, on an
 // embedded cluster and on Apache Kafka. Each client must own the partitions that
