@@ -37,6 +37,9 @@ GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v
 # Submissions and handouts are built so, too. Then Go compiles its library only once.
 export GOFLAGS += -trimpath
 
+# Nothing here needs C, and programs without it are linked and started faster.
+export CGO_ENABLED = 0
+
 # With these set, tests would rewrite their golden files and pass.
 unexport GOLDIE_UPDATE GOLDIE_CLEAN
 
@@ -81,7 +84,7 @@ build-lab:
 	$(call compile,$(lab),./grader/lab)
 
 race:
-	.ci/gotest -race $(CONCURRENT)
+	CGO_ENABLED=1 .ci/gotest -race $(CONCURRENT)
 
 sandbox:
 	.ci/gotest -tags sandbox ./grader/internal/student/sandbox
