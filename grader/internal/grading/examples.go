@@ -131,7 +131,7 @@ func askExamples(ctx context.Context, p program, earlier session) []report.Check
 
 	leader := p.start(earlier)
 	defer leader.Close()
-	askPublished(ctx, leader, verdicts)
+	(&examiner{leader: leader}).askPublished(ctx, verdicts)
 
 	var checks []report.Check
 	for _, verdict := range verdicts {

@@ -176,7 +176,7 @@ func (a *attempt) addRule(part *explain.Part, level string, rule *ruleVerdict, i
 // isPassedBy asks the same rule of another program.
 func (r *ruleVerdict) isPassedBy(ctx context.Context, other group.Leader) bool {
 	again := newRuleVerdict(r.Rule)
-	again.ask(ctx, other)
+	(&examiner{leader: other}).ask(ctx, again)
 	return again.score().IsFull()
 }
 

@@ -13,7 +13,6 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
-	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 )
@@ -62,21 +61,24 @@ func (l *levelVerdict) ask(ctx context.Context, p program) error {
 		return startError(l.run)
 	}
 
+	public := &examiner{leader: l.session, wanted: enoughWrongAnswers}
 	for _, rule := range l.rules {
 		if rule.Hidden {
 			continue
 		}
-		l.run = rule.ask(ctx, l.session)
+		l.run = public.ask(ctx, rule)
 		if err := startError(l.run); err != nil {
 			return err
 		}
 	}
 
 	// A program could repeat a hidden question in a later answer, so it gets them apart.
-	secret := p.start(l.session)
-	defer secret.Close()
+	apart := p.start(l.session)
+	defer apart.Close()
+
+	secret := &examiner{leader: apart}
 	for _, rule := range l.rules {
-		if rule.Hidden && rule.ask(ctx, secret).Err != nil {
+		if rule.Hidden && secret.ask(ctx, rule).Err != nil {
 			return errors.New("the program could not be started for the hidden scenarios")
 		}
 	}
@@ -90,80 +92,6 @@ func startError(run group.Run) error {
 		return &student.Broken{Reason: run.NotStarted}
 	}
 	return run.Err
-}
-
-// ask asks the checks of a rule. Bonus checks come last: a program that hangs is not
-// asked the remaining questions of a call.
-func (r *ruleVerdict) ask(ctx context.Context, leader group.Leader) group.Run {
-	var required, bonus []*checkVerdict
-	for _, check := range r.checks {
-		check.status = report.Passed // until a probe fails
-		if check.Bonus {
-			bonus = append(bonus, check)
-		} else {
-			required = append(required, check)
-		}
-	}
-
-	for _, checks := range [][]*checkVerdict{required, bonus} {
-		askPublished(ctx, leader, checks)
-		askUnseen(ctx, leader, checks)
-	}
-
-	_, run := leader.Ask(ctx, nil)
-	for _, check := range r.checks {
-		if check.Conduct && run.Unflushed {
-			check.fail(report.Failed, "your answers come only after the input has ended")
-		}
-		if check.Conduct && run.EarlyExit != "" {
-			check.fail(report.Failed, "your program stopped although its input had not ended")
-		}
-	}
-	return run
-}
-
-// askPublished asks the published question of each check that has one.
-func askPublished(ctx context.Context, leader group.Leader, checks []*checkVerdict) {
-	for _, check := range checks {
-		if check.Probe != nil {
-			check.waiting = []course.Probe{*check.Probe}
-		}
-	}
-	askWaiting(ctx, leader, checks)
-}
-
-// askUnseen asks the other questions of the checks that have not failed yet.
-func askUnseen(ctx context.Context, leader group.Leader, checks []*checkVerdict) {
-	for _, check := range checks {
-		if check.passed() {
-			check.waiting = check.Unseen()
-		}
-	}
-	askWaiting(ctx, leader, checks)
-}
-
-// askWaiting asks the probes that are waiting, in growing portions, and records the answers.
-func askWaiting(ctx context.Context, leader group.Leader, checks []*checkVerdict) {
-	const firstPortion = 64 // probes of one check
-
-	for portion := firstPortion; ; portion *= 2 {
-		var owners []*checkVerdict
-		var asked []group.Question
-		for _, check := range checks {
-			for _, probe := range check.nextProbes(portion) {
-				owners = append(owners, check)
-				asked = append(asked, probe.Question)
-			}
-		}
-		if asked == nil {
-			return
-		}
-
-		answers, _ := reference.InRounds{Leader: leader}.Ask(ctx, asked)
-		for i, check := range owners {
-			check.record(answers[i])
-		}
-	}
 }
 
 // isWritten reports whether there is code behind the answers. There is none if they have

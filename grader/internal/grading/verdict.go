@@ -1,6 +1,8 @@
 package grading
 
 import (
+	"slices"
+
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
@@ -70,28 +72,14 @@ func (c *checkVerdict) passed() bool { return c.status == report.Passed }
 
 func (c *checkVerdict) counts() bool { return c.Counts }
 
-// enoughWrongAnswers are all that an explanation needs from one check. The first of them
-// has decided the verdict, and wrong answers can be very slow.
-const enoughWrongAnswers = 40
-
-// nextProbes returns up to n of the waiting probes. It returns none if the check has failed
-// often enough, or if the program has used up its allowance for crashes and hangs.
-func (c *checkVerdict) nextProbes(n int) []course.Probe {
-	wrong := 0
-	for _, a := range c.answers {
-		if a.failed {
-			wrong++
-		}
-		if wrong == enoughWrongAnswers || a.HasFault(group.NotAsked) {
-			return nil
-		}
-	}
-	return c.waiting[:min(n, len(c.waiting))]
+// wasCutShort reports whether the grader has stopped asking in the middle of the check.
+func (c *checkVerdict) wasCutShort() bool {
+	return slices.ContainsFunc(c.answers, func(a answer) bool { return a.HasFault(group.NotAsked) })
 }
 
-// record judges the answer to the first waiting probe. The first one that fails decides
-// the verdict.
-func (c *checkVerdict) record(got group.Answer) {
+// record judges the answer to the first waiting probe, and reports whether it passes. The
+// first one that fails decides the verdict.
+func (c *checkVerdict) record(got group.Answer) bool {
 	probe := c.waiting[0]
 	c.waiting = c.waiting[1:]
 
@@ -113,6 +101,7 @@ func (c *checkVerdict) record(got group.Answer) {
 	default:
 		c.fail(report.Failed, reasons...)
 	}
+	return reasons == nil
 }
 
 func (c *checkVerdict) fail(status string, reasons ...string) {
