@@ -8,11 +8,11 @@ import (
 )
 
 // command returns a command that runs a program of the submission in a sandbox.
-func (p *Program) command(in *sandbox.Sandbox, argv []string, isBuild bool) *sandbox.Cmd {
-	limits := sandbox.DefaultLimits()
+func (p *Program) command(limits Limits, argv []string, isBuild bool) *sandbox.Cmd {
+	resources := sandbox.DefaultLimits()
 	if p.static {
-		limits.Memory = goMemory
-		limits.Unused = goUnused
+		resources.Memory = limits.Memory
+		resources.Unused = goUnused
 	}
 
 	program := sandbox.Program{
@@ -24,7 +24,7 @@ func (p *Program) command(in *sandbox.Sandbox, argv []string, isBuild bool) *san
 		Build:  isBuild,
 		UID:    p.scratch.UID,
 	}
-	return in.Command(program, limits)
+	return limits.Sandbox.Command(program, resources)
 }
 
 // passedVariables are the variables that a submission's programs get from the grader's

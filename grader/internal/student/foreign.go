@@ -121,7 +121,7 @@ func (p *Program) mainClass() string {
 func (p *Program) findRuntime(ctx context.Context, limits Limits, names []string, args ...string) (string, error) {
 	problem := notInstalled(names[0])
 	for _, file := range lookPathAll(names) {
-		cmd := p.command(limits.Sandbox, append([]string{file}, args...), true)
+		cmd := p.command(limits, append([]string{file}, args...), true)
 		output, err := p.runBuild(ctx, cmd, limits.Build)
 		if err != nil {
 			return "", fmt.Errorf("trying %s: %v", file, err) // not wrapped, as it is never the student's
@@ -169,7 +169,7 @@ func (p *Program) buildInSandbox(ctx context.Context, limits Limits, argv []stri
 			return "", err
 		}
 	}
-	return p.runBuild(ctx, p.command(limits.Sandbox, argv, true), limits.Build)
+	return p.runBuild(ctx, p.command(limits, argv, true), limits.Build)
 }
 
 // buildOther runs the file build of a submission with a run file, if it has one.

@@ -31,6 +31,7 @@ func testLimits(request time.Duration) Limits {
 		Run:     30 * time.Second,
 		Line:    1 << 20,
 		Output:  4 << 20,
+		Memory:  64 << 20,
 		Sandbox: new(sandbox.Sandbox),
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"muster/grader/internal/kafka/group"
 )
 
 // habits are what a Leader has learnt about a program.
@@ -11,6 +13,7 @@ type habits struct {
 	answers   bool          // it has answered a question
 	fails     bool          // it has crashed, hung or the like
 	hangs     bool          // it has made the grader wait in vain
+	exhausts  bool          // a single question has made it run out of memory
 	unflushed bool          // its answers come only after the end of the input
 	prints    bool          // it prints something beside the answers
 	startup   time.Duration // the longest wait for the first answer of a process
@@ -42,6 +45,9 @@ func (h *history) addAnswer(took time.Duration, isFirst bool) {
 func (h *history) addFailure(f *failure) {
 	if f.isHang {
 		h.hangs = true
+	}
+	if f.Cause == group.OutOfMemory {
+		h.exhausts = true
 	}
 	if f.isExit() && !h.isKnownCrash(f.Detail) {
 		h.crashes = append(h.crashes, f.Detail)

@@ -187,7 +187,7 @@ func (l *Leader) start(ctx context.Context) *group.Fault {
 		return nil
 	}
 
-	process, err := l.program.start(l.limits)
+	process, err := l.program.start(l.processLimits())
 	switch {
 	case isBadFile(err):
 		l.cannotStart(err.Error())

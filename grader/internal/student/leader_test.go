@@ -4,6 +4,7 @@ package student
 
 import (
 	"context"
+	"runtime"
 	"slices"
 	"testing"
 	"time"
@@ -56,6 +57,26 @@ func TestPatience(t *testing.T) {
 			t.Errorf("%s: waits %v", c.name, wait)
 		}
 	}
+}
+
+// Only a program that has run out of memory gets less of it, and it is still asked.
+func TestLessMemory(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("memory is limited on Linux only")
+	}
+	t.Parallel()
+	questions, right := twelve()
+	l := withFaults(t, "needs 32 MiB@m0", "fills memory@m1").Leader(testLimits(patient))
+	defer l.Close()
+
+	answers, _ := l.Ask(t.Context(), questions[:2])
+	checkOutcome(t, answers, right, "rf")
+
+	answers, _ = l.Ask(t.Context(), questions[2:4])
+	checkOutcome(t, answers, right[2:], "rr")
+
+	answers, _ = l.Ask(t.Context(), questions[:1])
+	checkFault(t, answers[0], group.Exited, "your program ran out of memory before it answered")
 }
 
 func TestFork(t *testing.T) {

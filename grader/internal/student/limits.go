@@ -13,6 +13,7 @@ type Limits struct {
 	Run     time.Duration    // for all questions of one Leader together
 	Line    int              // bytes in a line of output
 	Output  int64            // bytes of output between two answers
+	Memory  uint64           // bytes for a Go program; other runtimes need more, and get the sandbox's default
 	Sandbox *sandbox.Sandbox // what the programs run in
 }
 
@@ -24,16 +25,14 @@ func DefaultLimits() Limits {
 		Run:     60 * time.Second,
 		Line:    4 << 20,
 		Output:  32 << 20,
+		Memory:  256 << 20,
 		Sandbox: new(sandbox.Sandbox),
 	}
 }
 
-// A Go program gets many times the memory and stack that the exercise needs, but little
-// enough that using them up takes a moment and not seconds. Both are in bytes.
-const (
-	goMemory = 256 << 20
-	goStack  = 8 << 20
-)
+// goStack is many times the bytes of stack that the exercise needs, but little enough that
+// using them up takes a moment and not seconds.
+const goStack = 8 << 20
 
 // goUnused lets a Go program make a slice of bytes of any int32 length. Linux does not refuse
 // the large request itself, but only the runtime's next one, so with less it would be a matter

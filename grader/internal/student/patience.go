@@ -100,3 +100,16 @@ func (l *Leader) longPatience() patience {
 	p.least = p.most
 	return p
 }
+
+// processLimits returns the limits for a new process. A program that has run out of memory
+// gets less of it, since filling it again is as slow as a hang. With the default limits, that
+// is still more than twice what right programs take for the largest group.
+func (l *Leader) processLimits() Limits {
+	const part = 4
+
+	limits := l.limits
+	if l.history.exhausts {
+		limits.Memory /= part
+	}
+	return limits
+}

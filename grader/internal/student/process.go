@@ -35,7 +35,7 @@ type process struct {
 
 // start starts the program. The caller must call end.
 func (p *Program) start(limits Limits) (*process, error) {
-	cmd := p.command(limits.Sandbox, p.argv, false)
+	cmd := p.command(limits, p.argv, false)
 	stdin, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, err

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"time"
 )
 
 // garbage stands for memory that the collector has not freed yet.
@@ -10,8 +11,18 @@ var garbage [][]byte
 
 func init() {
 	atQuestion["garbage"] = func(q question) {
-		garbage = append(garbage, bytes.Repeat([]byte{1}, 60<<20))
+		garbage = append(garbage, bytes.Repeat([]byte{1}, 15<<20))
 		fmt.Fprintln(out, q.right())
+	}
+	atQuestion["needs 32 MiB"] = func(q question) {
+		garbage = append(garbage, bytes.Repeat([]byte{1}, 32<<20))
+		time.Sleep(500 * time.Millisecond) // the sandbox looks at the memory only now and then
+		fmt.Fprintln(out, q.right())
+	}
+	atQuestion["fills memory"] = func(question) {
+		for {
+			garbage = append(garbage, bytes.Repeat([]byte{1}, 1<<20))
+		}
 	}
 	atQuestion["unused memory"] = func(q question) {
 		garbage = append(garbage, make([]byte, 400<<20))
