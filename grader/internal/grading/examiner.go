@@ -101,8 +101,10 @@ func (e *examiner) askWaiting(ctx context.Context, checks []*checkVerdict) {
 // nextProbes returns up to n of the waiting probes of a check. It returns none if they are
 // not needed, or if the program has used up its allowance for crashes and hangs.
 func (e *examiner) nextProbes(c *checkVerdict, n int) []course.Probe {
-	if !c.passed() && e.wanted <= 0 || c.wasCutShort() {
-		return nil
+	for _, a := range c.answers {
+		if a.failed && e.wanted <= 0 || a.HasFault(group.NotAsked) {
+			return nil
+		}
 	}
 	return c.waiting[:min(n, len(c.waiting))]
 }

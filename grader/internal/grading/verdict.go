@@ -1,8 +1,6 @@
 package grading
 
 import (
-	"slices"
-
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
@@ -71,11 +69,6 @@ func (l *levelVerdict) checks() []*checkVerdict {
 func (c *checkVerdict) passed() bool { return c.status == report.Passed }
 
 func (c *checkVerdict) counts() bool { return c.Counts }
-
-// wasCutShort reports whether the grader has stopped asking in the middle of the check.
-func (c *checkVerdict) wasCutShort() bool {
-	return slices.ContainsFunc(c.answers, func(a answer) bool { return a.HasFault(group.NotAsked) })
-}
 
 // record judges the answer to the first waiting probe, and reports whether it passes. The
 // first one that fails decides the verdict.

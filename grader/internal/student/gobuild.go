@@ -11,6 +11,8 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"strings"
 
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
@@ -77,7 +79,10 @@ func (p *Program) compiler(tools toolchain, binary string) *sandbox.Cmd {
 		lazyGC      = "GOGC=400"    // the compiler runs too briefly to collect much
 	)
 
-	env := append(p.env(), tools.env()...)
+	// In a new home, the go command would set up its telemetry and start a process for that.
+	isHome := func(variable string) bool { return strings.HasPrefix(variable, "HOME=") }
+	env := append(slices.DeleteFunc(p.env(), isHome), tools.env()...)
+
 	compiler := sandbox.Program{
 		Argv: []string{
 			tools.command(), "build", "-mod=readonly", "-trimpath", "-buildvcs=false", noDebugInfo,

@@ -35,26 +35,32 @@ func TestAllowance(t *testing.T) {
 	}
 }
 
-// After a hang, small questions get little time and large ones still get all of it.
+// After a hang, small questions get little time. Large ones still get all of it, unless the
+// program has not answered anything.
 func TestPatience(t *testing.T) {
 	t.Parallel()
 	small, _ := twelve()
 	large := group.Question{Members: make([]group.Member, 20), Topics: []group.Topic{{Partitions: 200}}}
+	hangsAlways := habits{hangs: true}
+	hangsSometimes := habits{hangs: true, answers: true}
 	limits := DefaultLimits()
-	l := (&Program{static: true}).Leader(limits)
 
 	for _, c := range []struct {
-		name           string
-		question       group.Question
-		hangs, isShort bool
+		name     string
+		question group.Question
+		habits   habits
+		want     time.Duration
 	}{
-		{name: "small", question: small[3]},
-		{name: "small, after a hang", question: small[3], hangs: true, isShort: true},
-		{name: "large, after a hang", question: large, hangs: true},
+		{name: "small", question: small[3], want: limits.Request},
+		{name: "large", question: large, want: limits.Request},
+		{name: "small, after a hang", question: small[3], habits: hangsSometimes, want: 102 * time.Millisecond},
+		{name: "large, after a hang", question: large, habits: hangsSometimes, want: limits.Request},
+		{name: "large, after only hangs", question: large, habits: hangsAlways, want: sleepWait},
 	} {
-		wait := l.patience(c.hangs).forQuestions([]*exchange{{question: c.question}})
-		if c.isShort && wait > limits.Request/10 || !c.isShort && wait != limits.Request {
-			t.Errorf("%s: waits %v", c.name, wait)
+		l := (&Program{static: true}).Leader(limits)
+		l.history.habits = c.habits
+		if wait := l.patience(c.habits.hangs).forQuestions([]*exchange{{question: c.question}}); wait != c.want {
+			t.Errorf("%s: waits %v, not %v", c.name, wait, c.want)
 		}
 	}
 }

@@ -87,6 +87,9 @@ func (l *Leader) patience(hangs bool) patience {
 	if hangs {
 		p.least = short + slowestFactor*l.history.slowest
 	}
+	if hangs && !l.history.answers { // nothing suggests that it is only slow
+		p.most = min(p.most, max(p.least, sleepWait))
+	}
 	return p
 }
 
