@@ -37,6 +37,13 @@ func settings() grading.Settings {
 	return s
 }
 
+// impatient are the settings for programs that hang, since a test has to wait for that.
+func impatient() grading.Settings {
+	s := settings()
+	s.Limits.Request /= 4
+	return s
+}
+
 func grade(t testing.TB, dir string) *report.Report {
 	t.Helper()
 	return gradeWith(t, dir, must(builtIn()), settings())

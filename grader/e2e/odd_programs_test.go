@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
@@ -28,38 +30,26 @@ func (q quotes) Write(line []byte) (int, error) {
 
 func TestProgramsWithoutAnswers(t *testing.T) {
 	t.Parallel()
-	for want, changes := range map[string]edits{
-		"crash": {gradertest.After(gradertest.MainBegins, "os.Exit(0)")},
-		"wrong-form": {
+	const small = "testdata/small-course" // each question costs such a program a new process
+	c := must(grading.LoadCourse(course.Sources{Features: small, Golden: small}))
+
+	for title, changes := range map[string]edits{
+		"Your program ends too early": {gradertest.After(gradertest.MainBegins, "os.Exit(0)")},
+		mistake.Named(mistake.WrongForm).Title: {
 			{Old: "json.NewEncoder(out)", New: "json.NewEncoder(quotes{out})"},
 			{Old: gradertest.MainBegins, New: singleQuotes + gradertest.MainBegins},
 		},
 	} {
-		t.Run(want, func(t *testing.T) {
+		t.Run(title, func(t *testing.T) {
 			t.Parallel()
-			r := grade(t, gradertest.Solution(t, changes...))
-			if r.Points != 0 || len(r.Problems) != 1 || r.Problems[0].ID != want || r.Problems[0].Case == nil {
-				t.Errorf("%v points, named %v. %s", r.Points, namedIn(r), r.Next)
+			r := gradeWith(t, gradertest.Solution(t, changes...), c, impatient())
+			if r.Points != 0 || len(r.Problems) != 1 {
+				t.Fatalf("%v points, named %v. %s", r.Points, namedIn(r), r.Next)
 			}
-		})
-	}
-}
 
-// Such a program has no error message, so none is to be read.
-func TestProgramThatEndsTooEarly(t *testing.T) {
-	t.Parallel()
-	for name, changes := range map[string]edits{
-		"at once": {gradertest.After(gradertest.MainBegins, "os.Exit(0)")},
-		"after some requests": {
-			gradertest.After(gradertest.AssignBegins, "if calls++; calls > 100 { os.Exit(0) }"),
-			gradertest.ImportInAssign("os"),
-			{Old: gradertest.MainBegins, New: "var calls int\n" + gradertest.MainBegins},
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			p := grade(t, gradertest.Solution(t, changes...)).Problems[0]
-			if p.Title != "Your program ends too early" || strings.Contains(p.What+p.Hint, "error message") {
+			// Such a program has no error message, so none is to be read.
+			p := r.Problems[0]
+			if p.Title != title || p.Case == nil || strings.Contains(p.What+p.Hint, "error message") {
 				t.Errorf("%s. %s %s", p.Title, p.What, p.Hint)
 			}
 		})

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -81,12 +82,17 @@ var screens = map[string]edits{
 // for people to read, too: each sentence must be true, and lead to the next step.
 func TestScreens(t *testing.T) {
 	t.Parallel()
-	withLine := settings()
-	withLine.Budget = time.Hour
+	hanging := []string{"endless-loop", "round-robin-never-ends"}
 
 	for name, changes := range screens {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			withLine := settings()
+			if slices.Contains(hanging, name) {
+				withLine = impatient()
+			}
+			withLine.Budget = time.Hour
+
 			dir := gradertest.Solution(t, changes...)
 			r := asStarter(gradeWith(t, dir, must(builtIn()), withLine))
 

@@ -178,9 +178,6 @@ func TestStrategiesCostNothing(t *testing.T) {
 func TestDeletedRuleCostsNothingOrIsListed(t *testing.T) {
 	t.Parallel()
 	const id, file = "empty-members-dropped", "2-range/6-empty-members.feature"
-	if leftover := Cover(builtIn()).Leftover; len(leftover) > 0 {
-		t.Errorf("mistakes without a rule: %v", leftover)
-	}
 
 	c := changedCourse(t, func(dir string) error { return os.Remove(filepath.Join(dir, file)) })
 	var failed []string
@@ -276,7 +273,11 @@ func TestTroubleInALevelWithoutPointsKeepsTheMark(t *testing.T) {
 
 func TestScenariosCatchEveryMistake(t *testing.T) {
 	t.Parallel()
-	if c := Cover(builtIn()); len(c.Uncaught)+len(c.Untrue)+len(c.Idle) > 0 {
+	c := Cover(builtIn())
+	if len(c.Uncaught)+len(c.Untrue)+len(c.Idle) > 0 {
 		t.Errorf("uncaught: %q\nuntrue tags: %q\ncatch nothing: %q", c.Uncaught, c.Untrue, c.Idle)
+	}
+	if len(c.Leftover) > 0 {
+		t.Errorf("mistakes without a rule: %v", c.Leftover)
 	}
 }
