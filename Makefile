@@ -69,11 +69,12 @@ CONCURRENT = ./grader/internal/class ./grader/lab/...
 
 .PHONY: test lint build build-lab race sandbox $(TAGGED) windows fuzz bench
 
-# Many tests wait for programs, so more of them run at a time than there are processors.
-# Vetting is a part of make lint. The tests collect garbage as rarely as the grader does.
+# Many tests wait for programs, so more of them run at a time than there are processors,
+# and those that wait longest begin. Vetting is a part of make lint.
+# The tests collect garbage as rarely as the grader does.
 test: export GOGC = 400
 test:
-	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./...
+	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./grader/e2e ./grader/lab/... ./...
 
 lint:
 	$(GOLANGCI_LINT) run

@@ -12,6 +12,7 @@ import (
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 )
 
@@ -70,7 +71,8 @@ const pretence = `
 // What a program prints changes no mark. It is shown with the case, and is harmless there.
 func TestPretence(t *testing.T) {
 	t.Parallel()
-	quiet := grade(t, gradertest.Solution(t, gradertest.Descending))
+	descending := reference.Leader{Knobs: reference.Knobs{DescendingOrder: true}}
+	quiet := must(grading.GradeLeader(t.Context(), "quiet", descending, must(builtIn())))
 	r := grade(t, gradertest.Solution(t, gradertest.Descending, gradertest.After(gradertest.AssignBegins, pretence),
 		gradertest.ImportInAssign("fmt"), gradertest.ImportInAssign("os")))
 	if r.Score != quiet.Score || !slices.Equal(namedIn(r), namedIn(quiet)) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -172,6 +173,30 @@ func TestStrategiesCostNothing(t *testing.T) {
 		if last := r.Levels[len(r.Levels)-1]; r.Verdict != report.Pass || last.State != test.state {
 			t.Errorf("%s: %s, and %s is %s", name, r.Verdict, last.ID, last.State)
 		}
+	}
+}
+
+// Sticky counts under a name of its own. A mistake in round-robin does not hide one there.
+func TestStrategyWithPoints(t *testing.T) {
+	t.Parallel()
+	c := changedCourse(t, func(dir string) error {
+		balance := filepath.Join(dir, "6-sticky", "1-balance.feature")
+		text := strings.Replace(gradertest.ReadFile(t, balance), "Feature:", "@level-points:30\nFeature:", 1)
+		gradertest.WriteFile(t, balance, text)
+		return os.Rename(filepath.Dir(balance), filepath.Join(dir, "6-few-moves"))
+	})
+
+	r := grade(t, c, func(q group.Question) group.Answer {
+		if q.Op.HasManyAnswers() && len(q.Members) == 7 {
+			return group.Answer{Assignment: group.Assignment{}}
+		}
+		return making("turn-starts-over")(q)
+	})
+
+	var line strings.Builder
+	want := regexp.MustCompile(`^ann: fail, .* of 130 points, invalid-assignment\n$`)
+	if err := report.WriteQuiet(&line, r); err != nil || !want.MatchString(line.String()) {
+		t.Errorf("%s (%v)", &line, err)
 	}
 }
 

@@ -142,9 +142,10 @@ func TestKilledSupervisor(t *testing.T) {
 // Each of three processes has less memory than the limit, but together they have
 // more.
 func TestMemoryOfAllProcesses(t *testing.T) {
-	const keep = "yes $(printf %09999d 0) | head -c 60000000 | tail -c 60000000 | (sleep 1000; cat)"
+	const keep = "yes $(printf %09999d 0) | head -c 20000000 | tail -c 20000000 | (sleep 1000; cat)"
 	limits := DefaultLimits()
-	limits.Memory = 160 << 20 // a runtime needs some of it to start
+	limits.Memory = 50 << 20
+	limits.Unused = 1 << 30 // the launcher's runtime asks for more to start
 	for name, script := range map[string]string{
 		"children": "for i in 1 2 3; do (" + keep + ") & done; wait",
 		"orphans":  "for i in 1 2 3; do (setsid sh -c '" + keep + "' &); done; sleep 1000",
