@@ -124,15 +124,15 @@ func (s *search) add(program *Submission) {
 }
 
 // visitBelow looks for a second program below the one in f. What lies there belongs to
-// the first, except for the handout's starter folder, and for a complete program below a
-// mere draft, such as a try.go.
+// the first, except for the handout's starter folder, and for a program that has what the
+// first one lacks: all the work below a try.go, or its other half in a zip file.
 func (s *search) visitBelow(f *folder, first *Submission) error {
 	if starter := f.folders[starterFolder]; starter != nil {
 		if err := s.visit(starter); err != nil {
 			return err
 		}
 	}
-	if first.Language == Other || first.isComplete() {
+	if first.Language == Other || isComplete(first) {
 		return nil
 	}
 
@@ -144,7 +144,7 @@ func (s *search) visitBelow(f *folder, first *Submission) error {
 	}
 
 	for _, program := range below.programs {
-		if program.isComplete() && !first.canImport(program) {
+		if isComplete(first, program) && !first.canImport(program) {
 			s.add(program)
 		}
 	}

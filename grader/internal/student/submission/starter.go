@@ -79,11 +79,15 @@ func (s *Submission) IsUntouched() bool {
 	return unchanged > 0
 }
 
-// isComplete reports whether the program defines both functions of the lesson.
-func (s *Submission) isComplete() bool {
-	decode, _ := s.Language.Function(group.Decode)
-	assign, _ := s.Language.Function(group.Assign)
-	return s.Language != Other && s.defines(decode) && s.defines(assign)
+// isComplete reports whether some programs together define both functions of the lesson.
+func isComplete(programs ...*Submission) bool {
+	has := func(op group.Op) bool {
+		return slices.ContainsFunc(programs, func(s *Submission) bool {
+			function, _ := s.Language.Function(op)
+			return s.Language != Other && s.defines(function)
+		})
+	}
+	return has(group.Decode) && has(group.Assign)
 }
 
 // addStarterFiles adds the missing files of the starter that the program needs. A program

@@ -262,6 +262,11 @@ func TestNoProgram(t *testing.T) {
 			reason: several,
 		},
 		{
+			name:   "one half loose, the other in a zip",
+			files:  texts{"assign.go": assignor, "a.zip": zipped(texts{"decode.go": decoder})},
+			reason: several,
+		},
+		{
 			name:   "saved as text",
 			files:  texts{"decode.go": decoder, "Assign.go.txt": assignor},
 			reason: "Assign.go.txt is not read",
