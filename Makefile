@@ -38,7 +38,7 @@ GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v
 export GOFLAGS += -trimpath
 
 # Nothing here needs C, and programs without it are linked and started faster.
-export CGO_ENABLED = 0
+export CGO_ENABLED ?= 0
 
 # With these set, tests would rewrite their golden files and pass.
 unexport GOLDIE_UPDATE GOLDIE_CLEAN

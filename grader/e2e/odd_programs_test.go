@@ -34,23 +34,28 @@ func TestProgramsWithoutAnswers(t *testing.T) {
 	const small = "testdata/small-course" // each question costs such a program a new process
 	c := must(grading.LoadCourse(course.Sources{Features: small, Golden: small}))
 
-	for title, changes := range map[string]edits{
-		"Your program ends too early": {gradertest.After(gradertest.MainBegins, "os.Exit(0)")},
-		mistake.Named(mistake.WrongForm).Title: {
+	titles := map[string]string{
+		mistake.Crash:     "Your program ends too early",
+		mistake.WrongForm: mistake.Named(mistake.WrongForm).Title,
+	}
+
+	for id, changes := range map[string]edits{
+		mistake.Crash: {gradertest.After(gradertest.MainBegins, "os.Exit(0)")},
+		mistake.WrongForm: {
 			{Old: "json.NewEncoder(out)", New: "json.NewEncoder(quotes{out})"},
 			{Old: gradertest.MainBegins, New: singleQuotes + gradertest.MainBegins},
 		},
 	} {
-		t.Run(title, func(t *testing.T) {
+		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			r := gradeWith(t, gradertest.Solution(t, changes...), c, impatient())
-			if r.Points != 0 || len(r.Problems) != 1 {
+			if r.Points != 0 || len(r.Problems) != 1 || r.Problems[0].ID != id {
 				t.Fatalf("%v points, named %v. %s", r.Points, namedIn(r), r.Next)
 			}
 
 			// Such a program has no error message, so none is to be read.
 			p := r.Problems[0]
-			if p.Title != title || p.Case == nil || strings.Contains(p.What+p.Hint, "error message") {
+			if p.Title != titles[id] || p.Case == nil || strings.Contains(p.What+p.Hint, "error message") {
 				t.Errorf("%s. %s %s", p.Title, p.What, p.Hint)
 			}
 		})

@@ -79,7 +79,7 @@ func Problems(ctx context.Context, parts []Part, source Source) []Problem {
 		switch {
 		case part.Task != "":
 			unwritten = append(unwritten, draft{Finding: named(mistake.NotImplemented), part: &part})
-		case part.Op != group.Lead || !slices.ContainsFunc(parts, Part.isHalfOfLead):
+		case part.IsExaminedAmong(parts):
 			drafts = append(drafts, part.drafts(ctx)...)
 		}
 	}
@@ -136,6 +136,11 @@ func Plain(parts []Part) []Problem {
 		}
 	}
 	return nil
+}
+
+// IsExaminedAmong reports whether Problems looks at the answers of p, if other parts fail too.
+func (p Part) IsExaminedAmong(parts []Part) bool {
+	return p.Task == "" && (p.Op != group.Lead || !slices.ContainsFunc(parts, Part.isHalfOfLead))
 }
 
 func (p Part) isHalfOfLead() bool { return p.Op == group.Decode || p.Op == group.Assign }

@@ -131,7 +131,7 @@ func askExamples(ctx context.Context, p program, earlier session) []report.Check
 
 	leader := p.start(earlier)
 	defer leader.Close()
-	(&examiner{leader: leader}).askPublished(ctx, verdicts)
+	askPublished(ctx, leader, verdicts)
 
 	var checks []report.Check
 	for _, verdict := range verdicts {

@@ -44,7 +44,7 @@ func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict, mark re
 			h.cases = a.drawFailures(ctx, verdicts)
 			return nil
 		}
-		parts = a.failingParts(verdicts, mark)
+		parts = a.failingParts(ctx, verdicts, mark)
 		h.examples = askExamples(ctx, a.program, mostTelling(verdicts))
 		h.problems = explain.Problems(ctx, parts, source{attempt: a, preview: preview})
 		return nil
@@ -100,22 +100,24 @@ func mostTelling(verdicts []*levelVerdict) session {
 // failingParts sorts the verdicts by op, and returns the ops with a failing rule. While
 // the mark is not complete, that is a rule that counts. After that, it is one of the first
 // level that is begun and not done.
-func (a *attempt) failingParts(verdicts []*levelVerdict, mark report.Mark) []explain.Part {
-	parts := a.partsOf(verdicts, (*checkVerdict).counts)
+func (a *attempt) failingParts(ctx context.Context, verdicts []*levelVerdict, mark report.Mark) []explain.Part {
+	parts := a.partsOf(ctx, verdicts, (*checkVerdict).counts)
 	if mark.Verdict != report.Pass {
 		return parts
 	}
 
 	for i, level := range verdicts {
 		if level.begun && parts == nil {
-			parts = a.partsOf(verdicts[i:i+1], func(c *checkVerdict) bool { return !c.Bonus })
+			parts = a.partsOf(ctx, verdicts[i:i+1], func(c *checkVerdict) bool { return !c.Bonus })
 		}
 	}
 	return parts
 }
 
 // partsOf returns a part for each op in which a check fails that matters.
-func (a *attempt) partsOf(verdicts []*levelVerdict, matters func(*checkVerdict) bool) []explain.Part {
+func (a *attempt) partsOf(
+	ctx context.Context, verdicts []*levelVerdict, matters func(*checkVerdict) bool,
+) []explain.Part {
 	var parts []explain.Part
 	for _, op := range group.Ops {
 		isAbout := func(c *checkVerdict) bool { return matters(c) && c.Op == op }
@@ -128,10 +130,15 @@ func (a *attempt) partsOf(verdicts []*levelVerdict, matters func(*checkVerdict) 
 
 		first := verdicts[i]
 		part := explain.Part{Op: op, Lesson: first.Lesson, Run: first.run}
-		part.Program = inCourse{session: a.program.start(first.session), course: a.course}
+		session := a.program.start(first.session)
+		part.Program = inCourse{session: session, course: a.course}
 		if !first.begun {
 			part.Task = a.program.task(op)
 		}
+		if part.IsExaminedAmong(parts) {
+			askForEvidence(ctx, session, visibleChecks(verdicts, isAbout))
+		}
+
 		for _, level := range verdicts {
 			for _, rule := range level.rules {
 				a.addRule(&part, level.ID, rule, isAbout)
@@ -140,6 +147,21 @@ func (a *attempt) partsOf(verdicts []*levelVerdict, matters func(*checkVerdict) 
 		parts = append(parts, part)
 	}
 	return parts
+}
+
+// visibleChecks returns those of some checks about which students may know everything.
+func visibleChecks(verdicts []*levelVerdict, among func(*checkVerdict) bool) []*checkVerdict {
+	var checks []*checkVerdict
+	for _, level := range verdicts {
+		for _, rule := range level.rules {
+			for _, check := range rule.checks {
+				if !rule.Hidden && among(check) {
+					checks = append(checks, check)
+				}
+			}
+		}
+	}
+	return checks
 }
 
 // visiblyFails reports whether one of some checks fails, and students may know why.
@@ -156,7 +178,7 @@ func (a *attempt) addRule(part *explain.Part, level string, rule *ruleVerdict, i
 		}
 
 		for _, answer := range check.answers {
-			if answer.HasFault(group.NotAsked) || !answer.failed && !a.course.Demands(answer.question) {
+			if answer.wasNotAsked() || !answer.failed && !a.course.Demands(answer.question) {
 				continue
 			}
 			c := evidence.New(answer.question, answer.Answer)
@@ -176,7 +198,7 @@ func (a *attempt) addRule(part *explain.Part, level string, rule *ruleVerdict, i
 // isPassedBy asks the same rule of another program.
 func (r *ruleVerdict) isPassedBy(ctx context.Context, other group.Leader) bool {
 	again := newRuleVerdict(r.Rule)
-	(&examiner{leader: other}).ask(ctx, again)
+	again.ask(ctx, other)
 	return again.score().IsFull()
 }
 

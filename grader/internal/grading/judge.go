@@ -61,24 +61,21 @@ func (l *levelVerdict) ask(ctx context.Context, p program) error {
 		return startError(l.run)
 	}
 
-	public := &examiner{leader: l.session, wanted: enoughWrongAnswers}
 	for _, rule := range l.rules {
 		if rule.Hidden {
 			continue
 		}
-		l.run = public.ask(ctx, rule)
+		l.run = rule.ask(ctx, l.session)
 		if err := startError(l.run); err != nil {
 			return err
 		}
 	}
 
 	// A program could repeat a hidden question in a later answer, so it gets them apart.
-	apart := p.start(l.session)
-	defer apart.Close()
-
-	secret := &examiner{leader: apart}
+	secret := p.start(l.session)
+	defer secret.Close()
 	for _, rule := range l.rules {
-		if rule.Hidden && secret.ask(ctx, rule).Err != nil {
+		if rule.Hidden && rule.ask(ctx, secret).Err != nil {
 			return errors.New("the program could not be started for the hidden scenarios")
 		}
 	}

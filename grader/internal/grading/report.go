@@ -10,7 +10,6 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/text"
@@ -129,7 +128,7 @@ func searched(verdicts []*levelVerdict) report.Searched {
 			for _, a := range check.answers {
 				switch {
 				case check.Kind != course.Generated:
-				case a.HasFault(group.NotAsked):
+				case a.wasNotAsked():
 					skipped++
 				default:
 					asked++

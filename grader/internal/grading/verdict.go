@@ -37,6 +37,8 @@ type answer struct {
 	failed    bool
 }
 
+func (a answer) wasNotAsked() bool { return a.HasFault(group.NotAsked) }
+
 // notTried returns verdicts for a course of which nothing has been asked yet.
 func notTried(c *course.Course) []*levelVerdict {
 	var levels []*levelVerdict
@@ -70,9 +72,20 @@ func (c *checkVerdict) passed() bool { return c.status == report.Passed }
 
 func (c *checkVerdict) counts() bool { return c.Counts }
 
-// record judges the answer to the first waiting probe, and reports whether it passes. The
-// first one that fails decides the verdict.
-func (c *checkVerdict) record(got group.Answer) bool {
+// count returns how many answers of the check are of some kind.
+func (c *checkVerdict) count(is func(answer) bool) int {
+	n := 0
+	for _, a := range c.answers {
+		if is(a) {
+			n++
+		}
+	}
+	return n
+}
+
+// record judges the answer to the first waiting probe. The first one that fails decides
+// the verdict.
+func (c *checkVerdict) record(got group.Answer) {
 	probe := c.waiting[0]
 	c.waiting = c.waiting[1:]
 
@@ -94,7 +107,6 @@ func (c *checkVerdict) record(got group.Answer) bool {
 	default:
 		c.fail(report.Failed, reasons...)
 	}
-	return reasons == nil
 }
 
 func (c *checkVerdict) fail(status string, reasons ...string) {

@@ -17,8 +17,9 @@
 // There a program that did not answer a question in time is asked the same
 // question again, alone and with a longer limit, before it gets a fault.
 //
-// Once a program has used up its time or its memory, it gets less of that; see
-// patience.go. Leader.Ask says when the grader stops asking.
+// Once a program has hung, it gets less time for small questions. Until it has
+// answered something, it also gets less time for large ones, or less memory if it
+// has run out of that; see patience.go. Leader.Ask says when the grader stops asking.
 //
 // # The end of the input
 //

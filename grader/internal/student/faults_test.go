@@ -87,9 +87,15 @@ func TestGarbageOfEarlierRequests(t *testing.T) {
 	questions, right := twelve()
 
 	for _, fault := range []string{"garbage", "unused memory@m1,m2"} {
-		answers, run := askAll(t, withFaults(t, fault), testLimits(patient), questions)
+		l := withFaults(t, fault).Leader(testLimits(patient))
+		defer l.Close()
+
+		answers, run := l.Ask(t.Context(), questions)
 		checkOutcome(t, answers, right, allRight)
 		checkNote(t, run, "")
+		if runtime.GOOS == "linux" && fault == "garbage" && l.history.refills == 0 {
+			t.Error("the garbage has never filled the memory")
+		}
 	}
 }
 

@@ -55,7 +55,7 @@ func TestPatience(t *testing.T) {
 		{name: "large", question: large, want: limits.Request},
 		{name: "small, after a hang", question: small[3], habits: hangsSometimes, want: 102 * time.Millisecond},
 		{name: "large, after a hang", question: large, habits: hangsSometimes, want: limits.Request},
-		{name: "large, after only hangs", question: large, habits: hangsAlways, want: sleepWait},
+		{name: "large, after only hangs", question: large, habits: hangsAlways, want: unansweredWait},
 	} {
 		l := (&Program{static: true}).Leader(limits)
 		l.history.habits = c.habits
@@ -65,24 +65,23 @@ func TestPatience(t *testing.T) {
 	}
 }
 
-// Only a program that has run out of memory gets less of it, and it is still asked.
+// A program that has run out of memory gets less of it, but only until it answers something.
 func TestLessMemory(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("memory is limited on Linux only")
 	}
 	t.Parallel()
 	questions, right := twelve()
-	l := withFaults(t, "needs 32 MiB@m0", "fills memory@m1").Leader(testLimits(patient))
+	l := withFaults(t, "fills memory@m0", "needs 32 MiB@m1,m3").Leader(testLimits(patient))
 	defer l.Close()
 
-	answers, _ := l.Ask(t.Context(), questions[:2])
-	checkOutcome(t, answers, right, "rf")
-
-	answers, _ = l.Ask(t.Context(), questions[2:4])
-	checkOutcome(t, answers, right[2:], "rr")
-
-	answers, _ = l.Ask(t.Context(), questions[:1])
-	checkFault(t, answers[0], group.Exited, "your program ran out of memory before it answered")
+	var answers []group.Answer
+	for i := range 4 {
+		answer, _ := l.Ask(t.Context(), questions[i:i+1])
+		answers = append(answers, answer...)
+	}
+	checkOutcome(t, answers, right, "ffrr")
+	checkFault(t, answers[1], group.Exited, "your program ran out of memory before it answered")
 }
 
 func TestFork(t *testing.T) {

@@ -22,6 +22,10 @@ const (
 	// If it sleeps it gets this long, since on a busy machine it may be waiting for the grader.
 	sleepWait = 500 * time.Millisecond
 
+	// A large question gets all the time, unless the program has not answered anything yet.
+	// Then nothing suggests that it is only slow, and it gets this long.
+	unansweredWait = 500 * time.Millisecond
+
 	// It also gets this many times as long as its slowest answer took.
 	slowestFactor = 10
 
@@ -87,8 +91,8 @@ func (l *Leader) patience(hangs bool) patience {
 	if hangs {
 		p.least = short + slowestFactor*l.history.slowest
 	}
-	if hangs && !l.history.answers { // nothing suggests that it is only slow
-		p.most = min(p.most, max(p.least, sleepWait))
+	if l.history.hangs && !l.history.answers {
+		p.most = min(p.most, max(p.least, unansweredWait))
 	}
 	return p
 }
@@ -104,15 +108,15 @@ func (l *Leader) longPatience() patience {
 	return p
 }
 
-// processLimits returns the limits for a new process. A program that has run out of memory
-// gets less of it, since filling it again is as slow as a hang. With the default limits, that
-// is still more than twice what right programs take for the largest group.
+// processLimits returns the limits for a new process. A program that has run out of memory and
+// has not answered anything yet gets less of it, since filling it again is as slow as a hang.
+// With the default limits, that is still twice what right programs take for the largest group.
 func (l *Leader) processLimits() Limits {
-	const part = 4
+	const memoryDivisor = 4
 
 	limits := l.limits
-	if l.history.exhausts {
-		limits.Memory /= part
+	if l.history.exhausts && !l.history.answers {
+		limits.Memory /= memoryDivisor
 	}
 	return limits
 }

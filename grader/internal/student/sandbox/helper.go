@@ -20,9 +20,8 @@ func init() {
 }
 
 // helperCommand returns a command that starts this binary as a helper. The
-// helper has a session of its own, so that Ctrl+C does not reach it. It has no
-// PATH: an imported library runs the go command when it is initialised, if it
-// finds one, which would double the time of a start.
+// helper has a session of its own, so that Ctrl+C does not reach it. It needs
+// nothing of the grader's environment.
 func helperCommand(helper, argument string) *exec.Cmd {
 	var err error
 	path := "/proc/self/exe" // is right even if the file has been replaced meanwhile

@@ -12,11 +12,12 @@ var garbage [][]byte
 func init() {
 	atQuestion["garbage"] = func(q question) {
 		garbage = append(garbage, bytes.Repeat([]byte{1}, 15<<20))
+		time.Sleep(30 * time.Millisecond) // the sandbox looks at the memory only now and then
 		fmt.Fprintln(out, q.right())
 	}
 	atQuestion["needs 32 MiB"] = func(q question) {
 		garbage = append(garbage, bytes.Repeat([]byte{1}, 32<<20))
-		time.Sleep(500 * time.Millisecond) // the sandbox looks at the memory only now and then
+		time.Sleep(500 * time.Millisecond) // likewise
 		fmt.Fprintln(out, q.right())
 	}
 	atQuestion["fills memory"] = func(question) {
