@@ -69,8 +69,8 @@ func askUnseen(ctx context.Context, leader group.Leader, checks []*checkVerdict)
 const enoughWrongAnswers = 120
 
 // askForEvidence asks the remaining questions of checks that have failed, until the checks
-// together have enough wrong answers. It changes no verdict. A check is left alone if the
-// program has used up its allowance on it.
+// together have enough wrong answers. It changes no verdict. A check is left alone once a
+// question of it was not asked, because of too many crashes or a hang.
 func askForEvidence(ctx context.Context, leader group.Leader, checks []*checkVerdict) {
 	isWrong := func(a answer) bool { return a.failed && !a.wasNotAsked() }
 

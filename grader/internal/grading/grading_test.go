@@ -256,7 +256,15 @@ Feature: secret rule
 type (
 	failingExamples   struct{ inProcess }
 	failingLineFinder struct{ inProcess }
+	failingLater      struct{ inProcess } // at the first question after the mark
 )
+
+func (p failingLater) start(earlier session) session {
+	if earlier == nil {
+		return p
+	}
+	return inProcess{gradertest.LeaderFunc(func(group.Question) group.Answer { panic("a bug") })}
+}
 
 func (failingExamples) examples() []byte { panic("a bug") }
 
@@ -269,7 +277,7 @@ func TestFailedExplanationKeepsTheMark(t *testing.T) {
 	want := grade(t, builtIn(), crashingAt14).Score
 	leader := inProcess{gradertest.LeaderFunc(crashingAt14)}
 
-	for _, p := range []program{failingExamples{leader}, failingLineFinder{leader}} {
+	for _, p := range []program{failingLater{leader}, failingExamples{leader}, failingLineFinder{leader}} {
 		a := &attempt{Settings: Settings{Budget: time.Hour}, course: builtIn(), program: p}
 		r, err := a.grade(t.Context())
 		if err == nil || !strings.Contains(err.Error(), "grading_test.go") {

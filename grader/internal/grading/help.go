@@ -44,7 +44,9 @@ func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict, mark re
 			h.cases = a.drawFailures(ctx, verdicts)
 			return nil
 		}
-		parts = a.failingParts(ctx, verdicts, mark)
+		parts = a.failingParts(verdicts, mark)
+		gatherEvidence(ctx, verdicts, parts)
+		parts = a.failingParts(verdicts, mark) // with those answers, and with fresh limits
 		h.examples = askExamples(ctx, a.program, mostTelling(verdicts))
 		h.problems = explain.Problems(ctx, parts, source{attempt: a, preview: preview})
 		return nil
@@ -100,24 +102,22 @@ func mostTelling(verdicts []*levelVerdict) session {
 // failingParts sorts the verdicts by op, and returns the ops with a failing rule. While
 // the mark is not complete, that is a rule that counts. After that, it is one of the first
 // level that is begun and not done.
-func (a *attempt) failingParts(ctx context.Context, verdicts []*levelVerdict, mark report.Mark) []explain.Part {
-	parts := a.partsOf(ctx, verdicts, (*checkVerdict).counts)
+func (a *attempt) failingParts(verdicts []*levelVerdict, mark report.Mark) []explain.Part {
+	parts := a.partsOf(verdicts, (*checkVerdict).counts)
 	if mark.Verdict != report.Pass {
 		return parts
 	}
 
 	for i, level := range verdicts {
 		if level.begun && parts == nil {
-			parts = a.partsOf(ctx, verdicts[i:i+1], func(c *checkVerdict) bool { return !c.Bonus })
+			parts = a.partsOf(verdicts[i:i+1], func(c *checkVerdict) bool { return !c.Bonus })
 		}
 	}
 	return parts
 }
 
 // partsOf returns a part for each op in which a check fails that matters.
-func (a *attempt) partsOf(
-	ctx context.Context, verdicts []*levelVerdict, matters func(*checkVerdict) bool,
-) []explain.Part {
+func (a *attempt) partsOf(verdicts []*levelVerdict, matters func(*checkVerdict) bool) []explain.Part {
 	var parts []explain.Part
 	for _, op := range group.Ops {
 		isAbout := func(c *checkVerdict) bool { return matters(c) && c.Op == op }
@@ -130,15 +130,10 @@ func (a *attempt) partsOf(
 
 		first := verdicts[i]
 		part := explain.Part{Op: op, Lesson: first.Lesson, Run: first.run}
-		session := a.program.start(first.session)
-		part.Program = inCourse{session: session, course: a.course}
+		part.Program = inCourse{session: a.program.start(first.session), course: a.course}
 		if !first.begun {
 			part.Task = a.program.task(op)
 		}
-		if part.IsExaminedAmong(parts) {
-			askForEvidence(ctx, session, visibleChecks(verdicts, isAbout))
-		}
-
 		for _, level := range verdicts {
 			for _, rule := range level.rules {
 				a.addRule(&part, level.ID, rule, isAbout)
@@ -149,13 +144,24 @@ func (a *attempt) partsOf(
 	return parts
 }
 
-// visibleChecks returns those of some checks about which students may know everything.
-func visibleChecks(verdicts []*levelVerdict, among func(*checkVerdict) bool) []*checkVerdict {
+// gatherEvidence adds further wrong answers to the verdicts, for the parts whose answers will
+// be examined. It closes the programs of the parts.
+func gatherEvidence(ctx context.Context, verdicts []*levelVerdict, parts []explain.Part) {
+	for _, part := range parts {
+		if part.IsExaminedAmong(parts) {
+			askForEvidence(ctx, part.Program, visibleChecks(verdicts, part.Op))
+		}
+		part.Program.Close()
+	}
+}
+
+// visibleChecks returns the checks of an op that are neither hidden nor a bonus.
+func visibleChecks(verdicts []*levelVerdict, op group.Op) []*checkVerdict {
 	var checks []*checkVerdict
 	for _, level := range verdicts {
 		for _, rule := range level.rules {
 			for _, check := range rule.checks {
-				if !rule.Hidden && among(check) {
+				if check.Op == op && !rule.Hidden && !check.Bonus {
 					checks = append(checks, check)
 				}
 			}
