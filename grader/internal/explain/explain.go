@@ -297,14 +297,26 @@ func (d draft) problem(ctx context.Context) Problem {
 		p.CrashedAt = c.Got.Fault.Place
 	}
 	if c.Got.Fault != nil && d.Symptom && d.ID != "" && p.Detail == "" {
-		if found := d.part.conditions(ctx, d.cases); len(found) > 0 && found[0].SaysWhen() {
-			p.Condition = &found[0]
-			p.Detail = found[0].Says
+		if when := d.faultCondition(ctx); when != nil {
+			p.Condition = when
+			p.Detail = when.Says
 		}
 		return p
 	}
 	p.Detail = cmp.Or(p.Detail, detail(c))
 	return p
+}
+
+// faultCondition returns in which cases the program crashes or hangs, or nil. If it does so in
+// all of them, there is nothing to find out, and each further question would be slow.
+func (d draft) faultCondition(ctx context.Context) *condition.Condition {
+	if len(d.cases) == len(d.part.Cases) {
+		return nil
+	}
+	if found := d.part.conditions(ctx, d.cases); len(found) > 0 && found[0].SaysWhen() {
+		return &found[0]
+	}
+	return nil
 }
 
 // simplestCase returns the case to show, or nil if the draft has none.

@@ -30,7 +30,7 @@ const (
 	slowestFactor = 10
 
 	// goStartup is the processor time for starting the sandbox and a Go program in it.
-	goStartup = 75 * time.Millisecond
+	goStartup = 50 * time.Millisecond
 )
 
 // patience says how long to wait for the next answer, in the program's own time.
