@@ -22,12 +22,12 @@ const (
 	// If it sleeps it gets this long, since on a busy machine it may be waiting for the grader.
 	sleepWait = 500 * time.Millisecond
 
+	// It also gets this many times as long as its slowest answer took.
+	slowestFactor = 10
+
 	// A large question gets all the time, unless the program has not answered anything yet.
 	// Then nothing suggests that it is only slow, and it gets this long.
 	unansweredWait = 500 * time.Millisecond
-
-	// It also gets this many times as long as its slowest answer took.
-	slowestFactor = 10
 
 	// goStartup is the processor time for starting the sandbox and a Go program in it.
 	goStartup = 50 * time.Millisecond
