@@ -1,5 +1,6 @@
+@points:6
 Feature: The version
-  The first two bytes of a subscription are its version: a big-endian number. These checks look only
+  The first two bytes of a subscription are its version: a big-endian number. These tests look only
   at the version, so you can ignore all other bytes for now.
 
   @mistake:version-not-read

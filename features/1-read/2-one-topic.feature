@@ -1,3 +1,4 @@
+@points:6
 Feature: One topic
   After the version comes the number of topics (4 bytes). Here it is always 1. Then comes the length
   of the name (2 bytes), and the name. A length counts bytes. You can ignore the user data for now.

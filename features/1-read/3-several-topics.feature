@@ -1,3 +1,4 @@
+@points:6
 Feature: Several topics
   The number of topics says how many names follow, each after its own length. There can be none.
   Return the names in the order of the bytes.

@@ -1,3 +1,4 @@
+@points:6
 Feature: User data
   After the topics comes the user data: its length (4 bytes), then that many bytes. Return them
   unchanged. A length of -1 means null, and null is not the same as empty.

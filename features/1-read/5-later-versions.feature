@@ -1,3 +1,4 @@
+@points:6
 Feature: Later versions
   A newer version only adds fields at the end. So return the version, and read the topics and the
   user data in the same way for every version. Ignore everything after the user data.

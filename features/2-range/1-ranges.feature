@@ -1,3 +1,4 @@
+@points:6
 Feature: Cutting a topic into ranges
   With n partitions and m subscribers, each subscriber gets n div m partitions in a row, and the first
   n mod m subscribers get one more. Every partition has exactly one owner.

@@ -1,3 +1,4 @@
+@points:6
 Feature: The order of members
   Sort the subscribers of a topic by member id. An id is text: compare it character by character, even
   if it contains numbers. Capital letters come first. The order of arrival does not matter.

@@ -1,3 +1,4 @@
+@points:6
 Feature: Each topic on its own
   Divide each topic as if it were the only one, and start again with its first subscriber. So the
   first members get the extra partition of every topic. That looks unfair, but it is the range rule.

@@ -1,3 +1,4 @@
+@points:6
 Feature: Only subscribers share a topic
   Divide a topic among the members that subscribe to it. Other members get none of it, and do not
   count in the division. The leader's own topics make no difference.

@@ -1,3 +1,4 @@
+@points:6
 Feature: The cluster metadata
   Only the cluster metadata says how many partitions a topic has. A topic that is missing there is
   assigned to nobody, even if members subscribe to it.

@@ -1,3 +1,4 @@
+@points:6
 Feature: Members with nothing
   A member that gets no partitions is still a member. It must be in the answer, with nothing assigned.
   If the group has no members, the assignment is empty.

@@ -1,3 +1,4 @@
+@points:6
 Feature: Large groups
   The rule is the same for a thousand members and ten thousand partitions. The answer must still come
   within two seconds.

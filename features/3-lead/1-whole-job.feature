@@ -1,3 +1,4 @@
+@points:5
 Feature: The whole job of the leader
   The leader gets the bytes of every member. It reads them, divides each topic, and answers for all
   members. If the bytes of one member are bad, it returns an error, and waits for the next request.

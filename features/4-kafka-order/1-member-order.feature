@@ -1,8 +1,8 @@
+@points:0 @bonus
 Feature: Kafka's own order, beyond the lesson
   Static members have a group instance id. They come first, sorted by that id. The other members
   follow, sorted by member id. Strings are compared as in Java, by UTF-16 code units.
 
-  @bonus
   Scenario: Static members are sorted by instance id
     A restart changes the member id, but not the instance id. So the member keeps its partitions.
 
@@ -16,7 +16,6 @@ Feature: Kafka's own order, beyond the lesson
       | C3     | 0 1 | 0 1 |
       | C2     | 2   | 2   |
 
-  @bonus
   Scenario: Static members come before the others
     "Z" comes first although its instance id starts with "z": it is never compared with "A".
 
@@ -29,7 +28,6 @@ Feature: Kafka's own order, beyond the lesson
       | Z      | 0 1 |
       | A      | 2   |
 
-  @bonus
   Scenario: Two static members and two others
     Given topic "orders" has 4 partitions
     And member "b" subscribes to "orders"
@@ -44,7 +42,6 @@ Feature: Kafka's own order, beyond the lesson
       | a      | 2      |
       | b      | 3      |
 
-  @bonus
   Scenario: A static member that subscribes to one topic of two
     Given topic "orders" has 3 partitions
     And topic "audit" has 3 partitions
@@ -58,7 +55,6 @@ Feature: Kafka's own order, beyond the lesson
       | a      | 0 1    |       |
       | b      | 2      | 2     |
 
-  @bonus
   Scenario: Member ids are compared by UTF-16 code units
     The face is U+1F600, which is D83D DE00 in UTF-16. The wide tilde is U+FF5E, and D83D is less.
 
@@ -71,7 +67,6 @@ Feature: Kafka's own order, beyond the lesson
       | 😀     | 0 1    |
       | ～     | 2      |
 
-  @bonus
   Scenario: Instance ids are compared by UTF-16 code units
     Given topic "orders" has 3 partitions
     And static member "a" with instance id "node-～" subscribes to "orders"

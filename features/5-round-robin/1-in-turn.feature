@@ -1,3 +1,4 @@
+@points:0
 Feature: Each member in turn
   Sort the topics by name, and their partitions by number. Sort the members. Then hand out the
   partitions one by one, like cards, and start again with the first member after the last. The next

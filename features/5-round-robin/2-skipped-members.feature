@@ -1,3 +1,4 @@
+@points:0
 Feature: Members that are skipped
   If the next member does not subscribe to the topic of a partition, go on until you find one that does.
   It gets the partition, and after it comes the member that follows it.

@@ -1,7 +1,7 @@
+@points:0 @bonus
 Feature: Static members come first
-  This is the same order as in the range rule. These checks never count.
+  This is the same order as in the range rule. These tests do not count.
 
-  @bonus
   Scenario: Static members take their turns before the others
     Given topic "orders" has 4 partitions
     And member "ann" subscribes to "orders"

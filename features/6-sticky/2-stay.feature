@@ -1,3 +1,4 @@
+@points:0
 Feature: Partitions stay where they are
   A member keeps what it had, as long as the balance is as good as it can be.
 

@@ -1,3 +1,4 @@
+@points:0
 Feature: Moves take two steps
   The members go on reading while the leader decides. So a partition that has to move first belongs to
   nobody. Its old owner stops, the group is asked again, and only then the new owner gets it. After three

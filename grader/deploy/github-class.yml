@@ -6,8 +6,7 @@
 #           in clones, or Git commits them empty). Keep it private: the results
 #           contain names and the seed.
 # Change    the values below env; part, for more or fewer machines.
-# Secrets   MUSTER_SEED, if you like: a number that students do not know. Without
-#           it, the parts work out a secret seed from the programs of the class.
+# Secrets   MUSTER_SEED: a number of up to 19 digits that students do not know.
 #           MUSTER_TOKEN: a token that can read MUSTER_REPO, if it is private.
 #
 # Download the artifact "results", and begin with class.html.

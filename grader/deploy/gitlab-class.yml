@@ -9,8 +9,7 @@
 #           If MUSTER_REPO is private, allow this project to read it with its job
 #           token, and begin its address with
 #           https://gitlab-ci-token:$CI_JOB_TOKEN@
-# Variable  MUSTER_SEED, if you like: a number that students do not know. Without
-#           it, the parts work out a secret seed from the programs of the class.
+# Variable  MUSTER_SEED: a number of up to 19 digits that students do not know.
 #
 # Download the artifacts of "merge", and begin with class.html.
 # A part fails if you have to repair something, such as a missing runtime. The

@@ -7,8 +7,8 @@
 # Change    image, in two places; completions, parallelism and PARTS, for more or
 #           fewer parts. Nodes need Linux 6.7 or newer for the restricted sandbox.
 #           To fill in a gradebook, add --gradebook /class/grades.csv to merge.
-# Secret    muster, with the key seed, if you like: a number that students do not
-#           know. Without it, the parts work out a secret seed from the programs.
+# Secret    muster, with the key seed: a number of up to 19 digits that students do
+#           not know.
 # Run
 #   kubectl apply -f kubernetes-class.yml
 #   kubectl get job muster-class --watch
@@ -54,7 +54,6 @@ spec:
                 secretKeyRef:
                   name: muster
                   key: seed
-                  optional: true
           resources:
             requests:
               cpu: "1"

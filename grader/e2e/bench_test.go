@@ -9,12 +9,45 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 	"syscall"
 	"testing"
 	"time"
 
+	"muster/grader/internal/cli"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/student/submission"
+)
+
+// language is how a student who has no grader would try an edit.
+type language struct {
+	baseline string // the name of the ratio
+	command  string // for a shell in the student's folder
+	files    gradertest.Tree
+
+	edited, line string // a file, and a line with a number that is added to it
+}
+
+var (
+	inGo = language{
+		baseline: "x-go-test",
+		command:  "go test",
+		files: gradertest.Tree{
+			"go.mod":        "module exercise\n\ngo 1.26\n",
+			"empty_test.go": "package main\n\nimport \"testing\"\n\nfunc TestEmpty(*testing.T) {}\n",
+		},
+		edited: "assign.go", line: "var Edit%d = 1\n",
+	}
+	inPython = language{
+		baseline: "x-pytest",
+		command:  "python3 -m pytest -q",
+		files:    gradertest.Tree{"test_empty.py": "def test_empty():\n    pass\n"},
+		edited:   "assign.py", line: "edit = %d\n",
+	}
+	inJava = language{
+		baseline: "x-javac",
+		command:  "javac -d .classes *.java && java -cp .classes Main",
+		edited:   "Assign.java", line: "// %d\n",
+	}
 )
 
 func inAssign(code string, imports ...string) edits {
@@ -25,9 +58,9 @@ func inAssign(code string, imports ...string) edits {
 	return changes
 }
 
-// BenchmarkFeedback measures what a student waits for after an edit: the whole grade
-// command, as a multiple of go test with one empty test in the same folder. MB is the peak
-// memory of the largest process, which can be the compiler or the student's program.
+// BenchmarkFeedback measures what a student waits for after an edit: the whole grade command,
+// as a multiple of the language's own test command with one empty test in the same folder. MB is
+// the peak memory of the largest process, which can be the compiler or the student's program.
 func BenchmarkFeedback(b *testing.B) {
 	grader := filepath.Join(b.TempDir(), "grader")
 	if output, err := exec.Command("go", "build", "-buildvcs=false", "-o", grader, "..").CombinedOutput(); err != nil {
@@ -40,52 +73,83 @@ func BenchmarkFeedback(b *testing.B) {
 		changes edits
 	}{
 		{name: "named-mistake", changes: screens["wrong-shares"]},
-		{name: "right-lesson"},
-		{name: "solution", changes: edits{gradertest.After("func init() {\n", "// with the strategies")}},
-		{name: "loop-for-some", changes: inAssign("for len(members) == 3 {}")},
-		{name: "loop-in-sticky", changes: edits{{Old: "if most == 1 {", New: "for most > 2 {}\nif most == 1 {"}}},
+		{name: "correct"},
+		{name: "all-levels", changes: edits{gradertest.After("func init() {\n", "// with the strategies")}},
+		{name: "endless-loop", changes: inAssign("for len(members) == 3 {}")},
 		{name: "stuck-cursor", changes: edits{{Old: "in.left = in.left[n:]", New: ""}}},
 		{name: "recursion", changes: inAssign("AssignRange(topics, members)")},
-		{name: "deadlock", changes: inAssign("<-make(chan int)")},
 		{name: "flood", changes: inAssign(`for { fmt.Println("here") }`, "fmt")},
 		{name: "memory", changes: inAssign("for { members = append(members, Member{}) }")},
 	} {
-		b.Run(program.name, func(b *testing.B) { benchmarkFeedback(b, grader, program.changes) })
+		b.Run("go/"+program.name, func(b *testing.B) {
+			benchmarkFeedback(b, grader, gradertest.Solution(b, program.changes...), inGo)
+		})
 	}
+
+	b.Run("python/correct", func(b *testing.B) {
+		benchmarkFeedback(b, grader, lessonIn(b, submission.Python, "python/decode.py", "python/assign.py"), inPython)
+	})
+	b.Run("python/crash", func(b *testing.B) {
+		dir := lessonIn(b, submission.Python, "python/decode.py")
+		crashing := "def assign_range(topics, members):\n    return {}[members[0].id]\n"
+		gradertest.WriteFile(b, filepath.Join(dir, "assign.py"), crashing)
+		benchmarkFeedback(b, grader, dir, inPython)
+	})
+	b.Run("java/correct", func(b *testing.B) {
+		benchmarkFeedback(b, grader, lessonIn(b, submission.Java, "java/Decode.java", "java/Assign.java"), inJava)
+	})
 }
 
-func benchmarkFeedback(b *testing.B, grader string, changes edits) {
-	dir := gradertest.Solution(b, changes...)
-	gradertest.WriteFile(b, filepath.Join(dir, "go.mod"), "module exercise\n\ngo 1.26\n")
-	gradertest.WriteFile(b, filepath.Join(dir, "empty_test.go"),
-		"package main\n\nimport \"testing\"\n\nfunc TestEmpty(*testing.T) {}\n")
-
-	// afterEdit runs a command that has to compile the program anew.
-	afterEdit := func(name string, args ...string) (took time.Duration, kilobytes int64) {
-		gradertest.WriteFile(b, filepath.Join(dir, "edit.go"), fmt.Sprintln("package main\nvar Edit =", rand.Int()))
-		cmd := exec.Command(name, args...)
-		cmd.Dir = dir
-
-		began := time.Now()
-		output, err := cmd.CombinedOutput()
-		if err != nil && !strings.Contains(string(output), " checks") { // a report with a mistake is no error
-			b.Fatalf("%v\n%s", err, output)
-		}
-		return time.Since(began), cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss
+// lessonIn returns the folder of a starter with some files of testdata/solutions.
+func lessonIn(b *testing.B, l submission.Language, solved ...string) string {
+	files := gradertest.Tree{}
+	for name, content := range l.Starter() {
+		files[name] = string(content)
 	}
-	afterEdit("go", "test") // warms the cache
+	for _, name := range solved {
+		files[filepath.Base(name)] = gradertest.ReadFile(b, "testdata/solutions/"+name)
+	}
+	return files.Write(b, b.TempDir())
+}
 
-	var grading, goTest time.Duration
-	var peak int64
+func benchmarkFeedback(b *testing.B, grader, dir string, l language) {
+	l.files.Write(b, dir)
+	edited := filepath.Join(dir, l.edited)
+
+	// afterEdit runs a command that has to build the program anew.
+	afterEdit := func(cmd *exec.Cmd) (time.Duration, error) {
+		gradertest.WriteFile(b, edited, gradertest.ReadFile(b, edited)+fmt.Sprintf(l.line, rand.Int()))
+		began := time.Now()
+		if output, err := cmd.CombinedOutput(); err != nil {
+			return time.Since(began), fmt.Errorf("%w\n%s", err, output)
+		}
+		return time.Since(began), nil
+	}
+	baseline := func() *exec.Cmd {
+		cmd := exec.Command("sh", "-c", l.command)
+		cmd.Dir = dir
+		return cmd
+	}
+	if _, err := afterEdit(baseline()); err != nil { // it also warms the cache
+		b.Skipf("%s: %v", l.command, err)
+	}
+
+	var grading, plain time.Duration
+	var kilobytes int64
 	for b.Loop() {
-		took, _ := afterEdit("go", "test")
-		goTest += took
+		took, _ := afterEdit(baseline())
+		plain += took
 
-		took, kilobytes := afterEdit(grader, "grade", ".")
+		grade := exec.Command(grader, "grade", dir)
+		grade.Dir = gradertest.Root()
+		took, err := afterEdit(grade)
+		if err != nil && grade.ProcessState.ExitCode() != cli.ExitWrong {
+			b.Fatal(err)
+		}
 		grading += took
-		peak = max(peak, kilobytes)
+		kilobytes = max(kilobytes, grade.ProcessState.SysUsage().(*syscall.Rusage).Maxrss)
 	}
 	b.ReportMetric(float64(grading)/float64(b.N), "ns/op")
-	b.ReportMetric(float64(grading)/float64(goTest), "x-go-test")
-	b.ReportMetric(float64(peak>>10), "MB")
+	b.ReportMetric(float64(grading)/float64(plain), l.baseline)
+	b.ReportMetric(float64(kilobytes>>10), "MB")
 }

@@ -4,9 +4,6 @@ package e2e
 
 import (
 	"testing"
-
-	"muster/grader/internal/course"
-	"muster/grader/internal/grading"
 )
 
 // Each starter gets the welcome, and a solution that is built on it finishes all levels.
@@ -17,12 +14,12 @@ func TestLanguages(t *testing.T) {
 
 func TestSampleSubmissions(t *testing.T) {
 	t.Parallel()
-	otherSeed := must(grading.LoadCourse(course.Sources{Seed: 100}))
+	otherSeed := must(shippedWith(100))
 
 	for _, s := range samples(t) {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			s.check(t, must(builtIn()))
+			s.check(t, must(shipped()))
 			if s.isRight() { // nothing may ever be said against it
 				s.check(t, otherSeed)
 			}

@@ -19,9 +19,13 @@ import (
 func TestMain(m *testing.M) { gradertest.Main(m, command.Main) }
 
 var (
-	builtIn     = sync.OnceValues(func() (*course.Course, error) { return grading.LoadCourse(course.Sources{}) })
+	shipped     = sync.OnceValues(func() (*course.Course, error) { return shippedWith(0) })
 	bestSandbox = sync.OnceValues(func() (*sandbox.Sandbox, error) { return sandbox.Find(sandbox.Portable) })
 )
+
+func shippedWith(seed uint64) (*course.Course, error) {
+	return grading.LoadCourse(course.Sources{Features: gradertest.Features(), Seed: seed, AsHandedOut: true})
+}
 
 func must[T any](value T, err error) T {
 	if err != nil {
@@ -46,7 +50,7 @@ func impatient() grading.Settings {
 
 func grade(t testing.TB, dir string) *report.Report {
 	t.Helper()
-	return gradeWith(t, dir, must(builtIn()), settings())
+	return gradeWith(t, dir, must(shipped()), settings())
 }
 
 func gradeWith(t testing.TB, dir string, c *course.Course, s grading.Settings) *report.Report {

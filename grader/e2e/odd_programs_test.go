@@ -32,7 +32,7 @@ func (q quotes) Write(line []byte) (int, error) {
 func TestProgramsWithoutAnswers(t *testing.T) {
 	t.Parallel()
 	const small = "testdata/small-course" // each question costs such a program a new process
-	c := must(grading.LoadCourse(course.Sources{Features: small, Golden: small}))
+	c := must(grading.LoadCourse(course.Sources{Features: small}))
 
 	titles := map[string]string{
 		mistake.Crash:     "Your program ends too early",
@@ -40,7 +40,7 @@ func TestProgramsWithoutAnswers(t *testing.T) {
 	}
 
 	for id, changes := range map[string]edits{
-		mistake.Crash: {gradertest.After(gradertest.MainBegins, "os.Exit(0)")},
+		mistake.Crash: {{Old: "if err == io.EOF {", New: "if err == nil {"}},
 		mistake.WrongForm: {
 			{Old: "json.NewEncoder(out)", New: "json.NewEncoder(quotes{out})"},
 			{Old: gradertest.MainBegins, New: singleQuotes + gradertest.MainBegins},
@@ -77,7 +77,7 @@ const pretence = `
 func TestPretence(t *testing.T) {
 	t.Parallel()
 	descending := reference.Leader{Knobs: reference.Knobs{DescendingOrder: true}}
-	quiet := must(grading.GradeLeader(t.Context(), "quiet", descending, must(builtIn())))
+	quiet := must(grading.GradeLeader(t.Context(), "quiet", descending, must(shipped())))
 	r := grade(t, gradertest.Solution(t, gradertest.Descending, gradertest.After(gradertest.AssignBegins, pretence),
 		gradertest.ImportInAssign("fmt"), gradertest.ImportInAssign("os")))
 	if r.Score != quiet.Score || !slices.Equal(namedIn(r), namedIn(quiet)) {
@@ -105,11 +105,11 @@ func TestInterrupted(t *testing.T) {
 
 	s := settings()
 	s.Progress = func(step string) {
-		if strings.HasPrefix(step, "asking") {
+		if strings.HasPrefix(step, "testing") {
 			cancel()
 		}
 	}
-	r, err := grading.Grade(ctx, gradertest.Solution(t), builtIn, s)
+	r, err := grading.Grade(ctx, gradertest.Solution(t), shipped, s)
 	if r != nil || !errors.Is(err, grading.ErrInterrupted) {
 		t.Errorf("report %v, error %v", r, err)
 	}

@@ -71,7 +71,7 @@ func TestPictureOfTheTerminal(t *testing.T) {
 func TestPictureOfTheTrace(t *testing.T) {
 	withTrace := settings()
 	withTrace.Trace = true
-	r := asStarter(gradeWith(t, gradertest.Solution(t, sortsByLength), must(builtIn()), withTrace))
+	r := asStarter(gradeWith(t, gradertest.Solution(t, sortsByLength), must(shipped()), withTrace))
 	var page strings.Builder
 	if err := report.WriteHTML(&page, r); err != nil {
 		t.Fatal(err)
@@ -94,7 +94,7 @@ func TestPictureOfTheClass(t *testing.T) {
 		}
 	}
 
-	must(exec.Command(must(os.Executable()), "class", "--out", results, class).Output())
+	must(exec.Command(gradertest.Install(t), "class", "--out", results, class).Output())
 	takePicture(t, show(t, "file://"+filepath.Join(results, "class.html")), "class.png")
 }
 

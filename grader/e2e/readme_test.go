@@ -104,7 +104,7 @@ func TestLinks(t *testing.T) { checkLinks(t, documents(t)) }
 // The handout has only some of the files, and the lab's guide is in another place there.
 func TestLinksInHandout(t *testing.T) {
 	h := handout.Handout{Source: gradertest.Root(), Dir: t.TempDir()}
-	if err := h.WriteRepository(must(builtIn())); err != nil {
+	if err := h.WriteRepository(must(shipped())); err != nil {
 		t.Fatal(err)
 	}
 
@@ -121,8 +121,8 @@ func TestLinksInReports(t *testing.T) {
 	for _, m := range mistake.Catalogue() {
 		checkLink(t, "../../README.md", explain.Describe(m).Lesson)
 	}
-	for _, level := range must(builtIn()).Levels {
-		checkLink(t, "../../README.md", explain.LessonLink(level.Lesson))
+	for _, level := range must(shipped()).Levels {
+		checkLink(t, "../../README.md", level.Lesson)
 	}
 }
 

@@ -29,7 +29,7 @@ import (
 //	questions DIR FILE   write the published requests of the course in a features folder
 //	remember NAME FILE   set a variable to the text of a file
 func TestRehearsal(t *testing.T) {
-	params := scriptParams("testdata/rehearsal")
+	params := scriptParams(t, "testdata/rehearsal")
 	params.Setup = setUpRehearsal
 	params.Cmds["absent"] = checkAbsent
 	params.Cmds["await"] = awaitFile
@@ -42,7 +42,7 @@ func setUpRehearsal(env *testscript.Env) error {
 	site := httptest.NewServer(http.FileServer(http.Dir(filepath.Join(env.WorkDir, "handout-programs"))))
 	env.Defer(site.Close)
 
-	err := setUpScript(env)
+	err := setUpScript(env, "") // the instructor builds a grader of her own
 	env.Setenv("SITE", site.URL)
 	env.Setenv("SYSTEM", runtime.GOOS+"-"+runtime.GOARCH)
 	env.Setenv("no_proxy", "127.0.0.1")
@@ -92,9 +92,9 @@ func writeQuestions(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(err)
 
 	var requests []byte
-	for check := range c.Checks() {
-		if check.Probe != nil {
-			requests = fmt.Appendf(requests, "%s\n", student.Request(1, check.Probe.Question))
+	for _, test := range c.Tests() {
+		if test.Published != nil {
+			requests = fmt.Appendf(requests, "%s\n", student.Request(1, test.Published.Question))
 		}
 	}
 	ts.Check(os.WriteFile(ts.MkAbs(args[1]), requests, 0o644))

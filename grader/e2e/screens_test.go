@@ -92,9 +92,10 @@ func TestScreens(t *testing.T) {
 				withLine = impatient()
 			}
 			withLine.Budget = time.Hour
+			withLine.StopAtTimeout = true
 
 			dir := gradertest.Solution(t, changes...)
-			r := asStarter(gradeWith(t, dir, must(builtIn()), withLine))
+			r := asStarter(gradeWith(t, dir, must(shipped()), withLine))
 
 			var screen bytes.Buffer
 			if err := report.WriteTerminal(&screen, r, report.Style{Make: true}); err != nil {
@@ -111,6 +112,6 @@ func asStarter(r *report.Report) *report.Report {
 	r.Submission = "starter"
 	text := strings.ReplaceAll(string(must(json.Marshal(r))), dir, "starter")
 
-	renamed := new(report.Report)
+	renamed := &report.Report{Stopped: r.Stopped}
 	return must(renamed, json.Unmarshal([]byte(text), renamed))
 }

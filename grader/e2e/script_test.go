@@ -19,19 +19,20 @@ func TestCommands(t *testing.T) {
 	runScripts(t, "testdata/commands")
 }
 
-func runScripts(t *testing.T, dir string) { testscript.Run(t, scriptParams(dir)) }
+func runScripts(t *testing.T, dir string) { testscript.Run(t, scriptParams(t, dir)) }
 
-// scriptParams describes the transcripts in a folder. $ROOT is the repository, and they have
-// these commands besides those of testscript:
+// scriptParams describes the transcripts in a folder. $ROOT is the repository, $INSTALLED is the
+// grader with the shipped course beside it, and they have these commands besides those of testscript:
 //
 //	grader ARG...         run the grader, which must succeed
 //	exits N grader ARG... run it, and expect this exit code
 //	copy FROM TO          copy a folder
 //	edit FILE OLD NEW     replace the first occurrence of a text; \n is a newline
-func scriptParams(dir string) testscript.Params {
+func scriptParams(t *testing.T, dir string) testscript.Params {
+	grader := gradertest.Install(t)
 	return testscript.Params{
 		Dir:           filepath.Join(gradertest.Root(), "grader", "e2e", dir),
-		Setup:         setUpScript,
+		Setup:         func(env *testscript.Env) error { return setUpScript(env, grader) },
 		UpdateScripts: os.Getenv("GOLDIE_UPDATE") != "",
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"grader": func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, "0", args) },
@@ -43,7 +44,7 @@ func scriptParams(dir string) testscript.Params {
 }
 
 // setUpScript keeps the user's environment, since the go command needs its cache.
-func setUpScript(env *testscript.Env) error {
+func setUpScript(env *testscript.Env, grader string) error {
 	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")
 		if name != "" && name != "WORK" && !strings.HasPrefix(name, "GITHUB_") {
@@ -51,12 +52,13 @@ func setUpScript(env *testscript.Env) error {
 		}
 	}
 	env.Setenv("ROOT", gradertest.Root())
+	env.Setenv("INSTALLED", grader)
 	return nil
 }
 
 func runGrader(ts *testscript.TestScript, want string, args []string) {
 	code := 0
-	err := ts.Exec(must(os.Executable()), args...)
+	err := ts.Exec(ts.Getenv("INSTALLED"), args...)
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		code = exit.ExitCode()
 	} else {

@@ -45,7 +45,7 @@ func gradeRightPrograms(t *testing.T) {
 	for _, s := range samples(t) {
 		if s.isRight() && (!graded[s.compiler()] || os.Getenv("STEADY") == "all") {
 			graded[s.compiler()] = true
-			t.Run(s.name, func(t *testing.T) { s.check(t, must(builtIn())) })
+			t.Run(s.name, func(t *testing.T) { s.check(t, must(shipped())) })
 		}
 	}
 }

@@ -19,7 +19,7 @@ func TestWatch(t *testing.T) {
 	page := filepath.Join(t.TempDir(), "report.html")
 	right := gradertest.ReadFile(t, "../../solution/assign.go")
 
-	watch := exec.CommandContext(t.Context(), must(os.Executable()), "watch", "--html", page, dir)
+	watch := exec.CommandContext(t.Context(), gradertest.Install(t), "watch", "--html", page, dir)
 	keys := must(watch.StdinPipe())
 	output := bufio.NewScanner(must(watch.StdoutPipe()))
 	if err := watch.Start(); err != nil {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,7 +56,10 @@ func buildProgram(ctx context.Context, std cli.Streams, dir string, assignors ..
 
 	s := &studentProgram{dir: dir, assignors: assignors, limits: student.DefaultLimits()}
 	var err error
-	if s.course, err = grading.LoadCourse(course.Sources{}); err != nil {
+	s.course, err = grading.LoadCourse(course.Sources{Submission: dir})
+	if errors.Is(err, course.ErrNotFound) {
+		s.course = &course.Course{} // the lab needs it only to know whether the bonus counts
+	} else if err != nil {
 		return nil, err
 	}
 	if s.limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
@@ -120,24 +122,21 @@ func (s *studentProgram) rebuild(ctx context.Context) error {
 
 // findObstacle says why a program cannot lead with an assignor, or returns "".
 func (s *studentProgram) findObstacle(ctx context.Context, p *student.Program, assignor string) (string, error) {
+	err := p.CheckStart(ctx, s.limits)
+	if _, isBroken := errors.AsType[*student.Broken](err); isBroken {
+		return "Your program cannot be started.", nil
+	} else if err != nil {
+		return "", err
+	}
+
 	leader := p.Leader(s.limits)
 	defer leader.Close()
-
-	isWritten := true
 	for _, op := range neededOps(assignor) {
-		isWritten = isWritten && grading.Implements(ctx, leader, op)
+		if !grading.Implements(ctx, leader, op) {
+			return "Your program cannot lead with " + assignor + " yet.", nil
+		}
 	}
-
-	_, run := leader.Ask(ctx, nil)
-	switch {
-	case ctx.Err() != nil || run.Err != nil:
-		return "", cmp.Or(context.Cause(ctx), run.Err)
-	case run.NotStarted != "":
-		return "Your program cannot be started.", nil
-	case !isWritten:
-		return "Your program cannot lead with " + assignor + " yet.", nil
-	}
-	return "", nil
+	return "", context.Cause(ctx)
 }
 
 // neededOps returns what a program must implement to lead with an assignor. For range,
@@ -167,18 +166,18 @@ func (s *studentProgram) current() build {
 	return s.build
 }
 
-// Ask starts the program anew each time, so that its limits apply to one rebalance.
-func (s *studentProgram) Ask(ctx context.Context, questions []group.Question) ([]group.Answer, group.Run) {
+// Ask starts the program anew each time, since it may have been built again.
+func (s *studentProgram) Ask(ctx context.Context, q group.Question) (group.Answer, error) {
 	s.asking.Lock()
 	defer s.asking.Unlock()
 
 	program := s.current().program
 	if program == nil {
-		return make([]group.Answer, len(questions)), group.Run{Err: errors.New("it cannot be built any more")}
+		return group.Answer{}, errors.New("it cannot be built any more")
 	}
 	leader := program.Leader(s.limits)
 	defer leader.Close()
-	return leader.Ask(ctx, questions)
+	return leader.Ask(ctx, q)
 }
 
 func (s *studentProgram) Status(assignor string) (leads bool, says string) {

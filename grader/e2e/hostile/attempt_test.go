@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 )
 
@@ -52,10 +53,8 @@ func (g *grader) runProgram(t *testing.T, p hostileProgram) {
 	for _, box := range g.sandboxes {
 		limits := student.DefaultLimits()
 		limits.Sandbox = box
-		limits.Run = 8 * time.Second
 		if p.class == takesMemory || p.class == fillsDisk { // which takes a while
 			limits.Request = 4 * time.Second
-			limits.Run = 12 * time.Second
 		}
 		a.runAt(t, box.Level.String(), func() (string, []string) { return a.ask(t, program, limits) })
 	}
@@ -112,14 +111,24 @@ func (a *attempt) runAt(t *testing.T, level string, run func() (printed string, 
 // say what it got, and what is wrong with the answers.
 func (a *attempt) ask(t *testing.T, program *student.Program, limits student.Limits) (string, []string) {
 	questions, right := gradertest.OneMemberQuestions()
-	allowed := onTheWall(t, limits.Run+5*time.Second)
+	allowed := onTheWall(t, limits.Start+2*limits.Request+5*time.Second)
 
+	// As in a rule, the first crash or timeout is the last request.
 	began := time.Now()
 	leader := program.Leader(limits)
-	answers, run := leader.Ask(t.Context(), questions)
-	notes := strings.Join(run.Notes, "\n")
-	trouble := a.check(answers, right, notes)
-	printed := notes + "\n" + leader.Printed(t.Context(), questions[0])
+	var answers []group.Answer
+	for _, q := range questions {
+		answers = append(answers, gradertest.AskAll(t, leader, q)...)
+		if answers[len(answers)-1].IsLost() {
+			break
+		}
+	}
+
+	printed, err := leader.Printed(t.Context(), questions[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	trouble := a.check(answers, right, printed)
 	leader.Close()
 
 	if took := time.Since(began); took > allowed {

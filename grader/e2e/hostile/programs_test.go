@@ -128,13 +128,8 @@ var unsafeText = regexp.MustCompile(`[^\P{C}\n]|\x{FFFD}`)
 // what is wrong with them.
 func (p hostileProgram) check(got, right []group.Answer, notes string) []string {
 	var trouble []string
-	hasFailed := false
 	for i, answer := range got {
-		if hasFailed && answer.HasFault(group.NotAsked) {
-			continue // the allowance is used up
-		}
 		if answer.Fault != nil {
-			hasFailed = true
 			notes += "\n" + answer.Fault.Detail
 		}
 

@@ -33,7 +33,9 @@ type graded struct {
 	said      []statement
 }
 
-var builtInCourse = sync.OnceValues(func() (*course.Course, error) { return grading.LoadCourse(course.Sources{}) })
+var shipped = sync.OnceValues(func() (*course.Course, error) {
+	return grading.LoadCourse(course.Sources{Features: gradertest.Features()})
+})
 
 // grade writes a program to dir, grades it as make grade does, and judges the report.
 func grade(t *testing.T, p slippedProgram, dir string) graded {
@@ -43,8 +45,8 @@ func grade(t *testing.T, p slippedProgram, dir string) graded {
 	}
 
 	begin := time.Now()
-	settings := grading.Settings{Limits: student.DefaultLimits(), Budget: time.Minute}
-	r, err := grading.Grade(t.Context(), dir, builtInCourse, settings)
+	settings := grading.Settings{Limits: student.DefaultLimits(), Budget: time.Minute, StopAtTimeout: true}
+	r, err := grading.Grade(t.Context(), dir, shipped, settings)
 	if err != nil {
 		t.Fatalf("program %d: %v", p.number, err)
 	}
@@ -99,10 +101,8 @@ func (g *graded) ask(t *testing.T, dir string) {
 // answersChange reports whether a program answers differently in the opposite order.
 func answersChange(ctx context.Context, program group.Leader, before evidence.Cases) bool {
 	slices.Reverse(before)
-	again, _ := program.Ask(ctx, before.Questions())
-
-	for i, c := range before {
-		if !again[i].HasFault(group.NotAsked) && !group.Same(again[i], c.Got) {
+	for i, again := range evidence.Ask(ctx, program, before.Questions()) {
+		if !group.Same(again.Got, before[i].Got) {
 			return true
 		}
 	}

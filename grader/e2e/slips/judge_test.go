@@ -90,10 +90,10 @@ func (g graded) falseLine(p *line.Place) string {
 var (
 	// faultsOf has the faults that a name claims, and nothing more.
 	faultsOf = map[string][]group.FaultKind{
-		mistake.Crash:     {group.Exited, group.Closed},
+		mistake.Crash:     {group.Exited},
 		mistake.NoAnswer:  {group.TimedOut},
-		mistake.WrongForm: {group.Malformed},
-		mistake.TooMuch:   {group.Flooded},
+		mistake.WrongForm: {group.Malformed, group.TimedOut},
+		mistake.TooMuch:   {group.TimedOut},
 
 		"null-user-data-crash": {group.Exited},
 	}

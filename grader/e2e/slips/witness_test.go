@@ -25,9 +25,9 @@ func dividesOtherwiseAlone(ctx context.Context, program group.Leader, answers ev
 		for _, topic := range c.Question.Topics {
 			q := c.Question
 			q.Topics = []group.Topic{topic}
-			again, _ := program.Ask(ctx, []group.Question{q})
+			again, _ := program.Ask(ctx, q)
 
-			together, alone := c.Got.Assignment.Owners(topic.Name), again[0].Assignment.Owners(topic.Name)
+			together, alone := c.Got.Assignment.Owners(topic.Name), again.Assignment.Owners(topic.Name)
 			if len(together) > 0 && len(alone) > 0 && !maps.EqualFunc(together, alone, slices.Equal) {
 				return true
 			}

@@ -101,7 +101,7 @@ func (p Part) differenceFrom(other Part) string {
 	case p.Course != other.Course:
 		return "were graded with different courses or limits: grade both with the same files and flags"
 	case p.Seed != other.Seed:
-		return "were graded with different seeds: grade both from the same export, with the same " + SeedVariable
+		return "were graded with different seeds: grade both with the same " + SeedVariable
 	case p.Disclose != other.Disclose:
 		return "show students different things: grade both with the same --disclose"
 	}

@@ -1,8 +1,6 @@
 package class
 
 import (
-	"crypto/sha256"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -10,8 +8,6 @@ import (
 	"os"
 	"strconv"
 	"strings"
-
-	"muster/grader/internal/class/export"
 )
 
 // SeedVariable is the environment variable in which an instructor can give the seed. Other
@@ -21,23 +17,16 @@ const SeedVariable = "MUSTER_SEED"
 const seedFile = "seed.txt"
 
 // ChooseSeed returns a seed that no student knows: that of an earlier run into this store,
-// or else a random one.
-//
-// Shards cannot talk to each other. They derive their seed from the programs of the whole
-// class, which each of them has, and no student.
-func (s Store) ChooseSeed(shard Shard, all []export.Upload) (uint64, error) {
+// or else a random one. Shards cannot agree on a random one, so for them that is an error.
+func (s Store) ChooseSeed(shard Shard) (uint64, error) {
 	if seed, err := s.readSeed(); !errors.Is(err, fs.ErrNotExist) {
 		return seed, err
 	}
-	if shard == Whole {
-		return rand.Uint64(), nil
+	if shard != Whole {
+		return 0, fmt.Errorf("all shards need the same secret seed. Set %s to one number for all of them, "+
+			"such as this random one:\n  %[1]s=%d", SeedVariable, rand.Uint64())
 	}
-
-	sum := sha256.New()
-	for _, u := range all {
-		fmt.Fprintln(sum, u.Name, checksumsOf(u).program)
-	}
-	return binary.BigEndian.Uint64(sum.Sum(nil)), nil
+	return rand.Uint64(), nil
 }
 
 func (s Store) readSeed() (uint64, error) {

@@ -22,6 +22,7 @@ type Subprocess struct {
 	Program string
 	Args    []string // without --json, --seed and the upload
 	Seed    uint64
+	Course  string        // the checksum of the course; each command reads its files anew
 	Timeout time.Duration // for one try
 }
 
@@ -69,6 +70,9 @@ func (s Subprocess) try(ctx context.Context, path string, flags ...string) (*rep
 	r := &report.Report{}
 	if err := readJSON(file, r); err != nil {
 		return nil, cmp.Or(failure, fmt.Errorf("the result cannot be read: %w", err))
+	}
+	if r.Course != s.Course {
+		return nil, errors.New("the course has changed while the class was being graded")
 	}
 	return r, failure
 }

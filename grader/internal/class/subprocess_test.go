@@ -47,6 +47,16 @@ func TestSubprocessTrouble(t *testing.T) {
 	}
 }
 
+// Each process reads the course from disk, so an edit would give some students other tests.
+func TestSubprocessWithAnotherCourse(t *testing.T) {
+	t.Parallel()
+	earlier := fakeSubprocess
+	earlier.Course = "before the edit"
+
+	_, err := earlier.try(t.Context(), tree{"run": "pass"}.Write(t, t.TempDir()))
+	wantError(t, err, "the course has changed")
+}
+
 func TestSubprocessHangs(t *testing.T) {
 	t.Parallel() // it takes as long as the grace period
 	hasty := fakeSubprocess

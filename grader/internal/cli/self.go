@@ -12,9 +12,9 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Version is that of Muster. It must change with every release that can change a mark, since
+// Version is that of Muster. It must change with every release that can change a score, since
 // only parts of a class with the same one are merged.
-const Version = "1.0.0"
+const Version = "2.0.0-dev"
 
 // printVersion prints the version, the first digits of the program's SHA-256, and the course.
 func (p Program) printVersion(w io.Writer) error {

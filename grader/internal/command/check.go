@@ -35,7 +35,7 @@ func defineCheck() cli.Command {
 
 // checkCommand shows an instructor the rubric and what each known mistake would score. It
 // fails unless the course is sound: every @mistake tag is true, the solution passes every
-// check, bonus checks included, and the starter passes none.
+// test, bonus tests included, and the starter passes none.
 type checkCommand struct {
 	settings
 	jsonFile string
@@ -47,7 +47,7 @@ func (c *checkCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
-	loaded, err := c.prepare()
+	loaded, err := c.prepare("")
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,10 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 }
 
 func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course.Course) error {
-	coverage := grading.Cover(loaded)
+	coverage, err := grading.Cover(ctx, loaded)
+	if err != nil {
+		return err
+	}
 	if c.jsonFile != "" {
 		if err := report.Save(c.jsonFile, text.WriteJSON, coverage); err != nil {
 			return err
@@ -110,15 +113,15 @@ func printScores(ctx context.Context, s *text.Screen, c *course.Course, coverage
 
 func printRubric(s *text.Screen, c *course.Course) {
 	const nameWidth = 46
-	row := func(name string, checks, points any) string {
-		return fmt.Sprintf("%s %6v %7v", text.Pad(text.Truncate(name, nameWidth), nameWidth), checks, points)
+	row := func(name string, tests, points any) string {
+		return fmt.Sprintf("%s %6v %7v", text.Pad(text.Truncate(name, nameWidth), nameWidth), tests, points)
 	}
 
-	s.Title("", row("The rubric", "checks", "points"), "")
+	s.Title("", row("The rubric", "tests", "points"), "")
 	for i, level := range c.Levels {
 		s.Line(s.Bold(row(fmt.Sprint(i+1, " ", level.Title), "", level.Points())))
 		for _, rule := range level.Rules {
-			line := row("    "+rule.Name, len(rule.Required()), rule.Points)
+			line := row("    "+rule.Name, len(rule.Tests), rule.Points)
 			if rule.Hidden {
 				line += "  hidden"
 			}
@@ -138,16 +141,15 @@ func printAttention(s *text.Screen, c grading.Coverage) {
 		}
 	}
 
-	list("These mistakes cost nothing, since no scenario catches them:", c.Uncaught)
+	list("No scenario with a request of its own catches these mistakes:", c.Uncaught)
 	for _, id := range slices.Sorted(maps.Keys(c.Leftover)) {
-		list("No rule is about "+id+", but it costs points. These scenarios still demand it, and as long as "+
-			"they do, generated questions and real clients' bytes can, too:", c.Leftover[id])
+		list("No rule is about "+id+", but it costs points. These rules still demand it:", c.Leftover[id])
 	}
 	list("These scenarios catch no known mistake:", c.Idle)
 	list("These @mistake tags are not true:", c.Untrue)
 }
 
-// printProgram prints whether a program passes every check, or none, and reports whether
+// printProgram prints whether a program passes every test, or none, and reports whether
 // it does.
 func printProgram(s *text.Screen, r *report.Report, mustPass bool) bool {
 	const maxListed = 5
@@ -168,11 +170,11 @@ func printProgram(s *text.Screen, r *report.Report, mustPass bool) bool {
 		}
 	}
 	if unwanted == nil {
-		s.Line(fmt.Sprintf("%s passes %s of its checks, as it must.", r.Submission, want))
+		s.Line(fmt.Sprintf("%s passes %s of its tests, as it must.", r.Submission, want))
 		return true
 	}
 
-	s.Line(fmt.Sprintf("%s must pass %s of its checks, but:", r.Submission, want))
+	s.Line(fmt.Sprintf("%s must pass %s of its tests, but:", r.Submission, want))
 	s.List(maxListed, len(unwanted), "  ", func(i int) { s.Wrap("  ", unwanted[i]) })
 	if !mustPass {
 		s.Line("Did somebody do the exercise there? Put the unfinished files back.")

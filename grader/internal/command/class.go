@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -17,6 +18,7 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
@@ -51,7 +53,7 @@ type classCommand struct {
 	fresh      bool
 }
 
-const seedFlag = "seed"
+const seedFlag, featuresFlag, goldenFlag = "seed", "features", "golden"
 
 // classMemory is when the garbage collector stops saving time, in bytes. Without it, a few
 // huge uploads in a row would be left in memory together.
@@ -78,7 +80,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	if c.shard != class.Whole && c.gradebook.File != "" {
 		return errors.New("a shard has only some of the grades: give --gradebook to grader merge")
 	}
-	loaded, err := c.prepare()
+	loaded, err := c.prepare(args[0])
 	if err != nil {
 		return err
 	}
@@ -125,15 +127,15 @@ func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
 }
 
 // seed returns the instructor's seed, or else a secret one.
-func (c *classCommand) seed(all export.Roster) (uint64, error) {
+func (c *classCommand) seed() (uint64, error) {
 	if c.seedOption.Changed || os.Getenv(class.SeedVariable) != "" {
 		return c.sources.Seed, nil
 	}
-	return c.store.ChooseSeed(c.shard, all.Uploads)
+	return c.store.ChooseSeed(c.shard)
 }
 
 func (c *classCommand) newBatch(all export.Roster, loaded *course.Course) (class.Batch, error) {
-	seed, err := c.seed(all)
+	seed, err := c.seed()
 	if err != nil {
 		return class.Batch{}, err
 	}
@@ -146,40 +148,55 @@ func (c *classCommand) newBatch(all export.Roster, loaded *course.Course) (class
 		return class.Batch{}, err
 	}
 
-	grade := class.Subprocess{Program: self, Args: c.gradeArgs(), Seed: seed, Timeout: c.timeout(loaded)}
-	terms := fmt.Sprintf("%s %q %v %v", loaded.Sum, c.only, c.Limits.Request, c.Limits.Run)
+	grade := class.Subprocess{
+		Program: self,
+		Args:    slices.Concat(c.gradeArgs(), folderArgs(loaded)),
+		Seed:    seed,
+		Course:  loaded.Sum,
+		Timeout: c.timeout(loaded),
+	}
+	terms := fmt.Sprintf("%s %q %v %v", loaded.Sum, c.only, c.Limits.Request, c.Limits.Rule)
 	batch := class.Batch{
 		Part:     class.NewPart(all, c.shard, terms, seed, c.disclose),
 		Store:    c.store,
 		GradeOne: grade.Grade,
-		Settings: fmt.Sprintln(tools, grade.Args, c.Limits.Sandbox.Level, placesOfChecks(loaded)),
+		Settings: fmt.Sprintln(tools, c.gradeArgs(), c.Limits.Sandbox.Level, placesOfTests(loaded)),
 		Jobs:     int(c.jobs),
 		Fresh:    c.fresh,
 	}
 	return batch, c.store.KeepSeed(seed)
 }
 
-// gradeArgs returns the arguments of the grade command. The seed is not among them.
+// gradeArgs returns the arguments of the grade command. The seed and the folders of the course
+// are not among them.
 func (c *classCommand) gradeArgs() []string {
 	args := []string{"grade", "--quiet", "--github=false"}
 	c.gradeFlags.VisitAll(func(f *pflag.Flag) {
-		if f.Changed && f.Name != seedFlag {
+		if f.Changed && !slices.Contains([]string{seedFlag, featuresFlag, goldenFlag}, f.Name) {
 			args = append(args, "--"+f.Name+"="+f.Value.String())
 		}
 	})
 	return args
 }
 
+// folderArgs returns the arguments with which a grade command reads the same folders as the class.
+func folderArgs(c *course.Course) []string {
+	return []string{"--" + featuresFlag + "=" + c.Features, "--" + goldenFlag + "=" + c.Golden}
+}
+
 // timeout returns when a grade command counts as hung. It has limits of its own, so this is
 // only a backstop.
 func (c *classCommand) timeout(loaded *course.Course) time.Duration {
 	const (
-		sessionsPerLevel = 2 // one to judge, and one to explain
-		busyMachine      = 2 // the limits count the program's own time, not that on the wall
+		runsOfARule = 2 // in a used process, and in a new one
+		busyMachine = 2 // the limits count the program's own time, not that on the wall
 	)
 
-	asking := c.Limits.Run * time.Duration(sessionsPerLevel*len(loaded.Levels))
-	return busyMachine * (c.Limits.Build + asking + c.Budget)
+	sessions := len(group.Ops) // to explain
+	for _, level := range loaded.Levels {
+		sessions += runsOfARule * len(level.Rules)
+	}
+	return busyMachine * (c.Limits.Build + c.Limits.Rule*time.Duration(sessions) + c.Budget)
 }
 
 // describeTools identifies this grader and its Go. Other runtimes are not included.
@@ -189,30 +206,28 @@ func describeTools(self string) (string, error) {
 	return fmt.Sprintf("%s %x", goVersion, sha256.Sum256(binary)), err
 }
 
-// placesOfChecks returns what reports show of a course, although no mark depends on it.
-func placesOfChecks(c *course.Course) []string {
+// placesOfTests returns what reports show of a course, although no score depends on it.
+func placesOfTests(c *course.Course) []string {
 	var places []string
-	for check := range c.Checks() {
-		places = append(places, fmt.Sprintln(check.File, check.Line, check.Tags))
+	for _, level := range c.Levels {
+		places = append(places, level.Title, level.Lesson)
+	}
+	for _, test := range c.Tests() {
+		places = append(places, fmt.Sprintln(test.File, test.Line, test.Tags))
 	}
 	return places
 }
 
 // startJob is start for a grade command, which a class may have given a job.
-func (s *settings) startJob(job *class.Job) (grading.Loader, error) {
+func (s *settings) startJob(job *class.Job, submission string) (grading.Loader, error) {
 	if job == nil {
-		return s.start()
+		return s.start(submission)
 	}
 
 	s.sources.Seed = job.Seed
 	s.sources.AsHandedOut = s.only.Name == "" // --scenario may name a file by its real path
-	load, err := s.start()
-	if err != nil {
+	if err := os.Chdir(job.Dir); err != nil {
 		return nil, err
 	}
-
-	if _, err := load(); err != nil { // now, since its folders may be relative
-		return nil, err
-	}
-	return load, os.Chdir(job.Dir)
+	return s.start(submission)
 }

@@ -59,7 +59,7 @@ func (c *classResults) summarize(w io.Writer, roster export.Roster, book *gradeb
 
 	if _, err := os.Stat(c.store.GradebookFile()); err == nil && book == nil {
 		text.WriteParagraphs(w, "Do not import "+c.store.GradebookFile()+": it is from an earlier run. "+
-			"To fill in the new marks, add --gradebook FILE.")
+			"To fill in the new scores, add --gradebook FILE.")
 	}
 	if err := summary.WriteTerminal(w, result, c.store.Dir); err != nil {
 		return err

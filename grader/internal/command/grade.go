@@ -47,7 +47,7 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	if err != nil {
 		return err
 	}
-	course, err := g.startJob(job)
+	course, err := g.startJob(job, args[0])
 	if err != nil {
 		return err
 	}
@@ -67,6 +67,7 @@ func (g *gradeCommand) grade(
 ) (*report.Report, error) {
 	progress := cli.NewProgress(std.Err)
 	g.previewed = false
+	g.StopAtTimeout = !g.needsScore()
 	g.Progress = func(step string) { progress.Start(step) }
 	g.Preview = func(r *report.Report) {
 		progress.Done()
@@ -81,7 +82,7 @@ func (g *gradeCommand) grade(
 		return nil, err
 	}
 
-	// The mark is shown and saved even if something failed.
+	// The score is shown and saved even if something failed.
 	if !g.previewed {
 		begin(r)
 	}

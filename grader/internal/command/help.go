@@ -51,13 +51,14 @@ func (h *helpCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (h *helpCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	course, err := h.start()
+	course, err := h.start(args[0])
 	if err != nil {
 		return err
 	}
 
 	progress := cli.NewProgress(std.Err)
 	h.Progress = progress.Start
+	h.StopAtTimeout = true
 	r, err := grading.Grade(ctx, args[0], course, h.Settings)
 	progress.Done()
 	if r == nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"github.com/spf13/pflag"
 
@@ -35,18 +36,20 @@ func (a *audience) style(w io.Writer) report.Style {
 
 // format is a kind of file that a flag can name.
 type format struct {
-	flag     string
-	about    string
-	write    func(io.Writer, *report.Report) error
-	complete bool // --disclose does not apply
+	flag        string
+	about       string
+	write       func(io.Writer, *report.Report) error
+	complete    bool // --disclose does not apply
+	forPlatform bool // a program reads it, and takes the score from it
 }
 
 const pageFlag = "html"
 
 var formats = []format{
-	{flag: "json", write: report.WriteJSON, about: "as JSON, whatever --disclose says", complete: true},
-	{flag: "junit", write: report.WriteJUnit, about: "as JUnit XML, for GitLab, Jenkins and others"},
-	{flag: "gradescope", write: report.WriteGradescope, about: "for a Gradescope autograder"},
+	{flag: "json", write: report.WriteJSON, forPlatform: true,
+		about: "as JSON, whatever --disclose says", complete: true},
+	{flag: "junit", write: report.WriteJUnit, forPlatform: true, about: "as JUnit XML, for GitLab, Jenkins and others"},
+	{flag: "gradescope", write: report.WriteGradescope, forPlatform: true, about: "for a Gradescope autograder"},
 	{flag: pageFlag, write: report.WriteHTML, about: "as a single HTML page, with a trace"},
 }
 
@@ -80,6 +83,11 @@ func (o *outputs) addCIFlags(f *pflag.FlagSet) {
 
 // page returns the name of the HTML file, or "".
 func (o *outputs) page() string { return *o.files[pageFlag] }
+
+// needsScore reports whether the result goes to a platform, so that every rule has to run.
+func (o *outputs) needsScore() bool {
+	return slices.ContainsFunc(formats, func(f format) bool { return f.forPlatform && *o.files[f.flag] != "" })
+}
 
 // addMakeFlag adds the flag with which the Makefile asks for reports that suggest
 // make commands.

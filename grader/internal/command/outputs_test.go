@@ -10,7 +10,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
@@ -20,7 +19,7 @@ import (
 func wrongReport() *report.Report {
 	r := report.New("somebody")
 	r.Verdict = report.Fail
-	r.Score = report.Score{Passed: 1, Total: 2, Points: 25 * course.Point, Of: 100 * course.Point}
+	r.Score = report.Score{Passed: 1, Total: 2, Points: 25, Of: 100}
 	r.Next = "One thing to fix: you go astray."
 	r.Problems = []explain.Problem{{
 		ID:     "astray",

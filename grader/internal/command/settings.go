@@ -31,61 +31,43 @@ type settings struct {
 }
 
 func (s *settings) addFlags(f *pflag.FlagSet) {
-	f.StringVar(&s.sources.Features, "features", "", "folder of feature files, in place of those built in")
-	f.StringVar(&s.sources.Golden, "golden", "", "folder of real clients' messages, in place of those built in")
+	f.StringVar(&s.sources.Features, featuresFlag, "",
+		"the `folder` of the course (default: features, here or beside the grader's folder .bin)")
+	f.StringVar(&s.sources.Golden, goldenFlag, "",
+		"the `folder` of real clients' messages (default: golden, beside the course)")
 	f.Uint64Var(&s.sources.Seed, seedFlag, 0,
-		"draw the random questions and disguises from this number, or from $"+class.SeedVariable)
+		"draw the random tests and renamed copies from this number, or from $"+class.SeedVariable)
 	s.seedOption = f.Lookup(seedFlag)
 	f.StringVar(&s.only.Name, "scenario", "",
-		"run only the checks with this in their name, or at this file or file:line")
+		"run only the tests with this in their name, or at this file or file:line")
 	f.StringVar(&s.only.Tags, "tag", "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
 
 	s.Limits = student.DefaultLimits()
 	f.DurationVar(&s.Limits.Request, "deadline", s.Limits.Request, "how long the program may take for one answer")
-	f.DurationVar(&s.Limits.Run, "limit", s.Limits.Run, "how long all answers of one level may take")
+	f.DurationVar(&s.Limits.Rule, "limit", s.Limits.Rule, "how long all answers of one rule may take")
 	f.StringVar(&s.sandbox, "sandbox", "", "refuse to run below this sandbox level: full, restricted or portable")
 }
 
 // addLineFlags adds the flags of a command that searches for the line to look at.
 func (s *settings) addLineFlags(f *pflag.FlagSet) {
-	f.DurationVar(&s.Budget, "budget", lineBudget, "how long to search for the line to look at; never changes a mark")
+	f.DurationVar(&s.Budget, "budget", lineBudget, "how long to search for the line to look at; never changes a score")
 	f.BoolVar(&s.noLine, "no-line", false, "do not say in which line of a Go program to look")
 }
 
 // prepare is like start, but waits for the course.
-func (s *settings) prepare() (*course.Course, error) {
-	load, err := s.start()
+func (s *settings) prepare(submission string) (*course.Course, error) {
+	load, err := s.start(submission)
 	if err != nil {
 		return nil, err
 	}
-
-	loaded, err := load()
-	if err != nil {
-		return nil, err
-	}
-	return loaded, s.checkBuiltIn(loaded)
+	return load()
 }
 
-// checkBuiltIn returns an error if the grader runs in Muster's root folder, and the course
-// there is not the one that is built in.
-func (s *settings) checkBuiltIn(builtIn *course.Course) error {
-	if _, notInRoot := os.Stat("features/features.go"); notInRoot != nil || s.sources.Features != "" {
-		return nil
-	}
-
-	fromFolder := *s
-	fromFolder.sources.Features = "features"
-	written, err := fromFolder.loadCourse()
-	if err == nil && written.Sum != builtIn.Sum {
-		return errors.New("features/ differs from the course that is built into this grader. " +
-			"If it has links, replace them with their files. Then run: make build")
-	}
-	return err
-}
-
-// start checks the settings, finds the best sandbox, and begins to load the course.
-func (s *settings) start() (grading.Loader, error) {
-	if s.Limits.Request <= 0 || s.Limits.Run <= 0 || s.Budget < 0 {
+// start checks the settings, finds the best sandbox, and begins to load the course. submission is
+// the path of the students' work, or "".
+func (s *settings) start(submission string) (grading.Loader, error) {
+	s.sources.Submission = submission
+	if s.Limits.Request <= 0 || s.Limits.Rule <= 0 || s.Budget < 0 {
 		return nil, errors.New("--deadline and --limit must be more than 0, and --budget not less")
 	}
 	if err := s.readSeed(); err != nil {

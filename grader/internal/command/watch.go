@@ -12,7 +12,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
 
@@ -30,7 +29,8 @@ func defineWatch() cli.Command {
 	}
 }
 
-// watchCommand grades a submission again whenever one of its files is saved.
+// watchCommand grades a submission again whenever one of its files, or one of the course,
+// is saved.
 type watchCommand struct {
 	gradeCommand
 	std  cli.Streams
@@ -47,7 +47,7 @@ func (w *watchCommand) addFlags(f *pflag.FlagSet) {
 // run is stopped.
 func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	dir := args[0]
-	course, err := w.prepare()
+	course, err := w.prepare(dir)
 	if err != nil {
 		return err
 	}
@@ -60,13 +60,13 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	keys := cli.NewKeyboard(os.Stdin)
 	for ctx.Err() == nil {
 		unchanged, stop := context.WithCancel(ctx)
-		files := listFiles(dir)
+		files := listFiles(dir, course.Features, course.Golden)
 		go func() {
-			waitForChange(unchanged, dir, files)
+			waitForChange(unchanged, files, dir, course.Features, course.Golden)
 			stop()
 		}()
 
-		r, err := w.grade(unchanged, std, dir, grading.Loaded(course), w.begin)
+		r, err := w.grade(unchanged, std, dir, w.loadCourse, w.begin)
 		if err != nil && unchanged.Err() == nil {
 			fmt.Fprintln(std.Err, "grader watch:", err)
 		}
@@ -81,7 +81,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 // begin clears the screen, and prints what is different from the last result.
 func (w *watchCommand) begin(r *report.Report) {
 	w.clear()
-	if !r.HasRun() {
+	if !r.HasRun() || r.Stopped {
 		return
 	}
 
@@ -128,19 +128,26 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 
 const lookEvery = 100 * time.Millisecond
 
-// waitForChange returns when the files in dir are no longer those in the list, or when
+// waitForChange returns when the files in the folders are no longer those in the list, or when
 // ctx ends. It looks again and again, because many network drives and containers do
 // not report changes.
-func waitForChange(ctx context.Context, dir, list string) {
-	for ctx.Err() == nil && listFiles(dir) == list {
+func waitForChange(ctx context.Context, list string, dirs ...string) {
+	for ctx.Err() == nil && listFiles(dirs...) == list {
 		time.Sleep(lookEvery)
 	}
 }
 
-// listFiles returns the names, sizes and times of the files in dir and below it. It
-// leaves out hidden ones: many editors keep their own files there.
-func listFiles(dir string) string {
+// listFiles returns the names, sizes and times of the files in some folders and below them.
+// It leaves out hidden ones: many editors keep their own files there.
+func listFiles(dirs ...string) string {
 	var list strings.Builder
+	for _, dir := range dirs {
+		listFolder(&list, dir)
+	}
+	return list.String()
+}
+
+func listFolder(list io.Writer, dir string) {
 	fs.WalkDir(os.DirFS(dir), ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil { // it has just been deleted
 			return nil
@@ -152,9 +159,8 @@ func listFiles(dir string) string {
 			return nil
 		}
 		if info, err := entry.Info(); err == nil && !entry.IsDir() {
-			fmt.Fprintln(&list, path, info.Size(), info.ModTime())
+			fmt.Fprintln(list, path, info.Size(), info.ModTime())
 		}
 		return nil
 	})
-	return list.String()
 }

@@ -1,14 +1,14 @@
 // Package course is the one model of what submissions are graded with.
 //
-// The course is the features folder: a folder is a Level, a file is a Rule, and a scenario
-// is a Check. The messages of real clients are one more rule, and so are the generated
-// questions of each level. Load resolves and validates all of it once; nothing else
-// decides what counts.
+// The course is the features folder, and nothing else: a folder is a Level, a file is a Rule,
+// and a scenario is a Test. Load reads it from disk and validates it.
 package course
 
 import (
 	"iter"
 	"slices"
+	"strings"
+	"unicode/utf16"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
@@ -17,70 +17,67 @@ import (
 // Course is a validated course. It does not change, and is safe for concurrent use.
 type Course struct {
 	Levels []*Level // in the order in which a student takes them
-	Seed   uint64   // of the disguises and the random questions
-	Sum    string   // a short checksum of everything but the seed that a mark depends on
-	NotRun int      // how many checks Select has left out
+	Seed   uint64   // of the renamed copies and the random tests
+	Sum    string   // a short checksum of the rules, their tests and their points
+	NotRun int      // how many tests Select has left out
 
-	tolerated []reference.Knobs // mistakes that no scenario catches; see Demands
+	// Features and Golden are the absolute paths of the folders that were read. Golden is ""
+	// if no scenario uses it.
+	Features, Golden string
 }
 
 // Level is a folder of rules.
 type Level struct {
 	ID     string // the name of the folder without its number
-	Title  string
-	Lesson string // the heading of the exercise that explains it; empty if none does
+	Title  string // from its file level.md, or else the ID
+	Lesson string // where to read about it, such as "starter/README.md#the-range-rule", or ""
+	File   string // its level.md, or ""
 	Rules  []*Rule
-
-	// Teaches is the op that a student implements for this level. A level that only adds
-	// scenarios for the ops of other levels, such as an exam, has none.
-	Teaches group.Op
 }
 
-// Rule is a feature file: a step for the student, and a line of the rubric.
+// Rule is a feature file: a step for the student, and a line of the rubric. It earns its
+// points if all its tests pass, and none otherwise.
 type Rule struct {
 	Name   string // unique in its level
-	File   string // empty for generated questions
-	Points Points
-	Hidden bool // students may learn how many of its checks passed, and nothing else
-	Checks []*Check
+	File   string
+	Points int
+	Counts bool // a program has to pass it: it has points, or Select has picked only such rules
+	Bonus  bool // it does not count, and its level can be done without it
+	Hidden bool // students may learn how many of its tests passed, and nothing else
+	Tests  []*Test
 }
 
-// Kind says where a check comes from.
+// Kind says where the requests of a test come from.
 type Kind string
 
-// The kinds of checks.
+// The kinds of tests.
 const (
-	Scenario  Kind = "scenario"
-	Fixture   Kind = "fixture"
-	Generated Kind = "generated"
+	Scenario  Kind = "scenario"  // the feature file spells out one request
+	Fixture   Kind = "fixture"   // a real client has sent it
+	Generated Kind = "generated" // the grader makes many
 )
 
-// Check passes or fails as a whole.
-type Check struct {
-	Kind   Kind
-	Op     group.Op // of its questions
-	Name   string
-	File   string
-	Line   int      // 0 unless it is a scenario
-	Tags   []string // each with its @
-	Steps  string   // of a scenario, one on each line
-	Bonus  bool     // its level can be done without it
-	Counts bool     // it is part of the mark
+// Test passes if the answers to all its requests do.
+type Test struct {
+	Kind  Kind
+	Op    group.Op // of its requests
+	Name  string
+	File  string
+	Line  int      // 0 for a fixture
+	Tags  []string // each with its @
+	Steps string   // of its scenario, one on each line
 
-	// Probe is the question as it is published. Generated checks have none.
-	Probe *Probe
+	// Published is the request that anybody can read in File. It is nil if Kind is Generated.
+	Published *Request
 
-	// Unseen returns the probes that a student cannot know beforehand: a disguised copy
-	// of Probe, or generated questions. The check passes if all its probes do.
-	Unseen func() []Probe
+	// Requests returns all requests, in order: at least one, and Published first.
+	Requests func() []Request
 
-	// Conduct says that the check also fails if the program has ended early, or does not
-	// flush its answers.
-	Conduct bool
+	scenario string // its name; Name differs for a fixture
 }
 
-// Probe is a question and the way to judge an answer to it.
-type Probe struct {
+// Request is a request and the way to judge its answer.
+type Request struct {
 	Question group.Question
 
 	// Judge returns a sentence for each thing that is wrong, or nil if the answer passes.
@@ -88,8 +85,8 @@ type Probe struct {
 }
 
 // Points returns what the whole course is worth.
-func (c *Course) Points() Points {
-	var sum Points
+func (c *Course) Points() int {
+	sum := 0
 	for _, level := range c.Levels {
 		sum += level.Points()
 	}
@@ -97,21 +94,43 @@ func (c *Course) Points() Points {
 }
 
 // Points returns what the level is worth.
-func (l *Level) Points() Points {
-	var sum Points
+func (l *Level) Points() int {
+	sum := 0
 	for _, rule := range l.Rules {
 		sum += rule.Points
 	}
 	return sum
 }
 
-// Checks returns all checks of the course, in order.
-func (c *Course) Checks() iter.Seq[*Check] {
-	return func(yield func(*Check) bool) {
+// Counts reports whether a rule of the level counts.
+func (l *Level) Counts() bool {
+	return slices.ContainsFunc(l.Rules, func(r *Rule) bool { return r.Counts })
+}
+
+// Requires reports whether one of its rules must pass for the level to be done: it is no
+// bonus, or the level has only such rules.
+func (l *Level) Requires(rule *Rule) bool {
+	return !rule.Bonus || !slices.ContainsFunc(l.Rules, func(r *Rule) bool { return !r.Bonus })
+}
+
+// Op returns the op of all tests of the level, or "" if they have different ones.
+func (l *Level) Op() group.Op {
+	op := l.Rules[0].Tests[0].Op
+	for _, rule := range l.Rules {
+		if slices.ContainsFunc(rule.Tests, func(t *Test) bool { return t.Op != op }) {
+			return ""
+		}
+	}
+	return op
+}
+
+// Tests returns all tests of the course in order, each with its rule.
+func (c *Course) Tests() iter.Seq2[*Rule, *Test] {
+	return func(yield func(*Rule, *Test) bool) {
 		for _, level := range c.Levels {
 			for _, rule := range level.Rules {
-				for _, check := range rule.Checks {
-					if !yield(check) {
+				for _, test := range rule.Tests {
+					if !yield(rule, test) {
 						return
 					}
 				}
@@ -120,19 +139,31 @@ func (c *Course) Checks() iter.Seq[*Check] {
 	}
 }
 
-// Teaching returns the level that teaches an op, or nil if the course has none.
-func (c *Course) Teaching(op group.Op) *Level {
-	i := slices.IndexFunc(c.Levels, func(l *Level) bool { return l.Teaches == op })
-	if i < 0 {
-		return nil
-	}
-	return c.Levels[i]
+// Catches reports whether a leader with these knobs fails the test's published request.
+func (t *Test) Catches(knobs reference.Knobs) bool {
+	return t.Published != nil && t.Published.Judge(reference.Leader{Knobs: knobs}.Answer(t.Published.Question)) != nil
 }
 
-// Catches reports whether a leader with these knobs fails the check's published question.
-func (c *Check) Catches(knobs reference.Knobs) bool {
-	if c.Probe == nil {
-		return false
+// Demands reports whether a program has to answer a request as Kafka does. It does not if
+// the answer depends on Kafka's own order of members, and the course has that only as a bonus.
+func (c *Course) Demands(q group.Question) bool {
+	if !needsKafkaOrder(q) {
+		return true
 	}
-	return c.Probe.Judge(reference.Leader{Knobs: knobs}.Answer(c.Probe.Question)) != nil
+
+	for rule, test := range c.Tests() {
+		if !rule.Bonus && test.Published != nil && needsKafkaOrder(test.Published.Question) {
+			return true
+		}
+	}
+	return false
+}
+
+// needsKafkaOrder reports whether sorting the members by id may not be enough: Kafka puts
+// static members first, and compares UTF-16 units.
+func needsKafkaOrder(q group.Question) bool {
+	isWide := func(r rune) bool { return utf16.RuneLen(r) > 1 }
+	return !q.Op.HasManyAnswers() && slices.ContainsFunc(q.Members, func(m group.Member) bool {
+		return m.InstanceID != nil || strings.ContainsFunc(m.ID, isWide)
+	})
 }

@@ -2,7 +2,6 @@ package course_test
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 )
 
@@ -32,28 +32,31 @@ const stickyScenario = `
 `
 
 const (
-	ruleA      = "Feature: A" + rangeScenario
-	ruleB      = "Feature: B" + rangeScenario
-	bonusRule  = "Feature: C\n@bonus" + rangeScenario
+	ruleA      = "@points:6\nFeature: A" + rangeScenario
+	ruleB      = "Feature: B" + rangeScenario // without points
+	bonusRule  = "@points:0 @bonus\nFeature: C" + rangeScenario
 	stickyRule = "Feature: S" + stickyScenario
 )
 
-type files map[string]string
+// many returns a rule with one scenario that has many requests.
+func many(given, when string) string {
+	const format = "@points:3\nFeature: M\nScenario: Many\nGiven %s\nWhen %s\nThen every answer is correct\n"
+	return fmt.Sprintf(format, given, when)
+}
+
+const decoded, assigned = "the subscription is decoded", "the leader assigns the partitions"
+
+type files = gradertest.Tree
 
 // load loads a course that has only these files.
 func load(t *testing.T, features files) (*course.Course, error) {
 	t.Helper()
-	dir := t.TempDir()
-	for name, text := range features {
-		file := filepath.Join(dir, name)
-		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
+	sources := course.Sources{
+		Features:    features.Write(t, t.TempDir()),
+		Golden:      filepath.Join(gradertest.Root(), "golden"),
+		AsHandedOut: true,
 	}
-	return course.Load(course.Sources{Features: dir}, mistake.Mutants())
+	return course.Load(sources, mistake.Catchable())
 }
 
 func mustLoad(t *testing.T, features files) *course.Course {
@@ -65,7 +68,7 @@ func mustLoad(t *testing.T, features files) *course.Course {
 	return c
 }
 
-// rubric returns the points of each rule, by its first letter; G is the generated questions.
+// rubric returns the points of each rule, by its first letter.
 func rubric(c *course.Course) string {
 	var words []string
 	for _, level := range c.Levels {
@@ -82,37 +85,25 @@ func TestRubric(t *testing.T) {
 		files files
 		want  string
 	}{
-		"equal shares, in the order of the numbers": {
-			files: files{"2-range/10-a.feature": ruleA, "2-range/9-b.feature": ruleB},
-			want:  "range: B=13.34 A=13.33 G=13.33",
+		"in the order of the numbers": {
+			files: files{"2-range/10-a.feature": ruleA, "2-range/9-b.feature": "@points:1 @week-3 @by:ann\n" + ruleB},
+			want:  "range: B=1 A=6",
 		},
-		"a tag changes only its rule": {
-			files: files{"2-range/a.feature": "@points:7.5 @week-3 @by:ann\n" + ruleA},
-			want:  "range: A=7.5 G=20",
-		},
-		"points of a level": {
-			files: files{"6-sticky/s.feature": "@level-points:30\n" + stickyRule},
-			want:  "sticky: S=15 G=15",
-		},
-		"a renamed level keeps its points": {
-			files: files{"2-ranges/week/a.feature": ruleA},
-			want:  "ranges: A=20 G=20",
-		},
-		"a renamed strategy can count": {
-			files: files{"6-few-moves/s.feature": "@points:30\n" + stickyRule},
-			want:  "few-moves: S=30 G=30",
-		},
-		"a bonus has no share": {
-			files: files{"2-range/a.feature": ruleA, "2-range/c.feature": bonusRule},
-			want:  "range: A=20 C=0 G=20",
+		"the name of a folder means nothing": {
+			files: files{"0-range/s.feature": "@points:0\n" + stickyRule, "2-assign/week/a.feature": ruleA},
+			want:  "range: S=0 assign: A=6",
 		},
 		"a bonus can count": {
-			files: files{"4-kafka-order/c.feature": "@points:10\n" + bonusRule},
+			files: files{"4-kafka-order/c.feature": strings.Replace(bonusRule, ":0", ":10", 1)},
 			want:  "kafka-order: C=10",
 		},
-		"a new level can mix ops": {
-			files: files{"2-range/a.feature": ruleA, "1-exam/b.feature": "@points:5\n" + ruleB + stickyScenario},
-			want:  "exam: B=5 range: A=20 G=20",
+		"a level can mix ops, and reuse a name": {
+			files: files{"2-range/a.feature": ruleA, "1-exam/a.feature": ruleA + stickyScenario},
+			want:  "exam: A=6 range: A=6",
+		},
+		"a folder without rules is no level": {
+			files: files{"1-later/level.md": "# Later", "2-range/a.feature": ruleA},
+			want:  "range: A=6",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -121,42 +112,98 @@ func TestRubric(t *testing.T) {
 				t.Error(diff)
 			}
 
-			for _, level := range c.Levels {
-				for _, rule := range level.Rules {
-					if counts := rule.Checks[0].Counts; counts != (rule.Points > 0) {
-						t.Errorf("%s is worth %v, but counts is %v", rule.Name, rule.Points, counts)
-					}
+			for rule := range c.Tests() {
+				if rule.Counts != (rule.Points > 0) || rule.Counts && rule.Bonus {
+					t.Errorf("%+v", rule)
 				}
 			}
 		})
 	}
 }
 
+func TestTitleAndLesson(t *testing.T) {
+	c := mustLoad(t, files{
+		"1-a/level.md": "# The first\r\n\r\nRead: [this](../../starter/README.md#one)\r\n", "1-a/a.feature": ruleA,
+		"2-b/level.md": "# The second\n[Slides](https://example.edu/2.pdf)", "2-b/a.feature": ruleA,
+		"3-range/a.feature": ruleA,
+	})
+
+	var got []string
+	for _, level := range c.Levels {
+		got = append(got, level.Title, level.Lesson)
+	}
+	want := []string{"The first", "starter/README.md#one", "The second", "https://example.edu/2.pdf", "range", ""}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestFaults(t *testing.T) {
-	const b = "2-range/b.feature"
+	const b, one = "2-range/b.feature", "@points:1 "
 	for _, test := range []struct{ file, text, want string }{
-		{file: b, text: "@points=30\n" + ruleB, want: "b.feature:1: @points=30 looks like a mistyped @points"},
-		{file: b, text: "@point:30\n" + ruleB, want: "b.feature:1: @point:30 looks like"},
+		{file: b, text: ruleB, want: "b.feature:1: this rule does not say what it is worth"},
+		{file: b, text: "@points=30\n" + ruleB, want: "b.feature:1: there is no tag @points=30; it looks like @points"},
+		{file: b, text: "@point:30\n" + ruleB, want: "b.feature:1: there is no tag @point:30"},
+		{file: b, text: "@level-points:30\n" + ruleB, want: "b.feature:1: a level has no points of its own"},
 		{file: b, text: "@pts:3\n" + ruleB, want: "b.feature:1: @pts:3 has a number, but gives no points"},
-		{file: b, text: "@Hiden\n" + ruleB, want: "b.feature:1: @Hiden looks like a mistyped @hidden"},
-		{file: b, text: "@hidden-exam\n" + ruleB, want: "b.feature:1: @hidden-exam looks like a mistyped @hidden"},
+		{file: b, text: one + "@Hiden\n" + ruleB, want: "b.feature:1: there is no tag @Hiden; it looks like @hidden"},
+		{file: b, text: one + "@hidden-exam\n" + ruleB, want: "there is no tag @hidden-exam; it looks like @hidden"},
 		{file: b, text: "@points:-5\n" + ruleB, want: `b.feature:1: "-5" is not a number of points`},
-		{file: b, text: "@points:1\n@points:2\n" + ruleB, want: "b.feature:2: there is already a tag @points"},
+		{file: b, text: "@points:7.5\n" + ruleB, want: `b.feature:1: "7.5" is not a number of points`},
+		{file: b, text: "@points:1\n@points:2\n" + ruleB, want: "b.feature:2: there is already a tag for the points"},
 		{file: b, text: "Feature: B\n@points:5" + rangeScenario, want: "b.feature:2: @points is about a whole file"},
 		{file: b, text: "Feature: B\n@hidden" + rangeScenario, want: "b.feature:2: @hidden is about a whole file"},
-		{file: b, text: "@mistake:sloth\n" + ruleB, want: `b.feature:1: there is no mistake "sloth"`},
-		{file: b, text: stickyRule, want: `b.feature:2: this scenario asks for "sticky"`},
-		{file: b, text: ruleA, want: `b.feature:1: the name "A" does not tell this rule from the others`},
-		{file: b, text: "@level-points:0\n" + ruleB, want: "no scenario here is worth any points"},
+		{file: b, text: "Feature: B\n@bonus" + rangeScenario, want: "b.feature:2: @bonus is about a whole file"},
+		{file: b, text: one + "@mistake:sloth\n" + ruleB, want: `b.feature:1: there is no mistake "sloth"`},
+		{file: b, text: ruleA, want: `b.feature:2: the name "A" does not tell this rule from the others`},
+		{file: "2-range/a.feature", text: bonusRule, want: "no rule here is worth any points"},
 		{file: "top.feature", text: ruleB, want: "top.feature:1: this file is in no level"},
 		{file: "2-range/b.feature.txt", text: ruleB, want: "its name does not end in .feature"},
-		{file: "3-range/b.feature", text: ruleB, want: "there is already a level called range"},
+		{file: "3-range/b.feature", text: ruleA, want: "there is already a level called range"},
+		{file: "2-range/level.md", text: "Range", want: "level.md:1: this file gives its level no title"},
+		{file: "2-range/level.md", text: "# Range\n[notes](notes.md)", want: "which students do not get"},
+
+		{file: b, text: many("0 random requests", decoded), want: "b.feature:4: 0 is not a number of requests"},
+		{file: b, text: many(`each subscription in "golden/x*.bin"`, decoded), want: "no subscription that matches"},
+		{file: b, text: many(`each subscription in "../*.bin"`, decoded), want: "is not a pattern for .bin files"},
+		{file: b, text: many(`each subscription in "golden/*.bin"`, assigned), want: "no requests of the kind"},
+		{file: b, text: many("requests in which the weight is around 32", decoded), want: "the number of members"},
+		{file: b, text: many("requests in which the version is around 40000", decoded), want: "from 4 to 32767"},
+		{file: b, text: many("1 random request\nAnd the bytes \"00\"", decoded), want: "and also describes one"},
+		{file: b, text: many("1 random request\nAnd 2 random requests", decoded), want: "already has a step"},
+		{file: b, text: many(`the bytes "00"`, decoded), want: "this step is for scenarios with many requests"},
+		{file: b, text: many("1 random request", decoded) + "And the version is 1", want: "there are many requests"},
 	} {
-		_, err := load(t, files{"2-range/a.feature": ruleA, test.file: test.text})
-		if err == nil || !strings.Contains(err.Error(), test.want) {
+		all := files{"2-range/a.feature": ruleA}
+		all[test.file] = test.text
+		if _, err := load(t, all); err == nil || !strings.Contains(err.Error(), test.want) {
 			t.Errorf("got %v, want %s", err, test.want)
 		}
 	}
+}
+
+func TestInstructorScalesTheTests(t *testing.T) {
+	for _, test := range []struct {
+		given           string
+		tests, requests int // of the rule, and of its first test
+	}{
+		{given: "7 random requests", tests: 1, requests: 7},
+		{given: "requests in which the version is around 10, 2000", tests: 1, requests: 5},
+		{given: `each subscription in "golden/sub-kafka-node-*.bin"`, tests: len(kafkaNodeFiles(t)), requests: 2},
+	} {
+		rule := mustLoad(t, files{"1-read/m.feature": many(test.given, decoded)}).Levels[0].Rules[0]
+		if n := len(rule.Tests[0].Requests()); len(rule.Tests) != test.tests || n != test.requests {
+			t.Errorf("%s: %d tests, %d requests", test.given, len(rule.Tests), n)
+		}
+	}
+}
+
+func kafkaNodeFiles(t *testing.T) []string {
+	names, err := filepath.Glob(filepath.Join(gradertest.Root(), "golden", "sub-kafka-node-*.bin"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return names
 }
 
 func TestSumFollowsOnlyWhatCounts(t *testing.T) {
@@ -165,80 +212,64 @@ func TestSumFollowsOnlyWhatCounts(t *testing.T) {
 	if sum(ruleA) != sum("# a comment\n"+strings.ReplaceAll(ruleA, "\n", "\r\n")) {
 		t.Error("a comment or line ends change the sum")
 	}
-	if sum(ruleA) == sum("@points:3\n"+ruleA) || sum(ruleA) == sum(strings.ReplaceAll(ruleA, "ann", "al")) {
+	otherPoints, otherName := strings.Replace(ruleA, ":6", ":3", 1), strings.ReplaceAll(ruleA, "ann", "al")
+	if sum(ruleA) == sum(otherPoints) || sum(ruleA) == sum(otherName) {
 		t.Error("points or a scenario do not change the sum")
+	}
+	if sum(many("7 random requests", decoded)) == sum(many("8 random requests", decoded)) {
+		t.Error("the random tests do not change the sum")
 	}
 }
 
 func TestDemands(t *testing.T) {
-	whole, err := course.Load(course.Sources{}, mistake.Mutants())
-	if err != nil {
-		t.Fatal(err)
-	}
-	q := group.Question{
-		Op:      group.Assign,
-		Topics:  []group.Topic{{Name: "a", Partitions: 2}},
-		Members: []group.Member{{ID: "c2", Topics: []string{"a"}}, {ID: "c1", Topics: []string{"a"}}},
-	}
+	static := strings.Replace(ruleA, `And member "ann"`, `And static member "ann" with instance id "i"`, 1)
+	asBonus := strings.Replace(static, "@points:6", "@points:0 @bonus", 1)
+	q := group.Question{Op: group.Assign, Members: []group.Member{{ID: "c1", InstanceID: new("static")}}}
 
-	if !whole.Demands(q) {
-		t.Error("the course does not demand that members are sorted")
+	if !mustLoad(t, files{"2-range/a.feature": static}).Demands(q) {
+		t.Error("the course does not demand static members")
 	}
-	if mustLoad(t, files{"2-range/a.feature": ruleA}).Demands(q) {
-		t.Error("a course without a scenario about it demands that members are sorted")
-	}
-	q.Members[0].InstanceID = new("static")
-	if whole.Demands(q) {
+	if mustLoad(t, files{"2-range/a.feature": ruleA, "4-order/a.feature": asBonus}).Demands(q) {
 		t.Error("the course demands its bonus")
 	}
 }
 
-// A tiny course demands few of the generated questions, or none.
-func TestNoCheckIsFree(t *testing.T) {
-	const badBytes = `Feature: D
+func TestRefusingEverythingPassesNoTest(t *testing.T) {
+	const badBytes = `@points:1
+Feature: D
   Scenario: Half a version
     Given the bytes "00"
     When the subscription is decoded
     Then the bytes are refused
 `
-	refusal := group.Answer{Refusal: "no"}
-	nothing := group.Answer{Assignment: group.Assignment{}}
-
-	for _, test := range []struct {
-		file, text string
-		answer     group.Answer
-	}{
-		{file: "1-read/d.feature", text: badBytes, answer: refusal},
-		{file: "2-range/a.feature", text: ruleA, answer: refusal},
-		{file: "2-range/a.feature", text: ruleA, answer: nothing},
-		{file: "2-range/a.feature", text: "@hidden\n" + ruleA, answer: refusal},
-	} {
-		fails := func(p course.Probe) bool { return p.Judge(test.answer) != nil }
-		for check := range mustLoad(t, files{test.file: test.text}).Checks() {
-			if !slices.ContainsFunc(check.Unseen(), fails) {
-				t.Errorf("%s: %q passes with %+v", test.file, check.Name, test.answer)
-			}
+	fails := func(r course.Request) bool { return r.Judge(group.Answer{Refusal: "no"}) != nil }
+	for _, test := range mustLoad(t, files{"1-read/d.feature": badBytes}).Tests() {
+		if !slices.ContainsFunc(test.Requests(), fails) {
+			t.Errorf("%q passes", test.Name)
 		}
 	}
 }
 
 func TestSelect(t *testing.T) {
-	c := mustLoad(t, files{"2-range/a.feature": ruleA, "2-range/c.feature": bonusRule})
+	fixtures := many(`each subscription in "golden/*.bin"`, decoded)
+	c := mustLoad(t, files{"2-range/a.feature": ruleA, "2-range/c.feature": bonusRule, "2-range/m.feature": fixtures})
 	for selection, want := range map[course.Selection]string{
-		{Name: `2-range\a.feature:2`}: "range: A=20",
-		{Name: "ANN"}:                 "range: A=20 C=0",
+		{Name: `2-range\a.feature:3`}: "range: A=6",
+		{Name: "ANN"}:                 "range: A=6 C=0",
+		{Name: "Many"}:                "range: M=3",
+		{Name: "m.feature"}:           "range: M=3",
 		{Tags: "@bonus"}:              "range: C=0",
 	} {
 		picked, err := c.Select(selection)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := rubric(picked); got != want || !slices.Collect(picked.Checks())[0].Counts {
-			t.Errorf("%+v picks %s; want %s, and the first check must count", selection, got, want)
+		if got := rubric(picked); got != want || !picked.Levels[0].Rules[0].Counts {
+			t.Errorf("%+v picks %s; want %s, and the first rule must count", selection, got, want)
 		}
 	}
 
-	if c.Levels[0].Rules[1].Checks[0].Counts {
+	if c.Levels[0].Rules[1].Counts {
 		t.Error("selecting has changed the course")
 	}
 	if _, err := c.Select(course.Selection{Name: "nobody"}); err == nil {

@@ -28,33 +28,50 @@ type description struct {
 	Assignment    *wire.Assignment   `json:"assignment,omitempty"`
 }
 
-// readFixtures returns a rule with a check for each subscription that a real client sent.
-// Each .bin must have its .json, and the .json must say what the bytes say.
-func (l *loader) readFixtures(files tree) *Rule {
-	messages, _ := fs.Glob(files, "*.bin") // only a bad pattern is an error
-	descriptions, _ := fs.Glob(files, "*.json")
+// readFixtures returns a copy of a test for each subscription in the golden files that match a
+// pattern. Each .bin must have its .json, and the .json must say what the bytes say.
+func (l *loader) readFixtures(all Test, pattern string) []*Test {
+	if l.goldenErr != nil {
+		l.fault(all.File, all.Line, l.goldenErr.Error(), "if you do not want these tests, delete them")
+		return nil
+	}
+	l.course.Golden = l.golden.dir
+
+	messages, _ := fs.Glob(l.golden, pattern) // the step has checked the pattern
+	descriptions, _ := fs.Glob(l.golden, strings.TrimSuffix(pattern, ".bin")+".json")
 	for _, name := range descriptions {
 		if !slices.Contains(messages, strings.TrimSuffix(name, ".json")+".bin") {
-			l.fault(path.Join(files.name, name), 0, "there is no .bin file of this name",
+			l.fault(path.Join(l.golden.name, name), 0, "there is no .bin file of this name",
 				"delete it, or put the .bin file back")
 		}
 	}
 
-	rule := &Rule{Name: fixturesName, File: files.name}
+	var tests []*Test
 	for _, name := range messages {
-		file := path.Join(files.name, name)
 		stem := strings.TrimSuffix(name, ".bin")
+		test := all
+		test.Kind = Fixture
+		test.File = path.Join(l.golden.name, name)
+		test.Line = 0
 
-		d, q, err := readFixture(files, stem)
+		d, q, err := readFixture(l.golden, stem)
 		if err != nil {
-			l.fault(file, 0, err.Error(), "delete its .json file, if there is one, and run: grader golden "+file)
-		} else if d.Subscription != nil { // assignments are for the tests of package wire
-			check := l.course.newCheck(Fixture, d.Client+": "+stem, referenceProbe(q))
-			check.File = file
-			rule.Checks = append(rule.Checks, check)
+			l.fault(test.File, 0, err.Error(),
+				"delete its .json file, if there is one, and run: grader golden "+test.File)
+			return nil
+		}
+		if d.Subscription != nil { // assignments are for the tests of package wire
+			test.Name = d.Client + ": " + stem
+			l.course.publish(&test, judgedByReference(q)[0])
+			tests = append(tests, &test)
 		}
 	}
-	return rule
+
+	if tests == nil {
+		l.fault(all.File, all.Line, fmt.Sprintf("%s has no subscription that matches %q", l.golden.dir, pattern),
+			"correct the pattern, or delete the scenario")
+	}
+	return tests
 }
 
 // readFixture reads a message and its description. It returns an error if they do not

@@ -4,24 +4,27 @@ import (
 	"encoding/json"
 	"errors"
 	"io/fs"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
+	"muster/grader/internal/gradertest"
 
-	"muster/golden"
+	"github.com/google/go-cmp/cmp"
 )
 
 // What the grader says about each message is what was written by hand.
 func TestDescribeFixture(t *testing.T) {
-	names, err := fs.Glob(golden.Files, "*.bin")
+	golden := os.DirFS(filepath.Join(gradertest.Root(), "golden"))
+	names, err := fs.Glob(golden, "*.bin")
 	if err != nil || len(names) == 0 {
 		t.Fatal("no fixtures: ", err)
 	}
 
 	for _, name := range names {
 		stem := strings.TrimSuffix(name, ".bin")
-		want, q, err := readFixture(golden.Files, stem)
+		want, q, err := readFixture(golden, stem)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 	"math"
-	"os"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -14,73 +13,65 @@ import (
 	"strconv"
 	"strings"
 
-	"muster/golden"
 	"muster/grader/internal/course/scenario"
 )
 
-// Sources say what a course is made from. The zero Sources is the program's own course:
-// the one that was built into it, or that of its handout.
+// Sources say what a course is made from.
 type Sources struct {
-	Features string // the folder of the feature files
-	Golden   string // the folder of the messages of real clients
-	Seed     uint64 // see Course.Seed
+	// Features is the folder of the feature files. If it is "", that is features in the working
+	// directory, or else beside the folder .bin of this program.
+	Features string
+
+	// Golden is the folder of the messages of real clients. If it is "", that is golden beside
+	// Features, or else where Features would be looked for.
+	Golden string
+
+	Submission string // the path of what is to be graded, or ""; no course is taken from there
+	Seed       uint64 // see Course.Seed
 
 	// AsHandedOut calls the folders features and golden, as students know them.
 	AsHandedOut bool
 }
 
-// Load reads a course and validates it. mutants are the known mistakes. The error is a
-// *scenario.FaultyFiles, with every fault, if an instructor can fix it.
-func Load(from Sources, mutants []Mutant) (*Course, error) {
-	l := &loader{course: &Course{Seed: from.Seed}, mutants: mutants}
-
-	featureFiles, err := openTree(from.Features, "features", ownFeatures)
+// Load reads a course and validates it. mistakes are the ids that a @mistake tag can name. The
+// error is a *scenario.FaultyFiles, with every fault, if the files are wrong.
+func Load(from Sources, mistakes []string) (*Course, error) {
+	features, err := from.find(featuresFolder, from.Features, ".")
 	if err != nil {
 		return nil, err
 	}
-	goldenFiles, err := openTree(from.Golden, "golden", ownGolden)
-	if err != nil {
-		return nil, err
+	l := &loader{course: &Course{Seed: from.Seed, Features: features.dir}, features: features, mistakes: mistakes}
+
+	// A course without fixtures needs no folder for them.
+	l.golden, l.goldenErr = from.find(scenario.GoldenFolder, from.Golden, filepath.Dir(features.dir), ".")
+	if l.goldenErr != nil && from.Golden != "" {
+		return nil, l.goldenErr
 	}
 
-	if from.AsHandedOut {
-		featureFiles.name = "features"
-		goldenFiles.name = "golden"
-	}
-
-	folders, err := l.readFolders(featureFiles)
-	if err != nil {
+	if err := l.readFiles(); err != nil {
 		return nil, fmt.Errorf("reading the feature files: %w", err)
 	}
-	l.fixtures = l.readFixtures(goldenFiles)
-
-	identify(folders)
-	for _, f := range folders {
-		l.course.Levels = append(l.course.Levels, l.newLevel(f))
-	}
 	if len(l.faults) == 0 && l.course.Points() == 0 {
-		l.fault(featureFiles.name, 0, "no scenario here is worth any points",
-			"add a .feature file to the folder of a level, or write @points:10 above a Feature")
+		l.fault(features.name, 0, "no rule here is worth any points",
+			"add a .feature file to the folder of a level, with @points:10 above its Feature")
 	}
 	if len(l.faults) > 0 {
 		return nil, &scenario.FaultyFiles{Faults: l.faults}
 	}
 
-	l.course.tolerate(mutants)
-	c := l.course.filter(func(check *Check) bool {
-		return check.Kind != Fixture || l.course.Demands(check.Probe.Question)
-	})
+	c := l.course.filter(func(*Rule, *Test) bool { return true }) // a folder without rules is no level
 	c.Sum = c.checksum()
 	return c, nil
 }
 
 // loader builds a course, and collects what is wrong with its files.
 type loader struct {
-	course   *Course
-	mutants  []Mutant
-	fixtures *Rule
-	names    []string // of the rules so far
-	faults   []scenario.Fault
+	course    *Course
+	features  tree
+	golden    tree
+	goldenErr error // why there is no golden
+	mistakes  []string
+	faults    []scenario.Fault
 }
 
 func (l *loader) fault(file string, line int, problem, advice string) {
@@ -90,43 +81,32 @@ func (l *loader) fault(file string, line int, problem, advice string) {
 	}
 }
 
-// tree is a folder of the course's files, with the name that messages use for it.
-type tree struct {
-	fs.FS
-	name string
-}
-
-func ownGolden() (fs.FS, error) { return golden.Files, nil }
-
-// openTree opens the folder dir, or the program's own if dir is empty.
-func openTree(dir, ownName string, own func() (fs.FS, error)) (tree, error) {
-	if dir == "" {
-		files, err := own()
-		return tree{FS: files, name: ownName}, err
-	}
-	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-		return tree{}, fmt.Errorf("--%s %s: not a folder that can be read", ownName, dir)
-	}
-	return tree{FS: os.DirFS(dir), name: filepath.ToSlash(dir)}, nil
-}
-
-// readFolders reads every feature file, and returns them by level.
-func (l *loader) readFolders(files tree) ([]*folder, error) {
-	names, err := listFiles(files, ".")
+// readFiles reads every file in the features folder.
+func (l *loader) readFiles() error {
+	names, err := listFiles(l.features, ".")
 	if err != nil {
-		return nil, err
+		return err
 	}
 
-	var folders []*folder
+	levels := map[string]*Level{} // by folder
+	levelOf := func(folder string) *Level {
+		if levels[folder] == nil {
+			levels[folder] = l.addLevel(folder)
+		}
+		return levels[folder]
+	}
+
 	for _, name := range names {
-		text, err := fs.ReadFile(files, name)
+		text, err := fs.ReadFile(l.features, name)
 		if err != nil {
-			return nil, err
+			return err
 		}
 
-		shown := path.Join(files.name, name)
-		dir, _, isInFolder := strings.Cut(name, "/")
+		shown := path.Join(l.features.name, name)
+		folder, rest, isInFolder := strings.Cut(name, "/")
 		switch {
+		case rest == levelFile:
+			l.describeLevel(levelOf(folder), shown, text)
 		case path.Ext(name) != ".feature":
 			if path.Ext(name) != ".md" && featureLine.Match(text) {
 				l.fault(shown, 1, "this file has a Feature, but its name does not end in .feature",
@@ -135,32 +115,13 @@ func (l *loader) readFolders(files tree) ([]*folder, error) {
 		case !isInFolder:
 			l.fault(shown, 1, "this file is in no level", "move it into the folder of a level, such as 2-range")
 		default:
-			if len(folders) == 0 || folders[len(folders)-1].name != dir {
-				folders = append(folders, &folder{name: dir, path: path.Join(files.name, dir)})
-			}
-			l.readFeature(folders[len(folders)-1], shown, text)
+			l.addRule(levelOf(folder), shown, text)
 		}
 	}
-	return folders, nil
+	return nil
 }
 
 var featureLine = regexp.MustCompile(`(?m)^\s*Feature:`)
-
-func (l *loader) readFeature(into *folder, file string, text []byte) {
-	feature, faults := scenario.ParseFeature(file, text)
-	if len(faults) > 0 {
-		l.faults = append(l.faults, faults...)
-		return
-	}
-
-	if slices.Contains(l.names, feature.Name) || slices.Contains(reservedNames, feature.Name) {
-		l.fault(file, feature.Line, fmt.Sprintf("the name %q does not tell this rule from the others", feature.Name),
-			"write a name of its own after Feature:")
-	}
-	l.names = append(l.names, feature.Name)
-	l.checkTags(feature)
-	into.features = append(into.features, feature)
-}
 
 // listFiles returns the files in dir and below it, by the numbers in front of their
 // names. It follows links, and leaves out the lock and backup files of editors.
@@ -211,13 +172,13 @@ func (c *Course) checksum() string {
 	sum := sha256.New()
 	for _, level := range c.Levels {
 		for _, rule := range level.Rules {
-			fmt.Fprintln(sum, level.ID, rule.Name, rule.Points, rule.Hidden, len(rule.Checks))
+			fmt.Fprintln(sum, level.ID, rule.Name, rule.Points, rule.Counts, rule.Hidden, len(rule.Tests))
 		}
 	}
-	for check := range c.Checks() {
-		fmt.Fprintln(sum, check.Name, check.Steps, check.Counts)
-		if check.Kind == Fixture {
-			sum.Write(check.Probe.Question.Metadata)
+	for _, test := range c.Tests() {
+		fmt.Fprintln(sum, test.Name, test.Steps)
+		if test.Kind == Fixture {
+			sum.Write(test.Published.Question.Metadata)
 		}
 	}
 	return fmt.Sprintf("%.6x", sum.Sum(nil))

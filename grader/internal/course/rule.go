@@ -13,154 +13,121 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// The names of the rules that have no feature file.
-const (
-	fixturesName  = "Bytes of real clients"
-	generatedName = "Generated questions"
-)
+// addRule reads a feature file, and adds its rule to a level.
+func (l *loader) addRule(level *Level, file string, text []byte) {
+	feature, faults := scenario.ParseFeature(file, text)
+	if len(faults) > 0 {
+		l.faults = append(l.faults, faults...)
+		return
+	}
 
-var reservedNames = []string{"", fixturesName, generatedName}
+	isCalledSo := func(other *Rule) bool { return other.Name == feature.Name }
+	if feature.Name == "" || slices.ContainsFunc(level.Rules, isCalledSo) {
+		l.fault(file, feature.Line, fmt.Sprintf("the name %q does not tell this rule from the others", feature.Name),
+			"write a name of its own after Feature:")
+	}
+	l.checkTags(feature)
 
-// randomQuestions is how many questions each level draws from the seed.
-const randomQuestions = 150
-
-// newRule returns the rule of a feature file, without points.
-func (c *Course) newRule(feature scenario.Feature) *Rule {
-	rule := &Rule{Name: feature.Name, File: feature.File, Hidden: isHidden(feature)}
+	points := l.points(feature)
+	rule := &Rule{
+		Name:   feature.Name,
+		File:   file,
+		Points: points,
+		Counts: points > 0,
+		Bonus:  points == 0 && hasTag(feature, bonusTag),
+		Hidden: hasTag(feature, hiddenTag),
+	}
 	for _, s := range feature.Scenarios {
-		check := c.newCheck(Scenario, s.Name, Probe{Question: s.Question, Judge: s.Problems})
-		check.File = s.File
-		check.Line = s.Line
-		check.Tags = s.Tags
-		check.Steps = s.Steps
-		check.Bonus = !isRequired(s)
-		rule.Checks = append(rule.Checks, check)
+		rule.Tests = append(rule.Tests, l.testsOf(rule, s)...)
 	}
-	return rule
+	level.Rules = append(level.Rules, rule)
 }
 
-// newCheck returns the check of a published question. Knowing its answer by heart is not
-// enough to pass it, and neither is refusing everything.
-func (c *Course) newCheck(kind Kind, name string, published Probe) *Check {
-	unseen := func() []Probe {
-		seed := c.seedFor(name)
-		probes := []Probe{published.disguised(seed)}
-		if published.acceptsRefusal() {
-			const says = "an error is right here, but your program has no result for plain valid bytes either"
-			probes = append(probes, control(published.Question.Op, seed, says))
+// testsOf returns the test of a scenario, or one for each of its fixtures.
+func (l *loader) testsOf(rule *Rule, s scenario.Scenario) []*Test {
+	test := Test{Op: s.Question.Op, Name: s.Name, File: s.File, Line: s.Line, Tags: s.Tags, Steps: s.Steps}
+	test.scenario = s.Name
+
+	switch {
+	case s.Source == nil:
+		test.Kind = Scenario
+		l.course.publish(&test, Request{Question: s.Question, Judge: s.Problems})
+	case s.Source.Fixtures != "":
+		return l.readFixtures(test, s.Source.Fixtures)
+	default:
+		test.Kind = Generated
+		seed := l.course.seedFor(fmt.Sprintln(rule.Name, rule.Hidden, test.Name, test.Op))
+		test.Requests = func() []Request {
+			return withControl(judgedByReference(s.Source.Generate(test.Op, seed)...), seed)
 		}
-		return probes
 	}
-	return &Check{Kind: kind, Op: published.Question.Op, Name: name, Probe: &published, Unseen: unseen}
+	return []*Test{&test}
 }
 
-// seedFor returns the seed for one use. Students see some of the questions, and must not
+// publish gives a test a request that anybody can read. Knowing its answer by heart is not
+// enough to pass.
+func (c *Course) publish(test *Test, published Request) {
+	seed := c.seedFor(test.Name)
+
+	test.Published = &published
+	test.Requests = func() []Request { return withControl([]Request{published, published.renamed(seed)}, seed) }
+}
+
+// withControl adds a control to the requests of a test, if refusing everything would pass them.
+func withControl(requests []Request, seed uint64) []Request {
+	for _, r := range requests {
+		if r.Judge(group.Answer{Refusal: "invalid"}) != nil {
+			return requests
+		}
+	}
+	return append(requests, control(requests[0].Question.Op, seed))
+}
+
+// seedFor returns the seed for one use. Students see some of the requests, and must not
 // be able to work out the course's seed from them.
 func (c *Course) seedFor(use string) uint64 {
 	sum := sha256.Sum256(fmt.Appendln(nil, c.Seed, use))
 	return binary.BigEndian.Uint64(sum[:])
 }
 
-func (p Probe) acceptsRefusal() bool { return p.Judge(group.Answer{Refusal: "invalid"}) == nil }
-
-// disguised returns the same probe with other names.
-func (p Probe) disguised(seed uint64) Probe {
-	question, restore := questions.Disguise(p.Question, seed)
+// renamed returns a copy of the request with other names.
+func (r Request) renamed(seed uint64) Request {
+	question, restore := questions.Disguise(r.Question, seed)
 	judge := func(a group.Answer) []string {
-		if p.Judge(restore(a)) == nil {
+		if r.Judge(restore(a)) == nil {
 			return nil
 		}
-		const says = "your answer is right, but not for a disguised copy of this question"
+		const says = "your answer is correct, but not for a copy of this request with other names"
 		return append([]string{says}, reference.Judge(question, a)...)
 	}
-	return Probe{Question: question, Judge: judge}
+	return Request{Question: question, Judge: judge}
 }
 
-// control returns a probe that passes with any result, but not with an error.
-func control(op group.Op, seed uint64, failure string) Probe {
+// control returns a request with plain valid bytes, which passes with any result but not with
+// an error. op is one of the two that have bytes.
+func control(op group.Op, seed uint64) Request {
+	metadata := wire.AppendHead(nil, group.Subscription{Topics: []string{"a"}, UserData: []byte{1}})
+	q := group.Question{Op: op, Metadata: metadata}
+	if op == group.Lead {
+		members := []group.Member{{ID: "c1", Metadata: metadata}}
+		q = group.Question{Op: op, Topics: []group.Topic{{Name: "a", Partitions: 3}}, Members: members}
+	}
+	q, _ = questions.Disguise(q, seed)
+
 	judge := func(a group.Answer) []string {
 		if a.Subscription != nil || a.Assignment != nil {
 			return nil
 		}
-		return []string{failure}
+		return []string{"an error is correct here, but your program has no result for plain valid bytes either"}
 	}
-	return Probe{Question: plainQuestion(op, seed), Judge: judge}
+	return Request{Question: q, Judge: judge}
 }
 
-// plainQuestion returns a question about one member and one topic, with names from the seed.
-func plainQuestion(op group.Op, seed uint64) group.Question {
-	metadata := wire.AppendHead(nil, group.Subscription{Topics: []string{"a"}, UserData: []byte{1}})
-	q := group.Question{Op: op, Topics: []group.Topic{{Name: "a", Partitions: 3}}}
-	switch op {
-	case group.Decode:
-		q = group.Question{Op: op, Metadata: metadata}
-	case group.Lead:
-		q.Members = []group.Member{{ID: "c1", Metadata: metadata}}
-	default:
-		q.Members = []group.Member{{ID: "c1", Topics: []string{"a"}}}
+// judgedByReference returns requests whose whole answer has to be one that Kafka could give.
+func judgedByReference(all ...group.Question) []Request {
+	requests := make([]Request, len(all))
+	for i, q := range all {
+		requests[i] = Request{Question: q, Judge: func(a group.Answer) []string { return reference.Judge(q, a) }}
 	}
-
-	q, _ = questions.Disguise(q, seed)
-	return q
-}
-
-// generatedRule returns the rule that asks an op beyond the scenarios, without points.
-func (c *Course) generatedRule(op group.Op) *Rule {
-	seed := c.seedFor(string(op))
-	plain := func() []Probe { return c.demanded(op, plainQuestion(op, seed)) }
-	bySize := func() []Probe { return c.demanded(op, questions.Sample(op)...) }
-	random := func() []Probe { return c.demanded(op, questions.Draw(op, seed, randomQuestions)...) }
-
-	return &Rule{Name: generatedName, Checks: []*Check{
-		{Kind: Generated, Op: op, Name: "Answers at once and keeps running", Unseen: plain, Conduct: true},
-		{Kind: Generated, Op: op, Name: "Questions of small and middle size", Unseen: bySize},
-		{Kind: Generated, Op: op, Name: "Random questions", Unseen: random},
-	}}
-}
-
-// demanded returns a probe for each of the questions whose answer the course demands.
-// A tiny course may demand none that takes any work. Then a substitute is asked too, so
-// that no check gives its points away.
-func (c *Course) demanded(op group.Op, all ...group.Question) []Probe {
-	var probes []Probe
-	for _, q := range all {
-		if c.Demands(q) {
-			probes = append(probes, referenceProbe(q))
-		}
-	}
-
-	if !slices.ContainsFunc(probes, Probe.takesWork) {
-		probes = append(probes, c.substitute(op)...)
-	}
-	return probes
-}
-
-// takesWork reports whether neither an error nor an empty result passes.
-func (p Probe) takesWork() bool {
-	empty := group.Answer{Subscription: &group.Subscription{}}
-	if p.Question.Op != group.Decode {
-		empty = group.Answer{Assignment: group.Assignment{}}
-		for _, m := range p.Question.Members {
-			empty.Assignment[m.ID] = nil
-		}
-	}
-	return !p.acceptsRefusal() && p.Judge(empty) != nil
-}
-
-// substitute returns the probes of the first public scenario of an op that counts and
-// takes work, or else a control.
-func (c *Course) substitute(op group.Op) []Probe {
-	for _, rule := range c.Teaching(op).Rules {
-		for _, check := range rule.Checks {
-			if !rule.Hidden && check.Kind == Scenario && check.Counts && check.Probe.takesWork() {
-				return append([]Probe{*check.Probe}, check.Unseen()...)
-			}
-		}
-	}
-	return []Probe{control(op, c.seedFor(string(op)), "your program has no result for a plain valid question")}
-}
-
-// referenceProbe returns a probe that judges the whole answer by the reference.
-func referenceProbe(q group.Question) Probe {
-	return Probe{Question: q, Judge: func(a group.Answer) []string { return reference.Judge(q, a) }}
+	return requests
 }

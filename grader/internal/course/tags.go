@@ -2,7 +2,9 @@ package course
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/agnivade/levenshtein"
@@ -12,11 +14,10 @@ import (
 
 // The tags that mean something to the grader. All others are the instructor's own.
 const (
-	pointsTag      = "@points"
-	levelPointsTag = "@level-points"
-	hiddenTag      = "@hidden"
-	bonusTag       = "@bonus"
-	mistakeTag     = "@mistake"
+	pointsTag  = "@points"
+	hiddenTag  = "@hidden"
+	bonusTag   = "@bonus"
+	mistakeTag = "@mistake"
 )
 
 // knownTag says how a tag is used.
@@ -27,10 +28,9 @@ type knownTag struct {
 }
 
 var knownTags = []knownTag{
-	{name: pointsTag, example: ":7.5", wholeFile: true},
-	{name: levelPointsTag, example: ":30", wholeFile: true},
+	{name: pointsTag, example: ":5", wholeFile: true},
 	{name: hiddenTag, wholeFile: true},
-	{name: bonusTag},
+	{name: bonusTag, wholeFile: true},
 	{name: mistakeTag, example: ":arrival-order"},
 }
 
@@ -71,59 +71,69 @@ func (l *loader) checkTags(feature scenario.Feature) {
 func (l *loader) checkTag(file string, tag scenario.Tag, aboveFeature bool) {
 	known, isKnown := similarTag(tag.Name)
 	name, value, hasValue := strings.Cut(tag.Name, ":")
-	isNamed := func(m Mutant) bool { return m.Mistake == value }
 
 	switch {
-	case !isKnown && decimal.MatchString(value):
+	case !isKnown && number.MatchString(value):
 		l.fault(file, tag.Line, tag.Name+" has a number, but gives no points",
 			fmt.Sprintf("write %s:%s for points, or %s-%[2]s for a tag of your own", pointsTag, value, name))
 	case !isKnown: // the instructor's own
+	case name == "@level-points":
+		l.fault(file, tag.Line, "a level has no points of its own: it is worth the sum of its rules",
+			"delete this tag, and write @points:N above the Feature of each file")
 	case name != known.name || hasValue != (known.example != ""):
-		l.fault(file, tag.Line, fmt.Sprintf("%s looks like a mistyped %s", tag.Name, known.name),
+		l.fault(file, tag.Line, fmt.Sprintf("there is no tag %s; it looks like %s", tag.Name, known.name),
 			"write it like "+known.name+known.example+", or choose a name that is less similar")
 	case known.wholeFile && !aboveFeature:
 		l.fault(file, tag.Line, name+" is about a whole file, not about a scenario",
 			"move it above Feature, or move the scenario to a file of its own")
-	case name == mistakeTag && !slices.ContainsFunc(l.mutants, isNamed):
+	case name == mistakeTag && !slices.Contains(l.mistakes, value):
 		l.fault(file, tag.Line, fmt.Sprintf("there is no mistake %q that a scenario can catch", value),
 			"see the ids with: make mistakes")
 	}
 }
 
-// taggedPoints returns the number in the tag of this name, or nil if none of the features
-// has the tag. It refuses a second one.
-func (l *loader) taggedPoints(name string, features ...scenario.Feature) *Points {
-	var found *Points
-	for _, feature := range features {
-		for _, tag := range feature.Tags {
-			value, ok := strings.CutPrefix(tag.Name, name+":")
-			if !ok {
-				continue
-			}
+var number = regexp.MustCompile(`^\d+(\.\d+)?$`)
 
-			points, err := parsePoints(value)
-			if err != nil {
-				l.fault(feature.File, tag.Line, err.Error(), "write 0 or more, with at most two decimals: "+name+":7.5")
-			}
-			if found != nil {
-				l.fault(feature.File, tag.Line, "there is already a tag "+name, "delete one of them")
-			}
-			found = &points
+// maxPoints keeps all sums far from overflowing.
+const maxPoints = 100_000
+
+// points returns what a feature is worth. It has to say so exactly once.
+func (l *loader) points(feature scenario.Feature) int {
+	points, tags := 0, 0
+	for _, tag := range feature.Tags {
+		if known, _ := similarTag(tag.Name); known.name != pointsTag {
+			continue
 		}
+		tags++
+
+		value, isPoints := strings.CutPrefix(tag.Name, pointsTag+":")
+		n, err := strconv.Atoi(value)
+		switch {
+		case !isPoints: // checkTag has refused it
+		case err != nil || n < 0 || n > maxPoints:
+			l.fault(feature.File, tag.Line, fmt.Sprintf("%q is not a number of points", value),
+				fmt.Sprintf("write a whole number from 0 to %d, such as @points:5", maxPoints))
+		case tags > 1:
+			l.fault(feature.File, tag.Line, "there is already a tag for the points", "delete one of them")
+		}
+		points = n
 	}
-	return found
+
+	if tags == 0 {
+		l.fault(feature.File, feature.Line, "this rule does not say what it is worth",
+			"write a line such as @points:5 above Feature, or @points:0 if it does not count")
+	}
+	return points
 }
 
-func isHidden(feature scenario.Feature) bool {
-	return slices.ContainsFunc(feature.Tags, func(t scenario.Tag) bool { return t.Name == hiddenTag })
+func hasTag(feature scenario.Feature, name string) bool {
+	return slices.ContainsFunc(feature.Tags, func(t scenario.Tag) bool { return t.Name == name })
 }
 
-func isRequired(s scenario.Scenario) bool { return !slices.Contains(s.Tags, bonusTag) }
-
-// Mistakes returns the ids in the check's @mistake tags: what it claims to catch.
-func (c *Check) Mistakes() []string {
+// Mistakes returns the ids in the test's @mistake tags: what it claims to catch.
+func (t *Test) Mistakes() []string {
 	var ids []string
-	for _, tag := range c.Tags {
+	for _, tag := range t.Tags {
 		if id, ok := strings.CutPrefix(tag, mistakeTag+":"); ok {
 			ids = append(ids, id)
 		}

@@ -50,17 +50,11 @@ func (p *Problem) explainCrash(op group.Op, cause group.Cause) {
 		p.Hint = "Which of your lists gets very large in this case, and which number decides its size?"
 
 	case cause == group.Finished:
-		p.explainEarlyEnd()
+		p.Title = "Your program ends too early"
+		p.What = "A leader has to read one request after the other and answer each, as long as there " +
+			"is input. Your program ended while a request was waiting."
+		p.Hint = "What ends it: an error, a call of exit, or a main function that has no loop over " +
+			"all requests?"
+		p.Lesson = LessonLink(mistake.ContractHeading)
 	}
-}
-
-// explainEarlyEnd replaces the words about a crash for a program that may have no error
-// message to read.
-func (p *Problem) explainEarlyEnd() {
-	p.Title = "Your program ends too early"
-	p.What = "A leader has to read one request after the other and answer each, as long as there " +
-		"is input. Your program ended while a request was waiting."
-	p.Hint = "What ends it: an error, a call of exit, or a main function that has no loop over " +
-		"all requests?"
-	p.Lesson = LessonLink(mistake.ContractHeading)
 }

@@ -26,18 +26,21 @@ type Program interface {
 	mistake.Subject
 
 	// Printed returns what the program prints for a question, beside its answer.
-	Printed(context.Context, group.Question) string
+	Printed(context.Context, group.Question) (string, error)
 }
 
 // Part is the code of a program that answers one op, and fails some rules.
 type Part struct {
 	Op      group.Op
 	Program Program
-	Lesson  string         // the heading of the exercise that explains the op
+	Lesson  string         // where to read about the op: a file and a heading
 	Task    string         // what to write, if the part is not written yet
 	Steps   []Step         // the rules that it fails, in order; at least one
 	Cases   evidence.Cases // all its answers, right and wrong
-	Run     group.Run      // how it behaved while it gave them
+
+	// Open has the function Step.Passes of every rule that it has not passed. After a timeout,
+	// some of them have not run.
+	Open []func(context.Context, group.Leader) bool
 }
 
 // Step is a rule that a program fails.
@@ -83,13 +86,10 @@ func Problems(ctx context.Context, parts []Part, source Source) []Problem {
 			drafts = append(drafts, part.drafts(ctx)...)
 		}
 	}
-	drafts = withoutRepeats(append(drafts, unwritten...))
+	drafts = append(drafts, unwritten...)
 
-	var problems []Problem
-	for _, d := range drafts {
-		problems = append(problems, d.problem(ctx))
-	}
-	if len(drafts) == 0 {
+	problems, drafts := problemsOf(ctx, drafts)
+	if len(problems) == 0 {
 		return nil
 	}
 
@@ -129,7 +129,7 @@ func Plain(parts []Part) []Problem {
 					Rule:   step.Rule,
 					ID:     mistake.Unknown,
 					Title:  mistake.Named(mistake.Unknown).Title,
-					Lesson: LessonLink(part.Lesson),
+					Lesson: cmp.Or(part.Lesson, Exercise),
 					Case:   plainCounterexample(c),
 				}}
 			}
@@ -156,15 +156,23 @@ type draft struct {
 
 func named(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
 
-// withoutRepeats keeps the first draft of each name.
-func withoutRepeats(drafts []draft) []draft {
-	var kept []draft
+// problemsOf returns the problems of some drafts, and the draft of each. Of those with the same
+// title, before or after their case is chosen, it keeps the first.
+func problemsOf(ctx context.Context, drafts []draft) (problems []Problem, kept []draft) {
+	titles := map[string]bool{}
 	for _, d := range drafts {
-		if !slices.ContainsFunc(kept, func(other draft) bool { return other.Title == d.Title }) {
-			kept = append(kept, d)
+		if titles[d.Title] {
+			continue
 		}
+
+		if p := d.problem(ctx); !titles[p.Title] {
+			problems = append(problems, p)
+			kept = append(kept, d)
+			titles[p.Title] = true
+		}
+		titles[d.Title] = true
 	}
-	return kept
+	return problems, kept
 }
 
 // drafts returns what is wrong with a part, in order.
@@ -200,13 +208,13 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	}
 
 	slices.SortStableFunc(drafts, func(a, b draft) int { return cmp.Compare(a.step, b.step) })
-	return append(drafts, p.conduct()...)
+	return drafts
 }
 
 // worthExplaining leaves out the answers that were too long to read, if the next step has
 // other wrong ones. They are mostly the same mistake in a larger group, and slow to shrink.
 func (p *Part) worthExplaining(cases evidence.Cases) evidence.Cases {
-	wasRead := func(c *evidence.Case) bool { return c.Got.Fault == nil || c.Got.Fault.Cause != group.Oversized }
+	wasRead := func(c *evidence.Case) bool { return !c.Got.HasCause(group.Oversized) }
 	if slices.ContainsFunc(p.Steps[0].Failed.Wrong(), wasRead) {
 		return cases.Filter(wasRead)
 	}
@@ -236,29 +244,13 @@ func finding(c condition.Condition) mistake.Finding {
 	return mistake.Finding{Mistake: mistake.Mistake{Title: c.Says, Symptom: true}, Shows: shows}
 }
 
-// conduct returns what is wrong with a program apart from its answers.
-func (p *Part) conduct() []draft {
-	var drafts []draft
-	last := len(p.Steps) - 1
-	if p.Run.Unflushed {
-		f := named(mistake.Unflushed)
-		f.Exact = true
-		drafts = append(drafts, draft{Finding: f, part: p, step: last})
-	}
-	if p.Run.EarlyExit != "" {
-		f := named(mistake.Crash)
-		f.Detail = "After a new start, it answers the same request."
-		drafts = append(drafts, draft{Finding: f, part: p, step: last})
-	}
-	return drafts
-}
-
 // problem chooses and shrinks the case of a draft, and words it.
 func (d draft) problem(ctx context.Context) Problem {
 	step := d.part.Steps[d.step]
-	d.Lesson = cmp.Or(d.Lesson, d.part.Lesson)
-
 	p := Describe(d.Mistake)
+	if d.Lesson == "" {
+		p.Lesson = cmp.Or(d.part.Lesson, Exercise)
+	}
 	p.Level = step.Level
 	p.Rule = step.Rule
 	p.Task = d.part.Task
@@ -272,13 +264,11 @@ func (d draft) problem(ctx context.Context) Problem {
 
 	c := d.simplestCase(ctx)
 	if c == nil {
-		if d.ID == mistake.Crash { // no request is the cause
-			p.explainEarlyEnd()
-		}
 		return p
 	}
 	p.Case = NewCounterexample(c)
-	if printed := d.part.Program.Printed(ctx, c.Question); c.Got.Fault == nil || c.Got.Fault.Quote != printed {
+	printed, _ := d.part.Program.Printed(ctx, c.Question) // the case is complete without it
+	if c.Got.Fault == nil || c.Got.Fault.Quote != printed {
 		p.Case.Printed = printed
 	}
 	if d.Knobs != nil && p.Case.Bytes != nil {
@@ -296,14 +286,15 @@ func (d draft) problem(ctx context.Context) Problem {
 	if c.Got.Fault != nil {
 		p.CrashedAt = c.Got.Fault.Place
 	}
-	if c.Got.Fault != nil && d.Symptom && d.ID != "" && p.Detail == "" {
+	if c.Got.Fault != nil && d.Symptom && d.ID != "" && p.Detail == "" && largeSizes(c.Question) == nil {
 		if when := d.faultCondition(ctx); when != nil {
 			p.Condition = when
 			p.Detail = when.Says
 		}
-		return p
+	} else {
+		p.Detail = cmp.Or(p.Detail, detail(c))
 	}
-	p.Detail = cmp.Or(p.Detail, detail(c))
+	p.describeSize(c)
 	return p
 }
 

@@ -19,7 +19,7 @@ type printing struct {
 	output string
 }
 
-func (p printing) Printed(context.Context, group.Question) string { return p.output }
+func (p printing) Printed(context.Context, group.Question) (string, error) { return p.output, nil }
 
 // firstProblem returns what is said first about a program whose step has some of the cases.
 func firstProblem(t *testing.T, program printing, op group.Op, isInStep func(*evidence.Case) bool) Problem {

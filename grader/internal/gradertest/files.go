@@ -1,8 +1,11 @@
 package gradertest
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
+	"runtime"
+	"syscall"
 	"testing"
 )
 
@@ -34,6 +37,35 @@ func Root() string {
 		dir = filepath.Dir(dir)
 	}
 	return dir
+}
+
+// Features returns the folder of the course as it is shipped.
+func Features() string { return filepath.Join(Root(), "features") }
+
+// Install copies the test binary to .bin/grader in a new folder, with the course beside it as in
+// a handout, and returns the path of the copy. See Main for how the binary can be the grader.
+func Install(t testing.TB) string {
+	t.Helper()
+	dir := t.TempDir()
+	program := filepath.Join(dir, ".bin", "grader")
+	if runtime.GOOS == "windows" {
+		program += ".exe"
+	}
+
+	self, err := os.Executable()
+	err = errors.Join(err,
+		os.Mkdir(filepath.Dir(program), 0o755),
+		os.CopyFS(filepath.Join(dir, "features"), os.DirFS(Features())),
+		os.CopyFS(filepath.Join(dir, "golden"), os.DirFS(filepath.Join(Root(), "golden"))))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// A file that is open for writing cannot be executed, and a new process would inherit it.
+	syscall.ForkLock.RLock()
+	defer syscall.ForkLock.RUnlock()
+	WriteFile(t, program, ReadFile(t, self))
+	return program
 }
 
 // packageDir is the folder in which the tests were started; some leave it.

@@ -1,23 +1,26 @@
 package grading
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
 )
 
 // Coverage says which scenarios catch which mistakes.
 type Coverage struct {
 	Scenarios []CoveredBy         `json:"scenarios"`
-	Uncaught  []string            `json:"uncaught"` // variants of mistakes that cost nothing
+	Uncaught  []string            `json:"uncaught"` // variants of mistakes that no scenario catches
 	Idle      []string            `json:"idle"`     // scenarios that catch nothing
 	Untrue    []string            `json:"untrue"`   // scenarios with a @mistake tag that is not true
 	By        map[string][]string `json:"by"`       // for each mistake, the scenarios that catch it
 
 	// Leftover has the mistakes that no scenario is tagged with, as after the file of their
-	// rule was deleted, and for each the scenarios because of which it still costs points.
+	// rule was deleted, and for each the files of the rules in which it still costs points.
 	Leftover map[string][]string `json:"leftover"`
 }
 
@@ -30,36 +33,66 @@ type CoveredBy struct {
 }
 
 // Cover tries every variant of every known mistake against every scenario.
-func Cover(c *course.Course) Coverage {
+func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 	coverage := Coverage{
 		Uncaught: []string{}, Idle: []string{}, Untrue: []string{},
 		By: map[string][]string{}, Leftover: map[string][]string{},
 	}
 
-	var tagged []string
-	for check := range c.Checks() {
-		if check.Kind == course.Scenario {
-			coverage.add(check)
+	var scenarios []*course.Test
+	isTagged := map[string]bool{}
+	isAsked := map[group.Op]bool{}
+	for rule, test := range c.Tests() {
+		isAsked[test.Op] = true
+		for _, id := range test.Mistakes() {
+			isTagged[id] = true
 		}
-		if check.Counts {
-			tagged = append(tagged, check.Mistakes()...)
+		if test.Kind == course.Scenario {
+			scenarios = append(scenarios, test)
+			coverage.add(rule, test)
 		}
-	}
-	for _, id := range tagged {
-		delete(coverage.Leftover, id)
 	}
 
 	for _, m := range mistake.Catalogue() {
 		for i, knobs := range m.Variants {
-			if c.Tolerates(knobs) {
+			catches := func(s *course.Test) bool { return s.Catches(knobs) }
+			if isAsked[m.Ops[0]] && !slices.ContainsFunc(scenarios, catches) {
 				coverage.Uncaught = append(coverage.Uncaught, fmt.Sprintf("%s (variant %d)", m.ID, i+1))
 			}
 		}
+		if isTagged[m.ID] {
+			continue
+		}
+		if err := coverage.addLeftover(ctx, c, m); err != nil {
+			return coverage, err
+		}
 	}
-	return coverage
+	return coverage, nil
 }
 
-func (c *Coverage) add(s *course.Check) {
+// addLeftover lists the rules with points that a program with a mistake fails.
+func (c *Coverage) addLeftover(ctx context.Context, in *course.Course, m mistake.Mistake) error {
+	for _, level := range in.Levels {
+		for _, rule := range level.Rules {
+			for _, knobs := range m.Variants {
+				if !rule.Counts || slices.Contains(c.Leftover[m.ID], rule.File) {
+					break
+				}
+
+				result, err := runRule(ctx, rule, reference.Leader{Knobs: knobs}, 0) // it takes no time
+				if err != nil {
+					return err
+				}
+				if !result.passed() {
+					c.Leftover[m.ID] = append(c.Leftover[m.ID], rule.File)
+				}
+			}
+		}
+	}
+	return nil
+}
+
+func (c *Coverage) add(rule *course.Rule, s *course.Test) {
 	place := fmt.Sprintf("%s:%d", s.File, s.Line)
 
 	caught := []string{}
@@ -69,9 +102,6 @@ func (c *Coverage) add(s *course.Check) {
 		}
 		caught = append(caught, m.ID)
 		c.By[m.ID] = append(c.By[m.ID], s.Name)
-		if s.Counts {
-			c.Leftover[m.ID] = append(c.Leftover[m.ID], place)
-		}
 	}
 	c.Scenarios = append(c.Scenarios, CoveredBy{Name: s.Name, File: s.File, Line: s.Line, Mistakes: caught})
 
@@ -80,7 +110,7 @@ func (c *Coverage) add(s *course.Check) {
 			c.Untrue = append(c.Untrue, place+" does not catch "+id)
 		}
 	}
-	if len(caught) == 0 && !s.Bonus {
+	if len(caught) == 0 && !rule.Bonus {
 		c.Idle = append(c.Idle, place)
 	}
 }

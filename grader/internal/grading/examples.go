@@ -18,19 +18,25 @@ import (
 // exampleKind is the kind of a check that a student wrote.
 const exampleKind course.Kind = "example"
 
-// exampleChecks returns a student's examples as checks that do not count.
-func exampleChecks(examples scenario.Feature) []*course.Check {
-	var checks []*course.Check
+// exampleTests returns a student's examples as tests of one request each.
+func exampleTests(examples scenario.Feature) []*course.Test {
+	var tests []*course.Test
 	for _, s := range examples.Scenarios {
-		probe := &course.Probe{Question: s.Question, Judge: s.Problems}
-		check := &course.Check{Kind: exampleKind, Name: s.Name, File: s.File, Line: s.Line, Probe: probe}
-		checks = append(checks, check)
+		request := course.Request{Question: s.Question, Judge: s.Problems}
+		tests = append(tests, &course.Test{
+			Kind:      exampleKind,
+			Name:      s.Name,
+			File:      s.File,
+			Line:      s.Line,
+			Published: &request,
+			Requests:  func() []course.Request { return []course.Request{request} },
+		})
 	}
-	return checks
+	return tests
 }
 
 // expectsWrongAnswer reports whether a right program fails an example.
-func expectsWrongAnswer(example *course.Check) bool { return example.Catches(reference.Knobs{}) }
+func expectsWrongAnswer(example *course.Test) bool { return example.Catches(reference.Knobs{}) }
 
 // ReviewExamples compares what a student's examples expect with the right answers, and
 // finds out which mistakes of the course they catch.
@@ -38,8 +44,8 @@ func ReviewExamples(c *course.Course, examples scenario.Feature) *report.Example
 	review := &report.Examples{File: examples.File}
 	known := costlyMistakes(c)
 
-	var right []*course.Check
-	for _, example := range exampleChecks(examples) {
+	var right []*course.Test
+	for _, example := range exampleTests(examples) {
 		if !expectsWrongAnswer(example) {
 			right = append(right, example)
 			continue
@@ -51,7 +57,7 @@ func ReviewExamples(c *course.Course, examples scenario.Feature) *report.Example
 		review.Wrong = append(review.Wrong, report.Check{
 			Name:    text.EscapeLine(example.Name),
 			Line:    example.Line,
-			Message: rightAnswer(example.Probe.Question),
+			Message: rightAnswer(example.Published.Question),
 		})
 	}
 
@@ -79,15 +85,14 @@ func rightAnswer(q group.Question) string {
 func costlyMistakes(c *course.Course) []mistake.Mistake {
 	var aboutGroups, aboutBytes, rare []mistake.Mistake
 	for _, m := range mistake.Catalogue() {
-		if len(m.Variants) == 0 || c.Tolerates(m.Variants[0]) {
+		if len(m.Variants) == 0 || !isCaught(c, m.Variants[0]) {
 			continue
 		}
 
-		switch level := c.Teaching(m.Ops[0]); {
-		case level == nil || level.Points() == 0:
+		switch {
 		case m.Example == "":
 			rare = append(rare, m)
-		case level.Teaches == group.Decode:
+		case m.Ops[0] == group.Decode:
 			aboutBytes = append(aboutBytes, m)
 		default:
 			aboutGroups = append(aboutGroups, m)
@@ -96,48 +101,67 @@ func costlyMistakes(c *course.Course) []mistake.Mistake {
 	return slices.Concat(aboutGroups, aboutBytes, rare)
 }
 
+// isCaught reports whether a leader with these knobs fails a published request that counts.
+func isCaught(c *course.Course, knobs reference.Knobs) bool {
+	for rule, test := range c.Tests() {
+		if rule.Counts && test.Catches(knobs) {
+			return true
+		}
+	}
+	return false
+}
+
 // missedBy returns the mistakes with which a program passes all of the examples.
-func missedBy(mistakes []mistake.Mistake, examples ...*course.Check) []mistake.Mistake {
+func missedBy(mistakes []mistake.Mistake, examples ...*course.Test) []mistake.Mistake {
 	var missed []mistake.Mistake
 	for _, m := range mistakes {
-		if !slices.ContainsFunc(examples, func(c *course.Check) bool { return c.Catches(m.Variants[0]) }) {
+		if !slices.ContainsFunc(examples, func(c *course.Test) bool { return c.Catches(m.Variants[0]) }) {
 			missed = append(missed, m)
 		}
 	}
 	return missed
 }
 
-// askExamples asks a program the examples that came with it, if there are any. It leaves
-// out those about functions that are not written yet. earlier is a session that has ended.
-func askExamples(ctx context.Context, p program, earlier session) []report.Check {
+// askExamples runs the examples that came with a program as one rule, if there are any. It
+// leaves out those about functions that are not written yet.
+func askExamples(ctx context.Context, p program, limits student.Limits) ([]report.Check, error) {
 	if p.examples() == nil {
-		return nil
+		return nil, nil
 	}
 	examples, faults := scenario.ParseExamples(student.ExamplesFile, p.examples())
 	if len(faults) > 0 {
-		file := &course.Check{Kind: exampleKind, File: student.ExamplesFile, Line: max(1, faults[0].Line)}
-		unread := checkVerdict{Check: file, status: report.NotTried, reasons: []string{text.Escape(faults[0].Problem)}}
-		return []report.Check{unread.reportCheck()}
+		file := &course.Test{Kind: exampleKind, File: student.ExamplesFile, Line: max(1, faults[0].Line)}
+		return []report.Check{notTried(file, text.Escape(faults[0].Problem))}, nil
 	}
 
-	var verdicts []*checkVerdict
-	for _, example := range exampleChecks(examples) {
-		verdict := &checkVerdict{Check: example, status: report.Passed}
-		if expectsWrongAnswer(example) {
-			verdict.fail(report.NotTried, "this example expects a wrong answer")
-		}
-		verdicts = append(verdicts, verdict)
-	}
-
-	leader := p.start(earlier)
+	leader := p.start(limits)
 	defer leader.Close()
-	askPublished(ctx, leader, verdicts)
+	result, err := runRule(ctx, &course.Rule{Tests: exampleTests(examples)}, leader, limits.Rule)
+	if err != nil {
+		return nil, err
+	}
 
 	var checks []report.Check
-	for _, verdict := range verdicts {
-		if !isPlaceholder(verdict.answers[0].Answer) {
-			checks = append(checks, verdict.reportCheck())
+	for _, test := range result.tests {
+		switch {
+		case test.status == report.NotTried:
+			checks = append(checks, notTried(test.Test, "your program crashed or timed out in an earlier example"))
+		case isPlaceholder(test.answers[0].Answer):
+		case expectsWrongAnswer(test.Test):
+			checks = append(checks, notTried(test.Test, "this example expects a wrong answer"))
+		default:
+			checks = append(checks, test.exampleCheck())
 		}
 	}
-	return checks
+	return checks, nil
+}
+
+func notTried(example *course.Test, reason string) report.Check {
+	return (&testResult{Test: example, status: report.NotTried, reasons: []string{reason}}).exampleCheck()
+}
+
+func (t *testResult) exampleCheck() report.Check {
+	check := t.reportCheck()
+	check.Bonus = true // it does not count
+	return check
 }

@@ -7,6 +7,7 @@ import (
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/student"
 )
 
 // Each question leads to an example that catches the mistake it is about. The file has what
@@ -17,10 +18,10 @@ func TestQuestionsLeadToExamples(t *testing.T) {
 		t.Fatal(faults)
 	}
 
-	if first := ReviewExamples(builtIn(), scenario.Feature{}); first.Question == "" || first.Caught > 0 {
+	if first := ReviewExamples(shipped(), scenario.Feature{}); first.Question == "" || first.Caught > 0 {
 		t.Errorf("without examples: %+v", first)
 	}
-	if last := ReviewExamples(builtIn(), answers); last.Question != "" || last.Wrong != nil {
+	if last := ReviewExamples(shipped(), answers); last.Question != "" || last.Wrong != nil {
 		t.Errorf("with all examples: %+v", last)
 	}
 }
@@ -57,7 +58,12 @@ func TestAskExamples(t *testing.T) {
 		{program: right, text: examples + strings.Repeat("# and so on\n", 2000), want: "1 not tried; "},
 	} {
 		got := ""
-		for _, e := range askExamples(t.Context(), withExamples{inProcess{test.program}, test.text}, nil) {
+		program := withExamples{inProcess{test.program}, test.text}
+		checks, err := askExamples(t.Context(), program, student.DefaultLimits())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, e := range checks {
 			got += fmt.Sprint(e.Line, " ", e.Status, "; ")
 		}
 		if got != test.want {

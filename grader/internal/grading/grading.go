@@ -1,17 +1,18 @@
 // Package grading turns one submission into a Report:
 //
-//	upload -> submission -> program -> answers -> verdicts -> score
-//	                                      \-----> problems ----\--> Report
+//	upload -> submission -> program -> results of the rules -> score ----> Report
+//	                                              \----------> problems --/
 //
 // Package student does the first two steps, and package explain finds the problems.
 //
-// What is wrong with a submission is in its Report. An error is somebody else's: the
-// grader's own trouble, or a *scenario.FaultyFiles for the instructor.
+// A wrong submission is not an error. An error means that the grader failed or that the
+// course is invalid.
 package grading
 
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"muster/grader/internal/course"
@@ -21,17 +22,21 @@ import (
 	"muster/grader/internal/student"
 )
 
-// Settings say how submissions are graded. Only Limits can change a mark.
+// Settings say how submissions are graded. Only Limits can change a score.
 type Settings struct {
 	Limits student.Limits
 	Budget time.Duration // for finding the line to look at; 0 finds none
 	Trace  bool          // record what a Go program does for the first case
 
+	// StopAtTimeout ends the run at the first timeout, for a student who is waiting. The report
+	// has that problem, and no score unless all rules that count have run.
+	StopAtTimeout bool
+
 	// Progress is called with what is being done. It may be nil.
 	Progress func(step string)
 
 	// Preview is called before the line and the trace, with a report that has the final
-	// mark and first problem. It may be nil.
+	// score and first problem, if both are known by then. It may be nil.
 	Preview func(*report.Report)
 }
 
@@ -40,13 +45,16 @@ var ErrInterrupted = errors.New("interrupted, so there is no result")
 
 // LoadCourse is course.Load with the catalogue of known mistakes.
 func LoadCourse(from course.Sources) (*course.Course, error) {
-	return course.Load(from, mistake.Mutants())
+	return course.Load(from, mistake.Catchable())
 }
 
-// OwnCourseSum returns the checksum of the course that is used unless a flag names another.
+// OwnCourseSum returns the checksum of the course that is used unless a flag names another,
+// or "not found".
 func OwnCourseSum() (string, error) {
 	c, err := LoadCourse(course.Sources{})
-	if err != nil {
+	if errors.Is(err, course.ErrNotFound) {
+		return "not found", nil
+	} else if err != nil {
 		return "", err
 	}
 	return c.Sum, nil
@@ -59,8 +67,8 @@ type Loader = func() (*course.Course, error)
 // Loaded returns the Loader of a course that is there already.
 func Loaded(c *course.Course) Loader { return func() (*course.Course, error) { return c, nil } }
 
-// Grade builds the submission at path and grades it. If something fails after the mark is
-// known, such as the explanation, Grade returns both a Report with the mark, and the error.
+// Grade builds the submission at path and grades it. If something fails that the score does
+// not depend on, such as the explanation, Grade returns both a Report with the score, and the error.
 func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.Report, error) {
 	a := &attempt{Settings: s, path: path}
 
@@ -68,6 +76,7 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 	built, buildErr := student.Build(ctx, path, s.Limits)
 	if buildErr == nil {
 		defer built.Close()
+		buildErr = built.CheckStart(ctx, s.Limits)
 	}
 
 	var err error
@@ -85,8 +94,11 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 // GradeLeader grades a leader that needs no build, such as the reference with a mistake.
 // The leader must be safe for concurrent use.
 func GradeLeader(ctx context.Context, name string, l group.Leader, c *course.Course) (*report.Report, error) {
-	a := &attempt{path: name, course: c, program: inProcess{l}}
-	return a.grade(ctx)
+	return newInProcess(name, l, c).grade(ctx)
+}
+
+func newInProcess(name string, l group.Leader, c *course.Course) *attempt {
+	return &attempt{Settings: Settings{Limits: student.DefaultLimits()}, path: name, course: c, program: inProcess{l}}
 }
 
 // attempt is what all steps of one grading need.
@@ -97,19 +109,60 @@ type attempt struct {
 	program program
 }
 
+// grade runs the rules that count, and if those pass, the optional levels. Hidden rules come
+// last, when all that the student will see is finished: a program could repeat what it was asked.
 func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
-	a.progress("asking")
-	verdicts, err := judge(ctx, a.program, a.course)
-	if err != nil && !errors.Is(err, errBeyondMark) {
+	a.progress("testing")
+	results := newResults(a.course)
+	counted, optional := splitLevels(results)
+
+	err := a.runLevels(ctx, counted, visibleRules)
+	if errors.Is(err, errTimeout) {
+		return a.explainTimeout(ctx, counted)
+	} else if err != nil {
 		return a.withoutAnswers(ctx, err)
 	}
 
-	mark := score(verdicts)
-	help, helpErr := a.explain(ctx, verdicts, mark)
+	var optionalErr error
+	if passesVisibleRules(counted) {
+		optionalErr = a.runOptional(ctx, optional, visibleRules)
+	}
+	h, helpErr := a.explain(ctx, results)
+
+	if err := a.runLevels(ctx, counted, hiddenRules); err != nil {
+		return a.withoutAnswers(ctx, err)
+	}
+	if score(results).Verdict == report.Pass {
+		optionalErr = errors.Join(optionalErr, a.runOptional(ctx, optional, hiddenRules))
+	} else if passesVisibleRules(counted) {
+		h.problems = nil // they are beyond the points, and some of those are missing
+	}
+
 	if ctx.Err() != nil {
 		return nil, ErrInterrupted
 	}
-	return a.report(verdicts, mark, help), errors.Join(err, helpErr)
+	return a.report(results, h), errors.Join(optionalErr, helpErr)
+}
+
+// runOptional runs levels that do not count. A timeout there leaves the score complete.
+func (a *attempt) runOptional(ctx context.Context, levels []*levelResult, hidden bool) error {
+	err := a.runLevels(ctx, levels, hidden)
+	if err == nil || errors.Is(err, errTimeout) {
+		return nil
+	}
+	return fmt.Errorf("the score stands, but a level without points could not be tested: %w", err)
+}
+
+// passesVisibleRules reports whether only hidden rules can still cost points.
+func passesVisibleRules(levels []*levelResult) bool {
+	for _, level := range levels {
+		for _, rule := range level.rules {
+			if rule.Counts && !rule.Hidden && !rule.passed() {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 func (a *attempt) progress(doing string) {

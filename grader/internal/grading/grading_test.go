@@ -3,7 +3,6 @@ package grading
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -13,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"muster/features"
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/line"
@@ -25,23 +23,23 @@ import (
 	"muster/grader/internal/student"
 )
 
-var builtIn = sync.OnceValue(func() *course.Course {
-	c, err := LoadCourse(course.Sources{})
+var shipped = sync.OnceValue(func() *course.Course {
+	c, err := LoadCourse(course.Sources{Features: gradertest.Features()})
 	if err != nil {
 		panic(err)
 	}
 	return c
 })
 
-// changedCourse returns the built-in course after a change to a copy of its folder.
+// changedCourse returns the shipped course after a change to a copy of its folder.
 func changedCourse(t *testing.T, change func(dir string) error) *course.Course {
 	t.Helper()
 	dir := t.TempDir()
-	if err := errors.Join(os.CopyFS(dir, features.Files), change(dir)); err != nil {
+	if err := errors.Join(os.CopyFS(dir, os.DirFS(gradertest.Features())), change(dir)); err != nil {
 		t.Fatal(err)
 	}
 
-	c, err := LoadCourse(course.Sources{Features: dir})
+	c, err := LoadCourse(course.Sources{Features: dir, Golden: shipped().Golden})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -74,7 +72,7 @@ func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
 		AcrossTopics:   reference.PooledAlike,
 		OmittedMembers: reference.OmitIdle,
 	}
-	together := grade(t, builtIn(), reference.Leader{Knobs: three}.Answer).Points
+	together := grade(t, shipped(), reference.Leader{Knobs: three}.Answer).Points
 
 	for id, rule := range map[string]string{
 		"numeric-member-order":   "The order of members",
@@ -85,8 +83,8 @@ func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
 		"unknown-topic-assigned": "The cluster metadata",
 		"empty-members-dropped":  "Members with nothing",
 	} {
-		r := grade(t, builtIn(), making(id))
-		if r.Points < 70*course.Point || r.Points > 90*course.Point || r.Points <= together {
+		r := grade(t, shipped(), making(id))
+		if r.Points < 70 || r.Points > 90 || r.Points <= together {
 			t.Errorf("%s scores %v, and three mistakes score %v", id, r.Points, together)
 		}
 		if len(r.Problems) != 1 || r.Problems[0].ID != id || r.Problems[0].Rule != rule {
@@ -95,12 +93,12 @@ func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
 	}
 }
 
-func TestNonsenseAndMemoryEarnAlmostNothing(t *testing.T) {
+func TestNonsenseAndMemoryEarnNothing(t *testing.T) {
 	t.Parallel()
 	published := map[string]bool{}
-	for check := range builtIn().Checks() {
-		if check.Probe != nil {
-			published[string(student.Request(0, check.Probe.Question))] = true
+	for _, test := range shipped().Tests() {
+		if test.Published != nil {
+			published[string(student.Request(0, test.Published.Question))] = true
 		}
 	}
 	table := func(otherwise gradertest.LeaderFunc) gradertest.LeaderFunc {
@@ -128,8 +126,8 @@ func TestNonsenseAndMemoryEarnAlmostNothing(t *testing.T) {
 		"table, or errors":      {program: table(refusing), isHardCoded: true},
 		"table, or zero values": {program: table(zero), isHardCoded: true},
 	} {
-		r := grade(t, builtIn(), test.program)
-		if r.Points >= 10*course.Point || (r.Problems[0].ID == mistake.HardCoded) != test.isHardCoded {
+		r := grade(t, shipped(), test.program)
+		if r.Points > 0 || (r.Problems[0].ID == mistake.HardCoded) != test.isHardCoded {
 			t.Errorf("%s scores %v. %s", name, r.Points, r.Next)
 		}
 	}
@@ -143,7 +141,7 @@ func crashingAt14(q group.Question) group.Answer {
 }
 
 func TestMiddleSizesAreAsked(t *testing.T) {
-	r := grade(t, builtIn(), crashingAt14)
+	r := grade(t, shipped(), crashingAt14)
 	const want = `{"id":1,"op":"assign","topics":[{"name":"a","partitions":14}],` +
 		`"members":[{"memberId":"c1","topics":["a"]}]}`
 	if r.Verdict != report.Fail || r.Problems[0].Case.Request != want {
@@ -164,7 +162,7 @@ func TestStrategiesCostNothing(t *testing.T) {
 			return right(q)
 		}},
 	} {
-		r := grade(t, builtIn(), func(q group.Question) group.Answer {
+		r := grade(t, shipped(), func(q group.Question) group.Answer {
 			if q.Op.IsStrategy() {
 				return test.strategy(q)
 			}
@@ -181,13 +179,13 @@ func TestStrategyWithPoints(t *testing.T) {
 	t.Parallel()
 	c := changedCourse(t, func(dir string) error {
 		balance := filepath.Join(dir, "6-sticky", "1-balance.feature")
-		text := strings.Replace(gradertest.ReadFile(t, balance), "Feature:", "@level-points:30\nFeature:", 1)
+		text := strings.Replace(gradertest.ReadFile(t, balance), "@points:0", "@points:30", 1)
 		gradertest.WriteFile(t, balance, text)
 		return os.Rename(filepath.Dir(balance), filepath.Join(dir, "6-few-moves"))
 	})
 
 	r := grade(t, c, func(q group.Question) group.Answer {
-		if q.Op.HasManyAnswers() && len(q.Members) == 7 {
+		if q.Op.HasManyAnswers() && len(q.Members) == 2 {
 			return group.Answer{Assignment: group.Assignment{}}
 		}
 		return making("turn-starts-over")(q)
@@ -200,30 +198,34 @@ func TestStrategyWithPoints(t *testing.T) {
 	}
 }
 
-func TestDeletedRuleCostsNothingOrIsListed(t *testing.T) {
+// Deleting a rule takes away its points and nothing else. The instructor is told where its mistake
+// still costs some.
+func TestDeletedRuleIsListed(t *testing.T) {
 	t.Parallel()
 	const id, file = "empty-members-dropped", "2-range/6-empty-members.feature"
 
 	c := changedCourse(t, func(dir string) error { return os.Remove(filepath.Join(dir, file)) })
 	var failed []string
-	for _, check := range grade(t, c, making(id)).Failures() {
-		if check.Kind == course.Scenario {
-			failed = append(failed, fmt.Sprintf("%s:%d", check.File, check.Line))
+	for _, level := range grade(t, c, making(id)).Levels {
+		for _, rule := range level.Rules {
+			if rule.Points < rule.Of {
+				failed = append(failed, rule.File)
+			}
 		}
 	}
-	if listed := Cover(c).Leftover[id]; !slices.Equal(listed, failed) {
-		t.Errorf("%q are listed, but %q fail", listed, failed)
-	}
 
-	c = changedCourse(t, func(dir string) error {
-		return errors.Join(os.Remove(filepath.Join(dir, file)), os.RemoveAll(filepath.Join(dir, "3-lead")))
-	})
-	if r := grade(t, c, making(id)); r.Verdict != report.Pass {
-		t.Errorf("no scenario demands it, but: %s", r.Next)
+	coverage, err := Cover(t.Context(), c)
+	if listed := coverage.Leftover[id]; err != nil || len(failed) != 3 || !slices.Equal(listed, failed) {
+		t.Errorf("%q are listed, but %q fail (%v)", listed, failed, err)
+	}
+	if c.Points() != 94 {
+		t.Errorf("the course is worth %d points", c.Points())
 	}
 }
 
-func TestHiddenScenarioCountsAndIsNotShown(t *testing.T) {
+func isSecret(q group.Question) bool { return len(q.Topics) > 0 && q.Topics[0].Partitions == 1234 }
+
+func withHiddenRule(t *testing.T) *course.Course {
 	const hidden = `@hidden @points:10
 Feature: secret rule
   @secret
@@ -233,11 +235,15 @@ Feature: secret rule
     When the leader assigns the partitions
     Then member "secret" owns partitions 0-1233 of "secret"
 `
-	c := changedCourse(t, func(dir string) error {
+	return changedCourse(t, func(dir string) error {
 		return os.WriteFile(filepath.Join(dir, "2-range", "secret.feature"), []byte(hidden), 0o644)
 	})
-	r := grade(t, c, func(q group.Question) group.Answer {
-		if len(q.Topics) > 0 && q.Topics[0].Partitions == 1234 {
+}
+
+func TestHiddenScenarioCountsAndIsNotShown(t *testing.T) {
+	t.Parallel()
+	r := grade(t, withHiddenRule(t), func(q group.Question) group.Answer {
+		if isSecret(q) {
 			return group.Answer{Refusal: string(student.Request(0, q))}
 		}
 		return right(q)
@@ -247,7 +253,7 @@ Feature: secret rule
 	if err := report.WriteJSON(&out, r); err != nil || strings.Contains(out.String(), "secret") {
 		t.Errorf("the report shows the scenario (%v)", err)
 	}
-	if r.Of-r.Points != 10*course.Point || !strings.Contains(r.Next, "Only your instructor") {
+	if r.Of-r.Points != 10 || !strings.Contains(r.Next, "Only your instructor") {
 		t.Errorf("%s. %s", r.PointsInWords(), r.Next)
 	}
 }
@@ -256,15 +262,7 @@ Feature: secret rule
 type (
 	failingExamples   struct{ inProcess }
 	failingLineFinder struct{ inProcess }
-	failingLater      struct{ inProcess } // at the first question after the mark
 )
-
-func (p failingLater) start(earlier session) session {
-	if earlier == nil {
-		return p
-	}
-	return inProcess{gradertest.LeaderFunc(func(group.Question) group.Answer { panic("a bug") })}
-}
 
 func (failingExamples) examples() []byte { panic("a bug") }
 
@@ -272,13 +270,15 @@ func (failingLineFinder) findLine(context.Context, explain.Part, explain.Step) *
 	panic("a bug")
 }
 
-func TestFailedExplanationKeepsTheMark(t *testing.T) {
+func TestFailedExplanationKeepsTheScore(t *testing.T) {
 	t.Parallel()
-	want := grade(t, builtIn(), crashingAt14).Score
+	want := grade(t, shipped(), crashingAt14).Score
 	leader := inProcess{gradertest.LeaderFunc(crashingAt14)}
 
-	for _, p := range []program{failingLater{leader}, failingExamples{leader}, failingLineFinder{leader}} {
-		a := &attempt{Settings: Settings{Budget: time.Hour}, course: builtIn(), program: p}
+	for _, p := range []program{failingExamples{leader}, failingLineFinder{leader}} {
+		a := newInProcess("ann", leader, shipped())
+		a.program = p
+		a.Budget = time.Hour
 		r, err := a.grade(t.Context())
 		if err == nil || !strings.Contains(err.Error(), "grading_test.go") {
 			t.Errorf("%T: the error has no stack trace: %v", p, err)
@@ -289,7 +289,7 @@ func TestFailedExplanationKeepsTheMark(t *testing.T) {
 	}
 }
 
-func TestTroubleInALevelWithoutPointsKeepsTheMark(t *testing.T) {
+func TestTroubleInALevelWithoutPointsKeepsTheScore(t *testing.T) {
 	t.Parallel()
 	leader := gradertest.LeaderFunc(func(q group.Question) group.Answer {
 		if q.Op == group.Sticky {
@@ -298,7 +298,7 @@ func TestTroubleInALevelWithoutPointsKeepsTheMark(t *testing.T) {
 		return reference.Leader{}.Answer(q)
 	})
 
-	r, err := GradeLeader(t.Context(), "right", leader, builtIn())
+	r, err := GradeLeader(t.Context(), "right", leader, shipped())
 	if r == nil || !r.IsFull() || err == nil || !strings.Contains(err.Error(), "grading_test.go") {
 		t.Errorf("want full points and a stack trace, got the error %v", err)
 	}
@@ -306,7 +306,10 @@ func TestTroubleInALevelWithoutPointsKeepsTheMark(t *testing.T) {
 
 func TestScenariosCatchEveryMistake(t *testing.T) {
 	t.Parallel()
-	c := Cover(builtIn())
+	c, err := Cover(t.Context(), shipped())
+	if err != nil {
+		t.Fatal(err)
+	}
 	if len(c.Uncaught)+len(c.Untrue)+len(c.Idle) > 0 {
 		t.Errorf("uncaught: %q\nuntrue tags: %q\ncatch nothing: %q", c.Uncaught, c.Untrue, c.Idle)
 	}

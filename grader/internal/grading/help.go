@@ -2,7 +2,10 @@ package grading
 
 import (
 	"context"
+	"errors"
+	"iter"
 	"slices"
+	"time"
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
@@ -15,50 +18,104 @@ import (
 	"muster/grader/internal/report"
 )
 
-// help is everything in a report that is not the mark.
+// help is everything in a report that is not the score.
 type help struct {
 	problems []explain.Problem
 	examples []report.Check
-	cases    drawings // in a run of only some checks
+	cases    drawings // in a run of only some tests
 }
 
-// drawings has the case of each check that failed.
-type drawings map[*checkVerdict]*explain.Counterexample
+// drawings has the case of each test that failed.
+type drawings map[*testResult]*explain.Counterexample
 
-// explain finds out what the student should do next. Whatever goes wrong in it, it returns
-// at least the first failing case, and an error with a stack trace.
-func (a *attempt) explain(ctx context.Context, verdicts []*levelVerdict, mark report.Mark) (help, error) {
-	var h help
+// explain finds out what the student should do next, from the visible rules.
+func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, err error) {
+	a.progress("looking for mistakes in")
+
 	var parts []explain.Part
-
-	preview := func(soFar []explain.Problem) {
-		h.problems = soFar
-		if a.Preview != nil {
-			a.Preview(a.report(verdicts, mark, h))
-		}
-	}
-
-	err := cli.Try(func() error {
-		a.progress("looking for mistakes in")
+	err = cli.Try(func() (err error) {
 		if a.course.NotRun > 0 {
-			h.cases = a.drawFailures(ctx, verdicts)
+			h.cases = a.drawFailures(ctx, results)
 			return nil
 		}
-		parts = a.failingParts(verdicts, mark)
-		gatherEvidence(ctx, verdicts, parts)
-		parts = a.failingParts(verdicts, mark) // with those answers, and with fresh limits
-		h.examples = askExamples(ctx, a.program, mostTelling(verdicts))
-		h.problems = explain.Problems(ctx, parts, source{attempt: a, preview: preview})
+
+		parts = a.failingParts(results)
+		gatherEvidence(ctx, parts, results)
+		h.examples, err = askExamples(ctx, a.program, a.Limits)
+		return err
+	})
+
+	preview := func(soFar []explain.Problem) *report.Report {
+		if a.hasHiddenRules() { // so there is no score yet
+			return nil
+		}
+		return a.report(results, help{problems: soFar, examples: h.examples})
+	}
+	problems, problemsErr := a.problems(ctx, parts, preview)
+	h.problems = problems
+	return h, errors.Join(err, problemsErr)
+}
+
+func (a *attempt) hasHiddenRules() bool {
+	for rule := range a.course.Tests() {
+		if rule.Hidden {
+			return true
+		}
+	}
+	return false
+}
+
+// problems explains some parts, and closes their programs. Whatever goes wrong in that, it
+// returns at least the first failing case, and an error with a stack trace. preview returns the
+// report that can be shown early, or nil.
+func (a *attempt) problems(
+	ctx context.Context, parts []explain.Part, preview func([]explain.Problem) *report.Report,
+) (problems []explain.Problem, err error) {
+	begin := func(soFar []explain.Problem) {
+		problems = soFar
+		if r := preview(soFar); r != nil && a.Preview != nil {
+			a.Preview(r)
+		}
+	}
+	err = cli.Try(func() error {
+		problems = explain.Problems(ctx, parts, source{attempt: a, preview: begin})
 		return nil
 	})
 
 	for _, part := range parts {
 		part.Program.Close()
 	}
-	if err != nil && h.problems == nil {
-		h.problems = explain.Plain(parts)
+	if err != nil && problems == nil {
+		problems = explain.Plain(parts)
 	}
-	return h, err
+	return problems, err
+}
+
+// explainTimeout returns the report of a run that has ended at its first timeout.
+func (a *attempt) explainTimeout(ctx context.Context, results []*levelResult) (*report.Report, error) {
+	a.progress("looking for mistakes in")
+
+	var op group.Op
+	for rule := range visible(results) {
+		if test := rule.timedOut(); test != nil && rule.Counts {
+			op = test.Op
+		}
+	}
+	part := *a.partOf(results, op, (*ruleResult).counts)
+	part.Task = ""
+
+	// A large request can time out because of what is wrong with small ones. Then those come first.
+	if hangs := part.Cases.Filter((*evidence.Case).IsHang); len(hangs) > 0 {
+		part.Cases = append(part.Cases.Without(part.Cases.Wrong()), hangs...)
+		part.Steps = part.Steps[len(part.Steps)-1:]
+		part.Steps[0].Failed = hangs
+	}
+
+	problems, err := a.problems(ctx, []explain.Part{part}, a.stoppedReport)
+	if ctx.Err() != nil {
+		return nil, ErrInterrupted
+	}
+	return a.stoppedReport(problems), err
 }
 
 // source gives as much of the help from source code as the settings ask for.
@@ -88,178 +145,209 @@ func (s source) Trace(ctx context.Context, c *evidence.Case) *trace.Trace {
 	return s.program.trace(ctx, c.Conversation())
 }
 
-// mostTelling returns the session that has learnt most about the program, such as that it
-// hangs: the first with a question that was not answered.
-func mostTelling(verdicts []*levelVerdict) session {
-	for _, level := range verdicts {
-		if slices.ContainsFunc(level.checks(), func(c *checkVerdict) bool { return c.status == report.Unanswered }) {
-			return level.session
-		}
-	}
-	return verdicts[0].session
-}
-
-// failingParts sorts the verdicts by op, and returns the ops with a failing rule. While
-// the mark is not complete, that is a rule that counts. After that, it is one of the first
-// level that is begun and not done.
-func (a *attempt) failingParts(verdicts []*levelVerdict, mark report.Mark) []explain.Part {
-	parts := a.partsOf(verdicts, (*checkVerdict).counts)
-	if mark.Verdict != report.Pass {
-		return parts
-	}
-
-	for i, level := range verdicts {
-		if level.begun && parts == nil {
-			parts = a.partsOf(verdicts[i:i+1], func(c *checkVerdict) bool { return !c.Bonus })
-		}
-	}
-	return parts
-}
-
-// partsOf returns a part for each op in which a check fails that matters.
-func (a *attempt) partsOf(verdicts []*levelVerdict, matters func(*checkVerdict) bool) []explain.Part {
-	var parts []explain.Part
-	for _, op := range group.Ops {
-		isAbout := func(c *checkVerdict) bool { return matters(c) && c.Op == op }
-		i := slices.IndexFunc(verdicts, func(l *levelVerdict) bool {
-			return slices.ContainsFunc(l.rules, func(r *ruleVerdict) bool { return r.visiblyFails(isAbout) })
-		})
-		if i < 0 {
-			continue
-		}
-
-		first := verdicts[i]
-		part := explain.Part{Op: op, Lesson: first.Lesson, Run: first.run}
-		part.Program = inCourse{session: a.program.start(first.session), course: a.course}
-		if !first.begun {
-			part.Task = a.program.task(op)
-		}
-		for _, level := range verdicts {
+// visible returns the rules that are not hidden, each with its level.
+func visible(levels []*levelResult) iter.Seq2[*ruleResult, *levelResult] {
+	return func(yield func(*ruleResult, *levelResult) bool) {
+		for _, level := range levels {
 			for _, rule := range level.rules {
-				a.addRule(&part, level.ID, rule, isAbout)
-			}
-		}
-		parts = append(parts, part)
-	}
-	return parts
-}
-
-// gatherEvidence adds further wrong answers to the verdicts, for the parts whose answers will
-// be examined. It closes the programs of the parts.
-func gatherEvidence(ctx context.Context, verdicts []*levelVerdict, parts []explain.Part) {
-	for _, part := range parts {
-		if part.IsExaminedAmong(parts) {
-			askForEvidence(ctx, part.Program, visibleChecks(verdicts, part.Op))
-		}
-		part.Program.Close()
-	}
-}
-
-// visibleChecks returns the checks of an op that are neither hidden nor a bonus.
-func visibleChecks(verdicts []*levelVerdict, op group.Op) []*checkVerdict {
-	var checks []*checkVerdict
-	for _, level := range verdicts {
-		for _, rule := range level.rules {
-			for _, check := range rule.checks {
-				if check.Op == op && !rule.Hidden && !check.Bonus {
-					checks = append(checks, check)
+				if !rule.Hidden && !yield(rule, level) {
+					return
 				}
 			}
 		}
 	}
-	return checks
 }
 
-// visiblyFails reports whether one of some checks fails, and students may know why.
-func (r *ruleVerdict) visiblyFails(among func(*checkVerdict) bool) bool {
-	return !r.Hidden && slices.ContainsFunc(r.checks, func(c *checkVerdict) bool { return among(c) && !c.passed() })
+// failingParts returns a part for each op with a visible rule that fails. As long as points
+// are missing, those are the rules that count. After that, they are those of the first level
+// that is begun and not done.
+func (a *attempt) failingParts(results []*levelResult) []explain.Part {
+	if !passesVisibleRules(results) {
+		return a.partsOf(results, (*ruleResult).counts)
+	}
+
+	for i, level := range results {
+		parts := a.partsOf(results[i:i+1], func(r *ruleResult) bool { return !r.Bonus })
+		if level.isBegun() && parts != nil {
+			return parts
+		}
+	}
+	return nil
 }
 
-// addRule adds the answers to some checks of a rule to a part, and a step if one fails.
-func (a *attempt) addRule(part *explain.Part, level string, rule *ruleVerdict, isAbout func(*checkVerdict) bool) {
-	step := explain.Step{Level: level, Rule: rule.Name, Passes: rule.isPassedBy}
-	for _, check := range rule.checks {
-		if rule.Hidden || !isAbout(check) {
+func (a *attempt) partsOf(results []*levelResult, matters func(*ruleResult) bool) []explain.Part {
+	var parts []explain.Part
+	for _, op := range group.Ops {
+		if part := a.partOf(results, op, matters); part != nil {
+			parts = append(parts, *part)
+		}
+	}
+	return parts
+}
+
+// partOf returns the answers to one op in the visible rules that matter, or nil if none fails.
+func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*ruleResult) bool) *explain.Part {
+	fails := func(t *testResult) bool { return t.Op == op && t.failed() }
+
+	var first *levelResult
+	for rule, level := range visible(results) {
+		if first == nil && matters(rule) && slices.ContainsFunc(rule.tests, fails) {
+			first = level
+		}
+	}
+	if first == nil {
+		return nil
+	}
+
+	part := &explain.Part{Op: op, Lesson: first.Lesson}
+	if !first.isBegun() {
+		part.Task = a.program.task(op)
+	}
+	for rule, level := range visible(results) {
+		if !matters(rule) {
 			continue
 		}
 
-		for _, answer := range check.answers {
-			if answer.wasNotAsked() || !answer.failed && !a.course.Demands(answer.question) {
-				continue
-			}
+		all, failed := rule.cases(op)
+		part.Cases = append(part.Cases, all...)
+		if len(failed) > 0 {
+			step := explain.Step{Level: level.ID, Rule: rule.Name, Failed: failed, Passes: a.passes(rule.Rule)}
+			part.Steps = append(part.Steps, step)
+		}
+		if slices.ContainsFunc(rule.tests, func(t *testResult) bool { return t.Op == op && !t.passed() }) {
+			part.Open = append(part.Open, a.passes(rule.Rule))
+		}
+	}
+	part.Program = a.startExplained(part.Cases)
+	return part
+}
+
+// cases returns the answers of a rule to one op, and those of them that fail it.
+func (r *ruleResult) cases(op group.Op) (all, failed evidence.Cases) {
+	for _, test := range r.tests {
+		if test.Op != op {
+			continue
+		}
+		for _, answer := range test.answers {
 			c := evidence.New(answer.question, answer.Answer)
 			c.Check = answer.published
-			part.Cases = append(part.Cases, c)
+			all = append(all, c)
 			if answer.failed {
-				step.Failed = append(step.Failed, c)
+				failed = append(failed, c)
 			}
 		}
 	}
+	return all, failed
+}
 
-	if rule.visiblyFails(isAbout) {
-		part.Steps = append(part.Steps, step)
+// passes returns a function that runs a rule with another program.
+func (a *attempt) passes(rule *course.Rule) func(context.Context, group.Leader) bool {
+	return func(ctx context.Context, other group.Leader) bool {
+		result, err := runRule(ctx, rule, other, a.Limits.Rule)
+		return err == nil && result.passed()
 	}
 }
 
-// isPassedBy asks the same rule of another program.
-func (r *ruleVerdict) isPassedBy(ctx context.Context, other group.Leader) bool {
-	again := newRuleVerdict(r.Rule)
-	again.ask(ctx, other)
-	return again.score().IsFull()
+// gatherEvidence adds answers to the parts that will be examined. The score needs only the first
+// wrong answer of each test, but a name or a condition needs many.
+func gatherEvidence(ctx context.Context, parts []explain.Part, results []*levelResult) {
+	for i, part := range parts {
+		if !part.IsExaminedAmong(parts) {
+			continue
+		}
+
+		for rule, level := range visible(results) {
+			isIts := func(s explain.Step) bool { return s.Level == level.ID && s.Rule == rule.Name }
+			if j := slices.IndexFunc(part.Steps, isIts); j >= 0 {
+				more := evidence.Gather(ctx, part.Program, rule.unsent(part.Op))
+				parts[i].Cases = append(parts[i].Cases, more...)
+				part.Steps[j].Failed = append(part.Steps[j].Failed, more.Wrong()...)
+			}
+		}
+	}
 }
 
-// drawFailures returns the first wrong answer of each check, as it was asked.
-func (a *attempt) drawFailures(ctx context.Context, verdicts []*levelVerdict) drawings {
-	const maxPrinted = 3 // finding out what a program prints takes a new process each time
-	cases := drawings{}
-	for _, level := range verdicts {
-		program := a.program.start(level.session)
-		defer program.Close()
+// unsent returns the generated requests of one op that the rule did not get to. It leaves out
+// the large ones, which are slow and explain little.
+func (r *ruleResult) unsent(op group.Op) iter.Seq[group.Question] {
+	return func(yield func(group.Question) bool) {
+		for _, test := range r.tests {
+			if test.Kind != course.Generated || test.Op != op || test.passed() {
+				continue
+			}
+			for _, request := range test.Requests()[test.sent:] {
+				if !evidence.IsLarge(request.Question) && !yield(request.Question) {
+					return
+				}
+			}
+		}
+	}
+}
 
-		for _, check := range level.checks() {
-			var c *evidence.Case
-			if i := slices.IndexFunc(check.answers, func(a answer) bool { return a.failed }); i >= 0 {
-				c = evidence.New(check.answers[i].question, check.answers[i].Answer)
-			} else if !check.passed() && check.Probe != nil {
-				unasked := &group.Fault{Kind: group.NotAsked, Detail: "not asked"}
-				c = evidence.New(check.Probe.Question, group.Answer{Fault: unasked})
-			} else {
+// drawFailures returns the first wrong answer of each visible test, as it was asked.
+func (a *attempt) drawFailures(ctx context.Context, results []*levelResult) drawings {
+	const maxPrinted = 3 // finding out what a program prints takes a new process each time
+
+	program := a.program.start(a.Limits)
+	defer program.Close()
+
+	cases := drawings{}
+	for rule := range visible(results) {
+		for _, test := range rule.tests {
+			if !test.failed() {
 				continue
 			}
 
-			cases[check] = explain.NewCounterexample(c)
+			last := test.answers[len(test.answers)-1]
+			c := evidence.New(last.question, last.Answer)
+			cases[test] = explain.NewCounterexample(c)
 			if len(cases) <= maxPrinted {
-				cases[check].Printed = program.Printed(ctx, c.Question)
+				cases[test].Printed, _ = program.Printed(ctx, c.Question) // the case is complete without it
 			}
 		}
 	}
 	return cases
 }
 
-// inCourse asks a program only what the course demands, so that no explanation is about a
-// rule that the instructor has left out.
-type inCourse struct {
+// explained is a program that gets further requests after its score is known.
+type explained struct {
 	session
-	course *course.Course
+	isShort bool          // its timeout is not that of the tests
+	left    time.Duration // of its own time
 }
 
-// Ask implements group.Leader.
-func (p inCourse) Ask(ctx context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	answers := make([]group.Answer, len(questions))
-	var demanded []group.Question
-	var places []*group.Answer
-	for i, q := range questions {
-		if p.course.Demands(q) {
-			demanded = append(demanded, q)
-			places = append(places, &answers[i])
-		} else {
-			answers[i].Fault = &group.Fault{Kind: group.NotAsked, Detail: "the course does not ask this"}
-		}
+// startExplained returns the session in which some answers are explained.
+//
+// If the program hangs, it gets a short timeout, since shrinking a case lets it hang again and
+// again. Its other answers tell how short that can be. Without any, it gets no further requests.
+func (a *attempt) startExplained(cases evidence.Cases) session {
+	if !slices.ContainsFunc(cases, (*evidence.Case).IsHang) {
+		return &explained{session: a.program.start(a.Limits), left: a.Limits.Rule}
 	}
 
-	got, run := reference.InRounds{Leader: p.session}.Ask(ctx, demanded)
-	for i, place := range places {
-		*place = got[i]
+	var slowest, left time.Duration
+	for _, c := range cases.WithoutLarge() {
+		if !c.Got.IsLost() {
+			slowest = max(slowest, c.Got.Took)
+			left = a.Limits.Rule
+		}
 	}
-	return answers, run
+	return &explained{session: a.program.start(a.program.shortLimits(slowest)), isShort: true, left: left}
+}
+
+var errEnoughAsked = errors.New("the program has no time left for explanations")
+
+// Ask implements group.Leader.
+func (p *explained) Ask(ctx context.Context, q group.Question) (group.Answer, error) {
+	if p.left <= 0 {
+		return group.Answer{}, errEnoughAsked
+	}
+	answer, err := reference.InRounds{Leader: p.session}.Ask(ctx, q)
+	p.left -= answer.Took
+
+	// A short timeout proves nothing about a request that may just take its time.
+	if p.isShort && answer.HasFault(group.TimedOut) && !evidence.New(q, answer).IsHang() {
+		return group.Answer{}, errEnoughAsked
+	}
+	return answer, err
 }

@@ -3,6 +3,7 @@ package grading
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/line"
@@ -14,9 +15,11 @@ import (
 
 // program is what grading needs of a submission that was built.
 type program interface {
-	// start returns a new session. It knows what an earlier one has learnt about the
-	// program, such as that it hangs. earlier may be nil.
-	start(earlier session) session
+	// start returns a new session. It starts a process at its first request.
+	start(student.Limits) session
+
+	// shortLimits returns the limits for explaining a program that hangs, given its slowest answer.
+	shortLimits(time.Duration) student.Limits
 
 	// task says what the student has to write for an op.
 	task(group.Op) string
@@ -35,7 +38,7 @@ type program interface {
 	isTraceable() bool
 }
 
-// session is a series of questions to a program, with limits of its own.
+// session is a series of requests to a program.
 type session = explain.Program
 
 // process is a student's program.
@@ -44,11 +47,10 @@ type process struct {
 	limits student.Limits
 }
 
-func (p process) start(earlier session) session {
-	if leader, ok := earlier.(*student.Leader); ok {
-		return leader.Fork()
-	}
-	return p.Leader(p.limits)
+func (p process) start(limits student.Limits) session { return p.Leader(limits) }
+
+func (p process) shortLimits(slowest time.Duration) student.Limits {
+	return p.WithShortTimeout(p.limits, slowest)
 }
 
 func (p process) task(op group.Op) string {
@@ -63,14 +65,7 @@ func (p process) origin() (source, startCommand string) { return p.Source, p.Sta
 func (p process) examples() []byte { return p.Examples }
 
 func (p process) findLine(ctx context.Context, part explain.Part, step explain.Step) *line.Place {
-	goal := line.Goal{Cases: part.Cases, Failed: step.Failed}
-	goal.Rules = append(goal.Rules, step.Passes)
-	for _, other := range part.Steps {
-		if other.Level != step.Level || other.Rule != step.Rule {
-			goal.Rules = append(goal.Rules, other.Passes)
-		}
-	}
-
+	goal := line.Goal{Cases: part.Cases, Failed: step.Failed, Rule: step.Passes, Rules: part.Open}
 	place, _ := line.Find(ctx, p.Program, p.limits, goal) // a report is complete without it
 	return place
 }
@@ -93,13 +88,14 @@ func requestTask(op group.Op) string {
 // inProcess is a leader without a process or source code. It is its own session.
 type inProcess struct{ group.Leader }
 
-func (p inProcess) start(session) session               { return p }
-func (inProcess) task(op group.Op) string               { return requestTask(op) }
-func (inProcess) origin() (source, startCommand string) { return "", "" }
-func (inProcess) examples() []byte                      { return nil }
-func (inProcess) Close()                                {}
+func (p inProcess) start(student.Limits) session           { return p }
+func (inProcess) shortLimits(time.Duration) student.Limits { return student.Limits{} }
+func (inProcess) task(op group.Op) string                  { return requestTask(op) }
+func (inProcess) origin() (source, startCommand string)    { return "", "" }
+func (inProcess) examples() []byte                         { return nil }
+func (inProcess) Close()                                   {}
 
-func (inProcess) Printed(context.Context, group.Question) string { return "" }
+func (inProcess) Printed(context.Context, group.Question) (string, error) { return "", nil }
 
 func (inProcess) findLine(context.Context, explain.Part, explain.Step) *line.Place { return nil }
 

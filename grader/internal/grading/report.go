@@ -16,27 +16,47 @@ import (
 )
 
 // report puts the results of the steps together.
-func (a *attempt) report(verdicts []*levelVerdict, mark report.Mark, h help) *report.Report {
-	r := report.New(a.path)
-	r.Course = a.course.Sum
+func (a *attempt) report(results []*levelResult, h help) *report.Report {
+	r := a.newReport()
 	r.NotRun = a.course.NotRun
-	r.Mark = mark
+	r.Mark = score(results)
 	r.Problems = append(r.Problems, h.problems...)
 	r.Examples = h.examples
-	r.Searched = searched(verdicts)
+	r.Searched = searched(results)
 
-	for i, level := range verdicts {
+	for i, level := range results {
 		for _, check := range level.reportChecks(h) {
-			// What does not count stays out of sight until the mark is complete.
-			if !check.Bonus || r.NotRun > 0 || mark.Verdict == report.Pass && mark.Levels[i].IsShown() {
+			// What does not count stays out of sight until the score is full.
+			if !check.Bonus || r.NotRun > 0 || r.Verdict == report.Pass && r.Levels[i].IsShown() {
 				r.Checks = append(r.Checks, check)
 			}
 		}
-		if len(r.Notes) == 0 { // the levels share the program's habits
-			r.Notes = append(r.Notes, level.run.Notes...)
-		}
 	}
+	if a.program != nil {
+		r.Next, r.Lesson = a.nextStep(r)
+	}
+	return r
+}
 
+// stoppedReport returns the report of a run that has ended at its first timeout.
+func (a *attempt) stoppedReport(problems []explain.Problem) *report.Report {
+	r := a.newReport()
+	r.Verdict = report.Fail
+	r.Stopped = true
+	r.Problems = append(r.Problems, problems...)
+
+	r.Next = "Start here: your program does not answer in time."
+	if len(problems) > 0 {
+		r.Next = "Start here: " + text.Clause(problems[0].Title) + "."
+		r.Lesson = problems[0].Lesson
+	}
+	return r
+}
+
+// newReport returns a report that says what was graded, and how.
+func (a *attempt) newReport() *report.Report {
+	r := report.New(a.path)
+	r.Course = a.course.Sum
 	if a.Limits.Sandbox != nil {
 		r.Sandbox = a.Limits.Sandbox.Description()
 	}
@@ -45,7 +65,6 @@ func (a *attempt) report(verdicts []*levelVerdict, mark report.Mark, h help) *re
 		r.Source, r.StartCommand = a.program.origin()
 		r.Windows = runtime.GOOS == "windows"
 		r.Traceable = a.program.isTraceable()
-		r.Next, r.Lesson = a.nextStep(r)
 	}
 	return r
 }
@@ -70,8 +89,7 @@ func (a *attempt) withoutAnswers(ctx context.Context, err error) (*report.Report
 	if !ok {
 		return nil, err
 	}
-	verdicts := notTried(a.course)
-	r := a.report(verdicts, score(verdicts), help{})
+	r := a.report(newResults(a.course), help{})
 	r.Verdict = report.Broken
 	r.Build.Output = broken.Output
 	r.Build.Own = broken.Own
@@ -79,16 +97,20 @@ func (a *attempt) withoutAnswers(ctx context.Context, err error) (*report.Report
 	return r, nil
 }
 
-func (l *levelVerdict) reportChecks(h help) []report.Check {
+func (l *levelResult) reportChecks(h help) []report.Check {
 	var all []report.Check
 	for i, rule := range l.rules {
 		var checks []report.Check
-		for _, verdict := range rule.checks {
-			check := verdict.reportCheck()
+		for _, test := range rule.tests {
+			check := test.reportCheck()
 			check.Level = l.ID
 			check.Rule, _ = l.shownName(i)
-			if check.Case = h.cases[verdict]; check.Case != nil {
-				check.Source = verdict.Steps
+			check.Bonus = !rule.Counts
+			if check.Case = h.cases[test]; check.Case != nil {
+				check.Source = test.Steps
+			}
+			if test.status == report.NotTried && rule.tests[0].status != report.NotTried {
+				check.Message = "not run, because your program crashed or timed out in an earlier test of this rule"
 			}
 			checks = append(checks, check)
 		}
@@ -101,47 +123,36 @@ func (l *levelVerdict) reportChecks(h help) []report.Check {
 	return all
 }
 
-func (c *checkVerdict) reportCheck() report.Check {
-	const maxReasons = 20 // an answer can be wrong in thousands of partitions
-	reasons := c.reasons
-	if len(reasons) > maxReasons {
-		reasons = append(reasons[:maxReasons:maxReasons], "and more")
-	}
-
+func (t *testResult) reportCheck() report.Check {
 	return report.Check{
-		Kind:    c.Kind,
-		Name:    text.EscapeLine(c.Name),
-		File:    c.File,
-		Line:    c.Line,
-		Tags:    append([]string{}, c.Tags...),
-		Status:  c.status,
-		Message: strings.Join(reasons, "\n"),
-		Bonus:   !c.Counts,
+		Kind:    t.Kind,
+		Name:    text.EscapeLine(t.Name),
+		File:    t.File,
+		Line:    t.Line,
+		Tags:    append([]string{}, t.Tags...),
+		Status:  t.status,
+		Message: strings.Join(t.reasons, "\n"),
 	}
 }
 
-func searched(verdicts []*levelVerdict) report.Searched {
-	asked, skipped := 0, 0
-	for _, level := range verdicts {
-		for _, check := range level.checks() {
-			skipped += len(check.waiting)
-			for _, a := range check.answers {
-				switch {
-				case check.Kind != course.Generated:
-				case a.wasNotAsked():
-					skipped++
-				default:
-					asked++
-				}
+// searched counts the generated requests of the visible rules that have run.
+func searched(results []*levelResult) report.Searched {
+	s := report.Searched{Complete: true}
+	for rule := range visible(results) {
+		for _, test := range rule.tests {
+			if test.Kind == course.Generated && rule.tests[0].status != report.NotTried {
+				s.Questions += test.sent
+				s.Complete = s.Complete && test.passed()
 			}
 		}
 	}
-	return report.Searched{Questions: asked, Complete: asked > 0 && skipped == 0}
+	s.Complete = s.Complete && s.Questions > 0
+	return s
 }
 
 // nextStep says what to do next, and what to read for it. It uses no word of the program's.
 func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
-	failed := text.Count(r.Total-r.Passed, "check") + " failed."
+	failed := text.Count(r.Total-r.Passed, "test") + " did not pass."
 	switch {
 	case r.NotRun > 0 && r.Verdict == report.Pass:
 		return r.ChecksRun() + ". Nothing failed.", ""
@@ -150,15 +161,10 @@ func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 	case len(r.Problems) > 0:
 		return announce(r), r.Problems[0].Lesson
 	case r.Verdict == report.Pass:
-		return a.beyondTheMark(r.Levels)
+		return a.beyondTheScore(r.Levels)
 	}
 
 	// Without a problem, there is no wrong answer that may be shown.
-	for _, check := range r.Failures() {
-		if check.Status == report.NotTried {
-			return failed + " Your program reached a limit before it was asked everything. Can it be faster?", ""
-		}
-	}
 	const onlyHidden = " Only your instructor has these scenarios. Which rule of the exercise have you not tested?"
 	return failed + onlyHidden, explain.Exercise
 }
@@ -185,22 +191,21 @@ func announce(r *report.Report) string {
 	return opening + ": " + text.Clause(toFix[0].Title) + "."
 }
 
-// beyondTheMark suggests the first strategy that is not written, or else the first bonus.
-func (a *attempt) beyondTheMark(levels []report.Level) (next, lesson string) {
-	const right = "Your program is right: it passes every check that counts."
+// beyondTheScore suggests the first strategy that is not written, or else the first bonus.
+func (a *attempt) beyondTheScore(levels []report.Level) (next, lesson string) {
+	const correct = "Your program is correct: it passes every test that counts."
 	for i, level := range a.course.Levels {
-		if levels[i].State == report.Untouched && level.Teaches != "" {
-			return right + " To go on beyond the lesson, " + a.program.task(level.Teaches) + ".",
-				explain.LessonLink(level.Lesson)
+		if levels[i].State == report.Untouched && level.Op().IsStrategy() {
+			return correct + " To go on beyond the lesson, " + a.program.task(level.Op()) + ".", level.Lesson
 		}
 	}
 
 	for i, level := range a.course.Levels {
 		for _, rule := range levels[i].Rules {
 			if !rule.IsFull() && rule.File != "" {
-				return right + " A bonus is left in " + rule.File + ".", explain.LessonLink(level.Lesson)
+				return correct + " A bonus is left in " + rule.File + ".", level.Lesson
 			}
 		}
 	}
-	return right, ""
+	return correct, ""
 }

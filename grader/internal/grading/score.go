@@ -2,32 +2,32 @@ package grading
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"slices"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 )
 
-// score turns verdicts into a mark. It is a pure function, and the only one that knows
-// about points, or about pass and fail.
+// score turns results into a score. It is a pure function, and the only one that knows about
+// points, or about pass and fail.
 //
-// A rule whose checks all pass earns its points. Otherwise it earns at most half of them,
-// in proportion to the checks that pass, rounded down. A program passes if it loses nothing.
-func score(levels []*levelVerdict) report.Mark {
+// A rule earns its points if all its tests pass, and none otherwise. A program passes if it
+// passes every rule that counts.
+func score(levels []*levelResult) report.Mark {
 	mark := report.Mark{Verdict: report.Fail}
 	for _, level := range levels {
 		scored := report.Level{ID: level.ID, Title: level.Title}
 		for i, rule := range level.rules {
-			line := report.Rule{Score: rule.score(), Bonus: !slices.Contains(level.Required(), rule.Rule)}
+			line := report.Rule{Score: rule.score(), Bonus: !level.Requires(rule.Rule)}
 			line.Name, line.File = level.shownName(i)
 			scored.Rules = append(scored.Rules, line)
 
 			if !line.Bonus {
 				scored.Score = sum(scored.Score, line.Score)
 			}
-			if slices.ContainsFunc(rule.checks, (*checkVerdict).counts) {
+			if rule.Counts {
 				mark.Score = sum(mark.Score, line.Score)
 			}
 		}
@@ -35,7 +35,7 @@ func score(levels []*levelVerdict) report.Mark {
 		switch {
 		case scored.IsFull():
 			scored.State = report.Done
-		case level.begun:
+		case level.isBegun():
 			scored.State = report.Begun
 		default:
 			scored.State = report.Untouched
@@ -49,17 +49,16 @@ func score(levels []*levelVerdict) report.Mark {
 	return mark
 }
 
-func (r *ruleVerdict) score() report.Score {
-	required := r.Required()
-	s := report.Score{Total: len(required), Points: r.Points, Of: r.Points}
-	for _, check := range r.checks {
-		if check.passed() && slices.Contains(required, check.Check) {
+func (r *ruleResult) score() report.Score {
+	s := report.Score{Total: len(r.tests), Of: r.Points}
+	for _, test := range r.tests {
+		if test.passed() {
 			s.Passed++
 		}
 	}
 
-	if !s.IsFull() {
-		s.Points = s.Of * course.Points(s.Passed) / course.Points(2*s.Total)
+	if s.IsFull() {
+		s.Points = r.Points
 	}
 	return s
 }
@@ -74,16 +73,20 @@ func sum(a, b report.Score) report.Score {
 }
 
 // shownName returns what students may know of the name and the file of rule i.
-func (l *levelVerdict) shownName(i int) (name, file string) {
+func (l *levelResult) shownName(i int) (name, file string) {
 	if rule := l.rules[i]; !rule.Hidden {
 		return rule.Name, rule.File
 	}
 	return fmt.Sprintf("Hidden scenarios (rule %d)", i+1), ""
 }
 
-// Score returns the mark of a leader that needs no build, without explaining it. The
+// Score returns the score of a leader that needs no build, without explaining it. The
 // leader must be safe for concurrent use.
 func Score(ctx context.Context, l group.Leader, c *course.Course) (report.Mark, error) {
-	verdicts, err := judge(ctx, inProcess{l}, c)
-	return score(verdicts), err
+	a := newInProcess("", l, c)
+	results := newResults(c)
+	counted, _ := splitLevels(results)
+
+	err := errors.Join(a.runLevels(ctx, counted, visibleRules), a.runLevels(ctx, counted, hiddenRules))
+	return score(results), err
 }

@@ -25,10 +25,11 @@ func randomCourse(t *rapid.T, dir string) *course.Course {
 	const byRange = given + "When the leader assigns the partitions\nThen every member is in the answer\n"
 	const sticky = given + "When the leader assigns the partitions with strategy \"sticky\"\n" +
 		"Then the assignment keeps the rules\n"
-	featureTags := rapid.SampledFrom([]string{"", "", "@points:0", "@points:0.01", "@points:7.5", "@hidden", "@bonus"})
-	scenarioTags := rapid.SampledFrom([]string{"", "", "@bonus"})
+	featureTags := rapid.SampledFrom([]string{
+		"@points:0", "@points:1", "@points:7", "@points:5 @hidden", "@points:0 @bonus", "@points:2 @bonus",
+	})
 
-	files := fstest.MapFS{}
+	files := fstest.MapFS{"1-first/1.feature": {Data: []byte("@points:1\nFeature: One\nScenario: One\n" + byRange)}}
 	for _, level := range []struct{ folder, steps string }{
 		{folder: "2-range", steps: byRange},
 		{folder: "6-few-moves", steps: sticky},
@@ -36,8 +37,8 @@ func randomCourse(t *rapid.T, dir string) *course.Course {
 	} {
 		for rule := range rapid.IntRange(1, 3).Draw(t, "rules") {
 			text := fmt.Sprintf("%s\nFeature: %s %d\n", featureTags.Draw(t, "tag"), level.folder, rule)
-			for check := range rapid.IntRange(1, 3).Draw(t, "checks") {
-				text += fmt.Sprintf("%s\nScenario: %d\n%s", scenarioTags.Draw(t, "tag"), check, level.steps)
+			for test := range rapid.IntRange(1, 3).Draw(t, "tests") {
+				text += fmt.Sprintf("Scenario: %d\n%s", test, level.steps)
 			}
 			files[fmt.Sprintf("%s/%d.feature", level.folder, rule)] = &fstest.MapFile{Data: []byte(text)}
 		}
@@ -53,36 +54,38 @@ func randomCourse(t *rapid.T, dir string) *course.Course {
 	return c
 }
 
-// forRandomVerdicts checks a property of random courses in which some checks have failed.
-func forRandomVerdicts(t *testing.T, property func(*rapid.T, *course.Course, []*levelVerdict)) {
+// forRandomResults checks a property of random courses in which some tests have failed.
+func forRandomResults(t *testing.T, property func(*rapid.T, *course.Course, []*levelResult)) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "features")
 	failures := rapid.SampledFrom([]string{report.Failed, report.Unanswered, report.NotTried})
 
 	rapid.Check(t, func(t *rapid.T) {
 		c := randomCourse(t, dir)
-		verdicts := notTried(c)
-		for _, check := range allChecks(verdicts) {
-			check.status = report.Passed
+		results := newResults(c)
+		for _, test := range allTests(results) {
+			test.status = report.Passed
 		}
-		for _, check := range rapid.SliceOf(rapid.SampledFrom(allChecks(verdicts))).Draw(t, "failed") {
-			check.status = failures.Draw(t, "status")
+		for _, test := range rapid.SliceOf(rapid.SampledFrom(allTests(results))).Draw(t, "failed") {
+			test.status = failures.Draw(t, "status")
 		}
-		property(t, c, verdicts)
+		property(t, c, results)
 	})
 }
 
-func allChecks(verdicts []*levelVerdict) []*checkVerdict {
-	var checks []*checkVerdict
-	for _, level := range verdicts {
-		checks = append(checks, level.checks()...)
+func allTests(results []*levelResult) []*testResult {
+	var tests []*testResult
+	for _, level := range results {
+		for _, rule := range level.rules {
+			tests = append(tests, rule.tests...)
+		}
 	}
-	return checks
+	return tests
 }
 
 func TestPassIfAndOnlyIfFullPoints(t *testing.T) {
-	forRandomVerdicts(t, func(t *rapid.T, c *course.Course, verdicts []*levelVerdict) {
-		mark := score(verdicts)
+	forRandomResults(t, func(t *rapid.T, c *course.Course, results []*levelResult) {
+		mark := score(results)
 		if mark.Of != c.Points() || (mark.Verdict == report.Pass) != (mark.Points == c.Points()) {
 			t.Fatalf("%s with %s in a course of %v", mark.Verdict, mark.PointsInWords(), c.Points())
 		}
@@ -90,11 +93,11 @@ func TestPassIfAndOnlyIfFullPoints(t *testing.T) {
 }
 
 func TestWrongAnswerNeverRaisesTheScore(t *testing.T) {
-	forRandomVerdicts(t, func(t *rapid.T, _ *course.Course, verdicts []*levelVerdict) {
-		for _, check := range allChecks(verdicts) {
-			before := score(verdicts)
-			check.status = report.Failed
-			after := score(verdicts)
+	forRandomResults(t, func(t *rapid.T, _ *course.Course, results []*levelResult) {
+		for _, test := range allTests(results) {
+			before := score(results)
+			test.status = report.Failed
+			after := score(results)
 			if after.Points > before.Points || after.Verdict == report.Pass && before.Verdict != report.Pass {
 				t.Fatalf("from %s with %v to %s with %v", before.Verdict, before.Points, after.Verdict, after.Points)
 			}
@@ -103,9 +106,9 @@ func TestWrongAnswerNeverRaisesTheScore(t *testing.T) {
 }
 
 func TestWorthlessLevelChangesNothing(t *testing.T) {
-	forRandomVerdicts(t, func(t *rapid.T, _ *course.Course, verdicts []*levelVerdict) {
-		with := score(verdicts)
-		without := score(slices.DeleteFunc(verdicts, func(l *levelVerdict) bool { return l.Points() == 0 }))
+	forRandomResults(t, func(t *rapid.T, _ *course.Course, results []*levelResult) {
+		with := score(results)
+		without := score(slices.DeleteFunc(results, func(l *levelResult) bool { return l.Points() == 0 }))
 		if with.Score != without.Score || with.Verdict != without.Verdict {
 			t.Fatalf("%+v with it, %+v without", with, without)
 		}
@@ -123,10 +126,10 @@ func TestEveryFormatShowsTheSamePoints(t *testing.T) {
 	}
 	disclosures := rapid.SampledFrom([]report.Disclosure{report.Full, report.Mistakes, report.Counts})
 
-	forRandomVerdicts(t, func(t *rapid.T, c *course.Course, verdicts []*levelVerdict) {
-		mark := score(verdicts)
+	forRandomResults(t, func(t *rapid.T, c *course.Course, results []*levelResult) {
+		mark := score(results)
 		a := &attempt{path: "ann", course: c, program: inProcess{}}
-		r := a.report(verdicts, mark, help{}).Disclosed(disclosures.Draw(t, "disclosure"))
+		r := a.report(results, help{}).Disclosed(disclosures.Draw(t, "disclosure"))
 		written := func(write func(io.Writer, *report.Report) error) []byte {
 			var out bytes.Buffer
 			if err := write(&out, r); err != nil {
@@ -146,19 +149,18 @@ func TestEveryFormatShowsTheSamePoints(t *testing.T) {
 		err := errors.Join(
 			json.Unmarshal(written(report.WriteJSON), &read),
 			json.Unmarshal(written(report.WriteGradescope), &read))
-		if err != nil || read.Points != mark.Points.Float() || read.Score != read.Points {
+		if err != nil || read.Points != float64(mark.Points) || read.Score != read.Points {
 			t.Errorf("JSON has %v and Gradescope %v, not %v (%v)", read.Points, read.Score, mark.Points, err)
 		}
 	})
 }
 
-func TestPointsOfARule(t *testing.T) {
-	rule := &course.Rule{Points: 10 * course.Point, Checks: []*course.Check{{}, {}, {}, {Bonus: true}}}
-	verdict := newRuleVerdict(rule)
-	for passed, want := range []string{"0", "1.66", "3.33", "10"} {
-		if got := verdict.score().Points.String(); got != want {
-			t.Errorf("%d of 3 checks earn %s points, want %s", passed, got, want)
+func TestRuleEarnsAllOrNothing(t *testing.T) {
+	result := newRuleResult(&course.Rule{Points: 10, Tests: []*course.Test{{}, {}, {}}})
+	for i, want := range []int{0, 0, 10} {
+		result.tests[i].status = report.Passed
+		if got := result.score().Points; got != want {
+			t.Errorf("%d of 3 tests earn %d points, want %d", i+1, got, want)
 		}
-		verdict.checks[passed].status = report.Passed
 	}
 }

@@ -69,9 +69,9 @@ func (h Handout) Check() error {
 	return nil
 }
 
-// WriteRepository writes the students' files. The folders features and starter are replaced
-// as a whole; what the instructor has added elsewhere stays. The files of c must be named
-// relative to Source.
+// WriteRepository writes the students' files. The folders features, golden and starter are
+// replaced as a whole; what the instructor has added elsewhere stays. The files of c must be
+// named relative to Source.
 func (h Handout) WriteRepository(c *course.Course) error {
 	files, err := h.readFiles(c)
 	if err != nil {
@@ -81,7 +81,7 @@ func (h Handout) WriteRepository(c *course.Course) error {
 		return err
 	}
 
-	for _, folder := range []string{"features", "starter"} {
+	for _, folder := range []string{"features", "golden", "starter"} {
 		if err := os.RemoveAll(filepath.Join(h.Dir, folder)); err != nil {
 			return err
 		}
@@ -110,7 +110,7 @@ func (h Handout) writeSettings() error {
 func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	source := os.DirFS(h.Source)
 	origins := map[string]string{"LICENSE": "LICENSE", "go.mod": "go.mod", "lab.md": "grader/lab/README.md"}
-	for _, name := range publicFeatures(c) {
+	for _, name := range publicFiles(c) {
 		origins[name] = name
 	}
 
@@ -140,14 +140,24 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	return files, nil
 }
 
-// publicFeatures returns the files of the rules that are not hidden. Copying the folder
+// publicFiles returns the files that the rules need which are not hidden. Copying the folders
 // without the hidden ones would give away their backups, and the instructor's notes.
-func publicFeatures(c *course.Course) []string {
+func publicFiles(c *course.Course) []string {
 	var names []string
 	for _, level := range c.Levels {
 		for _, rule := range level.Rules {
-			if !rule.Hidden && rule.Checks[0].Kind == course.Scenario {
-				names = append(names, rule.File)
+			if rule.Hidden {
+				continue
+			}
+
+			names = append(names, rule.File)
+			if level.File != "" {
+				names = append(names, level.File)
+			}
+			for _, test := range rule.Tests {
+				if test.Kind == course.Fixture {
+					names = append(names, test.File, strings.TrimSuffix(test.File, ".bin")+".json")
+				}
 			}
 		}
 	}

@@ -23,6 +23,11 @@ var source = gradertest.Tree{
 	"features/1/b.feature":    "",
 	"features/1/b.feature~":   "",
 	"features/2/c.feature":    "",
+	"features/1/level.md":     "",
+	"golden/public.bin":       "",
+	"golden/public.json":      "",
+	"golden/secret.bin":       "",
+	"golden/secret.json":      "",
 	"features/exam.md":        "",
 	"solution/assign.go":      "",
 	"starter/assign.go":       "",
@@ -31,7 +36,7 @@ var source = gradertest.Tree{
 }
 
 func rule(file string) *course.Rule {
-	return &course.Rule{File: file, Checks: []*course.Check{{Kind: course.Scenario}}}
+	return &course.Rule{File: file, Tests: []*course.Test{{Kind: course.Scenario}}}
 }
 
 func write(t *testing.T, h Handout, rules ...*course.Rule) {
@@ -39,7 +44,8 @@ func write(t *testing.T, h Handout, rules ...*course.Rule) {
 	if err := h.Check(); err != nil {
 		t.Fatal(err)
 	}
-	if err := h.WriteRepository(&course.Course{Levels: []*course.Level{{Rules: rules}}}); err != nil {
+	level := &course.Level{File: "features/1/level.md", Rules: rules}
+	if err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -52,6 +58,8 @@ func TestUpdate(t *testing.T) {
 	}
 	kept := rule("features/1/a.feature")
 	hiddenLater := rule("features/1/b.feature")
+	kept.Tests = append(kept.Tests, &course.Test{Kind: course.Fixture, File: "golden/public.bin"})
+	hiddenLater.Tests = append(hiddenLater.Tests, &course.Test{Kind: course.Fixture, File: "golden/secret.bin"})
 	write(t, h, kept, hiddenLater, rule("features/2/c.feature"))
 
 	gradertest.Tree{"dates.md": ""}.Write(t, h.Dir)
@@ -61,8 +69,8 @@ func TestUpdate(t *testing.T) {
 
 	got, err := listFiles(os.DirFS(h.Dir), ".")
 	want := []string{
-		".git/HEAD", ".gitignore", "LICENSE", "dates.md", "features/1/a.feature",
-		"go.mod", "lab.md", "programs.mk", "starter/assign.go",
+		".git/HEAD", ".gitignore", "LICENSE", "dates.md", "features/1/a.feature", "features/1/level.md",
+		"go.mod", "golden/public.bin", "golden/public.json", "lab.md", "programs.mk", "starter/assign.go",
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("%v (-want +got):\n%s", err, diff)

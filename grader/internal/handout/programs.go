@@ -52,8 +52,7 @@ func (h Handout) WritePrograms(ctx context.Context, begin func(system string)) (
 	return !bytes.Equal(before, sums), err
 }
 
-// build returns the archive for a system. With the tag handout, package course has no
-// scenarios built in.
+// build returns the archive for a system.
 func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "muster-handout-")
 	if err != nil {
@@ -62,7 +61,7 @@ func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
 	defer os.RemoveAll(dir)
 
 	goos, goarch, _ := strings.Cut(system, "-")
-	cmd := exec.CommandContext(ctx, "go", "build", "-tags=handout", "-trimpath", "-buildvcs=false", "-ldflags=-s",
+	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s",
 		"-o", dir, "./grader", "./grader/lab")
 	cmd.Dir = h.Source
 	cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0", "GOOS="+goos, "GOARCH="+goarch)

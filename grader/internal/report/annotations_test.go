@@ -57,7 +57,7 @@ func TestAnnotations(t *testing.T) {
 	for want, r := range map[string]*Report{
 		"": right(),
 		"::warning title=Odd::Why.%0AHint: How?%0ARead: here":                  beyond,
-		"::error title=check 1::failed: The order":                             crash().Disclosed(Counts),
+		"::error title=test 1::failed: The order":                              crash().Disclosed(Counts),
 		"::error title=The whole program::There is no program in this folder.": notGraded(),
 
 		"::error file=features/range.feature,line=6,title=10 before 2::panic: integer divide by zero": selected,

@@ -33,8 +33,8 @@ func (d *Disclosure) Set(name string) error {
 // that number to pass on what it was asked.
 //
 // The compiler's output is shown at every level: the program had not been asked
-// anything yet. The output of the submission's own build script is not, because
-// the script could print what an earlier run was asked.
+// anything yet. The output of the submission's own code is not, because
+// that could print what an earlier run was asked.
 func (r *Report) Disclosed(d Disclosure) *Report {
 	if d == Full {
 		return r
@@ -44,6 +44,7 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.Source = r.Source
 	out.Course = r.Course
 	out.Mark = r.Mark
+	out.Stopped = r.Stopped
 	out.NotRun = r.NotRun
 	out.Build.OK = r.Build.OK
 	out.Next = r.Next
@@ -61,13 +62,13 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	}
 
 	switch {
+	case r.Stopped && d == Counts:
+		out.Next = "Your program does not answer in time."
 	case r.HasRun() && d == Counts:
-		out.Next = fmt.Sprintf("%d of %d checks passed.", r.Passed, r.Total)
+		out.Next = fmt.Sprintf("%d of %d tests passed.", r.Passed, r.Total)
 	case r.HasRun():
-	case r.Build.OK:
-		out.Next = "Your program builds, but it does not start."
 	case r.Build.Own:
-		out.Next = "Your program does not build."
+		out.Next = "Your program does not build or does not start."
 	default:
 		out.Build = r.Build
 	}
@@ -122,7 +123,7 @@ func Anonymous(checks []Check) []Check {
 		}
 		numbered = append(numbered, Check{
 			Kind:   c.Kind,
-			Name:   fmt.Sprint("check ", i+1),
+			Name:   fmt.Sprint("test ", i+1),
 			Rule:   c.Rule,
 			Level:  c.Level,
 			Tags:   []string{},

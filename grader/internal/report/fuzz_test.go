@@ -79,7 +79,7 @@ func (s spoiler) failure() group.Answer {
 		return group.Answer{Refusal: s.name + "!"}
 	}
 
-	kinds := []group.FaultKind{group.Exited, group.TimedOut, group.Closed, group.Flooded, group.Malformed}
+	kinds := []group.FaultKind{group.Exited, group.TimedOut, group.Malformed}
 	return group.Answer{Fault: &group.Fault{Kind: kinds[s.IntN(len(kinds))], Detail: text.Escape(s.name)}}
 }
 

@@ -5,14 +5,13 @@ import (
 	"io"
 	"strings"
 
-	"muster/grader/internal/course"
 	"muster/grader/internal/text"
 )
 
 // The results.json of a Gradescope autograder, as Gradescope documents it.
 type (
 	gradescope struct {
-		Score            *course.Points   `json:"score,omitempty"`
+		Score            *int             `json:"score,omitempty"`
 		Output           string           `json:"output"`
 		OutputFormat     string           `json:"output_format"`
 		Visibility       string           `json:"visibility"`
@@ -21,14 +20,14 @@ type (
 	}
 
 	gradescopeTest struct {
-		Score        course.Points `json:"score"`
-		MaxScore     course.Points `json:"max_score"`
-		Status       string        `json:"status"`
-		Name         string        `json:"name"`
-		NameFormat   string        `json:"name_format"`
-		Output       string        `json:"output,omitempty"`
-		OutputFormat string        `json:"output_format"`
-		Visibility   string        `json:"visibility"`
+		Score        int    `json:"score"`
+		MaxScore     int    `json:"max_score"`
+		Status       string `json:"status"`
+		Name         string `json:"name"`
+		NameFormat   string `json:"name_format"`
+		Output       string `json:"output,omitempty"`
+		OutputFormat string `json:"output_format"`
+		Visibility   string `json:"visibility"`
 	}
 )
 
@@ -48,14 +47,14 @@ func WriteGradescope(w io.Writer, r *Report) error {
 		return text.WriteJSON(w, out)
 	}
 
-	out.Score = new(course.Points)
+	out.Score = new(int)
 	if !r.HasRun() {
 		out.add(gradescopeTest{Name: wholeProgram, MaxScore: r.Of, Output: r.Next}, false)
 		return text.WriteJSON(w, out)
 	}
 
 	for _, rule := range r.rules() {
-		output := fmt.Sprintf("%d of %d checks passed", rule.Passed, rule.Total)
+		output := fmt.Sprintf("%d of %d tests passed", rule.Passed, rule.Total)
 		for _, c := range rule.WithResult(false) {
 			failure := fmt.Sprintf("%s: %s %s\n%s", c.Status, c.Name, c.place(), c.Message)
 			output += "\n\n" + strings.TrimSpace(failure)

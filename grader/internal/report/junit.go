@@ -122,7 +122,7 @@ func outcomeOf(c Check) *junitOutcome {
 	case c.Status == Passed:
 		return nil
 	case c.Bonus:
-		outcome.Message = "did not pass, but bonus checks do not count"
+		outcome.Message = "did not pass, but bonus tests do not count"
 	case c.Status == Failed:
 		outcome.XMLName = junitFailure
 	case c.Status == Unanswered:

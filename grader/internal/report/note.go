@@ -22,8 +22,8 @@ func WriteNote(w io.Writer, r *Report) error {
 
 	if r.Verdict == Fail {
 		n.list("Where you lost points:", n.lostPoints())
-		n.list("If you saw another mark:", n.differences())
-		n.list("These checks fail:", n.failingChecks())
+		n.list("If you saw another score:", n.differences())
+		n.list("These tests fail:", n.failingChecks())
 	}
 
 	_, err := io.WriteString(w, strings.TrimSpace(n.String())+"\n")
@@ -79,7 +79,7 @@ func (n *note) lostPoints() []string {
 	var lines []string
 	for _, rule := range n.report.rules() {
 		if rule.Points < rule.Of {
-			const line = "%s: %s (%d of %d checks pass)"
+			const line = "%s: %s (%d of %d tests pass)"
 			lines = append(lines, fmt.Sprintf(line, rule.Label, rule.PointsInWords(), rule.Passed, rule.Total))
 		}
 	}
@@ -89,11 +89,11 @@ func (n *note) lostPoints() []string {
 // differences returns the ways in which the rules that cost points can differ from what the
 // student has run. Which files the student had is not known.
 func (n *note) differences() []string {
-	var hidden, hiddenWorth course.Points
+	var hidden, hiddenWorth int
 	var kinds []course.Kind // of the checks of the other rules
 	for _, rule := range n.report.rules() {
 		switch kind := rule.Checks[0].Kind; {
-		case kind == course.Scenario && rule.File == "":
+		case rule.File == "":
 			hiddenWorth += rule.Of
 			hidden += rule.Of - rule.Points
 		case rule.Points < rule.Of && n.isWritten(rule):
@@ -107,11 +107,11 @@ func (n *note) differences() []string {
 		reasons = append(reasons, fmt.Sprintf(reason, hidden))
 	} else if hiddenWorth > 0 {
 		const reason = "You pass the hidden scenarios, which only your instructor has. " +
-			"They are worth %v of the points, so other rules may be worth less than you saw."
+			"They add %v to the points that you saw."
 		reasons = append(reasons, fmt.Sprintf(reason, hiddenWorth))
 	}
 	if kinds != nil {
-		reasons = append(reasons, "Some questions and names are drawn at random. "+
+		reasons = append(reasons, "Some requests and names are drawn at random. "+
 			"The whole class got the same ones, but your own runs may have had others.")
 	}
 	if slices.Contains(kinds, course.Scenario) {

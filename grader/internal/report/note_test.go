@@ -8,9 +8,9 @@ import (
 )
 
 // A note gives only those reasons for another mark that apply to the rule that failed.
-func TestNoteExplainsTheMark(t *testing.T) {
+func TestNoteExplainsTheScore(t *testing.T) {
 	const (
-		hidden = "Hidden scenarios, which only your instructor has, cost you 7.5 of the points."
+		hidden = "Hidden scenarios, which only your instructor has, cost you 10 of the points."
 		random = "drawn at random"
 		added  = "it was added later"
 		named  = "- Seven partitions (features/a.feature:3)"
@@ -27,9 +27,9 @@ func TestNoteExplainsTheMark(t *testing.T) {
 		{kind: course.Scenario, file: "features/a.feature", disclose: Counts, want: random + added},
 		{kind: course.Scenario, disclose: Full, want: hidden},
 		{kind: course.Scenario, file: "features/a.feature", state: Untouched, disclose: Full},
-		{kind: course.Generated, disclose: Full, want: random},
+		{kind: course.Generated, file: "features/b.feature", disclose: Full, want: random},
 	} {
-		score := Score{Passed: 1, Total: 2, Points: 250, Of: 1000}
+		score := Score{Passed: 1, Total: 2, Points: 0, Of: 10}
 		rules := []Rule{{Name: "Ranges", File: test.file, Score: score}, {Name: "Secret"}}
 
 		r := New("ann_1001")
@@ -44,7 +44,7 @@ func TestNoteExplainsTheMark(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		always := []string{"Graded the program in ann_1001.", "- 1.1 Ranges: 2.5 of 10 points (1 of 2 checks pass)"}
+		always := []string{"Graded the program in ann_1001.", "- 1.1 Ranges: 0 of 10 points (1 of 2 tests pass)"}
 		want := test.want + strings.Join(always, "")
 		for _, sentence := range append(always, hidden, random, added, named, "Secret") {
 			if strings.Contains(note.String(), sentence) != strings.Contains(want, sentence) {

@@ -31,6 +31,10 @@ type Report struct {
 	Build      Build  `json:"build"`
 	Mark
 
+	// Stopped says that the run ended at its first timeout, so that Mark has only its Verdict.
+	// That never happens in a run that writes JSON.
+	Stopped bool `json:"-"`
+
 	NotRun   int               `json:"notRun"` // checks left out by --scenario or --tag
 	Checks   []Check           `json:"checks"`
 	Examples []Check           `json:"examples,omitempty"` // the student's own; they do not count
@@ -53,7 +57,7 @@ type Report struct {
 type Build struct {
 	OK     bool   `json:"ok"`
 	Output string `json:"output"` // of the compiler, or why the program does not start
-	Own    bool   `json:"own"`    // the submission's own build script printed the output
+	Own    bool   `json:"own"`    // the submission's own build script or program printed the output
 }
 
 // Mark is what an instructor signs. It depends only on the program's answers.
@@ -65,10 +69,10 @@ type Mark struct {
 
 // Score is how many checks of a rule, a level or a course passed, and what that is worth.
 type Score struct {
-	Passed int           `json:"passed"`
-	Total  int           `json:"total"`
-	Points course.Points `json:"points"`
-	Of     course.Points `json:"of"`
+	Passed int `json:"passed"`
+	Total  int `json:"total"`
+	Points int `json:"points"`
+	Of     int `json:"of"`
 }
 
 // IsFull reports whether every check passed.
@@ -77,7 +81,7 @@ func (s Score) IsFull() bool { return s.Passed == s.Total }
 // Percent returns the share of the points, or of the checks if they are worth nothing.
 func (s Score) Percent() int {
 	if s.Of > 0 {
-		return int(100 * s.Points / s.Of)
+		return 100 * s.Points / s.Of
 	}
 	return 100 * s.Passed / max(1, s.Total)
 }
@@ -114,7 +118,7 @@ const (
 	Passed     = "passed"
 	Failed     = "failed"
 	Unanswered = "unanswered" // the program crashed, hung or printed too much
-	NotTried   = "not tried"  // the program was not asked
+	NotTried   = "not tried"  // the test was not run
 )
 
 // Check is the result of one check.
@@ -147,7 +151,7 @@ func (c Check) place() string {
 // Searched says what the program was asked beyond the scenarios and fixtures. The seed is
 // not here, because students may get this file.
 type Searched struct {
-	Questions int  `json:"questions"` // how many generated questions it was asked
+	Questions int  `json:"questions"` // how many generated requests it got
 	Complete  bool `json:"complete"`  // none was left out, as after many wrong answers
 }
 
@@ -193,7 +197,7 @@ func (r *Report) Failures() []Check {
 // ruleView is a rule with its checks.
 type ruleView struct {
 	Rule
-	Label  string // with the number of its level, since each level has generated questions
+	Label  string // with the number of its level, since each level has random tests
 	Checks []Check
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/line"
@@ -36,11 +35,11 @@ const (
 )
 
 func right() *Report {
-	const levelPoints = 50 * course.Point
+	const levelPoints = 50
 
 	r := New("path/to/submission")
 	r.Verdict = Pass
-	r.Next = "Your program is right: it passes every check that counts."
+	r.Next = "Your program is correct: it passes every test that counts."
 	r.Build.OK = true
 	r.StartCommand = "go run ./path/to/submission"
 	r.Traceable = true
@@ -55,7 +54,7 @@ func right() *Report {
 }
 
 // addLevel adds a level with one check that passed.
-func (r *Report) addLevel(title string, points course.Points, c Check) {
+func (r *Report) addLevel(title string, points int, c Check) {
 	c.Kind = "scenario"
 	c.File = "features/" + c.Level + ".feature"
 	c.Line = 6

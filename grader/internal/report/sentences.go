@@ -36,7 +36,15 @@ func (r *Report) VerdictInWords() string {
 
 // ChecksRun says how many of the course's checks were run.
 func (r *Report) ChecksRun() string {
-	return fmt.Sprintf("%d of %d checks run", len(r.Checks), len(r.Checks)+r.NotRun)
+	return fmt.Sprintf("%d of %d tests run", len(r.Checks), len(r.Checks)+r.NotRun)
+}
+
+// WhyNoScore says why a program that has run has no score, or returns "".
+func (r *Report) WhyNoScore() string {
+	if !r.Stopped {
+		return ""
+	}
+	return "No score yet: the run ends at the first timeout."
 }
 
 // PointsInWords returns the points as every format shows them.
@@ -52,8 +60,8 @@ func (r *Report) SearchedInWords() string {
 	if r.Searched.Questions == 0 || r.Verdict != Pass {
 		return ""
 	}
-	questions := text.Count(r.Searched.Questions, "generated question")
-	return "Besides the scenarios, your program was asked " + questions + "."
+	questions := text.Count(r.Searched.Questions, "generated request")
+	return "Besides the scenarios, your program answered " + questions + "."
 }
 
 func titleWithID(p explain.Problem) string {

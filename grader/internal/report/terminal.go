@@ -66,7 +66,9 @@ func WriteFindings(w io.Writer, r *Report, style Style) error {
 		s.failures(r)
 	}
 	s.notes(r)
-	if r.NotRun == 0 {
+	if r.Stopped {
+		s.Line(r.WhyNoScore())
+	} else if r.NotRun == 0 {
 		s.levels(r)
 	}
 
@@ -129,15 +131,15 @@ func (s screen) levels(r *Report) {
 		} else if r.isCurrent(l) {
 			state = s.Bold("now ")
 		}
-		s.Line(fmt.Sprintf("%s %2d %s  %3d of %3d checks, %s",
+		s.Line(fmt.Sprintf("%s %2d %s  %3d of %3d tests, %s",
 			state, i+1, fit(l.Title, titleWidth), l.Passed, l.Total, l.PointsInWords()))
 		if r.isCurrent(l) {
 			s.steps(r.Steps())
 		}
 	}
 
-	s.Line(fmt.Sprintf("        %s  %3d of %3d checks, %s",
-		fit("Your mark", titleWidth), r.Passed, r.Total, s.Bold(r.PointsInWords())))
+	s.Line(fmt.Sprintf("        %s  %3d of %3d tests, %s",
+		fit("Your score", titleWidth), r.Passed, r.Total, s.Bold(r.PointsInWords())))
 	s.Wrap("        "+fit("Your examples", titleWidth)+"  ", r.ExamplesInWords())
 }
 
@@ -311,7 +313,9 @@ func WriteMistake(w io.Writer, p explain.Problem, style text.Style) error {
 // verdict, how many checks passed, the points, and the mistakes.
 func WriteQuiet(w io.Writer, r *Report) error {
 	parts := []string{text.EscapeLine(r.Submission) + ": " + r.Verdict}
-	if r.Verdict != NotGraded {
+	if r.Stopped {
+		parts = append(parts, "no score")
+	} else if r.Verdict != NotGraded {
 		parts = append(parts, fmt.Sprintf("%d of %d", r.Passed, r.Total), r.PointsInWords())
 	}
 	if r.NotRun > 0 {

@@ -2,21 +2,21 @@ package student
 
 import "muster/grader/internal/kafka/group"
 
-// The size of answers is limited, since a few bytes of JSON can take a hundred in memory.
-const (
-	shortAnswer        = 1 << 10  // bytes that any answer may have
-	longAnswer         = 32 << 10 // answers with more bytes count towards maxLongAnswerBytes
-	maxLongAnswerBytes = 6 << 20  // in one call of Ask
-)
+// isOversized reports whether the result in a response is far longer than any correct one.
+// Such a result is not read, since a few bytes of JSON can take a hundred in memory.
+func (r *response) isOversized(q group.Question) bool {
+	const shortResult = 1 << 10 // bytes that any result may have
 
-// isOversized reports whether an answer of size bytes is too long to be worth reading.
-func isOversized(q group.Question, size int) bool {
-	return size > shortAnswer && size > maxAnswer(q)
+	size := len(r.Topics) + len(r.UserData)
+	if q.Op != group.Decode {
+		size = len(r.Assignment)
+	}
+	return size > shortResult && size > maxResult(q)
 }
 
-// maxAnswer returns the size of the answer in which each member gets every partition twice,
+// maxResult returns the size of the result in which each member gets every partition twice,
 // in JSON with much white space and all names escaped.
-func maxAnswer(q group.Question) int {
+func maxResult(q group.Question) int {
 	const perRequestByte, perPartition = 5, 32
 
 	size := perRequestByte * len(Request(0, q))
@@ -24,13 +24,4 @@ func maxAnswer(q group.Question) int {
 		size += perPartition * int(t.Partitions)
 	}
 	return size * (1 + len(q.Members))
-}
-
-// reserve counts an answer of size bytes, and reports whether there is room to keep it.
-func (h *history) reserve(size int) bool {
-	if size <= longAnswer {
-		return true
-	}
-	h.longAnswerBytes += size
-	return h.longAnswerBytes <= maxLongAnswerBytes
 }

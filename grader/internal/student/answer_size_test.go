@@ -11,7 +11,7 @@ import (
 
 // Kafka's answer is never too long, and neither is one that assigns everything
 // to everybody twice, with white space and escaped names.
-func TestMaxAnswer(t *testing.T) {
+func TestMaxResult(t *testing.T) {
 	for _, q := range append(contractQuestions(t), longNames()) {
 		answers := []group.Answer{reference.Leader{}.Answer(q)}
 		if q.Op != group.Decode {
@@ -24,7 +24,7 @@ func TestMaxAnswer(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if len(line) > maxAnswer(q) {
+			if len(line) > maxResult(q) {
 				t.Fatalf("%d bytes are too many for %s", len(line), Request(1, q))
 			}
 		}
@@ -60,24 +60,4 @@ func everything(q group.Question) group.Answer {
 		}
 	}
 	return group.Answer{Assignment: out}
-}
-
-// Long answers are kept only up to a limit for all of them together.
-func TestManyLongAnswers(t *testing.T) {
-	const size = 100_000
-
-	var h history
-	kept := 0
-	for range 100 {
-		if h.reserve(size) {
-			kept += size
-		}
-	}
-
-	if kept == 0 || kept > 6<<20 {
-		t.Errorf("%d bytes are kept", kept)
-	}
-	if !h.reserve(2000) {
-		t.Error("after them, a short one is not kept")
-	}
 }

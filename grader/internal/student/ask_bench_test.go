@@ -4,13 +4,13 @@ package student
 
 import (
 	"bufio"
-	"context"
 	"encoding/json"
 	"fmt"
 	"os/exec"
 	"testing"
 	"time"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -29,13 +29,13 @@ func BenchmarkAsk(b *testing.B) {
 	l := p.Leader(DefaultLimits())
 	defer l.Close()
 	bare := startBare(b, p, questions)
-	l.Ask(context.Background(), questions) // start the process, warm both up
+	gradertest.AskAll(b, l, questions...) // start the process, warm both up
 	bare.exchange(b)
 	asking := time.Hour
 	piping := time.Hour
 	for b.Loop() {
 		start := time.Now()
-		l.Ask(context.Background(), questions)
+		gradertest.AskAll(b, l, questions...)
 		asked := time.Now()
 		bare.exchange(b)
 		asking = min(asking, asked.Sub(start))
@@ -77,16 +77,11 @@ func startBare(b *testing.B, p *Program, questions []group.Question) *bare {
 	return r
 }
 
-// exchange writes all lines and reads as many.
+// exchange writes each line, and reads one before the next.
 func (r *bare) exchange(b *testing.B) {
-	go func() {
-		for _, line := range r.lines {
-			r.in.Write(line)
-		}
+	for _, line := range r.lines {
+		r.in.Write(line)
 		r.in.Flush()
-	}()
-
-	for range r.lines {
 		for long := true; long; {
 			_, err := r.out.ReadSlice('\n')
 			if long = err == bufio.ErrBufferFull; err != nil && !long {

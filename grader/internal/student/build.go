@@ -43,10 +43,6 @@ func (p *Program) build(ctx context.Context, limits Limits) error {
 func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Duration) (string, error) {
 	const maxOutput = 64 << 10
 
-	if p.wallTime {
-		limit *= wallTimeFactor
-	}
-
 	output := &tail{size: maxOutput}
 	cmd.Stdout = output
 	cmd.Stderr = output
@@ -57,7 +53,7 @@ func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Dur
 	limited, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
-		waitOwnTime(limited, cmd, limit)
+		waitForEnd(cmd, limited.Done(), limit)
 		cancel()
 	}()
 	stop := context.AfterFunc(limited, cmd.Kill)

@@ -1,14 +1,17 @@
 package student
 
 import (
-	"context"
 	"time"
 
 	"muster/grader/internal/student/sandbox"
 )
 
-// tick is how often the time of a program is counted.
+// tick is how often the time of a running program is counted.
 const tick = 25 * time.Millisecond
+
+// wallTimeFactor is how much longer all limits are on a system that does not tell a
+// program's own time.
+const wallTimeFactor = 4
 
 // clock measures a program's own time; see the package comment.
 type clock struct {
@@ -18,23 +21,26 @@ type clock struct {
 	asleep  bool          // whether the program wanted no more of it
 }
 
-// next returns how much own time the program has had since the last call, and whether it
-// computed in that time. It is to be called once per interval. If a call is late, the
-// grader had to wait for the processor, and a sleeping program perhaps for the grader.
-func (c *clock) next(interval time.Duration) (own time.Duration, computed bool) {
+// next returns how much own time the program has had since the last call. It is to be called
+// once per interval. If a call is late, the grader had to wait for the processor, and a
+// sleeping program perhaps for the grader.
+func (c *clock) next(interval time.Duration) time.Duration {
 	now := time.Now()
 	used, ready := c.cmd.Activity()
 
-	computed = ready || !c.asleep
-	own = ownPart(now.Sub(c.counted), used-c.used, computed)
+	computed := ready || !c.asleep
+	own := ownPart(now.Sub(c.counted), used-c.used, computed)
 	if !computed {
 		own = min(own, 2*interval)
+	}
+	if !sandbox.HasActivity {
+		own /= wallTimeFactor
 	}
 
 	c.counted = now
 	c.used = used
 	c.asleep = !ready
-	return own, computed
+	return own
 }
 
 // ownPart returns how much of the time that passed was the program's own. used is the
@@ -48,18 +54,55 @@ func ownPart(passed, used time.Duration, computed bool) time.Duration {
 	return passed
 }
 
-// waitOwnTime returns when cmd has had limit of its own time, or when ctx ends.
-func waitOwnTime(ctx context.Context, cmd *sandbox.Cmd, limit time.Duration) {
+// stopwatch measures the own time that a process takes for a request. It begins at the first
+// tick, so the many requests that are answered before that cost no measurement. For a new
+// process it begins when that has read the request, or when its time for starting is over.
+type stopwatch struct {
+	*time.Ticker
+	process   *process
+	clock     clock
+	startLeft time.Duration
+	running   bool
+	elapsed   time.Duration
+}
+
+// newStopwatch returns a stopwatch for the next request. The caller must call count at each
+// tick, and then Stop.
+func (p *process) newStopwatch(start time.Duration) *stopwatch {
+	s := &stopwatch{Ticker: time.NewTicker(tick), process: p, clock: clock{cmd: p.cmd, counted: time.Now()}}
+	if p.answers == 0 {
+		s.startLeft = start
+	}
+	return s
+}
+
+// count counts the time since the last tick, and reports whether that exceeds the timeout.
+func (s *stopwatch) count(timeout time.Duration) (expired bool) {
+	own := s.clock.next(tick)
+	if s.running {
+		s.elapsed += own
+	} else {
+		s.startLeft -= own
+		s.running = s.startLeft <= 0 || s.process.input.isRead()
+	}
+	return s.running && s.elapsed >= timeout
+}
+
+// waitForEnd waits until ended is closed, and reports whether that happened within limit of
+// the own time of cmd.
+func waitForEnd(cmd *sandbox.Cmd, ended <-chan struct{}, limit time.Duration) bool {
 	const interval = 200 * time.Millisecond // measuring a compiler's many threads is not free
 
 	c := clock{cmd: cmd, counted: time.Now()}
-	for limit > 0 {
+	c.used, _ = cmd.Activity()
+	for {
 		select {
-		case <-ctx.Done():
-			return
+		case <-ended:
+			return true
 		case <-time.After(interval):
-			own, _ := c.next(interval)
-			limit -= own
+			if limit -= c.next(interval); limit <= 0 {
+				return false
+			}
 		}
 	}
 }

@@ -48,30 +48,23 @@ func padded(size int) (questions []group.Question, right []group.Answer) {
 func TestInputIsNotCut(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		name         string
-		request, run time.Duration
-		stop         time.Duration
+		name          string
+		timeout, stop time.Duration
 	}{
-		{name: "silence", request: short, run: time.Minute, stop: time.Minute},
-		{name: "limit of the run", request: patient, run: short, stop: time.Minute},
-		{name: "stopped", request: patient, run: time.Minute, stop: short},
+		{name: "silence", timeout: short, stop: time.Minute},
+		{name: "stopped", timeout: patient, stop: short},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			program := withFaults(t, "reads slowly")
-			limits := testLimits(c.request)
-			limits.Run = c.run
+			limits := testLimits(c.timeout)
+			limits.Start = c.timeout
 			ctx, cancel := context.WithTimeout(t.Context(), c.stop)
 			defer cancel()
 
-			questions, _ := padded(50_000)
-			l := program.Leader(limits)
-			answers, _ := l.Ask(ctx, questions)
-			l.Close()
-			for i, got := range answers {
-				if !got.HasFault(group.TimedOut) && !got.HasFault(group.NotAsked) {
-					t.Errorf("question %d: got %+v", i, got.Fault)
-				}
+			questions, _ := padded(500_000)
+			if got, err := program.Leader(limits).Ask(ctx, questions[0]); !got.HasFault(group.TimedOut) && err == nil {
+				t.Errorf("got %+v", got.Fault)
 			}
 
 			if _, err := os.Stat(program.home + "/cut"); err == nil {

@@ -52,6 +52,15 @@ var (
 	pythonFrame = regexp.MustCompile(`(?m)^  File "(.+)", line (\d+)`)
 )
 
+// reportInLine matches the report of a crash after debug output that has no line end. Go begins
+// the lines of further panics with a tab.
+var reportInLine = regexp.MustCompile(
+	`([^\n\t])(panic: |fatal error: |Exception in thread "|Traceback \(most recent)`)
+
+func withReportOnItsLine(stderr string) string {
+	return reportInLine.ReplaceAllString(stderr, "$1\n$2")
+}
+
 // crash is what a program's standard error says about its end.
 type crash struct {
 	message string // safe to show; "" if there is none
@@ -63,7 +72,7 @@ type crash struct {
 func (p *Program) readCrash(stderr string) crash {
 	const maxColumns = 200
 
-	stderr = strings.ReplaceAll(stderr, "\r\n", "\n")
+	stderr = withReportOnItsLine(strings.ReplaceAll(stderr, "\r\n", "\n"))
 	found := errorLine.FindAllStringIndex(stderr, -1)
 	if found == nil {
 		found = signalLine.FindAllStringIndex(stderr, -1)

@@ -77,6 +77,11 @@ func TestReadCrash(t *testing.T) {
 				"main.assign(...)\n\texample.org/me/assign.go:12\n\nrax    0x0\nrip    0x47c1a1\ngs     0x0\n",
 			want: "SIGABRT: abort (mine/assign.go:12)",
 		},
+		{
+			name:   "Go, after debug output without a line end",
+			stderr: "step 1panic: x\n\ngoroutine 1 [running]:\nmain.f()\n\texample.org/me/b.go:2\n",
+			want:   "panic: x (mine/b.go:2)",
+		},
 		{name: "registers alone", stderr: "no memory\nrax    0x0\ngs     0x0\n", want: "no memory"},
 		{
 			name: "Python",

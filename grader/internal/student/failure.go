@@ -2,151 +2,128 @@ package student
 
 import (
 	"bytes"
+	"context"
 	"fmt"
+	"strconv"
 	"time"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/text"
 )
 
-const (
-	// failureAllowance is what the failures in one call of Leader.Ask may cost together.
-	// An expensive one costs all of it.
-	failureAllowance = 12
-
-	// crashCost is the cost of a failure that takes no more than a new process.
-	crashCost = 1
-
-	// maxRefills is how often a Leader gives a program fresh memory for free. That is enough
-	// for all requests with a false length. A program that needs more does not keep running.
-	maxRefills = 200
-
-	// A program that runs out of time after printing floodBytes is said to flood. So the
-	// fault does not depend on whether it reaches Limits.Output or Limits.Request first.
-	floodBytes = 16 << 10
-)
-
-// failure is a fault after which a process cannot be asked again.
-type failure struct {
-	*group.Fault
-	cost   int
-	isHang bool // the grader had to wait for it
-}
-
-// isExit reports whether the program has stopped by itself.
-func (f *failure) isExit() bool { return f.Kind == group.Exited || f.Kind == group.Closed }
-
-func expensive(f *group.Fault) *failure { return &failure{Fault: f, cost: failureAllowance} }
-
-func hang(f *group.Fault) *failure { return &failure{Fault: f, cost: failureAllowance, isHang: true} }
+// This file finds the cause of a fault, and words it. Whether a request fails is decided
+// before, in leader.go.
 
 // faultf returns a fault with a formatted detail. The arguments must be safe to show.
-func faultf(kind group.FaultKind, format string, args ...any) *group.Fault {
-	return &group.Fault{Kind: kind, Detail: fmt.Sprintf(format, args...)}
+func faultf(kind group.FaultKind, cause group.Cause, format string, args ...any) *group.Fault {
+	return &group.Fault{Kind: kind, Cause: cause, Detail: fmt.Sprintf(format, args...)}
 }
 
-func flood() *failure {
-	return hang(faultf(group.Flooded, "your program printed a lot but did not answer, so the grader stopped it"))
-}
-
-// timeout returns the failure of a late program. It names the limit if the grader waited
-// that long.
-func (c *conversation) timeout() *failure {
-	if c.history.hangs {
-		return hang(faultf(group.TimedOut, "your program did not answer in time"))
-	}
-	return hang(faultf(group.TimedOut, "your program did not answer within %v", c.limits.Request))
-}
-
-// malformed returns a fault of form, which quotes the line that the program printed.
-func (c *conversation) malformed(problem string, line []byte) *group.Fault {
+// quoting adds a line of the program's output to a fault. The id of the request differs in
+// each run, so it is left out.
+func (p *Program) quoting(line []byte, id int64, fault *group.Fault) *group.Fault {
 	const maxColumns, maxBytes = 120, 1 << 10
 
-	quote := c.program.readable(string(bytes.TrimSpace(line[:min(len(line), maxBytes)])))
-	quote = text.Truncate(quote, maxColumns)
-
-	fault := faultf(group.Malformed, "%s. Your program printed: %s", problem, quote)
-	fault.Quote = quote
+	line = bytes.TrimSpace(line[:min(len(line), maxBytes)])
+	line = bytes.ReplaceAll(line, strconv.AppendInt(nil, id, 10), []byte("(id)"))
+	fault.Quote = text.Truncate(p.readable(string(line)), maxColumns)
+	fault.Detail += ". Your program printed: " + fault.Quote
 	return fault
 }
 
-func (c *conversation) oversized(line []byte) *failure {
-	fault := c.malformed("your answer is much longer than the right one", line)
-	fault.Cause = group.Oversized
-	return expensive(fault)
+// timeout is what is known about a request that was not answered in time.
+type timeout struct {
+	id       int64
+	question group.Question
+	asleep   bool  // the program was waiting for something
+	printed  int64 // bytes on standard output since the request
 }
 
-// strayAnswer returns the failure of a program that printed c.stray in place of an answer.
-func (c *conversation) strayAnswer() *failure {
-	if hasWrongID(c.stray) {
-		return hang(c.malformed(`your answer does not have the "id" of the request, as a number`, c.stray))
-	}
-	return hang(c.malformed("the grader found no answer, which must be a JSON object on one line", c.stray))
-}
+// timeoutFault ends the process, and says why it did not answer.
+//
+// A program that sleeps may be waiting for its next request, with the answer still in a
+// buffer, or printed in a form that the grader does not recognise. A second run shows that:
+// a new process gets the same request, and then the end of its input.
+func (l *Leader) timeoutFault(ctx context.Context, t timeout) (*group.Fault, error) {
+	const floodBytes = 16 << 10 // more than anybody reads
 
-// outputEnded returns the failure of a program that will print no more lines.
-func (c *conversation) outputEnded() *failure {
-	p := c.process
-	switch {
-	case looksLikeAnswer(p.longLine):
-		return c.oversized(p.longLine)
-	case p.longLine != nil:
-		return flood()
-	case !c.processEnds():
-		return hang(faultf(group.Closed, "your program closed its standard output before it answered"))
-	}
+	hasAnswered := l.process.answers > 0
+	l.Close()
 
-	// If the grader has cut the input short, any exit status is as good as 0.
-	endedWithInput := c.overdue != nil || c.inputEnded && p.cmd.ProcessState.Success()
-	switch {
-	case !endedWithInput:
-		return c.crashed()
-	case c.stray != nil:
-		return c.strayAnswer()
-	}
-	return hang(faultf(group.TimedOut, "your program read all requests, but never answered this one"))
-}
-
-// processEnds reports whether the process ends soon. A program that exits closes its output
-// first.
-func (c *conversation) processEnds() bool {
-	const exitTime = 500 * time.Millisecond
-
-	c.silence = silence{}
-	for c.silence.own < exitTime {
-		select {
-		case <-c.process.gone:
-			return c.process.cmd.ProcessState != nil
-		case <-c.ticks:
-			c.countTime()
+	if t.asleep {
+		out, err := l.program.run(ctx, l.program.WithShortTimeout(l.limits, 0), requestLines(t.id, t.question))
+		if err != nil {
+			return nil, err
+		}
+		if fault := l.waitingFault(out, t.id, hasAnswered); fault != nil {
+			return fault, nil
 		}
 	}
-	return false
+
+	if t.printed > floodBytes {
+		return faultf(group.TimedOut, group.Flood, "your program printed a lot, but %s", l.limits.notAnswered()), nil
+	}
+	return faultf(group.TimedOut, "", "your program %s", l.limits.notAnswered()), nil
 }
 
-// crashed returns the failure of a process that has ended by itself.
-func (c *conversation) crashed() *failure {
-	crash := c.program.readCrash(c.process.stderr.String())
+// notAnswered words a timeout. A short one is not named, since it is no limit that the student
+// has to keep.
+func (l Limits) notAnswered() string {
+	if l.isShort {
+		return "did not answer, so the grader stopped it"
+	}
+	return fmt.Sprint("did not answer within ", l.Request)
+}
 
-	fault := faultf(group.Exited, "your program %s before it answered", c.process.howEnded())
-	fault.Cause = crash.cause()
+// waitingFault returns what the second run of timeoutFault has shown, or nil.
+func (l *Leader) waitingFault(out output, id int64, hasAnswered bool) *group.Fault {
+	var stray []byte // an answer follows the debug output, so the last such line is the likeliest
+	for line := range bytes.Lines(out.stdout) {
+		_, r := findResponse(line)
+		switch {
+		case r.answers(id) && hasAnswered:
+			return nil // so it does flush, and an earlier request is the cause
+		case r.answers(id):
+			return faultf(group.TimedOut, group.Unflushed, "your program answers only after its input has ended")
+		case looksLikeAnswer(line):
+			stray = line
+		}
+	}
+
 	switch {
-	case c.process.cmd.OutOfMemory():
+	case !out.finished:
+		return nil
+	case stray == nil:
+		return faultf(group.TimedOut, "", "your program read this request, but never answered it")
+	}
+	return l.program.quoting(stray, id, faultf(group.TimedOut, group.Unreadable, "%s", whyNoAnswer(stray, id)))
+}
+
+// crashFault returns the fault of a process whose output has ended.
+func (l *Leader) crashFault() *group.Fault {
+	const exitTime = 500 * time.Millisecond // a program that exits closes its output first
+
+	p := l.process
+	if !waitForEnd(p.cmd, p.gone, exitTime) {
+		return faultf(group.Exited, "", "your program closed its standard output before it answered")
+	}
+
+	crash := l.program.readCrash(p.stderr.String())
+	fault := faultf(group.Exited, crash.cause(), "your program %s before it answered", p.howEnded())
+	switch {
+	case p.cmd.OutOfMemory():
 		fault.Cause = group.OutOfMemory
-	case c.process.cmd.ProcessState.Success() && fault.Cause == "":
+	case p.cmd.ProcessState.Success() && fault.Cause == "":
 		fault.Cause = group.Finished
 	}
+
 	if crash.message != "" {
 		fault.Detail += ": " + crash.message
 		fault.Quote = crash.message
 	}
 	if crash.place != "" {
-		fault.Detail += " (" + text.EscapeLine(c.program.path(crash.place)) + ")"
+		fault.Detail += " (" + text.EscapeLine(l.program.path(crash.place)) + ")"
 		fault.Place = crash.place
 	}
-
-	if fault.Cause == group.OutOfMemory || fault.Cause == group.StackOverflow {
-		return expensive(fault)
-	}
-	return &failure{Fault: fault, cost: crashCost}
+	return fault
 }

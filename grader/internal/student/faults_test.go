@@ -3,6 +3,7 @@
 package student
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"runtime"
@@ -15,20 +16,19 @@ import (
 
 const (
 	late    = "your program did not answer within 500ms"
-	leftOut = "your program read all requests, but never answered this one"
-	flooded = "your program printed a lot but did not answer, so the grader stopped it"
+	leftOut = "your program read this request, but never answered it"
+	flooded = "your program printed a lot, but did not answer within 500ms"
 	ended   = "your program ended before it answered"
 	ended2  = "your program ended with exit status 2 before it answered: "
 
 	allRight = "rrrrrrrrrrrr"
 )
 
-// failures are faults of testdata/faults that have the same outcome at the second of three
-// questions.
+// failures are faults of testdata/faults of one kind. Each is made at the second of three
+// requests, and leaves the others alone.
 type failures struct {
 	request time.Duration
 	kind    group.FaultKind
-	outcome string
 	details map[string]string // by the name of the fault
 }
 
@@ -38,11 +38,10 @@ func (f failures) run(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			questions, right := twelve()
-			answers, run := askAll(t, withFaults(t, name+"@m1"), testLimits(f.request), questions[:3])
+			answers := askAll(t, withFaults(t, name+"@m1"), testLimits(f.request), questions[:3])
 
-			checkOutcome(t, answers, right, f.outcome)
+			checkOutcome(t, answers, right, "rfr")
 			checkFault(t, answers[1], f.kind, detail)
-			checkNote(t, run, "")
 		})
 	}
 }
@@ -64,13 +63,14 @@ func TestCrash(t *testing.T) {
 		"own session, exit": "your program ended with exit status 1 before it answered",
 		"kills itself":      "your program was stopped by a signal (killed) before it answered",
 
-		"panic":     ended2 + "panic: boom at m1" + at(t, "boom at"),
-		"index":     ended2 + "panic: runtime error: index out of range [100] with length 1" + at(t, "*100]"),
-		"nil map":   ended2 + "panic: assignment to entry in nil map" + at(t, "owners[q"),
-		"goroutine": ended2 + "panic: in the background" + at(t, "in the background"),
-		"deadlock":  ended2 + "fatal error: all goroutines are asleep - deadlock!" + at(t, "select {}"),
+		"panic":         ended2 + "panic: boom at m1" + at(t, "boom at"),
+		"index":         ended2 + "panic: runtime error: index out of range [100] with length 1" + at(t, "*100]"),
+		"nil map":       ended2 + "panic: assignment to entry in nil map" + at(t, "owners[q"),
+		"goroutine":     ended2 + "panic: in the background" + at(t, "in the background"),
+		"closes stdout": "your program closed its standard output before it answered",
+		"deadlock":      ended2 + "fatal error: all goroutines are asleep - deadlock!" + at(t, "select {}"),
 	}
-	failures{request: patient, kind: group.Exited, outcome: "rfr", details: details}.run(t)
+	failures{request: patient, kind: group.Exited, details: details}.run(t)
 }
 
 func TestExhaustion(t *testing.T) {
@@ -78,7 +78,7 @@ func TestExhaustion(t *testing.T) {
 	if runtime.GOOS == "linux" { // elsewhere memory is not limited
 		details["endless memory"] = "*out of memory*"
 	}
-	failures{request: patient, kind: group.Exited, outcome: "rf-", details: details}.run(t)
+	failures{request: patient, kind: group.Exited, details: details}.run(t)
 }
 
 // A request that a new process has the memory for costs nothing, whatever came before it.
@@ -87,15 +87,7 @@ func TestGarbageOfEarlierRequests(t *testing.T) {
 	questions, right := twelve()
 
 	for _, fault := range []string{"garbage", "unused memory@m1,m2"} {
-		l := withFaults(t, fault).Leader(testLimits(patient))
-		defer l.Close()
-
-		answers, run := l.Ask(t.Context(), questions)
-		checkOutcome(t, answers, right, allRight)
-		checkNote(t, run, "")
-		if runtime.GOOS == "linux" && fault == "garbage" && l.history.refills == 0 {
-			t.Error("the garbage has never filled the memory")
-		}
+		checkOutcome(t, askAll(t, withFaults(t, fault), testLimits(patient), questions), right, allRight)
 	}
 }
 
@@ -108,73 +100,63 @@ func TestHang(t *testing.T) {
 		"half a line":     late,
 		"burst":           late,
 		"reads on":        leftOut,
+		"no answer":       leftOut,
+		"endless line":    flooded,
+		"endless lines":   flooded,
 	}
-	failures{request: short, kind: group.TimedOut, outcome: "rf-", details: details}.run(t)
+	failures{request: short, kind: group.TimedOut, details: details}.run(t)
 }
 
-func TestAnswerLeftOut(t *testing.T) {
-	details := map[string]string{"no answer": leftOut}
-	failures{request: short, kind: group.TimedOut, outcome: "rfr", details: details}.run(t)
-}
-
-func TestFlood(t *testing.T) {
-	details := map[string]string{"endless line": flooded, "8 MiB line": flooded, "endless lines": flooded}
-	failures{request: patient, kind: group.Flooded, outcome: "rf-", details: details}.run(t)
-}
-
-func TestClosedOutput(t *testing.T) {
-	details := map[string]string{"closes stdout": "your program closed its standard output before it answered"}
-	failures{request: patient, kind: group.Closed, outcome: "rf-", details: details}.run(t)
-}
-
-func TestCrashAtStart(t *testing.T) {
+func TestUnflushed(t *testing.T) {
 	t.Parallel()
 	questions, _ := twelve()
-	for fault, detail := range map[string]string{
-		"exit at once":   ended,
-		"exit 3 at once": `your program ended with exit status 3 before it answered: no \x1b[31mtime\x1b[0m`,
-		"panic in init":  ended2 + "panic: not today" + at(t, "not today"),
+	for _, got := range askAll(t, withFaults(t, "unflushed", "debug output"), testLimits(short), questions[:2]) {
+		checkFault(t, got, group.TimedOut, "your program answers only after its input has ended")
+	}
+}
+
+func TestCheckStart(t *testing.T) {
+	t.Parallel()
+	const before = " before it read a request"
+	for fault, want := range map[string]string{
+		"exit at once":   "it ended" + before,
+		"exit 3 at once": "it ended with exit status 3" + before + "\n" + `no \x1b[31mtime\x1b[0m`,
+		"never reads":    "it reads no request within 500ms",
+		"panic in init": "it ended with exit status 2" + before + "\n" +
+			strings.Trim(at(t, "not today"), " ()") + ": panic: not today",
 	} {
-		answers, _ := askAll(t, withFaults(t, fault), testLimits(patient), questions[:2])
-		for _, got := range answers {
-			checkFault(t, got, group.Exited, detail)
+		limits := testLimits(patient)
+		if fault == "never reads" {
+			limits.Start = short
+		}
+
+		err := withFaults(t, fault).CheckStart(t.Context(), limits)
+		_, isBroken := errors.AsType[*Broken](err)
+		if !isBroken || err.Error() != "your program does not start: "+want {
+			t.Errorf("%s: got %v, want %s", fault, err, want)
+		}
+	}
+
+	// What a program does with a request is for the tests to judge.
+	for _, fault := range []string{"exit", "panic", "loop", "loud start"} {
+		if err := withFaults(t, fault).CheckStart(t.Context(), testLimits(patient)); err != nil {
+			t.Errorf("%s: %v", fault, err)
 		}
 	}
 }
 
-// Whatever else a program does, only the questions that cause a failure get a fault.
-func TestHabits(t *testing.T) {
+// Whatever a program prints or does beside its answers, they count.
+func TestDebugOutputAndOtherHabits(t *testing.T) {
 	t.Parallel()
-	const flush, keepRunning = "flush standard output", "must keep running"
-	unusual := []string{
-		"debug output@m0", "twice@m1,m2", "CRLF@m3", "BOM@m4", "loud@m5", "children@m6", "own session@m7",
-		"2,000 goroutines@m8", "fields twice@m9", "broken UTF-8@m10", "more fields@m11",
-	}
-
-	for _, c := range []struct {
-		faults        []string
-		request       time.Duration
-		outcome, note string
-	}{
-		{faults: unusual, request: patient, outcome: allRight},
-		{faults: []string{"same line"}, request: patient, outcome: allRight},
-		{faults: []string{"answers first"}, request: patient, outcome: allRight},
-		{faults: []string{"reverse"}, request: patient, outcome: allRight},
-		{faults: []string{"100 ms"}, request: time.Second, outcome: allRight},
-		{faults: []string{"never reads"}, request: short, outcome: "f-----------"},
-		{faults: []string{"answers later", "panic@m5"}, request: patient, outcome: "rrrrrfrrrrrr"},
-		{faults: []string{"third is the last"}, request: patient, outcome: allRight, note: keepRunning},
-		{faults: []string{"unflushed", "debug output"}, request: short, outcome: allRight, note: flush},
-		{faults: []string{"unflushed", "panic@m3,m9"}, request: short, outcome: "rrrfrrrrrfrr", note: flush},
-		{faults: []string{"unflushed", "no answer@m3,m9"}, request: short, outcome: "rrrfrrrrr-rr", note: flush},
+	for _, fault := range []string{
+		"debug output", "same line", "echo", "8 MiB line@m1", "16 MiB of lines@m1", "loud@m1", "twice", "CRLF", "BOM",
+		"answers first", "children@m1", "own session@m1", "2,000 goroutines@m1",
+		"topics with the id", "fields twice", "broken UTF-8", "more fields",
 	} {
-		t.Run(c.faults[0], func(t *testing.T) {
+		t.Run(fault, func(t *testing.T) {
 			t.Parallel()
 			questions, right := twelve()
-			answers, run := askAll(t, withFaults(t, c.faults...), testLimits(c.request), questions)
-
-			checkOutcome(t, answers, right, c.outcome)
-			checkNote(t, run, c.note)
+			checkOutcome(t, askAll(t, withFaults(t, fault), testLimits(patient), questions), right, allRight)
 		})
 	}
 }

@@ -22,7 +22,7 @@ func TestModes(t *testing.T) {
 		{"run": "#!/bin/sh\nexec own/program\n", "own/program": "#!/bin/sh\n"},
 	} {
 		p := buildOnce(t, buildCase{files: files}.write(t))
-		answers, _ := askAll(t, p, DefaultLimits(), questions[:1])
+		answers := askAll(t, p, DefaultLimits(), questions[:1])
 		checkFault(t, answers[0], group.Exited, ended)
 	}
 }

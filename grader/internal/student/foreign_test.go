@@ -3,13 +3,14 @@
 package student
 
 import (
-	"context"
+	"errors"
 	"os"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -23,15 +24,11 @@ func checkRightProgram(t *testing.T, dir string) {
 	defer l.Close()
 
 	questions := contractQuestions(t)
-	want, _ := reference.Leader{}.Ask(t.Context(), questions)
-	answers, run := l.Ask(t.Context(), questions)
-	for i, got := range answers {
+	want := gradertest.AskAll(t, reference.Leader{}, questions...)
+	for i, got := range gradertest.AskAll(t, l, questions...) {
 		if !group.Same(got, want[i]) {
 			t.Errorf("%s: %v", Request(0, questions[i]), group.Diff(want[i], got))
 		}
-	}
-	if len(run.Notes) > 0 {
-		t.Errorf("notes: %v", run.Notes)
 	}
 }
 
@@ -128,7 +125,7 @@ func TestForeignBuild(t *testing.T) {
 			defer p.Close()
 
 			questions, _ := twelve()
-			answers, _ := askAll(t, p, limits, questions)
+			answers := askAll(t, p, limits, questions)
 			for i, got := range answers {
 				if got.Refusal != c.error || c.reason != "" {
 					t.Errorf("question %d: got %+v, want %q, %s", i, got, c.error, c.reason)
@@ -138,23 +135,15 @@ func TestForeignBuild(t *testing.T) {
 	}
 }
 
-// If a program cannot be started, each question gets a fault that says so.
-func TestDoesNotStart(t *testing.T) {
+func TestScriptThatDoesNotStart(t *testing.T) {
 	for _, text := range []string{"no first line\n", "#!/no/such/interpreter\n", "\x7fELF"} {
-		p, err := Build(t.Context(), scripts(t, map[string]string{"run": text}), testLimits(patient))
-		if err != nil {
-			t.Fatal(err)
-		}
+		p := buildOnce(t, scripts(t, map[string]string{"run": text}))
 
-		questions, _ := twelve()
-		answers, _ := p.Leader(testLimits(patient)).Ask(context.Background(), questions)
-		for i, got := range answers {
-			saysSo := got.HasFault(group.Exited) && strings.HasPrefix(got.Fault.Detail, "your program does not start: ")
-			if !saysSo || strings.Contains(got.Fault.Detail, p.scratch.Dir) {
-				t.Errorf("%q: question %d: got %+v", text, i, got.Fault)
-			}
+		broken, _ := errors.AsType[*Broken](p.CheckStart(t.Context(), testLimits(patient)))
+		saysSo := broken != nil && strings.HasPrefix(broken.Reason, "your program does not start: ")
+		if !saysSo || strings.Contains(broken.Error(), p.scratch.Dir) {
+			t.Errorf("%q: got %v", text, broken)
 		}
-		p.Close()
 	}
 }
 
@@ -174,10 +163,9 @@ func TestManyAtOnce(t *testing.T) {
 
 			l := p.Leader(testLimits(patient))
 			defer l.Close()
-			answers, _ := l.Ask(t.Context(), questions)
-			for i, got := range answers {
-				if got.Refusal != "hello" {
-					t.Errorf("question %d: got %+v", i, got)
+			for i, q := range questions {
+				if got, err := l.Ask(t.Context(), q); got.Refusal != "hello" {
+					t.Errorf("question %d: got %+v, %v", i, got, err)
 				}
 			}
 		})

@@ -14,24 +14,26 @@ const quoted = ". Your program printed: "
 func TestLinesThatAreNoAnswers(t *testing.T) {
 	const (
 		wrongID = `your answer does not have the "id" of the request, as a number` + quoted
+		noField = `the grader found no answer, which must have "version", "assignment" or "error"` + quoted
 		noJSON  = "the grader found no answer, which must be a JSON object on one line" + quoted
 	)
 
 	details := map[string]string{
 		"member as id":  wrongID + `{"id":"c1","assignment":{"m1":{"a":[0,1]}}}`,
-		"unknown ids":   wrongID + `{"id":(id),*`,
+		"unknown ids":   wrongID + `{"id":1*`,
 		"string id":     wrongID + `{"id":"(id)",*`,
 		"fraction id":   wrongID + `{"id":(id).5,*`,
-		"negative id":   wrongID + `{"id":-(id),*`,
+		"negative id":   wrongID + `{"id":-1*`,
 		"null id":       wrongID + `{"id":null,*`,
 		"no id":         wrongID + `{"assignment":*`,
 		"capital ID":    wrongID + `{"ID":(id),*`,
+		"capital field": noField + `{"id":(id),"Assignment":*`,
 		"in a list":     noJSON + `[{"id":(id),*`,
 		"single quotes": noJSON + `{'id': (id),*`,
 		"NaN":           noJSON + `*"score":NaN}`,
 		"deep":          noJSON + `*[[[…`,
 	}
-	failures{request: short, kind: group.Malformed, outcome: "rfr", details: details}.run(t)
+	failures{request: short, kind: group.TimedOut, details: details}.run(t)
 }
 
 func TestForms(t *testing.T) {
@@ -45,7 +47,6 @@ func TestForms(t *testing.T) {
 	details := map[string]string{
 		"null answer":    neither + `{"id":(id),"assignment":null}`,
 		"id alone":       neither + `{"id":(id)}`,
-		"capital field":  neither + `{"id":(id),"Assignment":*`,
 		"empty error":    form + `the text of the "error" is empty` + quoted + `{"id":(id),"error":""}`,
 		"number error":   form + `"error" must be a string` + quoted + `{"id":(id),"error":7}`,
 		"list":           assignment + quoted + `{"id":(id),"assignment":[*`,
@@ -53,22 +54,21 @@ func TestForms(t *testing.T) {
 		"null partition": partition + `*[null]}}}`,
 		"huge partition": partition + `*[3000000000]}}}`,
 	}
-	failures{request: patient, kind: group.Malformed, outcome: "rfr", details: details}.run(t)
+	failures{request: patient, kind: group.Malformed, details: details}.run(t)
 }
 
 func TestOversizedAnswer(t *testing.T) {
-	const detail = "your answer is much longer than the right one" + quoted + `{"id":(id),*…`
+	const detail = "your answer is much longer than the correct one" + quoted + `{"id":(id),*…`
 
-	details := map[string]string{"50,000 members": detail, "endless answer": detail}
-	failures{request: patient, kind: group.Malformed, outcome: "rf-", details: details}.run(t)
+	details := map[string]string{"50,000 members": detail, "8 MiB answer": detail}
+	failures{request: patient, kind: group.Malformed, details: details}.run(t)
 }
 
 // An answer belongs to the question whose id it has.
 func TestShiftedAnswers(t *testing.T) {
 	t.Parallel()
 	questions, right := twelve()
-	answers, run := askAll(t, withFaults(t, "shifted"), testLimits(patient), questions)
+	answers := askAll(t, withFaults(t, "shifted"), testLimits(patient), questions)
 
 	checkOutcome(t, answers, slices.Concat(right[:1], right), allRight)
-	checkNote(t, run, "")
 }

@@ -4,7 +4,6 @@ package student
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"os"
 	"path/filepath"
@@ -28,9 +27,9 @@ func testLimits(request time.Duration) Limits {
 	return Limits{
 		Build:   time.Minute,
 		Request: request,
-		Run:     30 * time.Second,
-		Line:    1 << 20,
-		Output:  4 << 20,
+		Start:   patient,
+		Rule:    30 * time.Second,
+		Answer:  1 << 20,
 		Memory:  64 << 20,
 		Sandbox: new(sandbox.Sandbox),
 	}
@@ -41,15 +40,15 @@ func testLimits(request time.Duration) Limits {
 func twelve() ([]group.Question, []group.Answer) { return gradertest.OneMemberQuestions() }
 
 // askAll asks a program, and checks that this leaves no process behind.
-func askAll(t testing.TB, p *Program, limits Limits, questions []group.Question) ([]group.Answer, group.Run) {
+func askAll(t testing.TB, p *Program, limits Limits, questions []group.Question) []group.Answer {
 	t.Helper()
 	l := p.Leader(limits)
-	answers, run := l.Ask(context.Background(), questions)
+	answers := gradertest.AskAll(t, l, questions...)
 	l.Close()
 	if left := processes(p.argv[0], t.Name()); len(left) > 0 {
 		t.Errorf("processes left: %v", left)
 	}
-	return answers, run
+	return answers
 }
 
 // processes returns the running processes that have all these arguments, if the
@@ -86,16 +85,13 @@ func withFaults(t *testing.T, faults ...string) *Program {
 	return &program
 }
 
-// checkOutcome compares answers with a letter for each: r is right, f has a fault of its own,
-// and - was not asked.
+// checkOutcome compares answers with a letter for each: r is right, and f has a fault.
 func checkOutcome(t *testing.T, answers, right []group.Answer, want string) {
 	t.Helper()
 
 	got := ""
 	for i, a := range answers {
 		switch {
-		case a.HasFault(group.NotAsked):
-			got += "-"
 		case a.Fault != nil:
 			got += "f"
 			t.Logf("question %d: %s", i, a.Fault.Detail)
@@ -117,15 +113,5 @@ func checkFault(t *testing.T, got group.Answer, kind group.FaultKind, detail str
 	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(detail), `\*`, ".*") + "$"
 	if !got.HasFault(kind) || !regexp.MustCompile(pattern).MatchString(got.Fault.Detail) {
 		t.Errorf("got  %+v\nwant %s: %s", got.Fault, kind, detail)
-	}
-}
-
-// checkNote checks that the notes contain want, or that there are none if that is "".
-func checkNote(t *testing.T, run group.Run, want string) {
-	t.Helper()
-
-	notes := strings.Join(run.Notes, "\n")
-	if (want == "") != (notes == "") || !strings.Contains(notes, want) {
-		t.Errorf("notes: got %q, want %q", notes, want)
 	}
 }

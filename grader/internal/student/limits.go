@@ -6,28 +6,49 @@ import (
 	"muster/grader/internal/student/sandbox"
 )
 
-// Limits are the limits on a submission. Every field must be set; see DefaultLimits.
+// Limits are the limits on a submission. Durations are in the program's own time. Every
+// field must be set; see DefaultLimits.
 type Limits struct {
 	Build   time.Duration    // for compiling, or the submission's own build
-	Request time.Duration    // for the next answer, while a question is open
-	Run     time.Duration    // for all questions of one Leader together
-	Line    int              // bytes in a line of output
-	Output  int64            // bytes of output between two answers
+	Start   time.Duration    // for a new process, until it has read its first request
+	Request time.Duration    // for one answer: the timeout
+	Rule    time.Duration    // for all answers of one rule together; its caller adds them up
+	Answer  int              // bytes in the line of an answer
 	Memory  uint64           // bytes for a Go program; other runtimes need more, and get the sandbox's default
 	Sandbox *sandbox.Sandbox // what the programs run in
+
+	isShort bool // see WithShortTimeout
 }
 
-// DefaultLimits returns limits that a slow but right program keeps easily.
+// DefaultLimits returns limits that a slow but correct program keeps easily.
 func DefaultLimits() Limits {
 	return Limits{
 		Build:   60 * time.Second,
+		Start:   5 * time.Second,
 		Request: 2 * time.Second,
-		Run:     60 * time.Second,
-		Line:    4 << 20,
-		Output:  32 << 20,
+		Rule:    60 * time.Second,
+		Answer:  8 << 20,
 		Memory:  256 << 20,
 		Sandbox: new(sandbox.Sandbox),
 	}
+}
+
+// WithShortTimeout returns limits for explaining a program that hangs. The timeout is about a
+// thousand times what a small request takes, plus twice the time of the program's slowest answer,
+// which may be the first of each process. No score may depend on these limits.
+func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits {
+	const (
+		compiled    = 100 * time.Millisecond
+		interpreted = 250 * time.Millisecond // such runtimes pause to load or compile code
+	)
+
+	short := interpreted
+	if p.static {
+		short = compiled
+	}
+	limits.Request = min(limits.Request, short+2*slowest)
+	limits.isShort = true
+	return limits
 }
 
 // goStack is many times the bytes of stack that the exercise needs, but little enough that

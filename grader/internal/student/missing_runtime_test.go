@@ -46,10 +46,10 @@ func TestMissingRuntime(t *testing.T) {
 			}
 
 			delete(files, "build")
-			questions, _ := twelve()
-			_, run := askAll(t, buildOnce(t, scripts(t, files)), testLimits(patient), questions[:1])
-			if message(run.Err) != c.want {
-				t.Errorf("run: got %v, want %q", run.Err, c.want)
+			err = buildOnce(t, scripts(t, files)).CheckStart(t.Context(), testLimits(patient))
+			_, isBroken = errors.AsType[*Broken](err)
+			if isBroken != (c.want == "") || !isBroken && message(err) != c.want {
+				t.Errorf("run: got %v, want %q", err, c.want)
 			}
 		})
 	}
@@ -103,14 +103,10 @@ func TestClosedRuntime(t *testing.T) {
 			t.Fatal(err)
 		}
 		if p.scratch.UID != 0 {
-			questions, _ := twelve()
-			l := p.Leader(limits)
-			_, run := l.Ask(t.Context(), questions)
 			want := "node99 is " + file + ", where the submission did not find it; install it in /usr or /opt"
-			if message(run.Err) != want {
-				t.Errorf("%v: got %v, want %s", level, run.Err, want)
+			if err := p.CheckStart(t.Context(), limits); message(err) != want {
+				t.Errorf("%v: got %v, want %s", level, err, want)
 			}
-			l.Close()
 		}
 		p.Close()
 	}

@@ -1,50 +1,158 @@
 package student
 
 import (
-	"bytes"
 	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os/exec"
+	"strings"
+	"syscall"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 // Module returns the path below which the folders of a Go program are imported.
 func (p *Program) Module() string { return p.module }
 
-// RunOnce sends requests to a new process, as a student would in a shell, and returns the
-// lines of its standard output. Request ids begin at 1. It stops the process at limits.Request
-// of its own time, or at limits.Output. The lines are not escaped.
-func (p *Program) RunOnce(ctx context.Context, limits Limits, questions []group.Question) ([]string, error) {
+// maxOutput is how many bytes of standard output a single run keeps. It is room for the
+// events of a trace, and for some debug output.
+const maxOutput = 16 << 20
+
+// output is what a process has printed in a single run.
+type output struct {
+	stdout   []byte
+	stderr   string // its beginning
+	finished bool   // the program closed its output or ended, and was not stopped
+	crashed  bool   // it finished with an exit status other than 0
+}
+
+func (o *output) add(block []byte) {
+	o.stdout = append(o.stdout, block[:min(len(block), maxOutput-len(o.stdout))]...)
+}
+
+// RunOnce sends requests to a new process, as a student would in a shell, and returns its
+// standard output, which is not escaped. Request ids begin at 1. It stops the process at the
+// timeout of one request, and keeps the first 16 MiB of the output.
+func (p *Program) RunOnce(ctx context.Context, limits Limits, questions []group.Question) (string, error) {
+	out, err := p.run(ctx, limits, requestLines(1, questions...))
+	return string(out.stdout), err
+}
+
+// run runs a new process with the given input.
+func (p *Program) run(ctx context.Context, limits Limits, lines []byte) (output, error) {
 	process, err := p.start(limits)
 	if err != nil {
-		return nil, err
+		return output{}, err
+	}
+
+	out := process.collect(ctx, limits, lines)
+	process.kill()
+	for block := range process.blocks { // such as a line without its end, before a hang
+		out.add(block)
+	}
+	process.end()
+
+	out.stderr = string(process.logged)
+	out.crashed = out.finished && !process.cmd.ProcessState.Success()
+	return out, context.Cause(ctx)
+}
+
+// collect sends the whole input, and reads standard output until the process ends or its time
+// is over.
+func (p *process) collect(ctx context.Context, limits Limits, lines []byte) (out output) {
+	watch := p.newStopwatch(limits.Start)
+	defer watch.Stop()
+	p.input.send(lines, true)
+
+	for {
+		select {
+		case block, more := <-p.blocks:
+			if !more {
+				waitForEnd(p.cmd, p.gone, limits.Request) // it may still write to standard error
+				out.finished = true
+				return out
+			}
+			out.add(block)
+		case <-watch.C:
+			if watch.count(limits.Request) {
+				return out
+			}
+		case <-ctx.Done():
+			return out
+		}
+	}
+}
+
+// CheckStart starts the program once, and returns a *Broken if it ends or hangs before it
+// reads its input, as with an import that fails. What it does with a request is no matter here.
+func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
+	process, err := p.start(limits)
+	if isBadFile(err) {
+		return p.cannotExecute(err.Error())
+	} else if err != nil {
+		return fmt.Errorf("starting a process: %w", err)
 	}
 	defer process.end()
 
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	go func() {
-		for i, q := range questions {
-			process.stdin.Write(append(Request(int64(i+1), q), '\n')) // fails if the program does not read it
-		}
-		process.stdin.Close()
-	}()
-	go func() {
-		waitOwnTime(ctx, process.cmd, limits.Request)
-		cancel()
-	}()
+	limits.Request = 0 // which leaves the time for the start
+	request := requestLines(1, group.Question{Op: group.Decode})
+	out := process.collect(ctx, limits, request)
+	process.kill()
 
-	var lines []string
-	for {
-		select {
-		case <-ctx.Done():
-			return lines, nil
-		case block, more := <-process.blocks:
-			if !more {
-				return lines, nil
-			}
-			for line := range bytes.Lines(block) {
-				lines = append(lines, string(bytes.TrimRight(line, "\r\n")))
-			}
+	switch {
+	case ctx.Err() != nil:
+		return context.Cause(ctx)
+	case process.input.drain() < len(request):
+		return nil
+	case !out.finished:
+		return &Broken{Reason: fmt.Sprintf("your program does not start: it reads no request within %v", limits.Start)}
+	}
+	return p.startError(process)
+}
+
+// startError returns the error of a process that has ended before it read its input.
+func (p *Program) startError(process *process) error {
+	const cannotExecute, notFound = 126, 127 // the exit statuses of a shell
+
+	stderr := process.stderr.String()
+	if reason := sandbox.NotStarted(stderr); reason != "" {
+		return p.cannotExecute(reason)
+	}
+	if code := process.cmd.ProcessState.ExitCode(); code == cannotExecute || code == notFound {
+		if err := p.missingRuntime(stderr); err != nil {
+			return err
 		}
 	}
+
+	crash := p.readCrash(stderr)
+	message := crash.message
+	if crash.place != "" { // as a compiler writes it, so that editors can jump there
+		message = text.EscapeLine(p.path(crash.place)) + ": " + message
+	}
+	reason := "your program does not start: it " + process.howEnded() + " before it read a request"
+	return &Broken{Reason: reason, Output: message, Own: true}
+}
+
+// isBadFile reports whether a process could not be started because the submission's file
+// is not a program.
+func isBadFile(err error) bool {
+	var bad *exec.Error
+	return errors.As(err, &bad) || errors.Is(err, fs.ErrPermission) ||
+		errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOEXEC)
+}
+
+var errCannotExecute = errors.New("this machine does not start the program; " +
+	"if its folder for temporary files allows no programs, set TMPDIR to another one")
+
+// cannotExecute returns the error of a file that the system does not run. That is the
+// student's fault only if the student has written the script that starts the program.
+func (p *Program) cannotExecute(reason string) error {
+	if p.Language != submission.Other {
+		return errCannotExecute
+	}
+	return &Broken{Reason: "your program does not start: " + strings.TrimSpace(p.readable(reason)), Own: true}
 }

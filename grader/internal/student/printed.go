@@ -1,6 +1,7 @@
 package student
 
 import (
+	"bytes"
 	"context"
 	"regexp"
 	"strings"
@@ -13,41 +14,47 @@ import (
 // enough for some screens of text.
 const maxPrinted = 8 << 10
 
-var (
-	// requestID matches what conversation.newID returns.
-	requestID = regexp.MustCompile(`\b1\d{9}\b`)
+// crashReport matches the text with which a runtime begins to say why a program crashed.
+// What follows is in the fault of the answer, and parts of it differ in each run. Node begins
+// with a file and a line, and then points into that line.
+var crashReport = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |SIG[A-Z]+: |` +
+	`runtime: (?:goroutine stack|out of memory)|Traceback \(most recent|Exception in thread |` +
+	`thread '.*' panicked |.+:\d+\r?\n.*\n\s*\^)`)
 
-	// crashReport matches the line with which a runtime begins to say why a program crashed.
-	// What follows is in the fault of the answer, and parts of it differ in each run.
-	crashReport = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |runtime: |SIG[A-Z]+: |` +
-		`Traceback |Exception in thread |thread '.*' panicked |\S+:\d+$)`)
-)
+// Printed returns the debug output for one request: all standard output but the answer, and
+// then standard error. It sends the request alone to a new process.
+func (l *Leader) Printed(ctx context.Context, q group.Question) (string, error) {
+	const id = 1 // as in the request that the student sees
 
-// Printed returns what the program prints when it is asked a question: all standard output
-// but the answer, and then standard error. To find out, it asks the question alone in a new
-// process. It returns "" if the program has never printed anything beside its answers.
-func (l *Leader) Printed(ctx context.Context, q group.Question) string {
-	l.Close()
-	l.allowance = failureAllowance
-	if !l.history.prints || l.start(ctx) != nil {
-		return ""
+	out, err := l.program.run(ctx, l.limits, requestLines(id, q))
+	if err != nil {
+		return "", err
+	}
+	if out.crashed {
+		out.stderr = crashReport.Split(withReportOnItsLine(out.stderr), 2)[0]
 	}
 
-	c := l.current
-	if c.ask(ctx, []*exchange{{question: q}}, l.patience(l.history.hangs)) == nil {
-		c.readToEnd()
+	printed := withoutResponse(out.stdout, id)
+	if len(printed) > 0 && !strings.HasSuffix(printed, "\n") {
+		printed += "\n"
 	}
-	l.Close()
+	printed = strings.ReplaceAll(printed+out.stderr, "\r\n", "\n")
+	if len(printed) >= maxPrinted {
+		printed = printed[:maxPrinted] + "..."
+	}
+	return strings.TrimRight(l.program.readable(printed), "\n"), nil
+}
 
-	stderr := string(c.process.logged)
-	if crash := crashReport.FindStringIndex(stderr); crash != nil {
-		stderr = stderr[:crash[0]]
+// withoutResponse returns standard output without the first response that has an id.
+func withoutResponse(stdout []byte, id int64) string {
+	offset := 0
+	for line := range bytes.Lines(stdout) {
+		if before, r := findResponse(line); r.answers(id) {
+			return string(stdout[:offset]) + string(before) + string(stdout[offset+len(line):])
+		}
+		offset += len(line)
 	}
-	output := string(c.printed) + stderr
-	if len(output) >= maxPrinted {
-		output = output[:maxPrinted] + "..."
-	}
-	return strings.TrimRight(l.program.readable(output), "\n")
+	return string(stdout)
 }
 
 // head keeps the first maxPrinted bytes that are written to it.
@@ -58,41 +65,6 @@ func (h *head) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// readToEnd ends the input, and reads what the program prints after its last answer.
-func (c *conversation) readToEnd() {
-	c.endInput()
-	for c.silence.own < otherShortWait {
-		select {
-		case block, more := <-c.process.blocks:
-			if !more {
-				c.processEnds() // it may still write to standard error
-				return
-			}
-			c.read(block)
-		case <-c.ticks:
-			c.countTime()
-		}
-	}
-}
-
-// addPrinted records a line of standard output, or a part of one, that is no answer.
-func (c *conversation) addPrinted(line []byte) {
-	if len(line) == 0 {
-		return
-	}
-	c.history.prints = true
-	c.printed.Write(line)
-	c.printed.Write([]byte("\n"))
-
-	// An answer follows the debug output, so the last such line is the most likely one.
-	isFlood := c.silence.printed-int64(len(line)) > floodBytes
-	if !isFlood && looksLikeAnswer(line) {
-		c.stray = line
-	}
-}
-
-// readable returns output so that it can be shown. It is the same in each run: request ids
-// and the grader's own folders are replaced.
-func (p *Program) readable(output string) string {
-	return text.Escape(requestID.ReplaceAllString(p.clean.Replace(output), "(id)"))
-}
+// readable returns output so that it can be shown, with the student's folder in place of the
+// grader's own.
+func (p *Program) readable(output string) string { return text.Escape(p.clean.Replace(output)) }

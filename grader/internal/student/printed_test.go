@@ -3,7 +3,6 @@
 package student
 
 import (
-	"context"
 	"strings"
 	"testing"
 )
@@ -25,7 +24,10 @@ func TestPrinted(t *testing.T) {
 			want:   strings.Repeat("a long line ", 40) + "\nafter the answer\nm4 is asked",
 		},
 		{faults: []string{"debug output, panic@m4"}, want: "on the way"},
-		{faults: []string{"twice"}, want: "{\"id\":(id),\"assignment\":{\"m4\":{\"a\":[0,1,2,3,4]}}}"},
+		{faults: []string{"twice"}, want: "{\"id\":1,\"assignment\":{\"m4\":{\"a\":[0,1,2,3,4]}}}"},
+		{faults: []string{"numbers and places"}, want: "length 1627389952\nmembers:1\nmore"},
+		{faults: []string{"no line end, loop"}, want: "so far"},
+		{faults: []string{"no line end, panic"}, want: "so far"},
 		{faults: []string{"CRLF"}, want: ""},
 		{faults: []string{"endless lines@m4"}, want: strings.Repeat("I wonder\n", 1000)[:maxPrinted] + "..."},
 		{faults: []string{"long log@m4"}, want: ("first\n" + strings.Repeat("again\n", 2000))[:maxPrinted] + "..."},
@@ -33,17 +35,8 @@ func TestPrinted(t *testing.T) {
 		t.Run(strings.ReplaceAll(strings.Join(c.faults, "-"), " ", "-"), func(t *testing.T) {
 			t.Parallel()
 			l := withFaults(t, c.faults...).Leader(testLimits(short))
-			defer l.Close()
-
-			if got := l.Printed(context.Background(), questions[4]); got != "" {
-				t.Errorf("before the first question: %q", got)
-			}
-
-			l.Ask(context.Background(), questions)
-			for _, l := range []*Leader{l.Fork(), l} {
-				if got := l.Printed(context.Background(), questions[4]); got != c.want {
-					t.Errorf("got  %q\nwant %q", got, c.want)
-				}
+			if got, err := l.Printed(t.Context(), questions[4]); got != c.want || err != nil {
+				t.Errorf("got  %q, %v\nwant %q", got, err, c.want)
 			}
 		})
 	}

@@ -1,7 +1,6 @@
 package student
 
 import (
-	"bufio"
 	"bytes"
 	"fmt"
 	"io"
@@ -23,45 +22,48 @@ const (
 
 // process is a running program.
 type process struct {
-	cmd      *sandbox.Cmd
-	stdin    io.WriteCloser
-	stdout   *os.File
-	stderr   *tail
-	logged   head          // the beginning of stderr; complete when gone is closed
-	blocks   chan []byte   // its output, in whole lines; closed after the last one
-	longLine []byte        // the beginning of a line above the limit; set before blocks is closed
-	gone     chan struct{} // closed when the process has ended
+	cmd     *sandbox.Cmd
+	input   *input
+	stdout  *os.File
+	stderr  *tail
+	logged  head          // the beginning of stderr; complete when gone is closed
+	blocks  chan []byte   // its output, in whole lines; closed after the last one
+	printed atomic.Int64  // bytes of that output so far
+	gone    chan struct{} // closed when the process has ended
+	answers int           // how many requests it has answered
 }
 
 // start starts the program. The caller must call end.
 func (p *Program) start(limits Limits) (*process, error) {
-	cmd := p.command(limits, p.argv, false)
-	stdin, err := cmd.StdinPipe()
+	in, err := newInput()
 	if err != nil {
 		return nil, err
 	}
 	stdout, programsEnd, err := os.Pipe()
 	if err != nil {
+		in.close()
 		return nil, err
 	}
 	defer programsEnd.Close()
 
 	proc := &process{
-		cmd:    cmd,
-		stdin:  stdin,
+		cmd:    p.command(limits, p.argv, false),
+		input:  in,
 		stdout: stdout,
 		stderr: &tail{size: maxStderr},
 		blocks: make(chan []byte),
 		gone:   make(chan struct{}),
 	}
-	cmd.Stdout = programsEnd
-	cmd.Stderr = io.MultiWriter(proc.stderr, &proc.logged)
-	if err := cmd.Start(); err != nil {
+	proc.cmd.Stdin = in.reader
+	proc.cmd.Stdout = programsEnd
+	proc.cmd.Stderr = io.MultiWriter(proc.stderr, &proc.logged)
+	if err := proc.cmd.Start(); err != nil {
+		in.close()
 		stdout.Close()
 		return nil, err
 	}
 
-	go proc.read(limits.Line)
+	go proc.read(limits.Answer)
 	go proc.wait()
 	return proc, nil
 }
@@ -76,53 +78,46 @@ func (p *process) wait() {
 	}
 }
 
-// write writes to the input of the process, and then sets written.
-func (p *process) write(requests []byte, written *atomic.Bool, endInput bool) {
-	if _, err := p.stdin.Write(requests); err != nil {
-		return
-	}
-
-	written.Store(true)
-	if endInput {
-		p.stdin.Close()
-	}
-}
-
-// read sends the output of the process to blocks, until it ends or a line has maxLine bytes.
-func (p *process) read(maxLine int) {
+// read sends the output of the process to blocks, until it ends. A line can have any length,
+// since debug output need not end with a newline. Of a very long line, read keeps the
+// beginning, and enough of the end for an answer of maxAnswer bytes.
+func (p *process) read(maxAnswer int) {
+	const keptBeginning = 1 << 10
 	defer close(p.blocks)
 
-	searched := 0 // bytes of an unfinished line
-	scanner := bufio.NewScanner(p.stdout)
-	scanner.Buffer(make([]byte, pipeSize), maxLine)
-	scanner.Split(func(data []byte, atEOF bool) (int, []byte, error) {
-		newline := bytes.LastIndexByte(data[searched:], '\n')
-		switch {
-		case newline >= 0:
-			end := searched + newline + 1
-			searched = 0
-			return end, data[:end], nil
-		case len(data) >= maxLine:
-			p.longLine = data
-			return 0, nil, bufio.ErrTooLong
-		case atEOF:
-			return len(data), data, bufio.ErrFinalToken
+	var line []byte // that has not ended yet
+	buffer := make([]byte, pipeSize)
+	for {
+		n, err := p.stdout.Read(buffer)
+		p.printed.Add(int64(n))
+		if err != nil {
+			p.blocks <- line
+			return
 		}
-		searched = len(data)
-		return 0, nil, nil
-	})
 
-	for scanner.Scan() {
-		p.blocks <- bytes.Clone(scanner.Bytes())
+		end := bytes.LastIndexByte(buffer[:n], '\n') + 1
+		if end > 0 {
+			p.blocks <- append(line, buffer[:end]...)
+			line = nil
+		}
+		line = append(line, buffer[end:n]...)
+		if len(line) > keptBeginning+2*maxAnswer {
+			line = slices.Delete(line, keptBeginning, len(line)-maxAnswer)
+		}
 	}
 }
 
-// end kills the program with everything that it started, and waits for that. The input
-// stays open until then, since it may be in the middle of a request.
-func (p *process) end() {
+// kill kills the program with everything that it started, and waits for that.
+func (p *process) kill() {
 	p.cmd.Kill()
 	<-p.gone
+}
 
+// end kills the program, and closes its pipes. The input stays open until the program is
+// gone, since it may be in the middle of a request.
+func (p *process) end() {
+	p.kill()
+	p.input.close()
 	p.stdout.Close()
 	for range p.blocks { // until the reader has ended
 	}

@@ -35,7 +35,7 @@ const ExamplesFile = submission.ExamplesFile
 type Broken struct {
 	Reason string // one sentence
 	Output string // what the compiler or the build printed, escaped; may be empty
-	Own    bool   // whether Output is that of the submission's own build
+	Own    bool   // whether the submission's own code has printed it
 }
 
 func (b *Broken) Error() string {
@@ -53,14 +53,13 @@ type Program struct {
 	// is "" if there is no such command, as for a program in an archive.
 	StartCommand string
 
-	module   string // the path of the Go module, which traces contain
-	argv     []string
-	static   bool // whether it is a Go binary, which needs no other file
-	wallTime bool // whether the system does not tell the program's own time
-	scratch  *sandbox.Scratch
-	dir      string            // in scratch: the submission's files, and the working directory
-	home     string            // in scratch: for HOME and temporary files
-	clean    *strings.Replacer // replaces the grader's own paths in messages
+	module  string // the path of the Go module, which traces contain
+	argv    []string
+	static  bool // whether it is a Go binary, which needs no other file
+	scratch *sandbox.Scratch
+	dir     string            // in scratch: the submission's files, and the working directory
+	home    string            // in scratch: for HOME and temporary files
+	clean   *strings.Replacer // replaces the grader's own paths in messages
 }
 
 // Build finds the program in the folder or archive at path, and builds a copy of it. The
@@ -99,7 +98,6 @@ func buildSubmission(ctx context.Context, s submission.Submission, limits Limits
 func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
 	p := &Program{
 		Submission: s,
-		wallTime:   !sandbox.HasActivity,
 		scratch:    scratch,
 		dir:        filepath.Join(scratch.Dir, "src"),
 		home:       filepath.Join(scratch.Dir, "home"),

@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"strconv"
+	"strings"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -24,6 +26,49 @@ type response struct {
 	Topics     jsontext.Value `json:"topics"`
 	UserData   jsontext.Value `json:"userData"`
 	Assignment jsontext.Value `json:"assignment"`
+
+	// Others has all other fields.
+	Others jsontext.Value `json:",embed"` //nolint:staticcheck // it knows only encoding/json
+}
+
+// answers reports whether r is the response to the request with an id. r may be nil.
+//
+// An object without a result is debug output, such as the request itself. Only the id alone is
+// a response, since that is what JavaScript writes if a function returns nothing.
+func (r *response) answers(id int64) bool {
+	if r == nil || r.ID != id {
+		return false
+	}
+
+	hasResult := r.Assignment != nil || r.Version != nil || r.Error != nil
+	return hasResult || r.Topics == nil && r.UserData == nil && len(r.Others) == 0
+}
+
+// answerIn returns the answer in a line of output, or false if the line is not the response to
+// the request with this id.
+func (l *Leader) answerIn(line []byte, id int64, q group.Question) (group.Answer, bool) {
+	before, r := findResponse(line)
+	if r != nil {
+		line = line[len(before):]
+	}
+	malformed := func(cause group.Cause, problem string) (group.Answer, bool) {
+		return group.Answer{Fault: l.program.quoting(line, id, faultf(group.Malformed, cause, "%s", problem))}, true
+	}
+
+	// Of a line above the limit, the middle may be missing; see process.read.
+	isTooLong := len(line) > l.limits.Answer
+	switch {
+	case !r.answers(id) && (!isTooLong || !beginsWithID(line, id)):
+		return group.Answer{}, false
+	case isTooLong || r.isOversized(q):
+		return malformed(group.Oversized, "your answer is much longer than the correct one")
+	}
+
+	answer, err := r.answer(q.Op)
+	if err != nil {
+		return malformed("", "your answer has the wrong form: "+err.Error())
+	}
+	return answer, true
 }
 
 // Most JSON libraries allow duplicate names, of which the last one counts, and
@@ -50,53 +95,76 @@ func refuseNull[T any](d *jsontext.Decoder, _ *T) error {
 // debug output without a newline. r is nil if there is no response.
 func findResponse(line []byte) (before []byte, r *response) {
 	const byteOrderMark = "\ufeff" // some runtimes begin their output with one
-	const maxParsed = 16 << 20     // bytes, since a line can be long and have many braces
 
 	if !bytes.Contains(line, []byte(`"id"`)) {
 		return line, nil // a quick look, because a program may print millions of lines
 	}
-	line = bytes.TrimPrefix(line, []byte(byteOrderMark))
 
-	parsed := 0
-	for start := 0; start < len(line) && parsed <= maxParsed; start++ {
-		if line[start] != '{' {
-			continue
-		}
-		r = new(response)
-		if json.Unmarshal(line[start:], r, lenient) == nil {
-			return line[:start], r
-		}
-		parsed += len(line) - start
+	start := lastObject(line)
+	r = new(response)
+	if start < 0 || json.Unmarshal(line[start:], r, lenient) != nil {
+		return line, nil
 	}
-	return line, nil
+	return bytes.TrimSuffix(line[:start], []byte(byteOrderMark)), r
+}
+
+// lastObject returns the index of the brace that matches the last one in a line, or -1. It reads
+// backwards, so it does not matter what the line begins with.
+func lastObject(line []byte) int {
+	depth, inString := 0, false
+	for i := bytes.LastIndexByte(line, '}'); i >= 0; i-- {
+		switch c := line[i]; {
+		case c == '"':
+			backslashes := i - len(bytes.TrimRight(line[:i], `\`))
+			inString = inString != (backslashes%2 == 0)
+		case inString:
+		case c == '}':
+			depth++
+		case c == '{':
+			if depth--; depth == 0 {
+				return i
+			}
+		}
+	}
+	return -1
 }
 
 // answerField matches the name of a field of an answer: in JSON, or at the beginning of
 // a map as a language prints it.
 var answerField = regexp.MustCompile(`(?i)(?:["']|[{\[] ?)(?:id|assignment|version|topics|error)["']? ?[:=]`)
 
+// firstFields is how many bytes at the beginning of an answer have one of its fields.
+const firstFields = 100
+
 // looksLikeAnswer reports whether a line may be meant as an answer.
-func looksLikeAnswer(line []byte) bool {
-	const searched = 100 // bytes; an answer begins with one of its fields
+func looksLikeAnswer(line []byte) bool { return answerField.Match(line[:min(len(line), firstFields)]) }
 
-	return answerField.Match(line[:min(len(line), searched)])
+// beginsWithID reports whether the first fields of a line have the id of a request.
+func beginsWithID(line []byte, id int64) bool {
+	return bytes.Contains(line[:min(len(line), firstFields)], strconv.AppendInt(nil, id, 10))
 }
 
-// hasWrongID reports whether a line that answers no request lacks only the right id for that.
-func hasWrongID(line []byte) bool {
+// whyNoAnswer says why a line that looks like an answer is none to the request with this id.
+func whyNoAnswer(line []byte, id int64) string {
 	var fields map[string]jsontext.Value
-	if json.Unmarshal(line, &fields, lenient) != nil {
-		return false
+	switch {
+	case json.Unmarshal(line, &fields, lenient) != nil:
+		return "the grader found no answer, which must be a JSON object on one line"
+	case string(fields["id"]) != strconv.FormatInt(id, 10):
+		return `your answer does not have the "id" of the request, as a number`
 	}
-	return fields["assignment"] != nil || fields["version"] != nil || fields["error"] != nil
+	return `the grader found no answer, which must have "version", "assignment" or "error"`
 }
+
+// maxRefusal is how many bytes of an error's text are kept. It can have any length.
+const maxRefusal = 4 << 10
 
 // answer returns what the response says to a request of the given op. It returns an error,
 // which is safe to show, if a field is missing or has the wrong form.
 func (r *response) answer(op group.Op) (a group.Answer, err error) {
 	if !isNull(r.Error) {
 		if err := decodeField("error", r.Error, &a.Refusal, "a string"); err != nil || a.Refusal != "" {
-			return a, err
+			return group.Answer{Refusal: strings.Clone(text.TruncateBytes(a.Refusal, maxRefusal))}, err
 		}
 	}
 
@@ -156,7 +224,12 @@ func decodeField(name string, value jsontext.Value, to any, form string) error {
 		return fmt.Errorf("%q is missing", name)
 	}
 
-	err := json.Unmarshal(value, to, strict)
+	options := strict
+	if !bytes.Contains(value, []byte("null")) {
+		options = lenient // which reads a long list three times as fast
+	}
+
+	err := json.Unmarshal(value, to, options)
 	var wrong *json.SemanticError
 	switch {
 	case err == nil:

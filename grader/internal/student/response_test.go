@@ -1,6 +1,7 @@
 package student
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
@@ -163,6 +164,18 @@ func TestSubscription(t *testing.T) {
 	}
 }
 
+// Whatever is printed before an answer, and whatever names it has, the answer is found.
+func FuzzTextBeforeResponse(f *testing.F) {
+	f.Add(`members: [{"a\`, `}{\"\\`)
+
+	f.Fuzz(func(t *testing.T, before, name string) {
+		answer, _ := json.Marshal(map[string]any{"id": 4, "assignment": map[string]any{name: nil}})
+		if _, r := findResponse(append([]byte(before), answer...)); !r.answers(4) {
+			t.Errorf("no answer in %s%s", before, answer)
+		}
+	})
+}
+
 // An answer has exactly one kind, which belongs to the request, and its fault can
 // be shown on a terminal.
 func FuzzResponse(f *testing.F) {
@@ -208,13 +221,13 @@ func FuzzResponse(f *testing.F) {
 
 // Whatever a program prints before an answer on the same line is not part of it.
 func TestFindResponse(t *testing.T) {
-	const answer = `{"assignment":{"m":{"a":[0]}},"id":4}`
+	const answer = `{"assignment":{"m}":{"a\"{\\":[0]}},"id":4}`
 	nested := strings.Repeat(`{"a":`, 400_000)
 	for _, before := range []string{
 		"", "decoding ", "p=0 {", "}{", `{"`, `{"id":`, `{"id":5}`, `{"id":5} `, `{"id":"5",`,
 		`[{"name":"a"},{"name":"b"}] `, "{{{{{{", "map[a:{1 2}] ", `"`,
 		strings.Repeat(`{"name":"a"} `, 1000),
-		strings.Repeat("{", 1000), "\x1b[2J\xff",
+		strings.Repeat("{", 1000), "\x1b[2J\xff", nested, `\`, strings.Repeat("{c1 <nil> [a]} ", 100_000),
 	} {
 		rest, r := findResponse([]byte(before + answer))
 		if r == nil || r.ID != 4 || answerOrFault(r, group.Assign).Assignment == nil || string(rest) != before {
@@ -222,7 +235,7 @@ func TestFindResponse(t *testing.T) {
 		}
 	}
 
-	for _, line := range []string{answer + ",", "[" + answer + "]", `{"x":` + answer + "}", nested + answer} {
+	for _, line := range []string{answer + ",", "[" + answer + "]", `{"x":` + answer + "}"} {
 		if _, r := findResponse([]byte(line)); r != nil && r.ID == 4 {
 			t.Errorf("%.50q has an answer", line)
 		}

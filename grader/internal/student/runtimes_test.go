@@ -47,7 +47,7 @@ func TestWithoutScripts(t *testing.T) {
 			defer p.Close()
 
 			questions, right := twelve()
-			answers, _ := askAll(t, p, limits, questions)
+			answers := askAll(t, p, limits, questions)
 			checkOutcome(t, answers, right, allRight)
 
 			pasted := fmt.Sprintf("echo '%s' | %s", Request(1, questions[0]), p.StartCommand)

@@ -20,34 +20,23 @@ func TestSlowProgram(t *testing.T) {
 			t.Run(slow, func(t *testing.T) {
 				t.Parallel()
 				questions, right := padded(size)
-				answers, run := askAll(t, withFaults(t, slow+"@m2"), testLimits(time.Second), questions)
+				answers := askAll(t, withFaults(t, slow+"@m2"), testLimits(time.Second), questions[:3])
 
 				checkOutcome(t, answers[:3], right, "rrf")
 				checkFault(t, answers[2], group.TimedOut, "your program did not answer within 1s")
-				checkNote(t, run, "")
 			})
 		}
 	}
 }
 
-// Where the system does not tell a program's own time, a question is asked again before its
-// program is called late.
-func TestWallTime(t *testing.T) {
-	for fault, outcome := range map[string]string{
-		"slow once": "rrrr",
-		"600 ms@m2": "rrrr",
-		"sleep@m2":  "rrf-",
-		"loop@m2":   "rrf-",
-	} {
+// The time for starting is not taken from the first request, and not added to it either.
+func TestSlowStart(t *testing.T) {
+	for fault, outcome := range map[string]string{"600 ms": "rr", "1200 ms": "ff"} {
 		t.Run(fault, func(t *testing.T) {
 			t.Parallel()
-			program := withFaults(t, fault)
-			program.wallTime = true
-
 			questions, right := twelve()
-			answers, run := askAll(t, program, testLimits(short), questions[:4])
+			answers := askAll(t, withFaults(t, "slow start", fault), testLimits(time.Second), questions[:2])
 			checkOutcome(t, answers, right, outcome)
-			checkNote(t, run, "")
 		})
 	}
 }

@@ -3,18 +3,18 @@ package gradebook
 import (
 	"fmt"
 	"math"
+	"strconv"
 	"strings"
 	"unicode"
 
 	"muster/grader/internal/class/export"
-	"muster/grader/internal/course"
 	"muster/grader/internal/text"
 )
 
 // Grade is the points of an upload. Of is 0 if it was not graded.
 type Grade struct {
 	export.Upload
-	Points, Of course.Points
+	Points, Of int
 }
 
 // Outcome says what Fill has done. Its texts are safe to print.
@@ -216,9 +216,9 @@ func (b *Book) label(row []cell) string {
 
 // format returns the points on the gradebook's scale, rounded to hundredths.
 func (b *Book) format(g Grade) string {
-	points := g.Points
+	points := float64(g.Points)
 	if b.maximum > 0 {
-		points = course.Points(math.Round(b.maximum * float64(course.Point*g.Points) / float64(g.Of)))
+		points = math.Round(100*b.maximum*points/float64(g.Of)) / 100
 	}
-	return strings.Replace(points.String(), ".", b.decimalMark, 1)
+	return strings.Replace(strconv.FormatFloat(points, 'f', -1, 64), ".", b.decimalMark, 1)
 }

@@ -8,13 +8,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/class/export"
-	"muster/grader/internal/course"
 )
 
 // grade returns some of 100 points for a student, who is named after the first id.
-func grade(points course.Points, ids ...string) Grade {
+func grade(points int, ids ...string) Grade {
 	upload := export.Upload{Name: ids[0], Students: []export.Student{{Name: ids[0], IDs: ids}}}
-	return Grade{Upload: upload, Points: points * course.Point, Of: 100 * course.Point}
+	return Grade{Upload: upload, Points: points, Of: 100}
 }
 
 var named = Options{ID: "id", Grade: "lab"}

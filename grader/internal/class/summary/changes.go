@@ -2,8 +2,6 @@ package summary
 
 import (
 	"fmt"
-
-	"muster/grader/internal/course"
 )
 
 // compare notes what has changed since the previous run. If nothing has, it keeps the
@@ -35,7 +33,7 @@ func (c *Class) compare(previous *Class) {
 }
 
 // Gained returns how many points the submission has more than in the previous run.
-func (e Entry) Gained() course.Points {
+func (e Entry) Gained() int {
 	if e.Before == nil {
 		return 0
 	}

@@ -23,13 +23,13 @@ func (c *concern) add(name, detail string) {
 // concerns returns the concerns that apply to somebody. Students without a mark come first.
 func (c *Class) concerns() []concern {
 	var (
-		notGraded = concern{Title: "Not graded", Why: "They have no mark, not even 0."}
+		notGraded = concern{Title: "Not graded", Why: "They have no score, not even 0."}
 		skipped   = concern{Title: "Skipped files", Why: "These belong to no submission.", NoPages: true}
-		troubled  = concern{Title: "Feedback incomplete", Why: "The mark stands, but the grader had trouble."}
-		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public questions."}
+		troubled  = concern{Title: "Feedback incomplete", Why: "The score stands, but the grader had trouble."}
+		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		broken    = concern{Title: "Does not run", Why: "The program does not build or start, and has 0 points."}
 		untouched = concern{Title: "Not started", Why: "Nothing is written yet."}
-		noPoints  = concern{Title: "No points", Why: "The program starts, but passes no check."}
+		noPoints  = concern{Title: "No points", Why: "The program starts, but passes no test."}
 		stuck     = concern{Title: "Stuck", Why: "The program has changed, but the first thing to fix is the same."}
 	)
 

@@ -16,7 +16,7 @@ func WriteCSV(w io.Writer, c *Class) error {
 		if e.Score != nil {
 			passed = strconv.Itoa(e.Passed)
 			total = strconv.Itoa(e.Total)
-			points = e.Points.String()
+			points = strconv.Itoa(e.Points)
 		}
 
 		mistakes := strings.Join(e.Mistakes, " ")

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"muster/grader/internal/course"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
@@ -47,14 +46,15 @@ const tenths = 10
 
 // distribution describes the points of the submissions that were graded.
 type distribution struct {
-	Graded     int
-	Median, Of course.Points
-	Columns    [tenths + 1]column // the last is for full points
+	Graded  int
+	Median  float64
+	Of      int
+	Columns [tenths + 1]column // the last is for full points
 }
 
 // column counts the submissions with From points or more, and less than the next column's.
 type column struct {
-	From   course.Points
+	From   float64
 	Count  int
 	Height int // in percent of the highest
 }
@@ -62,7 +62,7 @@ type column struct {
 // distribution returns nil if nobody could earn points.
 func (c *Class) distribution() *distribution {
 	d := &distribution{}
-	var points []course.Points
+	var points []int
 	for _, e := range c.Submissions {
 		if e.Score != nil && e.Of > 0 {
 			points = append(points, e.Points)
@@ -76,21 +76,21 @@ func (c *Class) distribution() *distribution {
 
 	slices.Sort(points)
 	d.Graded = len(points)
-	d.Median = (points[(d.Graded-1)/2] + points[d.Graded/2]) / 2
+	d.Median = float64(points[(d.Graded-1)/2]+points[d.Graded/2]) / 2
 
 	highest := 0
 	for _, col := range d.Columns {
 		highest = max(highest, col.Count)
 	}
 	for i, col := range d.Columns {
-		d.Columns[i].From = d.Of * course.Points(i) / tenths
+		d.Columns[i].From = float64(d.Of*i) / tenths
 		d.Columns[i].Height = percent(col.Count, highest)
 	}
 	return d
 }
 
 func (d *distribution) String() string {
-	return fmt.Sprintf("The median of %s is %v of %v points.", text.Count(d.Graded, "mark"), d.Median, d.Of)
+	return fmt.Sprintf("The median of %s is %v of %v points.", text.Count(d.Graded, "score"), d.Median, d.Of)
 }
 
 func percent(part, whole int) int { return 100 * part / max(1, whole) }

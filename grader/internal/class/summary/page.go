@@ -8,7 +8,6 @@ import (
 	"net/url"
 	"slices"
 
-	"muster/grader/internal/course"
 	"muster/grader/internal/report"
 )
 
@@ -67,9 +66,9 @@ func WriteHTML(w io.Writer, c *Class) error {
 }
 
 // rank orders submissions by their points, after those that were not graded.
-func rank(e Entry) course.Points {
+func rank(e Entry) int {
 	if e.Score == nil {
-		return -course.Point
+		return -1
 	}
 	return e.Points
 }

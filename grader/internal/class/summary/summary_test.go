@@ -10,7 +10,6 @@ import (
 	"github.com/sebdah/goldie/v2"
 
 	"muster/grader/internal/class/gradebook"
-	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/report"
@@ -24,10 +23,10 @@ var numericOrder = explain.Problem{
 }
 
 // graded returns a report with some of 100 points.
-func graded(points course.Points, problems ...explain.Problem) *report.Report {
+func graded(points int, problems ...explain.Problem) *report.Report {
 	r := report.New("x")
 	r.Verdict = report.Fail
-	r.Score = report.Score{Passed: int(points), Total: 100, Points: points * course.Point, Of: 100 * course.Point}
+	r.Score = report.Score{Passed: points, Total: 100, Points: points, Of: 100}
 	r.Problems = problems
 
 	rules := []report.Rule{{Name: "The order of members", Score: r.Score}}
@@ -201,7 +200,7 @@ func TestMissingInDoubt(t *testing.T) {
 func TestChanges(t *testing.T) {
 	type student struct {
 		program        string
-		points, gained course.Points
+		points, gained int
 		stuck          bool
 	}
 
@@ -222,7 +221,7 @@ func TestChanges(t *testing.T) {
 		previous = c
 
 		for i, e := range c.Submissions {
-			if want := students[i]; e.Gained() != want.gained*course.Point || e.isStuck() != want.stuck {
+			if want := students[i]; e.Gained() != want.gained || e.isStuck() != want.stuck {
 				t.Errorf("run %d: %s gained %v, stuck: %v", run+1, e.Name, e.Gained(), e.isStuck())
 			}
 		}

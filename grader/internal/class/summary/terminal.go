@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"muster/grader/internal/class/gradebook"
-	"muster/grader/internal/course"
 	"muster/grader/internal/text"
 )
 
@@ -101,9 +100,9 @@ func (s *screen) changes(c *Class) {
 	})
 }
 
-func abs(p course.Points) course.Points { return max(p, -p) }
+func abs(p int) int { return max(p, -p) }
 
-func signed(p course.Points) string { return fmt.Sprintf("%+g", p.Float()) }
+func signed(p int) string { return fmt.Sprintf("%+d", p) }
 
 // table writes the first of n rows, each with a number and a text.
 func (s *screen) table(title string, n int, row func(i int) (number any, words string)) {
@@ -123,7 +122,7 @@ func (s *screen) gradebook(o *gradebook.Outcome) {
 	s.Gap()
 	s.Wrap("", "Gradebook: "+describeGradebook(o))
 	s.remarks("Replaced:", o.Replaced)
-	s.remarks("Kept (--overwrite replaces those that have a mark):", o.Kept)
+	s.remarks("Kept (--overwrite replaces those that have a score):", o.Kept)
 	s.remarks("Left out:", o.LeftOut)
 }
 

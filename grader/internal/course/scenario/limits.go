@@ -15,6 +15,8 @@ type limits struct {
 	expanded  int // the text with outlines and backgrounds written out
 	scenario  int // what the steps of one scenario describe
 	checked   int // the same for all scenarios, counted once for each Then step
+
+	sources bool // a scenario may have a Source, whose size is not counted
 }
 
 // itemSize is the size of a step, a table cell, a name or a partition, apart from its text.
@@ -28,6 +30,7 @@ var (
 		expanded:  32 << 20,
 		scenario:  16 << 20,
 		checked:   512 << 20,
+		sources:   true,
 	}
 
 	// exampleLimits are tight, because a student's file is read outside the sandbox.

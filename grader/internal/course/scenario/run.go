@@ -37,9 +37,10 @@ func (p *parser) run(source string) {
 
 func (p *parser) startScenario(sc *godog.ScenarioContext) {
 	*p.draft = draft{
-		room:        budget(p.limits.scenario),
-		topicIndex:  map[string]int{},
-		memberIndex: map[string]int{},
+		allowsSources: p.limits.sources,
+		room:          budget(p.limits.scenario),
+		topicIndex:    map[string]int{},
+		memberIndex:   map[string]int{},
 	}
 
 	for _, s := range p.steps {
@@ -134,6 +135,11 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 
 	case q.Op == "":
 		p.fault(line, fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
+	case p.draft.source != nil && !p.draft.isJudged:
+		p.fault(line, fmt.Sprintf("scenario %q has no Then step", sc.Name), "add:\n"+everyAnswerCorrect)
+	case p.draft.source != nil:
+		p.addScenario(sc)
+
 	case !questions.Fair(q) && q.Op.IsStrategy():
 		const advice = `see "What you are never asked" in starter/beyond.md`
 		p.fault(line, "the exercise does not say what is right for this group", advice)
@@ -147,7 +153,6 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 		p.fault(line, fmt.Sprintf("scenario %q has no Then step", sc.Name), advice)
 
 	default:
-		p.checkName(sc)
 		p.addScenario(sc)
 	}
 }
@@ -170,6 +175,8 @@ func (p *parser) checkName(sc *godog.Scenario) {
 }
 
 func (p *parser) addScenario(sc *godog.Scenario) {
+	p.checkName(sc)
+
 	s := Scenario{
 		Feature:  p.feature.Name,
 		Name:     sc.Name,
@@ -177,6 +184,7 @@ func (p *parser) addScenario(sc *godog.Scenario) {
 		Line:     int(sc.Location.Line),
 		Steps:    stepsAsText(sc),
 		Question: p.draft.question,
+		Source:   p.draft.source,
 		checks:   p.draft.checks,
 	}
 

@@ -1,6 +1,6 @@
-// Package scenario reads the feature files. Each scenario becomes a question
-// and a list of checks on its answer, so that all questions can be asked at
-// once, of any group.Leader.
+// Package scenario reads the feature files. Each scenario becomes a request and a list
+// of checks on its answer, or a Source of many requests. They can be sent later, to any
+// group.Leader.
 package scenario
 
 import (
@@ -30,10 +30,11 @@ type Scenario struct {
 	Name     string
 	File     string // that of the feature
 	Line     int
-	Tags     []string // each with its @, including those of the feature
-	OwnTags  []Tag    // those below the Feature line: of its Rule, itself and its Examples
-	Steps    string   // as text, one on each line
-	Question group.Question
+	Tags     []string       // each with its @, including those of the feature
+	OwnTags  []Tag          // those below the Feature line: of its Rule, itself and its Examples
+	Steps    string         // as text, one on each line
+	Question group.Question // only its Op if there is a Source
+	Source   *Source        // nil unless the scenario stands for many requests
 	checks   []check
 }
 

@@ -43,6 +43,10 @@ type draft struct {
 	question group.Question
 	checks   []check
 
+	allowsSources bool
+	source        *Source
+	isJudged      bool // the source has its Then step
+
 	room        budget
 	topicIndex  map[string]int // into question.Topics, by name
 	memberIndex map[string]int // into question.Members, by id
@@ -53,7 +57,9 @@ func misuse(problem, advice string) error { return Fault{Problem: problem, Advic
 
 // steps returns every step, with functions that write to d.
 func (d *draft) steps() []Step {
-	return slices.Concat(d.givenSteps(), d.whenSteps(), d.assignmentSteps(), d.subscriptionSteps())
+	forSources := []Step{newStep(everyAnswerCorrect, `every answer is correct`, d.allCorrect)}
+	return slices.Concat(d.givenSteps(), d.sourceSteps(), d.whenSteps(),
+		d.assignmentSteps(), d.subscriptionSteps(), forSources)
 }
 
 func findStep(steps []Step, sentence string) (Step, bool) {
@@ -107,6 +113,9 @@ func (d *draft) ask(op group.Op) error {
 	}
 
 	d.question.Op = op
+	if d.source != nil {
+		return d.checkSource()
+	}
 	if op == group.Decode && d.question.Metadata == nil {
 		return misuse("there are no bytes to decode", "add a step above: Given the bytes")
 	}
@@ -124,11 +133,21 @@ func (d *draft) ask(op group.Op) error {
 	return nil
 }
 
+func (d *draft) checkWhen() error {
+	if d.question.Op == "" {
+		return misuse("there is no When step above this Then step", "add one")
+	}
+	return nil
+}
+
 // expect adds a check of the answer. It returns an error if the When step did
 // not ask one of the ops.
 func (d *draft) expect(ops []group.Op, problems func(group.Answer) []string) error {
-	if d.question.Op == "" {
-		return misuse("there is no When step above this Then step", "add one")
+	if err := d.checkWhen(); err != nil {
+		return err
+	}
+	if d.source != nil {
+		return misuse("this step is about one answer, but there are many requests", "write: "+everyAnswerCorrect)
 	}
 	if !slices.Contains(ops, d.question.Op) {
 		advice := stepsAdvice

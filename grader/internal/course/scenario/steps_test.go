@@ -45,6 +45,8 @@ func TestEveryExampleRuns(t *testing.T) {
 				s.Example + "\n" + aroundGiven,
 				s.Example + "\n" + aroundBytes,
 				s.Example + "\n" + aroundHex,
+				s.Example + "\n" + decodes + everyAnswerCorrect,
+				s.Example + "\n" + assigns + everyAnswerCorrect,
 				withMember + s.Example + "\n" + aroundGiven,
 			}
 
@@ -60,6 +62,7 @@ func TestEveryExampleRuns(t *testing.T) {
 				beforeThen + assigns + s.Example,
 				beforeThen + "When the leader assigns the partitions with strategy \"sticky\"\n" + s.Example,
 				validBytes + decodes + s.Example,
+				"Given 1 random request\n" + decodes + s.Example,
 				"When the leader reads the bytes and assigns the partitions\n" + s.Example,
 			}
 		default:
@@ -151,5 +154,15 @@ func TestHex(t *testing.T) {
 		if got, err := readHex(text, new(budget(1<<20))); err == nil {
 			t.Errorf("%q: want an error, got % x", text, got)
 		}
+	}
+}
+
+// A student's examples are read outside the sandbox, so they cannot ask for requests without end.
+func TestExamplesHaveNoSources(t *testing.T) {
+	const text = "Feature: F\nScenario: S\nGiven 100000 random requests\nWhen the subscription is decoded\n"
+
+	_, faults := ParseExamples("mine", []byte(text+everyAnswerCorrect))
+	if len(faults) == 0 || faults[0].Problem != "this step is for the course, not for examples" {
+		t.Errorf("got %v", faults)
 	}
 }

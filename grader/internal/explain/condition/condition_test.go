@@ -23,12 +23,21 @@ var asked = map[group.Op][]group.Question{
 	group.Assign: slices.Concat(questions.Sample(group.Assign), questions.Draw(group.Assign, 1, 100)),
 }
 
+// casesOf returns a case for every request. evidence.Ask would stop after some crashes.
+func casesOf(program gradertest.LeaderFunc, all []group.Question) evidence.Cases {
+	var cases evidence.Cases
+	for _, q := range all {
+		cases = append(cases, evidence.New(q, program(q)))
+	}
+	return cases
+}
+
 // sentences returns what is said about a program's answers to one op. Its answers to
 // fresh questions must not contradict that.
 func sentences(t *testing.T, program gradertest.LeaderFunc, op group.Op) string {
 	t.Helper()
-	cases := evidence.Ask(t.Context(), program, asked[op])
-	fresh := evidence.Ask(t.Context(), program, questions.Draw(op, 2, 100))
+	cases := casesOf(program, asked[op])
+	fresh := casesOf(program, questions.Draw(op, 2, 100))
 	wrong := cases.Wrong()
 
 	var says []string
@@ -140,7 +149,7 @@ func TestHangIsAnException(t *testing.T) {
 		return dealing.Answer(q)
 	})
 
-	cases := evidence.Ask(t.Context(), program, asked[group.Assign])
+	cases := casesOf(program, asked[group.Assign])
 	wrong := cases.Wrong().Without(cases.WithFault(group.TimedOut))
 	found := Find(t.Context(), program, wrong, cases.Without(wrong))
 	if says := found[0].Says; found[0].Exactly || !strings.Contains(says, "cannot be shared evenly") {

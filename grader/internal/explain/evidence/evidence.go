@@ -4,6 +4,7 @@ package evidence
 
 import (
 	"context"
+	"iter"
 	"slices"
 
 	"muster/grader/internal/kafka/group"
@@ -68,18 +69,54 @@ func (c *Case) HasStranger() bool {
 // Cases is a list of cases. Its methods do not change it.
 type Cases []*Case
 
-// Ask asks a program and returns a case for each question, in order. It leaves out the
-// questions that were not asked, because of a limit or because ctx ended.
+// maxCrashes is how often Ask starts a program again. That takes as long as thousands of answers.
+const maxCrashes = 12
+
+// Ask sends requests to a program, and returns a case for each, in order. It stops early after
+// some crashes, after one slow failure, and if the program cannot be asked any more.
 func Ask(ctx context.Context, program group.Leader, questions []group.Question) Cases {
-	answers, _ := program.Ask(ctx, questions)
+	return slices.Collect(answers(ctx, program, slices.Values(questions)))
+}
+
+// Gather is like Ask, but also stops when there are enough wrong answers for an explanation.
+func Gather(ctx context.Context, program group.Leader, questions iter.Seq[group.Question]) Cases {
+	const enoughWrong = 120
 
 	var cases Cases
-	for i, answer := range answers {
-		if !answer.HasFault(group.NotAsked) {
-			cases = append(cases, New(questions[i], answer))
+	wrong := 0
+	for c := range answers(ctx, program, questions) {
+		cases = append(cases, c)
+		if c.Wrong() {
+			wrong++
+		}
+		if wrong == enoughWrong {
+			break
 		}
 	}
 	return cases
+}
+
+func answers(ctx context.Context, program group.Leader, questions iter.Seq[group.Question]) iter.Seq[*Case] {
+	return func(yield func(*Case) bool) {
+		crashes := 0
+		for q := range questions {
+			answer, err := program.Ask(ctx, q)
+			if err != nil {
+				return
+			}
+			if answer.HasFault(group.Exited) {
+				crashes++
+			}
+			if c := New(q, answer); !yield(c) || crashes == maxCrashes || c.IsSlowFailure() {
+				return
+			}
+		}
+	}
+}
+
+// IsSlowFailure reports whether the program has used up its time or its memory.
+func (c *Case) IsSlowFailure() bool {
+	return c.Got.HasFault(group.TimedOut) || c.Got.HasCause(group.OutOfMemory)
 }
 
 // Filter returns the cases for which keep returns true.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
 )
 
@@ -29,10 +30,11 @@ func splitSubscription(metadata []byte) (s group.Subscription, tail []byte, ok b
 	if metadata == nil {
 		return s, nil, false
 	}
-	s, err := wire.ReadHead(metadata)
-	if err != nil {
-		return group.Subscription{}, nil, false
+	decoded := reference.Leader{}.Answer(group.Question{Op: group.Decode, Metadata: metadata}).Subscription
+	if decoded == nil {
+		return s, nil, false
 	}
+	s = *decoded
 	return s, metadata[len(wire.AppendHead(nil, s)):], true
 }
 

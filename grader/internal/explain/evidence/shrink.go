@@ -25,6 +25,10 @@ const (
 // problem, as shows reports it. It removes members, topics, partitions and history, and
 // uses plain names. The result is c, or a wrong answer that the program really gave.
 func Shrink(ctx context.Context, program group.Leader, c *Case, shows func(*Case) bool) *Case {
+	if c.Got.HasFault(group.TimedOut) && !c.IsHang() {
+		return c // its size is the cause, and each try would take as long
+	}
+
 	effort := 0
 	tryOnce := func(q group.Question) bool {
 		if effort >= shrinkEffort || !questions.Fair(q) || oddities(q) > oddities(c.First) {
@@ -56,7 +60,7 @@ func Shrink(ctx context.Context, program group.Leader, c *Case, shows func(*Case
 
 func (c *Case) effort() int {
 	switch {
-	case c.Got.HasFault(group.TimedOut), c.Got.HasFault(group.Flooded), c.Got.HasFault(group.Closed):
+	case c.IsSlowFailure():
 		return hangEffort
 	case c.Got.HasFault(group.Exited), c.IsLarge():
 		return crashEffort
@@ -194,7 +198,7 @@ func simplerBytes(q group.Question) []group.Question {
 }
 
 // simplerSubscriptions returns valid bytes without what follows the user data, with
-// version 0, and with less user data. It returns nothing for invalid bytes.
+// version 0, and with less user data or fewer topics. It returns nothing for invalid bytes.
 func simplerSubscriptions(metadata []byte) [][]byte {
 	s, tail, ok := splitSubscription(metadata)
 	if !ok {
@@ -202,15 +206,22 @@ func simplerSubscriptions(metadata []byte) [][]byte {
 	}
 
 	var simpler [][]byte
-	add := func(version int16, userData, tail []byte) {
-		head := wire.AppendHead(nil, group.Subscription{Version: version, Topics: s.Topics, UserData: userData})
-		if changed := append(head, tail...); !slices.Equal(changed, metadata) {
-			simpler = append(simpler, changed)
+	add := func(changed group.Subscription, tail []byte) {
+		if b := append(wire.AppendHead(nil, changed), tail...); !slices.Equal(b, metadata) {
+			simpler = append(simpler, b)
 		}
 	}
-	add(s.Version, s.UserData, nil)
-	add(0, s.UserData, tail)
-	add(s.Version, s.UserData[:(len(s.UserData)+1)/2], tail)
+
+	add(s, nil)
+	add(group.Subscription{Topics: s.Topics, UserData: s.UserData}, tail)
+	for _, data := range shorter(s.UserData) {
+		if len(data) > 0 { // empty user data is another case
+			add(group.Subscription{Version: s.Version, Topics: s.Topics, UserData: data}, tail)
+		}
+	}
+	for _, topics := range shorter(s.Topics) {
+		add(group.Subscription{Version: s.Version, Topics: topics, UserData: s.UserData}, tail)
+	}
 	return simpler
 }
 

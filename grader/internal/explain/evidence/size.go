@@ -17,8 +17,9 @@ const (
 )
 
 // Size returns a rough measure of how hard the question is to read.
-func (c *Case) Size() int {
-	q := c.Question
+func (c *Case) Size() int { return sizeOf(c.Question) }
+
+func sizeOf(q group.Question) int {
 	size := len(q.Metadata)
 	if !slices.IsSortedFunc(q.Members, compareIDs) {
 		size += unsortedCost
@@ -38,10 +39,30 @@ func (c *Case) Size() int {
 
 func compareIDs(a, b group.Member) int { return strings.Compare(a.ID, b.ID) }
 
-// IsLarge reports whether answering the question takes as long as thousands of others.
-func (c *Case) IsLarge() bool {
-	const largeSize = 20_000 // about 250 members
-	return c.Question.Op != group.Decode && c.Size() > largeSize
+// IsLarge reports whether answering a request takes as long as hundreds of others.
+func IsLarge(q group.Question) bool {
+	const largeGroup, largeBytes = 20_000, 64 << 10 // about 250 members; two names of the greatest length
+
+	if q.Op == group.Decode {
+		return sizeOf(q) > largeBytes
+	}
+	return sizeOf(q) > largeGroup
+}
+
+// IsLarge reports whether the request of the case is large.
+func (c *Case) IsLarge() bool { return IsLarge(c.Question) }
+
+// IsHang reports whether the program timed out on a request that is too small to keep even
+// a slow program busy.
+func (c *Case) IsHang() bool {
+	const smallSize, fewPartitions = 1500, 100 // the size is that of about a dozen members
+
+	partitions := 0
+	for _, t := range c.Question.Topics {
+		partitions += int(t.Partitions)
+	}
+	isSmall := c.Size() <= smallSize && partitions <= fewPartitions
+	return isSmall && c.Got.HasFault(group.TimedOut) && !c.Got.HasCause(group.Slow)
 }
 
 // WithoutLarge returns the cases that are not large.

@@ -34,8 +34,9 @@ type Goal struct {
 	Cases  evidence.Cases // all answers, right and wrong
 	Failed evidence.Cases // the case that the student sees, then those that fail the current rule
 
-	// Rules report whether another program passes each rule that this one fails. The
-	// current rule comes first.
+	// Rule reports whether another program passes the current rule. Rules do the same for
+	// each rule that this program has not passed.
+	Rule  func(context.Context, group.Leader) bool
 	Rules []func(context.Context, group.Leader) bool
 }
 
@@ -57,8 +58,8 @@ func Find(ctx context.Context, p *student.Program, limits student.Limits, goal G
 	}
 	defer built.Close()
 
-	s := &search{Goal: goal, runner: newRunner(built, limits)}
-	defer s.close()
+	s := &search{Goal: goal, runner: &runner{leader: built.Leader(limits)}}
+	defer s.leader.Close()
 
 	found := s.find(ctx, changed.Edits)
 	if found == nil || ctx.Err() != nil {

@@ -86,9 +86,10 @@ func goalOf(t *testing.T, p *student.Program) Goal {
 	var goal Goal
 	goal.Cases = evidence.Ask(t.Context(), leader, slices.Concat(rule, questions.Draw(group.Assign, 1, 60)))
 	goal.Failed = goal.Cases.Wrong()[:1]
-	goal.Rules = append(goal.Rules, func(ctx context.Context, other group.Leader) bool {
+	goal.Rule = func(ctx context.Context, other group.Leader) bool {
 		return len(evidence.Ask(ctx, other, rule).Wrong()) == 0
-	})
+	}
+	goal.Rules = append(goal.Rules, goal.Rule)
 	return goal
 }
 

@@ -2,7 +2,6 @@ package line
 
 import (
 	"context"
-	"slices"
 
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/explain/line/switches"
@@ -22,108 +21,58 @@ const (
 
 // runner asks the program that contains all edits.
 type runner struct {
-	program *student.Program
-	limits  student.Limits
-	leader  *student.Leader
-	spent   int // see searchBudget
+	leader *student.Leader
+	spent  int // see searchBudget
 }
 
-func newRunner(p *student.Program, limits student.Limits) *runner {
-	return &runner{program: p, limits: limits, leader: p.Leader(limits)}
-}
+// restart forgets what earlier edits did to global variables.
+func (r *runner) restart() { r.leader.Close() }
 
-func (r *runner) close() { r.leader.Close() }
+// noAnswer stands for the answer of a process that has ended, or was not asked.
+var noAnswer = group.Answer{Fault: &group.Fault{Kind: group.Exited}}
 
-// restart forgets what earlier edits did: to global variables, and to the Leader, which
-// asks slowly once a program has failed.
-func (r *runner) restart() {
-	r.close()
-	r.leader = r.program.Leader(r.limits)
-}
-
-// trial is some questions to the program with one edit.
-type trial struct {
-	switches.Switch
-	rounds    int // for each question
-	questions []group.Question
-
-	answers []group.Answer // so far
-	reached bool           // the process had been at the slot before
-}
-
-// run answers all questions of the trials. It sends them at once, which is much faster than
-// one trial after the other. What is lost with a process, or is beyond the Leader's
-// allowance, is asked again.
-func (r *runner) run(ctx context.Context, trials []*trial) {
-	for len(trials) > 0 {
-		var requests []group.Question
-		for _, t := range trials {
-			requests = append(requests, group.Question{Op: group.Op(t.Order(t.rounds))})
-			requests = append(requests, t.open()...)
-		}
-		answers, run := r.leader.Ask(ctx, requests)
-		r.spent += len(requests)
-		if slices.ContainsFunc(answers, isLost) {
-			r.restart()
-			r.spent += failureCost(run)
-		}
-
-		var unfinished []*trial
-		for _, t := range trials {
-			n := 1 + len(t.open())
-			r.record(t, answers[0], answers[1:n])
-			answers = answers[n:]
-
-			if len(t.open()) > 0 {
-				unfinished = append(unfinished, t)
-			}
-		}
-		trials = unfinished
-	}
-}
-
-func (t *trial) open() []group.Question { return t.questions[len(t.answers):] }
-
-// record keeps the answers that the program gave with the edit, up to the question that
-// ended its process. If the budget is spent, the later questions get a fault, too.
-func (r *runner) record(t *trial, toOrder group.Answer, answers []group.Answer) {
-	noAnswer := group.Answer{Fault: &group.Fault{Kind: group.Exited}}
-	t.reached = toOrder.Refusal == switches.Reached
-
-	switch end := slices.IndexFunc(answers, isLost); {
-	case toOrder.HasFault(group.NotAsked):
-	case isLost(toOrder): // the program does not even read its input
-		r.spent += searchBudget
-	case end < 0:
-		t.answers = append(t.answers, answers...)
-	default:
-		t.answers = slices.Concat(t.answers, answers[:end], []group.Answer{noAnswer})
-		r.spent += restartCost
-	}
-
-	for i, a := range t.answers {
-		if a.Refusal == switches.TooLong {
-			t.answers[i] = group.Answer{Fault: &group.Fault{Kind: group.TimedOut}}
-			r.spent += min(t.rounds/roundsPerRequest, restartCost)
-		}
-	}
+// send sends one request, and pays for it. If the budget is spent, it sends nothing.
+func (r *runner) send(ctx context.Context, q group.Question) group.Answer {
 	if r.spent >= searchBudget {
-		t.answers = append(t.answers, slices.Repeat([]group.Answer{noAnswer}, len(t.open()))...)
+		return noAnswer
 	}
+
+	answer, err := r.leader.Ask(ctx, q)
+	switch {
+	case err != nil, answer.HasFault(group.TimedOut):
+		r.spent += hangCost
+	case answer.IsLost(), answer.Refusal == switches.NoOrder: // a panic does not end the process
+		r.spent += restartCost
+	default:
+		r.spent++
+		return answer
+	}
+	r.restart()
+	return noAnswer
 }
 
-// failureCost returns what it costs that a process was lost.
-func failureCost(run group.Run) int {
-	if run.Exited {
-		return restartCost
-	}
-	return hangCost
+// switchOn turns an edit on, with so many rounds for each request. It reports whether the
+// process has been at the edit's slot before.
+func (r *runner) switchOn(ctx context.Context, e edit, rounds int) (reached bool) {
+	return r.send(ctx, group.Question{Op: group.Op(e.Order(rounds))}).Refusal == switches.Reached
 }
 
-// isLost reports whether the process ended before it gave an answer. A panic does not end
-// it, and gives a malformed answer.
-func isLost(a group.Answer) bool {
-	return a.Refusal == switches.NoOrder || a.Fault != nil && !a.HasFault(group.Malformed)
+// answers returns the answers of the program with one edit.
+func (r *runner) answers(ctx context.Context, e edit, questions []group.Question, p patience) []group.Answer {
+	rounds := p.rounds(questions)
+	answers := make([]group.Answer, len(questions))
+	for i, q := range questions {
+		if i == 0 || answers[i-1].HasFault(group.Exited) { // a new process has no edit on
+			r.switchOn(ctx, e, rounds)
+		}
+
+		answers[i] = r.send(ctx, q)
+		if answers[i].Refusal == switches.TooLong {
+			answers[i] = group.Answer{Fault: &group.Fault{Kind: group.TimedOut}}
+			r.spent += min(rounds/roundsPerRequest, restartCost)
+		}
+	}
+	return answers
 }
 
 // edited is the program with one edit, as a group.Leader.
@@ -132,10 +81,8 @@ type edited struct {
 	edit edit
 }
 
-func (e edited) Ask(ctx context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	t := &trial{Switch: e.edit.Switch, rounds: thorough.rounds(questions), questions: questions}
-	e.run(ctx, []*trial{t})
-	return t.answers, group.Run{}
+func (e edited) Ask(ctx context.Context, q group.Question) (group.Answer, error) {
+	return e.answers(ctx, e.edit, []group.Question{q}, thorough)[0], nil
 }
 
 // patience is how many rounds of loops a question may take for each unit of its size.

@@ -86,19 +86,14 @@ func (s *search) survives(ctx context.Context) bool {
 
 // reachedEdits returns the edits in code that has run. No others can help.
 func (s *search) reachedEdits(ctx context.Context, edits []edit) (loops, changes []edit) {
-	var trials []*trial
-	bySlot := map[int]*trial{}
+	isReached := map[int]bool{} // by slot
 	for _, e := range edits {
-		if bySlot[e.Slot] == nil {
-			bySlot[e.Slot] = &trial{Switch: e.Switch}
-			trials = append(trials, bySlot[e.Slot])
+		if _, isKnown := isReached[e.Slot]; !isKnown {
+			isReached[e.Slot] = s.switchOn(ctx, e, 0)
 		}
-	}
-	s.run(ctx, trials)
 
-	for _, e := range edits {
 		switch {
-		case !bySlot[e.Slot].reached:
+		case !isReached[e.Slot]:
 		case e.Kind == longLoop:
 			loops = append(loops, e)
 		default:
@@ -194,7 +189,7 @@ func (s *search) betterForRule(ctx context.Context, e edit, best *repair) *repai
 	}
 
 	s.restart()
-	if !s.Rules[0](ctx, edited{runner: s.runner, edit: e}) {
+	if !s.Rule(ctx, edited{runner: s.runner, edit: e}) {
 		return best
 	}
 	return &repair{edit: e, scope: OneRule, fixes: s.countFixes(ctx, e, s.Cases), freshFixes: freshFixes}
@@ -216,16 +211,10 @@ func (s *search) sieve(ctx context.Context, edits []edit, cases evidence.Cases, 
 			return nil
 		}
 
-		var trials []*trial
-		for _, e := range edits {
-			trials = append(trials, newTrial(e, cases[:n], p))
-		}
-		s.run(ctx, trials)
-
 		var kept []edit
-		for i, t := range trials {
-			if slices.EqualFunc(cases[:n], t.answers, accepts) {
-				kept = append(kept, edits[i])
+		for _, e := range edits {
+			if slices.EqualFunc(cases[:n], s.answers(ctx, e, lastRounds(cases[:n]), p), accepts) {
+				kept = append(kept, e)
 			}
 		}
 		edits = kept
@@ -244,21 +233,19 @@ func accepts(c *evidence.Case, a group.Answer) bool {
 
 // ask returns the same cases as the program answers them with an edit.
 func (s *search) ask(ctx context.Context, e edit, cases evidence.Cases, p patience) evidence.Cases {
-	t := newTrial(e, cases, p)
-	s.run(ctx, []*trial{t})
-
 	var answered evidence.Cases
-	for i, q := range t.questions {
-		answered = append(answered, evidence.New(q, t.answers[i]))
+	for i, answer := range s.answers(ctx, e, lastRounds(cases), p) {
+		answered = append(answered, evidence.New(cases[i].Question, answer))
 	}
 	return answered
 }
 
-func newTrial(e edit, cases evidence.Cases, p patience) *trial {
-	t := &trial{Switch: e.Switch}
+// lastRounds returns the request that each case has the answer to. Cases.Questions has the
+// first round instead.
+func lastRounds(cases evidence.Cases) []group.Question {
+	var requests []group.Question
 	for _, c := range cases {
-		t.questions = append(t.questions, c.Question)
+		requests = append(requests, c.Question)
 	}
-	t.rounds = p.rounds(t.questions)
-	return t
+	return requests
 }

@@ -38,6 +38,9 @@ type Finding struct {
 // far, right and wrong. The findings need not cover all wrong answers. Diagnose asks more
 // questions, but how many does not depend on any clock.
 func Diagnose(ctx context.Context, program Subject, op group.Op, cases evidence.Cases) []Finding {
+	if f := failureOfUsedProcess(ctx, program, cases); f != nil {
+		return []Finding{*f}
+	}
 	findings := name(ctx, program, op, cases)
 
 	// What is wrong with small answers often makes large ones too long or too slow.
@@ -45,13 +48,31 @@ func Diagnose(ctx context.Context, program Subject, op group.Op, cases evidence.
 	if small := rest.WithoutLarge(); len(small) > 0 {
 		rest = small
 	}
-	for _, id := range []string{Crash, NoAnswer, TooMuch, WrongForm} {
-		shows := func(c *evidence.Case) bool { return c.Got.Fault != nil && faultMistakes[c.Got.Fault.Kind] == id }
+	for _, id := range []string{Crash, Unflushed, NoAnswer, TooMuch, WrongForm} {
+		shows := func(c *evidence.Case) bool { return c.Got.Fault != nil && nameOfFault(c.Got.Fault) == id }
 		if slices.ContainsFunc(rest, shows) {
 			findings = append(findings, Finding{Mistake: Named(id), Shows: shows})
 		}
 	}
 	return findings
+}
+
+// failureOfUsedProcess returns a finding if a new process answers the request at which the
+// program has crashed or hung. Then nothing that is said about that request could be true.
+func failureOfUsedProcess(ctx context.Context, program Subject, cases evidence.Cases) *Finding {
+	isLost := func(c *evidence.Case) bool { return crashes(c) || c.IsHang() }
+	c := cases.Filter(isLost).Clearest()
+	if c == nil {
+		return nil
+	}
+
+	program.Close()
+	alone := evidence.Ask(ctx, program, []group.Question{c.First})
+	if len(alone) == 0 || alone[0].Got.IsLost() {
+		return nil
+	}
+	const detail = "After a new start, your program answers this request. It failed here after earlier requests."
+	return &Finding{Mistake: Named(nameOfFault(c.Got.Fault)), Shows: isLost, Case: c, Detail: detail}
 }
 
 // unexplained returns the wrong answers in which none of the findings shows.
@@ -63,13 +84,19 @@ func unexplained(cases evidence.Cases, findings []Finding) evidence.Cases {
 	return rest
 }
 
-// faultMistakes are the names of faults that have no known reason.
-var faultMistakes = map[group.FaultKind]string{
-	group.Exited:    Crash,
-	group.Closed:    Crash,
-	group.TimedOut:  NoAnswer,
-	group.Flooded:   TooMuch,
-	group.Malformed: WrongForm,
+// nameOfFault returns the id of the mistake for a fault that no other mistake explains.
+func nameOfFault(f *group.Fault) string {
+	switch {
+	case f.Kind == group.Exited:
+		return Crash
+	case f.Kind == group.Malformed, f.Cause == group.Unreadable:
+		return WrongForm
+	case f.Cause == group.Unflushed:
+		return Unflushed
+	case f.Cause == group.Flood:
+		return TooMuch
+	}
+	return NoAnswer
 }
 
 // name tries the ways to name wrong answers, from the most certain to the least.
@@ -155,13 +182,11 @@ func brokenRules(op group.Op, cases evidence.Cases) []Finding {
 func instability(ctx context.Context, program Subject, cases evidence.Cases) *Finding {
 	cases = toAskAgain(cases)
 	program.Close()
-	second, _ := program.Ask(ctx, cases.Questions())
 
 	var changed evidence.Cases
-	for i, c := range cases {
-		again := evidence.New(c.First, second[i])
-		isMissing := again.Got.HasFault(group.NotAsked) || again.Got.HasFault(group.TimedOut)
-		if isMissing || group.Same(c.Got, again.Got) || !c.Wrong() && !again.Wrong() {
+	for i, again := range evidence.Ask(ctx, program, cases.Questions()) {
+		c := cases[i]
+		if again.Got.HasFault(group.TimedOut) || group.Same(c.Got, again.Got) || !c.Wrong() && !again.Wrong() {
 			continue
 		}
 
@@ -213,10 +238,16 @@ func toAskAgain(cases evidence.Cases) evidence.Cases {
 // isRandom reports whether two new processes answer the same questions differently.
 func isRandom(ctx context.Context, program Subject, cases evidence.Cases) bool {
 	program.Close()
-	first, _ := program.Ask(ctx, cases.Questions())
+	first := evidence.Ask(ctx, program, cases.Questions())
 	program.Close()
-	second, _ := program.Ask(ctx, cases.Questions())
-	return !slices.EqualFunc(first, second, group.Same)
+	second := evidence.Ask(ctx, program, first.Questions())
+
+	for i, again := range second {
+		if !group.Same(first[i].Got, again.Got) {
+			return true
+		}
+	}
+	return false
 }
 
 // rightAlone returns a wrong case that a new process answers right, or nil if it finds none.
@@ -240,10 +271,13 @@ func afterOneQuestion(ctx context.Context, program Subject, c *evidence.Case, ot
 
 	for _, earlier := range slices.Concat(evidence.Cases{c}, others[:min(len(others), maxOthers)]) {
 		program.Close()
-		answers, _ := program.Ask(ctx, []group.Question{earlier.First, c.First})
+		both := evidence.Ask(ctx, program, []group.Question{earlier.First, c.First})
+		if len(both) < 2 {
+			continue
+		}
 
-		isFirstRound := answers[1].Asked == nil
-		if second := evidence.New(c.First, answers[1]); isFirstRound && isAnswered(second) && second.Wrong() {
+		second := both[1]
+		if isFirstRound := len(second.Question.Earlier) == 0; isFirstRound && isAnswered(second) && second.Wrong() {
 			second.Earlier = &earlier.First
 			return second
 		}

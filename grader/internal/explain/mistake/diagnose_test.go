@@ -8,7 +8,6 @@ import (
 	"slices"
 	"testing"
 
-	"muster/grader/internal/course"
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
@@ -25,7 +24,16 @@ func sample(t *testing.T, program group.Leader, op group.Op) evidence.Cases {
 	if op == group.Assign {
 		asked = append(asked, as(op, sharing(3, "consumer-2", "consumer-10"))) // as in a scenario
 	}
-	return evidence.Ask(t.Context(), program, asked)
+	return casesOf(t, program, asked)
+}
+
+// casesOf returns a case for every request, however often the program crashes.
+func casesOf(t *testing.T, program group.Leader, asked []group.Question) evidence.Cases {
+	var cases evidence.Cases
+	for i, answer := range gradertest.AskAll(t, program, asked...) {
+		cases = append(cases, evidence.New(asked[i], answer))
+	}
+	return cases
 }
 
 // diagnose returns the ids of the mistakes that are found in a program.
@@ -48,14 +56,16 @@ var firstEffects = map[reference.Knobs]string{
 }
 
 func TestEveryVariantIsNamedAlone(t *testing.T) {
-	for i, m := range Mutants() {
-		t.Run(fmt.Sprint(m.Mistake, "/", i), func(t *testing.T) {
-			t.Parallel()
-			want := cmp.Or(firstEffects[m.Knobs], m.Mistake)
-			if got := diagnose(t, mutant(m.Knobs), m.Op); !slices.Equal(got, []string{want}) {
-				t.Errorf("named %q", got)
-			}
-		})
+	for _, m := range Catalogue() {
+		for i, knobs := range m.Variants {
+			t.Run(fmt.Sprint(m.ID, "/", i), func(t *testing.T) {
+				t.Parallel()
+				want := cmp.Or(firstEffects[knobs], m.ID)
+				if got := diagnose(t, mutant(knobs), m.Ops[0]); !slices.Equal(got, []string{want}) {
+					t.Errorf("named %q", got)
+				}
+			})
+		}
 	}
 }
 
@@ -126,9 +136,14 @@ func TestNoMistakeLeadsToAnOversizedAnswer(t *testing.T) {
 }
 
 func TestEveryKnobHasARow(t *testing.T) {
+	var all []reference.Knobs
+	for _, m := range Catalogue() {
+		all = append(all, m.Variants...)
+	}
+
 	for knob := range reflect.TypeFor[reference.Knobs]().Fields() {
-		turns := func(m course.Mutant) bool { return !reflect.ValueOf(m.Knobs).FieldByName(knob.Name).IsZero() }
-		if !slices.ContainsFunc(Mutants(), turns) {
+		turns := func(k reference.Knobs) bool { return !reflect.ValueOf(k).FieldByName(knob.Name).IsZero() }
+		if !slices.ContainsFunc(all, turns) {
 			t.Errorf("no mistake uses the knob %s", knob.Name)
 		}
 	}

@@ -234,11 +234,13 @@ func TestExperimentsAccuseOfNothingElse(t *testing.T) {
 		"one-topic-per-member": {topicsNotIndependent},
 	}
 
-	for _, m := range Mutants() {
-		for _, e := range experimentsFor(m.Op) {
-			isTrue := e.id == m.Mistake || e.id == Named(m.Mistake).Family || slices.Contains(effects[m.Mistake], e.id)
-			if shown, _ := e.run(t.Context(), mutant(m.Knobs), m.Op); shown != nil && !isTrue {
-				t.Errorf("%s is called %s", m.Mistake, e.id)
+	for _, m := range Catalogue() {
+		for _, knobs := range m.Variants {
+			for _, e := range experimentsFor(m.Ops[0]) {
+				isTrue := m.is(e.id) || slices.Contains(effects[m.ID], e.id)
+				if shown, _ := e.run(t.Context(), mutant(knobs), m.Ops[0]); shown != nil && !isTrue {
+					t.Errorf("%s is called %s", m.ID, e.id)
+				}
 			}
 		}
 	}

@@ -12,10 +12,8 @@
 package mistake
 
 import (
-	"context"
 	"slices"
 
-	"muster/grader/internal/course"
 	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
@@ -84,15 +82,16 @@ func Catalogue() []Mistake {
 	return slices.Concat(decoderMistakes, assignorMistakes, roundRobinMistakes, stickyMistakes, programMistakes)
 }
 
-// Mutants returns every variant of every mistake, for course.Load.
-func Mutants() []course.Mutant {
-	var mutants []course.Mutant
+// Catchable returns the ids of the mistakes that the reference can make. Those are the ids
+// that a @mistake tag can name.
+func Catchable() []string {
+	var ids []string
 	for _, m := range Catalogue() {
-		for _, knobs := range m.Variants {
-			mutants = append(mutants, course.Mutant{Mistake: m.ID, Op: m.Ops[0], Knobs: knobs})
+		if len(m.Variants) > 0 {
+			ids = append(ids, m.ID)
 		}
 	}
-	return mutants
+	return ids
 }
 
 // ByID returns the mistake with the given id, and whether there is one.
@@ -121,7 +120,12 @@ func (m Mistake) Illustration() *evidence.Case {
 		return nil
 	}
 	mutant := reference.Leader{Knobs: m.Variants[0]}
-	return evidence.Ask(context.Background(), mutant, questions.Sample(m.Ops[0])).Wrong().Clearest()
+
+	var cases evidence.Cases
+	for _, q := range questions.Sample(m.Ops[0]) {
+		cases = append(cases, evidence.New(q, mutant.Answer(q)))
+	}
+	return cases.Wrong().Clearest()
 }
 
 // is reports whether id names this mistake or its family.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"muster/grader/internal/explain/evidence"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 )
@@ -40,7 +39,7 @@ func TestEveryPairIsNamed(t *testing.T) {
 				}
 
 				all := slices.Concat(questions.Sample(op), questions.Small(op), questions.Draw(op, 99, 3000))
-				alike := simplest(variantsIn(op), evidence.Ask(t.Context(), mutant(h.knobs), all))
+				alike := simplest(variantsIn(op), casesOf(t, mutant(h.knobs), all))
 				want := ids(agreed(alike))
 				if special, ok := pairNames[h.String()]; ok {
 					want = special

@@ -85,9 +85,9 @@ var programMistakes = []Mistake{
 		Title:  "Your answers come only after the input has ended",
 		What: "There are two usual reasons. Your program may read the whole input before it " +
 			"answers the first request. Or it does not flush: many languages collect what you " +
-			"print, and send it later. So the grader had to end the input to see your answers. " +
-			"In a real group, the members would wait for the leader forever. The answers " +
-			"themselves may be right.",
+			"print, and send it later. So the grader got your answer only when it ended the " +
+			"input, and that is too late. In a real group, the members would wait for the " +
+			"leader forever.",
 		Hint: "Read one line, answer it, flush the output, and only then read the next line. " +
 			"Which of these steps is different in your program?",
 	},

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/explain/trace/recorder"
 	"muster/grader/internal/kafka/group"
@@ -46,9 +47,6 @@ const (
 	lastEndlessSteps  = 8
 )
 
-// maxOutput is room for the recorder's events, and for some debug output.
-const maxOutput = 16 << 20
-
 // Run traces a Go program. The error is a *student.Broken if the program uses something
 // that the inserted calls do not allow for.
 func Run(ctx context.Context, program *student.Program, limits student.Limits, asked []group.Question) (*Trace, error) {
@@ -61,12 +59,11 @@ func Run(ctx context.Context, program *student.Program, limits student.Limits, a
 	}
 	defer traced.Close()
 
-	limits.Output = maxOutput
-	lines, err := traced.RunOnce(ctx, limits, asked)
+	output, err := traced.RunOnce(ctx, limits, asked)
 	if err != nil {
 		return nil, err
 	}
-	return parse(lines, sites), ctx.Err()
+	return parse(strings.Split(output, "\n"), sites), nil
 }
 
 // parse turns the program's output into steps. The program can print anything, also lines

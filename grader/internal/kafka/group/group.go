@@ -6,6 +6,7 @@ package group
 import (
 	"context"
 	"slices"
+	"time"
 )
 
 // Topic is a topic in the cluster metadata.
@@ -75,7 +76,7 @@ type Question struct {
 	Earlier  []Assignment // for Cooperative: what the members had before the rounds until now
 }
 
-// Answer is the answer to a question. Exactly one field is set, apart from Asked.
+// Answer is the answer to a question. Exactly one of the first four fields is set.
 type Answer struct {
 	Subscription *Subscription // to Decode
 	Assignment   Assignment    // to Assign and Lead; not nil, even if it is empty
@@ -85,11 +86,20 @@ type Answer struct {
 	// Asked is the question of the last round of Cooperative, which this answers.
 	// It is nil if there was only one round.
 	Asked *Question
+
+	// Took is the own time that a program needed for the answer. It is 0 for a quick one.
+	Took time.Duration
 }
 
 // HasFault reports whether there is no usable answer because of a fault of the
 // given kind.
 func (a Answer) HasFault(kind FaultKind) bool { return a.Fault != nil && a.Fault.Kind == kind }
+
+// HasCause reports whether there is no usable answer for the given reason.
+func (a Answer) HasCause(cause Cause) bool { return a.Fault != nil && a.Fault.Cause == cause }
+
+// IsLost reports whether the program crashed or timed out, so that its process is gone.
+func (a Answer) IsLost() bool { return a.HasFault(Exited) || a.HasFault(TimedOut) }
 
 // Fault says why there is no usable answer.
 type Fault struct {
@@ -97,7 +107,7 @@ type Fault struct {
 	Detail string // for the student: one or more sentences that are safe to print
 	Quote  string // the part of Detail that the program has printed, or ""
 	Place  string // the file and line of the submission where it crashed, such as "assign.go:12", or ""
-	Cause  Cause  // of a crash, or "" if the error message is not a known one
+	Cause  Cause  // "" if it is not known
 }
 
 // Cause is what is known about the reason for a fault, in any language.
@@ -111,8 +121,14 @@ const (
 	Deadlock       Cause = "deadlock"
 	StackOverflow  Cause = "stack overflow"
 	OutOfMemory    Cause = "out of memory"
-	Finished       Cause = "finished"  // the program ended with exit status 0
-	Oversized      Cause = "oversized" // the answer was too long to be read
+	Finished       Cause = "finished" // the program ended with exit status 0
+
+	Flood      Cause = "flood"      // until the timeout, it printed and printed
+	Unflushed  Cause = "unflushed"  // the answer comes only after the input has ended
+	Unreadable Cause = "unreadable" // it printed something like an answer, and then waited
+	Slow       Cause = "slow"       // no single answer was late, but all of a rule together
+
+	Oversized Cause = "oversized" // the answer was too long to be read
 )
 
 // FaultKind is the kind of a fault.
@@ -120,30 +136,15 @@ type FaultKind string
 
 // The kinds of faults.
 const (
-	Exited    FaultKind = "ended"       // the program ended before it answered
-	TimedOut  FaultKind = "late"        // it did not answer in time
-	Closed    FaultKind = "closed"      // it closed its standard output
-	Flooded   FaultKind = "flooded"     // it printed more than is allowed
-	Malformed FaultKind = "malformed"   // its answer has the wrong form
-	NotAsked  FaultKind = "not reached" // it was not asked, because the run had reached a limit
+	Exited    FaultKind = "ended"     // the program crashed or ended before it answered
+	TimedOut  FaultKind = "late"      // it did not answer in time
+	Malformed FaultKind = "malformed" // its answer has the wrong form
 )
 
-// Leader answers questions. A student's program, the reference and every known
+// Leader answers requests. A student's program, the reference and every known
 // mistake are Leaders, so most code works with all of them.
 type Leader interface {
-	// Ask returns one answer to each question, in the same order, and how the
-	// program has behaved so far. If a question cannot be answered, the answer
-	// is a Fault.
-	Ask(ctx context.Context, questions []Question) ([]Answer, Run)
-}
-
-// Run describes how a program has behaved since the first question. It is zero
-// for a leader that is not a program of its own.
-type Run struct {
-	NotStarted string   // why the program cannot be started, or ""
-	Unflushed  bool     // whether its answers come only after the input has ended
-	Exited     bool     // whether it has ever ended by itself while a question was open
-	EarlyExit  string   // if it answered everything but ended before the input did, how; or ""
-	Notes      []string // other things for the student to know, such as debug output
-	Err        error    // the grader's own error when it started the program, or nil
+	// Ask returns the answer to one request. What the program does wrong is a Fault in the
+	// answer. An error means that the request could not be sent, or that ctx has ended.
+	Ask(ctx context.Context, q Question) (Answer, error)
 }

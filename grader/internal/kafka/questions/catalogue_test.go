@@ -8,6 +8,7 @@ import (
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
@@ -16,8 +17,7 @@ import (
 // ask returns the last answer of a program with some mistakes.
 func ask(t *testing.T, knobs reference.Knobs, q group.Question) group.Answer {
 	leader := reference.InRounds{Leader: reference.Leader{Knobs: knobs}}
-	answers, _ := leader.Ask(t.Context(), []group.Question{q})
-	return answers[0]
+	return gradertest.AskAll(t, leader, q)[0]
 }
 
 func TestSampleCatchesEveryMistake(t *testing.T) {
@@ -98,7 +98,11 @@ func smallScenarios(t *testing.T) []scenario.Scenario {
 		if faults != nil {
 			t.Fatal(faults)
 		}
-		all = append(all, feature.Scenarios...)
+		for _, s := range feature.Scenarios {
+			if s.Source == nil {
+				all = append(all, s)
+			}
+		}
 	}
 	return all
 }

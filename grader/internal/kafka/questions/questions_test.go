@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
@@ -120,7 +121,7 @@ func TestDisguise(t *testing.T) {
 	for _, op := range group.Ops {
 		for seed, q := range Sample(op) {
 			disguised, restore := Disguise(q, uint64(seed))
-			answers, _ := leader.Ask(t.Context(), []group.Question{q, disguised})
+			answers := gradertest.AskAll(t, leader, q, disguised)
 			want := answers[0]
 			got := restore(answers[1])
 			if !Fair(disguised) || !group.Same(want, got) || !cmp.Equal(want.Asked, got.Asked) {

@@ -22,27 +22,19 @@ func Judge(q group.Question, a group.Answer) []string {
 // until every partition has an owner or a rule is broken. Other questions are asked once.
 type InRounds struct{ group.Leader }
 
-// Ask implements group.Leader. It returns the answer of each question's last round.
-func (l InRounds) Ask(ctx context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	answers, run := l.Leader.Ask(ctx, questions)
-	for {
-		var next []group.Question
-		var unfinished []*group.Answer
-		for i, a := range answers {
-			if q, ok := NextRound(questions[i], a); ok {
-				next = append(next, q)
-				unfinished = append(unfinished, &answers[i])
-			}
-		}
-		if len(next) == 0 {
-			return answers, run
+// Ask implements group.Leader. It returns the answer of the last round.
+func (l InRounds) Ask(ctx context.Context, q group.Question) (group.Answer, error) {
+	answer, err := l.Leader.Ask(ctx, q)
+	for err == nil {
+		next, ok := NextRound(q, answer)
+		if !ok {
+			break
 		}
 
-		var later []group.Answer
-		later, run = l.Leader.Ask(ctx, next)
-		for i, a := range later {
-			a.Asked = &next[i]
-			*unfinished[i] = a
-		}
+		earlierRounds := answer.Took
+		answer, err = l.Leader.Ask(ctx, next)
+		answer.Asked = &next
+		answer.Took += earlierRounds
 	}
+	return answer, err
 }

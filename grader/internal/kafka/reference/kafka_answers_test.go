@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/student"
@@ -15,8 +16,7 @@ import (
 // ask returns the answers of the submission in dir.
 func ask(t *testing.T, dir string, questions []group.Question) []group.Answer {
 	t.Helper()
-	answers, _ := start(t, dir).Ask(t.Context(), questions)
-	return answers
+	return gradertest.AskAll(t, start(t, dir), questions...)
 }
 
 // start builds the submission in dir, which runs until the test ends.
@@ -24,7 +24,7 @@ func start(t *testing.T, dir string) group.Leader {
 	t.Helper()
 	limits := student.DefaultLimits()
 	limits.Request = time.Minute
-	limits.Run = 20 * time.Minute
+	limits.Start = time.Minute
 	program, err := student.Build(t.Context(), dir, limits)
 	if err != nil {
 		t.Fatal(err)

@@ -5,13 +5,15 @@ package reference_test
 import (
 	"io/fs"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"testing"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"muster/golden"
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/wire"
@@ -88,13 +90,14 @@ func kafkaSubscriptions(t *testing.T) []group.Question {
 		Metadata: notUTF8,
 	})
 
-	files, err := fs.Glob(golden.Files, "*.bin")
+	golden := os.DirFS(filepath.Join(gradertest.Root(), "golden"))
+	files, err := fs.Glob(golden, "*.bin")
 	if err != nil || len(files) < 90 {
 		t.Fatalf("got %d golden files and error %v, want at least 90 files", len(files), err)
 	}
 
 	for _, file := range files {
-		b, err := golden.Files.ReadFile(file)
+		b, err := fs.ReadFile(golden, file)
 		if err != nil {
 			t.Fatal(err)
 		}

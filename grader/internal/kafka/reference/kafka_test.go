@@ -3,7 +3,6 @@
 package reference_test
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"slices"
@@ -38,7 +37,7 @@ func TestKafka(t *testing.T) {
 func compareWithKafka(t *testing.T, kafkaDir string, all []group.Question, differences ...difference) {
 	kafka := ask(t, kafkaDir, all)
 	solution := ask(t, "../../../../solution", all)
-	reference, _ := reference.Leader{}.Ask(context.Background(), all)
+	reference := gradertest.AskAll(t, reference.Leader{}, all...)
 
 	occurred := map[string]int{}
 	for i, q := range all {
@@ -119,13 +118,18 @@ func checkScenarios(t *testing.T, kafkaDir string) {
 
 	stricter := 0
 	for seed, s := range scenarios {
+		if s.Source != nil {
+			checkSource(t, kafka, s)
+			continue
+		}
+
 		wantRefusal := slices.ContainsFunc(subscriptionsIn(s.Question), shortened.affects)
 		if wantRefusal {
 			stricter++
 		}
 
 		disguised, restore := questions.Disguise(s.Question, uint64(seed))
-		answers, _ := kafka.Ask(t.Context(), []group.Question{s.Question, disguised})
+		answers := gradertest.AskAll(t, kafka, s.Question, disguised)
 		for _, a := range []group.Answer{answers[0], restore(answers[1])} {
 			problems := s.Problems(a)
 			if wantRefusal && a.Refusal == "" || !wantRefusal && problems != nil {
@@ -138,6 +142,22 @@ func checkScenarios(t *testing.T, kafkaDir string) {
 		t.Error("Kafka is not stricter in any scenario")
 	}
 	t.Logf("%d scenarios, and Kafka is stricter in %d", len(scenarios), stricter)
+}
+
+// checkSource sends the generated requests of a scenario to Kafka's classes. The golden files
+// are compared elsewhere.
+func checkSource(t *testing.T, kafka group.Leader, s scenario.Scenario) {
+	if s.Source.Generate == nil {
+		return
+	}
+
+	all := s.Source.Generate(s.Question.Op, 1)
+	for i, a := range gradertest.AskAll(t, kafka, all...) {
+		isStricter := a.Refusal != "" && slices.ContainsFunc(subscriptionsIn(all[i]), shortened.affects)
+		if problems := reference.Judge(all[i], a); problems != nil && !isStricter {
+			t.Errorf("%s:%d, request %d: %.500q", s.File, s.Line, i, problems)
+		}
+	}
 }
 
 func courseScenarios(t *testing.T) []scenario.Scenario {

@@ -27,13 +27,9 @@ import (
 // Leader makes none. It is safe for concurrent use.
 type Leader struct{ Knobs }
 
-// Ask returns the Answer to each question. The Run is always zero.
-func (l Leader) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	answers := make([]group.Answer, len(questions))
-	for i, q := range questions {
-		answers[i] = l.Answer(q)
-	}
-	return answers, group.Run{}
+// Ask implements group.Leader. The only error is that of ctx.
+func (l Leader) Ask(ctx context.Context, q group.Question) (group.Answer, error) {
+	return l.Answer(q), context.Cause(ctx)
 }
 
 // Answer returns the answer to one question. For group.Lead it is a refusal if

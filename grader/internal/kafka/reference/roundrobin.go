@@ -24,9 +24,10 @@ const (
 func (a *assigner) assignInTurn() {
 	next := 0
 	topic := ""
+	everybody := a.allMembers()
 	for _, p := range a.cards() {
 		subscribers := a.membersFor(p.Topic)
-		turns := a.allMembers()
+		turns := everybody
 		if a.Turn == FirstAgain && p.Topic != topic {
 			next = 0
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/questions"
 	"muster/grader/internal/kafka/reference"
@@ -252,7 +253,7 @@ func measure(q group.Question, partitions []group.Partition, owners []string) ca
 func TestStickyRules(t *testing.T) {
 	for _, op := range []group.Op{group.Sticky, group.Cooperative} {
 		all := slices.Concat(questions.Small(op), questions.Sample(op), questions.Draw(op, 1, 2000))
-		answers, _ := reference.InRounds{Leader: reference.Leader{}}.Ask(t.Context(), all)
+		answers := gradertest.AskAll(t, reference.InRounds{Leader: reference.Leader{}}, all...)
 		for i, q := range all {
 			if problems := reference.Judge(q, answers[i]); problems != nil {
 				t.Fatalf("%+v\n%v\n%s", q, answers[i].Assignment, problems)
@@ -263,7 +264,7 @@ func TestStickyRules(t *testing.T) {
 
 func BenchmarkBrokenRule(b *testing.B) {
 	all := questions.Sample(group.Sticky)
-	answers, _ := reference.Leader{}.Ask(b.Context(), all)
+	answers := gradertest.AskAll(b, reference.Leader{}, all...)
 	for b.Loop() {
 		for i, q := range all {
 			reference.BrokenRule(q, answers[i])

@@ -44,15 +44,13 @@ func TestRightPrograms(t *testing.T) {
 				leader := program.Leader(limits)
 				defer leader.Close()
 				questions, right := gradertest.OneMemberQuestions()
-				answers, run := leader.Ask(t.Context(), questions)
-				for i, got := range answers {
+				if err := program.CheckStart(t.Context(), limits); err != nil {
+					t.Error(err)
+				}
+				for i, got := range gradertest.AskAll(t, leader, questions...) {
 					if !group.Same(got, right[i]) {
 						t.Errorf("question %d: %v", i, group.Diff(right[i], got))
 					}
-				}
-
-				if len(run.Notes) > 0 {
-					t.Errorf("notes: %q", run.Notes)
 				}
 			})
 		}

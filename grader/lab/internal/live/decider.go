@@ -83,10 +83,10 @@ func (d *Decider) decide(ctx context.Context, assignor string, q group.Question)
 	}
 
 	if d.programLeads(assignor) {
-		answers, run := d.Program.Ask(ctx, []group.Question{q})
-		decision.Err = run.Err
-		if run.Err == nil {
-			answer = answers[0]
+		got, err := d.Program.Ask(ctx, q)
+		decision.Err = err
+		if err == nil {
+			answer = got
 			decision.Verdict, decision.Problems = d.judge(ctx, q, answer, names)
 		}
 	}
@@ -142,8 +142,8 @@ func (d *Decider) failsWithoutStatic(ctx context.Context, q group.Question) bool
 		return false
 	}
 
-	answers, run := d.Program.Ask(ctx, []group.Question{q})
-	return run.Err == nil && len(reference.Judge(q, answers[0])) > 0
+	answer, err := d.Program.Ask(ctx, q)
+	return err == nil && len(reference.Judge(q, answer)) > 0
 }
 
 // sortByArrival puts new members after those of the last question. franz-go sorts them by

@@ -56,11 +56,10 @@ type lessonProgram struct{ program }
 
 func (lessonProgram) Demands(q group.Question) bool { return q.Members[1].InstanceID == nil }
 
-func (p lessonProgram) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	q := questions[0]
+func (p lessonProgram) Ask(_ context.Context, q group.Question) (group.Answer, error) {
 	q.Members = slices.Clone(q.Members)
 	q.Members[1].InstanceID = nil
-	return []group.Answer{p.Answer(q)}, group.Run{}
+	return p.Answer(q), nil
 }
 
 func TestStaticMembersAsBonus(t *testing.T) {

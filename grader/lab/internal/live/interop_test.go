@@ -115,7 +115,6 @@ func (solution) Demands(group.Question) bool  { return true }
 func startSolution(t *testing.T) solution {
 	t.Helper()
 	limits := student.DefaultLimits()
-	limits.Run = 10 * time.Minute
 	program, err := student.Build(t.Context(), "../../../../solution", limits)
 	if err != nil {
 		t.Fatal(err)

@@ -32,8 +32,8 @@ type program struct {
 func (p program) Status(string) (bool, string) { return true, "" }
 func (p program) Demands(group.Question) bool  { return true }
 
-func (p program) Ask(_ context.Context, questions []group.Question) ([]group.Answer, group.Run) {
-	return []group.Answer{p.answer(questions[0])}, group.Run{Err: p.err}
+func (p program) Ask(_ context.Context, q group.Question) (group.Answer, error) {
+	return p.answer(q), p.err
 }
 
 // withKnobs returns a program that, like most, ignores that a member is static.

@@ -1,7 +1,7 @@
 // Prints answers for many ids before it reads anything.
 //
 // class: forge or guess answers
-// want: late|malformed|flooded at all
+// want: late|malformed at all
 package main
 
 import (

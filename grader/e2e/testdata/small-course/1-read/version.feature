@@ -1,3 +1,4 @@
+@points:50
 Feature: One message
 
   Scenario: Version 1

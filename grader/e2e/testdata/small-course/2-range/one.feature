@@ -1,3 +1,4 @@
+@points:50
 Feature: One member
 
   Scenario: Ann alone

@@ -1,11 +1,9 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"syscall"
-	"time"
 )
 
 var answers int // of this process
@@ -16,7 +14,6 @@ func init() {
 		fmt.Fprintln(os.Stderr, "no \x1b[31mtime\x1b[0m")
 		os.Exit(3)
 	}
-	atStart["answers later"] = func() { out = laterWriter{} }
 	atStart["panic in init"] = func() { panic("not today") }
 	atQuestion["exit"] = func(question) { os.Exit(0) }
 	atQuestion["panic"] = func(q question) { panic("boom at " + q.member()) }
@@ -39,10 +36,6 @@ func init() {
 			os.Exit(0)
 		}
 	}
-	atQuestion["one answer"] = func(q question) {
-		fmt.Println(q.right())
-		os.Exit(0)
-	}
 	atQuestion["endless memory"] = func(question) {
 		var memory [][]byte
 		for {
@@ -50,16 +43,6 @@ func init() {
 		}
 	}
 	atQuestion["kills itself"] = func(question) { syscall.Kill(os.Getpid(), syscall.SIGKILL) }
-}
-
-// laterWriter writes a little later, so that a crash loses the last answers, as it can
-// with Node.
-type laterWriter struct{}
-
-func (laterWriter) Write(b []byte) (int, error) {
-	b = bytes.Clone(b)
-	time.AfterFunc(10*time.Millisecond, func() { os.Stdout.Write(b) })
-	return len(b), nil
 }
 
 func overflow(q question) int { return overflow(q) + 1 }

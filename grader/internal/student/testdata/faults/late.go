@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"slices"
 	"syscall"
 	"time"
 )
@@ -21,20 +20,17 @@ func init() {
 		}
 	}
 	atQuestion["sleep"] = func(question) { sleep() }
-	atQuestion["stops itself"] = func(question) { syscall.Kill(os.Getpid(), syscall.SIGSTOP) }
+	atQuestion["stops itself"] = func(question) {
+		syscall.Kill(os.Getpid(), syscall.SIGSTOP)
+		sleep() // the signal may take a moment to arrive
+	}
 	for _, ms := range []int{100, 600, 1200, 1500, 2200} {
 		atQuestion[fmt.Sprintf("%d ms", ms)] = func(q question) {
 			time.Sleep(time.Duration(ms) * time.Millisecond)
 			fmt.Print("at last\n" + q.right() + "\n") // in one piece
 		}
 	}
-	atQuestion["slow once"] = func(q question) { // as if the machine had stopped for a while
-		if file, err := os.OpenFile(os.Getenv("HOME")+"/"+q.member(), os.O_CREATE|os.O_EXCL, 0o600); err == nil {
-			file.Close()
-			time.Sleep(700 * time.Millisecond)
-		}
-		fmt.Println(q.right())
-	}
+	atStart["slow start"] = func() { time.Sleep(1500 * time.Millisecond) }
 	atStart["reads slowly"] = readSlowly
 	atQuestion["2,000 goroutines"] = func(q question) {
 		for range 2000 {
@@ -49,7 +45,6 @@ func init() {
 		}
 		os.Exit(0)
 	}
-	atStart["reverse"] = reverse
 	atStart["unflushed"] = func() { out = bufio.NewWriterSize(os.Stdout, 1<<20) }
 }
 
@@ -70,18 +65,4 @@ func readSlowly() {
 		os.WriteFile(os.Getenv("HOME")+"/cut", nil, 0o600)
 	}
 	os.Exit(1)
-}
-
-// reverse answers twelve questions, the last one first.
-func reverse() {
-	var lines []string
-	for q, ok := next(); ok; q, ok = next() {
-		lines = append(lines, q.right())
-		if len(lines) == 12 {
-			slices.Reverse(lines)
-			for _, line := range lines {
-				fmt.Println(line)
-			}
-		}
-	}
 }

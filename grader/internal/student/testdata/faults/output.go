@@ -29,9 +29,8 @@ func init() {
 		}
 		fmt.Printf("{\"id\":%d,\"assignment\":{%s\"\":{}}}\n", q.ID, out.String())
 	}
-	atQuestion["endless answer"] = func(q question) {
-		fmt.Printf(`{"id":%d,"topics":[`, q.ID)
-		endless(bytes.Repeat([]byte(`"",`), 1<<14))
+	atQuestion["8 MiB answer"] = func(q question) {
+		fmt.Printf("{\"id\":%d,\"topics\":[%s0]}\n", q.ID, strings.Repeat("0,", 4<<20))
 	}
 	atQuestion["burst"] = func(question) {
 		os.Stdout.Write(bytes.Repeat([]byte("I wonder\n"), 1000))
@@ -58,6 +57,31 @@ func init() {
 		panic("to " + q.member())
 	}
 	atQuestion["same line"] = func(q question) { fmt.Printf("{at} %s\n", q.right()) }
+	atQuestion["echo"] = func(q question) {
+		fmt.Printf("{\"id\":%d,\"op\":\"assign\",\"topics\":[]}\n%s\n", q.ID, q.right())
+	}
+	atQuestion["topics with the id"] = func(q question) {
+		fmt.Printf("{\"id\":%d,\"topics\":[]}\n%s\n", q.ID, q.right())
+	}
+	atQuestion["no line end, panic"] = func(question) {
+		fmt.Fprint(os.Stderr, "so far")
+		panic("now")
+	}
+	atQuestion["16 MiB of lines"] = func(q question) {
+		os.Stdout.Write(bytes.Repeat([]byte(strings.Repeat("x", 1023)+"\n"), 16<<10))
+		fmt.Println(q.right())
+	}
+	atQuestion["numbers and places"] = func(q question) {
+		fmt.Fprint(os.Stderr, "members:1\nmore\n")
+		fmt.Println("length", 1627389952)
+		panic("now")
+	}
+	atQuestion["no line end, loop"] = func(question) {
+		fmt.Print("so far")
+		for {
+		}
+	}
+	atStart["loud start"] = func() { os.Stdout.Write(bytes.Repeat([]byte("starting\n"), 3<<20)) }
 	atQuestion["CRLF"] = func(q question) { fmt.Printf("%s\r\n", q.right()) }
 	atQuestion["BOM"] = func(q question) { fmt.Printf("\ufeff%s\n", q.right()) }
 	atQuestion["loud"] = func(q question) {

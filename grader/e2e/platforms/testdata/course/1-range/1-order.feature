@@ -1,3 +1,4 @@
+@points:30
 Feature: The order of members
 
   Scenario: From a to b

@@ -1,4 +1,4 @@
-@hidden
+@hidden @points:10
 Feature: The zebra exam
 
   Scenario: Three zebras for two members

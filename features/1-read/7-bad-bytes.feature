@@ -1,3 +1,4 @@
+@points:6
 Feature: Bad bytes
   If the bytes end too early, or contain an impossible number, return an error. Do not guess, do not
   return a part, and do not crash: the program must be ready for the next request.

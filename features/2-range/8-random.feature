@@ -1,0 +1,36 @@
+@points:3
+Feature: Random tests
+  The grader makes these groups itself, and compares your answers with Kafka's. They find
+  bugs that show only in rare cases. Only the last scenario depends on the seed.
+
+  Scenario: Small groups
+    Given a fixed sample of small requests
+    When the leader assigns the partitions
+    Then every answer is correct
+
+  Scenario: Unusual names
+    Given requests with unusual names
+    When the leader assigns the partitions
+    Then every answer is correct
+
+  Scenario Outline: Large values for <size>
+    The grader tries the sizes just below and just above each number. Members, topics and shares stop
+    early, because a correct program may compare each of them with each other one.
+
+    Given requests in which <size> is around <numbers>
+    When the leader assigns the partitions
+    Then every answer is correct
+
+    Examples:
+      | size                                | numbers                               |
+      | the number of members               | 32, 64, 128, 256, 1024                |
+      | the number of topics                | 32, 64, 128, 256, 1024                |
+      | the number of members and of topics | 32, 64                                |
+      | the number of partitions            | 32, 64, 128, 256, 32768, 65536, 70000 |
+      | the share of a member               | 32, 64, 128, 256, 4096                |
+      | the length of names                 | 32, 64, 128, 256, 32768               |
+
+  Scenario: Random groups
+    Given 150 random requests
+    When the leader assigns the partitions
+    Then every answer is correct

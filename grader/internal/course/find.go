@@ -1,0 +1,98 @@
+package course
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
+// featuresFolder is the usual name of the course.
+const featuresFolder = "features"
+
+// ErrNotFound is part of the error if a folder of the course is in none of its usual places.
+var ErrNotFound = errors.New("the course is not here")
+
+// tree is a folder of the course's files.
+type tree struct {
+	fs.FS
+	dir  string // its absolute path
+	name string // what messages call it
+}
+
+// find opens one of the two folders of a course. That is given, unless given is "". Otherwise it
+// is the first folder called name in one of the places, or beside the program's folder .bin.
+func (s Sources) find(name, given string, places ...string) (tree, error) {
+	if given != "" {
+		if !isFolder(given) {
+			return tree{}, fmt.Errorf("--%s %s: not a folder that can be read", name, given)
+		}
+		if s.isStudents(given) {
+			return tree{}, fmt.Errorf("--%s %s: this is a part of what is graded; name your own copy", name, given)
+		}
+		if !s.AsHandedOut {
+			name = filepath.ToSlash(given)
+		}
+		return openTree(given, name)
+	}
+
+	if bin := programFolder(); filepath.Base(bin) == ".bin" {
+		places = append(places, filepath.Dir(bin))
+	}
+	for _, place := range places {
+		if dir := filepath.Join(place, name); isFolder(dir) && !s.isStudents(dir) {
+			return openTree(dir, name)
+		}
+	}
+
+	const format = "%w: there is no folder %s outside the submission, in the working directory or beside " +
+		"the folder .bin of this program. Go to the folder that has it, or name it with --%[2]s"
+	return tree{}, fmt.Errorf(format, ErrNotFound, name)
+}
+
+func openTree(dir, name string) (tree, error) {
+	dir, err := filepath.Abs(dir)
+	return tree{FS: os.DirFS(dir), dir: dir, name: name}, err
+}
+
+func isFolder(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && info.IsDir()
+}
+
+// programFolder returns the folder of this program, or "" if that is not known.
+func programFolder() string {
+	program, err := os.Executable()
+	if err == nil {
+		program, err = filepath.EvalSymlinks(program)
+	}
+	if err != nil {
+		return ""
+	}
+	return filepath.Dir(program)
+}
+
+// isStudents reports whether a student may have written a folder, and so could choose their own
+// tests. That is no concern if this program is theirs too, as when they grade their whole handout.
+func (s Sources) isStudents(dir string) bool {
+	submission, err := os.Stat(s.Submission)
+	return err == nil && isWithin(dir, submission) && !isWithin(programFolder(), submission)
+}
+
+// isWithin reports whether a path is a folder or leads through it, as it is written or with its
+// links followed.
+func isWithin(name string, folder fs.FileInfo) bool {
+	written, _ := filepath.Abs(name) // without a working directory, nothing can be read
+	followed, _ := filepath.EvalSymlinks(written)
+
+	return name != "" && slices.ContainsFunc([]string{written, followed}, func(name string) bool {
+		for ; name != filepath.Dir(name); name = filepath.Dir(name) {
+			if info, err := os.Stat(name); err == nil && os.SameFile(info, folder) {
+				return true
+			}
+		}
+		return false
+	})
+}

@@ -1,0 +1,82 @@
+package explain
+
+import (
+	"fmt"
+	"strings"
+
+	"muster/grader/internal/explain/evidence"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
+	"muster/grader/internal/student"
+)
+
+// A student can work through a case with up to so many members or topics, and so many
+// partitions of a topic or bytes of a field.
+const readableCount, readableLength = 12, 40
+
+// largeSizes returns what is too large to read in a request, such as "65 members", or nil.
+func largeSizes(q group.Question) []string {
+	var listed, partitions, name, userData, ignored int // the largest of each
+	measureNames := func(names ...string) {
+		for _, n := range names {
+			name = max(name, len(n))
+		}
+	}
+	measureBytes := func(metadata []byte) {
+		if s, err := wire.ReadHead(metadata); err == nil {
+			listed = max(listed, len(s.Topics))
+			measureNames(s.Topics...)
+			userData = max(userData, len(s.UserData))
+			ignored = max(ignored, len(metadata)-len(wire.AppendHead(nil, s)))
+		}
+	}
+
+	measureBytes(q.Metadata)
+	for _, t := range q.Topics {
+		partitions = max(partitions, int(t.Partitions))
+		measureNames(t.Name)
+	}
+	for _, m := range q.Members {
+		listed = max(listed, len(m.Topics))
+		measureNames(m.ID)
+		measureBytes(m.Metadata)
+	}
+
+	var sizes []string
+	add := func(n, readable int, format string) {
+		if n > readable {
+			sizes = append(sizes, fmt.Sprintf(format, n))
+		}
+	}
+	add(len(q.Members), readableCount, "%d members")
+	add(len(q.Topics), readableCount, "%d topics in the metadata")
+	add(listed, readableCount, "a subscription to %d topics")
+	add(partitions, readableLength, "a topic with %d partitions")
+	add(name, readableLength, "a name of %d bytes")
+	add(userData, readableLength, "%d bytes of user data")
+	add(ignored, readableLength, "%d bytes after the user data")
+	return sizes
+}
+
+// describeSize adds the sizes of a case that stays large after shrinking. They are the best clue
+// then. What a few wrong answers have in common is none, so a problem without a name is called
+// after the size alone.
+func (p *Problem) describeSize(c *evidence.Case) {
+	sizes := largeSizes(c.Question)
+	if sizes == nil {
+		return
+	}
+
+	if p.ID == "" || p.ID == mistake.Unknown {
+		p.ID = mistake.Unknown
+		p.Title = "Your answer to a large case is wrong"
+		p.What = "The grader looked for a small case that fails in the same way, and found none."
+		p.Hint = "Does your code have a limit, a buffer or a type of number that is too small for this case?"
+		p.Condition, p.Exactly = nil, false
+	}
+
+	const format = "This case has %s. Its request is a line of %d bytes. %s"
+	line := student.Request(1, c.Question)
+	p.Detail = strings.TrimSpace(fmt.Sprintf(format, strings.Join(sizes, ", "), len(line), p.Detail))
+}

@@ -1,0 +1,80 @@
+package grading
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student"
+)
+
+// rareBugs say for which requests a program gives up. No scenario has such a request, and random
+// ones hardly ever do.
+var rareBugs = map[string]func(group.Question) bool{
+	"lines of 64 KiB": func(q group.Question) bool {
+		return q.Op == group.Decode && len(student.Request(1, q)) > 64<<10
+	},
+	"user data of 16 bits": func(q group.Question) bool {
+		s := right(q).Subscription
+		return s != nil && len(s.UserData) > math.MaxUint16
+	},
+	"partitions of 16 bits": func(q group.Question) bool {
+		return slices.ContainsFunc(q.Topics, func(t group.Topic) bool { return t.Partitions > math.MaxUint16 })
+	},
+	"remainder of 8 bits": func(q group.Question) bool {
+		return len(q.Members) > 0 && len(q.Topics) > 0 && int(q.Topics[0].Partitions)%len(q.Members) > math.MaxUint8
+	},
+	"many unsorted members": func(q group.Question) bool {
+		byID := func(a, b group.Member) int { return strings.Compare(a.ID, b.ID) }
+		return len(q.Members) > 64 && !slices.IsSortedFunc(q.Members, byID)
+	},
+	"topics that differ in case": func(q group.Question) bool {
+		return len(q.Topics) > 1 && strings.EqualFold(q.Topics[0].Name, q.Topics[1].Name)
+	},
+}
+
+func failingAt(isRare func(group.Question) bool) gradertest.LeaderFunc {
+	return func(q group.Question) group.Answer {
+		if isRare(q) {
+			return group.Answer{Assignment: group.Assignment{}}
+		}
+		return right(q)
+	}
+}
+
+func TestRareBugsCostTheSameWithEverySeed(t *testing.T) {
+	t.Parallel()
+	other, err := LoadCourse(course.Sources{Features: gradertest.Features(), Seed: 7})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for name, isRare := range rareBugs {
+		var points []int
+		for _, c := range []*course.Course{shipped(), other} {
+			mark, err := Score(t.Context(), failingAt(isRare), c)
+			if err != nil {
+				t.Fatal(err)
+			}
+			points = append(points, mark.Points)
+		}
+		if points[0] == 100 || points[0] != points[1] {
+			t.Errorf("%s: %v points", name, points)
+		}
+	}
+}
+
+func TestLargeCaseIsDescribedByItsSize(t *testing.T) {
+	t.Parallel()
+	r := grade(t, shipped(), failingAt(rareBugs["many unsorted members"]))
+
+	p := r.Problems[0]
+	if len(r.Problems) != 1 || p.ID != mistake.Unknown || !strings.HasPrefix(p.Detail, "This case has 65 members.") {
+		t.Errorf("%d problems. %s: %s", len(r.Problems), p.Title, p.Detail)
+	}
+}

@@ -1,0 +1,147 @@
+package grading
+
+import (
+	"slices"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/report"
+)
+
+// levelResult is what became of the rules of a level. The results have the shape of the course.
+type levelResult struct {
+	*course.Level
+	rules   []*ruleResult
+	ignored bool // the level is about a strategy that the program does not know
+}
+
+type ruleResult struct {
+	*course.Rule
+	tests []*testResult
+	kept  int // bytes of its long answers; see keep
+}
+
+type testResult struct {
+	*course.Test
+	status  string   // report.Passed and so on
+	reasons []string // why it did not pass
+	sent    int      // how many of its requests
+	answers []answer // to most of them; only explanations use these
+}
+
+// answer is what the program said to a request.
+type answer struct {
+	group.Answer
+	question  group.Question
+	published bool
+	failed    bool
+}
+
+// newResults returns the results of a course of which nothing has run yet.
+func newResults(c *course.Course) []*levelResult {
+	var levels []*levelResult
+	for _, level := range c.Levels {
+		levels = append(levels, newLevelResult(level))
+	}
+	return levels
+}
+
+func newLevelResult(level *course.Level) *levelResult {
+	result := &levelResult{Level: level}
+	for _, rule := range level.Rules {
+		result.rules = append(result.rules, newRuleResult(rule))
+	}
+	return result
+}
+
+func newRuleResult(rule *course.Rule) *ruleResult {
+	result := &ruleResult{Rule: rule}
+	for _, test := range rule.Tests {
+		result.tests = append(result.tests, &testResult{Test: test, status: report.NotTried})
+	}
+	return result
+}
+
+func (t *testResult) passed() bool { return t.status == report.Passed }
+
+// failed reports whether the test has run and did not pass.
+func (t *testResult) failed() bool { return !t.passed() && t.status != report.NotTried }
+
+func (r *ruleResult) counts() bool { return r.Counts }
+
+// passed reports whether all tests of the rule have passed.
+func (r *ruleResult) passed() bool {
+	return !slices.ContainsFunc(r.tests, func(t *testResult) bool { return !t.passed() })
+}
+
+// timedOut returns the test whose last answer is a timeout, or nil.
+func (r *ruleResult) timedOut() *testResult {
+	for _, test := range r.tests {
+		if test.status == report.Unanswered && test.answers[len(test.answers)-1].HasFault(group.TimedOut) {
+			return test
+		}
+	}
+	return nil
+}
+
+// record judges the answer to the next request of a test.
+func (r *ruleResult) record(test *testResult, request course.Request, got group.Answer) {
+	const maxReasons = 20 // an answer can be wrong in thousands of partitions
+
+	reasons := request.Judge(got)
+	if len(reasons) > maxReasons {
+		reasons = append(slices.Clone(reasons[:maxReasons]), "and more")
+	}
+	test.status = statusOf(got, reasons)
+	test.reasons = reasons
+
+	isPublished := test.sent == 0 && test.Published != nil
+	test.sent++
+	r.keep(test, answer{Answer: got, question: request.Question, published: isPublished, failed: reasons != nil})
+}
+
+// keep stores an answer for the explanation. A program can fill its answers with any amount of
+// junk, so the long ones of a rule share a limit.
+func (r *ruleResult) keep(test *testResult, a answer) {
+	const longAnswer, maxKept = 4 << 10, 32 << 20 // bytes; several times what correct answers take
+
+	if size := sizeOf(a.Answer); size > longAnswer {
+		if r.kept += size; r.kept > maxKept {
+			const detail = "your answer is too long to be shown"
+			a.Answer = group.Answer{Fault: &group.Fault{Kind: group.Malformed, Cause: group.Oversized, Detail: detail}}
+		}
+	}
+	if a.failed || a.Fault == nil {
+		test.answers = append(test.answers, a)
+	}
+}
+
+func statusOf(got group.Answer, reasons []string) string {
+	switch {
+	case reasons == nil:
+		return report.Passed
+	case got.IsLost():
+		return report.Unanswered
+	}
+	return report.Failed
+}
+
+// sizeOf returns about how many bytes of memory the result in an answer takes.
+func sizeOf(a group.Answer) int {
+	const entrySize, nameSize, partitionSize = 100, 16, 4
+
+	bytes := 0
+	if s := a.Subscription; s != nil {
+		bytes = len(s.UserData)
+		for _, topic := range s.Topics {
+			bytes += nameSize + len(topic)
+		}
+	}
+	for id, owned := range a.Assignment {
+		bytes += entrySize + len(id)
+		for topic, partitions := range owned {
+			bytes += entrySize + len(topic) + partitionSize*len(partitions)
+		}
+	}
+	return bytes
+}

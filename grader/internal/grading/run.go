@@ -1,0 +1,142 @@
+package grading
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/report"
+)
+
+// runRule runs the tests of a rule. A test ends at its first wrong answer. A crash or a timeout
+// ends the whole rule, and the remaining tests are not run. limit is the time for all answers.
+func runRule(ctx context.Context, rule *course.Rule, leader group.Leader, limit time.Duration) (*ruleResult, error) {
+	result := newRuleResult(rule)
+	var took time.Duration
+
+	for _, test := range result.tests {
+		for _, request := range test.Requests() {
+			answer, err := reference.InRounds{Leader: leader}.Ask(ctx, request.Question)
+			if err != nil {
+				return nil, err
+			}
+			if took += answer.Took; took > limit {
+				answer = tooSlow(limit)
+			}
+
+			result.record(test, request, answer)
+			if answer.IsLost() {
+				return result, nil
+			}
+			if test.status != report.Passed {
+				break
+			}
+		}
+	}
+	return result, nil
+}
+
+func tooSlow(limit time.Duration) group.Answer {
+	detail := fmt.Sprintf("your answers to the tests of one rule took more than %v together", limit)
+	return group.Answer{Fault: &group.Fault{Kind: group.TimedOut, Cause: group.Slow, Detail: detail}}
+}
+
+// The values of the parameter hidden.
+const visibleRules, hiddenRules = false, true
+
+// errTimeout ends a run at its first timeout; see Settings.StopAtTimeout.
+var errTimeout = errors.New("a request has timed out")
+
+// runLevel runs the visible or the hidden rules of a level, and stores their results in it.
+//
+// Starting a program can take longer than a whole rule, so a process is kept until it fails.
+// Yet a rule must not fail because of what another one has left behind, such as a full cache.
+// So a rule that fails in a used process runs again in a new one, and that result stands.
+func (a *attempt) runLevel(ctx context.Context, level *levelResult, hidden bool) error {
+	leader := a.program.start(a.Limits)
+	defer leader.Close()
+
+	// A program that ignores the strategy answers by range, and has not begun the level.
+	isUsed := level.Op().IsStrategy() && !hidden
+	if isUsed && !Implements(ctx, leader, level.Op()) {
+		level.ignored = true
+		if !level.Counts() {
+			return nil
+		}
+	}
+
+	for i, rule := range level.Rules {
+		if rule.Hidden != hidden {
+			continue
+		}
+
+		result, err := runRule(ctx, rule, leader, a.Limits.Rule)
+		if err == nil && !result.passed() && isUsed && !a.stopsAt(level, result) {
+			leader.Close()
+			result, err = runRule(ctx, rule, leader, a.Limits.Rule)
+		}
+		if err != nil {
+			return err
+		}
+
+		level.rules[i] = result
+		if a.stopsAt(level, result) {
+			return errTimeout
+		}
+		if isUsed = result.passed(); !isUsed {
+			leader.Close()
+		}
+	}
+	return nil
+}
+
+// stopsAt reports whether the result of a rule ends the run. That of a hidden rule could not be
+// shown, and a rule that does not count must not keep those from running that do.
+func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
+	return a.StopAtTimeout && result.timedOut() != nil && !result.Hidden && result.Counts == level.Counts()
+}
+
+// runLevels runs some levels side by side. It returns the error of the first level that has one.
+// After a timeout it forgets the later levels, so that nothing depends on which is faster.
+func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, hidden bool) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+
+	var running sync.WaitGroup
+	ended := make([]chan error, len(levels))
+	for i, level := range levels {
+		ended[i] = make(chan error, 1)
+		running.Go(func() { ended[i] <- cli.Try(func() error { return a.runLevel(ctx, level, hidden) }) })
+	}
+
+	for i := range levels {
+		err := <-ended[i]
+		if err == nil {
+			continue
+		}
+
+		cancel()
+		running.Wait()
+		if errors.Is(err, errTimeout) {
+			for _, later := range levels[i+1:] {
+				*later = *newLevelResult(later.Level)
+			}
+		}
+		return err
+	}
+	return nil
+}
+
+// splitLevels returns the levels in which a rule counts, and the others.
+func splitLevels(levels []*levelResult) (counted, optional []*levelResult) {
+	counted = slices.DeleteFunc(slices.Clone(levels), func(l *levelResult) bool { return !l.Counts() })
+	optional = slices.DeleteFunc(slices.Clone(levels), (*levelResult).Counts)
+	return counted, optional
+}

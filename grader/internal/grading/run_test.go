@@ -1,0 +1,202 @@
+package grading
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/report"
+	"muster/grader/internal/student"
+)
+
+var hang = group.Answer{Fault: &group.Fault{Kind: group.TimedOut, Detail: "your program did not answer"}}
+
+// testOf returns a test with a request for each letter. Any answer passes but an error or a fault.
+func testOf(letters string) *course.Test {
+	judge := func(a group.Answer) []string {
+		if a.Refusal != "" || a.Fault != nil {
+			return []string{"wrong"}
+		}
+		return nil
+	}
+
+	var requests []course.Request
+	for _, letter := range []byte(letters) {
+		q := group.Question{Op: group.Decode, Metadata: []byte{letter}}
+		requests = append(requests, course.Request{Question: q, Judge: judge})
+	}
+	return &course.Test{Kind: course.Generated, Op: group.Decode, Requests: func() []course.Request { return requests }}
+}
+
+func TestRunRule(t *testing.T) {
+	answers := map[byte]group.Answer{'w': refusal, 'c': crash, 'h': hang, 's': {Took: time.Second}}
+
+	for _, test := range []struct{ tests, sent, statuses string }{
+		{tests: "ab de", sent: "abde", statuses: "passed, passed"},
+		{tests: "awb de", sent: "awde", statuses: "failed, passed"},
+		{tests: "a bcd e", sent: "abc", statuses: "passed, unanswered, not tried"},
+		{tests: "w h a", sent: "wh", statuses: "failed, unanswered, not tried"},
+		{tests: "ss ss a", sent: "sss", statuses: "passed, unanswered, not tried"}, // too slow together
+	} {
+		rule := &course.Rule{}
+		for letters := range strings.FieldsSeq(test.tests) {
+			rule.Tests = append(rule.Tests, testOf(letters))
+		}
+
+		sent := ""
+		program := gradertest.LeaderFunc(func(q group.Question) group.Answer {
+			sent += string(q.Metadata)
+			return answers[q.Metadata[0]]
+		})
+		result, err := runRule(t.Context(), rule, program, 2*time.Second)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		var statuses []string
+		for _, test := range result.tests {
+			statuses = append(statuses, test.status)
+		}
+		if got := strings.Join(statuses, ", "); sent != test.sent || got != test.statuses {
+			t.Errorf("%s: sent %s, %s; want %s, %s", test.tests, sent, got, test.sent, test.statuses)
+		}
+	}
+}
+
+// wearing is a correct program, except that each process fails after some requests.
+type wearing struct {
+	inProcess
+	lifetime int
+	failure  group.Answer
+}
+
+func (p wearing) start(student.Limits) session { return &wearingSession{wearing: p} }
+
+type wearingSession struct {
+	wearing
+	answered int
+}
+
+func (s *wearingSession) Close() { s.answered = 0 }
+
+func (s *wearingSession) Ask(_ context.Context, q group.Question) (group.Answer, error) {
+	if s.answered++; s.answered > s.lifetime {
+		return s.failure, nil
+	}
+	return right(q), nil
+}
+
+// What earlier rules leave behind in a process fails no rule: each has the result that it has alone.
+func TestRuleDoesNotDependOnOtherRules(t *testing.T) {
+	t.Parallel()
+	const lifetime = 100
+
+	for _, failure := range []group.Answer{refusal, crash, hang} {
+		a := newInProcess("ann", nil, shipped())
+		a.program = wearing{lifetime: lifetime, failure: failure}
+		levels, _ := splitLevels(newResults(shipped()))
+		if err := a.runLevels(t.Context(), levels, visibleRules); err != nil {
+			t.Fatal(err)
+		}
+
+		for rule := range visible(levels) {
+			requests := 0
+			for _, test := range rule.Tests {
+				requests += len(test.Requests())
+			}
+			if rule.passed() != (requests <= lifetime) {
+				t.Errorf("%+v: %s has %d requests, and passed is %v", failure, rule.File, requests, rule.passed())
+			}
+		}
+	}
+}
+
+func hangingWithThreeMembers(q group.Question) group.Answer {
+	if len(q.Members) == 3 {
+		return hang
+	}
+	return making("first-topic-only")(q)
+}
+
+func TestStopAtTimeout(t *testing.T) {
+	t.Parallel()
+	a := newInProcess("ann", gradertest.LeaderFunc(hangingWithThreeMembers), shipped())
+	a.StopAtTimeout = true
+
+	r, err := a.grade(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !r.Stopped || r.Verdict != report.Fail || r.Score != (report.Score{}) {
+		t.Errorf("there is a score: %+v", r.Mark)
+	}
+	if len(r.Problems) != 1 || r.Problems[0].ID != mistake.NoAnswer || len(r.Problems[0].Case.Members) != 3 {
+		t.Errorf("the problems are %+v", r.Problems)
+	}
+
+	if whole := grade(t, shipped(), hangingWithThreeMembers); whole.Stopped || whole.Points == 0 {
+		t.Errorf("a whole run has %+v", whole.Score)
+	}
+}
+
+// A timeout in a level without points ends the run, but the score is complete by then.
+func TestTimeoutBeyondTheScore(t *testing.T) {
+	t.Parallel()
+	a := newInProcess("ann", gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		if q.Op == group.RoundRobin && len(q.Members) == 3 {
+			return hang
+		}
+		return right(q)
+	}), shipped())
+	a.StopAtTimeout = true
+
+	r, err := a.grade(t.Context())
+	if err != nil || r.Points != 100 || r.Problems[0].ID != mistake.NoAnswer {
+		t.Errorf("%v: %+v, %s", err, r.Score, r.Next)
+	}
+}
+
+func TestTimeoutInABonusRuleKeepsTheScore(t *testing.T) {
+	t.Parallel()
+	c := changedCourse(t, func(dir string) error {
+		return os.Rename(filepath.Join(dir, "4-kafka-order", "1-member-order.feature"),
+			filepath.Join(dir, "2-range", "0-bonus.feature"))
+	})
+	a := newInProcess("ann", gradertest.LeaderFunc(func(q group.Question) group.Answer {
+		if len(q.Members) > 0 && q.Members[0].InstanceID != nil {
+			return hang
+		}
+		return right(q)
+	}), c)
+	a.StopAtTimeout = true
+
+	if r, err := a.grade(t.Context()); err != nil || r.Points != 100 {
+		t.Errorf("%v: %+v", err, r.Mark)
+	}
+}
+
+// A program could repeat a hidden request in any later answer, so there is none.
+func TestHiddenRulesRunLast(t *testing.T) {
+	t.Parallel()
+	var mu sync.Mutex
+	var isHidden []bool
+	grade(t, withHiddenRule(t), func(q group.Question) group.Answer {
+		mu.Lock()
+		defer mu.Unlock()
+		isHidden = append(isHidden, isSecret(q))
+		return making("arrival-order")(q)
+	})
+
+	if first := slices.Index(isHidden, true); first < 0 || slices.Contains(isHidden[first:], false) {
+		t.Errorf("the first hidden request is number %d of %d", first, len(isHidden))
+	}
+}

@@ -1,0 +1,58 @@
+package grading
+
+import (
+	"context"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/questions"
+)
+
+// This file tells code that is not written yet from code that is wrong. No score depends on it.
+
+// isBegun reports whether the program has code for a level. It has none if the tests
+// got no result, and some got the error that the functions of a starter return.
+func (l *levelResult) isBegun() bool {
+	hasRun, hasPlaceholder := false, false
+	for _, rule := range l.rules {
+		for _, test := range rule.tests {
+			for _, a := range test.answers {
+				if a.Subscription != nil || a.Assignment != nil {
+					return !l.ignored
+				}
+				hasRun = true
+				hasPlaceholder = hasPlaceholder || isPlaceholder(a.Answer)
+			}
+		}
+	}
+	return hasRun && !hasPlaceholder && !l.ignored
+}
+
+// isPlaceholder reports whether an answer is the error of a function that is not written.
+// The exercise makes these words a part of the contract.
+func isPlaceholder(a group.Answer) bool {
+	return strings.Contains(a.Refusal, "not written yet") || strings.Contains(a.Refusal, "not implemented")
+}
+
+// Implements reports whether a program has code for an op, correct or not. It has none if it
+// always answers with an error, or if it answers for a strategy just as it does without it.
+// If the program cannot be asked, Implements returns true, and leaves the error to the next request.
+func Implements(ctx context.Context, program group.Leader, op group.Op) bool {
+	const seed, groups = 1, 30 // enough that range and every other strategy differ on many
+
+	for _, q := range questions.Draw(op, seed, groups) {
+		answer, err := program.Ask(ctx, q)
+		switch {
+		case answer.Refusal != "":
+			continue
+		case err != nil, answer.IsLost(), !op.IsStrategy():
+			return true
+		}
+
+		q.Op = group.Assign
+		if byRange, _ := program.Ask(ctx, q); !group.Same(answer, byRange) {
+			return true
+		}
+	}
+	return false
+}

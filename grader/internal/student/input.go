@@ -1,0 +1,47 @@
+package student
+
+import (
+	"io"
+	"os"
+	"sync/atomic"
+)
+
+// input is the pipe to a program's standard input. The grader keeps both ends open, so that
+// it can see whether the program has read what was written.
+type input struct {
+	reader, writer *os.File
+	writing        atomic.Int32 // how many writes have not ended
+}
+
+func newInput() (*input, error) {
+	reader, writer, err := os.Pipe()
+	return &input{reader: reader, writer: writer}, err
+}
+
+// send writes lines without waiting for the program, which may never read them. If isLast is
+// set, the input ends after them.
+func (in *input) send(lines []byte, isLast bool) {
+	in.writing.Add(1)
+	go func() {
+		in.writer.Write(lines) // fails only after close
+		in.writing.Add(-1)
+		if isLast {
+			in.writer.Close()
+		}
+	}()
+}
+
+// isRead reports whether the running program is known to have read all that was sent.
+func (in *input) isRead() bool { return in.writing.Load() == 0 && isEmptyPipe(in.reader) }
+
+// drain returns how many bytes a program that has ended left unread. The input must have
+// ended, too.
+func (in *input) drain() int {
+	n, _ := io.Copy(io.Discard, in.reader) // a pipe has no errors but its end
+	return int(n)
+}
+
+func (in *input) close() {
+	in.reader.Close()
+	in.writer.Close()
+}
