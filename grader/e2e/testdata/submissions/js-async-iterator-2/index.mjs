@@ -69,11 +69,12 @@ function assign(topics, members) {
   const result = new Map(members.map((m) => [m.memberId, new Map()]));
   for (const { ids, queue } of pools.values()) {
     const total = queue.length;
+    let next = 0;
     ids.forEach((id, i) => {
       let n = Math.trunc(total / ids.length) + (i < total % ids.length ? 1 : 0);
       const mine = result.get(id);
       for (; n > 0; n--) {
-        const [topic, p] = queue.shift();
+        const [topic, p] = queue[next++];
         if (!mine.has(topic)) mine.set(topic, []);
         mine.get(topic).push(p);
       }
