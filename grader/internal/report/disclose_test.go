@@ -86,19 +86,21 @@ func TestDisclosure(t *testing.T) {
 		level   Disclosure
 		verdict string
 		built   bool
+		own     bool // the output is that of the submission's own code
 		want    string
 	}{
 		{level: Mistakes, verdict: Pass, built: true, want: names + "Next"},
 		{level: Mistakes, verdict: Fail, built: true, want: names + "Next"},
-		{level: Mistakes, verdict: Broken, built: true, want: names},
+		{level: Mistakes, verdict: Broken, built: true, own: true, want: names},
 		{level: Mistakes, verdict: Broken, want: names + "Next Build.Output"},
 		{level: Counts, verdict: Pass, built: true},
 		{level: Counts, verdict: Fail, built: true},
-		{level: Counts, verdict: Broken, built: true},
+		{level: Counts, verdict: Broken, built: true, own: true},
 		{level: Counts, verdict: Broken, want: "Next Build.Output"},
 	} {
 		r, fields := markedReport(c.verdict, c.built)
 		r.NotRun = 0
+		r.Build.Own = c.own
 
 		want := slices.Sorted(strings.FieldsSeq(always + c.want))
 		if diff := cmp.Diff(want, shownFields(t, r.Disclosed(c.level), fields)); diff != "" {

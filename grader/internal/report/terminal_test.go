@@ -33,6 +33,7 @@ func TestScreens(t *testing.T) {
 	fewerChecks.Checks = fewerChecks.Checks[:rangeCheck]
 	notStarted := brokenBuild()
 	notStarted.Build.OK = true
+	notStarted.Build.Own = true
 
 	err := errors.Join(
 		WriteTerminal(section("right"), right(), Style{}),
