@@ -43,16 +43,16 @@ Feature: One topic
     Then the topics are "größe"
 
   @mistake:metadata-as-text @mistake:length-in-characters
-  Scenario: Letters that take three or four bytes
+  Scenario: Letters that take three bytes
     Given the bytes
       """
-      00 00                                 version 0
-      00 00 00 01                           one topic
-      00 0a e6 97 a5 e6 9c ac f0 9f 9a 80   "日本🚀"
-      00 00 00 01 2a                        user data: 1 byte
+      00 00                     version 0
+      00 00 00 01               one topic
+      00 06 e6 97 a5 e6 9c ac   "日本"
+      00 00 00 01 2a            user data: 1 byte
       """
     When the subscription is decoded
-    Then the topics are "日本🚀"
+    Then the topics are "日本"
 
   @mistake:wrong-length-width
   Scenario: Spaces and commas in a name
@@ -130,15 +130,3 @@ Feature: One topic
       """
     When the subscription is decoded
     Then the topics are a name of 300 times "z"
-
-  Scenario: The longest name that fits the format
-    Given the bytes
-      """
-      00 00                version 0
-      00 00 00 01          one topic
-      7f ff                32767 bytes
-      71 *32767            the name: 32767 times "q"
-      00 00 00 01 2a       user data: 1 byte
-      """
-    When the subscription is decoded
-    Then the topics are a name of 32767 times "q"

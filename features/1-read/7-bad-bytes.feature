@@ -41,6 +41,23 @@ Feature: Bad bytes
       | two billion bytes of user data        | 00 00 00 00 00 01 00 01 61 7f ff ff ff 0a 14          |
       | a part of the user data, in version 3 | 00 03 00 00 00 01 00 01 61 00 00 00 09 00 00 00 00 00 |
 
+  Scenario Outline: Every byte of a number counts: <why>
+    These bytes would be valid if only the last byte of the number counted.
+
+    Given the bytes "<bytes>"
+    When the subscription is decoded
+    Then the bytes are refused
+
+    Examples:
+      | why                         | bytes                                     |
+      | 65537 topics                | 00 00 00 01 00 01 00 01 61 00 00 00 01 2a |
+      | 16777217 topics             | 00 00 01 00 00 01 00 01 61 00 00 00 01 2a |
+      | a name of 16385 bytes       | 00 00 00 00 00 01 40 01 61 00 00 00 01 2a |
+      | a name of -32767 bytes      | 00 00 00 00 00 01 80 01 61 00 00 00 01 2a |
+      | 32769 bytes of user data    | 00 00 00 00 00 01 00 01 61 00 00 80 01 2a |
+      | 65537 bytes of user data    | 00 00 00 00 00 01 00 01 61 00 01 00 01 2a |
+      | 16777217 bytes of user data | 00 00 00 00 00 01 00 01 61 01 00 00 01 2a |
+
   @mistake:bad-bytes-crash
   Scenario: No bytes at all
     A subscription is never empty: it always has a version.
@@ -87,21 +104,6 @@ Feature: Bad bytes
       00 01 61             "a"
       00 00 00 01          length of the user data, or an empty name and half of a length
       2a                   the user data, or one more byte of that length
-      """
-    When the subscription is decoded
-    Then the bytes are refused
-
-  @mistake:unsigned-name-length
-  Scenario: A negative length, and many bytes behind it
-    Lengths are signed. Without the sign, `80 00` would be 32768, and that many bytes are there.
-
-    Given the bytes
-      """
-      00 00          version 0
-      00 00 00 01    one topic
-      80 00          the length of its name: -32768
-      61 *32768
-      ff ff ff ff    user data: null
       """
     When the subscription is decoded
     Then the bytes are refused

@@ -13,23 +13,21 @@ Feature: Random tests
     When the subscription is decoded
     Then every answer is correct
 
+  # Each size is tried at each number, and just below and above it. Larger sizes would fail
+  # correct programs that are slow: see "How large a test may be" in ../README.md.
   Scenario Outline: Large values for <size>
-    The grader tries the sizes just below and just above each number. A version and the length of
-    a name end at 32767. Real topics stop early, because a correct program may copy its list of
-    names for each one that it adds.
-
     Given requests in which <size> is around <numbers>
     When the subscription is decoded
     Then every answer is correct
 
     Examples:
-      | size                              | numbers                        |
-      | the version                       | 32, 64, 128, 256, 32768        |
-      | the length of a name in the bytes | 32, 64, 128, 256, 32768        |
-      | the length of the user data       | 32, 64, 128, 256, 32768, 65536 |
-      | the number of ignored bytes       | 32, 64, 128, 256, 32768, 65536 |
-      | the number of topics in the bytes | 32, 64, 128, 256, 1024, 4096   |
-      | a false number of topics          | 256, 32768, 65536              |
+      | size                              | numbers                 |
+      | the version                       | 32, 64, 128, 256, 32768 |
+      | the length of a name in the bytes | 32, 64, 128, 256        |
+      | the length of the user data       | 32, 64, 128, 256        |
+      | the number of ignored bytes       | 32, 64, 128, 256        |
+      | the number of topics in the bytes | 32, 64, 128, 256        |
+      | a false number of topics          | 256, 32768, 65536       |
 
   Scenario: Random subscriptions
     Given 150 random requests

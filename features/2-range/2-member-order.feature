@@ -88,18 +88,6 @@ Feature: The order of members
       | host-1-consumer-9 | 0      |
       | host-2-consumer-1 | 1      |
 
-  Scenario: Ids that are numbers
-    Given topic "orders" has 3 partitions
-    And member "9" subscribes to "orders"
-    And member "10" subscribes to "orders"
-    And member "100" subscribes to "orders"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | 10     | 0      |
-      | 100    | 1      |
-      | 9      | 2      |
-
   Scenario: A leading zero is a character
     Given topic "orders" has 2 partitions
     And member "consumer-1" subscribes to "orders"

@@ -13,22 +13,21 @@ Feature: Random tests
     When the leader assigns the partitions
     Then every answer is correct
 
+  # Each size is tried at each number, and just below and above it. Larger sizes would fail
+  # correct programs that are slow: see "How large a test may be" in ../README.md.
   Scenario Outline: Large values for <size>
-    The grader tries the sizes just below and just above each number. Members, topics and shares stop
-    early, because a correct program may compare each of them with each other one.
-
     Given requests in which <size> is around <numbers>
     When the leader assigns the partitions
     Then every answer is correct
 
     Examples:
-      | size                                | numbers                               |
-      | the number of members               | 32, 64, 128, 256, 1024                |
-      | the number of topics                | 32, 64, 128, 256, 1024                |
-      | the number of members and of topics | 32, 64                                |
-      | the number of partitions            | 32, 64, 128, 256, 32768, 65536, 70000 |
-      | the share of a member               | 32, 64, 128, 256, 4096                |
-      | the length of names                 | 32, 64, 128, 256, 32768               |
+      | size                                | numbers          |
+      | the number of members               | 32, 64, 128, 256 |
+      | the number of topics                | 32, 64, 128, 256 |
+      | the number of members and of topics | 32, 64           |
+      | the number of partitions            | 32, 64, 128, 256 |
+      | the share of a member               | 32, 64, 128, 256 |
+      | the length of names                 | 32, 64, 128, 256 |
 
   Scenario: Random groups
     Given 150 random requests

@@ -13,27 +13,26 @@ Feature: Random tests
     When the leader reads the bytes and assigns the partitions
     Then every answer is correct
 
+  # Each size is tried at each number, and just below and above it. Larger sizes would fail
+  # correct programs that are slow: see "How large a test may be" in ../README.md.
   Scenario Outline: Large values for <size>
-    The grader tries the sizes just below and just above each number. The first two levels go further
-    with the sizes that take long.
-
     Given requests in which <size> is around <numbers>
     When the leader reads the bytes and assigns the partitions
     Then every answer is correct
 
     Examples:
-      | size                                | numbers                        |
-      | the number of members               | 32, 64, 128, 256               |
-      | the number of topics                | 32, 64, 128, 256               |
-      | the number of members and of topics | 32, 64                         |
-      | the number of partitions            | 32, 64, 128, 256               |
-      | the share of a member               | 32, 64, 128, 256               |
-      | the length of names                 | 32, 64, 128, 256, 32768        |
-      | the version                         | 32, 64, 128, 256, 32768        |
-      | the length of a name in the bytes   | 32, 64, 128, 256, 32768        |
-      | the length of the user data         | 32, 64, 128, 256, 32768, 65536 |
-      | the number of ignored bytes         | 32, 64, 128, 256, 32768, 65536 |
-      | the number of topics in the bytes   | 32, 64, 128, 256               |
+      | size                                | numbers                 |
+      | the number of members               | 32, 64, 128, 256        |
+      | the number of topics                | 32, 64, 128, 256        |
+      | the number of members and of topics | 32, 64                  |
+      | the number of partitions            | 32, 64, 128, 256        |
+      | the share of a member               | 32, 64, 128, 256        |
+      | the length of names                 | 32, 64, 128, 256        |
+      | the version                         | 32, 64, 128, 256, 32768 |
+      | the length of a name in the bytes   | 32, 64, 128, 256        |
+      | the length of the user data         | 32, 64, 128, 256        |
+      | the number of ignored bytes         | 32, 64, 128, 256        |
+      | the number of topics in the bytes   | 32, 64, 128, 256        |
 
   Scenario: Random groups
     Given 150 random requests

@@ -58,17 +58,6 @@ Feature: Members that are skipped
       | ann    | 0 |
       | bob    | 1 |
 
-  Scenario: Topics with names that a language uses itself
-    Given topic "constructor" has 1 partition
-    And topic "toString" has 2 partitions
-    And member "length" subscribes to "toString", "constructor"
-    And member "values" subscribes to "toString"
-    When the leader assigns the partitions with strategy "roundrobin"
-    Then the assignment is
-      | member | constructor | toString |
-      | length | 0           | 1        |
-      | values |             | 0        |
-
   @mistake:turn-by-subscriber-count
   Scenario: After a skip, the turn goes on from the new owner
     ann is skipped, and bob gets "a". So cat is next, not bob.

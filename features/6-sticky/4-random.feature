@@ -13,10 +13,9 @@ Feature: Random tests
     When the leader assigns the partitions with strategy "sticky"
     Then every answer is correct
 
+  # Each size is tried at each number, and just below and above it. Larger sizes would fail
+  # correct programs that are slow: see "How large a test may be" in ../README.md.
   Scenario Outline: Large values for <size>
-    The grader tries the sizes just below and just above each number. The groups stay small,
-    because a correct program may look at all partitions for each one that it moves.
-
     Given requests in which <size> is around <numbers>
     When the leader assigns the partitions with strategy "sticky"
     Then every answer is correct
@@ -28,7 +27,7 @@ Feature: Random tests
       | the number of members and of topics | 32                             |
       | the number of partitions            | 32, 64, 128, 256               |
       | the number of moves                 | 32, 64, 128, 256               |
-      | the length of names                 | 32, 64, 128, 256, 32768        |
+      | the length of names                 | 32, 64, 128, 256               |
       | the generation                      | 32, 64, 128, 256, 32768, 65536 |
 
   Scenario: Random groups

@@ -10,22 +10,16 @@ import (
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/student"
 )
 
 // rareBugs say for which requests a program gives up. No scenario has such a request, and random
 // ones hardly ever do.
 var rareBugs = map[string]func(group.Request) bool{
-	"lines of 64 KiB": func(req group.Request) bool {
-		return req.Op == group.Decode && len(student.EncodeRequest(1, req)) > 64<<10
-	},
-	"user data of 16 bits": func(req group.Request) bool {
+	"user data of 8 bits": func(req group.Request) bool {
 		s := correct(req).Subscription
-		return s != nil && len(s.UserData) > math.MaxUint16
+		return s != nil && len(s.UserData) == math.MaxUint8+1
 	},
-	"partitions of 16 bits": func(req group.Request) bool {
-		return slices.ContainsFunc(req.Topics, func(t group.Topic) bool { return t.Partitions > math.MaxUint16 })
-	},
+	"a list of 256 topics": func(req group.Request) bool { return len(req.Topics) > math.MaxUint8+1 },
 	"remainder of 8 bits": func(req group.Request) bool {
 		return len(req.Members) > 0 && len(req.Topics) > 0 &&
 			int(req.Topics[0].Partitions)%len(req.Members) > math.MaxUint8
@@ -77,5 +71,31 @@ func TestLargeCaseIsDescribedByItsSize(t *testing.T) {
 	p := r.Problems[0]
 	if len(r.Problems) != 1 || p.ID != mistake.Unknown || !strings.HasPrefix(p.Detail, "This case has 65 members") {
 		t.Errorf("%d problems. %s: %s", len(r.Problems), p.Title, p.Detail)
+	}
+}
+
+// The exercise promises these sizes, under "Your score".
+func TestShippedTestsAreSmall(t *testing.T) {
+	t.Parallel()
+	const maxCount, maxPartitions, maxBytes = 300, 3000, 5000
+
+	for rule, test := range shipped().Tests() {
+		for _, request := range test.Requests() {
+			req := request.Request
+			count, partitions, bytes := max(len(req.Members), len(req.Topics)), 0, len(req.Metadata)
+			for _, topic := range req.Topics {
+				count = max(count, len(topic.Name))
+				partitions += int(topic.Partitions)
+			}
+			for _, m := range req.Members {
+				count = max(count, len(m.ID))
+				bytes = max(bytes, len(m.Metadata))
+			}
+
+			if count > maxCount || partitions > maxPartitions || bytes > maxBytes {
+				t.Errorf("%s, %s: a count of %d, %d partitions, a subscription of %d bytes",
+					rule.File, test.Name, count, partitions, bytes)
+			}
+		}
 	}
 }

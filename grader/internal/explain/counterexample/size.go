@@ -42,7 +42,7 @@ func CompareIDs(a, b group.Member) int { return strings.Compare(a.ID, b.ID) }
 
 // IsLarge reports whether answering a request takes as long as hundreds of others.
 func IsLarge(req group.Request) bool {
-	const largeGroup, largeBytes = 20_000, 64 << 10 // about 250 members; two names of the greatest length
+	const largeGroup, largeBytes = 20_000, 64 << 10 // about 250 members; bytes
 
 	if req.Op == group.Decode {
 		return sizeOf(req) > largeBytes

@@ -77,15 +77,6 @@ var decoderMistakes = []Mistake{
 		Needs:     func(c *counterexample.Case) bool { return hasNullUserData(c) && c.Got.Refusal != "" },
 	},
 	{
-		ID:       "unsigned-name-length",
-		Ops:      inDecode,
-		Lesson:   badHeading,
-		Title:    "You read the length of a name without its sign",
-		What:     "The length of a name is signed. A negative one is an error.",
-		Hint:     "Read it as a signed int16, and refuse a length below 0.",
-		Variants: []reference.Knobs{{NameLengthUnsigned: true}},
-	},
-	{
 		ID:     "wrong-length-width",
 		Ops:    inDecode,
 		Lesson: bytesHeading,

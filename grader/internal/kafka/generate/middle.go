@@ -89,11 +89,6 @@ func middleSubscriptions() [][]byte {
 			add(group.Subscription{Version: int16(n), Topics: []string{"a"}})
 		}
 	}
-
-	// The lengths of these names are negative in 16 bits, although all their bytes are there.
-	for _, n := range []int{0x8000, 0x8001, 0x8100} {
-		all = append(all, kafkaFormat.write(0, []string{strings.Repeat("n", n)}, nil))
-	}
 	return all
 }
 

@@ -7,59 +7,42 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// unusualNames are sets of names that a program may take for the same, sort in another order,
-// or lose on their way through a library. The exercise says that a name can be any text. No set
-// needs Kafka's own order, which is a bonus.
+// unusualNames are sets of names that a program with a mistake about the rule takes for the same,
+// or treats specially. No set needs Kafka's own order, which is a bonus.
+//
+// A name is here only if the ordinary way of writing each language handles it. So there is no
+// "constructor", which every JavaScript object has, no "10", which such an object sorts as a number,
+// no emoji, which Java's readUTF refuses, and no "t:1", which breaks a key like topic + ":" + p.
 var unusualNames = [][]string{
 	// Nearly equal.
 	{"orders", "Orders", "ORDERS", "order"},
-	{"pay.eu", "pay_eu", "pay-eu", "payeu", "pay eu", "pay/eu"},
+	{"pay.eu", "pay_eu", "pay-eu", "payeu"},
 	{"logs", "logs-eu", "app-logs", "og", "logs.", ".logs"},
-	{"a", " a", "a ", "a\t", "a\n", " "},
+	{"a", " a", "a "},
 	{"ab", "ba", "Aa", "BB"}, // with the same sum of bytes, or the same hashCode in Java
-	{"\u00e9", "e\u0301", "e", "f", "\u00c9", "\u00df", "ss"},
+	{"\u00e9", "e\u0301", "e", "f", "\u00c9", "\u00df", "ss", "\u65e5\u672c"},
 	{"i", "I", "\u0131", "\u0130", "k", "\u212a"}, // equal in some upper or lower case
 
 	// Equal once they are joined with a partition or with each other.
-	{"t", "t1", "t-1", "t:1", "t 1", "t_1", "t-0"},
-	{"a", "b", "a,b", "a b", "a|b", "a:b", "a;b", "a=b"},
-	{"a", "aa", "a-a", "a.a", "a_a", "a:a", "a/a", "a|a", "a,a", "a a"},
+	{"t", "t1", "t-1", "t_1", "t-0"},
+	{"a", "aa", "a-a", "a.a", "a_a"},
 
-	// Taken for something else than text.
-	{"1", "01", "1.0", "10", "2", "-1", "0", "1e1"},
-	{"null", "None", "nil", "undefined", "true", "false", "NaN"},
-	{"constructor", "toString", "valueOf", "hasOwnProperty", "length", "__proto__"},
-	{"id", "error", "assignment", "topics", "memberId", "version"},
-	{"__consumer_offsets", "_schemas", "-", "..", "#a"},
-	{"a.c", "abc", "a*", ".*", "(a", "[a]", "a+", "^a$"},
-	{"%s", "%d", "100%", "%41", "A", "{}", "{0}", "$1", "${a}"},
-
-	// Escaped in JSON, or special in a decoder.
-	{`"`, `a"b`, `\`, `a\`, `\n`, `\u0041`, "'", "<a&b>", "}"},
-	{"a", "a\x00", "a\x00b", "\x00", "\x01", "\x7f", "\r"},
-	{"a", "\ufeffa", "\ufffd", "\u00a0", "\u0085", "\u2028", "\u65e5\u672c"},
-}
-
-// These names are for topics alone: no member has an empty id, and characters beyond U+FFFF
-// in an id would need Kafka's own order.
-var unusualTopics = [][]string{
-	{"", "a"},
-	{"a", "\U0001f600", "\U0001f601", "a\U0001f600"},
+	// Taken for a pattern, or for a topic of Kafka's own.
+	{"a.c", "abc", "a..", "..."},
+	{"__consumer_offsets", "_schemas", "a"},
 }
 
 // WithUnusualNames returns requests of an op whose members and topics have names that are nearly
-// equal, or that common libraries treat specially. They do not depend on any seed.
+// equal. They do not depend on any seed.
 func WithUnusualNames(op group.Op) []group.Request {
 	r := newRandom(fixedSeed)
 
 	var subscriptions [][]byte
 	var groups []group.Request
-	for i, names := range slices.Concat(unusualNames, unusualTopics) {
+	for _, names := range unusualNames {
 		subscriptions = append(subscriptions, wire.AppendHead(nil, group.Subscription{Topics: names}))
 		groups = append(groups, r.groupsCalled(numbered("c", len(names)), names)...)
-		if i < len(unusualNames) {
-			groups = append(groups, r.groupsCalled(names, names)...)
-		}
+		groups = append(groups, r.groupsCalled(names, names)...)
 	}
 
 	if op == group.Decode {

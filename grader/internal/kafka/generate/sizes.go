@@ -65,22 +65,12 @@ var Sizes = []Size{
 // MinSize is the smallest number that Around takes. Sample has the sizes below it.
 const MinSize = 4
 
-// Around returns requests of one of s.Ops in which the size is one less than each of the numbers,
-// and one more, as far as s.Max allows. A small number is also used itself; larger requests
-// take too long for that. The requests do not depend on any seed.
+// Around returns requests of one of s.Ops in which the size is each of the numbers, one less and
+// one more, as far as s.Max allows. The requests do not depend on any seed.
 func (s Size) Around(op group.Op, numbers []int) []group.Request {
-	large := 1000
-	if op.HasManyAnswers() { // a program may look at the whole group for each move
-		large = 100
-	}
-
 	var all []group.Request
 	for _, number := range numbers {
 		for n := number - 1; n <= min(number+1, s.Max); n++ {
-			if n == number && number >= large {
-				continue
-			}
-
 			r := newRandom(uint64(n)) // so that the other numbers make no difference
 			if s.groups != nil {
 				all = append(all, r.edgeRequests(op, s.groups(r, n))...)
@@ -190,14 +180,9 @@ func completed(s group.Subscription) []byte {
 	return append(wire.AppendHead(nil, s), strings.Join(later[:min(int(s.Version), len(later))], "")...)
 }
 
-// withTopics makes most names of a very long list empty. A simple decoder copies the rest of the
-// bytes after each name, so its time grows with the count times the length.
 func (r random) withTopics(n int) [][]byte {
-	const maxDistinct = 300
-
-	topics := make([]string, n)
-	copy(topics[max(0, n-maxDistinct):], r.shuffledNames("t", min(n, maxDistinct)))
-	return [][]byte{wire.AppendHead(nil, group.Subscription{Topics: topics, UserData: []byte{1}})}
+	s := group.Subscription{Topics: r.shuffledNames("t", n), UserData: []byte{1}}
+	return [][]byte{wire.AppendHead(nil, s)}
 }
 
 // withFalseCount returns invalid bytes that claim n topics. They are valid for a program that keeps
@@ -287,11 +272,8 @@ func fewPartitions(topic int) int {
 	return 1
 }
 
-// manyPartitions keeps both the group and the shares small. A simple program looks at every
-// member for each partition, or copies a member's list for each partition that it adds.
 func (r random) manyPartitions(n int) []group.Request {
-	const maxShare = 800
-	return []group.Request{alikeGroup(r.shuffledNames("c", 3+n/maxShare), n)}
+	return []group.Request{alikeGroup(r.shuffledNames("c", 3), n)}
 }
 
 func (r random) largeShares(n int) []group.Request {

@@ -77,6 +77,19 @@ func TestAround(t *testing.T) {
 	}
 }
 
+// A generation that is kept in 8 bits is wrong only if one claim is below the limit and one at it.
+func TestGenerationsCrossTheirBoundary(t *testing.T) {
+	i := slices.IndexFunc(Sizes, func(s Size) bool { return s.Name == "the generation" })
+	for _, limit := range []int32{128, 256, 32768, 65536} {
+		crosses := func(req group.Request) bool {
+			return req.Members[0].Generation == limit-1 && req.Members[1].Generation == limit
+		}
+		if !slices.ContainsFunc(Sizes[i].Around(group.Sticky, []int{int(limit)}), crosses) {
+			t.Errorf("no request has the generations %d and %d", limit-1, limit)
+		}
+	}
+}
+
 func TestAroundKeepsKafkasLimits(t *testing.T) {
 	i := slices.IndexFunc(Sizes, func(s Size) bool { return s.Name == "the length of a name in the bytes" })
 	all := Sizes[i].Around(group.Decode, []int{32768})
@@ -88,7 +101,7 @@ func TestAroundKeepsKafkasLimits(t *testing.T) {
 // Sorting by bytes, as in Go, and by UTF-16 units, as in Java, must both be correct.
 func TestUnusualNamesNeedNoBonus(t *testing.T) {
 	byUnits := func(a, b string) int { return slices.Compare(utf16.Encode([]rune(a)), utf16.Encode([]rune(b))) }
-	for _, names := range slices.Concat(unusualNames, unusualTopics) {
+	for _, names := range unusualNames {
 		sorted := slices.Sorted(slices.Values(names))
 		if !slices.IsSortedFunc(sorted, byUnits) || len(slices.Compact(sorted)) < len(names) {
 			t.Errorf("%q have no single order", names)

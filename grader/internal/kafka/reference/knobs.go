@@ -10,7 +10,6 @@ type Knobs struct {
 	RefuseFrom          int16 // refuse versions from this one on; 0 for none
 	FirstTopic          FirstTopic
 	NameLength          NameLength
-	NameLengthUnsigned  bool // read the length of a name without its sign
 	Unsigned            Unsigned
 	NoUserData          NoUserData
 	NullAsEmpty         bool // answer null user data as empty

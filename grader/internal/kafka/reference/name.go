@@ -18,9 +18,6 @@ const (
 
 func (d *decoder) topicName() string {
 	length := d.number(cmp.Or(d.NameLengthWidth, int16Width), NamePart)
-	if d.NameLengthUnsigned {
-		length = int(uint16(length))
-	}
 	if length < 0 || d.NameLength == ByteLength {
 		return toText(d.next(length))
 	}
