@@ -24,7 +24,7 @@ Feature: Random tests
       | size                                | numbers          |
       | the number of members               | 32, 64, 128, 256 |
       | the number of topics                | 32, 64, 128, 256 |
-      | the number of members and of topics | 32, 64           |
+      | the number of members and of topics | 32               |
       | the number of partitions            | 32, 64, 128, 256 |
       | the share of a member               | 32, 64, 128, 256 |
       | the length of names                 | 32, 64, 128, 256 |

@@ -40,7 +40,7 @@ func TestFaultCostsOnlyItsRules(t *testing.T) {
 				dir := gradertest.Solution(t,
 					gradertest.After(gradertest.DecodeBegins, atRequest),
 					gradertest.After("\treturn s, in.err\n}\n", fmt.Sprintf(heavyParts, start)))
-				checkOnlyRulesWith(t, planted, c, grade(t, dir))
+				checkOnlyRulesWith(t, planted, c, gradeWith(t, dir, c, final()))
 			})
 		}
 	}
@@ -108,9 +108,7 @@ func TestHangIsShownOnARequestThatHangs(t *testing.T) {
 			"var warmUp = sync.OnceFunc(func() { time.Sleep(300 * time.Millisecond) })"),
 		gradertest.ImportInAssign("sync"), gradertest.ImportInAssign("time"))
 
-	s := settings()
-	s.StopAtTimeout = true
-	if r := gradeWith(t, dir, must(shipped()), s); len(r.Problems[0].Case.Members) != 3 {
+	if r := grade(t, dir); len(r.Problems[0].Case.Members) != 3 {
 		t.Errorf("%s %s", r.Next, r.Problems[0].Case.Request)
 	}
 }

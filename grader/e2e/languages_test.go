@@ -19,9 +19,9 @@ func TestSampleSubmissions(t *testing.T) {
 	for _, s := range samples(t) {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			s.check(t, must(shipped()))
+			s.check(t, must(shipped()), settings())
 			if s.isCorrect() { // nothing may ever be said against it
-				s.check(t, otherSeed)
+				s.check(t, otherSeed, settings())
 			}
 		})
 	}

@@ -41,6 +41,13 @@ func settings() grading.Settings {
 	return s
 }
 
+// final are the settings for a score, with which every rule runs.
+func final() grading.Settings {
+	s := settings()
+	s.Mode = grading.Final
+	return s
+}
+
 // impatient are the settings for programs that hang, since a test has to wait for that.
 func impatient() grading.Settings {
 	s := settings()

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 )
@@ -161,7 +162,7 @@ func hasScript(clone tree) bool { return clone["mine/run"] != "" }
 
 func gradeAt(t *testing.T, level sandbox.Level, zips map[string]string) {
 	s := settings()
-	s.Final = true
+	s.Mode = grading.Final
 	s.Limits.Sandbox = must(sandbox.At(level))
 
 	for name, packed := range zips {

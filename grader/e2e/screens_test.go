@@ -3,6 +3,7 @@ package e2e
 import (
 	"bytes"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -96,7 +97,6 @@ func TestScreens(t *testing.T) {
 				withLine = impatient()
 			}
 			withLine.LineTimeout = time.Hour
-			withLine.StopAtTimeout = true
 			withLine.Trace = true
 
 			dir := gradertest.Solution(t, changes...)
@@ -114,6 +114,8 @@ func TestScreens(t *testing.T) {
 	}
 }
 
+var goVersion = regexp.MustCompile(`Go 1\.\S*\w`)
+
 // asStarter returns the report as if its folder were called starter.
 func asStarter(r *report.Report) *report.Report {
 	dir := filepath.ToSlash(r.Submission)
@@ -124,6 +126,7 @@ func asStarter(r *report.Report) *report.Report {
 			p.Case.Got = strings.ReplaceAll(p.Case.Got, dir, "starter")
 		}
 	}
+	r.Next = goVersion.ReplaceAllString(r.Next, "Go 1.N")
 	r.Build.Output = strings.ReplaceAll(r.Build.Output, dir, "starter")
 	return r
 }

@@ -13,12 +13,14 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 )
 
 // sample is a program in testdata/submissions. Its author knew the contract and a list of
-// mistakes, but not the grader.
+// mistakes, but not the grader. Those with "clumsy" in their names are correct, but written as a
+// beginner would.
 type sample struct {
 	name     string
 	mistakes []string // sorted
@@ -50,12 +52,12 @@ func (s sample) compiler() string {
 }
 
 // check grades the sample, and compares the mistakes that are named.
-func (s sample) check(t *testing.T, c *course.Course) {
+func (s sample) check(t *testing.T, c *course.Course, how grading.Settings) {
 	if s.compiler() != "" {
 		needCompiler(t, s.compiler())
 	}
 
-	r := gradeWith(t, filepath.Join("testdata/submissions", s.name), c, settings())
+	r := gradeWith(t, filepath.Join("testdata/submissions", s.name), c, how)
 	got := namedIn(r)
 	if got == nil && len(r.Problems) > 0 {
 		got = []string{mistake.Unknown} // it is described, but has no name

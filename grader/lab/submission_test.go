@@ -61,7 +61,7 @@ func TestProgramChanges(t *testing.T) {
 	got := awaitBuild()
 	var out strings.Builder
 	writeStatus(&out, got)
-	want := regexp.MustCompile(`does not compile\.\n  .*main.go:3:15: undefined: oops`)
+	want := regexp.MustCompile(`does not compile with Go .*\.\n  .*main.go:3:15: undefined: oops`)
 	if got.Leads || got.Building || !want.MatchString(out.String()) {
 		t.Errorf("after a compile error: %+v\n%s", got, &out)
 	}

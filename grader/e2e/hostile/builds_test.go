@@ -27,7 +27,7 @@ type hostileFolder struct {
 
 const (
 	emptyProgram = "package main\n\nfunc main() {}\n"
-	noCompile    = "the program does not compile"
+	noCompile    = "your program does not compile"
 )
 
 // write writes the files. $DIR in a text stands for the folder of the grader's

@@ -98,7 +98,7 @@ var (
 
 	// misreading are the mistakes that consist in reading a number in another way.
 	misreading = []string{
-		"metadata-as-text", "little-endian-lengths", "unsigned-lengths", "unsigned-name-length", "wrong-length-width",
+		"metadata-as-text", "little-endian-lengths", "unsigned-lengths", "wrong-length-width",
 	}
 )
 

@@ -32,6 +32,10 @@ type Batch struct {
 	// it returns both a report and the error.
 	GradeOne func(ctx context.Context, path string) (*report.Report, error)
 
+	// Runtime returns the version of what runs a language now. A score depends on it: a program
+	// that a newer Python accepts must not keep the 0 that an older one gave it.
+	Runtime func(language string) string
+
 	Jobs  int          // uploads at a time; 0 for one per processor
 	Fresh bool         // also grade uploads that have a current record
 	Done  func(Result) // is called for each upload, one call at a time
@@ -82,7 +86,7 @@ func (b Batch) Grade(ctx context.Context) error {
 // grade stores the record of one upload. The error is that of ctx or of the store.
 func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 	r, err := b.Store.read(b.Part, u.Name)
-	isCurrent := err == nil && !b.Fresh && !b.Part.unknown[u.Name] && r.Verdict != report.NotGraded && r.Trouble == ""
+	isCurrent := err == nil && b.isCurrent(u, r)
 	if !isCurrent {
 		r = b.newRecord(ctx, u)
 		r.Key = b.Part.Keys[u.Name]
@@ -94,6 +98,14 @@ func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 	// An old record is written too, since its pages may have to disclose less now.
 	result := Result{Name: u.Name, Report: r.Report, Old: isCurrent}
 	return result, b.Store.write(u.Name, r, b.Part.Disclose)
+}
+
+// isCurrent reports whether the stored record of an upload can stand for a new grading.
+func (b Batch) isCurrent(u export.Upload, r record) bool {
+	if b.Fresh || b.Part.unknown[u.Name] || r.Verdict == report.NotGraded || r.Trouble != "" {
+		return false
+	}
+	return r.Work == nil || r.Runtime == b.Runtime(r.Work.Language)
 }
 
 func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
@@ -112,6 +124,7 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 	r := record{Document: graded.Document()}
 	if graded.Work != nil {
 		r.Program = graded.Work.Fingerprint
+		r.Runtime = b.Runtime(graded.Work.Language)
 	}
 	if err != nil {
 		r.Trouble = text.Escape(err.Error())

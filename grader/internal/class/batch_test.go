@@ -71,6 +71,31 @@ func TestOnlyChangesAreGraded(t *testing.T) {
 	}
 }
 
+func TestNewRuntimeRegradesItsLanguage(t *testing.T) {
+	b := fakeBatch(t, tree{"ann/run": "broken Python", "bob/run": "pass Java"}.Write(t, t.TempDir()), Whole)
+	b.GradeOne = func(ctx context.Context, path string) (*report.Report, error) {
+		r, err := fakeGrade(ctx, path)
+		r.Work = &report.Work{Language: orders(path)[1]}
+		return r, err
+	}
+	versions := map[string]string{"Python": "3.11", "Java": "17"}
+	b.Runtime = func(language string) string { return versions[language] }
+	run(t, b)
+
+	versions["Python"] = "3.12"
+	for _, want := range []string{"ann", ""} {
+		graded := ""
+		b.Done = func(r Result) {
+			if !r.Old {
+				graded += r.Name
+			}
+		}
+		if run(t, b); graded != want {
+			t.Errorf("graded %q, want %q", graded, want)
+		}
+	}
+}
+
 func TestStoppedAndContinued(t *testing.T) {
 	class := fakeClass(t, 4)
 	ctx, stop := context.WithCancel(t.Context())

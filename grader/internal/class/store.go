@@ -51,6 +51,7 @@ type record struct {
 
 	Key     string `json:"key"`               // see Part.Keys
 	Program string `json:"program"`           // Work.Fingerprint, under the name that scripts know
+	Runtime string `json:"runtime,omitempty"` // see Batch.Runtime
 	Trouble string `json:"trouble,omitempty"` // what went wrong in the grader
 }
 

@@ -79,6 +79,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	printAttention(s, coverage)
 
 	s.Gap()
+	c.Mode = grading.Final
 	isSound := len(coverage.Untrue) == 0
 	for _, dir := range []string{"solution", "starter"} {
 		r, err := grading.Grade(ctx, dir, grading.Loaded(loaded), c.Settings)

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/spf13/pflag"
@@ -22,6 +23,7 @@ import (
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -113,6 +115,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	progress.Update("grading the first submissions")
 	counter := classProgress{log: std.Err, line: progress, total: len(batch.Part.Uploads), began: time.Now()}
 	batch.Done = counter.show
+	batch.Runtime = c.runtimes(ctx)
 	err = batch.Grade(ctx)
 	progress.Done()
 
@@ -197,16 +200,30 @@ func (c *classCommand) newBatch(all export.Roster, loaded *course.Course, path s
 		Seed:     class.SeedSum(seed),
 		Disclose: c.disclose,
 	}
-	goVersion, _ := student.GoTools() // the versions of other runtimes are not known here
 
 	batch := class.Batch{
-		Part:     class.NewPart(all, c.shard, terms, fmt.Sprintln(goVersion, c.gradeArgs(), wordsOfCourse(loaded))),
+		Part:     class.NewPart(all, c.shard, terms, fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded))),
 		Store:    c.store,
 		GradeOne: grade.Grade,
 		Jobs:     int(c.jobs),
 		Fresh:    c.fresh,
 	}
 	return batch, c.store.KeepSeed(seed)
+}
+
+// runtimes returns a Batch.Runtime. It looks for each runtime once, when it is first needed.
+func (c *classCommand) runtimes(ctx context.Context) func(language string) string {
+	found := map[string]func() string{}
+	for l := range submission.Other + 1 {
+		found[l.String()] = sync.OnceValue(func() string { return student.Runtime(ctx, l, c.Limits) })
+	}
+
+	return func(language string) string {
+		if find := found[language]; find != nil {
+			return find()
+		}
+		return "" // the record is damaged
+	}
 }
 
 // gradeArgs returns the arguments of the grade command. The seed and the folders of the course
@@ -231,7 +248,7 @@ func folderArgs(c *course.Course) []string {
 // only a backstop.
 func (c *classCommand) timeout(loaded *course.Course) time.Duration {
 	const (
-		runsOfARule = 3 // in a used process, in a new one, and to confirm a timeout
+		runsOfARule = 4 // the first, and three to confirm a crash
 		builds      = 5 // two of the program, and the controls
 		busyMachine = 2 // the limits count the program's own time, not that on the wall
 	)

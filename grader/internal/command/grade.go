@@ -91,8 +91,9 @@ func (g *gradeCommand) grade(
 ) (*report.Report, error) {
 	progress := cli.NewProgress(std.Err)
 	g.previewed = false
-	g.Final = g.needsScore()
-	g.StopAtTimeout = !g.Final
+	if g.needsScore() {
+		g.Mode = grading.Final
+	}
 	g.Progress = func(step string) { progress.Start(step) }
 	g.Preview = func(r *report.Report) {
 		progress.Done()

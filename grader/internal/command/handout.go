@@ -115,7 +115,8 @@ func checkUnsolved(ctx context.Context, s *text.Screen, c *course.Course) (err e
 		return err
 	}
 
-	r, err := grading.Grade(ctx, "starter", grading.Loaded(c), grading.Settings{Limits: limits})
+	settings := grading.Settings{Mode: grading.Final, Limits: limits}
+	r, err := grading.Grade(ctx, "starter", grading.Loaded(c), settings)
 	if err == nil && !printProgram(s, r, false) {
 		return errors.New("the starter cannot be handed out like this")
 	}

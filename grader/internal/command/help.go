@@ -58,7 +58,6 @@ func (h *helpCommand) run(ctx context.Context, std cli.Streams, args []string) e
 
 	progress := cli.NewProgress(std.Err)
 	h.Progress = progress.Start
-	h.StopAtTimeout = true
 	r, err := grading.Grade(ctx, args[0], course, h.Settings)
 	progress.Done()
 	if r == nil {

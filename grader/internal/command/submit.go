@@ -74,7 +74,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, args []string)
 
 	progress := cli.NewProgress(std.Err)
 	s.Progress = progress.Start
-	s.Final = true
+	s.Mode = grading.Final
 	r, err := grading.Grade(ctx, s.out, load, s.Settings)
 	progress.Done()
 	if r == nil {

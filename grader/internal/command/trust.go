@@ -38,7 +38,7 @@ func (t trust) args() []string {
 func (t trust) secure(box *sandbox.Sandbox) error {
 	const readMore = "grader/internal/student/sandbox/README.md says what each level needs"
 
-	_, cache := student.GoTools() // it has the solution, and other students' programs
+	cache := student.GoCache() // it has the solution, and other students' programs
 	box.Hide(cache)
 
 	if t.allowsScripts && box.Level != sandbox.Full {

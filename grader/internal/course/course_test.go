@@ -192,7 +192,7 @@ func TestInstructorScalesTheTests(t *testing.T) {
 		tests, requests int // of the rule, and of its first test
 	}{
 		{given: "7 random requests", tests: 1, requests: 7},
-		{given: "requests in which the version is around 10, 2000", tests: 1, requests: 5},
+		{given: "requests in which the version is around 10, 2000", tests: 1, requests: 6},
 		{given: `each subscription in "golden/sub-kafka-node-*.bin"`, tests: len(kafkaNodeFiles(t)), requests: 2},
 	} {
 		rule := mustLoad(t, files{"1-read/m.feature": many(test.given, decoded)}).Levels[0].Rules[0]

@@ -42,7 +42,7 @@ func confirm(timedOut bool, control func() error, repeat func() (failed bool, er
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
 	program, buildErr := buildAndStart(ctx, source, a.Limits)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
-	if !isBroken || !a.Final {
+	if !isBroken || a.Mode != Final {
 		return program, buildErr
 	}
 

@@ -60,7 +60,7 @@ func TestOnlyConfirmedFaultsCostPoints(t *testing.T) {
 			rule := &course.Rule{Points: 5, Counts: true, Hidden: hidden, Tests: []*course.Test{testOf("a")}}
 			c := &course.Course{Levels: []*course.Level{{Rules: []*course.Rule{rule}}}}
 			m := &machine{t: t, script: script}
-			a := &attempt{Settings: Settings{Limits: student.DefaultLimits(), Final: true}, course: c}
+			a := &attempt{Settings: Settings{Mode: Final, Limits: student.DefaultLimits()}, course: c}
 			a.target.Start = func(student.Limits) explain.Session { return m }
 			a.newControl = func() (control, error) { return m, nil }
 

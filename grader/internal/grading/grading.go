@@ -26,22 +26,30 @@ import (
 	"muster/grader/internal/student/submission"
 )
 
+// A Mode says what a grading is for. Both modes have the same tests and limits, and differ only in
+// what follows a failure that the machine could have caused.
+type Mode int
+
+const (
+	// Practice is for a student who is waiting. Nothing is confirmed, and the run ends at the first
+	// timeout. The report then explains the timeout, and has no score unless all rules that count
+	// have run.
+	Practice Mode = iota
+
+	// Final is for a score that somebody relies on. Every rule runs, a failed build, a crash or a
+	// timeout has to be confirmed, and the report says what an instructor should look at.
+	Final
+)
+
 // Settings say how submissions are graded.
 type Settings struct {
+	Mode        Mode
 	Limits      student.Limits
 	LineTimeout time.Duration // for fault localisation; 0 turns it off
 	Trace       bool          // trace the program on the first problem's case
 
 	// SourceOnly refuses to grade a submission that has a run script.
 	SourceOnly bool
-
-	// Final says that the score goes to a gradebook or a platform. Then a failed build, a crash or
-	// a timeout has to be confirmed, and the report says what an instructor should look at.
-	Final bool
-
-	// StopAtTimeout ends the run at the first timeout, for a student who is waiting. The report
-	// explains the timeout, and has no score unless all rules that count have run.
-	StopAtTimeout bool
 
 	// Progress is called at the start of each phase, with a text such as "building starter". It may
 	// be nil.
@@ -116,8 +124,8 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 	return a.build(ctx, source)
 }
 
-// GradeLeader grades a leader that needs no build, such as the reference with a mistake.
-// The leader must be safe for concurrent use.
+// GradeLeader grades a leader that needs no build, such as the reference with a mistake, in the mode
+// Practice. The leader must be safe for concurrent use.
 func GradeLeader(ctx context.Context, name string, l group.Leader, c *course.Course) (*report.Report, error) {
 	return newInProcess(name, l, c).grade(ctx)
 }
@@ -158,7 +166,7 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 		optionalErr = a.runOptional(ctx, optional, visibleRules)
 	}
 	h, helpErr := a.explain(ctx, results)
-	if a.Final {
+	if a.Mode == Final {
 		a.work.Overfitted = a.overfitted(ctx, results, h.problems)
 	}
 
@@ -180,7 +188,7 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 // runCounted runs the levels that make up the score. For a final score it also confirms the
 // failures that the machine could have caused.
 func (a *attempt) runCounted(ctx context.Context, levels []*levelResult, hidden bool) error {
-	if err := a.runLevels(ctx, levels, hidden); err != nil || !a.Final {
+	if err := a.runLevels(ctx, levels, hidden); err != nil || a.Mode != Final {
 		return err
 	}
 	return a.confirmRules(ctx, levels, hidden)

@@ -54,38 +54,32 @@ func tooSlow(limit time.Duration) group.Answer {
 // run.
 const visibleRules, hiddenRules = false, true
 
-// errTimeout ends a run at its first timeout; see Settings.StopAtTimeout.
+// errTimeout ends a run at its first timeout; see Practice.
 var errTimeout = errors.New("a request has timed out")
 
 // runLevel runs the visible or the hidden rules of a level, and stores their results in level.
 //
-// Starting a program can take longer than a whole rule, so a process is kept until a rule fails.
-// Yet a rule must not fail because of what an earlier rule has left behind, such as a full cache.
-// So a rule that fails in a used process runs again in a new one, and the second result stands.
+// Starting a program can take longer than a whole rule, so the rules of a level share one process.
+// The leader starts another only after a crash or a timeout. A wrong answer stands, even if its
+// cause is something that the program has kept from an earlier rule.
 func (a *attempt) runLevel(ctx context.Context, level *levelResult, hidden bool) error {
 	leader := a.target.Start(a.Limits)
 	defer leader.Close()
 
 	// A program that ignores the strategy answers by range, and has not begun the level.
-	checksStrategy := level.Op().IsStrategy() && !hidden
-	if checksStrategy && !Implements(ctx, leader, level.Op()) {
+	if level.Op().IsStrategy() && !hidden && !Implements(ctx, leader, level.Op()) {
 		level.ignored = true
 		if !level.Counts() {
 			return nil
 		}
 	}
 
-	isUsed := checksStrategy // whether the process has had requests
 	for i, rule := range level.Rules {
 		if rule.Hidden != hidden {
 			continue
 		}
 
 		result, err := runRule(ctx, rule, leader, a.Limits.Rule)
-		if err == nil && !result.passed() && isUsed && !a.stopsAt(level, result) {
-			leader.Close()
-			result, err = runRule(ctx, rule, leader, a.Limits.Rule)
-		}
 		if err != nil {
 			return err
 		}
@@ -94,18 +88,16 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, hidden bool)
 		if a.stopsAt(level, result) {
 			return errTimeout
 		}
-		if isUsed = result.passed(); !isUsed {
-			leader.Close()
-		}
 	}
 	return nil
 }
 
-// stopsAt reports whether the result of a rule ends the run; see Settings.StopAtTimeout. A timeout
+// stopsAt reports whether the result of a rule ends the run; see Practice. A timeout
 // in a hidden rule does not, because it could not be shown. Nor does a timeout in a bonus rule of a
 // level that counts, because the rules with points must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
-	return a.StopAtTimeout && result.timedOut() != nil && !result.Hidden && result.Counts == level.Counts()
+	isShown := !result.Hidden && result.Counts == level.Counts()
+	return a.Mode == Practice && isShown && result.timedOut() != nil
 }
 
 // runLevels runs levels concurrently, each with its own process, and returns the error of the first

@@ -73,50 +73,35 @@ func TestRunRule(t *testing.T) {
 	}
 }
 
-// wearing is a correct program, except that each process fails after some requests.
-type wearing struct {
-	inProcess
-	lifetime int
-	failure  group.Answer
-}
+// wearing is a correct program, except that each process answers wrongly after some requests.
+type wearing struct{ lifetime, answered int }
 
-func (p wearing) start(student.Limits) explain.Session { return &wearingSession{wearing: p} }
+func (p *wearing) Close() { p.answered = 0 }
 
-type wearingSession struct {
-	wearing
-	answered int
-}
-
-func (s *wearingSession) Close() { s.answered = 0 }
-
-func (s *wearingSession) Send(_ context.Context, req group.Request) (group.Answer, error) {
-	if s.answered++; s.answered > s.lifetime {
-		return s.failure, nil
+func (p *wearing) Send(_ context.Context, req group.Request) (group.Answer, error) {
+	if p.answered++; p.answered > p.lifetime {
+		return group.Answer{Subscription: &group.Subscription{Version: -1}}, nil
 	}
 	return correct(req), nil
 }
 
-// What earlier rules leave behind in a process fails no rule: each has the result that it has alone.
-func TestRuleDoesNotDependOnOtherRules(t *testing.T) {
+// A level has one process, and no rule gets a second try in another.
+func TestWrongAnswerStands(t *testing.T) {
 	t.Parallel()
-	const lifetime = 100
+	level := newResults(shipped())[0]
+	inFirstRule := 0
+	for _, test := range level.Rules[0].Tests {
+		inFirstRule += len(test.Requests())
+	}
 
-	for _, failure := range []group.Answer{refusal, crash, hang} {
-		a := newInProcess("ann", nil, shipped())
-		a.target.Start = wearing{lifetime: lifetime, failure: failure}.start
-		levels, _ := splitLevels(newResults(shipped()))
-		if err := a.runLevels(t.Context(), levels, visibleRules); err != nil {
-			t.Fatal(err)
-		}
-
-		for rule := range visible(levels) {
-			requests := 0
-			for _, test := range rule.Tests {
-				requests += len(test.Requests())
-			}
-			if rule.passed() != (requests <= lifetime) {
-				t.Errorf("%+v: %s has %d requests, and passed is %v", failure, rule.File, requests, rule.passed())
-			}
+	a := newInProcess("ann", nil, shipped())
+	a.target.Start = func(student.Limits) explain.Session { return &wearing{lifetime: inFirstRule} }
+	if err := a.runLevel(t.Context(), level, visibleRules); err != nil {
+		t.Fatal(err)
+	}
+	for i, rule := range level.rules {
+		if rule.passed() != (i == 0) {
+			t.Errorf("%s: passed is %v", rule.File, rule.passed())
 		}
 	}
 }
@@ -128,10 +113,9 @@ func hangingWithThreeMembers(req group.Request) group.Answer {
 	return making("first-topic-only")(req)
 }
 
-func TestStopAtTimeout(t *testing.T) {
+func TestPracticeStopsAtTimeout(t *testing.T) {
 	t.Parallel()
 	a := newInProcess("ann", gradertest.LeaderFunc(hangingWithThreeMembers), shipped())
-	a.StopAtTimeout = true
 
 	r, err := a.grade(t.Context())
 	if err != nil {
@@ -144,8 +128,9 @@ func TestStopAtTimeout(t *testing.T) {
 		t.Errorf("the problems are %+v", r.Problems)
 	}
 
-	if whole := grade(t, shipped(), hangingWithThreeMembers); whole.Stopped || whole.Points == 0 {
-		t.Errorf("a whole run has %+v", whole.Score)
+	whole, err := Score(t.Context(), gradertest.LeaderFunc(hangingWithThreeMembers), shipped())
+	if err != nil || whole.Points == 0 {
+		t.Errorf("%v: a whole run has %+v", err, whole.Score)
 	}
 }
 
@@ -158,7 +143,6 @@ func TestTimeoutBeyondTheScore(t *testing.T) {
 		}
 		return correct(req)
 	}), shipped())
-	a.StopAtTimeout = true
 
 	r, err := a.grade(t.Context())
 	if err != nil || r.Points != 100 || r.Problems[0].ID != mistake.NoAnswer {
@@ -178,7 +162,6 @@ func TestTimeoutInABonusRuleKeepsTheScore(t *testing.T) {
 		}
 		return correct(req)
 	}), c)
-	a.StopAtTimeout = true
 
 	if r, err := a.grade(t.Context()); err != nil || r.Points != 100 {
 		t.Errorf("%v: %+v", err, r.Scorecard)

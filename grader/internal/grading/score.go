@@ -87,6 +87,7 @@ func (l *levelResult) shownName(i int) (name, file string) {
 // leader must be safe for concurrent use.
 func Score(ctx context.Context, l group.Leader, c *course.Course) (report.Scorecard, error) {
 	a := newInProcess("", l, c)
+	a.Mode = Final
 	results := newResults(c)
 	counted, _ := splitLevels(results)
 

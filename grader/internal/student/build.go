@@ -84,7 +84,7 @@ func (p *Program) compileError(output string) error {
 	for _, name := range p.LeftOut {
 		output += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.EscapeLine(name))
 	}
-	return &Broken{Reason: "the program does not compile", Output: firstErrors(output)}
+	return &Broken{Reason: p.failsTo("compile"), Output: firstErrors(output)}
 }
 
 // firstErrors returns the first lines of a compiler's output, without the headings of

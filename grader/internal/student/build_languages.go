@@ -21,8 +21,7 @@ import (
 
 // buildPython checks the syntax of a Python program.
 func (p *Program) buildPython(ctx context.Context, limits Limits) error {
-	// Python 2 has no -I, which also keeps the student's files from being imported.
-	python, err := p.findRuntime(ctx, limits, []string{"python3", "python", "py"}, "-I", "-c", "pass")
+	python, err := p.findRuntime(ctx, limits)
 	if err != nil {
 		return err
 	}
@@ -46,11 +45,11 @@ const (
 	nodePreloadSource = `require("module")._nodeModulePaths = () => [];`
 )
 
+const nodeNoPackages = "--no-global-search-paths"
+
 // buildJavaScript checks the syntax of a JavaScript program.
 func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
-	const noPackages = "--no-global-search-paths"
-
-	node, err := p.findRuntime(ctx, limits, []string{"node", "nodejs"}, noPackages, "--version")
+	node, err := p.findRuntime(ctx, limits)
 	if err != nil {
 		return err
 	}
@@ -58,7 +57,7 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 	if err := p.writeFiles(submission.Files{nodePreload: []byte(nodePreloadSource)}); err != nil {
 		return err
 	}
-	runtime := []string{node, noPackages, "--require", "./" + nodePreload}
+	runtime := []string{node, nodeNoPackages, "--require", "./" + nodePreload}
 	p.argv = slices.Concat(runtime, []string{p.Language.MainFile()})
 	p.wrapper = slices.Concat(runtime, []string{"--expose-internals"}) // for Node's own parser
 
@@ -94,17 +93,26 @@ var javaOptions = []string{
 	"-Djava.io.tmpdir=.", "-Duser.home=.", // Java does not take them from the environment
 }
 
+// javaRelease is the version of the language and its library that every JDK compiles for. A newer
+// JDK at home would otherwise accept a program, such as one that calls List.getFirst, that the
+// instructor's JDK refuses.
+const javaRelease = "17"
+
+// javacOptions returns the options of every run of the compiler.
+func javacOptions() []string {
+	var options []string
+	for _, option := range javaOptions {
+		options = append(options, "-J"+option)
+	}
+	return append(options, "--release", javaRelease)
+}
+
 // classFolder is where the compiled classes of a Java program go.
 const classFolder = ".classes"
 
 // buildJava compiles a Java program.
 func (p *Program) buildJava(ctx context.Context, limits Limits) error {
-	var options []string
-	for _, option := range javaOptions {
-		options = append(options, "-J"+option)
-	}
-
-	javac, err := p.findRuntime(ctx, limits, []string{"javac"}, append(options, "-version")...)
+	javac, err := p.findRuntime(ctx, limits)
 	if err != nil {
 		return err
 	}
@@ -120,7 +128,7 @@ func (p *Program) buildJava(ctx context.Context, limits Limits) error {
 	for i, name := range sources {
 		sources[i] = "./" + name // so that no name is taken for an option
 	}
-	return p.compile(ctx, limits, slices.Concat([]string{javac}, options, []string{
+	return p.compile(ctx, limits, slices.Concat([]string{javac}, javacOptions(), []string{
 		"-encoding", "UTF-8", "-d", classFolder, "-sourcepath", strings.Join(folders, string(filepath.ListSeparator)),
 	}, sources))
 }
@@ -155,39 +163,6 @@ func (p *Program) javaMain() []byte { return p.Files[path.Join(p.MainPackage, p.
 
 func (p *Program) mainClass() string {
 	return strings.TrimPrefix(submission.JavaPackage(p.javaMain())+".Main", ".")
-}
-
-// findRuntime returns the path of the first of the named programs that succeeds with these
-// arguments in the sandbox. Windows and macOS have placeholders that only print advice.
-func (p *Program) findRuntime(ctx context.Context, limits Limits, names []string, args ...string) (string, error) {
-	problem := notInstalled(names[0])
-	for _, file := range lookPathAll(names) {
-		cmd := p.command(limits, compiling, append([]string{file}, args...)...)
-		output, err := p.runBuild(ctx, cmd, limits.Build)
-		if err != nil {
-			return "", fmt.Errorf("trying %s: %v", file, err) // not wrapped, as it is never the student's
-		}
-		if output == "" {
-			return file, nil
-		}
-		problem = fmt.Errorf("%s does not work for submissions; install it for all users: %s",
-			file, firstErrors(output))
-	}
-	return "", problem
-}
-
-// lookPathAll returns every program on the PATH that has one of the names. The first one may
-// be in a home that submissions cannot enter.
-func lookPathAll(names []string) []string {
-	var files []string
-	for _, name := range names {
-		for _, dir := range filepath.SplitList(os.Getenv("PATH")) {
-			if file, err := exec.LookPath(filepath.Join(dir, name)); err == nil && filepath.IsAbs(file) {
-				files = append(files, file)
-			}
-		}
-	}
-	return files
 }
 
 var javaPosition = regexp.MustCompile(`(?m)^\.[/\\]`)

@@ -17,7 +17,7 @@ import (
 
 const (
 	emptyMain = "package main\n\nfunc main() {}\n"
-	noCompile = "the program does not compile"
+	noCompile = "your program does not compile"
 )
 
 // buildCase is a submission and the error that building it returns.
@@ -61,6 +61,10 @@ func wantBuild(t *testing.T, dir, reason, output string) {
 		if err := p.Close(); err != nil {
 			t.Error(err)
 		}
+	}
+
+	if reason == noCompile {
+		reason += " with " + Runtime(t.Context(), submission.Go, DefaultLimits())
 	}
 
 	var broken *Broken

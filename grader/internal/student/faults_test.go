@@ -132,7 +132,8 @@ func TestCheckStart(t *testing.T) {
 
 		err := withFaults(t, fault).CheckStart(t.Context(), limits)
 		_, isBroken := errors.AsType[*Broken](err)
-		if !isBroken || err.Error() != "your program does not start: "+want {
+		if !isBroken || !strings.HasPrefix(err.Error(), "your program does not start") ||
+			!strings.HasSuffix(err.Error(), ": "+want) {
 			t.Errorf("%s: got %v, want %s", fault, err, want)
 		}
 	}

@@ -43,6 +43,7 @@ func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 		return err
 	}
 
+	p.runtime = tools.name()
 	p.module = p.modulePath(tools)
 	err = p.writeFiles(submission.Files{
 		"go.mod": fmt.Appendf(nil, "module %s\n\ngo %s\n", p.module, p.goVersion(tools)),

@@ -158,7 +158,7 @@ func (p *Program) startError(process *process) error {
 	if missingModule.MatchString(message) {
 		message += "\nOnly the standard library and your own files can be imported, even if more is installed."
 	}
-	reason := "your program does not start: it " + process.howEnded() + " before it read a request"
+	reason := p.failsTo("start") + ": it " + process.howEnded() + " before it read a request"
 	return &Broken{Reason: reason, Output: message, Own: true}
 }
 

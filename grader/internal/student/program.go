@@ -49,6 +49,7 @@ type Program struct {
 	// is "" if there is no such command, as for a program in an archive.
 	StartCommand string
 
+	runtime string // what builds and runs it, such as "Python 3.11.7"; "" for a run script
 	module  string // the path of the Go module, which stack traces contain
 	argv    []string
 	wrapper []string // the command that runs a source file of the language; nil for Go

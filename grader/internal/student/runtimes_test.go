@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -20,6 +21,8 @@ const samples = "../../e2e/testdata/submissions/"
 func TestPython(t *testing.T) { checkCorrectProgram(t, samples+"python-right") }
 
 func TestJavaScript(t *testing.T) { checkCorrectProgram(t, samples+"js-right") }
+
+var withVersion = regexp.MustCompile(`^(Python|Node|Java 17 \(JDK) \d+`)
 
 // A main file is enough, in the best sandbox and by the command that is shown.
 func TestWithoutScripts(t *testing.T) {
@@ -58,6 +61,10 @@ func TestWithoutScripts(t *testing.T) {
 			_, err = p.BuildFiles(t.Context(), submission.Files{main: []byte("}\n")}, limits)
 			if broken, ok := errors.AsType[*Broken](err); !ok || !strings.Contains(broken.Output, main) {
 				t.Errorf("a syntax error: got %v", err)
+			}
+			if name := Runtime(t.Context(), p.Language, limits); !withVersion.MatchString(name) ||
+				!strings.Contains(err.Error(), "does not compile with "+name) {
+				t.Errorf("the runtime is %q, and the error: %v", name, err)
 			}
 		})
 	}

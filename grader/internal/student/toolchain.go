@@ -55,11 +55,14 @@ func (t toolchain) canImport(path string) bool {
 	return err == nil && len(found.GoFiles) > 0 && found.Name != "main" && found.Name != "cgo"
 }
 
-// GoTools returns the version of the Go that compiles submissions, and the folder of its build
-// cache. Both are "" if there is no Go; a submission that needs it gets the error.
-func GoTools() (version, cache string) {
+// name returns a name such as "Go 1.26.8", or "" for the zero toolchain.
+func (t toolchain) name() string { return strings.Replace(t.GOVERSION, "go", "Go ", 1) }
+
+// GoCache returns the folder of the build cache of the Go that compiles submissions. It returns ""
+// if there is no Go; a submission that needs it gets the error.
+func GoCache() string {
 	t, _ := findToolchain()
-	return t.GOVERSION, t.GOCACHE
+	return t.GOCACHE
 }
 
 var findToolchain = sync.OnceValues(chooseToolchain)

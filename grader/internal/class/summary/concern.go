@@ -51,7 +51,7 @@ func (c *Class) concerns() []concern {
 		case e.Verdict == report.NotGraded:
 			notGraded.add(e.Name, cmp.Or(e.Trouble, e.Next))
 		case e.Verdict == report.Broken:
-			broken.add(e.Name, "")
+			broken.add(e.Name, e.Next)
 		case !e.Started:
 			untouched.add(e.Name, "")
 		case e.Passed == 0:

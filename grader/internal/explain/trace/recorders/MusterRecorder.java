@@ -54,7 +54,7 @@ public class MusterRecorder {
             rewritten.add(source(name, new Rewriter(name, unit, Trees.instance(parser).getSourcePositions()).rewrite()));
         }
 
-        var options = List.of("-proc:none", "-nowarn", "-cp", args[1], "-d", args[1]);
+        var options = List.of("--release", "17", "-proc:none", "-nowarn", "-cp", args[1], "-d", args[1]);
         if (!compiler.getTask(null, null, null, options, null, rewritten).call()) {
             System.exit(1);
         }
