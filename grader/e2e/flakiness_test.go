@@ -15,6 +15,20 @@ import (
 	"time"
 )
 
+// The timeout is for hangs: every correct sample, however clumsy, needs at most a fifth of it, in
+// all levels that it has code for. Nothing is confirmed here, so one slow answer fails the test.
+func TestFifthOfTheTimeout(t *testing.T) {
+	fifth := settings()
+	fifth.Limits.Request /= 5
+	fifth.Limits.Rule /= 5
+
+	for _, s := range samples(t) {
+		if s.isCorrect() {
+			t.Run(s.name, func(t *testing.T) { s.check(t, must(shipped()), fifth) })
+		}
+	}
+}
+
 // TestBusyMachine grades correct programs next to six processes that only burn
 // time. It takes one program of each language, or all if SAMPLES=all.
 func TestBusyMachine(t *testing.T) {
@@ -45,7 +59,7 @@ func gradeCorrectPrograms(t *testing.T) {
 	for _, s := range samples(t) {
 		if s.isCorrect() && (!graded[s.compiler()] || os.Getenv("SAMPLES") == "all") {
 			graded[s.compiler()] = true
-			t.Run(s.name, func(t *testing.T) { s.check(t, must(shipped())) })
+			t.Run(s.name, func(t *testing.T) { s.check(t, must(shipped()), settings()) })
 		}
 	}
 }
