@@ -53,9 +53,10 @@ Feature: Several topics
     When the subscription is decoded
     Then the topics are "t0", "t1", "t2", "t3", "t4", "t5", "t6", "t7", "t8", "t9"
 
+  # kafka_ex once skipped it, and read all later fields wrong.
   @mistake:last-topic-only
   Scenario: A topic with an empty name
-    A length of 0 is still a length. kafka_ex once skipped it, and read all later fields wrong.
+    A length of 0 is still a length.
 
     Given the bytes
       """
@@ -83,9 +84,8 @@ Feature: Several topics
     When the subscription is decoded
     Then the topics are "a", "b", "a"
 
+  # kafka-python sends no topics when a consumer subscribes by pattern, and no topic matches yet.
   Scenario: No topics
-    kafka-python sends no topics when a consumer subscribes by pattern, and no topic matches yet.
-
     Given the bytes
       """
       00 00                version 0

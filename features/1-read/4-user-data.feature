@@ -3,9 +3,10 @@ Feature: User data
   After the topics comes the user data: its length (4 bytes), then that many bytes. Return them
   unchanged. A length of -1 means null, and null is not the same as empty.
 
+  # A library in Rust once read two bytes for user data, too.
   @mistake:user-data-ignored
   Scenario: The length takes four bytes, not two
-    The length of a name takes two bytes. A library in Rust once read two bytes for user data, too.
+    The length of a name takes two bytes.
 
     Given the bytes
       """
@@ -46,9 +47,10 @@ Feature: User data
     Then the topics are "orders"
     And the user data is empty
 
+  # librdkafka once cut a similar field there, like a string in C.
   @mistake:user-data-ignored
   Scenario: A zero byte in the user data
-    The data goes on after it. librdkafka once cut a similar field there, like a string in C.
+    The data goes on after it.
 
     Given the bytes
       """
@@ -167,10 +169,9 @@ Feature: User data
     Then the topics are "a"
     And the user data is "05 *130"
 
+  # kafka-python sends this when a consumer subscribes by pattern, and no topic matches yet.
   @mistake:empty-user-data-as-null
   Scenario: No topics and empty user data
-    kafka-python sends this when a consumer subscribes by pattern, and no topic matches yet.
-
     Given the bytes
       """
       00 00                version 0
@@ -181,9 +182,8 @@ Feature: User data
     Then there are no topics
     And the user data is empty
 
+  # The same kafka-python consumer sends this when one topic matches its pattern.
   Scenario: One topic and empty user data
-    The same kafka-python consumer sends this when one topic matches its pattern.
-
     Given the bytes
       """
       00 00                              version 0

@@ -20,10 +20,9 @@ Feature: Later versions
       | 256     | which is 01 00 in bytes  | 01 00 00 00 00 01 00 01 61 00 00 00 01 07 00 00 00 00 00 00 00 05 ff ff                            |
       | 32767   | the highest possible     | 7f ff 00 00 00 01 00 01 61 00 00 00 01 07 00 00 00 00 00 00 00 05 ff ff 00 00 00 00 00 00 00 00 01 |
 
+  # sarama once read this as version 0, and failed because four bytes were left.
   @mistake:trailing-bytes-refused
   Scenario: Version 1 without owned partitions
-    sarama once read this as version 0, and failed because four bytes were left.
-
     Given the bytes
       """
       00 01                version 1
@@ -51,10 +50,9 @@ Feature: Later versions
     Then the version is 1
     And the topics are "t"
 
+  # sarama once read this -1 as more than four billion partitions. You do not need to read it.
   @mistake:missing-tail-refused
   Scenario: Version 1 with null for the owned partitions
-    sarama once read this -1 as more than four billion partitions. You do not need to read it.
-
     Given the bytes
       """
       00 01                version 1
@@ -112,9 +110,8 @@ Feature: Later versions
     Then the version is 2
     And the topics are "a"
 
+  # Some clients that only knew version 1, such as sarama, failed when these two fields were added.
   Scenario: Version 3 with a generation and a rack
-    Some clients that only knew version 1, such as sarama, failed when these two fields were added.
-
     Given the bytes
       """
       00 03                version 3
@@ -204,10 +201,10 @@ Feature: Later versions
     Then the version is 0
     And the topics are "a"
 
+  # A program that splits, trims or searches the bytes as text gets this wrong.
   @mistake:newer-version-refused
   Scenario: Bytes that look like text
-    The version looks like two spaces, and the length of the name looks like a comma. A program that
-    splits, trims or searches the bytes as text gets this wrong.
+    The version looks like two spaces, and the length of the name looks like a comma.
 
     Given the bytes
       """

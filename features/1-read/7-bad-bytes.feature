@@ -82,9 +82,8 @@ Feature: Bad bytes
       | a name of -32768 bytes    | 00 00 00 00 00 01 80 00 61 ff ff ff ff             |
       | a second name of -1 bytes | 00 01 00 00 00 02 00 01 61 ff ff 00 00 00 00 00 00 |
 
+  # kafka-go once reserved memory for such a count before it looked at how many bytes were left.
   Scenario: Two billion topics in three bytes
-    kafka-go once reserved memory for such a count before it looked at how many bytes were left.
-
     Given the bytes
       """
       00 00                version 0

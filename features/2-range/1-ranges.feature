@@ -71,10 +71,9 @@ Feature: Cutting a topic into ranges
       | c2     | 3 4    |
       | c3     | 5 6    |
 
+  # sarama once gave 2, 1 and 2 partitions here, because it rounded multiples of 5/3.
   @mistake:remainder-to-one @mistake:fractional-ranges
   Scenario: Five partitions for three members
-    sarama once gave 2, 1 and 2 partitions here, because it rounded multiples of 5/3.
-
     Given topic "T" has 5 partitions
     And member "M1" subscribes to "T"
     And member "M2" subscribes to "T"
@@ -86,10 +85,9 @@ Feature: Cutting a topic into ranges
       | M2     | 2 3 |
       | M3     | 4   |
 
+  # kafka-go once rounded 5/4 up to 2, and gave 2, 2, 1 and 0 partitions.
   @mistake:remainder-dropped @mistake:fractional-ranges
   Scenario: Five partitions for four members
-    kafka-go once rounded 5/4 up to 2, and gave 2, 2, 1 and 0 partitions.
-
     Given topic "t" has 5 partitions
     And member "m1" subscribes to "t"
     And member "m2" subscribes to "t"
@@ -145,10 +143,9 @@ Feature: Cutting a topic into ranges
       | c6     | 72-85  |
       | c7     | 86-99  |
 
+  # kafka-go once rounded 213/66 up to 4. Twelve members got nothing, and one got a single partition.
   @mistake:ceil-chunks @mistake:everybody-gets-everything
   Scenario: 66 members for 213 partitions
-    kafka-go once rounded 213/66 up to 4. Twelve members got nothing, and one got a single partition.
-
     Given topic "t" has 213 partitions
     And 66 members "m-00" to "m-65" subscribe to "t"
     When the leader assigns the partitions

@@ -144,9 +144,8 @@ Feature: The order of members
       | c-1    | 1      |
       | c1     | 2      |
 
+  # librdkafka creates such ids.
   Scenario: Digits come before letters
-    librdkafka creates such ids.
-
     Given topic "orders" has 2 partitions
     And member "rdkafka-a44a06d5-640d-4553-ab25-2084e03fa716" subscribes to "orders"
     And member "rdkafka-988a4c09-c889-4781-b647-f77f73dfe33e" subscribes to "orders"

@@ -18,10 +18,9 @@ Feature: Each topic on its own
       | m1     | 0 1 | 0 1 | 0 1 |
       | m2     | 2   | 2   | 2   |
 
+  # librdkafka once left some topics out when there were more topics than members.
   @mistake:global-assignment
   Scenario: More topics than members
-    librdkafka once left some topics out when there were more topics than members.
-
     Given topic "t0" has 2 partitions
     And topic "t1" has 2 partitions
     And topic "t2" has 2 partitions
@@ -33,10 +32,9 @@ Feature: Each topic on its own
       | c0     | 0  | 0  | 0  |
       | c1     | 1  | 1  | 1  |
 
+  # sarama once sorted the members in a different order for each topic.
   @mistake:position-carried-over
   Scenario: Both extra partitions go to the first member
-    sarama once sorted the members in a different order for each topic.
-
     Given topic "T1" has 3 partitions
     And topic "T2" has 3 partitions
     And member "M1" subscribes to "T1", "T2"

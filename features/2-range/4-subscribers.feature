@@ -3,10 +3,9 @@ Feature: Only subscribers share a topic
   Divide a topic among the members that subscribe to it. Other members get none of it, and do not
   count in the division. The leader's own topics make no difference.
 
+  # ruby-kafka once assigned only the leader's topics, even to members that did not subscribe to them.
   @mistake:unsubscribed-topic @mistake:same-entry-for-all
   Scenario: Two members with different topics
-    ruby-kafka once assigned only the leader's topics, even to members that did not subscribe to them.
-
     Given topic "topic1" has 2 partitions
     And topic "topic2" has 2 partitions
     And member "c1" subscribes to "topic1"
@@ -17,10 +16,9 @@ Feature: Only subscribers share a topic
       | c1     | 0 1    |        |
       | c2     |        | 0 1    |
 
+  # KafkaJS once looked only at the leader's topics, so the other topic went to nobody.
   @mistake:unsubscribed-topic
   Scenario: Two pairs of members with different topics
-    KafkaJS once looked only at the leader's topics, so the other topic went to nobody.
-
     Given topic "a" has 2 partitions
     And topic "b" has 2 partitions
     And member "c1" subscribes to "a"
@@ -61,10 +59,9 @@ Feature: Only subscribers share a topic
       | c1     | 0     | 0 1    |
       | c2     |       | 2 3    |
 
+  # A first version for KafkaJS divided by the size of the group, and one partition had no owner.
   @mistake:divides-by-all-members
   Scenario: Divide by the number of subscribers, not of members
-    A first version for KafkaJS divided by the size of the group, and one partition had no owner.
-
     Given topic "A" has 2 partitions
     And topic "B" has 1 partition
     And member "m1" subscribes to "A"
@@ -105,10 +102,9 @@ Feature: Only subscribers share a topic
       | c1     | 0 1    |
       | c2     | 2 3    |
 
+  # ruby-kafka once assigned such a topic all the same.
   @mistake:no-subscriber-crash
   Scenario: A topic that no member subscribes to any more
-    ruby-kafka once assigned such a topic all the same.
-
     Given topic "old" has 2 partitions
     And topic "new" has 2 partitions
     And member "c1" subscribes to "new"

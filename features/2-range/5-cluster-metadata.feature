@@ -25,9 +25,8 @@ Feature: The cluster metadata
       | member | orders |
       | c1     | 0      |
 
+  # Kafka Streams once crashed because a topic had no list of partitions. Now it skips such a topic.
   Scenario: A topic with 0 partitions
-    Kafka Streams once crashed because a topic had no list of partitions. Now it skips such a topic.
-
     Given topic "a" has 0 partitions
     And topic "b" has 2 partitions
     And member "c1" subscribes to "a", "b"

@@ -3,9 +3,8 @@ Feature: Members with nothing
   A member that gets no partitions is still a member. It must be in the answer, with nothing assigned.
   If the group has no members, the assignment is empty.
 
+  # A user of Confluent's client for .NET thought that the idle member was a bug.
   Scenario: Two members for one partition
-    A user of Confluent's client for .NET thought that the idle member was a bug.
-
     Given topic "t" has 1 partition
     And member "i1" subscribes to "t"
     And member "i2" subscribes to "t"
@@ -15,9 +14,8 @@ Feature: Members with nothing
       | i1     | 0 |
       | i2     |   |
 
+  # sarama once left the two idle members out of its answer.
   Scenario: Three members for one partition
-    sarama once left the two idle members out of its answer.
-
     Given topic "t" has 1 partition
     And member "a" subscribes to "t"
     And member "b" subscribes to "t"
@@ -29,9 +27,8 @@ Feature: Members with nothing
       | b      |   |
       | c      |   |
 
+  # In Spring Cloud Stream, the fourth member once got a partition that already had an owner.
   Scenario: Four members for three partitions
-    In Spring Cloud Stream, the fourth member once got a partition that already had an owner.
-
     Given topic "t" has 3 partitions
     And member "c1" subscribes to "t"
     And member "c2" subscribes to "t"

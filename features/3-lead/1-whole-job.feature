@@ -241,9 +241,8 @@ Feature: The whole job of the leader
       | c1     | 0 |
       | c2     | 1 |
 
+  # A program that searches the bytes for topic names finds "orders" in both members.
   Scenario: A topic name in the user data
-    A program that searches the bytes for topic names finds "orders" in both members.
-
     Given topic "audit" has 2 partitions
     And topic "orders" has 2 partitions
     And member "c1" sends

@@ -45,9 +45,8 @@ Feature: Members that are skipped
       | bob    | 1   |
       | cat    |     |
 
+  # A program that looks for a subscriber until it finds one never ends here.
   Scenario: Nobody wants a topic
-    A program that looks for a subscriber until it finds one never ends here.
-
     Given topic "a" has 2 partitions
     And topic "b" has 2 partitions
     And member "ann" subscribes to "b"

@@ -56,9 +56,8 @@ Feature: The balance comes first
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
+  # A program that moves partitions as long as somebody has nothing never ends here.
   Scenario: Each topic has more subscribers than partitions
-    A program that moves partitions as long as somebody has nothing never ends here.
-
     Given topic "a" has 1 partition
     And topic "b" has 1 partition
     And member "ann" subscribes to "a"

@@ -2,10 +2,9 @@
 Feature: Partitions stay where they are
   A member keeps what it had, as long as the balance is as good as it can be.
 
+  # A program that starts from nothing gives the partition to ann, because she comes first.
   @mistake:unneeded-move
   Scenario: Nothing changes
-    A program that starts from nothing gives the partition to ann, because she comes first.
-
     Given topic "orders" has 1 partition
     And member "ann" subscribes to "orders"
     And member "bob" subscribes to "orders"

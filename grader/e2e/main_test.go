@@ -34,7 +34,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// settings are the usual ones, without the line and the trace.
+// settings are the usual ones, without the trace.
 func settings() grading.Settings {
 	s := grading.Settings{Limits: student.DefaultLimits()}
 	s.Limits.Sandbox = must(bestSandbox())

@@ -16,6 +16,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
 )
@@ -23,11 +24,6 @@ import (
 // These tests take the pictures of the README, of real output.
 
 const pictureWidth, pictureHeight = 1280, 720
-
-var sortsByLength = gradertest.Edit{
-	Old: gradertest.Descending.Old,
-	New: "if len(a.ID) != len(b.ID) { return len(a.ID) - len(b.ID) }\n" + gradertest.Descending.Old,
-}
 
 func show(t *testing.T, url string) context.Context {
 	browser := gradertest.Browser(t)
@@ -51,7 +47,7 @@ func takePicture(t *testing.T, browser context.Context, name string) {
 
 func TestPictureOfTheTrace(t *testing.T) {
 	withTrace := settings()
-	withTrace.Trace = true
+	withTrace.Tracing = explain.TraceAll
 	r := asStarter(gradeWith(t, "../testdata/demo", must(shipped()), withTrace))
 	var page strings.Builder
 	if err := report.WriteHTML(&page, r); err != nil {

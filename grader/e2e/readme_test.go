@@ -133,7 +133,7 @@ func TestDiagnosisInReadme(t *testing.T) {
 	const demo = "grader/testdata/demo"
 
 	withTrace := settings()
-	withTrace.Trace = true
+	withTrace.Tracing = explain.TraceSymptoms
 	r := gradeWith(t, filepath.Join(gradertest.Root(), demo), must(shipped()), withTrace)
 	r.Source = strings.ReplaceAll(r.Source, filepath.ToSlash(r.Submission), demo)
 	r.Submission = demo

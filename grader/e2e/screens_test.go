@@ -7,12 +7,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/sebdah/goldie/v2"
 
+	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 type edits = []gradertest.Edit
@@ -29,6 +30,15 @@ var (
 	noEntryAtFirst    = gradertest.Edit{Old: "assignment[m.ID] = map[string][]int32{}", New: "_ = m.ID"}
 	entryOnDemand     = gradertest.After(gradertest.InnerLoop,
 		"if assignment[id] == nil { assignment[id] = map[string][]int32{} }")
+	sortsByLength = gradertest.Edit{
+		Old: gradertest.Descending.Old,
+		New: "if len(a.ID) != len(b.ID) { return len(a.ID) - len(b.ID) }\n" + gradertest.Descending.Old,
+	}
+	carriesPosition = gradertest.Edit{
+		Old: "		start := int32(0)\n",
+		New: "		start := int32(0); ids = slices.Concat(ids[turn%len(ids):], ids[:turn%len(ids)])\n" +
+			"turn += int(topic.Partitions)\n",
+	}
 	versionZeroRefused = gradertest.Edit{Old: "s.Version < 0", New: "s.Version <= 0"}
 )
 
@@ -43,14 +53,17 @@ var screens = map[string]edits{
 	"wrong-order":        {gradertest.Descending},
 	"wrong-shares":       {{Old: "int32(i) < remainder", New: "int32(i) >= int32(len(ids))-remainder"}},
 	"wrong-bytes":        {{Old: "binary.BigEndian.Uint16(b)", New: "binary.LittleEndian.Uint16(b)"}},
-	"four-mistakes":      {unsortedMembers, topicCountedTwice, remainderDropped, noEntryAtFirst, entryOnDemand},
+	"three-mistakes": {
+		sortsByLength, gradertest.After(gradertest.AssignBegins, "turn := 0"), carriesPosition, noEntryAtFirst, entryOnDemand,
+	},
+	"four-mistakes": {unsortedMembers, topicCountedTwice, remainderDropped, noEntryAtFirst, entryOnDemand},
 
 	// The recorder stops this loop long before its end, so the lines after it are not known to be unused.
 	"long-loop": {
 		{Old: "for i := int32(0);", New: "for range 10000 { in.bytes(0, \"\") }\nfor i := int32(1);"},
 	},
 
-	// The line must not promise more than its level, and odd syntax must not lose it.
+	// Odd syntax must not lose the listing.
 	"version-0-refused": {
 		versionZeroRefused,
 		gradertest.Descending,
@@ -92,25 +105,40 @@ func TestScreens(t *testing.T) {
 	for name, changes := range screens {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			withLine := settings()
+			how := settings()
 			if slices.Contains(hanging, name) {
-				withLine = impatient()
+				how = impatient()
 			}
-			withLine.LineTimeout = time.Hour
-			withLine.Trace = true
+			how.Tracing = explain.TraceSymptoms
 
 			dir := gradertest.Solution(t, changes...)
-			r := asStarter(gradeWith(t, dir, must(shipped()), withLine))
+			r := asStarter(gradeWith(t, dir, must(shipped()), how))
 
 			var screen bytes.Buffer
 			if err := report.WriteTerminal(&screen, r, report.Style{Make: true}); err != nil {
 				t.Fatal(err)
 			}
-			if rows := strings.Count(screen.String(), "\n"); rows > 22 {
-				t.Errorf("with make's error and a prompt, %d rows do not fit a terminal", rows)
-			}
+			checkVerdictFits(t, screen.String())
 			goldie.New(t, goldie.WithFixtureDir("testdata/screens")).Assert(t, name, screen.Bytes())
 		})
+	}
+}
+
+// verdictBegins matches the first line of a verdict that has a problem.
+var verdictBegins = regexp.MustCompile(`(?m)^(The tests show|You have all points|1\. )`)
+
+// checkVerdictFits checks that the verdict fits a terminal of 80 by 24, with make's error and a prompt.
+func checkVerdictFits(t *testing.T, screen string) {
+	t.Helper()
+	at := verdictBegins.FindStringIndex(screen)
+	if at == nil {
+		return
+	}
+
+	rows := slices.Collect(strings.Lines(screen[at[0]:]))
+	isWide := func(row string) bool { return text.Width(strings.TrimSuffix(row, "\n")) > text.Columns }
+	if len(rows) > 22 || slices.ContainsFunc(rows, isWide) {
+		t.Errorf("the verdict does not fit:\n%s", screen[at[0]:])
 	}
 }
 
@@ -119,7 +147,7 @@ var goVersion = regexp.MustCompile(`Go 1\.\S*\w`)
 // asStarter returns the report as if its folder were called starter.
 func asStarter(r *report.Report) *report.Report {
 	dir := filepath.ToSlash(r.Submission)
-	r.Submission = "starter"
+	r.Submission, r.Folder = "starter", "starter"
 	r.Source = strings.ReplaceAll(r.Source, dir, "starter")
 	for _, p := range r.Problems {
 		if p.Case != nil {

@@ -26,7 +26,7 @@ func TestWatch(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	expect := func(want string) {
+	expect := func(want string) string {
 		t.Helper()
 		screen := ""
 		for output.Scan() && !strings.HasPrefix(output.Text(), "Watching.") {
@@ -35,6 +35,7 @@ func TestWatch(t *testing.T) {
 		if !strings.Contains(screen, want) {
 			t.Fatalf("there is no %q in:\n%s", want, screen)
 		}
+		return screen
 	}
 	save := func(source string) { // as editors do, so that no half of a file is graded
 		hidden := filepath.Join(dir, ".assign.go.swp")
@@ -44,7 +45,9 @@ func TestWatch(t *testing.T) {
 		}
 	}
 
-	expect("in the wrong direction")
+	if screen := expect("in the wrong direction"); strings.Contains(screen, "assign.go:") {
+		t.Errorf("a named mistake has code:\n%s", screen)
+	}
 	if !strings.Contains(gradertest.ReadFile(t, page), "Your code on this case") {
 		t.Error("the page has no trace")
 	}
@@ -56,7 +59,7 @@ func TestWatch(t *testing.T) {
 	save(correct + "var _ = brokenOnPurpose\n")
 	expect("undefined: brokenOnPurpose")
 	save(correct)
-	expect(" newly passing, 0 newly failing")
+	expect(" tests newly passing, 0 newly failing")
 
 	io.WriteString(keys, "q")
 	if err := watch.Wait(); err != nil {

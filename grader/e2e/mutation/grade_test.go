@@ -45,7 +45,7 @@ func grade(t *testing.T, p slippedProgram, dir string) graded {
 	}
 
 	begin := time.Now()
-	settings := grading.Settings{Limits: student.DefaultLimits(), LineTimeout: time.Minute}
+	settings := grading.Settings{Limits: student.DefaultLimits()}
 	r, err := grading.Grade(t.Context(), dir, shipped, settings)
 	if err != nil {
 		t.Fatalf("program %d: %v", p.number, err)

@@ -4,13 +4,10 @@ package mutation
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 )
@@ -19,7 +16,6 @@ import (
 const (
 	byName      = "name"
 	byCondition = "condition"
-	byLine      = "line"
 )
 
 // statement is something that a report says about a program.
@@ -39,10 +35,6 @@ func (g graded) statements() []statement {
 		if p.Condition != nil {
 			all = append(all, statement{kind: byCondition, text: p.Condition.Says, wrong: g.falseCondition(p)})
 		}
-		if l := p.Line; l != nil {
-			text := fmt.Sprintf("%s (repairs: %s): %s %s", l.LookAt(), l.Repairs, l.Code, l.Question)
-			all = append(all, statement{kind: byLine, text: text, wrong: g.falseLine(l)})
-		}
 	}
 	return all
 }
@@ -59,32 +51,6 @@ func (g graded) falseCondition(p explain.Problem) string {
 		return "not here: " + show(c)
 	}
 	return ""
-}
-
-var removedSort = regexp.MustCompile(`- (?:sort\.\w+|slices\.Sort\w*)\((\w+)`)
-
-// falseLine demands that a mutant is near, unless the line is only said to be an endless loop.
-func (g graded) falseLine(p *line.Place) string {
-	const near = 2 // lines
-
-	if p.Repairs == line.Nothing && len(g.answers.WithFault(group.TimedOut)) > 0 {
-		return ""
-	}
-	for _, mutant := range g.mutants {
-		// A list can be sorted anywhere before it is used.
-		if list := removedSort.FindStringSubmatch(mutant.diff); list != nil && p.Before {
-			if strings.Contains(p.Question, "order are the elements of `"+list[1]+"`") {
-				return ""
-			}
-		}
-
-		for _, n := range mutant.lines {
-			if p.File == mutant.file && max(n-p.Line, p.Line-n) <= near {
-				return ""
-			}
-		}
-	}
-	return "the mutation is not there"
 }
 
 var (

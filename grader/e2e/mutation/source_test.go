@@ -4,21 +4,16 @@ package mutation
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"go/ast"
 	"go/importer"
 	"go/parser"
 	"go/token"
 	"go/types"
-	"io"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"sync"
-
-	"muster/grader/internal/student"
 )
 
 // checkedSource is a Go program whose types are known.
@@ -31,15 +26,7 @@ type checkedSource struct {
 }
 
 // standardLibrary reads the packages that programs import.
-var standardLibrary = sync.OnceValue(func() types.Importer {
-	return importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
-		files, err := student.ExportData(context.Background(), []string{path})
-		if err != nil {
-			return nil, err
-		}
-		return os.Open(files[path])
-	})
-})
+var standardLibrary = sync.OnceValue(importer.Default)
 
 // checkSource returns the program in the given files, or an error if it does not
 // compile. It keeps imports that are no longer used, as _.

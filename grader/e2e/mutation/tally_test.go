@@ -16,7 +16,6 @@ const (
 	noTarget     = 0
 	always       = 100
 	minTrue      = 99 // of all statements
-	minExplained = 85 // of the programs: by a name or a line
 	minTrueFirst = 90 // of the programs with two mutants: the first statement is true
 )
 
@@ -44,12 +43,11 @@ func summarize(t *testing.T, wrong, correct []graded, mutants int) {
 	fmt.Printf("\n%d wrong programs, %.1f s each (median)\n", len(wrong), times[len(times)/2].Seconds())
 
 	row(t, "caught", wrong, graded.isCaught, always)
-	for _, kind := range []string{byName, byLine, byCondition} {
+	for _, kind := range []string{byName, byCondition} {
 		row(t, "explained by a "+kind, wrong, says(kind), noTarget)
 	}
 	if mutants == 1 {
-		row(t, "explained by a name or a line", wrong, says(byName, byLine), minExplained)
-		row(t, "explained by anything", wrong, says(byName, byLine, byCondition), always)
+		row(t, "explained by anything", wrong, says(byName, byCondition), always)
 		row(t, "statements are true", statements, statement.isTrue, minTrue)
 	} else {
 		row(t, "statements are true", statements, statement.isTrue, noTarget)

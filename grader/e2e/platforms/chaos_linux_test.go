@@ -111,7 +111,7 @@ func newMachine(t *testing.T) *machine {
 
 // grade runs the class, and returns the cells of the gradebook, if there is one.
 func (m *machine) grade() (map[string]string, error) {
-	const args = "class --no-line --jobs 2 --gradebook grades.csv --id id --grade grade class"
+	const args = "class --jobs 2 --gradebook grades.csv --id id --grade grade class"
 
 	cmd := exec.Command(m.dir+"/grader", strings.Fields(args)...)
 	cmd.Dir = m.dir

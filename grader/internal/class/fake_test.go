@@ -74,7 +74,7 @@ func fakeGradeCommand() error {
 	dir := filepath.Join(job.Dir, os.Args[len(os.Args)-1])
 	must := func(order string) bool { return slices.Contains(orders(dir), order) }
 	switch {
-	case must("panic"), must("panic-in-line") && !slices.Contains(os.Args, "--no-line"):
+	case must("panic"), must("panic-once") && os.Mkdir(filepath.Join(dir, "tried"), 0o755) == nil:
 		panic("a bug")
 	case must("die"):
 		self, _ := os.FindProcess(os.Getpid())

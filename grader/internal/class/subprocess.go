@@ -44,20 +44,17 @@ const (
 	gracePeriod = 5 * time.Second
 )
 
-// Grade is a GradeOne for a Batch. If the command ends without a score, Grade tries once more
-// without the search for a line, which does most with the student's code.
+// Grade is a GradeOne for a Batch. If the command ends without a score, Grade tries once more, since
+// the machine may have been in trouble only for a moment.
 func (s Subprocess) Grade(ctx context.Context, path string) (*report.Report, error) {
-	r, first := s.try(ctx, path)
-	if r != nil || ctx.Err() != nil {
-		return r, first
+	if r, err := s.try(ctx, path); r != nil || ctx.Err() != nil {
+		return r, err
 	}
-
-	r, err := s.try(ctx, path, "--no-line")
-	return r, cmp.Or(err, fmt.Errorf("graded with --no-line, because the first try failed: %w", first))
+	return s.try(ctx, path)
 }
 
 // try returns the report if the command has written one that says more than its error.
-func (s Subprocess) try(ctx context.Context, path string, flags ...string) (*report.Report, error) {
+func (s Subprocess) try(ctx context.Context, path string) (*report.Report, error) {
 	scratch, err := sandbox.NewScratch()
 	if err != nil {
 		return nil, err
@@ -69,7 +66,7 @@ func (s Subprocess) try(ctx context.Context, path string, flags ...string) (*rep
 		return nil, err
 	}
 	file := filepath.Join(dir, "result.json")
-	args := slices.Concat(s.Args, flags, []string{"--json", file, "--", filepath.Base(path)})
+	args := slices.Concat(s.Args, []string{"--json", file, "--", filepath.Base(path)})
 	failure := s.run(ctx, args, Job{Seed: s.Seed, Dir: filepath.Dir(path), Secrets: s.Secrets})
 
 	r := &report.Report{}

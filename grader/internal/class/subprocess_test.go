@@ -20,7 +20,7 @@ func TestSubprocessTrouble(t *testing.T) {
 		"-flag":  {orders: "pass", verdict: report.Pass},
 		"wrong":  {orders: "fail x", verdict: report.Fail},
 		"writer": {orders: "fail bad-writer", verdict: report.Fail, trouble: "a writer failed"},
-		"line":   {orders: "fail panic-in-line", verdict: report.Fail, trouble: "graded with --no-line"},
+		"once":   {orders: "fail panic-once", verdict: report.Fail},
 		"disk":   {orders: "trouble", verdict: report.NotGraded, trouble: "no disk"},
 		"panic":  {orders: "panic", verdict: report.NotGraded, trouble: "panic: a bug"},
 		"killed": {orders: "die", verdict: report.NotGraded, trouble: ": "}, // each system has its own words

@@ -61,7 +61,6 @@ const seedFlag, featuresFlag, goldenFlag, sandboxFlag = "seed", "features", "gol
 func (c *classCommand) addFlags(f *pflag.FlagSet) {
 	c.gradeFlags = pflag.NewFlagSet("grade", pflag.ContinueOnError)
 	c.settings.addFlags(c.gradeFlags)
-	c.addLineFlags(c.gradeFlags)
 	hideSelection(c.gradeFlags)
 	c.seedOption.Usage += " (default: a secret one)"
 	f.AddFlagSet(c.gradeFlags)
@@ -257,7 +256,7 @@ func (c *classCommand) timeout(loaded *course.Course) time.Duration {
 	for _, level := range loaded.Levels {
 		sessions += runsOfARule * len(level.Rules)
 	}
-	return busyMachine * (builds*c.Limits.Build + c.Limits.Rule*time.Duration(sessions) + c.LineTimeout)
+	return busyMachine * (builds*c.Limits.Build + c.Limits.Rule*time.Duration(sessions))
 }
 
 // wordsOfCourse returns what reports show of a course, although no score depends on it.

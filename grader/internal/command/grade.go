@@ -9,6 +9,7 @@ import (
 
 	"muster/grader/internal/class"
 	"muster/grader/internal/cli"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
@@ -40,7 +41,6 @@ type gradeCommand struct {
 
 func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.settings.addFlags(f)
-	g.addLineFlags(f)
 	g.outputs.addFlags(f)
 	g.addCIFlags(f)
 	f.BoolVar(&g.untrusted, untrustedFlag, false,
@@ -80,37 +80,27 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams, path strin
 		g.SourceOnly = !g.trust.allowsScripts
 	}
 
-	g.Trace = !g.quiet || g.page() != "" || g.needsScore() // else nobody would see it
-	return g.grade(ctx, std, path, course, func(*report.Report) {})
-}
-
-// grade grades a submission and writes the result, as much of it as possible at once. It
-// calls begin before it prints the report. The report is nil only if there is an error.
-func (g *gradeCommand) grade(
-	ctx context.Context, std cli.Streams, path string, c grading.Loader, begin func(*report.Report),
-) (*report.Report, error) {
-	progress := cli.NewProgress(std.Err)
-	g.previewed = false
-	if g.needsScore() {
-		g.Mode = grading.Final
-	}
-	g.Progress = func(step string) { progress.Start(step) }
-	g.Preview = func(r *report.Report) {
-		progress.Done()
-		begin(r)
-		g.preview(std.Out, r)
-		progress = cli.NewProgress(std.Err)
-	}
-
-	r, err := grading.Grade(ctx, path, c, g.Settings)
-	progress.Done()
+	r, err := g.grade(ctx, std, path, course)
 	if r == nil {
 		return nil, err
 	}
+	return r, errors.Join(err, g.write(std, r)) // the score is shown and saved even if something failed
+}
 
-	// The score is shown and saved even if something failed.
-	if !g.previewed {
-		begin(r)
+// grade grades a submission as the outputs need it. The report is nil only if there is an error.
+func (g *gradeCommand) grade(ctx context.Context, std cli.Streams, path string, c grading.Loader) (*report.Report, error) {
+	if g.needsScore() {
+		g.Mode = grading.Final
 	}
-	return r, errors.Join(err, g.write(std, r))
+	switch {
+	case g.needsScore(), g.all:
+		g.Tracing = explain.TraceAll
+	case !g.quiet, g.page() != "":
+		g.Tracing = explain.TraceSymptoms
+	}
+
+	progress := cli.NewProgress(std.Err)
+	defer progress.Done()
+	g.Progress = progress.Start
+	return grading.Grade(ctx, path, c, g.Settings)
 }

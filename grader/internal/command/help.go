@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
@@ -26,7 +27,7 @@ func defineHint() cli.Command {
 
 func defineTrace() cli.Command {
 	c := &helpCommand{write: report.WriteTrace}
-	c.Trace = true
+	c.Tracing = explain.TraceAll
 	return cli.Command{
 		Name:     "trace",
 		Args:     "DIR",

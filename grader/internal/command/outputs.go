@@ -50,7 +50,7 @@ var formats = []format{
 		about: "as JSON, whatever --disclose says", complete: true},
 	{flag: "junit", write: report.WriteJUnit, forPlatform: true, about: "as JUnit XML, for GitLab, Jenkins and others"},
 	{flag: "gradescope", write: report.WriteGradescope, forPlatform: true, about: "for a Gradescope autograder"},
-	{flag: pageFlag, write: report.WriteHTML, about: "as a single HTML page, with a trace"},
+	{flag: pageFlag, write: report.WriteHTML, about: "as a single HTML page"},
 }
 
 // outputs are the places that a result is written to.
@@ -60,8 +60,6 @@ type outputs struct {
 	quiet  bool
 	github bool
 	all    bool
-
-	previewed bool // the first half of the report is on the terminal
 }
 
 func (o *outputs) addFlags(f *pflag.FlagSet) {
@@ -96,9 +94,26 @@ func addMakeFlag(f *pflag.FlagSet, fromMake *bool) {
 	f.MarkHidden("make")
 }
 
-// write writes the result to every output. If one fails, the others are still
-// written.
+// write writes the result to every output. If one fails, the others are still written.
 func (o *outputs) write(std cli.Streams, r *report.Report) error {
+	style := o.style(std.Out)
+	saveErr := o.save(r)
+	if saveErr == nil {
+		style.Page = o.page()
+	}
+
+	shown := r.Disclosed(o.disclose)
+	errs := []error{saveErr, o.show(std.Out, shown, style)}
+	if o.github {
+		errs = append(errs,
+			cli.Try(func() error { return report.WriteGitHub(std.Out, shown) }),
+			report.Safely(shown, appendSummary))
+	}
+	return errors.Join(errs...)
+}
+
+// save writes the files that the flags name.
+func (o *outputs) save(r *report.Report) error {
 	shown := r.Disclosed(o.disclose)
 	var errs []error
 	for _, format := range formats {
@@ -114,17 +129,6 @@ func (o *outputs) write(std cli.Streams, r *report.Report) error {
 			errs = append(errs, fmt.Errorf("--%s: %w", format.flag, err))
 		}
 	}
-
-	style := o.style(std.Out)
-	if errs == nil {
-		style.Page = o.page()
-	}
-	errs = append(errs, o.show(std.Out, shown, style))
-	if o.github {
-		errs = append(errs,
-			cli.Try(func() error { return report.WriteGitHub(std.Out, shown) }),
-			report.Safely(shown, appendSummary))
-	}
 	return errors.Join(errs...)
 }
 
@@ -139,26 +143,14 @@ func (o *outputs) saveForPlatforms(r *report.Report) error {
 	return errors.Join(errs...)
 }
 
-// preview prints the first half of a report while the rest is being worked out. If that
-// fails, show tries again and returns the error.
-func (o *outputs) preview(w io.Writer, r *report.Report) {
-	write := func() error { return report.WriteFindings(w, r.Disclosed(o.disclose), o.style(w)) }
-	o.previewed = !o.quiet && cli.Try(write) == nil
-}
-
-// show prints the report, or what is left of it.
+// show prints the report.
 func (o *outputs) show(w io.Writer, shown *report.Report, style report.Style) error {
 	if o.quiet {
 		return report.WriteQuiet(w, shown)
 	}
 
 	saveReplay(shown)
-
-	write := report.WriteTerminal
-	if o.previewed {
-		write = report.WriteAdvice
-	}
-	return report.Safely(shown, func(r *report.Report) error { return write(w, r, style) })
+	return report.Safely(shown, func(r *report.Report) error { return report.WriteTerminal(w, r, style) })
 }
 
 func (o *outputs) style(w io.Writer) report.Style {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"sync"
-	"time"
 
 	"github.com/spf13/pflag"
 
@@ -16,16 +15,12 @@ import (
 	"muster/grader/internal/student/sandbox"
 )
 
-// lineTimeout is a backstop for a very busy machine: the search is limited by what it tries.
-const lineTimeout = time.Minute
-
 // settings are the flags of every command that runs submissions.
 type settings struct {
 	grading.Settings
 	sources course.Sources
 	only    course.Selection
 	sandbox string // the level that is demanded
-	noLine  bool
 
 	seedOption *pflag.Flag
 }
@@ -64,12 +59,6 @@ func (s *settings) checkWholeCourse() error {
 		"To see why one program fails some tests, give that flag to grader grade")
 }
 
-// addLineFlags adds the flags of a command that searches for the faulty line.
-func (s *settings) addLineFlags(f *pflag.FlagSet) {
-	f.DurationVar(&s.LineTimeout, "line-timeout", lineTimeout, "time limit for fault localisation; changes no score")
-	f.BoolVar(&s.noLine, "no-line", false, "turn off fault localisation, which finds the faulty line in Go")
-}
-
 // prepare is like start, but waits for the course.
 func (s *settings) prepare(submission string) (*course.Course, error) {
 	load, err := s.start(submission)
@@ -83,14 +72,11 @@ func (s *settings) prepare(submission string) (*course.Course, error) {
 // the path of the students' work, or "".
 func (s *settings) start(submission string) (grading.Loader, error) {
 	s.sources.Submission = submission
-	if s.Limits.Request <= 0 || s.Limits.Rule <= 0 || s.LineTimeout < 0 {
-		return nil, errors.New("--test-timeout and --rule-timeout must be more than 0, and --line-timeout not less")
+	if s.Limits.Request <= 0 || s.Limits.Rule <= 0 {
+		return nil, errors.New("--test-timeout and --rule-timeout must be more than 0")
 	}
 	if err := s.readSeed(); err != nil {
 		return nil, err
-	}
-	if s.noLine {
-		s.LineTimeout = 0
 	}
 
 	level, err := sandbox.ParseLevel(s.sandbox)

@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -14,6 +15,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
 
@@ -41,7 +43,6 @@ type watchCommand struct {
 
 func (w *watchCommand) addFlags(f *pflag.FlagSet) {
 	w.settings.addFlags(f)
-	w.addLineFlags(f)
 	w.outputs.addFlags(f)
 }
 
@@ -58,7 +59,6 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	}
 
 	w.std = std
-	w.Trace = true
 	keys := cli.NewKeyboard(os.Stdin)
 	watched := watchedFiles{dirs: []string{dir, course.Features, course.Golden}}
 	for _, output := range w.files {
@@ -75,7 +75,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 			stop()
 		}()
 
-		r, err := w.grade(unchanged, std, dir, w.loadCourse, w.begin)
+		r, err := w.gradeAndShow(unchanged, dir)
 		if err != nil && unchanged.Err() == nil {
 			fmt.Fprintln(std.Err, "grader watch:", err)
 		}
@@ -87,18 +87,41 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	return nil
 }
 
-// begin clears the screen, and prints what is different from the last result.
-func (w *watchCommand) begin(r *report.Report) {
-	w.clear()
-	if !r.HasRun() || r.Stopped {
-		return
+// gradeAndShow grades the submission, and prints the report. Then it traces the program and writes
+// the files, so the page always has the listing, and the terminal does not wait for it.
+func (w *watchCommand) gradeAndShow(ctx context.Context, dir string) (*report.Report, error) {
+	r, gradeErr := w.grade(ctx, w.std, dir, w.loadCourse)
+	if r == nil {
+		return nil, gradeErr
 	}
 
-	r = r.Disclosed(w.disclose)
-	if w.last != nil {
-		report.WriteChanges(w.std.Out, w.last, r, w.style(w.std.Out))
+	w.clear()
+	shown := r.Disclosed(w.disclose)
+	showErr := w.show(w.std.Out, shown, w.watchStyle())
+	if r.HasRun() && !r.Stopped {
+		if w.last != nil {
+			report.WriteChanges(w.std.Out, w.last, shown, w.watchStyle())
+		}
+		w.last = shown
 	}
-	w.last = r
+
+	progress := cli.NewProgress(w.std.Err)
+	defer progress.Done()
+	progress.Start("tracing " + dir)
+	traceErr := grading.AddTrace(ctx, r, w.Limits)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+
+	r.Follow = report.NewFollow(w.page())
+	return r, errors.Join(gradeErr, showErr, traceErr, w.save(r), r.Follow.Announce())
+}
+
+func (w *watchCommand) watchStyle() report.Style {
+	style := w.style(w.std.Out)
+	style.Page = w.page()
+	style.HasKeys = true
+	return style
 }
 
 func (w *watchCommand) clear() {
@@ -131,7 +154,7 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 		}
 		if write := views[key]; write != nil && r != nil {
 			w.clear()
-			show := func() error { return write(w.std.Out, r.Disclosed(w.disclose), w.style(w.std.Out)) }
+			show := func() error { return write(w.std.Out, r.Disclosed(w.disclose), w.watchStyle()) }
 			if err := cli.Try(show); err != nil {
 				fmt.Fprintln(w.std.Err, "grader watch:", err)
 			}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/explain/condition"
 	"muster/grader/internal/explain/counterexample"
@@ -33,7 +32,7 @@ func problemsOf(ctx context.Context, drafts []draft) []Problem {
 	titles := map[string]bool{}
 	for _, d := range drafts {
 		if d.ID == mistake.Unknown || !titles[d.Title] {
-			problems = append(problems, d.problem(ctx))
+			problems = append(problems, d.withDescription().problem(ctx))
 		}
 		titles[d.Title] = true
 	}
@@ -108,6 +107,7 @@ func (d draft) problem(ctx context.Context) Problem {
 	p.Rule = rule.Rule
 	p.Task = d.part.Task
 	p.Detail = d.Detail
+	p.Symptom = d.Symptom
 	p.Distinct = d.Exact
 	p.Explains = len(d.cases)
 	p.Of = len(d.part.worthExplaining().Wrong())
@@ -135,9 +135,14 @@ func (d draft) problem(ctx context.Context) Problem {
 	if c.Got.Fault != nil {
 		p.describeFault(c, d.part.target.Built)
 	}
+	if built := d.part.target.Built; built != nil {
+		p.Case.Got = built.WithPaths(p.Case.Got)
+		if built.UsesStarter() && c.Got.Fault != nil && p.Lesson == LessonLink(mistake.ContractHeading) {
+			p.Lesson = cmp.Or(d.part.Lesson, Exercise) // the starter keeps the contract for the student
+		}
+	}
 	p.Detail = cmp.Or(p.Detail, caseDetail(c, d.Mistake))
 	p.describeSize(c)
-	p.Hint = strings.TrimSpace(p.Hint + " " + d.instructorHint())
 	return p
 }
 
@@ -152,6 +157,8 @@ func (p *Problem) describeFault(c *counterexample.Case, built *student.Program) 
 	case fault.Cause == group.Finished:
 		p.Title = "Your program ends too early"
 		p.What = "A leader answers one request after the other, as long as there is input."
+	case fault.Cause == group.Oversized:
+		p.Title = "Your answer is much longer than the correct one"
 	case fault.Cause == group.WrongType:
 		p.Lesson = LessonLink(mistake.TaskHeading)
 	}

@@ -7,7 +7,6 @@
 //   - mistake names a known mistake, by hypotheses and by metamorphic tests.
 //   - condition describes a wrong answer that has no name, and says when it occurs.
 //   - trace shows the student's code with its values on the failing case.
-//   - line localises the fault in a Go program, by trying mutants.
 package explain
 
 import (
@@ -15,12 +14,10 @@ import (
 	"context"
 	"iter"
 	"slices"
-	"time"
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
@@ -37,10 +34,6 @@ type Part struct {
 
 	Mistakes map[string]course.Mistake // the mistakes that the instructor has named, by id
 
-	// NotPassed runs each rule that the part has not passed. That includes the rules that did
-	// not run because of a timeout.
-	NotPassed []line.RuleTest
-
 	target  Target
 	session *examination
 }
@@ -54,21 +47,19 @@ type FailedRule struct {
 	// Unsent has the rule's requests that the score did not need. It may be nil.
 	Unsent iter.Seq[group.Request]
 
-	// Passes reports whether another program, such as a mutant, passes the rule.
-	Passes line.RuleTest
+	// Passes reports whether another leader passes the rule.
+	Passes func(context.Context, group.Leader) bool
 }
 
-// Options say how much help comes from the source code, which can take seconds.
-type Options struct {
-	Trace       bool          // trace the program on the first problem's case
-	LineTimeout time.Duration // for fault localisation; 0 turns it off
+// Tracing says for which first problems the program is traced, which takes another build or run.
+type Tracing int
 
-	// Begin is called before the trace and fault localisation, with the problems so far. The first
-	// problem stays the first, so it can be shown meanwhile. Progress is called at the start of
-	// each of the two. Neither function may be nil.
-	Begin    func([]Problem)
-	Progress func(doing string)
-}
+// The values of Tracing.
+const (
+	TraceNothing  Tracing = iota
+	TraceSymptoms         // a named mistake is clear without the code
+	TraceAll
+)
 
 // Problems decides what is said about a program, and in which order:
 //
@@ -77,11 +68,10 @@ type Options struct {
 //  2. Within a part, wrong answers get the name of a mistake where possible. The mistakes are
 //     sorted by the first rule that they fail, and can get the instructor's words. One bug can
 //     have many symptoms, so only the first symptom is a problem.
-//  3. The first problem gets the worked answer and a trace. It also gets a line, unless its
-//     name already says what the cause is.
+//  3. The first problem gets the worked answer, and a trace if tracing says so.
 //
 // If explaining panics, Problems returns an error, and still at least the first failing case.
-func Problems(ctx context.Context, target Target, parts []Part, o Options) (problems []Problem, err error) {
+func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing) (problems []Problem, err error) {
 	err = cli.Try(func() error {
 		var drafts, unwritten []draft
 		for _, part := range parts {
@@ -99,7 +89,7 @@ func Problems(ctx context.Context, target Target, parts []Part, o Options) (prob
 		drafts = append(drafts, unwritten...)
 
 		if problems = problemsOf(ctx, drafts); problems != nil {
-			drafts[0].addHelp(ctx, problems, o)
+			drafts[0].addHelp(ctx, &problems[0], tracing)
 		}
 		return nil
 	})
@@ -123,38 +113,19 @@ func (p *Part) gather(ctx context.Context) {
 	}
 }
 
-// addHelp adds the worked answer, the trace and the line to the first of the problems, whose draft
-// is d.
-func (d draft) addHelp(ctx context.Context, problems []Problem, o Options) {
-	first, rule := &problems[0], d.part.Rules[d.rule]
+// addHelp adds the worked answer and the trace to the first problem, whose draft is d.
+func (d draft) addHelp(ctx context.Context, first *Problem, tracing Tracing) {
 	if first.Case == nil {
-		if first.Task != "" && len(rule.Failed) > 0 {
+		if rule := d.part.Rules[d.rule]; first.Task != "" && len(rule.Failed) > 0 {
 			first.addFirstExample(ctx, rule)
 		}
 		return
 	}
 
-	shown, built := first.Case.Origin, d.part.target.Built
-	first.Worked = WorkedAnswer(shown.Request)
-	o.Begin(problems)
-	if built == nil {
-		return
-	}
-
-	if o.Trace && trace.CanRun(built.Language) {
-		o.Progress("tracing")
-		first.Trace = trace.Run(ctx, built, d.part.target.Limits, shown)
-	}
-	if d.Symptom && o.LineTimeout > 0 {
-		o.Progress("looking for the line in")
-		ctx, cancel := context.WithTimeout(ctx, o.LineTimeout)
-		defer cancel()
-
-		failed := slices.Concat(counterexample.Cases{shown}, rule.Failed)
-		goal := line.Goal{Cases: d.part.Cases, Failed: failed, Rule: rule.Passes, NotPassed: d.part.NotPassed}
-		var err error
-		first.Line, err = line.Find(ctx, built, d.part.target.Limits, goal)
-		first.LineFailed = err != nil && ctx.Err() == nil
+	first.Worked = WorkedAnswer(first.Case.Origin.Request)
+	built := d.part.target.Built
+	if built != nil && (tracing == TraceAll || tracing == TraceSymptoms && first.Symptom) {
+		first.Trace = trace.Run(ctx, built, d.part.target.Limits, first.Case.Origin)
 	}
 }
 

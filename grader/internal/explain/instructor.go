@@ -37,6 +37,9 @@ func (d draft) failures() counterexample.Cases {
 
 func isScenario(c *counterexample.Case) bool { return c.Test.Kind == course.Scenario }
 
+// isAsWritten reports whether a case is a scenario's own, and not its renamed copy.
+func isAsWritten(c *counterexample.Case) bool { return isScenario(c) && c.IsPublished }
+
 func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
 
 // withInstructorNames returns a draft for each of the instructor's mistakes that explain d, and d
@@ -59,7 +62,7 @@ func (d draft) withInstructorNames() []draft {
 	if drafts == nil || len(others) > fewScenarios || isVerified && len(others) > 0 {
 		return []draft{d}
 	}
-	if d.cases = others; d.instructorHint() != "" {
+	if d.cases = others; d.describedCase() != nil {
 		drafts = append(drafts, d)
 	}
 	return drafts
@@ -71,11 +74,11 @@ func (d draft) calledAs(own course.Mistake, cases counterexample.Cases) draft {
 	d.Finding = mistake.Finding{Shows: isAnswered, Mistake: mistake.Mistake{
 		ID:    own.ID,
 		Title: text.EscapeLine(own.Title),
-		What:  fmt.Sprintf("You fail the scenario \"%s\".", text.EscapeLine(cases[0].Test.Name)),
 		Hint:  text.EscapeLine(own.Hint),
 	}}
-	if isScenario(cases[0]) {
-		d.Case = cases[0] // the instructor's words are about this case, so it is not shrunk
+	if written := cases.Filter(isAsWritten); len(written) > 0 {
+		d.Case = written[0] // the instructor's words are about this case, so it is not shrunk
+		d.What = fmt.Sprintf("You fail the scenario \"%s\".", text.EscapeLine(d.Case.Test.Name))
 	}
 	return d
 }
@@ -88,23 +91,26 @@ func countTests(cases counterexample.Cases) int {
 	return len(tests)
 }
 
-// instructorHint returns the instructor's description of a test that fails because of a draft. It
-// returns "" if Muster has words of its own for the mistake, or if the mistake fails more than a
-// few scenarios.
-func (d draft) instructorHint() string {
-	failures := d.failures()
-	scenarios := failures.Filter(isScenario)
-	if d.ID != mistake.Unknown && (!d.Symptom || d.What != "") || len(scenarios) > 1+fewScenarios {
-		return ""
-	}
-	if len(scenarios) > 0 {
-		failures = scenarios
+// describedCase returns the case of a scenario that fails because of a draft and has a description.
+// It returns nil if Muster has words or a case of its own for the mistake, or if the mistake fails
+// more than a few scenarios.
+func (d draft) describedCase() *counterexample.Case {
+	scenarios := d.failures().Filter(isScenario)
+	hasOwnWords := d.ID != mistake.Unknown && (!d.Symptom || d.What != "")
+	if hasOwnWords || d.Case != nil || len(scenarios) > 1+fewScenarios {
+		return nil
 	}
 
-	for _, c := range failures {
-		if c.Test.Description != "" {
-			return text.EscapeLine(fmt.Sprintf("You fail the scenario \"%s\": %s", c.Test.Name, c.Test.Description))
-		}
+	isDescribed := func(c *counterexample.Case) bool { return c.Test.Description != "" }
+	return scenarios.Filter(isAsWritten).Filter(isDescribed).Smallest()
+}
+
+// withDescription returns the draft with the description of a scenario, if describedCase finds one.
+// The description is about that scenario's own case, so the draft gets this case, not shrunk.
+func (d draft) withDescription() draft {
+	if c := d.describedCase(); c != nil {
+		d.Case = c
+		d.Detail = text.EscapeLine(fmt.Sprintf("This case is the scenario \"%s\". %s", c.Test.Name, c.Test.Description))
 	}
-	return ""
+	return d
 }

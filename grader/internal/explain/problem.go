@@ -6,13 +6,12 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain/condition"
-	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
 )
 
 // Problem is one thing to fix. Every kind of help fills this type. Text that comes from
-// the program is escaped, and is only in Detail, CrashedAt, Case, Line and Trace.
+// the program is escaped, and is only in Detail, CrashedAt, Case and Trace.
 type Problem struct {
 	Level string `json:"level"` // the id of the level of Rule
 	Rule  string `json:"rule"`  // the first rule that fails because of it
@@ -29,6 +28,9 @@ type Problem struct {
 	Detail    string `json:"detail"`              // about this program; may be empty
 	CrashedAt string `json:"crashedAt,omitempty"` // a file and a line
 
+	// Symptom says that the title names an effect, such as a crash, and not its cause.
+	Symptom bool `json:"symptom"`
+
 	// Distinct says that the problem is known to be one mistake, with no other hidden behind it.
 	Distinct bool `json:"distinct"`
 
@@ -36,11 +38,7 @@ type Problem struct {
 	Explains int  `json:"explains"` // how many wrong answers it can be a reason for
 	Of       int  `json:"of"`       // how many wrong answers to its kind of request were examined
 
-	Case *Counterexample `json:"case"`           // the simplest case in which the problem shows, or nil
-	Line *line.Place     `json:"line,omitempty"` // where to look, or nil
-
-	// LineFailed says that fault localisation could not run. A problem is complete without it.
-	LineFailed bool `json:"-"`
+	Case *Counterexample `json:"case"` // the simplest case in which the problem shows, or nil
 
 	// Condition is what Title says about when the program is wrong, or nil.
 	Condition *condition.Condition `json:"-"`

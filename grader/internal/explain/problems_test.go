@@ -29,7 +29,7 @@ func problemsOf200(
 	part := Part{Op: op, Cases: cases, Rules: []FailedRule{{Failed: cases.Filter(isInStep)}}}
 	program := Target{Start: func(student.Limits) Session { return inProcess{f} }, Limits: student.DefaultLimits()}
 
-	problems, err := Problems(t.Context(), program, []Part{part}, Options{Begin: func([]Problem) {}})
+	problems, err := Problems(t.Context(), program, []Part{part}, TraceNothing)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -32,9 +32,13 @@ func (t Target) Printed(ctx context.Context, limits student.Limits, req group.Re
 	return printed
 }
 
-// An examination is the session in which the answers of one part are explained. It enforces the one
-// limit on the requests that explaining sends: together they may take as much of the program's own
-// time as a rule may.
+// explainingTime is how much of the program's own time the requests for explaining one part may take
+// together. Ordinary answers are too quick to count, so it only limits a program that hangs or
+// crawls. What is known by then is shown.
+const explainingTime = 2 * time.Second
+
+// An examination is the session in which the answers of one part are explained. It enforces
+// explainingTime.
 type examination struct {
 	Session
 	limits  student.Limits
@@ -48,14 +52,14 @@ type examination struct {
 // slowest answer tells how short the timeout can be. If it has answered no small request, the
 // examination sends nothing.
 func (t Target) examine(cases counterexample.Cases) *examination {
-	e := &examination{limits: t.Limits, left: t.Limits.Rule}
+	e := &examination{limits: t.Limits, left: explainingTime}
 	if e.isShort = slices.ContainsFunc(cases, (*counterexample.Case).IsHang); e.isShort {
 		var slowest time.Duration
 		e.left = 0
 		for _, c := range cases.WithoutLarge() {
 			if !c.Got.IsLost() {
 				slowest = max(slowest, c.Got.Took)
-				e.left = t.Limits.Rule
+				e.left = explainingTime
 			}
 		}
 		if t.Built != nil {

@@ -15,11 +15,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
@@ -43,10 +43,9 @@ const (
 
 // Settings say how submissions are graded.
 type Settings struct {
-	Mode        Mode
-	Limits      student.Limits
-	LineTimeout time.Duration // for fault localisation; 0 turns it off
-	Trace       bool          // trace the program on the first problem's case
+	Mode    Mode
+	Limits  student.Limits
+	Tracing explain.Tracing
 
 	// SourceOnly refuses to grade a submission that has a run script.
 	SourceOnly bool
@@ -54,11 +53,6 @@ type Settings struct {
 	// Progress is called at the start of each phase, with a text such as "building starter". It may
 	// be nil.
 	Progress func(doing string)
-
-	// Preview is called before the trace and fault localisation, which can take seconds. Its report
-	// has the final score and the first problem; if either is not known by then, Preview is not
-	// called. It may be nil.
-	Preview func(*report.Report)
 }
 
 // ErrInterrupted is returned if the context ended before there was a result.
@@ -122,6 +116,24 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 		return nil, err
 	}
 	return a.build(ctx, source)
+}
+
+// AddTrace traces the first problem of a report that Grade has returned, unless it has a trace or
+// no case. It builds the program again, so a verdict can be shown before the trace is known.
+func AddTrace(ctx context.Context, r *report.Report, limits student.Limits) error {
+	if len(r.Problems) == 0 || r.Problems[0].Case == nil || r.Problems[0].Trace != nil {
+		return nil
+	}
+
+	built, err := student.Build(ctx, r.Submission, limits)
+	if err != nil {
+		return err
+	}
+	defer built.Close()
+
+	first := &r.Problems[0]
+	first.Trace = trace.Run(ctx, built, limits, first.Case.Origin)
+	return ctx.Err()
 }
 
 // GradeLeader grades a leader that needs no build, such as the reference with a mistake, in the mode

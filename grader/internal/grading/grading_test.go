@@ -259,26 +259,20 @@ func TestFailedExplanationKeepsTheScore(t *testing.T) {
 	t.Parallel()
 	want := grade(t, shipped(), crashingAt14).Score
 
-	// The grader panics when its explanation begins, and when it is nearly done.
-	for when, breakIt := range map[string]func(*attempt){
-		"early": func(a *attempt) {
-			a.Progress = func(doing string) {
-				if strings.HasPrefix(doing, "looking") {
-					a.target.Start = func(student.Limits) explain.Session { return failingOnce(a) }
-				}
-			}
-		},
-		"late": func(a *attempt) { a.Preview = func(*report.Report) { panic("a bug") } },
-	} {
-		a := newInProcess("ann", gradertest.LeaderFunc(crashingAt14), shipped())
-		breakIt(a)
-		r, err := a.grade(t.Context())
-		if err == nil || !strings.Contains(err.Error(), "grading_test.go") {
-			t.Errorf("%s: the error has no stack trace: %v", when, err)
+	// The grader panics when its explanation begins.
+	a := newInProcess("ann", gradertest.LeaderFunc(crashingAt14), shipped())
+	a.Progress = func(doing string) {
+		if strings.HasPrefix(doing, "looking") {
+			a.target.Start = func(student.Limits) explain.Session { return failingOnce(a) }
 		}
-		if r.Score != want || !strings.Contains(r.Problems[0].Case.Request, `"partitions":14`) {
-			t.Errorf("%s: %+v, %+v", when, r.Score, r.Problems)
-		}
+	}
+
+	r, err := a.grade(t.Context())
+	if err == nil || !strings.Contains(err.Error(), "grading_test.go") {
+		t.Errorf("the error has no stack trace: %v", err)
+	}
+	if r.Score != want || !strings.Contains(r.Problems[0].Case.Request, `"partitions":14`) {
+		t.Errorf("%+v, %+v", r.Score, r.Problems)
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/line"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 )
@@ -42,69 +41,27 @@ func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, 
 		return err
 	})
 
-	preview := func(soFar []explain.Problem) *report.Report {
-		if a.hasHiddenRules() { // so there is no score yet
-			return nil
-		}
-		return a.report(results, help{problems: soFar, examples: h.examples})
-	}
-	problems, problemsErr := a.problems(ctx, a.failingParts(results), preview)
+	problems, problemsErr := explain.Problems(ctx, a.target, a.failingParts(results), a.Tracing)
 	h.problems = problems
 	return h, errors.Join(err, problemsErr)
 }
 
-func (a *attempt) hasHiddenRules() bool {
-	for rule := range a.course.Tests() {
-		if rule.Hidden {
-			return true
-		}
-	}
-	return false
-}
-
-// problems returns the problems of the failing parts. preview returns the report for
-// Settings.Preview, or nil if none can be shown yet.
-func (a *attempt) problems(
-	ctx context.Context, parts []explain.Part, preview func([]explain.Problem) *report.Report,
-) ([]explain.Problem, error) {
-	begin := func(soFar []explain.Problem) {
-		if r := preview(soFar); r != nil && a.Preview != nil {
-			a.Preview(r)
-		}
-	}
-	options := explain.Options{Trace: a.Trace, LineTimeout: a.LineTimeout, Begin: begin, Progress: a.progress}
-	return explain.Problems(ctx, a.target, parts, options)
-}
-
-// explainTimeout returns the report of a run that has ended at its first timeout.
+// explainTimeout returns the report of a run that has ended at its first timeout. The problems are
+// those of the rules that have run, so the timeout need not be the first.
 func (a *attempt) explainTimeout(ctx context.Context, results []*levelResult) (*report.Report, error) {
 	a.progress("looking for mistakes in")
-
-	var op group.Op
-	for rule := range visible(results) {
-		if test := rule.timedOut(); test != nil && rule.Counts {
-			op = test.Op
-		}
-	}
-	part := *a.partOf(results, op, (*ruleResult).counts)
-	part.Task = ""
-	for i := range part.Rules {
-		part.Rules[i].Unsent = nil // the student is waiting
-	}
-
-	// A hang on a small request is explained alone. A large request may time out because of a
-	// mistake that also shows in small ones, so in that case the other wrong answers stay.
-	if hangs := part.Cases.Filter((*counterexample.Case).IsHang); len(hangs) > 0 {
-		part.Cases = append(part.Cases.Without(part.Cases.Wrong()), hangs...)
-		part.Rules = part.Rules[len(part.Rules)-1:]
-		part.Rules[0].Failed = hangs
-	}
-
-	problems, err := a.problems(ctx, []explain.Part{part}, a.stoppedReport)
+	problems, err := explain.Problems(ctx, a.target, a.failingParts(results), a.Tracing)
 	if ctx.Err() != nil {
 		return nil, ErrInterrupted
 	}
-	return a.stoppedReport(problems), err
+
+	var stoppedAt string
+	for rule := range visible(results) {
+		if rule.timedOut() != nil && rule.Counts {
+			stoppedAt = rule.Name
+		}
+	}
+	return a.stoppedReport(stoppedAt, problems), err
 }
 
 // visible returns the rules that are not hidden, each with its level.
@@ -151,7 +108,6 @@ func (a *attempt) partsOf(results []*levelResult, matters func(*ruleResult) bool
 // nil if none of these rules has a failed test of the op.
 func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*ruleResult) bool) *explain.Part {
 	fails := func(t *testResult) bool { return t.Op == op && t.failed() }
-	hasNotPassed := func(t *testResult) bool { return t.Op == op && !t.passed() }
 
 	var first *levelResult
 	for rule, level := range visible(results) {
@@ -172,16 +128,13 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 			continue
 		}
 
-		passes := a.ruleTest(rule.Rule)
 		all, failed := rule.cases(op)
 		part.Cases = append(part.Cases, all...)
 		if len(failed) > 0 {
 			part.Rules = append(part.Rules, explain.FailedRule{
-				Level: level.ID, Rule: rule.Name, Failed: failed, Unsent: rule.unsent(op), Passes: passes,
+				Level: level.ID, Rule: rule.Name, Failed: failed, Unsent: rule.unsent(op),
+				Passes: a.ruleTest(rule.Rule),
 			})
-		}
-		if slices.ContainsFunc(rule.tests, hasNotPassed) {
-			part.NotPassed = append(part.NotPassed, passes)
 		}
 	}
 	return part
@@ -206,8 +159,8 @@ func (r *ruleResult) cases(op group.Op) (all, failed counterexample.Cases) {
 	return all, failed
 }
 
-// ruleTest returns a function that reports whether another leader, such as a mutant, passes a rule.
-func (a *attempt) ruleTest(rule *course.Rule) line.RuleTest {
+// ruleTest returns a function that reports whether another leader passes a rule.
+func (a *attempt) ruleTest(rule *course.Rule) func(context.Context, group.Leader) bool {
 	return func(ctx context.Context, other group.Leader) bool {
 		result, err := runRule(ctx, rule, other, a.Limits.Rule)
 		return err == nil && result.passed()

@@ -39,11 +39,11 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 	return r
 }
 
-// stoppedReport returns the report of a run that has ended at its first timeout.
-func (a *attempt) stoppedReport(problems []explain.Problem) *report.Report {
+// stoppedReport returns the report of a run that has ended at its first timeout, in the named rule.
+func (a *attempt) stoppedReport(rule string, problems []explain.Problem) *report.Report {
 	r := a.newReport()
 	r.Verdict = report.Fail
-	r.Stopped = true
+	r.Stopped, r.StoppedAt = true, rule
 	r.Problems = append(r.Problems, problems...)
 
 	r.Next = "Start here: your program does not answer in time."
@@ -65,6 +65,7 @@ func (a *attempt) newReport() *report.Report {
 	r.Build.OK = a.target.Start != nil
 	if built := a.target.Built; built != nil {
 		r.Source, r.StartCommand = built.Source, built.StartCommand
+		r.Folder = text.EscapeLine(built.Dir)
 		r.Traceable = trace.CanRun(built.Language)
 		r.UsesStarter = built.UsesStarter()
 	}

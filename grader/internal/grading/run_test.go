@@ -113,6 +113,14 @@ func hangingWithThreeMembers(req group.Request) group.Answer {
 	return making("first-topic-only")(req)
 }
 
+func mistakeIDs(r *report.Report) string {
+	var ids []string
+	for _, p := range r.Problems {
+		ids = append(ids, p.ID)
+	}
+	return strings.Join(ids, " ")
+}
+
 func TestPracticeStopsAtTimeout(t *testing.T) {
 	t.Parallel()
 	a := newInProcess("ann", gradertest.LeaderFunc(hangingWithThreeMembers), shipped())
@@ -124,7 +132,7 @@ func TestPracticeStopsAtTimeout(t *testing.T) {
 	if !r.Stopped || r.Verdict != report.Fail || r.Score != (report.Score{}) {
 		t.Errorf("there is a score: %+v", r.Scorecard)
 	}
-	if len(r.Problems) != 1 || r.Problems[0].ID != mistake.NoAnswer || len(r.Problems[0].Case.Members) != 3 {
+	if ids := mistakeIDs(r); ids != "first-topic-only no-answer" || len(r.Problems[1].Case.Members) != 3 {
 		t.Errorf("the problems are %+v", r.Problems)
 	}
 

@@ -92,6 +92,19 @@ func (v *caseView) Rows(strip explain.Strip) []row {
 	return rows
 }
 
+// HasCorrectOwners reports whether the picture is complete and shows nothing wrong in who owns the
+// partitions, as when a member without partitions is missing. Two equal rows would only distract.
+func (v *caseView) HasCorrectOwners() bool {
+	const few = 9 // partitions; a longer strip may be only a part of its topic
+
+	for _, strip := range v.Strips {
+		if len(strip.Cells) > few || slices.ContainsFunc(strip.Cells, func(c explain.Cell) bool { return c.Wrong }) {
+			return false
+		}
+	}
+	return v.ExpectedDrawn && v.GotDrawn && !v.OneOf
+}
+
 // Colour returns the class in style.css of the member with this mark.
 func (v *caseView) Colour(mark string) string {
 	const colours = 8 // more members share them, and only their marks differ
@@ -101,11 +114,12 @@ func (v *caseView) Colour(mark string) string {
 
 // fieldView is a field of a subscription, or what an answer says about it.
 type fieldView struct {
-	Part  string // one of subscriptionParts, or ""
-	Hex   string
-	Path  string
-	Text  string
-	Wrong bool
+	Part   string // one of subscriptionParts, or ""
+	Offset int    // of its first byte
+	Hex    string
+	Path   string
+	Text   string
+	Wrong  bool
 }
 
 // Label returns the name and the value of a field in a few words.
@@ -149,11 +163,12 @@ func (v *caseView) Fields() []fieldView {
 	for i, f := range fields {
 		isEmptyName := f.Length == 0 && i < len(fields)-1
 		views = append(views, fieldView{
-			Part:  f.Path[:strings.IndexAny(f.Path+".", ".[")],
-			Hex:   strings.Join(b.Hex[min(f.Offset, len(b.Hex)):min(f.Offset+f.Length, len(b.Hex))], " "),
-			Path:  f.Path,
-			Text:  f.Value,
-			Wrong: b.Wrong != "" && f.Offset == b.Mark && !isEmptyName,
+			Part:   f.Path[:strings.IndexAny(f.Path+".", ".[")],
+			Offset: f.Offset,
+			Hex:    strings.Join(b.Hex[min(f.Offset, len(b.Hex)):min(f.Offset+f.Length, len(b.Hex))], " "),
+			Path:   f.Path,
+			Text:   f.Value,
+			Wrong:  b.Wrong != "" && f.Offset == b.Mark && !isEmptyName,
 		})
 	}
 	return views

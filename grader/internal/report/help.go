@@ -30,7 +30,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	s.Gap()
 	s.worked(p)
 
-	if p.Case != nil && r.Traceable {
+	if p.Case != nil && r.Traceable && !style.HasKeys {
 		s.Gap()
 		s.Line("To see your own steps:")
 		s.command(style.Command("trace", r.Submission))
@@ -38,33 +38,15 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	return s.Print(w)
 }
 
-// WriteTrace writes the case of the first problem, and all of its listing. Without a listing it
-// writes the hint.
+// WriteTrace writes the report with the student's code, even if the first problem has a named cause.
 func WriteTrace(w io.Writer, r *Report, style Style) error {
-	if len(r.Problems) == 0 || r.Problems[0].Case == nil {
+	switch {
+	case len(r.Problems) == 0 || r.Problems[0].Case == nil:
 		return writeWithout(w, "There is nothing to trace: that needs the failing case of a whole run.", r, style)
+	case !r.Traceable:
+		return errors.Join(text.WriteParagraphs(w, "There is no trace in this language.", ""), WriteHint(w, r, style))
 	}
-	p := r.Problems[0]
-
-	v := newListingView(p)
-	if v == nil {
-		why := "There is no trace in this language."
-		if p.Trace != nil {
-			why = p.Trace.Failure
-		}
-		untraceable := *r
-		untraceable.Traceable = false
-		return errors.Join(text.WriteParagraphs(w, why, ""), WriteHint(w, &untraceable, style))
-	}
-
-	s := newScreen(style.Style)
-	s.picture(newCaseView(p.Case), inFull)
-	s.Gap()
-	s.listing(v)
-	s.Gap()
-	s.Line("To compare this with the steps to the expected answer:")
-	s.command(style.Command("hint", r.Submission))
-	return s.Print(w)
+	return writeTerminal(w, r, style, true)
 }
 
 // writeWithout writes a sentence on what is missing, and then the usual report.

@@ -24,14 +24,14 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"escape": text.EscapeLine,
 }).ParseFS(templateFiles, "*.tmpl", "*.css"))
 
-// WriteHTML writes the report as one HTML page that needs no other file and no
-// script. Parts that the report does not have leave no gap.
+// WriteHTML writes the report as one HTML page that needs no other file, and no script
+// unless it has a Follow. Parts that the report does not have leave no gap.
 func WriteHTML(w io.Writer, r *Report) error {
 	page := reportPage{Report: r, Rules: r.rules(), Exercise: exercise()}
 	for _, p := range r.ToFix() {
 		page.Cards = append(page.Cards, problemView{
 			Problem: p,
-			Details: details(p),
+			Details: details(p, ""),
 			Case:    r.caseOf(p.Case),
 			Listing: newListingView(p),
 			Reading: findLesson(p.Lesson),

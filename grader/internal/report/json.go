@@ -4,7 +4,6 @@ import (
 	"io"
 
 	"muster/grader/internal/explain"
-	"muster/grader/internal/explain/line"
 	"muster/grader/internal/text"
 )
 
@@ -13,7 +12,6 @@ type Document struct {
 	*Report
 	Mistakes       []explain.Problem       `json:"mistakes"`
 	Conditions     []conditionJSON         `json:"conditions"`
-	Places         []*line.Place           `json:"places"`
 	Counterexample *explain.Counterexample `json:"counterexample"` // the case of the first screen
 }
 
@@ -28,7 +26,7 @@ type conditionJSON struct {
 
 // Document returns what WriteJSON writes. It can be read back into a Report.
 func (r *Report) Document() Document {
-	d := Document{Report: r, Mistakes: []explain.Problem{}, Conditions: []conditionJSON{}, Places: []*line.Place{}}
+	d := Document{Report: r, Mistakes: []explain.Problem{}, Conditions: []conditionJSON{}}
 	if len(r.Problems) > 0 {
 		d.Counterexample = r.Problems[0].Case
 	}
@@ -40,9 +38,6 @@ func (r *Report) Document() Document {
 			d.Conditions = append(d.Conditions, conditionJSON{
 				Level: p.Level, Says: p.Title, Exactly: p.Exactly, Explains: p.Explains, Of: p.Of, Case: p.Case,
 			})
-		}
-		if p.Line != nil {
-			d.Places = append(d.Places, p.Line)
 		}
 	}
 	return d

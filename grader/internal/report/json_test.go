@@ -24,7 +24,6 @@ func TestFixedFields(t *testing.T) {
 		"mistakes":             "id title what hint lesson detail explains of",
 		"mistakes case":        "request expected got",
 		"conditions":           "says exactly explains of case",
-		"places":               "file line code fixes of",
 		"counterexample":       "request expected got",
 		"counterexample bytes": "hex fields mark wrong",
 	} {

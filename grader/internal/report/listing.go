@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 
@@ -31,33 +32,15 @@ func (v *listingView) Mark(line trace.Line) string {
 	case v.problem.CrashedAt == fmt.Sprintf("%s:%d", line.File, line.Number):
 		return "crashes here"
 	case v.Stopped && line.IsLast:
-		return "still running"
-	case v.Stopped && line.NeverRan: // it may run after the end of the recording
-		return "not run yet"
+		return "the recording stops here"
 	case line.NeverRan:
 		return "never ran"
 	}
 	return ""
 }
 
-// IsProven reports whether the search for a line has found this one.
-func (v *listingView) IsProven(line trace.Line) bool {
-	place := v.problem.Line
-	return place != nil && place.File == line.File && place.Line == line.Number
-}
-
-// IsMarked reports whether a line is the one to look at.
-func (v *listingView) IsMarked(line trace.Line) bool {
-	return v.IsProven(line) || v.Mark(line) != "" && !line.NeverRan
-}
-
-// focus returns the index of the line around which a short listing shows most.
-func (v *listingView) focus() int {
-	if i := slices.IndexFunc(v.Listing, v.IsMarked); i >= 0 {
-		return i
-	}
-	return v.Focus
-}
+// IsMarked reports whether the run has ended at a line in an unusual way.
+func (v *listingView) IsMarked(line trace.Line) bool { return v.Mark(line) != "" && !line.NeverRan }
 
 // visitView is a visit on the page. Its neighbours are 0 at the ends.
 type visitView struct {
@@ -84,122 +67,186 @@ func (v *listingView) VisitsOf(line trace.Line) []visitView {
 	return views
 }
 
-// StartsFile reports whether the line at an index is the first of its file.
-func (v *listingView) StartsFile(i int) bool {
-	return i == 0 || v.Listing[i-1].File != v.Listing[i].File
+// A blockView is a function or a declaration. Its lines are consecutive, but for a docstring.
+type blockView struct {
+	Place string // the file and the first line
+	Lines []lineView
 }
 
-// The columns of a listing in a terminal.
+type lineView struct {
+	trace.Line
+	AfterGap bool // lines before it are left out
+}
+
+// Blocks returns the listing in its parts.
+func (v *listingView) Blocks() []blockView {
+	var blocks []blockView
+	var before trace.Line
+	for _, line := range v.Listing {
+		isGap := line.Number != before.Number+1
+		if line.File != before.File || isGap && line.Depth == 0 && line.Code != "" || blocks == nil {
+			blocks = append(blocks, blockView{Place: fmt.Sprintf("%s:%d", line.File, line.Number)})
+			isGap = false
+		}
+
+		last := &blocks[len(blocks)-1]
+		last.Lines = append(last.Lines, lineView{Line: line, AfterGap: isGap})
+		before = line
+	}
+	return blocks
+}
+
+// Skipped returns how many visits the trace leaves out.
+func (v *listingView) Skipped() int {
+	skipped := 0
+	for _, visit := range v.Visits {
+		skipped += visit.Skipped
+	}
+	return skipped
+}
+
+// StoppedInWords says that the recording is not complete, or returns "".
+func (v *listingView) StoppedInWords() string {
+	if !v.Stopped {
+		return ""
+	}
+	return "Your program had not ended when the recording stopped. What it did later is not shown."
+}
+
+// The layout of a listing in a terminal, in columns.
 const (
-	numberWidth  = 5
-	valuesColumn = 44 // where values begin, if there is room for that
-	valuesIndent = 12 // of values below their code
-	leastValues  = 14 // if there are fewer columns beside the code, the values go below it
+	codeColumn  = 6  // after the mark and the number of a line
+	levelWidth  = 2  // of the indentation
+	belowColumn = 14 // of what has no room beside its code
+
+	valuesPercent = 60 // of the terminal's width: values begin there at the latest
 )
 
-// shortListing shows as much of a listing as fits some rows. Code is never cut. Lines come first,
-// and then second rows for values that are cut.
-func (s screen) shortListing(v *listingView, rows int) {
-	var drawn []string
-	var lines []trace.Line
-	for n := rows; n > 0 && (drawn == nil || len(drawn) > rows); n-- {
-		lines = trace.Fold(v.Listing, n, v.focus(), text.Columns-numberWidth)
-		drawn = s.drawLines(v, lines, 0)
+// valuesSign sets values apart from code, also without colours.
+const valuesSign = "» "
+
+// trace shows a problem's listing, or why it has none. folder is that of the program.
+func (s screen) trace(p explain.Problem, folder string) {
+	if p.Trace == nil {
+		return
+	}
+	s.Gap()
+	v := newListingView(p)
+	if v == nil {
+		s.Wrap("note: ", p.Trace.Failure)
+		return
 	}
 
-	for _, row := range s.drawLines(v, lines, rows-len(drawn)) {
-		s.Line(row)
+	s.Wrap("", "Your code on the failing case, and after "+valuesSign+"what each line did:")
+	column := s.valuesColumn(v)
+	for _, block := range v.Blocks() {
+		s.Gap()
+		s.Indent("", s.Bold(text.EscapeLog(path.Join(folder, block.Place))))
+		for _, line := range block.Lines {
+			if line.AfterGap {
+				s.Line(text.Pad("", codeColumn+levelWidth) + "...")
+			}
+			for _, row := range s.withValues(s.code(v, line.Line), v.valuesOf(line.Line), column) {
+				s.Indent("", row)
+			}
+		}
 	}
+	s.Gap()
+	s.Wrap("note: ", v.StoppedInWords())
 }
 
-// drawLines returns the rows for some lines. Up to spare of them get a second row that they could do without.
-func (s screen) drawLines(v *listingView, lines []trace.Line, spare int) []string {
-	var rows []string
-	for i, line := range lines {
-		if i == 0 || lines[i-1].File != line.File {
-			rows = append(rows, s.Bold(line.File))
+// valuesColumn returns where the values begin: after the longest code, if that leaves them room.
+func (s screen) valuesColumn(v *listingView) int {
+	column := 0
+	for _, line := range v.Listing {
+		if v.valuesOf(line) != nil {
+			column = max(column, text.Width(s.code(v, line))+2)
 		}
+	}
+	return min(column, s.Width()*valuesPercent/100)
+}
 
-		above, code := breakCode(s.code(v, line))
-		rows = append(rows, above...)
+// code returns the mark, the number and the code of a line.
+func (s screen) code(v *listingView, line trace.Line) string {
+	const maxDepth = 16
 
-		mark := v.Mark(line)
-		code = text.Pad(code, min(valuesColumn, text.Columns-text.Width(joinValues(mark, line.Visits))))
-		room := text.Columns - text.Width(code)
-		if values := valuesWithin(mark, line.Visits, room); values != "" && text.Width(values) > room {
-			isNeeded := room < leastValues || v.IsMarked(line)
-			if !isNeeded {
-				spare--
-			}
-			if isNeeded || spare >= 0 {
-				rows = append(rows, strings.TrimRight(code, " "))
-				code, room = text.Pad("", valuesIndent), text.Columns-valuesIndent
-			}
+	indent := text.Pad("", levelWidth*min(line.Depth, maxDepth))
+	code := fmt.Sprintf("%3d  %s%s", line.Number, indent, text.EscapeLog(line.Code))
+	if v.IsMarked(line) {
+		return s.Red(">" + code)
+	}
+	return " " + code
+}
+
+// valuesOf returns what a line did, in the parts between which a row may end.
+func (v *listingView) valuesOf(line trace.Line) []string {
+	var parts []string
+	for i, visit := range line.Visits {
+		if i > 0 {
+			parts[i-1] += ","
+			visit = "then " + visit
 		}
-		rows = append(rows, strings.TrimRight(code+s.Green(valuesWithin(mark, line.Visits, room)), " "))
+		parts = append(parts, text.EscapeLog(visit))
+	}
+
+	if mark := v.Mark(line); mark != "" && parts != nil {
+		parts = append(parts, "("+mark+")")
+	} else if mark != "" {
+		parts = append(parts, mark)
+	}
+	return parts
+}
+
+// withValues returns the rows of a line. Values that fit one row stand at the column, beside the
+// code or below it. Longer ones get the whole width below the code.
+func (s screen) withValues(code string, values []string, column int) []string {
+	rows := breakRows(code, belowColumn, s.Width())
+	if values == nil {
+		return rows
+	}
+
+	all := s.Green(valuesSign + strings.Join(values, " "))
+	last := &rows[len(rows)-1]
+	if beside := text.Pad(*last+"  ", column) + all; text.Width(beside) <= s.Width() {
+		*last = beside
+		return rows
+	}
+	if below := text.Pad("", column) + all; text.Width(below) <= s.Width() {
+		return append(rows, below)
+	}
+
+	sign := valuesSign
+	for _, row := range fillRows(values, s.Width()-belowColumn-text.Width(sign)) {
+		rows = append(rows, text.Pad("", belowColumn)+s.Green(sign+row))
+		sign = text.Pad("", text.Width(sign))
 	}
 	return rows
 }
 
-// listing shows every line, with all its values.
-func (s screen) listing(v *listingView) {
-	for i, line := range v.Listing {
-		if v.StartsFile(i) {
-			s.Line(s.Bold(line.File))
-		}
-
-		code, values := text.Pad(s.code(v, line), valuesColumn), joinValues(v.Mark(line), line.Visits)
-		if text.Width(code+values) <= text.Columns {
-			s.Line(code + s.Green(values))
+// fillRows puts as many parts into each row as fit its width. It breaks only a part that is wider.
+func fillRows(parts []string, width int) []string {
+	var rows []string
+	for _, part := range parts {
+		if last := len(rows) - 1; last >= 0 && text.Width(rows[last]+" "+part) <= width {
+			rows[last] += " " + part
 		} else {
-			above, last := breakCode(code)
-			for _, row := range append(above, strings.TrimRight(last, " ")) {
-				s.Line(row)
-			}
-			s.Wrap(text.Pad("", valuesIndent), s.Green(values))
+			rows = append(rows, breakRows(part, levelWidth, width)...)
 		}
 	}
+	return rows
 }
 
-// code returns the number and the code of a line, and the space before its values.
-func (s screen) code(v *listingView, line trace.Line) string {
-	const maxDepth = 8
+// breakRows breaks a text into rows of a width, and indents those after the first. Unlike text.Wrap,
+// it keeps the spaces within a row.
+func breakRows(s string, indent, width int) []string {
+	const narrowest = 20 // columns after the indentation
 
-	code := fmt.Sprintf("%3d %s%s", line.Number, strings.Repeat(" ", min(line.Depth, maxDepth)), line.Code)
-	if v.IsMarked(line) {
-		return s.Red(">"+code) + "  "
+	width = max(width, indent+narrowest)
+	var rows []string
+	for text.Width(s) > width {
+		first, rest := text.Split(s, width)
+		rows = append(rows, first)
+		s = text.Pad("", indent) + rest
 	}
-	return " " + code + "  "
-}
-
-// breakCode breaks code that is wider than the terminal into several rows.
-func breakCode(code string) (above []string, last string) {
-	for text.Width(strings.TrimRight(code, " ")) > text.Columns {
-		first, rest := text.Split(code, text.Columns)
-		above = append(above, strings.TrimRight(first, " "))
-		code = text.Pad("", valuesIndent) + rest
-	}
-	return above, code
-}
-
-func joinValues(mark string, visits []string) string {
-	if mark != "" && len(visits) > 0 {
-		return mark + "; " + visits[len(visits)-1]
-	}
-
-	// The name of a single variable is said once.
-	values := strings.Join(visits, " | ")
-	if name, _, _ := strings.Cut(values, "="); len(visits) > 1 && strings.Count(values, "=") <= len(visits) {
-		values = strings.ReplaceAll(values, " | "+name+"=", " | ")
-	}
-	return mark + values
-}
-
-// valuesWithin leaves out visits until they fit some columns, or only the last one is left.
-func valuesWithin(mark string, visits []string, columns int) string {
-	values := joinValues(mark, visits)
-	for n := len(visits) - 2; n >= 0 && mark == "" && text.Width(values) > columns; n-- {
-		values = joinValues("", slices.Concat(visits[:n], []string{"...", visits[len(visits)-1]}))
-	}
-	return values
+	return append(rows, s)
 }

@@ -9,7 +9,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// room says how much of a case a terminal shows.
+// room says how much of a case a terminal shows. A shrunk case needs less than brief allows.
 type room struct {
 	members int // lines
 	tables  int // of partitions or bytes, each as wide as the terminal
@@ -18,12 +18,15 @@ type room struct {
 }
 
 var (
-	brief  = room{members: 4, tables: 1, printed: 2, answer: 140}
+	brief  = room{members: 3, tables: 1, printed: 2, answer: 190}
 	inFull = room{members: 40, tables: 16, printed: 20, answer: 600}
 )
 
-// labelWidth is that of the first column of a case.
-const labelWidth = 13
+// caseIndent sets a case apart from the texts around it.
+const caseIndent = "     "
+
+// labelWidth is that of the first column of a case, with the indentation.
+const labelWidth = len(caseIndent) + 11
 
 // counterexample shows a case in full. v may be nil.
 func (s screen) counterexample(title string, v *caseView) {
@@ -55,11 +58,11 @@ func (s screen) input(v *caseView) {
 func (s screen) picture(v *caseView, limits room) {
 	s.members(v.Members, limits.members)
 	s.partitions(v, limits.tables)
-	s.fields(v, 2*limits.tables) // which have half as many rows
-	s.Wrap("  ", strings.Join(v.Facts, " "))
+	s.fields(v, 2*limits.tables) // which have fewer rows
+	s.Wrap(caseIndent, strings.Join(v.Facts, " "))
 
 	for _, answer := range v.Answers() {
-		s.Wrap(text.Pad("  "+answer.Label, labelWidth), text.Truncate(answer.Text, limits.answer))
+		s.Wrap(text.Pad(caseIndent+answer.Label, labelWidth), text.Truncate(answer.Text, limits.answer))
 	}
 	if v.Printed != "" {
 		s.printed(v.Printed, limits.printed)
@@ -74,7 +77,7 @@ func (s screen) printed(output string, maxLines int) {
 		lines = append(lines[:maxLines-1], lines[maxLines-1]+" ... and more")
 	}
 
-	label := "  you print"
+	label := caseIndent + "you print"
 	for _, line := range lines {
 		s.Line(text.Pad(label, labelWidth) + line)
 		label = ""
@@ -97,13 +100,15 @@ func (s screen) members(members []explain.Member, maxLines int) {
 		}
 
 		if len(alike) == 1 {
-			lines = append(lines, alike[0]+" "+m.About)
+			lines = append(lines, alike[0]+" "+m.About+".")
 		} else {
-			lines = append(lines, strings.Join(alike, ", ")+" arrive in this order; each "+m.About)
+			lines = append(lines, text.Enumerate(alike)+" arrive in this order. Each "+m.About+".")
 		}
 		alike = nil
 	}
-	s.List(maxLines, len(lines), "  ", func(i int) { s.Wrap("  ", text.TruncateMiddle(lines[i], maxColumns)) })
+	s.List(maxLines, len(lines), caseIndent, func(i int) {
+		s.Wrap(caseIndent, text.TruncateMiddle(lines[i], maxColumns))
+	})
 }
 
 // column is a partition or a field in a table. It has a cell for each row.
@@ -122,7 +127,7 @@ func (s screen) table(labels []string, columns []column, limit int) {
 		if len(parts) == 0 || text.Width(parts[len(parts)-1][0])+width > text.Columns {
 			var rows []string
 			for _, label := range labels {
-				rows = append(rows, text.Pad("  "+label, labelWidth))
+				rows = append(rows, text.Pad(caseIndent+label, labelWidth))
 			}
 			parts = append(parts, rows)
 		}
@@ -144,7 +149,7 @@ func (s screen) table(labels []string, columns []column, limit int) {
 		s.Line(strings.TrimRight(row, " "))
 	}
 	if len(shown) < len(parts) {
-		s.Line("  (only a part of the case)")
+		s.Line(caseIndent + "(only a part of the case)")
 	}
 }
 
@@ -156,8 +161,8 @@ func (s screen) partitions(v *caseView, limit int) {
 	var columns []column
 	for _, strip := range v.Strips {
 		topic := text.Truncate(strip.Topic, maxName)
-		if len(strip.Cells) == 0 {
-			s.Line("  topic " + topic + " has no partitions")
+		if len(strip.Cells) == 0 || v.HasCorrectOwners() {
+			s.Line(caseIndent + "Topic " + topic + " has " + text.Count(len(strip.Cells), "partition") + ".")
 			continue
 		}
 
@@ -177,7 +182,7 @@ func (s screen) partitions(v *caseView, limit int) {
 
 	// A few partitions of one topic need only one heading.
 	const few = 5
-	if len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < labelWidth-len("  topic ") {
+	if len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < labelWidth-len(caseIndent+"topic ") {
 		labels = append([]string{"topic " + v.Strips[0].Topic}, labels[2:]...)
 		for i, c := range columns {
 			columns[i].cells = append([]string{"partition " + c.cells[1]}, c.cells[2:]...)
@@ -204,17 +209,17 @@ func (s screen) fields(v *caseView, limit int) {
 		if f.Hex == "" && f.Path == "userData" {
 			continue
 		}
-		cells := []string{text.Truncate(f.Hex, maxWidth), text.Truncate(f.Label(), maxWidth)}
+		cells := []string{fmt.Sprint(f.Offset), text.Truncate(f.Hex, maxWidth), text.Truncate(f.Label(), maxWidth)}
 		columns = append(columns, column{cells: cells, isWrong: f.Wrong})
 	}
 	if v.Bytes != nil && len(v.Bytes.Hex) == 0 {
-		s.Line(text.Pad("  bytes", labelWidth) + "none at all")
+		s.Line(text.Pad(caseIndent+"bytes", labelWidth) + "none at all")
 		return
 	}
-	s.table([]string{"bytes", "meaning"}, columns, limit)
+	s.table([]string{"position", "bytes", "meaning"}, columns, limit)
 
 	// Otherwise the two answers say the same.
 	if b := v.Bytes; b != nil && b.Wrong != "" && (b.Expected == nil || b.Got == nil || b.Misread) {
-		s.Wrap("  ", fmt.Sprintf("At byte %d: %s.", b.Mark, b.Wrong))
+		s.Wrap(caseIndent, fmt.Sprintf("At byte %d: %s.", b.Mark, b.Wrong))
 	}
 }

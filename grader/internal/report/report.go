@@ -33,9 +33,17 @@ type Report struct {
 	Build      Build  `json:"build"`
 	Scorecard
 
-	// Stopped says that the run ended at its first timeout, so that Mark has only its Verdict.
-	// That never happens in a run that writes JSON.
-	Stopped bool `json:"-"`
+	// Stopped says that the run ended at its first timeout, in the rule with the name StoppedAt. Then
+	// the Scorecard has only its Verdict. That never happens in a run that writes JSON.
+	Stopped   bool   `json:"-"`
+	StoppedAt string `json:"-"`
+
+	// Folder is the program's folder, as a path from the working directory. The files of a listing
+	// and of a crash are relative to it.
+	Folder string `json:"folder,omitempty"`
+
+	// Follow makes an open page follow the saves of a student. It may be nil.
+	Follow *Follow `json:"-"`
 
 	// InGradebook is a sentence with the score as the student's platform shows it, or "".
 	InGradebook string `json:"-"`

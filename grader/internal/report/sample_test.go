@@ -8,7 +8,6 @@ import (
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/line"
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
@@ -123,7 +122,7 @@ func oneMistake() *Report {
 	return r
 }
 
-// twoProblems begins with a condition, which has a line and a trace.
+// twoProblems begins with a condition, which has a trace.
 func twoProblems() *Report {
 	const code = "if length < -1 {"
 	req := group.Request{Op: group.Decode, Metadata: wire.AppendHead(nil, group.Subscription{})}
@@ -137,15 +136,7 @@ func twoProblems() *Report {
 		Of:       9,
 		Case:     drawn(req, group.Answer{Subscription: &group.Subscription{UserData: []byte{}}}),
 		Worked:   []string{"The length -1 means null."},
-		Line: &line.Place{
-			File:     "decode.go",
-			Line:     42,
-			Code:     code,
-			Question: "When is this true?",
-			Repairs:  line.WholeOp,
-			Fixes:    9,
-			Of:       9,
-		},
+		Symptom:  true,
 		Trace: &trace.Trace{Visits: []trace.Visit{
 			{File: "decode.go", Line: 30, Code: "version := in.int16()", Values: "version=0"},
 			{File: "decode.go", Line: 42, Code: code, Values: "false, length=-1", Skipped: 3},
@@ -176,6 +167,7 @@ func crash() *Report {
 		Level:     "range",
 		Rule:      "The order",
 		ID:        "crash",
+		Symptom:   true,
 		Title:     "Your program crashes",
 		Hint:      "By what does your code divide?",
 		Lesson:    "starter/README.md#only-subscribers-share-a-topic",
@@ -229,7 +221,6 @@ func hostile() *Report {
 	first := &r.Problems[0]
 	first.Detail = longName + evil
 	first.CrashedAt = evil
-	first.Line = &line.Place{File: "##[error].go", Code: "::error::" + evil, Question: evil}
 	first.Trace.Visits[0] = trace.Visit{File: "::error::.go", Code: evil, Values: "::error::" + evil}
 	first.Trace.Listing[1] = trace.Line{File: "::error::.go", Code: evil, Runs: 1, Visits: []string{"::error::" + evil}}
 	first.Case = crowd()

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"path"
 	"strings"
 
 	"muster/grader/internal/explain"
@@ -43,7 +44,7 @@ func (r *Report) WhyNoScore() string {
 	if !r.Stopped {
 		return ""
 	}
-	return "No score yet: the run ends at the first timeout."
+	return fmt.Sprintf("No score yet: a timeout in the rule \"%s\" has ended the run.", text.EscapeLine(r.StoppedAt))
 }
 
 // PointsInWords returns the points as every format shows them.
@@ -70,10 +71,11 @@ func titleWithID(p explain.Problem) string {
 	return p.Title + " (" + p.ID + ")"
 }
 
-// details returns what is known about a problem in this program, in a few sentences.
-func details(p explain.Problem) string {
+// details returns what is known about a problem in this program, in a few sentences. folder is that
+// of the program, or "".
+func details(p explain.Problem, folder string) string {
 	if p.CrashedAt == "" {
 		return p.Detail
 	}
-	return strings.TrimSpace(p.Detail + " It crashes at " + p.CrashedAt + ".")
+	return strings.TrimSpace("It crashes at " + path.Join(folder, p.CrashedAt) + ". " + p.Detail)
 }

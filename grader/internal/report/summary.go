@@ -61,13 +61,8 @@ func (m *markdown) paragraph(before, text, after string) {
 func (m *markdown) problem(p explain.Problem, base string, view *caseView) {
 	m.paragraph("### ", inline(titleWithID(p)), "")
 	m.paragraph("", inline(p.What), "")
-	m.code(details(p))
-
-	if p.Line != nil {
-		m.paragraph("", inline(p.Line.LookAt()+". "+p.Line.Promise()+" "+p.Line.Question), "")
-	} else {
-		m.paragraph("Hint: ", inline(p.Hint), "")
-	}
+	m.code(details(p, ""))
+	m.paragraph("Hint: ", inline(p.Hint), "")
 
 	file, heading, _ := strings.Cut(p.Lesson, "#")
 	address := url.URL{Path: file, Fragment: heading}

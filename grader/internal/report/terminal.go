@@ -2,7 +2,6 @@ package report
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -21,6 +20,7 @@ type Style struct {
 	Make    bool   // commands in the report use make, because the user did
 	All     bool   // every check, and every problem in full
 	Page    string // the file that has the same report as a page, or ""
+	HasKeys bool   // the user gets the hint and the trace by keys, and needs no commands for them
 }
 
 // Command returns what to type to run a command of the grader on a submission.
@@ -40,35 +40,23 @@ type screen struct{ *text.Screen }
 
 func newScreen(style text.Style) screen { return screen{text.NewScreen(style)} }
 
-// firstScreen is how many rows the report may take. A terminal has 24, of which make needs one for
-// its error and the shell one for its prompt.
-const firstScreen = 22
-
-// leastListing is how many rows the first screen keeps for the student's code.
-const leastListing = 6
-
-func (s screen) rows() int { return strings.Count(s.String(), "\n") }
-
-// WriteTerminal writes the report for a person. Unless style.All is set or only some tests have run,
-// it fits 80 columns and 24 rows.
+// WriteTerminal writes the report for a person. The verdict comes last, above the prompt. Whatever
+// may be long stands before it and scrolls: the compiler's output, or the student's code if the first
+// problem has no named cause.
 func WriteTerminal(w io.Writer, r *Report, style Style) error {
-	if err := WriteFindings(w, r, style); err != nil {
-		return err
-	}
-	return WriteAdvice(w, r, style)
+	toFix := r.ToFix()
+	return writeTerminal(w, r, style, toFix != nil && toFix[0].Symptom)
 }
 
-// WriteFindings writes the first half of the terminal report: the score, and the first
-// problem with its case. That much is known before the listing and the search for a line.
-func WriteFindings(w io.Writer, r *Report, style Style) error { return findings(r, style).Print(w) }
-
-func findings(r *Report, style Style) screen {
+func writeTerminal(w io.Writer, r *Report, style Style, withCode bool) error {
 	s := newScreen(style.Style)
 	s.Wrap("note: ", r.Source)
+	s.Gap()
 	if !r.HasRun() {
 		s.Indent("  ", r.Build.Output)
+		s.Gap()
 		s.Wrap("", s.Bold(r.Next))
-		return s
+		return s.Print(w)
 	}
 
 	if style.All {
@@ -76,110 +64,24 @@ func findings(r *Report, style Style) screen {
 	}
 	if style.All || r.NotRun > 0 {
 		s.failures(r)
-		s.Gap()
 	}
-	for _, note := range r.Notes {
-		s.Wrap("note: ", note)
-	}
-	s.status(r)
-
-	toFix := r.ToFix()
-	if toFix == nil {
-		s.Wrap("Your examples: ", r.ExamplesInWords())
-		s.Gap()
-	}
-	s.Wrap("", s.Bold(r.Next))
-	if toFix != nil && !style.All {
-		s.firstProblem(toFix[0], style)
-	}
-	return s
-}
-
-// WriteAdvice writes the second half: the student's code, what to read, and what to run.
-func WriteAdvice(w io.Writer, r *Report, style Style) error {
-	s, next := newScreen(style.Style), newScreen(style.Style)
-	next.nextSteps(r, style)
-
 	if style.All {
 		s.problems(r)
-	} else if toFix := r.ToFix(); toFix != nil {
-		s.firstListing(toFix[0], firstScreen-findings(r, style).rows()-next.rows())
+	} else if withCode {
+		s.trace(r.Problems[0], r.Folder)
 	}
-	return errors.Join(s.Print(w), next.Print(w))
+	s.notes(r)
+
+	s.Gap()
+	s.verdict(r, style, withCode || style.All)
+	return s.Print(w)
 }
 
-// status shows the level that the student is working on, and the score.
-func (s screen) status(r *Report) {
-	switch {
-	case r.Stopped:
-		s.Line(r.WhyNoScore())
-		return
-	case r.NotRun > 0:
-		return
-	}
-
-	var done []string
-	where := ""
-	for i, level := range r.Levels {
-		if level.State == Done {
-			done = append(done, fmt.Sprint(i+1))
-		}
-		if r.isCurrent(level) {
-			rules := r.RuleStates()
-			passed := slices.DeleteFunc(slices.Clone(rules), func(s ruleState) bool { return s.State != "pass" })
-			where = fmt.Sprintf("Level %d, %s: %d of %d rules pass.", i+1, level.Title, len(passed), len(rules))
-		}
-	}
-	if where == "" && done != nil {
-		where = "Levels done: " + strings.Join(done, ", ") + "."
-	}
-
-	score := "  Score: " + r.PointsInWords()
-	s.Line(fit(where, text.Columns-1-len(score)) + s.Bold(score))
-}
-
-// nextSteps shows what to read, and what to run.
-func (s screen) nextSteps(r *Report, style Style) {
-	command := func(name, gives string) string { return style.Command(name, r.Submission) + " (" + gives + ")" }
-
-	var pointers, commands []string
-	if r.Lesson != "" {
-		pointers = append(pointers, "Read: "+r.Lesson)
-	}
-	if style.Page != "" {
-		pointers = append(pointers, "Page: "+style.Page)
-	}
-
-	switch {
-	case len(r.Problems) > 0 && r.Problems[0].Case != nil && r.Traceable:
-		commands = []string{command("trace", "all of your code"), command("hint", "the answer, worked out")}
-	case len(r.Problems) > 0 && r.Problems[0].Worked != nil:
-		commands = []string{command("hint", "an answer, worked out")}
-	case r.Verdict == Pass && r.NotRun == 0:
-		commands = []string{command("submit", "hand it in")}
-		if style.Make { // the lab is another program
-			commands = append(commands, command("lab", "let it lead real consumers"))
-		}
-	}
-
-	// Beside a listing, each row costs a line of the student's code.
-	isTight := r.ToFix() != nil && !style.All
-	s.inOneLine("", "   ", pointers, isTight)
-	s.inOneLine("Next: ", ", ", commands, isTight)
-}
-
-// inOneLine shows some items in one line if they fit. Otherwise it shows each in its own, or only
-// the first.
-func (s screen) inOneLine(label, separator string, items []string, onlyFirst bool) {
-	if all := strings.Join(items, separator); len(items) > 0 && text.Width(label+all) <= text.Columns {
-		items = []string{all}
-	} else if onlyFirst {
-		items = items[:min(1, len(items))]
-	}
-
-	for _, item := range items {
-		s.Indent(label, text.EscapeLine(item))
-		label = text.Pad("", len(label))
+// notes shows what the reader should know about the report itself.
+func (s screen) notes(r *Report) {
+	for _, note := range r.Notes {
+		s.Gap()
+		s.Wrap("note: ", note)
 	}
 }
 
@@ -188,107 +90,22 @@ func fit(words string, width int) string {
 	return text.Pad(text.Truncate(text.EscapeLog(words), width), width)
 }
 
-// firstProblem shows what the first problem is. Of a large case it shows what leaves room for the code.
-func (s screen) firstProblem(p explain.Problem, style Style) {
-	const lastRows = 2 // what to read and what to run
-
-	s.Wrap("  ", shortText(p))
-	if p.Case == nil {
-		return
-	}
-
-	picture := newScreen(style.Style)
-	picture.picture(newCaseView(p.Case), brief)
-	if c := p.Case; c.Members == nil && c.Strips == nil && c.Bytes == nil && c.Facts == nil { // see Safely
-		picture.Paste(c.Request)
-	}
-	rows := slices.Collect(strings.Lines(picture.String()))
-	if room := max(2, firstScreen-s.rows()-leastListing-lastRows); len(rows) > room {
-		rows = append([]string{"  (only the end of the case)\n"}, rows[len(rows)-room+1:]...)
-	}
-	s.WriteString(strings.Join(rows, ""))
-}
-
-// shortText returns the rule, what the case shows, and what to change. If that takes more than three
-// lines, it leaves out the one of them that the others make least necessary.
-func shortText(p explain.Problem) string {
-	const maxLines = 3
-
-	join := func(sentences ...string) string { return strings.Join(slices.DeleteFunc(sentences, isEmpty), " ") }
-	switch all := join(p.What, p.Detail, p.Hint); {
-	case len(text.Wrap("  ", all, text.Columns)) <= maxLines:
-		return all
-	case p.Hint != "":
-		return join(p.What, p.Hint)
-	}
-	return cmp.Or(p.Detail, p.What)
-}
-
-func isEmpty(s string) bool { return s == "" }
-
-const lineFailure = "The search for the faulty line does not work with this program."
-
-// firstListing shows where to look, in some rows.
-func (s screen) firstListing(p explain.Problem, rows int) {
-	v := newListingView(p)
-	if v == nil {
-		s.place(p)
-		return
-	}
-
-	proven := newScreen(text.Style{})
-	if p.Line != nil {
-		proven.Wrap("", p.Line.LookAt()+". "+p.Line.Promise())
-	} else if p.LineFailed {
-		proven.Line(lineFailure)
-	}
-	s.shortListing(v, rows-proven.rows())
-	s.WriteString(proven.String())
-}
-
-// place shows what is known about the place of a problem that has no listing.
-func (s screen) place(p explain.Problem) {
-	if p.CrashedAt != "" {
-		s.Line("  It crashes at " + p.CrashedAt + ".")
-	}
-	if p.Line != nil {
-		s.Wrap("  ", p.Line.LookAt()+":")
-		s.Line("      " + p.Line.Code)
-		s.Wrap("  ", p.Line.Promise()+" "+p.Line.Question)
-	} else if p.LineFailed {
-		s.Line("  " + lineFailure)
-	}
-	if p.Trace != nil {
-		s.Wrap("  ", p.Trace.Failure)
-	}
-}
-
 // problems shows every problem in full.
 func (s screen) problems(r *Report) {
 	for _, p := range r.ToFix() {
 		s.Gap()
-		s.problem(p, r.caseOf(p.Case))
+		s.problem(p, r.caseOf(p.Case), r.Folder)
 	}
 }
 
-func (s screen) problem(p explain.Problem, view *caseView) {
+func (s screen) problem(p explain.Problem, view *caseView, folder string) {
 	s.Wrap("", s.Bold(titleWithID(p)))
 	s.Wrap("  ", p.What)
-	s.Wrap("  ", p.Detail)
+	s.Wrap("  ", details(p, folder))
 	s.Wrap("  ", p.Hint)
-	s.place(p)
 	s.Wrap("  Read: ", p.Lesson)
 	s.counterexample(smallCase, view)
-	if v := newListingView(p); v != nil {
-		s.listing(v)
-	}
-}
-
-func (s screen) notes(r *Report) {
-	for _, note := range r.Notes {
-		s.Gap()
-		s.Wrap("note: ", note)
-	}
+	s.trace(p, folder)
 }
 
 // rules shows the rubric: what each rule has earned.
@@ -362,7 +179,7 @@ func WriteMistake(w io.Writer, p explain.Problem, style text.Style) error {
 	}
 
 	s := newScreen(style)
-	s.problem(p, view)
+	s.problem(p, view, "")
 	s.Gap()
 	return s.Print(w)
 }
@@ -411,7 +228,8 @@ func WriteChanges(w io.Writer, before, after *Report, style Style) error {
 	if passing+failing == 0 {
 		s.Line("Since the last run: no change.")
 	} else {
-		s.Line(fmt.Sprintf("Since the last run: %d newly passing, %d newly failing.", passing, failing))
+		s.Line(fmt.Sprintf("Since the last run: %s newly passing, %d newly failing.",
+			text.Count(passing, "test"), failing))
 	}
 	return s.Print(w)
 }

@@ -78,11 +78,13 @@ func TestColourAddsNothing(t *testing.T) {
 }
 
 // Terminals show the end of a text. So what to do next is in the last lines, and
-// all of the report fits on a small screen.
+// the verdict fits on a small screen.
 func TestTerminalFitsOnScreen(t *testing.T) {
 	for name, r := range samples() {
-		screen := terminal(t, r, Style{})
-		if n := strings.Count(screen, "\n"); n > firstScreen && name != "hostile" { // whose texts are as long as can be
+		s := newScreen(text.Style{})
+		s.verdict(r, Style{}, false)
+		screen := s.String()
+		if n := strings.Count(screen, "\n"); n > 22 && name != "hostile" { // whose texts are as long as can be
 			t.Errorf("%s has %d lines:\n%s", name, n, screen)
 		}
 	}

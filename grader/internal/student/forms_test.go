@@ -58,7 +58,7 @@ func TestForms(t *testing.T) {
 }
 
 func TestOversizedAnswer(t *testing.T) {
-	const detail = "your answer is much longer than the correct one" + quoted + `{"id":(id),*…`
+	const detail = "an answer that is too long to be shown"
 
 	details := map[string]string{"50,000 members": detail, "8 MiB answer": detail}
 	failures{request: patient, kind: group.Malformed, details: details}.run(t)

@@ -8,12 +8,14 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
 
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 const windows = runtime.GOOS == "windows"
@@ -144,6 +146,20 @@ func (p *Program) Close() error {
 
 // path returns the path by which the student knows a file of the submission.
 func (p *Program) path(name string) string { return path.Join(p.Dir, name) }
+
+// errorPlace matches the end of an error to which a starter has added the line that raised it.
+var errorPlace = regexp.MustCompile(`, at ([^\s:/\\]+):\d+`)
+
+// WithPaths returns a text with the path by which the student knows each such file.
+func (p *Program) WithPaths(s string) string {
+	return errorPlace.ReplaceAllStringFunc(s, func(found string) string {
+		name := errorPlace.FindStringSubmatch(found)[1]
+		if p.Files[name] == nil {
+			return found
+		}
+		return strings.Replace(found, ", at "+name, ", at "+text.EscapeLine(p.path(name)), 1)
+	})
+}
 
 // copyMode lets everybody read and execute the copies: the program may run as another user,
 // and executable bits get lost on the way from the student.

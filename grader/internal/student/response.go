@@ -56,9 +56,6 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	if r != nil {
 		line = line[len(before):]
 	}
-	malformed := func(cause group.Cause, problem string) (group.Answer, bool) {
-		return group.Answer{Fault: l.program.quoting(line, id, faultf(group.Malformed, cause, "%s", problem))}, true
-	}
 
 	// Of a line above the limit, the middle may be missing; see process.read.
 	isTooLong := len(line) > l.limits.Answer
@@ -66,7 +63,8 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	case !r.answers(id) && (!isTooLong || !beginsWithID(line, id)):
 		return group.Answer{}, false
 	case isTooLong || r.isOversized(req):
-		return malformed(group.Oversized, "your answer is much longer than the correct one")
+		const detail = "an answer that is too long to be shown"
+		return group.Answer{Fault: faultf(group.Malformed, group.Oversized, detail)}, true
 	}
 
 	answer, err := r.answer(req.Op)
@@ -76,7 +74,8 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 		said = text.EscapeLine(text.TruncateBytes(said, maxBytes))
 		return group.Answer{Fault: faultf(group.Malformed, group.WrongType, "%s", said)}, true
 	} else if err != nil {
-		return malformed("", "your answer has the wrong form: "+err.Error())
+		fault := faultf(group.Malformed, "", "your answer has the wrong form: %v", err)
+		return group.Answer{Fault: l.program.quoting(line, id, fault)}, true
 	}
 	return answer, true
 }

@@ -3,7 +3,6 @@ package student
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -103,32 +102,4 @@ func (t toolchain) language() string {
 func (t toolchain) env() []string {
 	return []string{"GOENV=off", "GOFLAGS=", "GOWORK=off", "GO111MODULE=on", "GOTOOLCHAIN=local", "GOPROXY=off",
 		"GOSUMDB=off", "GOVCS=*:off", "CGO_ENABLED=0", "GOCACHE=" + t.GOCACHE, "GOROOT=" + t.GOROOT}
-}
-
-// ExportData returns, for each of the packages that is in the standard library,
-// the file that describes its types to a compiler. Submissions are compiled with
-// the same files.
-func ExportData(ctx context.Context, packages []string) (map[string]string, error) {
-	tools, err := findToolchain()
-	if err != nil {
-		return nil, err
-	}
-
-	// Without any package, go list would describe the current folder.
-	const format = "{{.ImportPath}}={{.Export}}"
-	args := append([]string{"list", "-e", "-export", "-trimpath", "-f", format, "--", "errors"}, packages...)
-	cmd := exec.CommandContext(ctx, tools.command(), args...)
-	cmd.Dir = os.TempDir()
-	cmd.Env = append(os.Environ(), tools.env()...)
-	output, err := cmd.Output()
-	if err != nil {
-		return nil, fmt.Errorf("go list: %w", err)
-	}
-
-	files := map[string]string{}
-	for line := range strings.Lines(string(output)) {
-		path, file, _ := strings.Cut(strings.TrimSpace(line), "=")
-		files[path] = file
-	}
-	return files, nil
 }

@@ -9,13 +9,13 @@ import (
 )
 
 // Columns is the number of columns of a terminal report. Only the compiler's
-// output and commands to paste may be wider.
+// output, the student's code and commands to paste may be wider.
 const Columns = 80
 
 // Style is how a terminal report looks.
 type Style struct {
 	Colour bool
-	Width  int // of the terminal in columns, at which paragraphs are wrapped; 0 and more than 80 count as 80
+	Width  int // of the terminal in columns; 0 counts as 80. Paragraphs are never wider than 80
 }
 
 // Screen collects the lines of a report for a terminal. A CI system may read them in
@@ -23,13 +23,16 @@ type Style struct {
 type Screen struct {
 	strings.Builder
 	colour bool
-	width  int // of paragraphs; 0 for Columns
+	width  int // of the terminal; 0 for Columns
 }
 
 // NewScreen returns an empty screen.
 func NewScreen(style Style) *Screen {
-	return &Screen{colour: style.Colour, width: min(style.Width, Columns)}
+	return &Screen{colour: style.Colour, width: style.Width}
 }
+
+// Width returns the columns of the terminal.
+func (s *Screen) Width() int { return cmp.Or(s.width, Columns) }
 
 // Print writes the lines to w.
 func (s *Screen) Print(w io.Writer) error {
@@ -37,9 +40,9 @@ func (s *Screen) Print(w io.Writer) error {
 	return err
 }
 
-// Gap writes an empty line, unless it would be the first.
+// Gap writes an empty line, unless it would be the first or follow another.
 func (s *Screen) Gap() {
-	if s.Len() > 0 {
+	if s.Len() > 0 && !strings.HasSuffix(s.String(), "\n\n") {
 		s.Line("")
 	}
 }
@@ -62,7 +65,7 @@ func (s *Screen) Wrap(first, paragraph string) {
 	if first != "" && paragraph == "" {
 		return
 	}
-	for _, line := range Wrap(first, EscapeLog(paragraph), cmp.Or(s.width, Columns)) {
+	for _, line := range Wrap(first, EscapeLog(paragraph), min(s.Width(), Columns)) {
 		s.Paste(EscapeLog(line)) // again: a long word may have been cut before a "::"
 	}
 }

@@ -21,3 +21,12 @@ func Clause(s string) string {
 	}
 	return s
 }
+
+// Enumerate returns words as a sentence lists them: "a", "a and b", or "a, b and c".
+func Enumerate(words []string) string {
+	if len(words) < 2 {
+		return strings.Join(words, "")
+	}
+	last := len(words) - 1
+	return strings.Join(words[:last], ", ") + " and " + words[last]
+}

@@ -215,9 +215,9 @@ var assignorMistakes = []Mistake{
 		Ops:    inRange,
 		Plain:  true,
 		Lesson: cuttingHeading,
-		Title:  "You use fractions to find where a share starts",
-		What:   "Kafka uses whole numbers only. What is left over goes to the first members, one each.",
-		Hint:   "Use the quotient and the remainder of a whole-number division.",
+		Title:  "You cut the topic in proportion, which spreads the remainder",
+		What:   "What is left over goes to the first members, one each.",
+		Hint:   "Divide the partitions by the members first, and use the remainder.",
 		Variants: []reference.Knobs{
 			{RangeLength: reference.RoundSteps},
 			{RangeLength: reference.FloorSteps},
@@ -365,14 +365,6 @@ var assignorMistakes = []Mistake{
 			{KeptTopics: reference.KeepFirst, TopicsAsListed: true},
 			{KeptTopics: reference.KeepFirst},
 		},
-	},
-	{
-		ID:    "built-in-name",
-		Ops:   inAllAssignors,
-		Title: "You fail if a topic has a name that your language uses itself",
-		What: "With other names, this case passes. In JavaScript, every {} already has properties such " +
-			"as constructor.",
-		Hint: "Keep topics in a Map, or in an object from Object.create(null).",
 	},
 	{
 		ID:        "no-subscriber-crash",

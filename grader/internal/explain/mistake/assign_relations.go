@@ -18,14 +18,9 @@ func assignorMetamorphicTests() []metamorphicTest {
 	twoOfThree := joined(two, "c3") // c3 subscribes to nothing
 
 	return []metamorphicTest{
-		{id: "numeric-member-order", relations: numericRelations(), affects: hasUnlikeIDs, describe: describeOrder},
-		{
-			id:        "case-insensitive-order",
-			relations: letterCaseRelations(),
-			affects:   hasUnlikeIDs,
-			describe:  describeOrder,
-		},
-		{id: "arrival-order", relations: arrivalRelations(), affects: arrivesUnsorted, describe: describeOrder},
+		{id: "numeric-member-order", relations: numericRelations(), affects: hasUnlikeIDs},
+		{id: "case-insensitive-order", relations: letterCaseRelations(), affects: hasUnlikeIDs},
+		{id: "arrival-order", relations: arrivalRelations(), affects: arrivesUnsorted},
 		{
 			id:        topicsNotIndependent,
 			relations: secondTopicRelations(),
@@ -68,10 +63,6 @@ func assignorMetamorphicTests() []metamorphicTest {
 			{{base: twoOfThree, changed: joined(sharing(1), "c1"), holds: beginsToCrash}},
 			{{base: twoOfThree, changed: sharing(1), holds: beginsToCrash}},
 		}},
-		{id: "built-in-name", affects: hasBuiltInName, relations: []relation{{
-			{base: withTopic("a"), changed: withTopic("constructor"), holds: beginsToFail},
-			{base: withTopic("constructive"), changed: withTopic("toString"), holds: beginsToFail},
-		}}},
 		{id: "turn-starts-over", affects: hasSeveralTopics, relations: []relation{{
 			{base: only("b", twoTopics(1, 2, "c1", "c2")), changed: twoTopics(1, 2, "c1", "c2"), holds: keeps("b")},
 			{base: twoTopics(1, 3, "c1", "c2", "c3"), changed: twoTopics(2, 3, "c1", "c2", "c3"), holds: keeps("b")},
@@ -83,7 +74,7 @@ func assignorMetamorphicTests() []metamorphicTest {
 }
 
 // idStyles are the shapes of member ids. A program may find the number in only one of them.
-var idStyles = []string{"c%d", "consumer-%d", "%d", "consumer-%d-fa", "consumer-app-%d"}
+var idStyles = []string{"c%d", "consumer-%d", "consumer-%d-fa", "consumer-app-%d"}
 
 // numericRelations replace the numbers 1 and 2 in two ids by others that are in the same order
 // as text. The shares must change places exactly if the numbers are in another order.
@@ -91,7 +82,7 @@ func numericRelations() []relation {
 	numbers := [][2]int{{10, 2}, {11, 9}, {100, 20}, {12, 3}, {30, 4}, {3, 4}, {12, 13}, {5, 70}, {6, 8}, {21, 35}}
 
 	var relations []relation
-	for _, partitions := range []int32{1, 4} {
+	for _, partitions := range []int32{2, 5} {
 		for _, style := range idStyles {
 			var r relation
 			for _, pair := range numbers {
@@ -181,11 +172,6 @@ func idleRelations() []relation {
 // sharing returns a group whose members all want topic a.
 func sharing(partitions int32, ids ...string) group.Request {
 	return only("a", twoTopics(partitions, 0, ids...))
-}
-
-// withTopic returns a group of one member and one topic with this name.
-func withTopic(topic string) group.Request {
-	return joined(group.Request{Topics: []group.Topic{{Name: topic, Partitions: 1}}}, "c1", topic)
 }
 
 // twoTopics returns a group whose members all want the topics a and b.
@@ -301,16 +287,7 @@ func beginsToCrash(base, changed *counterexample.Case) bool {
 	return isAnswered(base) && crashes(changed)
 }
 
-func beginsToFail(base, changed *counterexample.Case) bool { return !base.Wrong() && changed.Wrong() }
-
 // The cases that each mistake can affect.
-
-// hasBuiltInName reports whether a topic is called like a property of every JavaScript object.
-func hasBuiltInName(c *counterexample.Case) bool {
-	return slices.ContainsFunc(c.Request.Topics, func(t group.Topic) bool {
-		return t.Name == "constructor" || t.Name == "toString"
-	})
-}
 
 // anyMember reports whether the answer is an assignment, and some member has a property.
 func anyMember(c *counterexample.Case, has func(group.Member) bool) bool {
@@ -362,18 +339,6 @@ func lacksMembers(c *counterexample.Case) bool {
 
 func lacksOnlyMembers(c *counterexample.Case) bool {
 	return lacksMembers(c) && !withAllMembers(c).Wrong()
-}
-
-// The sentences that describe a comparison.
-
-func describeOrder(base, changed *counterexample.Case) string {
-	i := slices.IndexFunc(shares(base, "a"), func(share []int32) bool { return len(share) > 0 })
-	share := shares(base, "a")[i]
-	j := slices.IndexFunc(shares(changed, "a"), func(other []int32) bool { return slices.Equal(other, share) })
-
-	before, after := base.Request.Members, changed.Request.Members
-	return fmt.Sprintf("With %s and then %s, you give %s to %s. With %s and then %s, you give the same to %s.",
-		before[0].ID, before[1].ID, inWords(share), before[i].ID, after[0].ID, after[1].ID, after[j].ID)
 }
 
 func describeSecondTopic(alone, together *counterexample.Case) string {

@@ -118,7 +118,6 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 	}
 
 	if f := match(variantsIn(op), cases); f != nil {
-		f.demonstrate(ctx, program, op)
 		more := runMetamorphicTests(ctx, program, op, cases, unexplained(cases, []Finding{*f}))
 		return append([]Finding{*f}, slices.DeleteFunc(more, func(other Finding) bool { return f.is(other.ID) })...)
 	}

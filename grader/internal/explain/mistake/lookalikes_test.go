@@ -188,26 +188,6 @@ func TestTopicsAsKeysAreNoSharedEntry(t *testing.T) {
 	}
 }
 
-func TestBuiltInName(t *testing.T) {
-	isInherited := func(name string) bool { return name == "constructor" || name == "toString" }
-	isLong := func(name string) bool { return len(name) > 5 }
-
-	for want, crashesOn := range map[string]func(string) bool{"built-in-name": isInherited, Crash: isLong} {
-		program := crashingIf(func(c *counterexample.Case) bool {
-			return slices.ContainsFunc(c.Request.Topics, func(t group.Topic) bool { return crashesOn(t.Name) })
-		}, correct)
-
-		sent := []group.Request{
-			asOp(group.RoundRobin, withTopic("a")),
-			asOp(group.RoundRobin, withTopic("constructor")),
-		}
-		found := Diagnose(t.Context(), program, group.RoundRobin, counterexample.Send(t.Context(), program, sent))
-		if len(found) != 1 || found[0].ID != want {
-			t.Errorf("found %+v, want %s", found, want)
-		}
-	}
-}
-
 func subscription(version int16, userData []byte, tail string, topics ...string) group.Request {
 	head := wire.AppendHead(nil, group.Subscription{Version: version, Topics: topics, UserData: userData})
 	return group.Request{Op: group.Decode, Metadata: append(head, tail...)}

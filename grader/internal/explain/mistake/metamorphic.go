@@ -81,16 +81,6 @@ func runMetamorphicTests(
 	return findings
 }
 
-// demonstrate sets the case and the detail of a finding that came from a hypothesis, if a
-// metamorphic test can show the same mistake with two requests.
-func (f *Finding) demonstrate(ctx context.Context, program group.Leader, op group.Op) {
-	for _, test := range metamorphicTestsFor(op) {
-		if test.describe != nil && f.is(test.id) {
-			f.Case, f.Detail = test.run(ctx, program, op)
-		}
-	}
-}
-
 // run returns the wrong answer that proves the mistake and a sentence on what it shows, or nil if
 // no relation holds.
 func (test metamorphicTest) run(

@@ -18,7 +18,7 @@ const (
 // The headings of the exercise that explain what a program has to do.
 const (
 	TaskHeading     = "Your task"
-	contractHeading = "contract.md#The contract for other languages"
+	ContractHeading = "contract.md#The contract for other languages"
 )
 
 var programMistakes = []Mistake{
@@ -40,19 +40,19 @@ var programMistakes = []Mistake{
 	{
 		ID:      WrongForm,
 		Symptom: true,
-		Lesson:  contractHeading,
+		Lesson:  ContractHeading,
 		Title:   "Your result has the wrong form",
 	},
 	{
 		ID:      TooMuch,
 		Symptom: true,
-		Lesson:  contractHeading,
+		Lesson:  ContractHeading,
 		Title:   "Your program prints too much",
 		What:    "You may print what you like, but it has to end in time.",
 	},
 	{
 		ID:     Unflushed,
-		Lesson: contractHeading,
+		Lesson: ContractHeading,
 		Title:  "Your answers come only after the input has ended",
 		What:   "The next request comes only after your answer.",
 		Hint:   "Read one line, answer it, and flush the output.",

@@ -64,22 +64,22 @@ func TestOtherLanguages(t *testing.T) {
 		want   []string
 	}{
 		"decode.py": {pythonDecoder, []string{
-			"1 ; 3 b=[00 00]; 6 v=0; 7 names=<list_iterator>; 8 calls=2; 9 false: v=0; 10 never; 11 false: v=0; " +
-				"12 never; 13 last, stopped false",
-			"10 last, stopped false; 11 never; 12 never; 13 never",
-			"10 never; 11 last, stopped true; 13 never",
+			"3 b=[00 00]; 6 v=0; 7 names=<list_iterator>; 8 calls=2; 9 false: v=0; 10 never; 11 false: v=0; " +
+				"12 never; 13 last",
+			"10 last; 11 never; 12 never; 13 never",
+			"stopped",
 		}},
 		"decode.js": {javaScriptDecoder, []string{
-			"1 ; 3 b=[00 00]; 5 v=0; 6 ; 7 calls=2; 8 false: v=0; 9 never; " +
-				"10 false: v=0; 11 never; 13 last, stopped false",
-			"9 last, stopped false; 10 never; 11 never; 13 never",
-			"9 never; 10 last, stopped true; 13 never",
+			"3 b=[00 00]; 5 v=0; 6 ; 7 calls=2; 8 false: v=0; 9 never; " +
+				"10 false: v=0; 11 never; 13 last",
+			"9 last; 10 never; 11 never; 13 never",
+			"stopped",
 		}},
 		"Decode.java": {javaDecoder, []string{
-			"2 ; 4 b=[00 00]; 5 v=0; 6 b=[00 00]; 7 calls=2; 8 false: v=0; 9 never; 10 false: v=0; 11 never; " +
-				"13 last, stopped false",
-			"9 last, stopped false; 10 never; 11 never; 13 never",
-			"9 never; 10 last, stopped true; 13 never",
+			"4 b=[00 00]; 5 v=0; 6 b=[00 00]; 7 calls=2; 8 false: v=0; 9 never; 10 false: v=0; 11 never; " +
+				"13 last",
+			"9 last; 10 never; 11 never; 13 never",
+			"stopped",
 		}},
 	} {
 		t.Run(file, func(t *testing.T) {

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,197 +10,214 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Line is a line of a function that has run, with what it did.
+// Line is a line of the student's code, with what it did.
 type Line struct {
 	File   string `json:"file"`
 	Number int    `json:"number"`
 	Depth  int    `json:"depth"` // how many levels it is indented within its function
 	Code   string `json:"code"`
 
-	Visits   []string `json:"visits"` // the values of its first visits and of its last one, without repetitions
-	Runs     int      `json:"runs"`   // how many visits it has
-	NeverRan bool     `json:"neverRan"`
-	IsLast   bool     `json:"isLast"` // the run has ended or was stopped here
+	Visits   []string `json:"visits"`   // what it did, in order; see summarize
+	Runs     int      `json:"runs"`     // how many visits it has
+	NeverRan bool     `json:"neverRan"` // false if the recording has stopped, since that is not known then
+	IsLast   bool     `json:"isLast"`   // the run or the recording has ended here
+}
 
-	isDeclaration bool
-	first, last   int // in a short listing: the indexes of the lines that it has joined
-	weight        int // how likely it is to matter; a short listing keeps the heaviest lines
+// listing returns the lines of Trace.Listing.
+func (r *recording) listing() []Line {
+	visits := map[place][]Visit{}
+	var files []string
+	for _, visit := range r.visits {
+		if visit.Request == r.requests-1 {
+			visits[visit.place] = append(visits[visit.place], visit)
+			if !slices.Contains(files, visit.place.file) {
+				files = append(files, visit.place.file)
+			}
+		}
+	}
+
+	var lines []Line
+	for _, file := range files {
+		for _, b := range r.blocksToShow(file, visits) {
+			lines = append(lines, r.lines(b, visits)...)
+		}
+	}
+	return lines
+}
+
+// A block is a function, or a declaration outside of all functions.
+type block struct {
+	first place
+	last  int
+	name  string // that a declaration gives a value to; "" for a function
 }
 
 var (
-	// keywordLine matches a line that is no statement, but says when the lines below it run.
-	keywordLine = regexp.MustCompile(
-		`^\}?\s*(else|try|finally|except|catch|default|case|switch|select|match|do|with)\b`)
-
 	// declarationLine matches a line that gives a name a value. The name is one of the groups.
-	declarationLine = regexp.MustCompile(`^var (\w+)|^[\w\s<>,\[\].]*?(\w+)\s*(?::[^=]*)?=[^=]`)
+	declarationLine = regexp.MustCompile(`^var (\w+)|^[\w\s<>,\[\].]*?(\w+)\s*(?::[^=]*)?=(?:[^=]|$)`)
 
-	wordyLine   = regexp.MustCompile(`^[^/#*\pL\pN]*[\pL\pN]`) // not only brackets, and no comment
-	word        = regexp.MustCompile(`\w+`)
-	tabAsSpaces = strings.NewReplacer("\t", "    ")
+	word = regexp.MustCompile(`\w+`)
 )
 
-// listing returns the functions that ran for the last request, in the order of their first call.
-// Before them come the declarations outside of functions that they mention.
-func (r *recording) listing() []Line {
-	visits := map[place][]Visit{}
-	var called []place
-	for _, visit := range r.visits {
-		if visit.Request != r.requests-1 {
-			continue
-		}
-		if _, isFunction := r.functions[visit.place]; isFunction && visits[visit.place] == nil {
-			called = append(called, visit.place)
-		}
-		visits[visit.place] = append(visits[visit.place], visit)
-	}
+// blocksToShow returns the functions of a file that have run, and the declarations that they
+// mention: a global variable, say, or a comparator.
+func (r *recording) blocksToShow(file string, visits map[place][]Visit) []block {
+	const maxSteps = 3 // from a function, through declarations that mention each other
 
-	var lines []Line
-	for _, function := range called {
-		lines = append(lines, r.function(function, visits)...)
-	}
-	if lines == nil {
-		return nil
-	}
-
-	lines = append(r.declarations(called[0].file, lines), lines...)
-	if i := r.lastLine(lines); i >= 0 {
-		lines[i].IsLast = true
-	}
-	return lines
-}
-
-// lastLine returns the index of the line at which the run has ended, or -1. For a run that was
-// stopped, it returns the outermost loop that was still running.
-func (r *recording) lastLine(lines []Line) int {
-	const recent = 200 // visits
-
-	last := r.visits[len(r.visits)-1].indexIn(lines)
-	if !r.stopped {
-		return last
-	}
-
-	loop := -1
-	for _, visit := range r.visits[max(0, len(r.visits)-recent):] {
-		i := visit.indexIn(lines)
-		if i >= 0 && isLoop(visit.Code) && (loop < 0 || lines[i].Depth < lines[loop].Depth) {
-			loop = i
-		}
-	}
-	if loop < 0 {
-		return last
-	}
-	return loop
-}
-
-// indexIn returns the index of the visited line in a listing, or -1.
-func (v Visit) indexIn(lines []Line) int {
-	return slices.IndexFunc(lines, func(l Line) bool { return l.File == v.File && l.Number == v.Line })
-}
-
-// declarations returns the lines of a file that are in no function, and give a value to a name that
-// some lines have used: a global variable, say, or a comparator.
-func (r *recording) declarations(file string, used []Line) []Line {
-	const maxLines = 3 // of one declaration
-
-	names := map[string]bool{}
-	for _, line := range used {
-		for _, name := range word.FindAllString(line.Code, -1) {
-			names[name] = names[name] || line.Runs > 0
-		}
-	}
-
-	var lines []Line
-	for at := (place{file: file, line: 1}); at.line <= len(r.source[file]); at.line++ {
-		if last, isFunction := r.functions[at]; isFunction {
-			at.line = last
-			continue
-		}
-
-		first, indent := r.line(at)
-		if m := declarationLine.FindStringSubmatch(first.Code + " "); m == nil || !names[m[1]+m[2]] {
-			continue
-		}
-		first.isDeclaration = true
-		lines = append(lines, first)
-
-		for next := at.line + 1; next < at.line+maxLines && next <= len(r.source[file]); next++ {
-			more, deeper := r.line(place{file: file, line: next})
-			if deeper <= indent || !wordyLine.MatchString(more.Code) {
-				break
+	blocks := r.blocks(file, visits)
+	isShown := map[block]bool{}
+	isMentioned := map[string]bool{"": true}
+	for range 1 + maxSteps {
+		for _, b := range blocks {
+			if isShown[b] || !isMentioned[b.name] {
+				continue
 			}
-			more.Depth, more.isDeclaration = 1, true
-			lines = append(lines, more)
+
+			isShown[b] = true
+			code := strings.Join(r.source[file][b.first.line-1:b.last], "\n")
+			for _, name := range word.FindAllString(code, -1) {
+				isMentioned[name] = true
+			}
 		}
 	}
-	return lines
+	return slices.DeleteFunc(blocks, func(b block) bool { return !isShown[b] })
 }
 
-// line returns a line without what it did, and the columns by which it is indented.
-func (r *recording) line(at place) (line Line, indent int) {
-	const maxCode = 200 // bytes
+// blocks returns the outermost functions of a file that have run, and its declarations, in order.
+func (r *recording) blocks(file string, visits map[place][]Visit) []block {
+	var blocks []block
+	unusedUntil := 0 // the last line of a function that has not run
+	for at := (place{file: file, line: 1}); at.line <= len(r.source[file]); at.line++ {
+		code, _ := r.code(at)
+		last, isFunction := r.functions[at]
 
-	source := tabAsSpaces.Replace(r.source[at.file][at.line-1])
-	code := text.EscapeLine(text.TruncateBytes(strings.TrimSpace(source), maxCode))
-	line = Line{File: text.EscapeLine(at.file), Number: at.line, Code: code, Visits: []string{}}
-	return line, len(source) - len(strings.TrimLeft(source, " "))
+		if isFunction && visits[at] != nil {
+			blocks = append(blocks, block{first: at, last: last})
+			at.line = last
+		} else if isFunction || at.line <= unusedUntil {
+			unusedUntil = max(unusedUntil, last)
+		} else if m := declarationLine.FindStringSubmatch(code); m != nil {
+			b := block{first: at, last: r.endOfDeclaration(at), name: m[1] + m[2]}
+			if r.hasVisit(b, visits) { // it holds a function that has run
+				b.name = ""
+			}
+			blocks = append(blocks, b)
+			at.line = b.last
+		}
+	}
+	return blocks
 }
 
-// function returns the lines of a function, without those of the functions inside it.
-func (r *recording) function(first place, visits map[place][]Visit) []Line {
+// endOfDeclaration returns the last line of a declaration: it goes on as long as the lines are
+// indented further, and may end with closing brackets.
+func (r *recording) endOfDeclaration(first place) int {
+	_, outer := r.code(first)
+	last := first.line
+	for at := (place{file: first.file, line: last + 1}); at.line <= len(r.source[at.file]); at.line++ {
+		switch code, indent := r.code(at); {
+		case code == "":
+		case indent > outer:
+			last = at.line
+		case indent == outer && strings.ContainsAny(code[:1], ")]}"):
+			return at.line
+		default:
+			return last
+		}
+	}
+	return last
+}
+
+func (r *recording) hasVisit(b block, visits map[place][]Visit) bool {
+	for at := b.first; at.line <= b.last; at.line++ {
+		if visits[at] != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// code returns a line of the source without the space around it, and the columns by which it is
+// indented.
+func (r *recording) code(at place) (code string, indent int) {
+	line := strings.ReplaceAll(r.source[at.file][at.line-1], "\t", "    ")
+	return strings.TrimSpace(line), len(line) - len(strings.TrimLeft(line, " "))
+}
+
+// lines returns all lines of a block but its docstrings, which are mostly the starter's.
+func (r *recording) lines(b block, visits map[place][]Visit) []Line {
+	const maxCode = 1000 // bytes
+
 	var lines []Line
-	var indents []int // of the lines that the current one is nested in
-	statementEnd, hasRun := 0, true
-
-	for at := first; at.line <= r.functions[first]; at.line++ {
-		if last, isInner := r.functions[at]; isInner && at != first {
+	var indents []int
+	for at := b.first; at.line <= b.last; at.line++ {
+		if last, isDocstring := r.docstrings[at]; isDocstring && visits[at] == nil {
 			at.line = last
 			continue
 		}
 
-		line, indent := r.line(at)
-		line.Runs, line.Visits = len(visits[at]), visitValues(visits[at])
-
-		last, isStatement := r.statements[at]
-		switch {
-		case isStatement || line.Runs > 0:
-			statementEnd, hasRun = max(statementEnd, last), line.Runs > 0
-			line.NeverRan = !hasRun
-		case keywordLine.MatchString(line.Code), at.line <= statementEnd && hasRun && wordyLine.MatchString(line.Code):
-		default:
-			continue
+		code, indent := r.code(at)
+		if code == "" {
+			_, indent = r.code(b.first)
 		}
+		_, isStatement := r.statements[at]
+		indents = append(indents, indent)
+		lines = append(lines, Line{
+			File:     text.EscapeLine(at.file),
+			Number:   at.line,
+			Code:     text.EscapeLine(text.TruncateBytes(code, maxCode)),
+			Visits:   summarize(visits[at]),
+			Runs:     len(visits[at]),
+			NeverRan: isStatement && visits[at] == nil && !r.stopped,
+			IsLast:   at == r.visits[len(r.visits)-1].place,
+		})
+	}
 
-		indents = append(slices.DeleteFunc(indents, func(outer int) bool { return outer >= indent }), indent)
-		line.Depth = len(indents) - 1
-		lines = append(lines, line)
+	levels := slices.Compact(slices.Sorted(slices.Values(indents)))
+	for i, indent := range indents {
+		lines[i].Depth, _ = slices.BinarySearch(levels, indent)
 	}
 	return lines
 }
 
-// visitValues returns the values of a line's visits. It leaves out the false condition that ends a
-// loop, unless the loop never began.
-func visitValues(visits []Visit) []string {
-	const maxVisits = 12
+// summarize returns what a line did, one text for each visit that has something to show. Of many
+// visits it returns the first few, how many more there are, and the last.
+func summarize(visits []Visit) []string {
+	const first = 4
 
-	// A statement with a callback says most by the callback's arguments.
-	hasRounds := slices.ContainsFunc(visits, func(v Visit) bool { return v.kind == recorder.Entered })
+	visits = slices.DeleteFunc(slices.Clone(visits), func(v Visit) bool { return v.Values == "" })
+	left := len(visits) - first - 1
 
-	values := []string{}
+	texts := []string{}
 	for i, visit := range visits {
-		endsLoop := visit.kind == recorder.False && i > 0 && visits[i-1].kind == recorder.True && isLoop(visit.Code)
-		if visit.Values != "" && !endsLoop && !(hasRounds && visit.kind == recorder.Ended) {
-			values = append(values, visit.Values)
+		switch {
+		case i == 0:
+			texts = append(texts, visit.Values)
+		case i < first || left <= 1: // saying that one is left out would take as much room
+			texts = append(texts, visit.after(visits[i-1]))
+		default:
+			return append(texts, fmt.Sprintf("%d more (not shown)", left), visits[len(visits)-1].Values)
 		}
 	}
-
-	values = slices.Compact(values)
-	if len(values) > maxVisits {
-		values = append(values[:maxVisits-2], "...", values[len(values)-1])
-	}
-	return values
+	return texts
 }
 
-func isLoop(code string) bool {
-	return strings.HasPrefix(code, "for") || strings.HasPrefix(code, "while")
+// after returns what a visit did, without repeating the visit before it. A condition leaves out the
+// operands that are the same: "true: i=0 n=2" is followed by "true: i=1". A single value leaves
+// out its name: "i=0" is followed by "1".
+func (v Visit) after(before Visit) string {
+	if v.isCondition() && before.isCondition() {
+		return v.describe(without(v.values, before.values))
+	}
+	if len(v.values) != 1 || len(before.values) != 1 || v.kind != before.kind {
+		return v.Values
+	}
+
+	name, value, _ := strings.Cut(v.values[0], "=")
+	switch {
+	case v.kind == recorder.Returns:
+		return v.values[0]
+	case strings.HasPrefix(before.values[0], name+"="):
+		return value
+	}
+	return v.Values
 }

@@ -12,8 +12,8 @@
 // with tabs between its fields: "muster-trace", its kind, a file, a line number, and values such as
 // "ids=[1, 2]". Package recorder lists the kinds.
 //
-// visits.go turns events into visits, and listing.go sets the visits beside the source code. For a
-// small screen, weigh.go ranks the lines and fold.go leaves out the least important.
+// visits.go turns events into visits, and listing.go sets the visits beside the source code. The
+// listing has every function that ran, whole: no rule for choosing lines is both short and safe.
 package trace
 
 import (
@@ -36,13 +36,11 @@ var recorders embed.FS
 // Trace is what a program did for one case. All its text is safe to print.
 type Trace struct {
 	Visits  []Visit `json:"steps"`   // in the order in which they ran
-	Stopped bool    `json:"stopped"` // the program was still running after thousands of visits
+	Stopped bool    `json:"stopped"` // the recording has ended before the program did
 
-	// Listing has the functions that ran for the case's last request, each line once.
+	// Listing has the functions that ran for the case's last request, and the declarations that they
+	// mention. The files are in the order of their first use, and their lines are as written.
 	Listing []Line `json:"listing"`
-
-	// Focus is the index in Listing of the line that a short listing centres on by default.
-	Focus int `json:"focus"`
 
 	// Failure is a sentence on why there is no listing, or "".
 	Failure string `json:"failure,omitempty"`
@@ -51,8 +49,13 @@ type Trace struct {
 // CanRun reports whether there is a recorder for a language.
 func CanRun(l submission.Language) bool { return l != submission.Other }
 
-// Run traces a program on a case. If that does not work, the trace says so.
+// Run traces a program on a case. If that does not work, the trace says so. Run returns nil if there
+// is no recorder for the program's language.
 func Run(ctx context.Context, program *student.Program, limits student.Limits, c *counterexample.Case) *Trace {
+	if !CanRun(program.Language) {
+		return nil
+	}
+
 	t, err := run(ctx, program, limits, c)
 	switch {
 	case errors.Is(err, errOtherAnswer):
@@ -88,15 +91,16 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 			return nil, err
 		}
 
-		r := newRecording(program.Files, outputs)
+		r := newRecording(program.Files, c.Request, outputs)
 		if len(r.functions) == 0 {
 			return nil, errors.New("the recorder has not started")
 		}
+
 		// The recorder also stops a long run that would have ended.
-		if r.stopped || endsAlike(outputs[len(outputs)-1].Answer, c.Got) {
-			t := &Trace{Visits: r.shortVisits(), Stopped: r.stopped, Listing: r.listing()}
-			t.weigh(c)
-			return t, nil
+		answer := outputs[len(outputs)-1].Answer
+		r.stopped = r.stopped || answer == nil && c.Got.HasFault(group.TimedOut)
+		if r.stopped || endsAlike(answer, c.Got) {
+			return &Trace{Visits: r.shortVisits(), Stopped: r.stopped, Listing: r.listing()}, nil
 		}
 	}
 	return nil, errOtherAnswer

@@ -69,9 +69,11 @@ func listings(t *testing.T, file, source string) []string {
 			switch {
 			case line.NeverRan:
 				text += fmt.Sprintf("%d never; ", line.Number)
+			case line.IsLast && trace.Stopped:
+				text += "stopped; "
 			case line.IsLast:
-				text += fmt.Sprintf("%d last, stopped %t; ", line.Number, trace.Stopped)
-			case version == 0:
+				text += fmt.Sprintf("%d last; ", line.Number)
+			case version == 0 && line.Runs > 0:
 				text += fmt.Sprintf("%d %s; ", line.Number, strings.Join(line.Visits, " | "))
 			}
 		}
@@ -82,10 +84,10 @@ func listings(t *testing.T, file, source string) []string {
 
 func TestGo(t *testing.T) {
 	want := []string{
-		"7 ; 9 b=[00 00]; 10 v=0; 11 r=(at byte 0 of 2); 12 r=(at byte 2 of 2); 13 ; 14 calls=2; " +
-			"15 false: v=0; 16 never; 18 false: v=0; 19 never; 21 last, stopped false",
-		"16 last, stopped false; 18 never; 19 never; 21 never",
-		"16 never; 18 last, stopped true; 21 never",
+		"9 b=[00 00]; 10 v=0; 11 r=(at byte 0 of 2); 12 r=(at byte 2 of 2); 13 ; 14 calls=2; " +
+			"15 false: v=0; 16 never; 18 false: v=0; 19 never; 21 last",
+		"16 last; 18 never; 19 never; 21 never",
+		"stopped",
 	}
 	if diff := cmp.Diff(want, listings(t, "decode.go", goDecoder)); diff != "" {
 		t.Error(diff)
@@ -107,31 +109,54 @@ func TestAnotherAnswer(t *testing.T) {
 	}
 }
 
-func TestFold(t *testing.T) {
-	ran := func(number int, code string, weight int) Line {
-		return Line{Number: number, Depth: 1, Code: code, Runs: 1, Visits: []string{code[:1]}, weight: weight}
-	}
-	listing := []Line{
-		ran(1, "a = 1", ordinary), ran(2, "b = 2", ordinary), ran(3, "if x:", idle),
-		{Number: 4, Depth: 2, Code: "raise E", NeverRan: true, weight: unreached},
-		ran(5, "sort(c)", relevant), ran(6, "d = 4", ordinary),
-	}
+// A listing has whole functions as they were written, and every visit as it was.
+func TestListing(t *testing.T) {
+	const source = `unused = 1
+LIMIT = 2
+STEP = LIMIT
 
-	for n, want := range map[int]string{
-		6: "a = 1, b = 2, if x:, raise E, sort(c), d = 4",
-		5: "a = 1, b = 2, if x:, sort(c), d = 4",
-		4: "a = 1; b = 2, if x:, sort(c), d = 4",
-		3: "a = 1; b = 2, sort(c), d = 4",
-		2: "sort(c), d = 4",
-		1: "d = 4",
-	} {
-		var got []string
-		for _, line := range Fold(listing, n, 5, 20) {
-			got = append(got, line.Code)
-		}
-		if strings.Join(got, ", ") != want {
-			t.Errorf("in %d lines: %q", n, got)
-		}
+def never():
+    pass
+
+def f(data):
+    """Docs."""
+    for i in ids:
+# a comment
+        if i < STEP:
+
+            n = 1
+`
+	input := []byte{0, 0, 0, 0, 0, 1}
+	events := "function 5 6;function 8 14;docstring 9 9;statement 10 10;statement 12 12;statement 14 14;" +
+		"entered 8 data=[00~00~00~00~00~01];" +
+		"entered 10 i=1;true 12 i=1 STEP=2;entered 10 i=2;false 12 i=2 STEP=2;" +
+		"entered 10 i=1;true 12 i=1 STEP=2;entered 10 i=1;true 12 i=1 STEP=2;" +
+		strings.Repeat("entered 10 i=7;", 5) + "entered 10 i=9"
+
+	printed := ""
+	for event := range strings.SplitSeq(events, ";") {
+		kind, rest, _ := strings.Cut(event, " ")
+		printed += strings.NewReplacer(" ", "\t", "~", " ").Replace("muster-trace " + kind + " a.py " + rest + "\n")
+	}
+	files := submission.Files{"a.py": []byte(source)}
+	r := newRecording(files, group.Request{Metadata: input}, []student.Output{{Printed: printed}})
+
+	var got []string
+	for _, line := range r.listing() {
+		got = append(got, fmt.Sprintf("%d %d %s %q %t", line.Number, line.Depth, line.Code, line.Visits, line.NeverRan))
+	}
+	want := []string{
+		`2 0 LIMIT = 2 [] false`,
+		`3 0 STEP = LIMIT [] false`,
+		`8 0 def f(data): ["data=(all 6 bytes)"] false`,
+		`10 1 for i in ids: ["i=1" "2" "1" "1" "5 more (not shown)" "i=9"] false`,
+		`11 0 # a comment [] false`,
+		`12 2 if i < STEP: ["true: i=1 STEP=2" "false: i=2" "true: i=1" "true"] false`,
+		`13 0  [] false`,
+		`14 3 n = 1 [] true`,
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
 	}
 }
 
@@ -140,13 +165,12 @@ func FuzzEvents(f *testing.F) {
 	f.Add("muster-trace\tfunction\ta.go\t9\t99\nmuster-trace\tentered\ta.go\t9\t\x1b[2J\nmuster-trace\tbegan\ta.go\t-1")
 	f.Add("muster-trace\tfunction\ta.go\t1\t-5\nmuster-trace\tended\ta.go\t1\nmuster-trace\tstopped\ta.go\t1")
 	f.Fuzz(func(t *testing.T, output string) {
-		r := newRecording(submission.Files{"a.go": []byte(goDecoder)}, []student.Output{{Printed: output}})
-		trace := &Trace{Visits: r.shortVisits(), Listing: r.listing()}
-		trace.weigh(counterexample.New(group.Request{Op: group.Decode}, group.Answer{}))
+		files := submission.Files{"a.go": []byte(goDecoder)}
+		listing := newRecording(files, group.Request{}, []student.Output{{Printed: output}}).listing()
 
 		isHarmful := func(l Line) bool { return strings.ContainsFunc(strings.Join(l.Visits, ""), unicode.IsControl) }
-		if slices.ContainsFunc(Fold(trace.Listing, 3, trace.Focus, 70), isHarmful) {
-			t.Errorf("%+v", trace.Listing)
+		if slices.ContainsFunc(listing, isHarmful) {
+			t.Errorf("%+v", listing)
 		}
 	})
 }

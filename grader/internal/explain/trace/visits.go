@@ -1,11 +1,13 @@
 package trace
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"muster/grader/internal/explain/trace/recorder"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
@@ -23,6 +25,7 @@ type Visit struct {
 	place    place
 	kind     string   // of its last event
 	operands []string // of its event Began
+	values   []string // the parts of Values, each like "i=1"
 }
 
 // place is a line of a file.
@@ -35,19 +38,29 @@ type place struct {
 type recording struct {
 	source     map[string][]string // the lines of each file
 	functions  map[place]int       // the last line of each function, by its first
-	statements map[place]int       // the last line of each statement, by its first
+	statements map[place]int       // the same for statements
+	docstrings map[place]int       // and for docstrings
+	input      *strings.Replacer   // abbreviates the bytes of the request in a value
 	visits     []Visit
 	requests   int
 	stopped    bool
 }
 
+// The limits of an event. A recorder keeps them by itself, unless a line has dozens of variables.
+const (
+	maxFields = 40
+	maxValue  = 500 // bytes
+)
+
 // newRecording reads the events in a program's output. The program can print anything, also lines
 // that look like events.
-func newRecording(files submission.Files, outputs []student.Output) *recording {
+func newRecording(files submission.Files, req group.Request, outputs []student.Output) *recording {
 	r := &recording{
 		source:     map[string][]string{},
 		functions:  map[place]int{},
 		statements: map[place]int{},
+		docstrings: map[place]int{},
+		input:      abbreviateInput(req),
 		requests:   len(outputs),
 	}
 	for name, content := range files {
@@ -58,7 +71,8 @@ func newRecording(files submission.Files, outputs []student.Output) *recording {
 
 	for request, output := range outputs {
 		for line := range strings.SplitSeq(output.Printed, "\n") {
-			fields := strings.Split(strings.TrimSuffix(line, "\r"), "\t")
+			fields := strings.SplitN(strings.TrimSuffix(line, "\r"), "\t", maxFields+1)
+			fields = fields[:min(len(fields), maxFields)]
 			if len(fields) < 4 || fields[0] != recorder.Prefix || r.stopped {
 				continue
 			}
@@ -72,18 +86,31 @@ func newRecording(files submission.Files, outputs []student.Output) *recording {
 	return r
 }
 
+// abbreviateInput returns a replacer that says "(all 14 bytes)" for a subscription of the request.
+// A decoder passes it from line to line, and the case shows it anyway.
+func abbreviateInput(req group.Request) *strings.Replacer {
+	const shortest = 5 // fewer bytes are no longer than their abbreviation
+
+	var pairs []string
+	for _, m := range append([]group.Member{{Metadata: req.Metadata}}, req.Members...) {
+		if n := len(m.Metadata); n >= shortest {
+			pairs = append(pairs, recorder.Show(m.Metadata), fmt.Sprintf("(all %d bytes)", n))
+		}
+	}
+	return strings.NewReplacer(pairs...)
+}
+
 func (r *recording) add(request int, kind string, at place, values []string) {
 	switch {
 	case kind == recorder.Stopped, len(r.visits) > recorder.MaxEvents:
 		r.stopped = true
 
-	case kind == recorder.Function, kind == recorder.Statement:
-		last, _ := strconv.Atoi(strings.Join(values, ""))
-		extents := r.statements
-		if kind == recorder.Function {
-			extents = r.functions
-		}
-		extents[at] = min(max(extents[at], at.line, last), len(r.source[at.file]))
+	case kind == recorder.Function:
+		r.extend(r.functions, at, values)
+	case kind == recorder.Statement:
+		r.extend(r.statements, at, values)
+	case kind == recorder.Docstring:
+		r.extend(r.docstrings, at, values)
 
 	case kind == recorder.Began:
 		r.visits = append(r.visits, r.newVisit(request, kind, at, values, values))
@@ -92,6 +119,12 @@ func (r *recording) add(request int, kind string, at place, values []string) {
 		operands := r.takeOpenVisit(kind, at)
 		r.visits = append(r.visits, r.newVisit(request, kind, at, operands, values))
 	}
+}
+
+// extend notes in extents the last line of what begins at a place.
+func (r *recording) extend(extents map[place]int, at place, values []string) {
+	last, _ := strconv.Atoi(strings.Join(values, ""))
+	extents[at] = min(max(extents[at], at.line, last), len(r.source[at.file]))
 }
 
 // takeOpenVisit removes the visit that an event ends, and returns its operands. So a statement is one
@@ -111,49 +144,68 @@ func (r *recording) takeOpenVisit(kind string, at place) []string {
 }
 
 func (r *recording) newVisit(request int, kind string, at place, operands, values []string) Visit {
-	const maxCode, maxValues = 200, 400 // bytes
+	const maxCode = 200 // bytes
 
-	said := strings.Join(values, " ")
 	switch kind {
 	case recorder.Ended:
-		said = strings.Join(changed(operands, values), " ")
+		values = changed(operands, values)
 	case recorder.True, recorder.False:
-		said = strings.TrimSuffix(kind+": "+strings.Join(withOldValues(operands, values), " "), ": ")
-	case recorder.Returns:
-		said = "returns " + said
+		values = withOldValues(operands, values)
 	}
 
-	return Visit{
+	v := Visit{
 		File:    text.EscapeLine(at.file),
 		Line:    at.line,
 		Code:    text.EscapeLine(text.TruncateBytes(strings.TrimSpace(r.source[at.file][at.line-1]), maxCode)),
-		Values:  text.EscapeLine(text.TruncateBytes(said, maxValues)),
 		Request: request,
 
 		place:    at,
 		kind:     kind,
 		operands: operands,
 	}
+	for _, value := range values {
+		v.values = append(v.values, text.EscapeLine(r.input.Replace(text.TruncateBytes(value, maxValue))))
+	}
+	v.Values = v.describe(v.values)
+	return v
+}
+
+func (v Visit) isCondition() bool { return v.kind == recorder.True || v.kind == recorder.False }
+
+// describe returns what the visit did, with some of its values.
+func (v Visit) describe(values []string) string {
+	all := strings.Join(values, " ")
+	switch {
+	case v.isCondition():
+		return strings.TrimSuffix(v.kind+": "+all, ": ")
+	case v.kind == recorder.Returns:
+		return "returns " + all
+	}
+	return all
 }
 
 // changed returns the values that a statement has changed. If there are none, it returns the first:
 // that a sort has changed nothing may be the bug.
 func changed(before, after []string) []string {
-	isOld := func(value string) bool { return slices.Contains(before, value) }
-	if fresh := slices.DeleteFunc(slices.Clone(after), isOld); len(fresh) > 0 {
+	if fresh := without(after, before); len(fresh) > 0 {
 		return fresh
 	}
 	return after[:min(1, len(after))]
 }
 
-// withOldValues shows what a condition such as "n-- > 0" has changed like this: "n=1, then 0".
+// without returns the values that are not among the others.
+func without(values, others []string) []string {
+	return slices.DeleteFunc(slices.Clone(values), func(value string) bool { return slices.Contains(others, value) })
+}
+
+// withOldValues shows what a condition such as "n-- > 0" has changed like this: "n=1 -> 0".
 func withOldValues(before, after []string) []string {
 	after = slices.Clone(after)
 	for i, value := range after {
 		name, now, _ := strings.Cut(value, "=")
 		for _, old := range before {
 			if old != value && strings.HasPrefix(old, name+"=") {
-				after[i] = old + ", then " + now
+				after[i] = old + " -> " + now
 			}
 		}
 	}

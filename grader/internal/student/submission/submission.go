@@ -15,7 +15,6 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/student/archive"
 	"muster/grader/internal/text"
@@ -158,7 +157,7 @@ func (s *Submission) describe(top *folder) string {
 
 	sentence := "Graded the program in " + text.EscapeLine(s.Dir)
 	if s.Added != nil {
-		sentence += ", with " + strings.Join(s.Added, " and ") + " from the starter"
+		sentence += ", with " + text.Enumerate(s.Added) + " from the starter"
 	}
 	return sentence + "."
 }

@@ -18,11 +18,12 @@ import (
 // Prefix is the first field of an event.
 const Prefix = "muster-trace"
 
-// The kinds of events, for every language. The first two come before the code runs, and their
+// The kinds of events, for every language. The first three come before the code runs, and their
 // value is the number of a last line.
 const (
 	Function  = "function"  // a function begins on this line
 	Statement = "statement" // so does a statement or a condition whose runs are recorded
+	Docstring = "docstring" // or a comment that the language takes for a statement
 
 	Began   = "began"   // a statement is about to run, with these operands
 	Ended   = "ended"   // it has run, and may have changed these variables
@@ -36,10 +37,11 @@ const (
 // MaxEvents is many times what a correct program needs for a small case.
 const MaxEvents = 6000
 
-// A value is cut at these limits. The depth also ends a cycle of pointers.
+// A value is cut at these limits, which no value of a small case reaches. The depth also ends a
+// cycle of pointers.
 const (
-	maxBytes    = 160
-	maxElements = 16
+	maxBytes    = 400
+	maxElements = 40
 	maxDepth    = 6
 	maxMapSize  = 1000 // sorting more keys at each event would take too long
 )
@@ -102,6 +104,9 @@ func describe(path string, v reflect.Value) string {
 	}
 	return strings.Join(names[:followed], ".") + "=" + show(v)
 }
+
+// Show returns a value as an event has it.
+func Show(value any) string { return show(reflect.ValueOf(value)) }
 
 // show returns a value in the exercise's notation: bytes in hex, and an assignment as
 // {c1: {a: [0, 1]}}. It calls no method of the value, since those are traced, too.

@@ -22,7 +22,7 @@ import javax.tools.*;
  * and never a newline, so line numbers stay.
  */
 public class MusterRecorder {
-    static final int MAX_EVENTS = 6000, MAX_LENGTH = 160, MAX_ELEMENTS = 16, MAX_DEPTH = 6;
+    static final int MAX_EVENTS = 6000, MAX_LENGTH = 400, MAX_ELEMENTS = 40, MAX_DEPTH = 6;
     static int events;
 
     /** What the rewritten code calls. It can be imported from any package, unlike this class. */
@@ -100,7 +100,8 @@ public class MusterRecorder {
             }
 
             String text = show(value, 0);
-            shown.put(name, (name.isEmpty() ? "" : name + "=") + text.substring(0, Math.min(text.length(), MAX_LENGTH)));
+            text = text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "...";
+            shown.put(name, (name.isEmpty() ? "" : name + "=") + text);
         }
         emit(kind, place, shown.values());
     }
@@ -338,7 +339,9 @@ public class MusterRecorder {
 
         @Override
         public Void visitIf(IfTree branch, Void none) {
-            condition(branch, branch.getCondition());
+            if (!condition(branch, branch.getCondition())) { // a statement on the same line may never run
+                insert(start(branch), event("began", branch, List.of()) + ";");
+            }
             body(branch.getThenStatement(), "");
             if (branch.getElseStatement() != null) {
                 body(branch.getElseStatement(), "");

@@ -10,7 +10,7 @@ const path = require("path");
 const acorn = require("internal/deps/acorn/acorn/dist/acorn");
 
 const plumbing = process.argv.slice(2); // the files that are not recorded
-const [maxEvents, maxLength, maxElements, maxDepth] = [6000, 160, 16, 6];
+const [maxEvents, maxLength, maxElements, maxDepth] = [6000, 400, 40, 6];
 let events = 0;
 
 // Standard output is written at once, since the program may never return to the event loop.
@@ -75,6 +75,8 @@ function show(value, depth = 0) {
   return sequence("{}", keys.length, keys, (key) => `${key}: ${inner(field(value, key)?.value)}`);
 }
 
+const cut = (text) => (text.length <= maxLength ? text : text.slice(0, maxLength) + "...");
+
 // describe returns name=value for paths such as "m.topics", as far as each of them leads through
 // properties. A path comes with a function that returns its variable.
 function describe(variables) {
@@ -93,7 +95,7 @@ function describe(variables) {
       name += "." + properties[0];
       value = value[properties.shift()];
     }
-    if (typeof value !== "function") shown.set(name, `${name}=${show(value).slice(0, maxLength)}`);
+    if (typeof value !== "function") shown.set(name, `${name}=${cut(show(value))}`);
   }
   return [...shown.values()];
 }
@@ -109,7 +111,7 @@ globalThis.muster$ = {
     return value;
   },
   returns(file, line, value) {
-    record("returns", file, line, [show(value).slice(0, maxLength)]);
+    record("returns", file, line, [cut(show(value))]);
     return value;
   },
 };
@@ -159,13 +161,20 @@ function rewrite(source, file) {
 
   // functions rewrites the functions in an expression, or in code that is not itself recorded.
   function functions(node, isInner) {
-    if (!isFunction(node) || node.body.type !== "BlockStatement") {
+    if (!isFunction(node) || (node.expression && isInner)) {
       return children(node).forEach((child) => functions(child, isInner));
     }
     if (!isInner) emit("function", file, node.loc.start.line, node.loc.end.line);
 
+    const entered = event("entered", node, node.params.flatMap(pathsIn));
+    if (node.expression) {
+      insert(node.body.start, `(${entered},muster$.returns(${place(node.body)},(`);
+      functions(node.body, true);
+      return insert(node.body.end, ")))");
+    }
+
     const statements = node.body.body.filter((s) => !s.directive);
-    insert(statements[0]?.start ?? node.body.end - 1, `;${event("entered", node, node.params.flatMap(pathsIn))};`);
+    insert(statements[0]?.start ?? node.body.end - 1, `;${entered};`);
     statements.forEach(statement);
   }
 

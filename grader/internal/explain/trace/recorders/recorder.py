@@ -12,7 +12,7 @@ import sys
 
 FOLDER = os.getcwd()
 PLUMBING = sys.argv[1:]  # the files that are not recorded
-MAX_EVENTS, MAX_LENGTH, MAX_ELEMENTS, MAX_DEPTH = 6000, 160, 16, 6
+MAX_EVENTS, MAX_LENGTH, MAX_ELEMENTS, MAX_DEPTH = 6000, 400, 40, 6
 write = sys.stdout.write
 events = 0
 
@@ -44,8 +44,8 @@ def fields_of(value):
 def show(value, depth=0):
     """Return a value as Python writes it. It iterates only over containers, so no generator is used up."""
 
-    def sequence(brackets, items, element=lambda item: show(item, depth + 1)):
-        shown = ", ".join(element(item) for _, item in zip(range(MAX_ELEMENTS), items))
+    def sequence(brackets, items, element=lambda item: show(item, depth + 1), separator=", "):
+        shown = separator.join(element(item) for _, item in zip(range(MAX_ELEMENTS), items))
         return brackets[0] + shown + (f" ... {len(items)} in all" if len(items) > MAX_ELEMENTS else "") + brackets[1]
 
     fields = fields_of(value)
@@ -59,7 +59,7 @@ def show(value, depth=0):
         return repr(value)
     if isinstance(value, (bytes, bytearray, memoryview)):
         data = bytes(value[:MAX_LENGTH])
-        return repr(data) if data.isalnum() or not data else "[" + data.hex(" ") + "]"
+        return repr(data) if data.isalnum() or not data else sequence("[]", bytes(value), "{:02x}".format, " ")
     if isinstance(value, tuple) and type(value).__name__ in ("Member", "Topic"):
         return str(value[0])
     if isinstance(value, dict):
@@ -79,6 +79,10 @@ def show(value, depth=0):
     return f"<{type(value).__name__}>"
 
 
+def cut(text):
+    return text if len(text) <= MAX_LENGTH else text[:MAX_LENGTH] + "..."
+
+
 def describe(paths):
     """Return name=value for paths such as "m.topics", as far as each of them leads through attributes."""
     frame = sys._getframe(2)
@@ -92,7 +96,7 @@ def describe(paths):
         while attributes and attributes[0] in fields_of(value) and not isinstance(value, type(sys)):
             name, value = name + "." + attributes[0], fields_of(value)[attributes.pop(0)]
         if not callable(value) and not isinstance(value, type(sys)):
-            shown[name] = f"{name}={show(value)[:MAX_LENGTH]}"
+            shown[name] = f"{name}={cut(show(value))}"
     return shown.values()
 
 
@@ -112,7 +116,7 @@ class Recorder:
 
     @staticmethod
     def returns(file, line, value):
-        record("returns", file, line, show(value)[:MAX_LENGTH])
+        record("returns", file, line, cut(show(value)))
         return value
 
 
@@ -163,6 +167,8 @@ class Rewriter:
         emit("function", self.file, node.lineno, str(node.end_lineno))
         parameters = [p.arg for p in ast.walk(node.args) if isinstance(p, ast.arg) and p.arg != "self"]
         start = int(ast.get_docstring(node) is not None)
+        if start:
+            emit("docstring", self.file, node.body[0].lineno, str(node.body[0].end_lineno))
         node.body[start:] = [self.event("entered", node, parameters), *self.block(node.body[start:])]
 
     def block(self, statements):

@@ -1,0 +1,53 @@
+package report
+
+import (
+	"crypto/rand"
+	_ "embed"
+	"fmt"
+	"html/template"
+	"io"
+	"path/filepath"
+	"time"
+)
+
+//go:embed follow.js
+var followScript string
+
+// Follow lets a page that is open in a browser reload itself when its file is replaced, which is
+// known as live reload. A page that was opened from a file cannot fetch anything, but it can load a
+// script. So each version of the page has a stamp, and follow.js polls a small script beside the
+// page that has the newest stamp. That needs no server.
+type Follow struct {
+	Stamp int64  // grows from one version to the next
+	Nonce string // allows the page's own scripts, and no others
+
+	page string
+}
+
+// NewFollow returns the Follow for the next version of the page in a file, or nil if page is "".
+func NewFollow(page string) *Follow {
+	if page == "" {
+		return nil
+	}
+	return &Follow{Stamp: time.Now().UnixMilli(), Nonce: rand.Text(), page: page}
+}
+
+// StampFile returns the name of the script beside the page. It is hidden, so that it is no part of
+// a program in the same folder.
+func (f *Follow) StampFile() string { return "." + filepath.Base(f.page) + ".js" }
+
+// Script returns the page's own script.
+func (*Follow) Script() template.JS { return template.JS(followScript) }
+
+// Announce tells open pages of this version, which must have been saved. It does nothing if f is nil.
+func (f *Follow) Announce() error {
+	if f == nil {
+		return nil
+	}
+
+	write := func(w io.Writer, stamp int64) error {
+		_, err := fmt.Fprintf(w, "newestStampIs(%d);\n", stamp)
+		return err
+	}
+	return Save(filepath.Join(filepath.Dir(f.page), f.StampFile()), write, f.Stamp)
+}
