@@ -107,7 +107,7 @@ func (d draft) problem(ctx context.Context) Problem {
 	p.Rule = rule.Rule
 	p.Task = d.part.Task
 	p.Detail = d.Detail
-	p.Symptom = d.Symptom
+	p.Symptom = d.Symptom || d.Breaks != reference.NoRule // a broken rule does not say why
 	p.Distinct = d.Exact
 	p.Explains = len(d.cases)
 	p.Of = len(d.part.worthExplaining().Wrong())

@@ -4,12 +4,14 @@ package report
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
@@ -74,5 +76,41 @@ func TestBrowserSchemes(t *testing.T) {
 		if got := gradertest.Evaluate[string](t, ctx, paperColour); got != c.want {
 			t.Errorf("%s, %s: the paper is %s, want %s", c.media, c.scheme, got, c.want)
 		}
+	}
+}
+
+// An open page follows each save, and keeps its place, also across a save that does not compile.
+func TestBrowserFollows(t *testing.T) {
+	const top = 300 // pixels
+
+	ctx := gradertest.Browser(t)
+	file := filepath.Join(t.TempDir(), "my page.html")
+	saveAndAwait := func(r *Report, next string) {
+		r.Next = next
+		r.Follow = NewFollow(file)
+		if err := errors.Join(Save(file, WriteHTML, r), r.Follow.Announce()); err != nil {
+			t.Fatal(err)
+		}
+		if next == "first" {
+			address := url.URL{Scheme: "file", Path: filepath.ToSlash(file)}
+			gradertest.Open(t, ctx, address.String(), 800)
+		}
+
+		isShown := fmt.Sprintf("document.readyState == 'complete' && document.querySelector('h1').textContent == %q", next)
+		for shown := false; !shown && ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
+			shown, _ = chromedp.Run(ctx, chromedp.Evaluate[bool](isShown)) // fails while the page reloads
+		}
+	}
+
+	saveAndAwait(twoProblems(), "first")
+	gradertest.Evaluate[any](t, ctx, fmt.Sprintf("%s; scrollTo(0, %d)", unfoldAll, top))
+	saveAndAwait(brokenBuild(), "second")
+	saveAndAwait(twoProblems(), "third")
+
+	if got := gradertest.Evaluate[int](t, ctx, "scrollY"); got != top {
+		t.Errorf("the page is scrolled to %d, want %d", got, top)
+	}
+	if n := gradertest.Evaluate[int](t, ctx, "document.querySelectorAll('details:not([open])').length"); n > 0 {
+		t.Errorf("%d parts are folded again", n)
 	}
 }
