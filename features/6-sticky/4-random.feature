@@ -15,7 +15,7 @@ Feature: Random tests
 
   # Each size is tried at each number, and just below and above it. Larger sizes would fail
   # correct programs that are slow: see "How large a test may be" in ../README.md.
-  # The members end earlier here: a simple program counts the partitions of each for every move.
+  # Members and topics end earlier here: a simple program looks at all of them for every move.
   Scenario Outline: Large values for <size>
     Given requests in which <size> is around <numbers>
     When the leader assigns the partitions with strategy "sticky"
@@ -24,7 +24,7 @@ Feature: Random tests
     Examples:
       | size                                | numbers                        |
       | the number of members               | 32, 64                         |
-      | the number of topics                | 32, 64, 128, 256               |
+      | the number of topics                | 32, 64, 128                    |
       | the number of members and of topics | 32                             |
       | the number of partitions            | 32, 64, 128, 256               |
       | the number of moves                 | 32, 64, 128, 256               |

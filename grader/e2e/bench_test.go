@@ -73,6 +73,7 @@ func BenchmarkFeedback(b *testing.B) {
 		changes edits
 	}{
 		{name: "named-mistake", changes: screens["wrong-shares"]},
+		{name: "listing", changes: edits{{Old: "start += count", New: "start += count + 1"}}},
 		{name: "correct"},
 		{name: "all-levels", changes: edits{gradertest.After("func init() {\n", "// with the strategies")}},
 		{name: "endless-loop", changes: inAssign("for len(members) == 3 {}")},

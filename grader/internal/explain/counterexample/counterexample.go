@@ -7,6 +7,7 @@ import (
 	"iter"
 	"maps"
 	"slices"
+	"time"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
@@ -85,12 +86,15 @@ func (c *Case) HasExpectedOwnerCounts() bool {
 // Cases is a list of cases. Its methods do not change it.
 type Cases []*Case
 
-// maxCrashes is the number of crashes after which Send gives up. Each new process takes as long as
-// thousands of answers.
-const maxCrashes = 12
+// Send gives up on a batch of requests when it gets expensive, so that the time for explaining is left
+// for shrinking. Ordinary answers are too quick to count.
+const (
+	maxCrashes = 12 // each new process takes as long as thousands of answers
+	maxTook    = 300 * time.Millisecond
+)
 
 // Send sends requests to a program, and returns a case for each, in order. It stops early after
-// maxCrashes crashes, after one slow failure, or if the program returns an error.
+// maxCrashes crashes, after maxTook, after one slow failure, or if the program returns an error.
 func Send(ctx context.Context, program group.Leader, requests []group.Request) Cases {
 	return slices.Collect(answers(ctx, program, slices.Values(requests)))
 }
@@ -115,7 +119,8 @@ func Gather(ctx context.Context, program group.Leader, requests iter.Seq[group.R
 
 func answers(ctx context.Context, program group.Leader, requests iter.Seq[group.Request]) iter.Seq[*Case] {
 	return func(yield func(*Case) bool) {
-		crashes := 0
+		crashes, took := 0, time.Duration(0)
+		isWarm := false // a new process may be slow while its runtime loads code
 		for req := range requests {
 			answer, err := program.Send(ctx, req)
 			if err != nil {
@@ -124,7 +129,13 @@ func answers(ctx context.Context, program group.Leader, requests iter.Seq[group.
 			if answer.HasFault(group.Exited) {
 				crashes++
 			}
-			if c := New(req, answer); !yield(c) || crashes == maxCrashes || c.IsSlowFailure() {
+			if isWarm {
+				took += answer.Took
+			}
+			isWarm = !answer.IsLost()
+
+			c := New(req, answer)
+			if !yield(c) || crashes == maxCrashes || took > maxTook || c.IsSlowFailure() {
 				return
 			}
 		}
