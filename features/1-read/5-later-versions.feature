@@ -35,9 +35,10 @@ Feature: Later versions
     Then the version is 1
     And the topics are "t"
 
+  # kafka-go sends such bytes.
   @mistake:missing-tail-refused
   Scenario: Version 1 that ends after the user data
-    kafka-go sends version 1 without the owned partitions. This is not an error here.
+    The owned partitions are missing. This is not an error here.
 
     Given the bytes
       """

@@ -90,7 +90,7 @@ Feature: Only subscribers share a topic
 
   @mistake:no-subscriber-crash
   Scenario: A topic that nobody subscribes to
-    It has 0 subscribers. Do not divide by 0.
+    It has 0 subscribers, so nobody gets it.
 
     Given topic "orders" has 4 partitions
     And topic "lonely" has 3 partitions

@@ -14,10 +14,9 @@ Feature: The cluster metadata
       | c1     | 0      |
       | c2     | 1      |
 
+  # This happens when a topic has just been created, or deleted.
   @mistake:unknown-topic-assigned
   Scenario: A member with a missing topic still gets its other topics
-    This happens when a topic has just been created, or deleted.
-
     Given topic "orders" has 1 partition
     And member "c1" subscribes to "ghosts", "orders", "zombies"
     When the leader assigns the partitions

@@ -58,6 +58,9 @@ var screens = map[string]edits{
 	},
 	"four-mistakes": {unsortedMembers, topicCountedTwice, remainderDropped, noEntryAtFirst, entryOnDemand},
 
+	// One scenario alone fails, so its description stands beside its own case.
+	"described": {gradertest.After(gradertest.DecodeBegins, "if len(metadata) > 1 && metadata[0] == ' ' { metadata[0] = 0 }")},
+
 	// The recorder stops this loop long before its end, so the lines after it are not known to be unused.
 	"long-loop": {
 		{Old: "for i := int32(0);", New: "for range 10000 { in.bytes(0, \"\") }\nfor i := int32(1);"},

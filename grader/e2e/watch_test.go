@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -50,6 +51,10 @@ func TestWatch(t *testing.T) {
 	}
 	if !strings.Contains(gradertest.ReadFile(t, page), "Your code on this case") {
 		t.Error("the page has no trace")
+	}
+	stamp := gradertest.ReadFile(t, filepath.Join(dir, ".report.html.js"))
+	if !strings.Contains(gradertest.ReadFile(t, page), `data-stamp="`+regexp.MustCompile(`\d+`).FindString(stamp)+`"`) {
+		t.Errorf("the page does not follow %s", stamp)
 	}
 	io.WriteString(keys, "h")
 	expect("Sort the members by id")

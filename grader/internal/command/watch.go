@@ -114,7 +114,11 @@ func (w *watchCommand) gradeAndShow(ctx context.Context, dir string) (*report.Re
 	}
 
 	r.Follow = report.NewFollow(w.page())
-	return r, errors.Join(gradeErr, showErr, traceErr, w.save(r), r.Follow.Announce())
+	saveErr := w.save(r)
+	if saveErr == nil {
+		saveErr = r.Follow.Announce()
+	}
+	return r, errors.Join(gradeErr, showErr, traceErr, saveErr)
 }
 
 func (w *watchCommand) watchStyle() report.Style {

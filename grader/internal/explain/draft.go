@@ -142,7 +142,9 @@ func (d draft) problem(ctx context.Context) Problem {
 		}
 	}
 	p.Detail = cmp.Or(p.Detail, caseDetail(c, d.Mistake))
-	p.describeSize(c)
+	if d.Case == nil {
+		p.describeSize(c)
+	}
 	return p
 }
 

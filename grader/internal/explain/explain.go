@@ -52,6 +52,7 @@ type FailedRule struct {
 }
 
 // Tracing says for which first problems the program is traced, which takes another build or run.
+// grading.AddTrace adds a trace later.
 type Tracing int
 
 // The values of Tracing.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/counterexample"
@@ -91,18 +92,20 @@ func countTests(cases counterexample.Cases) int {
 	return len(tests)
 }
 
-// describedCase returns the case of a scenario that fails because of a draft and has a description.
-// It returns nil if Muster has words or a case of its own for the mistake, or if the mistake fails
-// more than a few scenarios.
+// describedCase returns the case of the only scenario that fails because of a draft, if that has a
+// description. With more scenarios, the description of one is hardly about the cause, and a shrunk
+// case says more. It also returns nil if Muster has words or a case of its own for the mistake.
 func (d draft) describedCase() *counterexample.Case {
 	scenarios := d.failures().Filter(isScenario)
 	hasOwnWords := d.ID != mistake.Unknown && (!d.Symptom || d.What != "")
-	if hasOwnWords || d.Case != nil || len(scenarios) > 1+fewScenarios {
+	if hasOwnWords || d.Case != nil || len(scenarios) != 1 {
 		return nil
 	}
 
-	isDescribed := func(c *counterexample.Case) bool { return c.Test.Description != "" }
-	return scenarios.Filter(isAsWritten).Filter(isDescribed).Smallest()
+	if c := scenarios[0]; isAsWritten(c) && c.Test.Description != "" {
+		return c
+	}
+	return nil
 }
 
 // withDescription returns the draft with the description of a scenario, if describedCase finds one.
@@ -110,7 +113,8 @@ func (d draft) describedCase() *counterexample.Case {
 func (d draft) withDescription() draft {
 	if c := d.describedCase(); c != nil {
 		d.Case = c
-		d.Detail = text.EscapeLine(fmt.Sprintf("This case is the scenario \"%s\". %s", c.Test.Name, c.Test.Description))
+		described := fmt.Sprintf("This case is the scenario \"%s\". %s", c.Test.Name, c.Test.Description)
+		d.Detail = strings.TrimSpace(caseDetail(c, d.Mistake) + " " + text.EscapeLine(described))
 	}
 	return d
 }

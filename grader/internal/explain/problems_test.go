@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/gradertest"
@@ -123,5 +124,33 @@ func TestShrinkingKeepsTheFirstWrongField(t *testing.T) {
 	}
 	if p := firstProblem(t, program, group.Decode, hasWrongVersion); !hasWrongVersion(p.Case.Origin) {
 		t.Errorf("%q is said about %s", p.Title, p.Case.Got)
+	}
+}
+
+// A program that crawls on some requests is explained on the others, and soon.
+func TestSlowProgramKeepsItsName(t *testing.T) {
+	var took time.Duration
+	descending := reference.Leader{Knobs: reference.Knobs{DescendingOrder: true}}
+	crawling := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+		answer := descending.Answer(req)
+		if len(req.Members) > 2 {
+			answer.Took = 200 * time.Millisecond
+		}
+		took += answer.Took
+		return answer
+	})
+
+	requests := generate.Draw(group.Assign, 1, 1000)
+	tested := counterexample.Send(t.Context(), descending, requests[:50])
+	rule := FailedRule{Failed: tested.Wrong(), Unsent: slices.Values(requests[50:])}
+	parts := []Part{{Op: group.Assign, Cases: tested, Rules: []FailedRule{rule}}}
+	program := Target{Start: func(student.Limits) Session { return inProcess{crawling} }}
+
+	problems, err := Problems(t.Context(), program, parts, TraceNothing)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p := problems[0]; p.ID != "descending-order" || len(p.Case.Members) != 2 || took > explainingTime {
+		t.Errorf("after %v: %s, on %s", took, p.Title, p.Case.Request)
 	}
 }

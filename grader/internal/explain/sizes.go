@@ -8,7 +8,7 @@ import (
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
-	"muster/grader/internal/student"
+	"muster/grader/internal/text"
 )
 
 // A student can work through a case with up to readableCount members or topics, and up to
@@ -75,7 +75,5 @@ func (p *Problem) describeSize(c *counterexample.Case) {
 		p.Condition, p.Exactly = nil, false
 	}
 
-	const format = "This case has %s. Its request is a line of %d bytes. %s"
-	line := student.EncodeRequest(1, c.Request)
-	p.Detail = strings.TrimSpace(fmt.Sprintf(format, strings.Join(sizes, ", "), len(line), p.Detail))
+	p.Detail = strings.TrimSpace("This case has " + text.Enumerate(sizes) + ". " + p.Detail)
 }

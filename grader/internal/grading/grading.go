@@ -121,7 +121,7 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 // AddTrace traces the first problem of a report that Grade has returned, unless it has a trace or
 // no case. It builds the program again, so a verdict can be shown before the trace is known.
 func AddTrace(ctx context.Context, r *report.Report, limits student.Limits) error {
-	if len(r.Problems) == 0 || r.Problems[0].Case == nil || r.Problems[0].Trace != nil {
+	if !r.Traceable || len(r.Problems) == 0 || r.Problems[0].Case == nil || r.Problems[0].Trace != nil {
 		return nil
 	}
 

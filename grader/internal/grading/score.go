@@ -87,7 +87,7 @@ func (l *levelResult) shownName(i int) (name, file string) {
 // leader must be safe for concurrent use.
 func Score(ctx context.Context, l group.Leader, c *course.Course) (report.Scorecard, error) {
 	a := newInProcess("", l, c)
-	a.Mode = Final
+	a.Mode = Final // so that a timeout does not end the run
 	results := newResults(c)
 	counted, _ := splitLevels(results)
 

@@ -29,7 +29,7 @@ func newListingView(p explain.Problem) *listingView {
 // Mark returns what is known to happen on a line, in a few words, or "".
 func (v *listingView) Mark(line trace.Line) string {
 	switch {
-	case v.problem.CrashedAt == fmt.Sprintf("%s:%d", line.File, line.Number):
+	case v.IsMarked(line):
 		return "crashes here"
 	case v.Stopped && line.IsLast:
 		return "the recording stops here"
@@ -39,8 +39,10 @@ func (v *listingView) Mark(line trace.Line) string {
 	return ""
 }
 
-// IsMarked reports whether the run has ended at a line in an unusual way.
-func (v *listingView) IsMarked(line trace.Line) bool { return v.Mark(line) != "" && !line.NeverRan }
+// IsMarked reports whether the program crashes at a line.
+func (v *listingView) IsMarked(line trace.Line) bool {
+	return v.problem.CrashedAt == fmt.Sprintf("%s:%d", line.File, line.Number)
+}
 
 // visitView is a visit on the page. Its neighbours are 0 at the ends.
 type visitView struct {

@@ -9,7 +9,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// room says how much of a case a terminal shows. A shrunk case needs less than brief allows.
+// room says how much of a case a terminal shows. Only a large case needs more than brief allows.
 type room struct {
 	members int // lines
 	tables  int // of partitions or bytes, each as wide as the terminal
@@ -59,14 +59,18 @@ func (s screen) picture(v *caseView, limits room) {
 	s.members(v.Members, limits.members)
 	s.partitions(v, limits.tables)
 	s.fields(v, 2*limits.tables) // which have fewer rows
-	s.Wrap(caseIndent, strings.Join(v.Facts, " "))
-
 	for _, answer := range v.Answers() {
 		s.Wrap(text.Pad(caseIndent+answer.Label, labelWidth), text.Truncate(answer.Text, limits.answer))
 	}
 	if v.Printed != "" {
 		s.printed(v.Printed, limits.printed)
 	}
+
+	// Otherwise the two answers say the same.
+	if b := v.Bytes; b != nil && b.Wrong != "" && (b.Expected == nil || b.Got == nil || b.Misread) {
+		s.Wrap(caseIndent, fmt.Sprintf("At byte %d: %s.", b.Mark, b.Wrong))
+	}
+	s.Wrap(caseIndent, strings.Join(v.Facts, " "))
 }
 
 // printed shows the first lines of a program's output. It does not count the others, since
@@ -86,7 +90,7 @@ func (s screen) printed(output string, maxLines int) {
 
 // members shows the members in order of arrival. Neighbours that are alike share a line.
 func (s screen) members(members []explain.Member, maxLines int) {
-	const maxColumns = 2 * (text.Columns - labelWidth)
+	const maxIDs, maxAbout = 6, 2 * (text.Columns - labelWidth)
 
 	var lines, alike []string
 	for i, m := range members {
@@ -99,16 +103,18 @@ func (s screen) members(members []explain.Member, maxLines int) {
 			continue
 		}
 
+		if n := len(alike); n > maxIDs {
+			alike = append(alike[:maxIDs/2], fmt.Sprint(n-maxIDs/2, " more"))
+		}
+		about := text.TruncateMiddle(m.About, maxAbout)
 		if len(alike) == 1 {
-			lines = append(lines, alike[0]+" "+m.About+".")
+			lines = append(lines, alike[0]+" "+about+".")
 		} else {
-			lines = append(lines, text.Enumerate(alike)+" arrive in this order. Each "+m.About+".")
+			lines = append(lines, text.Enumerate(alike)+" arrive in this order. Each "+about+".")
 		}
 		alike = nil
 	}
-	s.List(maxLines, len(lines), caseIndent, func(i int) {
-		s.Wrap(caseIndent, text.TruncateMiddle(lines[i], maxColumns))
-	})
+	s.List(maxLines, len(lines), caseIndent, func(i int) { s.Wrap(caseIndent, lines[i]) })
 }
 
 // column is a partition or a field in a table. It has a cell for each row.
@@ -149,7 +155,7 @@ func (s screen) table(labels []string, columns []column, limit int) {
 		s.Line(strings.TrimRight(row, " "))
 	}
 	if len(shown) < len(parts) {
-		s.Line(caseIndent + "(only a part of the case)")
+		s.Line(caseIndent + "(only a part of the table)")
 	}
 }
 
@@ -188,7 +194,31 @@ func (s screen) partitions(v *caseView, limit int) {
 			columns[i].cells = append([]string{"partition " + c.cells[1]}, c.cells[2:]...)
 		}
 	}
+	labels = underline(labels, columns)
 	s.table(labels, columns, limit)
+}
+
+// underline adds a row that points at the wrong columns, unless all or none are wrong. It returns
+// the labels with that of the new row.
+func underline(labels []string, columns []column) []string {
+	wrong := 0
+	for _, c := range columns {
+		if c.isWrong {
+			wrong++
+		}
+	}
+	if wrong == 0 || wrong == len(columns) {
+		return labels
+	}
+
+	for i, c := range columns {
+		width := 0
+		if c.isWrong {
+			width = text.Width(c.cells[len(c.cells)-1])
+		}
+		columns[i].cells = append(c.cells, strings.Repeat("^", width))
+	}
+	return append(labels, "")
 }
 
 // String returns the owners of a partition, such as c1+c2.
@@ -200,7 +230,7 @@ func (c rowCell) String() string {
 	return text.Truncate(strings.Join(c.Owners, "+"), maxWidth)
 }
 
-// fields shows the bytes of a subscription with what they mean, and says where the program goes wrong.
+// fields shows the bytes of a subscription with their positions, and what they mean.
 func (s screen) fields(v *caseView, limit int) {
 	const maxWidth = 26 // columns
 
@@ -217,9 +247,4 @@ func (s screen) fields(v *caseView, limit int) {
 		return
 	}
 	s.table([]string{"position", "bytes", "meaning"}, columns, limit)
-
-	// Otherwise the two answers say the same.
-	if b := v.Bytes; b != nil && b.Wrong != "" && (b.Expected == nil || b.Got == nil || b.Misread) {
-		s.Wrap(caseIndent, fmt.Sprintf("At byte %d: %s.", b.Mark, b.Wrong))
-	}
 }

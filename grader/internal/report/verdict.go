@@ -14,10 +14,10 @@ const textIndent = "   "
 
 // verdict shows the last block of a report: the first problem with its case, the title of each
 // further one, the score, and what to run. Nothing here counts rows. The block fits 80 by 24 because
-// the cases are shrunk and the texts are short, which the tests of the screens check. hasCode says
+// the cases are small and the texts are short, which the tests of the screens check. hasCode says
 // that the student's code has been dealt with above.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
-	if toFix := r.ToFix(); toFix != nil {
+	if toFix := r.ToFix(); toFix != nil && !style.All { // which has shown them in full
 		if words := introduction(r); words != "" {
 			s.Wrap("", words)
 			s.Gap()

@@ -106,3 +106,11 @@ func TestCount(t *testing.T) {
 		}
 	}
 }
+
+func TestEnumerate(t *testing.T) {
+	for words, want := range map[string]string{"": "", "a": "a", "a b": "a and b", "a b c": "a, b and c"} {
+		if got := Enumerate(strings.Fields(words)); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -13,8 +13,8 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// Shrinking has a quota of requests and no timeout, so that the same program always gets the
-// same case. An answered request costs 1.
+// Shrinking has a quota of requests, so that the same program gets the same case on any machine. Only
+// a slow program runs out of its time for explaining first. An answered request costs 1.
 const (
 	shrinkQuota = 1500
 	crashCost   = 50  // the program has to be started again; also for a large request

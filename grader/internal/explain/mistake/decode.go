@@ -215,6 +215,7 @@ var decoderMistakes = []Mistake{
 	},
 	{
 		ID:       "bad-bytes-accepted",
+		Symptom:  true,
 		Ops:      inDecode,
 		Lesson:   badHeading,
 		Title:    "You accept some invalid bytes",
@@ -228,6 +229,7 @@ var decoderMistakes = []Mistake{
 	},
 	{
 		ID:        "bad-bytes-crash",
+		Symptom:   true,
 		Ops:       inDecode,
 		OnlyFails: true,
 		Lesson:    badHeading,

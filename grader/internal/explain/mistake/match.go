@@ -134,8 +134,6 @@ func invalidBytesFindings(all, wrong counterexample.Cases) []Finding {
 
 	accepts := func(c *counterexample.Case) bool { return isInvalid(c) && c.Got.Subscription != nil }
 	accepted, crash := Named("bad-bytes-accepted"), Named("bad-bytes-crash")
-	accepted.Symptom, crash.Symptom = true, true // one bug can have both effects
-
 	findings := []Finding{{Mistake: accepted, Shows: accepts}, {Mistake: crash, Shows: crash.Needs}}
 	return slices.DeleteFunc(findings, func(f Finding) bool { return !slices.ContainsFunc(wrong, f.Shows) })
 }

@@ -70,7 +70,7 @@ func TestOtherLanguages(t *testing.T) {
 			"stopped",
 		}},
 		"decode.js": {javaScriptDecoder, []string{
-			"3 b=[00 00]; 5 v=0; 6 ; 7 calls=2; 8 false: v=0; 9 never; " +
+			"3 b=[00 00]; 5 v=0; 6 ran; 7 calls=2; 8 false: v=0; 9 never; " +
 				"10 false: v=0; 11 never; 13 last",
 			"9 last; 10 never; 11 never; 13 never",
 			"stopped",

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -179,23 +180,27 @@ func (r *recording) lines(b block, visits map[place][]Visit) []Line {
 	return lines
 }
 
-// summarize returns what a line did, one text for each visit that has something to show. Of many
-// visits it returns the first few, how many more there are, and the last.
+// summarize returns what a line did, one text for each visit. Of many visits it returns the first
+// few, how many more there are, and the last. Visits that all have nothing to show are only counted.
 func summarize(visits []Visit) []string {
-	const first = 4
+	const first, ran = 4, "ran"
 
-	visits = slices.DeleteFunc(slices.Clone(visits), func(v Visit) bool { return v.Values == "" })
+	hasValues := func(v Visit) bool { return v.Values != "" }
+	if len(visits) > 1 && !slices.ContainsFunc(visits, hasValues) {
+		return []string{fmt.Sprintf("ran %d times", len(visits))}
+	}
+
 	left := len(visits) - first - 1
-
 	texts := []string{}
 	for i, visit := range visits {
 		switch {
 		case i == 0:
-			texts = append(texts, visit.Values)
+			texts = append(texts, cmp.Or(visit.Values, ran))
 		case i < first || left <= 1: // saying that one is left out would take as much room
-			texts = append(texts, visit.after(visits[i-1]))
+			texts = append(texts, cmp.Or(visit.after(visits[i-1]), ran))
 		default:
-			return append(texts, fmt.Sprintf("%d more (not shown)", left), visits[len(visits)-1].Values)
+			last := cmp.Or(visits[len(visits)-1].Values, ran)
+			return append(texts, fmt.Sprintf("%d more (not shown)", left), last)
 		}
 	}
 	return texts

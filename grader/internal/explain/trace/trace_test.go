@@ -84,7 +84,7 @@ func listings(t *testing.T, file, source string) []string {
 
 func TestGo(t *testing.T) {
 	want := []string{
-		"9 b=[00 00]; 10 v=0; 11 r=(at byte 0 of 2); 12 r=(at byte 2 of 2); 13 ; 14 calls=2; " +
+		"9 b=[00 00]; 10 v=0; 11 r=(at byte 0 of 2); 12 r=(at byte 2 of 2); 13 ran; 14 calls=2; " +
 			"15 false: v=0; 16 never; 18 false: v=0; 19 never; 21 last",
 		"16 last; 18 never; 19 never; 21 never",
 		"stopped",

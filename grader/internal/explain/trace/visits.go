@@ -60,7 +60,7 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 		functions:  map[place]int{},
 		statements: map[place]int{},
 		docstrings: map[place]int{},
-		input:      abbreviateInput(req),
+		input:      abbreviateInput(req.Metadata),
 		requests:   len(outputs),
 	}
 	for name, content := range files {
@@ -86,18 +86,15 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 	return r
 }
 
-// abbreviateInput returns a replacer that says "(all 14 bytes)" for a subscription of the request.
-// A decoder passes it from line to line, and the case shows it anyway.
-func abbreviateInput(req group.Request) *strings.Replacer {
+// abbreviateInput returns a replacer that says "(all 14 bytes)" for the bytes of a decode request.
+// A decoder passes them from line to line, and the case shows them anyway.
+func abbreviateInput(metadata []byte) *strings.Replacer {
 	const shortest = 5 // fewer bytes are no longer than their abbreviation
 
-	var pairs []string
-	for _, m := range append([]group.Member{{Metadata: req.Metadata}}, req.Members...) {
-		if n := len(m.Metadata); n >= shortest {
-			pairs = append(pairs, recorder.Show(m.Metadata), fmt.Sprintf("(all %d bytes)", n))
-		}
+	if len(metadata) < shortest {
+		return strings.NewReplacer()
 	}
-	return strings.NewReplacer(pairs...)
+	return strings.NewReplacer(recorder.Show(metadata), fmt.Sprintf("(all %d bytes)", len(metadata)))
 }
 
 func (r *recording) add(request int, kind string, at place, values []string) {

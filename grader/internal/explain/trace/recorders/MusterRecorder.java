@@ -54,6 +54,7 @@ public class MusterRecorder {
             rewritten.add(source(name, new Rewriter(name, unit, Trees.instance(parser).getSourcePositions()).rewrite()));
         }
 
+        // The release is that of the first compilation; see javaRelease in package student.
         var options = List.of("--release", "17", "-proc:none", "-nowarn", "-cp", args[1], "-d", args[1]);
         if (!compiler.getTask(null, null, null, options, null, rewritten).call()) {
             System.exit(1);
@@ -134,7 +135,7 @@ public class MusterRecorder {
         if (value instanceof Character c) return "'" + c + "'";
         if (value instanceof CharSequence s) return "\"" + s.subSequence(0, Math.min(s.length(), MAX_LENGTH)) + "\"";
         if (value instanceof ByteBuffer b) return "(at byte " + b.position() + " of " + b.limit() + ")";
-        if (value instanceof java.io.ByteArrayInputStream in) return "(" + in.available() + " bytes left)";
+        if (value instanceof java.io.ByteArrayInputStream in) return "(bytes left: " + in.available() + ")";
         if (value instanceof java.io.DataInputStream in) return bytesLeft(in);
         if (value instanceof Throwable t) return t.getClass().getSimpleName();
         if (value instanceof Optional<?> o) return "Optional" + sequence("[]", ", ", o.stream().toList(), inner);
@@ -160,7 +161,7 @@ public class MusterRecorder {
 
     static String bytesLeft(java.io.DataInputStream in) {
         try {
-            return "(" + in.available() + " bytes left)";
+            return "(bytes left: " + in.available() + ")";
         } catch (java.io.IOException closed) {
             return "(closed)";
         }
