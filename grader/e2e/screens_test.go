@@ -54,12 +54,15 @@ var screens = map[string]edits{
 	"wrong-shares":       {{Old: "int32(i) < remainder", New: "int32(i) >= int32(len(ids))-remainder"}},
 	"wrong-bytes":        {{Old: "binary.BigEndian.Uint16(b)", New: "binary.LittleEndian.Uint16(b)"}},
 	"three-mistakes": {
-		sortsByLength, gradertest.After(gradertest.AssignBegins, "turn := 0"), carriesPosition, noEntryAtFirst, entryOnDemand,
+		sortsByLength, gradertest.After(gradertest.AssignBegins, "turn := 0"), carriesPosition,
+		noEntryAtFirst, entryOnDemand,
 	},
 	"four-mistakes": {unsortedMembers, topicCountedTwice, remainderDropped, noEntryAtFirst, entryOnDemand},
 
 	// One scenario alone fails, so its description stands beside its own case.
-	"described": {gradertest.After(gradertest.DecodeBegins, "if len(metadata) > 1 && metadata[0] == ' ' { metadata[0] = 0 }")},
+	"described": {
+		gradertest.After(gradertest.DecodeBegins, "if len(metadata) > 1 && metadata[0] == ' ' { metadata[0] = 0 }"),
+	},
 
 	// The recorder stops this loop long before its end, so the lines after it are not known to be unused.
 	"long-loop": {

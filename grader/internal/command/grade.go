@@ -88,7 +88,9 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams, path strin
 }
 
 // grade grades a submission as the outputs need it. The report is nil only if there is an error.
-func (g *gradeCommand) grade(ctx context.Context, std cli.Streams, path string, c grading.Loader) (*report.Report, error) {
+func (g *gradeCommand) grade(
+	ctx context.Context, std cli.Streams, path string, c grading.Loader,
+) (*report.Report, error) {
 	if g.needsScore() {
 		g.Mode = grading.Final
 	}

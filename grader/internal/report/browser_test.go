@@ -96,7 +96,8 @@ func TestBrowserFollows(t *testing.T) {
 			gradertest.Open(t, ctx, address.String(), 800)
 		}
 
-		isShown := fmt.Sprintf("document.readyState == 'complete' && document.querySelector('h1').textContent == %q", next)
+		const hasTitle = "document.readyState == 'complete' && document.querySelector('h1').textContent == %q"
+		isShown := fmt.Sprintf(hasTitle, next)
 		for shown := false; !shown && ctx.Err() == nil; time.Sleep(50 * time.Millisecond) {
 			shown, _ = chromedp.Run(ctx, chromedp.Evaluate[bool](isShown)) // fails while the page reloads
 		}

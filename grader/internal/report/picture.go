@@ -187,8 +187,8 @@ func (s screen) partitions(v *caseView, limit int) {
 	}
 
 	// A few partitions of one topic need only one heading.
-	const few = 5
-	if len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < labelWidth-len(caseIndent+"topic ") {
+	const few, shortName = 5, labelWidth - len(caseIndent+"topic ")
+	if len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < shortName {
 		labels = append([]string{"topic " + v.Strips[0].Topic}, labels[2:]...)
 		for i, c := range columns {
 			columns[i].cells = append([]string{"partition " + c.cells[1]}, c.cells[2:]...)

@@ -40,10 +40,12 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 
 // introduction returns what to say before the first problem, or "".
 func introduction(r *Report) string {
+	const few = 3 // more problems need the rows, and their numbers say enough
+
 	switch n := len(r.ToFix()); {
 	case r.Verdict == Pass:
 		return "You have all points. Beyond them, the tests show " + text.Count(n, "problem") + "."
-	case n > 1:
+	case 1 < n && n <= few:
 		return fmt.Sprintf("The tests show %d problems. Start with the first.", n)
 	}
 	return ""

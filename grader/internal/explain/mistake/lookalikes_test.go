@@ -17,16 +17,6 @@ import (
 
 var correct = reference.Leader{}.Answer
 
-// crashingIf returns a program that crashes in some cases, and answers like another in the rest.
-func crashingIf(crashesOn predicate, otherwise gradertest.LeaderFunc) gradertest.LeaderFunc {
-	return func(req group.Request) group.Answer {
-		if crashesOn(counterexample.New(req, correct(req))) {
-			return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
-		}
-		return otherwise(req)
-	}
-}
-
 func TestOneByteTooStrictExpectsNoFields(t *testing.T) {
 	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
 		req.Metadata = req.Metadata[:max(0, len(req.Metadata)-1)] // as with >= in place of >

@@ -64,7 +64,7 @@ func TestOtherLanguages(t *testing.T) {
 		want   []string
 	}{
 		"decode.py": {pythonDecoder, []string{
-			"3 b=[00 00]; 6 v=0; 7 names=<list_iterator>; 8 calls=2; 9 false: v=0; 10 never; 11 false: v=0; " +
+			"3 b=[00 00]; 6 v=0; 7 names=<list_iterator> | ran; 8 calls=2; 9 false: v=0; 10 never; 11 false: v=0; " +
 				"12 never; 13 last",
 			"10 last; 11 never; 12 never; 13 never",
 			"stopped",

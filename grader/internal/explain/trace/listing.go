@@ -3,6 +3,8 @@ package trace
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -37,52 +39,81 @@ func (r *recording) listing() []Line {
 		}
 	}
 
+	var blocks []block
+	for _, file := range slices.Concat(files, r.importedBy(files)) {
+		blocks = append(blocks, r.blocks(file, visits)...)
+	}
+
 	var lines []Line
-	for _, file := range files {
-		for _, b := range r.blocksToShow(file, visits) {
-			lines = append(lines, r.lines(b, visits)...)
-		}
+	for _, b := range r.used(blocks) {
+		lines = append(lines, r.lines(b, visits)...)
 	}
 	return lines
+}
+
+// importedBy returns the other files whose declarations some files may use: those that they mention
+// by name, and in Go those of the same package.
+func (r *recording) importedBy(files []string) []string {
+	isMentioned := map[string]bool{}
+	for _, file := range files {
+		addWords(isMentioned, r.source[file])
+	}
+
+	var imported []string
+	for _, other := range slices.Sorted(maps.Keys(r.source)) {
+		extension := path.Ext(other)
+		isInPackage := func(file string) bool { return extension == ".go" && path.Dir(file) == path.Dir(other) }
+		module := strings.TrimSuffix(path.Base(other), extension)
+		isUsed := isMentioned[module] || slices.ContainsFunc(files, isInPackage)
+		if isUsed && !slices.Contains(files, other) {
+			imported = append(imported, other)
+		}
+	}
+	return imported
+}
+
+var word = regexp.MustCompile(`\w+`)
+
+func addWords(set map[string]bool, lines []string) {
+	for _, name := range word.FindAllString(strings.Join(lines, "\n"), -1) {
+		set[name] = true
+	}
 }
 
 // A block is a function, or a declaration outside of all functions.
 type block struct {
 	first place
 	last  int
-	name  string // that a declaration gives a value to; "" for a function
+	name  string // that a declaration gives a meaning to; "" if the block has run
 }
 
-var (
-	// declarationLine matches a line that gives a name a value. The name is one of the groups.
-	declarationLine = regexp.MustCompile(`^var (\w+)|^[\w\s<>,\[\].]*?(\w+)\s*(?::[^=]*)?=(?:[^=]|$)`)
-
-	word = regexp.MustCompile(`\w+`)
-)
-
-// blocksToShow returns the functions of a file that have run, and the declarations that they
-// mention: a global variable, say, or a comparator.
-func (r *recording) blocksToShow(file string, visits map[place][]Visit) []block {
+// used returns the blocks that have run, and the declarations that they mention: a global variable,
+// say, or a comparator.
+func (r *recording) used(blocks []block) []block {
 	const maxSteps = 3 // from a function, through declarations that mention each other
 
-	blocks := r.blocks(file, visits)
-	isShown := map[block]bool{}
+	isUsed := map[block]bool{}
 	isMentioned := map[string]bool{"": true}
 	for range 1 + maxSteps {
 		for _, b := range blocks {
-			if isShown[b] || !isMentioned[b.name] {
-				continue
-			}
-
-			isShown[b] = true
-			code := strings.Join(r.source[file][b.first.line-1:b.last], "\n")
-			for _, name := range word.FindAllString(code, -1) {
-				isMentioned[name] = true
+			if !isUsed[b] && isMentioned[b.name] {
+				isUsed[b] = true
+				addWords(isMentioned, r.source[b.first.file][b.first.line-1:b.last])
 			}
 		}
 	}
-	return slices.DeleteFunc(blocks, func(b block) bool { return !isShown[b] })
+	return slices.DeleteFunc(blocks, func(b block) bool { return !isUsed[b] })
 }
+
+var (
+	// declarationLine matches a line that declares a Go type or variable, or gives a value to a name
+	// or to one of its elements. The name is one of the groups.
+	declarationLine = regexp.MustCompile(
+		`^(?:var|type) (\w+)|^(\w+)\[.*\]\s*=[^=]|^[\w\s<>,\[\].]*?(\w+)\s*(?::[^=]*)?=(?:[^=]|$)`)
+
+	// starterType matches the types that the Go starter declares for the student.
+	starterType = regexp.MustCompile(`^type (Subscription|Topic|Member|Assignment) `)
+)
 
 // blocks returns the outermost functions of a file that have run, and its declarations, in order.
 func (r *recording) blocks(file string, visits map[place][]Visit) []block {
@@ -91,22 +122,44 @@ func (r *recording) blocks(file string, visits map[place][]Visit) []block {
 	for at := (place{file: file, line: 1}); at.line <= len(r.source[file]); at.line++ {
 		code, _ := r.code(at)
 		last, isFunction := r.functions[at]
+		declared := declarationLine.FindStringSubmatch(code)
 
-		if isFunction && visits[at] != nil {
+		switch {
+		case isFunction && visits[at] != nil:
 			blocks = append(blocks, block{first: at, last: last})
 			at.line = last
-		} else if isFunction || at.line <= unusedUntil {
+		case isFunction || at.line <= unusedUntil:
 			unusedUntil = max(unusedUntil, last)
-		} else if m := declarationLine.FindStringSubmatch(code); m != nil {
-			b := block{first: at, last: r.endOfDeclaration(at), name: m[1] + m[2]}
+		case strings.HasPrefix(code, "if __name__"): // the student's own trials
+			unusedUntil = r.endOfDeclaration(at)
+		case declared != nil && !starterType.MatchString(code):
+			b := block{first: at, last: r.endOfDeclaration(at), name: strings.Join(declared[1:], "")}
 			if r.hasVisit(b, visits) { // it holds a function that has run
 				b.name = ""
 			}
 			blocks = append(blocks, b)
 			at.line = b.last
+		default:
+			unusedUntil = r.endOfComment(at)
 		}
 	}
 	return blocks
+}
+
+// commentEnds has the end of each kind of comment that can take several lines, by its beginning.
+var commentEnds = map[string]string{"/*": "*/", `"""`: `"""`, "'''": "'''"}
+
+// endOfComment returns the last line of the comment that begins a line, or else that line.
+func (r *recording) endOfComment(at place) int {
+	code, _ := r.code(at)
+	for begin, end := range commentEnds {
+		rest, isComment := strings.CutPrefix(code, begin)
+		for isComment && !strings.Contains(rest, end) && at.line < len(r.source[at.file]) {
+			at.line++
+			rest, _ = r.code(at)
+		}
+	}
+	return at.line
 }
 
 // endOfDeclaration returns the last line of a declaration: it goes on as long as the lines are

@@ -78,7 +78,8 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		tries = 8
 	}
 
-	recorded, err := withRecorder(ctx, program, limits)
+	own := ownFiles(program)
+	recorded, err := withRecorder(ctx, program, own.Names(), limits)
 	if err != nil {
 		return nil, err
 	}
@@ -91,7 +92,7 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 			return nil, err
 		}
 
-		r := newRecording(program.Files, c.Request, outputs)
+		r := newRecording(own, c.Request, outputs)
 		if len(r.functions) == 0 {
 			return nil, errors.New("the recorder has not started")
 		}
@@ -118,16 +119,30 @@ func endsAlike(recorded *group.Answer, got group.Answer) bool {
 	return group.Same(*recorded, got)
 }
 
-// withRecorder returns a copy of the program that prints events. The caller must close it.
-func withRecorder(ctx context.Context, p *student.Program, limits student.Limits) (*student.Program, error) {
-	var own, plumbing []string
-	for _, name := range p.Files.Names() {
-		if p.Language.IsPlumbing(name, p.Files[name]) || len(p.Files[name]) > maxSource {
-			plumbing = append(plumbing, name)
-		} else {
-			own = append(own, name)
+// ownFiles returns the files that are recorded: the student's own, unless they are huge or unused.
+func ownFiles(p *student.Program) submission.Files {
+	const maxSource = 256 << 10 // bytes
+
+	names := p.Files.Names()
+	if p.Language == submission.Java {
+		names = p.JavaSources()
+	}
+
+	own := submission.Files{}
+	for _, name := range names {
+		if source := p.Files[name]; len(source) <= maxSource && !p.Language.IsPlumbing(name, source) {
+			own[name] = source
 		}
 	}
+	return own
+}
+
+// withRecorder returns a copy of the program that prints events for its own files. The caller must
+// close it.
+func withRecorder(
+	ctx context.Context, p *student.Program, own []string, limits student.Limits,
+) (*student.Program, error) {
+	plumbing := slices.DeleteFunc(p.Files.Names(), func(name string) bool { return slices.Contains(own, name) })
 
 	wrap := func(name string, args ...string) (*student.Program, error) {
 		source, _ := recorders.ReadFile(path.Join("recorders", name)) // it is embedded
@@ -143,12 +158,7 @@ func withRecorder(ctx context.Context, p *student.Program, limits student.Limits
 	case submission.JavaScript:
 		return wrap("recorder.cjs", plumbing...)
 	case submission.Java:
-		compiled := p.JavaSources()
-		isUnused := func(name string) bool { return !slices.Contains(compiled, name) }
-		return wrap("MusterRecorder.java", slices.DeleteFunc(own, isUnused)...)
+		return wrap("MusterRecorder.java", own...)
 	}
 	return nil, fmt.Errorf("there is no recorder for %v", p.Language)
 }
-
-// maxSource is the size in bytes of the largest file that is recorded.
-const maxSource = 256 << 10

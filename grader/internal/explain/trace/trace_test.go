@@ -112,8 +112,8 @@ func TestAnotherAnswer(t *testing.T) {
 // A listing has whole functions as they were written, and every visit as it was.
 func TestListing(t *testing.T) {
 	const source = `unused = 1
-LIMIT = 2
-STEP = LIMIT
+import limits
+STEP = limits.LIMIT
 
 def never():
     pass
@@ -125,6 +125,11 @@ def f(data):
         if i < STEP:
 
             n = 1
+"""An old try:
+n = 2
+"""
+if __name__ == "__main__":
+    ids = [1]
 `
 	input := []byte{0, 0, 0, 0, 0, 1}
 	events := "function 5 6;function 8 14;docstring 9 9;statement 10 10;statement 12 12;statement 14 14;" +
@@ -138,7 +143,11 @@ def f(data):
 		kind, rest, _ := strings.Cut(event, " ")
 		printed += strings.NewReplacer(" ", "\t", "~", " ").Replace("muster-trace " + kind + " a.py " + rest + "\n")
 	}
-	files := submission.Files{"a.py": []byte(source)}
+	files := submission.Files{
+		"a.py":      []byte(source),
+		"limits.py": []byte("LIMIT = 2"),
+		"draft.py":  []byte("LIMIT = 3"),
+	}
 	r := newRecording(files, group.Request{Metadata: input}, []student.Output{{Printed: printed}})
 
 	var got []string
@@ -146,14 +155,14 @@ def f(data):
 		got = append(got, fmt.Sprintf("%d %d %s %q %t", line.Number, line.Depth, line.Code, line.Visits, line.NeverRan))
 	}
 	want := []string{
-		`2 0 LIMIT = 2 [] false`,
-		`3 0 STEP = LIMIT [] false`,
+		`3 0 STEP = limits.LIMIT [] false`,
 		`8 0 def f(data): ["data=(all 6 bytes)"] false`,
 		`10 1 for i in ids: ["i=1" "2" "1" "1" "5 more (not shown)" "i=9"] false`,
 		`11 0 # a comment [] false`,
 		`12 2 if i < STEP: ["true: i=1 STEP=2" "false: i=2" "true: i=1" "true"] false`,
 		`13 0  [] false`,
 		`14 3 n = 1 [] true`,
+		`1 0 LIMIT = 2 [] false`,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

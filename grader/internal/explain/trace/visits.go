@@ -64,9 +64,7 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 		requests:   len(outputs),
 	}
 	for name, content := range files {
-		if len(content) <= maxSource {
-			r.source[name] = strings.Split(string(content), "\n")
-		}
+		r.source[name] = strings.Split(string(content), "\n")
 	}
 
 	for request, output := range outputs {
@@ -177,6 +175,8 @@ func (v Visit) describe(values []string) string {
 		return strings.TrimSuffix(v.kind+": "+all, ": ")
 	case v.kind == recorder.Returns:
 		return "returns " + all
+	case v.kind == recorder.Began && all != "": // it has no result, so these are its operands
+		return "with " + all
 	}
 	return all
 }

@@ -95,7 +95,7 @@ public class MusterRecorder {
             String[] parts = ((String) variables[i]).split("\\.");
             String name = parts[0];
             Object value = variables[i + 1];
-            for (int j = 1; j < parts.length && fieldsOf(value).containsKey(parts[j].replace("()", "")); j++) {
+            for (int j = 1; j < parts.length && isField(value, parts[j]); j++) {
                 value = fieldsOf(value).get(parts[j].replace("()", ""));
                 name += "." + parts[j];
             }
@@ -105,6 +105,11 @@ public class MusterRecorder {
             shown.put(name, (name.isEmpty() ? "" : name + "=") + text);
         }
         emit(kind, place, shown.values());
+    }
+
+    /** Reports whether a part of a path is a field, or a record's accessor. Other methods can do anything. */
+    static boolean isField(Object value, String part) {
+        return fieldsOf(value).containsKey(part.replace("()", "")) && (!part.endsWith("()") || value instanceof Record);
     }
 
     /** Returns the fields of an object of the student's, without running any of its code. */
@@ -406,12 +411,12 @@ public class MusterRecorder {
                 boolean isNew = start(statement) != previous;
                 previous = start(statement);
 
+                Tree unlabeled = statement instanceof LabeledStatementTree labeled ? labeled.getStatement() : statement;
+                if (unlabeled instanceof EnhancedForLoopTree loop) {
+                    insert(start(statement), event("began", loop, readBy(loop.getExpression())) + ";");
+                }
+
                 switch (statement.getKind()) {
-                    case ENHANCED_FOR_LOOP -> {
-                        Tree elements = ((EnhancedForLoopTree) statement).getExpression();
-                        insert(start(statement), event("began", statement, readBy(elements)) + ";");
-                        scan(statement, null);
-                    }
                     case RETURN -> returnStatement((ReturnTree) statement);
                     case THROW, BREAK, CONTINUE, YIELD -> began(statement);
                     case EXPRESSION_STATEMENT -> {

@@ -71,7 +71,8 @@ function show(value, depth = 0) {
 
   const keys = Object.keys(value);
   if (keys.join() === "id,instanceId,topics") return String(value.id);
-  if (keys.join() === "name,partitions") return String(value.name);
+  if (keys.join() === "name,partitions" && typeof value.partitions === "number") return String(value.name);
+  if (keys.length === 0 && value.constructor && value.constructor !== Object) return `<${value.constructor.name}>`;
   return sequence("{}", keys.length, keys, (key) => `${key}: ${inner(field(value, key)?.value)}`);
 }
 

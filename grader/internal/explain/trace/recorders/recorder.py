@@ -129,6 +129,9 @@ def paths_in(*nodes):
             attributes, root = [root.attr, *attributes], root.value
         if isinstance(root, ast.Name):
             paths.append(".".join([root.id, *attributes]))
+        elif hasattr(node, "generators"):  # a comprehension's variables are not those of the function
+            own = {path for generator in node.generators for path in paths_in(generator.target)}
+            paths += [path for path in paths_in(*ast.iter_child_nodes(node)) if path.split(".")[0] not in own]
         elif not isinstance(node, ast.Lambda):
             paths += paths_in(*ast.iter_child_nodes(node))
     return paths
