@@ -60,6 +60,8 @@ type outputs struct {
 	quiet  bool
 	github bool
 	all    bool
+
+	isWatching bool
 }
 
 func (o *outputs) addFlags(f *pflag.FlagSet) {
@@ -112,8 +114,13 @@ func (o *outputs) write(std cli.Streams, r *report.Report) error {
 	return errors.Join(errs...)
 }
 
-// save writes the files that the flags name.
+// save writes the files that the flags name. A student writes the same page again and again, by
+// make or by watch, so then it follows the later versions while it is open.
 func (o *outputs) save(r *report.Report) error {
+	if o.fromMake || o.isWatching {
+		r.Follow = report.NewFollow(o.page())
+	}
+
 	shown := r.Disclosed(o.disclose)
 	var errs []error
 	for _, format := range formats {
@@ -129,7 +136,10 @@ func (o *outputs) save(r *report.Report) error {
 			errs = append(errs, fmt.Errorf("--%s: %w", format.flag, err))
 		}
 	}
-	return errors.Join(errs...)
+	if errs != nil {
+		return errors.Join(errs...)
+	}
+	return r.Follow.Announce()
 }
 
 // saveForPlatforms writes only the files that a platform reads.
@@ -156,6 +166,7 @@ func (o *outputs) show(w io.Writer, shown *report.Report, style report.Style) er
 func (o *outputs) style(w io.Writer) report.Style {
 	style := o.audience.style(w)
 	style.All = o.all
+	style.HasKeys = o.isWatching
 	return style
 }
 

@@ -59,6 +59,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	}
 
 	w.std = std
+	w.isWatching = true
 	keys := cli.NewKeyboard(os.Stdin)
 	watched := watchedFiles{dirs: []string{dir, course.Features, course.Golden}}
 	for _, output := range w.files {
@@ -113,18 +114,12 @@ func (w *watchCommand) gradeAndShow(ctx context.Context, dir string) (*report.Re
 		return nil, ctx.Err()
 	}
 
-	r.Follow = report.NewFollow(w.page())
-	saveErr := w.save(r)
-	if saveErr == nil {
-		saveErr = r.Follow.Announce()
-	}
-	return r, errors.Join(gradeErr, showErr, traceErr, saveErr)
+	return r, errors.Join(gradeErr, showErr, traceErr, w.save(r))
 }
 
 func (w *watchCommand) watchStyle() report.Style {
 	style := w.style(w.std.Out)
 	style.Page = w.page()
-	style.HasKeys = true
 	return style
 }
 

@@ -9,6 +9,7 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/text"
 )
 
@@ -102,7 +103,8 @@ func (d draft) describedCase() *counterexample.Case {
 		return nil
 	}
 
-	if c := scenarios[0]; isAsWritten(c) && c.Test.Description != "" {
+	// A timeout can end the run, and then it is not known which other scenarios fail.
+	if c := scenarios[0]; isAsWritten(c) && c.Test.Description != "" && !c.Got.HasFault(group.TimedOut) {
 		return c
 	}
 	return nil

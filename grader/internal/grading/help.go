@@ -46,22 +46,32 @@ func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, 
 	return h, errors.Join(err, problemsErr)
 }
 
-// explainTimeout returns the report of a run that has ended at its first timeout. The problems are
-// those of the rules that have run, so the timeout need not be the first.
+// explainTimeout returns the report of a run that has ended at its first timeout. The timeout is the
+// first problem, since there is no score until it is fixed. Those of the other wrong answers follow.
 func (a *attempt) explainTimeout(ctx context.Context, results []*levelResult) (*report.Report, error) {
 	a.progress("looking for mistakes in")
-	problems, err := explain.Problems(ctx, a.target, a.failingParts(results), a.Tracing)
+
+	var op group.Op
+	for rule := range visible(results) {
+		if test := rule.timedOut(); test != nil && rule.Counts {
+			op = test.Op
+		}
+	}
+
+	// A part that has only the correct answers and the timeout can have no other problem.
+	timeout := *a.partOf(results, op, (*ruleResult).counts)
+	last := timeout.Rules[len(timeout.Rules)-1]
+	last.Failed, last.Unsent = last.Failed.WithFault(group.TimedOut), nil
+	timeout.Task = ""
+	timeout.Rules = []explain.FailedRule{last}
+	timeout.Cases = append(timeout.Cases.Without(timeout.Cases.Wrong()), last.Failed...)
+
+	parts := append([]explain.Part{timeout}, a.failingParts(results)...)
+	problems, err := explain.Problems(ctx, a.target, parts, a.Tracing)
 	if ctx.Err() != nil {
 		return nil, ErrInterrupted
 	}
-
-	var stoppedAt string
-	for rule := range visible(results) {
-		if rule.timedOut() != nil && rule.Counts {
-			stoppedAt = rule.Name
-		}
-	}
-	return a.stoppedReport(stoppedAt, problems), err
+	return a.stoppedReport(last.Rule, problems), err
 }
 
 // visible returns the rules that are not hidden, each with its level.

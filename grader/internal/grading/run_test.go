@@ -132,7 +132,7 @@ func TestPracticeStopsAtTimeout(t *testing.T) {
 	if !r.Stopped || r.Verdict != report.Fail || r.Score != (report.Score{}) {
 		t.Errorf("there is a score: %+v", r.Scorecard)
 	}
-	if ids := mistakeIDs(r); ids != "first-topic-only no-answer" || len(r.Problems[1].Case.Members) != 3 {
+	if ids := mistakeIDs(r); ids != "no-answer first-topic-only" || len(r.Problems[0].Case.Members) != 3 {
 		t.Errorf("the problems are %+v", r.Problems)
 	}
 

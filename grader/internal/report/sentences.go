@@ -44,7 +44,7 @@ func (r *Report) WhyNoScore() string {
 	if !r.Stopped {
 		return ""
 	}
-	return fmt.Sprintf("No score yet: a timeout in the rule \"%s\" has ended the run.", text.EscapeLine(r.StoppedAt))
+	return fmt.Sprintf("No score yet: a timeout in \"%s\" has ended the run.", text.EscapeLine(r.StoppedAt))
 }
 
 // PointsInWords returns the points as every format shows them.

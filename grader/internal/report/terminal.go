@@ -226,9 +226,9 @@ func WriteChanges(w io.Writer, before, after *Report, style Style) error {
 
 	s := newScreen(style.Style)
 	if passing+failing == 0 {
-		s.Line("Since the last run: no change.")
+		s.Line("Since the last score: no change.")
 	} else {
-		s.Line(fmt.Sprintf("Since the last run: %s newly passing, %d newly failing.",
+		s.Line(fmt.Sprintf("Since the last score: %s newly passing, %d newly failing.",
 			text.Count(passing, "test"), failing))
 	}
 	return s.Print(w)

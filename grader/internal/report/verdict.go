@@ -22,7 +22,7 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 			s.Wrap("", words)
 			s.Gap()
 		}
-		s.firstProblem(toFix[0], r.Folder)
+		s.firstProblem(toFix[0], r.Folder, hasCode)
 		s.Gap()
 		s.furtherProblems(r.Problems[1:])
 	} else {
@@ -54,7 +54,7 @@ func introduction(r *Report) string {
 func asSentence(title string) string { return strings.TrimSuffix(title, ".") + "." }
 
 // firstProblem shows what happens, on which case, and what to change.
-func (s screen) firstProblem(p explain.Problem, folder string) {
+func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
 	s.Wrap(s.Bold("1. "), s.Bold(asSentence(p.Title)))
 
 	if c := p.Case; c != nil {
@@ -66,7 +66,11 @@ func (s screen) firstProblem(p explain.Problem, folder string) {
 		s.Gap()
 	}
 
-	s.Wrap(textIndent, strings.TrimSpace(details(p, folder)+" "+p.What+" "+p.Hint))
+	sentences := []string{details(p, folder), p.What, p.Hint}
+	if hasCode && newListingView(p) != nil {
+		sentences = append(sentences, "Your code on this case is above.")
+	}
+	s.Wrap(textIndent, strings.TrimSpace(strings.Join(sentences, " ")))
 	s.Wrap(textIndent+"Read: ", p.Lesson)
 }
 

@@ -22,6 +22,7 @@ import (
 	"errors"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 
 	"muster/grader/internal/explain/counterexample"
@@ -116,7 +117,24 @@ func endsAlike(recorded *group.Answer, got group.Answer) bool {
 	case recorded.Fault != nil || got.Fault != nil:
 		return recorded.HasFault(group.Malformed) && got.HasFault(group.Malformed)
 	}
-	return group.Same(*recorded, got)
+	return group.Same(withoutAddresses(*recorded), withoutAddresses(got))
+}
+
+// address matches what differs from run to run in the text of an object, such as "[B@3b9a45b3", which
+// Java makes of bytes, or "<memory at 0x7f3a>".
+var address = regexp.MustCompile(`(@|0x)[0-9a-f]{4,}`)
+
+// withoutAddresses returns an answer without the addresses in the names that it has decoded.
+func withoutAddresses(a group.Answer) group.Answer {
+	if a.Subscription != nil {
+		s := *a.Subscription
+		s.Topics = nil
+		for _, name := range a.Subscription.Topics {
+			s.Topics = append(s.Topics, address.ReplaceAllString(name, "$1"))
+		}
+		a.Subscription = &s
+	}
+	return a
 }
 
 // ownFiles returns the files that are recorded: the student's own, unless they are huge or unused.

@@ -195,3 +195,14 @@ func FuzzInstrument(f *testing.F) {
 		}
 	})
 }
+
+// Java's toString of bytes has another address in each run, and is a frequent bug.
+func TestAddressesMayDiffer(t *testing.T) {
+	decoded := func(name string) group.Answer {
+		return group.Answer{Subscription: &group.Subscription{Topics: []string{name}}}
+	}
+	recorded := decoded("[B@3b9a45b3")
+	if !endsAlike(&recorded, decoded("[B@1b6d3586")) || endsAlike(&recorded, decoded("a")) {
+		t.Error("only the address may differ")
+	}
+}
