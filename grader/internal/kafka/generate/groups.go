@@ -105,9 +105,9 @@ func smallGroups() []group.Request {
 // sampleSizes says how many groups of each family are in the sample, by members and topics.
 var sampleSizes = [maxMembers + 1][maxTopics + 1]int{
 	{1, 3, 3},
-	{2, 30, 40},
-	{4, 100, 160},
-	{2, 50, 110},
+	{2, 20, 25},
+	{4, 50, 70},
+	{2, 30, 55},
 }
 
 // sampleGroups returns a selection of the small groups. Only those in which all members

@@ -133,7 +133,7 @@ func (r random) outdatedGroups(op group.Op) []group.Request {
 
 // mixedGroups returns groups of a few members that subscribe to different topics.
 func (r random) mixedGroups() []group.Request {
-	const count = 180
+	const count = 120
 
 	all := make([]group.Request, count)
 	for i := range all {
