@@ -102,7 +102,7 @@ var screens = map[string]edits{
 	"cooperative-own-lost": {{Old: "if other != id && slices", New: "if other+id != id && slices"}},
 }
 
-// The golden files have the first screen that students read in many situations. They are
+// The golden files have the screen that students read in many situations. They are
 // for people to read, too: each sentence must be true, and lead to the next step.
 func TestScreens(t *testing.T) {
 	t.Parallel()
@@ -125,7 +125,13 @@ func TestScreens(t *testing.T) {
 				t.Fatal(err)
 			}
 			checkVerdictFits(t, screen.String())
-			goldie.New(t, goldie.WithFixtureDir("testdata/screens")).Assert(t, name, screen.Bytes())
+
+			// These strategies go through maps, so their listings differ from run to run.
+			shown := screen.Bytes()
+			if strings.HasPrefix(name, "sticky") || strings.HasPrefix(name, "cooperative") {
+				shown = shown[verdictBegins.FindIndex(shown)[0]:]
+			}
+			goldie.New(t, goldie.WithFixtureDir("testdata/screens")).Assert(t, name, shown)
 		})
 	}
 }
