@@ -10,7 +10,10 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"io"
 	"maps"
+	"os"
+	"os/exec"
 	"slices"
 	"strings"
 	"sync"
@@ -26,7 +29,15 @@ type checkedSource struct {
 }
 
 // standardLibrary reads the packages that programs import.
-var standardLibrary = sync.OnceValue(importer.Default)
+var standardLibrary = sync.OnceValue(func() types.Importer {
+	return importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
+		file, err := exec.Command("go", "list", "-export", "-f", "{{.Export}}", path).Output()
+		if err != nil {
+			return nil, err
+		}
+		return os.Open(strings.TrimSpace(string(file)))
+	})
+})
 
 // checkSource returns the program in the given files, or an error if it does not
 // compile. It keeps imports that are no longer used, as _.
