@@ -82,7 +82,7 @@ func (g *graded) send(t *testing.T, dir string) {
 
 	for _, p := range g.report.Problems {
 		if p.Case != nil {
-			send(p.Case.Origin.Request)
+			send(p.Case.Origin.Conversation()...)
 		}
 		// A distinct mistake claims more: that it is all that is wrong.
 		if confirms := witnesses[p.ID]; confirms != nil && !p.Distinct {

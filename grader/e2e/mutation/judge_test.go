@@ -5,6 +5,7 @@ package mutation
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/counterexample"
@@ -16,6 +17,7 @@ import (
 const (
 	byName      = "name"
 	byCondition = "condition"
+	bySize      = "size"
 )
 
 // statement is something that a report says about a program.
@@ -35,8 +37,24 @@ func (g graded) statements() []statement {
 		if p.Condition != nil {
 			all = append(all, statement{kind: byCondition, text: p.Condition.Says, wrong: g.falseCondition(p)})
 		}
+		if p.ID == mistake.Unknown && strings.HasPrefix(p.Detail, "This case has") {
+			all = append(all, statement{kind: bySize, text: p.Detail, wrong: g.falseSize(p)})
+		}
 	}
 	return all
+}
+
+// falseSize demands that no request of a quarter of the size fails in the same way. To accept invalid
+// bytes is another way than to misread valid ones.
+func (g graded) falseSize(p explain.Problem) string {
+	shown := p.Case.Origin
+	isAlike := func(c *counterexample.Case) bool {
+		return (c.Expected.Refusal == "") == (shown.Expected.Refusal == "")
+	}
+	if c := g.answers.About(opOf(p)).Wrong().Filter(isAlike).Smallest(); c != nil && 4*c.Size() < shown.Size() {
+		return "a small case fails too: " + show(c)
+	}
+	return ""
 }
 
 func opOf(p explain.Problem) group.Op {
