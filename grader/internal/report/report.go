@@ -40,7 +40,7 @@ type Report struct {
 
 	// Folder is the program's folder, as a path from the working directory. The files of a listing
 	// and of a crash are relative to it.
-	Folder string `json:"folder,omitempty"`
+	Folder string `json:"-"`
 
 	// Follow makes an open page follow the saves of a student. It may be nil.
 	Follow *Follow `json:"-"`
