@@ -19,10 +19,11 @@ func TestSampleSubmissions(t *testing.T) {
 	for _, s := range samples(t) {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
-			s.check(t, must(shipped()), settings())
-			if s.isCorrect() { // nothing may ever be said against it
-				s.check(t, otherSeed, settings())
+			c := must(shipped())
+			if s.isCorrect() { // it passes with any seed, and make flakiness tries the usual one
+				c = otherSeed
 			}
+			s.check(t, c, settings())
 		})
 	}
 }

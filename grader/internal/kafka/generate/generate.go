@@ -26,7 +26,7 @@ func Small(op group.Op) []group.Request {
 	return newRandom(fixedSeed).requests(op, smallGroups())
 }
 
-// Sample returns the 500 to 750 requests of an op that every program is asked, whatever
+// Sample returns the 500 to 1,000 requests of an op that every program is asked, whatever
 // the seed. They begin with the smallest. Most are a selection of those of Small; the
 // others take one size at a time through its middle values.
 //

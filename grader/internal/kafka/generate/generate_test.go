@@ -20,8 +20,8 @@ func TestSample(t *testing.T) {
 	for _, op := range group.Ops {
 		sample := Sample(op)
 		t.Logf("%s: %d requests", op, len(sample))
-		if len(sample) < 500 || len(sample) > 750 {
-			t.Errorf("%s: got %d requests, want 500 to 750", op, len(sample))
+		if len(sample) < 500 || len(sample) > 1000 {
+			t.Errorf("%s: got %d requests, want 500 to 1000", op, len(sample))
 		}
 
 		again := Sample(op)

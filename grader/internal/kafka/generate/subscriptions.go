@@ -43,8 +43,8 @@ func sampleSubscriptions() [][]byte {
 	// The strides share no factor with the lengths of the lists in validSubscriptions.
 	const (
 		simplest      = 84 // version 0 with short names: all are taken
-		validStride   = 13
-		damagedStride = 193
+		validStride   = 5
+		damagedStride = 97
 	)
 
 	all := slices.Concat(misreadSubscriptions(), middleSubscriptions(), damaged(plainSubscription()))
