@@ -22,7 +22,7 @@ func (t *trust) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&t.allowsScripts, scriptsFlag, false,
 		"also grade untrusted work with a build or run script; needs the full sandbox")
 	f.BoolVar(&t.isUnsafe, unsafeFlag, false,
-		"grade untrusted work even where it can read the course and change results")
+		"grade untrusted work even in the portable sandbox, which stops no attack")
 }
 
 // args returns the flags with which a grade command has the same trust.
@@ -45,10 +45,10 @@ func (t trust) secure(box *sandbox.Sandbox) error {
 		return fmt.Errorf("--%s needs the full sandbox, and this machine has only the %v one; %s",
 			scriptsFlag, box.Level, readMore)
 	}
-	if secret := box.Exposed(); secret != "" && !t.isUnsafe {
-		return fmt.Errorf("submissions could read %s, since this machine has only the portable sandbox; %s. "+
-			"Grade on Linux with Landlock or bubblewrap, or add --%s if you trust every submission",
-			secret, readMore, unsafeFlag)
+	if box.Level == sandbox.Portable && !t.isUnsafe {
+		return fmt.Errorf("submissions could read the course and reach each other, since this machine has only "+
+			"the portable sandbox; %s. Grade on Linux with Landlock or bubblewrap, or add --%s if you trust "+
+			"every submission", readMore, unsafeFlag)
 	}
 	return nil
 }

@@ -1,7 +1,6 @@
 package command
 
 import (
-	"os"
 	"strings"
 	"testing"
 
@@ -20,10 +19,7 @@ func TestUntrustedWorkNeedsASandbox(t *testing.T) {
 		{level: sandbox.Restricted, trust: trust{allowsScripts: true, isUnsafe: true}, want: "needs the full sandbox"},
 		{level: sandbox.Full, trust: trust{allowsScripts: true}},
 	} {
-		box := &sandbox.Sandbox{Level: test.level}
-		box.Hide(string(os.PathSeparator)) // which every user can read
-
-		err := test.trust.secure(box)
+		err := test.trust.secure(&sandbox.Sandbox{Level: test.level})
 		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%v, %+v: got %v, want %q", test.level, test.trust, err, test.want)
 		}

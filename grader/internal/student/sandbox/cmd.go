@@ -3,7 +3,6 @@ package sandbox
 import (
 	"fmt"
 	"os/exec"
-	"strings"
 	"time"
 )
 
@@ -79,17 +78,3 @@ func (c *Cmd) Run() error {
 // Kill kills the program and everything that it started. It does not wait for
 // that, and does nothing if the program has ended.
 func (c *Cmd) Kill() { c.killTree() }
-
-// notStarted begins the message of a launcher that cannot execute its program.
-const notStarted = "the program cannot be started: "
-
-// NotStarted returns the reason why a program could not be started, found in
-// what was written to its standard error. It returns "" if it was started.
-func NotStarted(stderr string) string {
-	for _, prefix := range []string{notStarted, "bwrap: execvp "} {
-		if reason, ok := strings.CutPrefix(stderr, prefix); ok {
-			return strings.TrimSpace(reason)
-		}
-	}
-	return ""
-}

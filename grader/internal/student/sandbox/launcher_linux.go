@@ -36,7 +36,7 @@ func launch(argument string) {
 	}
 
 	err := unix.Exec(s.Program.Argv[0], s.Program.Argv, s.Program.Env)
-	fmt.Fprintf(os.Stderr, "%s%s: %v\n", notStarted, s.Program.Argv[0], err)
+	fmt.Fprintf(os.Stderr, "%s cannot be started: %v\n", s.Program.Argv[0], err)
 	os.Exit(cannotExecute)
 }
 

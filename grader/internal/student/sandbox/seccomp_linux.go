@@ -13,6 +13,20 @@ import (
 
 // The filter forbids system calls that no program of the exercise needs. Landlock
 // does not cover most of them.
+//
+// A list of forbidden calls says nothing about those that Linux gets later: setxattrat, of Linux
+// 6.13, does what the older setxattr does. So the filter fails closed, like that of runc. A call
+// that is newer than the lists fails with ENOSYS, as on an older kernel, and runtimes fall back on
+// the older call.
+
+// The lists cover the calls up to lastOwnCall, and those from firstCommonCall to lastCommonCall.
+// Since Linux 5.1, new calls have the same numbers on all architectures, and the numbers before
+// firstCommonCall are left for calls that only one architecture has.
+const (
+	lastOwnCall     = unix.SYS_RSEQ              // Linux 4.18
+	firstCommonCall = unix.SYS_PIDFD_SEND_SIGNAL // Linux 5.1
+	lastCommonCall  = unix.SYS_MSEAL             // Linux 6.10
+)
 
 // metadataCalls change the mode, owner, times and labels of files. Compilers use
 // some of them, so they work in a build. Landlock does not confine them: at level
@@ -26,13 +40,15 @@ var metadataCalls = []string{
 var forbiddenCalls = []string{
 	"bind", "listen", "connect", "mknod", "mknodat",
 	// seeing which files of the runtimes another program opens
-	"inotify_init", "inotify_init1",
+	"inotify_init", "inotify_init1", "cachestat",
 	// other processes
 	"ptrace", "process_vm_readv", "process_vm_writev", "pidfd_getfd", "kcmp", "process_madvise",
 	"sched_setscheduler", "sched_setattr", "sched_setparam", "setpriority", "ioprio_set",
+	"sched_setaffinity", "migrate_pages", "move_pages", "process_mrelease",
 	// namespaces and mounts
 	"mount", "umount2", "move_mount", "open_tree", "fsopen", "fsmount", "fspick", "mount_setattr",
 	"pivot_root", "chroot", "setns", "unshare", "name_to_handle_at", "open_by_handle_at",
+	"fsconfig", "statmount", "listmount",
 	// memory that no limit counts, and queues that outlive a process
 	"memfd_create", "memfd_secret", "shmget", "shmat", "shmctl", "msgget", "msgsnd", "msgrcv",
 	"msgctl", "semget", "semop", "semctl", "mq_open", "mq_unlink",
@@ -42,6 +58,7 @@ var forbiddenCalls = []string{
 	"delete_module", "kexec_load", "kexec_file_load", "reboot", "swapon", "swapoff", "acct",
 	"quotactl", "syslog", "settimeofday", "clock_settime", "clock_adjtime", "fanotify_init",
 	"lookup_dcookie", "personality", "vhangup", "sethostname", "setdomainname",
+	"quotactl_fd", "lsm_set_self_attr",
 }
 
 // newNamespaces are the flags with which clone makes a namespace.
@@ -79,6 +96,7 @@ func policy(info *arch.Info, static, build bool) seccomp.Policy {
 			// It could fill a disk between two measurements. The C library then writes zeros.
 			{Names: []string{"fallocate"}, Action: seccomp.ActionErrno | seccomp.Action(unix.EOPNOTSUPP)},
 			{NamesWithCondtions: forbiddenArguments(static), Action: seccomp.ActionErrno},
+			{NamesWithCondtions: fileControls(), Action: seccomp.ActionErrno | seccomp.Action(unix.ENOTTY)},
 			// The C library then uses clone, whose flags a filter can read.
 			{Names: []string{"clone3"}, Action: seccomp.ActionErrno | seccomp.Action(unix.ENOSYS)},
 		},
@@ -119,6 +137,20 @@ func fileLocks(info *arch.Info) []seccomp.NameWithConditions {
 	return calls
 }
 
+// fileControls returns the uses of ioctl that are not about a stream. Each file system has commands
+// of its own, and some change the attributes of a file that is only open for reading.
+func fileControls() []seccomp.NameWithConditions {
+	const command = 1                  // the position of that argument
+	const first, last = 0x5400, 0x54ff // the commands of terminals and pipes, such as FIONREAD
+
+	below := seccomp.Condition{Argument: command, Operation: seccomp.LessThan, Value: first}
+	above := seccomp.Condition{Argument: command, Operation: seccomp.GreaterThan, Value: last}
+	return []seccomp.NameWithConditions{
+		{Name: "ioctl", Conditions: []seccomp.Condition{below}},
+		{Name: "ioctl", Conditions: []seccomp.Condition{above}},
+	}
+}
+
 // forbiddenArguments returns the calls that a program cannot make with certain arguments.
 func forbiddenArguments(static bool) []seccomp.NameWithConditions {
 	const cloneFlags, mmapFlags, prlimitProcess = 0, 3, 0 // positions of arguments
@@ -146,9 +178,7 @@ func forbiddenArguments(static bool) []seccomp.NameWithConditions {
 	return calls
 }
 
-// systemCallFilter returns the filter as a program for the kernel. The seccomp
-// library allows the calls of other architectures: on amd64, a program could use
-// those of i386, whose numbers mean something else. So they are refused first.
+// systemCallFilter returns the filter as a program for the kernel.
 func systemCallFilter(static, build bool) ([]bpf.RawInstruction, error) {
 	info, err := arch.GetInfo("")
 	if err != nil {
@@ -167,13 +197,26 @@ func systemCallFilter(static, build bool) ([]bpf.RawInstruction, error) {
 		}
 	}
 
-	const architecture, size = 4, 4 // where struct seccomp_data has it
-	first := []bpf.Instruction{
+	return bpf.Assemble(append(refuseUnknown(info), program...))
+}
+
+// refuseUnknown returns the first instructions of the filter. They refuse the calls that the policy
+// does not cover: new ones, and those of other architectures. On amd64, a program could use the
+// calls of i386, whose numbers mean something else.
+func refuseUnknown(info *arch.Info) []bpf.Instruction {
+	const number, architecture, size = 0, 4, 4 // offsets and size of the fields of struct seccomp_data
+
+	return []bpf.Instruction{
 		bpf.LoadAbsolute{Off: architecture, Size: size},
 		bpf.JumpIf{Cond: bpf.JumpEqual, Val: uint32(info.ID), SkipTrue: 1},
 		bpf.RetConstant{Val: unix.SECCOMP_RET_ERRNO | uint32(unix.EPERM)},
+
+		bpf.LoadAbsolute{Off: number, Size: size},
+		bpf.JumpIf{Cond: bpf.JumpLessOrEqual, Val: lastOwnCall, SkipTrue: 3},
+		bpf.JumpIf{Cond: bpf.JumpLessThan, Val: firstCommonCall, SkipTrue: 1},
+		bpf.JumpIf{Cond: bpf.JumpLessOrEqual, Val: lastCommonCall, SkipTrue: 1},
+		bpf.RetConstant{Val: unix.SECCOMP_RET_ERRNO | uint32(unix.ENOSYS)},
 	}
-	return bpf.Assemble(append(first, program...))
 }
 
 // loadFilter applies a filter to this process, which cannot be undone.

@@ -46,15 +46,6 @@ func TestExitStatus(t *testing.T) {
 	})
 }
 
-func TestNotStarted(t *testing.T) {
-	atEachLevel(t, func(t *testing.T, c *Sandbox) {
-		cmd := c.Command(Spec{Argv: []string{"/usr/no-such-program"}, Temp: t.TempDir()}, DefaultLimits())
-		if out, err := output(cmd); err == nil || NotStarted(out) == "" {
-			t.Errorf("%v: %s", err, out)
-		}
-	})
-}
-
 // Processes in sessions of their own end with the program, however it ends.
 func TestNothingIsLeft(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, c *Sandbox) {

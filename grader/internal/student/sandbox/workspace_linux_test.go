@@ -69,9 +69,6 @@ func TestHide(t *testing.T) {
 
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
 		box.Hide(dir+"/alias/bin/grader", dir+"/tools/share/course", dir+"/tools/share/course/a.feature", dir+"/none")
-		if exposed := box.Exposed(); (exposed != "") != (box.Level == Portable) {
-			t.Errorf("exposed: %q", exposed)
-		}
 		if box.Level == Portable {
 			return
 		}
@@ -86,18 +83,4 @@ func TestHide(t *testing.T) {
 			t.Errorf("the program read %q", out)
 		}
 	})
-}
-
-// With a user of its own, a program is kept out by permissions at every level.
-func TestPermissionsHide(t *testing.T) {
-	dir := home{"course/a.feature": ""}.create(t)
-	if err := os.Chmod(dir, 0o700); err != nil {
-		t.Fatal(err)
-	}
-
-	var box Sandbox
-	box.Hide(dir + "/course")
-	if exposed := box.Exposed(); (exposed == "") != canChangeUser() {
-		t.Errorf("exposed: %q", exposed)
-	}
 }
