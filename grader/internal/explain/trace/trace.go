@@ -53,6 +53,8 @@ func CanRun(l submission.Language) bool { return l != submission.Other }
 // Run traces a program on a case. If that does not work, the trace says so. Run returns nil if there
 // is no recorder for the program's language.
 func Run(ctx context.Context, program *student.Program, limits student.Limits, c *counterexample.Case) *Trace {
+	const maxLines = 2000 // several times a long sticky assignor
+
 	if !CanRun(program.Language) {
 		return nil
 	}
@@ -63,6 +65,8 @@ func Run(ctx context.Context, program *student.Program, limits student.Limits, c
 		return &Trace{Failure: "Your code is not shown, because it gave another answer while it was being recorded."}
 	case err != nil:
 		return &Trace{Failure: "The grader could not record your code on this case."}
+	case len(t.Listing) > maxLines:
+		return &Trace{Failure: fmt.Sprintf("Your code is not shown, because it has more than %d lines.", maxLines)}
 	case len(t.Listing) == 0:
 		return &Trace{Failure: "No function of yours ran for this case."}
 	}
@@ -86,7 +90,11 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 	}
 	defer recorded.Close()
 
-	limits.Start = limits.Build // some recorders compile the program first
+	// Some recorders compile the program first. All tries share the time for that.
+	limits.Start = limits.Build
+	ctx, cancel := context.WithTimeout(ctx, limits.Build)
+	defer cancel()
+
 	for range tries {
 		outputs, err := recorded.RunOnce(ctx, limits, c.Conversation())
 		if err != nil {
@@ -137,9 +145,9 @@ func withoutAddresses(a group.Answer) group.Answer {
 	return a
 }
 
-// ownFiles returns the files that are recorded: the student's own, unless they are huge or unused.
+// ownFiles returns the files that are recorded: the student's own, unless they are unused or do not fit.
 func ownFiles(p *student.Program) submission.Files {
-	const maxSource = 256 << 10 // bytes
+	room := 256 << 10 // bytes of source in all
 
 	names := p.Files.Names()
 	if p.Language == submission.Java {
@@ -148,8 +156,9 @@ func ownFiles(p *student.Program) submission.Files {
 
 	own := submission.Files{}
 	for _, name := range names {
-		if source := p.Files[name]; len(source) <= maxSource && !p.Language.IsPlumbing(name, source) {
+		if source := p.Files[name]; len(source) <= room && !p.Language.IsPlumbing(name, source) {
 			own[name] = source
+			room -= len(source)
 		}
 	}
 	return own

@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/explain/trace/recorder"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
@@ -169,17 +170,44 @@ if __name__ == "__main__":
 	}
 }
 
-// Whatever a program prints, the trace is harmless.
+// Whatever a program prints, and however often, the trace is safe to print and of a bounded size.
 func FuzzEvents(f *testing.F) {
-	f.Add("muster-trace\tfunction\ta.go\t9\t99\nmuster-trace\tentered\ta.go\t9\t\x1b[2J\nmuster-trace\tbegan\ta.go\t-1")
-	f.Add("muster-trace\tfunction\ta.go\t1\t-5\nmuster-trace\tended\ta.go\t1\nmuster-trace\tstopped\ta.go\t1")
-	f.Fuzz(func(t *testing.T, output string) {
-		files := submission.Files{"a.go": []byte(goDecoder)}
-		listing := newRecording(files, group.Request{}, []student.Output{{Printed: output}}).listing()
+	const event = "\nmuster-trace\t"
+	const function = event + "function\ta.go\t9\t99" + event + "entered\ta.go\t9"
+	f.Add(function+"\t\x1b[2J"+event+"began\ta.go\t-1", "", uint16(0))
+	f.Add(event+"function\ta.go\t1\t-5"+event+"ended\ta.go\t1"+event+"stopped\ta.go\t1", "", uint16(0))
+	f.Add(function+event+"began\ta.go\t10\t@"+event+"true\ta.go\t10\t@", "a=1\t", uint16(60_000)) // many values
+	f.Add(function+event+"began\ta.go\t10\t@"+event+"true\ta.go\t10\t@", "a=1", uint16(60_000))   // a long one
+	f.Add(function+"@", event+"ended\ta.go\t10\ta=1", uint16(60_000))                             // many events
+	f.Add(function+"@", event+"ended\ta.go\t10"+strings.Repeat("\t"+strings.Repeat("a", 400), 5), uint16(5_000))
 
-		isHarmful := func(l Line) bool { return strings.ContainsFunc(strings.Join(l.Visits, ""), unicode.IsControl) }
-		if slices.ContainsFunc(listing, isHarmful) {
-			t.Errorf("%+v", listing)
+	f.Fuzz(func(t *testing.T, output, repeated string, times uint16) {
+		const maxOutput = 16 << 20 // what a single run keeps
+		if strings.Count(output, "@")*len(repeated)*int(times) > maxOutput {
+			t.Skip()
+		}
+		output = strings.ReplaceAll(output, "@", strings.Repeat(repeated, int(times)))
+
+		files := submission.Files{"a.go": []byte(goDecoder)}
+		r := newRecording(files, group.Request{}, []student.Output{{Printed: output}})
+		size := 0
+		for _, v := range r.visits {
+			if len(v.operands) > maxFields || len(v.values) > maxFields {
+				t.Fatalf("a visit has %d operands and %d values", len(v.operands), len(v.values))
+			}
+			if slices.ContainsFunc(v.operands, func(operand string) bool { return len(operand) > maxField }) {
+				t.Fatal("an operand is too long")
+			}
+			size += len(strings.Join(v.operands, "")) + strings.Count(v.Values, "a")
+		}
+		if len(r.visits) > recorder.MaxEvents+1 || size > 2*maxBytes {
+			t.Errorf("there are %d visits, with %d bytes", len(r.visits), size)
+		}
+
+		for _, line := range r.listing() {
+			if strings.ContainsFunc(strings.Join(line.Visits, ""), unicode.IsControl) {
+				t.Errorf("%+v", line)
+			}
 		}
 	})
 }

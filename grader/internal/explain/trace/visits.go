@@ -46,14 +46,16 @@ type recording struct {
 	stopped    bool
 }
 
-// The limits of an event. A recorder keeps them by itself, unless a line has dozens of variables.
+// A program can print anything, also lines that look like events, and the grader works on them
+// outside the program's limits. So what it reads is bounded. A recorder keeps these limits by itself,
+// unless a line has dozens of variables.
 const (
-	maxFields = 40
-	maxValue  = 500 // bytes
+	maxFields = 40      // of an event
+	maxField  = 500     // bytes
+	maxBytes  = 4 << 20 // of all events
 )
 
-// newRecording reads the events in a program's output. The program can print anything, also lines
-// that look like events.
+// newRecording reads the events in a program's output. If they are too many, it stops the recording.
 func newRecording(files submission.Files, req group.Request, outputs []student.Output) *recording {
 	r := &recording{
 		source:     map[string][]string{},
@@ -67,21 +69,41 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 		r.source[name] = strings.Split(string(content), "\n")
 	}
 
+	size := 0
 	for request, output := range outputs {
 		for line := range strings.SplitSeq(output.Printed, "\n") {
-			fields := strings.SplitN(strings.TrimSuffix(line, "\r"), "\t", maxFields+1)
-			fields = fields[:min(len(fields), maxFields)]
-			if len(fields) < 4 || fields[0] != recorder.Prefix || r.stopped {
+			if r.stopped || !strings.HasPrefix(line, recorder.Prefix+"\t") {
 				continue
 			}
 
-			number, _ := strconv.Atoi(fields[3])
-			if 1 <= number && number <= len(r.source[fields[2]]) {
-				r.add(request, fields[1], place{file: fields[2], line: number}, fields[4:])
-			}
+			size += len(line)
+			r.stopped = size > maxBytes
+			r.parse(request, strings.TrimSuffix(line, "\r"))
 		}
 	}
 	return r
+}
+
+// parse adds the event in a line, unless it is about no line of the source.
+func (r *recording) parse(request int, line string) {
+	const kind, file, number, firstValue = 1, 2, 3, 4 // positions of the fields
+
+	var fields []string
+	for field := range strings.SplitSeq(line, "\t") {
+		if len(fields) == maxFields {
+			break
+		}
+		fields = append(fields, text.TruncateBytes(field, maxField))
+	}
+	if len(fields) < firstValue {
+		return
+	}
+
+	at := place{file: fields[file]}
+	at.line, _ = strconv.Atoi(fields[number])
+	if 1 <= at.line && at.line <= len(r.source[at.file]) {
+		r.add(request, fields[kind], at, fields[firstValue:])
+	}
 }
 
 // abbreviateInput returns a replacer that says "(all 14 bytes)" for the bytes of a decode request.
@@ -159,7 +181,7 @@ func (r *recording) newVisit(request int, kind string, at place, operands, value
 		operands: operands,
 	}
 	for _, value := range values {
-		v.values = append(v.values, text.EscapeLine(r.input.Replace(text.TruncateBytes(value, maxValue))))
+		v.values = append(v.values, text.EscapeLine(r.input.Replace(value)))
 	}
 	v.Values = v.describe(v.values)
 	return v
