@@ -18,8 +18,9 @@ func TestMessages(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatal("there is no .bin file: ", err)
 	}
+	inFolders, _ := filepath.Glob("*/*.bin") // such as those of hidden rules; the pattern is valid
 
-	for _, file := range files {
+	for _, file := range append(files, inFolders...) {
 		name := strings.TrimSuffix(file, ".bin")
 		t.Run(name, func(t *testing.T) {
 			content, err := os.ReadFile(file)

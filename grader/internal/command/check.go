@@ -33,7 +33,7 @@ func defineCheck() cli.Command {
 	}
 }
 
-// checkCommand shows an instructor the rubric and what each known mistake would score. It
+// checkCommand shows an instructor what each known mistake would score, and last the rubric. It
 // fails unless the course is sound: every @mistake tag is true, the solution passes every
 // test, bonus tests included, and the starter passes none.
 type checkCommand struct {
@@ -75,7 +75,6 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 		return err
 	}
 	printOwnMistakes(s, loaded, coverage)
-	printRubric(s, loaded)
 	printAttention(s, coverage)
 
 	s.Gap()
@@ -93,6 +92,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	}
 
 	s.Line(fmt.Sprintf("The course is sound: %d scenarios, %v points.", len(coverage.Scenarios), loaded.Points()))
+	printRubric(s, loaded)
 	return nil
 }
 

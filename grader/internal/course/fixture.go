@@ -95,3 +95,23 @@ func readFixture(files fs.FS, stem string) (d expected, req group.Request, err e
 	}
 	return d, req, nil
 }
+
+// checkHiddenFixtures adds a fault for each fixture of a hidden rule that a public rule takes too.
+// The handout would have that fixture with its answer, and reports would show it.
+func (l *loader) checkHiddenFixtures() {
+	public := map[string]*Rule{} // by the file of a fixture
+	for rule, test := range l.course.Tests() {
+		if test.Kind == Fixture && !rule.Hidden {
+			public[test.File] = rule
+		}
+	}
+
+	for rule, test := range l.course.Tests() {
+		if other := public[test.File]; other != nil && rule.Hidden {
+			problem := fmt.Sprintf("the hidden rule %s uses this file, but students would get it, "+
+				"because the public rule %s uses it too", rule.File, other.File)
+			l.fault(test.File, 0, problem, `move it and its .golden file to golden/hidden, `+
+				`and write "golden/hidden/*.bin" in the hidden rule`)
+		}
+	}
+}

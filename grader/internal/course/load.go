@@ -58,6 +58,7 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 		return nil, fmt.Errorf("reading the feature files: %w", err)
 	}
 	l.checkMistakeTags()
+	l.checkHiddenFixtures()
 	if len(l.faults) == 0 && l.course.Points() == 0 {
 		l.fault(features.name, 0, "no rule here is worth any points",
 			"add a .feature file to the folder of a level, with @points:10 above its Feature")
