@@ -131,5 +131,6 @@ func (s *submitCommand) describe(screen *text.Screen, work *submission.Submissio
 		screen.Paste("  " + s.command("grade", dir))
 	}
 	screen.Gap()
+	screen.Line("If you have uploaded other files before, remove them.")
 	screen.Paste("Hand in this file: " + s.out)
 }

@@ -3,10 +3,12 @@ package grading
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 // confirm decides who is at fault for a failure that the machine could have caused: a failed build,
@@ -42,19 +44,14 @@ func confirm(timedOut bool, control func() error, repeat func() (failed bool, er
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
 	program, buildErr := buildAndStart(ctx, source, a.Limits)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
-	if !isBroken || a.Mode != Final {
+	switch {
+	case buildErr == nil, isBroken && a.Mode == Practice, errors.Is(buildErr, student.ErrNoRuntime):
 		return program, buildErr
+	case !isBroken:
+		return nil, a.attribute(ctx, source, buildErr)
 	}
 
-	runControl := func() error {
-		c, err := student.NewControl(ctx, source, a.Limits)
-		if err != nil {
-			return err
-		}
-		defer c.Close()
-		return c.Run(ctx, group.Request{Op: group.Decode})
-	}
-	err := confirm(broken.TimedOut, runControl, func() (bool, error) {
+	err := confirm(broken.TimedOut, a.buildControl(ctx, source), func() (bool, error) {
 		program, buildErr = buildAndStart(ctx, source, a.Limits)
 		return errors.As(buildErr, &broken), nil
 	})
@@ -62,6 +59,43 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 		return nil, err
 	}
 	return program, buildErr
+}
+
+// attribute decides who is at fault for an error that has kept the grader from building at all. If
+// the error is confirmed, its cause is in the upload, such as a folder that is called assign.py, and
+// attribute returns a *student.NoProgram. Otherwise it returns the error.
+func (a *attempt) attribute(ctx context.Context, source *submission.Submission, cause error) error {
+	const maxColumns = 200
+
+	recurs := false
+	err := confirm(false, a.buildControl(ctx, source), func() (bool, error) {
+		program, err := buildAndStart(ctx, source, a.Limits)
+		if err == nil {
+			program.Close()
+		}
+		_, isBroken := errors.AsType[*student.Broken](err)
+		recurs = err != nil && !isBroken
+		return recurs, nil
+	})
+	if err != nil || !recurs {
+		return cause
+	}
+
+	reason := fmt.Sprintf("no program can be built from the files in %s (%s). Check their names, "+
+		"and hand in only the program", source.Dir, text.Truncate(cause.Error(), maxColumns))
+	return &student.NoProgram{Reason: text.EscapeLine(reason)}
+}
+
+// buildControl returns a control for confirm that builds the starter anew each time.
+func (a *attempt) buildControl(ctx context.Context, source *submission.Submission) func() error {
+	return func() error {
+		c, err := student.NewControl(ctx, source, a.Limits)
+		if err != nil {
+			return err
+		}
+		defer c.Close()
+		return c.Run(ctx, group.Request{Op: group.Decode})
+	}
 }
 
 func buildAndStart(ctx context.Context, s *submission.Submission, limits student.Limits) (*student.Program, error) {

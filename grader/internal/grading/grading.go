@@ -111,7 +111,7 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 		return nil, err
 	}
 
-	a.work = describeWork(source)
+	a.work, a.source = describeWork(source), source.Source
 	if err := source.RefuseScripts(); err != nil && a.SourceOnly {
 		return nil, err
 	}
@@ -156,6 +156,7 @@ type attempt struct {
 	target     explain.Target // zero until the program is built
 	newControl func() (control, error)
 	work       *report.Work // nil until a program is found
+	source     string       // see report.Report.Source
 }
 
 // grade runs the levels that count and, if they pass, the optional levels. Hidden rules come last,

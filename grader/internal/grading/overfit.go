@@ -13,13 +13,18 @@ import (
 	"muster/grader/internal/report"
 )
 
-// overfitted returns the ops for which a program passes nearly all scenarios, but fails most plain
+// overfitted returns the ops for which a program that passes every public scenario fails most plain
 // random requests. Unless a known mistake explains that, the program may look up the published
 // answers in a table. The result changes no score; it only tells the instructor where to look.
 func (a *attempt) overfitted(
 	ctx context.Context, results []*levelResult, problems []explain.Problem,
 ) []report.Overfit {
 	const sampleSize = 50
+
+	failed := failedKinds(results)
+	if len(failed[course.Scenario])+len(failed[course.Fixture]) > 0 {
+		return nil
+	}
 
 	isExplained := map[group.Op]bool{}
 	for _, p := range problems {
@@ -31,7 +36,7 @@ func (a *attempt) overfitted(
 
 	var found []report.Overfit
 	for _, op := range group.Ops {
-		if isExplained[op] || !failsOnlyRandomTests(results, op) {
+		if isExplained[op] || !slices.Contains(failed[course.Generated], op) {
 			continue
 		}
 
@@ -43,26 +48,18 @@ func (a *attempt) overfitted(
 	return found
 }
 
-// failsOnlyRandomTests reports whether a random test of an op fails, and at most a tenth of its
-// visible scenarios.
-func failsOnlyRandomTests(results []*levelResult, op group.Op) bool {
-	var scenarios, failedScenarios int
-	failsRandom := false
+// failedKinds returns the op of each visible test that counts and has not passed, by the kind of
+// the test.
+func failedKinds(results []*levelResult) map[course.Kind][]group.Op {
+	failed := map[course.Kind][]group.Op{}
 	for rule := range visible(results) {
 		for _, test := range rule.tests {
-			switch {
-			case test.Op != op || !rule.Counts:
-			case test.Kind == course.Generated:
-				failsRandom = failsRandom || test.failed()
-			case test.Kind == course.Scenario:
-				scenarios++
-				if !test.passed() {
-					failedScenarios++
-				}
+			if rule.Counts && !test.passed() {
+				failed[test.Kind] = append(failed[test.Kind], test.Op)
 			}
 		}
 	}
-	return failsRandom && scenarios > 0 && 10*failedScenarios <= scenarios
+	return failed
 }
 
 // countWrong returns how many of the requests get a wrong answer. It stops at the first timeout.

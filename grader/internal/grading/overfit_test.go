@@ -33,11 +33,20 @@ func TestOverfitted(t *testing.T) {
 		return reference.Leader{}.Answer(req)
 	})
 
+	// It fails the scenarios of one level and the random tests of another, as a bad decoder may.
+	badDecoder := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+		if req.Op == group.Decode {
+			return refusal
+		}
+		return table(req)
+	})
+
 	for name, test := range map[string]struct {
 		program  group.Leader
 		isListed bool
 	}{
 		"table":         {program: table, isListed: true},
+		"bad decoder":   {program: badDecoder},
 		"correct":       {program: reference.Leader{}},
 		"arrival order": {program: reference.Leader{Knobs: reference.Knobs{ArrivalOrder: true}}},
 		"empty members": {program: reference.Leader{Knobs: mistake.Named("empty-members-dropped").Variants[0]}},

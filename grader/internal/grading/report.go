@@ -58,13 +58,13 @@ func (a *attempt) stoppedReport(rule string, problems []explain.Problem) *report
 func (a *attempt) newReport() *report.Report {
 	r := report.New(a.path)
 	r.Course = a.course.Sum
-	r.Work = a.work
+	r.Work, r.Source = a.work, a.source
 	if a.Limits.Sandbox != nil {
 		r.Sandbox = a.Limits.Sandbox.Description()
 	}
 	r.Build.OK = a.target.Start != nil
 	if built := a.target.Built; built != nil {
-		r.Source, r.StartCommand = built.Source, built.StartCommand
+		r.StartCommand = built.StartCommand
 		r.Folder = text.EscapeLine(built.Dir)
 		r.Traceable = trace.CanRun(built.Language)
 		r.UsesStarter = built.UsesStarter()
@@ -78,6 +78,9 @@ func describeWork(s *submission.Submission) *report.Work {
 	work := &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
 	for _, name := range s.Binaries {
 		work.Binaries = append(work.Binaries, text.EscapeLine(name))
+	}
+	for _, name := range s.Ignored {
+		work.Ignored = append(work.Ignored, text.EscapeLine(name))
 	}
 	return work
 }

@@ -176,6 +176,38 @@ func TestTimeoutInABonusRuleKeepsTheScore(t *testing.T) {
 	}
 }
 
+// Explaining sends failed requests again and shrinks them, so it must not get those of a hidden rule.
+func TestHiddenRulesAreNotExplained(t *testing.T) {
+	t.Parallel()
+	c := withHiddenRule(t)
+	a := newInProcess("ann", gradertest.LeaderFunc(func(req group.Request) group.Answer {
+		if isSecret(req) {
+			return refusal
+		}
+		return making("arrival-order")(req)
+	}), c)
+
+	results := newResults(c)
+	counted, _ := splitLevels(results)
+	for _, hidden := range []bool{visibleRules, hiddenRules} {
+		if err := a.runCounted(t.Context(), counted, hidden); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	parts := a.failingParts(results)
+	if len(parts) == 0 {
+		t.Fatal("there is nothing to explain")
+	}
+	for _, part := range parts {
+		for _, answered := range part.Cases {
+			if isSecret(answered.Request) {
+				t.Errorf("the part %s has the hidden request", part.Op)
+			}
+		}
+	}
+}
+
 // A program could repeat a hidden request in any later answer, so there is none.
 func TestHiddenRulesRunLast(t *testing.T) {
 	t.Parallel()

@@ -38,6 +38,9 @@ func WriteHTML(w io.Writer, r *Report) error {
 		})
 	}
 
+	if r.InClass {
+		page.Reasons = r.scoreReasons()
+	}
 	if page.Cards == nil {
 		page.Reading = findLesson(r.Lesson)
 	}
@@ -70,6 +73,7 @@ type reportPage struct {
 	*Report
 	Cards    []problemView
 	Rules    []ruleView
+	Reasons  []reasons
 	Exercise []lesson
 	Reading  *lesson // what the exercise says about the next level, if nothing is to fix
 }

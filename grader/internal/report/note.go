@@ -4,10 +4,8 @@ import (
 	"fmt"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 
-	"muster/grader/internal/course"
 	"muster/grader/internal/text"
 )
 
@@ -20,9 +18,10 @@ func WriteNote(w io.Writer, r *Report) error {
 	n.firstProblem()
 	n.code(r.Build.Output)
 
+	for _, reasons := range r.scoreReasons() {
+		n.list(reasons.Title+":", reasons.Lines)
+	}
 	if r.Verdict == Fail {
-		n.list("Where you lost points:", n.lostPoints())
-		n.list("If you saw another score:", n.differences())
 		n.list("These tests fail:", n.failingTests())
 	}
 
@@ -79,62 +78,6 @@ func (n *note) list(title string, items []string) {
 	n.WriteString("\n")
 }
 
-func (n *note) lostPoints() []string {
-	var lines []string
-	for _, rule := range n.report.rules() {
-		if rule.Points < rule.Of {
-			const line = "%s: %s (%d of %d tests pass)"
-			lines = append(lines, fmt.Sprintf(line, rule.Label, rule.PointsInWords(), rule.Passed, rule.Total))
-			if hint := rule.Tests[0].Message; rule.File == "" && hint != "" { // of a hidden rule
-				lines[len(lines)-1] += ". Hint: " + hint
-			}
-		}
-	}
-	return lines
-}
-
-// differences returns the ways in which the rules that cost points can differ from what the
-// student has run. Which files the student had is not known.
-func (n *note) differences() []string {
-	var hidden, hiddenWorth int
-	var kinds []course.Kind // of the tests of the other rules
-	for _, rule := range n.report.rules() {
-		switch kind := rule.Tests[0].Kind; {
-		case rule.File == "":
-			hiddenWorth += rule.Of
-			hidden += rule.Of - rule.Points
-		case rule.Points < rule.Of && n.isWritten(rule):
-			kinds = append(kinds, kind)
-		}
-	}
-
-	var reasons []string
-	if hidden > 0 {
-		const reason = "Hidden scenarios, which only your instructor has, cost you %v of the points."
-		reasons = append(reasons, fmt.Sprintf(reason, hidden))
-	} else if hiddenWorth > 0 {
-		const reason = "You pass the hidden scenarios, which only your instructor has. " +
-			"They add %v to the points that you saw."
-		reasons = append(reasons, fmt.Sprintf(reason, hiddenWorth))
-	}
-	if kinds != nil {
-		reasons = append(reasons, "Some requests and names are drawn at random. "+
-			"The whole class got the same ones, but your own runs may have had others.")
-	}
-	if slices.Contains(kinds, course.Scenario) {
-		reasons = append(reasons, "If a failing scenario is not in your features folder, it was added later.")
-	}
-	return reasons
-}
-
-// isWritten reports whether the program has code for the level of a rule. If not, the rule
-// fails whatever is asked.
-func (n *note) isWritten(rule ruleView) bool {
-	return slices.ContainsFunc(n.report.Levels, func(l Level) bool {
-		return l.ID == rule.Tests[0].Level && l.State != Untouched
-	})
-}
-
 // failingTests names the first failing tests of each rule that has a file to look at.
 func (n *note) failingTests() []string {
 	const maxPerRule = 5 // keeps the note short enough for a comment
@@ -143,7 +86,7 @@ func (n *note) failingTests() []string {
 	for _, rule := range n.report.rules() {
 		var failing []string
 		for _, test := range rule.WithResult(false) {
-			if test.File != "" && !test.Bonus && test.Status != NotTried && n.isWritten(rule) {
+			if test.File != "" && !test.Bonus && test.Status != NotTried && n.report.isWritten(rule) {
 				failing = append(failing, fmt.Sprintf("%s (%s)", test.Name, test.place()))
 			}
 		}

@@ -45,6 +45,9 @@ type Report struct {
 	// Follow makes an open page follow the saves of a student. It may be nil.
 	Follow *Follow `json:"-"`
 
+	// InClass says that the report is the instructor's. The student may have seen another score.
+	InClass bool `json:"-"`
+
 	// InGradebook is a sentence with the score as the student's platform shows it, or "".
 	InGradebook string `json:"-"`
 
@@ -71,6 +74,7 @@ type Work struct {
 	Bytes       int       `json:"bytes"`              // of the student's own code, without the starter's
 	Fingerprint string    `json:"fingerprint"`        // of that code, or ""; see submission.Files.Fingerprint
 	Binaries    []string  `json:"binaries,omitempty"` // the files in its folder that are not text
+	Ignored     []string  `json:"ignored,omitempty"`  // archives beside it that may hold other work
 	Overfitted  []Overfit `json:"overfitted,omitempty"`
 }
 

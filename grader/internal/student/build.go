@@ -36,6 +36,15 @@ func (p *Program) build(ctx context.Context, limits Limits) error {
 	return p.buildOther(ctx, limits)
 }
 
+// checkExecutable returns an error if the system refuses to run a file that has its executable bit.
+func checkExecutable(file string) error {
+	if _, err := exec.LookPath(file); err != nil {
+		return errors.New("this machine does not start the program; " +
+			"if its folder for temporary files allows no programs, set TMPDIR to another one")
+	}
+	return nil
+}
+
 // runBuild runs a compiler or a build script. If that fails it returns the output, and
 // otherwise "". The error is a *Broken if the build took more than limit of its own time.
 func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Duration) (string, error) {

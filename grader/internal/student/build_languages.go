@@ -189,8 +189,8 @@ func (p *Program) buildOther(ctx context.Context, limits Limits) error {
 	}
 
 	p.argv = []string{"./run"}
-	if _, err := exec.LookPath(filepath.Join(p.dir, "run")); err != nil { // the copy has its executable bit
-		return errCannotExecute
+	if err := checkExecutable(filepath.Join(p.dir, "run")); err != nil {
+		return err
 	}
 	if _, ok := p.Files["build"]; !ok {
 		return nil

@@ -140,7 +140,7 @@ func TestScriptThatDoesNotStart(t *testing.T) {
 		p := buildOnce(t, scripts(t, map[string]string{"run": text}))
 
 		broken, _ := errors.AsType[*Broken](p.CheckStart(t.Context(), testLimits(patient)))
-		saysSo := broken != nil && strings.HasPrefix(broken.Reason, "your program does not start: ")
+		saysSo := broken != nil && strings.HasPrefix(broken.Reason, "your program does not start")
 		if !saysSo || strings.Contains(broken.Error(), p.scratch.Dir) {
 			t.Errorf("%q: got %v", text, broken)
 		}

@@ -25,7 +25,7 @@ import (
 type Control struct {
 	program *Program
 	limits  Limits
-	witness *Leader // its process lives from one Run to the next, to notice if processes get killed
+	canary  *Leader // its process lives from one Run to the next, to notice if processes get killed
 }
 
 // NewControl builds the starter of a submission's language. The caller must call Close.
@@ -36,7 +36,7 @@ func NewControl(ctx context.Context, s *submission.Submission, limits Limits) (*
 	if err != nil {
 		return nil, machineError(language, err)
 	}
-	return &Control{program: program, limits: limits, witness: program.Leader(limits)}, nil
+	return &Control{program: program, limits: limits, canary: program.Leader(limits)}, nil
 }
 
 // controlScript answers every request with an error. The id is the request's first field.
@@ -71,7 +71,7 @@ func controlFiles(s *submission.Submission) submission.Files {
 func (c *Control) Run(ctx context.Context, req group.Request) error {
 	const newProcesses = 3
 
-	leaders := []*Leader{c.witness}
+	leaders := []*Leader{c.canary}
 	for range newProcesses {
 		leader := c.program.Leader(c.limits)
 		defer leader.Close()
@@ -102,6 +102,6 @@ func machineError(language submission.Language, err error) error {
 
 // Close ends the starter's processes and removes its files.
 func (c *Control) Close() {
-	c.witness.Close()
+	c.canary.Close()
 	c.program.Close()
 }

@@ -2,6 +2,7 @@ package student
 
 import (
 	"bytes"
+	"strings"
 	"testing"
 
 	"muster/grader/internal/kafka/group"
@@ -26,5 +27,23 @@ func TestControlWithOddImports(t *testing.T) {
 	defer c.Close()
 	if err := c.Run(t.Context(), group.Request{Op: group.Decode}); err != nil {
 		t.Error(err)
+	}
+}
+
+// A machine that kills the control is broken.
+func TestControlNoticesItsOwnFailure(t *testing.T) {
+	t.Parallel()
+	const crashes = "package main\n\nimport \"os\"\n\nfunc main() { os.Stdin.Read(make([]byte, 1)); os.Exit(3) }\n"
+	source := submission.Submission{Files: submission.Files{"main.go": []byte(crashes)}, Dir: ".", MainPackage: "."}
+	program, err := BuildSubmission(t.Context(), source, DefaultLimits())
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := &Control{program: program, limits: DefaultLimits(), canary: program.Leader(DefaultLimits())}
+	defer c.Close()
+
+	err = c.Run(t.Context(), group.Request{Op: group.Decode})
+	if err == nil || !strings.Contains(err.Error(), "even the untouched starter for Go fails") {
+		t.Errorf("got %v", err)
 	}
 }

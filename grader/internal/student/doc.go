@@ -5,8 +5,8 @@
 // The type of an error says what the error means for the score. A *Broken program does not build or
 // start, and earns no points. With a *NoProgram nothing is graded until the student acts. Any other
 // error is the machine's or the grader's. What a program does wrong after its start is never an
-// error, but a group.Fault in the answer. A failing machine can cause a *Broken or a fault too; a
-// Control detects that.
+// error, but a group.Fault in the answer. A failing machine can cause a *Broken or a fault too, and
+// odd files can cause another error. A Control tells whose fault it is.
 //
 // # Time
 //

@@ -68,7 +68,10 @@ func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 
 	p.argv = []string{binary}
 	p.static = true
-	return os.Chmod(binary, copyMode)
+	if err := os.Chmod(binary, copyMode); err != nil {
+		return err
+	}
+	return checkExecutable(binary)
 }
 
 // compiler returns the command that compiles the program. The command runs in a sandbox, because

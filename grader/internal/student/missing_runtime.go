@@ -1,6 +1,7 @@
 package student
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -8,6 +9,12 @@ import (
 	"regexp"
 	"slices"
 )
+
+// ErrNoRuntime is wrapped by the error of a script that needs a program which this machine lacks.
+//
+// A Control cannot detect that, because nobody knows beforehand what a script will start. So for
+// scripts, and only for them, the grader believes the message of the shell.
+var ErrNoRuntime = errors.New("a runtime is missing")
 
 // notFound matches what shells, env and make print if they cannot run a program.
 var notFound = regexp.MustCompile(`(?m)(?:` +
@@ -23,9 +30,8 @@ var bashOnly = []string{
 	"source", "function", "declare", "typeset", "let", "shopt", "pushd", "popd", "mapfile", "readarray", "select",
 }
 
-// missingRuntime returns an error if a program of the submission failed because
-// this machine has no python3, say, or has it where submissions cannot use it: that is
-// not the student's mistake. output is what the failed program printed.
+// missingRuntime returns an ErrNoRuntime if a script failed because this machine has no cargo,
+// say, or has it where submissions cannot use it. output is what the script printed.
 func (p *Program) missingRuntime(output string) error {
 	for _, match := range notFound.FindAllStringSubmatch(output, -1) {
 		name := match[1] + match[2] + match[3] + match[4]
@@ -35,10 +41,11 @@ func (p *Program) missingRuntime(output string) error {
 
 		file, err := exec.LookPath(name)
 		if err != nil {
-			return notInstalled(name)
+			return fmt.Errorf("%w: %w", ErrNoRuntime, notInstalled(name))
 		}
 		if real, err := filepath.EvalSymlinks(file); err != nil || !inSystem.MatchString(real) {
-			return fmt.Errorf("%s is %s, where the submission did not find it; install it in /usr or /opt", name, file)
+			return fmt.Errorf("%w: %s is %s, where the submission did not find it; install it in /usr or /opt",
+				ErrNoRuntime, name, file)
 		}
 	}
 	return nil

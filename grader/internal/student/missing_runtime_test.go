@@ -17,7 +17,7 @@ import (
 // program says that it is not there.
 func TestMissingRuntime(t *testing.T) {
 	t.Parallel()
-	const missing = "node99 is not installed on this machine"
+	const missing = "a runtime is missing: node99 is not installed on this machine"
 	for _, c := range []struct{ name, text, want string }{
 		{name: "sh", text: "#!/bin/sh\nnode99 main.js\n", want: missing},
 		{name: "sh exec", text: "#!/bin/sh\nexec node99 main.js\n", want: missing},
@@ -103,7 +103,8 @@ func TestClosedRuntime(t *testing.T) {
 			t.Fatal(err)
 		}
 		if p.scratch.UID != 0 {
-			want := "node99 is " + file + ", where the submission did not find it; install it in /usr or /opt"
+			want := "a runtime is missing: node99 is " + file +
+				", where the submission did not find it; install it in /usr or /opt"
 			if err := p.CheckStart(t.Context(), limits); message(err) != want {
 				t.Errorf("%v: got %v, want %s", level, err, want)
 			}

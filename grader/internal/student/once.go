@@ -11,7 +11,6 @@ import (
 	"syscall"
 
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
@@ -112,8 +111,8 @@ func (p *process) collect(ctx context.Context, limits Limits, lines []byte) (out
 // reads its input, as with an import that fails. The answer to the request does not matter.
 func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 	process, err := p.start(limits)
-	if isBadFile(err) {
-		return p.cannotExecute(err.Error())
+	if isBadFile(err) && p.Language == submission.Other { // the student has written that file
+		return &Broken{Reason: p.failsTo("start") + ": " + strings.TrimSpace(p.readable(err.Error())), Own: true}
 	} else if err != nil {
 		return fmt.Errorf("starting a process: %w", err)
 	}
@@ -136,15 +135,13 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 	return p.startError(process)
 }
 
-// startError returns the error of a process that has ended before it read its input.
+// startError returns the error of a process that has ended before it read its input. Whether the
+// machine is at fault is for a Control to say, since a program can print any message.
 func (p *Program) startError(process *process) error {
 	const cannotExecute, notFound = 126, 127 // the exit statuses of a shell
 
-	stderr := process.stderr.String()
-	if reason := sandbox.NotStarted(stderr); reason != "" {
-		return p.cannotExecute(reason)
-	}
-	if code := process.cmd.ProcessState.ExitCode(); code == cannotExecute || code == notFound {
+	stderr, code := process.stderr.String(), process.cmd.ProcessState.ExitCode()
+	if p.Language == submission.Other && (code == cannotExecute || code == notFound) {
 		if err := p.missingRuntime(stderr); err != nil {
 			return err
 		}
@@ -168,16 +165,4 @@ func isBadFile(err error) bool {
 	var bad *exec.Error
 	return errors.As(err, &bad) || errors.Is(err, fs.ErrPermission) ||
 		errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOEXEC)
-}
-
-var errCannotExecute = errors.New("this machine does not start the program; " +
-	"if its folder for temporary files allows no programs, set TMPDIR to another one")
-
-// cannotExecute returns the error of a file that the system does not run. That is the
-// student's fault only if the student has written the script that starts the program.
-func (p *Program) cannotExecute(reason string) error {
-	if p.Language != submission.Other {
-		return errCannotExecute
-	}
-	return &Broken{Reason: "your program does not start: " + strings.TrimSpace(p.readable(reason)), Own: true}
 }

@@ -1,6 +1,7 @@
 package student
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -178,8 +179,8 @@ func (p *Program) writeFiles(files submission.Files) error {
 			return fmt.Errorf("copying the submission: %w", err)
 		}
 	}
-	for name, content := range files {
-		err := errors.Join(root.MkdirAll(path.Dir(name), copyMode), root.WriteFile(name, content, copyMode))
+	for _, name := range files.Names() {
+		err := cmp.Or(root.MkdirAll(path.Dir(name), copyMode), root.WriteFile(name, files[name], copyMode))
 		if err != nil {
 			return fmt.Errorf("copying the submission: %w", err)
 		}

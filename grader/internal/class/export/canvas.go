@@ -4,7 +4,6 @@ import (
 	"regexp"
 	"strings"
 
-	"muster/grader/internal/student/archive"
 	"muster/grader/internal/student/submission"
 )
 
@@ -54,12 +53,12 @@ func parseCanvas(it item) (piece, bool) {
 	return p, true
 }
 
-// restoreNames removes the suffixes that Canvas gives to a name that was used before. Files
-// that differ only in them, such as part-1.go and part-2.go, keep their names.
+// restoreNames removes from the starter's files the suffix that Canvas gives to a name that was used
+// before. Two versions of one file keep their names, and package submission refuses them.
 func restoreNames(files []piece) {
 	byOriginal := map[string][]*piece{}
 	for i, p := range files {
-		if p.platform == Canvas && !archive.HasExtension(p.file) {
+		if p.platform == Canvas {
 			original := submission.OriginalName(p.file)
 			byOriginal[original] = append(byOriginal[original], &files[i])
 		}

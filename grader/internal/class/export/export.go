@@ -38,6 +38,18 @@ type Roster struct {
 	Skipped  []string `json:"skipped"` // what belongs to no upload; safe to print
 }
 
+// IsSameClass reports whether two lists of ids or names can be those of one class at two times.
+// Students join and leave, so it is enough that half of the shorter list is in the other.
+func IsSameClass(a, b []string) bool {
+	shared := 0
+	for _, id := range a {
+		if slices.Contains(b, id) {
+			shared++
+		}
+	}
+	return 2*shared >= min(len(a), len(b))
+}
+
 // Upload is what one student or team has handed in.
 type Upload struct {
 	Name     string    `json:"name"` // unique, and safe to print and to use as a file name
@@ -241,6 +253,15 @@ func (e *Export) nameUploads() {
 		e.Uploads[i].Name = name
 	}
 	e.Sort()
+}
+
+// Names returns the names of the uploads.
+func (r *Roster) Names() []string {
+	var names []string
+	for _, u := range r.Uploads {
+		names = append(names, u.Name)
+	}
+	return names
 }
 
 // Sort sorts the uploads by name.

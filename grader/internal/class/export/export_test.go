@@ -136,6 +136,19 @@ func TestCanvas(t *testing.T) {
 	})
 }
 
+func TestCanvasRestoresOnlyTheStartersNames(t *testing.T) {
+	files := tree{"ann_1_57_assign-2.js": "", "ann_1_58_utf-8.js": "", "ann_1_59_examples-1.feature": ""}
+	entries, err := os.ReadDir(open(t, zipFile(t, files.Zip(t))).Uploads[0].Path)
+
+	var names []string
+	for _, entry := range entries {
+		names = append(names, entry.Name())
+	}
+	if got := strings.Join(names, " "); got != "assign.js examples.feature utf-8.js" {
+		t.Errorf("got %q, %v", got, err)
+	}
+}
+
 func TestCanvasKeepsBothVersions(t *testing.T) {
 	files := tree{"ann_1_57_assign.go": code, "ann_1_58_assign-1.go": code}
 	wantNotGraded(t, open(t, zipFile(t, files.Zip(t))).Uploads[0], "two versions")

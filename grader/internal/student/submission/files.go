@@ -49,7 +49,8 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 }
 
 func (r *reader) loadFolder(f *folder, language Language) (*Submission, error) {
-	s := &Submission{Language: language, Files: Files{}, Dir: f.path, Packed: f.nesting > 0, unread: map[string]file{}}
+	s := &Submission{Language: language, Files: Files{}, Dir: f.path, Packed: f.nesting > 0}
+	s.folder, s.unread = f, map[string]file{}
 	if err := r.addFiles(s, f, "."); err != nil {
 		return nil, err
 	}

@@ -29,6 +29,7 @@ var languages = [...]struct {
 	mainFile   string
 	extensions []string // of the files that a program needs
 	keyword    string   // a regular expression for what precedes a function's name where it is defined; not for Go
+	mention    string   // one for code that needs a file; its group is the name without the extension
 	functions  map[group.Op]function
 
 	replayFile string // runs the last failing case; it is no part of the program
@@ -57,6 +58,7 @@ var languages = [...]struct {
 		refusal:    `raise ValueError; any other exception is a crash`,
 		extensions: []string{".py"},
 		keyword:    `def`,
+		mention:    `(?m)^(?:from|import) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decode_subscription", file: "decode.py"},
 			group.Assign:      {name: "assign_range", file: "assign.py"},
@@ -73,6 +75,7 @@ var languages = [...]struct {
 		refusal:    `throw new Error("..."); a RangeError or a TypeError is a crash`,
 		extensions: []string{".js", ".mjs", ".cjs", ".json"},
 		keyword:    `function|const|let|var`,
+		mention:    `(?m)^[^/\n]*["']\./([\w-]+)(?:\.js)?["']`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "decode.js"},
 			group.Assign:      {name: "assignRange", file: "assign.js"},
@@ -89,6 +92,7 @@ var languages = [...]struct {
 		refusal:    `throw a Refusal; any other exception is a crash`,
 		extensions: []string{".java"},
 		keyword:    `static .*`,
+		mention:    `(?m)^public (?:\w+ )*(?:class|record|interface|enum) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "Decode.java"},
 			group.Assign:      {name: "assignRange", file: "Assign.java"},

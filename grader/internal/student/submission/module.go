@@ -108,12 +108,13 @@ func (r *reader) goRoot(f *folder, s *Submission) (root *folder, mainPackage str
 // isBelow reports whether a path is dir or lies in it.
 func isBelow(name, dir string) bool { return strings.HasPrefix(name+"/", dir+"/") }
 
+// maxHead is how many bytes of a source file are searched for its package and its imports.
+const maxHead = 16 << 10
+
 var javaPackage = regexp.MustCompile(`(?m)^[ \t]*package\s+([\w.]+)\s*;`)
 
 // JavaPackage returns the package of a Java file, such as "edu.app", or "".
 func JavaPackage(source []byte) string {
-	const maxHead = 16 << 10 // bytes; only comments can come before it
-
 	if match := javaPackage.FindSubmatch(source[:min(len(source), maxHead)]); match != nil {
 		return string(match[1])
 	}

@@ -65,8 +65,9 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	if err := found.checkStubs(); err != nil {
 		return nil, err
 	}
-	found.Source = found.describe(top)
 	found.findBinaries()
+	found.Ignored = r.ignoredArchives(found)
+	found.Source = found.describe(top)
 	return found, nil
 }
 
@@ -225,20 +226,27 @@ func (s *search) archivesIn(f *folder) []*folder {
 			continue
 		}
 
-		data, err := s.read(f, name)
-		if err != nil {
+		if inner, err := s.openArchive(f, name); err != nil {
 			s.unusable = cmp.Or(s.unusable, err)
-			continue
+		} else {
+			archives = append(archives, inner)
 		}
-
-		inner := newFolder(f, name)
-		if err := s.unpack(inner, bytes.NewReader(data), int64(len(data))); err != nil {
-			s.unusable = cmp.Or(s.unusable, cannotUnpack(inner, err))
-			continue
-		}
-		archives = append(archives, inner)
 	}
 	return archives
+}
+
+// openArchive returns an archive in f as a folder.
+func (r *reader) openArchive(f *folder, name string) (*folder, error) {
+	data, err := r.read(f, name)
+	if err != nil {
+		return nil, err
+	}
+
+	inner := newFolder(f, name)
+	if err := r.unpack(inner, bytes.NewReader(data), int64(len(data))); err != nil {
+		return nil, cannotUnpack(inner, err)
+	}
+	return inner, nil
 }
 
 // noteUnusable sets s.unusable if a file in f seems to be work, but belongs to none of the

@@ -46,6 +46,7 @@ type Submission struct {
 	Added    []string // the names of the Files that were added from the starter
 	LeftOut  []string // links and special files that are named like files of the program
 	Binaries []string // the files in Dir that are not text, whether the program needs them or not
+	Ignored  []string // archives beside or in Dir that may hold other work, by paths like Dir's
 	Examples []byte   // the content of ExamplesFile; nil if there is none
 
 	// Dir is the program's folder as the student knows it. It begins with the path that
@@ -60,6 +61,7 @@ type Submission struct {
 	// program in Go or Java has packages beside that one.
 	MainPackage string
 
+	folder *folder         // that Dir names
 	unread map[string]file // the files in Dir that are not of the language, by their paths
 }
 
@@ -151,13 +153,17 @@ func (s *Submission) RefuseScripts() error {
 
 // describe returns the Source of a submission that was found in or below top.
 func (s *Submission) describe(top *folder) string {
-	if s.Dir == top.path && !s.Packed && s.Added == nil {
+	if s.Dir == top.path && !s.Packed && s.Added == nil && s.Ignored == nil {
 		return ""
 	}
 
 	sentence := "Graded the program in " + text.EscapeLine(s.Dir)
 	if s.Added != nil {
 		sentence += ", with " + text.Enumerate(s.Added) + " from the starter"
+	}
+	if s.Ignored != nil {
+		const maxColumns = 200
+		sentence += ", and not " + text.Truncate(text.EscapeLine(text.Enumerate(s.Ignored)), maxColumns)
 	}
 	return sentence + "."
 }

@@ -256,6 +256,58 @@ func TestBinaries(t *testing.T) {
 	checkNames(t, s.Binaries, "bin/tool data.py")
 }
 
+// Loose files go before an archive, but never in silence.
+func TestIgnoredArchives(t *testing.T) {
+	early := texts{"decode.go": decoder, "assign.go": assignor}
+	with := func(name, content string) texts {
+		files := maps.Clone(early)
+		files[name] = content
+		return files
+	}
+	other := zipped(texts{"program/main.go": work})
+
+	for name, c := range map[string]struct {
+		files texts
+		want  string
+	}{
+		"beside":           {files: with(ZipFile, other), want: ZipFile},
+		"renamed":          {files: with("ann-final.zip", other), want: "ann-final.zip"},
+		"below":            {files: with("final/"+ZipFile, other), want: "final/" + ZipFile},
+		"above":            {files: handout(texts{"starter/assign.go": assignor, ZipFile: other}), want: ZipFile},
+		"damaged":          {files: with(ZipFile, "PK"), want: ZipFile},
+		"the same program": {files: with(ZipFile, zipped(early))},
+		"no program":       {files: with("photos.zip", zipped(texts{"a.txt": ""}))},
+		"the only program": {files: texts{ZipFile: other}},
+	} {
+		for _, given := range []string{writeFolder(t, c.files), writeArchive(t, zipped(c.files))} {
+			s := mustRead(t, given)
+			got := strings.TrimPrefix(strings.Join(s.Ignored, " "), given+"/")
+			if got != c.want || strings.Contains(s.Source, ", and not "+given) != (c.want != "") {
+				t.Errorf("%s: ignored %q, want %q. %s", name, got, c.want, s.Source)
+			}
+		}
+	}
+}
+
+// A platform may have added a number to a name. That is no reason for 0 points.
+func TestCopyOfAFileThatIsNeeded(t *testing.T) {
+	for want, files := range map[string]texts{
+		"Call it wire.py":   {"main.py": "from wire import read\n", "wire-1.py": ""},
+		"Call it wire.js":   {"main.js": `const wire = require("./wire.js");`, "wire (2).js": ""},
+		"Call it Wire.java": {"Main.java": "", "Wire-1.java": "public final class Wire {}"},
+	} {
+		checkNoProgram(t, writeFolder(t, files), want)
+	}
+
+	for _, files := range []texts{
+		{"main.py": "import wire\n", "wire.py": "", "wire-1.py": "", "notes-1.py": "# import notes"},
+		{"main.js": `require("./utf-8"); // not "./utf"`, "utf-8.js": ""},
+		{"Main.java": "", "Wire-1.java": "class Wire {}"},
+	} {
+		mustRead(t, writeFolder(t, files))
+	}
+}
+
 // What a student hands in is what the student has graded.
 func TestWriteZip(t *testing.T) {
 	for _, files := range []texts{

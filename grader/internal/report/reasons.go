@@ -1,0 +1,95 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"muster/grader/internal/course"
+)
+
+// reasons are a list of sentences about a score.
+type reasons struct {
+	Title string
+	Lines []string
+}
+
+// scoreReasons returns what a student who gets a score from the instructor wants to know: where the
+// points went, and why the score at home may have been another. It leaves out empty lists.
+func (r *Report) scoreReasons() []reasons {
+	all := []reasons{
+		{Title: "Where you lost points", Lines: r.lostPoints()},
+		{Title: "If you saw another score", Lines: r.differences()},
+	}
+	return slices.DeleteFunc(all, func(list reasons) bool { return list.Lines == nil })
+}
+
+func (r *Report) lostPoints() []string {
+	if !r.HasRun() {
+		return nil
+	}
+
+	var lines []string
+	for _, rule := range r.rules() {
+		if rule.Points < rule.Of {
+			const line = "%s: %s (%d of %d tests pass)"
+			lines = append(lines, fmt.Sprintf(line, rule.Label, rule.PointsInWords(), rule.Passed, rule.Total))
+			if hint := rule.Tests[0].Message; rule.File == "" && hint != "" { // of a hidden rule
+				lines[len(lines)-1] += ". Hint: " + hint
+			}
+		}
+	}
+	return lines
+}
+
+// otherMachine is why a program can fail to build, crash or time out only in class.
+const otherMachine = "Your instructor's machine may have another version of your language. " +
+	"Its sandbox may also refuse what starter/contract.md does not promise, such as a file in /tmp."
+
+// differences returns the ways in which the rules that cost points can differ from what the
+// student has run. Which files the student had is not known.
+func (r *Report) differences() []string {
+	if r.Verdict == Broken {
+		return []string{otherMachine}
+	}
+
+	var hidden, hiddenWorth int
+	var kinds []course.Kind // of the tests of the other rules
+	for _, rule := range r.rules() {
+		switch kind := rule.Tests[0].Kind; {
+		case rule.File == "":
+			hiddenWorth += rule.Of
+			hidden += rule.Of - rule.Points
+		case rule.Points < rule.Of && r.isWritten(rule):
+			kinds = append(kinds, kind)
+		}
+	}
+
+	var lines []string
+	if hidden > 0 {
+		const reason = "Hidden scenarios, which only your instructor has, cost you %v of the points."
+		lines = append(lines, fmt.Sprintf(reason, hidden))
+	} else if hiddenWorth > 0 {
+		const reason = "You pass the hidden scenarios, which only your instructor has. " +
+			"They add %v to the points that you saw."
+		lines = append(lines, fmt.Sprintf(reason, hiddenWorth))
+	}
+	if kinds != nil {
+		lines = append(lines, "Some requests and names are drawn at random. "+
+			"The whole class got the same ones, but your own runs may have had others.")
+	}
+	if slices.Contains(kinds, course.Scenario) {
+		lines = append(lines, "If a failing scenario is not in your features folder, it was added later.")
+	}
+	if slices.ContainsFunc(r.Failures(), func(t TestResult) bool { return t.Status == Unanswered }) {
+		lines = append(lines, otherMachine)
+	}
+	return lines
+}
+
+// isWritten reports whether the program has code for the level of a rule. If not, the rule
+// fails whatever is asked.
+func (r *Report) isWritten(rule ruleView) bool {
+	return slices.ContainsFunc(r.Levels, func(l Level) bool {
+		return l.ID == rule.Tests[0].Level && l.State != Untouched
+	})
+}
