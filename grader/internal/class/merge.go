@@ -134,6 +134,10 @@ func (p storedPart) checkComplete() error {
 // hold the lock of s.
 func (s Store) Merge(parts Parts) error {
 	whole := parts.Whole()
+	if s.HasOtherSeed(whole) {
+		return fmt.Errorf("%s has results of another seed: grade the parts with that one, "+
+			"or choose another folder with --out", s.Dir)
+	}
 
 	// The seed may have been kept back when the parts were collected. Merging does not need it.
 	seed, err := parts[0].store.readSeed()

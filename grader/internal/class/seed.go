@@ -29,6 +29,12 @@ func (s Store) ChooseSeed(shard Shard) (uint64, error) {
 	return rand.Uint64(), nil
 }
 
+// HasOtherSeed reports whether the store has results that were graded with another seed than a part.
+func (s Store) HasOtherSeed(p Part) bool {
+	earlier, ok := s.earlierPart()
+	return ok && earlier.Seed != p.Seed
+}
+
 func (s Store) readSeed() (uint64, error) {
 	content, err := os.ReadFile(s.path(seedFile))
 	if err != nil {
@@ -37,7 +43,7 @@ func (s Store) readSeed() (uint64, error) {
 
 	seed, err := strconv.ParseUint(strings.TrimSpace(string(content)), 10, 64)
 	if err != nil {
-		return 0, fmt.Errorf("%s does not hold a number: delete it to grade with a new seed", s.path(seedFile))
+		return 0, fmt.Errorf("%s does not hold a number: delete it, and grade with a new seed and --fresh", s.path(seedFile))
 	}
 	return seed, nil
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/gofrs/flock"
 
+	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/class/summary"
 	"muster/grader/internal/cli"
@@ -102,21 +103,39 @@ func (s Store) Lock() (unlock func(), err error) {
 	return func() { lock.Unlock() }, nil
 }
 
-// UseGradebook makes the store fill in a gradebook, unless that is nil, and tell students their
-// scores on its scale. The caller must hold the lock.
-func (s *Store) UseGradebook(book *gradebook.Book) error {
-	if book == nil {
-		return nil
-	}
+// Admit prepares the store for a part, with a gradebook to fill in or nil. A store is for one
+// assignment of one class, so Admit returns an error if it has results of another: they would be
+// deleted, and its history would take the wrong cells for Muster's. The caller must hold the lock.
+func (s *Store) Admit(p Part, book *gradebook.Book) error {
+	const advice = "Give each assignment and section a folder of its own, with --out"
 
 	var history gradebook.History
-	if err := readJSON(s.path(historyFile), &history); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("%s cannot be read. If you remove it, every score in the gradebook "+
-			"counts as entered by hand: %w", s.path(historyFile), err)
+	if book != nil {
+		if err := readJSON(s.path(historyFile), &history); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("%s is damaged, or from an older Muster. If you remove it, every score in the "+
+				"gradebook counts as entered by hand: %w", s.path(historyFile), err)
+		}
+		if err := book.Recall(history); err != nil {
+			return fmt.Errorf("%s has the results of %w. %s", s.Dir, err, advice)
+		}
 	}
-	book.Recall(history)
 	s.book = book
+
+	// The gradebook knows best, since an export may have only the late work. One more student can
+	// change everybody in a shard.
+	earlier, ok := s.earlierPart()
+	canCompare := ok && len(history.Scores) == 0 && earlier.Shard == Whole && p.Shard == Whole
+	if canCompare && !export.IsSameClass(earlier.Names(), p.Names()) {
+		return fmt.Errorf("%s has the results of other students than those in this export. %s", s.Dir, advice)
+	}
 	return nil
+}
+
+// earlierPart returns the part of the last run, if there is one that can be read.
+func (s Store) earlierPart() (p Part, ok bool) {
+	names := s.partFiles()
+	ok = len(names) > 0 && readJSON(s.path(names[0]), &p) == nil
+	return p, ok
 }
 
 // foreignFile returns a file that a run would replace or remove although Muster has not written it, or "".
@@ -252,6 +271,7 @@ func readJSON(file string, v any) error {
 // record says so.
 func (s Store) write(name string, r record, d report.Disclosure) error {
 	shown := *r.Disclosed(d)
+	shown.InClass = true
 	if s.book != nil && r.Of > 0 {
 		shown.InGradebook = s.book.InWords(name, r.grade(d))
 	}
@@ -297,9 +317,7 @@ func (s Store) Summarize(p Part) (*summary.Class, error) {
 		entry := summary.Entry{Upload: u, Program: r.Program, Trouble: firstLine(r.Trouble)}
 		if s.book != nil {
 			entry.Upload = s.book.Complete(u)
-			if r.Of > 0 {
-				entry.Cell = s.book.Cell(u.Name, grades[u.Name])
-			}
+			entry.Cell = s.book.Cell(u.Name, grades[u.Name])
 		}
 		class.Add(entry, r.Report)
 	}

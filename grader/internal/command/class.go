@@ -16,6 +16,7 @@ import (
 
 	"muster/grader/internal/class"
 	"muster/grader/internal/class/export"
+	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
@@ -102,11 +103,8 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 		return err
 	}
 	defer unlock()
-	if err := c.store.UseGradebook(book); err != nil {
-		return err
-	}
 
-	batch, err := c.newBatch(all.Roster, loaded, args[0])
+	batch, err := c.newBatch(all.Roster, book, loaded, args[0])
 	if err != nil {
 		return err
 	}
@@ -170,7 +168,9 @@ func (c *classCommand) hideSecrets(exportPath string, all export.Roster) ([]stri
 	return secrets, c.trust.secure(c.Limits.Sandbox)
 }
 
-func (c *classCommand) newBatch(all export.Roster, loaded *course.Course, path string) (class.Batch, error) {
+func (c *classCommand) newBatch(
+	all export.Roster, book *gradebook.Book, loaded *course.Course, path string,
+) (class.Batch, error) {
 	secrets, err := c.hideSecrets(path, all)
 	if err != nil {
 		return class.Batch{}, err
@@ -200,14 +200,32 @@ func (c *classCommand) newBatch(all export.Roster, loaded *course.Course, path s
 		Disclose: c.disclose,
 	}
 
+	part := class.NewPart(all, c.shard, terms, fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded)))
+	if err := c.admit(part, book); err != nil {
+		return class.Batch{}, err
+	}
+
 	batch := class.Batch{
-		Part:     class.NewPart(all, c.shard, terms, fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded))),
+		Part:     part,
 		Store:    c.store,
 		GradeOne: grade.Grade,
 		Jobs:     int(c.jobs),
 		Fresh:    c.fresh,
 	}
 	return batch, c.store.KeepSeed(seed)
+}
+
+// admit returns an error if the folder of results is another class's, or has another seed.
+func (c *classCommand) admit(part class.Part, book *gradebook.Book) error {
+	if err := c.store.Admit(part, book); err != nil {
+		return err
+	}
+	if c.store.HasOtherSeed(part) && !c.fresh {
+		return fmt.Errorf("%s has results of another seed. To go on with the one in its seed.txt, leave out --seed "+
+			"and %s. To replace that seed and all results, add --fresh; or choose another folder with --out",
+			c.store.Dir, class.SeedVariable)
+	}
+	return nil
 }
 
 // runtimes returns a Batch.Runtime. It looks for each runtime once, when it is first needed.

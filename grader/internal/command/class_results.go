@@ -29,7 +29,8 @@ func (c *classResults) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&g.ID, "id", "", "the gradebook's `column` with the students' ids, if it is not found")
 	f.StringVar(&g.Grade, "grade", "", "the gradebook's `column` for the points, if it is not found")
 	f.Float64Var(&g.Maximum, "max", 0, "how many `points` the assignment is worth, if the gradebook does not say")
-	f.BoolVar(&g.Overwrite, "overwrite", false, "also replace scores that Muster has not written, and EX")
+	f.BoolVar(&g.Lower, "lower", false, "in a regrade, also lower scores that Muster has written")
+	f.BoolVar(&g.Overwrite, "overwrite", false, "replace every score, also your own and EX")
 }
 
 // openGradebook returns nil if no gradebook was named.
@@ -38,7 +39,7 @@ func (c *classResults) openGradebook(roster export.Roster) (*gradebook.Book, err
 		return nil, nil
 	}
 	if c.gradebook.File == "" {
-		return nil, errors.New("--id, --grade, --max and --overwrite need --gradebook FILE")
+		return nil, errors.New("--id, --grade, --max, --lower and --overwrite need --gradebook FILE")
 	}
 	if maximum := c.gradebook.Maximum; maximum < 0 || math.IsNaN(maximum) || math.IsInf(maximum, 0) {
 		return nil, errors.New("--max must be a positive number")

@@ -49,7 +49,7 @@ func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) er
 		return err
 	}
 	defer unlock()
-	if err := m.store.UseGradebook(book); err != nil {
+	if err := m.store.Admit(whole, book); err != nil {
 		return err
 	}
 	if err := m.store.Merge(parts); err != nil {

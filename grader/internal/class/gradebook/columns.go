@@ -111,7 +111,7 @@ func (t *table) fullest(names ...string) int {
 // isAssignment reports whether a platform has made a column for the points of an assignment.
 func (b *Book) isAssignment(column int) bool {
 	if possible := b.pointsPossible(); possible != nil {
-		_, hasPoints := parseNumber(possible[column].text) // the others say "(read only)"
+		_, hasPoints := ParseNumber(possible[column].text) // the others say "(read only)"
 		return hasPoints && canvasAssignment.MatchString(b.header[column])
 	}
 	return b.hasMaximumAfter(column)
@@ -173,7 +173,7 @@ func (b *Book) findMaximum(given float64) (float64, error) {
 
 	maximum := given
 	for _, written := range b.maxima() {
-		number, ok := parseNumber(written)
+		number, ok := ParseNumber(written)
 		if !ok || number <= 0 {
 			return 0, fmt.Errorf("the maximum of %q is %q: give the assignment points, or name another column",
 				column, written)
@@ -224,8 +224,8 @@ func (b *Book) findDecimals() int {
 
 var withoutGrouping = strings.NewReplacer(".", "", ",", "", " ", "")
 
-// parseNumber reads a number with either decimal mark.
-func parseNumber(s string) (number float64, ok bool) {
+// ParseNumber reads a number with either decimal mark.
+func ParseNumber(s string) (number float64, ok bool) {
 	if m := decimal.FindStringSubmatch(s); m != nil {
 		number, err := strconv.ParseFloat(withoutGrouping.Replace(m[1])+"."+m[3], 64)
 		return number, err == nil

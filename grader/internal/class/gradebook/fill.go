@@ -3,6 +3,7 @@ package gradebook
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -38,19 +39,20 @@ type Outcome struct {
 	Filled  int     `json:"filled"`           // cells that have the score of this run
 
 	// Those of the filled cells that had another score.
-	Lowered  []Remark `json:"lowered"`
+	Lowered  []Remark `json:"lowered"` // see Options.Lower
 	Raised   []Remark `json:"raised"`
 	Replaced []Remark `json:"replaced"` // Muster had not written that score; see Options.Overwrite
 
-	Kept      []Remark `json:"kept"`      // other cells that were not empty
-	LeftOut   []Remark `json:"leftOut"`   // cells that stay empty
-	Missing   []Remark `json:"missing"`   // those of them that no upload claims
-	Unmatched []Remark `json:"unmatched"` // uploads that have no row of their own
-	Teams     []Remark `json:"teams"`     // uploads that seem to have more students than the export names
+	// Refilled are those that were empty, although an earlier run has filled them. The teacher may
+	// have withheld the score.
+	Refilled []Remark `json:"refilled"`
 
-	// MayBeStale says that an earlier run has written other scores, of which the gradebook shows
-	// nothing. It may have been downloaded before those were imported.
-	MayBeStale bool `json:"mayBeStale"`
+	NotLowered []Remark `json:"notLowered"` // Muster's own cells that have more than the program earns now
+	Kept       []Remark `json:"kept"`       // other cells that were not empty
+	LeftOut    []Remark `json:"leftOut"`    // cells that stay empty
+	Missing    []Remark `json:"missing"`    // those of them that no upload claims
+	Unmatched  []Remark `json:"unmatched"`  // uploads that have no row of their own
+	Teams      []Remark `json:"teams"`      // uploads that seem to have more students than the export names
 }
 
 // Remark is about a row or an upload.
@@ -64,13 +66,17 @@ type filling struct {
 	*Book
 	Outcome
 	changed []cell
-	next    version
+	next    History
 }
 
 // Fill returns the content of the gradebook with some grades, which are given by the names of their
 // uploads. It also returns the history that the next run needs.
 func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
-	f := &filling{Book: b, next: version{}, Outcome: Outcome{
+	next := History{Column: b.assignment(), Scores: map[string][]string{}, Comments: map[string][]string{}}
+	maps.Copy(next.Scores, b.history.Scores)
+	maps.Copy(next.Comments, b.history.Comments)
+
+	f := &filling{Book: b, next: next, Outcome: Outcome{
 		Column:    text.EscapeLine(b.header[b.grade]),
 		Maximum:   b.maximum,
 		Prefix:    text.EscapeLine(b.prefix),
@@ -79,18 +85,12 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 	}}
 
 	for i, row := range b.rows {
-		for _, column := range b.ownColumns() {
-			if b.isOwn(row, column) { // it stays Muster's, also if it gets no new value
-				f.next[b.keyOf(row, column)] = b.valueOf(row[column].text, column)
-			}
-		}
-
 		var grade Grade
 		if names := b.claims[i]; len(names) == 1 {
 			grade = grades[names[0]]
 		}
 		switch {
-		case grade.Of > 0 && b.isFree(row):
+		case b.mayWrite(row, grade):
 			f.fill(row, grade)
 		case grade.Of > 0 || !isEmpty(row[b.grade]):
 			f.keep(row, grade, b.claims[i])
@@ -98,16 +98,21 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 			f.leaveEmpty(row, b.claims[i])
 		}
 	}
-
-	f.MayBeStale = b.mayBeStale(f.next)
-	return b.with(f.changed), &f.Outcome, b.history.with(f.next)
+	return b.with(f.changed), &f.Outcome, f.next
 }
 
 func isEmpty(c cell) bool { return c.text == "" || c.text == "-" } // as Moodle's gradebook writes it
 
-// isFree reports whether Muster may write the score of a row.
-func (b *Book) isFree(row []cell) bool {
-	return !b.isLocked(row) && (isEmpty(row[b.grade]) || b.isOwn(row, b.grade) || b.overwrite)
+// mayWrite reports whether Muster may write a grade into a row.
+func (b *Book) mayWrite(row []cell, g Grade) bool {
+	switch {
+	case g.Of == 0 || b.isLocked(row):
+		return false
+	case isEmpty(row[b.grade]) || b.overwrite:
+		return true
+	}
+	old, _ := ParseNumber(row[b.grade].text) // Muster's own scores are numbers
+	return b.isOwn(row, b.grade) && (b.lower || b.scoreOf(g) >= old)
 }
 
 func (b *Book) isLocked(row []cell) bool { return b.worksheet != nil && b.worksheet.isLocked(row) }
@@ -127,10 +132,14 @@ func (f *filling) fill(row []cell, g Grade) {
 		Detail: fmt.Sprintf("was %s, is now %s", text.EscapeLine(old.text), f.format(score)),
 	}
 
-	before, isNumber := parseNumber(old.text)
-	switch isOwn := f.isOwn(row, f.grade); {
+	before, isNumber := ParseNumber(old.text)
+	switch earlier := f.history.Scores[f.idOf(row)]; {
+	case isEmpty(old) && len(earlier) > 0:
+		last, _ := ParseNumber(earlier[len(earlier)-1])
+		change.Detail = fmt.Sprintf("got %s before, is now %s", f.format(last), f.format(score))
+		f.Refilled = append(f.Refilled, change)
 	case isEmpty(old) || isNumber && score == before:
-	case !isOwn:
+	case !f.isOwn(row, f.grade):
 		f.Replaced = append(f.Replaced, change)
 	case score < before:
 		f.Lowered = append(f.Lowered, change)
@@ -153,12 +162,17 @@ func (f *filling) keep(row []cell, g Grade, claims []string) {
 	if g.Of > 0 {
 		why = "the program earns " + f.format(f.scoreOf(g))
 	}
+
+	list := &f.Kept
 	if f.isLocked(row) {
 		old, why = cmp.Or(old, "empty"), "Moodle has locked it; "+why
 	} else if g.Of > 0 {
 		f.comment(row, g, old)
+		if f.isOwn(row, f.grade) {
+			list = &f.NotLowered
+		}
 	}
-	f.Kept = append(f.Kept, Remark{Name: f.label(row), Detail: fmt.Sprintf("%s (%s)", text.EscapeLine(old), why)})
+	*list = append(*list, Remark{Name: f.label(row), Detail: fmt.Sprintf("%s (%s)", text.EscapeLine(old), why)})
 }
 
 func (f *filling) leaveEmpty(row []cell, claims []string) {
@@ -193,7 +207,7 @@ func (b *Book) whyNoScore(row []cell, claims []string) string {
 // write gives a cell a new text, unless it has that value already.
 func (f *filling) write(row []cell, column int, text string) {
 	value := f.valueOf(text, column)
-	f.next[f.keyOf(row, column)] = value
+	f.remember(row, column, value)
 	if c := row[column]; f.valueOf(c.text, column) != value {
 		c.text = text
 		f.changed = append(f.changed, c)
@@ -219,21 +233,24 @@ func (b *Book) format(score float64) string {
 }
 
 func (b *Book) scoreInWords(score string) string {
-	number, ok := parseNumber(score)
+	number, ok := ParseNumber(score)
 	if !ok {
 		return fmt.Sprintf("Your score is %q.", score)
 	}
 	return fmt.Sprintf("Your score is %s of %s points.", b.format(number), b.format(b.maximum))
 }
 
-// Cell returns what the filled gradebook has for the students of a graded upload. It returns "" if
-// they have no rows, or different scores.
+// Cell returns what the filled gradebook has for the students of an upload. It returns "" if they
+// have no rows, no scores or different ones.
 func (b *Book) Cell(upload string, g Grade) string {
 	shared := ""
 	for i, index := range b.rowsOf[upload] {
-		score := b.rows[index][b.grade].text
-		if b.isFree(b.rows[index]) {
+		score := ""
+		switch row := b.rows[index]; {
+		case b.mayWrite(row, g):
 			score = b.format(b.scoreOf(g))
+		case !isEmpty(row[b.grade]):
+			score = row[b.grade].text
 		}
 		if i > 0 && b.valueOf(score, b.grade) != b.valueOf(shared, b.grade) {
 			return ""

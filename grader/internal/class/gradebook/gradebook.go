@@ -3,7 +3,7 @@
 //
 //	Open    finds the columns, and the rows of each upload
 //	Recall  finds the cells that an earlier run has written
-//	Fill    writes scores into those and into the empty ones
+//	Fill    raises the scores in those, and fills the empty ones
 //
 // It changes nothing but scores and comments, and leaves a cell alone if in doubt.
 package gradebook
@@ -23,7 +23,8 @@ type Options struct {
 	ID        string  // the column that says whose row it is; empty to find it
 	Grade     string  // the column to fill in; empty to find it
 	Maximum   float64 // what the assignment is worth; 0 to find it
-	Overwrite bool    // also replace scores that Muster has not written
+	Lower     bool    // also lower scores that Muster has written
+	Overwrite bool    // replace every score, whoever has written it
 }
 
 // Book is a gradebook whose columns and owners are known.
@@ -35,12 +36,11 @@ type Book struct {
 	maximum     float64    // what the assignment is worth
 	decimalMark string
 	decimals    int // of a score
+	lower       bool
 	overwrite   bool
 
 	matching
 	history History
-	own     map[string]bool // the keys of the cells that Muster has written
-	unseen  History         // the versions that are newer than the gradebook
 }
 
 // Open reads a gradebook, and finds the rows of the uploads. It returns an error that says what to
@@ -64,7 +64,7 @@ func parse(content []byte, o Options, roster export.Roster) (*Book, error) {
 		return nil, fmt.Errorf("%w. Export the gradebook again", err)
 	}
 
-	b := &Book{table: t, platform: roster.Platform, overwrite: o.Overwrite}
+	b := &Book{table: t, platform: roster.Platform, lower: o.Lower, overwrite: o.Overwrite}
 	if err := b.findColumns(o); err != nil {
 		return nil, err
 	}

@@ -201,40 +201,90 @@ func TestOldGrades(t *testing.T) {
 	}
 }
 
-// Each run has the cells of Ann and Bob in the gradebook, what they earn, and the cells after it.
+// Each run has Ann's cell in the gradebook, what she earns, her cell after the run, and the list
+// that names her. A fifth word asks for lowering.
 func TestRegrade(t *testing.T) {
+	const first = "- 80 80 none"
+
 	for name, runs := range map[string][]string{
-		"the platform writes numbers its own way": {"-,- 90,80 90,80", "90.00,80.00 70,85 70,85"},
-		"a person changes a cell":                 {"-,- 90,80 90,80", "95,80 70,85 95,85", "95,85 60,60 95,60"},
-		"a person adds a sign":                    {"-,- 90,80 90,80", "90*,80 70,85 90*,85"},
-		"a first score from the old gradebook":    {"-,- 90,- 90,-", "-,- 70,85 70,85", "90,85 70,86 70,86"},
-		"a person was first":                      {"90,- 90,80 90,80", "90,80 70,70 90,70"},
-		"a trial that is not imported":            {"-,- 90,80 90,80", "90,80 10,10 10,10", "90,80 70,85 70,85"},
-		"the old gradebook, then the new one":     {"-,- 90,80 90,80", "-,- 90,85 90,85", "90,80 90,85 90,85"},
-		"a person gives an old score back":        {"-,- 90,80 90,80", "90,80 70,85 70,85", "90,85 70,86 90,86"},
-		"the course is changed back": {
-			"-,- 90,80 90,80", "90,80 70,85 70,85", "70,85 90,85 90,85", "90,85 1,2 1,2",
-		},
-		"a run in which Ann is not graded": {"-,- 90,80 90,80", "90,80 -,85 90,85", "90,85 70,85 70,85"},
+		"nothing changes":                         {first, "80 80 80 none"},
+		"the platform writes numbers its own way": {first, "80.00 90 90 raised"},
+		"a score is lowered only on request":      {first, "80 70 80 notLowered", "80 70 70 lowered lower"},
+		"the teacher gives an old score back":     {first, "80 70 70 lowered lower", "80 70 80 notLowered"},
+		"the teacher changes a cell":              {first, "85 90 85 kept", "85 70 85 kept lower"},
+		"the teacher adds a sign":                 {first, "80* 90 80* kept"},
+		"the teacher was first":                   {"80 80 80 kept", "80 90 80 kept"},
+		"the teacher takes the score not written": {first, "80 70 80 notLowered", "70 75 70 kept"},
+		"the teacher withholds a score":           {first, "- 80 80 refilled"},
+		"a trial that is not imported":            {first, "80 99 99 raised", "80 90 90 raised"},
+		"a run in which she is not graded":        {first, "80 - 80 kept", "80 90 90 raised"},
 	} {
 		var history History
 		for _, run := range runs {
-			fields := strings.Fields(run)
-			file := func(cells string) string { return "id,lab\nann," + strings.Replace(cells, ",", "\nbob,", 1) }
+			words := strings.Fields(run)
+			file := func(cell string) string { return "id,lab\nbob,1\ncem,1\nann," + cell }
 
 			earned := points{}
-			for i, cell := range strings.Split(fields[1], ",") {
-				if n, err := strconv.Atoi(cell); err == nil {
-					earned[[]string{"ann", "bob"}[i]] = n
-				}
+			if n, err := strconv.Atoi(words[1]); err == nil {
+				earned["ann"] = n
 			}
+			options := named
+			options.Lower = len(words) > 4
 
-			book := mustParse(t, file(fields[0]), named, folders("ann", "bob"))
-			book.Recall(history)
-			var filled []byte
-			if filled, _, history = book.Fill(earned.grades()); string(filled) != file(fields[2]) {
-				t.Errorf("%s: the run %q gives %q", name, run, filled)
+			book := mustParse(t, file(words[0]), options, folders("ann"))
+			if err := book.Recall(history); err != nil {
+				t.Fatal(err)
 			}
+			filled, outcome, next := book.Fill(earned.grades())
+			history = next
+
+			list, cell := listOf(outcome, "ann"), book.Cell("ann", earned.grades()["ann"])
+			if string(filled) != file(words[2]) || cell != words[2] || list != words[3] {
+				t.Errorf("%s: the run %q gives %q, the cell %q and the list %s", name, run, filled, cell, list)
+			}
+		}
+	}
+}
+
+// listOf returns the lists of changed and kept cells that have a name, or "none".
+func listOf(o *Outcome, name string) string {
+	found := ""
+	for title, list := range map[string][]Remark{
+		"raised": o.Raised, "lowered": o.Lowered, "notLowered": o.NotLowered,
+		"replaced": o.Replaced, "refilled": o.Refilled, "kept": o.Kept,
+	} {
+		if slices.ContainsFunc(list, func(r Remark) bool { return r.Name == name }) {
+			found += title
+		}
+	}
+	if found == "" {
+		return "none"
+	}
+	return found
+}
+
+func TestHistoryOfAnotherAssignment(t *testing.T) {
+	canvas := func(heading string, ids ...string) *Book {
+		file := "Student,ID," + heading + "\nPoints Possible,,10\n"
+		for _, id := range ids {
+			file += "Ann," + id + ",\n"
+		}
+		return mustParse(t, file, Options{}, roster(export.Canvas, upload(ids[0]), upload(ids[1])))
+	}
+	_, _, history := canvas("Lab (7)", "1", "2", "3").Fill(points{"1": 50, "2": 60}.grades())
+
+	for name, test := range map[string]struct {
+		book *Book
+		want string // in the error
+	}{
+		"renamed":            {book: canvas("Kafka (7)", "1", "2", "3")},
+		"students changed":   {book: canvas("Lab (7)", "2", "4", "5", "6")},
+		"another assignment": {book: canvas("Lab (8)", "1", "2", "3"), want: `another assignment than "Lab (8)"`},
+		"another section":    {book: canvas("Lab (7)", "4", "5"), want: "other students"},
+	} {
+		err := test.book.Recall(history)
+		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
+			t.Errorf("%s: got %v, want %q", name, err, test.want)
 		}
 	}
 }
@@ -291,29 +341,32 @@ func TestMoodleTeams(t *testing.T) {
 	}
 }
 
-// A comment shows which version was imported, also if every score of that version is changed back.
+// A comment has the score of its row, also if the teacher has given an old one back.
 func TestMoodleCommentsAndLocks(t *testing.T) {
 	const file = "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded,Comments\n" +
 		"Participant 1,Ann,,,100.00,Yes,-,-,\nParticipant 2,Bob,,,100.00,No,-,-,\n"
 
 	var history History
-	run := func(file string, points int) (string, *Outcome) {
-		book := mustParse(t, file, Options{}, roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2")))
-		book.Recall(history)
+	run := func(file string, points int, lower bool) (string, *Outcome) {
+		class := roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2"))
+		book := mustParse(t, file, Options{Lower: lower}, class)
+		if err := book.Recall(history); err != nil {
+			t.Fatal(err)
+		}
 		grade := Grade{Points: points, Of: 100, Comment: "Use <, not <=."}
 		filled, outcome, next := book.Fill(map[string]Grade{"Ann": grade, "Bob": grade})
 		history = next
 		return string(filled), outcome
 	}
 
-	first, _ := run(file, 90)
-	second, _ := run(first, 70)
-	third, outcome := run(strings.Replace(second, ",70,", ",90,", 1), 70)
+	first, _ := run(file, 90, false)
+	second, _ := run(first, 70, true)
+	third, outcome := run(strings.Replace(second, ",70,", ",90,", 1), 70, false)
 
 	want := strings.Replace(file, ",,100.00,Yes,-,-,",
 		`,90,100.00,Yes,-,-,"Your score is 90 of 100 points. Use &lt;, not &lt;=."`, 1)
-	if third != want || len(outcome.Kept) != 2 || !strings.Contains(outcome.Kept[1].Detail, "locked") {
-		t.Errorf("got %q and %+v", third, outcome.Kept)
+	if third != want || len(outcome.NotLowered) != 1 || !strings.Contains(outcome.Kept[0].Detail, "locked") {
+		t.Errorf("got %q and %+v", third, outcome)
 	}
 }
 
@@ -422,9 +475,10 @@ func FuzzFill(f *testing.F) {
 		}
 
 		for i, row := range book.rows {
-			for _, column := range book.ownColumns() {
-				if book.claims[i] != nil {
-					after.rows[i][column] = row[column]
+			if book.claims[i] != nil {
+				after.rows[i][book.grade] = row[book.grade]
+				if w := book.worksheet; w != nil && w.comment != noColumn {
+					after.rows[i][w.comment] = row[w.comment]
 				}
 			}
 			if !slices.EqualFunc(row, after.rows[i], func(a, b cell) bool { return a.text == b.text }) {

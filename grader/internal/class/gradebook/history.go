@@ -1,32 +1,69 @@
 package gradebook
 
 import (
+	"errors"
+	"fmt"
 	"html"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
 	"unicode"
+
+	"muster/grader/internal/class/export"
 )
 
-// History has what Muster has written into the gradebooks of a class, the oldest version first.
+// History has everything that Muster has written into the gradebooks of one assignment.
 //
-// A regrade must tell Muster's own cells from those that a person has changed, but Muster does not
-// see which of its files were imported. So the cells in which two versions differ take a vote. Say
-// that Ann got 25 and then 22. If her cell is 25 and the others have their first values too, the
-// second version was only a trial. If they have their second values, somebody has given Ann the 25 back.
-type History []version
+// A regrade must tell Muster's own cells from those of a teacher, but Muster does not see which of
+// its files were imported. So a cell is Muster's if it has any value that Muster has ever written
+// there. That includes an old score that the teacher has given back after an appeal, which is why a
+// regrade lowers no score unless it is asked to.
+type History struct {
+	Column string `json:"column"` // see Book.assignment
 
-// version has the values of Muster's cells in one gradebook. See Book.keyOf and Book.valueOf.
-type version map[string]string
+	// The values by the id of the row, the latest last; see Book.valueOf.
+	Scores   map[string][]string `json:"scores"`
+	Comments map[string][]string `json:"comments"`
+}
 
-// keyOf names a cell, also after its assignment is renamed or Moodle is set to another language.
-func (b *Book) keyOf(row []cell, column int) string {
-	name := "comment"
-	if column == b.grade {
-		name = "score" + canvasAssignment.FindString(b.header[column])
+// Recall tells the book what earlier runs have written. Without it, no cell is Muster's. It returns
+// an error if those runs were for another assignment or other students.
+func (b *Book) Recall(h History) error {
+	if len(h.Scores) == 0 {
+		return nil
 	}
-	return name + " of " + b.idOf(row)
+	if h.Column != b.assignment() {
+		return fmt.Errorf("another assignment than %q", b.header[b.grade])
+	}
+
+	var earlier, present []string
+	for id := range h.Scores {
+		earlier = append(earlier, id)
+	}
+	for _, row := range b.rows {
+		if b.idOf(row) != "" {
+			present = append(present, b.idOf(row))
+		}
+	}
+	if !export.IsSameClass(earlier, present) {
+		return errors.New("other students than those in this gradebook, so of another section or assignment")
+	}
+
+	b.history = h
+	return nil
+}
+
+// assignment names the column of the scores. Canvas's number stays if the assignment is renamed.
+// Moodle translates the heading, but numbers the participants of each assignment anew.
+func (b *Book) assignment() string {
+	heading := b.header[b.grade]
+	switch number := canvasAssignment.FindString(heading); {
+	case b.worksheet != nil:
+		return ""
+	case number != "":
+		return strings.TrimSpace(number)
+	}
+	return heading
 }
 
 // valueOf returns what stays of a cell's text on the way through a platform, which writes 25 as
@@ -36,77 +73,28 @@ func (b *Book) valueOf(text string, column int) string {
 		isOther := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 		return strings.Join(strings.FieldsFunc(html.UnescapeString(text), isOther), " ")
 	}
-	if number, ok := parseNumber(text); ok {
+	if number, ok := ParseNumber(text); ok {
 		return strconv.FormatFloat(number, 'f', -1, 64)
 	}
 	return text
 }
 
-// Recall tells the book what earlier runs have written. Without it, no cell is Muster's.
-func (b *Book) Recall(h History) {
-	present := version{}
-	for _, row := range b.rows {
-		for _, column := range b.ownColumns() {
-			present[b.keyOf(row, column)] = b.valueOf(row[column].text, column)
-		}
+// written returns the part of a history that is about a column.
+func (b *Book) written(h History, column int) map[string][]string {
+	if column == b.grade {
+		return h.Scores
 	}
-
-	imported := 0
-	for i := range h {
-		if present.votesFor(h[i], h[imported]) >= present.votesFor(h[imported], h[i]) {
-			imported = i
-		}
-	}
-
-	// A student whom that version does not have may have got a first score later.
-	b.history, b.own, b.unseen = h, map[string]bool{}, h
-	for i := imported; i < len(h); i++ {
-		for key, value := range h[i] {
-			if _, isKnown := h[imported][key]; present[key] == value && (i == imported || !isKnown) {
-				b.own[key], b.unseen = true, h[imported+1:]
-			}
-		}
-	}
+	return h.Comments
 }
 
-// votesFor counts the cells that have their value of one version, where another version differs.
-func (v version) votesFor(one, other version) int {
-	votes := 0
-	for key, value := range one {
-		if differing, ok := other[key]; ok && differing != value && v[key] == value {
-			votes++
-		}
-	}
-	return votes
+// isOwn reports whether an earlier run has written what is in a cell.
+func (b *Book) isOwn(row []cell, column int) bool {
+	return slices.Contains(b.written(b.history, column)[b.idOf(row)], b.valueOf(row[column].text, column))
 }
 
-// ownColumns returns the columns that Muster writes to, in order.
-func (b *Book) ownColumns() []int {
-	if b.worksheet != nil && b.worksheet.comment != noColumn {
-		return []int{b.grade, b.worksheet.comment}
-	}
-	return []int{b.grade}
-}
-
-// isOwn reports whether Muster has written what is in a cell.
-func (b *Book) isOwn(row []cell, column int) bool { return b.own[b.keyOf(row, column)] }
-
-// mayBeStale reports whether an earlier run has written other values than those of a new version,
-// and may have been imported after the gradebook was downloaded.
-func (b *Book) mayBeStale(next version) bool {
-	for _, earlier := range b.unseen {
-		for key, value := range earlier {
-			if now, ok := next[key]; ok && now != value {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-func (h History) with(next version) History {
-	if len(h) > 0 && maps.Equal(h[len(h)-1], next) {
-		return h
-	}
-	return append(slices.Clip(h), next)
+// remember adds the value of a cell to the history for the next run.
+func (f *filling) remember(row []cell, column int, value string) {
+	written, id := f.written(f.next, column), f.idOf(row)
+	others := slices.DeleteFunc(slices.Clone(written[id]), func(old string) bool { return old == value })
+	written[id] = append(others, value)
 }

@@ -83,7 +83,7 @@ func (w *worksheet) isMaximum(column int) bool {
 			return false
 		}
 	}
-	_, isNumber := parseNumber(w.rows[0][column].text)
+	_, isNumber := ParseNumber(w.rows[0][column].text)
 	return isNumber
 }
 

@@ -69,9 +69,9 @@ func TestBrowserSort(t *testing.T) {
 	}{
 		{column: 1, order: "ascending", want: "ada ben-2 ben-10 cem eve finn gül hana"},
 		{column: 1, order: "descending", want: "hana gül finn eve cem ben-10 ben-2 ada"},
-		{column: 2, order: "ascending", want: "gül finn hana cem eve ben-10 ben-2 ada"},
-		{column: 2, order: "descending", want: "ada ben-10 ben-2 eve hana cem gül finn"},
-		{column: 3, order: "ascending", want: "cem ben-10 ben-2 eve hana gül finn ada"},
+		{column: 2, order: "ascending", want: "gül finn cem eve hana ben-10 ben-2 ada"},
+		{column: 2, order: "descending", want: "ada ben-2 ben-10 hana eve gül finn cem"},
+		{column: 3, order: "ascending", want: "gül finn hana cem eve ben-2 ben-10 ada"},
 	} {
 		heading := fmt.Sprintf("#entries th:nth-child(%d)", step.column)
 		gradertest.Do(t, ctx, chromedp.Click(chromedp.CSS(heading+" button")))

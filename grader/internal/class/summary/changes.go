@@ -2,7 +2,6 @@ package summary
 
 import (
 	"fmt"
-	"math"
 
 	"muster/grader/internal/class/gradebook"
 )
@@ -35,8 +34,8 @@ func (c *Class) compare(previous *Class) {
 	}
 }
 
-// scale returns the maximum on which scores are compared: the gradebook's, or else the total of
-// this run. The total of the previous run may have been different.
+// scale returns the maximum on which scores are shown and compared: the gradebook's, or else the
+// total of this run. The total of the previous run may have been different.
 func (c *Class) scale() float64 {
 	if c.Gradebook != nil {
 		return c.Gradebook.Maximum
@@ -55,7 +54,7 @@ func (c *Class) findGains() {
 	scale := c.scale()
 	for i, e := range c.Submissions {
 		if e.Before != nil && e.Of > 0 && e.Before.Of > 0 {
-			c.Submissions[i].Gained = math.Round(100*(e.on(scale)-e.Before.on(scale))) / 100
+			c.Submissions[i].Gained = hundredths(e.on(scale) - e.Before.on(scale))
 		}
 	}
 }
@@ -86,8 +85,13 @@ func (e Entry) isStuck() bool {
 	return e.Program != e.Before.Program && e.ToFix[0] == e.Before.ToFix[0]
 }
 
-// Changes says how many submissions have changed since the previous run, or returns "".
+// Changes says how many submissions have changed since the previous run. It returns "" if none has,
+// or if there is a gradebook, whose own changes are the ones that count.
 func (c *Class) Changes() string {
+	if c.Gradebook != nil {
+		return ""
+	}
+
 	var gained, lost, same int
 	for _, e := range c.Submissions {
 		switch {

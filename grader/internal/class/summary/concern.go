@@ -17,6 +17,7 @@ type concern struct {
 	Title, Why string
 	Who        []gradebook.Remark
 	NoPages    bool // the names are not those of submissions
+	InFull     bool // the terminal shows all names, since their scores are at stake
 }
 
 func (c *concern) add(name, detail string) {
@@ -70,8 +71,9 @@ func (c *Class) concerns() []concern {
 // proves anything.
 func (c *Class) unusualWork() []concern {
 	var (
+		ignored   = concern{Title: "Archive not graded", Why: "The files beside it were graded. It may have newer work."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
-		overfit   = concern{Title: "Fits only the scenarios", Why: "It passes nearly all, but few random tests."}
+		overfit   = concern{Title: "Fits only the scenarios", Why: "It passes all public ones, but few random tests."}
 		binaries  = concern{Title: "Binary files", Why: "They lie in the program's folder, and nobody can read them."}
 		large     = concern{Title: "Far larger than the others", Why: "It may contain a library or a table of answers."}
 	)
@@ -85,6 +87,9 @@ func (c *Class) unusualWork() []concern {
 			continue
 		}
 
+		if names := e.Work.Ignored; names != nil {
+			ignored.add(e.Name, text.Truncate(strings.Join(names, ", "), text.Columns))
+		}
 		if found := e.Work.Overfitted; found != nil {
 			overfit.add(e.Name, fmt.Sprintf("%d of %d %s requests fail", found[0].Wrong, found[0].Of, found[0].Op))
 		}
@@ -95,7 +100,7 @@ func (c *Class) unusualWork() []concern {
 			large.add(e.Name, size(e.Work.Bytes))
 		}
 	}
-	return []concern{hardCoded, overfit, binaries, large}
+	return []concern{ignored, hardCoded, overfit, binaries, large}
 }
 
 // farLarger is how many times the usual size a program must have to be listed.
@@ -150,18 +155,29 @@ func (c *Class) platformConcerns() []concern {
 	return all
 }
 
-// changedCells returns the cells of the gradebook that were not empty, by what became of them.
+// changedCells returns the cells of the gradebook that have had a score, by what became of them.
 func (c *Class) changedCells() []concern {
 	o := c.Gradebook
 	if o == nil {
 		return nil
 	}
 
+	const (
+		aboutLowering  = "These would lose points, and keep their scores. To lower them all, add --lower."
+		aboutRefilling = "These cells are empty, but an earlier run has filled them. If you have withheld one of " +
+			"these scores, delete it from " + GradebookFile + ". If this gradebook is older than your last import, " +
+			"download it again and repeat the command."
+	)
 	all := []concern{
-		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, NoPages: true},
-		{Title: "Lowered", Why: "Muster had written the old scores.", Who: o.Lowered, NoPages: true},
-		{Title: "Replaced", Why: "You asked for this with --overwrite.", Who: o.Replaced, NoPages: true},
-		{Title: "Kept", Why: "Muster has not written these, or has no new score.", Who: o.Kept, NoPages: true},
+		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled}, // everybody, if nothing is imported yet
+		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, InFull: true},
+		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
+		{Title: "Lowered", Why: "You asked for this.", Who: o.Lowered, InFull: true},
+		{Title: "Replaced", Why: "You asked for this with --overwrite.", Who: o.Replaced, InFull: true},
+		{Title: "Kept", Why: "Muster has not written these, or has no new score.", Who: o.Kept, InFull: true},
+	}
+	for i := range all {
+		all[i].NoPages = true
 	}
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -57,10 +58,9 @@ func WriteCSV(w io.Writer, c *Class) error {
 	return csv.NewWriter(w).WriteAll(rows)
 }
 
+// formula matches where a spreadsheet would begin a formula. In many countries it also splits a line
+// at semicolons, whatever the quotes say.
+var formula = regexp.MustCompile(`(^|[;\n])([ "]*[=+\-@\t\r])`)
+
 // noFormula adds a quote to text that a spreadsheet would run as a formula.
-func noFormula(cell string) string {
-	if strings.IndexAny(cell, "=+-@\t\r") == 0 {
-		return "'" + cell
-	}
-	return cell
-}
+func noFormula(cell string) string { return formula.ReplaceAllString(cell, "$1'$2") }

@@ -2,9 +2,11 @@ package summary
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
+	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
@@ -44,11 +46,11 @@ func (c *Class) headline() string {
 // tenths is how many steps a distribution has below full points.
 const tenths = 10
 
-// distribution describes the points of the submissions that were graded.
+// distribution describes the scores of a class; see Class.scoreOf.
 type distribution struct {
 	Graded  int
 	Median  float64
-	Of      int
+	Of      float64
 	Columns [tenths + 1]column // the last is for full points
 }
 
@@ -60,31 +62,42 @@ type column struct {
 	Height int // in percent of the highest
 }
 
-// distribution returns nil if nobody could earn points.
+// scoreOf returns the score of a submission: the one that the gradebook has, if there is a
+// gradebook, or else its points. ok is false if that is not a number.
+func (c *Class) scoreOf(e Entry) (score float64, ok bool) {
+	switch {
+	case c.Gradebook != nil:
+		return gradebook.ParseNumber(e.Cell)
+	case e.Score != nil && e.Of > 0:
+		return float64(e.Points), true
+	}
+	return 0, false
+}
+
+// distribution returns nil if nobody has a score.
 func (c *Class) distribution() *distribution {
-	d := &distribution{}
-	var points []int
+	d := &distribution{Of: c.scale()}
+	var scores []float64
 	for _, e := range c.Submissions {
-		if e.Score != nil && e.Of > 0 {
-			points = append(points, e.Points)
-			d.Of = e.Of
-			d.Columns[tenths*e.Points/e.Of].Count++
+		if score, ok := c.scoreOf(e); ok {
+			scores = append(scores, score)
+			d.Columns[int(min(max(0, tenths*score/d.Of), tenths))].Count++
 		}
 	}
-	if points == nil {
+	if scores == nil {
 		return nil
 	}
 
-	slices.Sort(points)
-	d.Graded = len(points)
-	d.Median = float64(points[(d.Graded-1)/2]+points[d.Graded/2]) / 2
+	slices.Sort(scores)
+	d.Graded = len(scores)
+	d.Median = hundredths((scores[(d.Graded-1)/2] + scores[d.Graded/2]) / 2)
 
 	highest := 0
 	for _, col := range d.Columns {
 		highest = max(highest, col.Count)
 	}
 	for i, col := range d.Columns {
-		d.Columns[i].From = float64(d.Of*i) / tenths
+		d.Columns[i].From = hundredths(d.Of * float64(i) / tenths)
 		d.Columns[i].IsFull = i == tenths
 		d.Columns[i].Height = percent(col.Count, highest)
 	}
@@ -96,3 +109,6 @@ func (d *distribution) String() string {
 }
 
 func percent(part, whole int) int { return 100 * part / max(1, whole) }
+
+// hundredths rounds a score as the gradebook does.
+func hundredths(score float64) float64 { return math.Round(100*score) / 100 }

@@ -17,10 +17,8 @@ var pageFiles embed.FS
 
 var pageFunctions = template.FuncMap{
 	"describeGradebook": describeGradebook,
-	"staleWarning":      func() string { return staleWarning },
 	"drawCase":          report.CaseHTML,
 	"percent":           percent,
-	"rank":              rank,
 	"signed":            signed,
 	"size":              size,
 	"studentPage":       studentPage,
@@ -48,8 +46,9 @@ func WriteHTML(w io.Writer, c *Class) error {
 		Concerns:     c.concerns(),
 		OldGrades:    c.changedCells(),
 		Distribution: c.distribution(),
-		Students:     slices.SortedStableFunc(slices.Values(c.Submissions), byRank),
 	}
+	byRank := func(a, b Entry) int { return cmp.Compare(p.Rank(a), p.Rank(b)) }
+	p.Students = slices.SortedStableFunc(slices.Values(c.Submissions), byRank)
 	for _, e := range c.Submissions {
 		if e.Score != nil {
 			p.Graded++
@@ -65,15 +64,13 @@ func WriteHTML(w io.Writer, c *Class) error {
 
 func signed(points float64) string { return fmt.Sprintf("%+g", points) }
 
-// rank orders submissions by their points, after those that were not graded.
-func rank(e Entry) int {
-	if e.Score == nil {
-		return -1
+// Rank orders submissions by their scores, after those that have none.
+func (p page) Rank(e Entry) float64 {
+	if score, ok := p.scoreOf(e); ok {
+		return score
 	}
-	return e.Points
+	return -1
 }
-
-func byRank(a, b Entry) int { return cmp.Compare(rank(a), rank(b)) }
 
 // studentPage returns the address of a student's page, as seen from that of the class.
 func studentPage(name string) string { return StudentsFolder + "/" + url.PathEscape(name+".html") }

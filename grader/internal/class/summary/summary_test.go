@@ -65,14 +65,14 @@ func smallClass() *Class {
 	previous.Add(Entry{Upload: of("finn")}, graded(100))
 
 	c := New()
-	c.Add(Entry{Upload: of("ada"), Program: "2"}, graded(100))
-	c.Add(Entry{Upload: of("ben-10"), Program: "4"}, graded(85, numericOrder))
-	c.Add(Entry{Upload: of("ben-2"), Program: "4", Trouble: "no page"}, graded(85, numericOrder))
-	c.Add(Entry{Upload: of("cem")}, broken)
+	c.Add(Entry{Upload: of("ada"), Program: "2", Cell: "25"}, graded(100))
+	c.Add(Entry{Upload: of("ben-10"), Program: "4", Cell: "21.25"}, graded(85, numericOrder))
+	c.Add(Entry{Upload: of("ben-2"), Program: "4", Cell: "23,00", Trouble: "no page"}, graded(85, numericOrder))
+	c.Add(Entry{Upload: of("cem"), Cell: "EX"}, broken)
 	c.Add(Entry{Upload: late, Cell: "1.5"}, graded(6, explain.Problem{ID: mistake.HardCoded, Title: "You use a table"}))
 	c.Add(Entry{Upload: of("finn")}, noProgram)
 	c.Add(Entry{Upload: of("gül"), Trouble: "python3 is not installed"}, report.New("x"))
-	c.Add(Entry{Upload: of("hana")}, graded(0))
+	c.Add(Entry{Upload: of("hana"), Cell: "5.00"}, graded(0))
 
 	c.Feedback = &Feedback{LeftOut: []string{"finn"}}
 	c.Gradebook = &gradebook.Outcome{
@@ -82,9 +82,9 @@ func smallClass() *Class {
 		Kept:    []gradebook.Remark{{Name: "cem", Detail: "EX"}},
 		LeftOut: []gradebook.Remark{{Name: "ida", Detail: "no submission"}},
 		Missing: []gradebook.Remark{{Name: "ida"}},
-		Lowered: []gradebook.Remark{{Name: "hana", Detail: "was 5.00, is now 0"}},
 
-		MayBeStale: true,
+		Refilled:   []gradebook.Remark{{Name: "eve", Detail: "got 1.5 before, is now 1.5"}},
+		NotLowered: []gradebook.Remark{{Name: "hana", Detail: "5.00 (the program earns 0)"}},
 	}
 	c.Finish(previous)
 	return c
@@ -134,6 +134,7 @@ func TestUnusualWork(t *testing.T) {
 		"usual":   {Bytes: 9_000},
 		"long":    {Bytes: 40_000},
 		"library": {Bytes: 900_000},
+		"early":   {Bytes: 9_000, Ignored: []string{"early/submission.zip"}},
 		"binary":  {Bytes: 9_000, Binaries: []string{"run"}},
 		"table":   {Bytes: 9_000, Overfitted: []report.Overfit{{Op: "assign", Wrong: 45, Of: 50}}},
 	} {
@@ -147,6 +148,7 @@ func TestUnusualWork(t *testing.T) {
 		got = append(got, fmt.Sprint(concern.Title, concern.Who))
 	}
 	want := []string{
+		"Archive not graded[{early early/submission.zip}]",
 		"Fits only the scenarios[{table 45 of 50 assign requests fail}]",
 		"Binary files[{binary run}]",
 		"Far larger than the others[{library 900.0 kB}]",
@@ -169,10 +171,11 @@ func TestPage(t *testing.T) {
 		"Needs attention", "Not graded: 2", "There is no program in finn.", "python3 is not installed",
 		"No submission found: 1", "<li>ida</li>", "2 days late",
 		"Hard-coded answers: 1", `href="submissions/eve.html"`,
-		"Download it again", "Lowered: 1", "Kept: 1", "What to teach next", "c10 first",
-		"is 45.5 of 100 points", "3 from 0 points", "2 from 80 points", "0 from 90 points", "1 from 100 points",
-		"Pass rates",
-		"finn</a></th>\n" + `<td data-key="-1"></td>`, "does not compile", "late", "Possible copies",
+		"Possible copies", "Filled again: 1", "Not lowered: 1", "Kept: 1", "What to teach next", "c10 first",
+		"is 21.25 of 25 points", "1 from 0 points", "1 from 5 points", "1 from 22.5 points", "1 from 25 points",
+		"Pass rates", "Gradebook, of 25",
+		"cem</a></th>\n" + `<td data-key="-1">EX</td>`, "does not compile", "late",
+		"ben-2</a></th>\n" + `<td data-key="23">23,00</td>` + "\n" + `<td data-key="85">85</td>`,
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {
@@ -205,6 +208,9 @@ func TestSpreadsheetFormulas(t *testing.T) {
 			t.Errorf("%q: got %q", name, got)
 		}
 	}
+	if got := written(t, WriteCSV, classOf("a;=1+1;.txt")); strings.Contains(got, ";=") {
+		t.Errorf("got %q", got)
+	}
 }
 
 func TestOneCardForOneMistake(t *testing.T) {
@@ -236,7 +242,6 @@ func TestOneCardForOneMistake(t *testing.T) {
 func TestChangesAreOnOneScale(t *testing.T) {
 	class := func(total int, pointsOf func(i int) int, previous *Class) *Class {
 		c := New()
-		c.Gradebook = &gradebook.Outcome{Maximum: 25}
 		for i := range 30 {
 			r := graded(50)
 			r.Points, r.Of = pointsOf(i), total
@@ -250,8 +255,14 @@ func TestChangesAreOnOneScale(t *testing.T) {
 
 	screen := written(t, writeTerminal, second)
 	if !strings.Contains(screen, "0 gained points, 15 lost points") ||
-		strings.Count(screen, "was 25, is now 24\n") != 15 {
+		strings.Count(screen, "was 125, is now 120\n") != 15 {
 		t.Error(screen)
+	}
+
+	// A gradebook has its own account of the changes.
+	second.Gradebook = &gradebook.Outcome{Maximum: 25}
+	if both := written(t, writeTerminal, second) + written(t, WriteHTML, second); strings.Contains(both, "ost points") {
+		t.Error(both)
 	}
 }
 

@@ -18,8 +18,7 @@ const (
 	StudentsFolder = "submissions"
 )
 
-// maxRows limits the lists on the terminal, except those of scores that were there before. The page
-// has all rows.
+// maxRows limits most lists on the terminal. The page has all rows.
 const maxRows = 10
 
 type screen struct{ text.Screen }
@@ -63,12 +62,17 @@ func (s *screen) concerns(all []concern) {
 		s.Line("Needs attention:")
 	}
 	for _, c := range all {
-		s.concern(c, maxRows)
+		s.concern(c)
 	}
 }
 
 // concern writes a concern with the first of its people.
-func (s *screen) concern(c concern, rows int) {
+func (s *screen) concern(c concern) {
+	rows := maxRows
+	if c.InFull {
+		rows = len(c.Who)
+	}
+
 	s.Wrap("  ", fmt.Sprintf("%s: %d. %s", c.Title, len(c.Who), c.Why))
 	s.List(rows, len(c.Who), "    ", func(i int) {
 		line := c.Who[i].Name
@@ -80,12 +84,15 @@ func (s *screen) concern(c concern, rows int) {
 }
 
 func (s *screen) changes(c *Class) {
-	if changes := c.Changes(); changes != "" {
-		s.Gap()
-		s.Wrap("", changes)
+	changes := c.Changes()
+	if changes == "" {
+		return
 	}
+
+	s.Gap()
+	s.Wrap("", changes)
 	if losers := c.losers(); losers != nil {
-		s.concern(concern{Title: "Lost points", Who: losers}, len(losers))
+		s.concern(concern{Title: "Lost points", Who: losers, InFull: true})
 	}
 }
 
@@ -103,10 +110,6 @@ func (s *screen) table(title string, n int, row func(i int) (number any, words s
 	})
 }
 
-const staleWarning = "Have you imported an earlier run since you downloaded this gradebook? " +
-	"Then Moodle will ignore the changes, and other platforms lose what was entered since. " +
-	"Download it again, and run the same command."
-
 func (s *screen) gradebook(c *Class) {
 	if c.Gradebook == nil {
 		return
@@ -115,16 +118,13 @@ func (s *screen) gradebook(c *Class) {
 	s.Gap()
 	s.Wrap("", "Gradebook: "+describeGradebook(c.Gradebook))
 	for _, cells := range c.changedCells() {
-		s.concern(cells, len(cells.Who))
-	}
-	if c.Gradebook.MayBeStale {
-		s.Wrap("", staleWarning)
+		s.concern(cells)
 	}
 }
 
 func describeGradebook(o *gradebook.Outcome) string {
 	words := fmt.Sprintf(`%d filled in, %d kept, %d left empty, in the column "%s", which is worth %v points.`,
-		o.Filled, len(o.Kept), len(o.LeftOut), o.Column, o.Maximum)
+		o.Filled, len(o.Kept)+len(o.NotLowered), len(o.LeftOut), o.Column, o.Maximum)
 	if o.Prefix != "" {
 		words += fmt.Sprintf(` The ids are what comes after "%s".`, o.Prefix)
 	}
