@@ -10,6 +10,8 @@
 #           MUSTER_TOKEN: a token that can read MUSTER_REPO, if it is private.
 #
 # Download the artifact "results", and begin with class.html.
+# The results do not remember earlier runs, so a regrade keeps every score that
+# the gradebook has. To replace them all, your own too, add --overwrite to merge.
 # A part fails if you have to repair something, such as a missing runtime. The
 # results are joined all the same, unless a part is missing or unfinished.
 name: class
