@@ -1,4 +1,4 @@
-// Package golden has messages of real Kafka clients, and tests that the .golden file beside each
+// Package golden has subscriptions of real Kafka clients, and tests that the .golden file beside each
 // says what its bytes say. It decodes them with franz-go, so the expected values do not come
 // from Muster's own decoder, which is tested against them. "make golden" writes the files.
 package golden
@@ -28,24 +28,18 @@ func TestMessages(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			var m message
-			if strings.HasPrefix(name, "asg-") {
-				m.Assignment, err = decodeAssignment(content)
-			} else {
-				m.Subscription, err = decodeSubscription(content)
-			}
+			decoded, err := decodeSubscription(content)
 			if err != nil {
-				t.Fatalf("%s is not valid (the name of an assignment must begin with asg-): %v", file, err)
+				t.Fatalf("%s is not a valid subscription: %v", file, err)
 			}
-			goldie.New(t, goldie.WithFixtureDir(".")).AssertJson(t, name, m)
+			goldie.New(t, goldie.WithFixtureDir(".")).AssertJson(t, name, message{decoded})
 		})
 	}
 }
 
 // message is the content of a .golden file. A field is null if the message does not have it.
 type message struct {
-	Subscription *subscription `json:"subscription,omitempty"`
-	Assignment   *assignment   `json:"assignment,omitempty"`
+	Subscription *subscription `json:"subscription"`
 }
 
 type subscription struct {
@@ -55,12 +49,6 @@ type subscription struct {
 	OwnedPartitions []partitions `json:"ownedPartitions"`
 	GenerationID    *int32       `json:"generationId"`
 	RackID          *string      `json:"rackId"`
-}
-
-type assignment struct {
-	Version            int16        `json:"version"`
-	AssignedPartitions []partitions `json:"assignedPartitions"`
-	UserData           []byte       `json:"userData"`
 }
 
 type partitions struct {
@@ -93,18 +81,4 @@ func decodeSubscription(content []byte) (*subscription, error) {
 	}
 	s.RackID = whole.Rack
 	return s, nil
-}
-
-func decodeAssignment(content []byte) (*assignment, error) {
-	var m kmsg.ConsumerMemberAssignment
-	if err := m.ReadFrom(content); err != nil {
-		return nil, err
-	}
-
-	a := &assignment{Version: m.Version, AssignedPartitions: []partitions{}, UserData: m.UserData}
-	for _, topic := range m.Topics {
-		numbers := append([]int32{}, topic.Partitions...)
-		a.AssignedPartitions = append(a.AssignedPartitions, partitions{topic.Topic, numbers})
-	}
-	return a, nil
 }

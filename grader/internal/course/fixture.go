@@ -11,18 +11,11 @@ import (
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
-	"muster/grader/internal/kafka/wire"
 )
 
 // ExpectedSuffix ends the name of the file that says what a .bin file means. Goldie writes it; see
 // golden/golden_test.go.
 const ExpectedSuffix = ".golden"
-
-// expected is the content of such a file.
-type expected struct {
-	Subscription *wire.Subscription `json:"subscription"`
-	Assignment   *wire.Assignment   `json:"assignment"`
-}
 
 // readFixtures returns a copy of a test for each subscription in the golden files that match a
 // pattern. Each .bin must have its .golden, which must say what the bytes say.
@@ -50,16 +43,14 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 		test.File = path.Join(l.golden.name, name)
 		test.Line = 0
 
-		d, req, err := readFixture(l.golden, stem)
+		req, err := readFixture(l.golden, stem)
 		if err != nil {
 			l.fault(test.File, 0, err.Error(), "run: make golden")
 			return nil
 		}
-		if d.Subscription != nil { // assignments are for the tests of package wire
-			test.Name = stem
-			l.course.publish(&test, judgedByReference(req)[0])
-			tests = append(tests, &test)
-		}
+		test.Name = stem
+		l.course.publish(&test, judgedByReference(req)[0])
+		tests = append(tests, &test)
 	}
 
 	if tests == nil {
@@ -69,31 +60,29 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	return tests
 }
 
-// readFixture reads a message and its description. It returns an error if they do not
+// readFixture reads a subscription and its description. It returns an error if they do not
 // say the same.
-func readFixture(files fs.FS, stem string) (d expected, req group.Request, err error) {
+func readFixture(files fs.FS, stem string) (req group.Request, err error) {
 	req.Op = group.Decode
 	if req.Metadata, err = fs.ReadFile(files, stem+".bin"); err != nil {
-		return d, req, err
+		return req, err
 	}
 
 	content, err := fs.ReadFile(files, stem+ExpectedSuffix)
 	if errors.Is(err, fs.ErrNotExist) {
-		return d, req, errors.New("there is no .golden file that describes it")
+		return req, errors.New("there is no .golden file that describes it")
 	} else if err != nil {
-		return d, req, err
-	}
-	if err := json.Unmarshal(content, &d); err != nil || (d.Subscription == nil) == (d.Assignment == nil) {
-		return d, req, errors.New("its .golden file does not describe one subscription or one assignment")
+		return req, err
 	}
 
-	if s := d.Subscription; s != nil {
-		described := &group.Subscription{Version: s.Version, Topics: s.Topics, UserData: s.UserData}
-		if differences := reference.Judge(req, group.Answer{Subscription: described}); differences != nil {
-			return d, req, errors.New("its .golden file does not say what the bytes say: " + differences[0])
-		}
+	var described struct{ Subscription *group.Subscription }
+	if err := json.Unmarshal(content, &described); err != nil || described.Subscription == nil {
+		return req, errors.New("its .golden file does not describe a subscription")
 	}
-	return d, req, nil
+	if differences := reference.Judge(req, group.Answer{Subscription: described.Subscription}); differences != nil {
+		return req, errors.New("its .golden file does not say what the bytes say: " + differences[0])
+	}
+	return req, nil
 }
 
 // checkHiddenFixtures adds a fault for each fixture of a hidden rule that a public rule takes too.

@@ -92,8 +92,8 @@ func kafkaSubscriptions(t *testing.T) []group.Request {
 
 	golden := os.DirFS(filepath.Join(gradertest.Root(), "golden"))
 	files, err := fs.Glob(golden, "*.bin")
-	if err != nil || len(files) < 90 {
-		t.Fatalf("got %d golden files and error %v, want at least 90 files", len(files), err)
+	if err != nil || len(files) < 60 {
+		t.Fatalf("got %d golden files and error %v, want at least 60 files", len(files), err)
 	}
 
 	for _, file := range files {

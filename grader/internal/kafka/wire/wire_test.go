@@ -15,7 +15,7 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// fixture is a message from the golden folder, with the content that the .golden
+// fixture is a subscription from the golden folder or an assignment from testdata, with the content that the .golden
 // file beside it describes.
 type fixture struct {
 	name         string
@@ -39,17 +39,19 @@ func (f fixture) unknownBytes() int {
 
 func fixtures(t testing.TB) []fixture {
 	t.Helper()
-	files, err := filepath.Glob("../../../../golden/*.bin")
-	if err != nil || len(files) < 80 {
-		t.Fatalf("got %d golden files and error %v, want at least 80 files", len(files), err)
+	subscriptions, _ := filepath.Glob("../../../../golden/*.bin") // both patterns are valid
+	assignments, _ := filepath.Glob("testdata/assignments/*.bin")
+	if len(subscriptions) < 60 || len(assignments) < 20 {
+		t.Fatalf("there are only %d subscriptions and %d assignments", len(subscriptions), len(assignments))
 	}
 
 	var out []fixture
-	for _, file := range files {
-		f := fixture{name: strings.TrimSuffix(filepath.Base(file), ".bin")}
-		if f.bin, err = os.ReadFile(file); err != nil {
+	for _, file := range append(subscriptions, assignments...) {
+		bin, err := os.ReadFile(file)
+		if err != nil {
 			t.Fatal(err)
 		}
+		f := fixture{name: strings.TrimSuffix(filepath.Base(file), ".bin"), bin: bin}
 
 		text, err := os.ReadFile(strings.TrimSuffix(file, ".bin") + ".golden")
 		if err != nil {
