@@ -35,17 +35,21 @@ func (p *parser) run(source string) {
 	os.Unsetenv("GODOG_TESTED_PACKAGE")
 }
 
-func (p *parser) startScenario(sc *godog.ScenarioContext) {
+// defineSteps empties the draft, and defines the steps that fill it.
+func (p *parser) defineSteps(sc *godog.ScenarioContext) {
 	*p.draft = draft{
 		allowsSources: p.limits.sources,
 		room:          quota(p.limits.scenario),
 		topicIndex:    map[string]int{},
 		memberIndex:   map[string]int{},
 	}
-
 	for _, s := range p.steps {
 		sc.Step(s.pattern, s.function)
 	}
+}
+
+func (p *parser) startScenario(sc *godog.ScenarioContext) {
+	p.defineSteps(sc)
 	sc.StepContext().Before(p.beforeStep)
 	sc.StepContext().After(p.afterStep)
 	sc.After(p.afterScenario)

@@ -1,0 +1,85 @@
+package steps
+
+import (
+	"context"
+	"io"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/cucumber/godog"
+	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/grading"
+	"muster/grader/internal/report"
+	"muster/grader/internal/student"
+)
+
+// The program refuses newer versions and sorts the members backwards, so it fails scenarios, fixtures and
+// random tests.
+func TestGodogAgreesWithTheGrader(t *testing.T) {
+	wrong := gradertest.Solution(t, gradertest.Descending, gradertest.Edit{Old: "s.Version < 0", New: "s.Version < 0 || s.Version > 2"})
+
+	byGodog, byGrader := failsInGodog(t, wrong), failsInGrader(t, wrong)
+	for _, name := range []string{"Consumer 10 comes before consumer 2", "Random groups"} {
+		if !slices.Contains(byGodog, name) {
+			t.Errorf("%q passes in godog", name)
+		}
+	}
+	if diff := cmp.Diff(byGrader, byGodog); diff != "" {
+		t.Errorf("the scenarios that fail (-grader +godog):\n%s", diff)
+	}
+}
+
+// failsInGodog returns the names of the scenarios that fail in the levels with points, in order.
+func failsInGodog(t *testing.T, submission string) []string {
+	program, stop, err := Start(t.Context(), gradertest.Features(), submission)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stop()
+
+	var failed []string
+	levels, _ := filepath.Glob(filepath.Join(gradertest.Features(), "[123]-*")) // the pattern is valid
+	suite := godog.TestSuite{
+		Options: &godog.Options{Paths: levels, Format: "progress", Output: io.Discard, Strict: true},
+		ScenarioInitializer: func(sc *godog.ScenarioContext) {
+			program.InitializeScenario(sc)
+			sc.After(func(ctx context.Context, s *godog.Scenario, err error) (context.Context, error) {
+				if err != nil {
+					failed = append(failed, s.Name)
+				}
+				return ctx, nil
+			})
+		},
+	}
+	if suite.Run() == 0 {
+		t.Error("godog's verdict is that the program passes")
+	}
+	return failed
+}
+
+// failsInGrader returns the same for the grader, in which each fixture is a test of its own.
+func failsInGrader(t *testing.T, submission string) []string {
+	c, err := grading.LoadCourse(course.Sources{Features: gradertest.Features()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := grading.Grade(t.Context(), submission, grading.Loaded(c), grading.Settings{Limits: student.DefaultLimits()})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var failed []string
+	for _, test := range r.Tests {
+		if test.Kind == course.Fixture {
+			test.Name = "Subscriptions of real clients"
+		}
+		if test.Status != report.Passed {
+			failed = append(failed, test.Name)
+		}
+	}
+	return slices.Compact(failed)
+}
