@@ -135,8 +135,8 @@ func (p storedPart) checkComplete() error {
 func (s Store) Merge(parts Parts) error {
 	whole := parts.Whole()
 	if s.HasOtherSeed(whole) {
-		return fmt.Errorf("%s has results of another seed: grade the parts with that one, "+
-			"or choose another folder with --out", s.Dir)
+		return fmt.Errorf("%s has results of another seed: grade the parts with that one in %s, "+
+			"or choose another folder with --out", s.Dir, SeedVariable)
 	}
 
 	// The seed may have been kept back when the parts were collected. Merging does not need it.

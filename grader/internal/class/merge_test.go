@@ -35,6 +35,18 @@ func TestMerge(t *testing.T) {
 	}
 }
 
+func TestMergeKeepsSeedsApart(t *testing.T) {
+	class := fakeClass(t, 2)
+	other := fakeBatch(t, class, Whole)
+	other.Part.Seed = SeedSum(8)
+
+	parts, err := ReadParts([]string{run(t, fakeBatch(t, class, Whole))}, usualTerms.Grader)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantError(t, Store{Dir: run(t, other)}.Merge(parts), "another seed")
+}
+
 func TestShardsKeepApart(t *testing.T) {
 	first := Shard{Index: 1, Count: 2}
 	store := Store{Dir: run(t, fakeBatch(t, fakeClass(t, 2), first))}

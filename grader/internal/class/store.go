@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/gofrs/flock"
 
@@ -104,8 +105,8 @@ func (s Store) Lock() (unlock func(), err error) {
 }
 
 // Admit prepares the store for a part, with a gradebook to fill in or nil. A store is for one
-// assignment of one class, so Admit returns an error if it has results of another: they would be
-// deleted, and its history would take the wrong cells for Muster's. The caller must hold the lock.
+// assignment of one class, so Admit returns an error if it has results of another. The caller must
+// hold the lock.
 func (s *Store) Admit(p Part, book *gradebook.Book) error {
 	const advice = "Give each assignment and section a folder of its own, with --out"
 
@@ -116,7 +117,7 @@ func (s *Store) Admit(p Part, book *gradebook.Book) error {
 				"gradebook counts as entered by hand: %w", s.path(historyFile), err)
 		}
 		if err := book.Recall(history); err != nil {
-			return fmt.Errorf("%s has the results of %w. %s", s.Dir, err, advice)
+			return fmt.Errorf("%s has other results: %w. %s", s.Dir, err, advice)
 		}
 	}
 	s.book = book
@@ -126,7 +127,7 @@ func (s *Store) Admit(p Part, book *gradebook.Book) error {
 	earlier, ok := s.earlierPart()
 	canCompare := ok && len(history.Scores) == 0 && earlier.Shard == Whole && p.Shard == Whole
 	if canCompare && !export.IsSameClass(earlier.Names(), p.Names()) {
-		return fmt.Errorf("%s has the results of other students than those in this export. %s", s.Dir, advice)
+		return fmt.Errorf("%s has other results: they are of other students than this export. %s", s.Dir, advice)
 	}
 	return nil
 }
@@ -211,7 +212,8 @@ func (s Store) begin(p Part) error {
 }
 
 // oldFiles returns the names of the files that begin removes. The summary stays until the next
-// one is compared with it. So do the files of a student whose record belongs to the part.
+// one is compared with it. So do the files of a student whose record belongs to the part. With a
+// gradebook, the files of students who are not in the export stay too, since their scores do.
 func (s Store) oldFiles(p Part) []string {
 	old, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
 	old = append(old, classFiles...)
@@ -221,15 +223,18 @@ func (s Store) oldFiles(p Part) []string {
 		}
 	}
 
-	current := map[string]bool{}
+	isCurrent := map[string]bool{}
 	for _, u := range p.Uploads {
-		if _, err := s.read(p, u.Name); err == nil {
-			current[u.Name+".json"], current[u.Name+".html"], current[u.Name+".md"] = true, true, true
-		}
+		_, err := s.read(p, u.Name)
+		isCurrent[u.Name] = err == nil
 	}
+
 	entries, _ := os.ReadDir(s.path(summary.StudentsFolder))
 	for _, entry := range entries {
-		if !current[entry.Name()] && isStudentFile(entry) {
+		name := strings.TrimSuffix(entry.Name(), filepath.Ext(entry.Name()))
+		current, isInExport := isCurrent[name]
+		stays := current || !isInExport && s.book != nil && name != "" // a temporary file has no name
+		if !stays && isStudentFile(entry) {
 			old = append(old, filepath.Join(summary.StudentsFolder, entry.Name()))
 		}
 	}

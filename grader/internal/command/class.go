@@ -221,7 +221,7 @@ func (c *classCommand) admit(part class.Part, book *gradebook.Book) error {
 		return err
 	}
 	if c.store.HasOtherSeed(part) && !c.fresh {
-		return fmt.Errorf("%s has results of another seed. To go on with the one in its seed.txt, leave out --seed "+
+		return fmt.Errorf("%s has results of another seed. To go on with it, give the same one, or leave out --seed "+
 			"and %s. To replace that seed and all results, add --fresh; or choose another folder with --out",
 			c.store.Dir, class.SeedVariable)
 	}

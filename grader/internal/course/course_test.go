@@ -282,21 +282,24 @@ func TestSelect(t *testing.T) {
 }
 
 func TestHiddenFixtureStaysHidden(t *testing.T) {
-	const description = `{"subscription": {"version": 0, "topics": [], "userData": null}}`
-	const message = "\x00\x00\x00\x00\x00\x00\xff\xff\xff\xff"
-	golden := files{
-		"a.bin": message, "a.golden": description, "exam.bin": message, "exam.golden": description,
-		"hidden/b.bin": message, "hidden/b.golden": description,
-	}.Write(t, t.TempDir())
+	const description = `{"subscription": {"version": %d, "topics": [], "userData": null}}`
+	fixtures := files{}
+	for name, version := range map[string]byte{"a": 0, "exam": 1, "hidden/b": 2, "copies/a": 0} {
+		fixtures[name+".bin"] = string([]byte{0, version, 0, 0, 0, 0, 0xff, 0xff, 0xff, 0xff})
+		fixtures[name+".golden"] = fmt.Sprintf(description, version)
+	}
+	golden := fixtures.Write(t, t.TempDir())
 
-	for pattern, isRefused := range map[string]bool{"golden/exam*.bin": true, "golden/hidden/*.bin": false} {
+	for pattern, isRefused := range map[string]bool{
+		"golden/exam*.bin": true, "golden/copies/*.bin": true, "golden/hidden/*.bin": false,
+	} {
 		features := files{
 			"1-read/public.feature": many(`each subscription in "golden/*.bin"`, decoded),
 			"2-exam/secret.feature": "@hidden " + many(fmt.Sprintf("each subscription in %q", pattern), decoded),
 		}.Write(t, t.TempDir())
 
 		_, err := course.Load(course.Sources{Features: features, Golden: golden, AsHandedOut: true}, mistake.IDs())
-		const says = "golden/exam.bin: the hidden rule features/2-exam/secret.feature uses this file"
+		const says = ".bin: the hidden rule features/2-exam/secret.feature uses these bytes"
 		if (err != nil) != isRefused || isRefused && !strings.Contains(err.Error(), says) {
 			t.Errorf("%s: got %v", pattern, err)
 		}

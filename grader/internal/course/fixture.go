@@ -85,21 +85,24 @@ func readFixture(files fs.FS, stem string) (req group.Request, err error) {
 	return req, nil
 }
 
-// checkHiddenFixtures adds a fault for each fixture of a hidden rule that a public rule takes too.
-// The handout would have that fixture with its answer, and reports would show it.
+// checkHiddenFixtures adds a fault for each fixture of a hidden rule that a public rule takes too,
+// or of which it takes a copy. The handout would have those bytes with their answer.
 func (l *loader) checkHiddenFixtures() {
-	public := map[string]*Rule{} // by the file of a fixture
+	public := map[string]string{} // which rule takes which file, by the bytes
 	for rule, test := range l.course.Tests() {
 		if test.Kind == Fixture && !rule.Hidden {
-			public[test.File] = rule
+			public[string(test.Published.Request.Metadata)] = rule.File + " takes " + test.File
 		}
 	}
 
 	for rule, test := range l.course.Tests() {
-		if other := public[test.File]; other != nil && rule.Hidden {
-			problem := fmt.Sprintf("the hidden rule %s uses this file, but students would get it, "+
-				"because the public rule %s uses it too", rule.File, other.File)
-			l.fault(test.File, 0, problem, `move it and its .golden file to golden/hidden, `+
+		if test.Kind != Fixture || !rule.Hidden {
+			continue
+		}
+		if use, isPublic := public[string(test.Published.Request.Metadata)]; isPublic {
+			problem := fmt.Sprintf("the hidden rule %s uses these bytes, but students would get them, "+
+				"because the public rule %s", rule.File, use)
+			l.fault(test.File, 0, problem, `keep them and their .golden file only in golden/hidden, `+
 				`and write "golden/hidden/*.bin" in the hidden rule`)
 		}
 	}

@@ -40,7 +40,7 @@ func confirm(timedOut bool, control func() error, repeat func() (failed bool, er
 }
 
 // build builds a submission and starts it once. For a final score, it confirms a *student.Broken
-// before returning it.
+// before returning it. In both modes, any other error goes through assignBlame.
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
 	program, buildErr := buildAndStart(ctx, source, a.Limits)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
@@ -48,7 +48,7 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 	case buildErr == nil, isBroken && a.Mode == Practice, errors.Is(buildErr, student.ErrNoRuntime):
 		return program, buildErr
 	case !isBroken:
-		return nil, a.attribute(ctx, source, buildErr)
+		return nil, a.assignBlame(ctx, source, buildErr)
 	}
 
 	err := confirm(broken.TimedOut, a.buildControl(ctx, source), func() (bool, error) {
@@ -61,10 +61,10 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 	return program, buildErr
 }
 
-// attribute decides who is at fault for an error that has kept the grader from building at all. If
+// assignBlame decides who is at fault for an error that has kept the grader from building at all. If
 // the error is confirmed, its cause is in the upload, such as a folder that is called assign.py, and
-// attribute returns a *student.NoProgram. Otherwise it returns the error.
-func (a *attempt) attribute(ctx context.Context, source *submission.Submission, cause error) error {
+// the result is a *student.NoProgram. Otherwise it returns the error.
+func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission, cause error) error {
 	const maxColumns = 200
 
 	recurs := false

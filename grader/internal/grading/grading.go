@@ -31,9 +31,9 @@ import (
 type Mode int
 
 const (
-	// Practice is for a student who is waiting. Nothing is confirmed, and the run ends at the first
-	// timeout. The report then explains the timeout, and has no score unless all rules that count
-	// have run.
+	// Practice is for a student who is waiting. No failure of the program is confirmed, and the run
+	// ends at the first timeout. The report then explains the timeout, and has no score unless all
+	// rules that count have run.
 	Practice Mode = iota
 
 	// Final is for a score that somebody relies on. Every rule runs, a failed build, a crash or a

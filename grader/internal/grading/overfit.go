@@ -21,9 +21,19 @@ func (a *attempt) overfitted(
 ) []report.Overfit {
 	const sampleSize = 50
 
-	failed := failedKinds(results)
-	if len(failed[course.Scenario])+len(failed[course.Fixture]) > 0 {
-		return nil
+	hasScenario, failsRandom := map[group.Op]bool{}, map[group.Op]bool{}
+	for rule := range visible(results) {
+		for _, test := range rule.tests {
+			switch {
+			case !rule.Counts:
+			case test.Kind == course.Generated:
+				failsRandom[test.Op] = failsRandom[test.Op] || test.failed()
+			case !test.passed():
+				return nil
+			default:
+				hasScenario[test.Op] = true
+			}
+		}
 	}
 
 	isExplained := map[group.Op]bool{}
@@ -36,7 +46,7 @@ func (a *attempt) overfitted(
 
 	var found []report.Overfit
 	for _, op := range group.Ops {
-		if isExplained[op] || !slices.Contains(failed[course.Generated], op) {
+		if isExplained[op] || !hasScenario[op] || !failsRandom[op] {
 			continue
 		}
 
@@ -46,20 +56,6 @@ func (a *attempt) overfitted(
 		}
 	}
 	return found
-}
-
-// failedKinds returns the op of each visible test that counts and has not passed, by the kind of
-// the test.
-func failedKinds(results []*levelResult) map[course.Kind][]group.Op {
-	failed := map[course.Kind][]group.Op{}
-	for rule := range visible(results) {
-		for _, test := range rule.tests {
-			if rule.Counts && !test.passed() {
-				failed[test.Kind] = append(failed[test.Kind], test.Op)
-			}
-		}
-	}
-	return failed
 }
 
 // countWrong returns how many of the requests get a wrong answer. It stops at the first timeout.

@@ -73,7 +73,7 @@ type reportPage struct {
 	*Report
 	Cards    []problemView
 	Rules    []ruleView
-	Reasons  []reasons
+	Reasons  []scoreList
 	Exercise []lesson
 	Reading  *lesson // what the exercise says about the next level, if nothing is to fix
 }

@@ -18,8 +18,8 @@ func WriteNote(w io.Writer, r *Report) error {
 	n.firstProblem()
 	n.code(r.Build.Output)
 
-	for _, reasons := range r.scoreReasons() {
-		n.list(reasons.Title+":", reasons.Lines)
+	for _, list := range r.scoreReasons() {
+		n.list(list.Title+":", list.Lines)
 	}
 	if r.Verdict == Fail {
 		n.list("These tests fail:", n.failingTests())

@@ -7,20 +7,20 @@ import (
 	"muster/grader/internal/course"
 )
 
-// reasons are a list of sentences about a score.
-type reasons struct {
+// A scoreList is a list of sentences about a score.
+type scoreList struct {
 	Title string
 	Lines []string
 }
 
 // scoreReasons returns what a student who gets a score from the instructor wants to know: where the
 // points went, and why the score at home may have been another. It leaves out empty lists.
-func (r *Report) scoreReasons() []reasons {
-	all := []reasons{
+func (r *Report) scoreReasons() []scoreList {
+	all := []scoreList{
 		{Title: "Where you lost points", Lines: r.lostPoints()},
 		{Title: "If you saw another score", Lines: r.differences()},
 	}
-	return slices.DeleteFunc(all, func(list reasons) bool { return list.Lines == nil })
+	return slices.DeleteFunc(all, func(list scoreList) bool { return list.Lines == nil })
 }
 
 func (r *Report) lostPoints() []string {

@@ -133,16 +133,18 @@ func (f *filling) fill(row []cell, g Grade) {
 	}
 
 	before, isNumber := ParseNumber(old.text)
-	switch earlier := f.history.Scores[f.idOf(row)]; {
-	case isEmpty(old) && len(earlier) > 0:
-		last, _ := ParseNumber(earlier[len(earlier)-1])
-		change.Detail = fmt.Sprintf("got %s before, is now %s", f.format(last), f.format(score))
+	switch last, hasWritten := f.lastScore(row); {
+	case isEmpty(old) && hasWritten:
+		change.Detail = fmt.Sprintf("%s in an earlier run, %s now", f.format(last), f.format(score))
 		f.Refilled = append(f.Refilled, change)
 	case isEmpty(old) || isNumber && score == before:
 	case !f.isOwn(row, f.grade):
 		f.Replaced = append(f.Replaced, change)
 	case score < before:
 		f.Lowered = append(f.Lowered, change)
+	case last > before:
+		change.Detail += ". An earlier run has raised it too: if you have set it back, take it out of the import"
+		fallthrough
 	default:
 		f.Raised = append(f.Raised, change)
 	}
@@ -223,7 +225,7 @@ func (f *filling) comment(row []cell, g Grade, score string) {
 		return
 	}
 	if column := f.worksheet.comment; row[column].text == "" || f.isOwn(row, column) {
-		note := asHTML.Replace(f.scoreInWords(score) + " " + g.Comment)
+		note := asHTML.Replace(f.scoreInWords(score, g) + " " + g.Comment)
 		f.write(row, column, strings.Join(strings.Fields(note), " "))
 	}
 }
@@ -232,12 +234,18 @@ func (b *Book) format(score float64) string {
 	return strings.Replace(strconv.FormatFloat(score, 'f', -1, 64), ".", b.decimalMark, 1)
 }
 
-func (b *Book) scoreInWords(score string) string {
+// scoreInWords tells a student the text of their cell, and whether that is what the program earns.
+func (b *Book) scoreInWords(score string, g Grade) string {
 	number, ok := ParseNumber(score)
 	if !ok {
 		return fmt.Sprintf("Your score is %q.", score)
 	}
-	return fmt.Sprintf("Your score is %s of %s points.", b.format(number), b.format(b.maximum))
+
+	words := fmt.Sprintf("Your score is %s of %s points.", b.format(number), b.format(b.maximum))
+	if number != b.scoreOf(g) {
+		words += " Your instructor has set or kept it."
+	}
+	return words
 }
 
 // Cell returns what the filled gradebook has for the students of an upload. It returns "" if they
@@ -264,7 +272,7 @@ func (b *Book) Cell(upload string, g Grade) string {
 // platform will show it.
 func (b *Book) InWords(upload string, g Grade) string {
 	if cell := b.Cell(upload, g); cell != "" {
-		return b.scoreInWords(cell)
+		return b.scoreInWords(cell, g)
 	}
 	return fmt.Sprintf("Your program earns %s of %s points.", b.format(b.scoreOf(g)), b.format(b.maximum))
 }

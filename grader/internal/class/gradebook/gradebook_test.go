@@ -216,7 +216,8 @@ func TestRegrade(t *testing.T) {
 		"the teacher was first":                   {"80 80 80 kept", "80 90 80 kept"},
 		"the teacher takes the score not written": {first, "80 70 80 notLowered", "70 75 70 kept"},
 		"the teacher withholds a score":           {first, "- 80 80 refilled"},
-		"a trial that is not imported":            {first, "80 99 99 raised", "80 90 90 raised"},
+		"the teacher sets a score back":           {first, "80 90 90 raised", "80 90 90 raisedAgain"},
+		"a trial that is not imported":            {first, "80 99 99 raised", "80 90 90 raisedAgain"},
 		"a run in which she is not graded":        {first, "80 - 80 kept", "80 90 90 raised"},
 	} {
 		var history History
@@ -256,6 +257,9 @@ func listOf(o *Outcome, name string) string {
 		if slices.ContainsFunc(list, func(r Remark) bool { return r.Name == name }) {
 			found += title
 		}
+	}
+	if len(o.Raised) > 0 && strings.Contains(o.Raised[0].Detail, "if you have set it back") {
+		found += "Again"
 	}
 	if found == "" {
 		return "none"
@@ -364,7 +368,7 @@ func TestMoodleCommentsAndLocks(t *testing.T) {
 	third, outcome := run(strings.Replace(second, ",70,", ",90,", 1), 70, false)
 
 	want := strings.Replace(file, ",,100.00,Yes,-,-,",
-		`,90,100.00,Yes,-,-,"Your score is 90 of 100 points. Use &lt;, not &lt;=."`, 1)
+		`,90,100.00,Yes,-,-,"Your score is 90 of 100 points. Your instructor has set or kept it. Use &lt;, not &lt;=."`, 1)
 	if third != want || len(outcome.NotLowered) != 1 || !strings.Contains(outcome.Kept[0].Detail, "locked") {
 		t.Errorf("got %q and %+v", third, outcome)
 	}

@@ -33,7 +33,7 @@ func (b *Book) Recall(h History) error {
 		return nil
 	}
 	if h.Column != b.assignment() {
-		return fmt.Errorf("another assignment than %q", b.header[b.grade])
+		return fmt.Errorf("they are of another assignment than %q", b.header[b.grade])
 	}
 
 	var earlier, present []string
@@ -46,7 +46,7 @@ func (b *Book) Recall(h History) error {
 		}
 	}
 	if !export.IsSameClass(earlier, present) {
-		return errors.New("other students than those in this gradebook, so of another section or assignment")
+		return errors.New("they are of other students than this gradebook, or have the ids of another column")
 	}
 
 	b.history = h
@@ -90,6 +90,15 @@ func (b *Book) written(h History, column int) map[string][]string {
 // isOwn reports whether an earlier run has written what is in a cell.
 func (b *Book) isOwn(row []cell, column int) bool {
 	return slices.Contains(b.written(b.history, column)[b.idOf(row)], b.valueOf(row[column].text, column))
+}
+
+// lastScore returns the score that the latest of the earlier runs has written into a row, if any has.
+func (b *Book) lastScore(row []cell) (score float64, ok bool) {
+	scores := b.history.Scores[b.idOf(row)]
+	if len(scores) == 0 {
+		return 0, false
+	}
+	return ParseNumber(scores[len(scores)-1])
 }
 
 // remember adds the value of a cell to the history for the next run.

@@ -27,7 +27,7 @@ func (c *concern) add(name, detail string) {
 // concerns returns the concerns that apply to somebody. Students without a score come first.
 func (c *Class) concerns() []concern {
 	var (
-		notGraded = concern{Title: "Not graded", Why: "They have no score, not even 0."}
+		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}
 		untimely  = concern{Title: "Late or not submitted", Why: "They are graded like the others. You decide."}
 		skipped   = concern{Title: "Skipped files", Why: "These belong to no submission.", NoPages: true}
 		troubled  = concern{Title: "Feedback incomplete", Why: "The score stands, but the grader had trouble."}
@@ -165,16 +165,18 @@ func (c *Class) changedCells() []concern {
 	const (
 		aboutLowering  = "These would lose points, and keep their scores. To lower them all, add --lower."
 		aboutRefilling = "These cells are empty, but an earlier run has filled them. If you have withheld one of " +
-			"these scores, delete it from " + GradebookFile + ". If this gradebook is older than your last import, " +
-			"download it again and repeat the command."
+			"these scores, take its row and its page out of what you give back. If this gradebook is older " +
+			"than your last import, download it again and repeat the command."
 	)
+	isUnimported := len(o.Refilled) == o.Filled // as when the command is simply repeated
+
 	all := []concern{
-		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled}, // everybody, if nothing is imported yet
+		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled, InFull: !isUnimported},
 		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, InFull: true},
 		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: "You asked for this.", Who: o.Lowered, InFull: true},
 		{Title: "Replaced", Why: "You asked for this with --overwrite.", Who: o.Replaced, InFull: true},
-		{Title: "Kept", Why: "Muster has not written these, or has no new score.", Who: o.Kept, InFull: true},
+		{Title: "Kept", Why: "These are yours or locked, or there is no new score.", Who: o.Kept, InFull: true},
 	}
 	for i := range all {
 		all[i].NoPages = true

@@ -53,7 +53,7 @@ type Entry struct {
 	Next          string       `json:"next"`
 
 	Before *Entry  `json:"before,omitempty"` // in the previous run, if that was different
-	Gained float64 `json:"gained,omitempty"` // since then; see Class.scale
+	Gained float64 `json:"gained,omitempty"` // since then, unless there is a gradebook
 }
 
 // Card is one thing to teach, and the submissions that need it.
@@ -191,6 +191,8 @@ func (c *Class) Finish(previous *Class) {
 	c.findSame()
 	if previous != nil {
 		c.compare(previous)
+	}
+	if c.Gradebook == nil { // which has its own account of the changes
 		c.findGains()
 	}
 }

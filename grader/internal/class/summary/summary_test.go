@@ -83,7 +83,7 @@ func smallClass() *Class {
 		LeftOut: []gradebook.Remark{{Name: "ida", Detail: "no submission"}},
 		Missing: []gradebook.Remark{{Name: "ida"}},
 
-		Refilled:   []gradebook.Remark{{Name: "eve", Detail: "got 1.5 before, is now 1.5"}},
+		Refilled:   []gradebook.Remark{{Name: "eve", Detail: "1.5 in an earlier run, 1.5 now"}},
 		NotLowered: []gradebook.Remark{{Name: "hana", Detail: "5.00 (the program earns 0)"}},
 	}
 	c.Finish(previous)

@@ -52,7 +52,7 @@ type recording struct {
 const (
 	maxFields = 40      // of an event
 	maxField  = 500     // bytes
-	maxBytes  = 4 << 20 // of all events
+	maxBytes  = 2 << 20 // of all events
 )
 
 // newRecording reads the events in a program's output. If they are too many, it stops the recording.

@@ -33,8 +33,6 @@ func (c *Cmd) OutOfMemory() bool { return false }
 // Activity returns nothing: these systems do not tell.
 func (c *Cmd) Activity() (used time.Duration, ready bool) { return 0, false }
 
-func canChangeUser() bool { return false }
-
 // claimUser returns 0: programs run as the grader's user.
 func claimUser() (uid int, release func(), err error) { return 0, func() {}, nil }
 

@@ -16,7 +16,7 @@ const (
 
 var copyName = regexp.MustCompile(`^(.+?)(?:` + numberSuffix + `|` + wordSuffix + `|` + uuidSuffix + `)+(\.\w+)?$`)
 
-// withoutSuffixes returns the name that a file has had, if it is a copy.
+// withoutSuffixes returns a name without what may be the suffixes of a copy.
 func withoutSuffixes(name string) string { return copyName.ReplaceAllString(name, "$1$2") }
 
 // OriginalName returns the name of the starter's file of which a file is a copy, such as assign.go

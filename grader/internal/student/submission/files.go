@@ -154,8 +154,8 @@ func (s *Submission) findBinaries() {
 	var read int64
 	for _, name := range slices.Sorted(maps.Keys(s.unread)) {
 		f := s.unread[name]
-		if IsJunk(path.Base(name)) || slices.Contains(harmless, strings.ToLower(path.Ext(name))) {
-			continue
+		if IsJunk(path.Base(name)) || slices.Contains(harmless, strings.ToLower(path.Ext(name))) || isArchive(name) {
+			continue // an archive is in s.Ignored if it matters
 		}
 
 		if read += min(f.size, smallFile); read > maxBytes {

@@ -3,26 +3,32 @@ package submission
 import (
 	"path"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/student/archive"
 )
 
-// ignoredArchives returns the paths of the archives near a program that may hold other work.
+// ignoredArchives returns the paths of the archives in the upload that may hold other work than found.
 //
 // Loose files go before an archive, which is often an old ZipFile or a backup. But a platform may
 // keep a student's early files when the student adds the ZipFile, and only the student knows which
 // is newer. So the report names what was not graded.
 func (r *reader) ignoredArchives(found *Submission) []string {
-	near := found.folder.withAllBelow()
-	for f := found.folder.parent; f != nil; f = f.parent {
-		near = append(near, f)
+	r.readsCopy = true // the search for the program is over
+
+	// The program may lie in an archive, whose folders are not among those of the upload.
+	var folders []*folder
+	for f := found.folder; f != nil; f = f.parent {
+		if f.parent == nil || f.parent.nesting < f.nesting {
+			folders = append(folders, f.withAllBelow()...)
+		}
 	}
 
 	var ignored []string
-	for _, f := range near {
+	for _, f := range folders {
 		for _, name := range f.fileNames() {
 			file := path.Join(f.path, name)
-			if archive.HasExtension(name) && !r.skips(name) && !isBelow(found.Dir, file) && r.differs(f, name, found) {
+			if isArchive(name) && !r.skips(name) && !isBelow(found.Dir, file) && r.differs(f, name, found) {
 				ignored = append(ignored, file)
 			}
 		}
@@ -30,11 +36,19 @@ func (r *reader) ignoredArchives(found *Submission) []string {
 	return ignored
 }
 
-// withAllBelow returns f and all folders below it.
+// isArchive reports whether a file is named like an archive, also like one that cannot be read.
+func isArchive(name string) bool {
+	others := []string{".rar", ".7z", ".xz", ".bz2"}
+	return archive.HasExtension(name) || slices.Contains(others, strings.ToLower(path.Ext(name)))
+}
+
+// withAllBelow returns f and all folders below it that are the student's own.
 func (f *folder) withAllBelow() []*folder {
 	all := []*folder{f}
 	for _, name := range f.folderNames() {
-		all = append(all, f.folders[name].withAllBelow()...)
+		if !f.isBorrowed(name) {
+			all = append(all, f.folders[name].withAllBelow()...)
+		}
 	}
 	return all
 }

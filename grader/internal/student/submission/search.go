@@ -21,7 +21,6 @@ const starterFolder = "starter"
 // workExtensions are those of files that may hold a student's work.
 var workExtensions = []string{
 	".go", ".py", ".ipynb", ".js", ".mjs", ".ts", ".java", ".kt", ".rs", ".c", ".cpp", ".cs", ".rb",
-	".rar", ".7z", ".xz", ".bz2",
 }
 
 const whatToHandIn = "Hand in a folder, zip or tar.gz with Go files of package main, " +
@@ -259,7 +258,8 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 
 	for _, name := range slices.Concat(f.links, f.fileNames()) {
 		extension := strings.ToLower(path.Ext(name))
-		mayBeWork := slices.Contains(workExtensions, extension) || name == Other.MainFile()
+		mayBeWork := slices.Contains(workExtensions, extension) || name == Other.MainFile() ||
+			isArchive(name) && !archive.HasExtension(name)
 		isPresent := slices.ContainsFunc(present, func(l Language) bool { return l.hasExtension(name) })
 
 		switch {

@@ -46,7 +46,7 @@ type Submission struct {
 	Added    []string // the names of the Files that were added from the starter
 	LeftOut  []string // links and special files that are named like files of the program
 	Binaries []string // the files in Dir that are not text, whether the program needs them or not
-	Ignored  []string // archives beside or in Dir that may hold other work, by paths like Dir's
+	Ignored  []string // other archives that may hold other work, by paths like Dir's
 	Examples []byte   // the content of ExamplesFile; nil if there is none
 
 	// Dir is the program's folder as the student knows it. It begins with the path that

@@ -270,10 +270,15 @@ func TestIgnoredArchives(t *testing.T) {
 		files texts
 		want  string
 	}{
-		"beside":           {files: with(ZipFile, other), want: ZipFile},
-		"renamed":          {files: with("ann-final.zip", other), want: "ann-final.zip"},
-		"below":            {files: with("final/"+ZipFile, other), want: "final/" + ZipFile},
-		"above":            {files: handout(texts{"starter/assign.go": assignor, ZipFile: other}), want: ZipFile},
+		"beside":         {files: with(ZipFile, other), want: ZipFile},
+		"renamed":        {files: with("ann-final.zip", other), want: "ann-final.zip"},
+		"below":          {files: with("final/"+ZipFile, other), want: "final/" + ZipFile},
+		"above":          {files: handout(texts{"starter/assign.go": assignor, ZipFile: other}), want: ZipFile},
+		"packed twice":   {files: with(ZipFile, zipped(texts{ZipFile: other, "docs/a.txt": ""})), want: ZipFile},
+		"unknown format": {files: with("work.7z", "7z"), want: "work.7z"},
+		"in another folder": {
+			files: texts{"a/main.go": otherWork, "b/" + ZipFile: other, "b/notes/a.txt": ""}, want: "b/" + ZipFile,
+		},
 		"damaged":          {files: with(ZipFile, "PK"), want: ZipFile},
 		"the same program": {files: with(ZipFile, zipped(early))},
 		"no program":       {files: with("photos.zip", zipped(texts{"a.txt": ""}))},
