@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,29 +19,36 @@ type Member struct {
 
 type Assignment map[string]map[string][]int32
 
-// AssignRange is a student's range assignor. It has one of the most frequent mistakes.
+// AssignRange is a student's range assignor. It has the three most frequent mistakes.
 func AssignRange(topics []Topic, members []Member) (Assignment, error) {
-	slices.SortFunc(members, func(a, b Member) int {
-		return cmp.Or(number(a.ID)-number(b.ID), cmp.Compare(a.ID, b.ID))
-	})
+	// Mistake 1: Kafka sorts ids as text, so c10 comes before c2.
+	slices.SortFunc(members, byNumber)
 
+	// Mistake 3: a member that gets nothing must be in the result too.
 	result := Assignment{}
-	for _, m := range members {
-		result[m.ID] = map[string][]int32{}
-	}
 
-	for _, t := range topics {
-		var ids []string
-		for _, m := range members {
-			if slices.Contains(m.Topics, t.Name) {
-				ids = append(ids, m.ID)
-			}
+	// Mistake 2: the turn must begin again in each topic.
+	turn := 0
+
+	for _, topic := range topics {
+		ids := subscribers(topic, members)
+		if len(ids) == 0 {
+			continue
+		}
+
+		share := map[string]int{}
+		for range topic.Partitions {
+			share[ids[turn%len(ids)]]++
+			turn++
 		}
 
 		next := int32(0)
-		for i, id := range ids {
-			for range (int(t.Partitions) + len(ids) - 1 - i) / len(ids) {
-				result[id][t.Name] = append(result[id][t.Name], next)
+		for _, id := range ids {
+			for range share[id] {
+				if result[id] == nil {
+					result[id] = map[string][]int32{}
+				}
+				result[id][topic.Name] = append(result[id][topic.Name], next)
 				next++
 			}
 		}
@@ -50,7 +56,26 @@ func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 	return result, nil
 }
 
+func subscribers(topic Topic, members []Member) []string {
+	var ids []string
+	for _, m := range members {
+		if slices.Contains(m.Topics, topic.Name) {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
+}
+
+func byNumber(a, b Member) int {
+	if number(a.ID) != number(b.ID) {
+		return number(a.ID) - number(b.ID)
+	}
+	return strings.Compare(a.ID, b.ID)
+}
+
+// number returns the number at the end of an id such as consumer-10.
 func number(id string) int {
-	n, _ := strconv.Atoi(strings.TrimLeft(id, "abcdefghijklmnopqrstuvwxyz-"))
+	name := strings.TrimRight(id, "0123456789")
+	n, _ := strconv.Atoi(id[len(name):])
 	return n
 }

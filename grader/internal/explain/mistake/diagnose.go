@@ -138,7 +138,10 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 		case sameEntryForAll: // which hides how a topic is divided
 			return findings
 		case topicsNotIndependent:
-			findings[i] = *cmp.Or(plainMatch(ctx, program, op, true), &f)
+			if named := plainMatch(ctx, program, op, true); named != nil {
+				named.Shows = f.Shows // plain groups do not tell what it does with other subscriptions
+				findings[i] = *named
+			}
 		}
 	}
 	if f := plainMatch(ctx, program, op, false); f != nil {
