@@ -7,7 +7,7 @@ Instructors (grader/deploy/README.md)
   make class      grade a class: SUBMISSIONS=export.zip
 
 Everybody (grader/README.md lists the targets for contributors)
-  make demo       grade a short program that has a mistake
+  make demo       grade a short program that has three mistakes
   make test       test Muster itself
 
 Pass flags with ARGS, for example: make grade ARGS=--help
@@ -55,7 +55,7 @@ class: build
 # Contributors
 
 # Each of these targets runs the tests with the build tag of its name.
-TAGGED = hostile chaos roundtrip languages flakiness mutation diagnosis kafka interop browser rehearsal pictures
+TAGGED = slow hostile chaos roundtrip languages flakiness mutation diagnosis kafka interop browser rehearsal pictures
 
 # The packages in which goroutines share data.
 CONCURRENT = ./grader/internal/class ./grader/lab/...
@@ -63,11 +63,14 @@ CONCURRENT = ./grader/internal/class ./grader/lab/...
 .PHONY: test lint build build-lab race sandbox $(TAGGED) windows fuzz bench
 
 # Many tests wait for programs, so more of them run at a time than there are processors,
-# and those that wait longest begin. Vetting is a part of make lint.
+# and those that wait longest begin. Vetting is a part of make lint. The lab is a part of
+# make race, since its Kafka libraries take as long to compile as the whole grader.
 # The tests collect garbage as rarely as the grader does.
 test: export GOGC = 400
+test: override export SUBMISSION = solution
 test:
-	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./grader/e2e ./grader/lab/... ./...
+	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./grader/e2e/... ./grader/internal/... \
+		./grader/steps ./features ./golden ./solution ./starter
 
 lint:
 	$(GOLANGCI_LINT) run

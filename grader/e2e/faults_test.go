@@ -3,20 +3,26 @@ package e2e
 import (
 	"bytes"
 	"fmt"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"testing"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
 
 // The second rule of the design: a rule passes or fails, whatever happens in other rules. One
-// request has a fault, and it makes no difference which fault, or how heavy the program is.
+// request has a fault, and it makes no difference which fault.
 func TestFaultCostsOnlyItsRules(t *testing.T) {
 	t.Parallel()
-	c := must(shipped())
+	rules := gradertest.Tree{}
+	for _, name := range []string{"1-read/1-version", "1-read/2-one-topic", "2-range/1-ranges"} {
+		rules[name+".feature"] = gradertest.ReadFile(t, filepath.Join(gradertest.Features(), name+".feature"))
+	}
+	c := must(grading.LoadCourse(course.Sources{Features: rules.Write(t, t.TempDir())}))
 	planted := c.Levels[0].Rules[0].Tests[0].Published.Request.Metadata // the first request of all
 
 	faults := map[string]string{
@@ -25,41 +31,23 @@ func TestFaultCostsOnlyItsRules(t *testing.T) {
 		"hang":         "for {}",
 	}
 	if runtime.GOOS == "linux" { // elsewhere memory is not limited
-		faults["memory"] = "for { ballast = append(ballast, filled(1<<20)) }"
-	}
-	weights := map[string]string{
-		"light": "",
-		"heavy": "ballast = append(ballast, filled(100<<20)); for i := range uint64(300_000_000) { sum = sum*31 + i }",
+		faults["memory"] = "for all := [][]byte{}; ; { all = append(all, append([]byte{1}, make([]byte, 1<<20)...)) }"
 	}
 
 	for fault, code := range faults {
-		for weight, start := range weights {
-			t.Run(fault+", "+weight, func(t *testing.T) {
-				t.Parallel()
-				atRequest := fmt.Sprintf("if string(metadata) == %q { %s }", planted, code)
-				dir := gradertest.Solution(t,
-					gradertest.After(gradertest.DecodeBegins, atRequest),
-					gradertest.After("\treturn s, in.err\n}\n", fmt.Sprintf(heavyParts, start)))
-				checkOnlyRulesWith(t, planted, c, gradeWith(t, dir, c, final()))
-			})
-		}
+		t.Run(fault, func(t *testing.T) {
+			t.Parallel()
+			how := final()
+			if fault == "hang" {
+				how.Limits = impatient().Limits
+			}
+
+			atRequest := fmt.Sprintf("if string(metadata) == %q { %s }", planted, code)
+			dir := gradertest.Solution(t, gradertest.After(gradertest.DecodeBegins, atRequest))
+			checkOnlyRulesWith(t, planted, c, gradeWith(t, dir, c, how))
+		})
 	}
 }
-
-const heavyParts = `
-var ballast [][]byte
-var sum uint64
-
-func filled(n int) []byte {
-	b := make([]byte, n)
-	for i := range b {
-		b[i] = 1
-	}
-	return b
-}
-
-func init() { %s }
-`
 
 // checkOnlyRulesWith checks that exactly those rules fail in which some bytes are sent.
 func checkOnlyRulesWith(t *testing.T, planted []byte, c *course.Course, r *report.Report) {
@@ -97,28 +85,4 @@ func sends(rule *course.Rule, metadata []byte) bool {
 		}
 	}
 	return false
-}
-
-// Shrinking uses a short timeout, which a slow first answer must not turn into a false case.
-func TestHangIsShownOnARequestThatHangs(t *testing.T) {
-	t.Parallel()
-	dir := gradertest.Solution(t,
-		gradertest.After(gradertest.AssignBegins, "warmUp(); for len(members) == 3 {}"),
-		gradertest.After("// Topic is a topic and the number of its partitions.\n",
-			"var warmUp = sync.OnceFunc(func() { time.Sleep(300 * time.Millisecond) })"),
-		gradertest.ImportInAssign("sync"), gradertest.ImportInAssign("time"))
-
-	if r := grade(t, dir); len(r.Problems[0].Case.Members) != 3 {
-		t.Errorf("%s %s", r.Next, r.Problems[0].Case.Request)
-	}
-}
-
-func TestDebugOutputCostsNothing(t *testing.T) {
-	t.Parallel()
-	prints := `fmt.Printf("members: %v", members); for range members[:min(len(members), 100)] { fmt.Print(members) }`
-	dir := gradertest.Solution(t, gradertest.After(gradertest.AssignBegins, prints), gradertest.ImportInAssign("fmt"))
-
-	if r := grade(t, dir); r.Points != 100 {
-		t.Errorf("%d points. %s", r.Points, r.Next)
-	}
 }

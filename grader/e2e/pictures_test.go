@@ -100,5 +100,13 @@ func TestPictureOfTheLab(t *testing.T) {
 		gradertest.Evaluate[any](t, browser, fmt.Sprintf("document.querySelector(%q).click()", step.click))
 		time.Sleep(step.seconds * time.Second)
 	}
+
+	// The page replays these actions with the other protocol, and compares the two runs.
+	gradertest.Evaluate[any](t, browser, `{
+		const choice = document.querySelector("select")
+		choice.value = Array.from(choice.options).find((option) => option.text.includes("KIP-848")).value
+		choice.dispatchEvent(new Event("change", { bubbles: true }))
+	}`)
+	time.Sleep(35 * time.Second)
 	takePicture(t, browser, "lab.png")
 }

@@ -135,7 +135,6 @@ func TestDiagnosisInReadme(t *testing.T) {
 	withTrace := settings()
 	withTrace.Tracing = explain.TraceSymptoms
 	r := gradeWith(t, filepath.Join(gradertest.Root(), demo), must(shipped()), withTrace)
-	r.Source = strings.ReplaceAll(r.Source, filepath.ToSlash(r.Submission), demo)
 	r.Submission = demo
 
 	var screen strings.Builder

@@ -102,13 +102,19 @@ var screens = map[string]edits{
 	"cooperative-own-lost": {{Old: "if other != id && slices", New: "if other+id != id && slices"}},
 }
 
+// everydayScreens are those of a correct program and of each kind of help. The others are in
+// TestOtherScreens.
+var everydayScreens = []string{"right", "does-not-compile", "three-mistakes", "start-outside-of-the-loop", "crash"}
+
+func TestScreens(t *testing.T) { checkScreens(t, everydayScreens) }
+
 // The golden files have the screen that students read in many situations. They are
 // for people to read, too: each sentence must be true, and lead to the next step.
-func TestScreens(t *testing.T) {
+func checkScreens(t *testing.T, names []string) {
 	t.Parallel()
 	hanging := []string{"endless-loop", "round-robin-never-ends"}
 
-	for name, changes := range screens {
+	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			how := settings()
@@ -117,7 +123,7 @@ func TestScreens(t *testing.T) {
 			}
 			how.Tracing = explain.TraceSymptoms
 
-			dir := gradertest.Solution(t, changes...)
+			dir := gradertest.Solution(t, screens[name]...)
 			r := asStarter(gradeWith(t, dir, must(shipped()), how))
 
 			var screen bytes.Buffer

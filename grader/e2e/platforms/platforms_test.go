@@ -1,5 +1,5 @@
-// Package platforms tests the way from each platform's export to its gradebook, with real
-// programs and a small course. Package export has more shapes of uploads.
+// Package platforms tests the way from each platform's export to its gradebook, with a small
+// course. Package export has more shapes of uploads.
 package platforms
 
 import (
@@ -21,6 +21,9 @@ import (
 
 // TestMain lets the test binary be the grader too.
 func TestMain(m *testing.M) {
+	if len(os.Args) > 1 && os.Args[1] == "grade" && os.Getenv(withoutBuilds) != "" {
+		gradeWithoutBuild(os.Args[2:])
+	}
 	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") {
 		command.Main()
 	}
@@ -28,17 +31,19 @@ func TestMain(m *testing.M) {
 	gradertest.Main(m, nil)
 }
 
-// TestPlatforms runs the transcripts. They have the folders course, moodle-course, correct (the solution) and
-// wrong (it sorts the members backwards), the program $GRADER, the exports of a real Moodle in
-// $MOODLE, and more commands. They give
-// --unsafe to class, since the machine may have only the portable sandbox.
+func TestPlatforms(t *testing.T) { runScripts(t, "testdata") }
+
+// runScripts runs the transcripts in a folder. They have the folders course, moodle-course, right
+// (the solution) and wrong (it sorts the members backwards), the program $GRADER, the exports of a
+// real Moodle in $MOODLE, and more commands. They give --unsafe to class, since the machine may have
+// only the portable sandbox.
 //
 //	zip FILE FOLDER      pack what is in a folder
 //	unzip FILE FOLDER    unpack a zip file, and print its names
 //	edit FILE OLD NEW    replace a text in a file, which must have it
 //	cells FILE COLUMN... print some columns of a CSV file, counting from 1
 //	secret FILE OTHER... check that the text of a file is in none of the others
-func TestPlatforms(t *testing.T) {
+func runScripts(t *testing.T, dir string) {
 	t.Parallel()
 	folders := map[string]string{
 		"course":        filepath.Join("testdata", "course"),
@@ -48,7 +53,7 @@ func TestPlatforms(t *testing.T) {
 	}
 
 	testscript.Run(t, testscript.Params{
-		Dir:   "testdata",
+		Dir:   dir,
 		Setup: func(env *testscript.Env) error { return setUp(env, folders) },
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"zip": pack, "unzip": unpack, "edit": gradertest.EditFile, "cells": printCells, "secret": checkSecret,

@@ -13,7 +13,7 @@ import (
 )
 
 // Version is that of Muster.
-const Version = "2.0.0"
+const Version = "3.0.0"
 
 // Build returns the SHA-256 of this program's file, in hexadecimal.
 func Build() (string, error) {
