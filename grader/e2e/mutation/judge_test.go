@@ -15,9 +15,9 @@ import (
 
 // The kinds of statements.
 const (
-	byName      = "name"
-	byCondition = "condition"
-	bySize      = "size"
+	byName    = "name"
+	bySymptom = "symptom"
+	bySize    = "size"
 )
 
 // statement is something that a report says about a program.
@@ -34,8 +34,8 @@ func (g graded) statements() []statement {
 		if p.ID != "" && p.ID != mistake.Unknown {
 			all = append(all, statement{kind: byName, text: p.Title + " (" + p.ID + ")", wrong: g.falseName(p)})
 		}
-		if p.Condition != nil {
-			all = append(all, statement{kind: byCondition, text: p.Condition.Says, wrong: g.falseCondition(p)})
+		if p.ID == "" {
+			all = append(all, statement{kind: bySymptom, text: p.Title, wrong: falseSymptom(p)})
 		}
 		if p.ID == mistake.Unknown && strings.HasPrefix(p.Detail, "This case has") {
 			all = append(all, statement{kind: bySize, text: p.Detail, wrong: g.falseSize(p)})
@@ -64,9 +64,10 @@ func opOf(p explain.Problem) group.Op {
 	return p.Case.Origin.Request.Op
 }
 
-func (g graded) falseCondition(p explain.Problem) string {
-	if c := g.answers.About(opOf(p)).Filter(p.Condition.Contradicts).Smallest(); c != nil {
-		return "not here: " + show(c)
+// falseSymptom demands that the answer in the case is wrong. The sentence claims nothing of others.
+func falseSymptom(p explain.Problem) string {
+	if !p.Case.Origin.Wrong() {
+		return "this answer is correct: " + show(p.Case.Origin)
 	}
 	return ""
 }

@@ -43,11 +43,11 @@ func summarize(t *testing.T, wrong, correct []graded, mutants int) {
 	fmt.Printf("\n%d wrong programs, %.1f s each (median)\n", len(wrong), times[len(times)/2].Seconds())
 
 	row(t, "caught", wrong, graded.isCaught, always)
-	for _, kind := range []string{byName, byCondition, bySize} {
+	for _, kind := range []string{byName, bySymptom, bySize} {
 		row(t, "explained by a "+kind, wrong, says(kind), noTarget)
 	}
 	if mutants == 1 {
-		row(t, "explained by anything", wrong, says(byName, byCondition, bySize), always)
+		row(t, "explained by anything", wrong, says(byName, bySymptom, bySize), always)
 		row(t, "statements are true", statements, statement.isTrue, minTrue)
 	} else {
 		row(t, "statements are true", statements, statement.isTrue, noTarget)

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
-	"muster/grader/internal/explain/condition"
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/symptom"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/student"
@@ -125,12 +125,8 @@ func (d draft) problem(ctx context.Context) Problem {
 		p.Case.Bytes.markMisreading(*d.Knobs, c.Request.Metadata)
 	}
 
-	if d.ID == mistake.Unknown {
-		if p.Condition = condition.Describe(ctx, d.part.session, c, d.part.Cases); p.Condition != nil {
-			p.ID = ""
-			p.Title = p.Condition.Says
-			p.Exactly = p.Condition.Exactly
-		}
+	if says := symptom.Describe(c); d.ID == mistake.Unknown && says != "" {
+		p.ID, p.Title = "", says
 	}
 	if c.Got.Fault != nil {
 		p.describeFault(c, d.part.target.Built)
@@ -184,7 +180,7 @@ func (d draft) simplestCase(ctx context.Context) *counterexample.Case {
 	// its smaller case must also fail in the same way as the first.
 	return counterexample.Shrink(ctx, d.part.session, start, func(c *counterexample.Case) bool {
 		isSame := d.Shows(c) && isSameFault(c.Got.Fault, start.Got.Fault)
-		isAlike := (c.Got.Refusal == "") == (start.Got.Refusal == "") && condition.FailsAsEarly(c, start)
+		isAlike := (c.Got.Refusal == "") == (start.Got.Refusal == "") && symptom.FailsAsEarly(c, start)
 		return isSame && (d.ID != mistake.Unknown || isAlike)
 	})
 }

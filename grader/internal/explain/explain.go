@@ -5,7 +5,7 @@
 //
 //   - counterexample holds the answers, and shrinks a failing case.
 //   - mistake names a known mistake, by hypotheses and by metamorphic tests.
-//   - condition describes a wrong answer that has no name, and says when it occurs.
+//   - symptom describes a wrong answer that has no name.
 //   - trace shows the student's code with its values on the failing case.
 package explain
 
@@ -102,7 +102,7 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 }
 
 // gather sends the unsent requests of the failed rules, and adds the answers to the part. The score
-// needs only the first wrong answer of each test, but a name or a condition needs many.
+// needs only the first wrong answer of each test, but a name needs many.
 func (p *Part) gather(ctx context.Context) {
 	p.Rules = slices.Clone(p.Rules)
 	for i, rule := range p.Rules {

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 
-	"muster/grader/internal/explain/condition"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
 )
@@ -16,7 +15,7 @@ type Problem struct {
 	Level string `json:"level"` // the id of the level of Rule
 	Rule  string `json:"rule"`  // the first rule that fails because of it
 
-	ID     string `json:"id"`     // of the mistake; empty if Title is a condition
+	ID     string `json:"id"`     // of the mistake; empty if Title only describes the answer in Case
 	Title  string `json:"title"`  // what the program does
 	What   string `json:"what"`   // the rule that this breaks; may be empty
 	Hint   string `json:"hint"`   // what to change; may be empty
@@ -34,14 +33,10 @@ type Problem struct {
 	// Distinct says that the problem is known to be one mistake, with no other hidden behind it.
 	Distinct bool `json:"distinct"`
 
-	Exactly  bool `json:"exactly"`  // the condition holds for these wrong answers and no others
-	Explains int  `json:"explains"` // how many wrong answers it can be a reason for
-	Of       int  `json:"of"`       // how many wrong answers to its kind of request were examined
+	Explains int `json:"explains"` // how many wrong answers it can be a reason for
+	Of       int `json:"of"`       // how many wrong answers to its kind of request were examined
 
 	Case *Counterexample `json:"case"` // the simplest case in which the problem shows, or nil
-
-	// Condition is what Title says about when the program is wrong, or nil.
-	Condition *condition.Condition `json:"-"`
 
 	// Only the first problem has a worked answer and a trace.
 	Worked []string     `json:"worked,omitempty"` // the way to the correct answer to Case, or to a first example

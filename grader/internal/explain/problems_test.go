@@ -93,21 +93,6 @@ func TestTooManyPartitionsAreNoFaultOfForm(t *testing.T) {
 	}
 }
 
-func TestConditionCanBeAboutWhatMembersHad(t *testing.T) {
-	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
-		for _, topic := range req.Topics {
-			if len(req.Before()[0].Owners(topic.Name)) > 0 {
-				return group.Answer{Refusal: "owned"}
-			}
-		}
-		return reference.Leader{}.Answer(req)
-	})
-
-	p := firstProblem(t, program, group.Sticky, (*counterexample.Case).Wrong)
-	if !strings.Contains(p.Title, "a member had a partition before") {
-		t.Errorf("the title is %q", p.Title)
-	}
-}
 
 // Version 0 would make a simpler case, but that is wrong for a reason of a later step.
 func TestShrinkingKeepsTheFirstWrongField(t *testing.T) {

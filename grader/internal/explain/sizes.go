@@ -60,8 +60,7 @@ func largeSizes(req group.Request) []string {
 }
 
 // describeSize adds the sizes of a case that stays large after shrinking, since they are then the
-// best clue. A condition that was learnt from the few large cases would mislead, so a problem
-// without a name gets a title about the size instead.
+// best clue. A problem without a name gets a title about the size.
 func (p *Problem) describeSize(c *counterexample.Case) {
 	sizes := largeSizes(c.Request)
 	if sizes == nil {
@@ -72,7 +71,6 @@ func (p *Problem) describeSize(c *counterexample.Case) {
 		p.ID = mistake.Unknown
 		p.Title = "Your answer to a large case is wrong"
 		p.What = "The grader looked for a small case that fails in the same way, and found none."
-		p.Condition, p.Exactly = nil, false
 	}
 
 	p.Detail = strings.TrimSpace("This case has " + text.Enumerate(sizes) + ". " + p.Detail)

@@ -18,7 +18,6 @@ type Document struct {
 type conditionJSON struct {
 	Level    string                  `json:"level"`
 	Says     string                  `json:"says"`
-	Exactly  bool                    `json:"exactly"`
 	Explains int                     `json:"explains"`
 	Of       int                     `json:"of"`
 	Case     *explain.Counterexample `json:"case"`
@@ -36,7 +35,7 @@ func (r *Report) Document() Document {
 			d.Mistakes = append(d.Mistakes, p)
 		} else {
 			d.Conditions = append(d.Conditions, conditionJSON{
-				Level: p.Level, Says: p.Title, Exactly: p.Exactly, Explains: p.Explains, Of: p.Of, Case: p.Case,
+				Level: p.Level, Says: p.Title, Explains: p.Explains, Of: p.Of, Case: p.Case,
 			})
 		}
 	}

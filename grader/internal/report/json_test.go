@@ -23,7 +23,7 @@ func TestFixedFields(t *testing.T) {
 		"checks":               "kind name rule file line tags status message bonus",
 		"mistakes":             "id title what hint lesson detail explains of",
 		"mistakes case":        "request expected got",
-		"conditions":           "says exactly explains of case",
+		"conditions":           "says explains of case",
 		"counterexample":       "request expected got",
 		"counterexample bytes": "hex fields mark wrong",
 	} {

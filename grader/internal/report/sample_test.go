@@ -122,7 +122,7 @@ func oneMistake() *Report {
 	return r
 }
 
-// twoProblems begins with a condition, which has a trace.
+// twoProblems begins with a symptom, which has a trace.
 func twoProblems() *Report {
 	const code = "if length < -1 {"
 	req := group.Request{Op: group.Decode, Metadata: wire.AppendHead(nil, group.Subscription{})}
@@ -131,7 +131,6 @@ func twoProblems() *Report {
 		Rule:     "User data",
 		Title:    "You return empty user data instead of null.",
 		Lesson:   "starter/README.md#the-bytes-of-a-subscription",
-		Exactly:  true,
 		Explains: 9,
 		Of:       9,
 		Case:     drawn(req, group.Answer{Subscription: &group.Subscription{UserData: []byte{}}}),

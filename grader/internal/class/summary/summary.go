@@ -123,7 +123,7 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	c.Submissions = append(c.Submissions, e)
 }
 
-// cardFor returns the empty card of a problem. Conditions are worded for one program, and
+// cardFor returns the empty card of a problem. Symptoms are worded for one case, and
 // would spread one mistake over many cards; they share the card of their rule.
 func cardFor(p explain.Problem) Card {
 	isNamed := p.ID != "" && p.ID != mistake.Unknown

@@ -1,4 +1,4 @@
-package condition
+package symptom
 
 import (
 	"slices"
@@ -15,7 +15,7 @@ import (
 
 func checkMutant(t *testing.T, program gradertest.LeaderFunc, op group.Op, want string) {
 	t.Helper()
-	if got := sentences(t, program, op); got != want {
+	if got := sentenceFor(program, op); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
@@ -73,31 +73,19 @@ func TestMutantsInDecodeSubscription(t *testing.T) {
 	}{
 		{
 			mutant: refuses(func(s subscription) bool { return s.UserData == nil }),
-			want:   "You refuse valid bytes, exactly when the user data is null.",
-		},
-		{
-			mutant: refuses(func(s subscription) bool { return s.Version == 0 }),
-			want:   "You refuse valid bytes, exactly when the version is 0.",
-		},
-		{
-			mutant: refuses(func(s subscription) bool { return len(s.Topics) == 0 }),
-			want:   "You refuse valid bytes, exactly when there is no topic.",
-		},
-		{
-			mutant: refuses(func(s subscription) bool { return s.UserData == nil || s.Version == 0 }),
 			want:   "In this case, you refuse valid bytes.",
 		},
 		{
 			mutant: keepsLastTopicOrCrashes,
-			want:   "Your program crashes on valid bytes, exactly when the user data is null.",
+			want:   "In this case, your program crashes on valid bytes.",
 		},
 		{
 			mutant: sortsTopics,
-			want:   "You return the topics in the wrong order, exactly when the topics are not in alphabetical order.",
+			want:   "In this case, you return the topics in the wrong order.",
 		},
 		{
 			mutant: neverMovesOn,
-			want:   "You return no topics, exactly when the version is 0 and there is at least one topic.",
+			want:   "In this case, you return no topics.",
 		},
 	} {
 		checkMutant(t, decoder(c.mutant), group.Decode, c.want)
@@ -108,8 +96,7 @@ func TestMutantsInAssignRange(t *testing.T) {
 	for _, c := range []struct{ mutant, want string }{
 		{
 			mutant: "start is not reset",
-			want: "You hand out partitions that do not exist, exactly when the topic has partitions to share out " +
-				"and an earlier topic has subscribers and partitions.",
+			want:   "In this case, you hand out partitions that do not exist.",
 		},
 		{
 			mutant: "= for append",
@@ -117,8 +104,7 @@ func TestMutantsInAssignRange(t *testing.T) {
 		},
 		{
 			mutant: "= for append of partitions",
-			want: "No subscriber gets more than one partition of a topic, " +
-				"exactly when there are more partitions than subscribers and the topic has at least one subscriber.",
+			want:   "In this case, no subscriber gets more than one partition of a topic.",
 		},
 		{
 			mutant: "<= for < in the comparison",
@@ -130,14 +116,11 @@ func TestMutantsInAssignRange(t *testing.T) {
 		},
 		{
 			mutant: "i < partitions gets one more",
-			want: "You hand out partitions that do not exist, " +
-				"exactly when there are at least as many partitions as subscribers " +
-				"and the topic has at least one subscriber.",
+			want:   "In this case, you hand out partitions that do not exist.",
 		},
 		{
 			mutant: "the last topic is lost",
-			want: "Nobody gets any partition of a topic, exactly when the topic has partitions to share out " +
-				"and the topic is the last in the list.",
+			want:   "In this case, nobody gets any partition of a topic.",
 		},
 		{
 			mutant: "the last member is lost",
@@ -145,26 +128,23 @@ func TestMutantsInAssignRange(t *testing.T) {
 		},
 		{
 			mutant: "stops at an unwanted topic",
-			want: "Nobody gets any partition of a topic, exactly when the topic has partitions to share out " +
-				"and an earlier topic has no subscribers.",
+			want:   "In this case, nobody gets any partition of a topic.",
 		},
 		{
 			mutant: "one subscriber is taken for no",
-			want: "Nobody gets any partition of a topic, exactly when the topic has only one subscriber " +
-				"and at least one partition.",
+			want:   "In this case, nobody gets any partition of a topic.",
 		},
 		{
 			mutant: "skips if there are too few",
-			want: "Nobody gets any partition of a topic, exactly when there are more subscribers than partitions " +
-				"and the topic has at least one partition.",
+			want:   "In this case, nobody gets any partition of a topic.",
 		},
 		{
 			mutant: "divides by zero",
-			want:   "Your program crashes, exactly when a topic has no subscribers.",
+			want:   "In this case, your program crashes.",
 		},
 		{
 			mutant: "leaves out idle members",
-			want:   "A member is missing from your answer, exactly when it subscribes to nothing.",
+			want:   "In this case, a member is missing from your answer.",
 		},
 		{
 			mutant: "the shares are in one array",

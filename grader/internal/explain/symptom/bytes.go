@@ -1,0 +1,64 @@
+package symptom
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/kafka/group"
+)
+
+// The symptoms of a program that runs, but has no usable answer.
+const (
+	timedOut  = "your program does not answer in time"
+	malformed = "your answer does not have the expected form"
+)
+
+func isValid(c *counterexample.Case) bool { return c.Expected.Subscription != nil }
+
+// checkBytes examines a wrong answer to group.Decode. The fields are in the order of the bytes,
+// since one wrong field spoils those after it.
+func checkBytes(c *counterexample.Case) checklist {
+	if !isValid(c) {
+		return checklist{
+			{"your program crashes on invalid bytes", c.Got.HasFault(group.Exited)},
+			{"you accept invalid bytes", c.Got.Fault == nil},
+			{timedOut, c.Got.HasFault(group.TimedOut)},
+			{malformed, c.Got.HasFault(group.Malformed)},
+			{"you do not return an error for invalid bytes", true},
+		}
+	}
+
+	want := c.Expected.Subscription
+	got := cmp.Or(c.Got.Subscription, want) // without an answer, no field is wrong
+	n := len(want.Topics)
+	hasSameNames := slices.Equal(sorted(got.Topics), sorted(want.Topics))
+
+	return checklist{
+		{"your program crashes on valid bytes", c.Got.HasFault(group.Exited)},
+		{timedOut, c.Got.HasFault(group.TimedOut)},
+		{malformed, c.Got.HasFault(group.Malformed)},
+		{"you refuse valid bytes", c.Got.Refusal != ""},
+
+		{"you return the wrong version", got.Version != want.Version},
+
+		{"you return no topics", n > 0 && len(got.Topics) == 0},
+		{"you return only the first topic", n > 1 && slices.Equal(got.Topics, want.Topics[:1])},
+		{"you return only the last topic", n > 1 && slices.Equal(got.Topics, want.Topics[n-1:])},
+		{"you return too few topics", len(got.Topics) < n},
+		{"you return too many topics", len(got.Topics) > n},
+		{"you return the topics in the wrong order", hasSameNames && !slices.Equal(got.Topics, want.Topics)},
+		{"you return a wrong topic name", !hasSameNames},
+
+		{"you return null instead of the user data", want.UserData != nil && got.UserData == nil},
+		{"you return empty user data instead of null", want.UserData == nil && isEmpty(got.UserData)},
+		{"you return the wrong user data", !bytes.Equal(got.UserData, want.UserData)},
+
+		{"your answer to valid bytes is wrong", true},
+	}
+}
+
+func isEmpty(userData []byte) bool { return userData != nil && len(userData) == 0 }
+
+func sorted[T cmp.Ordered](list []T) []T { return slices.Sorted(slices.Values(list)) }

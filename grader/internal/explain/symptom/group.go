@@ -1,0 +1,67 @@
+package symptom
+
+import (
+	"slices"
+
+	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+)
+
+// checkGroup examines a wrong answer for a valid group: as a whole, or else each topic and each
+// member.
+func checkGroup(c *counterexample.Case) []checklist {
+	noAssignment := checklist{
+		{"your program crashes", c.Got.HasFault(group.Exited)},
+		{timedOut, c.Got.HasFault(group.TimedOut)},
+		{malformed, c.Got.HasFault(group.Malformed)},
+		{"you return an error for a valid group", c.Got.Refusal != ""},
+	}
+
+	switch {
+	case c.Expected.Assignment == nil:
+		return nil
+	case c.Request.Op.HasManyAnswers():
+		rule := c.BrokenRule()
+		return []checklist{slices.Concat(noAssignment, checklist{
+			{"your assignment is not valid", rule == reference.Valid},
+			{"the members do not get equal shares", rule == reference.Balanced},
+			{"a partition moves without need", rule == reference.Unmoved},
+			{"your answer breaks a rule", true},
+		})}
+	case c.Got.Assignment == nil || c.HasStranger():
+		return []checklist{slices.Concat(noAssignment, checklist{
+			{"your answer has a member that is not in the group", c.HasStranger()},
+			{"you do not return an assignment", true},
+		})}
+	}
+
+	members := slices.SortedFunc(slices.Values(c.Request.Members), counterexample.CompareIDs)
+	var all []checklist
+	for _, t := range topicsOf(c.Request.Topics, members) {
+		all = append(all, checkTopic(c, t))
+	}
+	for _, m := range members {
+		all = append(all, checkMember(c, m.ID))
+	}
+	return all
+}
+
+// checkMember examines what a member gets. The symptoms of the topics cover the rest.
+func checkMember(c *counterexample.Case, id string) checklist {
+	topics := func(a group.Assignment) (n int) {
+		for _, partitions := range a[id] {
+			n += min(1, len(partitions))
+		}
+		return n
+	}
+
+	_, isThere := c.Got.Assignment[id]
+	got, want := topics(c.Got.Assignment), topics(c.Expected.Assignment)
+	return checklist{
+		{"a member is missing from your answer", !isThere},
+		{"a member gets partitions of only one topic", got == 1 && want > 1},
+		{"a member gets nothing", got == 0 && want > 0},
+		{"a member gets partitions of too few topics", got < want},
+	}
+}

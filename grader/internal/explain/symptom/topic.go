@@ -1,0 +1,129 @@
+package symptom
+
+import (
+	"slices"
+
+	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/kafka/group"
+)
+
+// topic is a topic of a group.
+type topic struct {
+	group.Topic
+	isListed    bool           // whether it has metadata
+	subscribers []group.Member // sorted by id
+}
+
+// topicsOf returns the topics of a request in their order, and then those without metadata.
+func topicsOf(listed []group.Topic, members []group.Member) []topic {
+	var topics []topic
+	for _, t := range listed {
+		topics = append(topics, topic{Topic: t, isListed: true})
+	}
+
+	for _, m := range members {
+		for _, name := range slices.Compact(sorted(counterexample.Subscribed(m))) {
+			i := slices.IndexFunc(topics, func(t topic) bool { return t.Name == name })
+			if i < 0 {
+				i = len(topics)
+				topics = append(topics, topic{Topic: group.Topic{Name: name}})
+			}
+			topics[i].subscribers = append(topics[i].subscribers, m)
+		}
+	}
+	return topics
+}
+
+// shares returns the partitions of each subscriber, in ascending order.
+func (t topic) shares(a group.Assignment) [][]int32 {
+	var shares [][]int32
+	for _, m := range t.subscribers {
+		shares = append(shares, slices.Sorted(slices.Values(a[m.ID][t.Name])))
+	}
+	return shares
+}
+
+// checkTopic examines how an answer divides a topic. It returns nil if that is correct.
+func checkTopic(c *counterexample.Case, t topic) checklist {
+	got, correct := t.division(c.Got.Assignment), t.shares(c.Expected.Assignment)
+	if got.toOthers == 0 && slices.EqualFunc(got.shares, correct, slices.Equal) {
+		return nil
+	}
+
+	n, m := int(t.Partitions), len(t.subscribers)
+	isShared := n > 0 && m > 0
+	isRange := !c.Request.Op.IsStrategy()
+	hasGaps := isRange && slices.ContainsFunc(got.shares, hasGap)
+
+	// Several subscribers share the topic, and each partition has one of them as its owner.
+	isDivided := n > 0 && m > 1 && got.existing == n && got.handedOut == n && got.toOthers == 0 && !hasGaps
+	inRanges := isDivided && isRange
+	hasCorrectSizes := slices.Equal(sorted(sizes(got.shares)), sorted(sizes(correct)))
+	hasCorrectRanges := slices.EqualFunc(inOrder(got.shares), inOrder(correct), slices.Equal)
+
+	return checklist{
+		{"you assign a topic that is not in the list of topics", !t.isListed},
+		{"a member that does not subscribe to the topic gets partitions", got.toOthers > 0},
+		{"nobody gets any partition of a topic", isShared && got.handedOut == 0},
+		{"the first subscriber gets the whole topic", isDivided && n > 1 && len(got.shares[0]) == n},
+		{"the last subscriber gets the whole topic", isDivided && n > 1 && len(got.shares[m-1]) == n},
+		{"no subscriber gets more than one partition of a topic", isShared && m < n && got.largest <= 1},
+		{"you hand out partitions that do not exist", got.invented > 0},
+		{"a partition has two owners", got.hasTwoOwners},
+		{"a partition has no owner", isShared && got.existing < n},
+		{"a member gets partitions that are not in a row", isShared && hasGaps},
+		{"the sizes of the ranges are wrong", inRanges && !hasCorrectSizes},
+		{"the correct ranges go to the wrong members", inRanges && hasCorrectRanges},
+		{"the extra partitions go to the wrong members", inRanges && !slices.Equal(sizes(got.shares), sizes(correct))},
+		{"the partitions go to the wrong members", isDivided},
+		{"you divide the partitions wrongly", true},
+	}
+}
+
+// division is what an answer does with the partitions of a topic.
+type division struct {
+	shares       [][]int32 // see topic.shares
+	largest      int       // of the shares
+	handedOut    int       // a partition counts once for each owner
+	toOthers     int       // of these, to members that do not subscribe
+	existing     int       // partitions with an owner that the topic has
+	invented     int       // and that it does not have
+	hasTwoOwners bool
+}
+
+func (t topic) division(a group.Assignment) division {
+	d := division{shares: t.shares(a)}
+	for p, ids := range a.Owners(t.Name) {
+		d.handedOut += len(ids)
+		d.hasTwoOwners = d.hasTwoOwners || slices.Min(ids) != slices.Max(ids)
+		if 0 <= p && p < t.Partitions {
+			d.existing++
+		} else {
+			d.invented++
+		}
+	}
+
+	d.toOthers = d.handedOut
+	for _, share := range d.shares {
+		d.toOthers -= len(share)
+		d.largest = max(d.largest, len(share))
+	}
+	return d
+}
+
+// hasGap reports whether a number is missing between some sorted partitions.
+func hasGap(share []int32) bool {
+	return len(share) > 0 && int(share[len(share)-1])-int(share[0]) >= len(share)
+}
+
+func inOrder(shares [][]int32) [][]int32 {
+	return slices.SortedFunc(slices.Values(shares), slices.Compare)
+}
+
+func sizes(shares [][]int32) []int {
+	var sizes []int
+	for _, partitions := range shares {
+		sizes = append(sizes, len(partitions))
+	}
+	return sizes
+}
