@@ -20,7 +20,8 @@ import (
 // The program refuses newer versions and sorts the members backwards, so it fails scenarios, fixtures and
 // random tests.
 func TestGodogAgreesWithTheGrader(t *testing.T) {
-	wrong := gradertest.Solution(t, gradertest.Descending, gradertest.Edit{Old: "s.Version < 0", New: "s.Version < 0 || s.Version > 2"})
+	refusesNewer := gradertest.Edit{Old: "s.Version < 0", New: "s.Version < 0 || s.Version > 2"}
+	wrong := gradertest.Solution(t, gradertest.Descending, refusesNewer)
 
 	byGodog, byGrader := failsInGodog(t, wrong), failsInGrader(t, wrong)
 	for _, name := range []string{"Consumer 10 comes before consumer 2", "Random groups"} {
@@ -67,7 +68,8 @@ func failsInGrader(t *testing.T, submission string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := grading.Grade(t.Context(), submission, grading.Loaded(c), grading.Settings{Limits: student.DefaultLimits()})
+	settings := grading.Settings{Limits: student.DefaultLimits()}
+	r, err := grading.Grade(t.Context(), submission, grading.Loaded(c), settings)
 	if err != nil {
 		t.Fatal(err)
 	}

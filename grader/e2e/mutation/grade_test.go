@@ -86,13 +86,13 @@ func (g *graded) send(t *testing.T, dir string) {
 		}
 		// A distinct mistake claims more: that it is all that is wrong.
 		if confirms := witnesses[p.ID]; confirms != nil && !p.Distinct {
-			if confirms(t.Context(), leader, g.answers.About(opOf(p)).WithoutLarge()) {
+			if confirms(t.Context(), leader, g.answersFor(p).WithoutLarge()) {
 				g.witnessed = append(g.witnessed, p.ID)
 			}
 		}
 		if isAboutChange(p) {
 			leader.Close()
-			g.changes = answersChange(t.Context(), leader, g.answers.About(opOf(p)))
+			g.changes = answersChange(t.Context(), leader, g.answersFor(p))
 		}
 	}
 	g.correct = len(g.answers.Wrong()) == 0

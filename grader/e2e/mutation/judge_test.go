@@ -51,10 +51,15 @@ func (g graded) falseSize(p explain.Problem) string {
 	isAlike := func(c *counterexample.Case) bool {
 		return (c.Expected.Refusal == "") == (shown.Expected.Refusal == "")
 	}
-	if c := g.answers.About(opOf(p)).Wrong().Filter(isAlike).Smallest(); c != nil && 4*c.Size() < shown.Size() {
+	if c := g.answersFor(p).Wrong().Filter(isAlike).Smallest(); c != nil && 4*c.Size() < shown.Size() {
 		return "a small case fails too: " + show(c)
 	}
 	return ""
+}
+
+// answersFor returns the program's answers to the op of a problem.
+func (g graded) answersFor(p explain.Problem) counterexample.Cases {
+	return g.answers.Filter(func(c *counterexample.Case) bool { return c.Request.Op == opOf(p) })
 }
 
 func opOf(p explain.Problem) group.Op {
@@ -92,7 +97,7 @@ func isAboutChange(p explain.Problem) bool {
 }
 
 func (g graded) falseName(p explain.Problem) string {
-	answers := g.answers.About(opOf(p)).WithoutLarge()
+	answers := g.answersFor(p).WithoutLarge()
 	hasFault := func(kind group.FaultKind) bool { return len(answers.WithFault(kind)) > 0 }
 
 	switch {

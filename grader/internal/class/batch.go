@@ -102,7 +102,7 @@ func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 
 // isCurrent reports whether the stored record of an upload can stand for a new grading.
 func (b Batch) isCurrent(u export.Upload, r record) bool {
-	if b.Fresh || b.Part.unknown[u.Name] || r.Verdict == report.NotGraded || r.Trouble != "" {
+	if b.Fresh || b.Part.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
 		return false
 	}
 	return r.Work == nil || r.Runtime == b.Runtime(r.Work.Language)
@@ -127,7 +127,7 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 		r.Runtime = b.Runtime(graded.Work.Language)
 	}
 	if err != nil {
-		r.Trouble = text.Escape(err.Error())
+		r.GraderError = text.Escape(err.Error())
 	}
 	return r
 }

@@ -187,7 +187,7 @@ func TestFilesThatCannotBeWritten(t *testing.T) {
 	wantError(t, b.Grade(t.Context()), "s1.json")
 
 	r, err := b.Store.read(b.Part, "s0")
-	if err != nil || r.Verdict != report.Pass || !strings.Contains(r.Trouble, "s0.html") {
+	if err != nil || r.Verdict != report.Pass || !strings.Contains(r.GraderError, "s0.html") {
 		t.Errorf("without a page, the record is %+v, %v", r, err)
 	}
 }
@@ -224,7 +224,7 @@ func TestPageWithoutPictures(t *testing.T) {
 	if page := gradertest.ReadFile(t, store.studentFile("ann", ".html")); !strings.Contains(page, request) {
 		t.Errorf("the page lacks the case:\n%s", page)
 	}
-	if saved, err := store.read(Part{}, "ann"); err != nil || saved.Trouble == "" {
+	if saved, err := store.read(Part{}, "ann"); err != nil || saved.GraderError == "" {
 		t.Errorf("the instructor is not told; error %v", err)
 	}
 }

@@ -60,7 +60,8 @@ type hasher struct {
 var errTooLarge = errors.New("the upload is too large")
 
 func (h *hasher) add(name string, entry fs.DirEntry) error {
-	if h.files--; h.files < 0 {
+	h.files--
+	if h.files < 0 {
 		return errTooLarge
 	}
 	if !entry.Type().IsRegular() {
@@ -75,7 +76,8 @@ func (h *hasher) add(name string, entry fs.DirEntry) error {
 
 	n, err := io.Copy(h.sum, io.LimitReader(file, h.bytes))
 	fmt.Fprintln(h.sum, n)
-	if h.bytes -= n; h.bytes == 0 {
+	h.bytes -= n
+	if h.bytes == 0 {
 		return errTooLarge
 	}
 	return err

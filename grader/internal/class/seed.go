@@ -43,7 +43,8 @@ func (s Store) readSeed() (uint64, error) {
 
 	seed, err := strconv.ParseUint(strings.TrimSpace(string(content)), 10, 64)
 	if err != nil {
-		return 0, fmt.Errorf("%s does not hold a number: delete it, and grade with a new seed and --fresh", s.path(seedFile))
+		return 0, fmt.Errorf("%s does not hold a number: delete it, and grade with a new seed and --fresh",
+			s.path(seedFile))
 	}
 	return seed, nil
 }

@@ -51,10 +51,10 @@ const (
 type record struct {
 	report.Document
 
-	Key     string `json:"key"`               // see Part.Keys
-	Program string `json:"program"`           // Work.Fingerprint, under the name that scripts know
-	Runtime string `json:"runtime,omitempty"` // see Batch.Runtime
-	Trouble string `json:"trouble,omitempty"` // what went wrong in the grader
+	Key         string `json:"key"`               // see Part.Keys
+	Program     string `json:"program"`           // Work.Fingerprint, under the name that scripts know
+	Runtime     string `json:"runtime,omitempty"` // see Batch.Runtime
+	GraderError string `json:"trouble,omitempty"` // what went wrong in the grader
 }
 
 func (r record) grade(d report.Disclosure) gradebook.Grade {
@@ -285,7 +285,7 @@ func (s Store) write(name string, r record, d report.Disclosure) error {
 		saveReport(s.studentFile(name, ".html"), report.WriteHTML, &shown),
 		saveReport(s.studentFile(name, ".md"), report.WriteNote, &shown))
 	if err != nil {
-		r.Trouble = cmp.Or(r.Trouble, text.Escape(err.Error()))
+		r.GraderError = cmp.Or(r.GraderError, text.Escape(err.Error()))
 	}
 	return report.Save(s.studentFile(name, ".json"), text.WriteJSON, r)
 }
@@ -319,7 +319,7 @@ func (s Store) Summarize(p Part) (*summary.Class, error) {
 		}
 		grades[u.Name] = r.grade(p.Disclose)
 
-		entry := summary.Entry{Upload: u, Program: r.Program, Trouble: firstLine(r.Trouble)}
+		entry := summary.Entry{Upload: u, Program: r.Program, GraderError: firstLine(r.GraderError)}
 		if s.book != nil {
 			entry.Upload = s.book.Complete(u)
 			entry.Cell = s.book.Cell(u.Name, grades[u.Name])

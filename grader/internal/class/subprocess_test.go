@@ -40,9 +40,9 @@ func TestSubprocessTrouble(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		isExplained := strings.Contains(r.Trouble, want.trouble) && (r.Trouble == "") == (want.trouble == "")
+		isExplained := strings.Contains(r.GraderError, want.trouble) && (r.GraderError == "") == (want.trouble == "")
 		if r.Verdict != want.verdict || !isExplained {
-			t.Errorf("%s: got %s and %q, want %+v", name, r.Verdict, r.Trouble, want)
+			t.Errorf("%s: got %s and %q, want %+v", name, r.Verdict, r.GraderError, want)
 		}
 	}
 }

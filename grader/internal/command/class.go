@@ -50,7 +50,7 @@ type classCommand struct {
 	settings
 	classResults
 	trust      trust
-	gradeFlags *pflag.FlagSet // those of settings, which the grade command has too
+	gradeFlags *pflag.FlagSet // flags shared with the grade command
 	shard      class.Shard
 	disclose   report.Disclosure
 	jobs       uint16

@@ -64,7 +64,7 @@ func (c *classResults) summarize(w io.Writer, part class.Part) error {
 	}
 
 	for _, e := range result.Submissions {
-		if e.Verdict == report.NotGraded && e.Trouble != "" {
+		if e.Verdict == report.NotGraded && e.GraderError != "" {
 			return errors.New(`fix what is listed under "Not graded", and grade again`)
 		}
 	}

@@ -21,8 +21,8 @@ func (l *loader) addRule(level *Level, file string, text []byte) {
 		return
 	}
 
-	isCalledSo := func(other *Rule) bool { return other.Name == feature.Name }
-	if feature.Name == "" || slices.ContainsFunc(level.Rules, isCalledSo) {
+	hasSameName := func(other *Rule) bool { return other.Name == feature.Name }
+	if feature.Name == "" || slices.ContainsFunc(level.Rules, hasSameName) {
 		l.fault(file, feature.Line, fmt.Sprintf("the name %q does not tell this rule from the others", feature.Name),
 			"write a name of its own after Feature:")
 	}

@@ -35,7 +35,7 @@ type Part struct {
 	Mistakes map[string]course.Mistake // the mistakes that the instructor has named, by id
 
 	target  Target
-	session *examination
+	session *explainSession
 }
 
 // FailedRule is a rule that a program fails.
@@ -76,7 +76,7 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 	err = cli.Try(func() error {
 		var drafts, unwritten []draft
 		for _, part := range parts {
-			part.target, part.session = target, target.examine(part.Cases)
+			part.target, part.session = target, target.newSession(part.Cases)
 			defer part.session.Close()
 
 			switch {

@@ -93,7 +93,6 @@ func TestTooManyPartitionsAreNoFaultOfForm(t *testing.T) {
 	}
 }
 
-
 // Version 0 would make a simpler case, but that is wrong for a reason of a later step.
 func TestShrinkingKeepsTheFirstWrongField(t *testing.T) {
 	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {

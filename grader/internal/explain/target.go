@@ -37,22 +37,22 @@ func (t Target) Printed(ctx context.Context, limits student.Limits, req group.Re
 // crawls. What is known by then is shown.
 const explainingTime = 2 * time.Second
 
-// An examination is the session in which the answers of one part are explained. It enforces
+// An explainSession is the session in which the answers of one part are explained. It enforces
 // explainingTime.
-type examination struct {
+type explainSession struct {
 	Session
 	limits  student.Limits
 	isShort bool          // the timeout is shorter than in the tests
 	left    time.Duration // of the program's own time
 }
 
-// examine starts an examination of a program that has given the answers in cases.
+// newSession starts a session with a program that has given the answers in cases.
 //
 // A program that hangs gets a short timeout, since shrinking makes it hang again and again. Its
 // slowest answer tells how short the timeout can be. If it has answered no small request, the
-// examination sends nothing.
-func (t Target) examine(cases counterexample.Cases) *examination {
-	e := &examination{limits: t.Limits, left: explainingTime}
+// session sends nothing.
+func (t Target) newSession(cases counterexample.Cases) *explainSession {
+	e := &explainSession{limits: t.Limits, left: explainingTime}
 	if e.isShort = slices.ContainsFunc(cases, (*counterexample.Case).IsHang); e.isShort {
 		var slowest time.Duration
 		e.left = 0
@@ -74,7 +74,7 @@ func (t Target) examine(cases counterexample.Cases) *examination {
 var errNoTimeLeft = errors.New("the program has no time left for explanations")
 
 // Send implements group.Leader.
-func (e *examination) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+func (e *explainSession) Send(ctx context.Context, req group.Request) (group.Answer, error) {
 	if e.left <= 0 {
 		return group.Answer{}, errNoTimeLeft
 	}

@@ -118,12 +118,12 @@ type control interface {
 
 // confirmRules confirms each doubtful answer that costs points, in the visible or the hidden rules.
 // It runs one rule at a time, which puts less load on the machine than the first run did.
-func (a *attempt) confirmRules(ctx context.Context, levels []*levelResult, hidden bool) error {
+func (a *attempt) confirmRules(ctx context.Context, levels []*levelResult, rules ruleSet) error {
 	var c control
 	for _, level := range levels {
 		for i, rule := range level.rules {
 			doubtful := rule.doubtful()
-			if doubtful == nil || !rule.Counts || rule.Hidden != hidden {
+			if doubtful == nil || !rule.Counts || !rules.has(rule.Rule) {
 				continue
 			}
 

@@ -56,8 +56,9 @@ func TestOnlyConfirmedFaultsCostPoints(t *testing.T) {
 		"c+w": 0, "e+e+e+e+": 0, "e+p": 5, "e-": notGraded,
 		"c-": notGraded, "h+h-": notGraded, "c+c+c+c-": notGraded,
 	} {
-		for _, hidden := range []bool{visibleRules, hiddenRules} {
-			rule := &course.Rule{Points: 5, Counts: true, Hidden: hidden, Tests: []*course.Test{testOf("a")}}
+		for _, rules := range []ruleSet{visibleRules, hiddenRules} {
+			rule := &course.Rule{Points: 5, Counts: true, Hidden: rules == hiddenRules}
+			rule.Tests = []*course.Test{testOf("a")}
 			c := &course.Course{Levels: []*course.Level{{Rules: []*course.Rule{rule}}}}
 			m := &machine{t: t, script: script}
 			a := &attempt{Settings: Settings{Mode: Final, Limits: student.DefaultLimits()}, course: c}
@@ -66,7 +67,7 @@ func TestOnlyConfirmedFaultsCostPoints(t *testing.T) {
 
 			results := newResults(c)
 			got := notGraded
-			if err := a.runCounted(t.Context(), results, hidden); !errors.Is(err, errMachine) {
+			if err := a.runCounted(t.Context(), results, rules); !errors.Is(err, errMachine) {
 				got = score(results).Points
 			}
 			if got != want || m.script != "" {

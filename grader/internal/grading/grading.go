@@ -200,16 +200,16 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 
 // runCounted runs the levels that make up the score. For a final score it also confirms the
 // failures that the machine could have caused.
-func (a *attempt) runCounted(ctx context.Context, levels []*levelResult, hidden bool) error {
-	if err := a.runLevels(ctx, levels, hidden); err != nil || a.Mode != Final {
+func (a *attempt) runCounted(ctx context.Context, levels []*levelResult, rules ruleSet) error {
+	if err := a.runLevels(ctx, levels, rules); err != nil || a.Mode != Final {
 		return err
 	}
-	return a.confirmRules(ctx, levels, hidden)
+	return a.confirmRules(ctx, levels, rules)
 }
 
 // runOptional runs levels that do not count. A timeout in them leaves the score complete.
-func (a *attempt) runOptional(ctx context.Context, levels []*levelResult, hidden bool) error {
-	err := a.runLevels(ctx, levels, hidden)
+func (a *attempt) runOptional(ctx context.Context, levels []*levelResult, rules ruleSet) error {
+	err := a.runLevels(ctx, levels, rules)
 	if err == nil || errors.Is(err, errTimeout) {
 		return nil
 	}

@@ -43,7 +43,7 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 func (a *attempt) stoppedReport(rule string, problems []explain.Problem) *report.Report {
 	r := a.newReport()
 	r.Verdict = report.Fail
-	r.Stopped, r.StoppedAt = true, rule
+	r.StoppedAt = rule
 	r.Problems = append(r.Problems, problems...)
 
 	r.Next = "Start here: your program does not answer in time."

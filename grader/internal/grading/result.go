@@ -134,7 +134,8 @@ func (r *ruleResult) keep(test *testResult, a answer) {
 	const longAnswer, maxKept = 4 << 10, 32 << 20 // bytes; several times what correct answers take
 
 	if size := sizeOf(a.Answer); size > longAnswer {
-		if r.kept += size; r.kept > maxKept {
+		r.kept += size
+		if r.kept > maxKept {
 			const detail = "your answer is too long to be shown"
 			a.Answer = group.Answer{Fault: &group.Fault{Kind: group.Malformed, Cause: group.Oversized, Detail: detail}}
 		}

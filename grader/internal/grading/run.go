@@ -29,7 +29,8 @@ func runRule(ctx context.Context, rule *course.Rule, leader group.Leader, limit 
 			if err != nil {
 				return nil, err
 			}
-			if took += answer.Took; took > limit {
+			took += answer.Took
+			if took > limit {
 				answer = tooSlow(limit)
 			}
 
@@ -50,9 +51,15 @@ func tooSlow(limit time.Duration) group.Answer {
 	return group.Answer{Fault: &group.Fault{Kind: group.TimedOut, Cause: group.Slow, Detail: detail}}
 }
 
-// visibleRules and hiddenRules are the values of the parameter hidden, which selects the rules to
-// run.
-const visibleRules, hiddenRules = false, true
+// A ruleSet selects the rules to run.
+type ruleSet int
+
+const (
+	visibleRules ruleSet = iota
+	hiddenRules
+)
+
+func (s ruleSet) has(r *course.Rule) bool { return r.Hidden == (s == hiddenRules) }
 
 // errTimeout ends a run at its first timeout; see Practice.
 var errTimeout = errors.New("a request has timed out")
@@ -62,12 +69,12 @@ var errTimeout = errors.New("a request has timed out")
 // Starting a program can take longer than a whole rule, so the rules of a level share one process.
 // The leader starts another only after a crash or a timeout. A wrong answer stands, even if its
 // cause is something that the program has kept from an earlier rule.
-func (a *attempt) runLevel(ctx context.Context, level *levelResult, hidden bool) error {
+func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSet) error {
 	leader := a.target.Start(a.Limits)
 	defer leader.Close()
 
 	// A program that ignores the strategy answers by range, and has not begun the level.
-	if level.Op().IsStrategy() && !hidden && !Implements(ctx, leader, level.Op()) {
+	if level.Op().IsStrategy() && rules == visibleRules && !Implements(ctx, leader, level.Op()) {
 		level.ignored = true
 		if !level.Counts() {
 			return nil
@@ -75,7 +82,7 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, hidden bool)
 	}
 
 	for i, rule := range level.Rules {
-		if rule.Hidden != hidden {
+		if !rules.has(rule) {
 			continue
 		}
 
@@ -103,7 +110,7 @@ func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 // runLevels runs levels concurrently, each with its own process, and returns the error of the first
 // level that has one. After errTimeout it discards the results of the later levels, so that the
 // report does not depend on which level was faster.
-func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, hidden bool) error {
+func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, rules ruleSet) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
@@ -111,7 +118,7 @@ func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, hidden b
 	ended := make([]chan error, len(levels))
 	for i, level := range levels {
 		ended[i] = make(chan error, 1)
-		running.Go(func() { ended[i] <- cli.Try(func() error { return a.runLevel(ctx, level, hidden) }) })
+		running.Go(func() { ended[i] <- cli.Try(func() error { return a.runLevel(ctx, level, rules) }) })
 	}
 
 	for i := range levels {

@@ -129,7 +129,7 @@ func TestPracticeStopsAtTimeout(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !r.Stopped || r.Verdict != report.Fail || r.Score != (report.Score{}) {
+	if r.StoppedAt == "" || r.Verdict != report.Fail || r.Score != (report.Score{}) {
 		t.Errorf("there is a score: %+v", r.Scorecard)
 	}
 	if ids := mistakeIDs(r); ids != "no-answer first-topic-only" || len(r.Problems[0].Case.Members) != 3 {
@@ -189,8 +189,8 @@ func TestHiddenRulesAreNotExplained(t *testing.T) {
 
 	results := newResults(c)
 	counted, _ := splitLevels(results)
-	for _, hidden := range []bool{visibleRules, hiddenRules} {
-		if err := a.runCounted(t.Context(), counted, hidden); err != nil {
+	for _, rules := range []ruleSet{visibleRules, hiddenRules} {
+		if err := a.runCounted(t.Context(), counted, rules); err != nil {
 			t.Fatal(err)
 		}
 	}

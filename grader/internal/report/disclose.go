@@ -44,7 +44,7 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.Source = r.Source
 	out.Course = r.Course
 	out.Scorecard = r.Scorecard
-	out.Stopped, out.StoppedAt = r.Stopped, r.StoppedAt
+	out.StoppedAt = r.StoppedAt
 	out.Follow = r.Follow
 	out.NotRun = r.NotRun
 	out.Build.OK = r.Build.OK
@@ -63,7 +63,7 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	}
 
 	switch {
-	case r.Stopped && d == Counts:
+	case r.StoppedAt != "" && d == Counts:
 		out.Next = "Your program does not answer in time."
 	case r.HasRun() && d == Counts:
 		out.Next = fmt.Sprintf("%d of %d tests passed.", r.Passed, r.Total)

@@ -55,8 +55,8 @@ type (
 
 // WriteJUnit writes the report as JUnit XML, with a test suite for each rule and a
 // test case for each test. A wrong answer is a failure, and a missing one an error.
-// A check is skipped if it was not tried, or if it is a bonus and did not pass. The
-// first suite has one case for the verdict: no check shows that the build failed.
+// A test is skipped if it was not tried, or if it is a bonus and did not pass. The
+// first suite has one case for the verdict: no test shows that the build failed.
 func WriteJUnit(w io.Writer, r *Report) error {
 	run := junitRun{Name: text.EscapeLine(r.Submission)}
 	run.add(junitSuite{Name: wholeProgram, Cases: []junitCase{junitVerdict(r)}, Out: plainText(r)})

@@ -26,10 +26,10 @@ func newListingView(p explain.Problem) *listingView {
 	return &listingView{Trace: p.Trace, problem: p}
 }
 
-// Mark returns what is known to happen on a line, in a few words, or "".
-func (v *listingView) Mark(line trace.Line) string {
+// Remark returns what is known to happen on a line, in a few words, or "".
+func (v *listingView) Remark(line trace.Line) string {
 	switch {
-	case v.IsMarked(line):
+	case v.CrashesAt(line):
 		return "crashes here"
 	case v.Stopped && line.IsLast:
 		return "the recording stops here"
@@ -39,8 +39,8 @@ func (v *listingView) Mark(line trace.Line) string {
 	return ""
 }
 
-// IsMarked reports whether the program crashes at a line.
-func (v *listingView) IsMarked(line trace.Line) bool {
+// CrashesAt reports whether the program crashes at a line.
+func (v *listingView) CrashesAt(line trace.Line) bool {
 	return v.problem.CrashedAt == fmt.Sprintf("%s:%d", line.File, line.Number)
 }
 
@@ -117,7 +117,7 @@ func (v *listingView) StoppedInWords() string {
 
 // The layout of a listing in a terminal, in columns.
 const (
-	codeColumn  = 6  // after the mark and the number of a line
+	codeColumn  = 6  // after the sign > and the number of a line
 	levelWidth  = 2  // of the indentation
 	belowColumn = 14 // of what has no room beside its code
 
@@ -168,13 +168,13 @@ func (s screen) valuesColumn(v *listingView) int {
 	return min(column, s.Width()*valuesPercent/100)
 }
 
-// code returns the mark, the number and the code of a line.
+// code returns the sign of a crash, the number and the code of a line.
 func (s screen) code(v *listingView, line trace.Line) string {
 	const maxDepth = 16
 
 	indent := text.Pad("", levelWidth*min(line.Depth, maxDepth))
 	code := fmt.Sprintf("%3d  %s%s", line.Number, indent, text.EscapeLog(line.Code))
-	if v.IsMarked(line) {
+	if v.CrashesAt(line) {
 		return s.Red(">" + code)
 	}
 	return " " + code
@@ -191,10 +191,10 @@ func (v *listingView) valuesOf(line trace.Line) []string {
 		parts = append(parts, text.EscapeLog(visit))
 	}
 
-	if mark := v.Mark(line); mark != "" && parts != nil {
-		parts = append(parts, "("+mark+")")
-	} else if mark != "" {
-		parts = append(parts, mark)
+	if remark := v.Remark(line); remark != "" && parts != nil {
+		parts = append(parts, "("+remark+")")
+	} else if remark != "" {
+		parts = append(parts, remark)
 	}
 	return parts
 }

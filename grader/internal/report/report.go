@@ -17,7 +17,7 @@ const Schema = 1
 
 // The verdicts on a submission.
 const (
-	Pass      = "pass"       // every check that counts passed, so it has all points
+	Pass      = "pass"       // every test that counts passed, so it has all points
 	Fail      = "fail"       // some did not
 	Broken    = "broken"     // the program could not be built or started: 0 points
 	NotGraded = "not-graded" // no program was found, or the grader failed: no score, not even 0
@@ -33,9 +33,8 @@ type Report struct {
 	Build      Build  `json:"build"`
 	Scorecard
 
-	// Stopped says that the run ended at its first timeout, in the rule with the name StoppedAt. Then
-	// the Scorecard has only its Verdict. That never happens in a run that writes JSON.
-	Stopped   bool   `json:"-"`
+	// StoppedAt is the name of the rule in which a timeout has ended the run, or "". Such a run has
+	// no score: the Scorecard has only its Verdict. That never happens in a run that writes JSON.
 	StoppedAt string `json:"-"`
 
 	// Folder is the program's folder, as a path from the working directory. The files of a listing
@@ -107,7 +106,7 @@ type Score struct {
 	Of     int `json:"of"`
 }
 
-// IsFull reports whether every check passed.
+// IsFull reports whether every test passed.
 func (s Score) IsFull() bool { return s.Passed == s.Total }
 
 // Percent returns the share of the points, or of the tests if they are worth nothing.
@@ -122,7 +121,7 @@ func (s Score) Percent() int {
 const (
 	Untouched = "untouched" // nothing is written for it, or its turn has not come
 	Begun     = "begun"
-	Done      = "done" // every check passed that is no bonus
+	Done      = "done" // every test passed that is no bonus
 )
 
 // Level is how far a program is in a level of the course.
@@ -166,7 +165,7 @@ type TestResult struct {
 	Message string      `json:"message"` // what is wrong, one difference a line
 	Bonus   bool        `json:"bonus"`   // it does not count
 
-	// Source and Case are there if the check failed in a run of only some tests: the
+	// Source and Case are there if the test failed in a run of only some tests: the
 	// steps of the scenario, and the request with both answers.
 	Source string                  `json:"source,omitempty"`
 	Case   *explain.Counterexample `json:"case,omitempty"`
@@ -241,7 +240,7 @@ type ruleView struct {
 	Tests []TestResult
 }
 
-// rules returns the rules of which the report has checks.
+// rules returns the rules of which the report has tests.
 func (r *Report) rules() []ruleView {
 	var views []ruleView
 	for i, level := range r.Levels {

@@ -41,7 +41,7 @@ func (r *Report) TestsRun() string {
 
 // WhyNoScore says why a program that has run has no score, or returns "".
 func (r *Report) WhyNoScore() string {
-	if !r.Stopped {
+	if r.StoppedAt == "" {
 		return ""
 	}
 	return fmt.Sprintf("No score yet: a timeout in \"%s\" has ended the run.", text.EscapeLine(r.StoppedAt))

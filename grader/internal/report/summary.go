@@ -74,7 +74,7 @@ func (m *markdown) problem(p explain.Problem, base string, view *caseView) {
 }
 
 func (m *markdown) rules(r *Report) {
-	if !r.HasRun() || r.Stopped {
+	if !r.HasRun() || r.StoppedAt != "" {
 		return
 	}
 

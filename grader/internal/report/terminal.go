@@ -18,7 +18,7 @@ type Style struct {
 	text.Style
 	Program string // what to type to start the grader, if that is known
 	Make    bool   // commands in the report use make, because the user did
-	All     bool   // every check, and every problem in full
+	All     bool   // every test, and every problem in full
 	Page    string // the file that has the same report as a page, or ""
 	HasKeys bool   // the user gets the hint and the trace by keys, and needs no commands for them
 }
@@ -85,7 +85,7 @@ func (s screen) notes(r *Report) {
 	}
 }
 
-// fit returns words in exactly so many columns.
+// fit pads or truncates words to a number of columns.
 func fit(words string, width int) string {
 	return text.Pad(text.Truncate(text.EscapeLog(words), width), width)
 }
@@ -127,7 +127,7 @@ func (s screen) rules(r *Report) {
 // testNameWidth leaves room for a file and a line after the name of a test.
 const testNameWidth = 42
 
-// failures shows the first checks that failed, and names some of the others.
+// failures shows the first tests that failed, and names some of the others.
 func (s screen) failures(r *Report) {
 	const maxInFull, maxNamed, maxMessageLines = 3, 12, 4
 
@@ -188,7 +188,7 @@ func WriteMistake(w io.Writer, p explain.Problem, style text.Style) error {
 // verdict, how many tests passed, the points, and the mistakes.
 func WriteQuiet(w io.Writer, r *Report) error {
 	parts := []string{text.EscapeLine(r.Submission) + ": " + r.Verdict}
-	if r.Stopped {
+	if r.StoppedAt != "" {
 		parts = append(parts, "no score")
 	} else if r.Verdict != NotGraded {
 		parts = append(parts, fmt.Sprintf("%d of %d", r.Passed, r.Total), r.PointsInWords())

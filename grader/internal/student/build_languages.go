@@ -169,7 +169,7 @@ var javaPosition = regexp.MustCompile(`(?m)^\.[/\\]`)
 
 // compile runs a compiler in the sandbox. The error is a *Broken if it refuses the program.
 func (p *Program) compile(ctx context.Context, limits Limits, argv []string) error {
-	if err := p.scratch.GiveAway(p.dir); err != nil {
+	if err := p.scratch.Chown(p.dir); err != nil {
 		return err
 	}
 	output, err := p.runBuild(ctx, p.command(limits, compiling, argv...), limits.Build)
@@ -231,7 +231,7 @@ func (p *Program) runBuildScript(ctx context.Context, limits Limits) (string, er
 	}
 
 	for _, name := range append([]string{"."}, p.Folders...) {
-		if err := p.scratch.GiveAway(filepath.Join(p.dir, name)); err != nil {
+		if err := p.scratch.Chown(filepath.Join(p.dir, name)); err != nil {
 			return "", err
 		}
 	}

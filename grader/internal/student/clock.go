@@ -108,7 +108,8 @@ func waitForEnd(cmd *sandbox.Cmd, ended <-chan struct{}, limit time.Duration) bo
 		case <-ended:
 			return true
 		case <-time.After(interval):
-			if limit -= c.next(interval); limit <= 0 {
+			limit -= c.next(interval)
+			if limit <= 0 {
 				return false
 			}
 		}

@@ -60,7 +60,7 @@ func TestInputIsNotCut(t *testing.T) {
 			t.Parallel()
 			program := withFaults(t, "reads slowly")
 			marks := filepath.Join(program.scratch.Dir, c.name)
-			if err := errors.Join(os.MkdirAll(marks, 0o700), program.scratch.GiveAway(marks)); err != nil {
+			if err := errors.Join(os.MkdirAll(marks, 0o700), program.scratch.Chown(marks)); err != nil {
 				t.Fatal(err)
 			}
 

@@ -51,7 +51,8 @@ func (p *Program) RunOnce(ctx context.Context, limits Limits, requests []group.R
 	i, start, end := 0, 0, 0
 	for line := range bytes.Lines(out.stdout) {
 		answer, isAnswer := p.Leader(limits).answerIn(line, firstID+int64(i), requests[i])
-		if end += len(line); isAnswer {
+		end += len(line)
+		if isAnswer {
 			outputs[i] = Output{Printed: string(out.stdout[start : end-len(line)]), Answer: &answer}
 			if i, start = i+1, end; i == len(requests) {
 				return outputs, err

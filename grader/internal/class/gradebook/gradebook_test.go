@@ -368,7 +368,8 @@ func TestMoodleCommentsAndLocks(t *testing.T) {
 	third, outcome := run(strings.Replace(second, ",70,", ",90,", 1), 70, false)
 
 	want := strings.Replace(file, ",,100.00,Yes,-,-,",
-		`,90,100.00,Yes,-,-,"Your score is 90 of 100 points. Your instructor has set or kept it. Use &lt;, not &lt;=."`, 1)
+		`,90,100.00,Yes,-,-,"Your score is 90 of 100 points. Your instructor has set or kept it. `+
+			`Use &lt;, not &lt;=."`, 1)
 	if third != want || len(outcome.NotLowered) != 1 || !strings.Contains(outcome.Kept[0].Detail, "locked") {
 		t.Errorf("got %q and %+v", third, outcome)
 	}

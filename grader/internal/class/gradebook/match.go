@@ -143,7 +143,8 @@ func commonPrefixes(uploads []export.Upload) []string {
 				continue
 			}
 			prefix := id[:i+1]
-			if uses[prefix]++; uses[prefix] == len(uploads)/2+1 {
+			uses[prefix]++
+			if uses[prefix] == len(uploads)/2+1 {
 				common = append(common, prefix)
 			}
 		}

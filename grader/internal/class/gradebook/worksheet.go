@@ -148,7 +148,8 @@ func (w *worksheet) findUsualState(withUpload [][]cell) {
 	count := map[string]int{}
 	for _, row := range withUpload {
 		if state := w.statusParts(row)[0]; !draftState.MatchString(state) {
-			if count[state]++; count[state] > count[w.usualState] {
+			count[state]++
+			if count[state] > count[w.usualState] {
 				w.usualState = state
 			}
 		}

@@ -41,8 +41,8 @@ func (c *Class) concerns() []concern {
 		skipped.add(name, "")
 	}
 	for _, e := range c.Submissions {
-		if e.Trouble != "" && e.Verdict != report.NotGraded {
-			troubled.add(e.Name, e.Trouble)
+		if e.GraderError != "" && e.Verdict != report.NotGraded {
+			troubled.add(e.Name, e.GraderError)
 		}
 		if e.Status != "" {
 			untimely.add(e.Name, text.EscapeLine(e.Status))
@@ -50,7 +50,7 @@ func (c *Class) concerns() []concern {
 
 		switch {
 		case e.Verdict == report.NotGraded:
-			notGraded.add(e.Name, cmp.Or(e.Trouble, e.Next))
+			notGraded.add(e.Name, cmp.Or(e.GraderError, e.Next))
 		case e.Verdict == report.Broken:
 			broken.add(e.Name, e.Next)
 		case !e.Started:
@@ -71,7 +71,7 @@ func (c *Class) concerns() []concern {
 // proves anything.
 func (c *Class) unusualWork() []concern {
 	var (
-		ignored   = concern{Title: "Archive not graded", Why: "The files beside it were graded. It may have newer work."}
+		ignored   = concern{Title: "Archive not graded", Why: "Other files were graded. It may have newer work."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		overfit   = concern{Title: "Fits only the scenarios", Why: "It passes all public ones, but few random tests."}
 		binaries  = concern{Title: "Binary files", Why: "They lie in the program's folder, and nobody can read them."}

@@ -39,9 +39,9 @@ type Feedback struct {
 // Entry is one submission of a class.
 type Entry struct {
 	export.Upload
-	Cell    string `json:"cell,omitempty"`    // what the filled gradebook has for its students
-	Program string `json:"program"`           // a checksum of the student's own code, or ""
-	Trouble string `json:"trouble,omitempty"` // what went wrong in the grader
+	Cell        string `json:"cell,omitempty"`    // what the filled gradebook has for its students
+	Program     string `json:"program"`           // a checksum of the student's own code, or ""
+	GraderError string `json:"trouble,omitempty"` // what went wrong in the grader
 
 	// Add takes these from the report.
 	Work          *report.Work `json:"work,omitempty"` // nil if no program was found

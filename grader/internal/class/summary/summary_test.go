@@ -67,11 +67,11 @@ func smallClass() *Class {
 	c := New()
 	c.Add(Entry{Upload: of("ada"), Program: "2", Cell: "25"}, graded(100))
 	c.Add(Entry{Upload: of("ben-10"), Program: "4", Cell: "21.25"}, graded(85, numericOrder))
-	c.Add(Entry{Upload: of("ben-2"), Program: "4", Cell: "23,00", Trouble: "no page"}, graded(85, numericOrder))
+	c.Add(Entry{Upload: of("ben-2"), Program: "4", Cell: "23,00", GraderError: "no page"}, graded(85, numericOrder))
 	c.Add(Entry{Upload: of("cem"), Cell: "EX"}, broken)
 	c.Add(Entry{Upload: late, Cell: "1.5"}, graded(6, explain.Problem{ID: mistake.HardCoded, Title: "You use a table"}))
 	c.Add(Entry{Upload: of("finn")}, noProgram)
-	c.Add(Entry{Upload: of("gül"), Trouble: "python3 is not installed"}, report.New("x"))
+	c.Add(Entry{Upload: of("gül"), GraderError: "python3 is not installed"}, report.New("x"))
 	c.Add(Entry{Upload: of("hana"), Cell: "5.00"}, graded(0))
 
 	c.Feedback = &Feedback{LeftOut: []string{"finn"}}
@@ -96,8 +96,8 @@ func classOf(s string) *Class {
 	remarks := []gradebook.Remark{{Name: s, Detail: s}}
 
 	c := New()
-	c.Add(Entry{Upload: of(s), Program: "1", Trouble: s}, graded(50, problem))
-	c.Add(Entry{Upload: of(s), Program: "1", Trouble: s}, report.New(s))
+	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, graded(50, problem))
+	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, report.New(s))
 	c.Finish(nil)
 	c.Skipped = []string{s}
 	c.Gradebook = &gradebook.Outcome{Column: s, Kept: remarks, Replaced: remarks, Missing: remarks, Unmatched: remarks}

@@ -23,7 +23,7 @@ type limits struct {
 const itemSize = 64
 
 var (
-	// courseLimits only stop mutants, such as a number with too many zeros.
+	// courseLimits only stop typos, such as a number with too many zeros.
 	courseLimits = limits{
 		file:      4 << 20,
 		scenarios: 10_000,

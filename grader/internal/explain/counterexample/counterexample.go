@@ -164,11 +164,6 @@ func (cases Cases) Contains(c *Case) bool { return slices.Contains(cases, c) }
 // Wrong returns the cases with a wrong or missing answer.
 func (cases Cases) Wrong() Cases { return cases.Filter((*Case).Wrong) }
 
-// About returns the cases of one op.
-func (cases Cases) About(op group.Op) Cases {
-	return cases.Filter(func(c *Case) bool { return c.Request.Op == op })
-}
-
 // WithFault returns the cases that have no answer because of this kind of fault.
 func (cases Cases) WithFault(kind group.FaultKind) Cases {
 	return cases.Filter(func(c *Case) bool { return c.Got.HasFault(kind) })

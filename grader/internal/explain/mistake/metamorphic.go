@@ -134,15 +134,16 @@ const beyondChance = 40
 func isStable(ctx context.Context, program group.Leader, cases counterexample.Cases) bool {
 	answered := cases[:2].Filter(isAnswered)
 
-	var repeated counterexample.Cases
+	// One at a time, since Send would give up on a long batch if the machine is busy.
 	for _, c := range answered {
-		repeated = append(repeated, slices.Repeat(counterexample.Cases{c}, beyondChance)...)
+		for range beyondChance {
+			again := counterexample.Send(ctx, program, []group.Request{c.First})
+			if len(again) == 0 || !isAnswered(again[0]) || len(answered) > 1 && !group.Same(c.Got, again[0].Got) {
+				return false
+			}
+		}
 	}
-
-	again := counterexample.Send(ctx, program, repeated.Requests())
-	return slices.EqualFunc(repeated, again, func(a, b *counterexample.Case) bool {
-		return group.Same(a.Got, b.Got) || len(answered) == 1 && isAnswered(b)
-	})
+	return true
 }
 
 // asOp returns a group's request for another op. For group.Lead, the members send bytes.

@@ -152,7 +152,7 @@ func FuzzRenameInvalidBytes(f *testing.F) {
 		req, _ := Rename(group.Request{Op: group.Decode, Metadata: b}, seed)
 		_, err = wire.ReadHead(req.Metadata)
 		got, invalid := errors.AsType[*wire.Error](err)
-		if !invalid || got.Field != want.Field || got.Negative != want.Negative {
+		if !invalid || got.Field != want.Field || isNegative(got) != isNegative(want) {
 			t.Errorf("% x: got %v, want %v", b, got, want)
 		}
 
@@ -172,3 +172,5 @@ func BenchmarkSample(b *testing.B) {
 		})
 	}
 }
+
+func isNegative(e *wire.Error) bool { return strings.HasSuffix(e.Reason, "negative") }

@@ -63,7 +63,7 @@ func (r random) middleGroups() []group.Request {
 		all = append(all, alikeGroup(numbered("c", r.between(2, 4)), partitions...))
 	}
 
-	// The names differ only after so many bytes.
+	// The names differ only after a common prefix of each of these lengths.
 	for _, n := range []int{8, 16, 32, 64, 128, 248} {
 		names := numbered(strings.Repeat("t", n), 2)
 		ids := numbered(strings.Repeat("c", n), 2)

@@ -37,7 +37,7 @@ var (
 		affects: func(b []byte) bool {
 			var invalid *wire.Error
 			_, _, err := wire.ReadSubscription(b)
-			return errors.As(err, &invalid) && invalid.Negative &&
+			return errors.As(err, &invalid) && strings.HasSuffix(invalid.Reason, "negative") &&
 				(invalid.Field == "userData" || invalid.Field == "rackId")
 		},
 	}

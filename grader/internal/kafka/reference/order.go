@@ -97,7 +97,7 @@ func (k *Knobs) keyOf(id string) string {
 	return id
 }
 
-// withZeros returns a number with so many digits that it can be compared as text.
+// withZeros pads a number with leading zeros, so that it can be compared as text.
 func withZeros(number string) string {
 	const width = 40
 	return strings.Repeat("0", max(0, width-len(number))) + number

@@ -17,9 +17,6 @@ type Error struct {
 	Field  string // its path, such as "topics[1]" or "userData.length"
 	Offset int    // where it starts, in bytes
 	Reason string // such as "length 9 runs past the end: only 1 byte is left"
-
-	// Negative is true if a number is negative, and false if the bytes end too early.
-	Negative bool
 }
 
 func (e *Error) Error() string {
@@ -48,7 +45,7 @@ type reader struct {
 func (r *reader) failNegative(offset int, field, what string, n int) {
 	if r.err == nil {
 		reason := fmt.Sprintf("%s %d is negative", what, n)
-		r.err = &Error{Field: field, Offset: offset, Reason: reason, Negative: true}
+		r.err = &Error{Field: field, Offset: offset, Reason: reason}
 	}
 }
 

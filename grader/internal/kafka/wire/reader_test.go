@@ -146,7 +146,7 @@ func TestErrorsNameFieldAndByte(t *testing.T) {
 func checkError(t *testing.T, input string, got error, want string) {
 	t.Helper()
 	var e *wire.Error
-	if !errors.As(got, &e) || got.Error() != want || e.Negative != strings.HasSuffix(want, "negative") {
+	if !errors.As(got, &e) || got.Error() != want {
 		t.Errorf("%s:\ngot  %v\nwant %s", input, got, want)
 	}
 }

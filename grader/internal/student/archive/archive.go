@@ -158,7 +158,8 @@ type limitedReaderAt struct {
 }
 
 func (r *limitedReaderAt) ReadAt(b []byte, offset int64) (int, error) {
-	if r.left -= int64(len(b)); r.left < 0 {
+	r.left -= int64(len(b))
+	if r.left < 0 {
 		return 0, ErrTooMany
 	}
 	return r.ReaderAt.ReadAt(b, offset)

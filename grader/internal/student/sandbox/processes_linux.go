@@ -132,7 +132,8 @@ func exceedsDisk(limit uint64, folders []string, pids []int) bool {
 				return err
 			}
 
-			if used += uint64(max(info.Size(), leastSize)); used > limit {
+			used += uint64(max(info.Size(), leastSize))
+			if used > limit {
 				return fs.SkipAll
 			}
 			return nil

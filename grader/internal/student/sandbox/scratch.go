@@ -14,7 +14,7 @@ import (
 // comes with a user id for the submission's programs.
 type Scratch struct {
 	Dir         string
-	UID         int // for Program.UID
+	UID         int // for Spec.UID
 	releaseUser func()
 	remover     *exec.Cmd
 	alive       io.Closer // the remover's input
@@ -81,8 +81,8 @@ func isOpenToAll(dir string) bool {
 	return dir == filepath.Dir(dir) || isOpenToAll(filepath.Dir(dir))
 }
 
-// GiveAway makes the submission's user the owner of a folder.
-func (s *Scratch) GiveAway(folder string) error {
+// Chown makes the submission's user the owner of a folder.
+func (s *Scratch) Chown(folder string) error {
 	if s.UID == 0 {
 		return nil
 	}

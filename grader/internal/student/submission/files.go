@@ -158,7 +158,8 @@ func (s *Submission) findBinaries() {
 			continue // an archive is in s.Ignored if it matters
 		}
 
-		if read += min(f.size, smallFile); read > maxBytes {
+		read += min(f.size, smallFile)
+		if read > maxBytes {
 			break
 		}
 		if f.size > smallFile { // nobody types that much
