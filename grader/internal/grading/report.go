@@ -76,7 +76,7 @@ func (a *attempt) newReport() *report.Report {
 func describeWork(s *submission.Submission) *report.Work {
 	own := s.OwnFiles()
 	work := &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
-	for _, name := range s.Binaries {
+	for _, name := range s.Binaries() {
 		work.Binaries = append(work.Binaries, text.EscapeLine(name))
 	}
 	for _, name := range s.Ignored {

@@ -72,7 +72,7 @@ type Work struct {
 	Language    string    `json:"language"`
 	Bytes       int       `json:"bytes"`              // of the student's own code, without the starter's
 	Fingerprint string    `json:"fingerprint"`        // of that code, or ""; see submission.Files.Fingerprint
-	Binaries    []string  `json:"binaries,omitempty"` // the files in its folder that are not text
+	Binaries    []string  `json:"binaries,omitempty"` // its files that are not text
 	Ignored     []string  `json:"ignored,omitempty"`  // archives beside it that may hold other work
 	Overfitted  []Overfit `json:"overfitted,omitempty"`
 }

@@ -74,7 +74,7 @@ func (c *Class) unusualWork() []concern {
 		ignored   = concern{Title: "Archive not graded", Why: "Other files were graded. It may have newer work."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		overfit   = concern{Title: "Fits only the scenarios", Why: "It passes all public ones, but few random tests."}
-		binaries  = concern{Title: "Binary files", Why: "They lie in the program's folder, and nobody can read them."}
+		binaries  = concern{Title: "Binary files", Why: "They are a part of the program, and nobody can read them."}
 		large     = concern{Title: "Far larger than the others", Why: "It may contain a library or a table of answers."}
 	)
 

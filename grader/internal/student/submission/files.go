@@ -2,10 +2,8 @@ package submission
 
 import (
 	"bytes"
-	"maps"
 	"path"
 	"slices"
-	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
@@ -49,8 +47,7 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 }
 
 func (r *reader) loadFolder(f *folder, language Language) (*Submission, error) {
-	s := &Submission{Language: language, Files: Files{}, Dir: f.path, Packed: f.nesting > 0}
-	s.folder, s.unread = f, map[string]file{}
+	s := &Submission{Language: language, Files: Files{}, Dir: f.path, Packed: f.nesting > 0, folder: f}
 	if err := r.addFiles(s, f, "."); err != nil {
 		return nil, err
 	}
@@ -75,7 +72,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 		inProgram := path.Join(dir, name)
 		switch {
 		case !s.Language.needs(inProgram) && inProgram != ExamplesFile:
-			s.unread[inProgram] = f.files[name]
+			s.unread = append(s.unread, inProgram)
 			continue
 		case len(s.Files) == maxFiles:
 			return noProgram("more than %d files: submit only the program", maxFiles)
@@ -140,35 +137,10 @@ func toUTF8(source []byte) []byte {
 	return decoded
 }
 
-// harmless are the extensions of binary files that lie beside many an honest program.
-var harmless = []string{".class", ".pyc", ".png", ".jpg", ".jpeg", ".gif", ".pdf", ".docx"}
-
-// findBinaries sets s.Binaries. Of the files that the program does not need, it reads only small ones.
-func (s *Submission) findBinaries() {
-	for name, content := range s.Files {
-		if isBinary(content) {
-			s.Binaries = append(s.Binaries, name)
-		}
-	}
-
-	var read int64
-	for _, name := range slices.Sorted(maps.Keys(s.unread)) {
-		f := s.unread[name]
-		if IsJunk(path.Base(name)) || slices.Contains(harmless, strings.ToLower(path.Ext(name))) || isArchive(name) {
-			continue // an archive is in s.Ignored if it matters
-		}
-
-		read += min(f.size, smallFile)
-		if read > maxBytes {
-			break
-		}
-		if f.size > smallFile { // nobody types that much
-			s.Binaries = append(s.Binaries, name)
-		} else if content, _ := f.read(); isBinary(normalize(content)) {
-			s.Binaries = append(s.Binaries, name)
-		}
-	}
-	slices.Sort(s.Binaries)
+// Binaries returns the names of the program's files that are not text. Other files of the upload are
+// not copied, so the program cannot use them.
+func (s *Submission) Binaries() []string {
+	return slices.DeleteFunc(s.Files.Names(), func(name string) bool { return !isBinary(s.Files[name]) })
 }
 
 func isBinary(content []byte) bool { return bytes.IndexByte(content, 0) >= 0 }

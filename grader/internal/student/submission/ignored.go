@@ -28,7 +28,8 @@ func (r *reader) ignoredArchives(found *Submission) []string {
 	for _, f := range folders {
 		for _, name := range f.fileNames() {
 			file := path.Join(f.path, name)
-			if isArchive(name) && !r.skips(name) && !isBelow(found.Dir, file) && r.differs(f, name, found) {
+			isArchive := archive.HasExtension(name) || isUnreadableArchive(name)
+			if isArchive && !r.skips(name) && !isBelow(found.Dir, file) && r.differs(f, name, found) {
 				ignored = append(ignored, file)
 			}
 		}
@@ -36,10 +37,9 @@ func (r *reader) ignoredArchives(found *Submission) []string {
 	return ignored
 }
 
-// isArchive reports whether a file is named like an archive, also like one that cannot be read.
-func isArchive(name string) bool {
-	others := []string{".rar", ".7z", ".xz", ".bz2"}
-	return archive.HasExtension(name) || slices.Contains(others, strings.ToLower(path.Ext(name)))
+// isUnreadableArchive reports whether a file is named like an archive of a format that is not read.
+func isUnreadableArchive(name string) bool {
+	return slices.Contains([]string{".rar", ".7z", ".xz", ".bz2"}, strings.ToLower(path.Ext(name)))
 }
 
 // withAllBelow returns f and all folders below it that are the student's own.

@@ -64,7 +64,6 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	if err := found.checkStubs(); err != nil {
 		return nil, err
 	}
-	found.findBinaries()
 	found.Ignored = r.ignoredArchives(found)
 	found.Source = found.describe(top)
 	return found, nil
@@ -258,8 +257,7 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 
 	for _, name := range slices.Concat(f.links, f.fileNames()) {
 		extension := strings.ToLower(path.Ext(name))
-		mayBeWork := slices.Contains(workExtensions, extension) || name == Other.MainFile() ||
-			isArchive(name) && !archive.HasExtension(name)
+		mayBeWork := slices.Contains(workExtensions, extension) || isUnreadableArchive(name) || name == Other.MainFile()
 		isPresent := slices.ContainsFunc(present, func(l Language) bool { return l.hasExtension(name) })
 
 		switch {

@@ -3,7 +3,6 @@ package submission
 import (
 	"bytes"
 	"embed"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -163,7 +162,7 @@ func (s *Submission) checkStubs() error {
 		if !slices.Contains(s.Added, stub) {
 			prefix += ".txt"
 		}
-		for _, name := range slices.Sorted(maps.Keys(s.unread)) {
+		for _, name := range s.unread {
 			if strings.HasPrefix(strings.ToLower(name), prefix) || name == "."+stub {
 				return misnamed(path.Join(s.Dir, name), stub)
 			}

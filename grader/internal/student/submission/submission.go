@@ -45,7 +45,6 @@ type Submission struct {
 	Folders  []string // only for Other, whose build may need an empty folder
 	Added    []string // the names of the Files that were added from the starter
 	LeftOut  []string // links and special files that are named like files of the program
-	Binaries []string // the files in Dir that are not text, whether the program needs them or not
 	Ignored  []string // other archives that may hold other work, by paths like Dir's
 	Examples []byte   // the content of ExamplesFile; nil if there is none
 
@@ -61,8 +60,8 @@ type Submission struct {
 	// program in Go or Java has packages beside that one.
 	MainPackage string
 
-	folder *folder         // that Dir names
-	unread map[string]file // the files in Dir that are not of the language, by their paths
+	folder *folder  // that Dir names
+	unread []string // the paths of the files in Dir that are not of the language
 }
 
 // NoProgram is the error of a submission that cannot be graded until the student acts: it

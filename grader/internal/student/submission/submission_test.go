@@ -253,7 +253,7 @@ func TestBinaries(t *testing.T) {
 		"main.py": "x", "data.py": binary, "bin/tool": binary, "notes.txt": "text",
 		"Main.class": binary, ".DS_Store": binary,
 	}))
-	checkNames(t, s.Binaries, "bin/tool data.py")
+	checkNames(t, s.Binaries(), "data.py")
 }
 
 // Loose files go before an archive, but never in silence.
