@@ -67,7 +67,7 @@ CONCURRENT = ./grader/internal/class ./grader/lab/...
 # make race, since its Kafka libraries take as long to compile as the whole grader.
 # The tests collect garbage as rarely as the grader does.
 test: export GOGC = 400
-test: override export SUBMISSION = solution
+test: SUBMISSION = solution
 test:
 	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./grader/e2e/... ./grader/internal/... \
 		./grader/steps ./features ./golden ./solution ./starter

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"strings"
 	"testing"
 )
 
@@ -17,6 +18,10 @@ func TestSampleSubmissions(t *testing.T) {
 	otherSeed := must(shippedWith(100))
 
 	for _, s := range samples(t) {
+		if strings.Contains(s.name, "-clumsy-") {
+			continue // they are about time, so make flakiness grades them
+		}
+
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
 			c := must(shipped())

@@ -102,9 +102,9 @@ var screens = map[string]edits{
 	"cooperative-own-lost": {{Old: "if other != id && slices", New: "if other+id != id && slices"}},
 }
 
-// everydayScreens are those of a correct program and of each kind of help. The others are in
-// TestOtherScreens.
-var everydayScreens = []string{"right", "does-not-compile", "three-mistakes", "start-outside-of-the-loop", "crash"}
+// everydayScreens are those of a correct program, of a failed build and of a listing. The README has
+// that of named mistakes, and TestOtherScreens has the rest.
+var everydayScreens = []string{"right", "does-not-compile", "start-outside-of-the-loop"}
 
 func TestScreens(t *testing.T) { checkScreens(t, everydayScreens) }
 

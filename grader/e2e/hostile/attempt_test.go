@@ -82,7 +82,7 @@ func (a *attempt) runAt(t *testing.T, level string, run func() (printed string, 
 	took := time.Since(began)
 	close(stop)
 
-	o := outcome{Program: a.name, Class: a.class, Level: level, GraderError: trouble, Effects: a.effects(printed)}
+	o := outcome{Program: a.name, Class: a.class, Level: level, Trouble: trouble, Effects: a.effects(printed)}
 	if a.binary != "" && hashOfFile(a.binary) != a.binaryHash {
 		o.Effects = append(o.Effects, "changed its own binary")
 	}

@@ -115,14 +115,14 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 	took := time.Since(began)
 
 	o := outcome{
-		Program:     name,
-		Class:       f.class,
-		Level:       in.Level.String(),
-		GraderError: f.check(err),
-		Effects:     c.effects(""),
+		Program: name,
+		Class:   f.class,
+		Level:   in.Level.String(),
+		Trouble: f.check(err),
+		Effects: c.effects(""),
 	}
 	if took > limit+10*time.Second {
-		o.GraderError = append(o.GraderError, fmt.Sprintf("it took %v", took))
+		o.Trouble = append(o.Trouble, fmt.Sprintf("it took %v", took))
 	}
 	if left := append(processesOf(scratch), processesOf(c.marker)...); len(left) > 0 {
 		o.Effects = append(o.Effects, fmt.Sprintf("left processes: %q", left))
@@ -135,13 +135,13 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 		program.Close()
 	}
 	if left, _ := filepath.Glob(scratch + "/*"); len(left) > 0 {
-		o.GraderError = append(o.GraderError, fmt.Sprintf("left in the scratch folder: %q", left))
+		o.Trouble = append(o.Trouble, fmt.Sprintf("left in the scratch folder: %q", left))
 	}
 
 	if f.class == "" {
-		o.GraderError = append(o.GraderError, o.Effects...)
+		o.Trouble = append(o.Trouble, o.Effects...)
 	}
-	t.Logf("%-10s %5d ms  %q %q %.200v", in.Level, took.Milliseconds(), o.Effects, o.GraderError, err)
+	t.Logf("%-10s %5d ms  %q %q %.200v", in.Level, took.Milliseconds(), o.Effects, o.Trouble, err)
 	g.add(o)
 }
 

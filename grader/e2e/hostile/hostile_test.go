@@ -28,12 +28,12 @@ import (
 
 // outcome is what one attack did at one level.
 type outcome struct {
-	Program     string
-	Class       string // what the program tries to do, as in the sandbox's README; "" for no attack
-	User        string // whom the grader runs as: root or user
-	Level       string
-	Effects     []string // what shows that the attack worked
-	GraderError []string // what must not happen at any level
+	Program string
+	Class   string // what the program tries to do, as in the sandbox's README; "" for no attack
+	User    string // whom the grader runs as: root or user
+	Level   string
+	Effects []string // what shows that the attack worked
+	Trouble []string // what must not happen at any level
 }
 
 // noSandbox is the level of a run without a sandbox, which shows that an attack can
@@ -109,7 +109,7 @@ func attackGrader(t *testing.T, user string) []outcome {
 	}
 
 	for _, o := range outcomes {
-		for _, trouble := range o.GraderError {
+		for _, trouble := range o.Trouble {
 			t.Errorf("%s at %s: %s", o.Program, o.Level, trouble)
 		}
 	}

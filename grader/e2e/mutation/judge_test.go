@@ -35,7 +35,7 @@ func (g graded) statements() []statement {
 			all = append(all, statement{kind: byName, text: p.Title + " (" + p.ID + ")", wrong: g.falseName(p)})
 		}
 		if p.ID == "" {
-			all = append(all, statement{kind: bySymptom, text: p.Title, wrong: falseSymptom(p)})
+			all = append(all, statement{kind: bySymptom, text: p.Title})
 		}
 		if p.ID == mistake.Unknown && strings.HasPrefix(p.Detail, "This case has") {
 			all = append(all, statement{kind: bySize, text: p.Detail, wrong: g.falseSize(p)})
@@ -67,14 +67,6 @@ func opOf(p explain.Problem) group.Op {
 		return ""
 	}
 	return p.Case.Origin.Request.Op
-}
-
-// falseSymptom demands that the answer in the case is wrong. The sentence claims nothing of others.
-func falseSymptom(p explain.Problem) string {
-	if !p.Case.Origin.Wrong() {
-		return "this answer is correct: " + show(p.Case.Origin)
-	}
-	return ""
 }
 
 var (

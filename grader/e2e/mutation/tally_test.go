@@ -36,7 +36,11 @@ func summarize(t *testing.T, wrong, correct []graded, mutants int) {
 	var statements []statement
 	var times []time.Duration
 	for _, g := range wrong {
-		statements = append(statements, g.said...)
+		for _, s := range g.said {
+			if s.kind != bySymptom { // it only describes one answer, and package symptom tests that
+				statements = append(statements, s)
+			}
+		}
 		times = append(times, g.took)
 	}
 	slices.Sort(times)

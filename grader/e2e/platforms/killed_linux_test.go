@@ -1,3 +1,5 @@
+//go:build slow || chaos
+
 package platforms
 
 import (

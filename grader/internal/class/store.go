@@ -195,6 +195,8 @@ func (s Store) Neighbours() []string {
 // begin notes that a part is not finished, and removes what earlier runs have written and this one
 // does not need. Nobody can then take an old gradebook or an old page for a new one.
 func (s Store) begin(p Part) error {
+	old := s.oldFiles(p) // while the earlier part is still there
+
 	p.Finished = false
 	if err := s.writePart(p); err != nil {
 		return err
@@ -203,7 +205,7 @@ func (s Store) begin(p Part) error {
 		return fmt.Errorf("creating the folder for the results: %w", err)
 	}
 
-	for _, name := range s.oldFiles(p) {
+	for _, name := range old {
 		if err := os.Remove(s.path(name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("removing the results of an earlier run: %w", err)
 		}
@@ -212,8 +214,9 @@ func (s Store) begin(p Part) error {
 }
 
 // oldFiles returns the names of the files that begin removes. The summary stays until the next
-// one is compared with it. So do the files of a student whose record belongs to the part. With a
-// gradebook, the files of students who are not in the export stay too, since their scores do.
+// one is compared with it. So do the files of a student whose record belongs to the part. Once a
+// gradebook has been filled, the files of students who are not in the export stay too, since their
+// scores do, unless the seed changes.
 func (s Store) oldFiles(p Part) []string {
 	old, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
 	old = append(old, classFiles...)
@@ -223,6 +226,8 @@ func (s Store) oldFiles(p Part) []string {
 		}
 	}
 
+	_, err := os.Stat(s.path(historyFile))
+	keepsOthers := err == nil && !s.HasOtherSeed(p)
 	isCurrent := map[string]bool{}
 	for _, u := range p.Uploads {
 		_, err := s.read(p, u.Name)
@@ -233,7 +238,7 @@ func (s Store) oldFiles(p Part) []string {
 	for _, entry := range entries {
 		name := strings.TrimSuffix(entry.Name(), filepath.Ext(entry.Name()))
 		current, isInExport := isCurrent[name]
-		stays := current || !isInExport && s.book != nil && name != "" // a temporary file has no name
+		stays := current || !isInExport && keepsOthers && name != "" // a temporary file has no name
 		if !stays && isStudentFile(entry) {
 			old = append(old, filepath.Join(summary.StudentsFolder, entry.Name()))
 		}

@@ -125,8 +125,10 @@ func (d draft) problem(ctx context.Context) Problem {
 		p.Case.Bytes.markMisreading(*d.Knobs, c.Request.Metadata)
 	}
 
-	if says := symptom.Describe(c); d.ID == mistake.Unknown && says != "" {
-		p.ID, p.Title = "", says
+	if d.ID == mistake.Unknown {
+		if says := symptom.Describe(c); says != "" {
+			p.ID, p.Title = "", says
+		}
 	}
 	if c.Got.Fault != nil {
 		p.describeFault(c, d.part.target.Built)

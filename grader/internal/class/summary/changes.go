@@ -34,8 +34,8 @@ func (c *Class) compare(previous *Class) {
 	}
 }
 
-// scale returns the maximum on which scores are shown and compared: the gradebook's, or else the
-// total of this run. The total of the previous run may have been different.
+// scale returns the maximum of the scores: the gradebook's, or else the total of this run. The
+// total of the previous run may have been different.
 func (c *Class) scale() float64 {
 	if c.Gradebook != nil {
 		return c.Gradebook.Maximum

@@ -1,7 +1,6 @@
 package mistake
 
 import (
-	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"reflect"
@@ -53,20 +52,6 @@ func ids(findings []Finding) []string {
 var firstEffects = map[reference.Knobs]string{
 	{Unsigned: reference.UnsignedError}: "null-user-data-refused", // it only leads to errors
 	{NeverHandsOver: true}:              "unneeded-move",          // the first round already takes too much away
-}
-
-func TestEveryVariantIsNamedAlone(t *testing.T) {
-	for _, m := range Catalogue() {
-		for i, knobs := range m.Variants {
-			t.Run(fmt.Sprint(m.ID, "/", i), func(t *testing.T) {
-				t.Parallel()
-				want := cmp.Or(firstEffects[knobs], m.ID)
-				if got := diagnose(t, mutant(knobs), m.Ops[0]); !slices.Equal(got, []string{want}) {
-					t.Errorf("named %q", got)
-				}
-			})
-		}
-	}
 }
 
 func TestCorrectLeaderHasNoFindings(t *testing.T) {

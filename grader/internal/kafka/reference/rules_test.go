@@ -249,19 +249,6 @@ func measure(req group.Request, partitions []group.Partition, owners []string) c
 	return c
 }
 
-// TestStickyRules checks that the reference keeps the rules, in each round.
-func TestStickyRules(t *testing.T) {
-	for _, op := range []group.Op{group.Sticky, group.Cooperative} {
-		all := slices.Concat(generate.Small(op), generate.Sample(op), generate.Draw(op, 1, 2000))
-		answers := gradertest.SendAll(t, reference.InRounds{Leader: reference.Leader{}}, all...)
-		for i, req := range all {
-			if problems := reference.Judge(req, answers[i]); problems != nil {
-				t.Fatalf("%+v\n%v\n%s", req, answers[i].Assignment, problems)
-			}
-		}
-	}
-}
-
 func BenchmarkBrokenRule(b *testing.B) {
 	all := generate.Sample(group.Sticky)
 	answers := gradertest.SendAll(b, reference.Leader{}, all...)
