@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,16 +37,13 @@ func (b *Book) Recall(h History) error {
 		return fmt.Errorf("they are of another assignment than %q", b.header[b.grade])
 	}
 
-	var earlier, present []string
-	for id := range h.Scores {
-		earlier = append(earlier, id)
-	}
+	var present []string
 	for _, row := range b.rows {
 		if b.idOf(row) != "" {
 			present = append(present, b.idOf(row))
 		}
 	}
-	if !export.IsSameClass(earlier, present) {
+	if !export.IsSameClass(slices.Collect(maps.Keys(h.Scores)), present) {
 		return errors.New("they are of other students than this gradebook, or have the ids of another column")
 	}
 

@@ -31,7 +31,7 @@ func (list checklist) first() int {
 // Describe returns a sentence with the most specific symptom of a wrong answer. It returns "" if it
 // finds none, or if the case is too large to examine.
 func Describe(c *counterexample.Case) string {
-	if c.IsLarge() || !c.Wrong() {
+	if c.IsLarge() {
 		return ""
 	}
 

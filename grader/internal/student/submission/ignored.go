@@ -63,7 +63,9 @@ func (r *reader) differs(f *folder, name string, found *Submission) bool {
 
 	for _, program := range s.programs {
 		program.addStarterFiles()
+		if !program.equal(found) {
+			return true
+		}
 	}
-	return s.unusable != nil && s.programs == nil ||
-		slices.ContainsFunc(s.programs, func(program *Submission) bool { return !program.equal(found) })
+	return s.unusable != nil && s.programs == nil
 }
