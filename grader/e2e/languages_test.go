@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"strings"
 	"testing"
 )
 
@@ -18,8 +17,8 @@ func TestSampleSubmissions(t *testing.T) {
 	otherSeed := must(shippedWith(100))
 
 	for _, s := range samples(t) {
-		if strings.Contains(s.name, "-clumsy-") {
-			continue // they are about time, so make flakiness grades them
+		if s.isClumsy() {
+			continue
 		}
 
 		t.Run(s.name, func(t *testing.T) {

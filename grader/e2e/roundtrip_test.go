@@ -74,7 +74,7 @@ func correctPrograms(t *testing.T) map[string]tree {
 	programs["python-hidden-folder"] = below(".work", gradertest.ReadTree(t, "testdata/solutions/python"))
 
 	for _, s := range samples(t) {
-		if s.isCorrect() && s.compiler() != "rustc" { // which is mostly installed in a home
+		if s.isCorrect() && !s.isClumsy() && s.compiler() != "rustc" { // which is mostly installed in a home
 			programs[s.name] = read("testdata/submissions/" + s.name)
 		}
 	}

@@ -19,8 +19,7 @@ import (
 )
 
 // sample is a program in testdata/submissions. Its author knew the contract and a list of
-// mistakes, but not the grader. Those with "clumsy" in their names are correct, but written as a
-// beginner would.
+// mistakes, but not the grader.
 type sample struct {
 	name     string
 	mistakes []string // sorted
@@ -41,6 +40,10 @@ func samples(t *testing.T) []sample {
 }
 
 func (s sample) isCorrect() bool { return len(s.mistakes) == 0 }
+
+// isClumsy reports whether the sample is correct, but written as a beginner would. Such samples are
+// about time, so only make flakiness grades them.
+func (s sample) isClumsy() bool { return strings.Contains(s.name, "-clumsy-") }
 
 // compiler returns what the sample needs besides Go, or "".
 func (s sample) compiler() string {
