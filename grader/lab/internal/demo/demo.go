@@ -48,7 +48,8 @@ type Config struct {
 
 type demo struct {
 	Config
-	lab *live.Lab
+	lab       *live.Lab
+	described float64 // up to when, in seconds since the start
 }
 
 // Run plays the demo with a new group, and reports whether the program made no mistake.
@@ -85,7 +86,7 @@ func Run(ctx context.Context, c *cluster.Cluster, config Config) (correct bool, 
 	return dm.conclude(err)
 }
 
-func (dm demo) play(ctx context.Context, scene scene) error {
+func (dm *demo) play(ctx context.Context, scene scene) error {
 	if err := dm.announce(scene); err != nil {
 		return err
 	}
@@ -95,15 +96,14 @@ func (dm demo) play(ctx context.Context, scene scene) error {
 		}
 	}
 
-	began := dm.lab.Timeline().End
 	if err := dm.explain(scene); err != nil {
 		return err
 	}
 	err := dm.perform(ctx, scene)
-	return errors.Join(err, dm.describe(began, err == nil && !scene.deletesGroup))
+	return errors.Join(err, dm.describe(err == nil && !scene.deletesGroup))
 }
 
-func (dm demo) perform(ctx context.Context, scene scene) error {
+func (dm *demo) perform(ctx context.Context, scene scene) error {
 	for _, a := range scene.actions {
 		if err := dm.lab.Do(ctx, a); err != nil {
 			return err
@@ -116,7 +116,7 @@ func (dm demo) perform(ctx context.Context, scene scene) error {
 }
 
 // settle waits until the group has settled, or cannot.
-func (dm demo) settle(ctx context.Context) error {
+func (dm *demo) settle(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, settleTimeout, errNotSettled)
 	defer cancel()
 

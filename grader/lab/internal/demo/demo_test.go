@@ -22,6 +22,7 @@ import (
 	"muster/grader/lab/internal/cluster"
 	"muster/grader/lab/internal/live"
 	"muster/grader/lab/internal/requestlog"
+	"muster/grader/lab/internal/wait"
 )
 
 // fakeLeader is a live.StudentLeader that answers with a function.
@@ -248,6 +249,27 @@ func TestExplainOnSharedCluster(t *testing.T) {
 		if says := e.Explain(); says == "" || len("  # "+says) > text.Columns {
 			t.Errorf("%s with error %d: %q", e.API(), e.ErrorCode(), says)
 		}
+	}
+}
+
+// What the members send while the reader thinks is shown with the next change.
+func TestExplainsWhatHappensInAPause(t *testing.T) {
+	t.Parallel()
+	think := func(ctx context.Context) error { return wait.For(ctx, 2*Quick.Heartbeat) }
+	r := runDemo(t, embedded(t), Config{Program: correctProgram, Explain: true, Wait: think})
+
+	// Only a heartbeat that repeats the one before may be left out.
+	want, repeats := 0, map[string]bool{}
+	for _, e := range r.requests {
+		if !e.IsRoutine() {
+			repeats[e.ClientID] = false
+		} else if e.API() == "HEARTBEAT" && !repeats[e.ClientID] {
+			repeats[e.ClientID] = true
+			want++
+		}
+	}
+	if got := strings.Count(r.output, "The member is alive. Nothing has changed."); got != want || want == 0 {
+		t.Errorf("%d of %d such heartbeats are shown:\n%s", got, want, r.output)
 	}
 }
 

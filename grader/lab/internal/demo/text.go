@@ -23,7 +23,7 @@ var countedAPIs = []string{
 }
 
 // byProtocol returns the text for the demo's protocol, on one line.
-func (dm demo) byProtocol(classic, consumer string) string {
+func (dm *demo) byProtocol(classic, consumer string) string {
 	chosen := classic
 	if dm.Program == nil {
 		chosen = cmp.Or(consumer, classic)
@@ -31,7 +31,7 @@ func (dm demo) byProtocol(classic, consumer string) string {
 	return strings.Join(strings.Fields(chosen), " ")
 }
 
-func (dm demo) introduce(c *cluster.Cluster) error {
+func (dm *demo) introduce(c *cluster.Cluster) error {
 	where := "The group is on the cluster at " + c.Brokers[0] + "."
 	if c.IsEmbedded() {
 		where = "The group is on an embedded cluster (franz-go's kfake, which speaks Kafka's " +
@@ -47,7 +47,7 @@ func (dm demo) introduce(c *cluster.Cluster) error {
 
 // announce says what a scene is going to do, but not what comes of it. It asks for a
 // prediction only with range: the result of a broker's assignor cannot be worked out.
-func (dm demo) announce(scene scene) error {
+func (dm *demo) announce(scene scene) error {
 	screen := text.NewScreen(dm.Style)
 	screen.Title("", scene.title, "")
 	screen.Wrap("  ", scene.setup)
@@ -58,19 +58,21 @@ func (dm demo) announce(scene scene) error {
 }
 
 // explain says why a scene has the effect that it has.
-func (dm demo) explain(scene scene) error {
+func (dm *demo) explain(scene scene) error {
 	screen := text.NewScreen(dm.Style)
 	screen.Wrap("  ", dm.byProtocol(scene.classic, scene.consumer))
 	return screen.Print(dm.Out)
 }
 
-// describe says what has happened since a scene began.
-func (dm demo) describe(began float64, settled bool) error {
+// describe says what has happened since the last call.
+func (dm *demo) describe(settled bool) error {
 	screen := text.NewScreen(dm.Style)
 	t := dm.lab.Timeline()
+	began := dm.described
+	dm.described = t.End
 
 	for _, r := range dm.lab.Requests() {
-		if dm.Explain && r.At > began {
+		if dm.Explain && r.At > began && r.At <= t.End {
 			describeRequest(screen, r)
 		}
 	}
@@ -104,7 +106,7 @@ func (dm demo) describe(began float64, settled bool) error {
 }
 
 // states lists the states that the group has had since a time.
-func (dm demo) states(t *live.Timeline, since float64) string {
+func (dm *demo) states(t *live.Timeline, since float64) string {
 	var states []string
 	for _, change := range t.States {
 		if change.At <= since {
@@ -157,7 +159,7 @@ func describeRequest(screen *text.Screen, r live.Request) {
 }
 
 // conclude says how the demo has ended; stopped is why it did so early, or nil.
-func (dm demo) conclude(stopped error) (correct bool, err error) {
+func (dm *demo) conclude(stopped error) (correct bool, err error) {
 	t := dm.lab.Timeline()
 	verdicts := map[live.Verdict]int{}
 	rebalances := 0
@@ -194,7 +196,7 @@ func (dm demo) conclude(stopped error) (correct bool, err error) {
 	return verdicts[live.Wrong] == 0, text.WriteParagraphs(dm.Out, "", says, dm.countRequests())
 }
 
-func (dm demo) countRequests() string {
+func (dm *demo) countRequests() string {
 	var counts []string
 	for _, api := range countedAPIs {
 		counts = append(counts, fmt.Sprintf("%s %d", api, dm.lab.CountRequests(api)))
