@@ -82,26 +82,35 @@ func (c *Cluster) RemoveMembers(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	for _, m := range g.Members {
-		if _, err := c.client.Request(ctx, g.leaveRequest(m)); err != nil {
-			return fmt.Errorf("removing %s from its group: %w", m.MemberID, err)
+	for _, request := range g.leaveRequests() {
+		if _, err := c.client.Request(ctx, request); err != nil {
+			return fmt.Errorf("removing the members of %s: %w", name, err)
 		}
 	}
 	return nil
 }
 
-func (g Group) leaveRequest(m kadm.ConsumerGroupMember) kmsg.Request {
-	if g.Classic {
+// leaveRequests returns the requests that remove all members. A classic group gets only one: after
+// the first of several, the other members would revoke their partitions for a rebalance.
+func (g Group) leaveRequests() []kmsg.Request {
+	leave := &kmsg.LeaveGroupRequest{Group: g.Group}
+	var heartbeats []kmsg.Request
+	for _, m := range g.Members {
 		member := kmsg.LeaveGroupRequestMember{MemberID: m.MemberID, InstanceID: m.InstanceID}
-		return &kmsg.LeaveGroupRequest{Group: g.Group, Members: []kmsg.LeaveGroupRequestMember{member}}
+		leave.Members = append(leave.Members, member)
+
+		heartbeat := kmsg.NewPtrConsumerGroupHeartbeatRequest()
+		heartbeat.Group = g.Group
+		heartbeat.MemberID = m.MemberID
+		heartbeat.InstanceID = m.InstanceID
+		heartbeat.MemberEpoch = leaveEpoch
+		heartbeats = append(heartbeats, heartbeat)
 	}
 
-	heartbeat := kmsg.NewPtrConsumerGroupHeartbeatRequest()
-	heartbeat.Group = g.Group
-	heartbeat.MemberID = m.MemberID
-	heartbeat.InstanceID = m.InstanceID
-	heartbeat.MemberEpoch = leaveEpoch
-	return heartbeat
+	if g.Classic && leave.Members != nil {
+		return []kmsg.Request{leave}
+	}
+	return heartbeats
 }
 
 // DeleteGroup deletes a group and its offsets. It returns kerr.NonEmptyGroup if the group
