@@ -21,15 +21,11 @@ type Grade struct {
 // maxDecimals is how exact a score is, unless the gradebook is less so.
 const maxDecimals = 2
 
-// On returns the points on a scale from 0 to maximum, rounded to hundredths.
-func (g Grade) On(maximum float64) float64 { return g.rounded(maximum, maxDecimals) }
-
-func (g Grade) rounded(maximum float64, decimals int) float64 {
-	unit := math.Pow10(decimals)
-	return math.Round(unit*maximum*float64(g.Points)/float64(g.Of)) / unit
+// scoreOf returns the points on the gradebook's scale.
+func (b *Book) scoreOf(g Grade) float64 {
+	unit := math.Pow10(b.decimals)
+	return math.Round(unit*b.maximum*float64(g.Points)/float64(g.Of)) / unit
 }
-
-func (b *Book) scoreOf(g Grade) float64 { return g.rounded(b.maximum, b.decimals) }
 
 // Outcome says what Fill has done. Its texts are safe to print.
 type Outcome struct {

@@ -60,7 +60,7 @@ func (c *Class) findGains() {
 }
 
 func (e Entry) on(scale float64) float64 {
-	return gradebook.Grade{Points: e.Points, Of: e.Of}.On(scale)
+	return hundredths(scale * float64(e.Points) / float64(e.Of))
 }
 
 // losers returns everybody who has fewer points than in the previous run.

@@ -147,8 +147,12 @@ func (c *Class) addProblem(name string, p explain.Problem) {
 
 	if p.Case != nil && (card.Case == nil || len(p.Case.Request) < len(card.Case.Request)) {
 		card.Case = new(*p.Case)
-		if p.CrashedAt != "" { // the case is shown to the class, and the path has a name in it
+
+		// The case is shown to the class, and the place of a crash or an error has a name in its path.
+		if p.CrashedAt != "" {
 			card.Case.Got = "the program crashes"
+		} else if strings.HasPrefix(p.Case.Got, "an error") {
+			card.Case.Got = "an error"
 		}
 	}
 }

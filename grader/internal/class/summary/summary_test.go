@@ -213,6 +213,18 @@ func TestSpreadsheetFormulas(t *testing.T) {
 	}
 }
 
+// A card is for the projector, and the starters put a path into the text of an error.
+func TestCardNamesNobody(t *testing.T) {
+	refusal := explain.Problem{Rule: "Order", Level: "a"}
+	refusal.Case = &explain.Counterexample{Got: "an error (ValueError: too short, at ann/decode.py:12)"}
+
+	c := New()
+	c.Add(Entry{Upload: of("ann")}, graded(50, refusal))
+	if got := c.Mistakes[0].Case.Got; got != "an error" {
+		t.Errorf("the card shows %q", got)
+	}
+}
+
 func TestOneCardForOneMistake(t *testing.T) {
 	crash := explain.Describe(mistake.Named(mistake.Crash))
 	general := crash.What
