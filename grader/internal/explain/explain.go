@@ -65,7 +65,7 @@ const (
 // Problems decides what is said about a program, and in which order:
 //
 //  1. Parts come in the order given, but written parts come before unwritten ones. Leading
-//     is decoding and assigning, so the part that leads waits until both are correct.
+//     is decoding and assigning, so the part that leads is left out if it follows one of those.
 //  2. Within a part, wrong answers get the name of a mistake where possible. The mistakes are
 //     sorted by the first rule that they fail, and can get the instructor's words. One bug can
 //     have many symptoms, so only the first symptom is a problem.
@@ -75,14 +75,14 @@ const (
 func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing) (problems []Problem, err error) {
 	err = cli.Try(func() error {
 		var drafts, unwritten []draft
-		for _, part := range parts {
+		for i, part := range parts {
 			part.target, part.session = target, target.newSession(part.Cases)
 			defer part.session.Close()
 
 			switch {
 			case part.Task != "":
 				unwritten = append(unwritten, draft{Finding: findingOf(mistake.NotImplemented), part: &part})
-			case part.Op != group.Lead || !slices.ContainsFunc(parts, Part.isHalfOfLead):
+			case part.Op != group.Lead || !slices.ContainsFunc(parts[:i], Part.isHalfOfLead):
 				part.gather(ctx)
 				drafts = append(drafts, part.drafts(ctx)...)
 			}

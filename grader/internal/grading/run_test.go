@@ -142,6 +142,25 @@ func TestPracticeStopsAtTimeout(t *testing.T) {
 	}
 }
 
+// The leader is not explained while one of its halves is wrong, unless its timeout ends the run.
+func TestTimeoutOfTheLeaderComesFirst(t *testing.T) {
+	t.Parallel()
+	a := newInProcess("ann", gradertest.LeaderFunc(func(req group.Request) group.Answer {
+		if req.Op == group.Lead && len(req.Members) == 3 {
+			return hang
+		}
+		return making("arrival-order")(req)
+	}), shipped())
+
+	r, err := a.grade(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if ids := mistakeIDs(r); r.StoppedAt == "" || ids != "no-answer arrival-order" {
+		t.Errorf("the run has stopped at %q, and the problems are %q", r.StoppedAt, ids)
+	}
+}
+
 // A timeout in a level without points ends the run, but the score is complete by then.
 func TestTimeoutBeyondTheScore(t *testing.T) {
 	t.Parallel()
