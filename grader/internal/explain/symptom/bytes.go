@@ -6,13 +6,6 @@ import (
 	"slices"
 
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/kafka/group"
-)
-
-// The symptoms of a program that runs, but has no usable answer.
-const (
-	timedOut  = "your program does not answer in time"
-	malformed = "your answer does not have the expected form"
 )
 
 func isValid(c *counterexample.Case) bool { return c.Expected.Subscription != nil }
@@ -21,13 +14,7 @@ func isValid(c *counterexample.Case) bool { return c.Expected.Subscription != ni
 // since one wrong field spoils those after it.
 func checkBytes(c *counterexample.Case) checklist {
 	if !isValid(c) {
-		return checklist{
-			{"your program crashes on invalid bytes", c.Got.HasFault(group.Exited)},
-			{"you accept invalid bytes", c.Got.Fault == nil},
-			{timedOut, c.Got.HasFault(group.TimedOut)},
-			{malformed, c.Got.HasFault(group.Malformed)},
-			{"you do not return an error for invalid bytes", true},
-		}
+		return checklist{{"you accept invalid bytes", true}}
 	}
 
 	want := c.Expected.Subscription
@@ -36,9 +23,6 @@ func checkBytes(c *counterexample.Case) checklist {
 	hasSameNames := slices.Equal(sorted(got.Topics), sorted(want.Topics))
 
 	return checklist{
-		{"your program crashes on valid bytes", c.Got.HasFault(group.Exited)},
-		{timedOut, c.Got.HasFault(group.TimedOut)},
-		{malformed, c.Got.HasFault(group.Malformed)},
 		{"you refuse valid bytes", c.Got.Refusal != ""},
 
 		{"you return the wrong version", got.Version != want.Version},

@@ -11,29 +11,24 @@ import (
 // checkGroup examines a wrong answer for a valid group: as a whole, or else each topic and each
 // member.
 func checkGroup(c *counterexample.Case) []checklist {
-	noAssignment := checklist{
-		{"your program crashes", c.Got.HasFault(group.Exited)},
-		{timedOut, c.Got.HasFault(group.TimedOut)},
-		{malformed, c.Got.HasFault(group.Malformed)},
-		{"you return an error for a valid group", c.Got.Refusal != ""},
-	}
-
 	switch {
 	case c.Expected.Assignment == nil:
 		return nil
+	case c.Got.Refusal != "":
+		return []checklist{{{"you return an error for a valid group", true}}}
 	case c.Request.Op.HasManyAnswers():
 		rule := c.BrokenRule()
-		return []checklist{slices.Concat(noAssignment, checklist{
+		return []checklist{{
 			{"your assignment is not valid", rule == reference.Valid},
 			{"the members do not get equal shares", rule == reference.Balanced},
 			{"a partition moves without need", rule == reference.Unmoved},
 			{"your answer breaks a rule", true},
-		})}
+		}}
 	case c.Got.Assignment == nil || c.HasStranger():
-		return []checklist{slices.Concat(noAssignment, checklist{
+		return []checklist{{
 			{"your answer has a member that is not in the group", c.HasStranger()},
 			{"you do not return an assignment", true},
-		})}
+		}}
 	}
 
 	members := slices.SortedFunc(slices.Values(c.Request.Members), counterexample.CompareIDs)

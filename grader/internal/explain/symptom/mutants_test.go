@@ -77,7 +77,7 @@ func TestMutantsInDecodeSubscription(t *testing.T) {
 		},
 		{
 			mutant: keepsLastTopicOrCrashes,
-			want:   "In this case, your program crashes on valid bytes.",
+			want:   "", // a crash has a name
 		},
 		{
 			mutant: sortsTopics,
@@ -140,7 +140,7 @@ func TestMutantsInAssignRange(t *testing.T) {
 		},
 		{
 			mutant: "divides by zero",
-			want:   "In this case, your program crashes.",
+			want:   "", // a crash has a name
 		},
 		{
 			mutant: "leaves out idle members",

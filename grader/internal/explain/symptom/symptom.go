@@ -29,9 +29,9 @@ func (list checklist) first() int {
 }
 
 // Describe returns a sentence with the most specific symptom of a wrong answer. It returns "" if it
-// finds none, or if the case is too large to examine.
+// finds none, if the case is too large to examine, or if it has a fault, which has a name.
 func Describe(c *counterexample.Case) string {
-	if c.IsLarge() {
+	if c.IsLarge() || c.Got.Fault != nil {
 		return ""
 	}
 
