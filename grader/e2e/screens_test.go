@@ -148,15 +148,16 @@ var verdictBegins = regexp.MustCompile(`(?m)^(The tests show|You have all points
 // checkVerdictFits checks that the verdict fits a terminal of 80 by 24, with make's error and a prompt.
 func checkVerdictFits(t *testing.T, screen string) {
 	t.Helper()
-	at := verdictBegins.FindStringIndex(screen)
-	if at == nil {
-		return
+	if at := verdictBegins.FindStringIndex(screen); at != nil {
+		screen = screen[at[0]:]
+	} else if at := strings.Index(screen, "Your program does not compile"); at >= 0 {
+		screen = screen[at:]
 	}
 
-	rows := slices.Collect(strings.Lines(screen[at[0]:]))
+	rows := slices.Collect(strings.Lines(screen))
 	isWide := func(row string) bool { return text.Width(strings.TrimSuffix(row, "\n")) > text.Columns }
 	if len(rows) > 22 || slices.ContainsFunc(rows, isWide) {
-		t.Errorf("the verdict does not fit:\n%s", screen[at[0]:])
+		t.Errorf("the verdict does not fit:\n%s", screen)
 	}
 }
 

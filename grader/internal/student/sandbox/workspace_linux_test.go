@@ -70,7 +70,7 @@ func TestHide(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
 		box.Hide(dir+"/alias/bin/grader", dir+"/tools/share/course", dir+"/tools/share/course/a.feature", dir+"/none")
 		if box.Level == Portable {
-			return
+			t.Skip("this level hides nothing")
 		}
 
 		scratch := newScratch(t)
