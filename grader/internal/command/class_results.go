@@ -30,7 +30,7 @@ func (c *classResults) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&g.Grade, "grade", "", "the gradebook's `column` for the points, if it is not found")
 	f.Float64Var(&g.Maximum, "max", 0, "how many `points` the assignment is worth, if the gradebook does not say")
 	f.BoolVar(&g.Lower, "lower", false, "in a regrade, also lower scores that Muster has written")
-	f.BoolVar(&g.Overwrite, "overwrite", false, "replace every score, also your own and EX")
+	f.BoolVar(&g.Overwrite, "overwrite", false, "also replace your own scores and EX, unless locked")
 }
 
 // openGradebook returns nil if no gradebook was named.

@@ -89,7 +89,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 }
 
 // gradeAndShow grades the submission, and prints the report. Then it traces the program and writes
-// the files, so the page always has the listing, and the terminal does not wait for it.
+// the files, so the page always has the listing, even if the terminal shows none.
 func (w *watchCommand) gradeAndShow(ctx context.Context, dir string) (*report.Report, error) {
 	r, gradeErr := w.grade(ctx, w.std, dir, w.loadCourse)
 	if r == nil {

@@ -12,7 +12,7 @@ import (
 )
 
 // Schema is the version of a Report's JSON. Fields may be added without a new version, but
-// none is renamed or removed.
+// none is renamed, and one is removed only with its feature.
 const Schema = 1
 
 // The verdicts on a submission.

@@ -33,8 +33,7 @@ type Finding struct {
 }
 
 // Diagnose returns the mistakes that a program makes in an op. cases are its answers so far,
-// correct and wrong. The findings need not cover all wrong answers. Diagnose sends more requests,
-// but their number does not depend on any clock.
+// correct and wrong. The findings need not cover all wrong answers. Diagnose sends more requests.
 func Diagnose(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
 	if f := failureOfUsedProcess(ctx, program, cases); f != nil {
 		return []Finding{*f}

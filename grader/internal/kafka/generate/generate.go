@@ -15,7 +15,8 @@ import (
 const fixedSeed = 1
 
 // Small returns all small requests of an op, in order of size: tens of thousands, built
-// anew by each call. group.Lead has none, since it only joins two other ops.
+// anew by each call. group.Lead has none, since it only joins two other ops. The tests of
+// the reference use them.
 func Small(op group.Op) []group.Request {
 	switch op {
 	case group.Decode:
