@@ -89,7 +89,7 @@ func isAboutChange(p explain.Problem) bool {
 }
 
 func (g graded) falseName(p explain.Problem) string {
-	answers := g.answersFor(p).WithoutLarge()
+	answers := g.answersFor(p)
 	hasFault := func(kind group.FaultKind) bool { return len(answers.WithFault(kind)) > 0 }
 
 	switch {
@@ -100,7 +100,7 @@ func (g graded) falseName(p explain.Problem) string {
 	case slices.Contains(misreading, p.ID) && !slices.ContainsFunc(g.mutants, changedLine.isAboutNumbers):
 		return "the program reads all numbers as it should"
 	}
-	return g.misfit(p, answers)
+	return g.misfit(p, answers.WithoutLarge())
 }
 
 // misfit compares the program with the reference that makes all mistakes named in its op.
