@@ -93,22 +93,23 @@ func (c *Cluster) RemoveMembers(ctx context.Context, name string) error {
 // leaveRequests returns the requests that remove all members. A classic group gets only one: after
 // the first of several, the other members would revoke their partitions for a rebalance.
 func (g Group) leaveRequests() []kmsg.Request {
-	leave := &kmsg.LeaveGroupRequest{Group: g.Group}
+	if g.Classic && len(g.Members) > 0 {
+		leave := &kmsg.LeaveGroupRequest{Group: g.Group}
+		for _, m := range g.Members {
+			member := kmsg.LeaveGroupRequestMember{MemberID: m.MemberID, InstanceID: m.InstanceID}
+			leave.Members = append(leave.Members, member)
+		}
+		return []kmsg.Request{leave}
+	}
+
 	var heartbeats []kmsg.Request
 	for _, m := range g.Members {
-		member := kmsg.LeaveGroupRequestMember{MemberID: m.MemberID, InstanceID: m.InstanceID}
-		leave.Members = append(leave.Members, member)
-
 		heartbeat := kmsg.NewPtrConsumerGroupHeartbeatRequest()
 		heartbeat.Group = g.Group
 		heartbeat.MemberID = m.MemberID
 		heartbeat.InstanceID = m.InstanceID
 		heartbeat.MemberEpoch = leaveEpoch
 		heartbeats = append(heartbeats, heartbeat)
-	}
-
-	if g.Classic && leave.Members != nil {
-		return []kmsg.Request{leave}
 	}
 	return heartbeats
 }
