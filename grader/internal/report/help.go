@@ -42,7 +42,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 func WriteTrace(w io.Writer, r *Report, style Style) error {
 	switch {
 	case len(r.Problems) == 0 || r.Problems[0].Case == nil:
-		return writeWithout(w, "There is nothing to trace: that needs the failing case of a whole run.", r, style)
+		return writeWithout(w, "There is nothing to trace: that needs a failing case, in a run of all tests.", r, style)
 	case !r.Traceable:
 		return errors.Join(text.WriteParagraphs(w, "There is no trace in this language.", ""), WriteHint(w, r, style))
 	}
