@@ -81,5 +81,5 @@ func isInStarter(file string) bool {
 			return true
 		}
 	}
-	return file == ExamplesFile
+	return false
 }

@@ -19,10 +19,16 @@ import (
 //go:embed starters
 var starters embed.FS
 
+// firstExample is the ExamplesFile of every starter. It is a copy of that in starter/, too.
+//
+//go:embed starters/examples.feature.txt
+var firstExample []byte
+
 // Starter returns the source files that a student begins with, if the language has any.
-// They are the program, without the file for replaying a case.
+// They are the program, without the examples and the file for replaying a case.
 func (l Language) Starter() Files {
 	files := l.NewFolder()
+	delete(files, ExamplesFile)
 	delete(files, l.ReplayFile())
 	return files
 }
@@ -32,7 +38,7 @@ func (l Language) NewFolder() Files {
 	dir := path.Join("starters", strings.ToLower(l.String()))
 	entries, _ := starters.ReadDir(dir) // none if there is no starter
 
-	files := Files{}
+	files := Files{ExamplesFile: firstExample}
 	for _, entry := range entries {
 		content, _ := starters.ReadFile(path.Join(dir, entry.Name())) // it was just listed
 		files[strings.TrimSuffix(entry.Name(), ".txt")] = normalize(content)

@@ -522,11 +522,12 @@ func TestNormalize(t *testing.T) {
 // The embedded starter is a copy of starter/. go generate refreshes it.
 func TestGoStarter(t *testing.T) {
 	s := mustRead(t, "../../../../starter")
-	copies := goldie.New(t, goldie.WithFixtureDir("starters/go"), goldie.WithNameSuffix(".txt"))
+	copies := goldie.New(t, goldie.WithFixtureDir("starters"), goldie.WithNameSuffix(".txt"))
 	for name, content := range s.Files {
-		copies.Assert(t, name, content)
+		copies.Assert(t, "go/"+name, content)
 	}
-	copies.Assert(t, Go.ReplayFile(), []byte(gradertest.ReadFile(t, s.Dir+"/"+Go.ReplayFile())))
+	copies.Assert(t, "go/"+Go.ReplayFile(), []byte(gradertest.ReadFile(t, s.Dir+"/"+Go.ReplayFile())))
+	copies.Assert(t, ExamplesFile, s.Examples)
 	checkNames(t, s.Added, "")
 
 	for _, op := range group.Ops {
