@@ -64,6 +64,9 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, args []string)
 		if _, err := os.Stat(s.out); err == nil {
 			screen.Wrap("", s.out+" is from an earlier run, and has not changed.")
 		}
+		if work != nil {
+			s.offerScripts(screen, args[0])
+		}
 		return cmp.Or(screen.Print(std.Out), cli.ErrWrong)
 	} else if err != nil {
 		return err
@@ -88,7 +91,8 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, args []string)
 	return cli.ErrWrong
 }
 
-// read returns the program to pack. It is never the one that was packed before.
+// read returns the program to pack. It is never the one that was packed before. A program that is
+// refused only for its run script is returned together with the error.
 func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	work, err := submission.Read(dir)
 	switch {
@@ -105,6 +109,18 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 
 func (s *submitCommand) command(name, dir string) string {
 	return report.Style{Program: cli.Invocation("./grader"), Make: s.fromMake}.Command(name, dir)
+}
+
+// offerScripts shows the command that packs a program with a run script.
+func (s *submitCommand) offerScripts(screen *text.Screen, dir string) {
+	flag := "--" + scriptsFlag
+	if s.fromMake {
+		flag = "ARGS=" + flag
+	}
+
+	screen.Gap()
+	screen.Line("If your instructor grades such programs, run:")
+	screen.Paste("  " + s.command("submit", dir) + " " + flag)
 }
 
 // describe says what is in the zip file, what it scores, and what to do.
