@@ -128,7 +128,7 @@ func (s *submitCommand) describe(screen *text.Screen, work *submission.Submissio
 	const maxNames = 3 * text.Columns
 
 	names := text.Truncate(text.EscapeLine(strings.Join(work.Files.Names(), ", ")), maxNames)
-	screen.Wrap("", fmt.Sprintf("%s has your %v program from %s: %s.",
+	screen.Wrap("", fmt.Sprintf("%s has your program in %v, from %s: %s.",
 		s.out, work.Language, text.EscapeLine(work.Dir), names))
 	screen.Gap()
 
