@@ -14,6 +14,7 @@ import (
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
@@ -216,7 +217,8 @@ func TestSpreadsheetFormulas(t *testing.T) {
 // A card is for the projector, and the starters put a path into the text of an error.
 func TestCardNamesNobody(t *testing.T) {
 	refusal := explain.Problem{Rule: "Order", Level: "a"}
-	refusal.Case = &explain.Counterexample{Got: "an error (ValueError: too short, at ann/decode.py:12)"}
+	got := group.Answer{Refusal: "ValueError: too short, at ann/decode.py:12"}
+	refusal.Case = &explain.Counterexample{Got: explain.DescribeAnswer(got)}
 
 	c := New()
 	c.Add(Entry{Upload: of("ann")}, graded(50, refusal))
