@@ -38,7 +38,7 @@ func (l Language) NewFolder() Files {
 	dir := path.Join("starters", strings.ToLower(l.String()))
 	entries, _ := starters.ReadDir(dir) // none if there is no starter
 
-	files := Files{ExamplesFile: firstExample}
+	files := Files{ExamplesFile: normalize(firstExample)}
 	for _, entry := range entries {
 		content, _ := starters.ReadFile(path.Join(dir, entry.Name())) // it was just listed
 		files[strings.TrimSuffix(entry.Name(), ".txt")] = normalize(content)
