@@ -146,6 +146,13 @@ func TestDiagnosisInReadme(t *testing.T) {
 	}
 }
 
+// The demo is a student's program, so it has the main.go that students get.
+func TestDemoUsesTheStarter(t *testing.T) {
+	if gradertest.ReadFile(t, "../testdata/demo/main.go") != gradertest.ReadFile(t, "../../starter/main.go") {
+		t.Error("grader/testdata/demo/main.go and starter/main.go differ")
+	}
+}
+
 // Each block of commands says whether it must succeed or fail: the CI script runs those.
 func TestEveryCommandIsRun(t *testing.T) {
 	for _, name := range documents(t) {
