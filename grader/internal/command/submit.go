@@ -98,7 +98,9 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case work.IsUntouched() || work.Packed && strings.Contains(work.Dir, filepath.Base(s.out)):
+	case work.Packed && strings.Contains(work.Dir, filepath.Base(s.out)):
+		return nil, &submission.NoProgram{Reason: "that program is packed already. Name its folder instead"}
+	case work.IsUntouched():
 		reason := text.EscapeLine(dir) + " has no work of yours yet. If you work in another folder, name it, as in: "
 		return nil, &submission.NoProgram{Reason: reason + s.command("submit", "starter-python")}
 	case !s.allowsScripts:
@@ -119,7 +121,7 @@ func (s *submitCommand) offerScripts(screen *text.Screen, dir string) {
 	}
 
 	screen.Gap()
-	screen.Line("If your instructor grades such programs, run:")
+	screen.Line("Remove run if you do not need it. If your instructor allows run scripts, use:")
 	screen.Paste("  " + s.command("submit", dir) + " " + flag)
 }
 
