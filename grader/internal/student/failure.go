@@ -51,7 +51,8 @@ func (l *Leader) timeoutFault(ctx context.Context, t timeout) (*group.Fault, err
 	l.Close()
 
 	if t.asleep {
-		short := l.program.WithShortTimeout(l.limits, 0)
+		// On a busy machine the program waits for the grader, and the clock counts some ticks of that.
+		short := l.program.WithShortTimeout(l.limits, 4*tick)
 		out, err := l.program.runWithInput(ctx, short, requestLines(t.id, t.request))
 		if err != nil {
 			return nil, err
