@@ -17,7 +17,8 @@ type Subscription struct {
 //	topics     int32 count; then, for each name, an int16 length and the name
 //	user data  int32 length, or -1 for null; then that many bytes
 //
-// Begin with the version alone, and run "make grade": it tells you the next step.
+// Begin with the version alone: return Subscription{Version: version}, nil
+// Then grade it. The report tells you the next step.
 //
 // Ignore what follows the user data, whatever the version is.
 //

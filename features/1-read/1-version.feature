@@ -2,6 +2,7 @@
 Feature: The version
   The first two bytes of a subscription are its version: a big-endian number. These tests look only
   at the version, so you can ignore all other bytes for now.
+  Read: starter/README.md#the-version
 
   @mistake:version-not-read
   Scenario: Version 1

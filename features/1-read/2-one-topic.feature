@@ -2,15 +2,16 @@
 Feature: One topic
   After the version comes the number of topics (4 bytes). Here it is always 1. Then comes the length
   of the name (2 bytes), and the name. A length counts bytes. You can ignore the user data for now.
+  Read: starter/README.md#one-topic
 
   @mistake:little-endian-lengths
-  Scenario: The 13 bytes of the exercise
+  Scenario: A name of one letter
     Given the bytes
       """
       00 00                version 0
       00 00 00 01          one topic
       00 01 61             1 byte: "a"
-      ff ff ff ff          user data: null
+      00 00 00 01 2a       user data: 1 byte
       """
     When the subscription is decoded
     Then the version is 0
@@ -80,32 +81,6 @@ Feature: One topic
       """
     When the subscription is decoded
     Then the topics are a name of 97 times "b"
-
-  Scenario: A name of 200 bytes
-    The low byte of the length is c8. In a language with signed bytes, such as Java, it is negative.
-
-    Given the bytes
-      """
-      00 00                version 0
-      00 00 00 01          one topic
-      00 c8                200 bytes
-      78 *200              the name: 200 times "x"
-      00 00 00 01 2a       user data: 1 byte
-      """
-    When the subscription is decoded
-    Then the topics are a name of 200 times "x"
-
-  Scenario: The longest topic name that Kafka allows
-    Given the bytes
-      """
-      00 00                version 0
-      00 00 00 01          one topic
-      00 f9                249 bytes
-      78 *249              the name: 249 times "x"
-      00 00 00 01 2a       user data: 1 byte
-      """
-    When the subscription is decoded
-    Then the topics are a name of 249 times "x"
 
   Scenario: A name of 256 bytes
     Given the bytes

@@ -2,6 +2,7 @@
 Feature: Several topics
   The number of topics says how many names follow, each after its own length. There can be none.
   Return the names in the order of the bytes.
+  Read: starter/README.md#several-topics
 
   @mistake:first-topic-only
   Scenario: Two topics

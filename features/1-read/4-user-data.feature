@@ -2,6 +2,7 @@
 Feature: User data
   After the topics comes the user data: its length (4 bytes), then that many bytes. Return them
   unchanged. A length of -1 means null, and null is not the same as empty.
+  Read: starter/README.md#user-data
 
   # A library in Rust once read two bytes for user data, too.
   @mistake:user-data-ignored
@@ -156,18 +157,19 @@ Feature: User data
     Then the topics are "a"
     And the user data is "72 61 63 6b 3d 65 75 2c 75 73 20 0a"
 
-  Scenario: User data of 130 bytes
+  Scenario: More bytes follow the user data
+    The length says where the user data ends. The bytes after it are not a part of it.
+
     Given the bytes
       """
       00 00                version 0
       00 00 00 01          one topic
       00 01 61             "a"
-      00 00 00 82          user data: 130 bytes
-      05 *130
+      00 00 00 02 0a 14    user data: 2 bytes
+      00 00 00 00          four more bytes
       """
     When the subscription is decoded
-    Then the topics are "a"
-    And the user data is "05 *130"
+    Then the user data is "0a 14"
 
   # kafka-python sends this when a consumer subscribes by pattern, and no topic matches yet.
   @mistake:empty-user-data-as-null

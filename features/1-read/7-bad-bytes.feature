@@ -1,7 +1,8 @@
 @points:6
 Feature: Bad bytes
-  If the bytes end too early, or contain an impossible number, return an error. Do not guess, do not
-  return a part, and do not crash: the program must be ready for the next request.
+  Refuse bytes that end too early, or that have a negative version, count or name length. Check how
+  many bytes are left before each read.
+  Read: starter/README.md#bad-bytes
 
   @mistake:bad-bytes-accepted
   Scenario Outline: Cut short: <why>
@@ -38,7 +39,7 @@ Feature: Bad bytes
       | a name of 32767 bytes                 | 00 00 00 00 00 01 7f ff 61 ff ff ff ff                |
       | a length without user data            | 00 00 00 00 00 01 00 01 61 00 00 00 01                |
       | user data without its last byte       | 00 00 00 00 00 01 00 01 61 00 00 00 03 0a 14          |
-      | two billion bytes of user data        | 00 00 00 00 00 01 00 01 61 7f ff ff ff 0a 14          |
+      | two billion bytes of user data        | 00 00 00 00 00 01 00 01 61 7f 7f 7f 7f 0a 14          |
       | a part of the user data, in version 3 | 00 03 00 00 00 01 00 01 61 00 00 00 09 00 00 00 00 00 |
 
   Scenario Outline: Every byte of a number counts: <why>
@@ -54,7 +55,7 @@ Feature: Bad bytes
       | 16777217 topics             | 00 00 01 00 00 01 00 01 61 00 00 00 01 2a |
       | a name of 16385 bytes       | 00 00 00 00 00 01 40 01 61 00 00 00 01 2a |
       | a name of -32767 bytes      | 00 00 00 00 00 01 80 01 61 00 00 00 01 2a |
-      | 32769 bytes of user data    | 00 00 00 00 00 01 00 01 61 00 00 80 01 2a |
+      | 16385 bytes of user data    | 00 00 00 00 00 01 00 01 61 00 00 40 01 2a |
       | 65537 bytes of user data    | 00 00 00 00 00 01 00 01 61 00 01 00 01 2a |
       | 16777217 bytes of user data | 00 00 00 00 00 01 00 01 61 01 00 00 01 2a |
 

@@ -2,6 +2,7 @@
 Feature: Cutting a topic into ranges
   With n partitions and m subscribers, each subscriber gets n div m partitions in a row, and the first
   n mod m subscribers get one more. Every partition has exactly one owner.
+  Read: starter/README.md#cutting-a-topic-into-ranges
 
   @mistake:one-based-partitions
   Scenario: One partition for one member

@@ -1,7 +1,8 @@
 @points:6
-Feature: The order of members
+Feature: Order of the members
   Sort the subscribers of a topic by member id. An id is text: compare it character by character, even
   if it contains numbers. Capital letters come first. The order of arrival does not matter.
+  Read: starter/README.md#order-of-the-members
 
   @mistake:numeric-member-order
   Scenario: Consumer 10 comes before consumer 2

@@ -2,6 +2,7 @@
 Feature: Each topic on its own
   Divide each topic as if it were the only one, and start again with its first subscriber. So the
   first members get the extra partition of every topic. That looks unfair, but it is the range rule.
+  Read: starter/README.md#each-topic-on-its-own
 
   @mistake:global-assignment @mistake:one-topic-per-member
   Scenario: Three topics with three partitions each, for two members

@@ -2,6 +2,7 @@
 Feature: Only subscribers share a topic
   Divide a topic among the members that subscribe to it. Other members get none of it, and do not
   count in the division. The leader's own topics make no difference.
+  Read: starter/README.md#only-subscribers-share-a-topic
 
   # ruby-kafka once assigned only the leader's topics, even to members that did not subscribe to them.
   @mistake:unsubscribed-topic @mistake:same-entry-for-all

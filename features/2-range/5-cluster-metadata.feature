@@ -1,7 +1,8 @@
 @points:6
-Feature: The cluster metadata
-  Only the cluster metadata says how many partitions a topic has. A topic that is missing there is
+Feature: Topics without metadata
+  Only the list of topics says how many partitions a topic has. A topic that is missing there is
   assigned to nobody, even if members subscribe to it.
+  Read: starter/README.md#topics-without-metadata
 
   @mistake:unknown-topic-assigned
   Scenario: One topic with metadata and one without
@@ -23,6 +24,19 @@ Feature: The cluster metadata
     Then the assignment is
       | member | orders |
       | c1     | 0      |
+
+  # A program that does not look at the subscriptions yet must not pass this rule by luck. It could
+  # lose the rule again with a correct step, when it begins to look at them.
+  Scenario: Only one member wants the missing topic
+    Given topic "audit" has 1 partition
+    And topic "orders" has 1 partition
+    And member "c1" subscribes to "audit", "ghosts"
+    And member "c2" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | audit | orders |
+      | c1     | 0     |        |
+      | c2     |       | 0      |
 
   # Kafka Streams once crashed because a topic had no list of partitions. Now it skips such a topic.
   Scenario: A topic with 0 partitions

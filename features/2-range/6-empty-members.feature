@@ -2,6 +2,7 @@
 Feature: Members with nothing
   A member that gets no partitions is still a member. It must be in the answer, with nothing assigned.
   If the group has no members, the assignment is empty.
+  Read: starter/README.md#members-with-nothing
 
   # A user of Confluent's client for .NET thought that the idle member was a bug.
   Scenario: Two members for one partition
@@ -52,6 +53,18 @@ Feature: Members with nothing
       | member | orders |
       | c1     | 0      |
       | c2     |        |
+
+  # A program that does not look at the subscriptions yet must not pass this rule by luck. It could
+  # lose the rule again with a correct step, when it begins to look at them.
+  Scenario: The first member subscribes to nothing
+    Given topic "orders" has 1 partition
+    And member "c1" subscribes to nothing
+    And member "c2" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | c1     |        |
+      | c2     | 0      |
 
   Scenario: A member whose only topic has 0 partitions
     Given topic "a" has 1 partition

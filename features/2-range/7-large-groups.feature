@@ -1,6 +1,7 @@
 @points:6
 Feature: Large groups
   The rule is the same for 300 members and 3,000 partitions.
+  Read: starter/README.md#large-groups
 
   Scenario: 300 members and 3,000 partitions
     Given topic "orders" has 3000 partitions

@@ -1,7 +1,8 @@
 @points:5
 Feature: The whole job of the leader
   The leader gets the bytes of every member. It reads them, divides each topic, and answers for all
-  members. If the bytes of one member are bad, it returns an error, and waits for the next request.
+  members.
+  Read: starter/README.md#the-whole-job-of-the-leader
 
   Scenario: Two members, one topic
     Given topic "a" has 4 partitions

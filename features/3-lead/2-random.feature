@@ -1,7 +1,8 @@
 @points:5
 Feature: Random tests
-  The grader makes these groups itself, and compares your answers with Kafka's. They find
-  bugs that show only in rare cases. Only the last scenario depends on the seed.
+  The grader makes many groups whose members send bytes. If the bytes of one member are bad, the
+  whole answer is an error.
+  Read: starter/README.md#random-tests-of-the-leader
 
   Scenario: Small groups
     Given a fixed sample of small requests

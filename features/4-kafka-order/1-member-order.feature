@@ -1,7 +1,8 @@
 @points:0 @bonus
 Feature: Kafka's own order, beyond the lesson
-  Static members have a group instance id. They come first, sorted by that id. The other members
-  follow, sorted by member id. Strings are compared as in Java, by UTF-16 code units.
+  Static members come first, sorted by their instance id. The others follow, sorted by member id.
+  Strings are compared as in Java, by UTF-16 code units.
+  Read: starter/beyond.md#bonus-static-members-and-wide-characters
 
   Scenario: Static members are sorted by instance id
     A restart changes the member id, but not the instance id. So the member keeps its partitions.

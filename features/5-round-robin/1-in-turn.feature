@@ -1,8 +1,8 @@
 @points:0
 Feature: Each member in turn
-  Sort the topics by name, and their partitions by number. Sort the members. Then hand out the
-  partitions one by one, like cards, and start again with the first member after the last. The next
-  topic goes on where the one before it has stopped.
+  Sort the topics, their partitions and the members. Hand out the partitions one by one, like cards.
+  The next topic goes on where the one before it has stopped.
+  Read: starter/beyond.md#each-member-in-turn
 
   Scenario: One member gets everything
     Given topic "orders" has 3 partitions

@@ -2,6 +2,7 @@
 Feature: Members that are skipped
   If the next member does not subscribe to the topic of a partition, go on until you find one that does.
   It gets the partition, and after it comes the member that follows it.
+  Read: starter/beyond.md#members-that-are-skipped
 
   @mistake:skipped-partition-lost
   Scenario: Each of two members wants another topic

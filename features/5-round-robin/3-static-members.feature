@@ -1,6 +1,7 @@
 @points:0 @bonus
 Feature: Static members come first
   This is the same order as in the range rule. These tests do not count.
+  Read: starter/beyond.md#static-members-come-first
 
   Scenario: Static members take their turns before the others
     Given topic "orders" has 4 partitions

@@ -1,7 +1,8 @@
 @points:0
 Feature: Random tests
-  The grader makes these groups itself, and compares your answers with Kafka's. They find
-  bugs that show only in rare cases. Only the last scenario depends on the seed.
+  The grader makes many groups, some of them large or with unusual names. They find bugs that show
+  only in rare cases.
+  Read: starter/beyond.md#random-tests-of-round-robin
 
   Scenario: Small groups
     Given a fixed sample of small requests

@@ -2,6 +2,7 @@
 Feature: The balance comes first
   No member has two partitions more than another that could take one of them. This counts all topics
   together. There can be several correct answers, so these tests look at the rules.
+  Read: starter/beyond.md#the-balance-comes-first
 
   Scenario: A new group shares all partitions
     With the range rule, ann has 6 partitions and bob has 3. Here nobody has more than 5.

@@ -1,6 +1,7 @@
 @points:0
 Feature: Partitions stay where they are
   A member keeps what it had, as long as the balance is as good as it can be.
+  Read: starter/beyond.md#partitions-stay-where-they-are
 
   # A program that starts from nothing gives the partition to ann, because she comes first.
   @mistake:unneeded-move

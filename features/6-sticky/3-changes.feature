@@ -2,6 +2,7 @@
 Feature: What is not true any more
   What a member had before can be out of date. Every assignment has to be correct for the group as it is
   now.
+  Read: starter/beyond.md#what-is-not-true-any-more
 
   @mistake:invalid-assignment
   Scenario: A member has left a topic

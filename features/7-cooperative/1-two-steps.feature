@@ -1,8 +1,8 @@
 @points:0
 Feature: Moves take two steps
-  The members go on reading while the leader decides. So a partition that has to move first belongs to
-  nobody. Its old owner stops, the group is asked again, and only then the new owner gets it. After three
-  rounds at most, every partition must have an owner again.
+  A partition that has to move first belongs to nobody. The group is asked again, and only then the
+  new owner gets it. After three rounds at most, every partition must have an owner.
+  Read: starter/beyond.md#moves-take-two-steps
 
   Scenario: A new group is ready at once
     Given topic "orders" has 5 partitions

@@ -12,6 +12,7 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/kafka/reference"
@@ -34,8 +35,8 @@ func defineCheck() cli.Command {
 }
 
 // checkCommand shows an instructor what each known mistake would score, and last the rubric. It
-// fails unless the course is sound: every @mistake tag is true, the solution passes every
-// test, bonus tests included, and the starter passes none.
+// fails unless the course is sound: every link leads somewhere, every @mistake tag is true, the
+// solution passes every test, bonus tests included, and the starter passes none.
 type checkCommand struct {
 	settings
 	jsonFile string
@@ -49,6 +50,10 @@ func (c *checkCommand) addFlags(f *pflag.FlagSet) {
 func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	loaded, err := c.prepare("")
 	if err != nil {
+		return err
+	}
+
+	if err := checkLessons(loaded); err != nil {
 		return err
 	}
 
@@ -94,6 +99,32 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	s.Line(fmt.Sprintf("The course is sound: %d scenarios, %v points.", len(coverage.Scenarios), loaded.Points()))
 	printRubric(s, loaded)
 	return nil
+}
+
+// checkLessons returns a *scenario.FaultyFiles with the links of levels and rules that lead nowhere.
+func checkLessons(c *course.Course) error {
+	const advice = `correct the link; the heading "One topic" is written #one-topic`
+
+	var faults []scenario.Fault
+	check := func(file, link string) {
+		if err := report.CheckLesson(link); err != nil {
+			problem := "its link leads nowhere: " + err.Error()
+			faults = append(faults, scenario.Fault{File: file, Problem: problem, Advice: advice})
+		}
+	}
+	for _, level := range c.Levels {
+		check(level.File, level.Lesson)
+		for _, rule := range level.Rules {
+			if rule.Lesson != level.Lesson {
+				check(rule.File, rule.Lesson)
+			}
+		}
+	}
+
+	if faults == nil {
+		return nil
+	}
+	return &scenario.FaultyFiles{Faults: faults}
 }
 
 // printScores prints what a program scores that makes one mistake in the most usual way.

@@ -282,6 +282,9 @@ func wordsOfCourse(c *course.Course) []string {
 	words := []string{fmt.Sprint(c.Mistakes)}
 	for _, level := range c.Levels {
 		words = append(words, level.Title, level.Lesson)
+		for _, rule := range level.Rules {
+			words = append(words, rule.Description, rule.Lesson)
+		}
 	}
 	for rule, test := range c.Tests() {
 		words = append(words, fmt.Sprintln(test.File, test.Line, test.Tags, test.Description, rule.Hint))

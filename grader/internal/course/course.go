@@ -48,6 +48,13 @@ type Rule struct {
 	Hidden bool   // students may learn whether it passes, and nothing else
 	Hint   string // what a student who fails a hidden rule may read, or ""
 	Tests  []*Test
+
+	// Description is the text below the Feature line, in one line. It may be empty.
+	Description string
+
+	// Lesson is where to read about the rule: the link in its line "Read:", or else the Lesson of
+	// its level. It may be empty.
+	Lesson string
 }
 
 // Kind says where the requests of a test come from.

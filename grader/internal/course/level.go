@@ -43,13 +43,13 @@ func (l *loader) describeLevel(level *Level, file string, text []byte) {
 		return
 	}
 	level.Lesson = string(target[1])
-	if strings.Contains(level.Lesson, "://") {
+	if IsWebLink(level.Lesson) {
 		return
 	}
 
 	// Reports show the link as from the folder above features, where students work.
 	level.Lesson = path.Join(featuresFolder, path.Base(path.Dir(file)), level.Lesson)
-	if !strings.HasPrefix(level.Lesson, "starter/") {
+	if !strings.HasPrefix(level.Lesson, exerciseFolder) {
 		l.fault(file, 0, "the link leads to "+level.Lesson+", which students do not get",
 			"link to a file in ../../starter, or to a web address")
 	}

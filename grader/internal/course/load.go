@@ -68,6 +68,11 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 	}
 
 	c := l.course.filter(func(*Rule, *Test) bool { return true }) // a folder without rules is no level
+	for _, level := range c.Levels {
+		for _, rule := range level.Rules {
+			rule.Lesson = cmp.Or(rule.Lesson, level.Lesson)
+		}
+	}
 	c.Sum = c.checksum()
 	return c, nil
 }

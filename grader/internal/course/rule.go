@@ -28,6 +28,7 @@ func (l *loader) addRule(level *Level, file string, text []byte) {
 	}
 	l.checkTags(feature)
 
+	lesson := l.takeLesson(&feature)
 	points := l.points(feature)
 	rule := &Rule{
 		Name:   feature.Name,
@@ -37,6 +38,9 @@ func (l *loader) addRule(level *Level, file string, text []byte) {
 		Bonus:  points == 0 && hasTag(feature, bonusTag),
 		Hidden: hasTag(feature, hiddenTag),
 		Hint:   l.readMistakes(feature),
+
+		Description: splitDescription(feature.Description).plain,
+		Lesson:      lesson,
 	}
 	for _, s := range feature.Scenarios {
 		rule.Tests = append(rule.Tests, l.testsOf(rule, s)...)

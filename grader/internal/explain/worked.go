@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
@@ -54,7 +53,6 @@ func (p *Problem) addFirstExample(ctx context.Context, rule FailedRule) {
 	}
 
 	if rule.Passes(ctx, versionReader{}) {
-		p.Lesson = LessonLink(mistake.VersionHeading)
 		p.Worked = []string{p.Worked[0], "Return this version, with no topics. That passes the first rule."}
 	}
 	p.Worked = slices.Insert(p.Worked, 0, fmt.Sprintf("The bytes are % x.", req.Metadata))

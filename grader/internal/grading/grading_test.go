@@ -72,12 +72,12 @@ func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
 	together := grade(t, shipped(), reference.Leader{Knobs: three}.Answer).Points
 
 	for id, rule := range map[string]string{
-		"numeric-member-order":   "The order of members",
-		"arrival-order":          "The order of members",
+		"numeric-member-order":   "Order of the members",
+		"arrival-order":          "Order of the members",
 		"global-assignment":      "Each topic on its own",
 		"position-carried-over":  "Each topic on its own",
 		"unsubscribed-topic":     "Only subscribers share a topic",
-		"unknown-topic-assigned": "The cluster metadata",
+		"unknown-topic-assigned": "Topics without metadata",
 		"empty-members-dropped":  "Members with nothing",
 	} {
 		r := grade(t, shipped(), making(id))

@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"fmt"
 	"html/template"
 	"io/fs"
 	"os"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 
 	"github.com/yuin/goldmark"
@@ -77,4 +79,28 @@ func findLesson(link string) *lesson {
 		}
 	}
 	return nil
+}
+
+// CheckLesson returns an error if the Lesson of a level or a rule names a file that does not exist,
+// or a heading that its Markdown file does not have. It does not follow web addresses.
+func CheckLesson(link string) error {
+	if link == "" || course.IsWebLink(link) {
+		return nil
+	}
+
+	file, anchor, _ := strings.Cut(link, "#")
+	source, err := os.ReadFile(filepath.Join(root, file))
+	if err != nil {
+		return fmt.Errorf("there is no file %s", file)
+	}
+	if anchor == "" || filepath.Ext(file) != ".md" {
+		return nil
+	}
+
+	for _, section := range sections(file, string(source)) {
+		if section.Anchor == anchor {
+			return nil
+		}
+	}
+	return fmt.Errorf("%s has no heading for #%s", file, anchor)
 }

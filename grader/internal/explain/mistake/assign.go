@@ -10,7 +10,7 @@ import (
 const (
 	orderHeading       = "Order of the members"
 	cuttingHeading     = "Cutting a topic into ranges"
-	apartHeading       = "Topics do not know of each other"
+	apartHeading       = "Each topic on its own"
 	subscribersHeading = "Only subscribers share a topic"
 	metadataHeading    = "Topics without metadata"
 	idleHeading        = "Members with nothing"

@@ -11,9 +11,11 @@ import (
 // The headings of the exercise that explain the bytes.
 const (
 	bytesHeading    = "The bytes of a subscription"
-	VersionHeading  = "The version"
-	versionsHeading = "Versions"
-	nullHeading     = "Null is not empty"
+	versionHeading  = "The version"
+	oneTopicHeading = "One topic"
+	topicsHeading   = "Several topics"
+	userDataHeading = "User data"
+	versionsHeading = "Later versions"
 	badHeading      = "Bad bytes"
 )
 
@@ -33,7 +35,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:     "little-endian-lengths",
 		Ops:    inDecode,
-		Lesson: bytesHeading,
+		Lesson: versionHeading,
 		Title:  "You read the bytes of a number in the wrong order",
 		What:   "All numbers are big-endian: the first byte counts most.",
 		Hint:   "Read every number as big-endian.",
@@ -53,7 +55,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:     "unsigned-lengths",
 		Ops:    inDecode,
-		Lesson: nullHeading,
+		Lesson: userDataHeading,
 		Title:  "You read a negative length as a huge number",
 		What:   "All numbers are signed: ff ff ff ff is -1, and that length means null.",
 		Hint:   "Read the length of the user data as a signed int32.",
@@ -69,7 +71,7 @@ var decoderMistakes = []Mistake{
 		ID:        "null-user-data-refused",
 		Ops:       inDecode,
 		OnlyFails: true,
-		Lesson:    nullHeading,
+		Lesson:    userDataHeading,
 		Title:     "You return an error if there is no user data",
 		What:      "The length ff ff ff ff is -1. It is valid, and means that the user data is null.",
 		Hint:      "Read this length with its sign, and return null for -1.",
@@ -102,7 +104,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:       "version-not-read",
 		Ops:      inDecode,
-		Lesson:   VersionHeading,
+		Lesson:   versionHeading,
 		Title:    "You start to read the topics too early",
 		What:     "Bytes 0 and 1 are the version.",
 		Hint:     "Read the number of topics from byte 2 on.",
@@ -146,7 +148,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:       "null-user-data-as-empty",
 		Ops:      inDecode,
-		Lesson:   nullHeading,
+		Lesson:   userDataHeading,
 		Title:    "You return empty user data instead of null",
 		What:     "The length -1 means null. Only the length 0 means empty.",
 		Hint:     "Return null if the length is -1.",
@@ -156,7 +158,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:       "empty-user-data-as-null",
 		Ops:      inDecode,
-		Lesson:   nullHeading,
+		Lesson:   userDataHeading,
 		Title:    "You return null instead of empty user data",
 		What:     "The length 0 means empty: there is user data, with 0 bytes. Only -1 means null.",
 		Hint:     "Return empty bytes, not null, if the length is 0.",
@@ -166,7 +168,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:     "user-data-ignored",
 		Ops:    inDecode,
-		Lesson: bytesHeading,
+		Lesson: userDataHeading,
 		Title:  "You never return the user data",
 		What:   "After the topics come the length of the user data, in 4 bytes, and that many bytes.",
 		Hint:   "Return those bytes, or null if the length is -1.",
@@ -180,7 +182,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:      "first-topic-only",
 		Ops:     inDecode,
-		Lesson:  bytesHeading,
+		Lesson:  topicsHeading,
 		Title:   "You read only one topic",
 		What:    "The number after the version says how many names follow.",
 		Hint:    "Read that many names, and return them all.",
@@ -193,7 +195,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:       "last-topic-only",
 		Ops:      inDecode,
-		Lesson:   bytesHeading,
+		Lesson:   topicsHeading,
 		Title:    "You return only the last topic",
 		What:     "Your answer needs all names, in the order of the bytes.",
 		Hint:     "Add each name to those that you have.",
@@ -202,7 +204,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:      "length-in-characters",
 		Ops:     inDecode,
-		Lesson:  bytesHeading,
+		Lesson:  oneTopicHeading,
 		Title:   "You count characters instead of bytes",
 		What:    "The length of a name counts bytes, and a character can have several.",
 		Hint:    "Take that many bytes, and move on by that many bytes.",

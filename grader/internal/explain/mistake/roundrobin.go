@@ -2,7 +2,11 @@ package mistake
 
 import "muster/grader/internal/kafka/reference"
 
-const turnHeading = "beyond.md#Round-robin" // of the exercise
+// The headings of the exercise that explain round-robin.
+const (
+	turnHeading    = "beyond.md#Each member in turn"
+	skippedHeading = "beyond.md#Members that are skipped"
+)
 
 var roundRobinMistakes = []Mistake{
 	{
@@ -36,7 +40,7 @@ var roundRobinMistakes = []Mistake{
 	{
 		ID:       "turn-by-subscriber-count",
 		Ops:      inRoundRobin,
-		Lesson:   turnHeading,
+		Lesson:   skippedHeading,
 		Title:    "You count the turns among the subscribers of each topic",
 		What:     "All members sit in one circle. One that does not want the topic is skipped.",
 		Hint:     "Go round the list of all members, for every topic.",
@@ -45,7 +49,7 @@ var roundRobinMistakes = []Mistake{
 	{
 		ID:       "skipped-partition-lost",
 		Ops:      inRoundRobin,
-		Lesson:   turnHeading,
+		Lesson:   skippedHeading,
 		Title:    "You lose a partition if the next member does not want it",
 		What:     "If a member does not want the topic, the next one that does gets the partition.",
 		Hint:     "Skip members, but not the partition.",

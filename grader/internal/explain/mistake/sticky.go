@@ -6,8 +6,9 @@ import (
 
 // The headings of the exercise that explain the sticky strategies.
 const (
-	stickyHeading      = "beyond.md#Sticky"
-	cooperativeHeading = "beyond.md#Cooperative-sticky"
+	balanceHeading     = "beyond.md#The balance comes first"
+	stayHeading        = "beyond.md#Partitions stay where they are"
+	cooperativeHeading = "beyond.md#Moves take two steps"
 )
 
 // stickyMistakes has a row for each rule. A request has many correct answers, so it is
@@ -16,7 +17,7 @@ var stickyMistakes = []Mistake{
 	{
 		ID:       "invalid-assignment",
 		Ops:      inSticky,
-		Lesson:   stickyHeading,
+		Lesson:   balanceHeading,
 		Title:    "Your assignment is not valid",
 		What:     "Each partition that exists has one owner that subscribes to its topic, whatever was before.",
 		Variants: []reference.Knobs{{KeepsUnsubscribed: true}},
@@ -25,7 +26,7 @@ var stickyMistakes = []Mistake{
 	{
 		ID:     "unbalanced-members",
 		Ops:    inSticky,
-		Lesson: stickyHeading,
+		Lesson: balanceHeading,
 		Title:  "One member has too much, and another could help",
 		What: "A member that has two partitions more than another must give it one, if it can. This " +
 			"comes before keeping.",
@@ -35,7 +36,7 @@ var stickyMistakes = []Mistake{
 	{
 		ID:       "unneeded-move",
 		Ops:      inSticky,
-		Lesson:   stickyHeading,
+		Lesson:   stayHeading,
 		Title:    "You move partitions that could stay",
 		What:     "A member keeps what it had, as far as the balance allows.",
 		Variants: []reference.Knobs{{ForgetsOwned: true}},

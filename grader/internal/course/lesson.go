@@ -1,0 +1,46 @@
+package course
+
+import (
+	"fmt"
+	"path"
+	"strings"
+
+	"muster/grader/internal/course/scenario"
+)
+
+// readLabel begins the line below Feature that links a rule to its section of the exercise. The
+// link is written as students see it in a report.
+const readLabel = "Read:"
+
+// exerciseFolder begins the path of every text that students get.
+const exerciseFolder = "starter/"
+
+// IsWebLink reports whether the Lesson of a level or a rule is a web address, and not a file.
+func IsWebLink(link string) bool { return strings.Contains(link, "://") }
+
+// takeLesson removes the line with readLabel from the description of a feature, and returns its
+// link. It returns "" if there is no such line.
+func (l *loader) takeLesson(feature *scenario.Feature) string {
+	var links []string
+	var rest strings.Builder
+	for line := range strings.Lines(feature.Description) {
+		if link, ok := strings.CutPrefix(strings.TrimSpace(line), readLabel); ok {
+			links = append(links, strings.TrimSpace(link))
+		} else {
+			rest.WriteString(line)
+		}
+	}
+	feature.Description = rest.String()
+	if links == nil {
+		return ""
+	}
+
+	link := strings.Join(links, " ")
+	isHandedOut := IsWebLink(link) || strings.HasPrefix(path.Clean(link), exerciseFolder)
+	if !isHandedOut || strings.ContainsAny(link, " \t[") {
+		l.fault(feature.File, feature.Line,
+			fmt.Sprintf("%s needs one link that students can follow, not %q", readLabel, link),
+			"write a web address, or a line such as: Read: starter/README.md#one-topic")
+	}
+	return link
+}
