@@ -99,7 +99,7 @@ func (w *watchCommand) gradeAndShow(ctx context.Context, dir string) (*report.Re
 	w.clear()
 	shown := r.Disclosed(w.disclose)
 	showErr := w.show(w.std.Out, shown, w.watchStyle())
-	if r.HasRun() && r.StoppedAt == "" {
+	if r.HasRun() {
 		if w.last != nil {
 			report.WriteChanges(w.std.Out, w.last, shown, w.watchStyle())
 		}

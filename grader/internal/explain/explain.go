@@ -31,6 +31,7 @@ type Part struct {
 	Task   string               // what to write, if the part is not written yet
 	Rules  []FailedRule         // the rules that it fails, in order; at least one
 	Cases  counterexample.Cases // all its answers, correct and wrong
+	IsSlow bool                 // a failed rule did not wait for one of its answers
 
 	Mistakes map[string]course.Mistake // the mistakes that the instructor has named, by id
 
@@ -76,7 +77,7 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 	err = cli.Try(func() error {
 		var drafts, unwritten []draft
 		for i, part := range parts {
-			part.target, part.session = target, target.newSession(part.Cases)
+			part.target, part.session = target, target.newSession(part)
 			defer part.session.Close()
 
 			switch {

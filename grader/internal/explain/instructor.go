@@ -103,7 +103,7 @@ func (d draft) describedCase() *counterexample.Case {
 		return nil
 	}
 
-	// A timeout can end the run, and then it is not known which other scenarios fail.
+	// A timeout can end its level, and then it is not known which other scenarios fail.
 	if c := scenarios[0]; isAsWritten(c) && c.Test.Description != "" && !c.Got.HasFault(group.TimedOut) {
 		return c
 	}

@@ -43,20 +43,22 @@ type explainSession struct {
 	Session
 	limits  student.Limits
 	isShort bool          // the timeout is shorter than in the tests
+	hangs   bool          // a small request has used up the whole timeout of a test
 	left    time.Duration // of the program's own time
 }
 
-// newSession starts a session with a program that has given the answers in cases.
+// newSession starts a session for explaining a part.
 //
-// A program that hangs gets a short timeout, since shrinking makes it hang again and again. Its
-// slowest answer tells how short the timeout can be. If it has answered no small request, the
-// session sends nothing.
-func (t Target) newSession(cases counterexample.Cases) *explainSession {
+// A program that hangs or is slow gets a short timeout, since shrinking makes it hang again and
+// again. Its slowest answer tells how short the timeout can be. If it has answered no small request,
+// the session sends nothing.
+func (t Target) newSession(part Part) *explainSession {
 	e := &explainSession{limits: t.Limits, left: explainingTime}
-	if e.isShort = slices.ContainsFunc(cases, (*counterexample.Case).IsHang); e.isShort {
+	e.hangs = slices.ContainsFunc(part.Cases, (*counterexample.Case).IsHang)
+	if e.isShort = e.hangs || part.IsSlow; e.isShort {
 		var slowest time.Duration
 		e.left = 0
-		for _, c := range cases.WithoutLarge() {
+		for _, c := range part.Cases.WithoutLarge() {
 			if !c.Got.IsLost() {
 				slowest = max(slowest, c.Got.Took)
 				e.left = explainingTime
@@ -81,9 +83,11 @@ func (e *explainSession) Send(ctx context.Context, req group.Request) (group.Ans
 	answer, err := reference.InRounds{Leader: e.Session}.Send(ctx, req)
 	e.left -= answer.Took
 
-	// A short timeout proves nothing about a request that may just take its time.
-	if e.isShort && answer.HasFault(group.TimedOut) && !counterexample.New(req, answer).IsHang() {
-		return group.Answer{}, errNoTimeLeft
+	// A short timeout counts only for a small request, and a program that is known to hang.
+	if e.isShort && answer.HasFault(group.TimedOut) {
+		if !e.hangs || !counterexample.New(req, answer).IsHang() {
+			return group.Answer{}, student.ErrSlow
+		}
 	}
 	return answer, err
 }

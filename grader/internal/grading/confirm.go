@@ -140,7 +140,7 @@ func (a *attempt) confirmRules(ctx context.Context, levels []*levelResult, rules
 				leader := a.target.Start(a.Limits)
 				defer leader.Close()
 
-				level.rules[i], err = runRule(ctx, rule.Rule, leader, a.Limits.Rule)
+				level.rules[i], err = runRule(ctx, rule.Rule, leader, a.Limits.Rule, Final)
 				return err == nil && level.rules[i].doubtful() != nil, err
 			})
 			if err != nil {

@@ -80,7 +80,7 @@ func (cov *Coverage) addLeftover(ctx context.Context, c *course.Course, m mistak
 					break
 				}
 
-				result, err := runRule(ctx, rule, reference.Leader{Knobs: knobs}, 0) // its answers take no time
+				result, err := runRule(ctx, rule, reference.Leader{Knobs: knobs}, 0, Final) // its answers take no time
 				if err != nil {
 					return err
 				}

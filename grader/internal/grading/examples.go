@@ -137,7 +137,7 @@ func runExamples(ctx context.Context, t explain.Target) ([]report.TestResult, er
 
 	leader := t.Start(t.Limits)
 	defer leader.Close()
-	result, err := runRule(ctx, &course.Rule{Tests: exampleTests(examples)}, leader, t.Limits.Rule)
+	result, err := runRule(ctx, &course.Rule{Tests: exampleTests(examples)}, leader, t.Limits.Rule, Final)
 	if err != nil {
 		return nil, err
 	}

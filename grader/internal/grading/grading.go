@@ -27,13 +27,12 @@ import (
 )
 
 // A Mode says what a grading is for. Both modes have the same tests and limits, and differ only in
-// what follows a failure that the machine could have caused.
+// what follows a failure.
 type Mode int
 
 const (
-	// Practice is for a student who is waiting. No failure of the program is confirmed, and the run
-	// ends at the first timeout. The report then explains the timeout, and has no score unless all
-	// rules that count have run.
+	// Practice is for a student who is waiting. No failure of the program is confirmed, a timeout
+	// ends its level, and a rule that has already failed does not wait for slow answers.
 	Practice Mode = iota
 
 	// Final is for a score that somebody relies on. Every rule runs, a failed build, a crash or a
@@ -167,10 +166,7 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	results := newResults(a.course)
 	counted, optional := splitLevels(results)
 
-	err := a.runCounted(ctx, counted, visibleRules)
-	if errors.Is(err, errTimeout) {
-		return a.explainTimeout(ctx, counted)
-	} else if err != nil {
+	if err := a.runCounted(ctx, counted, visibleRules); err != nil {
 		return a.reportError(ctx, err)
 	}
 
@@ -207,13 +203,12 @@ func (a *attempt) runCounted(ctx context.Context, levels []*levelResult, rules r
 	return a.confirmRules(ctx, levels, rules)
 }
 
-// runOptional runs levels that do not count. A timeout in them leaves the score complete.
+// runOptional runs levels that do not count.
 func (a *attempt) runOptional(ctx context.Context, levels []*levelResult, rules ruleSet) error {
-	err := a.runLevels(ctx, levels, rules)
-	if err == nil || errors.Is(err, errTimeout) {
-		return nil
+	if err := a.runLevels(ctx, levels, rules); err != nil {
+		return fmt.Errorf("the score stands, but a level without points could not be tested: %w", err)
 	}
-	return fmt.Errorf("the score stands, but a level without points could not be tested: %w", err)
+	return nil
 }
 
 // passesVisibleRules reports whether only hidden rules can still cost points.

@@ -46,34 +46,6 @@ func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, 
 	return h, errors.Join(err, problemsErr)
 }
 
-// explainTimeout returns the report of a run that has ended at its first timeout. The timeout is the
-// first problem, since there is no score until it is fixed. Those of the other wrong answers follow.
-func (a *attempt) explainTimeout(ctx context.Context, results []*levelResult) (*report.Report, error) {
-	a.progress("looking for mistakes in")
-
-	var op group.Op
-	for rule := range visible(results) {
-		if test := rule.timedOut(); test != nil && rule.Counts {
-			op = test.Op
-		}
-	}
-
-	// A part that has only the correct answers and the timeout can have no other problem.
-	timeout := *a.partOf(results, op, (*ruleResult).counts)
-	last := timeout.Rules[len(timeout.Rules)-1]
-	last.Failed, last.Unsent = last.Failed.WithFault(group.TimedOut), nil
-	timeout.Task = ""
-	timeout.Rules = []explain.FailedRule{last}
-	timeout.Cases = append(timeout.Cases.Without(timeout.Cases.Wrong()), last.Failed...)
-
-	parts := append([]explain.Part{timeout}, a.failingParts(results)...)
-	problems, err := explain.Problems(ctx, a.target, parts, a.Tracing)
-	if ctx.Err() != nil {
-		return nil, ErrInterrupted
-	}
-	return a.stoppedReport(last.Rule, problems), err
-}
-
 // visible returns the rules that are not hidden, each with its level.
 func visible(levels []*levelResult) iter.Seq2[*ruleResult, *levelResult] {
 	return func(yield func(*ruleResult, *levelResult) bool) {
@@ -141,6 +113,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 		all, failed := rule.cases(op)
 		part.Cases = append(part.Cases, all...)
 		if len(failed) > 0 {
+			part.IsSlow = part.IsSlow || rule.cutShort
 			part.Rules = append(part.Rules, explain.FailedRule{
 				Level: level.ID, Rule: rule.Name, Failed: failed, Unsent: rule.unsent(op),
 				Passes: a.ruleTest(rule.Rule),
@@ -172,7 +145,7 @@ func (r *ruleResult) cases(op group.Op) (all, failed counterexample.Cases) {
 // ruleTest returns a function that reports whether another leader passes a rule.
 func (a *attempt) ruleTest(rule *course.Rule) func(context.Context, group.Leader) bool {
 	return func(ctx context.Context, other group.Leader) bool {
-		result, err := runRule(ctx, rule, other, a.Limits.Rule)
+		result, err := runRule(ctx, rule, other, a.Limits.Rule, Final)
 		return err == nil && result.passed()
 	}
 }

@@ -16,7 +16,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// report returns the report of a complete run.
+// report returns the report of a run.
 func (a *attempt) report(results []*levelResult, h help) *report.Report {
 	r := a.newReport()
 	r.NotRun = a.course.NotRun
@@ -35,21 +35,6 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 	}
 	if a.target.Start != nil {
 		r.Next, r.Lesson = a.nextStep(r)
-	}
-	return r
-}
-
-// stoppedReport returns the report of a run that has ended at its first timeout, in the named rule.
-func (a *attempt) stoppedReport(rule string, problems []explain.Problem) *report.Report {
-	r := a.newReport()
-	r.Verdict = report.Fail
-	r.StoppedAt = rule
-	r.Problems = append(r.Problems, problems...)
-
-	r.Next = "Start here: your program does not answer in time."
-	if len(problems) > 0 {
-		r.Next = "Start here: " + text.Clause(problems[0].Title) + "."
-		r.Lesson = problems[0].Lesson
 	}
 	return r
 }
@@ -135,7 +120,7 @@ func (r *ruleResult) reportTests(h help) []report.TestResult {
 		test := report.TestResult{Kind: course.Scenario, Name: "all tests", Tags: []string{}, Status: report.Failed}
 		if r.passed() {
 			test.Status = report.Passed
-		} else if r.tests[0].status == report.NotTried {
+		} else if !r.hasRun() {
 			test.Status = report.NotTried
 		} else {
 			test.Message = text.EscapeLine(r.Hint)
@@ -149,7 +134,9 @@ func (r *ruleResult) reportTests(h help) []report.TestResult {
 		if result.Case = h.cases[test]; result.Case != nil {
 			result.Source = test.Steps
 		}
-		if test.status == report.NotTried && r.tests[0].status != report.NotTried {
+		if test.status == report.NotTried && r.cutShort {
+			result.Message = "not run, because this rule had already failed, and your program was slow"
+		} else if test.status == report.NotTried && r.hasRun() {
 			result.Message = "not run, because your program crashed or timed out in an earlier test of this rule"
 		}
 		tests = append(tests, result)

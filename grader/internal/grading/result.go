@@ -14,12 +14,18 @@ type levelResult struct {
 	*course.Level
 	rules   []*ruleResult
 	ignored bool // the level is about a strategy that the program does not know
+
+	// stoppedAt is the name of the rule whose timeout has ended the level, or ""; see Practice.
+	stoppedAt string
 }
 
 type ruleResult struct {
 	*course.Rule
 	tests []*testResult
 	kept  int // bytes in the long answers of its tests; see keep
+
+	// cutShort says that the rule had failed, and did not wait for a slow answer; see runRule.
+	cutShort bool
 }
 
 type testResult struct {
@@ -73,6 +79,9 @@ func (t *testResult) lastAnswer() *answer { return &t.answers[len(t.answers)-1] 
 
 func (r *ruleResult) counts() bool { return r.Counts }
 
+// hasRun reports whether any test of the rule has run.
+func (r *ruleResult) hasRun() bool { return r.tests[0].status != report.NotTried }
+
 // passed reports whether all tests of the rule have passed.
 func (r *ruleResult) passed() bool {
 	for _, test := range r.tests {
@@ -102,14 +111,11 @@ func (r *ruleResult) doubtful() *answer {
 	return found
 }
 
-// timedOut returns the test whose last answer is a timeout, or nil.
-func (r *ruleResult) timedOut() *testResult {
-	for _, test := range r.tests {
-		if test.status == report.Unanswered && test.lastAnswer().HasFault(group.TimedOut) {
-			return test
-		}
-	}
-	return nil
+// timedOut reports whether a timeout has ended the rule.
+func (r *ruleResult) timedOut() bool {
+	return slices.ContainsFunc(r.tests, func(t *testResult) bool {
+		return t.failed() && t.lastAnswer().HasFault(group.TimedOut)
+	})
 }
 
 // record judges the answer to the next request of a test, and updates the test's status.

@@ -5,20 +5,27 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student"
 )
 
 // runRule sends the requests of a rule's tests to a leader, and judges each answer. A test ends at
 // its first wrong answer. A crash or a timeout ends the whole rule, and the remaining tests are not
 // run. limit is the time for all answers together.
-func runRule(ctx context.Context, rule *course.Rule, leader group.Leader, limit time.Duration) (*ruleResult, error) {
+//
+// In the mode Practice, the tests after a wrong answer only help to explain it, since the points
+// are lost. So the rule also ends at the first of those tests that is slow, which counts as not run.
+func runRule(
+	ctx context.Context, rule *course.Rule, leader group.Leader, limit time.Duration, mode Mode,
+) (*ruleResult, error) {
 	result := newRuleResult(rule)
 	var took time.Duration
 
@@ -26,7 +33,10 @@ func runRule(ctx context.Context, rule *course.Rule, leader group.Leader, limit 
 		for _, request := range test.Requests() {
 			// InRounds repeats a cooperative request until the group is stable, and sends others once.
 			answer, err := reference.InRounds{Leader: leader}.Send(ctx, request.Request)
-			if err != nil {
+			if errors.Is(err, student.ErrSlow) {
+				test.status, result.cutShort = report.NotTried, true
+				return result, nil
+			} else if err != nil {
 				return nil, err
 			}
 			took += answer.Took
@@ -41,6 +51,10 @@ func runRule(ctx context.Context, rule *course.Rule, leader group.Leader, limit 
 			if test.status != report.Passed {
 				break
 			}
+		}
+
+		if program, ok := leader.(*student.Leader); ok && mode == Practice && test.failed() {
+			leader = program.Hurried()
 		}
 	}
 	return result, nil
@@ -61,9 +75,6 @@ const (
 
 func (s ruleSet) has(r *course.Rule) bool { return r.Hidden == (s == hiddenRules) }
 
-// errTimeout ends a run at its first timeout; see Practice.
-var errTimeout = errors.New("a request has timed out")
-
 // runLevel runs the visible or the hidden rules of a level, and stores their results in level.
 //
 // Starting a program can take longer than a whole rule, so the rules of a level share one process.
@@ -82,61 +93,40 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 	}
 
 	for i, rule := range level.Rules {
-		if !rules.has(rule) {
+		if !rules.has(rule) || level.stoppedAt != "" {
 			continue
 		}
 
-		result, err := runRule(ctx, rule, leader, a.Limits.Rule)
+		result, err := runRule(ctx, rule, leader, a.Limits.Rule, a.Mode)
 		if err != nil {
 			return err
 		}
 
 		level.rules[i] = result
 		if a.stopsAt(level, result) {
-			return errTimeout
+			level.stoppedAt = rule.Name
 		}
 	}
 	return nil
 }
 
-// stopsAt reports whether the result of a rule ends the run; see Practice. A timeout
+// stopsAt reports whether the result of a rule ends its level; see Practice. A timeout
 // in a hidden rule does not, because it could not be shown. Nor does a timeout in a bonus rule of a
 // level that counts, because the rules with points must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
-	return a.Mode == Practice && isShown && result.timedOut() != nil
+	return a.Mode == Practice && isShown && result.timedOut()
 }
 
-// runLevels runs levels concurrently, each with its own process, and returns the error of the first
-// level that has one. After errTimeout it discards the results of the later levels, so that the
-// report does not depend on which level was faster.
+// runLevels runs levels concurrently, each with its own process. The first error ends them all.
 func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, rules ruleSet) error {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-
-	var running sync.WaitGroup
-	ended := make([]chan error, len(levels))
-	for i, level := range levels {
-		ended[i] = make(chan error, 1)
-		running.Go(func() { ended[i] <- cli.Try(func() error { return a.runLevel(ctx, level, rules) }) })
+	running, ctx := errgroup.WithContext(ctx)
+	for _, level := range levels {
+		running.Go(func() error {
+			return cli.Try(func() error { return a.runLevel(ctx, level, rules) })
+		})
 	}
-
-	for i := range levels {
-		err := <-ended[i]
-		if err == nil {
-			continue
-		}
-
-		cancel()
-		running.Wait()
-		if errors.Is(err, errTimeout) {
-			for _, later := range levels[i+1:] {
-				*later = *newLevelResult(later.Level)
-			}
-		}
-		return err
-	}
-	return nil
+	return running.Wait()
 }
 
 // splitLevels returns the levels that have a rule that counts, and the other levels.

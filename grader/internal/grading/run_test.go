@@ -58,7 +58,7 @@ func TestRunRule(t *testing.T) {
 			sent += string(req.Metadata)
 			return answers[req.Metadata[0]]
 		})
-		result, err := runRule(t.Context(), rule, program, 2*time.Second)
+		result, err := runRule(t.Context(), rule, program, 2*time.Second, Final)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -121,47 +121,43 @@ func mistakeIDs(r *report.Report) string {
 	return strings.Join(ids, " ")
 }
 
-func TestPracticeStopsAtTimeout(t *testing.T) {
+// In practice a timeout ends only its own level, and is explained in the order of the rules.
+func TestTimeoutWaitsItsTurn(t *testing.T) {
 	t.Parallel()
-	a := newInProcess("ann", gradertest.LeaderFunc(hangingWithThreeMembers), shipped())
-
-	r, err := a.grade(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if r.StoppedAt == "" || r.Verdict != report.Fail || r.Score != (report.Score{}) {
-		t.Errorf("there is a score: %+v", r.Scorecard)
-	}
-	if ids := mistakeIDs(r); ids != "no-answer first-topic-only" || len(r.Problems[0].Case.Members) != 3 {
+	r := grade(t, shipped(), hangingWithThreeMembers)
+	if ids := mistakeIDs(r); ids != "first-topic-only no-answer" || len(r.Problems[1].Case.Members) != 3 {
 		t.Errorf("the problems are %+v", r.Problems)
 	}
 
 	whole, err := Score(t.Context(), gradertest.LeaderFunc(hangingWithThreeMembers), shipped())
-	if err != nil || whole.Points == 0 {
-		t.Errorf("%v: a whole run has %+v", err, whole.Score)
-	}
-}
-
-// The leader is not explained while one of its halves is wrong, unless its timeout ends the run.
-func TestTimeoutOfTheLeaderComesFirst(t *testing.T) {
-	t.Parallel()
-	a := newInProcess("ann", gradertest.LeaderFunc(func(req group.Request) group.Answer {
-		if req.Op == group.Lead && len(req.Members) == 3 {
-			return hang
-		}
-		return making("arrival-order")(req)
-	}), shipped())
-
-	r, err := a.grade(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	if ids := mistakeIDs(r); r.StoppedAt == "" || ids != "no-answer arrival-order" {
-		t.Errorf("the run has stopped at %q, and the problems are %q", r.StoppedAt, ids)
+	if r.Points == 0 || r.Points != whole.Levels[0].Points || whole.Levels[1].Points == 0 {
+		t.Errorf("practice has %+v, and a whole run %+v", r.Score, whole.Score)
+	}
+
+	// These are seven rules of level 2, and one of level 3.
+	const want = `Not run after a timeout (first in "Cutting a topic into ranges"): 8 rules.`
+	if got := r.SkippedInWords(); got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
-// A timeout in a level without points ends the run, but the score is complete by then.
+func TestTimeoutKeepsLaterLevels(t *testing.T) {
+	t.Parallel()
+	r := grade(t, shipped(), func(req group.Request) group.Answer {
+		if req.Op == group.Decode {
+			return hang
+		}
+		return correct(req)
+	})
+	if r.Points != 45+10 {
+		t.Errorf("got %+v", r.Scorecard)
+	}
+}
+
+// A timeout in a level without points costs nothing.
 func TestTimeoutBeyondTheScore(t *testing.T) {
 	t.Parallel()
 	a := newInProcess("ann", gradertest.LeaderFunc(func(req group.Request) group.Answer {

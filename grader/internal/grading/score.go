@@ -18,10 +18,11 @@ import (
 func score(levels []*levelResult) report.Scorecard {
 	scorecard := report.Scorecard{Verdict: report.Fail}
 	for _, level := range levels {
-		scored := report.Level{ID: level.ID, Title: level.Title}
+		scored := report.Level{ID: level.ID, Title: level.Title, StoppedAt: level.stoppedAt}
 		for i, rule := range level.rules {
 			row := report.Rule{Score: rule.score(), Bonus: !level.Requires(rule.Rule)}
 			row.Name, row.File = level.shownName(i)
+			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
 			scored.Rules = append(scored.Rules, row)
 
 			if !row.Bonus {
@@ -87,7 +88,7 @@ func (l *levelResult) shownName(i int) (name, file string) {
 // leader must be safe for concurrent use.
 func Score(ctx context.Context, l group.Leader, c *course.Course) (report.Scorecard, error) {
 	a := newInProcess("", l, c)
-	a.Mode = Final // so that a timeout does not end the run
+	a.Mode = Final // so that a timeout does not end its level
 	results := newResults(c)
 	counted, _ := splitLevels(results)
 

@@ -44,7 +44,6 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.Source = r.Source
 	out.Course = r.Course
 	out.Scorecard = r.Scorecard
-	out.StoppedAt = r.StoppedAt
 	out.Follow = r.Follow
 	out.NotRun = r.NotRun
 	out.Build.OK = r.Build.OK
@@ -63,8 +62,6 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	}
 
 	switch {
-	case r.StoppedAt != "" && d == Counts:
-		out.Next = "Your program does not answer in time."
 	case r.HasRun() && d == Counts:
 		out.Next = fmt.Sprintf("%d of %d tests passed.", r.Passed, r.Total)
 	case r.HasRun():

@@ -33,10 +33,6 @@ type Report struct {
 	Build      Build  `json:"build"`
 	Scorecard
 
-	// StoppedAt is the name of the rule in which a timeout has ended the run, or "". Such a run has
-	// no score: the Scorecard has only its Verdict. That never happens in a run that writes JSON.
-	StoppedAt string `json:"-"`
-
 	// Folder is the program's folder, as a path from the working directory. The files of a listing
 	// and of a crash are relative to it.
 	Folder string `json:"-"`
@@ -131,6 +127,10 @@ type Level struct {
 	State string `json:"state"`
 	Score
 	Rules []Rule `json:"rules"`
+
+	// StoppedAt is the name of the rule whose timeout has ended the level, or "". That happens only
+	// in practice, which writes no JSON.
+	StoppedAt string `json:"-"`
 }
 
 // IsShown reports whether people see the level: it is worth points, or it is begun.
@@ -142,6 +142,9 @@ type Rule struct {
 	File string `json:"file"`
 	Score
 	Bonus bool `json:"bonus"` // its level can be done without it
+
+	// Skipped says that the rule was not run, because a timeout had ended its level.
+	Skipped bool `json:"-"`
 }
 
 // The states of a test.

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 	"strings"
@@ -39,12 +40,23 @@ func (r *Report) TestsRun() string {
 	return fmt.Sprintf("%d of %d tests run", len(r.Tests), len(r.Tests)+r.NotRun)
 }
 
-// WhyNoScore says why a program that has run has no score, or returns "".
-func (r *Report) WhyNoScore() string {
-	if r.StoppedAt == "" {
+// SkippedInWords says how many rules were not run because of a timeout, or returns "".
+func (r *Report) SkippedInWords() string {
+	skipped, first := 0, ""
+	for _, level := range r.Levels {
+		for _, rule := range level.Rules {
+			if rule.Skipped {
+				skipped++
+				first = cmp.Or(first, level.StoppedAt)
+			}
+		}
+	}
+	if skipped == 0 {
 		return ""
 	}
-	return fmt.Sprintf("No score yet: a timeout in \"%s\" has ended the run.", text.EscapeLine(r.StoppedAt))
+
+	const words = `Not run after a timeout (first in "%s"): %s.`
+	return fmt.Sprintf(words, text.EscapeLine(first), text.Count(skipped, "rule"))
 }
 
 // PointsInWords returns the points as every format shows them.

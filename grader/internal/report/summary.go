@@ -33,7 +33,7 @@ func WriteSummary(w io.Writer, r *Report, base string) error {
 	if r.Of > 0 {
 		m.paragraph("", r.PointsInWords(), ".")
 	}
-	m.paragraph("", inline(r.WhyNoScore()), "")
+	m.paragraph("", inline(r.SkippedInWords()), "")
 	m.paragraph("", inline(r.Source), "")
 	m.paragraph("**", inline(r.Next), "**")
 	m.code(r.Build.Output)
@@ -74,7 +74,7 @@ func (m *markdown) problem(p explain.Problem, base string, view *caseView) {
 }
 
 func (m *markdown) rules(r *Report) {
-	if !r.HasRun() || r.StoppedAt != "" {
+	if !r.HasRun() {
 		return
 	}
 

@@ -188,13 +188,14 @@ func WriteMistake(w io.Writer, p explain.Problem, style text.Style) error {
 // verdict, how many tests passed, the points, and the mistakes.
 func WriteQuiet(w io.Writer, r *Report) error {
 	parts := []string{text.EscapeLine(r.Submission) + ": " + r.Verdict}
-	if r.StoppedAt != "" {
-		parts = append(parts, "no score")
-	} else if r.Verdict != NotGraded {
+	if r.Verdict != NotGraded {
 		parts = append(parts, fmt.Sprintf("%d of %d", r.Passed, r.Total), r.PointsInWords())
 	}
 	if r.NotRun > 0 {
 		parts = append(parts, r.TestsRun())
+	}
+	if r.SkippedInWords() != "" {
+		parts = append(parts, "some rules not run")
 	}
 	for _, p := range r.Problems {
 		if p.ID != "" {

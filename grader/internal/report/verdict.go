@@ -87,10 +87,7 @@ func (s screen) furtherProblems(problems []explain.Problem) {
 
 // status shows the level that the student is working on, and the score.
 func (s screen) status(r *Report) {
-	if r.StoppedAt != "" {
-		s.Wrap("", r.WhyNoScore())
-		return
-	}
+	s.Indent("", r.SkippedInWords())
 
 	var done []string
 	where := ""

@@ -3,6 +3,7 @@ package student
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 
@@ -42,6 +43,28 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 	answer, err := l.sendOnce(ctx, req)
 	if hasGarbage && answer.HasCause(group.OutOfMemory) {
 		return l.sendOnce(ctx, req)
+	}
+	return answer, err
+}
+
+// ErrSlow is the error of a request for which a short timeout has expired. It is not a fault of the
+// program, which might have answered within its real limit.
+var ErrSlow = errors.New("the program did not answer quickly")
+
+// Hurried returns a leader that shares the process of l, but has a short timeout; see
+// WithShortTimeout. If that timeout expires, it ends the process and returns ErrSlow.
+func (l *Leader) Hurried() group.Leader { return hurriedLeader{l} }
+
+type hurriedLeader struct{ leader *Leader }
+
+func (h hurriedLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	short := *h.leader
+	short.limits = short.program.WithShortTimeout(short.limits, 0)
+	answer, err := short.Send(ctx, req)
+	h.leader.process = short.process
+
+	if answer.HasFault(group.TimedOut) {
+		return group.Answer{}, ErrSlow
 	}
 	return answer, err
 }
