@@ -58,7 +58,7 @@ type record struct {
 }
 
 func (r record) grade(d report.Disclosure) gradebook.Grade {
-	return gradebook.Grade{Points: r.Points, Of: r.Of, Comment: r.Disclosed(d).Next}
+	return gradebook.Grade{Points: r.Points, Of: r.Of, Comment: r.Disclosed(d).Comment()}
 }
 
 func (s Store) path(name string) string { return filepath.Join(s.Dir, name) }

@@ -130,7 +130,7 @@ func (x *Counterexample) drawGroup(c *counterexample.Case) {
 	x.ExpectedDrawn = c.Expected.Assignment != nil
 	x.GotDrawn = c.Got.Assignment != nil
 
-	marks := memberMarks(req.Members)
+	marks := memberMarks(req)
 	for _, m := range req.Members[:min(len(req.Members), maxMembers)] {
 		drawn := Member{Mark: marks[m.ID], ID: displayName(m.ID), About: describeMember(req.Op, m)}
 		x.Members = append(x.Members, drawn)
@@ -151,15 +151,28 @@ func (x *Counterexample) drawGroup(c *counterexample.Case) {
 	}
 }
 
-// shortID matches an id that can stand for itself in a cell.
-var shortID = regexp.MustCompile(`^\w[\w-]{0,5}$`)
+// plainID matches an id that can stand for itself in a cell, if there is room.
+var plainID = regexp.MustCompile(`^\w[\w.-]*$`)
 
-// memberMarks returns the mark of each id: the id itself, or a number in order of arrival.
-func memberMarks(members []group.Member) map[string]string {
-	hasLongID := slices.ContainsFunc(members, func(m group.Member) bool { return !shortID.MatchString(m.ID) })
+// memberMarks returns the mark of each id: the id itself if all ids fit into a table of the
+// partitions, and otherwise a number in order of arrival.
+func memberMarks(req group.Request) map[string]string {
+	const (
+		rowWidth, gap     = 64, 2 // columns beside the labels of a table, and between two cells
+		narrowest, widest = 6, 20 // columns of a cell
+	)
+
+	partitions := 0
+	for _, t := range req.Topics {
+		partitions += int(t.Partitions)
+	}
+	room := min(max(narrowest, rowWidth/max(1, partitions)-gap), widest)
+	hasLongID := slices.ContainsFunc(req.Members, func(m group.Member) bool {
+		return len(m.ID) > room || !plainID.MatchString(m.ID)
+	})
 
 	marks := map[string]string{}
-	for i, m := range members {
+	for i, m := range req.Members {
 		marks[m.ID] = m.ID
 		if hasLongID {
 			marks[m.ID] = fmt.Sprint("#", i+1)

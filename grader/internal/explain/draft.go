@@ -45,7 +45,8 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	cases := p.worthExplaining()
 	wrong := cases.Wrong()
 	unexplained := wrong
-	for _, f := range mistake.Diagnose(ctx, p.session, p.Op, cases) {
+	findings := mistake.Diagnose(ctx, p.session, p.Op, cases)
+	for _, f := range findings {
 		d := draft{Finding: f, part: p, cases: wrong.Filter(f.Shows), rule: p.firstRuleWith(f.Shows)}
 		drafts = append(drafts, d)
 		unexplained = unexplained.Without(d.cases)
@@ -56,7 +57,7 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	if small := unexplained.WithoutLarge(); len(small) > 0 || len(unexplained) > 0 && drafts == nil {
 		d := draft{Finding: findingOf(mistake.Unknown), part: p, cases: unexplained}
 		d.rule = p.firstRuleWith(unexplained.Contains)
-		d.Shows = isAnswered
+		d.Shows = showsNoneOf(findings)
 		drafts = append(drafts, d)
 	}
 	slices.SortStableFunc(drafts, func(a, b draft) int { return cmp.Compare(a.rule, b.rule) })
@@ -72,6 +73,34 @@ func (p *Part) drafts(ctx context.Context) []draft {
 		}
 	}
 	return kept
+}
+
+// showsNoneOf returns the Shows of an unknown mistake. It keeps shrinking away from the cases of the
+// findings, so that no bug is listed both with and without its name.
+func showsNoneOf(findings []mistake.Finding) func(*counterexample.Case) bool {
+	return func(c *counterexample.Case) bool {
+		for _, f := range findings {
+			if f.Shows(c) {
+				return false
+			}
+		}
+		return isAnswered(c)
+	}
+}
+
+// placeholderDraft returns the only draft of a part that has a Placeholder. Its case is the first
+// test, so that the student sees the prints and the values of what is written so far.
+func (p *Part) placeholderDraft() draft {
+	function, _ := p.target.Built.Language.Function(p.Op)
+	return draft{part: p, Finding: mistake.Finding{
+		Mistake: mistake.Mistake{
+			ID:      mistake.NotImplemented,
+			Title:   fmt.Sprintf(`Your %s still answers "not written yet"`, function),
+			Symptom: true,
+		},
+		Case:   p.Rules[0].Failed[0],
+		Detail: "Replace the line " + p.Placeholder + " with a return of your result.",
+	}}
 }
 
 // worthExplaining returns the part's cases without the answers that were too long to read, if the
@@ -101,7 +130,7 @@ func (d draft) problem(ctx context.Context) Problem {
 	rule := d.part.Rules[d.rule]
 	p := Describe(d.Mistake)
 	if d.Lesson == "" {
-		p.Lesson = cmp.Or(d.part.Lesson, Exercise)
+		p.Lesson = rule.Lesson
 	}
 	p.Level = rule.Level
 	p.Rule = rule.Rule
@@ -127,7 +156,7 @@ func (d draft) problem(ctx context.Context) Problem {
 
 	if d.ID == mistake.Unknown {
 		if says := symptom.Describe(c); says != "" {
-			p.ID, p.Title = "", says
+			p.describeSymptom(c.Request.Op, says)
 		}
 	}
 	if c.Got.Fault != nil {
@@ -136,7 +165,7 @@ func (d draft) problem(ctx context.Context) Problem {
 	if built := d.part.target.Built; built != nil {
 		p.Case.Got = built.WithPaths(p.Case.Got)
 		if built.UsesStarter() && c.Got.Fault != nil && p.Lesson == LessonLink(mistake.ContractHeading) {
-			p.Lesson = cmp.Or(d.part.Lesson, Exercise) // the starter keeps the contract for the student
+			p.Lesson = rule.Lesson // the starter keeps the contract for the student
 		}
 	}
 	p.Detail = cmp.Or(p.Detail, caseDetail(c, d.Mistake))
@@ -146,21 +175,31 @@ func (d draft) problem(ctx context.Context) Problem {
 	return p
 }
 
+// describeSymptom words a problem without a name. says is a clause from package symptom.
+func (p *Problem) describeSymptom(op group.Op, says string) {
+	input := "group"
+	if op == group.Decode {
+		input = "subscription"
+	}
+
+	p.ID = ""
+	p.Title = "For at least one " + input + ", " + says
+	p.Caption = "In this case, " + says
+}
+
 // describeFault adds what is known about a crash or a malformed answer. built may be nil.
 func (p *Problem) describeFault(c *counterexample.Case, built *student.Program) {
 	fault := c.Got.Fault
 	p.CrashedAt = fault.Place
 
 	switch {
-	case fault.Kind == group.Exited && c.Expected.Refusal != "" && built != nil:
+	case fault.Kind == group.Exited && c.Expected.Refusal != "" && built != nil && p.Hint == "":
 		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 	case fault.Cause == group.Finished:
 		p.Title = "Your program ends too early"
 		p.What = "A leader answers one request after the other, as long as there is input."
 	case fault.Cause == group.Oversized:
 		p.Title = "Your answer is much longer than the correct one"
-	case fault.Cause == group.WrongType:
-		p.Lesson = LessonLink(mistake.TaskHeading)
 	}
 }
 

@@ -10,7 +10,6 @@
 package explain
 
 import (
-	"cmp"
 	"context"
 	"iter"
 	"slices"
@@ -27,11 +26,14 @@ import (
 // fails.
 type Part struct {
 	Op     group.Op
-	Lesson string               // where to read about the op: a file and a heading
 	Task   string               // what to write, if the part is not written yet
 	Rules  []FailedRule         // the rules that it fails, in order; at least one
 	Cases  counterexample.Cases // all its answers, correct and wrong
 	IsSlow bool                 // a failed rule did not wait for one of its answers
+
+	// Placeholder is the file and the line of the starter's error "not written yet", if the student
+	// has written code, but the part still answers with that error. Otherwise it is "".
+	Placeholder string
 
 	Mistakes map[string]course.Mistake // the mistakes that the instructor has named, by id
 
@@ -43,6 +45,7 @@ type Part struct {
 type FailedRule struct {
 	Level  string               // the id of the rule's level
 	Rule   string               // the name of the rule
+	Lesson string               // where to read about the rule; never empty
 	Failed counterexample.Cases // the answers that fail the rule
 
 	// Unsent has the rule's requests that the score did not need. It may be nil.
@@ -81,9 +84,12 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 			defer part.session.Close()
 
 			switch {
+			case part.Op == group.Lead && slices.ContainsFunc(parts[:i], Part.isHalfOfLead):
 			case part.Task != "":
 				unwritten = append(unwritten, draft{Finding: findingOf(mistake.NotImplemented), part: &part})
-			case part.Op != group.Lead || !slices.ContainsFunc(parts[:i], Part.isHalfOfLead):
+			case part.Placeholder != "":
+				drafts = append(drafts, part.placeholderDraft())
+			default:
 				part.gather(ctx)
 				drafts = append(drafts, part.drafts(ctx)...)
 			}
@@ -142,7 +148,7 @@ func fallbackProblems(parts []Part) []Problem {
 					Rule:   rule.Rule,
 					ID:     mistake.Unknown,
 					Title:  mistake.Named(mistake.Unknown).Title,
-					Lesson: cmp.Or(part.Lesson, Exercise),
+					Lesson: rule.Lesson,
 					Case:   plainCounterexample(c),
 				}}
 			}

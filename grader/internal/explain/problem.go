@@ -15,11 +15,15 @@ type Problem struct {
 	Level string `json:"level"` // the id of the level of Rule
 	Rule  string `json:"rule"`  // the first rule that fails because of it
 
-	ID     string `json:"id"`     // of the mistake; empty if Title only describes the answer in Case
+	ID     string `json:"id"`     // of the mistake; empty if Title only describes a wrong answer
 	Title  string `json:"title"`  // what the program does
 	What   string `json:"what"`   // the rule that this breaks; may be empty
 	Hint   string `json:"hint"`   // what to change; may be empty
 	Lesson string `json:"lesson"` // where to read about it: a file and a heading
+
+	// Caption takes the place of Title directly above Case, such as "In this case, you return no
+	// topics". It is empty if Title serves there too. Title always makes sense without the case.
+	Caption string `json:"-"`
 
 	// Task is set if the code is not written yet, such as "write AssignRange in assign.go".
 	Task string `json:"task,omitempty"`

@@ -1,6 +1,7 @@
 package grading
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"iter"
@@ -101,10 +102,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 		return nil
 	}
 
-	part := &explain.Part{Op: op, Lesson: first.Lesson, Mistakes: a.course.Mistakes}
-	if !first.isBegun() {
-		part.Task = a.task(op)
-	}
+	part := &explain.Part{Op: op, Mistakes: a.course.Mistakes}
 	for rule, level := range visible(results) {
 		if !matters(rule) {
 			continue
@@ -116,8 +114,16 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 			part.IsSlow = part.IsSlow || rule.cutShort
 			part.Rules = append(part.Rules, explain.FailedRule{
 				Level: level.ID, Rule: rule.Name, Failed: failed, Unsent: rule.unsent(op),
-				Passes: a.ruleTest(rule.Rule),
+				Lesson: cmp.Or(rule.Lesson, explain.Exercise), Passes: a.ruleTest(rule.Rule),
 			})
+		}
+	}
+
+	if !first.isBegun() {
+		if line := a.placeholderLeft(op); line == "" {
+			part.Task = a.task(op)
+		} else if isPlaceholder(part.Rules[0].Failed[0].Got) {
+			part.Placeholder = line
 		}
 	}
 	return part

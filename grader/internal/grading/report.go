@@ -156,12 +156,12 @@ func (t *testResult) reportTest() report.TestResult {
 	}
 }
 
-// searched counts the requests that the random tests of the visible rules have sent.
+// searched counts the requests that the random tests have sent, in the visible rules that count.
 func searched(results []*levelResult) report.Searched {
 	s := report.Searched{Complete: true}
 	for rule := range visible(results) {
 		for _, test := range rule.tests {
-			if test.Kind == course.Generated && rule.tests[0].status != report.NotTried {
+			if test.Kind == course.Generated && rule.Counts && rule.hasRun() {
 				s.Requests += test.sent
 				s.Complete = s.Complete && test.passed()
 			}
@@ -227,9 +227,9 @@ func (a *attempt) beyondTheScore(levels []report.Level) (next, lesson string) {
 	}
 
 	for i, level := range a.course.Levels {
-		for _, rule := range levels[i].Rules {
+		for j, rule := range levels[i].Rules {
 			if !rule.IsFull() && rule.File != "" {
-				return correct + " A bonus is left in " + rule.File + ".", level.Lesson
+				return correct + " A bonus is left in " + rule.File + ".", level.Rules[j].Lesson
 			}
 		}
 	}

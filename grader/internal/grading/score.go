@@ -23,6 +23,9 @@ func score(levels []*levelResult) report.Scorecard {
 			row := report.Rule{Score: rule.score(), Bonus: !level.Requires(rule.Rule)}
 			row.Name, row.File = level.shownName(i)
 			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
+			if !rule.Hidden {
+				row.Description = rule.Description
+			}
 			scored.Rules = append(scored.Rules, row)
 
 			if !row.Bonus {

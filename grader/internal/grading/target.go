@@ -6,6 +6,7 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
+	"muster/grader/internal/text"
 )
 
 // newTarget returns the target whose sessions are processes of a built program.
@@ -32,4 +33,12 @@ func (a *attempt) task(op group.Op) string {
 		return fmt.Sprintf("let your program answer assign requests with the strategy %s", op)
 	}
 	return fmt.Sprintf("let your program answer %s requests", op)
+}
+
+// placeholderLeft is Submission.PlaceholderLeft for the program that is graded, safe to print.
+func (a *attempt) placeholderLeft(op group.Op) string {
+	if a.target.Built == nil {
+		return ""
+	}
+	return text.EscapeLine(a.target.Built.PlaceholderLeft(op))
 }

@@ -127,8 +127,9 @@ const (
 // valuesSign sets values apart from code, also without colours.
 const valuesSign = "» "
 
-// trace shows a problem's listing, or why it has none. folder is that of the program.
-func (s screen) trace(p explain.Problem, folder string) {
+// trace shows a problem's listing, or why it has none. folder is that of the program, and
+// side says whether the case stands "above" or "below".
+func (s screen) trace(p explain.Problem, folder, side string) {
 	if p.Trace == nil {
 		return
 	}
@@ -139,7 +140,7 @@ func (s screen) trace(p explain.Problem, folder string) {
 		return
 	}
 
-	s.Wrap("", "Your code on the failing case, and after "+valuesSign+"what each line did:")
+	s.Wrap("", "Your code, and after "+valuesSign+"what each line did in the case "+side+":")
 	column := s.valuesColumn(v)
 	for _, block := range v.Blocks() {
 		s.Gap()

@@ -46,7 +46,7 @@ func (n *note) result() {
 	if r.InGradebook != "" {
 		score = fmt.Sprintf("**%s** The tests give %s. ", plain(r.InGradebook), r.PointsInWords())
 	}
-	n.paragraph(score, plain(r.Next), "")
+	n.paragraph(score, plain(r.Comment()), "")
 	if r.Source != "" {
 		n.paragraph("", plain(r.Source), "")
 	} else {

@@ -223,11 +223,13 @@ func underline(labels []string, columns []column) []string {
 
 // String returns the owners of a partition, such as c1+c2.
 func (c rowCell) String() string {
-	const maxWidth = 12
+	const usualWidth = 12 // columns; the first two owners may take more
 	if len(c.Owners) == 0 {
 		return c.Empty
 	}
-	return text.Truncate(strings.Join(c.Owners, "+"), maxWidth)
+
+	firstTwo := strings.Join(c.Owners[:min(2, len(c.Owners))], "+")
+	return text.Truncate(strings.Join(c.Owners, "+"), max(usualWidth, text.Width(firstTwo)))
 }
 
 // fields shows the bytes of a subscription with their positions, and what they mean.

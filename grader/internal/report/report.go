@@ -143,6 +143,9 @@ type Rule struct {
 	Score
 	Bonus bool `json:"bonus"` // its level can be done without it
 
+	// Description says what the rule demands. It is empty for a hidden rule, and may be for others.
+	Description string `json:"-"`
+
 	// Skipped says that the rule was not run, because a timeout had ended its level.
 	Skipped bool `json:"-"`
 }
@@ -276,7 +279,7 @@ func (v ruleView) WithResult(passed bool) []TestResult {
 
 // ruleState is a rule of the level that the student is working on.
 type ruleState struct {
-	Name  string
+	Rule
 	State string // see stateOf
 }
 
@@ -286,7 +289,7 @@ func (r *Report) RuleStates() []ruleState {
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
 			if r.isCurrent(level) && !rule.Bonus {
-				rules = append(rules, ruleState{Name: rule.Name, State: r.stateOf(level, rule)})
+				rules = append(rules, ruleState{Rule: rule, State: r.stateOf(level, rule)})
 			}
 		}
 	}

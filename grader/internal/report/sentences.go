@@ -6,6 +6,7 @@ import (
 	"path"
 	"strings"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/text"
 )
@@ -67,14 +68,54 @@ func (s Score) PointsInWords() string {
 	return fmt.Sprintf("%v of %v points", s.Points, s.Of)
 }
 
-// SearchedInWords says what a correct program was asked beyond the scenarios, or returns "".
-func (r *Report) SearchedInWords() string {
-	if r.Searched.Requests == 0 || r.Verdict != Pass {
+// TestsPassedInWords counts the visible tests of a correct program by their kind, such as "160
+// scenarios and 3000 random requests". It returns "" for any other program.
+func (r *Report) TestsPassedInWords() string {
+	if r.Verdict != Pass {
 		return ""
 	}
-	requests := text.Count(r.Searched.Requests, "random request")
-	return "Besides the scenarios, your program answered " + requests + "."
+
+	passed := map[course.Kind]int{}
+	for _, test := range r.Tests {
+		if !test.Bonus && test.File != "" {
+			passed[test.Kind]++
+		}
+	}
+
+	var counts []string
+	add := func(n int, noun string) {
+		if n > 0 {
+			counts = append(counts, text.Count(n, noun))
+		}
+	}
+	add(passed[course.Scenario], "scenario")
+	add(passed[course.Fixture], "real subscription")
+	add(r.Searched.Requests, "random request")
+	return text.Enumerate(counts)
 }
+
+// Comment returns what to do next for a gradebook, where nothing else of the report is shown.
+func (r *Report) Comment() string {
+	if toFix := r.ToFix(); toFix != nil {
+		return strings.TrimSpace(r.Next + " " + whereabouts(toFix[0], ""))
+	}
+	return r.Next
+}
+
+// whereabouts returns a sentence that locates a problem whose case is not shown: the place of a
+// crash, or the rule of a problem without a name. It returns "" if the title says enough.
+func whereabouts(p explain.Problem, folder string) string {
+	switch {
+	case p.CrashedAt != "":
+		return "See " + path.Join(folder, p.CrashedAt) + "."
+	case isUnnamed(p):
+		return `See the rule "` + text.EscapeLine(p.Rule) + `".`
+	}
+	return ""
+}
+
+// isUnnamed reports whether a problem says only what happens, and not what should happen.
+func isUnnamed(p explain.Problem) bool { return p.Symptom && p.What == "" }
 
 func titleWithID(p explain.Problem) string {
 	if p.ID == "" {

@@ -68,7 +68,7 @@ func writeTerminal(w io.Writer, r *Report, style Style, withCode bool) error {
 	if style.All {
 		s.problems(r)
 	} else if withCode {
-		s.trace(r.Problems[0], r.Folder)
+		s.trace(r.Problems[0], r.Folder, "below")
 	}
 	s.notes(r)
 
@@ -105,7 +105,7 @@ func (s screen) problem(p explain.Problem, view *caseView, folder string) {
 	s.Wrap("  ", p.Hint)
 	s.Wrap("  Read: ", p.Lesson)
 	s.counterexample(smallCase, view)
-	s.trace(p, folder)
+	s.trace(p, folder, "above")
 }
 
 // rules shows the rubric: what each rule has earned.
@@ -203,34 +203,4 @@ func WriteQuiet(w io.Writer, r *Report) error {
 		}
 	}
 	return text.WriteLine(w, strings.Join(parts, ", "))
-}
-
-// WriteChanges writes one line on how many tests pass or fail now and did not before, from one report
-// on a submission to the next.
-func WriteChanges(w io.Writer, before, after *Report, style Style) error {
-	type key struct{ level, rule, name string }
-	passedBefore := map[key]bool{}
-	for _, c := range before.Tests {
-		passedBefore[key{c.Level, c.Rule, c.Name}] = c.Status == Passed
-	}
-
-	var passing, failing int
-	for _, c := range after.Tests {
-		switch passed, wasThere := passedBefore[key{c.Level, c.Rule, c.Name}]; {
-		case !wasThere || passed == (c.Status == Passed):
-		case passed:
-			failing++
-		default:
-			passing++
-		}
-	}
-
-	s := newScreen(style.Style)
-	if passing+failing == 0 {
-		s.Line("Since the last score: no change.")
-	} else {
-		s.Line(fmt.Sprintf("Since the last score: %s newly passing, %d newly failing.",
-			text.Count(passing, "test"), failing))
-	}
-	return s.Print(w)
 }

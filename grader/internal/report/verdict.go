@@ -1,8 +1,8 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"muster/grader/internal/explain"
@@ -12,50 +12,47 @@ import (
 // textIndent lines up the texts of a problem with its title.
 const textIndent = "   "
 
-// verdict shows the last block of a report: the first problem with its case, the title of each
-// further one, the score, and what to run. Nothing here counts rows. The block fits 80 by 24 because
-// the cases are small and the texts are short, which the tests of the screens check. hasCode says
-// that the student's code has been dealt with above.
+// verdictRows is the height of a verdict. A terminal of 24 rows also has to show the error of make
+// and the prompt, or the lines that watch adds.
+const verdictRows = 22
+
+// verdict shows the last block of a report: the student's place in the exercise, the first problem
+// with its case, the title of each further one, the score, and what to run. The block fits 80 by 24
+// because the cases are small and the texts are short. With many problems it gives up empty lines,
+// but never words. hasCode says that the student's code has been dealt with above.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
+	block := newScreen(style.Style)
+	block.place(r)
+	block.Gap()
+
 	if toFix := r.ToFix(); toFix != nil && !style.All { // which has shown them in full
-		if words := introduction(r); words != "" {
-			s.Wrap("", words)
-			s.Gap()
-		}
-		s.firstProblem(toFix[0], r.Folder, hasCode)
-		s.Gap()
-		s.furtherProblems(r.Problems[1:])
+		block.firstProblem(toFix[0], r.Folder, hasCode)
+		block.Gap()
+		block.furtherProblems(r.Problems[1:], r.Folder)
 	} else {
-		s.Wrap("", s.Bold(r.Next))
-		s.Wrap("Read: ", r.Lesson)
-		s.Wrap("Your examples: ", r.ExamplesInWords())
+		block.Wrap("", s.Bold(r.Next))
+		block.Wrap("Read: ", r.Lesson)
+		block.Wrap("Your examples: ", r.ExamplesInWords())
 	}
 
 	if r.NotRun == 0 {
-		s.Gap()
-		s.status(r)
-		s.nextSteps(r, style, hasCode)
+		block.Gap()
+		block.status(r)
+		block.nextSteps(r, style, hasCode)
 	}
-}
 
-// introduction returns what to say before the first problem, or "".
-func introduction(r *Report) string {
-	const few = 3 // more problems need the rows, and their numbers say enough
-
-	switch n := len(r.ToFix()); {
-	case r.Verdict == Pass:
-		return "You have all points. Beyond them, the tests show " + text.Count(n, "problem") + "."
-	case 1 < n && n <= few:
-		return fmt.Sprintf("The tests show %d problems. Start with the first.", n)
+	excess := strings.Count(block.String(), "\n") - verdictRows
+	if style.HasKeys { // watch adds a third line if a save both wins and loses rules
+		excess++
 	}
-	return ""
+	s.WriteString(strings.Replace(block.String(), "\n\n", "\n", max(0, excess)))
 }
 
 func asSentence(title string) string { return strings.TrimSuffix(title, ".") + "." }
 
 // firstProblem shows what happens, on which case, and what to change.
 func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
-	s.Wrap(s.Bold("1. "), s.Bold(asSentence(p.Title)))
+	s.Wrap(s.Bold("1. "), s.Bold(asSentence(cmp.Or(p.Caption, p.Title))))
 
 	if c := p.Case; c != nil {
 		s.Gap()
@@ -75,38 +72,14 @@ func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
 }
 
 // furtherProblems shows the title of each problem, or what is still to write.
-func (s screen) furtherProblems(problems []explain.Problem) {
+func (s screen) furtherProblems(problems []explain.Problem, folder string) {
 	for i, p := range problems {
 		if p.Task != "" { // these come last
 			s.Wrap("", "Later, "+p.Task+".")
 			return
 		}
-		s.Wrap(fmt.Sprintf("%d. ", i+2), asSentence(p.Title))
+		s.Wrap(fmt.Sprintf("%d. ", i+2), asSentence(p.Title)+" "+whereabouts(p, folder))
 	}
-}
-
-// status shows the level that the student is working on, and the score.
-func (s screen) status(r *Report) {
-	s.Indent("", r.SkippedInWords())
-
-	var done []string
-	where := ""
-	for i, level := range r.Levels {
-		if level.State == Done {
-			done = append(done, fmt.Sprint(i+1))
-		}
-		if r.isCurrent(level) {
-			rules := r.RuleStates()
-			passed := slices.DeleteFunc(slices.Clone(rules), func(s ruleState) bool { return s.State != "pass" })
-			where = fmt.Sprintf("Level %d, %s: %d of %d rules pass.", i+1, level.Title, len(passed), len(rules))
-		}
-	}
-	if where == "" && done != nil {
-		where = "Levels done: " + strings.Join(done, ", ") + "."
-	}
-
-	score := "  Score: " + r.PointsInWords()
-	s.inOneLine("", "", []string{text.Pad(text.EscapeLine(where), text.Columns-1-len(score)), s.Bold(score)})
 }
 
 // nextSteps shows what to run or to open.

@@ -184,7 +184,6 @@ var assignorMistakes = []Mistake{
 		Lesson: cuttingHeading,
 		Title:  "You give all extra partitions to one member",
 		What:   "The partitions that are left over go to the first members, one each.",
-		Hint:   "Give no member more than one of the extra partitions.",
 		Variants: []reference.Knobs{
 			{RangeLength: reference.LastGetsAll},
 			{RangeLength: reference.FirstGetsAll},

@@ -252,7 +252,7 @@ func hasNullUserData(c *counterexample.Case) bool {
 
 // acceptsAsText accepts any version and user data, any way to split the text into
 // names, and any answer to invalid bytes: what a program makes of them as text depends
-// on its language. A version that is a text or a huge number even has the wrong form.
+// on its language.
 func acceptsAsText(c *counterexample.Case, predicted group.Answer) bool {
 	if predicted.Subscription != nil && c.Got.Subscription != nil {
 		letters := func(s *group.Subscription) string {
@@ -260,5 +260,5 @@ func acceptsAsText(c *counterexample.Case, predicted group.Answer) bool {
 		}
 		return letters(predicted.Subscription) == letters(c.Got.Subscription)
 	}
-	return isInvalid(c) && c.Got.Fault == nil || c.Got.HasFault(group.Malformed)
+	return isInvalid(c) && c.Got.Fault == nil
 }

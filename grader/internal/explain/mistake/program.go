@@ -17,7 +17,7 @@ const (
 
 // The headings of the exercise that explain what a program has to do.
 const (
-	TaskHeading     = "Your task"
+	taskHeading     = "Your task"
 	ContractHeading = "contract.md#The contract for other languages"
 )
 
@@ -73,7 +73,7 @@ var programMistakes = []Mistake{
 	},
 	{
 		ID:     HardCoded,
-		Lesson: TaskHeading,
+		Lesson: taskHeading,
 		Title:  "Your program knows only the published examples",
 		What:   "With other names, most of your answers to the same cases are wrong.",
 		Hint:   "Work out each answer from its request.",
@@ -81,6 +81,6 @@ var programMistakes = []Mistake{
 	{
 		ID:      Unknown,
 		Symptom: true,
-		Title:   "Your answer to this case is wrong",
+		Title:   "At least one of your answers is wrong",
 	},
 }

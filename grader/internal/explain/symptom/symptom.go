@@ -28,24 +28,24 @@ func (list checklist) first() int {
 	return slices.IndexFunc(list, func(s symptom) bool { return s.isShown })
 }
 
-// Describe returns a sentence with the most specific symptom of a wrong answer. It returns "" if it
+// Describe returns a clause with the most specific symptom of a wrong answer. It returns "" if it
 // finds none, if the case is too large to examine, or if it has a fault, which has a name.
 func Describe(c *counterexample.Case) string {
 	if c.IsLarge() || c.Got.Fault != nil {
 		return ""
 	}
 
-	sentence := ""
+	clause := ""
 	for _, list := range checklists(c) {
 		i := list.first()
 		if i >= 0 {
-			sentence = "In this case, " + list[i].says + "."
+			clause = list[i].says
 		}
 		if i >= 0 && i < len(list)-1 {
 			break
 		}
 	}
-	return sentence
+	return clause
 }
 
 func checklists(c *counterexample.Case) []checklist {

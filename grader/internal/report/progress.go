@@ -1,0 +1,146 @@
+package report
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"muster/grader/internal/text"
+)
+
+// This file shows how far a student has come. The current rule is that of the first problem.
+
+// place shows what has passed, and the current rule. A problem without a name says only what
+// happens, so then the rule's description says what should happen.
+func (s screen) place(r *Report) {
+	const passed = "Passed: "
+
+	if tests := r.TestsPassedInWords(); tests != "" && r.NotRun == 0 {
+		s.Wrap(s.Green(passed), tests+".")
+	} else if names, latest := r.passedSoFar(); names != nil {
+		s.Wrap(s.Green(passed), someNames(names, latest, text.Columns-len(passed+"."))+".")
+	}
+
+	for _, rule := range r.RuleStates() {
+		if rule.State != "now" {
+			continue
+		}
+
+		words := s.Bold(asSentence(text.EscapeLine(rule.Name)))
+		if first := r.Problems[0]; isUnnamed(first) || first.Task != "" {
+			words += " " + text.EscapeLine(rule.Description)
+		}
+		if r.Verdict == Pass {
+			s.Wrap("", "You have all points. Now, beyond them: "+words)
+		} else {
+			s.Wrap("", "Now: "+words)
+		}
+	}
+}
+
+// passedSoFar returns the names of the rules that pass in the current level. If there are none, it
+// names the levels that are done. latest is the index of the last name before the current rule.
+func (r *Report) passedSoFar() (names []string, latest int) {
+	for _, rule := range r.RuleStates() {
+		if rule.IsFull() {
+			names = append(names, rule.Name)
+		} else if rule.State == "now" {
+			latest = max(0, len(names)-1)
+		}
+	}
+	if names != nil || len(r.Problems) == 0 {
+		return names, latest
+	}
+
+	for i, level := range r.Levels {
+		if level.State == Done {
+			names = append(names, fmt.Sprintf("level %d (%s)", i+1, level.Title))
+		}
+	}
+	return names, len(names) - 1
+}
+
+// someNames lists as many names as fit a width, and counts the others. The name with the index keep
+// is always in the list.
+func someNames(names []string, keep, width int) string {
+	list := strings.Join(names, ", ")
+	for n := len(names) - 1; n > 0 && text.Width(list) > width; n-- {
+		first := max(0, keep+1-n)
+		list = fmt.Sprintf("%s and %d more", strings.Join(names[first:first+n], ", "), len(names)-n)
+	}
+	return text.EscapeLine(list)
+}
+
+// status shows the progress of the current level, and the score. If there is no current level, it
+// shows each level that counts or is begun.
+func (s screen) status(r *Report) {
+	if skipped := r.SkippedInWords(); skipped != "" {
+		s.Wrap("", skipped)
+	}
+
+	var titles, bars []string
+	width := 0
+	for i, level := range r.Levels {
+		if r.isCurrent(level) || len(r.Problems) == 0 && level.IsShown() {
+			title := fmt.Sprintf("Level %d, %s  ", i+1, text.EscapeLine(level.Title))
+			titles = append(titles, title)
+			bars = append(bars, s.bar(r, level))
+			width = max(width, text.Width(title))
+		}
+	}
+
+	// The score stands beside the last level.
+	row := ""
+	for i, title := range titles {
+		s.Indent("", row)
+		row = text.Pad(title, width) + bars[i]
+	}
+	score := "  Score: " + r.PointsInWords()
+	s.inOneLine("", "", []string{text.Pad(row, text.Columns-1-len(score)), s.Bold(score)})
+}
+
+// bar returns a sign for each rule that a level requires, such as [##>.#...].
+func (s screen) bar(r *Report, level Level) string {
+	signs := map[string]string{"pass": s.Green("#"), "now": s.Bold(">"), "later": ".", "fail": "."}
+
+	bar := ""
+	for _, rule := range level.Rules {
+		if !rule.Bonus {
+			bar += signs[r.stateOf(level, rule)]
+		}
+	}
+	return "[" + bar + "]"
+}
+
+// WriteChanges writes the rules that were won or lost from one report on a submission to the next.
+// The levels without points run only with a full score, so they are compared only then.
+func WriteChanges(w io.Writer, before, after *Report, style Style) error {
+	hadPassed := map[string]bool{}
+	for _, rule := range before.rules() {
+		hadPassed[rule.Label] = rule.IsFull()
+	}
+
+	var won, lost []string
+	for _, rule := range after.rules() {
+		switch {
+		case rule.IsFull() == hadPassed[rule.Label], rule.Of == 0 && before.Verdict != after.Verdict:
+		case rule.IsFull():
+			won = append(won, rule.Label)
+		default:
+			lost = append(lost, rule.Label)
+		}
+	}
+
+	s := newScreen(style.Style)
+	const room = text.Columns - len("Just lost: .")
+	if won != nil {
+		s.Wrap(s.Green("Just won: "), someNames(won, 0, room)+".")
+	}
+	if lost != nil {
+		s.Wrap(s.Red("Just lost: "), someNames(lost, 0, room)+".")
+	}
+	if won == nil && lost == nil {
+		s.Line("No rule was won or lost with this save.")
+	}
+	return s.Print(w)
+}
