@@ -16,6 +16,8 @@ func isInvalid(c *counterexample.Case) bool { return c.Expected.Refusal != "" }
 
 func crashes(c *counterexample.Case) bool { return c.Got.HasFault(group.Exited) }
 
+func isLost(c *counterexample.Case) bool { return crashes(c) || c.IsHang() }
+
 // hasWrongResult reports whether the answer is wrong and has content. An error, a crash
 // or an empty answer can have many reasons.
 func hasWrongResult(c *counterexample.Case) bool { return hasContent(c.Got) && c.Wrong() }

@@ -1,6 +1,7 @@
 package mistake
 
 import (
+	"slices"
 	"strings"
 
 	"muster/grader/internal/explain/counterexample"
@@ -31,6 +32,7 @@ var decoderMistakes = []Mistake{
 		Hint:     "Read each length, and then that many bytes.",
 		Variants: []reference.Knobs{{ReadsText: true}},
 		Accepts:  acceptsAsText,
+		Needs:    hasWrongNames,
 	},
 	{
 		ID:     "little-endian-lengths",
@@ -248,6 +250,12 @@ var decoderMistakes = []Mistake{
 
 func hasNullUserData(c *counterexample.Case) bool {
 	return c.Expected.Subscription != nil && c.Expected.Subscription.UserData == nil
+}
+
+// hasWrongNames reports whether the program finds other names in valid bytes than Kafka does.
+func hasWrongNames(c *counterexample.Case) bool {
+	want, got := c.Expected.Subscription, c.Got.Subscription
+	return want != nil && got != nil && len(got.Topics) > 0 && !slices.Equal(got.Topics, want.Topics)
 }
 
 // acceptsAsText accepts any version and user data, any way to split the text into

@@ -1,7 +1,6 @@
 package mistake
 
 import (
-	"cmp"
 	"context"
 	"math/rand/v2"
 	"slices"
@@ -35,9 +34,15 @@ type Finding struct {
 // Diagnose returns the mistakes that a program makes in an op. cases are its answers so far,
 // correct and wrong. The findings need not cover all wrong answers. Diagnose sends more requests.
 func Diagnose(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
-	if f := failureOfUsedProcess(ctx, program, cases); f != nil {
-		return []Finding{*f}
+	// If earlier requests are the cause of a crash, a diagnosis of the request itself would be false.
+	if i := slices.IndexFunc(cases, isLost); i > 0 {
+		earlier := cases[:i].WithoutLarge()
+		slices.Reverse(earlier)
+		if f := findOldValues(ctx, program, cases[i:i+1], earlier); f != nil {
+			return []Finding{*f}
+		}
 	}
+
 	findings := nameMistakes(ctx, program, op, cases)
 
 	// A mistake that shows in small cases often makes large answers too long or too slow.
@@ -52,25 +57,6 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 		}
 	}
 	return findings
-}
-
-// failureOfUsedProcess returns a finding if a new process answers the request at which the program
-// has crashed or hung. Then earlier requests are the cause, and a diagnosis of the request itself
-// would be false.
-func failureOfUsedProcess(ctx context.Context, program Session, cases counterexample.Cases) *Finding {
-	isLost := func(c *counterexample.Case) bool { return crashes(c) || c.IsHang() }
-	c := cases.Filter(isLost).Clearest()
-	if c == nil {
-		return nil
-	}
-
-	program.Close()
-	alone := counterexample.Send(ctx, program, []group.Request{c.First})
-	if len(alone) == 0 || alone[0].Got.IsLost() {
-		return nil
-	}
-	const detail = "After a new start, your program answers this request. It failed here after earlier requests."
-	return &Finding{Mistake: Named(nameOfFault(c.Got.Fault)), Shows: isLost, Case: c, Detail: detail}
 }
 
 // unexplained returns the wrong answers in which none of the findings shows.
@@ -204,10 +190,8 @@ func findInstability(ctx context.Context, program Session, cases counterexample.
 		return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
 	}
 
-	if c := passingAlone(ctx, program, changed); c != nil {
-		const detail = "As the first request after a start, this case passes."
-		c = cmp.Or(afterOneRequest(ctx, program, c, cases), c)
-		return &Finding{Mistake: Named(OldValues), Shows: (*counterexample.Case).Wrong, Case: c, Detail: detail}
+	if f := findOldValues(ctx, program, changed, cases); f != nil {
+		return f
 	}
 
 	// A new process is wrong too, so another mistake should come first, and this finding claims no
@@ -246,47 +230,6 @@ func isRandom(ctx context.Context, program Session, cases counterexample.Cases) 
 		}
 	}
 	return false
-}
-
-// passingAlone returns a wrong case that a new process answers correctly, or nil if it finds none.
-func passingAlone(ctx context.Context, program Session, wrong counterexample.Cases) *counterexample.Case {
-	const maxProcesses = 8
-	for range min(maxProcesses, len(wrong)) {
-		clearest := counterexample.Cases{wrong.Clearest()}
-		program.Close()
-		if alone := counterexample.Send(ctx, program, clearest.Requests()); len(alone) > 0 && !alone[0].Wrong() {
-			return clearest[0]
-		}
-		wrong = wrong.Without(clearest)
-	}
-	return nil
-}
-
-// afterOneRequest looks for a single earlier request that makes a new process answer c wrongly. It
-// tries c's own request and the first of the others. It returns the wrong answer, with Earlier set,
-// or nil.
-func afterOneRequest(
-	ctx context.Context,
-	program Session,
-	c *counterexample.Case,
-	others counterexample.Cases,
-) *counterexample.Case {
-	const maxOthers = 7 // each takes a process
-
-	for _, earlier := range slices.Concat(counterexample.Cases{c}, others[:min(len(others), maxOthers)]) {
-		program.Close()
-		both := counterexample.Send(ctx, program, []group.Request{earlier.First, c.First})
-		if len(both) < 2 {
-			continue
-		}
-
-		second := both[1]
-		if isFirstRound := len(second.Request.Earlier) == 0; isFirstRound && isAnswered(second) && second.Wrong() {
-			second.Earlier = &earlier.First
-			return second
-		}
-	}
-	return nil
 }
 
 // isShuffled reports whether chance alone can be the reason for an answer. Another order

@@ -1,4 +1,4 @@
-package symptom
+package symptom_test
 
 import (
 	"slices"
@@ -54,7 +54,7 @@ func keepsLastTopicOrCrashes(s subscription) group.Answer {
 }
 
 func sortsTopics(s subscription) group.Answer {
-	s.Topics = sorted(s.Topics)
+	s.Topics = slices.Sorted(slices.Values(s.Topics))
 	return group.Answer{Subscription: &s}
 }
 
@@ -73,7 +73,7 @@ func TestMutantsInDecodeSubscription(t *testing.T) {
 	}{
 		{
 			mutant: refuses(func(s subscription) bool { return s.UserData == nil }),
-			want:   "In this case, you refuse valid bytes.",
+			want:   "you refuse valid bytes",
 		},
 		{
 			mutant: keepsLastTopicOrCrashes,
@@ -81,11 +81,11 @@ func TestMutantsInDecodeSubscription(t *testing.T) {
 		},
 		{
 			mutant: sortsTopics,
-			want:   "In this case, you return the topics in the wrong order.",
+			want:   "you return the topics in the wrong order",
 		},
 		{
 			mutant: neverMovesOn,
-			want:   "In this case, you return no topics.",
+			want:   "you return no topics",
 		},
 	} {
 		checkMutant(t, decoder(c.mutant), group.Decode, c.want)
@@ -96,47 +96,47 @@ func TestMutantsInAssignRange(t *testing.T) {
 	for _, c := range []struct{ mutant, want string }{
 		{
 			mutant: "start is not reset",
-			want:   "In this case, you hand out partitions that do not exist.",
+			want:   "you hand out partitions that do not exist",
 		},
 		{
 			mutant: "= for append",
-			want:   "In this case, the correct ranges go to the wrong members.",
+			want:   "the correct ranges go to the wrong members",
 		},
 		{
 			mutant: "= for append of partitions",
-			want:   "In this case, no subscriber gets more than one partition of a topic.",
+			want:   "no subscriber gets more than one partition of a topic",
 		},
 		{
 			mutant: "<= for < in the comparison",
-			want:   "In this case, you hand out partitions that do not exist.",
+			want:   "you hand out partitions that do not exist",
 		},
 		{
 			mutant: "<= for < in the loop",
-			want:   "In this case, you hand out partitions that do not exist.",
+			want:   "you hand out partitions that do not exist",
 		},
 		{
 			mutant: "i < partitions gets one more",
-			want:   "In this case, you hand out partitions that do not exist.",
+			want:   "you hand out partitions that do not exist",
 		},
 		{
 			mutant: "the last topic is lost",
-			want:   "In this case, nobody gets any partition of a topic.",
+			want:   "nobody gets any partition of a topic",
 		},
 		{
 			mutant: "the last member is lost",
-			want:   "In this case, nobody gets any partition of a topic.",
+			want:   "nobody gets any partition of a topic",
 		},
 		{
 			mutant: "stops at an unwanted topic",
-			want:   "In this case, nobody gets any partition of a topic.",
+			want:   "nobody gets any partition of a topic",
 		},
 		{
 			mutant: "one subscriber is taken for no",
-			want:   "In this case, nobody gets any partition of a topic.",
+			want:   "nobody gets any partition of a topic",
 		},
 		{
 			mutant: "skips if there are too few",
-			want:   "In this case, nobody gets any partition of a topic.",
+			want:   "nobody gets any partition of a topic",
 		},
 		{
 			mutant: "divides by zero",
@@ -144,11 +144,11 @@ func TestMutantsInAssignRange(t *testing.T) {
 		},
 		{
 			mutant: "leaves out idle members",
-			want:   "In this case, a member is missing from your answer.",
+			want:   "a member is missing from your answer",
 		},
 		{
 			mutant: "the shares are in one array",
-			want:   "In this case, a partition has two owners.",
+			want:   "a partition has two owners",
 		},
 	} {
 		checkMutant(t, func(req group.Request) group.Answer { return assignWith(c.mutant, req) }, group.Assign, c.want)

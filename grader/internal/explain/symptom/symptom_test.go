@@ -1,4 +1,4 @@
-package symptom
+package symptom_test
 
 import (
 	"fmt"
@@ -10,6 +10,7 @@ import (
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/symptom"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
@@ -30,7 +31,7 @@ func sentenceFor(program gradertest.LeaderFunc, op group.Op) string {
 	}
 
 	if shown := cases.Wrong().Clearest(); shown != nil {
-		return Describe(shown)
+		return symptom.Describe(shown)
 	}
 	return ""
 }
@@ -64,7 +65,7 @@ func TestAssignmentByTopic(t *testing.T) {
 	}
 
 	checkMutant(t, program, group.Assign,
-		"In this case, your answer has a member that is not in the group.")
+		"your answer has a member that is not in the group")
 }
 
 func TestVersionOfOneByte(t *testing.T) {
@@ -76,5 +77,5 @@ func TestVersionOfOneByte(t *testing.T) {
 		return answer
 	}
 
-	checkMutant(t, program, group.Decode, "In this case, you return the wrong version.")
+	checkMutant(t, program, group.Decode, "you return the wrong version")
 }
