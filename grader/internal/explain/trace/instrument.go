@@ -30,6 +30,7 @@ func instrument(files submission.Files, names []string, recorderPath string) sub
 			continue
 		}
 
+		in.declarations(file)
 		ast.Inspect(file, in.visit)
 		if in.announced != nil {
 			in.insert(file.Name.End(), "; import %s %q", recorderName, recorderPath)
@@ -72,11 +73,27 @@ func (in *instrumenter) apply(source []byte) []byte {
 
 func (in *instrumenter) line(at token.Pos) int { return in.fset.PositionFor(at, false).Line }
 
-// announce notes a function or a statement, and returns its place as a string literal.
-func (in *instrumenter) announce(kind string, from, to token.Pos) string {
+// announce notes a function, a statement, or a declaration with its names. It returns the place as
+// a string literal.
+func (in *instrumenter) announce(kind string, from, to token.Pos, names ...string) string {
 	place := fmt.Sprintf("%s\t%d", in.name, in.line(from))
-	in.announced = append(in.announced, strconv.Quote(fmt.Sprintf("%s\t%s\t%d", kind, place, in.line(to))))
+	fields := append([]string{kind, place, strconv.Itoa(in.line(to))}, names...)
+	in.announced = append(in.announced, strconv.Quote(strings.Join(fields, "\t")))
 	return strconv.Quote(place)
+}
+
+// starterTypes are declared by the starter, and so cannot be the student's bug.
+var starterTypes = []string{"Subscription", "Topic", "Member", "Assignment"}
+
+// declarations announces the constants, variables and types at the top level of a file.
+func (in *instrumenter) declarations(file *ast.File) {
+	for _, d := range file.Decls {
+		if d, ok := d.(*ast.GenDecl); ok {
+			if names := without(declared(d), starterTypes); len(names) > 0 {
+				in.announce(recorder.Declaration, d.Pos(), d.End(), names...)
+			}
+		}
+	}
 }
 
 // event returns a call of recorder.Event.

@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path"
-	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"muster/grader/internal/explain/trace/recorder"
 	"muster/grader/internal/text"
@@ -39,155 +38,115 @@ func (r *recording) listing() []Line {
 		}
 	}
 
+	others := without(slices.Sorted(maps.Keys(r.source)), files)
 	var blocks []block
-	for _, file := range slices.Concat(files, r.importedBy(files)) {
+	for _, file := range slices.Concat(files, others) {
 		blocks = append(blocks, r.blocks(file, visits)...)
 	}
+	r.showMentioned(blocks)
 
 	var lines []Line
-	for _, b := range r.used(blocks) {
-		lines = append(lines, r.lines(b, visits)...)
+	for _, b := range blocks {
+		if b.isShown {
+			lines = append(lines, r.lines(r.untilCrash(b, visits), visits)...)
+		}
 	}
 	return lines
 }
 
-// importedBy returns the other files whose declarations some files may use: those that they mention
-// by name, and in Go those of the same package.
-func (r *recording) importedBy(files []string) []string {
-	isMentioned := map[string]bool{}
-	for _, file := range files {
-		addWords(isMentioned, r.source[file])
-	}
-
-	var imported []string
-	for _, other := range slices.Sorted(maps.Keys(r.source)) {
-		extension := path.Ext(other)
-		isInPackage := func(file string) bool { return extension == ".go" && path.Dir(file) == path.Dir(other) }
-		module := strings.TrimSuffix(path.Base(other), extension)
-		isUsed := isMentioned[module] || slices.ContainsFunc(files, isInPackage)
-		if isUsed && !slices.Contains(files, other) {
-			imported = append(imported, other)
-		}
-	}
-	return imported
-}
-
-var word = regexp.MustCompile(`\w+`)
-
-func addWords(set map[string]bool, lines []string) {
-	for _, name := range word.FindAllString(strings.Join(lines, "\n"), -1) {
-		set[name] = true
-	}
-}
-
 // A block is a function, or a declaration outside of all functions.
 type block struct {
-	first place
-	last  int
-	name  string // that a declaration gives a meaning to; "" if the block has run
+	first   place
+	last    int
+	names   []string // the names that a declaration gives a meaning or a value to
+	isShown bool
 }
 
-// used returns the blocks that have run, and the declarations that they mention: a global variable,
-// say, or a comparator.
-func (r *recording) used(blocks []block) []block {
-	const maxSteps = 3 // from a function, through declarations that mention each other
-
-	isUsed := map[block]bool{}
-	isMentioned := map[string]bool{"": true}
-	for range 1 + maxSteps {
-		for _, b := range blocks {
-			if !isUsed[b] && isMentioned[b.name] {
-				isUsed[b] = true
-				addWords(isMentioned, r.source[b.first.file][b.first.line-1:b.last])
-			}
-		}
-	}
-	return slices.DeleteFunc(blocks, func(b block) bool { return !isUsed[b] })
-}
-
-var (
-	// declarationLine matches a line that declares a Go type or variable, or gives a value to a name
-	// or to one of its elements. The name is one of the groups.
-	declarationLine = regexp.MustCompile(
-		`^(?:var|type) (\w+)|^(\w+)\[.*\]\s*=[^=]|^[\w\s<>,\[\].]*?(\w+)\s*(?::[^=]*)?=(?:[^=]|$)`)
-
-	// starterType matches the types that the Go starter declares for the student.
-	starterType = regexp.MustCompile(`^type (Subscription|Topic|Member|Assignment) `)
-)
-
-// blocks returns the outermost functions of a file that have run, and its declarations, in order.
+// blocks returns the declarations of a file and its outermost functions that have run, in order.
+// Those in which a line has run are shown.
 func (r *recording) blocks(file string, visits map[place][]Visit) []block {
 	var blocks []block
-	unusedUntil := 0 // the last line of a function that has not run
 	for at := (place{file: file, line: 1}); at.line <= len(r.source[file]); at.line++ {
-		code, _ := r.code(at)
-		last, isFunction := r.functions[at]
-		declared := declarationLine.FindStringSubmatch(code)
-
-		switch {
-		case isFunction && visits[at] != nil:
-			blocks = append(blocks, block{first: at, last: last})
-			at.line = last
-		case isFunction || at.line <= unusedUntil:
-			unusedUntil = max(unusedUntil, last)
-		case strings.HasPrefix(code, "if __name__"): // the student's own trials
-			unusedUntil = r.endOfDeclaration(at)
-		case declared != nil && !starterType.MatchString(code):
-			b := block{first: at, last: r.endOfDeclaration(at), name: strings.Join(declared[1:], "")}
-			if r.hasVisit(b, visits) { // it holds a function that has run
-				b.name = ""
-			}
+		b := block{first: at, last: r.declarations[at], names: r.declared[at]}
+		if visits[at] != nil {
+			b.last = max(b.last, r.functions[at])
+		}
+		if b.last > 0 {
+			b.isShown = b.lastVisited(visits) > 0
 			blocks = append(blocks, b)
 			at.line = b.last
-		default:
-			unusedUntil = r.endOfComment(at)
 		}
 	}
 	return blocks
 }
 
-// commentEnds has the end of each kind of comment that can take several lines, by its beginning.
-var commentEnds = map[string]string{"/*": "*/", `"""`: `"""`, "'''": "'''"}
-
-// endOfComment returns the last line of the comment that begins a line, or else that line.
-func (r *recording) endOfComment(at place) int {
-	code, _ := r.code(at)
-	for begin, end := range commentEnds {
-		rest, isComment := strings.CutPrefix(code, begin)
-		for isComment && !strings.Contains(rest, end) && at.line < len(r.source[at.file]) {
-			at.line++
-			rest, _ = r.code(at)
-		}
-	}
-	return at.line
+func (b block) contains(at place) bool {
+	return at.file == b.first.file && b.first.line <= at.line && at.line <= b.last
 }
 
-// endOfDeclaration returns the last line of a declaration: it goes on as long as the lines are
-// indented further, and may end with closing brackets.
-func (r *recording) endOfDeclaration(first place) int {
-	_, outer := r.code(first)
-	last := first.line
-	for at := (place{file: first.file, line: last + 1}); at.line <= len(r.source[at.file]); at.line++ {
-		switch code, indent := r.code(at); {
-		case code == "":
-		case indent > outer:
-			last = at.line
-		case indent == outer && strings.ContainsAny(code[:1], ")]}"):
-			return at.line
-		default:
-			return last
-		}
-	}
-	return last
-}
-
-func (r *recording) hasVisit(b block, visits map[place][]Visit) bool {
-	for at := b.first; at.line <= b.last; at.line++ {
+// lastVisited returns the highest line of a block that has a visit, or 0.
+func (b block) lastVisited(visits map[place][]Visit) int {
+	for at := (place{file: b.first.file, line: b.last}); b.contains(at); at.line-- {
 		if visits[at] != nil {
-			return true
+			return at.line
 		}
 	}
-	return false
+	return 0
+}
+
+// showMentioned also shows the declarations that the shown blocks mention: a global variable, say,
+// or a comparator.
+func (r *recording) showMentioned(blocks []block) {
+	const maxSteps = 3 // from a function, through declarations that mention each other
+
+	isSeparator := func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) && c != '_' && c != '$' }
+	mentioned := map[string]bool{}
+	isMentioned := func(name string) bool { return mentioned[name] }
+
+	for range 1 + maxSteps {
+		for i, b := range blocks {
+			if b.isShown || slices.ContainsFunc(b.names, isMentioned) {
+				blocks[i].isShown = true
+				code := strings.Join(r.source[b.first.file][b.first.line-1:b.last], "\n")
+				for word := range strings.FieldsFuncSeq(code, isSeparator) {
+					mentioned[word] = true
+				}
+			}
+		}
+	}
+}
+
+// untilCrash ends a function at the last line that ran, if the program has crashed in it or in a
+// function that it was calling. The later lines would push the crash off the screen.
+func (r *recording) untilCrash(b block, visits map[place][]Visit) block {
+	end := place{file: b.first.file, line: b.lastVisited(visits)}
+	if r.crash == nil || end.line == 0 {
+		return b
+	}
+
+	// A caller is interrupted if its latest statement has begun and not ended.
+	isInterrupted := false
+	for _, visit := range r.visits {
+		if b.contains(visit.place) {
+			isInterrupted = visit.kind == recorder.Began
+		}
+	}
+
+	// A recorder does not see every line, so the line of the crash may have no visit.
+	lastStatement := 0
+	for at := b.first; b.contains(at); at.line++ {
+		if fmt.Sprintf("%s:%d", at.file, at.line) == r.crash.Place {
+			isInterrupted, end.line = true, max(end.line, at.line)
+		}
+		if _, ok := r.statements[at]; ok {
+			lastStatement = at.line
+		}
+	}
+
+	if isInterrupted && end.line < lastStatement {
+		b.last = min(b.last, max(end.line, r.statements[end]))
+	}
+	return b
 }
 
 // code returns a line of the source without the space around it, and the columns by which it is

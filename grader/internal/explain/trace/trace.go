@@ -13,7 +13,8 @@
 // "ids=[1, 2]". Package recorder lists the kinds.
 //
 // visits.go turns events into visits, and listing.go sets the visits beside the source code. The
-// listing has every function that ran, whole: no rule for choosing lines is both short and safe.
+// listing has every function that ran, whole or up to a crash: no rule for choosing lines is both
+// short and safe.
 package trace
 
 import (
@@ -68,7 +69,8 @@ func Run(ctx context.Context, program *student.Program, limits student.Limits, c
 	case len(t.Listing) > maxLines:
 		return &Trace{Failure: fmt.Sprintf("Your code is not shown, because it has more than %d lines.", maxLines)}
 	case len(t.Listing) == 0:
-		return &Trace{Failure: "No function of yours ran for this case."}
+		return &Trace{Failure: "No function of yours ran for this case. " +
+			"Keep the names of the starter's functions, and in JavaScript their export."}
 	}
 	return t
 }
@@ -109,6 +111,9 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		// The recorder also stops a long run that would have ended.
 		answer := outputs[len(outputs)-1].Answer
 		r.stopped = r.stopped || answer == nil && c.Got.HasFault(group.TimedOut)
+		if !r.stopped && c.Got.HasFault(group.Exited) {
+			r.crash = c.Got.Fault
+		}
 		if r.stopped || endsAlike(answer, c.Got) {
 			return &Trace{Visits: r.shortVisits(), Stopped: r.stopped, Listing: r.listing()}, nil
 		}

@@ -60,7 +60,9 @@ func results(s ast.Stmt) []string {
 	case *ast.IncDecStmt:
 		return targets(s.X)
 	case *ast.DeclStmt:
-		return declared(s.Decl.(*ast.GenDecl))
+		if d := s.Decl.(*ast.GenDecl); d.Tok == token.VAR {
+			return declared(d)
+		}
 	case *ast.ExprStmt:
 		// A call such as sort.Strings(ids) changes its arguments. A statement after a panic
 		// would make the compiler miss a return.
@@ -105,16 +107,18 @@ func addressed(s ast.Stmt) []string {
 	return names
 }
 
+// declared returns the names of the constants, variables or types in a declaration.
 func declared(declaration *ast.GenDecl) []string {
-	if declaration.Tok != token.VAR {
-		return nil
-	}
-
 	var names []string
 	for _, spec := range declaration.Specs {
-		for _, name := range spec.(*ast.ValueSpec).Names {
-			names = append(names, name.Name)
+		switch spec := spec.(type) {
+		case *ast.TypeSpec:
+			names = append(names, spec.Name.Name)
+		case *ast.ValueSpec:
+			for _, name := range spec.Names {
+				names = append(names, name.Name)
+			}
 		}
 	}
-	return names
+	return without(names, []string{"_"})
 }

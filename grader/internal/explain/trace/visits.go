@@ -36,14 +36,18 @@ type place struct {
 
 // recording is what the events of one run say.
 type recording struct {
-	source     map[string][]string // the lines of each file
-	functions  map[place]int       // the last line of each function, by its first
-	statements map[place]int       // the same for statements
-	docstrings map[place]int       // and for docstrings
-	input      *strings.Replacer   // abbreviates the bytes of the request in a value
-	visits     []Visit
-	requests   int
-	stopped    bool
+	source       map[string][]string // the lines of each file
+	functions    map[place]int       // the last line of each function, by its first
+	statements   map[place]int       // the same for statements
+	docstrings   map[place]int       // and for docstrings
+	declarations map[place]int       // and for declarations
+	declared     map[place][]string  // the names of each declaration
+	input        []byte              // the bytes of a decode request
+	callers      map[place][]string  // the operands of each statement that has entered a callback
+	crash        *group.Fault        // nil unless the run has ended in a crash
+	visits       []Visit
+	requests     int
+	stopped      bool
 }
 
 // A program can print anything, also lines that look like events, and the grader works on them
@@ -58,12 +62,15 @@ const (
 // newRecording reads the events in a program's output. If they are too many, it stops the recording.
 func newRecording(files submission.Files, req group.Request, outputs []student.Output) *recording {
 	r := &recording{
-		source:     map[string][]string{},
-		functions:  map[place]int{},
-		statements: map[place]int{},
-		docstrings: map[place]int{},
-		input:      abbreviateInput(req.Metadata),
-		requests:   len(outputs),
+		source:       map[string][]string{},
+		functions:    map[place]int{},
+		statements:   map[place]int{},
+		docstrings:   map[place]int{},
+		input:        req.Metadata,
+		declarations: map[place]int{},
+		declared:     map[place][]string{},
+		callers:      map[place][]string{},
+		requests:     len(outputs),
 	}
 	for name, content := range files {
 		r.source[name] = strings.Split(string(content), "\n")
@@ -106,15 +113,24 @@ func (r *recording) parse(request int, line string) {
 	}
 }
 
-// abbreviateInput returns a replacer that says "(all 14 bytes)" for the bytes of a decode request.
-// A decoder passes them from line to line, and the case shows them anyway.
-func abbreviateInput(metadata []byte) *strings.Replacer {
+// abbreviateInput says "(all 14 bytes)" for the bytes of a decode request in the values of an event.
+// A decoder passes them from line to line, and the case shows them anyway. A condition leaves out a
+// variable that has all of them, since the line that has set it shows that.
+func (r *recording) abbreviateInput(values []string, isCondition bool) []string {
 	const shortest = 5 // fewer bytes are no longer than their abbreviation
 
-	if len(metadata) < shortest {
-		return strings.NewReplacer()
+	if len(r.input) < shortest {
+		return values
 	}
-	return strings.NewReplacer(recorder.Show(metadata), fmt.Sprintf("(all %d bytes)", len(metadata)))
+	whole, short := recorder.Show(r.input), fmt.Sprintf("(all %d bytes)", len(r.input))
+
+	var kept []string
+	for _, value := range values {
+		if !isCondition || !strings.HasSuffix(value, "="+whole) {
+			kept = append(kept, strings.ReplaceAll(value, whole, short))
+		}
+	}
+	return kept
 }
 
 func (r *recording) add(request int, kind string, at place, values []string) {
@@ -128,14 +144,38 @@ func (r *recording) add(request int, kind string, at place, values []string) {
 		r.extend(r.statements, at, values)
 	case kind == recorder.Docstring:
 		r.extend(r.docstrings, at, values)
+	case kind == recorder.Declaration && len(values) > 0:
+		r.extend(r.declarations, at, values[:1])
+		r.declared[at] = append(r.declared[at], values[1:]...)
 
 	case kind == recorder.Began:
 		r.visits = append(r.visits, r.newVisit(request, kind, at, values, values))
 
 	default:
-		operands := r.takeOpenVisit(kind, at)
-		r.visits = append(r.visits, r.newVisit(request, kind, at, operands, values))
+		r.addResult(request, kind, at, values)
 	}
+}
+
+// afterCallbacks is the kind of the visit that ends a statement such as a forEach, whose callback
+// has visits on the same line.
+const afterCallbacks = "after callbacks"
+
+// addResult adds the visit of an event that can follow the event Began. The end of a statement with
+// a callback is not one more call of it, so it is a visit only if the statement has changed a value.
+func (r *recording) addResult(request int, kind string, at place, values []string) {
+	operands, wasOpen := r.takeOpenVisit(kind, at)
+	before, isCaller := r.callers[at]
+
+	switch {
+	case kind == recorder.Entered && wasOpen:
+		r.callers[at] = operands
+	case kind == recorder.Ended && !wasOpen && isCaller:
+		kind, values = afterCallbacks, without(values, before)
+		if len(values) == 0 {
+			return
+		}
+	}
+	r.visits = append(r.visits, r.newVisit(request, kind, at, operands, values))
 }
 
 // extend notes in extents the last line of what begins at a place.
@@ -147,17 +187,17 @@ func (r *recording) extend(extents map[place]int, at place, values []string) {
 // takeOpenVisit removes the visit that an event ends, and returns its operands. So a statement is one
 // visit, which comes after the visits of the functions that it calls. A loop or a callback is
 // entered many times, and ends only the visit just before it.
-func (r *recording) takeOpenVisit(kind string, at place) []string {
+func (r *recording) takeOpenVisit(kind string, at place) (operands []string, found bool) {
 	for i, visit := range slices.Backward(r.visits) {
 		if visit.place == at && visit.kind == recorder.Began {
 			r.visits = slices.Delete(r.visits, i, i+1)
-			return visit.operands
+			return visit.operands, true
 		}
 		if kind == recorder.Entered {
 			break
 		}
 	}
-	return nil
+	return nil, false
 }
 
 func (r *recording) newVisit(request int, kind string, at place, operands, values []string) Visit {
@@ -180,8 +220,8 @@ func (r *recording) newVisit(request int, kind string, at place, operands, value
 		kind:     kind,
 		operands: operands,
 	}
-	for _, value := range values {
-		v.values = append(v.values, text.EscapeLine(r.input.Replace(value)))
+	for _, value := range r.abbreviateInput(values, v.isCondition()) {
+		v.values = append(v.values, text.EscapeLine(value))
 	}
 	v.Values = v.describe(v.values)
 	return v
@@ -197,6 +237,8 @@ func (v Visit) describe(values []string) string {
 		return strings.TrimSuffix(v.kind+": "+all, ": ")
 	case v.kind == recorder.Returns:
 		return "returns " + all
+	case v.kind == afterCallbacks:
+		return "ends with " + all
 	case v.kind == recorder.Began && all != "": // it has no result, so these are its operands
 		return "with " + all
 	}

@@ -18,12 +18,16 @@ import (
 // Prefix is the first field of an event.
 const Prefix = "muster-trace"
 
-// The kinds of events, for every language. The first three come before the code runs, and their
-// value is the number of a last line.
+// The kinds of events, for every language. The first four come before the code runs, and their
+// first value is the number of a last line.
 const (
 	Function  = "function"  // a function begins on this line
 	Statement = "statement" // so does a statement or a condition whose runs are recorded
 	Docstring = "docstring" // or a comment that the language takes for a statement
+
+	// Declaration is a statement outside of all functions. Its further values are the names that it
+	// declares or changes.
+	Declaration = "declaration"
 
 	Began   = "began"   // a statement is about to run, with these operands
 	Ended   = "ended"   // it has run, and may have changed these variables
@@ -51,7 +55,7 @@ var opaquePackages = []string{"bufio", "encoding/json", "log", "os", "regexp", "
 
 var events atomic.Int64
 
-// Announce prints events of the kinds Function and Statement, without their prefix.
+// Announce prints events of the kinds Function, Statement and Declaration, without their prefix.
 func Announce(events ...string) bool {
 	fmt.Print("\n" + Prefix + "\t" + strings.Join(events, "\n"+Prefix+"\t") + "\n")
 	return true

@@ -289,6 +289,17 @@ public class MusterRecorder {
             return readBy(tree);
         }
 
+        /** Announces the fields of a class. */
+        @Override
+        public Void visitClass(ClassTree type, Void none) {
+            for (Tree member : type.getMembers()) {
+                if (!inMethod && member instanceof VariableTree field && end(field) > 0) {
+                    emit("declaration", place(field), List.of("" + line(end(field) - 1), "" + field.getName()));
+                }
+            }
+            return super.visitClass(type, none);
+        }
+
         @Override
         public Void visitMethod(MethodTree method, Void none) {
             if (method.getBody() == null) {

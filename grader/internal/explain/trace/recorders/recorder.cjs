@@ -153,6 +153,29 @@ function changedBy(node) {
   return pathsIn(node);
 }
 
+// declarations announces the variables, assignments and fields at the top level of a module. It
+// leaves out those that only name a function, which is shown if it runs, and imports.
+function declarations(node, file) {
+  const isValue = (value) => !value || !(isFunction(value) || value.callee?.name === "require");
+
+  let paths = [];
+  if (node.type === "VariableDeclaration" && node.declarations.some((d) => isValue(d.init))) {
+    paths = changedBy(node);
+  } else if (node.type === "AssignmentExpression" && isValue(node.right)) {
+    paths = changedBy(node);
+  } else if (node.type === "PropertyDefinition" && node.key.name && isValue(node.value)) {
+    paths = [node.key.name];
+  } else if (!isFunction(node) && node.type !== "IfStatement") {
+    children(node).forEach((child) => declarations(child, file));
+  }
+
+  // An assignment such as module.exports = { SIZE: 2 } also declares its constants.
+  const keys = (node.right?.properties ?? []).filter((p) => p.key?.name && p.value.type === "Literal").map((p) => p.key.name);
+  if (paths.length > 0) {
+    emit("declaration", file, node.loc.start.line, node.loc.end.line, ...paths.flatMap((p) => p.split(".")), ...keys);
+  }
+}
+
 function rewrite(source, file) {
   const insertions = [];
   const insert = (at, text) => insertions.push({ at, text });
@@ -245,7 +268,9 @@ function rewrite(source, file) {
   }
 
   const options = { ecmaVersion: "latest", locations: true, allowReturnOutsideFunction: true };
-  functions(acorn.parse(source, { ...options, allowImportExportEverywhere: true }), false);
+  const tree = acorn.parse(source, { ...options, allowImportExportEverywhere: true });
+  declarations(tree, file);
+  functions(tree, false);
 
   let rewritten = "";
   let copied = 0;

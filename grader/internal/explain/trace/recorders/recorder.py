@@ -64,6 +64,8 @@ def show(value, depth=0):
         return str(value[0])
     if isinstance(value, dict):
         return sequence("{}", value.items(), lambda item: f"{show(item[0], depth + 1)}: {show(item[1], depth + 1)}")
+    if isinstance(value, tuple) and len(value) == 1:
+        return f"({show(value[0], depth + 1)},)"
     if isinstance(value, (list, tuple)):
         return sequence("[]" if isinstance(value, list) else "()", value)
     if isinstance(value, (set, frozenset)):
@@ -158,6 +160,21 @@ class Rewriter:
     def event(self, kind, node, paths):
         return ast.copy_location(ast.Expr(self.call("event", node, kind, self.file, node.lineno, paths)), node)
 
+    def declarations(self, node):
+        """Announce the assignments outside of all functions."""
+        for child in ast.iter_child_nodes(node):
+            if isinstance(child, ast.Assign):
+                targets = child.targets
+            elif isinstance(child, (ast.AnnAssign, ast.AugAssign)):
+                targets = [child.target]
+            else:
+                is_own_trial = isinstance(child, ast.If) and "__name__" in paths_in(child.test)
+                if not is_own_trial and not isinstance(child, (ast.FunctionDef, ast.AsyncFunctionDef)):
+                    self.declarations(child)
+                continue
+            names = [name for target in targets for path in changed_by(target) for name in path.split(".")]
+            emit("declaration", self.file, child.lineno, str(child.end_lineno), *names)
+
     def functions(self, node):
         """Rewrite the functions in a module or a class."""
         for child in ast.iter_child_nodes(node):
@@ -221,7 +238,9 @@ def compile_file(source, path):
     tree = ast.parse(source, path)
     file = os.path.relpath(path, FOLDER).replace(os.sep, "/")
     if file not in PLUMBING:
-        Rewriter(file).functions(tree)
+        rewriter = Rewriter(file)
+        rewriter.declarations(tree)
+        rewriter.functions(tree)
     return compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
 
 
