@@ -56,15 +56,18 @@ Feature: Members with nothing
 
   # A program that does not look at the subscriptions yet must not pass this rule by luck. It could
   # lose the rule again with a correct step, when it begins to look at them.
-  Scenario: The first member subscribes to nothing
-    Given topic "orders" has 1 partition
-    And member "c1" subscribes to nothing
+  Scenario: Two members with a topic each, and one without
+    Given topic "audit" has 1 partition
+    And topic "orders" has 1 partition
+    And member "c1" subscribes to "audit"
     And member "c2" subscribes to "orders"
+    And member "c3" subscribes to nothing
     When the leader assigns the partitions
     Then the assignment is
-      | member | orders |
-      | c1     |        |
-      | c2     | 0      |
+      | member | audit | orders |
+      | c1     | 0     |        |
+      | c2     |       | 0      |
+      | c3     |       |        |
 
   Scenario: A member whose only topic has 0 partitions
     Given topic "a" has 1 partition

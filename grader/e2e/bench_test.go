@@ -41,7 +41,7 @@ var (
 		baseline: "x-pytest",
 		command:  "python3 -m pytest -q",
 		files:    gradertest.Tree{"test_empty.py": "def test_empty():\n    pass\n"},
-		edited:   "assign.py", line: "edit = %d\n",
+		edited:   "decode.py", line: "edit = %d\n",
 	}
 	inJava = language{
 		baseline: "x-javac",
@@ -95,6 +95,10 @@ func BenchmarkFeedback(b *testing.B) {
 		crashing := "def assign_range(topics, members):\n    return {}[members[0].id]\n"
 		gradertest.WriteFile(b, filepath.Join(dir, "assign.py"), crashing)
 		benchmarkFeedback(b, grader, dir, inPython)
+	})
+	b.Run("python/unfinished", func(b *testing.B) {
+		const severalTopics = 3 // From this save on, the decoder hangs on some bad bytes.
+		benchmarkFeedback(b, grader, atSave(b, "python-slices", severalTopics), inPython)
 	})
 	b.Run("java/correct", func(b *testing.B) {
 		benchmarkFeedback(b, grader, lessonIn(b, submission.Java, "java/Decode.java", "java/Assign.java"), inJava)

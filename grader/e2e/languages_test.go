@@ -12,6 +12,13 @@ func TestLanguages(t *testing.T) {
 	runScripts(t, "testdata/languages")
 }
 
+func TestStepsInOtherLanguages(t *testing.T) {
+	t.Parallel()
+	for _, style := range []string{"python-slices", "python-struct", "javascript", "java"} {
+		t.Run(style, func(t *testing.T) { checkSteps(t, style) })
+	}
+}
+
 func TestSampleSubmissions(t *testing.T) {
 	t.Parallel()
 	otherSeed := must(shippedWith(100))

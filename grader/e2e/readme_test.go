@@ -127,6 +127,26 @@ func TestLinksInReports(t *testing.T) {
 	}
 }
 
+// The rules of the course and the sections of the exercise are the same steps.
+func TestEachRuleHasItsSection(t *testing.T) {
+	var sections []string
+	for _, page := range []string{"README.md", "beyond.md"} {
+		for _, match := range heading.FindAllStringSubmatch(readPage(t, "../../starter/"+page).prose, -1) {
+			sections = append(sections, explain.LessonLink(page+"#"+match[1]))
+		}
+	}
+
+	for _, level := range must(shipped()).Levels {
+		for _, rule := range level.Rules {
+			i := slices.Index(sections, rule.Lesson)
+			if i < 0 {
+				t.Fatalf("%s: %q is no section after that of the rule before", rule.File, rule.Lesson)
+			}
+			sections = sections[i+1:]
+		}
+	}
+}
+
 // The README shows what make demo prints.
 func TestDiagnosisInReadme(t *testing.T) {
 	t.Parallel()

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"bytes"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -124,16 +123,9 @@ func checkScreens(t *testing.T, names []string) {
 			how.Tracing = explain.TraceSymptoms
 
 			dir := gradertest.Solution(t, screens[name]...)
-			r := asStarter(gradeWith(t, dir, must(shipped()), how))
-
-			var screen bytes.Buffer
-			if err := report.WriteTerminal(&screen, r, report.Style{Make: true}); err != nil {
-				t.Fatal(err)
-			}
-			checkVerdictFits(t, screen.String())
+			shown := []byte(screenOf(t, gradeWith(t, dir, must(shipped()), how)))
 
 			// These strategies go through maps, so their listings differ from run to run.
-			shown := screen.Bytes()
 			if strings.HasPrefix(name, "sticky") || strings.HasPrefix(name, "cooperative") {
 				shown = shown[verdictBegins.FindIndex(shown)[0]:]
 			}
@@ -142,8 +134,8 @@ func checkScreens(t *testing.T, names []string) {
 	}
 }
 
-// verdictBegins matches the first line of a verdict that has a problem.
-var verdictBegins = regexp.MustCompile(`(?m)^(The tests show|You have all points|1\. )`)
+// verdictBegins matches the first line of a verdict.
+var verdictBegins = regexp.MustCompile(`(?m)^(Passed: |Now: )`)
 
 // checkVerdictFits checks that the verdict fits a terminal of 80 by 24, with make's error and a prompt.
 func checkVerdictFits(t *testing.T, screen string) {

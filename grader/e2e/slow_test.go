@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/report"
 )
 
 // These tests need only Go, but each builds and grades several programs or waits for timeouts.
@@ -43,5 +44,32 @@ func TestDebugOutputCostsNothing(t *testing.T) {
 
 	if r := grade(t, dir); r.Points != 100 {
 		t.Errorf("%d points. %s", r.Points, r.Next)
+	}
+}
+
+// Only practice gives up on a slow answer, only in a rule that has failed, and never at a cost.
+func TestFailedRuleDoesNotWait(t *testing.T) {
+	t.Parallel()
+	const code = `if len(members) == 1 && len(topics) == 1 && topics[0].Partitions == 1 { return nil, nil }
+		if len(members) == 66 || len(topics) == 1 && topics[0].Partitions == 999 { time.Sleep(time.Second) }`
+	dir := gradertest.Solution(t, gradertest.After(gradertest.AssignBegins, code), gradertest.ImportInAssign("time"))
+
+	statuses := func(r *report.Report) (inFailedRule, inOtherRule string) {
+		byName := map[string]string{}
+		for _, test := range r.Tests {
+			byName[test.Name] = test.Status
+		}
+		return byName["66 members for 213 partitions"], byName["Three members for 999 partitions"]
+	}
+
+	practice, whole := grade(t, dir), gradeWith(t, dir, must(shipped()), final())
+	if a, b := statuses(practice); a != report.NotTried || b != report.Passed {
+		t.Errorf("in practice, the slow tests are %q and %q", a, b)
+	}
+	if a, b := statuses(whole); a != report.Passed || b != report.Passed {
+		t.Errorf("for a final score, the slow tests are %q and %q", a, b)
+	}
+	if practice.Points != whole.Points || slices.Contains(namedIn(practice), "no-answer") {
+		t.Errorf("practice has %d points, not %d, with %v", practice.Points, whole.Points, namedIn(practice))
 	}
 }

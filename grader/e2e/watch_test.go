@@ -64,7 +64,7 @@ func TestWatch(t *testing.T) {
 	save(correct + "var _ = brokenOnPurpose\n")
 	expect("undefined: brokenOnPurpose")
 	save(correct)
-	expect(" tests newly passing, 0 newly failing")
+	expect("Just won: 2.1 Cutting a topic into ranges, 2.2 Order of the members and 8 more.")
 
 	io.WriteString(keys, "q")
 	if err := watch.Wait(); err != nil {

@@ -138,6 +138,23 @@ func TestTitleAndLesson(t *testing.T) {
 	}
 }
 
+func TestRuleHasItsOwnLessonOrItsLevels(t *testing.T) {
+	const steps = "\nScenario: S\nGiven the bytes \"\"\nWhen the subscription is decoded\nThen the bytes are refused\n"
+	c := mustLoad(t, files{
+		"1-a/level.md":  "# A\n[this](../../starter/README.md#level)",
+		"1-a/a.feature": "@points:1\nFeature: A\n  Do\r\n  Read: starter/README.md#own\r\n  this.\n" + steps,
+		"1-a/b.feature": "@points:1\nFeature: B\n" + steps,
+	})
+
+	var got []string
+	for _, rule := range c.Levels[0].Rules {
+		got = append(got, rule.Description, rule.Lesson)
+	}
+	if diff := cmp.Diff([]string{"Do this.", "starter/README.md#own", "", "starter/README.md#level"}, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestFaults(t *testing.T) {
 	const b, one = "2-range/b.feature", "@points:1 "
 	for _, test := range []struct{ file, text, want string }{

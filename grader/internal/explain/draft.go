@@ -11,7 +11,6 @@ import (
 	"muster/grader/internal/explain/symptom"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
-	"muster/grader/internal/student"
 	"muster/grader/internal/text"
 )
 
@@ -88,8 +87,8 @@ func showsNoneOf(findings []mistake.Finding) func(*counterexample.Case) bool {
 	}
 }
 
-// placeholderDraft returns the only draft of a part that has a Placeholder. Its case is the first
-// test, so that the student sees the prints and the values of what is written so far.
+// placeholderDraft returns the only draft of a part that has a Placeholder. Its case is from the
+// first rule, so that the student sees the prints and the values of what is written so far.
 func (p *Part) placeholderDraft() draft {
 	function, _ := p.target.Built.Language.Function(p.Op)
 	return draft{part: p, Finding: mistake.Finding{
@@ -98,7 +97,7 @@ func (p *Part) placeholderDraft() draft {
 			Title:   fmt.Sprintf(`Your %s still answers "not written yet"`, function),
 			Symptom: true,
 		},
-		Case:   p.Rules[0].Failed[0],
+		Case:   p.Rules[0].Failed.Smallest(),
 		Detail: "Replace the line " + p.Placeholder + " with a return of your result.",
 	}}
 }
@@ -160,10 +159,13 @@ func (d draft) problem(ctx context.Context) Problem {
 		}
 	}
 	if c.Got.Fault != nil {
-		p.describeFault(c, d.part.target.Built)
+		p.describeFault(c.Got.Fault)
 	}
 	if built := d.part.target.Built; built != nil {
 		p.Case.Got = built.WithPaths(p.Case.Got)
+		if c.Expected.Refusal != "" && d.Symptom {
+			p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
+		}
 		if built.UsesStarter() && c.Got.Fault != nil && p.Lesson == LessonLink(mistake.ContractHeading) {
 			p.Lesson = rule.Lesson // the starter keeps the contract for the student
 		}
@@ -187,18 +189,15 @@ func (p *Problem) describeSymptom(op group.Op, says string) {
 	p.Caption = "In this case, " + says
 }
 
-// describeFault adds what is known about a crash or a malformed answer. built may be nil.
-func (p *Problem) describeFault(c *counterexample.Case, built *student.Program) {
-	fault := c.Got.Fault
+// describeFault adds what is known about a crash or a malformed answer.
+func (p *Problem) describeFault(fault *group.Fault) {
 	p.CrashedAt = fault.Place
 
-	switch {
-	case fault.Kind == group.Exited && c.Expected.Refusal != "" && built != nil && p.Hint == "":
-		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
-	case fault.Cause == group.Finished:
+	switch fault.Cause {
+	case group.Finished:
 		p.Title = "Your program ends too early"
 		p.What = "A leader answers one request after the other, as long as there is input."
-	case fault.Cause == group.Oversized:
+	case group.Oversized:
 		p.Title = "Your answer is much longer than the correct one"
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 )
@@ -76,7 +77,6 @@ func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
 		"arrival-order":          "Order of the members",
 		"global-assignment":      "Each topic on its own",
 		"position-carried-over":  "Each topic on its own",
-		"unsubscribed-topic":     "Only subscribers share a topic",
 		"unknown-topic-assigned": "Topics without metadata",
 		"empty-members-dropped":  "Members with nothing",
 	} {
@@ -87,6 +87,58 @@ func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
 		if len(r.Problems) != 1 || r.Problems[0].ID != id || r.Problems[0].Rule != rule {
 			t.Errorf("%s: the problems are %+v", id, r.Problems)
 		}
+	}
+}
+
+// failedRules returns the names of the rules that a program fails in one level, from 0.
+func failedRules(t *testing.T, program gradertest.LeaderFunc, level int) string {
+	scorecard, err := Score(t.Context(), program, shipped())
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var names []string
+	for _, rule := range scorecard.Levels[level].Rules {
+		if !rule.IsFull() {
+			names = append(names, rule.Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// The two rules after that of the subscribers build on it. If a program passed them by luck, the
+// correct step that adds the subscribers could lose them.
+func TestRulesThatNeedSubscribers(t *testing.T) {
+	t.Parallel()
+	const want = "Only subscribers share a topic, Topics without metadata, Members with nothing, Random tests"
+	if got := failedRules(t, making("unsubscribed-topic"), 1); got != want {
+		t.Errorf("it fails %s", got)
+	}
+}
+
+func TestDecoderBugsCostTheirOwnRules(t *testing.T) {
+	t.Parallel()
+	misreadsHighBytes := func(req group.Request) group.Answer {
+		for _, number := range (reference.Knobs{}).Numbers(req.Metadata) {
+			if number.Value > 0 && byte(number.Value) > 127 {
+				return refusal
+			}
+		}
+		return correct(req)
+	}
+	takesTheRest := func(req group.Request) group.Answer {
+		answer := correct(req)
+		if s := answer.Subscription; s != nil && s.UserData != nil {
+			s.UserData = req.Metadata[len(wire.AppendHead(nil, *s))-len(s.UserData):]
+		}
+		return answer
+	}
+
+	if got := failedRules(t, misreadsHighBytes, 0); got != "Bytes of real clients, Random tests" {
+		t.Errorf("a misread byte above 127 fails %s", got)
+	}
+	if got := failedRules(t, takesTheRest, 0); got != "User data, Bytes of real clients, Random tests" {
+		t.Errorf("user data that takes the rest fails %s", got)
 	}
 }
 

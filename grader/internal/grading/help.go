@@ -122,7 +122,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 	if !first.isBegun() {
 		if line := a.placeholderLeft(op); line == "" {
 			part.Task = a.task(op)
-		} else if isPlaceholder(part.Rules[0].Failed[0].Got) {
+		} else if isPlaceholder(part.Rules[0].Failed.Smallest().Got) {
 			part.Placeholder = line
 		}
 	}

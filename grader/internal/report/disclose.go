@@ -45,9 +45,6 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.Course = r.Course
 	out.Scorecard = r.Scorecard
 	out.Follow = r.Follow
-	if r.Verdict == Pass && d == Mistakes { // otherwise the program can choose this number
-		out.Searched = r.Searched
-	}
 	out.NotRun = r.NotRun
 	out.Build.OK = r.Build.OK
 	out.Next = r.Next

@@ -11,14 +11,14 @@ import (
 // This file shows how far a student has come. The current rule is that of the first problem.
 
 // place shows what has passed, and the current rule. A problem without a name says only what
-// happens, so then the rule's description says what should happen.
-func (s screen) place(r *Report) {
+// happens, so then the rule's description says what should happen, if mayDescribe is set.
+func (s screen) place(r *Report, mayDescribe bool) {
 	const passed = "Passed: "
 
-	if tests := r.TestsPassedInWords(); tests != "" && r.NotRun == 0 {
-		s.Wrap(s.Green(passed), tests+".")
-	} else if names, latest := r.passedSoFar(); names != nil {
+	if names, latest := r.passedSoFar(); names != nil {
 		s.Wrap(s.Green(passed), someNames(names, latest, text.Columns-len(passed+"."))+".")
+	} else if tests := r.TestsPassedInWords(); tests != "" && r.NotRun == 0 {
+		s.Wrap(s.Green(passed), tests+".")
 	}
 
 	for _, rule := range r.RuleStates() {
@@ -27,7 +27,7 @@ func (s screen) place(r *Report) {
 		}
 
 		words := s.Bold(asSentence(text.EscapeLine(rule.Name)))
-		if first := r.Problems[0]; isUnnamed(first) || first.Task != "" {
+		if first := r.Problems[0]; mayDescribe && (isUnnamed(first) || first.Task != "") {
 			words += " " + text.EscapeLine(rule.Description)
 		}
 		if r.Verdict == Pass {
@@ -38,8 +38,9 @@ func (s screen) place(r *Report) {
 	}
 }
 
-// passedSoFar returns the names of the rules that pass in the current level. If there are none, it
-// names the levels that are done. latest is the index of the last name before the current rule.
+// passedSoFar returns the names of the rules that pass in the current level. If there are none and
+// points are missing, it names the levels that are done.
+// latest is the index of the last name before the current rule.
 func (r *Report) passedSoFar() (names []string, latest int) {
 	for _, rule := range r.RuleStates() {
 		if rule.IsFull() {
@@ -48,7 +49,7 @@ func (r *Report) passedSoFar() (names []string, latest int) {
 			latest = max(0, len(names)-1)
 		}
 	}
-	if names != nil || len(r.Problems) == 0 {
+	if names != nil || r.Verdict == Pass || len(r.Problems) == 0 {
 		return names, latest
 	}
 

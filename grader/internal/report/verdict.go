@@ -17,35 +17,50 @@ const textIndent = "   "
 const verdictRows = 22
 
 // verdict shows the last block of a report: the student's place in the exercise, the first problem
-// with its case, the title of each further one, the score, and what to run. The block fits 80 by 24
-// because the cases are small and the texts are short. With many problems it gives up empty lines,
-// but never words. hasCode says that the student's code has been dealt with above.
+// with its case, the title of each further one, the score, and what to run. The block usually fits
+// 80 by 24 because the cases are small and the texts are short. Otherwise it gives up its empty
+// lines, and if that is not enough, the description of the rule, but never a problem. hasCode says
+// that the student's code has been dealt with above.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
-	block := newScreen(style.Style)
-	block.place(r)
-	block.Gap()
+	room := verdictRows
+	if style.HasKeys { // watch adds a third line if a save both wins and loses rules.
+		room--
+	}
 
-	if toFix := r.ToFix(); toFix != nil && !style.All { // which has shown them in full
-		block.firstProblem(toFix[0], r.Folder, hasCode)
+	draw := func(mayDescribe bool) string {
+		block := newScreen(style.Style)
+		block.place(r, mayDescribe)
 		block.Gap()
-		block.furtherProblems(r.Problems[1:], r.Folder)
+		block.advice(r, style, hasCode)
+
+		excess := max(0, strings.Count(block.String(), "\n")-room)
+		return strings.Replace(block.String(), "\n\n", "\n", excess)
+	}
+
+	block := draw(true)
+	if strings.Count(block, "\n") > room {
+		block = draw(false)
+	}
+	s.WriteString(block)
+}
+
+// advice shows the problems or the next task, and then the score and what to run.
+func (s screen) advice(r *Report, style Style, hasCode bool) {
+	if toFix := r.ToFix(); toFix != nil && !style.All { // With All, they stand above in full.
+		s.firstProblem(toFix[0], r.Folder, hasCode)
+		s.Gap()
+		s.furtherProblems(r.Problems[1:], r.Folder)
 	} else {
-		block.Wrap("", s.Bold(r.Next))
-		block.Wrap("Read: ", r.Lesson)
-		block.Wrap("Your examples: ", r.ExamplesInWords())
+		s.Wrap("", s.Bold(r.Next))
+		s.Wrap("Read: ", r.Lesson)
+		s.Wrap("Your examples: ", r.ExamplesInWords())
 	}
 
 	if r.NotRun == 0 {
-		block.Gap()
-		block.status(r)
-		block.nextSteps(r, style, hasCode)
+		s.Gap()
+		s.status(r)
+		s.nextSteps(r, style, hasCode)
 	}
-
-	excess := strings.Count(block.String(), "\n") - verdictRows
-	if style.HasKeys { // watch adds a third line if a save both wins and loses rules
-		excess++
-	}
-	s.WriteString(strings.Replace(block.String(), "\n\n", "\n", max(0, excess)))
 }
 
 func asSentence(title string) string { return strings.TrimSuffix(title, ".") + "." }

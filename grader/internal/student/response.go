@@ -72,7 +72,7 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	if err != nil && json.Unmarshal(r.WrongForm, &said, lenient) == nil && said != "" {
 		const maxBytes = 300
 		said = text.EscapeLine(text.TruncateBytes(said, maxBytes))
-		return group.Answer{Fault: faultf(group.Malformed, group.WrongType, "%s", said)}, true
+		return group.Answer{Fault: faultf(group.Malformed, "", "%s", said)}, true
 	} else if err != nil {
 		fault := faultf(group.Malformed, "", "your answer has the wrong form: %v", err)
 		return group.Answer{Fault: l.program.quoting(line, id, fault)}, true

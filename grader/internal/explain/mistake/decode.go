@@ -260,7 +260,7 @@ func hasWrongNames(c *counterexample.Case) bool {
 
 // acceptsAsText accepts any version and user data, any way to split the text into
 // names, and any answer to invalid bytes: what a program makes of them as text depends
-// on its language.
+// on its language. A version that is a text or a huge number even has the wrong form.
 func acceptsAsText(c *counterexample.Case, predicted group.Answer) bool {
 	if predicted.Subscription != nil && c.Got.Subscription != nil {
 		letters := func(s *group.Subscription) string {
@@ -268,5 +268,5 @@ func acceptsAsText(c *counterexample.Case, predicted group.Answer) bool {
 		}
 		return letters(predicted.Subscription) == letters(c.Got.Subscription)
 	}
-	return isInvalid(c) && c.Got.Fault == nil
+	return isInvalid(c) && c.Got.Fault == nil || c.Got.HasFault(group.Malformed)
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/symptom"
 	"muster/grader/internal/kafka/group"
 )
 
@@ -99,5 +98,18 @@ func isBetter(a, b *counterexample.Case) bool {
 	if a == nil || b == nil || a.Got.IsLost() || !b.Wrong() {
 		return false
 	}
-	return !a.Wrong() || b.Got.IsLost() || isAnswered(a) && !symptom.FailsAsEarly(a, b)
+	return !a.Wrong() || b.Got.IsLost() || correctFields(a) > correctFields(b)
+}
+
+// correctFields counts the fields before the user data that an answer has correct, up to the first
+// wrong one. It returns 0 for an answer that is no subscription.
+func correctFields(c *counterexample.Case) int {
+	want, got := c.Expected.Subscription, c.Got.Subscription
+	switch {
+	case want == nil || got == nil || got.Version != want.Version:
+		return 0
+	case !slices.Equal(got.Topics, want.Topics):
+		return 1
+	}
+	return 2
 }

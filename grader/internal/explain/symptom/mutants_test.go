@@ -1,4 +1,4 @@
-package symptom_test
+package symptom
 
 import (
 	"slices"
@@ -54,7 +54,7 @@ func keepsLastTopicOrCrashes(s subscription) group.Answer {
 }
 
 func sortsTopics(s subscription) group.Answer {
-	s.Topics = slices.Sorted(slices.Values(s.Topics))
+	s.Topics = sorted(s.Topics)
 	return group.Answer{Subscription: &s}
 }
 

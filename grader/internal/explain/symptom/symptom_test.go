@@ -1,4 +1,4 @@
-package symptom_test
+package symptom
 
 import (
 	"fmt"
@@ -10,7 +10,6 @@ import (
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake"
-	"muster/grader/internal/explain/symptom"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
@@ -31,7 +30,7 @@ func sentenceFor(program gradertest.LeaderFunc, op group.Op) string {
 	}
 
 	if shown := cases.Wrong().Clearest(); shown != nil {
-		return symptom.Describe(shown)
+		return Describe(shown)
 	}
 	return ""
 }

@@ -87,7 +87,7 @@ func TestGo(t *testing.T) {
 	want := []string{
 		"9 b=[00 00]; 10 v=0; 11 r=(at byte 0 of 2); 12 r=(at byte 2 of 2); 13 ran; 14 calls=2; " +
 			"15 false: v=0; 16 never; 18 false: v=0; 19 never; 21 last",
-		"16 last; 18 never; 19 never; 21 never",
+		"16 last",
 		"stopped",
 	}
 	if diff := cmp.Diff(want, listings(t, "decode.go", goDecoder)); diff != "" {
@@ -133,13 +133,14 @@ if __name__ == "__main__":
     ids = [1]
 `
 	input := []byte{0, 0, 0, 0, 0, 1}
-	events := "function 5 6;function 8 14;docstring 9 9;statement 10 10;statement 12 12;statement 14 14;" +
+	events := "declaration 1 1 unused;declaration 3 3 STEP;" +
+		"function 5 6;function 8 14;docstring 9 9;statement 10 10;statement 12 12;statement 14 14;" +
 		"entered 8 data=[00~00~00~00~00~01];" +
-		"entered 10 i=1;true 12 i=1 STEP=2;entered 10 i=2;false 12 i=2 STEP=2;" +
+		"entered 10 i=1;true 12 i=1 STEP=2 data=[00~00~00~00~00~01];entered 10 i=2;false 12 i=2 STEP=2;" +
 		"entered 10 i=1;true 12 i=1 STEP=2;entered 10 i=1;true 12 i=1 STEP=2;" +
 		strings.Repeat("entered 10 i=7;", 5) + "entered 10 i=9"
 
-	printed := ""
+	printed := "muster-trace\tdeclaration\tlimits.py\t1\t1\tLIMIT\n"
 	for event := range strings.SplitSeq(events, ";") {
 		kind, rest, _ := strings.Cut(event, " ")
 		printed += strings.NewReplacer(" ", "\t", "~", " ").Replace("muster-trace " + kind + " a.py " + rest + "\n")

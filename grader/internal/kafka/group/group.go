@@ -123,8 +123,7 @@ const (
 	Unreadable Cause = "unreadable" // it printed something like an answer, and then waited
 	Slow       Cause = "slow"       // no single answer was late, but all of a rule together
 
-	Oversized Cause = "oversized"  // the answer was too long to be read
-	WrongType Cause = "wrong type" // a starter says that a function has returned something else than it should
+	Oversized Cause = "oversized" // the answer was too long to be read
 )
 
 // FaultKind is the kind of a fault.

@@ -1,0 +1,96 @@
+//go:build languages
+
+package e2e
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/explain"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/report"
+)
+
+// unfinished are saves from testdata/steps with a change, and what make trace must and must not say.
+var unfinished = map[string]struct {
+	style   string
+	save    int
+	file    string
+	changes []string // These are pairs of an old and a new text.
+	says    []string
+	never   string
+}{
+	"work above the placeholder": {
+		style: "python-slices", file: "assign.py",
+		changes: []string{"    raise", "    print(len(members), 'member')\n    raise"},
+		says:    []string{"you print  1 member", "assign.py:15", "Later, write decode_subscription"},
+	},
+	"names as bytes": {
+		style: "python-slices", save: 3, file: "decode.py",
+		changes: []string{".decode()", "", "pos += 2 + n", ""},
+		says:    []string{"b'a' as a topic"}, never: "as text",
+	},
+	"a tuple of one": {
+		style: "python-struct", save: 1, file: "decode.py",
+		changes: []string{"(value,)", "value"},
+		says:    []string{"value=(0,)"},
+	},
+	"a global that crashes": {
+		style: "python-struct", save: 3, file: "decode.py",
+		changes: []string{"import struct", "import struct\npos, end = 0, 0", "pos = 0", "", "nonlocal", "global"},
+		says:    []string{"1. You keep something", "pos, end = 0, 0", "crashes here"}, never: "never ran",
+	},
+	"a global in an unfinished decoder": {
+		style: "python-slices", save: 2, file: "decode.py",
+		changes: []string{"def ", "topics = []\ndef ", "topics, data = [], None", "data = None"},
+		says:    []string{"1. You keep something", "topics = []"},
+	},
+	"a global in a block of Go": {
+		style: "go", save: 3, file: "decode.go",
+		changes: []string{"func ", "var (\npos = 6\n)\nfunc ", "pos := 6", ""},
+		says:    []string{"1. You keep something", "var (", "pos = 6"}, never: "type Subscription",
+	},
+	"a field without a value": {
+		style: "java", save: 1, file: "Decode.java",
+		changes: []string{"class Decode {", "class Decode {\nstatic int size;", "take(b, 2)", "take(b, size)"},
+		says:    []string{"static int size;", "crashes here"}, never: "never ran",
+	},
+	"the end of a forEach": {
+		style: "javascript", save: 8, file: "assign.js",
+		changes: []string{"function ", "const [FIRST] =\n[1];\nfunction ", "splice(0", "splice(FIRST"},
+		says:    []string{"const [FIRST] =", "» topic=a\n"}, never: "then topics=",
+	},
+	"a crash as a further problem": {
+		style: "python-struct", save: 6, file: "assign.py",
+		changes: []string{"ids = [m.id for m in members]", "ids = [m.id for m in members]; assert n < 900",
+			"topics[:1]", "topics", "i = ids", "ids = [m.id for m in members if name in m.topics]\n" +
+				"            if member.id not in ids: continue\n            i = ids"},
+		says: []string{"1. Your members are in the order", "Your program crashes. See starter/assign.py:5."},
+	},
+}
+
+func TestUnfinishedPrograms(t *testing.T) {
+	t.Parallel()
+	for name, test := range unfinished {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := atSave(t, test.style, test.save)
+			file := filepath.Join(dir, test.file)
+			gradertest.WriteFile(t, file, strings.NewReplacer(test.changes...).Replace(gradertest.ReadFile(t, file)))
+
+			how := settings()
+			how.Tracing = explain.TraceAll
+			r := asStarter(gradeWith(t, dir, must(shipped()), how))
+
+			var screen strings.Builder
+			if err := report.WriteTrace(&screen, r, report.Style{Make: true}); err != nil {
+				t.Fatal(err)
+			}
+			checkContains(t, screen.String(), test.says...)
+			if test.never != "" && strings.Contains(screen.String(), test.never) {
+				t.Errorf("%q is in:\n%s", test.never, &screen)
+			}
+		})
+	}
+}
