@@ -160,7 +160,8 @@ func asStarter(r *report.Report) *report.Report {
 	dir := filepath.ToSlash(r.Submission)
 	r.Submission, r.Folder = "starter", "starter"
 	r.Source = strings.ReplaceAll(r.Source, dir, "starter")
-	for _, p := range r.Problems {
+	for i, p := range r.Problems {
+		r.Problems[i].Detail = strings.ReplaceAll(p.Detail, dir, "starter")
 		if p.Case != nil {
 			p.Case.Got = strings.ReplaceAll(p.Case.Got, dir, "starter")
 		}

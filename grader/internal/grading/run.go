@@ -22,7 +22,7 @@ import (
 // run. limit is the time for all answers together.
 //
 // In the mode Practice, the tests after a wrong answer only help to explain it, since the points
-// are lost. So the rule also ends at the first of those tests that is slow, which counts as not run.
+// are lost. So they share a short timeout, and those that it does not cover count as not run.
 func runRule(
 	ctx context.Context, rule *course.Rule, leader group.Leader, limit time.Duration, mode Mode,
 ) (*ruleResult, error) {

@@ -51,17 +51,23 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 // program, which might have answered within its real limit.
 var ErrSlow = errors.New("the program did not answer quickly")
 
-// Hurried returns a leader that shares the process of l, but has a short timeout; see
-// WithShortTimeout. If that timeout expires, it ends the process and returns ErrSlow.
-func (l *Leader) Hurried() group.Leader { return hurriedLeader{l} }
+// Hurried returns a leader that shares the process of l, but has one short timeout for all its
+// answers together; see WithShortTimeout. Ordinary answers are too quick to count. When that time
+// is over, it ends the process and returns ErrSlow.
+func (l *Leader) Hurried() group.Leader {
+	return &hurriedLeader{leader: l, limits: l.program.WithShortTimeout(l.limits, 0)}
+}
 
-type hurriedLeader struct{ leader *Leader }
+type hurriedLeader struct {
+	leader *Leader
+	limits Limits // Request is the time that is left.
+}
 
-func (h hurriedLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
-	short := *h.leader
-	short.limits = short.program.WithShortTimeout(short.limits, 0)
+func (h *hurriedLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	short := Leader{program: h.leader.program, limits: h.limits, process: h.leader.process}
 	answer, err := short.Send(ctx, req)
 	h.leader.process = short.process
+	h.limits.Request -= answer.Took
 
 	if answer.HasFault(group.TimedOut) {
 		return group.Answer{}, ErrSlow
