@@ -1,7 +1,7 @@
 @points:6
 Feature: The version
-  The first two bytes of a subscription are its version: a big-endian number. These tests look only
-  at the version, so you can ignore all other bytes for now.
+  The first two bytes of a subscription are its version: a big-endian number. These tests compare
+  only the version, but a crash or an error at a later field fails them too.
   Read: starter/README.md#the-version
 
   @mistake:version-not-read

@@ -26,6 +26,32 @@ var unfinished = map[string]struct {
 		changes: []string{"    raise", "    print(len(members), 'member')\n    raise"},
 		says:    []string{"you print  1 member", "assign.py:15", "Later, write decode_subscription"},
 	},
+	"work above the placeholder in Go": {
+		style: "go", file: "decode.go",
+		changes: []string{"\treturn ", "println(7); return "},
+		says:    []string{"you print  7", "Replace the line starter/decode.go:28"},
+	},
+	"a global at the first step": {
+		style: "javascript", save: 1, file: "decode.js",
+		changes: []string{"function decode", "let pos = 0;\nfunction decode", "let pos = 0;", ""},
+		says:    []string{"1. You keep something", "let pos = 0;"},
+	},
+	"a global that makes the answer too long": {
+		style: "python-slices", save: 3, file: "decode.py",
+		changes: []string{"def ", "pos = 0\ndef ", "topics, data = ", "global pos; topics, data = ",
+			"b[2:6]", "b[pos + 2:pos + 6]", "pos = 6", "pos += 6"},
+		says: []string{"1. You keep something"},
+	},
+	"a bug beside a named one": {
+		style: "python-struct", save: 10, file: "assign.py",
+		changes: []string{"divmod(n, len(ids))", "n // len(ids), n % len(members)"},
+		says:    []string{"1. In this case, you hand out", "2. Some members are missing"}, never: "a member is missing",
+	},
+	"a sort with a callback": {
+		style: "javascript", save: 7, file: "assign.js",
+		changes: []string{"sort()", "sort((a, b) => {\nreturn a < b ? 1 : -1;\n})"},
+		says:    []string{`then ends with ids=["c2", "c1"]`},
+	},
 	"names as bytes": {
 		style: "python-slices", save: 3, file: "decode.py",
 		changes: []string{".decode()", "", "pos += 2 + n", ""},

@@ -192,6 +192,9 @@ func (p *Problem) describeSymptom(op group.Op, says string) {
 // describeFault adds what is known about a crash or a malformed answer.
 func (p *Problem) describeFault(fault *group.Fault) {
 	p.CrashedAt = fault.Place
+	if p.ID == mistake.OldValues { // The cause is known, and the fault is only its effect.
+		return
+	}
 
 	switch fault.Cause {
 	case group.Finished:

@@ -53,6 +53,7 @@ func runRule(
 			}
 		}
 
+		// This happens at most once, since the hurried leader has another type.
 		if program, ok := leader.(*student.Leader); ok && mode == Practice && test.failed() {
 			leader = program.Hurried()
 		}

@@ -96,6 +96,8 @@ func withoutCases(problems []explain.Problem) []explain.Problem {
 			What:   p.What,
 			Hint:   p.Hint,
 			Lesson: p.Lesson,
+
+			Symptom: p.Symptom,
 		})
 	}
 	return kept

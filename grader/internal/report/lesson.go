@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"html/template"
 	"io/fs"
@@ -90,8 +91,10 @@ func CheckLesson(link string) error {
 
 	file, anchor, _ := strings.Cut(link, "#")
 	source, err := os.ReadFile(filepath.Join(root, file))
-	if err != nil {
+	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("there is no file %s", file)
+	} else if err != nil {
+		return err
 	}
 	if anchor == "" || filepath.Ext(file) != ".md" {
 		return nil

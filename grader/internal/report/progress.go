@@ -127,7 +127,7 @@ func WriteChanges(w io.Writer, before, after *Report, style Style) error {
 		case rule.IsFull() == hadPassed[rule.Label], rule.Of == 0 && before.Verdict != after.Verdict:
 		case rule.IsFull():
 			won = append(won, rule.Label)
-		default:
+		case !rule.Skipped:
 			lost = append(lost, rule.Label)
 		}
 	}

@@ -41,23 +41,28 @@ func (r *Report) TestsRun() string {
 	return fmt.Sprintf("%d of %d tests run", len(r.Tests), len(r.Tests)+r.NotRun)
 }
 
-// SkippedInWords says how many rules were not run because of a timeout, or returns "".
-func (r *Report) SkippedInWords() string {
-	skipped, first := 0, ""
+// skipped returns how many rules were not run after a timeout, and the rule of the first such timeout.
+func (r *Report) skipped() (rules int, after string) {
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
 			if rule.Skipped {
-				skipped++
-				first = cmp.Or(first, level.StoppedAt)
+				rules++
+				after = cmp.Or(after, level.StoppedAt)
 			}
 		}
 	}
-	if skipped == 0 {
+	return rules, after
+}
+
+// SkippedInWords says how many rules were not run because of a timeout, or returns "".
+func (r *Report) SkippedInWords() string {
+	rules, after := r.skipped()
+	if rules == 0 {
 		return ""
 	}
 
 	const words = `Not run after a timeout (first in "%s"): %s.`
-	return fmt.Sprintf(words, text.EscapeLine(first), text.Count(skipped, "rule"))
+	return fmt.Sprintf(words, text.EscapeLine(after), text.Count(rules, "rule"))
 }
 
 // PointsInWords returns the points as every format shows them.

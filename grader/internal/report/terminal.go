@@ -194,8 +194,8 @@ func WriteQuiet(w io.Writer, r *Report) error {
 	if r.NotRun > 0 {
 		parts = append(parts, r.TestsRun())
 	}
-	if r.SkippedInWords() != "" {
-		parts = append(parts, "some rules not run")
+	if rules, _ := r.skipped(); rules > 0 {
+		parts = append(parts, text.Count(rules, "rule")+" not run")
 	}
 	for _, p := range r.Problems {
 		if p.ID != "" {

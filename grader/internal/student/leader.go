@@ -52,8 +52,8 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 var ErrSlow = errors.New("the program did not answer quickly")
 
 // Hurried returns a leader that shares the process of l, but has one short timeout for all its
-// answers together; see WithShortTimeout. Ordinary answers are too quick to count. When that time
-// is over, it ends the process and returns ErrSlow.
+// answers together; see WithShortTimeout. An answer that comes before the stopwatch's first tick
+// uses none of that time. When the time is over, it ends the process and returns ErrSlow.
 func (l *Leader) Hurried() group.Leader {
 	return &hurriedLeader{leader: l, limits: l.program.WithShortTimeout(l.limits, 0)}
 }

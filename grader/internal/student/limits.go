@@ -35,7 +35,7 @@ func DefaultLimits() Limits {
 
 // WithShortTimeout returns limits for requests that serve only to explain. The timeout is about a
 // thousand times what a small request takes, plus twice the time of the program's slowest answer,
-// which may be the first of each process. No score may depend on these limits.
+// which may be the first of each process. No final score may depend on these limits.
 func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits {
 	const (
 		compiled    = 100 * time.Millisecond

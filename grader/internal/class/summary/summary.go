@@ -103,7 +103,9 @@ func (c *Class) Add(e Entry, r *report.Report) {
 
 	e.Mistakes = []string{}
 	for _, p := range r.Document().Mistakes {
-		e.Mistakes = append(e.Mistakes, p.ID)
+		if !slices.Contains(e.Mistakes, p.ID) {
+			e.Mistakes = append(e.Mistakes, p.ID)
+		}
 	}
 
 	e.ToFix = []string{}
@@ -114,6 +116,7 @@ func (c *Class) Add(e Entry, r *report.Report) {
 		}
 	}
 
+	e.Started = r.ToFix() != nil
 	for i, level := range r.Levels {
 		e.Started = e.Started || level.State != report.Untouched
 		if level.IsShown() {

@@ -36,9 +36,7 @@ type Finding struct {
 func Diagnose(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
 	// If earlier requests are the cause of a crash, a diagnosis of the request itself would be false.
 	if i := slices.IndexFunc(cases, isLost); i > 0 {
-		earlier := cases[:i].WithoutLarge()
-		slices.Reverse(earlier)
-		if f := findOldValues(ctx, program, cases[i:i+1], earlier); f != nil {
+		if f := findOldValues(ctx, program, cases[i:i+1], cases[:i]); f != nil {
 			return []Finding{*f}
 		}
 	}
@@ -163,8 +161,8 @@ func brokenRules(op group.Op, wrong counterexample.Cases) []Finding {
 // findInstability sends the answered requests again, in another order and to a new process. It
 // returns nil if the answers are the same. Otherwise the program is either nondeterministic, or
 // keeps state from one request to the next.
-func findInstability(ctx context.Context, program Session, cases counterexample.Cases) *Finding {
-	cases = toResend(cases)
+func findInstability(ctx context.Context, program Session, history counterexample.Cases) *Finding {
+	cases := toResend(history)
 	program.Close()
 
 	var changed counterexample.Cases
@@ -190,7 +188,7 @@ func findInstability(ctx context.Context, program Session, cases counterexample.
 		return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
 	}
 
-	if f := findOldValues(ctx, program, changed, cases); f != nil {
+	if f := findOldValues(ctx, program, changed, slices.Concat(history[:1], cases)); f != nil {
 		return f
 	}
 

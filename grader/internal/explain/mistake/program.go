@@ -68,7 +68,7 @@ var programMistakes = []Mistake{
 	{
 		ID:    OldValues,
 		Title: "You keep something from one request to the next",
-		What:  "Each request is about another group. Its answer must not depend on earlier ones.",
+		What:  "An answer must not depend on earlier requests.",
 		Hint:  "Make your variables anew in each call.",
 	},
 	{

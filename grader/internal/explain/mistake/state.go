@@ -13,35 +13,45 @@ import (
 const maxTries = 8
 
 // findOldValues detects state that a program keeps between requests, such as a global position that
-// is never reset. The suspects are wrong answers, crashes or hangs of a used process. If a new
-// process does better on one of them, earlier requests are the cause. findOldValues then looks for
-// a single request that brings the failure back, the suspect's own or one of earlier, so that the
-// student gets a case that can be traced. It returns nil if a new process fails in the same way.
-func findOldValues(ctx context.Context, program Session, suspects, earlier counterexample.Cases) *Finding {
+// is never reset. The suspects are wrong answers, crashes or hangs of a used process, and history
+// has other cases, beginning with the first test. If a new process does better on a suspect,
+// earlier requests are the cause. Otherwise findOldValues returns nil.
+func findOldValues(ctx context.Context, program Session, suspects, history counterexample.Cases) *Finding {
 	used, alone := betterAlone(ctx, program, suspects)
 	if used == nil {
 		return nil
 	}
 
-	f := &Finding{Mistake: Named(OldValues), Shows: (*counterexample.Case).Wrong, Case: used}
-	f.Detail = "As the first request after a start, this case passes."
-	if alone.Wrong() {
-		f.Detail = "As the first request after a start, your program gets further in this case."
+	// A case can be traced only if one earlier request is enough. The simplest such case is the
+	// first test, sent twice.
+	opening := inNewProcess(ctx, program, history[0].First)
+	if second := worseAfter(ctx, program, history[0].First, opening); second != nil {
+		return oldValuesIn(second, opening)
 	}
 
-	candidates := slices.Concat(counterexample.Cases{used}, earlier)
-	for _, first := range candidates[:min(len(candidates), maxTries)] {
+	earlier := append(history.WithoutLarge(), used)
+	slices.Reverse(earlier)
+	for _, first := range earlier[:min(len(earlier), maxTries)] {
 		if second := worseAfter(ctx, program, first.First, alone); second != nil {
-			f.Case = second
-			return f
+			return oldValuesIn(second, alone)
 		}
 	}
 
-	// A used process can also end for another reason than a variable, such as too many open files.
-	if isLost(used) {
+	f := oldValuesIn(used, alone)
+	f.Detail += " It failed here after earlier requests."
+	if isLost(used) { // The cause need not be a variable: too many files may be open, say.
 		f.Mistake, f.Shows = Named(nameOfFault(used.Got.Fault)), isLost
 	}
 	return f
+}
+
+// oldValuesIn returns the finding for the answers of a used and of a new process to one request.
+func oldValuesIn(used, alone *counterexample.Case) *Finding {
+	detail := "As the first request after a start, this case passes."
+	if alone.Wrong() {
+		detail = "As the first request after a start, this case gets a better answer."
+	}
+	return &Finding{Mistake: Named(OldValues), Shows: (*counterexample.Case).Wrong, Case: used, Detail: detail}
 }
 
 // betterAlone returns a suspect that a new process answers better, and that better answer. Both are
@@ -60,12 +70,16 @@ func betterAlone(
 }
 
 // worseAfter sends the request of alone to a new process after another request. If the answer is
-// worse than alone, it returns that case, with Earlier set. Otherwise it returns nil.
+// worse than alone, it returns that case, with Earlier set. Otherwise, or if alone is nil, it
+// returns nil.
 func worseAfter(
 	ctx context.Context, program Session, first group.Request, alone *counterexample.Case,
 ) *counterexample.Case {
 	const repetitions = 3 // a crash can also depend on the order of a set, which differs in each process
 
+	if alone == nil {
+		return nil
+	}
 	second := inNewProcess(ctx, program, first, alone.First)
 	if !isBetter(alone, second) || len(second.Request.Earlier) > 0 || second.Got.HasCause(group.Finished) {
 		return nil

@@ -289,12 +289,22 @@ public class MusterRecorder {
             return readBy(tree);
         }
 
-        /** Announces the fields of a class. */
+        /** Announces the fields of a class, and its initializer blocks with the variables that they mention. */
         @Override
         public Void visitClass(ClassTree type, Void none) {
             for (Tree member : type.getMembers()) {
                 if (!inMethod && member instanceof VariableTree field && end(field) > 0) {
                     emit("declaration", place(field), List.of("" + line(end(field) - 1), "" + field.getName()));
+                } else if (!inMethod && member instanceof BlockTree block) {
+                    var values = new ArrayList<>(List.of("" + line(end(block) - 1)));
+                    new TreeScanner<Void, Void>() {
+                        @Override
+                        public Void visitIdentifier(IdentifierTree name, Void none) {
+                            if (declared.contains("" + name)) values.add("" + name);
+                            return null;
+                        }
+                    }.scan(block, null);
+                    emit("declaration", place(block), values);
                 }
             }
             return super.visitClass(type, none);

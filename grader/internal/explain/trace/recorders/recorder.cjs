@@ -172,7 +172,8 @@ function declarations(node, file) {
   // An assignment such as module.exports = { SIZE: 2 } also declares its constants.
   const keys = (node.right?.properties ?? []).filter((p) => p.key?.name && p.value.type === "Literal").map((p) => p.key.name);
   if (paths.length > 0) {
-    emit("declaration", file, node.loc.start.line, node.loc.end.line, ...paths.flatMap((p) => p.split(".")), ...keys);
+    const names = paths.flatMap((p) => p.split(".")).filter((name) => name !== "module" && name !== "exports");
+    emit("declaration", file, node.loc.start.line, node.loc.end.line, ...names, ...keys);
   }
 }
 

@@ -89,6 +89,8 @@ def describe(paths):
     """Return name=value for paths such as "m.topics", as far as each of them leads through attributes."""
     frame = sys._getframe(2)
     variables = {**frame.f_globals, **frame.f_locals}
+    for unset in set(frame.f_code.co_varnames) - set(frame.f_locals):  # it hides a global of its name
+        variables.pop(unset, None)
     shown = {}
     for path in paths:
         name, *attributes = path.split(".")
