@@ -49,7 +49,6 @@ func TestKilledAndContinued(t *testing.T) {
 	alone := readReport(t, dir+"/alone.json")
 	inClass := readReport(t, dir+"/results/submissions/bob.json")
 	alone.Submission = "bob"
-	alone.StartCommand = ""
 	if diff := cmp.Diff(alone, inClass, cmpopts.IgnoreUnexported(trace.Visit{}, trace.Line{})); diff != "" {
 		t.Errorf("(-alone +in the class):\n%s", diff)
 	}

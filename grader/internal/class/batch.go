@@ -119,7 +119,6 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 	if graded == nil {
 		graded = report.AfterError(filepath.Base(u.Path))
 	}
-	graded.StartCommand = "" // the student's folders are not the instructor's
 
 	r := record{Document: graded.Document()}
 	if graded.Work != nil {

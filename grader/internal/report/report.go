@@ -57,10 +57,8 @@ type Report struct {
 	Next   string `json:"next"`             // what to do next, in a sentence or two
 	Lesson string `json:"lesson,omitempty"` // what to read for it
 
-	// StartCommand is a shell command that starts the program, such as "go run ./starter", or empty.
-	StartCommand string `json:"startCommand,omitempty"`
-	Traceable    bool   `json:"traceable,omitempty"`   // the trace command knows its language
-	UsesStarter  bool   `json:"usesStarter,omitempty"` // so the student does not know the contract
+	Traceable   bool `json:"traceable,omitempty"`   // the trace command knows its language
+	UsesStarter bool `json:"usesStarter,omitempty"` // so the student does not know the contract
 }
 
 // Work describes a program for the instructor. None of it changes the score.

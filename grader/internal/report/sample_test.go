@@ -40,7 +40,6 @@ func correct() *Report {
 	r.Verdict = Pass
 	r.Next = "Your program is correct: it passes every test that counts."
 	r.Build.OK = true
-	r.StartCommand = "go run ./path/to/submission"
 	r.Traceable = true
 	r.Sandbox = []string{"a scratch folder", "a clean environment"}
 	r.Searched = Searched{Requests: 3000, Complete: true}
@@ -206,7 +205,6 @@ func hostile() *Report {
 	r := twoProblems()
 	r.Submission = "it's a path; rm -rf $HOME"
 	r.Source = evil
-	r.StartCommand = "go run './##[error]'"
 	r.Notes = []string{"::error file=a.go::no\n  " + evil}
 	r.Examples = []TestResult{{Status: Failed, Message: evil}}
 	for i := range 20 {

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 
@@ -134,26 +133,5 @@ func TestBuildFiles(t *testing.T) {
 	_, err = p.BuildFiles(t.Context(), files, DefaultLimits())
 	if want := filepath.ToSlash(dir) + "/more.go:3:9: undefined: foo"; !strings.HasSuffix(fmt.Sprint(err), want) {
 		t.Errorf("got %v, want %s", err, want)
-	}
-}
-
-func TestStartCommand(t *testing.T) {
-	loose := submission.Files{"a.go": nil, "b.go": nil}
-	for want, s := range map[string]submission.Submission{
-		"go run ./starter":               {Dir: "starter"},
-		"go run -C mine .":               {Dir: "mine", Files: submission.Files{"go.mod": {}}},
-		"go run -C '/my work' a.go b.go": {Dir: "/my work", Files: loose}, // in no module
-		"python3 mine/main.py":           {Dir: "mine", Language: submission.Python},
-		"(cd mine && ./run)":             {Dir: "mine", Language: submission.Other},
-		"":                               {Dir: "mine.zip", Packed: true},
-	} {
-		if runtime.GOOS == "windows" {
-			want = strings.ReplaceAll(want, "'", `"`)
-		}
-
-		p := Program{Submission: s, argv: []string{"/usr/bin/python3"}}
-		if got := p.startCommand(); got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
 	}
 }

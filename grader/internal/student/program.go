@@ -48,10 +48,6 @@ func (b *Broken) Error() string {
 type Program struct {
 	submission.Submission
 
-	// StartCommand starts the program in a shell, from the grader's working directory. It
-	// is "" if there is no such command, as for a program in an archive.
-	StartCommand string
-
 	runtime string // what builds and runs it, such as "Python 3.11.7"; "" for a run script
 	module  string // the path of the Go module, which stack traces contain
 	argv    []string
@@ -107,7 +103,6 @@ func BuildSubmission(ctx context.Context, s submission.Submission, limits Limits
 		p.Close()
 		return nil, err
 	}
-	p.StartCommand = p.startCommand()
 	return p, nil
 }
 

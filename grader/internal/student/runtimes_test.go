@@ -3,11 +3,8 @@
 package student
 
 import (
-	"bytes"
 	"errors"
-	"fmt"
 	"os"
-	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -24,7 +21,7 @@ func TestJavaScript(t *testing.T) { checkCorrectProgram(t, samples+"js-right") }
 
 var withVersion = regexp.MustCompile(`^(Python|Node|Java 17 \(JDK) \d+`)
 
-// A main file is enough, in the best sandbox and by the command that is shown.
+// A main file is enough, in the best sandbox.
 func TestWithoutScripts(t *testing.T) {
 	best, err := sandbox.Find(sandbox.Portable)
 	if err != nil {
@@ -52,11 +49,6 @@ func TestWithoutScripts(t *testing.T) {
 			requests, correct := twelve()
 			answers := sendAll(t, p, limits, requests)
 			checkOutcome(t, answers, correct, allCorrect)
-
-			pasted := fmt.Sprintf("echo '%s' | %s", EncodeRequest(1, requests[0]), p.StartCommand)
-			if output, _ := exec.Command("sh", "-c", pasted).Output(); !bytes.Contains(output, []byte(`"m0"`)) {
-				t.Errorf("%s prints %q", pasted, output)
-			}
 
 			_, err = p.BuildFiles(t.Context(), submission.Files{main: []byte("}\n")}, limits)
 			if broken, ok := errors.AsType[*Broken](err); !ok || !strings.Contains(broken.Output, main) {
