@@ -51,8 +51,13 @@ func buildSubmission(ctx context.Context, std cli.Streams, dir string, assignors
 	progress.Start("building " + dir)
 
 	s := &builtSubmission{dir: dir, assignors: assignors, limits: student.DefaultLimits()}
+	sources := course.Sources{Submission: dir}
+	if sources.IsStudents(".") {
+		s.limits.RuntimeDir = student.RootDir
+	}
+
 	var err error
-	s.course, err = grading.LoadCourse(course.Sources{Submission: dir})
+	s.course, err = grading.LoadCourse(sources)
 	if errors.Is(err, course.ErrNotFound) {
 		s.course = &course.Course{} // the lab needs it only to know whether the bonus counts
 	} else if err != nil {

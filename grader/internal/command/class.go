@@ -165,7 +165,7 @@ func (c *classCommand) hideSecrets(exportPath string, all export.Roster) ([]stri
 	}
 
 	c.Limits.Sandbox.Hide(secrets...)
-	return secrets, c.trust.secure(c.Limits.Sandbox)
+	return secrets, c.trust.secure(&c.Limits)
 }
 
 func (c *classCommand) newBatch(

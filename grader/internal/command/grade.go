@@ -74,7 +74,7 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams, path strin
 	}
 
 	if g.untrusted {
-		if err := g.trust.secure(g.Limits.Sandbox); err != nil {
+		if err := g.trust.secure(&g.Limits); err != nil {
 			return nil, err
 		}
 		g.SourceOnly = !g.trust.allowsScripts

@@ -79,6 +79,10 @@ func (s *settings) start(submission string) (grading.Loader, error) {
 		return nil, err
 	}
 
+	if s.sources.IsStudents(".") {
+		s.Limits.RuntimeDir = student.RootDir
+	}
+
 	level, err := sandbox.ParseLevel(s.sandbox)
 	if err != nil {
 		return nil, err

@@ -140,6 +140,12 @@ func (s *submitCommand) describe(screen *text.Screen, work *submission.Submissio
 	}
 	screen.Wrap("", "Score: "+r.PointsInWords()+". "+
 		"Your instructor uses other random tests, and may have hidden rules.")
+	if r.Runtime != "" {
+		screen.Wrap("", "It was graded with "+r.Runtime+".")
+	}
+	if work.Language == submission.Python || work.Language == submission.JavaScript {
+		screen.Wrap("", "If your instructor has an older version, try your program with that too.")
+	}
 
 	if r.Verdict != report.Pass {
 		screen.Gap()

@@ -34,11 +34,14 @@ func (t trust) args() []string {
 	}
 }
 
-// secure prepares a sandbox for untrusted work, and returns an error if it is too weak for that.
-func (t trust) secure(box *sandbox.Sandbox) error {
+// secure prepares limits for untrusted work, and returns an error if their sandbox is too weak.
+func (t trust) secure(limits *student.Limits) error {
 	const readMore = "grader/internal/student/sandbox/README.md says what each level needs"
 
-	cache := student.GoCache() // it has the solution, and other students' programs
+	limits.RuntimeDir = student.RootDir
+
+	box := limits.Sandbox
+	cache := student.GoCache(*limits) // it has the solution, and other students' programs
 	box.Hide(cache)
 
 	if t.allowsScripts && box.Level != sandbox.Full {
@@ -47,8 +50,8 @@ func (t trust) secure(box *sandbox.Sandbox) error {
 	}
 	if box.Level == sandbox.Portable && !t.isUnsafe {
 		return fmt.Errorf("submissions could read the course and reach each other, since this machine has only "+
-			"the portable sandbox; %s. Grade on Linux with Landlock or bubblewrap, or add --%s if you trust "+
-			"every submission", readMore, unsafeFlag)
+			"the portable sandbox; %s. Grade on Linux with Landlock or bubblewrap, try the container of "+
+			"grader/deploy/Containerfile, or add --%s if you trust every submission", readMore, unsafeFlag)
 	}
 	return nil
 }

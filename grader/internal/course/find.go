@@ -31,7 +31,7 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 		if !isFolder(given) {
 			return tree{}, fmt.Errorf("--%s %s: not a folder that can be read", name, given)
 		}
-		if s.isStudents(given) {
+		if s.IsStudents(given) {
 			return tree{}, fmt.Errorf("--%s %s: this is a part of what is graded; name your own copy", name, given)
 		}
 		if !s.AsHandedOut {
@@ -44,7 +44,7 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 		places = append(places, filepath.Dir(bin))
 	}
 	for _, place := range places {
-		if dir := filepath.Join(place, name); isFolder(dir) && !s.isStudents(dir) {
+		if dir := filepath.Join(place, name); isFolder(dir) && !s.IsStudents(dir) {
 			return openTree(dir, name)
 		}
 	}
@@ -113,9 +113,9 @@ func programFolder() string {
 	return filepath.Dir(program)
 }
 
-// isStudents reports whether a student may have written a folder, and so could choose their own
+// IsStudents reports whether a student may have written a folder, and so could choose their own
 // tests. That is no concern if this program is theirs too, as when they grade their whole handout.
-func (s Sources) isStudents(dir string) bool {
+func (s Sources) IsStudents(dir string) bool {
 	submission, err := os.Stat(s.Submission)
 	return err == nil && isWithin(dir, submission) && !isWithin(programFolder(), submission)
 }

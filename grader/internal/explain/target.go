@@ -11,6 +11,7 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 )
 
 // Target is what is graded and explained: a student's program, or a leader in this process.
@@ -41,6 +42,7 @@ const explainingTime = 2 * time.Second
 // explainingTime.
 type explainSession struct {
 	Session
+	target  Target
 	limits  student.Limits
 	isShort bool          // the timeout is shorter than in the tests
 	hangs   bool          // a small request has used up the whole timeout of a test
@@ -53,7 +55,7 @@ type explainSession struct {
 // again. Its slowest answer tells how short the timeout can be. If it has answered no small request,
 // the session sends nothing.
 func (t Target) newSession(part Part) *explainSession {
-	e := &explainSession{limits: t.Limits, left: explainingTime}
+	e := &explainSession{target: t, limits: t.Limits, left: explainingTime}
 	e.hangs = slices.ContainsFunc(part.Cases, (*counterexample.Case).IsHang)
 	if e.isShort = e.hangs || part.IsSlow; e.isShort {
 		var slowest time.Duration
@@ -90,4 +92,16 @@ func (e *explainSession) Send(ctx context.Context, req group.Request) (group.Ans
 		}
 	}
 	return answer, err
+}
+
+// Rehashed implements mistake.Rehasher.
+func (e *explainSession) Rehashed() Session {
+	if e.target.Built == nil || e.target.Built.Language != submission.Python {
+		return nil
+	}
+
+	other := *e
+	other.limits.HashSeed++
+	other.Session = e.target.Start(other.limits)
+	return &other
 }

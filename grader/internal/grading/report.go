@@ -49,6 +49,7 @@ func (a *attempt) newReport() *report.Report {
 	}
 	r.Build.OK = a.target.Start != nil
 	if built := a.target.Built; built != nil {
+		r.Runtime = built.Runtime()
 		r.Folder = text.EscapeLine(built.Dir)
 		r.Traceable = trace.CanRun(built.Language)
 		r.UsesStarter = built.UsesStarter()

@@ -37,6 +37,9 @@ type Report struct {
 	// and of a crash are relative to it.
 	Folder string `json:"-"`
 
+	// Runtime is what has run the program, such as "Python 3.11.7", or "" if that is not known.
+	Runtime string `json:"-"`
+
 	// Follow makes an open page follow the saves of a student. It may be nil.
 	Follow *Follow `json:"-"`
 

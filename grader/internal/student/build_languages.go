@@ -21,10 +21,10 @@ import (
 
 // buildPython checks the syntax of a Python program.
 func (p *Program) buildPython(ctx context.Context, limits Limits) error {
-	python, err := p.findRuntime(ctx, limits)
-	if err != nil {
+	if err := p.findRuntime(ctx, limits); err != nil {
 		return err
 	}
+	python := p.executable
 
 	const unbuffered, noCacheFiles, noPackages = "-u", "-B", "-S"
 	p.wrapper = []string{python, "-X", "utf8", unbuffered, noCacheFiles, noPackages}
@@ -49,10 +49,10 @@ const nodeNoPackages = "--no-global-search-paths"
 
 // buildJavaScript checks the syntax of a JavaScript program.
 func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
-	node, err := p.findRuntime(ctx, limits)
-	if err != nil {
+	if err := p.findRuntime(ctx, limits); err != nil {
 		return err
 	}
+	node := p.executable
 
 	if err := p.writeFiles(submission.Files{nodePreload: []byte(nodePreloadSource)}); err != nil {
 		return err
@@ -112,10 +112,10 @@ const classFolder = ".classes"
 
 // buildJava compiles a Java program.
 func (p *Program) buildJava(ctx context.Context, limits Limits) error {
-	javac, err := p.findRuntime(ctx, limits)
-	if err != nil {
+	if err := p.findRuntime(ctx, limits); err != nil {
 		return err
 	}
+	javac := p.executable
 	sameVersion := filepath.Join(filepath.Dir(javac), "java")
 	java, err := exec.LookPath(sameVersion)
 	if err != nil {

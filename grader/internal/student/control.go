@@ -31,7 +31,7 @@ type Control struct {
 // NewControl builds the starter of a submission's language. The caller must call Close.
 func NewControl(ctx context.Context, s *submission.Submission, limits Limits) (*Control, error) {
 	language := s.Language
-	starter := submission.Submission{Language: language, Files: controlFiles(s), Dir: ".", MainPackage: "."}
+	starter := submission.Submission{Language: language, Files: controlFiles(s, limits), Dir: ".", MainPackage: "."}
 	program, err := BuildSubmission(ctx, starter, limits)
 	if err != nil {
 		return nil, machineError(language, err)
@@ -45,7 +45,7 @@ while IFS=:, read -r _ id _; do echo "{\"id\":$id,\"error\":\"not written yet\"}
 `
 
 // controlFiles returns the source of the control for a submission.
-func controlFiles(s *submission.Submission) submission.Files {
+func controlFiles(s *submission.Submission, limits Limits) submission.Files {
 	if s.Language == submission.Other {
 		return submission.Files{"build": []byte("#!/bin/sh\n"), "run": []byte(controlScript)}
 	}
@@ -56,7 +56,7 @@ func controlFiles(s *submission.Submission) submission.Files {
 		// exercise the cache's entries for the packages that the student uses, which may be
 		// damaged.
 		more := "package main // " + rand.Text() + "\n"
-		tools, _ := findToolchain() // the build reports a missing toolchain
+		tools, _ := findToolchain(limits.RuntimeDir) // the build reports a missing toolchain
 		for _, name := range s.GoImports() {
 			if tools.canImport(name) {
 				more += fmt.Sprintf("import _ %q\n", name)

@@ -16,7 +16,7 @@ func TestControlWithOddImports(t *testing.T) {
 		"internal/abi"; "cmd/go"; "C"; "../x"; "log/")`
 	s := &submission.Submission{Files: submission.Files{"main.go": []byte(source)}}
 
-	if more := controlFiles(s)["more.go"]; !bytes.HasSuffix(more, []byte("\nimport _ \"log\"\n")) {
+	if more := controlFiles(s, DefaultLimits())["more.go"]; !bytes.HasSuffix(more, []byte("\nimport _ \"log\"\n")) {
 		t.Errorf("the control has %s", more)
 	}
 

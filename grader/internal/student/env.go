@@ -3,6 +3,7 @@ package student
 import (
 	"os"
 	"path/filepath"
+	"strconv"
 
 	"muster/grader/internal/student/sandbox"
 )
@@ -21,7 +22,8 @@ const (
 func (p *Program) command(limits Limits, r role, argv ...string) *sandbox.Cmd {
 	spec := sandbox.Spec{
 		Argv:    argv,
-		Env:     environment(),
+		Env:     append(environment(), "PYTHONHASHSEED="+strconv.Itoa(limits.HashSeed)),
+		Runtime: p.executable,
 		Dir:     p.dir,
 		Temp:    p.scratch.Dir,
 		UID:     p.scratch.UID,
@@ -44,12 +46,8 @@ func (p *Program) command(limits Limits, r role, argv ...string) *sandbox.Cmd {
 // secret or show that the program runs in CI.
 var passedVariables = []string{
 	"PATH", "SYSTEMROOT", "COMSPEC", "PATHEXT",
-	"JAVA_HOME", "CARGO_HOME", "PYENV_ROOT", "RUSTUP_HOME", "VOLTA_HOME",
+	"JAVA_HOME", "CARGO_HOME", "RUSTUP_HOME",
 }
-
-// homeDefaults are the folders in the user's home that runtimes use if a variable is not set. The
-// grader sets these variables, because a submission's programs get another home.
-var homeDefaults = map[string]string{"RUSTUP_HOME": ".rustup", "VOLTA_HOME": ".volta"}
 
 // environment returns the variables of a submission's programs. The sandbox adds their home.
 func environment() []string {
@@ -58,8 +56,8 @@ func environment() []string {
 	for _, name := range passedVariables {
 		if value, ok := os.LookupEnv(name); ok {
 			env = append(env, name+"="+value)
-		} else if folder := homeDefaults[name]; folder != "" && err == nil {
-			env = append(env, name+"="+filepath.Join(home, folder))
+		} else if name == "RUSTUP_HOME" && err == nil { // Its default is in the home, which the sandbox replaces.
+			env = append(env, name+"="+filepath.Join(home, ".rustup"))
 		}
 	}
 	return env

@@ -38,7 +38,7 @@ var _ = musterStackLimit.SetMaxStack(%d)
 // command has no other module, no C compiler and no file to embed, so it refuses whatever
 // is not Go's standard library or the student's own.
 func (p *Program) buildGo(ctx context.Context, limits Limits) error {
-	tools, err := findToolchain()
+	tools, err := findToolchain(limits.RuntimeDir)
 	if err != nil {
 		return err
 	}

@@ -131,7 +131,7 @@ func TestAllowed(t *testing.T) {
 }
 
 func TestModuleNamedLikeTheLibrary(t *testing.T) {
-	tools, err := findToolchain()
+	tools, err := findToolchain("")
 	if err != nil {
 		t.Fatal(err)
 	}

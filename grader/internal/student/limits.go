@@ -1,13 +1,14 @@
 package student
 
 import (
+	"path/filepath"
 	"time"
 
 	"muster/grader/internal/student/sandbox"
 )
 
-// Limits are the limits on a submission. Durations are in the program's own time. Every
-// field must be set; see DefaultLimits.
+// Limits are the limits on a submission. Durations are in the program's own time. Begin with
+// DefaultLimits, since a zero limit is not usable.
 type Limits struct {
 	Build   time.Duration    // for compiling, or the submission's own build
 	Start   time.Duration    // for a new process, until it has read its first request
@@ -17,8 +18,21 @@ type Limits struct {
 	Memory  uint64           // bytes for a Go program; other runtimes need more, and get the sandbox's default
 	Sandbox *sandbox.Sandbox // what the programs run in
 
+	// RuntimeDir is the folder in which version managers choose the runtime, or "" for the working
+	// directory. They do that outside the sandbox, by files such as .python-version, which can name
+	// any program. So no untrusted file may be in this folder or in one above it.
+	RuntimeDir string
+
+	// HashSeed is the seed of Python's hashes, which decide the order of a set. Python would choose a
+	// new one for each process, and the score would change with it. Every score uses 0.
+	HashSeed int
+
 	isShort bool // see WithShortTimeout
 }
+
+// RootDir is the root of the file system. No submission has a file there, so it is the RuntimeDir for
+// other people's work.
+const RootDir = string(filepath.Separator)
 
 // DefaultLimits returns limits that a slow but correct program keeps easily.
 func DefaultLimits() Limits {

@@ -48,6 +48,9 @@ func (b *Broken) Error() string {
 type Program struct {
 	submission.Submission
 
+	// executable is the path of the interpreter, or of the Java compiler. Other programs have "".
+	executable string
+
 	runtime string // what builds and runs it, such as "Python 3.11.7"; "" for a run script
 	module  string // the path of the Go module, which stack traces contain
 	argv    []string
@@ -123,6 +126,9 @@ func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
 	)
 	return p
 }
+
+// Runtime returns what builds and runs the program, such as "Python 3.11.7", or "" for a run script.
+func (p *Program) Runtime() string { return p.runtime }
 
 // Module returns the path below which the folders of a Go program are imported.
 func (p *Program) Module() string { return p.module }

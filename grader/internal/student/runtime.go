@@ -1,64 +1,157 @@
 package student
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strings"
+	"time"
+
+	"golang.org/x/mod/semver"
 
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
-// runtimes says how to find the interpreter or the compiler of a language. Go has findToolchain.
+// A language's runtime is its interpreter or its compiler.
+//
+// The python3 or node on the PATH is often a shim: a small program of a version manager, such as
+// pyenv or Volta, that chooses the real one by the working directory, the home and the environment.
+// All three are different in the sandbox. So the grader asks the runtime for its real path outside
+// the sandbox, in Limits.RuntimeDir, and runs only that path inside. Go has findToolchain.
 var runtimes = map[submission.Language]struct {
-	commands []string // the first one that works is used
-	args     []string // make it print its version, or fail if it cannot be used
-	format   string   // for Program.runtime
+	commands    []string // The first command that works is used.
+	pathArgs    []string // They make it print its real path. Without them, the command is used as it is.
+	versionArgs []string // They make it print its version.
+	product     string   // It is the name of what the user has to install.
+	oldest      string   // It is the oldest version that can be used.
+	format      string   // It makes Program.runtime from the version.
 }{
 	submission.Python: {
-		commands: []string{"python3", "python", "py"},
-		args:     []string{"-I", "-c", "import sys; print(sys.version)"}, // Python 2 has no -I
-		format:   "Python %s",
+		commands:    []string{"python3", "python", "py"},
+		pathArgs:    []string{"-I", "-S", "-c", pythonPath}, // Python 2 fails, since it has no -I.
+		versionArgs: []string{"-I", "-S", "-c", "import sys; print(sys.version)"},
+		product:     "Python",
+		oldest:      "3.8",
+		format:      "Python %s",
 	},
 	submission.JavaScript: {
-		commands: []string{"node", "nodejs"},
-		args:     []string{nodeNoPackages, "--version"},
-		format:   "Node %s",
+		commands:    []string{"node", "nodejs"},
+		pathArgs:    []string{"--print", "process.execPath"},
+		versionArgs: []string{"--version"},
+		product:     "Node",
+		oldest:      "18",
+		format:      "Node %s",
 	},
 	submission.Java: {
-		commands: []string{"javac"},
-		args:     append(javacOptions(), "-version"),
-		format:   "Java " + javaRelease + " (JDK %s)",
+		commands:    []string{"javac"},
+		versionArgs: append(javacOptions(), "-version"), // An older JDK refuses these options.
+		product:     "JDK",
+		oldest:      javaRelease,
+		format:      "Java " + javaRelease + " (JDK %s)",
 	},
 }
 
-var versionNumber = regexp.MustCompile(`\d+(\.\d+)*`)
+// pythonPath prints the path of the interpreter. In a virtual environment, that is the interpreter
+// from which the environment was made.
+const pythonPath = `import os, sys; path = getattr(sys, '_base_executable', sys.executable); ` +
+	`sys.stdout.buffer.write(os.fsencode(path if os.name == 'nt' else os.path.realpath(path)))`
 
-// findRuntime returns the path of the first command of the program's language that works in the
-// sandbox, and sets p.runtime. Windows and macOS have placeholders that only print advice.
-func (p *Program) findRuntime(ctx context.Context, limits Limits) (string, error) {
+// RuntimeError is the error of a machine that has no usable runtime for one of the four languages.
+type RuntimeError struct {
+	Problem string // It says what was found, such as "node is not installed on this machine".
+	Needed  string // It names the oldest usable runtime, such as "Node 18".
+}
+
+func (e *RuntimeError) Error() string { return e.Problem + ".\nInstall " + e.Needed + " or later." }
+
+var versionNumber = regexp.MustCompile(`\d+(\.\d+){0,2}`)
+
+// findRuntime sets p.executable and p.runtime, or returns a *RuntimeError. It passes over commands
+// that do not work, because Windows and macOS have placeholders that only print advice.
+func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 	r := runtimes[p.Language]
-	problem := notInstalled(r.commands[0])
-	for _, file := range lookPathAll(r.commands) {
-		var version strings.Builder
-		cmd := p.command(limits, compiling, append([]string{file}, r.args...)...)
-		cmd.Stdout = &version
-		output, err := p.runBuild(ctx, cmd, limits.Build)
-		if err != nil {
-			return "", fmt.Errorf("trying %s: %v", file, err) // not wrapped, as it is never the student's
+	needed := r.product + " " + r.oldest
+
+	var firstProblem error
+	for _, command := range lookPathAll(r.commands) {
+		version, problem, err := p.tryRuntime(ctx, limits, command)
+		switch {
+		case err != nil:
+			return fmt.Errorf("trying %s: %v", command, err) // It is not wrapped, as it is never the student's.
+		case problem != nil:
+			firstProblem = cmp.Or(firstProblem, problem)
+		case semver.Compare("v"+version, "v"+r.oldest) < 0:
+			tooOld := fmt.Sprintf("%s is %s %s, which is too old", command, r.product, version)
+			return &RuntimeError{Problem: tooOld, Needed: needed}
+		default:
+			p.runtime = fmt.Sprintf(r.format, version)
+			return nil
 		}
-		if output == "" {
-			p.runtime = fmt.Sprintf(r.format, versionNumber.FindString(version.String()))
-			return file, nil
-		}
-		problem = fmt.Errorf("%s does not work for submissions; install a current version for all users: %s",
-			file, firstErrors(output))
 	}
-	return "", problem
+	return &RuntimeError{Problem: cmp.Or(firstProblem, notInstalled(r.commands[0])).Error(), Needed: needed}
+}
+
+// tryRuntime sets p.executable to the runtime behind a command, and returns the version that it
+// prints in the sandbox. problem says why it cannot be used, and err why it could not be tried.
+func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string) (version string, problem, err error) {
+	r := runtimes[p.Language]
+
+	p.executable = command
+	if r.pathArgs != nil {
+		if p.executable, problem = realPath(ctx, limits, command, r.pathArgs); problem != nil {
+			return "", fmt.Errorf("%s does not work (%w)", command, problem), ctx.Err()
+		}
+	}
+
+	var printed strings.Builder
+	cmd := p.command(limits, compiling, append([]string{p.executable}, r.versionArgs...)...)
+	cmd.Stdout = &printed
+	failure, err := p.runBuild(ctx, cmd, limits.Build)
+
+	version = versionNumber.FindString(printed.String())
+	if failure != "" || version == "" {
+		where := "in the sandbox"
+		if p.scratch.UID != 0 {
+			where = "for other users than root"
+		}
+		problem = fmt.Errorf("%s does not work %s (%s)", p.executable, where,
+			cmp.Or(firstLine(failure), "it prints no version"))
+	}
+	return version, problem, err
+}
+
+// realPath runs a command as the user's shell would, and returns the path in its last line of output.
+func realPath(ctx context.Context, limits Limits, command string, args []string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, limits.Build)
+	defer cancel()
+
+	var stderr strings.Builder
+	cmd := exec.CommandContext(ctx, command, args...)
+	cmd.Dir = limits.RuntimeDir
+	cmd.Stderr = &stderr
+	cmd.WaitDelay = time.Second // A shim may leave a child behind.
+	output, err := cmd.Output()
+	if err != nil && !errors.Is(err, exec.ErrWaitDelay) {
+		return "", errors.New(text.EscapeLine(cmp.Or(firstLine(stderr.String()), err.Error())))
+	}
+
+	lines := strings.Split(strings.TrimSpace(string(output)), "\n")
+	if path := lines[len(lines)-1]; filepath.IsAbs(path) {
+		return path, nil
+	}
+	return "", errors.New("it does not print its path")
+}
+
+func firstLine(output string) string {
+	line, _, _ := strings.Cut(strings.TrimSpace(output), "\n")
+	return strings.TrimSpace(line)
 }
 
 // lookPathAll returns every program on the PATH that has one of the names. The first one may
@@ -81,7 +174,7 @@ func lookPathAll(names []string) []string {
 func Runtime(ctx context.Context, language submission.Language, limits Limits) string {
 	switch language {
 	case submission.Go:
-		tools, _ := findToolchain()
+		tools, _ := findToolchain(limits.RuntimeDir)
 		return tools.name()
 	case submission.Other:
 		var all []string

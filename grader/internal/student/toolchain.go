@@ -18,6 +18,9 @@ import (
 	"sync"
 )
 
+// oldestGo is the first Go that fetches a newer toolchain by itself.
+const oldestGo = "1.21"
+
 // toolchain is the Go that compiles submissions.
 type toolchain struct{ GOROOT, GOCACHE, GOVERSION string }
 
@@ -59,36 +62,50 @@ func (t toolchain) name() string { return strings.Replace(t.GOVERSION, "go", "Go
 
 // GoCache returns the folder of the build cache of the Go that compiles submissions. It returns ""
 // if there is no Go; a submission that needs it gets the error.
-func GoCache() string {
-	t, _ := findToolchain()
+func GoCache(limits Limits) string {
+	t, _ := findToolchain(limits.RuntimeDir)
 	return t.GOCACHE
 }
 
-var findToolchain = sync.OnceValues(chooseToolchain)
+// toolchains has a func() (toolchain, error) for each folder that findToolchain was called with.
+var toolchains sync.Map
+
+// findToolchain is chooseToolchain, but asks the go command only once for each folder.
+func findToolchain(dir string) (toolchain, error) {
+	choose := sync.OnceValues(func() (toolchain, error) { return chooseToolchain(dir) })
+	stored, _ := toolchains.LoadOrStore(dir, choose)
+	return stored.(func() (toolchain, error))()
+}
 
 // chooseToolchain returns the toolchain of the go command on the PATH. If that Go is older than the
 // grader's own, then the go command has downloaded the newer version to build the grader, and
 // chooseToolchain selects the newer version with GOTOOLCHAIN.
-func chooseToolchain() (toolchain, error) {
-	found, err := readGoEnv()
+func chooseToolchain(dir string) (toolchain, error) {
+	found, err := readGoEnv(dir)
 	if err != nil || version.Compare(version.Lang(found.GOVERSION), version.Lang(runtime.Version())) >= 0 {
 		return found, err
 	}
-	if newer, err := readGoEnv("GOTOOLCHAIN=" + runtime.Version()); err == nil {
+	if version.IsValid(found.GOVERSION) && version.Compare(found.GOVERSION, "go"+oldestGo) < 0 {
+		return found, &RuntimeError{Problem: found.name() + " is too old", Needed: "Go " + oldestGo}
+	}
+	if newer, err := readGoEnv(dir, "GOTOOLCHAIN="+runtime.Version()); err == nil {
 		return newer, nil
 	}
 	return found, nil
 }
 
-// readGoEnv returns the toolchain that the go command on the PATH uses here.
-func readGoEnv(env ...string) (t toolchain, err error) {
+// readGoEnv returns the toolchain that the go command on the PATH uses in a folder.
+func readGoEnv(dir string, env ...string) (t toolchain, err error) {
 	cmd := exec.Command("go", "env", "-json", "GOROOT", "GOCACHE", "GOVERSION")
-	cmd.Env = append(os.Environ(), env...)
+	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), env...)
 	output, err := cmd.Output()
 	if exit := new(exec.ExitError); errors.As(err, &exit) {
 		return t, fmt.Errorf("the go command fails: %s", bytes.TrimSpace(exit.Stderr))
+	} else if errors.Is(err, exec.ErrNotFound) {
+		return t, &RuntimeError{Problem: notInstalled("go").Error(), Needed: "Go " + oldestGo}
 	} else if err != nil {
-		return t, fmt.Errorf("the go command does not run (is Go installed and on the PATH?): %w", err)
+		return t, fmt.Errorf("the go command does not run: %w", err)
 	}
 	return t, json.Unmarshal(output, &t)
 }

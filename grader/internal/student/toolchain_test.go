@@ -33,7 +33,7 @@ echo '{"GOROOT": "/no/bin/here", "GOVERSION": "go1.99.0"}' && exit`,
 		}
 
 		t.Setenv("PATH", bin+":"+path)
-		tools, err := chooseToolchain()
+		tools, err := chooseToolchain("")
 		if err != nil {
 			t.Fatal(err)
 		}

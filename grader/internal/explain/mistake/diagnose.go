@@ -82,8 +82,8 @@ func nameOfFault(f *group.Fault) string {
 }
 
 // nameMistakes tries the techniques that name wrong answers, from the most certain to the least: a
-// hypothesis that reproduces all answers, metamorphic tests, answers that change, memorised
-// answers, and a hypothesis that reproduces the answers for plain groups.
+// hypothesis that reproduces all answers, the order of a set, metamorphic tests, answers that change,
+// memorised answers, and a hypothesis that reproduces the answers for plain groups.
 func nameMistakes(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
 	canBeNamed := func(c *counterexample.Case) bool { return isAnswered(c) || crashes(c) }
 	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !slices.ContainsFunc(cases, isAnswered) {
@@ -103,6 +103,10 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 	if f := match(variantsIn(op), cases); f != nil {
 		more := runMetamorphicTests(ctx, program, op, cases, unexplained(cases, []Finding{*f}))
 		return append([]Finding{*f}, slices.DeleteFunc(more, func(other Finding) bool { return f.is(other.ID) })...)
+	}
+
+	if f := findHashOrder(ctx, program, cases); f != nil {
+		return append(runMetamorphicTests(ctx, program, op, cases, unexplained(cases, []Finding{*f})), *f)
 	}
 
 	findings := runMetamorphicTests(ctx, program, op, cases, cases.Wrong())
@@ -196,6 +200,48 @@ func findInstability(ctx context.Context, program Session, history counterexampl
 	// case. The change may be no more than an address that the program returns in place of a value.
 	never := func(*counterexample.Case) bool { return false }
 	return &Finding{Mistake: Named(Nondeterministic), Shows: never, Case: shown}
+}
+
+// A Rehasher is a Session whose program may have a fixed seed for its hashes.
+type Rehasher interface {
+	// Rehashed returns a new session with another seed, or nil if the seed has no effect.
+	Rehashed() Session
+}
+
+// findHashOrder detects owners that depend on the order of a Python set. That order changes from run
+// to run, except in the grader, which fixes the seed. So findHashOrder sends the wrong cases again with
+// another seed. It returns nil if their answers stay the same.
+func findHashOrder(ctx context.Context, program Session, cases counterexample.Cases) *Finding {
+	rehasher, ok := program.(Rehasher)
+	if !ok {
+		return nil
+	}
+	other := rehasher.Rehashed()
+	if other == nil {
+		return nil
+	}
+	defer other.Close()
+
+	hasAssignment := func(c *counterexample.Case) bool { return c.Got.Assignment != nil }
+	suspects := toResend(cases.Wrong().Filter(hasAssignment).Filter(isShuffled))
+	var changed counterexample.Cases
+	for i, again := range counterexample.Send(ctx, other, suspects.Requests()) {
+		if hasAssignment(again) && !group.Same(suspects[i].Got, again.Got) {
+			changed = append(changed, suspects[i])
+		}
+	}
+	if changed == nil {
+		return nil
+	}
+
+	// New processes rule out that earlier requests have made the difference.
+	request := changed.Clearest().First
+	shown, again := inNewProcess(ctx, program, request), inNewProcess(ctx, other, request)
+	if shown == nil || again == nil || !shown.Wrong() || group.Same(shown.Got, again.Got) {
+		return nil
+	}
+	shown.Again = &again.Got
+	return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
 }
 
 // toResend returns the answered cases in another order. The smallest wrong case comes first, when

@@ -13,11 +13,15 @@ var systemPaths = []string{"/usr", "/lib", "/lib32", "/lib64", "/bin", "/sbin", 
 	"/etc/ssl/openssl.cnf", "/etc/mime.types"} // runtimes cope if these are missing, but not if they are unreadable
 
 // runtimes returns the paths that a program in another language can read: the
-// system's, and what its environment names. Paths that the program's user cannot
-// reach are left out.
+// system's, its runtime's, and what its environment names. Paths that the program's user
+// cannot reach are left out.
 func runtimes(p Spec) []string {
 	paths, _ := filepath.Glob("/etc/java*")
 	paths = append(paths, systemPaths...)
+	if p.Runtime != "" {
+		paths = append(paths, p.Runtime)
+		paths = append(paths, installation(filepath.Dir(p.Runtime))...)
+	}
 	for _, variable := range p.Env {
 		name, value, _ := strings.Cut(variable, "=")
 		switch name {
@@ -26,7 +30,7 @@ func runtimes(p Spec) []string {
 				paths = append(paths, installation(dir)...)
 				paths = append(paths, linkedFrom(dir)...)
 			}
-		case "JAVA_HOME", "RUSTUP_HOME", "PYENV_ROOT", "VOLTA_HOME":
+		case "JAVA_HOME", "RUSTUP_HOME":
 			paths = append(paths, value)
 		case "CARGO_HOME": // it also has the passwords for registries
 			for _, name := range []string{"bin", "registry", "git", "config", "config.toml"} {

@@ -84,18 +84,6 @@ func TestRuntimesInHome(t *testing.T) {
 			path: ".local/state/fnm_multishells/12_34/bin",
 		},
 		{
-			name: "volta",
-			files: home{
-				".volta/bin/runtime@":   "volta-shim",
-				".volta/bin/volta-shim": "#!/bin/sh\nexec \"$VOLTA_HOME/tools/image/node/20/bin/runtime\"\n",
-
-				".volta/tools/image/node/20/bin/runtime": runtime,
-				".volta/tools/image/node/20/lib/word":    "runs\n",
-			},
-			path: ".volta/bin",
-			env:  []string{"VOLTA_HOME=$HOME/.volta"},
-		},
-		{
 			name: "rustup",
 			files: home{
 				".cargo/bin/runtime@": "rustup",

@@ -101,6 +101,9 @@ type Spec struct {
 	Temp string // a folder for the sandbox's own files, such as Scratch.Dir
 	UID  int    // the user to run as if the grader is root; 0 is the grader's own
 
+	// Runtime is the path of an interpreter whose installation the program can read, or "".
+	Runtime string
+
 	Static  bool // it needs no other file and starts no other program
 	Build   bool // it can change the modes and times of files
 	InPlace bool // it works in Dir itself; only for tools that run no code of the submission
