@@ -34,7 +34,7 @@ include grader/deploy/handout/student.mk
 
 # The program is wrong on purpose, so its exit code is no error of make.
 demo: build
-	@"$(grader)" grade --make --html .bin/report.html $(ARGS) grader/testdata/demo $(or $(explained),|| exit 0)
+	@"$(grader)" grade --make $(ARGS) grader/testdata/demo $(or $(explained),|| exit 0)
 
 # Instructors
 

@@ -13,6 +13,7 @@ import (
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/text"
 )
 
 // TestMain lets the test binary be the grader, too: transcripts start it with a command.
@@ -22,6 +23,9 @@ var (
 	shipped     = sync.OnceValues(func() (*course.Course, error) { return shippedWith(0) })
 	bestSandbox = sync.OnceValues(func() (*sandbox.Sandbox, error) { return sandbox.Find(sandbox.Portable) })
 )
+
+// withMake is the style of a report after make grade.
+var withMake = report.Style{Invocation: text.Invocation{Make: true}}
 
 func shippedWith(seed uint64) (*course.Course, error) {
 	return grading.LoadCourse(course.Sources{Features: gradertest.Features(), Seed: seed, AsHandedOut: true})

@@ -158,7 +158,9 @@ func TestDiagnosisInReadme(t *testing.T) {
 	r.Submission = demo
 
 	var screen strings.Builder
-	if err := report.WriteTerminal(&screen, r, report.Style{Make: true, Page: ".bin/report.html"}); err != nil {
+	style := withMake
+	style.Folder = demo
+	if err := report.WriteTerminal(&screen, r, style); err != nil {
 		t.Fatal(err)
 	}
 	if !slices.Contains(readPage(t, "../../README.md").blocks, codeBlock{"text", strings.TrimSpace(screen.String())}) {

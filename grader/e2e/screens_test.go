@@ -162,11 +162,12 @@ func asStarter(r *report.Report) *report.Report {
 	r.Source = strings.ReplaceAll(r.Source, dir, "starter")
 	for i, p := range r.Problems {
 		r.Problems[i].Detail = strings.ReplaceAll(p.Detail, dir, "starter")
+		r.Problems[i].Task = strings.ReplaceAll(p.Task, dir, "starter")
 		if p.Case != nil {
 			p.Case.Got = strings.ReplaceAll(p.Case.Got, dir, "starter")
 		}
 	}
-	r.Next = goVersion.ReplaceAllString(r.Next, "Go 1.N")
+	r.Next = goVersion.ReplaceAllString(strings.ReplaceAll(r.Next, dir, "starter"), "Go 1.N")
 	r.Build.Output = strings.ReplaceAll(r.Build.Output, dir, "starter")
 	return r
 }

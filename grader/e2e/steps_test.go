@@ -103,7 +103,7 @@ func checkSteps(t *testing.T, style string) {
 func screenOf(t *testing.T, r *report.Report) string {
 	t.Helper()
 	var screen strings.Builder
-	if err := report.WriteTerminal(&screen, asStarter(r), report.Style{Make: true}); err != nil {
+	if err := report.WriteTerminal(&screen, asStarter(r), withMake); err != nil {
 		t.Fatal(err)
 	}
 	checkVerdictFits(t, screen.String())

@@ -110,7 +110,7 @@ func TestUnfinishedPrograms(t *testing.T) {
 			r := asStarter(gradeWith(t, dir, must(shipped()), how))
 
 			var screen strings.Builder
-			if err := report.WriteTrace(&screen, r, report.Style{Make: true}); err != nil {
+			if err := report.WriteTrace(&screen, r, withMake); err != nil {
 				t.Fatal(err)
 			}
 			checkContains(t, screen.String(), test.says...)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"runtime"
 	"slices"
 	"strings"
@@ -92,7 +91,7 @@ func (o *clusterCommand) run(ctx context.Context, std cli.Streams, _ []string) e
 	if c.IsEmbedded() {
 		about += " It speaks Kafka's protocol, but is not Kafka."
 	}
-	return errors.Join(o.serve(ctx, std.Out, c, about), c.Close())
+	return errors.Join(o.serve(ctx, std, c, about), c.Close())
 }
 
 func (o *clusterCommand) runKafka(ctx context.Context, std cli.Streams) error {
@@ -121,11 +120,11 @@ func (o *clusterCommand) runKafka(ctx context.Context, std cli.Streams) error {
 		about = append(about, fmt.Sprintf("Broker %d runs at %s. To kill it: %s",
 			b.ID, b.Address, killCommand(b.Process.Pid)))
 	}
-	return o.serve(ctx, std.Out, c, about...)
+	return o.serve(ctx, std, c, about...)
 }
 
 // serve creates the topics, says how to go on, and writes records until the context ends.
-func (o *clusterCommand) serve(ctx context.Context, out io.Writer, c *cluster.Cluster, about ...string) error {
+func (o *clusterCommand) serve(ctx context.Context, std cli.Streams, c *cluster.Cluster, about ...string) error {
 	var topics []group.Topic
 	for _, name := range o.topics {
 		topic := group.Topic{Name: name, Partitions: o.partitions}
@@ -140,10 +139,10 @@ func (o *clusterCommand) serve(ctx context.Context, out io.Writer, c *cluster.Cl
 		fmt.Sprintf("Each partition gets a record every %v. Ctrl+C ends this.", o.every),
 		"",
 		"Start members of a group in other terminals, with ID=1, ID=2 and so on:")
-	if err := text.WriteParagraphs(out, about...); err != nil {
+	if err := text.WriteParagraphs(std.Out, about...); err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "\n  %s\n", o.joinCommand(c))
+	fmt.Fprintf(std.Out, "\n  %s\n", std.Invocation.LabCommand("member", "1", o.joinFlags(c)...))
 
 	for wait.For(ctx, o.every) == nil {
 		// While a broker starts or dies, a round of records may be left out.
@@ -155,8 +154,8 @@ func (o *clusterCommand) serve(ctx context.Context, out io.Writer, c *cluster.Cl
 	return nil
 }
 
-// joinCommand returns the command that starts a member on the cluster.
-func (o *clusterCommand) joinCommand(c *cluster.Cluster) string {
+// joinFlags returns the flags that a member needs for the cluster.
+func (o *clusterCommand) joinFlags(c *cluster.Cluster) []string {
 	var flags []string
 	if c.Brokers[0] != defaultBrokers[0] {
 		flags = append(flags, "--brokers", strings.Join(c.Brokers, ","))
@@ -164,11 +163,7 @@ func (o *clusterCommand) joinCommand(c *cluster.Cluster) string {
 	if !slices.Equal(o.topics, []string{defaultTopic}) {
 		flags = append(flags, "--topic", strings.Join(o.topics, ","))
 	}
-
-	if len(flags) == 0 {
-		return "make member ID=1"
-	}
-	return "make member ID=1 ARGS=" + text.QuoteArgument(strings.Join(flags, " "))
+	return flags
 }
 
 // killCommand returns the command that ends a process at once.

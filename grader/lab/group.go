@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,9 +24,23 @@ type groupFlags struct {
 	group   string
 }
 
+const defaultGroup = "readers"
+
 func (g *groupFlags) addFlags(f *pflag.FlagSet) {
 	f.StringSliceVar(&g.brokers, "brokers", defaultBrokers, "the brokers of the cluster (host:port, ...)")
-	f.StringVar(&g.group, "group.id", "readers", "the name of the group")
+	f.StringVar(&g.group, "group.id", defaultGroup, "the name of the group")
+}
+
+// changed returns the flags that another command needs for the same group.
+func (g *groupFlags) changed() []string {
+	var flags []string
+	if !slices.Equal(g.brokers, defaultBrokers) {
+		flags = append(flags, "--brokers", strings.Join(g.brokers, ","))
+	}
+	if g.group != defaultGroup {
+		flags = append(flags, "--group.id", g.group)
+	}
+	return flags
 }
 
 // groupAction is what a command does with a group that exists.
@@ -57,7 +72,12 @@ func (g *groupFlags) withGroup(ctx context.Context, out io.Writer, c *cluster.Cl
 		return err
 	}
 	if described.State == cluster.Dead {
-		return fmt.Errorf("there is no group %q (make member ID=1 starts a member)", g.group)
+		return &cli.LabAdvice{
+			Text:    fmt.Sprintf("there is no group %q. To start a member:", g.group),
+			Command: "member",
+			ID:      "1",
+			Flags:   g.changed(),
+		}
 	}
 	return action(ctx, out, c, described)
 }

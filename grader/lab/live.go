@@ -31,7 +31,7 @@ func (l *liveCommand) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&l.step, "step", false, "announce each change, and wait for Enter")
 }
 
-func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) error {
+func (l *liveCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	config := demo.Config{Out: std.Out, Style: cli.StyleFor(std.Out), Explain: l.explain}
 	if l.step {
 		in := bufio.NewReader(os.Stdin)
@@ -39,17 +39,17 @@ func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) e
 	}
 
 	if l.protocol == classic {
-		if len(args) == 0 {
-			return errors.New("name one submission folder")
-		}
-		program, err := buildSubmission(ctx, std, args[0], live.Range)
+		program, err := buildSubmission(ctx, std, live.Range)
 		if err != nil {
 			return err
 		}
 		defer program.close()
 
+		if program.failure != nil {
+			return program.failure
+		}
 		if status := program.Status(live.Range); !status.Leads {
-			return cmp.Or(writeStatus(std.Out, status), suggestGrading(std.Out, args[0]), cli.ErrWrong)
+			return cmp.Or(writeStatus(std.Out, status), suggestGrading(std), cli.ErrWrong)
 		}
 		config.Program = program
 	}
@@ -62,7 +62,7 @@ func (l *liveCommand) run(ctx context.Context, std cli.Streams, args []string) e
 	if err = errors.Join(err, c.Close()); err != nil || correct {
 		return err
 	}
-	return cmp.Or(suggestGrading(std.Out, args[0]), cli.ErrWrong)
+	return cmp.Or(suggestGrading(std), cli.ErrWrong)
 }
 
 // waitForEnter waits for a line, or for the end of the input.

@@ -24,24 +24,24 @@ func newApp() cli.App {
 	commands := []cli.Command{
 		{
 			Name:  "page",
-			Args:  "[DIR]",
+			Args:  cli.OwnFolder,
 			About: "open the interactive rebalance timeline",
 			Flags: page.addFlags,
 			Run:   page.run,
 			Examples: []string{
-				"lab page solution",
+				"lab page",
 				"lab page --brokers localhost:9092",
 			},
 		},
 		{
 			Name:  "live",
-			Args:  "[DIR]",
+			Args:  cli.OwnFolder,
 			About: "run a scripted rebalance demo with your assignor",
 			Flags: live.addFlags,
 			Run:   live.run,
 			Examples: []string{
-				"lab live starter",
-				"lab live --explain solution",
+				"lab live",
+				"lab live --explain",
 				"lab live --protocol consumer",
 			},
 		},
@@ -64,7 +64,7 @@ func newApp() cli.App {
 			Run:   member.run,
 			Examples: []string{
 				"lab member 1",
-				"lab member 1 --assignor cooperative-sticky --program solution",
+				"lab member 1 --assignor cooperative-sticky --program .",
 				"lab member 1 --work 20s --rebalance.timeout.ms 6000",
 			},
 		},

@@ -109,7 +109,8 @@ func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string)
 		return err
 	}
 
-	printer := &memberPrinter{out: std.Out, program: m.program}
+	std.Invocation.Folder = m.program
+	printer := &memberPrinter{std: std}
 	config := m.consumerConfig(args[0])
 	config.OnEvent = printer.event
 	if m.records {
@@ -123,7 +124,7 @@ func (m *memberCommand) run(ctx context.Context, std cli.Streams, args []string)
 	}
 
 	if m.program != "" {
-		program, err := buildSubmission(ctx, std, m.program, m.assignors...)
+		program, err := buildSubmission(ctx, std, m.assignors...)
 		if err != nil {
 			return err
 		}
@@ -214,9 +215,9 @@ func (p *memberPrinter) status(program *builtSubmission) {
 		if !status.Leads {
 			status.Text += " A built-in assignor takes its place."
 		}
-		writeStatus(p.out, status)
+		writeStatus(p.std.Out, status)
 		if !status.Leads && !status.Building {
-			suggestGrading(p.out, p.program)
+			suggestGrading(p.std)
 		}
 	}
 }
@@ -224,14 +225,14 @@ func (p *memberPrinter) status(program *builtSubmission) {
 func (p *memberPrinter) suggestGrading() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	suggestGrading(p.out, p.program)
+	suggestGrading(p.std)
 }
 
 func (p *memberPrinter) line(says string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
-	screen := text.NewScreen(cli.StyleFor(p.out))
+	screen := text.NewScreen(cli.StyleFor(p.std.Out))
 	screen.Wrap(time.Now().Format("15:04:05.000 "), text.Escape(says))
-	screen.Print(p.out)
+	screen.Print(p.std.Out)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/student/submission"
 	"muster/grader/lab/internal/cluster"
 	"muster/grader/lab/internal/live"
 	"muster/grader/lab/internal/page"
@@ -24,21 +25,21 @@ func (p *pageCommand) addFlags(f *pflag.FlagSet) {
 	f.StringSliceVar(&p.brokers, "brokers", nil, brokersUsage)
 }
 
-func (p *pageCommand) run(ctx context.Context, std cli.Streams, args []string) error {
+func (p *pageCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	server := page.Server{OpenCluster: p.openCluster, Assignors: slices.Clone(live.Assignors)}
 	if len(p.brokers) == 0 { // other brokers would ignore the session timeout that the page shows
 		server.Assignors = append(server.Assignors, live.Consumer)
 	}
 
-	if len(args) == 1 {
-		program, err := buildSubmission(ctx, std, args[0], live.Assignors...)
+	if std.Invocation.Folder != "" || submission.StarterFolders() != nil {
+		program, err := buildSubmission(ctx, std, live.Assignors...)
 		if err != nil {
 			return err
 		}
 		defer program.close()
 
 		server.Program = program
-		server.GradeCommand = gradeCommand(args[0])
+		server.GradeCommand = std.Invocation.Command("grade")
 		program.watch(ctx, func() {}) // the page polls the status
 	}
 
@@ -46,7 +47,8 @@ func (p *pageCommand) run(ctx context.Context, std cli.Streams, args []string) e
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(std.Out, "Open %s in your browser. Ctrl+C ends the lab.\n", url)
+	cli.ShowPage(std.Out, url)
+	fmt.Fprintln(std.Out, "Ctrl+C ends the lab.")
 	return server.Serve(ctx)
 }
 

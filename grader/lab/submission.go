@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"os"
 	"sync"
 	"time"
 
@@ -14,7 +15,6 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
@@ -28,7 +28,9 @@ const watchInterval = time.Second
 
 // builtSubmission is a submission as a live.StudentLeader. It must be closed.
 type builtSubmission struct {
-	dir       string
+	named   string // It is the folder that the user has named, or "" for the student's own.
+	failure error  // It says why the machine could not make the first build, such as a missing runtime.
+
 	assignors []string // with which it may be asked to lead
 	course    *course.Course
 	limits    student.Limits
@@ -43,15 +45,20 @@ type builtSubmission struct {
 	program *student.Program // nil if it cannot be built
 }
 
-// buildSubmission builds the program in a folder. One that is broken is no error, because
-// the student can fix it while the lab runs.
-func buildSubmission(ctx context.Context, std cli.Streams, dir string, assignors ...string) (*builtSubmission, error) {
+// buildSubmission builds the program in the folder of std.Invocation. One that cannot lead is no error,
+// because the student can fix it while the lab runs.
+func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) (*builtSubmission, error) {
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()
-	progress.Start("building " + dir)
+	progress.Start("building your program")
 
-	s := &builtSubmission{dir: dir, assignors: assignors, limits: student.DefaultLimits()}
-	sources := course.Sources{Submission: dir}
+	named := std.Invocation.Folder
+	if _, err := os.Stat(named); named != "" && err != nil {
+		return nil, err
+	}
+
+	s := &builtSubmission{named: named, assignors: assignors, limits: student.DefaultLimits()}
+	sources := course.Sources{Submission: named}
 	if sources.IsStudents(".") {
 		s.limits.RuntimeDir = student.RootDir
 	}
@@ -68,9 +75,9 @@ func buildSubmission(ctx context.Context, std cli.Streams, dir string, assignors
 	}
 
 	s.hasChanged()
-	if err := s.rebuild(ctx); err != nil {
+	if s.failure = s.rebuild(ctx); ctx.Err() != nil {
 		s.close()
-		return nil, err
+		return nil, context.Cause(ctx)
 	}
 	return s, nil
 }
@@ -87,12 +94,7 @@ func (s *builtSubmission) watch(ctx context.Context, onStatus func()) {
 			s.setStatus(live.Status{Building: true, Text: "Building your program."})
 			onStatus()
 
-			if err := s.rebuild(ctx); err != nil {
-				s.setStatus(live.Status{
-					Text:   "The lab cannot build your program.",
-					Output: text.Escape(err.Error()),
-				})
-			}
+			s.rebuild(ctx) // The status shows the error.
 			if ctx.Err() == nil {
 				onStatus()
 			}
@@ -104,15 +106,29 @@ func (s *builtSubmission) watch(ctx context.Context, onStatus func()) {
 func (s *builtSubmission) hasChanged() bool {
 	last := s.files
 	s.files = nil
-	if source, err := submission.Read(s.dir); err == nil { // the build reports the same error
+	if source, err := s.read(); err == nil { // the build reports the same error
 		s.files = source.Files
 	}
 	return !maps.EqualFunc(last, s.files, bytes.Equal)
 }
 
-// rebuild builds the program, and finds out with which assignors it can lead.
+// read returns the program's source. It finds the folder anew, since the student may have created one.
+func (s *builtSubmission) read() (*submission.Submission, error) {
+	dir, err := submission.FindFolder(s.named)
+	if err != nil {
+		return nil, err
+	}
+	return submission.Read(dir)
+}
+
+// rebuild builds the program, and sets the status of each assignor. It also returns a failure as an
+// error if that is not the student's fault.
 func (s *builtSubmission) rebuild(ctx context.Context) error {
-	program, err := student.Build(ctx, s.dir, s.limits)
+	var program *student.Program
+	source, err := s.read()
+	if err == nil {
+		program, err = student.BuildSubmission(ctx, *source, s.limits)
+	}
 	s.replace(program)
 	if err == nil {
 		err = program.CheckStart(ctx, s.limits)
@@ -126,7 +142,12 @@ func (s *builtSubmission) rebuild(ctx context.Context) error {
 		s.setStatus(live.Status{Text: "The lab finds no program that it can run.", Output: missing.Reason})
 		return nil
 	}
+	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
+		s.setStatus(live.Status{Text: text.Capitalize(several.Error()) + ".", Output: several.Advice()})
+		return nil
+	}
 	if err != nil {
+		s.setStatus(live.Status{Text: "The lab cannot build your program.", Output: text.Escape(err.Error())})
 		return err
 	}
 
@@ -201,12 +222,9 @@ func writeStatus(out io.Writer, status live.Status) error {
 	return screen.Print(out)
 }
 
-// gradeCommand returns the command that grades the program in a folder.
-func gradeCommand(dir string) string { return report.Style{Make: true}.Command("grade", dir) }
-
 // suggestGrading sends the author of a program that is not correct to the grader.
-func suggestGrading(out io.Writer, dir string) error {
-	_, err := fmt.Fprintf(out, "\nTo see what to do next, run:\n  %s\n", gradeCommand(dir))
+func suggestGrading(std cli.Streams) error {
+	_, err := fmt.Fprintf(std.Out, "\nTo see what to do next, run:\n  %s\n", std.Invocation.Command("grade"))
 	return err
 }
 

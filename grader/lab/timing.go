@@ -21,7 +21,7 @@ var timingFlags = []struct{ name, about string }{
 	{name: timing.Session, about: "time without a heartbeat after which a member is removed, in `ms`"},
 	{name: timing.Poll, about: "longest time between two polls, in `ms`"},
 	{name: timing.Rebalance, about: "how long a rebalance waits for the member, in `ms`"},
-	{name: timing.Records, about: "how many records a poll returns at `most`"},
+	{name: timing.Records, about: "the largest `number` of records that a poll returns"},
 	{name: timing.MinSession, about: "the shortest session timeout that the broker allows, in `ms`"},
 	{name: timing.MaxSession, about: "the longest session timeout that the broker allows, in `ms`"},
 }

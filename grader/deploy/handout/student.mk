@@ -3,19 +3,19 @@
 
 define STUDENT_HELP
 Students
-  make watch      grade starter/ whenever you save; or SUBMISSION=DIR
-  make grade      grade it once
+  make new        choose a language: LANGUAGE=python, javascript or java
+  make watch      grade your program whenever you save it
+  make grade      grade it once; SUBMISSION=DIR grades another one
   make trace      show your code on the failing case, with its values
   make hint       work out the expected answer to that case
+  make report     open the report in a browser
   make submit     write the zip file to hand in, and grade it as in class
-
-  make new        create a starter: LANGUAGE=python, javascript or java
   make example    check your own tests in examples.feature
   make live       watch your assignor lead a group of real consumers
   make lab        open the rebalance lab in a browser
 endef
 
-export SUBMISSION ?= starter
+export SUBMISSION
 ARGS ?=
 
 # $(call quoted,NAME) is the variable NAME as one argument. A Unix shell reads it from
@@ -30,51 +30,39 @@ endif
 grader = .bin/grader$(exe)
 lab = .bin/lab$(exe)
 
-.PHONY: grade help hint trace submit new watch example steps mistakes
-.PHONY: live lab cluster member describe offsets delete-group
-
-grade: build
-	@"$(grader)" grade --make --html .bin/report.html $(ARGS) $(call quoted,SUBMISSION)
-
-help:
-	@$(info $(HELP))exit 0
-
-hint trace: build
-	@"$(grader)" $@ --make $(ARGS) $(call quoted,SUBMISSION)
-
-new: build
-	@"$(grader)" new --make $(ARGS) "$(LANGUAGE)"
-
-watch: build
-	@"$(grader)" watch --make --html .bin/report.html $(ARGS) $(call quoted,SUBMISSION)
+# Without a folder, the programs find the student's own. With --make, they suggest make commands.
+arguments = --make $(ARGS) $(if $(SUBMISSION),$(call quoted,SUBMISSION))
 
 # Exit code 1 is the student's mistake, which the grader has already explained. Only a Unix
 # shell can keep make from adding its own error.
 explained = $(if $(exe),,|| [ $$? = 1 ])
 
-example: build
-	@"$(grader)" example $(call quoted,SUBMISSION)/examples.feature $(explained)
+.PHONY: grade watch hint trace report example submit new steps mistakes help
+.PHONY: live lab member cluster describe offsets delete-group
 
-submit: build
-	@"$(grader)" submit --make $(ARGS) $(call quoted,SUBMISSION) $(explained)
+grade watch hint trace report: build
+	@"$(grader)" $@ $(arguments)
 
-steps: build
-	@"$(grader)" steps
+example submit: build
+	@"$(grader)" $@ $(arguments) $(explained)
 
-mistakes: build
-	@"$(grader)" mistakes $(ARGS)
+new: build
+	@"$(grader)" new --make $(ARGS) "$(LANGUAGE)"
+
+steps mistakes: build
+	@"$(grader)" $@ --make $(ARGS)
+
+help:
+	@$(info $(HELP))exit 0
 
 live: build-lab
-	@"$(lab)" live $(ARGS) $(call quoted,SUBMISSION)
+	@"$(lab)" live $(arguments)
 
 lab: build-lab
-	@"$(lab)" page $(ARGS) $(call quoted,SUBMISSION)
-
-cluster: build-lab
-	@"$(lab)" cluster $(ARGS)
+	@"$(lab)" page $(arguments)
 
 member: build-lab
-	@"$(lab)" member $(ARGS) $(ID)
+	@"$(lab)" member --make $(ARGS) $(ID)
 
-describe offsets delete-group: build-lab
-	@"$(lab)" $@ $(ARGS)
+cluster describe offsets delete-group: build-lab
+	@"$(lab)" $@ --make $(ARGS)

@@ -50,8 +50,39 @@ type Command struct {
 	Run      func(ctx context.Context, std Streams, args []string) error
 }
 
-// Streams are where a command writes.
-type Streams struct{ Out, Err io.Writer }
+// Streams are where a command writes, and in which form it suggests other commands.
+type Streams struct {
+	Out, Err io.Writer
+
+	// Invocation is set by App.Run.
+	Invocation text.Invocation
+}
+
+// OwnFolder is the Args of a command that works on the student's own folder unless one is named. The
+// command finds the name in Streams.Invocation.Folder.
+const OwnFolder = "[DIR]"
+
+const keptAnnotation = "kept"
+
+// Keep marks flags that suggested commands repeat if the user has given them.
+func Keep(f *pflag.FlagSet, names ...string) {
+	for _, name := range names {
+		f.Lookup(name).Annotations = map[string][]string{keptAnnotation: {}}
+	}
+}
+
+// WithCommand returns err with a command to paste in a line of its own.
+func WithCommand(err error, command string) error { return fmt.Errorf("%w\n  %s", err, command) }
+
+// LabAdvice is an error that a command of the lab can resolve. App.Run prints the command below Text;
+// the other fields are the arguments of text.Invocation.LabCommand.
+type LabAdvice struct {
+	Text        string
+	Command, ID string
+	Flags       []string
+}
+
+func (a *LabAdvice) Error() string { return a.Text }
 
 // gcPercent saves a tenth of the processor time, and takes 30 MB more than the default.
 const gcPercent = 400
@@ -72,6 +103,9 @@ func (p App) Run(ctx context.Context, std Streams, args []string) (exitCode int)
 	if len(args) == 0 {
 		args = []string{"help"}
 	}
+
+	std.Invocation.Grader = p.programCommand("grader")
+	std.Invocation.Lab = p.programCommand("lab")
 
 	err := Try(func() error { return p.run(ctx, std, args[0], args[1:]) })
 	switch {
@@ -114,7 +148,7 @@ func (p App) run(ctx context.Context, std Streams, name string, args []string) e
 
 	i := slices.IndexFunc(p.Commands, func(c Command) bool { return c.Name == name })
 	if i < 0 {
-		return fmt.Errorf("there is no command %q; %s help lists them", name, p.Name)
+		return fmt.Errorf("there is no command %q; %s help lists them", name, p.self())
 	}
 	return p.runCommand(ctx, std, p.Commands[i], args)
 }
@@ -152,12 +186,17 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 	if c.Flags != nil {
 		c.Flags(f)
 	}
+	f.BoolVar(&std.Invocation.Make, "make", false, "suggest make commands")
+	f.MarkHidden("make") // Only the Makefile uses it.
 	f.Usage = func() {
 		text.WriteParagraphs(std.Out, strings.TrimSpace(p.Name+" "+c.Name+" "+c.Args)+": "+c.About, "")
 		const switchValues = "[=true|false]" // which pflag adds to every switch
 		blanks := text.Pad("", len(switchValues))
 		fmt.Fprintln(std.Out, strings.ReplaceAll(f.FlagUsagesWrapped(text.Columns), switchValues, blanks))
-		fmt.Fprintf(std.Out, "Examples:\n  %s\n", strings.Join(c.Examples, "\n  "))
+		fmt.Fprintln(std.Out, "Examples:")
+		for _, example := range c.Examples {
+			fmt.Fprintln(std.Out, "  "+p.self()+strings.TrimPrefix(example, p.Name))
+		}
 	}
 	if err := f.Parse(args); err != nil {
 		return err
@@ -166,7 +205,21 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 	isMissing := f.NArg() == 0 && c.Args != "" && c.Args[0] != '['
 	isTooMany := f.NArg() > 1 && !strings.Contains(c.Args, "...") || f.NArg() > 0 && c.Args == ""
 	if isMissing || isTooMany {
-		return fmt.Errorf("run it as: %s", strings.TrimSpace(p.Name+" "+c.Name+" [flags] "+c.Args))
+		return fmt.Errorf("run it as: %s", strings.TrimSpace(p.self()+" "+c.Name+" [flags] "+c.Args))
 	}
-	return c.Run(ctx, std, f.Args())
+
+	if c.Args == OwnFolder {
+		std.Invocation.Folder = f.Arg(0)
+	}
+	f.Visit(func(flag *pflag.Flag) {
+		if _, isKept := flag.Annotations[keptAnnotation]; isKept {
+			std.Invocation.Flags = append(std.Invocation.Flags, "--"+flag.Name+"="+flag.Value.String())
+		}
+	})
+
+	err := c.Run(ctx, std, f.Args())
+	if advice, ok := errors.AsType[*LabAdvice](err); ok {
+		return WithCommand(err, std.Invocation.LabCommand(advice.Command, advice.ID, advice.Flags...))
+	}
+	return err
 }

@@ -91,7 +91,9 @@ func (p *Progress) IsVisible() bool { return p.out != io.Discard }
 
 // CanErase reports whether w is a terminal on which text can be erased and
 // replaced. The one in Emacs only prints what it gets.
-func CanErase(w io.Writer) bool { return isTerminal(w) && os.Getenv("TERM") != "dumb" }
+func CanErase(w io.Writer) bool {
+	return isTerminal(w) && os.Getenv("TERM") != "dumb" && enableEscapes(w.(*os.File))
+}
 
 func isTerminal(w io.Writer) bool {
 	f, ok := w.(*os.File)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
@@ -42,21 +43,35 @@ func (p App) printVersion(w io.Writer) error {
 	return err
 }
 
-// Invocation returns what to type to start this program again. mainPackage is its folder,
-// in case go run has started it.
-func Invocation(mainPackage string) string {
+// mainPackages are the folders of Muster's two programs.
+var mainPackages = map[string]string{"grader": "./grader", "lab": "./grader/lab"}
+
+// self returns what to type to start this program again.
+func (p App) self() string { return p.programCommand(p.Name) }
+
+// programCommand returns what to type to start one of Muster's two programs, or "" if that is not
+// installed beside this one.
+func (p App) programCommand(name string) string {
 	const separator = string(filepath.Separator)
 
-	name := os.Args[0]
-	if strings.Contains(name, separator+"go-build") {
-		return "go run " + mainPackage
+	file := os.Args[0]
+	if strings.Contains(file, separator+"go-build") {
+		return "go run " + mainPackages[name]
+	}
+
+	if name != p.Name {
+		dir, _ := filepath.Split(file)
+		file = dir + name
+		if _, err := exec.LookPath(file); err != nil {
+			return ""
+		}
 	}
 
 	// PowerShell passes the whole path, but would not run that in quotes.
 	if here, err := os.Getwd(); err == nil {
-		if below, ok := strings.CutPrefix(name, here+separator); ok {
-			name = "." + separator + below
+		if below, ok := strings.CutPrefix(file, here+separator); ok {
+			file = "." + separator + below
 		}
 	}
-	return text.QuoteArgument(name)
+	return text.ShellPath(file)
 }

@@ -21,6 +21,7 @@ func App() cli.App {
 			defineWatch(),
 			defineHint(),
 			defineTrace(),
+			defineReport(),
 			defineNew(),
 			defineExample(),
 			defineSubmit(),

@@ -4,19 +4,21 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
 func defineExample() cli.Command {
 	return cli.Command{
 		Name:  "example",
-		Args:  "[FILE]",
+		Args:  cli.OwnFolder,
 		About: "check your own tests, and suggest the next one",
 		Run:   runExample,
 		Examples: []string{
@@ -28,10 +30,13 @@ func defineExample() cli.Command {
 
 // runExample tells a student whether the examples in a file expect the correct
 // answers, and which example to write next.
-func runExample(_ context.Context, std cli.Streams, args []string) error {
-	file := "starter/examples.feature"
-	if len(args) == 1 {
-		file = args[0]
+func runExample(_ context.Context, std cli.Streams, _ []string) error {
+	file, err := findFolder(std)
+	if err != nil {
+		return err
+	}
+	if info, err := os.Stat(file); err == nil && info.IsDir() {
+		file = filepath.ToSlash(filepath.Join(file, submission.ExamplesFile))
 	}
 	content, err := os.ReadFile(file)
 	if err != nil {
@@ -41,6 +46,8 @@ func runExample(_ context.Context, std cli.Streams, args []string) error {
 	examples, faults := scenario.ParseExamples(file, content)
 	if len(faults) > 0 {
 		fmt.Fprintf(std.Out, "Your examples cannot be used yet:\n  %s\n", text.Escape(faults[0].Error()))
+		std.Invocation.Folder = ""
+		fmt.Fprintf(std.Out, "To see every step with an example:\n  %s\n", std.Invocation.Command("steps"))
 		return cli.ErrWrong
 	}
 

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,21 +13,22 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student/submission"
 )
 
 func defineGrade() cli.Command {
 	c := &gradeCommand{}
 	return cli.Command{
 		Name:  "grade",
-		Args:  "DIR",
-		About: "grade one submission",
+		Args:  cli.OwnFolder,
+		About: "grade your program, or the one in DIR",
 		Flags: c.addFlags,
 		Run:   c.run,
 		Examples: []string{
-			"grader grade starter",
+			"grader grade",
 			"grader grade --json result.json solution",
 			"grader grade --junit junit.xml --disclose mistakes solution",
-			`grader grade --scenario "Seven partitions" starter`,
+			`grader grade --scenario "Seven partitions"`,
 		},
 	}
 }
@@ -42,33 +44,48 @@ type gradeCommand struct {
 func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.settings.addFlags(f)
 	g.outputs.addFlags(f)
-	g.addCIFlags(f)
 	f.BoolVar(&g.untrusted, untrustedFlag, false,
 		"as in class: grade only source code, and only where it cannot read the course")
 	g.trust.addFlags(f)
 }
 
-func (g *gradeCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	r, err := g.gradeJob(ctx, std, args[0])
+func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	if g.untrusted || g.disclose != report.Full { // Others read the output, and the seed may be secret.
+		std.Invocation.Flags = nil
+	}
+
+	r, err := g.gradeJob(ctx, std)
+
+	// A platform must not find the result of an earlier run.
+	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
+		return cmp.Or(g.save(severalFoldersReport(several)), err)
+	}
 	switch {
-	case r == nil: // a platform must not find the result of an earlier run
-		return errors.Join(err, g.saveForPlatforms(report.AfterError(args[0])))
+	case r == nil:
+		return errors.Join(err, g.saveForPlatforms(report.AfterError(cmp.Or(std.Invocation.Folder, "."))))
 	case err == nil && r.Verdict != report.Pass:
 		return cli.ErrWrong
 	}
 	return err
 }
 
-func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams, path string) (*report.Report, error) {
+func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.Report, error) {
 	if g.trust != (trust{}) && !g.untrusted {
 		return nil, fmt.Errorf("--%s and --%s need --%s", scriptsFlag, unsafeFlag, untrustedFlag)
 	}
+	if g.untrusted && std.Invocation.Folder == "" {
+		return nil, fmt.Errorf("--%s needs the folder or archive to grade", untrustedFlag)
+	}
 
+	path, err := findFolder(std)
+	if err != nil {
+		return nil, err
+	}
 	ctx, job, err := class.ReceiveJob(ctx)
 	if err != nil {
 		return nil, err
 	}
-	course, err := g.startJob(job, path)
+	course, err := g.startJob(job, std.Invocation.Folder)
 	if err != nil {
 		return nil, err
 	}
@@ -80,17 +97,21 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams, path strin
 		g.SourceOnly = !g.trust.allowsScripts
 	}
 
+	g.chooseMode()
 	r, err := g.grade(ctx, std, path, course)
 	if r == nil {
 		return nil, err
 	}
+
+	if !g.untrusted && !g.quiet {
+		r.PageCommand = std.Invocation.Command("report")
+		savePage("", r.Disclosed(g.disclose)) // Nobody has asked for the page, so it may fail, as in a read-only folder.
+	}
 	return r, errors.Join(err, g.write(std, r)) // the score is shown and saved even if something failed
 }
 
-// grade grades a submission as the outputs need it. The report is nil only if there is an error.
-func (g *gradeCommand) grade(
-	ctx context.Context, std cli.Streams, path string, c grading.Loader,
-) (*report.Report, error) {
+// chooseMode sets the mode and the tracing that the outputs need.
+func (g *gradeCommand) chooseMode() {
 	if g.needsScore() {
 		g.Mode = grading.Final
 	}
@@ -100,9 +121,4 @@ func (g *gradeCommand) grade(
 	case !g.quiet, g.page() != "":
 		g.Tracing = explain.TraceSymptoms
 	}
-
-	progress := cli.NewProgress(std.Err)
-	defer progress.Done()
-	g.Progress = progress.Start
-	return grading.Grade(ctx, path, c, g.Settings)
 }

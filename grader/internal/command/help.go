@@ -9,19 +9,21 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
-	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 )
 
 func defineHint() cli.Command {
 	c := &helpCommand{write: report.WriteHint}
 	return cli.Command{
-		Name:     "hint",
-		Args:     "DIR",
-		About:    "work out the expected answer to the failing case",
-		Flags:    c.addFlags,
+		Name:  "hint",
+		Args:  cli.OwnFolder,
+		About: "work out the expected answer to the failing case",
+		Flags: func(f *pflag.FlagSet) {
+			c.addTestFlags(f)
+			c.addSelectionFlags(f)
+		},
 		Run:      c.run,
-		Examples: []string{"grader hint starter"},
+		Examples: []string{"grader hint"},
 	}
 }
 
@@ -30,11 +32,38 @@ func defineTrace() cli.Command {
 	c.Tracing = explain.TraceAll
 	return cli.Command{
 		Name:     "trace",
-		Args:     "DIR",
+		Args:     cli.OwnFolder,
 		About:    "trace your code on the failing case",
-		Flags:    c.addFlags,
+		Flags:    c.addTestFlags,
 		Run:      c.run,
-		Examples: []string{"grader trace starter"},
+		Examples: []string{"grader trace"},
+	}
+}
+
+func defineReport() cli.Command {
+	c := &helpCommand{write: inBrowser("")}
+	c.Tracing = explain.TraceAll
+	return cli.Command{
+		Name:     "report",
+		Args:     cli.OwnFolder,
+		About:    "open the report in a browser",
+		Flags:    c.addTestFlags,
+		Run:      c.run,
+		Examples: []string{"grader report"},
+	}
+}
+
+// A view shows a report, or a part of it.
+type view = func(io.Writer, *report.Report, report.Style) error
+
+// inBrowser returns the view that saves a page with savePage, and opens it.
+func inBrowser(page string) view {
+	return func(w io.Writer, r *report.Report, _ report.Style) error {
+		address, err := savePage(page, r)
+		if err != nil {
+			return err
+		}
+		return cli.ShowPage(w, address)
 	}
 }
 
@@ -42,30 +71,25 @@ func defineTrace() cli.Command {
 // deterministic, so that is the problem which the student has just seen.
 type helpCommand struct {
 	settings
-	audience
-	write func(io.Writer, *report.Report, report.Style) error
+	write view
 }
 
-func (h *helpCommand) addFlags(f *pflag.FlagSet) {
-	h.settings.addFlags(f)
-	h.audience.addFlags(f)
-}
-
-func (h *helpCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	course, err := h.start(args[0])
+func (h *helpCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	dir, err := findFolder(std)
+	if err != nil {
+		return err
+	}
+	course, err := h.start(std.Invocation.Folder)
 	if err != nil {
 		return err
 	}
 
-	progress := cli.NewProgress(std.Err)
-	h.Progress = progress.Start
-	r, err := grading.Grade(ctx, args[0], course, h.Settings)
-	progress.Done()
+	r, err := h.grade(ctx, std, dir, course)
 	if r == nil {
 		return err
 	}
 
-	if err := errors.Join(err, h.write(std.Out, r.Disclosed(h.disclose), h.style(std.Out))); err != nil {
+	if err := errors.Join(err, h.write(std.Out, r, styleFor(std))); err != nil {
 		return err
 	}
 	if !r.HasRun() {

@@ -37,7 +37,7 @@ func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 	for _, id := range ids {
 		m, ok := mistake.ByID(id)
 		if !ok {
-			return fmt.Errorf("there is no mistake %q; grader mistakes lists them", id)
+			return fmt.Errorf("there is no mistake %q; %s lists them", id, std.Invocation.Command("mistakes"))
 		}
 
 		explained := explain.Describe(m)

@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -15,7 +17,6 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
@@ -24,7 +25,7 @@ func defineNew() cli.Command {
 	c := &newCommand{}
 	return cli.Command{
 		Name:  "new",
-		Args:  "LANGUAGE",
+		Args:  "[LANGUAGE]",
 		About: "create a starter: python, javascript, java or go",
 		Flags: c.addFlags,
 		Run:   c.run,
@@ -36,22 +37,25 @@ func defineNew() cli.Command {
 
 // newCommand creates a folder with the starter of a language.
 type newCommand struct {
-	out      string
-	fromMake bool
+	out string
 }
 
 func (n *newCommand) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&n.out, "out", "", "the folder to create (default: starter-LANGUAGE)")
-	addMakeFlag(f, &n.fromMake)
 }
 
 func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) error {
-	language, err := submission.ParseLanguage(args[0])
+	language, err := submission.ParseLanguage(strings.Join(args, ""))
 	if err != nil {
-		return err
+		return withNewCommands(err, std.Invocation)
 	}
 
-	dir := cmp.Or(n.out, "starter-"+strings.ToLower(language.String()))
+	dir := language.StarterFolder()
+	if others := submission.StarterFolders(); others != nil {
+		dir = path.Join(path.Dir(others[0]), dir)
+	}
+	dir = path.Clean(filepath.ToSlash(cmp.Or(n.out, dir)))
+
 	if err := os.Mkdir(dir, 0o755); errors.Is(err, fs.ErrExist) {
 		return fmt.Errorf("%s is already there; work in it, or rename it first", dir)
 	} else if err != nil {
@@ -63,11 +67,26 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 		}
 	}
 
+	return printFirstStep(std, language, dir)
+}
+
+// printFirstStep says how to begin in a new folder.
+func printFirstStep(std cli.Streams, language submission.Language, dir string) error {
 	function, file := language.Function(group.Decode)
-	style := report.Style{Program: cli.Invocation("./grader"), Make: n.fromMake}
 	s := text.NewScreen(cli.StyleFor(std.Out))
-	s.Wrap("", fmt.Sprintf("%s is ready. Read %s, and begin with %s in %s. To see your next step:",
-		dir, explain.Exercise, function, file))
-	s.Paste(style.Command("grade", dir))
+	s.Wrap("", fmt.Sprintf("%s is ready. Read %s, and begin with %s in %s.",
+		dir, explain.Exercise, function, path.Join(dir, file)))
+	s.Gap()
+
+	if !slices.Contains(submission.StarterFolders(), dir) {
+		std.Invocation.Folder = dir
+	} else if commands := submission.HowToChoose(dir); commands != "" {
+		s.Wrap("", "You have already written code in another folder. Muster grades that code until you put it aside.")
+		s.Indent("", commands)
+		s.Gap()
+	}
+
+	s.Line("To see your next step whenever you save:")
+	s.Indent("  ", std.Invocation.Command("watch"))
 	return s.Print(std.Out)
 }

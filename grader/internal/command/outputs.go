@@ -13,25 +13,9 @@ import (
 	"muster/grader/internal/report"
 )
 
-// audience are the flags that say who reads a report.
-type audience struct {
-	disclose report.Disclosure
-	fromMake bool
-}
-
-func (a *audience) addFlags(f *pflag.FlagSet) {
-	a.disclose = report.Full
-	f.Func("disclose", "the `level` of detail, where others can read it: full, which is the default; "+
-		"mistakes (no inputs, no answers, nothing that the program printed); or counts", a.disclose.Set)
-	addMakeFlag(f, &a.fromMake)
-}
-
-func (a *audience) style(w io.Writer) report.Style {
-	return report.Style{
-		Style:   cli.StyleFor(w),
-		Program: cli.Invocation("./grader"),
-		Make:    a.fromMake,
-	}
+// styleFor returns how to print a report for the user.
+func styleFor(std cli.Streams) report.Style {
+	return report.Style{Style: cli.StyleFor(std.Out), Invocation: std.Invocation}
 }
 
 // format is a kind of file that a flag can name.
@@ -43,7 +27,10 @@ type format struct {
 	forPlatform bool // a program reads it, and takes the score from it
 }
 
-const pageFlag = "html"
+const (
+	pageFlag = "html"
+	allUsage = "show every rule, and every problem in full"
+)
 
 var formats = []format{
 	{flag: "json", write: report.WriteJSON, forPlatform: true,
@@ -55,27 +42,24 @@ var formats = []format{
 
 // outputs are the places that a result is written to.
 type outputs struct {
-	audience
-	files  map[string]*string // by the flag of the format; "" if it was not given
-	quiet  bool
-	github bool
-	all    bool
-
-	isWatching bool
+	disclose report.Disclosure
+	files    map[string]*string // by the flag of the format; "" if it was not given
+	quiet    bool
+	github   bool
+	all      bool
 }
 
 func (o *outputs) addFlags(f *pflag.FlagSet) {
-	o.audience.addFlags(f)
+	o.disclose = report.Full
+	f.Func("disclose", "the `level` of detail, where others can read it: full, which is the default; "+
+		"mistakes (no inputs, no answers, nothing that the program printed); or counts", o.disclose.Set)
+
 	o.files = map[string]*string{}
 	for _, format := range formats {
 		o.files[format.flag] = f.String(format.flag, "", "write the result to this `file` "+format.about)
 	}
 
-	f.BoolVar(&o.all, "all", false, "show every rule, and every problem in full")
-}
-
-// addCIFlags adds the flags for a run that nobody watches.
-func (o *outputs) addCIFlags(f *pflag.FlagSet) {
+	f.BoolVar(&o.all, "all", false, allUsage)
 	f.BoolVar(&o.quiet, "quiet", false, "print one line instead of the report")
 	f.BoolVar(&o.github, "github", os.Getenv("GITHUB_ACTIONS") == "true",
 		"print annotations for GitHub Actions and write the summary of the step (default: on there)")
@@ -89,23 +73,13 @@ func (o *outputs) needsScore() bool {
 	return slices.ContainsFunc(formats, func(f format) bool { return f.forPlatform && *o.files[f.flag] != "" })
 }
 
-// addMakeFlag adds the flag with which the Makefile asks for reports that suggest
-// make commands.
-func addMakeFlag(f *pflag.FlagSet, fromMake *bool) {
-	f.BoolVar(fromMake, "make", false, "suggest make commands, not grader commands")
-	f.MarkHidden("make")
-}
-
 // write writes the result to every output. If one fails, the others are still written.
 func (o *outputs) write(std cli.Streams, r *report.Report) error {
-	style := o.style(std.Out)
-	saveErr := o.save(r)
-	if saveErr == nil {
-		style.Page = o.page()
-	}
+	style := styleFor(std)
+	style.All = o.all
 
 	shown := r.Disclosed(o.disclose)
-	errs := []error{saveErr, o.show(std.Out, shown, style)}
+	errs := []error{o.save(r), o.show(std.Out, shown, style)}
 	if o.github {
 		errs = append(errs,
 			cli.Try(func() error { return report.WriteGitHub(std.Out, shown) }),
@@ -114,13 +88,8 @@ func (o *outputs) write(std cli.Streams, r *report.Report) error {
 	return errors.Join(errs...)
 }
 
-// save writes the files that the flags name. A student writes the same page again and again, by
-// make or by watch, so then it follows the later versions while it is open.
+// save writes the files that the flags name.
 func (o *outputs) save(r *report.Report) error {
-	if o.fromMake || o.isWatching {
-		r.Follow = report.NewFollow(o.page())
-	}
-
 	shown := r.Disclosed(o.disclose)
 	var errs []error
 	for _, format := range formats {
@@ -136,10 +105,7 @@ func (o *outputs) save(r *report.Report) error {
 			errs = append(errs, fmt.Errorf("--%s: %w", format.flag, err))
 		}
 	}
-	if errs != nil {
-		return errors.Join(errs...)
-	}
-	return r.Follow.Announce()
+	return errors.Join(errs...)
 }
 
 // saveForPlatforms writes only the files that a platform reads.
@@ -158,16 +124,13 @@ func (o *outputs) show(w io.Writer, shown *report.Report, style report.Style) er
 	if o.quiet {
 		return report.WriteQuiet(w, shown)
 	}
-
-	saveReplay(shown)
-	return report.Safely(shown, func(r *report.Report) error { return report.WriteTerminal(w, r, style) })
+	return showReport(w, shown, style)
 }
 
-func (o *outputs) style(w io.Writer) report.Style {
-	style := o.audience.style(w)
-	style.All = o.all
-	style.HasKeys = o.isWatching
-	return style
+// showReport prints a report for a person, and saves its failing case for the replay.
+func showReport(w io.Writer, shown *report.Report, style report.Style) error {
+	saveReplay(shown)
+	return report.Safely(shown, func(r *report.Report) error { return report.WriteTerminal(w, r, style) })
 }
 
 // appendSummary appends to the summary of a GitHub step. It does nothing if

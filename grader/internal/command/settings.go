@@ -1,6 +1,7 @@
 package command
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -9,8 +10,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/class"
+	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 )
@@ -25,7 +28,16 @@ type settings struct {
 	seedOption *pflag.Flag
 }
 
+// addFlags adds all flags of the settings.
 func (s *settings) addFlags(f *pflag.FlagSet) {
+	s.addTestFlags(f)
+	s.addSelectionFlags(f)
+	f.StringVar(&s.sandbox, sandboxFlag, "", "refuse to run below this sandbox level: full, restricted or portable")
+}
+
+// addTestFlags adds the flags that choose the tests and their limits. Every command that grades has
+// them, so that it can show the same failing case as the command before.
+func (s *settings) addTestFlags(f *pflag.FlagSet) {
 	f.StringVar(&s.sources.Features, featuresFlag, "",
 		"the `folder` of the course (default: features, here or beside the grader's folder .bin)")
 	f.StringVar(&s.sources.Golden, goldenFlag, "",
@@ -33,14 +45,18 @@ func (s *settings) addFlags(f *pflag.FlagSet) {
 	f.Uint64Var(&s.sources.Seed, seedFlag, 0,
 		"the seed of the random tests; or set $"+class.SeedVariable)
 	s.seedOption = f.Lookup(seedFlag)
-	f.StringVar(&s.only.Name, scenarioFlag, "",
-		"run only the tests with this in their name, or at this file or file:line")
-	f.StringVar(&s.only.Tags, tagFlag, "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
 
 	s.Limits = student.DefaultLimits()
 	f.DurationVar(&s.Limits.Request, "test-timeout", s.Limits.Request, "time limit for one answer")
 	f.DurationVar(&s.Limits.Rule, "rule-timeout", s.Limits.Rule, "time limit for all answers of one rule")
-	f.StringVar(&s.sandbox, sandboxFlag, "", "refuse to run below this sandbox level: full, restricted or portable")
+	cli.Keep(f, featuresFlag, goldenFlag, seedFlag, "test-timeout", "rule-timeout")
+}
+
+// addSelectionFlags adds the flags that leave out tests.
+func (s *settings) addSelectionFlags(f *pflag.FlagSet) {
+	f.StringVar(&s.only.Name, scenarioFlag, "",
+		"run only the tests with this in their name, or at this file or file:line")
+	f.StringVar(&s.only.Tags, tagFlag, "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
 }
 
 const scenarioFlag, tagFlag = "scenario", "tag"
@@ -69,7 +85,7 @@ func (s *settings) prepare(submission string) (*course.Course, error) {
 }
 
 // start checks the settings, finds the best sandbox, and begins to load the course. submission is
-// the path of the students' work, or "".
+// the path of the students' work, if the user has named it.
 func (s *settings) start(submission string) (grading.Loader, error) {
 	s.sources.Submission = submission
 	if s.Limits.Request <= 0 || s.Limits.Rule <= 0 {
@@ -97,6 +113,16 @@ func (s *settings) start(submission string) (grading.Loader, error) {
 	self, _ := os.Executable() // it knows every answer
 	s.Limits.Sandbox.Hide(append(s.sources.Paths(), self)...)
 	return load, nil
+}
+
+// grade is grading.Grade, with its progress on the terminal. The report is nil only if there is an error.
+func (s *settings) grade(ctx context.Context, std cli.Streams, path string, c grading.Loader) (*report.Report, error) {
+	progress := cli.NewProgress(std.Err)
+	defer progress.Done()
+
+	s.Progress = progress.Start
+	r, err := grading.Grade(ctx, path, c, s.Settings)
+	return r, offerLanguages(err, path, std.Invocation)
 }
 
 func (s *settings) loadCourse() (*course.Course, error) {

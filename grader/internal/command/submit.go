@@ -22,12 +22,12 @@ func defineSubmit() cli.Command {
 	c := &submitCommand{}
 	return cli.Command{
 		Name:  "submit",
-		Args:  "DIR",
+		Args:  cli.OwnFolder,
 		About: "write the zip to hand in, and grade it as in class",
 		Flags: c.addFlags,
 		Run:   c.run,
 		Examples: []string{
-			"grader submit starter",
+			"grader submit",
 		},
 	}
 }
@@ -35,7 +35,6 @@ func defineSubmit() cli.Command {
 // submitCommand packs a program, and grades what it has packed.
 type submitCommand struct {
 	settings
-	fromMake      bool
 	out           string
 	allowsScripts bool
 }
@@ -43,29 +42,34 @@ type submitCommand struct {
 func (s *submitCommand) addFlags(f *pflag.FlagSet) {
 	s.settings.addFlags(f)
 	hideSelection(f)
-	addMakeFlag(f, &s.fromMake)
 	f.StringVar(&s.out, "out", submission.ZipFile, "write the zip to this `file`")
 	f.BoolVar(&s.allowsScripts, scriptsFlag, false, "your instructor also grades programs with a run script")
 }
 
-func (s *submitCommand) run(ctx context.Context, std cli.Streams, args []string) error {
+func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	if err := s.checkWholeCourse(); err != nil {
 		return err
 	}
-	load, err := s.start(args[0])
+	dir, err := findFolder(std)
+	if err != nil {
+		return err
+	}
+	load, err := s.start(std.Invocation.Folder)
 	if err != nil {
 		return err
 	}
 
 	screen := text.NewScreen(cli.StyleFor(std.Out))
-	work, err := s.read(args[0])
+	work, err := s.read(dir)
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		screen.Wrap("", "Nothing to hand in: "+missing.Reason+".")
 		if _, err := os.Stat(s.out); err == nil {
 			screen.Wrap("", s.out+" is from an earlier run, and has not changed.")
 		}
 		if work != nil {
-			s.offerScripts(screen, args[0])
+			screen.Gap()
+			screen.Line("Remove run if you do not need it. If your instructor allows run scripts, use:")
+			screen.Paste("  " + std.Invocation.Command("submit", "--"+scriptsFlag))
 		}
 		return cmp.Or(screen.Print(std.Out), cli.ErrWrong)
 	} else if err != nil {
@@ -75,16 +79,13 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, args []string)
 		return err
 	}
 
-	progress := cli.NewProgress(std.Err)
-	s.Progress = progress.Start
 	s.Mode = grading.Final
-	r, err := grading.Grade(ctx, s.out, load, s.Settings)
-	progress.Done()
+	r, err := s.grade(ctx, std, s.out, load)
 	if r == nil {
 		return fmt.Errorf("%s is written, but could not be tested: %w", s.out, err)
 	}
 
-	s.describe(screen, work, r, args[0])
+	s.describe(screen, work, r, std.Invocation)
 	if err := errors.Join(err, screen.Print(std.Out)); err != nil || r.Verdict == report.Pass {
 		return err
 	}
@@ -101,32 +102,15 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	case work.Packed && strings.Contains(work.Dir, filepath.Base(s.out)):
 		return nil, &submission.NoProgram{Reason: "that program is packed already. Name its folder instead"}
 	case work.IsUntouched():
-		reason := text.EscapeLine(dir) + " has no work of yours yet. If you work in another folder, name it, as in: "
-		return nil, &submission.NoProgram{Reason: reason + s.command("submit", "starter-python")}
+		return nil, &submission.NoProgram{Reason: text.EscapeLine(dir) + " has no work of yours yet"}
 	case !s.allowsScripts:
 		return work, work.RefuseScripts()
 	}
 	return work, nil
 }
 
-func (s *submitCommand) command(name, dir string) string {
-	return report.Style{Program: cli.Invocation("./grader"), Make: s.fromMake}.Command(name, dir)
-}
-
-// offerScripts shows the command that packs a program with a run script.
-func (s *submitCommand) offerScripts(screen *text.Screen, dir string) {
-	flag := "--" + scriptsFlag
-	if s.fromMake {
-		flag = "ARGS=" + flag
-	}
-
-	screen.Gap()
-	screen.Line("Remove run if you do not need it. If your instructor allows run scripts, use:")
-	screen.Paste("  " + s.command("submit", dir) + " " + flag)
-}
-
 // describe says what is in the zip file, what it scores, and what to do.
-func (s *submitCommand) describe(screen *text.Screen, work *submission.Submission, r *report.Report, dir string) {
+func (s *submitCommand) describe(screen *text.Screen, work *submission.Submission, r *report.Report, in text.Invocation) {
 	const maxNames = 3 * text.Columns
 
 	names := text.Truncate(text.EscapeLine(strings.Join(work.Files.Names(), ", ")), maxNames)
@@ -152,7 +136,7 @@ func (s *submitCommand) describe(screen *text.Screen, work *submission.Submissio
 		screen.Wrap("", r.Next)
 		screen.Indent("  ", r.Build.Output)
 		screen.Line("To see what to fix:")
-		screen.Paste("  " + s.command("grade", dir))
+		screen.Paste("  " + in.Command("grade"))
 	}
 	screen.Gap()
 	screen.Line("If you have uploaded other files before, remove them.")

@@ -8,27 +8,28 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student/submission"
 )
 
 func defineWatch() cli.Command {
 	c := &watchCommand{}
 	return cli.Command{
 		Name:  "watch",
-		Args:  "DIR",
+		Args:  cli.OwnFolder,
 		About: "grade again whenever a file is saved",
 		Flags: c.addFlags,
 		Run:   c.run,
 		Examples: []string{
-			"grader watch starter",
+			"grader watch",
 		},
 	}
 }
@@ -36,37 +37,42 @@ func defineWatch() cli.Command {
 // watchCommand grades a submission again whenever one of its files, or one of the course,
 // is saved.
 type watchCommand struct {
-	gradeCommand
+	settings
+	page string
+	all  bool
+
 	std  cli.Streams
-	last *report.Report // of the last run of a program that could be asked
+	last *report.Report // It is the report of the last program that has run.
 }
 
 func (w *watchCommand) addFlags(f *pflag.FlagSet) {
-	w.settings.addFlags(f)
-	w.outputs.addFlags(f)
+	w.addTestFlags(f)
+	w.addSelectionFlags(f)
+	f.StringVar(&w.page, pageFlag, "", "write the page to this `file` (default: .bin/report.html)")
+	f.BoolVar(&w.all, "all", false, allUsage)
 }
 
 // run grades the newest files until ctx ends. If they change while they are graded, that
 // run is stopped.
-func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	dir := args[0]
-	course, err := w.prepare(dir)
+func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	named := std.Invocation.Folder
+	course, err := w.prepare(named)
 	if err != nil {
 		return err
 	}
-	if _, err := os.Stat(dir); err != nil {
+	if _, err := os.Stat(named); named != "" && err != nil {
 		return err
+	} else if named == "" && submission.StarterFolders() == nil {
+		return submission.ErrNoFolder
 	}
 
 	w.std = std
-	w.isWatching = true
-	keys := cli.NewKeyboard(os.Stdin)
-	watched := watchedFiles{dirs: []string{dir, course.Features, course.Golden}}
-	for _, output := range w.files {
-		if absolute, err := filepath.Abs(*output); err == nil {
-			watched.except = append(watched.except, absolute)
-		}
+	w.Tracing = explain.TraceSymptoms
+	if w.all {
+		w.Tracing = explain.TraceAll
 	}
+	keys := cli.NewKeyboard(os.Stdin)
+	watched := watchedFiles{named: named, course: []string{course.Features, course.Golden}, page: w.page}
 
 	for ctx.Err() == nil {
 		unchanged, stop := context.WithCancel(ctx)
@@ -76,7 +82,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 			stop()
 		}()
 
-		r, err := w.gradeAndShow(unchanged, dir)
+		r, err := w.gradeAndShow(unchanged)
 		if err != nil && unchanged.Err() == nil {
 			fmt.Fprintln(std.Err, "grader watch:", err)
 		}
@@ -89,21 +95,29 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, args []string) 
 }
 
 // gradeAndShow grades the submission, and prints the report. Then it traces the program and writes
-// the files, so the page always has the listing, even if the terminal shows none.
-func (w *watchCommand) gradeAndShow(ctx context.Context, dir string) (*report.Report, error) {
+// the page, so the page always has the listing, even if the terminal shows none.
+func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error) {
+	dir, err := submission.FindFolder(w.std.Invocation.Folder)
+	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
+		w.clear()
+		_, saveErr := savePage(w.page, severalFoldersReport(several))
+		return nil, errors.Join(printChoice(w.std, several), saveErr)
+	} else if err != nil {
+		return nil, err
+	}
+
 	r, gradeErr := w.grade(ctx, w.std, dir, w.loadCourse)
 	if r == nil {
 		return nil, gradeErr
 	}
 
 	w.clear()
-	shown := r.Disclosed(w.disclose)
-	showErr := w.show(w.std.Out, shown, w.watchStyle())
+	showErr := showReport(w.std.Out, r, w.style())
 	if r.HasRun() {
-		if w.last != nil {
-			report.WriteChanges(w.std.Out, w.last, shown, w.watchStyle())
+		if w.last != nil && w.last.Submission == r.Submission {
+			report.WriteChanges(w.std.Out, w.last, r, w.style())
 		}
-		w.last = shown
+		w.last = r
 	}
 
 	progress := cli.NewProgress(w.std.Err)
@@ -114,12 +128,14 @@ func (w *watchCommand) gradeAndShow(ctx context.Context, dir string) (*report.Re
 		return nil, ctx.Err()
 	}
 
-	return r, errors.Join(gradeErr, showErr, traceErr, w.save(r))
+	_, saveErr := savePage(w.page, r)
+	return r, errors.Join(gradeErr, showErr, traceErr, saveErr)
 }
 
-func (w *watchCommand) watchStyle() report.Style {
-	style := w.style(w.std.Out)
-	style.Page = w.page()
+func (w *watchCommand) style() report.Style {
+	style := styleFor(w.std)
+	style.All = w.all
+	style.HasKeys = true
 	return style
 }
 
@@ -130,30 +146,32 @@ func (w *watchCommand) clear() {
 	}
 }
 
-// views are what the keys show.
-var views = map[byte]func(io.Writer, *report.Report, report.Style) error{
-	'h': report.WriteHint,
-	't': report.WriteTrace,
-	'r': report.WriteTerminal,
-}
-
 // offerHelp shows views of a report, which may be nil, until ctx ends or the student quits.
 func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *report.Report) (quit bool) {
+	views := map[byte]view{
+		'h': report.WriteHint,
+		't': report.WriteTrace,
+		'r': report.WriteTerminal,
+		'b': inBrowser(w.page),
+	}
+
 	for ctx.Err() == nil {
 		end, later := "\n", ""
 		if cli.CanErase(w.std.Out) { // a newline would scroll a full screen
 			end, later = later, end
 		}
-		fmt.Fprint(w.std.Out, "Watching. Save to grade again, or press: h hint, t trace, r report, q quit", end)
-		key := keys.Wait(ctx, "htrq")
+		fmt.Fprint(w.std.Out, "Watching. Save a file, or press: h hint, t trace, r report, b browser, q quit", end)
+		key := keys.Wait(ctx, "htrbq")
 		fmt.Fprint(w.std.Out, later)
 
 		if key == 'q' || key == cli.Interrupt {
 			return true
 		}
 		if write := views[key]; write != nil && r != nil {
-			w.clear()
-			show := func() error { return write(w.std.Out, r.Disclosed(w.disclose), w.watchStyle()) }
+			if key != 'b' { // The address of the page is added to the report.
+				w.clear()
+			}
+			show := func() error { return write(w.std.Out, r, w.style()) }
 			if err := cli.Try(show); err != nil {
 				fmt.Fprintln(w.std.Err, "grader watch:", err)
 			}
@@ -167,8 +185,9 @@ const lookEvery = 100 * time.Millisecond
 // watchedFiles are the files in some folders and below them. Hidden ones are left out, because many
 // editors keep their own files there.
 type watchedFiles struct {
-	dirs   []string
-	except []string // absolute paths of the grader's own output, which would start the next run
+	named  string   // It is the submission that the user has named, or "" for all starter folders.
+	course []string // These are the folders of the course.
+	page   string   // The grader writes this file, which must not start the next run.
 }
 
 // waitForChange returns when the files are no longer those in the list, or when ctx ends. It
@@ -181,16 +200,16 @@ func (w watchedFiles) waitForChange(ctx context.Context, list string) {
 
 // list returns the names, sizes and times of the files.
 func (w watchedFiles) list() string {
+	dirs := []string{w.named}
+	if w.named == "" { // The student may create another starter at any time.
+		dirs = submission.StarterFolders()
+	}
+
 	var list strings.Builder
-	for _, dir := range w.dirs {
+	for _, dir := range append(dirs, w.course...) {
 		w.listFolder(&list, dir)
 	}
 	return list.String()
-}
-
-func (w watchedFiles) isOutput(file string) bool {
-	absolute, _ := filepath.Abs(file)
-	return slices.Contains(w.except, absolute)
 }
 
 func (w watchedFiles) listFolder(list io.Writer, dir string) {
@@ -204,8 +223,8 @@ func (w watchedFiles) listFolder(list io.Writer, dir string) {
 			}
 			return nil
 		}
-		if info, err := entry.Info(); err == nil && !entry.IsDir() && !w.isOutput(filepath.Join(dir, path)) {
-			fmt.Fprintln(list, path, info.Size(), info.ModTime())
+		if info, err := entry.Info(); err == nil && !entry.IsDir() && entry.Name() != filepath.Base(w.page) {
+			fmt.Fprintln(list, dir, path, info.Size(), info.ModTime())
 		}
 		return nil
 	})

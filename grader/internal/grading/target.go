@@ -1,6 +1,7 @@
 package grading
 
 import (
+	"cmp"
 	"fmt"
 
 	"muster/grader/internal/explain"
@@ -25,6 +26,9 @@ func (inProcess) Close()                                 {}
 func (a *attempt) task(op group.Op) string {
 	if built := a.target.Built; built != nil {
 		if function, file := built.Language.Function(op); function != "" {
+			if a.Mode == Practice { // Editors make a link of the path. A final result is read on another machine.
+				file = cmp.Or(text.EscapeLine(built.Placeholder(op)), file)
+			}
 			return fmt.Sprintf("write %s in %s", function, file)
 		}
 	}

@@ -44,7 +44,6 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.Source = r.Source
 	out.Course = r.Course
 	out.Scorecard = r.Scorecard
-	out.Follow = r.Follow
 	out.NotRun = r.NotRun
 	out.Build.OK = r.Build.OK
 	out.Next = r.Next

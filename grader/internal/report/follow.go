@@ -24,11 +24,8 @@ type Follow struct {
 	page string
 }
 
-// NewFollow returns the Follow for the next version of the page in a file, or nil if page is "".
+// NewFollow returns the Follow for the next version of the page in a file.
 func NewFollow(page string) *Follow {
-	if page == "" {
-		return nil
-	}
 	return &Follow{Stamp: time.Now().UnixMilli(), Nonce: rand.Text(), page: page}
 }
 
@@ -39,12 +36,8 @@ func (f *Follow) StampFile() string { return "." + filepath.Base(f.page) + ".js"
 // Script returns the page's own script.
 func (*Follow) Script() template.JS { return template.JS(followScript) }
 
-// Announce tells open pages of this version, which must have been saved. It does nothing if f is nil.
+// Announce tells open pages of this version, which must have been saved.
 func (f *Follow) Announce() error {
-	if f == nil {
-		return nil
-	}
-
 	write := func(w io.Writer, stamp int64) error {
 		_, err := fmt.Fprintf(w, "newestStampIs(%d);\n", stamp)
 		return err

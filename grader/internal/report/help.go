@@ -33,7 +33,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	if p.Case != nil && r.Traceable && !style.HasKeys {
 		s.Gap()
 		s.Line("To see your own steps:")
-		s.command(style.Command("trace", r.Submission))
+		s.Indent("  ", style.Command("trace"))
 	}
 	return s.Print(w)
 }
@@ -42,7 +42,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 func WriteTrace(w io.Writer, r *Report, style Style) error {
 	switch {
 	case len(r.Problems) == 0 || r.Problems[0].Case == nil:
-		return writeWithout(w, "There is nothing to trace: that needs a failing case, in a run of all tests.", r, style)
+		return writeWithout(w, "There is nothing to trace, because the report has no failing case.", r, style)
 	case !r.Traceable:
 		return errors.Join(text.WriteParagraphs(w, "There is no trace in this language.", ""), WriteHint(w, r, style))
 	}
@@ -74,5 +74,3 @@ func (s screen) worked(p explain.Problem) {
 		s.Wrap(fmt.Sprintf("  %2d. ", i+1), step)
 	}
 }
-
-func (s screen) command(command string) { s.Indent("  ", text.EscapeLine(command)) }

@@ -78,11 +78,6 @@ type reportPage struct {
 	Reading  *lesson // what the exercise says about the next level, if nothing is to fix
 }
 
-// Make returns the command that runs a target of make on the submission.
-func (p reportPage) Make(target string) string {
-	return text.EscapeLine(Style{Make: true}.Command(target, p.Submission))
-}
-
 // problemView is something to fix.
 type problemView struct {
 	explain.Problem

@@ -43,6 +43,9 @@ type Report struct {
 	// Follow makes an open page follow the saves of a student. It may be nil.
 	Follow *Follow `json:"-"`
 
+	// PageCommand is the command that writes the page again with a trace, or "".
+	PageCommand string `json:"-"`
+
 	// InClass says that the report is the instructor's. The student may have seen another score.
 	InClass bool `json:"-"`
 

@@ -1,11 +1,9 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -16,23 +14,10 @@ import (
 // Style is how a terminal report looks.
 type Style struct {
 	text.Style
-	Program string // what to type to start the grader, if that is known
-	Make    bool   // commands in the report use make, because the user did
-	All     bool   // every test, and every problem in full
-	Page    string // the file that has the same report as a page, or ""
-	HasKeys bool   // the user gets the hint and the trace by keys, and needs no commands for them
-}
+	text.Invocation
 
-// Command returns what to type to run a command of the grader on a submission.
-func (s Style) Command(name, submission string) string {
-	folder := text.QuoteArgument(filepath.ToSlash(submission))
-	switch {
-	case !s.Make:
-		return cmp.Or(s.Program, "grader") + " " + name + " " + folder
-	case submission == "starter": // which make takes unless it is told otherwise
-		return "make " + name
-	}
-	return "make " + name + " SUBMISSION=" + folder
+	All     bool // every test, and every problem in full
+	HasKeys bool // the user gets the hint, the trace and the page by keys, and needs no commands for them
 }
 
 // screen draws the parts of a report.
@@ -55,6 +40,7 @@ func writeTerminal(w io.Writer, r *Report, style Style, withCode bool) error {
 	if !r.HasRun() {
 		s.Indent("  ", r.Build.Output)
 		s.Gap()
+		s.folder(r, style)
 		s.Wrap("", s.Bold(r.Next))
 		return s.Print(w)
 	}
@@ -75,6 +61,13 @@ func writeTerminal(w io.Writer, r *Report, style Style, withCode bool) error {
 	s.Gap()
 	s.verdict(r, style, withCode || style.All)
 	return s.Print(w)
+}
+
+// folder names the folder that was graded, unless the user has named it.
+func (s screen) folder(r *Report, style Style) {
+	if style.Folder == "" {
+		s.Wrap("Folder: ", text.EscapeLine(r.Submission))
+	}
 }
 
 // notes shows what the reader should know about the report itself.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"regexp"
-	"runtime"
 	"strings"
 	"testing"
 
@@ -36,7 +35,7 @@ func TestScreens(t *testing.T) {
 
 	err := errors.Join(
 		WriteTerminal(section("right"), correct(), Style{}),
-		WriteTerminal(section("one mistake"), oneMistake(), Style{Make: true}),
+		WriteTerminal(section("one mistake"), oneMistake(), Style{Invocation: text.Invocation{Make: true}}),
 		WriteTerminal(section("crash"), crash(), Style{}),
 		WriteTerminal(section("broken"), brokenBuild(), Style{}),
 		WriteTerminal(section("only mistakes"), twoProblems().Disclosed(Mistakes), Style{}),
@@ -86,26 +85,6 @@ func TestTerminalFitsOnScreen(t *testing.T) {
 		screen := s.String()
 		if n := strings.Count(screen, "\n"); n > 22 && name != "hostile" { // whose texts are as long as can be
 			t.Errorf("%s has %d lines:\n%s", name, n, screen)
-		}
-	}
-}
-
-func TestCommand(t *testing.T) {
-	apostrophe := `'it'\''s mine'`
-	dollar := `'$(x)'`
-	if runtime.GOOS == "windows" {
-		apostrophe = `"it's mine"`
-		dollar = `"$(x)"`
-	}
-
-	for want, got := range map[string]string{
-		`grader hint starter`:            Style{}.Command("hint", "starter"),
-		`grader hint ` + apostrophe:      Style{}.Command("hint", "it's mine"),
-		`make hint`:                      Style{Make: true}.Command("hint", "starter"),
-		`make hint SUBMISSION=` + dollar: Style{Make: true}.Command("hint", "$(x)"),
-	} {
-		if got != want {
-			t.Errorf("got %s, want %s", got, want)
 		}
 	}
 }

@@ -29,6 +29,7 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 
 	draw := func(mayDescribe bool) string {
 		block := newScreen(style.Style)
+		block.folder(r, style)
 		block.place(r, mayDescribe)
 		block.Gap()
 		block.advice(r, style, hasCode)
@@ -101,19 +102,23 @@ func (s screen) furtherProblems(problems []explain.Problem, folder string) {
 func (s screen) nextSteps(r *Report, style Style, hasCode bool) {
 	var steps []string
 	add := func(name, gives string) {
-		steps = append(steps, text.EscapeLine(style.Command(name, r.Submission))+" ("+gives+")")
+		steps = append(steps, style.Command(name)+" ("+gives+")")
 	}
 
 	if r.Verdict == Pass && r.ToFix() == nil {
 		add("submit", "hand it in")
-		if style.Make { // the lab is another program
-			add("lab", "let it lead real consumers")
+		if lab := style.LabPage(); lab != "" {
+			steps = append(steps, lab+" (let it lead real consumers)")
 		}
 		s.inOneLine("Next: ", ", ", steps)
 		return
 	}
 
-	if len(r.Problems) > 0 && !style.HasKeys {
+	if style.HasKeys {
+		return
+	}
+
+	if len(r.Problems) > 0 {
 		first := r.Problems[0]
 		if first.Case != nil && r.Traceable && !hasCode {
 			add("trace", "your code on this case")
@@ -124,8 +129,8 @@ func (s screen) nextSteps(r *Report, style Style, hasCode bool) {
 	}
 
 	const room = 2 // steps
-	if style.Page != "" && len(steps) < room {
-		steps = append(steps, text.EscapeLine(style.Page)+" (in a browser)")
+	if len(steps) < room {
+		add("report", "in a browser")
 	}
 	s.inOneLine("More: ", ", ", steps)
 }

@@ -2,7 +2,6 @@ package text
 
 import (
 	"regexp"
-	"runtime"
 	"strconv"
 	"strings"
 
@@ -60,14 +59,14 @@ func Quote(s string) string {
 // Words that need no quotes.
 var (
 	shellWord   = regexp.MustCompile(`^[\w/.,:@%+=-]+$`)
-	windowsWord = regexp.MustCompile(`^[\w/\\.:-]+$`)
+	windowsWord = regexp.MustCompile(`^[\w/\\.:=-]+$`)
 )
 
 // QuoteArgument returns a path or a list of flags as one word for this system's shell.
 // The shells of Windows have only double quotes in common, and no path there has any.
 func QuoteArgument(s string) string {
 	switch {
-	case runtime.GOOS != "windows":
+	case HasUnixShell():
 		return QuoteShell(s)
 	case windowsWord.MatchString(s):
 		return s

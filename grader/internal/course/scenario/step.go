@@ -33,7 +33,7 @@ func newStep(example, pattern string, function any) Step {
 	return Step{Example: example, pattern: compiled.(*regexp.Regexp), function: function}
 }
 
-const stepsAdvice = "see every step with an example: make steps"
+const stepsAdvice = `write it as in the list of the command "steps"`
 
 // draft is the scenario that godog is running. The step functions are its
 // methods, and record what the steps say.

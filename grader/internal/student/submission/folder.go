@@ -60,9 +60,9 @@ func (f *folder) hasFile(name string) bool {
 func (f *folder) fileNames() []string   { return slices.Sorted(maps.Keys(f.files)) }
 func (f *folder) folderNames() []string { return slices.Sorted(maps.Keys(f.folders)) }
 
-// junk matches what tools leave behind, and libraries that they have installed.
+// junk matches what tools leave behind, libraries that they have installed, and the handout's archives.
 var junk = regexp.MustCompile(`^(\.(git|hg|svn|gradle|venv|cache|bin|DS_Store)|\.[_#].*|` +
-	`\..*(rc|config)\.\w+|__MACOSX|__pycache__|node_modules)$`)
+	`\..*(rc|config)\.\w+|__MACOSX|__pycache__|node_modules|muster-\w+-(linux|darwin|windows)-\w+\.tar\.gz)$`)
 
 // IsJunk reports whether a file or folder is known to come from a tool, and so is nobody's work.
 func IsJunk(name string) bool { return junk.MatchString(name) }

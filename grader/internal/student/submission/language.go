@@ -114,7 +114,7 @@ func ParseLanguage(name string) (Language, error) {
 		}
 		names = append(names, strings.ToLower(l.String()))
 	}
-	return 0, fmt.Errorf("LANGUAGE must be one of %s, not %q", strings.Join(names, ", "), name)
+	return 0, fmt.Errorf("the language must be one of %s", strings.Join(names, ", "))
 }
 
 func (l Language) String() string { return languages[l].name }

@@ -30,7 +30,7 @@ const whatToHandIn = "Hand in a folder, zip or tar.gz with Go files of package m
 type search struct {
 	*reader
 	programs []*Submission // all different, and none an untouched starter
-	starter  *Submission   // the first untouched starter
+	starter  *Submission   // the last untouched starter, so starter-python goes before starter
 	unusable error         // about the first file that may be the work, but is no program
 }
 
@@ -46,7 +46,8 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	switch {
 	case len(s.programs) > 1:
 		a, b := s.programs[0], s.programs[1]
-		return nil, noProgram("there is more than one program: in %s (%v) and in %s (%v). Hand in only one",
+		return nil, noProgram("there is more than one program: in %s (%v) and in %s (%v). "+
+			"Hand in only one: remove the source files of the other",
 			a.Dir, a.Language, b.Dir, b.Language)
 	case len(s.programs) == 1:
 		found = s.programs[0]
@@ -98,7 +99,7 @@ func (s *search) visit(f *folder) error {
 		}
 
 		if program.IsUntouched() {
-			s.starter = cmp.Or(s.starter, program)
+			s.starter = program
 		} else {
 			work = program
 			s.add(program)

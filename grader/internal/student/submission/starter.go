@@ -108,18 +108,27 @@ func (s *Submission) IsUntouched() bool {
 	return unchanged > 0
 }
 
-// PlaceholderLeft returns the path and the line of the starter's error "not written yet" for an op,
-// such as "starter/decode.go:27", if the student has changed the code around it. It returns "" if
-// the file is untouched, or no longer has that error.
-func (s *Submission) PlaceholderLeft(op group.Op) string {
+// Placeholder returns the path and the line of the starter's error "not written yet" for an op, such
+// as "starter/decode.go:27". It returns "" if the file no longer has that error.
+func (s *Submission) Placeholder(op group.Op) string {
 	function, file := s.Language.Function(op)
 	content := s.Files[file]
 
 	at := bytes.LastIndex(content, []byte(function+" in "+file+" is not written yet"))
-	if at < 0 || codeChecksum(file, content) == codeChecksum(file, s.Language.Starter()[file]) {
+	if at < 0 || slices.Contains(s.Added, file) {
 		return ""
 	}
 	return fmt.Sprintf("%s:%d", path.Join(s.Dir, file), 1+bytes.Count(content[:at], []byte("\n")))
+}
+
+// PlaceholderLeft is like Placeholder, but also returns "" if the student has not changed the code
+// around that error.
+func (s *Submission) PlaceholderLeft(op group.Op) string {
+	_, file := s.Language.Function(op)
+	if codeChecksum(file, s.Files[file]) == codeChecksum(file, s.Language.Starter()[file]) {
+		return ""
+	}
+	return s.Placeholder(op)
 }
 
 // isComplete reports whether the programs together define both functions of the lesson: the decoder

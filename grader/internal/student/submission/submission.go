@@ -130,13 +130,16 @@ func (r *reader) readPath(path string) (*Submission, error) {
 		return nil, cannotUnpack(top, archive.ErrTooLarge)
 	}
 	if err := r.unpack(top, file, info.Size()); err != nil {
+		if errors.Is(err, archive.ErrFormat) && slices.Contains(workExtensions, filepath.Ext(path)) {
+			return nil, noProgram("%s is a single file. Name the folder of the whole program", top.path)
+		}
 		return nil, cannotUnpack(top, err)
 	}
 	return r.choose(top)
 }
 
 func cannotOpen(path string) error {
-	return fmt.Errorf("submission %s: not a folder or archive that can be read (name one with SUBMISSION=path)", path)
+	return fmt.Errorf("submission %s: not a folder or archive that can be read", path)
 }
 
 // RefuseScripts returns a *NoProgram unless the submission is source code in a language with a

@@ -18,6 +18,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"muster/grader/internal/cli"
 	"muster/grader/lab/internal/requestlog"
 )
 
@@ -52,8 +53,10 @@ func Connect(ctx context.Context, brokers []string) (*Cluster, error) {
 	ctx, cancel := context.WithTimeout(ctx, brokerTimeout)
 	defer cancel()
 
-	failure := fmt.Errorf("no broker answers at %s\n(is it running? make cluster starts one)",
-		strings.Join(brokers, ", "))
+	var failure error = &cli.LabAdvice{
+		Text:    "no broker answers at " + strings.Join(brokers, ", ") + ".\nTo start a cluster:",
+		Command: "cluster",
+	}
 	for _, broker := range brokers {
 		conn, err := new(net.Dialer).DialContext(ctx, "tcp", broker)
 		if err != nil {

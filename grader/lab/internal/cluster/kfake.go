@@ -6,7 +6,6 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"muster/grader/internal/cli"
 	"muster/grader/lab/internal/requestlog"
 	"muster/grader/lab/internal/wait"
 )
@@ -38,12 +38,15 @@ var corrections = []correction{
 // The differences that cannot be corrected. One more has no error: kfake's assignor "uniform"
 // sets the members' quotas without regard to their subscriptions. The demo and the guide say so.
 var (
-	errNoOffsetsTopic = errors.New("the embedded cluster has no __consumer_offsets.\n" +
-		"Start Apache Kafka instead: make cluster ARGS=--kafka")
-	errMixedProtocols = errors.New("this group uses the other --protocol.\n" +
+	errNoOffsetsTopic = needsKafka("the embedded cluster has no __consumer_offsets.\nStart Apache Kafka instead:")
+	errMixedProtocols = needsKafka("this group uses the other --protocol.\n" +
 		"Kafka can mix both in one group, but the embedded cluster cannot.\n" +
-		"Choose another --group.id, or start Apache Kafka: make cluster ARGS=--kafka")
+		"Choose another --group.id, or start Apache Kafka:")
 )
+
+func needsKafka(text string) error {
+	return &cli.LabAdvice{Text: text, Command: "cluster", Flags: []string{"--kafka"}}
+}
 
 // CheckProtocol returns an error if the cluster cannot add a member to a group because
 // of its protocol, although Kafka could.

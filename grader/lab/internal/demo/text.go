@@ -86,8 +86,11 @@ func (dm *demo) describe(settled bool) error {
 		}
 	}
 
+	// The harm of a wrong answer says the same as its problems, and more briefly.
+	final := t.LastDecision()
+	isHarmShown := settled && final != nil && final.Verdict == live.Wrong && describeHarm(screen, t, final)
 	for _, e := range t.Events {
-		if d := e.Answer; e.At > began && d != nil && d.Sent != nil && d.Verdict == live.Wrong {
+		if d := e.Answer; !isHarmShown && e.At > began && d != nil && d.Sent != nil && d.Verdict == live.Wrong {
 			for _, problem := range d.Problems {
 				screen.Wrong(problem)
 			}
@@ -97,9 +100,6 @@ func (dm *demo) describe(settled bool) error {
 		return screen.Print(dm.Out)
 	}
 
-	if d := t.LastDecision(); d != nil && d.Verdict == live.Wrong {
-		describeHarm(screen, t, d)
-	}
 	last := t.Outcomes[len(t.Outcomes)-1]
 	screen.Wrap("  partitions: ", fmt.Sprintf("%d stopped, %d moved", last.Stopped, last.Moved))
 	return screen.Print(dm.Out)
@@ -115,15 +115,20 @@ func (dm *demo) states(t *live.Timeline, since float64) string {
 		states = append(states, change.State)
 	}
 
-	list := strings.Join(slices.Compact(states), ", ")
+	states = slices.Compact(states)
+	if len(states) > 1 && states[0] == cluster.Dead {
+		states[0] += " (not there yet)"
+	}
+
+	list := strings.Join(states, ", ")
 	if now := t.State(); now.State == cluster.Stable {
 		list += fmt.Sprintf(" (%s %d)", dm.byProtocol("generation", "epoch"), now.Generation)
 	}
 	return list
 }
 
-// describeHarm says how the group differs from one with a correct leader.
-func describeHarm(screen *text.Screen, t *live.Timeline, d *live.Decision) {
+// describeHarm says how the group differs from one with a correct leader, and reports whether it does.
+func describeHarm(screen *text.Screen, t *live.Timeline, d *live.Decision) bool {
 	harmed := map[string]live.Partitions{} // by what is wrong with them
 	for _, p := range t.Partitions {
 		owners := d.Expected.Owners(p.Topic)[p.Number]
@@ -143,9 +148,17 @@ func describeHarm(screen *text.Screen, t *live.Timeline, d *live.Decision) {
 	for _, name := range d.Omitted {
 		screen.Wrong(name + " gets no assignment, because your answer does not name it; some clients fail then")
 	}
+	return len(harmed) > 0 || len(d.Omitted) > 0
 }
 
-func listMembers(names []string) string { return cmp.Or(strings.Join(names, " and "), "nobody") }
+// listMembers names members together with their client ids, by which an assignor sorts them.
+func listMembers(names []string) string {
+	var described []string
+	for _, name := range names {
+		described = append(described, name+" ("+consumers[name].ClientID+")")
+	}
+	return cmp.Or(strings.Join(described, " and "), "nobody")
+}
 
 // describeRequest writes a request as Kafka's request log does, but with its bytes decoded.
 func describeRequest(screen *text.Screen, r live.Request) {
@@ -191,7 +204,7 @@ func (dm *demo) conclude(stopped error) (correct bool, err error) {
 			"not Kafka's, in cases that your course does not count.", rebalances, verdicts[live.NotCounted])
 	default:
 		says = fmt.Sprintf("Correct: your program led the group through %d rebalances, each time with the answer "+
-			"of Kafka's range assignor. These were only a few cases; make grade tests many more.", rebalances)
+			"of Kafka's range assignor. These were only a few cases; the grader tests many more.", rebalances)
 	}
 	return verdicts[live.Wrong] == 0, text.WriteParagraphs(dm.Out, "", says, dm.countRequests())
 }

@@ -153,7 +153,7 @@ func explainFailure(err error) string {
 	switch {
 	case errors.Is(err, kerr.InconsistentGroupProtocol):
 		return "cannot join (error 23): the others have another assignor. " +
-			"make describe shows it, and --assignor sets it"
+			`The command "describe" shows it, and --assignor sets it`
 	case errors.Is(err, kerr.InvalidSessionTimeout):
 		return "cannot join (error 26): the broker refuses its session timeout. " +
 			"By default, Kafka accepts 6 seconds to 30 minutes"

@@ -21,7 +21,7 @@ function option(value, text, chosen) {
 export function settingsForm({ now, toPlay, program, assignors, sessionTimeouts }) {
   const { assignor, sessionTimeoutMs, useProgram } = now.settings;
   const programBox = html`<label>
-    <input type="checkbox" name="program" .checked=${useProgram}> Your program leads
+    <input type="checkbox" name="program" .checked=${useProgram}> Use your program
   </label>`;
   const hasActions = toPlay > 0 || now.timeline.outcomes.length > 0;
 
@@ -56,6 +56,7 @@ export function costTable({ before, now }) {
   const runs = [before, now];
   const { outcomes } = before.timeline;
   const skipped = outcomes.findIndex(({ action }) => action.kind === "add") + 1;
+  const hasStar = runs.some((run) => run.timeline.outcomes.slice(0, outcomes.length).some((o) => !o.settled));
 
   const row = (title, from, to) => html`<tr>
     <th scope="row">${title}</th>${runs.map((run) => costCells(run.timeline.outcomes.slice(from, to)))}
@@ -70,14 +71,14 @@ export function costTable({ before, now }) {
 
   return html`<section class="card costs" aria-label="Comparison" tabindex="0"><table id="compare">
     <caption>Partitions that stop and move, and the sum of their seconds unread. Here a revoke
-      takes 1 s. * Not settled.</caption>
+      takes 1 s. ${hasStar ? "* Not settled." : ""}</caption>
     <thead>
       <tr><td></td>${runs.map(heading)}</tr>
       <tr><td></td>${columns}${columns}</tr>
     </thead>
     <tbody>${outcomes.map((outcome, i) => row(`${i + 1} ${outcome.title}`, i, i + 1))}</tbody>
     <tfoot>
-      ${row(`total after ${skipped}`, skipped, outcomes.length)}
+      ${row(`total from ${skipped + 1} on`, skipped, outcomes.length)}
       <tr class="shares"><th scope="row">shares</th>${runs.map(lastShares)}</tr>
     </tfoot>
   </table></section>`;

@@ -24,8 +24,9 @@ function bar(axis, { from, to }, { kind, text = "", title = text, top = 0 }) {
   return html`<i class=${kind} style=${style} title=${title}><span>${text}</span></i>`;
 }
 
-function mark(axis, time, { kind, text, title = "" }) {
-  return html`<b class=${kind} style="left:${percent(axis.x(time))}" title=${title}>${text}</b>`;
+function mark(axis, time, { kind, text, title = "", until }) {
+  const right = until === undefined ? "" : `right:${percent(1 - axis.x(until))}`;
+  return html`<b class=${kind} style="left:${percent(axis.x(time))};${right}" title=${title}>${text}</b>`;
 }
 
 function drawing(kind, path) {
@@ -142,8 +143,8 @@ export function programLane(view) {
 
 // actionLane names the actions. Each label covers the end of the one before it.
 export function actionLane(view) {
-  const marks = view.timeline.outcomes.map(({ at, title }, i) =>
-    mark(view.axis, at, { kind: "action", text: `${i + 1} ${title}`, title }));
+  const marks = view.timeline.outcomes.map(({ at, title }, i, all) =>
+    mark(view.axis, at, { kind: "action", text: `${i + 1} ${title}`, title, until: all[i + 1]?.at }));
   return lane(view, { kind: "ruler", label: "action", track: marks });
 }
 

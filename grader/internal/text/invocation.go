@@ -1,0 +1,87 @@
+package text
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+)
+
+// An Invocation is the way in which the user has started Muster. Every suggested command comes from
+// it, so that the command has a form that works for this user: "make hint" after "make grade", and
+// ".bin/grader hint --seed=7 mine" after ".bin/grader grade --seed 7 mine".
+type Invocation struct {
+	// Make says that the user has run a target of the Makefile.
+	Make bool
+
+	// Grader and Lab start the two programs without make. Each is "" if that program was not found.
+	Grader, Lab string
+
+	// Folder is the submission that the user has named, or "" if Muster has found it.
+	Folder string
+
+	// Flags are the user's flags that choose the tests and their limits.
+	Flags []string
+}
+
+// Command returns the grader's command with this name, for the same submission and the same tests.
+// flags are added to those of the user.
+func (in Invocation) Command(name string, flags ...string) string {
+	return in.line(cmp.Or(in.Grader, "grader"), name, "SUBMISSION", in.Folder, slices.Concat(in.Flags, flags))
+}
+
+// New returns the command that creates the starter of a language.
+func (in Invocation) New(language string) string {
+	return in.line(cmp.Or(in.Grader, "grader"), "new", "LANGUAGE", language, nil)
+}
+
+// LabPage returns the command that opens the lab with the same submission, or "" if there is no lab.
+func (in Invocation) LabPage() string {
+	name := "page"
+	if in.Make {
+		name = "lab"
+	} else if in.Lab == "" {
+		return ""
+	}
+	return in.line(in.Lab, name, "SUBMISSION", in.Folder, nil)
+}
+
+// LabCommand returns a command of the lab that needs no submission. id names a member, or is "".
+func (in Invocation) LabCommand(name, id string, flags ...string) string {
+	return in.line(cmp.Or(in.Lab, "lab"), name, "ID", id, flags)
+}
+
+// line returns a command line that is safe to print. The argument may be "". The Makefile takes it
+// from the given variable, and the flags from ARGS.
+func (in Invocation) line(program, name, variable, argument string, flags []string) string {
+	var quoted []string
+	for _, flag := range flags {
+		quoted = append(quoted, QuoteArgument(flag))
+	}
+
+	words, prefix := append([]string{program, name}, quoted...), ""
+	if in.Make {
+		words, prefix = []string{"make", name}, variable+"="
+	}
+	if argument != "" {
+		words = append(words, prefix+QuoteArgument(filepath.ToSlash(argument)))
+	}
+	if in.Make && quoted != nil {
+		words = append(words, "ARGS="+QuoteArgument(strings.Join(quoted, " ")))
+	}
+	return EscapeLine(strings.Join(words, " "))
+}
+
+// HasUnixShell reports whether the user types into a POSIX shell. On Windows that is Git Bash, which
+// sets MSYSTEM.
+func HasUnixShell() bool { return runtime.GOOS != "windows" || os.Getenv("MSYSTEM") != "" }
+
+// ShellPath returns a path as one word for the user's shell, with the slashes that this shell needs.
+func ShellPath(path string) string {
+	if HasUnixShell() {
+		return QuoteShell(filepath.ToSlash(path))
+	}
+	return QuoteArgument(filepath.FromSlash(path))
+}
