@@ -17,8 +17,15 @@ type Subscription struct {
 //	topics     int32 count; then, for each name, an int16 length and the name
 //	user data  int32 length, or -1 for null; then that many bytes
 //
-// Begin with the version alone: return Subscription{Version: version}, nil
+// To read a number, import "encoding/binary". Its Uint16 and Uint32 are unsigned,
+// so convert them. Begin with the version alone, for which you do not need "errors":
+//
+//	version := int16(binary.BigEndian.Uint16(metadata))
+//	return Subscription{Version: version}, nil
+//
 // Then grade it. The report tells you the next step.
+//
+// Empty user data is []byte{}. Be careful: append([]byte(nil), empty...) is nil.
 //
 // Ignore what follows the user data, whatever the version is.
 //

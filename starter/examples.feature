@@ -1,6 +1,6 @@
 Feature: My examples
-  Write down what you expect before you write your program. "make example" tells you whether you are
-  correct, and which example to write next. "make steps" lists all sentences that you can use.
+  Write down what you expect before you write your program. The command "example" tells you whether
+  you are correct, and which example to write next. The command "steps" lists all sentences to use.
 
   Scenario: Two members share four partitions
     Given topic "orders" has 4 partitions

@@ -20,6 +20,7 @@ type draft struct {
 	part  *Part
 	rule  int                  // the index in part.Rules of the first rule that the mistake fails
 	cases counterexample.Cases // the wrong answers in which the mistake shows
+	code  string               // see Problem.Code
 }
 
 func findingOf(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
@@ -102,6 +103,25 @@ func (p *Part) placeholderDraft() draft {
 	}}
 }
 
+// isMissing reports whether the starter has never found the part's function.
+func (p *Part) isMissing() bool {
+	wasFound := func(c *counterexample.Case) bool { return !c.Got.HasCause(group.Missing) }
+	return p.Op != group.Lead && len(p.Cases) > 0 && !slices.ContainsFunc(p.Cases, wasFound)
+}
+
+// missingDraft returns the only draft of a part that isMissing. It needs no case.
+func (p *Part) missingDraft() draft {
+	repair := p.target.Built.MissingFunction(p.Op)
+	return draft{part: p, code: repair.Code, Finding: mistake.Finding{
+		Mistake: mistake.Mistake{
+			ID:     mistake.NotImplemented,
+			Title:  text.Capitalize(repair.Problem),
+			Lesson: mistake.TaskHeading,
+		},
+		Detail: repair.Advice,
+	}}
+}
+
 // worthExplaining returns the part's cases without the answers that were too long to read, if the
 // first failed rule has other wrong answers. An oversized answer mostly comes from the same mistake
 // in a larger group, and is slow to shrink.
@@ -135,6 +155,7 @@ func (d draft) problem(ctx context.Context) Problem {
 	p.Rule = rule.Rule
 	p.Task = d.part.Task
 	p.Detail = d.Detail
+	p.Code = d.code
 	p.Symptom = d.Symptom || d.Breaks != reference.NoRule // a broken rule does not say why
 	p.Distinct = d.Exact
 	p.Explains = len(d.cases)

@@ -85,6 +85,8 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 
 			switch {
 			case part.Op == group.Lead && slices.ContainsFunc(parts[:i], Part.isHalfOfLead):
+			case part.isMissing():
+				drafts = append(drafts, part.missingDraft())
 			case part.Task != "":
 				unwritten = append(unwritten, draft{Finding: findingOf(mistake.NotImplemented), part: &part})
 			case part.Placeholder != "":

@@ -44,7 +44,7 @@ func Implements(ctx context.Context, program group.Leader, op group.Op) bool {
 	for _, req := range generate.Draw(op, seed, groups) {
 		answer, err := program.Send(ctx, req)
 		switch {
-		case answer.Refusal != "":
+		case answer.Refusal != "", answer.HasCause(group.Missing):
 			continue
 		case err != nil, answer.IsLost(), !op.IsStrategy():
 			return true

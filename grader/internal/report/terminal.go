@@ -95,6 +95,7 @@ func (s screen) problem(p explain.Problem, view *caseView, folder string) {
 	s.Wrap("", s.Bold(titleWithID(p)))
 	s.Wrap("  ", p.What)
 	s.Wrap("  ", details(p, folder))
+	s.Indent("    ", p.Code)
 	s.Wrap("  ", p.Hint)
 	s.Wrap("  Read: ", p.Lesson)
 	s.counterexample(smallCase, view)

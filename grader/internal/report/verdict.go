@@ -84,6 +84,7 @@ func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
 		sentences = append(sentences, "Your code on this case is above.")
 	}
 	s.Wrap(textIndent, strings.TrimSpace(strings.Join(sentences, " ")))
+	s.Indent(textIndent+"  ", p.Code)
 	s.Wrap(textIndent+"Read: ", p.Lesson)
 }
 

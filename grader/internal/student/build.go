@@ -93,7 +93,17 @@ func (p *Program) compileError(output string) error {
 	for _, name := range p.LeftOut {
 		output += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.EscapeLine(name))
 	}
-	return &Broken{Reason: p.failsTo("compile"), Output: firstErrors(output)}
+	return p.withRepair("compile", &Broken{Reason: p.failsTo("compile"), Output: firstErrors(output)})
+}
+
+// withRepair adds the cause and the line to write to an error, if its output shows that the starter
+// cannot reach the student's code. verb is as for failsTo.
+func (p *Program) withRepair(verb string, b *Broken) *Broken {
+	if repair, ok := p.RepairFor(b.Output); ok {
+		b.Reason = p.failsTo(verb) + ": " + repair.Problem
+		b.Output += "\n\n" + strings.Join(text.Wrap("", repair.Advice, text.Columns-len("  ")), "\n") + "\n" + repair.Code
+	}
+	return b
 }
 
 // firstErrors returns the first lines of a compiler's output, without the headings of

@@ -61,8 +61,10 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 	p.argv = slices.Concat(runtime, []string{p.Language.MainFile()})
 	p.wrapper = slices.Concat(runtime, []string{"--expose-internals"}) // for Node's own parser
 
+	// Node would advise "type": "module" for an import or an export, which breaks the starter.
+	const noModuleAdvice = "--no-warnings"
 	for _, name := range p.loadedFiles() {
-		if err := p.compile(ctx, limits, []string{node, "--check", name}); err != nil {
+		if err := p.compile(ctx, limits, []string{node, noModuleAdvice, "--check", name}); err != nil {
 			return err
 		}
 	}

@@ -157,7 +157,7 @@ func (p *Program) startError(process *process) error {
 		message += "\nOnly the standard library and your own files can be imported, even if more is installed."
 	}
 	reason := p.failsTo("start") + ": it " + process.howEnded() + " before it read a request"
-	return &Broken{Reason: reason, Output: message, Own: true}
+	return p.withRepair("start", &Broken{Reason: reason, Output: message, Own: true})
 }
 
 // isBadFile reports whether a process could not be started because the submission's file

@@ -32,6 +32,9 @@ type response struct {
 	// never changes a score.
 	WrongForm jsontext.Value `json:"wrongForm"`
 
+	// Missing is the name of a function that the starter does not find. It is used like WrongForm.
+	Missing jsontext.Value `json:"missing"`
+
 	// Others has all other fields.
 	Others jsontext.Value `json:",embed"` //nolint:staticcheck // it knows only encoding/json
 }
@@ -68,6 +71,10 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	}
 
 	answer, err := r.answer(req.Op)
+	if err != nil && r.Missing != nil && l.program.UsesStarter() {
+		return group.Answer{Fault: l.program.missingFault(r.Missing)}, true
+	}
+
 	var said string
 	if err != nil && json.Unmarshal(r.WrongForm, &said, lenient) == nil && said != "" {
 		const maxBytes = 300
@@ -78,6 +85,16 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 		return group.Answer{Fault: l.program.quoting(line, id, fault)}, true
 	}
 	return answer, true
+}
+
+// missingFault returns the fault of a response whose field Missing has this value.
+func (p *Program) missingFault(name jsontext.Value) *group.Fault {
+	for _, op := range group.Ops {
+		if function, file := p.Language.Function(op); function != "" && string(name) == strconv.Quote(function) {
+			return faultf(group.Malformed, group.Missing, "the starter does not find %s in %s", function, file)
+		}
+	}
+	return faultf(group.Malformed, "", "the starter does not find one of your functions")
 }
 
 // Most JSON libraries allow duplicate names, of which the last one counts, and

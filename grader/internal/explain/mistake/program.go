@@ -17,7 +17,7 @@ const (
 
 // The headings of the exercise that explain what a program has to do.
 const (
-	taskHeading     = "Your task"
+	TaskHeading     = "Your task"
 	ContractHeading = "contract.md#The contract for other languages"
 )
 
@@ -73,7 +73,7 @@ var programMistakes = []Mistake{
 	},
 	{
 		ID:     HardCoded,
-		Lesson: taskHeading,
+		Lesson: TaskHeading,
 		Title:  "Your program knows only the published examples",
 		What:   "With other names, most of your answers to the same cases are wrong.",
 		Hint:   "Work out each answer from its request.",

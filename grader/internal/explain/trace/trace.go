@@ -69,8 +69,7 @@ func Run(ctx context.Context, program *student.Program, limits student.Limits, c
 	case len(t.Listing) > maxLines:
 		return &Trace{Failure: fmt.Sprintf("Your code is not shown, because it has more than %d lines.", maxLines)}
 	case len(t.Listing) == 0:
-		return &Trace{Failure: "No function of yours ran for this case. " +
-			"Keep the names of the starter's functions, and in JavaScript their export."}
+		return &Trace{Failure: "No function of yours ran for this case."}
 	}
 	return t
 }

@@ -124,6 +124,7 @@ const (
 	Slow       Cause = "slow"       // no single answer was late, but all of a rule together
 
 	Oversized Cause = "oversized" // the answer was too long to be read
+	Missing   Cause = "missing"   // the starter does not find the function for the request
 )
 
 // FaultKind is the kind of a fault.

@@ -23,7 +23,7 @@ func (s *Submission) OwnFiles() Files {
 
 	own := Files{}
 	for name, content := range s.Files {
-		isCode := name != "go.mod" && !isHidden(path.Base(name)) && !s.Language.IsPlumbing(name, content)
+		isCode := !isSettings(name) && !isHidden(path.Base(name)) && !s.Language.IsPlumbing(name, content)
 		if isCode && !slices.Contains(given, codeChecksum(name, content)) {
 			own[name] = content
 		}

@@ -25,11 +25,19 @@ var starters embed.FS
 //go:embed starters/examples.feature.txt
 var firstExample []byte
 
+// nodeSettings is the file that tells Node how to read the JavaScript starter. Without it, that would
+// depend on the version of Node, and on the folders above the starter.
+const nodeSettings = "package.json"
+
+// isSettings reports whether a file has the settings of a program, and so none of its code.
+func isSettings(name string) bool { return name == "go.mod" || name == nodeSettings }
+
 // Starter returns the source files that a student begins with, if the language has any.
-// They are the program, without the examples and the file for replaying a case.
+// They are the program, without the examples, the file for replaying a case, and Node's settings.
 func (l Language) Starter() Files {
 	files := l.NewFolder()
 	delete(files, ExamplesFile)
+	delete(files, nodeSettings)
 	delete(files, l.ReplayFile())
 	return files
 }
@@ -54,7 +62,7 @@ const plumbingMark = "You do not need to read or change this file."
 // to write, such as main.go. It may be from another version of the starter, but it must not
 // have become the home of the student's functions.
 func (l Language) IsPlumbing(name string, content []byte) bool {
-	if _, ok := l.Starter()[name]; !ok || !bytes.Contains(content, []byte(plumbingMark)) {
+	if _, ok := l.NewFolder()[name]; !ok || !bytes.Contains(content, []byte(plumbingMark)) {
 		return false
 	}
 
@@ -101,7 +109,7 @@ func (s *Submission) IsUntouched() bool {
 		switch {
 		case ok && codeChecksum(name, content) == codeChecksum(name, original):
 			unchanged++
-		case name != "go.mod" && path.Dir(name) == ".":
+		case !isSettings(name) && path.Dir(name) == ".":
 			return false
 		}
 	}

@@ -154,9 +154,10 @@ function changedBy(node) {
 }
 
 // declarations announces the variables, assignments and fields at the top level of a module. It
-// leaves out those that only name a function, which is shown if it runs, and imports.
+// leaves out those that only name a function or a class, whose code is shown if it runs, and imports.
 function declarations(node, file) {
-  const isValue = (value) => !value || !(isFunction(value) || value.callee?.name === "require");
+  const isCode = (value) => isFunction(value) || value.type === "ClassExpression";
+  const isValue = (value) => !value || !(isCode(value) || value.callee?.name === "require");
 
   let paths = [];
   if (node.type === "VariableDeclaration" && node.declarations.some((d) => isValue(d.init))) {

@@ -1,0 +1,107 @@
+package submission
+
+import (
+	"fmt"
+	"path"
+	"regexp"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
+)
+
+// A Repair says how to connect the student's code with the starter's main file again, as after a
+// function was renamed. It never changes a score, and its texts are safe to print.
+type Repair struct {
+	Problem string // It is a clause, such as "your assign.js does not export assignRange".
+	Advice  string // It is a sentence with the path of the file, and ends in a colon.
+	Code    string // These are the lines to write.
+}
+
+// MissingFunction returns the Repair for the function of an op that the starter cannot call.
+func (s *Submission) MissingFunction(op group.Op) Repair {
+	function, file := s.Language.Function(op)
+	inFile := s.pathOf(file)
+	signature := regexp.MustCompile(`(?m)(?:def|func|function|static .*) ` + function + `\((?s:.*?)[{:]$`)
+
+	r := Repair{
+		Problem: fmt.Sprintf("your %s has no function %s", file, function),
+		Advice:  "In " + inFile + ", the function must begin like this:",
+		Code:    string(signature.Find(s.Language.Starter()[file])),
+	}
+	isDefined := s.Language.defines(file, s.Files[file], function)
+	exports := "module.exports = { " + strings.Join(s.Language.functionsIn(file), ", ") + " };"
+
+	switch {
+	case s.Language == JavaScript && isDefined:
+		r.Problem = fmt.Sprintf("your %s does not export %s", file, function)
+		r.Advice = "End " + inFile + " with this line, outside of every function:"
+		r.Code = exports
+	case s.Language == JavaScript:
+		r.Problem = fmt.Sprintf("your %s exports no function %s", file, function)
+		r.Advice = "In " + inFile + ", define it and export it like this:"
+		r.Code += " ... }\n" + exports
+	case s.Language == Python && isDefined:
+		r.Problem += " at its top level"
+		r.Advice = "In " + inFile + ", the function must begin like this, without indentation:"
+	case s.Language == Java:
+		r.Problem = "Main.java cannot call " + strings.TrimSuffix(file, ".java") + "." + function
+		r.Advice = fmt.Sprintf("In %s, class %s needs this method:", inFile, strings.TrimSuffix(file, ".java"))
+	case s.Language == Go && s.defines(function):
+		r.Problem = "main.go cannot call " + function
+	}
+	return r
+}
+
+// pathOf returns the path by which the student knows a file beside the main file, safe to print.
+func (s *Submission) pathOf(file string) string {
+	return text.EscapeLine(path.Join(s.Dir, s.MainPackage, file))
+}
+
+// RepairFor returns the Repair for a program of a starter that does not build or start, or false if it
+// knows none. output is the message of the compiler or the runtime.
+func (s *Submission) RepairFor(output string) (Repair, bool) {
+	if !s.UsesStarter() {
+		return Repair{}, false
+	}
+
+	if strings.Contains(output, "not defined in ES module scope") && s.Files[nodeSettings] != nil {
+		return Repair{
+			Problem: "your package.json asks for ES modules, but the starter uses require",
+			Advice:  "In " + s.pathOf(nodeSettings) + ", change the type to:",
+			Code:    `"type": "commonjs"`,
+		}, true
+	}
+
+	if strings.Contains(output, "Cannot use import statement outside a module") {
+		return Repair{
+			Problem: `it uses "import", but the starter needs require`,
+			Advice:  "Write each import in this form:",
+			Code:    `const { name } = require("./file");`,
+		}, true
+	}
+
+	// Each runtime begins with the place of its first error. Java quotes the code in the second line.
+	first, rest, _ := strings.Cut(output, "\n")
+	quoted, _, _ := strings.Cut(rest, "\n")
+	if s.Language == Java {
+		first += quoted
+	}
+
+	for _, op := range group.Ops {
+		function, file := s.Language.Function(op)
+		switch {
+		case function == "":
+		case strings.Contains(first, s.Language.MainFile()+":") && strings.Contains(first, function),
+			strings.HasSuffix(first, "undefined: "+function),
+			strings.Contains(first, file+":") && strings.HasSuffix(first, " "+function+" is not defined"):
+			return s.MissingFunction(op), true
+		case strings.Contains(first, file+":") && strings.Contains(rest, "Unexpected token 'export'"):
+			r := s.MissingFunction(op)
+			r.Problem = "your " + file + ` uses "export", but the starter needs module.exports`
+			r.Advice = `Delete each "export". ` + r.Advice
+			return r, true
+		}
+	}
+	return Repair{}, false
+}
