@@ -51,16 +51,17 @@ func TestMakePassesAnyFolderName(t *testing.T) {
 // Scripts stand in for the tools of Windows. The archive's content is its checksum.
 func TestWindowsVerifiesArchive(t *testing.T) {
 	dir := gradertest.Tree{
-		"programs.mk":     "FROM = .\n",
-		"programs.sha256": "aaaa  muster-linux-amd64.tar.gz\nbbbb  muster-windows-amd64.tar.gz\n",
+		"programs.mk":     "FROM = .\nBUILD = 1\n",
+		"programs.sha256": "aaaa  muster-1-linux-amd64.tar.gz\nbbbb  muster-1-windows-amd64.tar.gz\n",
 	}.Write(t, t.TempDir())
-	for tool, script := range map[string]string{"certutil": `cat "$2"`, "findstr": `grep "$@"`, "tar": "true"} {
+	tools := map[string]string{"certutil": `cat "$2"`, "findstr": `grep "$@"`, "tar": "echo unpacked"}
+	for tool, script := range tools {
 		gradertest.WriteFile(t, filepath.Join(dir, tool), "#!/bin/sh\n"+script+"\n")
 	}
 	handout := filepath.Join(gradertest.Root(), "grader/deploy/handout")
 
-	for checksum, want := range map[string]string{"aaaa": "does not match", "bbbb": "are ready"} {
-		gradertest.WriteFile(t, filepath.Join(dir, "muster-windows-amd64.tar.gz"), checksum)
+	for checksum, want := range map[string]string{"aaaa": "does not match", "bbbb": "unpacked"} {
+		gradertest.WriteFile(t, filepath.Join(dir, "muster-1-windows-amd64.tar.gz"), checksum)
 
 		cmd := exec.Command("make", "-f", handout+"/Makefile", "-I", handout,
 			"OS=Windows_NT", "grader=true", "programs")

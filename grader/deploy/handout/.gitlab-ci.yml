@@ -6,8 +6,7 @@ grade:
   timeout: 15 minutes
   script:
     # For Java or JavaScript, first install default-jdk-headless or nodejs with apt-get.
-    - make programs
-    # The grader finds the folder that you work in.
+    # This grades the whole repository, as your instructor does if you hand that in.
     - make grade SUBMISSION=. ARGS="--disclose mistakes --junit junit.xml"
   artifacts:
     when: always

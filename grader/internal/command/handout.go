@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,6 +29,7 @@ func defineHandout() cli.Command {
 		Flags: c.addFlags,
 		Run:   c.run,
 		Examples: []string{
+			"grader handout ../handout",
 			"grader handout --url https://example.edu/kafka ../handout",
 			"grader handout --systems linux-amd64,darwin-arm64 ../handout",
 		},
@@ -38,7 +40,8 @@ func defineHandout() cli.Command {
 type handoutCommand struct{ handout.Handout }
 
 func (h *handoutCommand) addFlags(f *pflag.FlagSet) {
-	f.StringVar(&h.URL, "url", "", "the `address` of the folder in which you will publish the programs")
+	f.StringVar(&h.URL, "url", "",
+		"the `address` of a folder in which you will publish the programs, to keep them out of the repository")
 	f.StringSliceVar(&h.Systems, "systems", nil, "build only for some of "+strings.Join(handout.AllSystems, ", "))
 }
 
@@ -47,6 +50,7 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 	if h.Dir == "" {
 		return errors.New("name a folder: make handout OUT=../handout")
 	}
+	h.URL = cmp.Or(h.URL, h.LastURL())
 	if len(h.Systems) == 0 {
 		h.Systems = handout.AllSystems
 	}
@@ -57,9 +61,6 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 	progress := cli.NewProgress(std.Err)
 	s := text.NewScreen(cli.StyleFor(std.Out))
 	err := h.writeRepository(ctx, s, progress)
-	if err == nil {
-		err = h.writePrograms(ctx, s, progress)
-	}
 	progress.Done()
 	return errors.Join(s.Print(std.Out), err)
 }
@@ -77,7 +78,12 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 		return err
 	}
 
-	if err := h.WriteRepository(whole); err != nil {
+	programs, err := h.BuildPrograms(ctx, func(system string) { progress.Start("building for " + system) })
+	if err != nil {
+		return err
+	}
+	isPublished := programs.Build() == h.LastBuild() && strings.TrimRight(h.URL, "/") == h.LastURL()
+	if err := h.WriteRepository(whole, programs); err != nil {
 		return err
 	}
 	public, err := grading.LoadCourse(course.Sources{Features: filepath.Join(h.Dir, "features")})
@@ -89,21 +95,16 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 	if public.Sum != whole.Sum {
 		s.Wrap("", fmt.Sprintf("With its hidden rules, your course has %v points.", whole.Points()))
 	}
-	return nil
-}
-
-func (h *handoutCommand) writePrograms(ctx context.Context, s *text.Screen, progress *cli.Progress) error {
-	changed, err := h.WritePrograms(ctx, func(system string) { progress.Start("building for " + system) })
-	if err != nil {
-		return err
-	}
 
 	s.Gap()
-	if changed {
-		s.Wrap("", "The programs are new. Publish the repository, and the files in "+h.ProgramsDir()+
-			". Then students run make programs.")
-	} else {
-		s.Wrap("", "The programs have not changed. Publish only the repository.")
+	switch {
+	case h.URL == "":
+		s.Wrap("", "It has the grader and the lab in it. Publish only the repository.")
+	case isPublished:
+		s.Wrap("", "The programs at "+h.URL+" have not changed. Publish only the repository.")
+	default:
+		s.Wrap("", "The programs are new. First add the files in "+h.ProgramsDir()+" to "+h.URL+
+			", and keep the older ones there. Then publish the repository.")
 	}
 	return nil
 }

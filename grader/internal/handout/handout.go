@@ -1,5 +1,6 @@
-// Package handout creates what students receive: a small repository with the exercise and
-// its public scenarios, and beside it the grader and the lab in an archive for each system.
+// Package handout creates what students receive: a repository with the exercise and its public
+// scenarios, and the grader and the lab in an archive for each system. The archives are in the
+// repository, unless the instructor publishes them at a URL.
 package handout
 
 import (
@@ -16,10 +17,10 @@ import (
 	"muster/grader/internal/course"
 )
 
-// template is the folder of the files that only a handout has.
-const template = "grader/deploy/handout"
+// ownFiles is the folder of the files that only a handout has.
+const ownFiles = "grader/deploy/handout"
 
-// settingsFile tells the handout's Makefile where the archives are. It also marks a folder
+// settingsFile tells the handout's Makefile where the archives are, and their build. It also marks a folder
 // as a handout, in which files may be replaced.
 const settingsFile = "programs.mk"
 
@@ -36,13 +37,13 @@ var (
 type Handout struct {
 	Source  string   // the root of Muster
 	Dir     string   // the students' repository
-	URL     string   // of the folder in which the archives are published; "" keeps the last one
+	URL     string   // of the folder in which the archives are published, or ""
 	Systems []string // some of AllSystems
 }
 
 // Check returns an error if a field is invalid, or if Dir holds something else than a handout.
 func (h Handout) Check() error {
-	if _, err := os.Stat(filepath.Join(h.Source, template)); err != nil {
+	if _, err := os.Stat(filepath.Join(h.Source, ownFiles)); err != nil {
 		return errors.New("a handout is made from Muster's source: run this in its root folder")
 	}
 	if strings.HasPrefix(h.Dir, "~") {
@@ -69,19 +70,22 @@ func (h Handout) Check() error {
 	return nil
 }
 
-// WriteRepository writes the students' files. The folders features, golden and starter are
-// replaced as a whole; what the instructor has added elsewhere stays. The files of c must be
-// named relative to Source.
-func (h Handout) WriteRepository(c *course.Course) error {
+// WriteRepository writes the students' files. The folders features, golden, starter and programs
+// are replaced as a whole; what the instructor has added elsewhere stays. With a URL, the archives are
+// added to ProgramsDir. The files of c must be named relative to Source.
+func (h Handout) WriteRepository(c *course.Course, programs Programs) error {
 	files, err := h.readFiles(c)
 	if err != nil {
 		return err
 	}
-	if err := h.writeSettings(); err != nil {
+	if err := h.addPrograms(files, programs); err != nil {
+		return err
+	}
+	if err := writeFile(h.Dir, settingsFile, files[settingsFile]); err != nil { // A half-written handout is marked too.
 		return err
 	}
 
-	for _, folder := range []string{"features", "golden", "starter"} {
+	for _, folder := range []string{"features", "golden", "starter", programsFolder} {
 		if err := os.RemoveAll(filepath.Join(h.Dir, folder)); err != nil {
 			return err
 		}
@@ -94,16 +98,26 @@ func (h Handout) WriteRepository(c *course.Course) error {
 	return nil
 }
 
-func (h Handout) writeSettings() error {
-	settings := "# Where make programs finds the archives.\n"
-	if h.URL != "" {
-		settings += "FROM = " + strings.TrimRight(h.URL, "/") + "\n"
-	} else if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err == nil {
-		return nil
-	} else {
-		settings += "FROM = .\n"
+// LastURL returns the URL with which the handout in Dir was written, or "".
+func (h Handout) LastURL() string {
+	if from := h.setting("FROM"); plainURL.MatchString(from) {
+		return from
 	}
-	return writeFile(h.Dir, settingsFile, []byte(settings))
+	return ""
+}
+
+// LastBuild returns the Programs.Build of the handout in Dir, or "".
+func (h Handout) LastBuild() string { return h.setting("BUILD") }
+
+// setting returns the value of a variable in settingsFile.
+func (h Handout) setting(name string) string {
+	settings, _ := os.ReadFile(filepath.Join(h.Dir, settingsFile)) // A new handout has none.
+	for line := range strings.Lines(string(settings)) {
+		if value, ok := strings.CutPrefix(line, name+" = "); ok {
+			return strings.TrimSpace(value)
+		}
+	}
+	return ""
 }
 
 // readFiles returns the content of the students' files by their names.
@@ -114,13 +128,13 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 		origins[name] = name
 	}
 
-	own, ownErr := listFiles(source, template)
+	own, ownErr := listFiles(source, ownFiles)
 	starter, starterErr := listFiles(source, "starter")
 	if err := errors.Join(ownErr, starterErr); err != nil {
 		return nil, err
 	}
 	for _, name := range own {
-		origins[strings.TrimPrefix(name, template+"/")] = name
+		origins[strings.TrimPrefix(name, ownFiles+"/")] = name
 	}
 	for _, name := range starter {
 		if slices.Contains(starterTypes, path.Ext(name)) && !strings.Contains(name, "/.") {

@@ -3,6 +3,7 @@ package handout
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,7 +19,7 @@ var source = gradertest.Tree{
 	"LICENSE":                 "",
 	"go.mod":                  "module muster\n\ngo 1.26.0\n\nrequire example.com/library v1.0.0\n",
 	"grader/lab/README.md":    "",
-	template + "/.gitignore":  "",
+	ownFiles + "/.gitignore":  "",
 	"features/1/a.feature":    "",
 	"features/1/b.feature":    "",
 	"features/1/b.feature~":   "",
@@ -45,7 +46,7 @@ func write(t *testing.T, h Handout, rules ...*course.Rule) {
 		t.Fatal(err)
 	}
 	level := &course.Level{File: "features/1/level.md", Rules: rules}
-	if err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}); err != nil {
+	if err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}, Programs{"linux-amd64": []byte("abc")}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -53,7 +54,7 @@ func write(t *testing.T, h Handout, rules ...*course.Rule) {
 func TestUpdate(t *testing.T) {
 	h := Handout{
 		Source: source.Write(t, t.TempDir()),
-		Dir:    gradertest.Tree{".git/HEAD": ""}.Write(t, t.TempDir()),
+		Dir:    gradertest.Tree{".git/HEAD": ""}.Write(t, filepath.Join(t.TempDir(), "handout")),
 		URL:    "https://example.edu/kafka/",
 	}
 	kept := rule("features/1/a.feature")
@@ -64,21 +65,52 @@ func TestUpdate(t *testing.T) {
 
 	gradertest.Tree{"dates.md": ""}.Write(t, h.Dir)
 	hiddenLater.Hidden = true
-	h.URL = ""
+	h.URL = h.LastURL()
 	write(t, h, kept, hiddenLater)
 
 	got, err := listFiles(os.DirFS(h.Dir), ".")
 	want := []string{
-		".git/HEAD", ".gitignore", "LICENSE", "dates.md", "features/1/a.feature", "features/1/level.md",
-		"go.mod", "golden/public.bin", "golden/public.golden", "lab.md", "programs.mk", "starter/assign.go",
+		".git/HEAD", ".gitignore", "LICENSE", "README.md", "dates.md", "features/1/a.feature", "features/1/level.md",
+		"go.mod", "golden/public.bin", "golden/public.golden", "lab.md", "programs.mk", "programs.sha256",
+		"starter/assign.go",
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("%v (-want +got):\n%s", err, diff)
 	}
 
-	for file, end := range map[string]string{"go.mod": "go 1.26.0\n", settingsFile: "https://example.edu/kafka\n"} {
+	for file, end := range map[string]string{
+		"go.mod":     "go 1.26.0\n",
+		settingsFile: "https://example.edu/kafka\nBUILD = ba7816bf\n",
+	} {
 		if content := gradertest.ReadFile(t, filepath.Join(h.Dir, file)); !strings.HasSuffix(content, end) {
 			t.Errorf("%s does not end in %q:\n%s", file, end, content)
+		}
+	}
+}
+
+// The builds are the first digits of the well-known SHA-256 sums of "abc" and "a".
+func TestNewBuild(t *testing.T) {
+	const old, current = "muster-ba7816bf-linux-amd64.tar.gz", "muster-ca978112-linux-amd64.tar.gz"
+
+	for url, want := range map[string][]string{
+		"":                    {"handout/programs/" + current},
+		"https://example.edu": {"handout-programs/" + old, "handout-programs/" + current},
+	} {
+		around := t.TempDir()
+		h := Handout{Source: gradertest.Root(), Dir: filepath.Join(around, "handout"), URL: url}
+		for _, archive := range []string{"abc", "a"} {
+			if err := h.WriteRepository(&course.Course{}, Programs{"linux-amd64": []byte(archive)}); err != nil {
+				t.Fatal(err)
+			}
+		}
+
+		got, err := listFiles(os.DirFS(around), ".")
+		got = slices.DeleteFunc(got, func(name string) bool { return filepath.Ext(name) != ".gz" })
+		if diff := cmp.Diff(want, got); diff != "" || err != nil {
+			t.Errorf("URL %q: %v (-want +got):\n%s", url, err, diff)
+		}
+		if readme := gradertest.ReadFile(t, filepath.Join(h.Dir, "README.md")); !strings.Contains(readme, url+"/"+current) {
+			t.Errorf("URL %q: the README does not name the archive:\n%s", url, readme)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package handout
 import (
 	"archive/tar"
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"crypto/sha256"
@@ -12,44 +13,113 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"text/template"
 	"time"
 )
 
 // AllSystems are those that the programs can be built for, as GOOS-GOARCH.
-var AllSystems = []string{"linux-amd64", "linux-arm64", "darwin-arm64", "darwin-amd64", "windows-amd64"}
+var AllSystems = []string{"windows-amd64", "darwin-arm64", "darwin-amd64", "linux-amd64", "linux-arm64"}
 
-// checksumFile is in the format of sha256sum. It lies beside the archives, and in the
-// repository, where make programs reads it.
+// systemTitles are the names by which students know the systems.
+var systemTitles = map[string]string{
+	"windows-amd64": "Windows",
+	"darwin-arm64":  "macOS with an Apple processor",
+	"darwin-amd64":  "macOS with an Intel processor",
+	"linux-amd64":   "Linux",
+	"linux-arm64":   "Linux on Arm",
+}
+
+// programsFolder has the archives of a handout without a URL.
+const programsFolder = "programs"
+
+// checksumFile is in the format of sha256sum. The handout's Makefile checks its archive with it.
 const checksumFile = "programs.sha256"
 
 // packedAt is the time of all files in an archive, so that the same programs have the same
 // checksum. Some versions of tar warn of the year 1970.
 var packedAt = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// ProgramsDir returns the folder of the archives.
+// ProgramsDir returns the folder of the archives that are to be published at the URL.
 func (h Handout) ProgramsDir() string { return filepath.Clean(h.Dir) + "-programs" }
 
-// WritePrograms builds and packs the programs, and reports whether they differ from those
-// of the last time. It calls begin before each system.
-func (h Handout) WritePrograms(ctx context.Context, begin func(system string)) (changed bool, err error) {
-	var sums []byte
+// Programs has a tar.gz file with the grader and the lab for some of AllSystems.
+type Programs map[string][]byte
+
+// Build returns a short checksum of all archives. It is a part of their names, so new programs never
+// replace those that an older handout downloads.
+func (p Programs) Build() string {
+	sum := sha256.New()
+	for _, system := range AllSystems {
+		sum.Write(p[system])
+	}
+	return fmt.Sprintf("%.4x", sum.Sum(nil))
+}
+
+// BuildPrograms builds and packs the programs. It calls begin before each system.
+func (h Handout) BuildPrograms(ctx context.Context, begin func(system string)) (Programs, error) {
+	programs := Programs{}
 	for _, system := range h.Systems {
 		begin(system)
 		archive, err := h.build(ctx, system)
 		if err != nil {
-			return false, fmt.Errorf("building the programs for %s: %w", system, err)
+			return nil, fmt.Errorf("building the programs for %s: %w", system, err)
 		}
-
-		name := "muster-" + system + ".tar.gz"
-		if err := writeFile(h.ProgramsDir(), name, archive); err != nil {
-			return false, err
-		}
-		sums = fmt.Appendf(sums, "%x  %s\n", sha256.Sum256(archive), name)
+		programs[system] = archive
 	}
+	return programs, nil
+}
 
-	before, _ := os.ReadFile(filepath.Join(h.Dir, checksumFile)) // a new handout has none
-	err = errors.Join(writeFile(h.ProgramsDir(), checksumFile, sums), writeFile(h.Dir, checksumFile, sums))
-	return !bytes.Equal(before, sums), err
+// archiveView is what the handout's README says about one archive.
+type archiveView struct {
+	Title     string
+	IsWindows bool
+	URL       string // It is "" if the archive is in the handout.
+	Path      string // It leads from the student's handout to the archive.
+}
+
+// addPrograms adds to the students' files what they need to install the programs. With a URL, it writes
+// the archives to ProgramsDir instead of adding them.
+func (h Handout) addPrograms(files map[string][]byte, programs Programs) error {
+	url, build := strings.TrimRight(h.URL, "/"), programs.Build()
+	files[settingsFile] = fmt.Appendf(nil, "# Where the Makefile finds the archives.\nFROM = %s\nBUILD = %s\n",
+		cmp.Or(url, programsFolder), build)
+
+	var views []archiveView
+	for _, system := range AllSystems {
+		archive, isBuilt := programs[system]
+		if !isBuilt {
+			continue
+		}
+
+		name := "muster-" + build + "-" + system + ".tar.gz"
+		files[checksumFile] = fmt.Appendf(files[checksumFile], "%x  %s\n", sha256.Sum256(archive), name)
+		view := archiveView{Title: systemTitles[system], IsWindows: strings.HasPrefix(system, "windows"), Path: name}
+		if url == "" {
+			view.Path = programsFolder + "/" + name
+			files[view.Path] = archive
+		} else {
+			view.URL = url + "/" + name
+			if err := writeFile(h.ProgramsDir(), name, archive); err != nil {
+				return err
+			}
+		}
+		views = append(views, view)
+	}
+	return fillInReadme(files, views)
+}
+
+// fillInReadme executes the README, which is a template, so that its commands name the real archives.
+func fillInReadme(files map[string][]byte, archives []archiveView) error {
+	const name = "README.md"
+
+	readme, err := template.New(name).Parse(string(files[name]))
+	if err != nil {
+		return err
+	}
+	var filled bytes.Buffer
+	err = readme.Execute(&filled, archives)
+	files[name] = filled.Bytes()
+	return err
 }
 
 // build returns the archive for a system.

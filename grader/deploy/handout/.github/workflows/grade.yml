@@ -17,6 +17,5 @@ jobs:
         with:
           go-version: 1.26.8
           cache: false
-      - run: make programs
-      # The grader finds the folder that you work in.
+      # This grades the whole repository, as your instructor does if you hand that in.
       - run: make grade SUBMISSION=. ARGS="--disclose mistakes"
