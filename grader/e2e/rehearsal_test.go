@@ -29,6 +29,7 @@ import (
 //	requests DIR FILE   write the published requests of the course in a features folder
 //	remember NAME FILE   set a variable to the text of a file
 func TestRehearsal(t *testing.T) {
+	t.Parallel()
 	params := scriptParams(t, "testdata/rehearsal")
 	params.Setup = setUpRehearsal
 	params.Cmds["absent"] = checkAbsent

@@ -135,16 +135,12 @@ func checkScreens(t *testing.T, names []string) {
 }
 
 // verdictBegins matches the first line of a verdict.
-var verdictBegins = regexp.MustCompile(`(?m)^(Passed: |Now: )`)
+var verdictBegins = regexp.MustCompile(`(?m)^Folder: `)
 
 // checkVerdictFits checks that the verdict fits a terminal of 80 by 24, with make's error and a prompt.
 func checkVerdictFits(t *testing.T, screen string) {
 	t.Helper()
-	if at := verdictBegins.FindStringIndex(screen); at != nil {
-		screen = screen[at[0]:]
-	} else if at := strings.Index(screen, "Your program does not compile"); at >= 0 {
-		screen = screen[at:]
-	}
+	screen = screen[verdictBegins.FindStringIndex(screen)[0]:]
 
 	rows := slices.Collect(strings.Lines(screen))
 	isWide := func(row string) bool { return text.Width(strings.TrimSuffix(row, "\n")) > text.Columns }

@@ -80,7 +80,7 @@ func checkSteps(t *testing.T, style string) {
 			t.Parallel()
 			screen := screenOf(t, grade(t, atSave(t, style, i)))
 
-			want := []string{fmt.Sprintf("Score: %d of 100", save.points)}
+			want := []string{"Folder: starter\n", fmt.Sprintf("Score: %d of 100", save.points)}
 			if save.next == "" {
 				want = append(want, "scenarios, 65 real subscriptions and", "Next: make submit")
 			} else {
@@ -89,7 +89,7 @@ func checkSteps(t *testing.T, style string) {
 			}
 			checkContains(t, screen, want...)
 
-			passed, _, _ := strings.Cut(screen, "\n")
+			passed, _, _ := strings.Cut(strings.TrimPrefix(screen, "Folder: starter\n"), "\n")
 			if i+1 == firstSaves[group.Assign] {
 				checkContains(t, passed, "Passed: level 1")
 			} else if i > 0 && save.next != "" {

@@ -29,7 +29,7 @@ var unfinished = map[string]struct {
 	"work above the placeholder in Go": {
 		style: "go", file: "decode.go",
 		changes: []string{"\treturn ", "println(7); return "},
-		says:    []string{"you print  7", "Replace the line starter/decode.go:28"},
+		says:    []string{"you print  7", "Replace the line starter/decode.go:35"},
 	},
 	"a global at the first step": {
 		style: "javascript", save: 1, file: "decode.js",
@@ -86,6 +86,32 @@ var unfinished = map[string]struct {
 		style: "javascript", save: 8, file: "assign.js",
 		changes: []string{"function ", "const [FIRST] =\n[1];\nfunction ", "splice(0", "splice(FIRST"},
 		says:    []string{"const [FIRST] =", "» topic=a\n"}, never: "then topics=",
+	},
+	"a renamed function in Python": {
+		style: "python-struct", save: 11, file: "assign.py",
+		changes: []string{"def assign_range", "def assign"},
+		says:    []string{"has no function assign_range", " def assign_range(topics, members):\n", "45 of 100"},
+		never:   "crash",
+	},
+	"a renamed function in Go": {
+		style: "go", save: 11, file: "assign.go",
+		changes: []string{"func AssignRange", "func assignRange"},
+		says:    []string{"assign.go", " func AssignRange(topics []Topic, members []Member) (Assignment, error) {\n"},
+	},
+	"a renamed function in Java": {
+		style: "java", save: 11, file: "Decode.java",
+		changes: []string{"decodeSubscription(", "decode("},
+		says:    []string{"Decode.java", " static Subscription decodeSubscription(byte[] metadata) {\n"},
+	},
+	"a renamed function in JavaScript": {
+		style: "javascript", save: 11, file: "assign.js",
+		changes: []string{"function assignRange", "function assign"},
+		says:    []string{"assign.js", " function assignRange(topics, members) {"},
+	},
+	"an export without its braces": {
+		style: "javascript", save: 11, file: "decode.js",
+		changes: []string{"{ decodeSubscription }", "decodeSubscription"},
+		says:    []string{"does not export decodeSubscription", " module.exports = { decodeSubscription };\n"},
 	},
 	"a crash as a further problem": {
 		style: "python-struct", save: 6, file: "assign.py",

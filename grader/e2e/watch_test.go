@@ -61,6 +61,9 @@ func TestWatch(t *testing.T) {
 	io.WriteString(keys, "t")
 	expect(`ids=["c2", "c1"]`)
 
+	io.WriteString(keys, "b")
+	expect("/report.html\n")
+
 	save(correct + "var _ = brokenOnPurpose\n")
 	expect("undefined: brokenOnPurpose")
 	save(correct)

@@ -31,7 +31,7 @@ func TestLive(t *testing.T) {
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			code, stdout, stderr := call("live", test.dir)
+			code, stdout, stderr := call("live", "--make", test.dir)
 			if code != test.code || stderr != "" || !strings.Contains(stdout, test.want) {
 				t.Errorf("exit %d, want %d and %q\n%s\n%s", code, test.code, test.want, stdout, stderr)
 			}

@@ -71,7 +71,7 @@ func TestHelp(t *testing.T) {
 		}
 
 		for _, example := range c.Examples {
-			if !strings.Contains(stdout, "\n  "+example+"\n") {
+			if !strings.Contains(stdout, example+"\n") {
 				t.Errorf("%s --help lacks the example %q", c.Name, example)
 			}
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"strings"
@@ -166,10 +165,8 @@ func (m *memberCommand) consumerConfig(name string) live.ConsumerConfig {
 
 // memberPrinter prints a member's events. It is safe for concurrent use.
 type memberPrinter struct {
-	program string // the folder of the student's program, or ""
-
 	mu  sync.Mutex
-	out io.Writer
+	std cli.Streams
 }
 
 func (p *memberPrinter) event(e live.Event) {

@@ -13,6 +13,7 @@ import (
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/text"
 	"muster/grader/lab/internal/live"
 )
 
@@ -20,7 +21,8 @@ import (
 func TestProgramChanges(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	s, err := buildSubmission(t.Context(), cli.Streams{Err: io.Discard}, dir, live.Assignors...)
+	std := cli.Streams{Err: io.Discard, Invocation: text.Invocation{Folder: dir}}
+	s, err := buildSubmission(t.Context(), std, live.Assignors...)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,5 +69,20 @@ func TestProgramChanges(t *testing.T) {
 	}
 	if s.hasChanged() {
 		t.Error("the program would be built again, although it has not changed")
+	}
+}
+
+// Without the language's runtime, the lab starts all the same, and says what to install.
+func TestMissingRuntime(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	t.Chdir(gradertest.Tree{"starter-python/decode.py": "x = 1"}.Write(t, t.TempDir()))
+
+	s, err := buildSubmission(t.Context(), cli.Streams{Err: io.Discard}, live.Range)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.close()
+	if got := s.Status(live.Range); got.Leads || !strings.Contains(got.Output, "Install Python 3.8 or later") {
+		t.Errorf("got %+v", got)
 	}
 }

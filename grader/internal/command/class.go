@@ -39,7 +39,7 @@ func defineClass() cli.Command {
 		Examples: []string{
 			"grader class submissions.zip",
 			"grader class --gradebook grades.csv submissions.zip",
-			`grader class --gradebook grades.csv --id Login --grade Kafka --max 10 clones`,
+			`grader class --gradebook g.csv --id Login --grade HW1 --max 10 clones`,
 			"grader class --shard 2/5 --out part-2 submissions.zip",
 		},
 	}

@@ -47,7 +47,7 @@ func (n *newCommand) addFlags(f *pflag.FlagSet) {
 func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) error {
 	language, err := submission.ParseLanguage(strings.Join(args, ""))
 	if err != nil {
-		return withNewCommands(err, std.Invocation)
+		return withNewCommands(err, "For example:", std.Invocation)
 	}
 
 	dir := language.StarterFolder()

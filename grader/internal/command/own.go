@@ -52,11 +52,13 @@ func offerLanguages(err error, dir string, in text.Invocation) error {
 	if _, ok := errors.AsType[*student.RuntimeError](err); !ok || in.Folder != "" || submission.HasCode(dir) {
 		return err
 	}
-	return withNewCommands(fmt.Errorf("%w Or choose another language:", err), in) //nolint:staticcheck // Commands follow.
+	return withNewCommands(err, "Or choose another language:", in)
 }
 
-// withNewCommands returns err with the command new for each language other than Go that has no folder.
-func withNewCommands(err error, in text.Invocation) error {
+// withNewCommands returns err with a heading, and below it the command new for each language other
+// than Go that has no folder.
+func withNewCommands(err error, heading string, in text.Invocation) error {
+	err = fmt.Errorf("%w\n%s", err, heading)
 	for _, l := range []submission.Language{submission.Python, submission.JavaScript, submission.Java} {
 		if _, missing := os.Stat(l.StarterFolder()); missing != nil {
 			err = cli.WithCommand(err, in.New(strings.ToLower(l.String())))

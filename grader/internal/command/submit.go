@@ -110,7 +110,9 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 }
 
 // describe says what is in the zip file, what it scores, and what to do.
-func (s *submitCommand) describe(screen *text.Screen, work *submission.Submission, r *report.Report, in text.Invocation) {
+func (s *submitCommand) describe(
+	screen *text.Screen, work *submission.Submission, r *report.Report, in text.Invocation,
+) {
 	const maxNames = 3 * text.Columns
 
 	names := text.Truncate(text.EscapeLine(strings.Join(work.Files.Names(), ", ")), maxNames)

@@ -46,7 +46,8 @@ func write(t *testing.T, h Handout, rules ...*course.Rule) {
 		t.Fatal(err)
 	}
 	level := &course.Level{File: "features/1/level.md", Rules: rules}
-	if err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}, Programs{"linux-amd64": []byte("abc")}); err != nil {
+	programs := Programs{"linux-amd64": []byte("abc")}
+	if err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}, programs); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -109,7 +110,8 @@ func TestNewBuild(t *testing.T) {
 		if diff := cmp.Diff(want, got); diff != "" || err != nil {
 			t.Errorf("URL %q: %v (-want +got):\n%s", url, err, diff)
 		}
-		if readme := gradertest.ReadFile(t, filepath.Join(h.Dir, "README.md")); !strings.Contains(readme, url+"/"+current) {
+		readme := gradertest.ReadFile(t, filepath.Join(h.Dir, "README.md"))
+		if !strings.Contains(readme, url+"/"+current) {
 			t.Errorf("URL %q: the README does not name the archive:\n%s", url, readme)
 		}
 	}

@@ -62,6 +62,7 @@ func (m *markdown) problem(p explain.Problem, base string, view *caseView) {
 	m.paragraph("### ", inline(titleWithID(p)), "")
 	m.paragraph("", inline(p.What), "")
 	m.code(details(p, ""))
+	m.code(p.Code)
 	m.paragraph("Hint: ", inline(p.Hint), "")
 
 	file, heading, _ := strings.Cut(p.Lesson, "#")

@@ -101,7 +101,7 @@ func (p *Program) compileError(output string) error {
 func (p *Program) withRepair(verb string, b *Broken) *Broken {
 	if repair, ok := p.RepairFor(b.Output); ok {
 		b.Reason = p.failsTo(verb) + ": " + repair.Problem
-		b.Output += "\n\n" + strings.Join(text.Wrap("", repair.Advice, text.Columns-len("  ")), "\n") + "\n" + repair.Code
+		b.Output += "\n\n" + repair.Advice + "\n" + repair.Code
 	}
 	return b
 }

@@ -72,6 +72,30 @@ func TestMissingLanguage(t *testing.T) {
 	}
 }
 
+func TestUnusableRuntime(t *testing.T) {
+	for _, c := range []struct{ file, command, script, want string }{
+		{"main.py", "python3", "echo See the Store >&2; exit 1", "(See the Store).\nInstall Python 3.8 or later."},
+		{"main.js", "node", `[ $1 = --version ] && echo v16.2.0 || echo $0`,
+			"16.2.0, which is too old.\nInstall Node 18 or later."},
+		{"Main.java", "javac", "echo no release 17 >&2; exit 2", "(no release 17).\nInstall JDK 17 or later."},
+	} {
+		bin := t.TempDir()
+		err := errors.Join( // The program may run as another user.
+			os.WriteFile(filepath.Join(bin, c.command), []byte("#!/bin/sh\n"+c.script+"\n"), 0o755),
+			os.Chmod(filepath.Dir(bin), 0o755),
+		)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		t.Setenv("PATH", bin)
+		_, err = Build(t.Context(), scripts(t, map[string]string{c.file: "x"}), DefaultLimits())
+		if !strings.HasSuffix(message(err), c.want) {
+			t.Errorf("%s: got %v, want %q", c.command, err, c.want)
+		}
+	}
+}
+
 // The grader is root and has a runtime in its home, which is closed to others.
 func TestClosedRuntime(t *testing.T) {
 	dir, err := filepath.EvalSymlinks(t.TempDir())

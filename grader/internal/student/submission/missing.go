@@ -99,7 +99,7 @@ func (s *Submission) RepairFor(output string) (Repair, bool) {
 		case strings.Contains(first, file+":") && strings.Contains(rest, "Unexpected token 'export'"):
 			r := s.MissingFunction(op)
 			r.Problem = "your " + file + ` uses "export", but the starter needs module.exports`
-			r.Advice = `Delete each "export". ` + r.Advice
+			r.Advice = `Delete each "export".` + "\n" + r.Advice
 			return r, true
 		}
 	}

@@ -14,26 +14,24 @@ func TestCommonMistakes(t *testing.T) {
 		"remainder dropped": {
 			program: withKnobs(reference.Knobs{RangeLength: reference.NobodyGets}),
 			want: []string{
-				`WRONG member "A" should get partitions 4-6 of topic "orders"`,
-				"orders 6: read by nobody instead of A",
+				"orders 6: read by nobody instead of A (consumer-2)",
 				"In 6 of 7 rebalances",
 			},
 		},
 		"idle member left out": {
 			program: withKnobs(reference.Knobs{OmittedMembers: reference.OmitIdle}),
 			want: []string{
-				`WRONG member "C" is missing`,
 				"WRONG C gets no assignment",
 				"In 1 of 7 rebalances",
 			},
 		},
 		"order of arrival": {
 			program: withKnobs(reference.Knobs{ArrivalOrder: true}),
-			want:    []string{"orders 0-3: read by A instead of B", "In 6 of 7 rebalances"},
+			want:    []string{"orders 0-3: read by A (consumer-2) instead of B (consumer-10)", "In 6 of 7 rebalances"},
 		},
 		"numeric order": {
 			program: withKnobs(reference.Knobs{SortKey: reference.AllDigits}),
-			want:    []string{"orders 0-3: read by A instead of B"},
+			want:    []string{"orders 0-3: read by A (consumer-2) instead of B (consumer-10)"},
 		},
 		"missing topic": {
 			program: withKnobs(reference.Knobs{UnknownTopics: true}),
@@ -41,15 +39,15 @@ func TestCommonMistakes(t *testing.T) {
 		},
 		"not a subscriber": {
 			program: withKnobs(reference.Knobs{SharedWith: reference.WantedTopics}),
-			want:    []string{`member "A" should get none of topic "clicks"`, "clicks 1: read by nobody"},
+			want:    []string{"clicks 1: read by nobody"},
 		},
 		"start ignores remainder": {
 			program: withKnobs(reference.Knobs{RangeStart: reference.IndexTimesQuotient}),
-			want:    []string{"orders 3: read by A and B"},
+			want:    []string{"orders 3: read by A (consumer-2) and B (consumer-10)"},
 		},
 		"one-based": {
 			program: withKnobs(reference.Knobs{OneBased: true}),
-			want:    []string{"orders 0: read by nobody instead of B"},
+			want:    []string{"orders 0: read by nobody instead of B (consumer-10)"},
 		},
 		"only the leader's topics": {
 			program: withKnobs(reference.Knobs{TopicsOf: reference.FirstArrived}),
@@ -57,11 +55,11 @@ func TestCommonMistakes(t *testing.T) {
 		},
 		"dealt like cards": {
 			program: withKnobs(reference.Knobs{AcrossTopics: reference.Dealt}),
-			want:    []string{"orders 0 2: read by A instead of B"},
+			want:    []string{"orders 0 2: read by A (consumer-2) instead of B (consumer-10)"},
 		},
 		"topics pooled": {
 			program: withKnobs(reference.Knobs{AcrossTopics: reference.Pooled}),
-			want:    []string{"orders 3: read by A instead of B"},
+			want:    []string{"orders 3: read by A (consumer-2) instead of B (consumer-10)"},
 		},
 		"position carried over": {
 			program: withKnobs(reference.Knobs{AcrossTopics: reference.Rotated}),

@@ -142,7 +142,7 @@ var varying = []struct{ pattern, replacement string }{
 	{pattern: `( ?) *\+\d+\.\d\ds`, replacement: "$1+0.00s"},
 	{pattern: `(?s)Requests: .*`},
 	// A new group is in these states for too short a time to be seen for sure.
-	{pattern: `(?s)Dead, .*?Stable\s+\(generation\s+1\)`, replacement: "Dead, ..., Stable (generation 1)"},
+	{pattern: `(?s)Dead \(not .*?Stable\s+\(generation\s+1\)`, replacement: "Dead, ..., Stable (generation 1)"},
 }
 
 func TestClassic(t *testing.T) {
@@ -312,8 +312,7 @@ func TestMistakes(t *testing.T) {
 		"overlap": {
 			program: withKnobs(reference.Knobs{RangeEnd: reference.ClosedInside}),
 			want: []string{
-				`WRONG your answer has partition 4 of topic "orders" 2 times: for "A", "B"`,
-				"orders 4: read by A and B instead of A",
+				"orders 4: read by A (consumer-2) and B (consumer-10) instead of A (consumer-2)",
 				"your program's answer was not that of Kafka's range assignor",
 			},
 		},
