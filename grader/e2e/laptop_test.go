@@ -12,6 +12,7 @@ import (
 	"reflect"
 	"regexp"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -106,7 +107,7 @@ var (
 	commandRow = regexp.MustCompile("(?m)^\\| `(make .*?)` +\\| `(.*?)`")
 
 	// refusal matches an error of the shell, the grader or the lab.
-	refusal = regexp.MustCompile(`(?m)^(/bin/sh|(grader|lab) \w+): |No rule to make`)
+	refusal = regexp.MustCompile(`(?m)^(/bin/sh|(grader|lab) \w+): |No rule to make|No such file|^panic:`)
 )
 
 // A laptop has a copy of the handout, an ordinary user, and only some programs.
@@ -153,15 +154,24 @@ func (l *laptop) save(language string, number int) {
 	gradertest.ReadTree(l.t, atSave(l.t, style, number)).Write(l.t, filepath.Join(l.dir, "starter-"+language))
 }
 
-// follow runs a command that must print some texts, and then each command that it suggests.
+// follow runs a command that must print some texts. Then it runs each command that is suggested, also
+// by those commands, once.
 func (l *laptop) follow(command string, texts ...string) {
-	output := l.run(command)
-	checkContains(l.t, output, texts...)
-	for _, match := range suggestion.FindAllStringSubmatch(output, -1) {
-		output += l.run(match[1])
-	}
-	if refusal.MatchString(output) {
-		l.t.Errorf("%s, or a command that it suggests, does not work:\n%s", command, output)
+	commands := []string{command}
+	for i := 0; i < len(commands); i++ {
+		output := l.run(commands[i])
+		if i == 0 {
+			checkContains(l.t, output, texts...)
+		}
+		if refusal.MatchString(output) {
+			l.t.Errorf("%s does not work:\n%s", commands[i], output)
+		}
+
+		for _, match := range suggestion.FindAllStringSubmatch(output, -1) {
+			if !slices.Contains(commands, match[1]) {
+				commands = append(commands, match[1])
+			}
+		}
 	}
 }
 

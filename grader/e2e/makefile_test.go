@@ -54,7 +54,7 @@ func TestWindowsVerifiesArchive(t *testing.T) {
 		"programs.mk":     "FROM = .\nBUILD = 1\n",
 		"programs.sha256": "aaaa  muster-1-linux-amd64.tar.gz\nbbbb  muster-1-windows-amd64.tar.gz\n",
 	}.Write(t, t.TempDir())
-	tools := map[string]string{"certutil": `cat "$2"`, "findstr": `grep "$@"`, "tar": "echo unpacked"}
+	tools := map[string]string{"certutil": `cat "$2"`, "findstr": `grep "$@"`, "tar": "mkdir .bin; echo unpacked"}
 	for tool, script := range tools {
 		gradertest.WriteFile(t, filepath.Join(dir, tool), "#!/bin/sh\n"+script+"\n")
 	}
@@ -64,10 +64,11 @@ func TestWindowsVerifiesArchive(t *testing.T) {
 		gradertest.WriteFile(t, filepath.Join(dir, "muster-1-windows-amd64.tar.gz"), checksum)
 
 		cmd := exec.Command("make", "-f", handout+"/Makefile", "-I", handout,
-			"OS=Windows_NT", "grader=true", "programs")
+			"OS=Windows_NT", "build")
 		cmd.Dir = dir
 		cmd.Env = []string{"PATH=" + dir + ":" + os.Getenv("PATH")}
-		if output, err := cmd.CombinedOutput(); !strings.Contains(string(output), want) {
+		output, err := cmd.CombinedOutput()
+		if !strings.Contains(string(output), want) || (err == nil) != (want == "unpacked") {
 			t.Errorf("%s: got %v, want %q in:\n%s", checksum, err, want, output)
 		}
 	}

@@ -138,7 +138,7 @@ func (o *clusterCommand) serve(ctx context.Context, std cli.Streams, c *cluster.
 	about = append(about,
 		fmt.Sprintf("Each partition gets a record every %v. Ctrl+C ends this.", o.every),
 		"",
-		"Start members of a group in other terminals, with ID=1, ID=2 and so on:")
+		"Start members of a group in other terminals, with the ids 1, 2 and so on:")
 	if err := text.WriteParagraphs(std.Out, about...); err != nil {
 		return err
 	}

@@ -28,8 +28,8 @@ const watchInterval = time.Second
 
 // builtSubmission is a submission as a live.StudentLeader. It must be closed.
 type builtSubmission struct {
-	named   string // It is the folder that the user has named, or "" for the student's own.
-	failure error  // It says why the machine could not make the first build, such as a missing runtime.
+	named   string // named is the folder that the user has named, or "" for the student's own.
+	failure error  // failure says why the machine could not make the first build, such as a missing runtime.
 
 	assignors []string // with which it may be asked to lead
 	course    *course.Course
@@ -59,9 +59,7 @@ func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) 
 
 	s := &builtSubmission{named: named, assignors: assignors, limits: student.DefaultLimits()}
 	sources := course.Sources{Submission: named}
-	if sources.IsStudents(".") {
-		s.limits.RuntimeDir = student.RootDir
-	}
+	s.limits.RuntimeDir = sources.OwnDir()
 
 	var err error
 	s.course, err = grading.LoadCourse(sources)

@@ -45,9 +45,11 @@ func runExample(_ context.Context, std cli.Streams, _ []string) error {
 
 	examples, faults := scenario.ParseExamples(file, content)
 	if len(faults) > 0 {
+		if faults[0].Advice == scenario.StepsAdvice { // An instructor has make, but a student may not.
+			withoutFolder := text.Invocation{Make: std.Invocation.Make, Grader: std.Invocation.Grader}
+			faults[0].Advice = "see every step with an example: " + withoutFolder.Command("steps")
+		}
 		fmt.Fprintf(std.Out, "Your examples cannot be used yet:\n  %s\n", text.Escape(faults[0].Error()))
-		std.Invocation.Folder = ""
-		fmt.Fprintf(std.Out, "To see every step with an example:\n  %s\n", std.Invocation.Command("steps"))
 		return cli.ErrWrong
 	}
 

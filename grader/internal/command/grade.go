@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -26,8 +28,8 @@ func defineGrade() cli.Command {
 		Run:   c.run,
 		Examples: []string{
 			"grader grade",
-			"grader grade --json result.json solution",
-			"grader grade --junit junit.xml --disclose mistakes solution",
+			"grader grade --json result.json submission.zip",
+			"grader grade --junit junit.xml --disclose mistakes",
 			`grader grade --scenario "Seven partitions"`,
 		},
 	}
@@ -51,7 +53,8 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	if g.untrusted || g.disclose != report.Full { // Others read the output, and the seed may be secret.
-		std.Invocation.Flags = nil
+		isSeed := func(flag string) bool { return strings.HasPrefix(flag, "--"+seedFlag+"=") }
+		std.Invocation.Flags = slices.DeleteFunc(std.Invocation.Flags, isSeed)
 	}
 
 	r, err := g.gradeJob(ctx, std)

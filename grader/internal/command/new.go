@@ -47,17 +47,16 @@ func (n *newCommand) addFlags(f *pflag.FlagSet) {
 func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) error {
 	language, err := submission.ParseLanguage(strings.Join(args, ""))
 	if err != nil {
-		return withNewCommands(err, "For example:", std.Invocation)
+		return cli.WithCommand(fmt.Errorf("%w, as in this command", err), std.Invocation.New("python"))
 	}
 
-	dir := language.StarterFolder()
-	if others := submission.StarterFolders(); others != nil {
-		dir = path.Join(path.Dir(others[0]), dir)
+	dir := path.Clean(filepath.ToSlash(cmp.Or(n.out, submission.BesideStarters(language.StarterFolder()))))
+	if n.out == "" && !submission.HasCode(dir) && submission.MarkNewest(dir) == nil { // The student comes back to it.
+		return printFirstStep(std, language, dir)
 	}
-	dir = path.Clean(filepath.ToSlash(cmp.Or(n.out, dir)))
 
 	if err := os.Mkdir(dir, 0o755); errors.Is(err, fs.ErrExist) {
-		return fmt.Errorf("%s is already there; work in it, or rename it first", dir)
+		return fmt.Errorf("%s is already there, and stays as it is; go on working in it", dir)
 	} else if err != nil {
 		return err
 	}
@@ -81,7 +80,8 @@ func printFirstStep(std cli.Streams, language submission.Language, dir string) e
 	if !slices.Contains(submission.StarterFolders(), dir) {
 		std.Invocation.Folder = dir
 	} else if commands := submission.HowToChoose(dir); commands != "" {
-		s.Wrap("", "You have already written code in another folder. Muster grades that code until you put it aside.")
+		s.Wrap("", "You have already written code in another folder, but only one can count. "+
+			"Move that code to a hidden folder, from which you can move it back.")
 		s.Indent("", commands)
 		s.Gap()
 	}

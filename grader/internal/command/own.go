@@ -40,7 +40,7 @@ func printChoice(std cli.Streams, several *submission.SeveralFolders) error {
 
 // severalFoldersReport returns the report of a student who has to choose a folder. It has no score.
 func severalFoldersReport(several *submission.SeveralFolders) *report.Report {
-	r := report.New(".")
+	r := report.New(strings.Join(several.Dirs, ", "))
 	r.Next = text.Capitalize(several.Error()) + "."
 	r.Build.Output = several.Advice()
 	return r
@@ -52,15 +52,16 @@ func offerLanguages(err error, dir string, in text.Invocation) error {
 	if _, ok := errors.AsType[*student.RuntimeError](err); !ok || in.Folder != "" || submission.HasCode(dir) {
 		return err
 	}
-	return withNewCommands(err, "Or choose another language:", in)
-}
 
-// withNewCommands returns err with a heading, and below it the command new for each language other
-// than Go that has no folder.
-func withNewCommands(err error, heading string, in text.Invocation) error {
-	err = fmt.Errorf("%w\n%s", err, heading)
-	for _, l := range []submission.Language{submission.Python, submission.JavaScript, submission.Java} {
-		if _, missing := os.Stat(l.StarterFolder()); missing != nil {
+	current, readErr := submission.Read(dir)
+	if readErr != nil {
+		return err
+	}
+	advice := fmt.Sprintf("The folder %s is for %v. To choose another language:",
+		text.EscapeLine(dir), current.Language)
+	err = fmt.Errorf("%w\n\n%s", err, advice)
+	for l := range submission.Other {
+		if l != current.Language {
 			err = cli.WithCommand(err, in.New(strings.ToLower(l.String())))
 		}
 	}

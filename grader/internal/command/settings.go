@@ -95,9 +95,7 @@ func (s *settings) start(submission string) (grading.Loader, error) {
 		return nil, err
 	}
 
-	if s.sources.IsStudents(".") {
-		s.Limits.RuntimeDir = student.RootDir
-	}
+	s.Limits.RuntimeDir = s.sources.OwnDir()
 
 	level, err := sandbox.ParseLevel(s.sandbox)
 	if err != nil {

@@ -42,7 +42,7 @@ type submitCommand struct {
 func (s *submitCommand) addFlags(f *pflag.FlagSet) {
 	s.settings.addFlags(f)
 	hideSelection(f)
-	f.StringVar(&s.out, "out", submission.ZipFile, "write the zip to this `file`")
+	f.StringVar(&s.out, "out", "", "write the zip to this `file` (default: "+submission.ZipFile+")")
 	f.BoolVar(&s.allowsScripts, scriptsFlag, false, "your instructor also grades programs with a run script")
 }
 
@@ -50,7 +50,11 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	if err := s.checkWholeCourse(); err != nil {
 		return err
 	}
+	s.out = cmp.Or(s.out, submission.BesideStarters(submission.ZipFile))
 	dir, err := findFolder(std)
+	if errors.Is(err, cli.ErrWrong) {
+		text.WriteParagraphs(std.Out, "", "No new "+s.out+" was written. Choose a folder, and then submit again.")
+	}
 	if err != nil {
 		return err
 	}
@@ -128,15 +132,14 @@ func (s *submitCommand) describe(
 		"Your instructor uses other random tests, and may have hidden rules.")
 	if r.Runtime != "" {
 		screen.Wrap("", "It was graded with "+r.Runtime+".")
-	}
-	if work.Language == submission.Python || work.Language == submission.JavaScript {
-		screen.Wrap("", "If your instructor has an older version, try your program with that too.")
+		if work.Language == submission.Python || work.Language == submission.JavaScript {
+			screen.Wrap("", "If your instructor has an older version, try your program with that too.")
+		}
 	}
 
 	if r.Verdict != report.Pass {
 		screen.Gap()
 		screen.Wrap("", r.Next)
-		screen.Indent("  ", r.Build.Output)
 		screen.Line("To see what to fix:")
 		screen.Paste("  " + in.Command("grade"))
 	}

@@ -2,6 +2,7 @@ package command
 
 import (
 	"fmt"
+	"path/filepath"
 	"strconv"
 
 	"github.com/spf13/pflag"
@@ -38,7 +39,7 @@ func (t trust) args() []string {
 func (t trust) secure(limits *student.Limits) error {
 	const readMore = "grader/internal/student/sandbox/README.md says what each level needs"
 
-	limits.RuntimeDir = student.RootDir
+	limits.RuntimeDir = string(filepath.Separator) // No submission has a file in the root.
 
 	box := limits.Sandbox
 	cache := student.GoCache(*limits) // it has the solution, and other students' programs

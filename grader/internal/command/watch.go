@@ -42,7 +42,7 @@ type watchCommand struct {
 	all  bool
 
 	std  cli.Streams
-	last *report.Report // It is the report of the last program that has run.
+	last *report.Report // last is the report of the last program that has run.
 }
 
 func (w *watchCommand) addFlags(f *pflag.FlagSet) {
@@ -185,8 +185,8 @@ const lookEvery = 100 * time.Millisecond
 // watchedFiles are the files in some folders and below them. Hidden ones are left out, because many
 // editors keep their own files there.
 type watchedFiles struct {
-	named  string   // It is the submission that the user has named, or "" for all starter folders.
-	course []string // These are the folders of the course.
+	named  string   // named is the submission that the user has named, or "" for all starter folders.
+	course []string // course has the folders of the course.
 	page   string   // The grader writes this file, which must not start the next run.
 }
 

@@ -1,6 +1,7 @@
 package course
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -31,7 +32,7 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 		if !isFolder(given) {
 			return tree{}, fmt.Errorf("--%s %s: not a folder that can be read", name, given)
 		}
-		if s.IsStudents(given) {
+		if s.isStudents(given) {
 			return tree{}, fmt.Errorf("--%s %s: this is a part of what is graded; name your own copy", name, given)
 		}
 		if !s.AsHandedOut {
@@ -44,7 +45,7 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 		places = append(places, filepath.Dir(bin))
 	}
 	for _, place := range places {
-		if dir := filepath.Join(place, name); isFolder(dir) && !s.IsStudents(dir) {
+		if dir := filepath.Join(place, name); isFolder(dir) && !s.isStudents(dir) {
 			return openTree(dir, name)
 		}
 	}
@@ -113,9 +114,18 @@ func programFolder() string {
 	return filepath.Dir(program)
 }
 
-// IsStudents reports whether a student may have written a folder, and so could choose their own
+// OwnDir returns the working directory, unless that is a part of somebody else's submission. Then it
+// returns the folder of this program.
+func (s Sources) OwnDir() string {
+	if s.isStudents(".") {
+		return cmp.Or(programFolder(), string(filepath.Separator))
+	}
+	return "."
+}
+
+// isStudents reports whether a student may have written a folder, and so could choose their own
 // tests. That is no concern if this program is theirs too, as when they grade their whole handout.
-func (s Sources) IsStudents(dir string) bool {
+func (s Sources) isStudents(dir string) bool {
 	submission, err := os.Stat(s.Submission)
 	return err == nil && isWithin(dir, submission) && !isWithin(programFolder(), submission)
 }

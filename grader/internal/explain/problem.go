@@ -31,7 +31,7 @@ type Problem struct {
 	Detail    string `json:"detail"`              // about this program; may be empty
 	CrashedAt string `json:"crashedAt,omitempty"` // a file and a line
 
-	// Code has lines for the student to write, which Detail introduces. It is mostly empty.
+	// Code has lines for the student to write, which Detail introduces. It is usually empty.
 	Code string `json:"code,omitempty"`
 
 	// Symptom says that the title names an effect, such as a crash, and not its cause.

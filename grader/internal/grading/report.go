@@ -82,7 +82,8 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 		r.Course = a.course.Sum
 		r.Work = a.work
 		r.Next = missing.Reason + "."
-		if !strings.HasPrefix(r.Next, a.path) { // the name of a file stays as it is
+		word, _, _ := strings.Cut(r.Next, " ")
+		if beginsWithPath := strings.HasPrefix(r.Next, a.path) || strings.ContainsAny(word, "/."); !beginsWithPath {
 			r.Next = text.Capitalize(r.Next)
 		}
 		return r, nil

@@ -73,8 +73,8 @@ func (h Handout) BuildPrograms(ctx context.Context, begin func(system string)) (
 type archiveView struct {
 	Title     string
 	IsWindows bool
-	URL       string // It is "" if the archive is in the handout.
-	Path      string // It leads from the student's handout to the archive.
+	URL       string // URL is "" if the archive is in the handout.
+	Path      string // Path leads from the student's handout to the archive.
 }
 
 // addPrograms adds to the students' files what they need to install the programs. With a URL, it writes

@@ -1,7 +1,6 @@
 package student
 
 import (
-	"path/filepath"
 	"time"
 
 	"muster/grader/internal/student/sandbox"
@@ -29,10 +28,6 @@ type Limits struct {
 
 	isShort bool // see WithShortTimeout
 }
-
-// RootDir is the root of the file system. No submission has a file there, so it is the RuntimeDir for
-// other people's work.
-const RootDir = string(filepath.Separator)
 
 // DefaultLimits returns limits that a slow but correct program keeps easily.
 func DefaultLimits() Limits {

@@ -27,11 +27,11 @@ import (
 // the sandbox, in Limits.RuntimeDir, and runs only that path inside. Go has findToolchain.
 var runtimes = map[submission.Language]struct {
 	commands    []string // The first command that works is used.
-	pathArgs    []string // They make it print its real path. Without them, the command is used as it is.
-	versionArgs []string // They make it print its version.
-	product     string   // It is the name of what the user has to install.
-	oldest      string   // It is the oldest version that can be used.
-	format      string   // It makes Program.runtime from the version.
+	pathArgs    []string // pathArgs make a command print its real path; without them, it is used as it is.
+	versionArgs []string // versionArgs make a command print its version.
+	product     string   // product is the name of what the user has to install.
+	oldest      string   // oldest is the oldest version that can be used.
+	format      string   // format makes Program.runtime from the version.
 }{
 	submission.Python: {
 		commands:    []string{"python3", "python", "py"},
@@ -65,8 +65,8 @@ const pythonPath = `import os, sys; path = getattr(sys, '_base_executable', sys.
 
 // RuntimeError is the error of a machine that has no usable runtime for one of the four languages.
 type RuntimeError struct {
-	Problem string // It says what was found, such as "node is not installed on this machine".
-	Needed  string // It names the oldest usable runtime, such as "Node 18".
+	Problem string // Problem says what was found, such as "node is not installed on this machine".
+	Needed  string // Needed names the oldest usable runtime, such as "Node 18".
 }
 
 func (e *RuntimeError) Error() string { return e.Problem + ".\nInstall " + e.Needed + " or later." }
@@ -74,7 +74,8 @@ func (e *RuntimeError) Error() string { return e.Problem + ".\nInstall " + e.Nee
 var versionNumber = regexp.MustCompile(`\d+(\.\d+){0,2}`)
 
 // findRuntime sets p.executable and p.runtime, or returns a *RuntimeError. It passes over commands
-// that do not work, because Windows and macOS have placeholders that only print advice.
+// that do not work, because Windows and macOS have placeholders that only print advice. It stops
+// at a version that is too old, since that is the one which the student uses.
 func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 	r := runtimes[p.Language]
 	needed := r.product + " " + r.oldest

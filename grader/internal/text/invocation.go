@@ -71,7 +71,12 @@ func (in Invocation) line(program, name, variable, argument string, flags []stri
 	if in.Make && quoted != nil {
 		words = append(words, "ARGS="+QuoteArgument(strings.Join(quoted, " ")))
 	}
-	return EscapeLine(strings.Join(words, " "))
+
+	line := EscapeLine(strings.Join(words, " "))
+	if in.Make { // To make, a single $ begins a variable.
+		return strings.ReplaceAll(line, "$", "$$")
+	}
+	return line
 }
 
 // HasUnixShell reports whether the user types into a POSIX shell. On Windows that is Git Bash, which

@@ -78,7 +78,7 @@ func (p *parser) afterScenario(ctx context.Context, sc *godog.Scenario, _ error)
 // its function.
 func (p *parser) checkStep(st *godog.Step, err error) {
 	step, found := findStep(p.steps, st.Text)
-	fault := Fault{Advice: stepsAdvice}
+	fault := Fault{Advice: StepsAdvice}
 	switch unfilled := placeholder.FindString(stepText(st)); {
 	case unfilled != "":
 		fault = unfilledPlaceholder(unfilled)

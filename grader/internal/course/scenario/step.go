@@ -33,7 +33,8 @@ func newStep(example, pattern string, function any) Step {
 	return Step{Example: example, pattern: compiled.(*regexp.Regexp), function: function}
 }
 
-const stepsAdvice = `write it as in the list of the command "steps"`
+// StepsAdvice is the Advice of a Fault for which the list of steps is the only help.
+const StepsAdvice = "see every step with an example: make steps"
 
 // draft is the scenario that godog is running. The step functions are its
 // methods, and record what the steps say.
@@ -150,7 +151,7 @@ func (d *draft) expect(ops []group.Op, problems func(group.Answer) []string) err
 		return misuse("this step is about one answer, but there are many requests", "write: "+everyAnswerCorrect)
 	}
 	if !slices.Contains(ops, d.request.Op) {
-		advice := stepsAdvice
+		advice := StepsAdvice
 		if d.request.Op.HasManyAnswers() {
 			advice = "there are many correct answers here, so write: Then the assignment keeps the rules"
 		}

@@ -57,7 +57,7 @@ func runtimes(p Spec) []string {
 
 // installation returns what belongs to a folder of programs: /srv/node for
 // /srv/node/bin. If the folder around it is not that of one runtime, such as a
-// home, the rest of it stays closed.
+// home, the rest of it stays closed. Java and run scripts may start through a folder of shims.
 func installation(dir string) []string {
 	dir = filepath.Clean(dir)
 	around := filepath.Dir(dir)

@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"bytes"
 	"fmt"
 	"path"
 	"regexp"
@@ -13,21 +14,20 @@ import (
 // A Repair says how to connect the student's code with the starter's main file again, as after a
 // function was renamed. It never changes a score, and its texts are safe to print.
 type Repair struct {
-	Problem string // It is a clause, such as "your assign.js does not export assignRange".
-	Advice  string // It is a sentence with the path of the file, and ends in a colon.
-	Code    string // These are the lines to write.
+	Problem string // Problem is a clause, such as "your assign.js does not export assignRange".
+	Advice  string // Advice is a sentence with the path of the file, and ends in a colon.
+	Code    string // Code has the lines to write.
 }
 
 // MissingFunction returns the Repair for the function of an op that the starter cannot call.
 func (s *Submission) MissingFunction(op group.Op) Repair {
 	function, file := s.Language.Function(op)
 	inFile := s.pathOf(file)
-	signature := regexp.MustCompile(`(?m)(?:def|func|function|static .*) ` + function + `\((?s:.*?)[{:]$`)
 
 	r := Repair{
 		Problem: fmt.Sprintf("your %s has no function %s", file, function),
 		Advice:  "In " + inFile + ", the function must begin like this:",
-		Code:    string(signature.Find(s.Language.Starter()[file])),
+		Code:    s.Language.signature(op),
 	}
 	isDefined := s.Language.defines(file, s.Files[file], function)
 	exports := "module.exports = { " + strings.Join(s.Language.functionsIn(file), ", ") + " };"
@@ -37,6 +37,9 @@ func (s *Submission) MissingFunction(op group.Op) Repair {
 		r.Problem = fmt.Sprintf("your %s does not export %s", file, function)
 		r.Advice = "End " + inFile + " with this line, outside of every function:"
 		r.Code = exports
+		if bytes.Contains(s.Files[file], []byte("module.exports = {")) { // Other files may need those exports.
+			r.Code = "module.exports." + function + " = " + function + ";"
+		}
 	case s.Language == JavaScript:
 		r.Problem = fmt.Sprintf("your %s exports no function %s", file, function)
 		r.Advice = "In " + inFile + ", define it and export it like this:"
@@ -51,6 +54,13 @@ func (s *Submission) MissingFunction(op group.Op) Repair {
 		r.Problem = "main.go cannot call " + function
 	}
 	return r
+}
+
+// signature returns the line with which the starter begins the function of an op.
+func (l Language) signature(op group.Op) string {
+	function, file := l.Function(op)
+	header := regexp.MustCompile(`(?m)(?:def|func|function|static .*) ` + function + `\((?s:.*?)[{:]$`)
+	return string(header.Find(l.Starter()[file]))
 }
 
 // pathOf returns the path by which the student knows a file beside the main file, safe to print.
@@ -94,12 +104,19 @@ func (s *Submission) RepairFor(output string) (Repair, bool) {
 		case function == "":
 		case strings.Contains(first, s.Language.MainFile()+":") && strings.Contains(first, function),
 			strings.HasSuffix(first, "undefined: "+function),
-			strings.Contains(first, file+":") && strings.HasSuffix(first, " "+function+" is not defined"):
+			strings.Contains(first, "import name '"+function+"' from '"+strings.TrimSuffix(file, ".py")+"'"):
 			return s.MissingFunction(op), true
+		case strings.Contains(first, file+":") && strings.HasSuffix(first, " "+function+" is not defined") &&
+			s.Language == JavaScript:
+			return Repair{
+				Problem: fmt.Sprintf("your %s has no function %s at its top level", file, function),
+				Advice:  "In " + s.pathOf(file) + ", begin it outside of every other function:",
+				Code:    s.Language.signature(op),
+			}, true
 		case strings.Contains(first, file+":") && strings.Contains(rest, "Unexpected token 'export'"):
 			r := s.MissingFunction(op)
 			r.Problem = "your " + file + ` uses "export", but the starter needs module.exports`
-			r.Advice = `Delete each "export".` + "\n" + r.Advice
+			r.Advice = `Delete each "export" or "export default".` + "\n" + r.Advice
 			return r, true
 		}
 	}

@@ -42,6 +42,14 @@ func starterFoldersIn(parent string) []string {
 	return dirs
 }
 
+// BesideStarters returns the path of a name in the folder that has the StarterFolders.
+func BesideStarters(name string) string {
+	if dirs := StarterFolders(); dirs != nil {
+		return path.Join(path.Dir(dirs[0]), name)
+	}
+	return name
+}
+
 // ErrNoFolder is the error of FindFolder if there are no StarterFolders.
 var ErrNoFolder = errors.New("there is no folder starter here. Go to the folder of the handout, " +
 	"or name the folder of your program")
@@ -64,6 +72,8 @@ func FindFolder(named string) (string, error) {
 		if HasCode(dir) {
 			withCode = append(withCode, dir)
 		}
+
+		// The folder starter is always the oldest, although an update of the handout writes it anew.
 		if path.Base(newest) == starterFolder || createdAt(dir).After(createdAt(newest)) {
 			newest = dir
 		}
@@ -98,6 +108,11 @@ func createdAt(dir string) time.Time {
 	return info.ModTime()
 }
 
+// MarkNewest makes an existing starter count as the one that was created last.
+func MarkNewest(dir string) error {
+	return os.Chtimes(path.Join(dir, ExamplesFile), time.Time{}, time.Now())
+}
+
 // SeveralFolders is the error of a student who has written code in more than one of the
 // StarterFolders. Only the student knows which of them counts.
 type SeveralFolders struct{ Dirs []string }
@@ -108,7 +123,7 @@ func (e *SeveralFolders) Error() string {
 
 // Advice returns lines that tell the student how to go on in each of the folders.
 func (e *SeveralFolders) Advice() string {
-	advice := "Choose one. These commands put the other code aside, and delete nothing.\n"
+	advice := "Choose one. The other code goes to a hidden folder, and you can move it back.\n"
 	for _, dir := range e.Dirs {
 		advice += "\n" + HowToChoose(dir)
 	}
@@ -116,8 +131,8 @@ func (e *SeveralFolders) Advice() string {
 }
 
 // HowToChoose returns lines with the shell commands after which no other of the StarterFolders than dir
-// has code, or "" if that is so already. The commands move the code to hidden folders, which a class
-// passes over too.
+// has code, or "" if that is so already. The commands move the code to hidden folders, in which Read
+// looks only if there is no other work.
 func HowToChoose(dir string) string {
 	var commands string
 	for _, other := range StarterFolders() {

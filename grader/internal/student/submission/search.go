@@ -262,7 +262,7 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 		isPresent := slices.ContainsFunc(present, func(l Language) bool { return l.hasExtension(name) })
 
 		switch {
-		case s.unusable != nil || !mayBeWork || s.skips(name):
+		case s.unusable != nil || !mayBeWork || s.skips(name) || name == Go.ReplayFile():
 		case isHidden(name) && f.hasFile(name):
 			s.unusable = misnamed(path.Join(f.path, name), strings.TrimLeft(name, ". "))
 		case !f.hasFile(name):

@@ -30,7 +30,9 @@ var firstExample []byte
 const nodeSettings = "package.json"
 
 // isSettings reports whether a file has the settings of a program, and so none of its code.
-func isSettings(name string) bool { return name == "go.mod" || name == nodeSettings }
+func isSettings(name string) bool {
+	return slices.Contains([]string{"go.mod", nodeSettings, "package-lock.json", "jsconfig.json"}, name)
+}
 
 // Starter returns the source files that a student begins with, if the language has any.
 // They are the program, without the examples, the file for replaying a case, and Node's settings.

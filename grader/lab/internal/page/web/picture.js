@@ -141,7 +141,7 @@ export function programLane(view) {
   });
 }
 
-// actionLane names the actions. Each label covers the end of the one before it.
+// actionLane names the actions. Each label ends where the next one begins it.
 export function actionLane(view) {
   const marks = view.timeline.outcomes.map(({ at, title }, i, all) =>
     mark(view.axis, at, { kind: "action", text: `${i + 1} ${title}`, title, until: all[i + 1]?.at }));
