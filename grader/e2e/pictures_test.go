@@ -85,6 +85,7 @@ func TestPictureOfTheLab(t *testing.T) {
 	}
 	t.Cleanup(func() { lab.Wait() })
 
+	must(output.ReadString('\n')) // The address is in the second line.
 	browser := show(t, regexp.MustCompile(`http://\S+`).FindString(must(output.ReadString('\n'))))
 	for _, step := range []struct {
 		click   string

@@ -78,7 +78,7 @@ export function costTable({ before, now }) {
     </thead>
     <tbody>${outcomes.map((outcome, i) => row(`${i + 1} ${outcome.title}`, i, i + 1))}</tbody>
     <tfoot>
-      ${row(`total from ${skipped + 1} on`, skipped, outcomes.length)}
+      ${row(`sum from no. ${skipped + 1}`, skipped, outcomes.length)}
       <tr class="shares"><th scope="row">shares</th>${runs.map(lastShares)}</tr>
     </tfoot>
   </table></section>`;
