@@ -26,12 +26,11 @@ func findFolder(std cli.Streams) (string, error) {
 		return dir, err
 	}
 
-	return "", cmp.Or(printChoice(std, several), errors.Join(err, cli.ErrWrong))
+	return "", cmp.Or(printChoice(std, severalFoldersReport(several)), errors.Join(err, cli.ErrWrong))
 }
 
-// printChoice tells the student how to choose one of several folders.
-func printChoice(std cli.Streams, several *submission.SeveralFolders) error {
-	r := severalFoldersReport(several)
+// printChoice prints a severalFoldersReport, with the commands last.
+func printChoice(std cli.Streams, r *report.Report) error {
 	s := text.NewScreen(cli.StyleFor(std.Out))
 	s.Wrap("", s.Bold(r.Next))
 	s.Indent("", r.Build.Output)

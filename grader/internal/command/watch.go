@@ -100,8 +100,9 @@ func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error)
 	dir, err := submission.FindFolder(w.std.Invocation.Folder)
 	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
 		w.clear()
-		_, saveErr := savePage(w.page, severalFoldersReport(several))
-		return nil, errors.Join(printChoice(w.std, several), saveErr)
+		choice := severalFoldersReport(several)
+		_, saveErr := savePage(w.page, choice)
+		return nil, errors.Join(printChoice(w.std, choice), saveErr)
 	} else if err != nil {
 		return nil, err
 	}

@@ -44,9 +44,8 @@ func confirm(timedOut bool, control func() error, repeat func() (failed bool, er
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
 	program, buildErr := buildAndStart(ctx, source, a.Limits)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
-	_, lacksRuntime := errors.AsType[*student.RuntimeError](buildErr)
 	switch {
-	case buildErr == nil, isBroken && a.Mode == Practice, lacksRuntime, errors.Is(buildErr, student.ErrNoRuntime):
+	case buildErr == nil, isBroken && a.Mode == Practice, errors.Is(buildErr, student.ErrNoRuntime):
 		return program, buildErr
 	case !isBroken:
 		return nil, a.assignBlame(ctx, source, buildErr)
