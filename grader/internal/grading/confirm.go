@@ -20,11 +20,11 @@ import (
 // repeat runs the failed step again, and keeps the new result for the caller. confirm returns nil
 // as soon as a repetition succeeds, or when the failure is confirmed. If it returns an error, there
 // must be no score.
-func confirm(timedOut bool, control func() error, repeat func() (failed bool, err error)) error {
-	// A machine that kills a process now and then may well do it twice. A timeout is measured in
-	// the program's own time, so it does not happen by chance, and repeating it is slow.
+func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool, err error)) error {
+	// A machine that kills a process now and then may well do it twice. But the limits are on the
+	// program's own time and memory, so they are not exceeded by chance, and repeating that is slow.
 	repetitions := 3
-	if timedOut {
+	if exceedsLimit {
 		repetitions = 1
 	}
 
@@ -136,7 +136,7 @@ func (a *attempt) confirmRules(ctx context.Context, levels []*levelResult, rules
 			}
 
 			runControl := func() error { return c.Run(ctx, doubtful.request) }
-			err := confirm(doubtful.HasFault(group.TimedOut), runControl, func() (failed bool, err error) {
+			err := confirm(doubtful.ExceedsLimit(), runControl, func() (failed bool, err error) {
 				leader := a.target.Start(a.Limits)
 				defer leader.Close()
 

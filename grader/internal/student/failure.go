@@ -102,20 +102,24 @@ func (l *Leader) waitingFault(out output, id int64, hasAnswered bool) *group.Fau
 	return l.program.quoting(stray, id, faultf(group.TimedOut, group.Unreadable, "%s", whyNoAnswer(stray, id)))
 }
 
-// crashFault returns the fault of a process whose output has ended.
-func (l *Leader) crashFault() *group.Fault {
+// crashFault returns the fault of a process whose output has ended. It returns an error if the
+// program never ran.
+func (l *Leader) crashFault() (*group.Fault, error) {
 	const exitTime = 500 * time.Millisecond // a program that exits closes its output first
 
 	p := l.process
 	if !waitForEnd(p.cmd, p.gone, exitTime) {
-		return faultf(group.Exited, "", "your program closed its standard output before it answered")
+		return faultf(group.Exited, "", "your program closed its standard output before it answered"), nil
+	}
+	if p.setupErr != nil {
+		return nil, p.setupErr
 	}
 
 	crash := l.program.readCrash(p.stderr.String())
 	fault := faultf(group.Exited, crash.cause(), "your program %s before it answered", p.howEnded())
 	switch {
 	case p.cmd.OutOfMemory():
-		fault.Cause = group.OutOfMemory
+		fault.Cause, fault.OverLimit = group.OutOfMemory, true
 	case p.cmd.ProcessState.Success() && fault.Cause == "":
 		fault.Cause = group.Finished
 	}
@@ -128,5 +132,5 @@ func (l *Leader) crashFault() *group.Fault {
 		fault.Detail += " (" + text.EscapeLine(l.program.path(crash.place)) + ")"
 		fault.Place = crash.place
 	}
-	return fault
+	return fault, nil
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -81,13 +82,17 @@ func TestExhaustion(t *testing.T) {
 	failures{request: patient, kind: group.Exited, details: details}.run(t)
 }
 
-// A request that a new process has the memory for costs nothing, whatever came before it.
+// The garbage of many requests costs nothing.
 func TestGarbageOfEarlierRequests(t *testing.T) {
 	t.Parallel()
 	requests, correct := twelve()
 
-	for _, fault := range []string{"garbage", "unused memory@m1,m2"} {
-		checkOutcome(t, sendAll(t, withFaults(t, fault), testLimits(patient), requests), correct, allCorrect)
+	checkOutcome(t, sendAll(t, withFaults(t, "unused memory@m1,m2"), testLimits(patient), requests), correct, allCorrect)
+
+	for i, got := range sendAll(t, withFaults(t, "garbage"), testLimits(patient), slices.Repeat(requests, 3)) {
+		if !group.Same(got, correct[i%len(correct)]) {
+			t.Errorf("request %d: %+v", i, got.Fault)
+		}
 	}
 }
 

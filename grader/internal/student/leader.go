@@ -36,15 +36,18 @@ func (l *Leader) Close() {
 // Send implements group.Leader.
 //
 // The memory limit is for one request, but whether a runtime has collected the garbage of earlier
-// requests is a matter of chance. So if a used process runs out of memory, Send repeats the request
-// in a new process.
+// requests is a matter of chance. So if a process that may hold much garbage runs out of memory,
+// Send repeats the request in a new process. The time of both tries counts.
 func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
-	hasGarbage := l.process != nil
-	answer, err := l.sendOnce(ctx, req)
-	if hasGarbage && answer.HasCause(group.OutOfMemory) {
-		return l.sendOnce(ctx, req)
+	used := l.process
+	first, err := l.sendOnce(ctx, req)
+	if used == nil || !first.HasCause(group.OutOfMemory) || !used.history.explainsGarbage() {
+		return first, err
 	}
-	return answer, err
+
+	second, err := l.sendOnce(ctx, req)
+	second.Took += first.Took
+	return second, err
 }
 
 // ErrSlow is the error of a request for which a short timeout has expired. It is not a fault of the
@@ -84,6 +87,8 @@ func (l *Leader) sendOnce(ctx context.Context, req group.Request) (answer group.
 		}
 	}
 
+	l.process.history.add(req)
+
 	// Only Linux shows when a program has read its input. Elsewhere the first request always gets
 	// the whole time for the start, so that time is not stretched by wallTimeFactor.
 	start := l.limits.Start
@@ -112,7 +117,8 @@ func (l *Leader) roundTrip(ctx context.Context, req group.Request, watch *stopwa
 		select {
 		case block, more := <-p.blocks:
 			if !more {
-				return group.Answer{Fault: l.crashFault()}, nil
+				fault, err := l.crashFault()
+				return group.Answer{Fault: fault}, err
 			}
 			for line := range bytes.Lines(block) {
 				if answer, ok := l.answerIn(line, id, req); ok {

@@ -127,6 +127,8 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 	switch {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
+	case process.setupErr != nil:
+		return process.setupErr
 	case process.input.drain() < len(request):
 		return nil
 	case !out.finished:

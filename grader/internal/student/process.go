@@ -2,6 +2,7 @@ package student
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -31,6 +32,10 @@ type process struct {
 	printed atomic.Int64  // bytes of standard output so far
 	gone    chan struct{} // closed when the process has ended
 	answers int           // how many requests it has answered
+	history history
+
+	// setupErr is a sandbox.ErrSetup if the program never ran. It is valid when gone is closed.
+	setupErr error
 }
 
 // start starts the program. The caller must call end.
@@ -69,7 +74,9 @@ func (p *Program) start(limits Limits) (*process, error) {
 }
 
 func (p *process) wait() {
-	p.cmd.Wait()
+	if err := p.cmd.Wait(); errors.Is(err, sandbox.ErrSetup) {
+		p.setupErr = err
+	}
 	close(p.gone)
 
 	if runtime.GOOS != "linux" { // a process that left the program's session may hold the other end

@@ -101,6 +101,11 @@ func (a Answer) HasCause(cause Cause) bool { return a.Fault != nil && a.Fault.Ca
 // IsLost reports whether the program crashed or timed out, so that its process is gone.
 func (a Answer) IsLost() bool { return a.HasFault(Exited) || a.HasFault(TimedOut) }
 
+// ExceedsLimit reports whether the grader has measured that the program takes too much time or memory.
+func (a Answer) ExceedsLimit() bool {
+	return a.HasFault(TimedOut) || a.Fault != nil && a.Fault.OverLimit
+}
+
 // Fault says why there is no usable answer.
 type Fault struct {
 	Kind   FaultKind
@@ -108,6 +113,9 @@ type Fault struct {
 	Quote  string // the part of Detail that the program has printed, or ""
 	Place  string // the file and line of the submission where it crashed, such as "assign.go:12", or ""
 	Cause  Cause  // "" if it is not known
+
+	// OverLimit says that the sandbox has measured too much memory, and has stopped the program.
+	OverLimit bool
 }
 
 // Cause is what is known about the reason for a fault, in any language.

@@ -17,6 +17,9 @@ type Error struct {
 	Field  string // its path, such as "topics[1]" or "userData.length"
 	Offset int    // where it starts, in bytes
 	Reason string // such as "length 9 runs past the end: only 1 byte is left"
+
+	// Claim is the count or the length that runs past the end. It is 0 for other errors.
+	Claim int
 }
 
 func (e *Error) Error() string {
@@ -49,10 +52,11 @@ func (r *reader) failNegative(offset int, field, what string, n int) {
 	}
 }
 
-// failShort records that the bytes end before a field does.
-func (r *reader) failShort(offset int, field, format string, args ...any) {
+// failClaim records that a count or a length claims more than the bytes have.
+func (r *reader) failClaim(offset int, field, what string, n int) {
 	if r.err == nil {
-		r.err = &Error{Field: field, Offset: offset, Reason: fmt.Sprintf(format, args...)}
+		reason := fmt.Sprintf("%s %d runs past the end: %s", what, n, r.left())
+		r.err = &Error{Field: field, Offset: offset, Reason: reason, Claim: n}
 	}
 }
 
@@ -77,8 +81,9 @@ func (r *reader) add(field string, length int, value string) {
 // number reads a number of 2 or 4 bytes.
 func (r *reader) number(size int, field string) int {
 	b := r.bytes[r.offset:]
-	if size > len(b) {
-		r.failShort(r.offset, field, "needs %d bytes, but %s", size, r.left())
+	if size > len(b) && r.err == nil {
+		reason := fmt.Sprintf("needs %d bytes, but %s", size, r.left())
+		r.err = &Error{Field: field, Offset: r.offset, Reason: reason}
 	}
 	if r.err != nil {
 		return 0
@@ -101,7 +106,7 @@ func (r *reader) count(field string, size int) int {
 	if n < 0 {
 		r.failNegative(offset, field, "count", n)
 	} else if n > (len(r.bytes)-r.offset)/size {
-		r.failShort(offset, field, "count %d runs past the end: %s", n, r.left())
+		r.failClaim(offset, field, "count", n)
 	}
 	if r.err != nil {
 		return 0
@@ -117,7 +122,7 @@ func (r *reader) nullable(size int, field, format string) []byte {
 	if n < -1 {
 		r.failNegative(offset, field, "length", n)
 	} else if n > len(r.bytes)-r.offset {
-		r.failShort(offset, field, "length %d runs past the end: %s", n, r.left())
+		r.failClaim(offset, field, "length", n)
 	}
 	if r.err != nil || n == -1 {
 		return nil

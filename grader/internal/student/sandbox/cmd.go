@@ -1,6 +1,8 @@
 package sandbox
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"os/exec"
 	"time"
@@ -13,6 +15,7 @@ type Cmd struct {
 	spec      Spec
 	workspace workspace // "" if the program needs none on the disk
 	killTree  func()    // set by Start
+	status    status
 }
 
 // WaitDelay is how long the output of a program can stay open after its end. A
@@ -48,7 +51,7 @@ func (c *Cmd) Start() error {
 		}
 	}
 
-	if err := c.Cmd.Start(); err != nil {
+	if err := c.startProcess(); err != nil {
 		c.removeWorkspace()
 		return err
 	}
@@ -56,11 +59,18 @@ func (c *Cmd) Start() error {
 	return nil
 }
 
-// Wait waits for the program to end, and removes the processes and files that it leaves behind.
+// ErrSetup is wrapped by the error of a program that never ran, because the machine refused a part
+// of its sandbox. A program cannot cause it.
+var ErrSetup = errors.New("the sandbox cannot be set up")
+
+// Wait waits for the program to end, and removes the processes and files that it leaves behind. It
+// returns an ErrSetup, or else the result of exec.Cmd.Wait.
 func (c *Cmd) Wait() error {
 	defer c.removeWorkspace()
 	defer c.killTree()
-	return c.Cmd.Wait()
+
+	err := c.Cmd.Wait()
+	return cmp.Or(c.readStatus(), err)
 }
 
 func (c *Cmd) removeWorkspace() {

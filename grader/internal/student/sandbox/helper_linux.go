@@ -2,7 +2,6 @@ package sandbox
 
 import (
 	"encoding/json"
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -46,18 +45,12 @@ func (s settings) argument() string {
 func parseSettings(argument string) settings {
 	var s settings
 	if err := json.Unmarshal([]byte(argument), &s); err != nil {
-		fail(err)
+		panic(err) // The argument is one that this binary has written.
 	}
 	return s
 }
 
 const cannotExecute = 126 // the exit status of a shell that cannot execute a program
-
-// fail ends a helper that cannot do its work.
-func fail(err error) {
-	fmt.Fprintln(os.Stderr, "the sandbox cannot be set up:", err)
-	os.Exit(cannotExecute)
-}
 
 // command returns the command that starts the supervisor.
 func (box *Sandbox) command(p Spec, l Limits, w workspace) *exec.Cmd {

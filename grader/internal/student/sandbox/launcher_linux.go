@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"math"
 	"os"
 	"runtime"
 	"strconv"
@@ -19,7 +18,7 @@ import (
 // program. The order matters: each step takes away what an earlier one needs.
 func launch(argument string) {
 	runtime.LockOSThread() // some rights belong to a thread, and the one that executes the program matters
-	s := parseSettings(argument)
+	s, status := parseSettings(argument), statusPipe()
 	for _, step := range []struct {
 		name string
 		do   func() error
@@ -31,7 +30,7 @@ func launch(argument string) {
 		{name: "setting limits", do: s.setLimits}, // last, since the race detector has gigabytes of data
 	} {
 		if err := step.do(); err != nil {
-			fail(fmt.Errorf("%s: %w", step.name, err))
+			fail(status, fmt.Errorf("%s: %w", step.name, err))
 		}
 	}
 
@@ -40,11 +39,16 @@ func launch(argument string) {
 	os.Exit(cannotExecute)
 }
 
-// closeFiles lets the program inherit its standard streams and nothing else.
+// closeFiles lets the program inherit its standard streams and nothing else. It does not use
+// close_range(2), which lacks the necessary flag before Linux 5.11.
 func closeFiles() error {
-	const afterStderr = 3
-
-	return unix.CloseRange(afterStderr, math.MaxInt32, unix.CLOSE_RANGE_CLOEXEC)
+	open, err := os.ReadDir("/proc/self/fd")
+	for _, entry := range open {
+		if fd, _ := strconv.Atoi(entry.Name()); fd > unix.Stderr {
+			unix.CloseOnExec(fd)
+		}
+	}
+	return err
 }
 
 func (s *settings) changeUser() error {

@@ -27,6 +27,12 @@ func (box *Sandbox) command(p Spec, _ Limits, _ workspace) *exec.Cmd {
 	return cmd
 }
 
+// status is empty, since there are no helpers that could report anything.
+type status struct{}
+
+func (c *Cmd) startProcess() error { return c.Cmd.Start() }
+func (c *Cmd) readStatus() error   { return nil }
+
 // OutOfMemory returns false: memory is limited on Linux only.
 func (c *Cmd) OutOfMemory() bool { return false }
 

@@ -2,6 +2,7 @@ package sandbox
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/signal"
 	"syscall"
@@ -11,14 +12,15 @@ import (
 )
 
 // supervise runs the launcher and exits like it, once nothing is left of what
-// it started. It exits by SIGKILL if it stopped the program for its memory; see
-// OutOfMemory.
+// it started.
 func supervise(argument string) {
-	s := parseSettings(argument)
+	s, status := parseSettings(argument), statusPipe()
 	terminated := make(chan os.Signal, 1)
 	signal.Notify(terminated, unix.SIGTERM)
-	if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0); err != nil {
-		fail(err)
+
+	// Some container runtimes refuse this. The portable level then leaves orphans running.
+	if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0); err != nil && s.Level != Portable {
+		fail(status, fmt.Errorf("adopting orphans: %w", err))
 	}
 
 	s.Supervisor = os.Getpid()
@@ -26,8 +28,9 @@ func supervise(argument string) {
 	launcher.Stdin = os.Stdin
 	launcher.Stdout = os.Stdout
 	launcher.Stderr = os.Stderr
+	launcher.ExtraFiles = []*os.File{status}
 	if err := launcher.Start(); err != nil {
-		fail(err)
+		fail(status, err)
 	}
 	os.Stdin.Close() // the program's alone from here, so that the grader sees when it closes them
 	os.Stdout.Close()
@@ -41,7 +44,8 @@ func supervise(argument string) {
 
 	switch reason {
 	case outOfMemory:
-		unix.Kill(os.Getpid(), unix.SIGKILL)
+		fmt.Fprint(status, outOfMemoryStatus)
+		os.Exit(killed)
 	case outOfDisk:
 		os.Exit(signaled + int(unix.SIGXFSZ)) // as for one file that is too large
 	}
@@ -143,12 +147,4 @@ func treeKiller(supervisor *os.Process) func() {
 		supervisor.Signal(syscall.SIGTERM)
 		supervisor.Signal(syscall.SIGCONT)
 	}
-}
-
-// OutOfMemory reports whether the program was killed because its processes had
-// more memory together than Limits.Memory. Only the supervisor itself can end by
-// a signal: the program's own signals become exit statuses.
-func (c *Cmd) OutOfMemory() bool {
-	status, ok := c.ProcessState.Sys().(syscall.WaitStatus)
-	return ok && status.Signaled() && status.Signal() == syscall.SIGKILL
 }

@@ -11,7 +11,7 @@ var garbage [][]byte
 
 func init() {
 	atRequest["garbage"] = func(q request) {
-		garbage = append(garbage, bytes.Repeat([]byte{1}, 15<<20))
+		garbage = append(garbage, bytes.Repeat([]byte{1}, 2<<20))
 		time.Sleep(30 * time.Millisecond) // the sandbox looks at the memory only now and then
 		fmt.Fprintln(out, q.right())
 	}
