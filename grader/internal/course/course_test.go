@@ -227,6 +227,32 @@ func kafkaNodeFiles(t *testing.T) []string {
 	return names
 }
 
+// The seed decides the random tests and the renamed copies, and nothing else does.
+func TestSeedChangesTheRequests(t *testing.T) {
+	dir := files{"1-a/1.feature": ruleA, "1-a/2.feature": many("5 random requests", assigned)}.Write(t, t.TempDir())
+	lastRequests := func(seed uint64) (requests []group.Request) {
+		c, err := course.Load(course.Sources{Features: dir, Seed: seed}, mistake.IDs())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, test := range c.Tests() {
+			all := test.Requests()
+			requests = append(requests, all[len(all)-1].Request)
+		}
+		return requests
+	}
+
+	first, again, other := lastRequests(1), lastRequests(1), lastRequests(2)
+	for i, kind := range []string{"renamed copy", "random test"} {
+		if !cmp.Equal(first[i], again[i]) {
+			t.Errorf("one seed gives two different requests for the %s", kind)
+		}
+		if cmp.Equal(first[i], other[i]) {
+			t.Errorf("two seeds give the same request for the %s", kind)
+		}
+	}
+}
+
 func TestSumFollowsOnlyWhatCounts(t *testing.T) {
 	sum := func(text string) string { return mustLoad(t, files{"2-range/a.feature": text}).Sum }
 

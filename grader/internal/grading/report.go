@@ -114,8 +114,8 @@ func (l *levelResult) reportTests(h help) []report.TestResult {
 	return all
 }
 
-// reportTests returns the result of each test. A hidden rule has one result for all its tests,
-// since a program could leak the hidden requests by failing some tests and passing others.
+// reportTests returns the result of each test. A hidden rule has one result for all its tests, as
+// in its score.
 func (r *ruleResult) reportTests(h help) []report.TestResult {
 	if r.Hidden {
 		test := report.TestResult{Kind: course.Scenario, Name: "all tests", Tags: []string{}, Status: report.Failed}

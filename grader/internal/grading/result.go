@@ -83,13 +83,16 @@ func (r *ruleResult) counts() bool { return r.Counts }
 func (r *ruleResult) hasRun() bool { return r.tests[0].status != report.NotTried }
 
 // passed reports whether all tests of the rule have passed.
-func (r *ruleResult) passed() bool {
+func (r *ruleResult) passed() bool { return r.countPassed() == len(r.tests) }
+
+func (r *ruleResult) countPassed() int {
+	n := 0
 	for _, test := range r.tests {
-		if !test.passed() {
-			return false
+		if test.passed() {
+			n++
 		}
 	}
-	return true
+	return n
 }
 
 // doubtful returns the last failing answer of a rule, if the machine could have caused all its

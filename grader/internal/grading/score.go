@@ -53,19 +53,18 @@ func score(levels []*levelResult) report.Scorecard {
 	return scorecard
 }
 
-// score returns the points of a rule. It counts the tests as a report lists them, so a hidden rule
-// is one test.
+// score returns the points of a rule, and counts its tests. A hidden rule counts as one test, since
+// a program could leak the hidden requests by failing some tests and passing others.
 func (r *ruleResult) score() report.Score {
-	s := report.Score{Of: r.Points}
-	for _, test := range r.reportTests(help{}) {
-		s.Total++
-		if test.Status == report.Passed {
-			s.Passed++
-		}
+	s := report.Score{Total: len(r.tests), Of: r.Points}
+	if r.Hidden {
+		s.Total = 1
 	}
 
-	if s.IsFull() {
-		s.Points = r.Points
+	if r.passed() {
+		s.Passed, s.Points = s.Total, r.Points
+	} else if !r.Hidden {
+		s.Passed = r.countPassed()
 	}
 	return s
 }

@@ -156,12 +156,35 @@ func TestEveryFormatShowsTheSamePoints(t *testing.T) {
 	})
 }
 
+// A rule, hidden or not, earns its points and is shown as passed only if each of its tests passes.
 func TestRuleEarnsAllOrNothing(t *testing.T) {
-	result := newRuleResult(&course.Rule{Points: 10, Tests: []*course.Test{{}, {}, {}}})
-	for i, want := range []int{0, 0, 10} {
-		result.tests[i].status = report.Passed
-		if got := result.score().Points; got != want {
-			t.Errorf("%d of 3 tests earn %d points, want %d", i+1, got, want)
+	statuses := map[rune]string{'p': report.Passed, 'f': report.Failed, 'u': report.Unanswered, 'n': report.NotTried}
+	isPassed := func(test report.TestResult) bool { return test.Status == report.Passed }
+
+	for tests, want := range map[string]int{"ppp": 10, "fpp": 0, "pfp": 0, "ppf": 0, "pun": 0, "ppn": 0, "nnn": 0} {
+		for _, hidden := range []bool{false, true} {
+			result := newRuleResult(&course.Rule{Points: 10, Hidden: hidden, Tests: []*course.Test{{}, {}, {}}})
+			for i, letter := range tests {
+				result.tests[i].status = statuses[letter]
+			}
+
+			got, shown := result.score(), result.reportTests(help{})
+			if got.Points != want || got.IsFull() != (want > 0) {
+				t.Errorf("%s, hidden: %v: got %+v, want %d points", tests, hidden, got, want)
+			}
+			if total, passed := len(shown), countFunc(shown, isPassed); total != got.Total || passed != got.Passed {
+				t.Errorf("%s, hidden: %v: %d of %d are shown as passed, with %+v", tests, hidden, passed, total, got)
+			}
 		}
 	}
+}
+
+func countFunc[T any](all []T, counts func(T) bool) int {
+	n := 0
+	for _, v := range all {
+		if counts(v) {
+			n++
+		}
+	}
+	return n
 }

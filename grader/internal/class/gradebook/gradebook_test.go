@@ -106,6 +106,11 @@ var formats = map[string]struct {
 		file:     "Name,SID,Total Score,Max Points,Status,Submission ID\nBob,7,,5.0,Missing\nAnn,101,@,5.0,Graded,9\n",
 		want:     "4.25",
 	},
+	"a score that is rounded up": {
+		options: Options{ID: "id", Grade: "lab", Maximum: 0.75},
+		file:    "id,lab\n101,@\n",
+		want:    "0.64", // of 0.6375
+	},
 	"a row that ends before the cell": {options: named, file: "id,x,lab\r\n101@\r\n7\r\n", want: ",,85"},
 	"colons in a heading":             {options: named, file: "id,lab,H:M:S:X\n101,@,\n", want: "85"},
 	"tabs, and the grade first":       {options: named, file: "lab\tid\n\t7\n\n@\t101", want: "85"},
