@@ -85,7 +85,8 @@ type Test struct {
 	// Requests returns all requests, in order: at least one, and Published first.
 	Requests func() []Request
 
-	scenario string // its name; Name differs for a fixture
+	scenario     string // the name of its scenario; Name differs for a fixture
+	scenarioLine int    // the line with the keyword Scenario; Line differs for a row of an outline
 }
 
 // Request is a request and the way to judge its answer.

@@ -324,6 +324,18 @@ func TestSelect(t *testing.T) {
 	}
 }
 
+func TestSelectAnOutlineOrOneRow(t *testing.T) {
+	outline := strings.Replace(ruleA, "Scenario:", "Scenario Outline:", 1) + "Examples:\n| n |\n| 1 |\n| 2 |\n"
+	c := mustLoad(t, files{"2-range/a.feature": outline})
+
+	for place, want := range map[string]int{"a.feature:3": 2, "a.feature:11": 1} {
+		picked, err := c.Select(course.Selection{Name: place})
+		if err != nil || len(picked.Levels[0].Rules[0].Tests) != want {
+			t.Errorf("%s does not pick %d tests (%v)", place, want, err)
+		}
+	}
+}
+
 func TestHiddenFixtureStaysHidden(t *testing.T) {
 	const description = `{"subscription": {"version": %d, "topics": [], "userData": null}}`
 	fixtures := files{}

@@ -51,7 +51,7 @@ func (l *loader) addRule(level *Level, file string, text []byte) {
 // testsOf returns the test of a scenario, or one for each of its fixtures.
 func (l *loader) testsOf(rule *Rule, s scenario.Scenario) []*Test {
 	test := Test{Op: s.Request.Op, Name: s.Name, File: s.File, Line: s.Line, Tags: s.Tags, Steps: s.Steps}
-	test.scenario = s.Name
+	test.scenario, test.scenarioLine = s.Name, s.DescribedAt
 	test.Description = descriptionOf(s)
 
 	switch {

@@ -73,7 +73,8 @@ func (c *Course) filter(keep func(*Rule, *Test) bool) *Course {
 }
 
 func (t *Test) isCalled(name string) bool {
-	return isPlace(name, t.File) || isPlace(name, fmt.Sprintf("%s:%d", t.File, t.Line)) ||
+	isAt := func(line int) bool { return isPlace(name, fmt.Sprintf("%s:%d", t.File, line)) }
+	return isPlace(name, t.File) || isAt(t.Line) || isAt(t.scenarioLine) ||
 		strings.Contains(strings.ToLower(t.Name+"\n"+t.scenario), strings.ToLower(name))
 }
 

@@ -79,6 +79,7 @@ func (p *parser) lintScenario(s *messages.Scenario, background int) {
 
 func (p *parser) lintExamples(s *messages.Scenario, examples *messages.Examples, background int) {
 	p.recordTags(examples.Tags)
+	p.rowCounts[int(s.Location.Line)] += len(examples.TableBody)
 	if len(examples.TableBody) == 0 {
 		const problem = "these Examples have no rows, so nothing would run"
 		p.fault(int(examples.Location.Line), problem, "add a row, or delete them")

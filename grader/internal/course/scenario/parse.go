@@ -46,12 +46,14 @@ type parser struct {
 	lines        map[string]int    // line of each scenario, step and tag, by its id in the syntax tree
 	stringLines  map[string]int    // line of the """ below a step, by the step's id
 	descriptions map[string]string // of each scenario, by its id
+	rowCounts    map[int]int       // how many rows each outline has, by its line
 
 	draft *draft // the scenario that godog is running
 	steps []Step // their functions write to draft
 
-	feature Feature
-	faults  []Fault
+	feature   Feature
+	faults    []Fault
+	rowFaults []rowFault
 }
 
 func newParser(name string, limits limits) *parser {
@@ -61,6 +63,7 @@ func newParser(name string, limits limits) *parser {
 		lines:        map[string]int{},
 		stringLines:  map[string]int{},
 		descriptions: map[string]string{},
+		rowCounts:    map[int]int{},
 		draft:        d,
 		steps:        d.steps(),
 		feature:      Feature{File: name},
@@ -68,6 +71,8 @@ func newParser(name string, limits limits) *parser {
 }
 
 func (p *parser) result() (Feature, []Fault) {
+	p.addRowFaults()
+	numberRepeatedNames(p.feature.Scenarios)
 	slices.SortStableFunc(p.faults, func(a, b Fault) int { return a.Line - b.Line })
 	return p.feature, p.faults
 }
@@ -114,7 +119,7 @@ func (p *parser) parse(content []byte) {
 	}
 
 	p.run(source)
-	if read := len(p.feature.Scenarios); len(p.faults) == 0 && read != p.used.scenarios {
+	if read := len(p.feature.Scenarios); len(p.faults)+len(p.rowFaults) == 0 && read != p.used.scenarios {
 		problem := fmt.Sprintf("only %d of %d scenarios were read", read, p.used.scenarios)
 		p.fault(0, problem, "this is a bug in the grader: please report it")
 	}
@@ -147,7 +152,12 @@ func (p *parser) checkExpectations(s Scenario) {
 		} else {
 			correct = thenStepsText(s.Request, answer)
 		}
-		p.fault(c.line, "a correct program fails this step", "expect Kafka's answer:\n"+correct)
+
+		advice := "expect Kafka's answer:\n"
+		if s.isRow() { // Pasting the steps would replace the placeholders.
+			advice = "correct the values, so that the step expects Kafka's answer, which is:\n"
+		}
+		p.faultIn(s, c.line, "a correct program fails this step", advice+correct)
 	}
 }
 

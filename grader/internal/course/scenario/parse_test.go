@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"regexp"
 	"runtime"
 	"strings"
 	"sync"
@@ -80,7 +81,7 @@ func TestBrokenFiles(t *testing.T) {
 func TestWrongExpectations(t *testing.T) {
 	const assigned = oneMember + assigns
 	const decoded = validBytes + decodes
-	const rows = "\nExamples:\n| p |\n| 0-2 |\n| 0-1 |"
+	const rows = "\nExamples:\n| p |\n| 0-2 |\n| 0-1 | <<"
 	outline := "Feature: f\nScenario Outline: <p>\n" + assigned
 
 	for _, c := range []struct{ text, want string }{
@@ -91,7 +92,7 @@ func TestWrongExpectations(t *testing.T) {
 		{text: steps(decoded + "Then the user data is empty <<"), want: "null"},
 		{text: steps(decoded + "Then the bytes are refused <<"), want: "version is 0"},
 		{text: steps("Given the bytes \"00\"\n" + decodes + "Then there are no topics <<"), want: "refused"},
-		{text: outline + `Then member "m" owns partitions <p> of "t" <<` + rows, want: "0-2"},
+		{text: outline + `Then member "m" owns partitions <p> of "t"` + rows, want: "0-2"},
 	} {
 		text, line := unmark(c.text)
 		faults := faultsOf(text)
@@ -132,6 +133,21 @@ func TestSoundFile(t *testing.T) {
 	feature, faults := parseText("Feature: f\n" + sound)
 	if faults != nil || len(feature.Scenarios) != 1 {
 		t.Fatalf("%d scenarios, %v", len(feature.Scenarios), faults)
+	}
+}
+
+func TestRepeatedNamesAreNumbered(t *testing.T) {
+	const outline = "\nScenario Outline: plain\n" + `Given topic "t" has <n> partitions` + "\n" + assigns +
+		"Then the assignment is empty\nExamples:\n| n |\n| 1 |\n| 2 |\n"
+	once := strings.Replace(sound, "sound", "once", 1)
+
+	feature, faults := parseText("Feature: f\n" + sound + outline + once + "\n" + sound)
+	var names []string
+	for _, s := range feature.Scenarios {
+		names = append(names, s.Name)
+	}
+	if got := strings.Join(names, ", "); got != "sound (1), plain (1), plain (2), once, sound (2)" || faults != nil {
+		t.Errorf("got %s, %v", got, faults)
 	}
 }
 
@@ -196,8 +212,42 @@ func FuzzParseExamples(f *testing.F) {
 		if len(feature.Scenarios) == 0 && len(faults) == 0 {
 			t.Error("neither a scenario nor a fault")
 		}
+		checkNoGoError(t, text, faults)
 		for _, s := range feature.Scenarios {
 			s.Problems(reference.Leader{}.Answer(s.Request))
+		}
+	})
+}
+
+// goError matches what Go, reflection and godog say about a bug in a step's function.
+var goError = regexp.MustCompile(`runtime error|reflect|godog|cannot convert|func expected|bug in the grader`)
+
+func checkNoGoError(t *testing.T, text string, faults []Fault) {
+	for _, f := range faults {
+		if found := goError.FindString(f.Problem + f.Advice); found != "" && !strings.Contains(text, found) {
+			t.Errorf("%v\nin\n%s", f, text)
+		}
+	}
+}
+
+// FuzzStepArguments puts a table or a text below each step, before and after each kind of When step.
+func FuzzStepArguments(f *testing.F) {
+	arguments := []string{
+		"", "|", "||", "| |\n| |", "| member |\n| m |", "| member | t |\n| m | 0 |", "| topic | partitions |\n| u | 1 |",
+		`"""` + "\n" + `"""`, `"""` + "\n00 *2\n" + `"""`, "```hex\n| a |\n```", "| a |\n" + `"""` + "\n00\n" + `"""`,
+	}
+	all := Steps()
+	for i := range all {
+		for _, argument := range arguments {
+			f.Add(uint(i), argument)
+		}
+	}
+
+	f.Fuzz(func(t *testing.T, index uint, argument string) {
+		sentence, _, _ := strings.Cut(all[index%uint(len(all))].Example, "\n")
+		for _, above := range []string{oneMember, oneMember + assigns, validBytes + decodes} {
+			text := steps(above + sentence + "\n" + argument)
+			checkNoGoError(t, text, faultsOf(text))
 		}
 	})
 }

@@ -50,9 +50,19 @@ func (p *parser) defineSteps(sc *godog.ScenarioContext) {
 
 func (p *parser) startScenario(sc *godog.ScenarioContext) {
 	p.defineSteps(sc)
+	sc.Before(p.beforeScenario)
 	sc.StepContext().Before(p.beforeStep)
 	sc.StepContext().After(p.afterStep)
 	sc.After(p.afterScenario)
+}
+
+func (p *parser) beforeScenario(ctx context.Context, sc *godog.Scenario) (context.Context, error) {
+	p.draft.scenario = Scenario{
+		Name:        sc.Name,
+		Line:        int(sc.Location.Line), // A row of an outline has its own line.
+		DescribedAt: p.lines[sc.AstNodeIds[0]],
+	}
+	return ctx, nil
 }
 
 func (p *parser) beforeStep(ctx context.Context, step *godog.Step) (context.Context, error) {
@@ -77,22 +87,26 @@ func (p *parser) afterScenario(ctx context.Context, sc *godog.Scenario, _ error)
 // checkStep adds a fault if something is wrong with a step, given the error of
 // its function.
 func (p *parser) checkStep(st *godog.Step, err error) {
+	if unfilled := placeholder.FindString(stepText(st)); unfilled != "" {
+		p.addUnfilled(p.draft.line, unfilled)
+		return
+	}
+
 	step, found := findStep(p.steps, st.Text)
 	fault := Fault{Advice: StepsAdvice}
-	switch unfilled := placeholder.FindString(stepText(st)); {
-	case unfilled != "":
-		fault = unfilledPlaceholder(unfilled)
+	switch {
 	case !found:
 		fault.Problem = "there is no such step: " + st.Text
 		if similar := similarStep(p.steps, st); similar != "" {
 			fault.Advice = "did you mean: " + similar
 		}
 
-	case step.hasArgument() && st.Argument == nil:
-		fault.Problem = "the table or text below this step is missing"
-	case !step.hasArgument() && st.Argument != nil:
+	case step.argument() == noArgument && st.Argument != nil:
 		fault.Problem = "this step does not use the table or text below it"
 		fault.Advice = "delete it"
+	case step.argument() != argumentOf(st):
+		fault.Problem = fmt.Sprintf("this step needs a %s below it", step.argument())
+		fault.Advice = "write it like this:\n" + step.Example
 
 	case errors.As(err, &fault):
 	case err != nil:
@@ -110,22 +124,24 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 		line = p.stringLines[st.AstNodeIds[0]] + fault.Line
 	}
 	p.draft.faulty = true
-	p.fault(line, fault.Problem, fault.Advice)
+	p.faultIn(p.draft.scenario, line, fault.Problem, fault.Advice)
 }
 
 // placeholder matches a <name> that no Examples column has replaced.
 var placeholder = regexp.MustCompile(`<[^<>\s][^<>]*>`)
 
-func unfilledPlaceholder(name string) Fault {
-	return Fault{
-		Problem: "there is no value for the placeholder " + name,
-		Advice:  "add a column with this name to the Examples (a Background cannot have placeholders)",
-	}
+// addUnfilled adds the fault of a placeholder without a value. No row can be corrected for that.
+func (p *parser) addUnfilled(line int, name string) {
+	p.draft.faulty = true
+	p.fault(line, "there is no value for the placeholder "+name,
+		"add a column with this name to the Examples (a Background cannot have placeholders)")
 }
 
 // finishScenario adds the scenario that the steps have described.
 func (p *parser) finishScenario(sc *godog.Scenario) {
-	line := int(sc.Location.Line) // of the Examples row, if there is one
+	s := p.draft.scenario
+	fault := func(problem, advice string) { p.faultIn(s, s.DescribedAt, problem, advice) }
+
 	req := p.draft.request
 	size := p.limits.scenario - int(p.draft.room)
 	p.used.checked += size * max(1, len(p.draft.checks))
@@ -134,66 +150,38 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 	case p.used.checked > p.limits.checked:
 		p.fault(p.feature.Line, "together, the scenarios are too large", shortenAdvice)
 	case unfilled != "":
-		fault := unfilledPlaceholder(unfilled)
-		p.fault(p.lines[sc.AstNodeIds[0]], fault.Problem, fault.Advice)
+		p.addUnfilled(s.DescribedAt, unfilled)
 
 	case req.Op == "":
-		p.fault(line, fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
+		fault(fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
 	case p.draft.source != nil && !p.draft.isJudged:
-		p.fault(line, fmt.Sprintf("scenario %q has no Then step", sc.Name), "add:\n"+everyAnswerCorrect)
+		fault(fmt.Sprintf("scenario %q has no Then step", sc.Name), "add:\n"+everyAnswerCorrect)
 	case p.draft.source != nil:
 		p.addScenario(sc)
 
 	case !generate.Fair(req) && req.Op.IsStrategy():
 		const advice = `see "What you are never asked" in starter/beyond.md`
-		p.fault(line, "the exercise does not say what is correct for this group", advice)
+		fault("the exercise does not say what is correct for this group", advice)
 
 	case !generate.Fair(req):
 		const advice = "use names in UTF-8, and no length of user data below -1"
-		p.fault(line, "the exercise does not say what is correct for these bytes", advice)
+		fault("the exercise does not say what is correct for these bytes", advice)
 
 	case len(p.draft.checks) == 0:
 		advice := "to expect Kafka's answer, add:\n" + thenStepsText(req, reference.Leader{}.Answer(req))
-		p.fault(line, fmt.Sprintf("scenario %q has no Then step", sc.Name), advice)
+		fault(fmt.Sprintf("scenario %q has no Then step", sc.Name), advice)
 
 	default:
 		p.addScenario(sc)
 	}
 }
 
-// checkName adds a fault if an earlier scenario has the same name. Some readers of test
-// results would show only one of them.
-func (p *parser) checkName(sc *godog.Scenario) {
-	advice := "give each scenario its own name"
-	if len(sc.AstNodeIds) > 1 { // it is a row
-		advice = "use a <column> in the name of the outline, so that each row has its own name"
-	}
-
-	for _, earlier := range p.feature.Scenarios {
-		if earlier.Name == sc.Name {
-			problem := fmt.Sprintf("the scenario in line %d is also called %q", earlier.Line, sc.Name)
-			p.fault(int(sc.Location.Line), problem, advice)
-			return
-		}
-	}
-}
-
 func (p *parser) addScenario(sc *godog.Scenario) {
-	p.checkName(sc)
-
-	s := Scenario{
-		Feature: p.feature.Name,
-		Name:    sc.Name,
-		File:    p.feature.File,
-		Line:    int(sc.Location.Line),
-		Steps:   stepsAsText(sc),
-		Request: p.draft.request,
-		Source:  p.draft.source,
-		checks:  p.draft.checks,
-
-		Description: p.descriptions[sc.AstNodeIds[0]],
-		DescribedAt: p.lines[sc.AstNodeIds[0]],
-	}
+	s := p.draft.scenario
+	s.Feature, s.File = p.feature.Name, p.feature.File
+	s.Description = p.descriptions[sc.AstNodeIds[0]]
+	s.Steps = stepsAsText(sc)
+	s.Request, s.Source, s.checks = p.draft.request, p.draft.source, p.draft.checks
 
 	for _, tag := range sc.Tags {
 		s.Tags = append(s.Tags, tag.Name)

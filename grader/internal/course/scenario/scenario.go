@@ -29,7 +29,7 @@ type Tag struct {
 // Scenario is one scenario, or one row of a scenario outline.
 type Scenario struct {
 	Feature string // name of the feature it belongs to
-	Name    string
+	Name    string // with a number at its end if the file has several of that name
 	File    string // that of the feature
 	Line    int
 	Tags    []string      // each with its @, including those of the feature
@@ -39,10 +39,14 @@ type Scenario struct {
 	Source  *Source       // nil unless the scenario stands for many requests
 	checks  []check
 
-	// Description is the text below the line DescribedAt. The rows of an outline share both.
+	// Description is the text below DescribedAt, which is the line with the keyword Scenario. The rows
+	// of an outline share both.
 	Description string
 	DescribedAt int
 }
+
+// isRow reports whether the scenario is a row of an outline.
+func (s Scenario) isRow() bool { return s.Line != s.DescribedAt }
 
 // check is one Then step.
 type check struct {

@@ -35,7 +35,7 @@ func similarStep(steps []Step, unknown *godog.Step) string {
 		if strings.Count(written, "_") != strings.Count(known, "_") {
 			distance += shapePenalty
 		}
-		if s.hasArgument() != (unknown.Argument != nil) {
+		if s.argument() != argumentOf(unknown) {
 			distance += shapePenalty
 		}
 

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/cucumber/godog"
+
 	"muster/grader/internal/kafka/group"
 )
 
@@ -39,10 +41,11 @@ const StepsAdvice = "see every step with an example: make steps"
 // draft is the scenario that godog is running. The step functions are its
 // methods, and record what the steps say.
 type draft struct {
-	line    int // of the current step
-	faulty  bool
-	request group.Request
-	checks  []check
+	scenario Scenario // has only its name and its lines until the last step has run
+	line     int      // of the current step
+	faulty   bool
+	request  group.Request
+	checks   []check
 
 	allowsSources bool
 	source        *Source
@@ -71,8 +74,36 @@ func findStep(steps []Step, sentence string) (Step, bool) {
 	return steps[i], true
 }
 
-// hasArgument reports whether a table or a text belongs below the step.
-func (s Step) hasArgument() bool { return strings.Contains(s.Example, "\n") }
+// An argumentKind is what stands below a step, in words for a message.
+type argumentKind string
+
+const (
+	noArgument argumentKind = ""
+	dataTable  argumentKind = "table"
+	docString  argumentKind = `text between two lines of """`
+)
+
+// argument returns what belongs below the step.
+func (s Step) argument() argumentKind {
+	switch {
+	case strings.Contains(s.Example, `"""`):
+		return docString
+	case strings.Contains(s.Example, "|"):
+		return dataTable
+	}
+	return noArgument
+}
+
+// argumentOf returns what a file has below a step.
+func argumentOf(step *godog.Step) argumentKind {
+	switch {
+	case step.Argument == nil:
+		return noArgument
+	case step.Argument.DocString != nil:
+		return docString
+	}
+	return dataTable
+}
 
 func (d *draft) whenSteps() []Step {
 	return []Step{
