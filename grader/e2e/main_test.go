@@ -76,8 +76,10 @@ func gradeWith(t testing.TB, dir string, c *course.Course, s grading.Settings) *
 // namedIn returns the ids of the mistakes in a report, sorted.
 func namedIn(r *report.Report) []string {
 	var ids []string
-	for _, m := range r.Document().Mistakes {
-		ids = append(ids, m.ID)
+	for _, p := range r.Problems {
+		if p.ID != "" {
+			ids = append(ids, p.ID)
+		}
 	}
 	slices.Sort(ids)
 	return ids

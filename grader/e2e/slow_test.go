@@ -63,7 +63,7 @@ func TestFailedRuleDoesNotWait(t *testing.T) {
 	}
 
 	practice, whole := grade(t, dir), gradeWith(t, dir, must(shipped()), final())
-	if a, b := statuses(practice); a != report.NotTried || b != report.Passed {
+	if a, b := statuses(practice); a != report.NotRun || b != report.Passed {
 		t.Errorf("in practice, the slow tests are %q and %q", a, b)
 	}
 	if a, b := statuses(whole); a != report.Passed || b != report.Passed {

@@ -97,7 +97,7 @@ func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 
 	// An old record is written too, since its pages may have to disclose less now.
 	result := Result{Name: u.Name, Report: r.Report, Old: isCurrent}
-	return result, b.Store.write(u.Name, r, b.Part.Disclose)
+	return result, b.Store.write(b.Part, u.Name, r)
 }
 
 // isCurrent reports whether the stored record of an upload can stand for a new grading.
@@ -122,7 +122,6 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 
 	r := record{Document: graded.Document()}
 	if graded.Work != nil {
-		r.Program = graded.Work.Fingerprint
 		r.Runtime = b.Runtime(graded.Work.Language)
 	}
 	if err != nil {

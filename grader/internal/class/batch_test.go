@@ -217,7 +217,7 @@ func TestPageWithoutPictures(t *testing.T) {
 
 	store := Store{Dir: t.TempDir()}
 	tree{"submissions/ann.html": "an old page"}.Write(t, store.Dir)
-	if err := store.write("ann", record{Document: r.Document()}, report.Full); err != nil {
+	if err := store.write(Part{Terms: Terms{Disclose: report.Full}}, "ann", record{Document: r.Document()}); err != nil {
 		t.Fatal(err)
 	}
 

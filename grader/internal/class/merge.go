@@ -159,7 +159,7 @@ func (s Store) Merge(parts Parts) error {
 			if err != nil {
 				return err
 			}
-			if err := s.write(u.Name, r, whole.Disclose); err != nil {
+			if err := s.write(whole, u.Name, r); err != nil {
 				return err
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"muster/grader/internal/class/export"
+	"muster/grader/internal/course"
 	"muster/grader/internal/report"
 )
 
@@ -43,7 +44,35 @@ type Part struct {
 	// belongs to this part only if it has that key.
 	Keys map[string]string `json:"keys"`
 
+	// Merging reads no course, so a part has what the pages need of it; see SetCourse. Exercise is what
+	// the students' pages quote. RuleNames has the names of all rules, by the id of their level.
+	Exercise  course.Exercise     `json:"exercise"`
+	RuleNames map[string][]string `json:"ruleNames"`
+
 	unknown map[string]bool // the uploads that may have changed although their key has not
+}
+
+// SetCourse copies into the part what its pages need of the course.
+func (p *Part) SetCourse(c *course.Course) {
+	p.Exercise = c.Exercise
+	p.RuleNames = map[string][]string{}
+	for _, level := range c.Levels {
+		for _, rule := range level.Rules {
+			p.RuleNames[level.ID] = append(p.RuleNames[level.ID], rule.Name)
+		}
+	}
+}
+
+// nameHiddenRules gives the hidden rules of a report their real names, for the instructor's page.
+func (p Part) nameHiddenRules(r *report.Report) {
+	for _, level := range r.Levels {
+		names := p.RuleNames[level.ID]
+		for i, rule := range level.Rules {
+			if rule.Hidden && i < len(names) {
+				level.Rules[i].Name = names[i] + " (hidden)"
+			}
+		}
+	}
 }
 
 // Terms are what all parts of a class have in common.

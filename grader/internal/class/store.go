@@ -51,10 +51,9 @@ const (
 type record struct {
 	report.Document
 
-	Key         string `json:"key"`               // see Part.Keys
-	Program     string `json:"program"`           // Work.Fingerprint, under the name that scripts know
-	Runtime     string `json:"runtime,omitempty"` // see Batch.Runtime
-	GraderError string `json:"trouble,omitempty"` // what went wrong in the grader
+	Key         string `json:"key"`                   // see Part.Keys
+	Runtime     string `json:"runtime,omitempty"`     // see Batch.Runtime
+	GraderError string `json:"graderError,omitempty"` // what went wrong in the grader
 }
 
 func (r record) grade(d report.Disclosure) gradebook.Grade {
@@ -279,11 +278,11 @@ func readJSON(file string, v any) error {
 
 // write stores a record, with a page and a note for the student. If one of those fails, the
 // record says so.
-func (s Store) write(name string, r record, d report.Disclosure) error {
-	shown := *r.Disclosed(d)
-	shown.InClass = true
+func (s Store) write(p Part, name string, r record) error {
+	shown := *r.Disclosed(p.Disclose)
+	shown.InClass, shown.Exercise = true, p.Exercise
 	if s.book != nil && r.Of > 0 {
-		shown.InGradebook = s.book.InWords(name, r.grade(d))
+		shown.InGradebook = s.book.InWords(name, r.grade(p.Disclose))
 	}
 
 	err := errors.Join(
@@ -324,11 +323,15 @@ func (s Store) Summarize(p Part) (*summary.Class, error) {
 		}
 		grades[u.Name] = r.grade(p.Disclose)
 
-		entry := summary.Entry{Upload: u, Program: r.Program, GraderError: firstLine(r.GraderError)}
+		entry := summary.Entry{Upload: u, GraderError: firstLine(r.GraderError)}
+		if r.Work != nil {
+			entry.Program = r.Work.Fingerprint
+		}
 		if s.book != nil {
 			entry.Upload = s.book.Complete(u)
 			entry.Cell = s.book.Cell(u.Name, grades[u.Name])
 		}
+		p.nameHiddenRules(r.Report)
 		class.Add(entry, r.Report)
 	}
 

@@ -68,7 +68,8 @@ func (c *classCommand) addFlags(f *pflag.FlagSet) {
 	c.classResults.addFlags(f)
 	c.trust.addFlags(f)
 
-	f.Func("shard", "grade only part `I/N` of the submissions; grader merge joins the results", c.shard.Set)
+	f.Func("shard", "grade only part `I/N` of the submissions; grader merge joins the results, "+
+		"and fills in the gradebook", c.shard.Set)
 	f.Func("disclose", "the `level` of detail in the students' pages and notes: "+
 		"full, which is the default, mistakes or counts", c.disclose.Set)
 	f.Uint16Var(&c.jobs, "jobs", 0, "grade `N` submissions at a time (default: one per processor)")
@@ -76,7 +77,7 @@ func (c *classCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	if err := c.checkFlags(); err != nil {
+	if err := cmp.Or(c.checkWholeCourse(), c.store.CheckShard(c.shard)); err != nil {
 		return err
 	}
 	loaded, err := c.prepare(args[0])
@@ -97,6 +98,9 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	book, err := c.openGradebook(all.Roster)
 	if err != nil {
 		return err
+	}
+	if c.shard != class.Whole { // A shard has only checked the gradebook, which merge fills in.
+		book = nil
 	}
 	unlock, err := c.store.Lock()
 	if err != nil {
@@ -123,13 +127,6 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 		return err
 	}
 	return c.summarize(std.Out, batch.Part)
-}
-
-func (c *classCommand) checkFlags() error {
-	if c.shard != class.Whole && c.gradebook.File != "" {
-		return errors.New("a shard has only some of the grades: give --gradebook to grader merge")
-	}
-	return cmp.Or(c.checkWholeCourse(), c.store.CheckShard(c.shard))
 }
 
 func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
@@ -201,6 +198,7 @@ func (c *classCommand) newBatch(
 	}
 
 	part := class.NewPart(all, c.shard, terms, fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded)))
+	part.SetCourse(loaded)
 	if err := c.admit(part, book); err != nil {
 		return class.Batch{}, err
 	}

@@ -136,7 +136,7 @@ func TestSummaryIsAdded(t *testing.T) {
 	}
 	const link = "(<https://example.org/a/b/blob/123/starter/README.md#your-task>)"
 	text := gradertest.ReadFile(t, files["summary"])
-	if !strings.HasPrefix(text, "before\n## somebody") || !strings.Contains(text, link) {
+	if !strings.HasPrefix(text, "before\n## 25 of 100 points") || !strings.Contains(text, link) {
 		t.Error(text)
 	}
 }

@@ -23,6 +23,9 @@ type Course struct {
 	Sum    string   // a short checksum of the rules, their tests and their points
 	NotRun int      // how many tests Select has left out
 
+	// Exercise is the text that students read. No score depends on it.
+	Exercise Exercise
+
 	// Features and Golden are the absolute paths of the folders that were read. Golden is ""
 	// if no scenario uses it.
 	Features, Golden string
@@ -62,9 +65,9 @@ type Kind string
 
 // The kinds of tests.
 const (
-	Scenario  Kind = "scenario"  // the feature file spells out one request
-	Fixture   Kind = "fixture"   // a real client has sent it
-	Generated Kind = "generated" // the grader makes many
+	Scenario Kind = "scenario" // the feature file spells out one request
+	Fixture  Kind = "fixture"  // a real client has sent it
+	Random   Kind = "random"   // the grader makes many
 )
 
 // Test passes if the answers to all its requests do.
@@ -79,7 +82,7 @@ type Test struct {
 
 	Description string // of its scenario, in one line; may be empty
 
-	// Published is the request that anybody can read in File. It is nil if Kind is Generated.
+	// Published is the request that anybody can read in File. It is nil if Kind is Random.
 	Published *Request
 
 	// Requests returns all requests, in order: at least one, and Published first.

@@ -2,7 +2,10 @@ package course
 
 import (
 	"fmt"
+	"io/fs"
+	"os"
 	"path"
+	"path/filepath"
 	"strings"
 
 	"muster/grader/internal/course/scenario"
@@ -14,6 +17,28 @@ const readLabel = "Read:"
 
 // exerciseFolder begins the path of every text that students get.
 const exerciseFolder = "starter/"
+
+// An Exercise has the Markdown of each page in the folder starter, by the name of its file.
+type Exercise map[string]string
+
+// readExercise reads the folder starter beside a course's features, or else the one in the working
+// directory. A course needs no exercise, so what cannot be read is left out.
+func readExercise(features tree) Exercise {
+	dir := filepath.Join(filepath.Dir(features.dir), exerciseFolder)
+	if !isFolder(dir) {
+		dir = exerciseFolder
+	}
+	folder := os.DirFS(dir)
+	pages, _ := fs.Glob(folder, "*.md") // The pattern is valid.
+
+	exercise := Exercise{}
+	for _, page := range pages {
+		if source, err := fs.ReadFile(folder, page); err == nil {
+			exercise[page] = string(source)
+		}
+	}
+	return exercise
+}
 
 // IsWebLink reports whether the Lesson of a level or a rule is a web address, and not a file.
 func IsWebLink(link string) bool { return strings.Contains(link, "://") }

@@ -74,6 +74,7 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 		}
 	}
 	c.Sum = c.checksum()
+	c.Exercise = readExercise(features)
 	return c, nil
 }
 

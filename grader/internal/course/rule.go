@@ -61,7 +61,7 @@ func (l *loader) testsOf(rule *Rule, s scenario.Scenario) []*Test {
 	case s.Source.Fixtures != "":
 		return l.readFixtures(test, s.Source.Fixtures)
 	default:
-		test.Kind = Generated
+		test.Kind = Random
 		seed := l.course.seedFor(fmt.Sprintln(rule.Name, rule.Hidden, test.Name, test.Op))
 		test.Requests = func() []Request {
 			return withValidRequest(judgedByReference(s.Source.Generate(test.Op, seed)...), seed)

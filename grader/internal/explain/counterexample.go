@@ -26,6 +26,11 @@ type Counterexample struct {
 	Got      string `json:"got"`
 	Printed  string `json:"printed,omitempty"` // what the program printed beside its answer
 
+	// Outcome is the kind of Got. Place is the line that has crashed or has raised the error, if that
+	// is known; its file is relative to the program's folder.
+	Outcome Outcome    `json:"outcome"`
+	Place   text.Place `json:"place,omitzero"`
+
 	Origin *counterexample.Case `json:"-"` // the case that it shows
 
 	Members []Member `json:"members,omitempty"`
@@ -39,6 +44,32 @@ type Counterexample struct {
 	// cannot be drawn.
 	ExpectedDrawn bool `json:"expectedDrawn,omitempty"`
 	GotDrawn      bool `json:"gotDrawn,omitempty"`
+}
+
+// An Outcome is the kind of a program's answer.
+type Outcome string
+
+// The outcomes.
+const (
+	Result    Outcome = "result"     // The program returns a subscription or an assignment.
+	Error     Outcome = "error"      // It refuses the request.
+	Crash     Outcome = "crash"      // It ends before it answers.
+	Timeout   Outcome = "timeout"    // It does not answer in time.
+	WrongForm Outcome = "wrong-form" // Its answer cannot be read.
+)
+
+func outcomeOf(a group.Answer) Outcome {
+	switch {
+	case a.HasFault(group.Exited):
+		return Crash
+	case a.HasFault(group.TimedOut):
+		return Timeout
+	case a.Fault != nil:
+		return WrongForm
+	case a.Refusal != "":
+		return Error
+	}
+	return Result
 }
 
 // Member is a member of a consumer group.
@@ -57,7 +88,7 @@ type Strip struct {
 // Cell is a partition and the marks of the members that own it.
 type Cell struct {
 	Partition int32      `json:"partition"`
-	Exists    bool       `json:"real"` // the topic has this partition
+	Exists    bool       `json:"exists"` // the topic has this partition
 	Wrong     bool       `json:"wrong"`
 	Expected  []string   `json:"expected"`
 	Got       []string   `json:"got"`
@@ -100,6 +131,8 @@ func plainCounterexample(c *counterexample.Case) *Counterexample {
 		Request:  string(student.EncodeRequest(1, c.Request)),
 		Expected: DescribeAnswer(c.Expected),
 		Got:      DescribeAnswer(c.Got),
+		Outcome:  outcomeOf(c.Got),
+		Place:    c.Got.Place,
 		OneOf:    c.Request.Op.HasManyAnswers(),
 	}
 }

@@ -88,6 +88,25 @@ func showsNoneOf(findings []mistake.Finding) func(*counterexample.Case) bool {
 	}
 }
 
+// partNames are the names of the parts in every language.
+var partNames = map[group.Op]string{
+	group.Decode:      "The decoder",
+	group.Assign:      "The range assignor",
+	group.Lead:        "The answer to lead requests",
+	group.RoundRobin:  "The round-robin assignor",
+	group.Sticky:      "The sticky assignor",
+	group.Cooperative: "The cooperative assignor",
+}
+
+// unwrittenDraft returns the only draft of a part that has a Task.
+func (p *Part) unwrittenDraft() draft {
+	return draft{part: p, Finding: mistake.Finding{Exact: true, Mistake: mistake.Mistake{
+		ID:    mistake.NotImplemented,
+		Title: partNames[p.Op] + " is not written yet",
+		Hint:  text.Capitalize(p.Task) + ".",
+	}}}
+}
+
 // placeholderDraft returns the only draft of a part that has a Placeholder. Its case is from the
 // first rule, so that the student sees the prints and the values of what is written so far.
 func (p *Part) placeholderDraft() draft {
@@ -99,7 +118,7 @@ func (p *Part) placeholderDraft() draft {
 			Symptom: true,
 		},
 		Case:   p.Rules[0].Failed.Smallest(),
-		Detail: "Replace the line " + p.Placeholder + " with a return of your result.",
+		Detail: fmt.Sprintf("Replace the line %v with a return of your result.", p.Placeholder),
 	}}
 }
 
@@ -183,7 +202,6 @@ func (d draft) problem(ctx context.Context) Problem {
 		p.describeFault(c.Got.Fault)
 	}
 	if built := d.part.target.Built; built != nil {
-		p.Case.Got = built.WithPaths(p.Case.Got)
 		if c.Expected.Refusal != "" && d.Symptom {
 			p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 		}
@@ -212,7 +230,6 @@ func (p *Problem) describeSymptom(op group.Op, says string) {
 
 // describeFault adds what is known about a crash or a malformed answer.
 func (p *Problem) describeFault(fault *group.Fault) {
-	p.CrashedAt = fault.Place
 	if p.ID == mistake.OldValues { // The cause is known, and the fault is only its effect.
 		return
 	}
@@ -243,17 +260,17 @@ func (d draft) simplestCase(ctx context.Context) *counterexample.Case {
 	// Shrinking must not drift from one bug to another. An unknown mistake shows in any answer, so
 	// its smaller case must also fail in the same way as the first.
 	return counterexample.Shrink(ctx, d.part.session, start, func(c *counterexample.Case) bool {
-		isSame := d.Shows(c) && isSameFault(c.Got.Fault, start.Got.Fault)
+		isSame := d.Shows(c) && isSameFault(c.Got, start.Got)
 		isAlike := (c.Got.Refusal == "") == (start.Got.Refusal == "") && symptom.FailsAsEarly(c, start)
 		return isSame && (d.ID != mistake.Unknown || isAlike)
 	})
 }
 
-func isSameFault(a, b *group.Fault) bool {
-	if a == nil || b == nil {
-		return a == b
+func isSameFault(a, b group.Answer) bool {
+	if a.Fault == nil || b.Fault == nil {
+		return a.Fault == b.Fault
 	}
-	return a.Kind == b.Kind && a.Place == b.Place
+	return a.Fault.Kind == b.Fault.Kind && a.Place == b.Place
 }
 
 // caseDetail returns a sentence on how the answer of a case breaks a rule, or "".

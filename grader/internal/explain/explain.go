@@ -20,6 +20,7 @@ import (
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
 )
 
 // A Part is the code of a program that answers one op, such as the decoder, with the rules that it
@@ -31,9 +32,9 @@ type Part struct {
 	Cases  counterexample.Cases // all its answers, correct and wrong
 	IsSlow bool                 // a failed rule did not wait for one of its answers
 
-	// Placeholder is the file and the line of the starter's error "not written yet", if the student
-	// has written code, but the part still answers with that error. Otherwise it is "".
-	Placeholder string
+	// Placeholder is the line of the starter's error "not written yet", if the student has written
+	// code, but the part still answers with that error. Otherwise it is zero.
+	Placeholder text.Place
 
 	Mistakes map[string]course.Mistake // the mistakes that the instructor has named, by id
 
@@ -88,8 +89,8 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 			case part.isMissing():
 				drafts = append(drafts, part.missingDraft())
 			case part.Task != "":
-				unwritten = append(unwritten, draft{Finding: findingOf(mistake.NotImplemented), part: &part})
-			case part.Placeholder != "":
+				unwritten = append(unwritten, part.unwrittenDraft())
+			case part.Placeholder.IsKnown():
 				drafts = append(drafts, part.placeholderDraft())
 			default:
 				part.gather(ctx)

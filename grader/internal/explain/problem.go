@@ -7,10 +7,11 @@ import (
 
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
+	"muster/grader/internal/text"
 )
 
 // Problem is one thing to fix. Every kind of help fills this type. Text that comes from
-// the program is escaped, and is only in Detail, CrashedAt, Case and Trace.
+// the program is escaped, and is only in Detail, Case and Trace.
 type Problem struct {
 	Level string `json:"level"` // the id of the level of Rule
 	Rule  string `json:"rule"`  // the first rule that fails because of it
@@ -28,8 +29,7 @@ type Problem struct {
 	// Task is set if the code is not written yet, such as "write AssignRange in assign.go".
 	Task string `json:"task,omitempty"`
 
-	Detail    string `json:"detail"`              // about this program; may be empty
-	CrashedAt string `json:"crashedAt,omitempty"` // a file and a line
+	Detail string `json:"detail"` // about this program; may be empty
 
 	// Code has lines for the student to write, which Detail introduces. It is usually empty.
 	Code string `json:"code,omitempty"`
@@ -48,6 +48,15 @@ type Problem struct {
 	// Only the first problem has a worked answer and a trace.
 	Worked []string     `json:"worked,omitempty"` // the way to the correct answer to Case, or to a first example
 	Trace  *trace.Trace `json:"trace,omitempty"`  // what the program does for Case, or nil
+}
+
+// CrashedAt returns the line at which the program crashes on the problem's case. It returns the zero
+// Place if the program does not crash, or if the line is not known.
+func (p Problem) CrashedAt() text.Place {
+	if p.Case == nil || p.Case.Outcome != Crash {
+		return text.Place{}
+	}
+	return p.Case.Place
 }
 
 // Exercise is the first page of the exercise.

@@ -9,6 +9,7 @@ import (
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/text"
 )
 
 // Coverage says which scenarios catch which mistakes.
@@ -95,7 +96,7 @@ func (cov *Coverage) addLeftover(ctx context.Context, c *course.Course, m mistak
 
 // add records which mistakes a scenario catches, and whether its tags are true.
 func (cov *Coverage) add(c *course.Course, rule *course.Rule, s *course.Test) {
-	place := fmt.Sprintf("%s:%d", s.File, s.Line)
+	place := text.Place{File: s.File, Line: s.Line}.String()
 
 	caught := []string{}
 	for _, m := range mistake.Catalogue() {

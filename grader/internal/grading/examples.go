@@ -56,7 +56,7 @@ func ReviewExamples(c *course.Course, examples scenario.Feature) *report.Example
 		}
 		review.Wrong = append(review.Wrong, report.TestResult{
 			Name:    text.EscapeLine(example.Name),
-			Line:    example.Line,
+			Place:   text.Place{File: examples.File, Line: example.Line},
 			Message: correctAnswer(example.Published.Request),
 		})
 	}
@@ -132,7 +132,7 @@ func runExamples(ctx context.Context, t explain.Target) ([]report.TestResult, er
 	examples, faults := scenario.ParseExamples(student.ExamplesFile, t.Built.Examples)
 	if len(faults) > 0 {
 		file := &course.Test{Kind: exampleKind, File: student.ExamplesFile, Line: max(1, faults[0].Line)}
-		return []report.TestResult{notTried(file, text.Escape(faults[0].Problem))}, nil
+		return []report.TestResult{notRun(file, text.Escape(faults[0].Problem))}, nil
 	}
 
 	leader := t.Start(t.Limits)
@@ -145,11 +145,11 @@ func runExamples(ctx context.Context, t explain.Target) ([]report.TestResult, er
 	var tests []report.TestResult
 	for _, test := range result.tests {
 		switch {
-		case test.status == report.NotTried:
-			tests = append(tests, notTried(test.Test, "your program crashed or timed out in an earlier example"))
+		case test.status == report.NotRun:
+			tests = append(tests, notRun(test.Test, "your program crashed or timed out in an earlier example"))
 		case isPlaceholder(test.answers[0].Answer):
 		case expectsWrongAnswer(test.Test):
-			tests = append(tests, notTried(test.Test, "this example expects a wrong answer"))
+			tests = append(tests, notRun(test.Test, "this example expects a wrong answer"))
 		default:
 			tests = append(tests, test.exampleTest())
 		}
@@ -157,8 +157,8 @@ func runExamples(ctx context.Context, t explain.Target) ([]report.TestResult, er
 	return tests, nil
 }
 
-func notTried(example *course.Test, reason string) report.TestResult {
-	return (&testResult{Test: example, status: report.NotTried, reasons: []string{reason}}).exampleTest()
+func notRun(example *course.Test, reason string) report.TestResult {
+	return (&testResult{Test: example, status: report.NotRun, reasons: []string{reason}}).exampleTest()
 }
 
 func (t *testResult) exampleTest() report.TestResult {

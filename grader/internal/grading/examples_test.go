@@ -45,11 +45,11 @@ func TestRunExamples(t *testing.T) {
 		text    string
 		want    string // the line and the status of each example
 	}{
-		{program: correct, text: examples, want: "2 passed; 8 not tried; "},
-		{program: making("descending-order"), text: examples, want: "2 failed; 8 not tried; "},
-		{program: correct, text: examples + "    And so on\n", want: "12 not tried; "},
-		{program: correct, text: "\xff\x00", want: "1 not tried; "},
-		{program: correct, text: examples + strings.Repeat("# and so on\n", 2000), want: "1 not tried; "},
+		{program: correct, text: examples, want: "2 passed; 8 not run; "},
+		{program: making("descending-order"), text: examples, want: "2 failed; 8 not run; "},
+		{program: correct, text: examples + "    And so on\n", want: "12 not run; "},
+		{program: correct, text: "\xff\x00", want: "1 not run; "},
+		{program: correct, text: examples + strings.Repeat("# and so on\n", 2000), want: "1 not run; "},
 	} {
 		got := ""
 		program := newInProcess("ann", test.program, nil).target
@@ -59,7 +59,7 @@ func TestRunExamples(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, e := range tests {
-			got += fmt.Sprint(e.Line, " ", e.Status, "; ")
+			got += fmt.Sprint(e.Place.Line, " ", e.Status, "; ")
 		}
 		if got != test.want {
 			t.Errorf("got %q, want %q", got, test.want)

@@ -24,6 +24,7 @@ import (
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 // A Mode says what a grading is for. Both modes have the same tests and limits, and differ only in
@@ -36,7 +37,7 @@ const (
 	Practice Mode = iota
 
 	// Final is for a score that somebody relies on. Every rule runs, a failed build, a crash or a
-	// timeout has to be confirmed, and the report says what an instructor should look at.
+	// timeout has to be confirmed, and a part that is not written is a thing to fix.
 	Final
 )
 
@@ -110,7 +111,7 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 		return nil, err
 	}
 
-	a.work, a.source = describeWork(source), source.Source
+	a.work, a.source, a.folder = describeWork(source), source.Source, text.EscapeLine(source.Dir)
 	if err := source.RefuseScripts(); err != nil && a.SourceOnly {
 		return nil, err
 	}
@@ -156,6 +157,7 @@ type attempt struct {
 	newControl func() (control, error)
 	work       *report.Work // nil until a program is found
 	source     string       // see report.Report.Source
+	folder     string       // see report.Report.Folder
 }
 
 // grade runs the levels that count and, if they pass, the optional levels. Hidden rules come last,
@@ -175,9 +177,6 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 		optionalErr = a.runOptional(ctx, optional, visibleRules)
 	}
 	h, helpErr := a.explain(ctx, results)
-	if a.Mode == Final {
-		a.work.Overfitted = a.overfitted(ctx, results, h.problems)
-	}
 
 	if err := a.runCounted(ctx, counted, hiddenRules); err != nil {
 		return a.reportError(ctx, err)

@@ -120,7 +120,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 	}
 
 	if !first.isBegun() {
-		if line := a.placeholderLeft(op); line == "" {
+		if line := a.placeholderLeft(op); !line.IsKnown() {
 			part.Task = a.task(op)
 		} else if isPlaceholder(part.Rules[0].Failed.Smallest().Got) {
 			part.Placeholder = line
@@ -161,7 +161,7 @@ func (a *attempt) ruleTest(rule *course.Rule) func(context.Context, group.Leader
 func (r *ruleResult) unsent(op group.Op) iter.Seq[group.Request] {
 	return func(yield func(group.Request) bool) {
 		for _, test := range r.tests {
-			if test.Kind != course.Generated || test.Op != op || test.passed() {
+			if test.Kind != course.Random || test.Op != op || test.passed() {
 				continue
 			}
 			for _, request := range test.Requests()[test.sent:] {

@@ -3,8 +3,6 @@ package grading
 import (
 	"context"
 	"errors"
-	"fmt"
-	"slices"
 	"strings"
 
 	"muster/grader/internal/course"
@@ -23,7 +21,7 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 	r.Scorecard = score(results)
 	r.Problems = append(r.Problems, h.problems...)
 	r.Examples = h.examples
-	r.Searched = searched(results)
+	r.RandomRequests = countRandomRequests(results)
 
 	for i, level := range results {
 		for _, test := range level.reportTests(h) {
@@ -43,14 +41,15 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 func (a *attempt) newReport() *report.Report {
 	r := report.New(a.path)
 	r.Course = a.course.Sum
-	r.Work, r.Source = a.work, a.source
+	r.Exercise = a.course.Exercise
+	r.IsPractice = a.Mode == Practice
+	r.Work, r.Source, r.Folder = a.work, a.source, a.folder
 	if a.Limits.Sandbox != nil {
 		r.Sandbox = a.Limits.Sandbox.Description()
 	}
 	r.Build.OK = a.target.Start != nil
 	if built := a.target.Built; built != nil {
 		r.Runtime = built.Runtime()
-		r.Folder = text.EscapeLine(built.Dir)
 		r.Traceable = trace.CanRun(built.Language)
 		r.UsesStarter = built.UsesStarter()
 	}
@@ -96,6 +95,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	r := a.report(newResults(a.course), help{})
 	r.Verdict = report.Broken
 	r.Build.Output = broken.Output
+	r.Build.Errors = broken.Errors
 	r.Build.Own = broken.Own
 	r.Next = text.Capitalize(broken.Reason) + "."
 	return r, nil
@@ -122,7 +122,7 @@ func (r *ruleResult) reportTests(h help) []report.TestResult {
 		if r.passed() {
 			test.Status = report.Passed
 		} else if !r.hasRun() {
-			test.Status = report.NotTried
+			test.Status = report.NotRun
 		} else {
 			test.Message = text.EscapeLine(r.Hint)
 		}
@@ -135,9 +135,9 @@ func (r *ruleResult) reportTests(h help) []report.TestResult {
 		if result.Case = h.cases[test]; result.Case != nil {
 			result.Source = test.Steps
 		}
-		if test.status == report.NotTried && r.cutShort {
+		if test.status == report.NotRun && r.cutShort {
 			result.Message = "not run, because this rule had already failed, and your program was slow"
-		} else if test.status == report.NotTried && r.hasRun() {
+		} else if test.status == report.NotRun && r.hasRun() {
 			result.Message = "not run, because your program crashed or timed out in an earlier test of this rule"
 		}
 		tests = append(tests, result)
@@ -149,27 +149,24 @@ func (t *testResult) reportTest() report.TestResult {
 	return report.TestResult{
 		Kind:    t.Kind,
 		Name:    text.EscapeLine(t.Name),
-		File:    t.File,
-		Line:    t.Line,
+		Place:   text.Place{File: t.File, Line: t.Line},
 		Tags:    append([]string{}, t.Tags...),
 		Status:  t.status,
 		Message: strings.Join(t.reasons, "\n"),
 	}
 }
 
-// searched counts the requests that the random tests have sent, in the visible rules that count.
-func searched(results []*levelResult) report.Searched {
-	s := report.Searched{Complete: true}
+// countRandomRequests counts the requests that random tests have sent, in the visible rules that count.
+func countRandomRequests(results []*levelResult) int {
+	n := 0
 	for rule := range visible(results) {
 		for _, test := range rule.tests {
-			if test.Kind == course.Generated && rule.Counts && rule.hasRun() {
-				s.Requests += test.sent
-				s.Complete = s.Complete && test.passed()
+			if test.Kind == course.Random && rule.Counts {
+				n += test.sent
 			}
 		}
 	}
-	s.Complete = s.Complete && s.Requests > 0
-	return s
+	return n
 }
 
 // nextStep says what to do next, and what to read for it. It quotes no output of the program.
@@ -181,7 +178,7 @@ func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 	case r.NotRun > 0:
 		return r.TestsRun() + ". " + failed, ""
 	case len(r.Problems) > 0:
-		return announce(r), r.Problems[0].Lesson
+		return r.Announce(), r.Problems[0].Lesson
 	case r.Verdict == report.Pass:
 		return a.beyondTheScore(r.Levels)
 	}
@@ -196,31 +193,14 @@ func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 	return failed + onlyHidden + "Which rule of the exercise have you not tested?", explain.Exercise
 }
 
-// announce names the first problem. It counts the problems only if their number is known.
-func announce(r *report.Report) string {
-	toFix := r.ToFix()
-	if toFix == nil {
-		if r.Passed == 0 {
-			return "Welcome. First, " + r.Problems[0].Task + "."
-		}
-		return "Good start. Next, " + r.Problems[0].Task + "."
-	}
-
-	opening := "One thing to fix"
-	if slices.ContainsFunc(toFix, func(p explain.Problem) bool { return !p.Distinct }) {
-		opening = "Start here"
-	} else if len(toFix) > 1 {
-		opening = fmt.Sprintf("%d things to fix. Start with this one", len(toFix))
-	}
-	if r.Verdict == report.Pass {
-		opening = "You have all points. Beyond them, " + text.Clause(opening)
-	}
-	return opening + ": " + text.Clause(toFix[0].Title) + "."
-}
-
-// beyondTheScore suggests the first strategy that is not written, or else the first bonus.
+// beyondTheScore suggests the first strategy that is not written, or else the first bonus. A final
+// result suggests nothing, since neither is worth a point.
 func (a *attempt) beyondTheScore(levels []report.Level) (next, lesson string) {
 	const correct = "Your program is correct: it passes every test that counts."
+	if a.Mode == Final {
+		return correct, ""
+	}
+
 	for i, level := range a.course.Levels {
 		if levels[i].State == report.Untouched && level.Op().IsStrategy() {
 			return correct + " To go on beyond the lesson, " + a.task(level.Op()) + ".", level.Lesson
@@ -229,7 +209,7 @@ func (a *attempt) beyondTheScore(levels []report.Level) (next, lesson string) {
 
 	for i, level := range a.course.Levels {
 		for j, rule := range levels[i].Rules {
-			if !rule.IsFull() && rule.File != "" {
+			if !rule.IsFull() && !rule.Hidden {
 				return correct + " A bonus is left in " + rule.File + ".", level.Rules[j].Lesson
 			}
 		}

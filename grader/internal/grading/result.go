@@ -64,7 +64,7 @@ func newLevelResult(level *course.Level) *levelResult {
 func newRuleResult(rule *course.Rule) *ruleResult {
 	result := &ruleResult{Rule: rule}
 	for _, test := range rule.Tests {
-		result.tests = append(result.tests, &testResult{Test: test, status: report.NotTried})
+		result.tests = append(result.tests, &testResult{Test: test, status: report.NotRun})
 	}
 	return result
 }
@@ -72,7 +72,7 @@ func newRuleResult(rule *course.Rule) *ruleResult {
 func (t *testResult) passed() bool { return t.status == report.Passed }
 
 // failed reports whether the test has run and did not pass.
-func (t *testResult) failed() bool { return !t.passed() && t.status != report.NotTried }
+func (t *testResult) failed() bool { return !t.passed() && t.status != report.NotRun }
 
 // lastAnswer returns the answer at which a failed test has ended.
 func (t *testResult) lastAnswer() *answer { return &t.answers[len(t.answers)-1] }
@@ -80,7 +80,7 @@ func (t *testResult) lastAnswer() *answer { return &t.answers[len(t.answers)-1] 
 func (r *ruleResult) counts() bool { return r.Counts }
 
 // hasRun reports whether any test of the rule has run.
-func (r *ruleResult) hasRun() bool { return r.tests[0].status != report.NotTried }
+func (r *ruleResult) hasRun() bool { return r.tests[0].status != report.NotRun }
 
 // passed reports whether all tests of the rule have passed.
 func (r *ruleResult) passed() bool { return r.countPassed() == len(r.tests) }

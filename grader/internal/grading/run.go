@@ -34,7 +34,7 @@ func runRule(
 			// InRounds repeats a cooperative request until the group is stable, and sends others once.
 			answer, err := reference.InRounds{Leader: leader}.Send(ctx, request.Request)
 			if errors.Is(err, student.ErrSlow) {
-				test.status, result.cutShort = report.NotTried, true
+				test.status, result.cutShort = report.NotRun, true
 				return result, nil
 			} else if err != nil {
 				return nil, err

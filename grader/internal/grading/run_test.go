@@ -35,7 +35,7 @@ func testOf(letters string) *course.Test {
 		req := group.Request{Op: group.Decode, Metadata: []byte{letter}}
 		requests = append(requests, course.Request{Request: req, Judge: judge})
 	}
-	return &course.Test{Kind: course.Generated, Op: group.Decode, Requests: func() []course.Request { return requests }}
+	return &course.Test{Kind: course.Random, Op: group.Decode, Requests: func() []course.Request { return requests }}
 }
 
 func TestRunRule(t *testing.T) {
@@ -44,9 +44,9 @@ func TestRunRule(t *testing.T) {
 	for _, test := range []struct{ tests, sent, statuses string }{
 		{tests: "ab de", sent: "abde", statuses: "passed, passed"},
 		{tests: "awb de", sent: "awde", statuses: "failed, passed"},
-		{tests: "a bcd e", sent: "abc", statuses: "passed, unanswered, not tried"},
-		{tests: "w h a", sent: "wh", statuses: "failed, unanswered, not tried"},
-		{tests: "ss ss a", sent: "sss", statuses: "passed, unanswered, not tried"}, // too slow together
+		{tests: "a bcd e", sent: "abc", statuses: "passed, unanswered, not run"},
+		{tests: "w h a", sent: "wh", statuses: "failed, unanswered, not run"},
+		{tests: "ss ss a", sent: "sss", statuses: "passed, unanswered, not run"}, // too slow together
 	} {
 		rule := &course.Rule{}
 		for letters := range strings.FieldsSeq(test.tests) {

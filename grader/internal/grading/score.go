@@ -20,7 +20,7 @@ func score(levels []*levelResult) report.Scorecard {
 	for _, level := range levels {
 		scored := report.Level{ID: level.ID, Title: level.Title, StoppedAt: level.stoppedAt}
 		for i, rule := range level.rules {
-			row := report.Rule{Score: rule.score(), Bonus: !level.Requires(rule.Rule)}
+			row := report.Rule{Score: rule.score(), Bonus: !level.Requires(rule.Rule), Hidden: rule.Hidden}
 			row.Name, row.File = level.shownName(i)
 			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
 			if !rule.Hidden {

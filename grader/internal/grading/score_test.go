@@ -59,7 +59,7 @@ func randomCourse(t *rapid.T, dir string) *course.Course {
 func forRandomResults(t *testing.T, property func(*rapid.T, *course.Course, []*levelResult)) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "features")
-	failures := rapid.SampledFrom([]string{report.Failed, report.Unanswered, report.NotTried})
+	failures := rapid.SampledFrom([]string{report.Failed, report.Unanswered, report.NotRun})
 
 	rapid.Check(t, func(t *rapid.T) {
 		c := randomCourse(t, dir)
@@ -158,7 +158,7 @@ func TestEveryFormatShowsTheSamePoints(t *testing.T) {
 
 // A rule, hidden or not, earns its points and is shown as passed only if each of its tests passes.
 func TestRuleEarnsAllOrNothing(t *testing.T) {
-	statuses := map[rune]string{'p': report.Passed, 'f': report.Failed, 'u': report.Unanswered, 'n': report.NotTried}
+	statuses := map[rune]string{'p': report.Passed, 'f': report.Failed, 'u': report.Unanswered, 'n': report.NotRun}
 	isPassed := func(test report.TestResult) bool { return test.Status == report.Passed }
 
 	for tests, want := range map[string]int{"ppp": 10, "fpp": 0, "pfp": 0, "ppf": 0, "pun": 0, "ppn": 0, "nnn": 0} {

@@ -26,10 +26,11 @@ func (inProcess) Close()                                 {}
 func (a *attempt) task(op group.Op) string {
 	if built := a.target.Built; built != nil {
 		if function, file := built.Language.Function(op); function != "" {
+			place := text.Place{File: file}
 			if a.Mode == Practice { // Editors make a link of the path. A final result is read on another machine.
-				file = cmp.Or(text.EscapeLine(built.Placeholder(op)), file)
+				place = cmp.Or(built.Placeholder(op), place)
 			}
-			return fmt.Sprintf("write %s in %s", function, file)
+			return fmt.Sprintf("write %s in %v", function, place)
 		}
 	}
 
@@ -39,10 +40,10 @@ func (a *attempt) task(op group.Op) string {
 	return fmt.Sprintf("let your program answer %s requests", op)
 }
 
-// placeholderLeft is Submission.PlaceholderLeft for the program that is graded, safe to print.
-func (a *attempt) placeholderLeft(op group.Op) string {
+// placeholderLeft is Submission.PlaceholderLeft for the program that is graded.
+func (a *attempt) placeholderLeft(op group.Op) text.Place {
 	if a.target.Built == nil {
-		return ""
+		return text.Place{}
 	}
-	return text.EscapeLine(a.target.Built.PlaceholderLeft(op))
+	return a.target.Built.PlaceholderLeft(op)
 }

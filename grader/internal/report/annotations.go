@@ -4,35 +4,25 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"path"
-	"path/filepath"
-	"regexp"
-	"slices"
-	"strconv"
 	"strings"
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/text"
 )
 
-// annotation is a message that GitHub shows beside a line of a file, or at the
-// top of a run.
+// annotation is a message that GitHub shows beside a line of a file, or at the top of a run.
 type annotation struct {
-	level   string // "error" or "warning"
+	level   string // "error", "warning" or "notice"
+	title   string
 	message string
-
-	// Any of these may be empty.
-	title  string
-	file   string
-	line   string
-	column string
+	place   text.Place // Its file is relative to the working directory. It may be zero.
 }
 
-// WriteGitHub writes annotations for GitHub Actions: the errors of the compiler,
-// or else the mistakes, or else the tests that failed. GitHub reads them from the
-// standard output of a step.
+// WriteGitHub writes annotations for GitHub Actions: the errors of the compiler, or else the problems,
+// or else the tests that failed. A program that only needs its next part gets one notice. GitHub
+// reads the annotations from the standard output of a step.
 func WriteGitHub(w io.Writer, r *Report) error {
-	const maxAnnotations = 10 // of a step that GitHub shows
+	const maxAnnotations = 10 // GitHub shows no more for one step.
 
 	all := r.annotations()
 	for _, a := range all[:min(len(all), maxAnnotations)] {
@@ -46,15 +36,22 @@ func WriteGitHub(w io.Writer, r *Report) error {
 func (r *Report) annotations() []annotation {
 	var all []annotation
 	switch {
+	case r.needsOnlyMoreCode():
+		message := r.nextForStudentAtWork() + "\nRead: " + r.Problems[0].Lesson
+		return []annotation{{level: "notice", title: "Your next step", message: message}}
 	case r.Verdict == Broken:
-		all = r.compilerErrors()
-	case len(r.ToFix()) > 0:
-		for _, p := range r.ToFix() {
-			all = append(all, annotateProblem(p))
+		title := strings.TrimSuffix(r.Next, ".")
+		for _, e := range r.Build.Errors {
+			all = append(all, annotation{title: title, message: e.Message, place: e.Place.In(r.Folder)})
+		}
+	case len(r.Problems) > 0:
+		for _, p := range r.InWrittenCode() {
+			all = append(all, annotateProblem(p, r.Folder))
 		}
 	default:
-		for _, c := range r.Failures() {
-			all = append(all, annotateTest(c))
+		for _, test := range r.Failures() {
+			message := cmp.Or(test.Message, test.Status+": "+test.Rule)
+			all = append(all, annotation{title: test.Name, message: message, place: test.Place})
 		}
 	}
 	if len(all) == 0 && r.Verdict != Pass {
@@ -72,61 +69,48 @@ func (r *Report) annotations() []annotation {
 	return all
 }
 
-func annotateProblem(p explain.Problem) annotation {
-	message := cmp.Or(p.What, p.Title)
-	if p.Hint != "" {
-		message += "\nHint: " + p.Hint
+// annotateProblem returns the annotation of a problem. It stands at the line that crashes or raises
+// an error, if there is one. A case is too long for it.
+func annotateProblem(p explain.Problem, folder string) annotation {
+	a := annotation{title: p.Title}
+	var lines []string
+	add := func(label, words string) {
+		if words != "" {
+			lines = append(lines, label+words)
+		}
 	}
-	return annotation{title: p.Title, message: message + "\nRead: " + p.Lesson}
-}
 
-func annotateTest(c TestResult) annotation {
-	a := annotation{file: c.File, title: c.Name, message: cmp.Or(c.Message, c.Status+": "+c.Rule)}
-	if c.Line > 0 {
-		a.line = strconv.Itoa(c.Line)
+	if p.Case == nil {
+		add("", p.Detail)
+		add("", p.Code)
+	} else if p.Case.Place.IsKnown() {
+		a.place = p.Case.Place.In(folder)
+		add("", text.Capitalize(p.Case.Got))
 	}
+	add("", p.What)
+	add("Hint: ", p.Hint)
+	if p.Case != nil {
+		add("", "The log and the summary of this run show the failing case.")
+	}
+	add("Read: ", p.Lesson)
+
+	a.message = strings.Join(lines, "\n")
 	return a
 }
 
-// compilerMessage matches a message as compilers of most languages write it: the
-// file, often a line and a column, and a text with indented lines after the first. A
-// path on Windows may have a colon.
-var compilerMessage = regexp.MustCompile(`(?m)^((?:[A-Za-z]:)?[^:\s][^:\n]*?)(?::(\d+))?(?::(\d+))?: (.+(?:\n .*)*)$`)
-
-// compilerErrors returns the compiler's messages about files of the submission.
-func (r *Report) compilerErrors() []annotation {
-	dir := path.Clean(filepath.ToSlash(r.Submission)) + "/"
-	title := strings.TrimSuffix(r.Next, ".")
-
-	var all []annotation
-	for _, m := range compilerMessage.FindAllStringSubmatch(r.Build.Output, -1) {
-		a := annotation{title: title, file: m[1], line: m[2], column: m[3], message: m[4]}
-		isInSubmission := strings.HasPrefix(a.file, dir) || dir == "./" && a.line != ""
-		if isInSubmission && path.Clean(a.file) == a.file {
-			all = append(all, a)
-		}
-	}
-	return all
-}
-
 // command returns the annotation as a workflow command:
-// ::error file=a.go,line=3::message
+// ::error file=a.go,line=3,title=title::message
 func (a annotation) command() string {
-	properties := slices.Concat(
-		property("file", a.file),
-		property("line", a.line),
-		property("col", a.column),
-		property("title", a.title),
-	)
-	return fmt.Sprintf("::%s %s::%s", a.level, strings.Join(properties, ","), escapeValue(a.message, messageEscapes))
-}
-
-// property returns name=value, or nothing if the value is empty.
-func property(name, value string) []string {
-	if value == "" {
-		return nil
+	var properties []string
+	if a.place.IsKnown() {
+		properties = append(properties, "file="+escapeValue(a.place.File, propertyEscapes))
 	}
-	return []string{name + "=" + escapeValue(value, propertyEscapes)}
+	if a.place.Line > 0 {
+		properties = append(properties, fmt.Sprint("line=", a.place.Line))
+	}
+	properties = append(properties, "title="+escapeValue(a.title, propertyEscapes))
+
+	return fmt.Sprintf("::%s %s::%s", a.level, strings.Join(properties, ","), escapeValue(a.message, messageEscapes))
 }
 
 func escapeValue(value string, escapes *strings.Replacer) string {

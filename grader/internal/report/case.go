@@ -16,15 +16,16 @@ type caseView struct {
 	ExpectedLabel string
 	GotLabel      string
 	Input         []string // the lines that the program got, if its author knows them
+	folder        string   // the program's folder, which belongs before the file of Place
 }
 
 // newCaseView returns nil if there is no case.
-func newCaseView(c *explain.Counterexample) *caseView {
+func newCaseView(c *explain.Counterexample, folder string) *caseView {
 	if c == nil {
 		return nil
 	}
 
-	v := &caseView{Counterexample: *c, ExpectedLabel: "expected", GotLabel: "yours"}
+	v := &caseView{Counterexample: *c, ExpectedLabel: "expected", GotLabel: "yours", folder: folder}
 	if c.OneOf {
 		v.ExpectedLabel = "could be"
 	}
@@ -33,7 +34,7 @@ func newCaseView(c *explain.Counterexample) *caseView {
 
 // caseOf is like newCaseView, and adds the requests unless a starter has read them for the student.
 func (r *Report) caseOf(c *explain.Counterexample) *caseView {
-	v := newCaseView(c)
+	v := newCaseView(c, r.Folder)
 	if v != nil && !r.UsesStarter {
 		v.Input = strings.Split(strings.TrimSpace(c.Earlier+"\n"+c.Request), "\n")
 	}
@@ -178,6 +179,7 @@ func (v *caseView) Fields() []fieldView {
 type answerView struct {
 	Label  string
 	Text   string
+	Raised string      // says which line has raised an error, such as " at decode.py:12"; may be empty
 	Fields []fieldView // the same by field, if it is a subscription
 }
 
@@ -185,6 +187,9 @@ type answerView struct {
 func (v *caseView) Answers() []answerView {
 	expected := answerView{Label: v.ExpectedLabel, Text: v.Expected}
 	got := answerView{Label: v.GotLabel, Text: v.Got}
+	if v.Outcome == explain.Error && v.Place.IsKnown() {
+		got.Raised = " at " + v.Place.In(v.folder).String()
+	}
 	if b := v.Bytes; b != nil {
 		for i, field := range b.Expected {
 			expected.Fields = append(expected.Fields, fieldView{Part: subscriptionParts[i], Text: field})

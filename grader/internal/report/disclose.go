@@ -43,6 +43,9 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out := New(r.Submission)
 	out.Source = r.Source
 	out.Course = r.Course
+	out.Folder = r.Folder
+	out.Exercise = r.Exercise
+	out.IsPractice = r.IsPractice
 	out.Scorecard = r.Scorecard
 	out.NotRun = r.NotRun
 	out.Build.OK = r.Build.OK
@@ -96,7 +99,8 @@ func withoutCases(problems []explain.Problem) []explain.Problem {
 			Hint:   p.Hint,
 			Lesson: p.Lesson,
 
-			Symptom: p.Symptom,
+			Symptom:  p.Symptom,
+			Distinct: p.Distinct,
 		})
 	}
 	return kept

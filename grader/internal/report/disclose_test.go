@@ -77,9 +77,10 @@ func shownFields(t *testing.T, r *Report, fields map[string]string) []string {
 // Each allowed field is shown by some writer, and no other field by any.
 func TestDisclosure(t *testing.T) {
 	const (
-		always = "Submission Source Course Tests.Kind "
-		names  = "Tests.Name Tests.File Tests.Line Tests.Tags Problems.Level Problems.Rule Problems.ID " +
+		always = "Submission Folder Source Course Tests.Kind "
+		names  = "Tests.Name Tests.Place.File Tests.Place.Line Tests.Tags Problems.Level Problems.Rule Problems.ID " +
 			"Problems.Task Problems.Title Problems.What Problems.Hint Problems.Lesson "
+		build = "Build.Output Build.Errors.Message Build.Errors.Place.File Build.Errors.Place.Line"
 	)
 
 	for _, c := range []struct {
@@ -92,11 +93,11 @@ func TestDisclosure(t *testing.T) {
 		{level: Mistakes, verdict: Pass, built: true, want: names + "Next"},
 		{level: Mistakes, verdict: Fail, built: true, want: names + "Next"},
 		{level: Mistakes, verdict: Broken, built: true, own: true, want: names},
-		{level: Mistakes, verdict: Broken, want: names + "Next Build.Output"},
+		{level: Mistakes, verdict: Broken, want: names + "Next " + build},
 		{level: Counts, verdict: Pass, built: true},
 		{level: Counts, verdict: Fail, built: true},
 		{level: Counts, verdict: Broken, built: true, own: true},
-		{level: Counts, verdict: Broken, want: "Next Build.Output"},
+		{level: Counts, verdict: Broken, want: "Next " + build},
 	} {
 		r, fields := markedReport(c.verdict, c.built)
 		r.NotRun = 0

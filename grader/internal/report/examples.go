@@ -45,7 +45,7 @@ func WriteExamples(w io.Writer, e *Examples, style text.Style) error {
 
 func (s screen) wrongExample(e *Examples) {
 	first := e.Wrong[0]
-	s.Wrap("", s.Bold(fmt.Sprintf("%s:%d: %s", e.File, first.Line, first.Name)))
+	s.Wrap("", s.Bold(fmt.Sprintf("%v: %s", first.Place, first.Name)))
 	s.Line("This example expects a wrong answer. The correct one is:")
 	s.Indent("    ", first.Message)
 
@@ -67,7 +67,7 @@ func (r *Report) ExamplesInWords() string {
 
 	if i := slices.IndexFunc(r.Examples, func(c TestResult) bool { return c.Status != Passed }); i >= 0 {
 		problem, _, _ := strings.Cut(r.Examples[i].Message, "\n")
-		return fmt.Sprintf("line %d: %s", r.Examples[i].Line, problem)
+		return fmt.Sprintf("line %d: %s", r.Examples[i].Place.Line, problem)
 	}
 	return fmt.Sprintf("%d of %d pass", n, n)
 }

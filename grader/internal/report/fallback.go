@@ -28,6 +28,8 @@ func (r *Report) withoutPictures() *Report {
 				Request:  c.Request,
 				Expected: c.Expected,
 				Got:      c.Got,
+				Outcome:  c.Outcome,
+				Place:    c.Place,
 			}
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // WriteHint writes the case of the first problem, and the way to its expected answer.
 func WriteHint(w io.Writer, r *Report, style Style) error {
 	if failures := r.Failures(); len(failures) > 0 && failures[0].Case != nil { // only some tests have run
-		return writeHintFor(w, failures[0], style)
+		return writeHintFor(w, failures[0], r.Folder, style)
 	}
 	if len(r.Problems) == 0 || r.Problems[0].Worked == nil {
 		return writeWithout(w, "There is no failing case to work out.", r, style)
@@ -20,7 +20,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	p := r.Problems[0]
 
 	s := newScreen(style.Style)
-	s.Wrap("", s.Bold(r.Next))
+	s.Wrap("", s.Bold(r.nextForStudentAtWork()))
 	if v := r.caseOf(p.Case); v != nil {
 		s.Wrap("  ", p.What)
 		s.Gap()
@@ -55,10 +55,10 @@ func writeWithout(w io.Writer, sentence string, r *Report, style Style) error {
 }
 
 // writeHintFor writes the case of a test that has failed, and the way to its expected answer.
-func writeHintFor(w io.Writer, test TestResult, style Style) error {
+func writeHintFor(w io.Writer, test TestResult, folder string, style Style) error {
 	s := newScreen(style.Style)
 	s.Title(s.Red("fail "), test.Name, "")
-	s.picture(newCaseView(test.Case), inFull)
+	s.picture(newCaseView(test.Case, folder), inFull)
 	s.Gap()
 	s.worked(explain.Problem{Case: test.Case, Worked: explain.WorkedAnswer(test.Case.Origin.Request)})
 	return s.Print(w)

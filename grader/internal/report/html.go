@@ -27,14 +27,14 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 // WriteHTML writes the report as one HTML page that needs no other file, and no script
 // unless it has a Follow. Parts that the report does not have leave no gap.
 func WriteHTML(w io.Writer, r *Report) error {
-	page := reportPage{Report: r, Rules: r.rules(), Exercise: exercise()}
+	page := reportPage{Report: r, Rules: r.rules(), Sections: lessonsOf(r.Exercise)}
 	for _, p := range r.ToFix() {
 		page.Cards = append(page.Cards, problemView{
 			Problem: p,
 			Details: details(p, ""),
 			Case:    r.caseOf(p.Case),
 			Listing: newListingView(p),
-			Reading: findLesson(p.Lesson),
+			Reading: findLesson(page.Sections, p.Lesson),
 		})
 	}
 
@@ -42,7 +42,7 @@ func WriteHTML(w io.Writer, r *Report) error {
 		page.Reasons = r.scoreReasons()
 	}
 	if page.Cards == nil {
-		page.Reading = findLesson(r.Lesson)
+		page.Reading = findLesson(page.Sections, r.Lesson)
 	}
 	return writePage(w, "report", page)
 }
@@ -50,7 +50,7 @@ func WriteHTML(w io.Writer, r *Report) error {
 // CaseHTML draws a case for another page that uses StyleSheet. It leaves out what belongs to
 // one program: what that printed.
 func CaseHTML(c *explain.Counterexample) (template.HTML, error) {
-	view := newCaseView(c)
+	view := newCaseView(c, "")
 	view.Printed = ""
 
 	var drawing bytes.Buffer
@@ -74,7 +74,7 @@ type reportPage struct {
 	Cards    []problemView
 	Rules    []ruleView
 	Reasons  []scoreList
-	Exercise []lesson
+	Sections []lesson
 	Reading  *lesson // what the exercise says about the next level, if nothing is to fix
 }
 

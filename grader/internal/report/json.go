@@ -3,41 +3,26 @@ package report
 import (
 	"io"
 
-	"muster/grader/internal/explain"
 	"muster/grader/internal/text"
 )
 
-// Document is a Report as scripts read it: with its problems listed by kind, too.
+// Document is a Report as scripts read it.
 type Document struct {
 	*Report
-	Mistakes       []explain.Problem       `json:"mistakes"`
-	Conditions     []conditionJSON         `json:"conditions"`
-	Counterexample *explain.Counterexample `json:"counterexample"` // the case of the first screen
+
+	// Mistakes names the known mistakes among the problems. Problems has their texts.
+	Mistakes []mistakeJSON `json:"mistakes"`
 }
 
-type conditionJSON struct {
-	Level    string                  `json:"level"`
-	Says     string                  `json:"says"`
-	Explains int                     `json:"explains"`
-	Of       int                     `json:"of"`
-	Case     *explain.Counterexample `json:"case"`
+type mistakeJSON struct {
+	ID string `json:"id"`
 }
 
 // Document returns what WriteJSON writes. It can be read back into a Report.
 func (r *Report) Document() Document {
-	d := Document{Report: r, Mistakes: []explain.Problem{}, Conditions: []conditionJSON{}}
-	if len(r.Problems) > 0 {
-		d.Counterexample = r.Problems[0].Case
-	}
-
-	for _, p := range r.Problems {
-		if p.ID != "" {
-			d.Mistakes = append(d.Mistakes, p)
-		} else {
-			d.Conditions = append(d.Conditions, conditionJSON{
-				Level: p.Level, Says: p.Title, Explains: p.Explains, Of: p.Of, Case: p.Case,
-			})
-		}
+	d := Document{Report: r, Mistakes: []mistakeJSON{}}
+	for _, id := range r.MistakeIDs() {
+		d.Mistakes = append(d.Mistakes, mistakeJSON{ID: id})
 	}
 	return d
 }

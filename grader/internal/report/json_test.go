@@ -16,16 +16,16 @@ func TestFixedFields(t *testing.T) {
 	}
 
 	for path, fields := range map[string]string{
-		"":                     "schema submission verdict passed total searched notes sandbox next",
-		"build":                "ok output own",
-		"levels":               "id state passed total points of",
-		"levels rules":         "name file passed total points of",
-		"checks":               "kind name rule file line tags status message bonus",
-		"mistakes":             "id title what hint lesson detail explains of",
-		"mistakes case":        "request expected got",
-		"conditions":           "says explains of case",
-		"counterexample":       "request expected got",
-		"counterexample bytes": "hex fields mark wrong",
+		"":                    "schema submission folder verdict points of passed total randomRequests notes sandbox next",
+		"build":               "ok output own",
+		"levels":              "id state passed total points of",
+		"levels rules":        "name file passed total points of",
+		"tests":               "kind name rule tags status message bonus",
+		"tests place":         "file line",
+		"mistakes":            "id",
+		"problems":            "level rule id title what hint lesson detail",
+		"problems case":       "request expected got outcome",
+		"problems case bytes": "hex fields mark wrong",
 	} {
 		for field := range strings.FieldsSeq(fields) {
 			if objectAt(result, path)[field] == nil {
@@ -49,23 +49,30 @@ func objectAt(object map[string]any, path string) map[string]any {
 
 // A result that is read back gives the same reports.
 func TestReadBack(t *testing.T) {
-	var read Report
-	if err := json.Unmarshal([]byte(written(t, WriteJSON, twoProblems())), &read); err != nil {
+	read := Report{Exercise: shippedExercise()}
+	if err := json.Unmarshal([]byte(written(t, WriteJSON, halfDone())), &read); err != nil {
 		t.Fatal(err)
 	}
 
 	for _, w := range writers {
-		if diff := cmp.Diff(written(t, w.write, twoProblems()), written(t, w.write, &read)); diff != "" {
+		if diff := cmp.Diff(written(t, w.write, halfDone()), written(t, w.write, &read)); diff != "" {
 			t.Errorf("%s:\n%s", w.name, diff)
 		}
 	}
 }
 
-// Only a counterexample may be null, so that readers of a result need not ask
-// whether a list is there.
+func TestJSONHasEachProblemOnce(t *testing.T) {
+	r := twoProblems()
+	for _, p := range r.Problems {
+		if n := strings.Count(written(t, WriteJSON, r), p.Title); n != 1 {
+			t.Errorf("%q is there %d times", p.Title, n)
+		}
+	}
+}
+
+// Readers of a result need not ask whether a list is there.
 func TestJSONHasNoNullLists(t *testing.T) {
-	result := strings.ReplaceAll(written(t, WriteJSON, New("x")), `"counterexample": null`, "")
-	if strings.Contains(result, "null") {
+	if result := written(t, WriteJSON, New("x")); strings.Contains(result, "null") {
 		t.Error(result)
 	}
 }

@@ -55,7 +55,7 @@ type (
 
 // WriteJUnit writes the report as JUnit XML, with a test suite for each rule and a
 // test case for each test. A wrong answer is a failure, and a missing one an error.
-// A test is skipped if it was not tried, or if it is a bonus and did not pass. The
+// A test is skipped if it was not run, or if it is a bonus and did not pass. The
 // first suite has one case for the verdict: no test shows that the build failed.
 func WriteJUnit(w io.Writer, r *Report) error {
 	run := junitRun{Name: text.EscapeLine(r.Submission)}
@@ -105,8 +105,8 @@ func junitRule(rule ruleView) junitSuite {
 		suite.Cases = append(suite.Cases, junitCase{
 			Name:    test.Name,
 			Class:   rule.Label,
-			File:    test.File,
-			Line:    test.Line,
+			File:    test.Place.File,
+			Line:    test.Place.Line,
 			Outcome: outcomeOf(test),
 		})
 	}

@@ -44,7 +44,7 @@ func TestJUnitOutcomes(t *testing.T) {
 		{check: readTest, status: Passed},
 		{check: readTest, status: Failed, want: "failure"},
 		{check: readTest, status: Unanswered, want: "error"},
-		{check: readTest, status: NotTried, want: "skipped"},
+		{check: readTest, status: NotRun, want: "skipped"},
 		{check: bonusTest, status: Passed},
 		{check: bonusTest, status: Failed, want: "skipped"},
 		{check: bonusTest, status: Unanswered, want: "skipped"},

@@ -6,11 +6,12 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
-	"sync"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
@@ -32,22 +33,15 @@ var (
 	markdownLink = regexp.MustCompile(`\[([^\]]+)\]\([^)]+\)`)
 )
 
-// root is the folder that explain.Exercise is relative to. Tests run in another one.
-var root = "."
-
-// exercise returns the sections of the exercise. A page has them all, so that its links work
-// wherever it is sent. There are none if the person who grades is in another folder.
-var exercise = sync.OnceValue(func() []lesson {
-	folder := os.DirFS(filepath.Join(root, filepath.Dir(explain.Exercise)))
-	pages, _ := fs.Glob(folder, "*.md") // the pattern is valid
-
+// lessonsOf returns the sections of an exercise. A page has them all, so that its links work
+// wherever it is sent.
+func lessonsOf(exercise course.Exercise) []lesson {
 	var lessons []lesson
-	for _, page := range pages {
-		source, _ := fs.ReadFile(folder, page) // none is as good as an empty one
-		lessons = append(lessons, sections(page, string(source))...)
+	for _, page := range slices.Sorted(maps.Keys(exercise)) {
+		lessons = append(lessons, sections(page, exercise[page])...)
 	}
 	return lessons
-})
+}
 
 func sections(page, source string) []lesson {
 	source = strings.ReplaceAll(source, "\r\n", "\n")
@@ -73,8 +67,8 @@ func toHTML(markdown string) template.HTML {
 }
 
 // findLesson returns the section that the Lesson of a problem names, or nil.
-func findLesson(link string) *lesson {
-	for _, l := range exercise() {
+func findLesson(lessons []lesson, link string) *lesson {
+	for _, l := range lessons {
 		if l.link == link {
 			return &l
 		}
@@ -83,14 +77,15 @@ func findLesson(link string) *lesson {
 }
 
 // CheckLesson returns an error if the Lesson of a level or a rule names a file that does not exist,
-// or a heading that its Markdown file does not have. It does not follow web addresses.
+// or a heading that its Markdown file does not have. The file is relative to the working directory.
+// CheckLesson does not follow web addresses.
 func CheckLesson(link string) error {
 	if link == "" || course.IsWebLink(link) {
 		return nil
 	}
 
 	file, anchor, _ := strings.Cut(link, "#")
-	source, err := os.ReadFile(filepath.Join(root, file))
+	source, err := os.ReadFile(file)
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("there is no file %s", file)
 	} else if err != nil {

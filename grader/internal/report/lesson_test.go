@@ -1,21 +1,33 @@
 package report
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/gradertest"
 )
 
-func init() { root = "../../.." }
+func shippedExercise() course.Exercise {
+	page, err := os.ReadFile(filepath.Join(gradertest.Root(), "starter", "README.md"))
+	if err != nil {
+		panic(err)
+	}
+	return course.Exercise{"README.md": string(page)}
+}
 
 // A lesson is one section of the exercise.
 func TestFindLesson(t *testing.T) {
-	got := findLesson("starter/README.md#order-of-the-members")
+	lessons := lessonsOf(shippedExercise())
+	got := findLesson(lessons, "starter/README.md#order-of-the-members")
 	if got == nil || got.Heading != "Order of the members" || !strings.Contains(string(got.Text), "<code>consumer-10") {
 		t.Errorf("found %+v", got)
 	}
 
 	for _, link := range []string{"", "starter/README.md", "#nowhere"} {
-		if got := findLesson(link); got != nil {
+		if got := findLesson(lessons, link); got != nil {
 			t.Errorf("%q is %+v", link, got)
 		}
 	}

@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
@@ -41,7 +40,7 @@ func (v *listingView) Remark(line trace.Line) string {
 
 // CrashesAt reports whether the program crashes at a line.
 func (v *listingView) CrashesAt(line trace.Line) bool {
-	return v.problem.CrashedAt == fmt.Sprintf("%s:%d", line.File, line.Number)
+	return v.problem.CrashedAt() == text.Place{File: line.File, Line: line.Number}
 }
 
 // visitView is a visit on the page. Its neighbours are 0 at the ends.
@@ -49,6 +48,10 @@ type visitView struct {
 	Values                 string
 	Number, Previous, Next int // from 1
 	Of                     int
+
+	// A line that does the same again and again shows only its first two visits. The second has
+	// GoesOn, and the others have IsRepetition: they appear only while stepping through the code.
+	GoesOn, IsRepetition bool
 }
 
 // VisitsOf returns the visits of a line, numbered among all visits for the last request.
@@ -66,12 +69,19 @@ func (v *listingView) VisitsOf(line trace.Line) []visitView {
 			})
 		}
 	}
+
+	for i := 2; i < len(views); i++ {
+		if views[i].Values == views[i-1].Values && views[i].Values == views[i-2].Values {
+			views[i].IsRepetition = true
+			views[i-1].GoesOn = !views[i-1].IsRepetition
+		}
+	}
 	return views
 }
 
 // A blockView is a function or a declaration. Its lines are consecutive, but for a docstring.
 type blockView struct {
-	Place string // the file and the first line
+	Place text.Place // Place is the first line.
 	Lines []lineView
 }
 
@@ -87,7 +97,7 @@ func (v *listingView) Blocks() []blockView {
 	for _, line := range v.Listing {
 		isGap := line.Number != before.Number+1
 		if line.File != before.File || isGap && line.Depth == 0 && line.Code != "" || blocks == nil {
-			blocks = append(blocks, blockView{Place: fmt.Sprintf("%s:%d", line.File, line.Number)})
+			blocks = append(blocks, blockView{Place: text.Place{File: line.File, Line: line.Number}})
 			isGap = false
 		}
 
@@ -144,7 +154,7 @@ func (s screen) trace(p explain.Problem, folder, side string) {
 	column := s.valuesColumn(v)
 	for _, block := range v.Blocks() {
 		s.Gap()
-		s.Indent("", s.Bold(text.EscapeLog(path.Join(folder, block.Place))))
+		s.Indent("", s.Bold(text.EscapeLog(block.Place.In(folder).String())))
 		for _, line := range block.Lines {
 			if line.AfterGap {
 				s.Line(text.Pad("", codeColumn+levelWidth) + "...")

@@ -86,8 +86,8 @@ func (n *note) failingTests() []string {
 	for _, rule := range n.report.rules() {
 		var failing []string
 		for _, test := range rule.WithResult(false) {
-			if test.File != "" && !test.Bonus && test.Status != NotTried && n.report.isWritten(rule) {
-				failing = append(failing, fmt.Sprintf("%s (%s)", test.Name, test.place()))
+			if test.Place.IsKnown() && !test.Bonus && test.Status != NotRun && n.report.isWritten(rule) {
+				failing = append(failing, fmt.Sprintf("%s (%s)", test.Name, test.Place))
 			}
 		}
 

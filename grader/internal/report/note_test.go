@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/text"
 )
 
 // A note gives only those reasons for another mark that apply to the rule that failed.
@@ -27,15 +28,15 @@ func TestNoteExplainsTheScore(t *testing.T) {
 		{kind: course.Scenario, file: "features/a.feature", disclose: Counts, want: random + added},
 		{kind: course.Scenario, disclose: Full, want: hidden},
 		{kind: course.Scenario, file: "features/a.feature", state: Untouched, disclose: Full},
-		{kind: course.Generated, file: "features/b.feature", disclose: Full, want: random},
+		{kind: course.Random, file: "features/b.feature", disclose: Full, want: random},
 	} {
 		score := Score{Passed: 1, Total: 2, Points: 0, Of: 10}
-		rules := []Rule{{Name: "Ranges", File: test.file, Score: score}, {Name: "Secret"}}
+		rules := []Rule{{Name: "Ranges", File: test.file, Hidden: test.file == "", Score: score}, {Name: "Secret"}}
 
 		r := New("ann_1001")
 		r.Scorecard = Scorecard{Verdict: Fail, Score: score, Levels: []Level{{State: test.state, Rules: rules}}}
 		r.Tests = []TestResult{
-			{Kind: test.kind, Rule: "Ranges", Name: "Seven partitions", File: test.file, Line: 3, Status: Failed},
+			{Kind: test.kind, Rule: "Ranges", Name: "Seven partitions", Place: text.Place{File: test.file, Line: 3}, Status: Failed},
 			{Kind: course.Scenario, Rule: "Secret", Status: Passed},
 		}
 
@@ -52,4 +53,35 @@ func TestNoteExplainsTheScore(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Half of a program is missing. A final result says so, and practice takes it for a later step.
+func TestUnwrittenPartIsAThingToFix(t *testing.T) {
+	const first = "Start here: you return empty user data instead of null. See the rule \"User data\"."
+	r := halfDone()
+	if got := r.Comment(); got != first+" Also, the range assignor is not written yet." {
+		t.Errorf("the final comment is %q", got)
+	}
+
+	page := written(t, WriteHTML, inClass(r))
+	for _, want := range []string{
+		"<h2>The range assignor is not written yet</h2>", " open>\n<summary><h2>Where you lost points", "<span>fail</span>",
+	} {
+		if !strings.Contains(page, want) {
+			t.Errorf("the final page lacks %q", want)
+		}
+	}
+	if rubric := written(t, with(WriteTerminal, Style{All: true}), r); strings.Contains(rubric, "later 2.1") {
+		t.Errorf("a rule that has cost points is for later:\n%s", rubric)
+	}
+
+	r.IsPractice = true
+	if got := r.Comment(); got != first {
+		t.Errorf("in practice, the comment is %q", got)
+	}
+}
+
+func inClass(r *Report) *Report {
+	r.InClass = true
+	return r
 }

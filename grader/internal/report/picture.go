@@ -60,7 +60,7 @@ func (s screen) picture(v *caseView, limits room) {
 	s.partitions(v, limits.tables)
 	s.fields(v, 2*limits.tables) // which have fewer rows
 	for _, answer := range v.Answers() {
-		s.Wrap(text.Pad(caseIndent+answer.Label, labelWidth), text.Truncate(answer.Text, limits.answer))
+		s.Wrap(text.Pad(caseIndent+answer.Label, labelWidth), text.Truncate(answer.Text, limits.answer)+answer.Raised)
 	}
 	if v.Printed != "" {
 		s.printed(v.Printed, limits.printed)

@@ -22,7 +22,7 @@ func (s screen) place(r *Report, mayDescribe bool) {
 	}
 
 	for _, rule := range r.RuleStates() {
-		if rule.State != "now" {
+		if !rule.isNow {
 			continue
 		}
 
@@ -45,7 +45,7 @@ func (r *Report) passedSoFar() (names []string, latest int) {
 	for _, rule := range r.RuleStates() {
 		if rule.IsFull() {
 			names = append(names, rule.Name)
-		} else if rule.State == "now" {
+		} else if rule.isNow {
 			latest = max(0, len(names)-1)
 		}
 	}
@@ -102,12 +102,16 @@ func (s screen) status(r *Report) {
 
 // bar returns a sign for each rule that a level requires, such as [##>.#...].
 func (s screen) bar(r *Report, level Level) string {
-	signs := map[string]string{"pass": s.Green("#"), "now": s.Bold(">"), "later": ".", "fail": "."}
-
 	bar := ""
 	for _, rule := range level.Rules {
-		if !rule.Bonus {
-			bar += signs[r.stateOf(level, rule)]
+		switch {
+		case rule.Bonus:
+		case rule.IsFull():
+			bar += s.Green("#")
+		case r.isNow(level, rule):
+			bar += s.Bold(">")
+		default:
+			bar += "."
 		}
 	}
 	return "[" + bar + "]"

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"muster/grader/internal/explain"
+	"muster/grader/internal/text"
 )
 
 // withRules returns a report with the rules A, B and so on. A sign says that a rule passes (#),
@@ -39,12 +40,12 @@ func TestRulesWonAndLost(t *testing.T) {
 
 func TestCommentLocatesACrash(t *testing.T) {
 	r := withRules(".")
-	r.Next = "It crashes."
-	r.Problems = []explain.Problem{{Rule: "A", Symptom: true, CrashedAt: "assign.py:7"}}
+	crashing := &explain.Counterexample{Outcome: explain.Crash, Place: text.Place{File: "assign.py", Line: 7}}
+	r.Problems = []explain.Problem{{Rule: "A", Title: "It crashes", Symptom: true, Case: crashing}}
 
 	for level, want := range map[Disclosure]string{
-		Full:     "It crashes. See assign.py:7.",
-		Mistakes: `It crashes. See the rule "A".`,
+		Full:     "Start here: it crashes. See assign.py:7.",
+		Mistakes: `Start here: it crashes. See the rule "A".`,
 	} {
 		if got := r.Disclosed(level).Comment(); got != want {
 			t.Errorf("%s: got %q, want %q", level, got, want)

@@ -9,15 +9,16 @@ import (
 
 // A scoreList is a list of sentences about a score.
 type scoreList struct {
-	Title string
-	Lines []string
+	Title  string
+	Lines  []string
+	IsOpen bool // A page shows the lines without a click.
 }
 
 // scoreReasons returns what a student who gets a score from the instructor wants to know: where the
 // points went, and why the score at home may have been another. It leaves out empty lists.
 func (r *Report) scoreReasons() []scoreList {
 	all := []scoreList{
-		{Title: "Where you lost points", Lines: r.lostPoints()},
+		{Title: "Where you lost points", Lines: r.lostPoints(), IsOpen: true},
 		{Title: "If you saw another score", Lines: r.differences()},
 	}
 	return slices.DeleteFunc(all, func(list scoreList) bool { return list.Lines == nil })
@@ -33,7 +34,7 @@ func (r *Report) lostPoints() []string {
 		if rule.Points < rule.Of {
 			const line = "%s: %s (%d of %d tests pass)"
 			lines = append(lines, fmt.Sprintf(line, rule.Label, rule.PointsInWords(), rule.Passed, rule.Total))
-			if hint := rule.Tests[0].Message; rule.File == "" && hint != "" { // of a hidden rule
+			if hint := rule.Tests[0].Message; rule.Hidden && hint != "" {
 				lines[len(lines)-1] += ". Hint: " + hint
 			}
 		}
@@ -56,7 +57,7 @@ func (r *Report) differences() []string {
 	var kinds []course.Kind // of the tests of the other rules
 	for _, rule := range r.rules() {
 		switch kind := rule.Tests[0].Kind; {
-		case rule.File == "":
+		case rule.Hidden:
 			hiddenWorth += rule.Of
 			hidden += rule.Of - rule.Points
 		case rule.Points < rule.Of && r.isWritten(rule):

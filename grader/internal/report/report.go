@@ -5,15 +5,17 @@ package report
 
 import (
 	"fmt"
+	"slices"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
-	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student"
+	"muster/grader/internal/text"
 )
 
 // Schema is the version of a Report's JSON. Fields may be added without a new version, but
 // none is renamed, and one is removed only with its feature.
-const Schema = 1
+const Schema = 2
 
 // The verdicts on a submission.
 const (
@@ -33,9 +35,16 @@ type Report struct {
 	Build      Build  `json:"build"`
 	Scorecard
 
-	// Folder is the program's folder, as a path from the working directory. The files of a listing
-	// and of a crash are relative to it.
-	Folder string `json:"-"`
+	// Folder is the program's folder, as a path from the working directory, or "" if there is no
+	// program. All places in the student's code are relative to it.
+	Folder string `json:"folder,omitempty"`
+
+	// IsPractice says that the student is waiting, and that nobody takes a score from the report.
+	// Otherwise it is a final result.
+	IsPractice bool `json:"-"`
+
+	// Exercise is the text that a page quotes. It may be nil.
+	Exercise course.Exercise `json:"-"`
 
 	// Runtime is what has run the program, such as "Python 3.11.7", or "" if that is not known.
 	Runtime string `json:"-"`
@@ -53,12 +62,15 @@ type Report struct {
 	InGradebook string `json:"-"`
 
 	NotRun   int               `json:"notRun"` // tests left out by --scenario or --tag
-	Tests    []TestResult      `json:"checks"`
+	Tests    []TestResult      `json:"tests"`
 	Examples []TestResult      `json:"examples,omitempty"` // the student's own; they do not count
 	Problems []explain.Problem `json:"problems"`           // in the order in which to fix them
-	Searched Searched          `json:"searched"`
 	Notes    []string          `json:"notes"`
 	Sandbox  []string          `json:"sandbox"` // what confined the program
+
+	// RandomRequests is how many requests the random tests have sent. The seed is not in a report,
+	// because students may get the file.
+	RandomRequests int `json:"randomRequests"`
 
 	Next   string `json:"next"`             // what to do next, in a sentence or two
 	Lesson string `json:"lesson,omitempty"` // what to read for it
@@ -69,19 +81,11 @@ type Report struct {
 
 // Work describes a program for the instructor. None of it changes the score.
 type Work struct {
-	Language    string    `json:"language"`
-	Bytes       int       `json:"bytes"`              // of the student's own code, without the starter's
-	Fingerprint string    `json:"fingerprint"`        // of that code, or ""; see submission.Files.Fingerprint
-	Binaries    []string  `json:"binaries,omitempty"` // its files that are not text
-	Ignored     []string  `json:"ignored,omitempty"`  // archives beside it that may hold other work
-	Overfitted  []Overfit `json:"overfitted,omitempty"`
-}
-
-// Overfit says that a program passes the scenarios of an op, but fails most plain random requests.
-type Overfit struct {
-	Op    group.Op `json:"op"`
-	Wrong int      `json:"wrong"`
-	Of    int      `json:"of"`
+	Language    string   `json:"language"`
+	Bytes       int      `json:"bytes"`              // of the student's own code, without the starter's
+	Fingerprint string   `json:"fingerprint"`        // of that code, or ""; see submission.Files.Fingerprint
+	Binaries    []string `json:"binaries,omitempty"` // its files that are not text
+	Ignored     []string `json:"ignored,omitempty"`  // archives beside it that may hold other work
 }
 
 // Build is the result of building the program.
@@ -89,6 +93,9 @@ type Build struct {
 	OK     bool   `json:"ok"`
 	Output string `json:"output"` // of the compiler, or why the program does not start
 	Own    bool   `json:"own"`    // the submission's own build script or program printed the output
+
+	// Errors has those parts of Output that are about a line of the submission.
+	Errors []student.BuildError `json:"errors,omitempty"`
 }
 
 // Scorecard is what an instructor signs. It depends only on the program's answers.
@@ -147,6 +154,9 @@ type Rule struct {
 	Score
 	Bonus bool `json:"bonus"` // its level can be done without it
 
+	// Hidden says that students do not have the rule. Name then has only its number, and File is empty.
+	Hidden bool `json:"hidden,omitempty"`
+
 	// Description says what the rule demands. It is empty for a hidden rule, and may be for others.
 	Description string `json:"-"`
 
@@ -159,7 +169,7 @@ const (
 	Passed     = "passed"
 	Failed     = "failed"
 	Unanswered = "unanswered" // the program crashed, hung or printed too much
-	NotTried   = "not tried"  // the test was not run
+	NotRun     = "not run"    // the test was not run
 )
 
 // TestResult is the result of one test.
@@ -168,8 +178,7 @@ type TestResult struct {
 	Name    string      `json:"name"`
 	Rule    string      `json:"rule"`
 	Level   string      `json:"level"`
-	File    string      `json:"file"`
-	Line    int         `json:"line"` // 0 unless it is a scenario
+	Place   text.Place  `json:"place,omitzero"` // in the course; zero for a hidden rule
 	Tags    []string    `json:"tags"`
 	Status  string      `json:"status"`
 	Message string      `json:"message"` // what is wrong, one difference a line
@@ -179,21 +188,6 @@ type TestResult struct {
 	// steps of the scenario, and the request with both answers.
 	Source string                  `json:"source,omitempty"`
 	Case   *explain.Counterexample `json:"case,omitempty"`
-}
-
-// place returns the file of a test, with the line if there is one.
-func (c TestResult) place() string {
-	if c.Line == 0 {
-		return c.File
-	}
-	return fmt.Sprintf("%s:%d", c.File, c.Line)
-}
-
-// Searched says what the program was asked beyond the scenarios and fixtures. The seed is
-// not here, because students may get this file.
-type Searched struct {
-	Requests int  `json:"questions"` // how many generated requests it got
-	Complete bool `json:"complete"`  // none was left out, as after many wrong answers
 }
 
 // New returns a report without a score. Its lists are empty and not nil, so that they are
@@ -220,8 +214,17 @@ func AfterError(submission string) *Report {
 // HasRun reports whether the program was asked anything.
 func (r *Report) HasRun() bool { return r.Verdict == Pass || r.Verdict == Fail }
 
-// ToFix returns the problems in what is written.
+// ToFix returns the things to fix, in order. A part that is not written is one of them in a final
+// result, where it has cost points. In practice it is only the next step.
 func (r *Report) ToFix() []explain.Problem {
+	if r.IsPractice || len(r.Problems) == 0 {
+		return r.InWrittenCode()
+	}
+	return r.Problems
+}
+
+// InWrittenCode returns the problems other than parts that are not written, or nil.
+func (r *Report) InWrittenCode() []explain.Problem {
 	var problems []explain.Problem
 	for _, p := range r.Problems {
 		if p.Task == "" {
@@ -229,6 +232,20 @@ func (r *Report) ToFix() []explain.Problem {
 		}
 	}
 	return problems
+}
+
+// needsOnlyMoreCode reports whether there are problems, and each is a part that is not written.
+func (r *Report) needsOnlyMoreCode() bool { return len(r.Problems) > 0 && r.InWrittenCode() == nil }
+
+// MistakeIDs returns the ids of the problems that have one, each once and in order. It is never nil.
+func (r *Report) MistakeIDs() []string {
+	ids := []string{}
+	for _, p := range r.Problems {
+		if p.ID != "" && !slices.Contains(ids, p.ID) {
+			ids = append(ids, p.ID)
+		}
+	}
+	return ids
 }
 
 // Failures returns the tests that count and did not pass.
@@ -285,6 +302,7 @@ func (v ruleView) WithResult(passed bool) []TestResult {
 type ruleState struct {
 	Rule
 	State string // see stateOf
+	isNow bool
 }
 
 // RuleStates returns the rules of the level of the first problem.
@@ -293,25 +311,33 @@ func (r *Report) RuleStates() []ruleState {
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
 			if r.isCurrent(level) && !rule.Bonus {
-				rules = append(rules, ruleState{Rule: rule, State: r.stateOf(level, rule)})
+				rules = append(rules, ruleState{Rule: rule, State: r.stateOf(level, rule), isNow: r.isNow(level, rule)})
 			}
 		}
 	}
 	return rules
 }
 
-// stateOf returns "pass", "now", "later" or "fail". As long as there is a problem, the other rules
-// that do not pass are for later: they may well fail only because of it.
+// stateOf returns "pass", "now", "later" or "fail". In a final result, each rule that has cost points
+// fails. Otherwise the rules after that of the first problem are for later: they may well fail only
+// because of it.
 func (r *Report) stateOf(level Level, rule Rule) string {
 	switch {
 	case rule.IsFull():
 		return "pass"
-	case r.isCurrent(level) && rule.Name == r.Problems[0].Rule:
+	case !r.IsPractice && rule.Of > 0:
+		return "fail"
+	case r.isNow(level, rule):
 		return "now"
 	case len(r.Problems) > 0 || level.State == Untouched || rule.Bonus:
 		return "later"
 	}
 	return "fail"
+}
+
+// isNow reports whether a rule is the one to work on: that of the first problem.
+func (r *Report) isNow(level Level, rule Rule) bool {
+	return r.isCurrent(level) && rule.Name == r.Problems[0].Rule && !rule.IsFull()
 }
 
 func (r *Report) isCurrent(l Level) bool { return len(r.Problems) > 0 && r.Problems[0].Level == l.ID }

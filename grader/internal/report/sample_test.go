@@ -11,6 +11,8 @@ import (
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
+	"muster/grader/internal/student"
+	"muster/grader/internal/text"
 )
 
 // samples returns the reports that every writer is tested with.
@@ -21,6 +23,8 @@ func samples() map[string]*Report {
 		"two-problems": twoProblems(),
 		"crash":        crash(),
 		"broken":       brokenBuild(),
+		"half-done":    halfDone(),
+		"untouched":    untouched(),
 		"not-graded":   notGraded(),
 		"hostile":      hostile(),
 	}
@@ -42,7 +46,10 @@ func correct() *Report {
 	r.Build.OK = true
 	r.Traceable = true
 	r.Sandbox = []string{"a scratch folder", "a clean environment"}
-	r.Searched = Searched{Requests: 3000, Complete: true}
+	r.RandomRequests = 3000
+	r.Folder = r.Submission
+	r.IsPractice = true
+	r.Exercise = shippedExercise()
 	r.Score = Score{Passed: 2, Total: 2, Points: 2 * levelPoints, Of: 2 * levelPoints}
 
 	r.addLevel("Read a subscription", levelPoints, TestResult{Level: "read", Rule: "User data", Name: "Null"})
@@ -54,14 +61,13 @@ func correct() *Report {
 // addLevel adds a level with one test that passed.
 func (r *Report) addLevel(title string, points int, c TestResult) {
 	c.Kind = "scenario"
-	c.File = "features/" + c.Level + ".feature"
-	c.Line = 6
+	c.Place = text.Place{File: "features/" + c.Level + ".feature", Line: 6}
 	c.Tags = []string{}
 	c.Status = Passed
 	r.Tests = append(r.Tests, c)
 
 	score := Score{Passed: 1, Total: 1, Points: points, Of: points}
-	rule := Rule{Name: c.Rule, File: c.File, Score: score}
+	rule := Rule{Name: c.Rule, File: c.Place.File, Score: score}
 	r.Levels = append(r.Levels, Level{ID: c.Level, Title: title, State: Done, Score: score, Rules: []Rule{rule}})
 }
 
@@ -105,6 +111,7 @@ func numericOrder() explain.Problem {
 		What:     "Member ids are text, and Kafka compares them character by character.",
 		Hint:     "Does your code take the ids apart?",
 		Lesson:   "starter/README.md#order-of-the-members",
+		Distinct: true,
 		Explains: 2,
 		Of:       2,
 		Case:     drawn(req, group.Answer{Assignment: group.Assignment{"c10": {}, "c2": {"a": {0, 7}}}}),
@@ -116,8 +123,8 @@ func oneMistake() *Report {
 	r := correct()
 	r.fail(rangeTest, Failed, "c10: missing 0\nc2: extra 0 7")
 	r.fail(bonusTest, Failed, "c1: missing 0")
-	r.Next = "One thing to fix: you sort member ids as numbers."
 	r.Problems = []explain.Problem{numericOrder()}
+	r.Next = r.Announce()
 	return r
 }
 
@@ -156,34 +163,59 @@ func twoProblems() *Report {
 // crash has no answer to draw, only the group that was asked.
 func crash() *Report {
 	fault := &group.Fault{Kind: group.Exited, Detail: "panic: integer divide by zero"}
+	place := text.Place{File: "assign.go", Line: 31}
 
 	r := correct()
 	r.fail(rangeTest, Unanswered, fault.Detail)
 	r.Next = "Start here: your program crashes."
-	r.Examples = []TestResult{{Name: "Mine", Line: 4, Status: Passed}}
+	r.Examples = []TestResult{{Name: "Mine", Place: text.Place{Line: 4}, Status: Passed}}
 	r.Problems = []explain.Problem{{
-		Level:     "range",
-		Rule:      "The order",
-		ID:        "crash",
-		Symptom:   true,
-		Title:     "Your program crashes",
-		Hint:      "By what does your code divide?",
-		Lesson:    "starter/README.md#only-subscribers-share-a-topic",
-		CrashedAt: "assign.go:31",
-		Case:      drawn(sharing(group.Topic{Name: "a", Partitions: 1}), group.Answer{Fault: fault}),
+		Level:   "range",
+		Rule:    "The order",
+		ID:      "crash",
+		Symptom: true,
+		Title:   "Your program crashes",
+		Hint:    "By what does your code divide?",
+		Lesson:  "starter/README.md#only-subscribers-share-a-topic",
+		Case:    drawn(sharing(group.Topic{Name: "a", Partitions: 1}), group.Answer{Fault: fault, Place: place}),
 	}}
+	return r
+}
+
+func unwritten(level, rule, part, task string) explain.Problem {
+	return explain.Problem{
+		Level: level, Rule: rule, ID: "not-implemented", Distinct: true,
+		Title: part + " is not written yet", Task: task, Lesson: "starter/README.md#your-task",
+	}
+}
+
+// halfDone is a final result with a problem in the decoder, and no assignor.
+func halfDone() *Report {
+	r := twoProblems()
+	r.IsPractice = false
+	r.Problems[1] = unwritten("range", "The order", "The range assignor", "write AssignRange in assign.go")
+	r.Next = r.Announce()
+	return r
+}
+
+// untouched is a final result of the starter.
+func untouched() *Report {
+	r := halfDone()
+	r.Problems[0] = unwritten("read", "User data", "The decoder", "write DecodeSubscription in decode.go")
+	r.Next = r.Announce()
 	return r
 }
 
 func brokenBuild() *Report {
 	r := correct()
 	for i := range r.Tests {
-		r.fail(i, NotTried, "")
+		r.fail(i, NotRun, "")
 	}
 
 	r.Verdict = Broken
 	r.Next = "Your program does not compile."
 	r.Build = Build{Output: "path/to/submission/decode.go:28:19: too many return values\n    have (number)"}
+	r.Build.Errors = []student.BuildError{{Place: text.Place{File: "decode.go", Line: 28}, Message: r.Build.Output}}
 	return r
 }
 
@@ -210,17 +242,17 @@ func hostile() *Report {
 	for i := range 20 {
 		c := r.Tests[readTest]
 		c.Name = fmt.Sprint("数", longName, i)
-		c.File = "golden/" + longName + ".bin"
+		c.Place.File = "golden/" + longName + ".bin"
 		c.Message = "::set-output name=x::y\n" + strings.Repeat(evil+"\n", 9) + longName
 		r.Tests = append(r.Tests, c)
 	}
 
 	first := &r.Problems[0]
 	first.Detail = longName + evil
-	first.CrashedAt = evil
 	first.Trace.Visits[0] = trace.Visit{File: "::error::.go", Code: evil, Values: "::error::" + evil}
 	first.Trace.Listing[1] = trace.Line{File: "::error::.go", Code: evil, Runs: 1, Visits: []string{"::error::" + evil}}
 	first.Case = crowd()
+	first.Case.Outcome, first.Case.Place = explain.Crash, text.Place{File: evil, Line: 1}
 	first.Case.Printed = r.Notes[0] + "\n" + strings.Repeat("語", 70) + strings.Repeat("\n"+longName, 30)
 
 	r.Problems[1].Case = farBytes()

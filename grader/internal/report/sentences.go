@@ -3,7 +3,7 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"path"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/course"
@@ -82,7 +82,7 @@ func (r *Report) TestsPassedInWords() string {
 
 	passed := map[course.Kind]int{}
 	for _, test := range r.Tests {
-		if !test.Bonus && test.File != "" {
+		if !test.Bonus && test.Place.IsKnown() {
 			passed[test.Kind]++
 		}
 	}
@@ -95,24 +95,68 @@ func (r *Report) TestsPassedInWords() string {
 	}
 	add(passed[course.Scenario], "scenario")
 	add(passed[course.Fixture], "real subscription")
-	add(r.Searched.Requests, "random request")
+	add(r.RandomRequests, "random request")
 	return text.Enumerate(counts)
+}
+
+// Announce returns the Next of a report that has problems. It names the first problem, and in a final
+// result also each part that is not written.
+func (r *Report) Announce() string {
+	if r.ToFix() == nil {
+		return r.nextForStudentAtWork()
+	}
+	return r.announce("")
 }
 
 // Comment returns what to do next for a gradebook, where nothing else of the report is shown.
 func (r *Report) Comment() string {
-	if toFix := r.ToFix(); toFix != nil {
-		return strings.TrimSpace(r.Next + " " + whereabouts(toFix[0], ""))
+	if r.ToFix() == nil {
+		return r.Next
 	}
-	return r.Next
+	return r.announce(whereabouts(r.Problems[0], ""))
+}
+
+// announce words the things to fix, and counts them if their number is known. where is a sentence to
+// put after the first one, or "".
+func (r *Report) announce(where string) string {
+	toFix := r.ToFix()
+	opening := "One thing to fix"
+	if slices.ContainsFunc(toFix, func(p explain.Problem) bool { return !p.Distinct }) {
+		opening = "Start here"
+	} else if len(toFix) > 1 {
+		opening = fmt.Sprintf("%d things to fix. Start with this one", len(toFix))
+	}
+	if r.Verdict == Pass {
+		opening = "You have all points. Beyond them, " + text.Clause(opening)
+	}
+
+	words := strings.TrimSpace(opening + ": " + text.Clause(toFix[0].Title) + ". " + where)
+	for _, p := range toFix[1:] {
+		if p.Task != "" {
+			words += " Also, " + text.Clause(p.Title) + "."
+		}
+	}
+	return words
+}
+
+// nextForStudentAtWork returns r.Next, unless the only thing to do is to write the next part. That is
+// no mistake as long as the student is at work, even if a CI job has asked for a final result.
+func (r *Report) nextForStudentAtWork() string {
+	switch {
+	case !r.needsOnlyMoreCode():
+		return r.Next
+	case r.Passed == 0:
+		return "Welcome. First, " + r.Problems[0].Task + "."
+	}
+	return "Good start. Next, " + r.Problems[0].Task + "."
 }
 
 // whereabouts returns a sentence that locates a problem whose case is not shown: the place of a
 // crash, or the rule of a problem without a name. It returns "" if the title says enough.
 func whereabouts(p explain.Problem, folder string) string {
 	switch {
-	case p.CrashedAt != "":
-		return "See " + path.Join(folder, p.CrashedAt) + "."
+	case p.CrashedAt().IsKnown():
+		return fmt.Sprintf("See %v.", p.CrashedAt().In(folder))
 	case isUnnamed(p):
 		return `See the rule "` + text.EscapeLine(p.Rule) + `".`
 	}
@@ -132,8 +176,8 @@ func titleWithID(p explain.Problem) string {
 // details returns what is known about a problem in this program, in a few sentences. folder is that
 // of the program, or "".
 func details(p explain.Problem, folder string) string {
-	if p.CrashedAt == "" {
+	if !p.CrashedAt().IsKnown() {
 		return p.Detail
 	}
-	return strings.TrimSpace("It crashes at " + path.Join(folder, p.CrashedAt) + ". " + p.Detail)
+	return strings.TrimSpace(fmt.Sprintf("It crashes at %v. %s", p.CrashedAt().In(folder), p.Detail))
 }

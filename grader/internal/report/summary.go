@@ -15,8 +15,7 @@ import (
 const (
 	maxSummaryProblems = 8
 	maxInlineBytes     = 1 << 10
-	maxCodeBytes       = 8 << 10
-	maxCodeLines       = 120
+	maxCodeBytes       = 24 << 10
 	maxCodeLineBytes   = 2 << 10
 )
 
@@ -24,23 +23,33 @@ const (
 // Actions. Links into the exercise begin with base, the address of the
 // repository's files with a slash at the end; they are relative if it is empty.
 //
-// GitHub accepts at most 1 MiB. A summary stays below a quarter of that, however
+// GitHub accepts at most 1 MiB. A summary stays below that, however
 // large the report is. Nothing in the report acts as Markdown or HTML: output of
 // the program is in code blocks, and all other text is escaped.
 func WriteSummary(w io.Writer, r *Report, base string) error {
 	m := &markdown{}
-	m.paragraph("## ", inline(r.Submission), ": "+strings.ToLower(r.VerdictInWords()))
+	heading := r.VerdictInWords()
 	if r.Of > 0 {
-		m.paragraph("", r.PointsInWords(), ".")
+		heading = r.PointsInWords() + ": " + strings.ToLower(heading)
 	}
-	m.paragraph("", inline(r.SkippedInWords()), "")
+	m.paragraph("## ", heading, "")
+	m.paragraph("Folder: ", inline(r.Folder), "")
 	m.paragraph("", inline(r.Source), "")
-	m.paragraph("**", inline(r.Next), "**")
+	m.paragraph("", inline(r.SkippedInWords()), "")
+	for _, rule := range r.RuleStates() {
+		if rule.isNow {
+			m.paragraph("Now: ", inline(asSentence(rule.Name)+" "+rule.Description), "")
+		}
+	}
+	m.paragraph("**", inline(r.nextForStudentAtWork()), "**")
 	m.code(r.Build.Output)
 
-	problems := r.ToFix()
+	problems := r.InWrittenCode()
 	for _, p := range problems[:min(len(problems), maxSummaryProblems)] {
-		m.problem(p, base, r.caseOf(p.Case))
+		m.problem(r, p, base)
+	}
+	if r.needsOnlyMoreCode() {
+		m.lesson(r.Problems[0].Lesson, base)
 	}
 	m.rules(r)
 
@@ -58,20 +67,33 @@ func (m *markdown) paragraph(before, text, after string) {
 	}
 }
 
-func (m *markdown) problem(p explain.Problem, base string, view *caseView) {
+// problem writes all that the terminal can show of a problem: its texts, its case and its listing.
+func (m *markdown) problem(r *Report, p explain.Problem, base string) {
 	m.paragraph("### ", inline(titleWithID(p)), "")
 	m.paragraph("", inline(p.What), "")
-	m.code(details(p, ""))
+	m.paragraph("", inline(details(p, r.Folder)), "")
 	m.code(p.Code)
 	m.paragraph("Hint: ", inline(p.Hint), "")
-
-	file, heading, _ := strings.Cut(p.Lesson, "#")
-	address := url.URL{Path: file, Fragment: heading}
-	m.paragraph("Read: [", inline(p.Lesson), "](<"+base+address.String()+">)")
+	m.lesson(p.Lesson, base)
 
 	s := newScreen(text.Style{})
-	s.counterexample(smallCase, view)
+	s.counterexample(smallCase, r.caseOf(p.Case))
+	s.trace(p, r.Folder, "above")
 	m.code(s.String())
+}
+
+// lesson writes a link to the Lesson of a problem.
+func (m *markdown) lesson(link, base string) {
+	address, err := url.Parse(link)
+	if err != nil {
+		m.paragraph("Read: ", inline(link), "")
+		return
+	}
+
+	if address.IsAbs() {
+		base = ""
+	}
+	m.paragraph("Read: [", inline(link), "](<"+base+address.String()+">)")
 }
 
 func (m *markdown) rules(r *Report) {
@@ -96,7 +118,7 @@ func (m *markdown) code(code string) {
 	start := m.Len()
 	lines := strings.Split(code, "\n")
 	for i, line := range lines {
-		if i == maxCodeLines || m.Len()-start > maxCodeBytes {
+		if m.Len()-start > maxCodeBytes {
 			fmt.Fprintf(m, "    ... and %s\n", text.Count(len(lines)-i, "more line"))
 			break
 		}

@@ -29,8 +29,8 @@ func newScreen(style text.Style) screen { return screen{text.NewScreen(style)} }
 // may be long stands before it and scrolls: the compiler's output, or the student's code if the first
 // problem has no named cause.
 func WriteTerminal(w io.Writer, r *Report, style Style) error {
-	toFix := r.ToFix()
-	return writeTerminal(w, r, style, toFix != nil && toFix[0].Symptom)
+	mistakes := r.InWrittenCode()
+	return writeTerminal(w, r, style, mistakes != nil && mistakes[0].Symptom)
 }
 
 func writeTerminal(w io.Writer, r *Report, style Style, withCode bool) error {
@@ -129,7 +129,7 @@ func (s screen) failures(r *Report) {
 	inFull := min(maxInFull, len(failures))
 	for _, c := range failures[:inFull] {
 		s.Title(s.Red("fail "), c.Name, "")
-		s.Wrap("     ", c.place())
+		s.Wrap("     ", c.Place.String())
 		lines := slices.Collect(strings.Lines(c.Message))
 		s.List(maxMessageLines, len(lines), "     ", func(i int) { s.Wrap("     ", lines[i]) })
 		if c.Source != "" {
@@ -147,7 +147,7 @@ func (s screen) failures(r *Report) {
 }
 
 func (c TestResult) nameAndPlace() string {
-	_, place := path.Split(c.place())
+	_, place := path.Split(c.Place.String())
 	return text.Truncate(c.Name, testNameWidth) + "  " + place
 }
 
@@ -167,7 +167,7 @@ func plainText(r *Report) string {
 
 // WriteMistake explains a mistake of the catalogue.
 func WriteMistake(w io.Writer, p explain.Problem, style text.Style) error {
-	view := newCaseView(p.Case)
+	view := newCaseView(p.Case, "")
 	if view != nil {
 		view.GotLabel = "wrong"
 	}
@@ -191,10 +191,6 @@ func WriteQuiet(w io.Writer, r *Report) error {
 	if rules, _ := r.skipped(); rules > 0 {
 		parts = append(parts, text.Count(rules, "rule")+" not run")
 	}
-	for _, p := range r.Problems {
-		if p.ID != "" {
-			parts = append(parts, p.ID)
-		}
-	}
+	parts = append(parts, r.MistakeIDs()...)
 	return text.WriteLine(w, strings.Join(parts, ", "))
 }

@@ -116,12 +116,12 @@ func TestQuiet(t *testing.T) {
 
 func TestExamplesInWords(t *testing.T) {
 	pass := TestResult{Status: Passed}
-	fail := TestResult{Line: 7, Status: Failed, Message: "an error\nand more"}
+	fail := TestResult{Place: text.Place{Line: 7}, Status: Failed, Message: "an error\nand more"}
 
 	for want, r := range map[string]*Report{
 		"":                 {},
 		"2 of 2 pass":      {Examples: []TestResult{pass, pass}},
-		"line 7: an error": {Examples: []TestResult{pass, fail, {Line: 9, Status: NotTried}}},
+		"line 7: an error": {Examples: []TestResult{pass, fail, {Place: text.Place{Line: 9}, Status: NotRun}}},
 	} {
 		if got := r.ExamplesInWords(); got != want {
 			t.Errorf("got %q, want %q", got, want)

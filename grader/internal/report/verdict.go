@@ -47,12 +47,12 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 
 // advice shows the problems or the next task, and then the score and what to run.
 func (s screen) advice(r *Report, style Style, hasCode bool) {
-	if toFix := r.ToFix(); toFix != nil && !style.All { // With All, they stand above in full.
-		s.firstProblem(toFix[0], r.Folder, hasCode)
+	if r.InWrittenCode() != nil && !style.All { // With All, they stand above in full.
+		s.firstProblem(r.Problems[0], r.Folder, hasCode)
 		s.Gap()
 		s.furtherProblems(r.Problems[1:], r.Folder)
 	} else {
-		s.Wrap("", s.Bold(r.Next))
+		s.Wrap("", s.Bold(r.nextForStudentAtWork()))
 		s.Wrap("Read: ", r.Lesson)
 		s.Wrap("Your examples: ", r.ExamplesInWords())
 	}
@@ -72,7 +72,7 @@ func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
 
 	if c := p.Case; c != nil {
 		s.Gap()
-		s.picture(newCaseView(c), brief)
+		s.picture(newCaseView(c, folder), brief)
 		if c.Members == nil && c.Strips == nil && c.Bytes == nil && c.Facts == nil { // see Safely
 			s.Paste(c.Request)
 		}

@@ -6,6 +6,9 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path"
+	"regexp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -93,7 +96,39 @@ func (p *Program) compileError(output string) error {
 	for _, name := range p.LeftOut {
 		output += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.EscapeLine(name))
 	}
-	return p.withRepair("compile", &Broken{Reason: p.failsTo("compile"), Output: firstErrors(output)})
+	output = firstErrors(output)
+	return p.withRepair("compile", &Broken{Reason: p.failsTo("compile"), Output: output, Errors: p.buildErrors(output)})
+}
+
+// compilerPlace matches the beginning of a compiler's message. Its two groups that are not empty are
+// the file and the line. Python has two forms of its own.
+var compilerPlace = regexp.MustCompile(
+	`(?m)^(?: *File "(.+)", line (\d+)|Sorry: .* \((.+), line (\d+)\)$|(\S.*?):(\d+)(?::|$))`)
+
+// buildErrors splits a compiler's output into its messages about lines of the submission. The output
+// must have the paths that the student knows.
+func (p *Program) buildErrors(output string) []BuildError {
+	var all []BuildError
+	for line := range strings.Lines(output) {
+		var place text.Place
+		if m := compilerPlace.FindStringSubmatch(strings.TrimSuffix(line, "\n")); m != nil {
+			name := strings.TrimPrefix(path.Clean(m[1]+m[3]+m[5]), text.EscapeLine(p.Dir)+"/")
+			number, _ := strconv.Atoi(m[2] + m[4] + m[6])
+			place = p.placeAt(name, min(number, p.countLines(name))) // A missing brace is after the last line.
+		}
+
+		if place.IsKnown() {
+			all = append(all, BuildError{Place: place})
+		}
+		if last := len(all) - 1; last >= 0 {
+			all[last].Message += line
+		}
+	}
+
+	for i := range all {
+		all[i].Message = strings.TrimRight(all[i].Message, "\n")
+	}
+	return all
 }
 
 // withRepair adds the cause and the line to write to an error, if its output shows that the starter

@@ -207,7 +207,8 @@ func (p *Program) buildOther(ctx context.Context, limits Limits) error {
 	}
 
 	const reason = "your build script failed; begin with its first error"
-	return &Broken{Reason: reason, Output: firstErrors(output), Own: true}
+	output = firstErrors(output)
+	return &Broken{Reason: reason, Output: output, Errors: p.buildErrors(output), Own: true}
 }
 
 // runBuildScript is like runBuild, for the submission's own script. Like the program, it works

@@ -2,7 +2,6 @@ package student
 
 import (
 	"bytes"
-	"fmt"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -20,6 +19,9 @@ import (
 var (
 	errorLine = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |Exception in thread|` +
 		`(?:Uncaught )?[\w.$]*(?:Error|Exception|\.error)(?::| \[|$)).*$`)
+
+	// Python's exceptions can have any name. The group is the first line after the last call.
+	pythonErrorLine = regexp.MustCompile(`(?m)^  File ".+", line \d+.*\n(?: .*\n)*(\S.*)$`)
 
 	// What stands before the name of an exception that ends a Java program.
 	javaPreamble = regexp.MustCompile(`^Exception in thread "main" (java\.[a-z.]+)?`)
@@ -46,7 +48,10 @@ var (
 	goFrame     = regexp.MustCompile(`(?m)^\s+(\S.*\.go):(\d+)`)
 	javaFrame   = regexp.MustCompile(`(?m)^\s+at [\w.$<>]+\((\w+\.java):(\d+)\)`)
 	nodeFrame   = regexp.MustCompile(`(?m)^\s+at (?:.*\()?(?:file://)?(.+):(\d+):\d+\)?$`)
-	pythonFrame = regexp.MustCompile(`(?m)^  File "(.+)", line (\d+)`)
+	pythonFrame = regexp.MustCompile(`(?m)^[ |]+File "(.+)", line (\d+)`)
+
+	// Node begins with the line that has thrown, and points into it. Only that shows a syntax error.
+	nodeHeading = regexp.MustCompile(`(?m)^(?:file://)?(.+):(\d+)\n.*\n *\^`)
 )
 
 // reportInLine matches the report of a crash after debug output that has no line end. Go begins
@@ -60,8 +65,8 @@ func withReportOnItsLine(stderr string) string {
 
 // crash is what a program's standard error says about its end.
 type crash struct {
-	message string // safe to show; "" if there is none
-	place   string // in the student's own code, such as "assign.go:12", or ""
+	message string     // safe to show; "" if there is none
+	place   text.Place // in the student's own code; see group.Answer
 }
 
 // readCrash finds the line of a program's standard error that says why it crashed. If no
@@ -70,26 +75,31 @@ func (p *Program) readCrash(stderr string) crash {
 	const maxColumns = 200
 
 	stderr = withReportOnItsLine(strings.ReplaceAll(stderr, "\r\n", "\n"))
-	found := errorLine.FindAllStringIndex(stderr, -1)
-	if found == nil {
-		found = signalLine.FindAllStringIndex(stderr, -1)
-	}
 
 	var c crash
-	if found == nil {
-		c.message = lastMessage(stderr)
-	} else {
-		last := found[len(found)-1]
-		c.message = stderr[last[0]:last[1]]
-		c.place = p.crashPlace(stderr[:last[0]], stderr[last[1]:])
-		if goOutOfMemory.MatchString(stderr[last[0]:]) {
+	if start, end, found := findErrorLine(stderr); found {
+		c = crash{message: stderr[start:end], place: p.crashPlace(stderr[:start], stderr[end:])}
+		if goOutOfMemory.MatchString(stderr[start:]) {
 			c.message = "out of memory"
 		}
+	} else {
+		c = crash{message: lastMessage(stderr), place: p.crashPlace(stderr, stderr)}
 	}
 
 	c.message = javaPreamble.ReplaceAllString(c.message, "")
 	c.message = text.Truncate(text.Escape(p.clean(strings.TrimSpace(c.message))), maxColumns)
 	return c
+}
+
+// findErrorLine returns the offsets of the last line in which a known runtime names an error.
+func findErrorLine(stderr string) (start, end int, found bool) {
+	for _, line := range []*regexp.Regexp{pythonErrorLine, errorLine, signalLine} {
+		if all := line.FindAllStringSubmatchIndex(stderr, -1); all != nil {
+			last := all[len(all)-1] // It ends with the offsets of the group, or else of the whole match.
+			return last[len(last)-2], last[len(last)-1], true
+		}
+	}
+	return 0, 0, false
 }
 
 // cause returns the cause that the message names, or "".
@@ -109,11 +119,10 @@ func lastMessage(stderr string) string {
 	return ""
 }
 
-// crashPlace returns the file and line of the innermost call in the student's own code, or
-// "". Python prints the calls before the error message, the others after it. A program can
-// forge a trace, so the place has to exist.
-func (p *Program) crashPlace(before, after string) string {
-	var frames [][]string
+// crashPlace returns the place of the innermost call in the student's own code, if there is one.
+// Python prints the calls before the error message, and the others print them after it.
+func (p *Program) crashPlace(before, after string) text.Place {
+	frames := nodeHeading.FindAllStringSubmatch(before, -1)
 	for _, frame := range []*regexp.Regexp{goFrame, javaFrame, nodeFrame} {
 		frames = append(frames, frame.FindAllStringSubmatch(after, -1)...)
 	}
@@ -121,18 +130,40 @@ func (p *Program) crashPlace(before, after string) string {
 	slices.Reverse(python)
 
 	for _, frame := range append(frames, python...) {
-		name := p.sourceName(frame[1])
-		content, exists := p.Files[name]
-		if !exists || p.Language.IsPlumbing(name, content) {
-			continue
-		}
-
-		lines := bytes.Count(bytes.TrimSuffix(content, []byte("\n")), []byte("\n")) + 1
-		if line, err := strconv.Atoi(frame[2]); err == nil && 1 <= line && line <= lines {
-			return fmt.Sprintf("%s:%d", text.EscapeLine(name), line)
+		line, _ := strconv.Atoi(frame[2])
+		if place := p.ownPlace(frame[1], line); place.IsKnown() {
+			return place
 		}
 	}
-	return ""
+	return text.Place{}
+}
+
+// ownPlace is like placeAt for a file as the running program knows it. It returns the zero Place for
+// a file of the starter in which the student has nothing to write.
+func (p *Program) ownPlace(traced string, line int) text.Place {
+	name := p.sourceName(traced)
+	if p.Language.IsPlumbing(name, p.Files[name]) {
+		return text.Place{}
+	}
+	return p.placeAt(name, line)
+}
+
+// placeAt returns a line of one of p.Files. A program can forge what it prints, so placeAt returns the
+// zero Place unless that line exists.
+func (p *Program) placeAt(name string, line int) text.Place {
+	if line < 1 || line > p.countLines(name) {
+		return text.Place{}
+	}
+	return text.Place{File: text.EscapeLine(name), Line: line}
+}
+
+// countLines returns the number of lines in one of p.Files, or 0 if there is no such file.
+func (p *Program) countLines(name string) int {
+	content, exists := p.Files[name]
+	if !exists {
+		return 0
+	}
+	return 1 + bytes.Count(bytes.TrimSuffix(content, []byte("\n")), []byte("\n"))
 }
 
 // sourceName returns the name that a file in a trace would have in p.Files.

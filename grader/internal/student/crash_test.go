@@ -1,6 +1,7 @@
 package student
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -95,7 +96,28 @@ func TestReadCrash(t *testing.T) {
 			name: "Python, an error of its own",
 			stderr: "Traceback (most recent call last):\n  File \"$/leader.py\", line 84, in <module>\n" +
 				"    raise Oops(3)\n__main__.Oops: 3\n",
-			want: "__main__.Oops: 3",
+			want: "__main__.Oops: 3 (mine/leader.py:84)",
+		},
+		{
+			name: "Python, one exception after another",
+			stderr: "Traceback (most recent call last):\n  File \"$/leader.py\", line 5, in f\n    d[1]\nKeyError: 1\n\n" +
+				"During handling of the above exception, another exception occurred:\n\n" +
+				"Traceback (most recent call last):\n  File \"$/leader.py\", line 7, in f\n    raise Short('a\\nb')\n" +
+				"Short: a\nb\n",
+			want: "Short: a (mine/leader.py:7)",
+		},
+		{
+			name: "Node, an error of its own",
+			stderr: "$/main.js:9\n      throw error;\n      ^\n\nShort: no bytes\n    at f ($/leader.js:4:9)\n" +
+				"\nNode.js v20.20.2\n",
+			want: "Short: no bytes (mine/leader.js:4)",
+		},
+		{
+			name: "Node, syntax in a file that another loads",
+			stderr: "$/leader.mjs:2\nlet = = 1;\n      ^\n\nSyntaxError: Unexpected token '='\n" +
+				"    at wrapSafe (node:internal/modules/cjs/loader:1464:18)\n" +
+				"    at Object.<anonymous> ($/leader.js:1:16)\n\nNode.js v20.20.2\n",
+			want: "SyntaxError: Unexpected token '=' (mine/leader.mjs:2)",
 		},
 		{
 			name: "Python, an error with a small letter",
@@ -128,7 +150,7 @@ func TestReadCrash(t *testing.T) {
 			name: "Node, no error",
 			stderr: "\n$/leader.js:1\nthrow 'boom'\n^\nboom\n" +
 				"(Use `node --trace-uncaught ...` to show where the exception was thrown)\n\nNode.js v20.20.2\n",
-			want: "boom",
+			want: "boom (mine/leader.js:1)",
 		},
 		{
 			name: "Java",
@@ -183,13 +205,36 @@ func TestReadCrash(t *testing.T) {
 
 				crash := p.readCrash(stderr)
 				got := crash.message
-				if crash.place != "" {
-					got += " (" + p.path(crash.place) + ")"
+				if crash.place.IsKnown() {
+					got += " (" + crash.place.In(given).String() + ")"
 				}
 				if got != want {
 					t.Errorf("got  %s\nwant %s", got, want)
 				}
 			})
+		}
+	}
+}
+
+// These are messages of real compilers, with the paths that the student knows.
+func TestBuildErrors(t *testing.T) {
+	p := &Program{Submission: submission.Submission{Dir: "my dir", Files: tracedFiles()}}
+
+	for output, want := range map[string]string{
+		"my dir/a.go:2:3: many\n    have (int)\nmy dir/b.go:7:1: no":                 "a.go:2 in 2 lines, b.go:7 in 1 lines",
+		"my dir/Main.java:9: error: ';' expected\n  int a\n       ^\n1 error":        "Main.java:9 in 4 lines",
+		"File \"leader.py\", line 3\n    def f(:\n          ^\nSyntaxError: invalid": "leader.py:3 in 4 lines",
+		"Sorry: IndentationError: unexpected indent (leader.py, line 8)":             "leader.py:8 in 1 lines",
+		"my dir/leader.js:101\n\n\nSyntaxError: Unexpected end of input":             "leader.js:100 in 4 lines",
+		"my dir/other.go:2:3: no such file":                                          "",
+		"make: no rule":                                                              "",
+	} {
+		var got []string
+		for _, e := range p.buildErrors(output) {
+			got = append(got, fmt.Sprintf("%v in %d lines", e.Place, 1+strings.Count(e.Message, "\n")))
+		}
+		if strings.Join(got, ", ") != want {
+			t.Errorf("%s\ngot %q, want %s", output, got, want)
 		}
 	}
 }

@@ -102,17 +102,18 @@ func (l *Leader) waitingFault(out output, id int64, hasAnswered bool) *group.Fau
 	return l.program.quoting(stray, id, faultf(group.TimedOut, group.Unreadable, "%s", whyNoAnswer(stray, id)))
 }
 
-// crashFault returns the fault of a process whose output has ended. It returns an error if the
+// crashAnswer returns the answer of a process whose output has ended. It returns an error if the
 // program never ran.
-func (l *Leader) crashFault() (*group.Fault, error) {
+func (l *Leader) crashAnswer() (group.Answer, error) {
 	const exitTime = 500 * time.Millisecond // a program that exits closes its output first
 
 	p := l.process
 	if !waitForEnd(p.cmd, p.gone, exitTime) {
-		return faultf(group.Exited, "", "your program closed its standard output before it answered"), nil
+		const closed = "your program closed its standard output before it answered"
+		return group.Answer{Fault: faultf(group.Exited, "", closed)}, nil
 	}
 	if p.setupErr != nil {
-		return nil, p.setupErr
+		return group.Answer{}, p.setupErr
 	}
 
 	crash := l.program.readCrash(p.stderr.String())
@@ -128,9 +129,5 @@ func (l *Leader) crashFault() (*group.Fault, error) {
 		fault.Detail += ": " + crash.message
 		fault.Quote = crash.message
 	}
-	if crash.place != "" {
-		fault.Detail += " (" + text.EscapeLine(l.program.path(crash.place)) + ")"
-		fault.Place = crash.place
-	}
-	return fault, nil
+	return group.Answer{Fault: fault, Place: crash.place}, nil
 }

@@ -54,7 +54,7 @@ func at(t *testing.T, code string) string {
 	if !found {
 		t.Fatalf("crash.go does not contain %q (%v)", code, err)
 	}
-	return fmt.Sprintf(" (%s/crash.go:%d)", faultsDir, strings.Count(before, "\n")+1)
+	return fmt.Sprintf(" (crash.go:%d)", strings.Count(before, "\n")+1)
 }
 
 func TestCrash(t *testing.T) {
@@ -128,7 +128,7 @@ func TestCheckStart(t *testing.T) {
 		"exit 3 at once": "it ended with exit status 3" + before + "\n" + `no \x1b[31mtime\x1b[0m`,
 		"never reads":    "it reads no request within 500ms",
 		"panic in init": "it ended with exit status 2" + before + "\n" +
-			strings.Trim(at(t, "not today"), " ()") + ": panic: not today",
+			faultsDir + "/" + strings.Trim(at(t, "not today"), " ()") + ": panic: not today",
 	} {
 		limits := testLimits(patient)
 		if fault == "never reads" {

@@ -104,7 +104,7 @@ func checkFault(t *testing.T, got group.Answer, kind group.FaultKind, detail str
 	t.Helper()
 
 	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(detail), `\*`, ".*") + "$"
-	if !got.HasFault(kind) || !regexp.MustCompile(pattern).MatchString(got.Fault.Detail) {
+	if !got.HasFault(kind) || !regexp.MustCompile(pattern).MatchString(got.DescribeFault()) {
 		t.Errorf("got  %+v\nwant %s: %s", got.Fault, kind, detail)
 	}
 }

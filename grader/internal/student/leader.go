@@ -117,8 +117,7 @@ func (l *Leader) roundTrip(ctx context.Context, req group.Request, watch *stopwa
 		select {
 		case block, more := <-p.blocks:
 			if !more {
-				fault, err := l.crashFault()
-				return group.Answer{Fault: fault}, err
+				return l.crashAnswer()
 			}
 			for line := range bytes.Lines(block) {
 				if answer, ok := l.answerIn(line, id, req); ok {

@@ -152,14 +152,17 @@ func (p *Program) startError(process *process) error {
 
 	crash := p.readCrash(stderr)
 	message := crash.message
-	if crash.place != "" { // as a compiler writes it, so that editors can jump there
-		message = text.EscapeLine(p.path(crash.place)) + ": " + message
-	}
 	if missingModule.MatchString(message) {
 		message += "\nOnly the standard library and your own files can be imported, even if more is installed."
 	}
+
 	reason := p.failsTo("start") + ": it " + process.howEnded() + " before it read a request"
-	return p.withRepair("start", &Broken{Reason: reason, Output: message, Own: true})
+	broken := &Broken{Reason: reason, Output: message, Own: true}
+	if crash.place.IsKnown() { // The output is like a compiler's, so that editors can jump to the line.
+		broken.Output = fmt.Sprintf("%v: %s", crash.place.In(text.EscapeLine(p.Dir)), message)
+		broken.Errors = []BuildError{{Place: crash.place, Message: message}}
+	}
+	return p.withRepair("start", broken)
 }
 
 // isBadFile reports whether a process could not be started because the submission's file

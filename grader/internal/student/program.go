@@ -9,7 +9,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -34,7 +33,16 @@ type Broken struct {
 	Output string // what the compiler or the build printed, escaped; may be empty
 	Own    bool   // whether Output comes from the submission's own code
 
+	// Errors has those parts of Output that are about a line of the submission, in order.
+	Errors []BuildError
+
 	TimedOut bool // the build or the start did not fail, but ran out of time
+}
+
+// A BuildError is a message of a compiler, or of a runtime that does not start the program.
+type BuildError struct {
+	Place   text.Place `json:"place"`   // Its file is relative to the program's folder.
+	Message string     `json:"message"` // Message may have several lines, and is safe to print.
 }
 
 func (b *Broken) Error() string {
@@ -148,20 +156,6 @@ func (p *Program) Close() error {
 
 // path returns the path by which the student knows a file of the submission.
 func (p *Program) path(name string) string { return path.Join(p.Dir, name) }
-
-// errorPlace matches the end of an error to which a starter has added the line that raised it.
-var errorPlace = regexp.MustCompile(`, at ([^\s:/\\]+):\d+`)
-
-// WithPaths returns a text with the path by which the student knows each such file.
-func (p *Program) WithPaths(s string) string {
-	return errorPlace.ReplaceAllStringFunc(s, func(found string) string {
-		name := errorPlace.FindStringSubmatch(found)[1]
-		if p.Files[name] == nil {
-			return found
-		}
-		return strings.Replace(found, ", at "+name, ", at "+text.EscapeLine(p.path(name)), 1)
-	})
-}
 
 // copyMode lets everybody read and execute the copies: the program may run as another user,
 // and executable bits get lost on the way from the student.

@@ -35,6 +35,9 @@ type response struct {
 	// Missing is the name of a function that the starter does not find. It is used like WrongForm.
 	Missing jsontext.Value `json:"missing"`
 
+	// Place is the file and the line that have raised Error, if the starter knows them.
+	Place jsontext.Value `json:"place"`
+
 	// Others has all other fields.
 	Others jsontext.Value `json:",embed"` //nolint:staticcheck // it knows only encoding/json
 }
@@ -49,7 +52,7 @@ func (r *response) answers(id int64) bool {
 	}
 
 	hasResult := r.Assignment != nil || r.Version != nil || r.Error != nil
-	return hasResult || r.Topics == nil && r.UserData == nil && len(r.Others) == 0
+	return hasResult || r.Topics == nil && r.UserData == nil && r.Place == nil && len(r.Others) == 0
 }
 
 // answerIn returns the answer in a line of output, or false if the line is not the response to
@@ -83,6 +86,11 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	} else if err != nil {
 		fault := faultf(group.Malformed, "", "your answer has the wrong form: %v", err)
 		return group.Answer{Fault: l.program.quoting(line, id, fault)}, true
+	}
+
+	var raised text.Place
+	if answer.Refusal != "" && json.Unmarshal(r.Place, &raised, lenient) == nil {
+		answer.Place = l.program.ownPlace(raised.File, raised.Line)
 	}
 	return answer, true
 }

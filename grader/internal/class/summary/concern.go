@@ -33,7 +33,7 @@ func (c *Class) concerns() []concern {
 		troubled  = concern{Title: "Feedback incomplete", Why: "The score stands, but the grader had trouble."}
 		broken    = concern{Title: "Does not run", Why: "The program does not build or start, and has 0 points."}
 		untouched = concern{Title: "Not started", Why: "Nothing is written yet."}
-		noPoints  = concern{Title: "No points", Why: "The program starts, but passes no test."}
+		noPoints  = concern{Title: "No points in a level", Why: "One slip can cost a whole level. Read these programs."}
 		stuck     = concern{Title: "Stuck", Why: "The program has changed, but the first thing to fix is the same."}
 	)
 
@@ -55,8 +55,8 @@ func (c *Class) concerns() []concern {
 			broken.add(e.Name, e.Next)
 		case !e.Started:
 			untouched.add(e.Name, "")
-		case e.Passed == 0:
-			noPoints.add(e.Name, "")
+		case e.EmptyLevels != nil:
+			noPoints.add(e.Name, strings.Join(e.EmptyLevels, "; "))
 		case e.isStuck():
 			stuck.add(e.Name, "")
 		}
@@ -73,7 +73,6 @@ func (c *Class) unusualWork() []concern {
 	var (
 		ignored   = concern{Title: "Archive not graded", Why: "Other files were graded. It may have newer work."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
-		overfit   = concern{Title: "Fits only the scenarios", Why: "It passes all public ones, but few random tests."}
 		binaries  = concern{Title: "Binary files", Why: "They are a part of the program, and nobody can read them."}
 		large     = concern{Title: "Far larger than the others", Why: "It may contain a library or a table of answers."}
 	)
@@ -90,9 +89,6 @@ func (c *Class) unusualWork() []concern {
 		if names := e.Work.Ignored; names != nil {
 			ignored.add(e.Name, text.Truncate(strings.Join(names, ", "), text.Columns))
 		}
-		if found := e.Work.Overfitted; found != nil {
-			overfit.add(e.Name, fmt.Sprintf("%d of %d %s requests fail", found[0].Wrong, found[0].Of, found[0].Op))
-		}
 		if names := e.Work.Binaries; names != nil {
 			binaries.add(e.Name, text.Truncate(strings.Join(names, ", "), text.Columns))
 		}
@@ -100,7 +96,7 @@ func (c *Class) unusualWork() []concern {
 			large.add(e.Name, size(e.Work.Bytes))
 		}
 	}
-	return []concern{ignored, hardCoded, overfit, binaries, large}
+	return []concern{ignored, hardCoded, binaries, large}
 }
 
 // farLarger is how many times the usual size a program must have to be listed.

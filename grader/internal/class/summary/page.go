@@ -33,6 +33,7 @@ type page struct {
 	OldGrades    []concern
 	Distribution *distribution
 	Graded       int
+	LargestCard  int     // LargestCard is how many submissions the most frequent mistake has.
 	Students     []Entry // by rank
 }
 
@@ -53,6 +54,9 @@ func WriteHTML(w io.Writer, c *Class) error {
 		if e.Score != nil {
 			p.Graded++
 		}
+	}
+	for _, card := range c.Mistakes {
+		p.LargestCard = max(p.LargestCard, len(card.By))
 	}
 
 	templates, err := template.New("").Funcs(pageFunctions).ParseFS(pageFiles, "page.*")

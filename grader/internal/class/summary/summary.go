@@ -13,6 +13,7 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 // Class is the result of grading a class. It holds no times, so that the same submissions
@@ -20,10 +21,10 @@ import (
 type Class struct {
 	Schema      int          `json:"schema"`
 	Submissions []Entry      `json:"submissions"` // in the order in which they were added
-	Mistakes    []Card       `json:"mistakes"`    // the most frequent first
+	Mistakes    []Card       `json:"mistakes"`    // the most frequent first, and those without a name last
 	Levels      []LevelCount `json:"levels"`
 
-	// Same lists the submissions whose own code differs only in names, comments and layout.
+	// Same lists the submissions whose own code differs only in names, strings, comments and layout.
 	Same [][]string `json:"same"`
 
 	Skipped   []string           `json:"skipped,omitempty"` // files of the export that are nobody's
@@ -39,9 +40,9 @@ type Feedback struct {
 // Entry is one submission of a class.
 type Entry struct {
 	export.Upload
-	Cell        string `json:"cell,omitempty"`    // what the filled gradebook has for its students
-	Program     string `json:"program"`           // a checksum of the student's own code, or ""
-	GraderError string `json:"trouble,omitempty"` // what went wrong in the grader
+	Cell        string `json:"cell,omitempty"`        // what the filled gradebook has for its students
+	Program     string `json:"program"`               // a checksum of the student's own code, or ""
+	GraderError string `json:"graderError,omitempty"` // what went wrong in the grader
 
 	// Add takes these from the report.
 	Work          *report.Work `json:"work,omitempty"` // nil if no program was found
@@ -51,6 +52,9 @@ type Entry struct {
 	Mistakes      []string     `json:"mistakes"` // their ids
 	ToFix         []string     `json:"toFix"`    // the titles of its problems, in order
 	Next          string       `json:"next"`
+
+	// EmptyLevels has the titles of the levels that are begun and have no points; see emptyLevels.
+	EmptyLevels []string `json:"emptyLevels,omitempty"`
 
 	Before *Entry  `json:"before,omitempty"` // in the previous run, if that was different
 	Gained float64 `json:"gained,omitempty"` // since then, unless there is a gradebook
@@ -101,13 +105,7 @@ func (c *Class) Add(e Entry, r *report.Report) {
 		e.Score = new(r.Score)
 	}
 
-	e.Mistakes = []string{}
-	for _, p := range r.Document().Mistakes {
-		if !slices.Contains(e.Mistakes, p.ID) {
-			e.Mistakes = append(e.Mistakes, p.ID)
-		}
-	}
-
+	e.Mistakes = r.MistakeIDs()
 	e.ToFix = []string{}
 	if r.Verdict != report.Pass { // what a correct program can fix is beyond the course
 		for _, p := range r.ToFix() {
@@ -116,7 +114,8 @@ func (c *Class) Add(e Entry, r *report.Report) {
 		}
 	}
 
-	e.Started = r.ToFix() != nil
+	e.EmptyLevels = emptyLevels(r)
+	e.Started = r.InWrittenCode() != nil
 	for i, level := range r.Levels {
 		e.Started = e.Started || level.State != report.Untouched
 		if level.IsShown() {
@@ -126,13 +125,32 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	c.Submissions = append(c.Submissions, e)
 }
 
+// emptyLevels returns the titles of the levels for which a program has code and earns nothing. It
+// leaves out a level that fails only through the problems of other levels, as the level that combines
+// decoding and assigning does in nearly every wrong program.
+func emptyLevels(r *report.Report) []string {
+	hasProblem := map[string]bool{}
+	for _, p := range r.InWrittenCode() {
+		hasProblem[p.Level] = true
+	}
+
+	var titles []string
+	for _, level := range r.Levels {
+		isUnexplained := level.State == report.Begun && len(r.Problems) == 0 // Only hidden rules fail.
+		if level.Of > 0 && level.Points == 0 && (hasProblem[level.ID] || isUnexplained) {
+			titles = append(titles, level.Title)
+		}
+	}
+	return titles
+}
+
 // cardFor returns the empty card of a problem. Symptoms are worded for one case, and
 // would spread one mistake over many cards; they share the card of their rule.
 func cardFor(p explain.Problem) Card {
 	isNamed := p.ID != "" && p.ID != mistake.Unknown
 	switch {
-	case p.ID == mistake.Crash, !isNamed && p.CrashedAt != "":
-		crash := mistake.Named(mistake.Crash) // p.What is about one cause
+	case p.ID == mistake.Crash, !isNamed && p.CrashedAt().IsKnown():
+		crash := mistake.Named(mistake.Crash) // The card groups crashes with different causes.
 		return Card{ID: crash.ID, Title: crash.Title, What: crash.What}
 	case isNamed:
 		return Card{ID: p.ID, Title: p.Title, What: p.What}
@@ -140,7 +158,11 @@ func cardFor(p explain.Problem) Card {
 	return Card{Title: fmt.Sprintf("Other mistakes in %q (%s)", p.Rule, p.Level)}
 }
 
-func (c Card) key() string { return cmp.Or(c.ID, c.Title) }
+// key tells cards apart. One id can have several titles, such as one for each part that is not written.
+func (c Card) key() string { return c.ID + " " + c.Title }
+
+// isMixed reports whether the card collects mistakes without a name, which may have nothing in common.
+func (c Card) isMixed() bool { return c.ID == "" }
 
 func (c *Class) addProblem(name string, p explain.Problem) {
 	card := findOrAdd(&c.Mistakes, cardFor(p), Card.key)
@@ -151,10 +173,12 @@ func (c *Class) addProblem(name string, p explain.Problem) {
 	if p.Case != nil && (card.Case == nil || len(p.Case.Request) < len(card.Case.Request)) {
 		card.Case = new(*p.Case)
 
-		// The case is shown to the class, and the place of a crash or an error has a name in its path.
-		if p.CrashedAt != "" {
+		// The case is shown to the class, and a message or a path may have the student's name in it.
+		card.Case.Place = text.Place{}
+		switch p.Case.Outcome {
+		case explain.Crash:
 			card.Case.Got = "the program crashes"
-		} else if strings.HasPrefix(p.Case.Got, "an error") {
+		case explain.Error:
 			card.Case.Got = "an error"
 		}
 	}
@@ -192,6 +216,12 @@ func findOrAdd[T any](list *[]T, v T, key func(T) string) *T {
 func (c *Class) Finish(previous *Class) {
 	slices.SortFunc(c.Levels, func(a, b LevelCount) int { return a.position - b.position })
 	slices.SortFunc(c.Mistakes, func(a, b Card) int {
+		switch {
+		case a.isMixed() && !b.isMixed():
+			return 1
+		case b.isMixed() && !a.isMixed():
+			return -1
+		}
 		return cmp.Or(len(b.By)-len(a.By), strings.Compare(a.key(), b.key()))
 	})
 

@@ -116,15 +116,38 @@ func written(t *testing.T, write func(io.Writer, *Class) error, c *Class) string
 
 func writeTerminal(w io.Writer, c *Class) error { return WriteTerminal(w, c, ".") }
 
-// A correct program can earn nothing because of how it is started.
-func TestNoPointsIsAConcern(t *testing.T) {
-	r := graded(0)
-	r.Levels[0].State = report.Begun
-	c := New()
-	c.Add(Entry{Upload: of("ada")}, r)
+// The instructor reads a program that has code for a level and earns nothing there.
+func TestNoPointsInALevel(t *testing.T) {
+	level := func(id, state string, points int) report.Level {
+		return report.Level{ID: id, Title: id, State: state, Score: report.Score{Points: points, Of: 45}}
+	}
+	read, lead := level("read", report.Done, 45), level("lead", report.Begun, 0)
+	slip, unwritten := explain.Problem{Level: "range"}, explain.Problem{Level: "range", Task: "write it"}
 
-	if got := c.concerns(); len(got) != 1 || got[0].Title != "No points" {
-		t.Errorf("got %+v", got)
+	for name, test := range map[string]struct {
+		assign   report.Level
+		problems []explain.Problem
+		want     string
+	}{
+		"a slip":       {assign: level("range", report.Begun, 0), problems: []explain.Problem{slip}, want: "range"},
+		"some points":  {assign: level("range", report.Begun, 6), problems: []explain.Problem{slip}},
+		"not written":  {assign: level("range", report.Untouched, 0), problems: []explain.Problem{unwritten}},
+		"hidden rules": {assign: level("range", report.Done, 45), want: "lead"},
+	} {
+		r := graded(45, test.problems...)
+		r.Levels = []report.Level{read, test.assign, lead}
+		c := New()
+		c.Add(Entry{Upload: of("ada")}, r)
+
+		got := ""
+		for _, concern := range c.concerns() {
+			if concern.Title == "No points in a level" {
+				got = concern.Who[0].Detail
+			}
+		}
+		if got != test.want {
+			t.Errorf("%s: listed with %q, want %q", name, got, test.want)
+		}
 	}
 }
 
@@ -137,7 +160,6 @@ func TestUnusualWork(t *testing.T) {
 		"library": {Bytes: 900_000},
 		"early":   {Bytes: 9_000, Ignored: []string{"early/submission.zip"}},
 		"binary":  {Bytes: 9_000, Binaries: []string{"run"}},
-		"table":   {Bytes: 9_000, Overfitted: []report.Overfit{{Op: "assign", Wrong: 45, Of: 50}}},
 	} {
 		r := graded(100)
 		r.Work = &work
@@ -150,7 +172,6 @@ func TestUnusualWork(t *testing.T) {
 	}
 	want := []string{
 		"Archive not graded[{early early/submission.zip}]",
-		"Fits only the scenarios[{table 45 of 50 assign requests fail}]",
 		"Binary files[{binary run}]",
 		"Far larger than the others[{library 900.0 kB}]",
 	}
@@ -184,6 +205,9 @@ func TestPage(t *testing.T) {
 		}
 	}
 
+	if !strings.Contains(written(t, WriteHTML, smallClass()), "use JPlag or Dolos") {
+		t.Error("the page does not say what finds more copies")
+	}
 	if empty := written(t, WriteHTML, New()); strings.Count(empty, "<h2>") != 1 {
 		t.Error("an empty class has empty sections")
 	}
@@ -214,11 +238,11 @@ func TestSpreadsheetFormulas(t *testing.T) {
 	}
 }
 
-// A card is for the projector, and the starters put a path into the text of an error.
+// A card is for the projector, and the text of an error can have a path in it.
 func TestCardNamesNobody(t *testing.T) {
 	refusal := explain.Problem{Rule: "Order", Level: "a"}
 	got := group.Answer{Refusal: "ValueError: too short, at ann/decode.py:12"}
-	refusal.Case = &explain.Counterexample{Got: explain.DescribeAnswer(got)}
+	refusal.Case = &explain.Counterexample{Got: explain.DescribeAnswer(got), Outcome: explain.Error}
 
 	c := New()
 	c.Add(Entry{Upload: of("ann")}, graded(50, refusal))
@@ -231,21 +255,23 @@ func TestOneCardForOneMistake(t *testing.T) {
 	crash := explain.Describe(mistake.Named(mistake.Crash))
 	general := crash.What
 	crash.What = "Your code divides by 0."
-	crash.CrashedAt = "ann/assign.go:7"
-	crash.Case = &explain.Counterexample{Got: "panic (ann/assign.go:7)"}
+	crash.Case = &explain.Counterexample{
+		Got: "panic in ann/", Outcome: explain.Crash, Place: text.Place{File: "assign.go", Line: 7},
+	}
 	condition := func(title string) explain.Problem { return explain.Problem{Title: title, Rule: "Order", Level: "a"} }
 
 	c := New()
 	c.Add(Entry{Upload: of("ann")}, graded(50, crash, condition("Wrong with at least 2 members"), condition("Wrong")))
-	c.Add(Entry{Upload: of("bob")}, graded(50, explain.Problem{Title: "It crashes", CrashedAt: "x.go:9"}))
+	c.Add(Entry{Upload: of("bob")}, graded(50, explain.Problem{Title: "It crashes", Case: crash.Case}))
 	c.Add(Entry{Upload: of("cem")}, graded(50, condition("Wrong with digits")))
+	c.Add(Entry{Upload: of("eve")}, graded(50, condition("Wrong")))
 	c.Add(Entry{Upload: of("dora")}, graded(100, numericOrder))
 	c.Finish(nil)
 
-	anonymous := &explain.Counterexample{Got: "the program crashes"}
+	anonymous := &explain.Counterexample{Got: "the program crashes", Outcome: explain.Crash}
 	want := []Card{
-		{Title: `Other mistakes in "Order" (a)`, By: []string{"ann", "cem"}},
 		{ID: crash.ID, Title: crash.Title, What: general, By: []string{"ann", "bob"}, Case: anonymous},
+		{Title: `Other mistakes in "Order" (a)`, By: []string{"ann", "cem", "eve"}},
 	}
 	if diff := cmp.Diff(want, c.Mistakes); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

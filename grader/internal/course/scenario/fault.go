@@ -3,6 +3,8 @@ package scenario
 import (
 	"fmt"
 	"strings"
+
+	"muster/grader/internal/text"
 )
 
 // Fault is something wrong with a file of a course, or with a student's examples.
@@ -14,10 +16,7 @@ type Fault struct {
 }
 
 func (f Fault) Error() string {
-	place := f.File
-	if f.Line > 0 {
-		place = fmt.Sprintf("%s:%d", f.File, f.Line)
-	}
+	place := text.Place{File: f.File, Line: f.Line}
 	advice := strings.ReplaceAll(f.Advice, "\n", "\n    ")
 	return fmt.Sprintf("%s: %s\n    -> %s", place, f.Problem, advice)
 }

@@ -27,13 +27,13 @@ type Line struct {
 
 // listing returns the lines of Trace.Listing.
 func (r *recording) listing() []Line {
-	visits := map[place][]Visit{}
+	visits := map[text.Place][]Visit{}
 	var files []string
 	for _, visit := range r.visits {
 		if visit.Request == r.requests-1 {
 			visits[visit.place] = append(visits[visit.place], visit)
-			if !slices.Contains(files, visit.place.file) {
-				files = append(files, visit.place.file)
+			if !slices.Contains(files, visit.place.File) {
+				files = append(files, visit.place.File)
 			}
 		}
 	}
@@ -56,7 +56,7 @@ func (r *recording) listing() []Line {
 
 // A block is a function, or a declaration outside of all functions.
 type block struct {
-	first   place
+	first   text.Place
 	last    int
 	names   []string // the names that a declaration gives a meaning or a value to
 	isShown bool
@@ -64,9 +64,9 @@ type block struct {
 
 // blocks returns the declarations of a file and its outermost functions that have run, in order.
 // Those in which a line has run are shown.
-func (r *recording) blocks(file string, visits map[place][]Visit) []block {
+func (r *recording) blocks(file string, visits map[text.Place][]Visit) []block {
 	var blocks []block
-	for at := (place{file: file, line: 1}); at.line <= len(r.source[file]); at.line++ {
+	for at := (text.Place{File: file, Line: 1}); at.Line <= len(r.source[file]); at.Line++ {
 		b := block{first: at, last: r.declarations[at], names: r.declared[at]}
 		if visits[at] != nil {
 			b.last = max(b.last, r.functions[at])
@@ -74,21 +74,21 @@ func (r *recording) blocks(file string, visits map[place][]Visit) []block {
 		if b.last > 0 {
 			b.isShown = b.lastVisited(visits) > 0
 			blocks = append(blocks, b)
-			at.line = b.last
+			at.Line = b.last
 		}
 	}
 	return blocks
 }
 
-func (b block) contains(at place) bool {
-	return at.file == b.first.file && b.first.line <= at.line && at.line <= b.last
+func (b block) contains(at text.Place) bool {
+	return at.File == b.first.File && b.first.Line <= at.Line && at.Line <= b.last
 }
 
 // lastVisited returns the highest line of a block that has a visit, or 0.
-func (b block) lastVisited(visits map[place][]Visit) int {
-	for at := (place{file: b.first.file, line: b.last}); b.contains(at); at.line-- {
+func (b block) lastVisited(visits map[text.Place][]Visit) int {
+	for at := (text.Place{File: b.first.File, Line: b.last}); b.contains(at); at.Line-- {
 		if visits[at] != nil {
-			return at.line
+			return at.Line
 		}
 	}
 	return 0
@@ -107,7 +107,7 @@ func (r *recording) showMentioned(blocks []block) {
 		for i, b := range blocks {
 			if b.isShown || slices.ContainsFunc(b.names, isMentioned) {
 				blocks[i].isShown = true
-				code := strings.Join(r.source[b.first.file][b.first.line-1:b.last], "\n")
+				code := strings.Join(r.source[b.first.File][b.first.Line-1:b.last], "\n")
 				for word := range strings.FieldsFuncSeq(code, isSeparator) {
 					mentioned[word] = true
 				}
@@ -118,9 +118,9 @@ func (r *recording) showMentioned(blocks []block) {
 
 // untilCrash ends a function at the last line that ran, if the program has crashed in it or in a
 // function that it was calling. The later lines would push the crash off the screen.
-func (r *recording) untilCrash(b block, visits map[place][]Visit) block {
-	end := place{file: b.first.file, line: b.lastVisited(visits)}
-	if r.crash == nil || end.line == 0 {
+func (r *recording) untilCrash(b block, visits map[text.Place][]Visit) block {
+	end := text.Place{File: b.first.File, Line: b.lastVisited(visits)}
+	if r.crash == nil || end.Line == 0 {
 		return b
 	}
 
@@ -134,37 +134,37 @@ func (r *recording) untilCrash(b block, visits map[place][]Visit) block {
 
 	// A recorder does not see every line, so the line of the crash may have no visit.
 	lastStatement := 0
-	for at := b.first; b.contains(at); at.line++ {
-		if fmt.Sprintf("%s:%d", at.file, at.line) == r.crash.Place {
-			isInterrupted, end.line = true, max(end.line, at.line)
+	for at := b.first; b.contains(at); at.Line++ {
+		if at == r.crash.Place {
+			isInterrupted, end.Line = true, max(end.Line, at.Line)
 		}
 		if _, ok := r.statements[at]; ok {
-			lastStatement = at.line
+			lastStatement = at.Line
 		}
 	}
 
-	if isInterrupted && end.line < lastStatement {
-		b.last = min(b.last, max(end.line, r.statements[end]))
+	if isInterrupted && end.Line < lastStatement {
+		b.last = min(b.last, max(end.Line, r.statements[end]))
 	}
 	return b
 }
 
 // code returns a line of the source without the space around it, and the columns by which it is
 // indented.
-func (r *recording) code(at place) (code string, indent int) {
-	line := strings.ReplaceAll(r.source[at.file][at.line-1], "\t", "    ")
+func (r *recording) code(at text.Place) (code string, indent int) {
+	line := strings.ReplaceAll(r.source[at.File][at.Line-1], "\t", "    ")
 	return strings.TrimSpace(line), len(line) - len(strings.TrimLeft(line, " "))
 }
 
 // lines returns all lines of a block but its docstrings, which are mostly the starter's.
-func (r *recording) lines(b block, visits map[place][]Visit) []Line {
+func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
 	const maxCode = 1000 // bytes
 
 	var lines []Line
 	var indents []int
-	for at := b.first; at.line <= b.last; at.line++ {
+	for at := b.first; at.Line <= b.last; at.Line++ {
 		if last, isDocstring := r.docstrings[at]; isDocstring && visits[at] == nil {
-			at.line = last
+			at.Line = last
 			continue
 		}
 
@@ -175,8 +175,8 @@ func (r *recording) lines(b block, visits map[place][]Visit) []Line {
 		_, isStatement := r.statements[at]
 		indents = append(indents, indent)
 		lines = append(lines, Line{
-			File:     text.EscapeLine(at.file),
-			Number:   at.line,
+			File:     text.EscapeLine(at.File),
+			Number:   at.Line,
 			Code:     text.EscapeLine(text.TruncateBytes(code, maxCode)),
 			Visits:   summarize(visits[at]),
 			Runs:     len(visits[at]),

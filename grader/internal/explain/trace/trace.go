@@ -111,7 +111,7 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		answer := outputs[len(outputs)-1].Answer
 		r.stopped = r.stopped || answer == nil && c.Got.HasFault(group.TimedOut)
 		if !r.stopped && c.Got.HasFault(group.Exited) {
-			r.crash = c.Got.Fault
+			r.crash = &c.Got
 		}
 		if r.stopped || endsAlike(answer, c.Got) {
 			return &Trace{Visits: r.shortVisits(), Stopped: r.stopped, Listing: r.listing()}, nil

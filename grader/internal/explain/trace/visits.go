@@ -22,29 +22,23 @@ type Visit struct {
 	Request int    `json:"request"`           // for which request of the case it ran, from 0
 	Skipped int    `json:"skipped,omitempty"` // how many visits are left out before this one
 
-	place    place
+	place    text.Place
 	kind     string   // of its last event
 	operands []string // of its event Began
 	values   []string // the parts of Values, each like "i=1"
 }
 
-// place is a line of a file.
-type place struct {
-	file string
-	line int
-}
-
 // recording is what the events of one run say.
 type recording struct {
-	source       map[string][]string // the lines of each file
-	functions    map[place]int       // the last line of each function, by its first
-	statements   map[place]int       // the same for statements
-	docstrings   map[place]int       // and for docstrings
-	declarations map[place]int       // and for declarations
-	declared     map[place][]string  // the names of each declaration
-	input        []byte              // the bytes of a decode request
-	callers      map[place][]string  // the operands of each statement that has entered a callback
-	crash        *group.Fault        // nil unless the run has ended in a crash
+	source       map[string][]string     // the lines of each file
+	functions    map[text.Place]int      // the last line of each function, by its first
+	statements   map[text.Place]int      // the same for statements
+	docstrings   map[text.Place]int      // and for docstrings
+	declarations map[text.Place]int      // and for declarations
+	declared     map[text.Place][]string // the names of each declaration
+	input        []byte                  // the bytes of a decode request
+	callers      map[text.Place][]string // the operands of each statement that has entered a callback
+	crash        *group.Answer           // nil unless the run has ended in a crash
 	visits       []Visit
 	requests     int
 	stopped      bool
@@ -63,13 +57,13 @@ const (
 func newRecording(files submission.Files, req group.Request, outputs []student.Output) *recording {
 	r := &recording{
 		source:       map[string][]string{},
-		functions:    map[place]int{},
-		statements:   map[place]int{},
-		docstrings:   map[place]int{},
+		functions:    map[text.Place]int{},
+		statements:   map[text.Place]int{},
+		docstrings:   map[text.Place]int{},
 		input:        req.Metadata,
-		declarations: map[place]int{},
-		declared:     map[place][]string{},
-		callers:      map[place][]string{},
+		declarations: map[text.Place]int{},
+		declared:     map[text.Place][]string{},
+		callers:      map[text.Place][]string{},
 		requests:     len(outputs),
 	}
 	for name, content := range files {
@@ -106,9 +100,9 @@ func (r *recording) parse(request int, line string) {
 		return
 	}
 
-	at := place{file: fields[file]}
-	at.line, _ = strconv.Atoi(fields[number])
-	if 1 <= at.line && at.line <= len(r.source[at.file]) {
+	at := text.Place{File: fields[file]}
+	at.Line, _ = strconv.Atoi(fields[number])
+	if 1 <= at.Line && at.Line <= len(r.source[at.File]) {
 		r.add(request, fields[kind], at, fields[firstValue:])
 	}
 }
@@ -133,7 +127,7 @@ func (r *recording) abbreviateInput(values []string, isCondition bool) []string 
 	return kept
 }
 
-func (r *recording) add(request int, kind string, at place, values []string) {
+func (r *recording) add(request int, kind string, at text.Place, values []string) {
 	switch {
 	case kind == recorder.Stopped, len(r.visits) > recorder.MaxEvents:
 		r.stopped = true
@@ -162,7 +156,7 @@ const afterCallbacks = "after callbacks"
 
 // addResult adds the visit of an event that can follow the event Began. The end of a statement with
 // a callback is not one more call of it, so it is a visit only if the statement has changed a value.
-func (r *recording) addResult(request int, kind string, at place, values []string) {
+func (r *recording) addResult(request int, kind string, at text.Place, values []string) {
 	operands, wasOpen := r.takeOpenVisit(kind, at)
 	before, isCaller := r.callers[at]
 
@@ -179,15 +173,15 @@ func (r *recording) addResult(request int, kind string, at place, values []strin
 }
 
 // extend notes in extents the last line of what begins at a place.
-func (r *recording) extend(extents map[place]int, at place, values []string) {
+func (r *recording) extend(extents map[text.Place]int, at text.Place, values []string) {
 	last, _ := strconv.Atoi(strings.Join(values, ""))
-	extents[at] = min(max(extents[at], at.line, last), len(r.source[at.file]))
+	extents[at] = min(max(extents[at], at.Line, last), len(r.source[at.File]))
 }
 
 // takeOpenVisit removes the visit that an event ends, and returns its operands. So a statement is one
 // visit, which comes after the visits of the functions that it calls. A loop or a callback is
 // entered many times, and ends only the visit just before it.
-func (r *recording) takeOpenVisit(kind string, at place) (operands []string, found bool) {
+func (r *recording) takeOpenVisit(kind string, at text.Place) (operands []string, found bool) {
 	for i, visit := range slices.Backward(r.visits) {
 		if visit.place == at && visit.kind == recorder.Began {
 			r.visits = slices.Delete(r.visits, i, i+1)
@@ -200,7 +194,7 @@ func (r *recording) takeOpenVisit(kind string, at place) (operands []string, fou
 	return nil, false
 }
 
-func (r *recording) newVisit(request int, kind string, at place, operands, values []string) Visit {
+func (r *recording) newVisit(request int, kind string, at text.Place, operands, values []string) Visit {
 	const maxCode = 200 // bytes
 
 	switch kind {
@@ -211,9 +205,9 @@ func (r *recording) newVisit(request int, kind string, at place, operands, value
 	}
 
 	v := Visit{
-		File:    text.EscapeLine(at.file),
-		Line:    at.line,
-		Code:    text.EscapeLine(text.TruncateBytes(strings.TrimSpace(r.source[at.file][at.line-1]), maxCode)),
+		File:    text.EscapeLine(at.File),
+		Line:    at.Line,
+		Code:    text.EscapeLine(text.TruncateBytes(strings.TrimSpace(r.source[at.File][at.Line-1]), maxCode)),
 		Request: request,
 
 		place:    at,

@@ -5,8 +5,11 @@ package group
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
+
+	"muster/grader/internal/text"
 )
 
 // Topic is a topic in the cluster metadata.
@@ -83,6 +86,10 @@ type Answer struct {
 	Refusal      string        // the leader's error message for invalid bytes
 	Fault        *Fault        // why there is no usable answer
 
+	// Place is the line of the student's own code that has crashed, or that has raised the error of
+	// a Refusal, if that is known. Its file is relative to the program's folder, and safe to print.
+	Place text.Place
+
 	// LastRound is the request of the last round of Cooperative, which this answers.
 	// It is nil if there was only one round.
 	LastRound *Request
@@ -101,6 +108,14 @@ func (a Answer) HasCause(cause Cause) bool { return a.Fault != nil && a.Fault.Ca
 // IsLost reports whether the program crashed or timed out, so that its process is gone.
 func (a Answer) IsLost() bool { return a.HasFault(Exited) || a.HasFault(TimedOut) }
 
+// DescribeFault returns a sentence for the student about the answer's Fault, which must not be nil.
+func (a Answer) DescribeFault() string {
+	if !a.Place.IsKnown() {
+		return a.Fault.Detail
+	}
+	return fmt.Sprintf("%s (%v)", a.Fault.Detail, a.Place)
+}
+
 // ExceedsLimit reports whether the grader has measured that the program takes too much time or memory.
 func (a Answer) ExceedsLimit() bool {
 	return a.HasFault(TimedOut) || a.Fault != nil && a.Fault.OverLimit
@@ -111,7 +126,6 @@ type Fault struct {
 	Kind   FaultKind
 	Detail string // for the student: one or more sentences that are safe to print
 	Quote  string // the part of Detail that the program has printed, or ""
-	Place  string // the file and line of the submission where it crashed, such as "assign.go:12", or ""
 	Cause  Cause  // "" if it is not known
 
 	// OverLimit says that the sandbox has measured too much memory, and has stopped the program.

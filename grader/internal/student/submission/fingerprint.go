@@ -32,8 +32,8 @@ func (s *Submission) OwnFiles() Files {
 }
 
 // Fingerprint returns a checksum of source code, or "" if there is none. It stays the same if
-// somebody only renames things, edits comments or formats the code. So finding the copies in a
-// class takes one look-up for each student.
+// somebody only renames things, edits strings or comments, or formats the code. So finding the copies
+// in a class takes one look-up for each student.
 func (f Files) Fingerprint() string {
 	if len(f) == 0 {
 		return ""
@@ -47,7 +47,7 @@ func (f Files) Fingerprint() string {
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(sums, ""))))
 }
 
-// codeChecksum returns a checksum of a file without its comments and formatting.
+// codeChecksum returns a checksum of a file without its comments, its formatting and the text of its strings.
 func codeChecksum(name string, content []byte) string {
 	const maxSource = 1 << 18 // nobody types more bytes, and scanning them takes much memory
 
@@ -79,6 +79,8 @@ func writeGoTokens(w io.Writer, source []byte) {
 		case kind == token.EOF:
 			return
 		case kind == token.SEMICOLON: // the scanner adds some at line ends
+		case kind == token.STRING:
+			fmt.Fprintln(w, kind)
 		case kind == token.IDENT && previous != token.PERIOD && types.Universe.Lookup(literal) == nil:
 			if _, ok := numbers[literal]; !ok {
 				numbers[literal] = len(numbers)
@@ -91,14 +93,17 @@ func writeGoTokens(w io.Writer, source []byte) {
 	}
 }
 
-// These match a comment, a name or another token, and have a group for each of the first two. A
-// text in triple quotes counts as a comment.
+// These match a comment, a string, a name or another token, and have a group for each of the first
+// three. A text in triple quotes counts as a comment. In Python, a string can have a prefix such as f.
 var (
-	scriptToken = regexp.MustCompile(`(#.*|(?s:""".*?"""|'''.*?'''))|` + codeToken)
-	cLikeToken  = regexp.MustCompile(`(//.*|(?s:/\*.*?\*/))|` + codeToken)
+	scriptToken = regexp.MustCompile(`(#.*|\pL{0,2}(?s:""".*?"""|'''.*?'''))|(\pL{0,2}(?:` + quoted + `))|` + codeToken)
+	cLikeToken  = regexp.MustCompile(`(//.*|(?s:/\*.*?\*/))|(` + quoted + "|`[^`]*`)|" + codeToken)
 )
 
-const codeToken = `([\pL_$][\pL\d_$]*)|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|\w+|[^\s;]`
+const (
+	quoted    = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
+	codeToken = `([\pL_$][\pL\d_$]*)|\w+|[^\s;]`
+)
 
 // keywords are the words of Python, JavaScript and Java that decide what a program does.
 var keywords = strings.Fields(`if elif else for while in of return break continue and or not is raise throw
@@ -109,10 +114,12 @@ func writeTokens(w io.Writer, token *regexp.Regexp, source []byte) {
 	numbers := map[string]int{}
 	previous := ""
 	for _, match := range token.FindAllStringSubmatch(string(source), -1) {
-		text, isComment, isName := match[0], match[1] != "", match[2] != ""
+		text, isComment, isString, isName := match[0], match[1] != "", match[2] != "", match[3] != ""
 		switch {
 		case isComment:
 			continue
+		case isString: // An f-string or a template has names in it, which a copy may have changed.
+			fmt.Fprintln(w, "string")
 		case isName && previous != "." && !slices.Contains(keywords, text):
 			if _, ok := numbers[text]; !ok {
 				numbers[text] = len(numbers)

@@ -57,14 +57,14 @@ func TestFingerprint(t *testing.T) {
 func TestFingerprintInOtherLanguages(t *testing.T) {
 	for file, versions := range map[string][3]string{ // a program, a copy, and another program
 		"main.py": {
-			"def f(a):\n    return min(a, '#')\n",
-			"def g(b):  # mine\n    \"\"\"Says\n    much.\"\"\"\n    return min( b , '#' )\n",
-			"def f(a):\n    return max(a, '#')\n",
+			"def f(a):\n    return min(a, f'#{a}')\n",
+			"def g(b):  # mine\n    \"\"\"Says\n    much.\"\"\"\n    return min( b , f'#{b}' )\n",
+			"def f(a):\n    return max(a, f'#{a}')\n",
 		},
 		"main.js": {
-			"const f = (a) => a.sort('//');",
-			"/* mine */ const g=(b)=>\n  b.sort('//') // too",
-			"const f = (a) => a.sort('//x');",
+			"const f = (a) => a.sort('//', `no a in ${a}`);",
+			"/* mine */ const g=(b)=>\n  b.sort('//', `no a in ${b}`) // too",
+			"const f = (a) => a.flat('//', `no a in ${a}`);",
 		},
 		"Main.java": {
 			"class Main { int n = b.getInt(); }",

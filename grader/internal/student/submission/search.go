@@ -24,7 +24,7 @@ var workExtensions = []string{
 }
 
 const whatToHandIn = "Hand in a folder, zip or tar.gz with Go files of package main, " +
-	"or with main.py, main.js, Main.java or a file called run"
+	"or with main.py, main.js or Main.java"
 
 // search collects what may be the student's program.
 type search struct {

@@ -3,13 +3,13 @@ package submission
 import (
 	"bytes"
 	"embed"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
 )
 
 // starters has a folder for each language with a starter, named in lower case. The files
@@ -118,25 +118,25 @@ func (s *Submission) IsUntouched() bool {
 	return unchanged > 0
 }
 
-// Placeholder returns the path and the line of the starter's error "not written yet" for an op, such
-// as "starter/decode.go:27". It returns "" if the file no longer has that error.
-func (s *Submission) Placeholder(op group.Op) string {
+// Placeholder returns the line of the starter's error "not written yet" for an op, with the path by
+// which the student knows its file, safe to print. It returns the zero Place if that error is gone.
+func (s *Submission) Placeholder(op group.Op) text.Place {
 	function, file := s.Language.Function(op)
 	content := s.Files[file]
 
 	at := bytes.LastIndex(content, []byte(function+" in "+file+" is not written yet"))
 	if at < 0 || slices.Contains(s.Added, file) {
-		return ""
+		return text.Place{}
 	}
-	return fmt.Sprintf("%s:%d", path.Join(s.Dir, file), 1+bytes.Count(content[:at], []byte("\n")))
+	return text.Place{File: s.pathOf(file), Line: 1 + bytes.Count(content[:at], []byte("\n"))}
 }
 
-// PlaceholderLeft is like Placeholder, but also returns "" if the student has not changed the code
-// around that error.
-func (s *Submission) PlaceholderLeft(op group.Op) string {
+// PlaceholderLeft is like Placeholder, but also returns the zero Place if the student has not changed
+// the code around that error.
+func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	_, file := s.Language.Function(op)
 	if codeChecksum(file, s.Files[file]) == codeChecksum(file, s.Language.Starter()[file]) {
-		return ""
+		return text.Place{}
 	}
 	return s.Placeholder(op)
 }
