@@ -1,32 +1,35 @@
-# Grades a class on a Kubernetes cluster (1.29 or newer). Each pod of the first Job
-# grades a part. The second Job joins the results when you start it.
+# Grades a class in shards on a Kubernetes cluster (1.31 or newer), for a course that outgrows one machine.
+# Each pod grades a shard, and the pod that finishes last merges the results.
 #
-# Before    Build the image (see Containerfile) and push it to a registry that the
-#           cluster can read. Create a PersistentVolumeClaim "class" that several
-#           nodes can mount, with the platform's export as submissions.zip.
-# Change    image, in two places; completions, parallelism and PARTS, for more or
-#           fewer parts. Nodes need Linux 6.7 or newer for the restricted sandbox.
-#           To fill in a gradebook, add --gradebook /class/grades.csv to merge.
-# Secret    muster, with the key seed: a number of up to 19 digits that students do
-#           not know.
-# Run
-#   kubectl apply -f kubernetes-class.yml
-#   kubectl get job muster-class --watch
-#   kubectl patch job muster-merge --patch '{"spec":{"suspend":false}}'
-#           The second command shows when all parts are done; then run the
-#           third. The results are in results/ of the claim.
+# Before    Follow kubernetes-volume.yml, once for each assignment.
+# Change    image; completions, parallelism and SHARDS, for more or fewer pods. Nodes need Linux 6.7 or
+#           newer for the restricted sandbox.
+# Run       Leave out the second line if you have no gradebook.
+#   kubectl cp export.zip muster-files:/class/export.zip
+#   kubectl cp grades.csv muster-files:/class/grades.csv
+#   kubectl create -f kubernetes-class.yml
+#   kubectl get jobs --selector app=muster --watch
+#   kubectl cp muster-files:/class/results results
 #
-# A part fails if you have to repair something, such as a missing runtime. The
-# results are joined all the same, unless a part is missing or unfinished.
+# To regrade, run the same commands again. Each run is a new Job that grades everybody, and the results in
+# the volume remember which scores Muster has written. If the Job fails, kubectl logs shows why in one of
+# its pods. An unusable export or gradebook ends it before anybody is graded.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: muster-class
+  generateName: muster-class-
+  labels:
+    app: muster
 spec:
   completionMode: Indexed
-  completions: 5
-  parallelism: 5
-  backoffLimitPerIndex: 1
+  completions: 3
+  parallelism: 3
+  podFailurePolicy:
+    rules: # Exit code 2 asks for a repair, so another try would not help.
+      - action: FailJob
+        onExitCodes:
+          operator: In
+          values: [2]
   template:
     spec:
       restartPolicy: Never
@@ -40,61 +43,40 @@ spec:
       containers:
         - name: grader
           image: REGISTRY/muster:VERSION
-          command: [sh, -c]
+          imagePullPolicy: Always
+          command: [sh, -euc]
           args:
-            - >-
-              part=$((JOB_COMPLETION_INDEX + 1));
-              exec grader class --shard "$part/$PARTS" --sandbox restricted
-              --out "/class/parts/$part" /class/submissions.zip
+            - |
+              # Add flags for the gradebook here, such as --grade "Lab 3" or --lower.
+              set -- --gradebook /class/grades.csv
+              [ -e /class/grades.csv ] || set --
+
+              shard=$((JOB_COMPLETION_INDEX + 1))
+              run=/class/runs/$RUN
+
+              # A shard that has a summary is finished, even if it lists somebody as not graded.
+              grader class "$@" --shard "$shard/$SHARDS" --sandbox restricted --out "$run/$shard" /class/export.zip ||
+                [ -e "$run/$shard/class.json" ] || exit
+
+              exec 9> /class/lock
+              flock 9
+              touch "$run/$shard.done"
+              if [ "$(find "$run" -maxdepth 1 -name '*.done' | wc -l)" = "$SHARDS" ]; then
+                grader merge "$@" --out /class/results "$run"/*/
+                rm -r "$run"
+              fi
           env:
-            - name: PARTS
-              value: "5"
+            - name: SHARDS
+              value: "3"
+            - name: RUN
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['batch.kubernetes.io/job-name']
             - name: MUSTER_SEED
               valueFrom:
                 secretKeyRef:
                   name: muster
                   key: seed
-          resources:
-            requests:
-              cpu: "1"
-              memory: 2Gi
-            limits:
-              memory: 6Gi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop: [ALL]
-          volumeMounts:
-            - name: class
-              mountPath: /class
-      volumes:
-        - name: class
-          persistentVolumeClaim:
-            claimName: class
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  name: muster-merge
-spec:
-  suspend: true
-  backoffLimit: 0
-  template:
-    spec:
-      restartPolicy: Never
-      automountServiceAccountToken: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        fsGroup: 10001
-        seccompProfile:
-          type: RuntimeDefault
-      containers:
-        - name: grader
-          image: REGISTRY/muster:VERSION
-          command: [sh, -c]
-          args:
-            - exec grader merge --out /class/results /class/parts/*
           resources:
             requests:
               cpu: "1"

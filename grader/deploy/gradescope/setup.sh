@@ -10,23 +10,21 @@
 #           the points that make check prints last: 100, unless you changed them.
 set -euo pipefail
 
-AUTOGRADER=${AUTOGRADER:-/autograder} # only tests change it
+# Only tests change these two folders.
+AUTOGRADER=${AUTOGRADER:-/autograder}
+RUNTIMES=${RUNTIMES:-/opt/runtimes}
+
 GO_VERSION=1.26.8
 GO_SHA256=d0f743b33e8d8945e6b1f432edd15785c70507121d6e2a723b21285eddf8b57b # for linux-amd64, from go.dev/dl
 
-if ! hash bwrap curl python3 node javac; then
+if ! hash bwrap curl; then
 	apt-get update -q
-	apt-get install -q -y --no-install-recommends bubblewrap ca-certificates curl python3 nodejs openjdk-17-jdk-headless
+	apt-get install -q -y --no-install-recommends bubblewrap ca-certificates curl
 fi
-
-# With the Node of Ubuntu 22.04, a correct program would fail. Without any it is not graded.
-if ! node -e 'process.exit(parseInt(process.versions.node) >= 18 ? 0 : 1)'; then
-	echo "JavaScript is not graded: it needs a base image with Node 18 or newer."
-	apt-get remove -q -y nodejs
-fi
+sh "$AUTOGRADER/source/muster/grader/deploy/handout/.install-runtimes.sh" "$RUNTIMES"
 
 # The Go in Ubuntu's packages is too old.
-export PATH=/usr/local/go/bin:$PATH
+export PATH=$RUNTIMES/bin:/usr/local/go/bin:$PATH
 if ! command -v go; then
 	curl -fsSL -o /tmp/go.tar.gz "https://go.dev/dl/go$GO_VERSION.linux-amd64.tar.gz"
 	echo "$GO_SHA256  /tmp/go.tar.gz" | sha256sum --check

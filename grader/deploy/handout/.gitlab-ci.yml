@@ -1,13 +1,16 @@
-# Grades the program after every push. This is feedback, not a score: whoever can push
-# here can change the scenarios and this file. Other people may be able to read the log,
-# so it shows mistakes, but no inputs and no answers.
+# Grades the program after every push, and shows what make grade shows at home. This is feedback, not a
+# score: whoever can push here can change the scenarios and this file.
 grade:
   image: golang:1.26.8-bookworm
   timeout: 15 minutes
+  variables:
+    RUNTIMES: /opt/runtimes # the folder for Python, Node and a JDK
+  before_script:
+    - sh .install-runtimes.sh "$RUNTIMES"
+    - export PATH="$RUNTIMES/bin:$PATH"
   script:
-    # For Java or JavaScript, first install default-jdk-headless or nodejs with apt-get.
     # This grades the whole repository, as your instructor does if you hand that in.
-    - make grade SUBMISSION=. ARGS="--disclose mistakes --junit junit.xml"
+    - make grade SUBMISSION=. ARGS="--junit junit.xml"
   artifacts:
     when: always
     reports:

@@ -1,6 +1,5 @@
-# Grades the program after every push. This is feedback, not a score: whoever can push
-# here can change the scenarios and this file. Other people may be able to read the log,
-# so it shows mistakes, but no inputs and no answers.
+# Grades the program after every push, and shows what make grade shows at home. This is feedback, not a
+# score: whoever can push here can change the scenarios and this file.
 name: grade
 on: [push, workflow_dispatch]
 permissions:
@@ -17,5 +16,9 @@ jobs:
         with:
           go-version: 1.26.8
           cache: false
+      - name: Install Python, Node and a JDK
+        run: |
+          sh .install-runtimes.sh "$RUNNER_TOOL_CACHE/runtimes"
+          echo "$RUNNER_TOOL_CACHE/runtimes/bin" >> "$GITHUB_PATH"
       # This grades the whole repository, as your instructor does if you hand that in.
-      - run: make grade SUBMISSION=. ARGS="--disclose mistakes"
+      - run: make grade SUBMISSION=.

@@ -1,0 +1,46 @@
+# The volume for kubernetes-class.yml, and an idle pod through which kubectl cp reaches it. A volume is for
+# one assignment of one class, so give each its own namespace.
+#
+# Before    Build the image (see Containerfile), and push it to a private registry that the cluster can read.
+# Change    image; add a storageClassName if the default one cannot be mounted by several nodes.
+# Run       The first command stores a secret seed, which every regrade uses again.
+#   kubectl create secret generic muster --from-literal seed="$(od -An -N8 -tu8 /dev/urandom | tr -d ' ')"
+#   kubectl apply -f kubernetes-volume.yml
+#   kubectl wait --for condition=Ready --timeout 10m pod/muster-files
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: class
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests:
+      storage: 10Gi
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: muster-files
+spec:
+  automountServiceAccountToken: false
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 10001
+    fsGroup: 10001
+    seccompProfile:
+      type: RuntimeDefault
+  containers:
+    - name: files
+      image: REGISTRY/muster:VERSION
+      command: [sleep, infinity]
+      securityContext:
+        allowPrivilegeEscalation: false
+        capabilities:
+          drop: [ALL]
+      volumeMounts:
+        - name: class
+          mountPath: /class
+  volumes:
+    - name: class
+      persistentVolumeClaim:
+        claimName: class
