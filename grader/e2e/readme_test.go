@@ -2,6 +2,8 @@ package e2e
 
 import (
 	"cmp"
+	"encoding/json"
+	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -165,6 +167,43 @@ func TestDiagnosisInReadme(t *testing.T) {
 	}
 	if !slices.Contains(readPage(t, "../../README.md").blocks, codeBlock{"text", strings.TrimSpace(screen.String())}) {
 		t.Errorf("README.md does not show:\n%s", screen.String())
+	}
+}
+
+// Every value in the reference's example of the JSON is that of the demo.
+func TestJSONInReference(t *testing.T) {
+	t.Parallel()
+	reference := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), "grader", "deploy", "reference.md"))
+	_, block, _ := strings.Cut(reference, "```json")
+	block, _, _ = strings.Cut(block, "```")
+
+	const demo = "grader/testdata/demo"
+	r := gradeWith(t, filepath.Join(gradertest.Root(), demo), must(shipped()), final())
+	r.Submission, r.Folder = demo, demo
+
+	var example, result any
+	written := must(json.Marshal(r.Document()))
+	if err := errors.Join(json.Unmarshal([]byte(block), &example), json.Unmarshal(written, &result)); err != nil {
+		t.Fatal(err)
+	}
+	checkExcerpt(t, "", example, result)
+}
+
+// checkExcerpt checks that a JSON value has all fields of an excerpt, and that its lists begin alike.
+func checkExcerpt(t *testing.T, path string, excerpt, whole any) {
+	switch excerpt := excerpt.(type) {
+	case map[string]any:
+		object, _ := whole.(map[string]any)
+		for name, value := range excerpt {
+			checkExcerpt(t, path+"."+name, value, object[name])
+		}
+	case []any:
+		list, _ := whole.([]any)
+		checkExcerpt(t, path+"[0]", excerpt[0], append(list, nil)[0])
+	default:
+		if excerpt != whole {
+			t.Errorf("%s is %v, not %v", path, whole, excerpt)
+		}
 	}
 }
 
