@@ -22,17 +22,18 @@ def junit_schema(file):
 
 
 def expected(record, level):
-    """Counts what the report must have for each check, and for the verdict."""
-    if record["verdict"] == "broken":  # no check was tried
+    """Counts what the report must have for each test, and for the verdict."""
+    if record["verdict"] == "broken":  # no test was run
         return Counter(tests=1, errors=1)
-    counts = Counter(tests=len(record["checks"]) + 1)
+    unwritten = {part["id"] for part in record["levels"] if part["state"] == "untouched"}
+    counts = Counter(tests=len(record["tests"]) + 1)
     counts[{"pass": "none", "fail": "failures"}[record["verdict"]]] += 1
-    for check in record["checks"]:
-        if check["status"] == "passed":
+    for test in record["tests"]:
+        if test["status"] == "passed":
             continue
-        if check["bonus"] or check["status"] == "not tried" and level != "counts":
+        if test["bonus"] or test["level"] in unwritten or test["status"] == "not run" and level != "counts":
             counts["skipped"] += 1
-        elif check["status"] == "failed" or level == "counts":
+        elif test["status"] == "failed" or level == "counts":
             counts["failures"] += 1
         else:
             counts["errors"] += 1
@@ -63,7 +64,7 @@ def check_gradescope(file, record):
     assert set(results) <= fields, set(results)
     assert results["stdout_visibility"] == "hidden" and results["visibility"] == "visible"
 
-    rules = {(check["level"], check["rule"]) for check in record["checks"]}
+    rules = {(test["level"], test["rule"]) for test in record["tests"]}
     points = sum(level["points"] for level in record["levels"])
     assert abs(results["score"] - points) < 0.01, (results["score"], points)
     assert abs(sum(t["score"] for t in tests) - points) < 0.01
@@ -84,7 +85,7 @@ def main(schema_file, *folders):
         level = folder.name.rsplit("-", 1)[1]
         check_junit(folder / "junit.xml", schema, record, level)
         check_gradescope(folder / "results.json", record)
-        print(f"{folder.name}: {len(record['checks'])} checks are the same for other tools")
+        print(f"{folder.name}: {len(record['tests'])} tests are the same for other tools")
 
 
 main(*sys.argv[1:])

@@ -1,10 +1,13 @@
 # Grades a class in one job on GitHub. It needs no change.
 #
-# Copy to   .github/workflows/class.yml in your own copy of Muster, and commit the platform's export
-#           there, or a folder such as clones/ (delete .git in each clone, or Git commits it empty).
-#           Keep that repository private: it has the solutions and your students' work.
-# Secret    MUSTER_SEED, if you want to choose the seed: a number of up to 19 digits.
-# Run       it by hand, under Actions. Download the artifact "results", and begin with class.html.
+# Copy to   .github/workflows/class.yml in your own copy of Muster. Delete ci.yml beside it, which
+#           tests Muster every night. Keep that repository private: it has the solutions and your
+#           students' work.
+# Commit    the platform's export and your gradebook, with git add --force. For a folder of clones,
+#           first delete .git and programs/ in each clone.
+# Secret    MUSTER_SEED, if you want to choose the seed: a whole number, such as 4815162342.
+# Run       it by hand, under Actions, and without the flag --out. Download the artifact "results",
+#           and begin with class.html.
 #
 # A job remembers no earlier run. So regrade on your own machine, with the downloaded folder as --out.
 name: class

@@ -2,9 +2,10 @@
 # Each pod grades a shard, and the pod that finishes last merges the results.
 #
 # Before    Follow kubernetes-volume.yml, once for each assignment.
-# Change    image; completions, parallelism and SHARDS, for more or fewer pods. Nodes need Linux 6.7 or
-#           newer for the restricted sandbox.
-# Run       Leave out the second line if you have no gradebook.
+# Change    image, and the flags for your gradebook in the script below. For more or fewer pods, set
+#           completions, parallelism and SHARDS to the same number. Nodes need Linux 6.7 or newer.
+# Run       Leave out the second line if you have no gradebook. End the fourth with Ctrl+C when the Job
+#           is complete. The last line needs a folder that does not exist yet.
 #   kubectl cp export.zip muster-files:/class/export.zip
 #   kubectl cp grades.csv muster-files:/class/grades.csv
 #   kubectl create -f kubernetes-class.yml
@@ -13,7 +14,8 @@
 #
 # To regrade, run the same commands again. Each run is a new Job that grades everybody, and the results in
 # the volume remember which scores Muster has written. If the Job fails, kubectl logs shows why in one of
-# its pods. An unusable export or gradebook ends it before anybody is graded.
+# its pods. An unusable export or gradebook ends the Job before anybody is graded, and leaves the results
+# of the run before. If the log says that somebody is not graded, the results of the others are new.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -25,8 +27,12 @@ spec:
   completions: 3
   parallelism: 3
   podFailurePolicy:
-    rules: # Exit code 2 asks for a repair, so another try would not help.
-      - action: FailJob
+    rules:
+      - action: Ignore # A pod that the cluster evicts is replaced, and the new pod continues its work.
+        onPodConditions:
+          - type: DisruptionTarget
+            status: "True"
+      - action: FailJob # Exit code 2 asks for a repair, so another try would not help.
         onExitCodes:
           operator: In
           values: [2]
@@ -47,7 +53,7 @@ spec:
           command: [sh, -euc]
           args:
             - |
-              # Add flags for the gradebook here, such as --grade "Lab 3" or --lower.
+              # Add only flags for the gradebook here, such as --grade "Lab 3" or --lower.
               set -- --gradebook /class/grades.csv
               [ -e /class/grades.csv ] || set --
 
@@ -55,8 +61,10 @@ spec:
               run=/class/runs/$RUN
 
               # A shard that has a summary is finished, even if it lists somebody as not graded.
-              grader class "$@" --shard "$shard/$SHARDS" --sandbox restricted --out "$run/$shard" /class/export.zip ||
-                [ -e "$run/$shard/class.json" ] || exit
+              status=0
+              grader class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$run/$shard" \
+                /class/export.zip || status=$?
+              [ -e "$run/$shard/class.json" ] || exit $status
 
               exec 9> /class/lock
               flock 9
@@ -79,7 +87,7 @@ spec:
                   key: seed
           resources:
             requests:
-              cpu: "1"
+              cpu: "2"
               memory: 2Gi
             limits:
               memory: 6Gi

@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"errors"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
@@ -15,6 +16,7 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/student/sandbox"
 )
 
 // A refusedCall makes a system call fail, as an old kernel or a container runtime does.
@@ -74,5 +76,28 @@ func TestKernelRefusesACall(t *testing.T) {
 		if cmd.ProcessState.ExitCode() != test.code || !strings.Contains(string(output), test.says) {
 			t.Errorf("%s: %v\n%s", name, err, output)
 		}
+	}
+}
+
+// This bubblewrap passes the grader's trial, and then cannot mount what the compiler needs.
+func TestBubblewrapFailsLater(t *testing.T) {
+	t.Parallel()
+	if _, err := sandbox.At(sandbox.Full); err != nil {
+		t.Skip(err)
+	}
+
+	bin := must(os.MkdirTemp("", "bin"))
+	defer os.RemoveAll(bin)
+	script := "#!/bin/sh\ncase $* in */true) ;; *) set -- --bind /nowhere /x \"$@\" ;; esac\n" +
+		"exec " + must(exec.LookPath("bwrap")) + " \"$@\"\n"
+	if err := errors.Join(os.Chmod(bin, 0o755), os.WriteFile(bin+"/bwrap", []byte(script), 0o755)); err != nil {
+		t.Fatal(err)
+	}
+
+	cmd := exec.Command(gradertest.Install(t), "grade", "--quiet", filepath.Join(gradertest.Root(), "solution"))
+	cmd.Env = append(os.Environ(), "PATH="+bin+":"+os.Getenv("PATH"))
+	output, err := cmd.CombinedOutput()
+	if cmd.ProcessState.ExitCode() != cli.ExitError || !strings.Contains(string(output), "cannot be set up") {
+		t.Errorf("%v\n%s", err, output)
 	}
 }

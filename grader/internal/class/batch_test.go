@@ -217,7 +217,8 @@ func TestPageWithoutPictures(t *testing.T) {
 
 	store := Store{Dir: t.TempDir()}
 	tree{"submissions/ann.html": "an old page"}.Write(t, store.Dir)
-	if err := store.write(Part{Terms: Terms{Disclose: report.Full}}, "ann", record{Document: r.Document()}); err != nil {
+	inFull := Part{Terms: Terms{Disclose: report.Full}}
+	if err := store.write(inFull, "ann", record{Document: r.Document()}); err != nil {
 		t.Fatal(err)
 	}
 

@@ -59,7 +59,11 @@ func (c *classResults) summarize(w io.Writer, part class.Part) error {
 		return err
 	}
 
-	if err := summary.WriteTerminal(w, result, c.store.Dir); err != nil {
+	write := summary.WriteTerminal
+	if part.Shard != class.Whole {
+		write = summary.WriteShard
+	}
+	if err := write(w, result, c.store.Dir); err != nil {
 		return err
 	}
 

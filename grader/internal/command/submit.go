@@ -104,9 +104,9 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	case err != nil:
 		return nil, err
 	case work.Packed && strings.Contains(work.Dir, filepath.Base(s.out)):
-		return nil, &submission.NoProgram{Reason: "that program is packed already. Name its folder instead"}
+		return nil, submission.NoProgramf("that program is packed already. Name its folder instead")
 	case work.IsUntouched():
-		return nil, &submission.NoProgram{Reason: text.EscapeLine(dir) + " has no work of yours yet"}
+		return nil, submission.NoProgramf("%s has no work of yours yet", dir)
 	case !s.allowsScripts:
 		return work, work.RefuseScripts()
 	}

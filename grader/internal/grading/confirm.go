@@ -3,7 +3,6 @@ package grading
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
@@ -21,8 +20,8 @@ import (
 // as soon as a repetition succeeds, or when the failure is confirmed. If it returns an error, there
 // must be no score.
 func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool, err error)) error {
-	// A machine that kills a process now and then may well do it twice. But the limits are on the
-	// program's own time and memory, so they are not exceeded by chance, and repeating that is slow.
+	// A machine that kills a process now and then may well do it twice. But it does not make a
+	// program exceed a limit on its own time or memory twice, and repeating that is slow.
 	repetitions := 3
 	if exceedsLimit {
 		repetitions = 1
@@ -81,9 +80,8 @@ func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission
 		return cause
 	}
 
-	reason := fmt.Sprintf("no program can be built from the files in %s (%s). Check their names, "+
+	return submission.NoProgramf("no program can be built from the files in %s (%s). Check their names, "+
 		"and hand in only the program", source.Dir, text.Truncate(cause.Error(), maxColumns))
-	return &student.NoProgram{Reason: text.EscapeLine(reason)}
 }
 
 // buildControl returns a control for confirm that builds the starter anew each time.

@@ -80,11 +80,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 		r := report.New(a.path)
 		r.Course = a.course.Sum
 		r.Work = a.work
-		r.Next = missing.Reason + "."
-		word, _, _ := strings.Cut(r.Next, " ")
-		if beginsWithPath := strings.HasPrefix(r.Next, a.path) || strings.ContainsAny(word, "/."); !beginsWithPath {
-			r.Next = text.Capitalize(r.Next)
-		}
+		r.Next = missing.Sentence
 		return r, nil
 	}
 
@@ -153,6 +149,7 @@ func (t *testResult) reportTest() report.TestResult {
 		Tags:    append([]string{}, t.Tags...),
 		Status:  t.status,
 		Message: strings.Join(t.reasons, "\n"),
+		FailsAt: t.failsAt,
 	}
 }
 

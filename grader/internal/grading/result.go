@@ -6,6 +6,7 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 // A levelResult holds the results of a level's rules. Results have the shape of the course: levels
@@ -30,10 +31,11 @@ type ruleResult struct {
 
 type testResult struct {
 	*course.Test
-	status  string   // report.Passed and so on
-	reasons []string // why it did not pass
-	sent    int      // how many of its requests were sent
-	answers []answer // in order; keep may drop a correct one, but never the failing one
+	status  string     // report.Passed and so on
+	reasons []string   // why it did not pass
+	failsAt text.Place // see report.TestResult.FailsAt
+	sent    int        // how many of its requests were sent
+	answers []answer   // in order; keep may drop a correct one, but never the failing one
 }
 
 // An answer is the program's answer together with its request and the verdict.
@@ -131,6 +133,9 @@ func (r *ruleResult) record(test *testResult, request course.Request, got group.
 	}
 	test.status = statusOf(got, reasons)
 	test.reasons = reasons
+	if reasons != nil {
+		test.failsAt = got.Place
+	}
 
 	isPublished := test.sent == 0 && test.Published != nil
 	test.sent++

@@ -50,7 +50,7 @@ func (r *Report) annotations() []annotation {
 		}
 	default:
 		for _, test := range r.Failures() {
-			message := cmp.Or(test.Message, test.Status+": "+test.Rule)
+			message := cmp.Or(test.MessageIn(r.Folder), test.Status+": "+test.Rule)
 			all = append(all, annotation{title: test.Name, message: message, place: test.Place})
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"muster/grader/internal/explain"
+	"muster/grader/internal/text"
 )
 
 // Disclosure is how much of a report to show. Where everybody can read a report,
@@ -79,6 +80,7 @@ func withoutMessages(tests []TestResult) []TestResult {
 	tests = slices.Clone(tests)
 	for i := range tests {
 		tests[i].Message = ""
+		tests[i].FailsAt = text.Place{}
 		tests[i].Source = ""
 		tests[i].Case = nil
 	}

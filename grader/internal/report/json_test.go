@@ -16,7 +16,8 @@ func TestFixedFields(t *testing.T) {
 	}
 
 	for path, fields := range map[string]string{
-		"":                    "schema submission folder verdict points of passed total randomRequests notes sandbox next",
+		"": "schema submission folder verdict points of passed total randomRequests " +
+			"notes sandbox next",
 		"build":               "ok output own",
 		"levels":              "id state passed total points of",
 		"levels rules":        "name file passed total points of",

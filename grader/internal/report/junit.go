@@ -55,14 +55,14 @@ type (
 
 // WriteJUnit writes the report as JUnit XML, with a test suite for each rule and a
 // test case for each test. A wrong answer is a failure, and a missing one an error.
-// A test is skipped if it was not run, or if it is a bonus and did not pass. The
-// first suite has one case for the verdict: no test shows that the build failed.
+// A test that did not pass is skipped if it was not run, if it is a bonus, or if its level is not
+// written yet. The first suite has one case for the verdict, since no test shows a failed build.
 func WriteJUnit(w io.Writer, r *Report) error {
 	run := junitRun{Name: text.EscapeLine(r.Submission)}
 	run.add(junitSuite{Name: wholeProgram, Cases: []junitCase{junitVerdict(r)}, Out: plainText(r)})
 	if r.HasRun() {
 		for _, rule := range r.rules() {
-			run.add(junitRule(rule))
+			run.add(r.junitRule(rule))
 		}
 	}
 
@@ -87,7 +87,7 @@ func junitVerdict(r *Report) junitCase {
 		return c
 	}
 
-	c.Outcome = &junitOutcome{XMLName: junitError, Message: r.Next, Type: r.Verdict, Text: r.Build.Output}
+	c.Outcome = &junitOutcome{XMLName: junitError, Message: r.nextForStudentAtWork(), Type: r.Verdict, Text: r.Build.Output}
 	if r.HasRun() {
 		var titles []string
 		for _, p := range r.ToFix() {
@@ -99,7 +99,7 @@ func junitVerdict(r *Report) junitCase {
 	return c
 }
 
-func junitRule(rule ruleView) junitSuite {
+func (r *Report) junitRule(rule ruleView) junitSuite {
 	suite := junitSuite{Name: rule.Label}
 	for _, test := range rule.Tests {
 		suite.Cases = append(suite.Cases, junitCase{
@@ -107,22 +107,24 @@ func junitRule(rule ruleView) junitSuite {
 			Class:   rule.Label,
 			File:    test.Place.File,
 			Line:    test.Place.Line,
-			Outcome: outcomeOf(test),
+			Outcome: r.outcomeOf(test, rule),
 		})
 	}
 	return suite
 }
 
-func outcomeOf(c TestResult) *junitOutcome {
+func (r *Report) outcomeOf(c TestResult, rule ruleView) *junitOutcome {
 	firstLine, _, _ := strings.Cut(c.Message, "\n")
 	message := cmp.Or(firstLine, c.Status)
-	outcome := &junitOutcome{XMLName: junitSkipped, Message: message, Type: c.Status, Text: c.Message}
+	outcome := &junitOutcome{XMLName: junitSkipped, Message: message, Type: c.Status, Text: c.MessageIn(r.Folder)}
 
 	switch {
 	case c.Status == Passed:
 		return nil
 	case c.Bonus:
 		outcome.Message = "did not pass, but bonus tests do not count"
+	case !r.isWritten(rule):
+		outcome.Message = "not written yet"
 	case c.Status == Failed:
 		outcome.XMLName = junitFailure
 	case c.Status == Unanswered:

@@ -36,7 +36,10 @@ func TestNoteExplainsTheScore(t *testing.T) {
 		r := New("ann_1001")
 		r.Scorecard = Scorecard{Verdict: Fail, Score: score, Levels: []Level{{State: test.state, Rules: rules}}}
 		r.Tests = []TestResult{
-			{Kind: test.kind, Rule: "Ranges", Name: "Seven partitions", Place: text.Place{File: test.file, Line: 3}, Status: Failed},
+			{
+				Kind: test.kind, Rule: "Ranges", Name: "Seven partitions", Status: Failed,
+				Place: text.Place{File: test.file, Line: 3},
+			},
 			{Kind: course.Scenario, Rule: "Secret", Status: Passed},
 		}
 
@@ -65,7 +68,8 @@ func TestUnwrittenPartIsAThingToFix(t *testing.T) {
 
 	page := written(t, WriteHTML, inClass(r))
 	for _, want := range []string{
-		"<h2>The range assignor is not written yet</h2>", " open>\n<summary><h2>Where you lost points", "<span>fail</span>",
+		"<h2>The range assignor is not written yet</h2>", " open>\n<summary><h2>Where you lost points",
+		"<span>fail</span>",
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the final page lacks %q", want)

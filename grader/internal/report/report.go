@@ -13,8 +13,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Schema is the version of a Report's JSON. Fields may be added without a new version, but
-// none is renamed, and one is removed only with its feature.
+// Schema is the version of a Report's JSON. It is raised when a field is renamed or removed, and
+// not when one is added.
 const Schema = 2
 
 // The verdicts on a submission.
@@ -169,7 +169,7 @@ const (
 	Passed     = "passed"
 	Failed     = "failed"
 	Unanswered = "unanswered" // the program crashed, hung or printed too much
-	NotRun     = "not run"    // the test was not run
+	NotRun     = "not run"    // the test's rule or level had ended before its turn
 )
 
 // TestResult is the result of one test.
@@ -184,10 +184,22 @@ type TestResult struct {
 	Message string      `json:"message"` // what is wrong, one difference a line
 	Bonus   bool        `json:"bonus"`   // it does not count
 
+	// FailsAt is the line of the student's code that has crashed or has raised an error, if that is
+	// known. Its file is relative to the program's folder.
+	FailsAt text.Place `json:"failsAt,omitzero"`
+
 	// Source and Case are there if the test failed in a run of only some tests: the
 	// steps of the scenario, and the request with both answers.
 	Source string                  `json:"source,omitempty"`
 	Case   *explain.Counterexample `json:"case,omitempty"`
+}
+
+// MessageIn returns the Message, and below it a line with FailsAt. folder is the program's folder.
+func (t TestResult) MessageIn(folder string) string {
+	if !t.FailsAt.IsKnown() {
+		return t.Message
+	}
+	return fmt.Sprintf("%s\nat %v", t.Message, t.FailsAt.In(folder))
 }
 
 // New returns a report without a score. Its lists are empty and not nil, so that they are

@@ -130,7 +130,7 @@ func (s screen) failures(r *Report) {
 	for _, c := range failures[:inFull] {
 		s.Title(s.Red("fail "), c.Name, "")
 		s.Wrap("     ", c.Place.String())
-		lines := slices.Collect(strings.Lines(c.Message))
+		lines := slices.Collect(strings.Lines(c.MessageIn(r.Folder)))
 		s.List(maxMessageLines, len(lines), "     ", func(i int) { s.Wrap("     ", lines[i]) })
 		if c.Source != "" {
 			s.Gap()

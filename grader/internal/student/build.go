@@ -81,7 +81,7 @@ func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Dur
 	case limited.Err() != nil:
 		return "", &Broken{Reason: "building did not end in time", TimedOut: true}
 	case !errors.As(err, &exit):
-		return "", fmt.Errorf("building: %w", err)
+		return "", withOutput(fmt.Errorf("building: %w", err), output)
 	}
 
 	message := strings.TrimSpace(strings.ReplaceAll(output.String(), "\r\n", "\n"))
@@ -93,15 +93,16 @@ func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Dur
 
 // compileError returns the error of a program that a compiler has refused with this output.
 func (p *Program) compileError(output string) error {
-	for _, name := range p.LeftOut {
-		output += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.EscapeLine(name))
-	}
 	output = firstErrors(output)
-	return p.withRepair("compile", &Broken{Reason: p.failsTo("compile"), Output: output, Errors: p.buildErrors(output)})
+	broken := &Broken{Reason: p.failsTo("compile"), Output: output, Errors: p.buildErrors(output)}
+	for _, name := range p.LeftOut {
+		broken.Output += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.EscapeLine(name))
+	}
+	return p.withRepair("compile", broken)
 }
 
-// compilerPlace matches the beginning of a compiler's message. Its two groups that are not empty are
-// the file and the line. Python has two forms of its own.
+// compilerPlace matches the beginning of a compiler's message. It has three alternatives: two for
+// Python, and "file:line" for the other languages. Each has a group for the file and one for the line.
 var compilerPlace = regexp.MustCompile(
 	`(?m)^(?: *File "(.+)", line (\d+)|Sorry: .* \((.+), line (\d+)\)$|(\S.*?):(\d+)(?::|$))`)
 

@@ -33,8 +33,9 @@ var (
 	goOutOfMemory = regexp.MustCompile(`(?m)^fatal error: .*(?:out of memory|cannot allocate memory)|` +
 		`^SIGSEGV: (?s:.*)\nruntime\.(?:mallocgc|gcBgMarkWorker)\(`)
 
-	// Lines that explain nothing. The last kind shows a register.
-	noMessage = regexp.MustCompile(`^\s+at |^Node\.js v|^\(Use .node |^\s*\}?$|^\w+\s+0x[0-9a-f]+$`)
+	// These lines explain nothing. The last two kinds are a register in Go's report, and the frame
+	// around an exception group of Python.
+	noMessage = regexp.MustCompile(`^\s+at |^Node\.js v|^\(Use .node |^\s*\}?$|^\w+\s+0x[0-9a-f]+$|^ +\+-+$`)
 )
 
 // Messages of the runtimes for which the grader has words of its own.

@@ -100,7 +100,8 @@ func TestReadCrash(t *testing.T) {
 		},
 		{
 			name: "Python, one exception after another",
-			stderr: "Traceback (most recent call last):\n  File \"$/leader.py\", line 5, in f\n    d[1]\nKeyError: 1\n\n" +
+			stderr: "Traceback (most recent call last):\n" +
+				"  File \"$/leader.py\", line 5, in f\n    d[1]\nKeyError: 1\n\n" +
 				"During handling of the above exception, another exception occurred:\n\n" +
 				"Traceback (most recent call last):\n  File \"$/leader.py\", line 7, in f\n    raise Short('a\\nb')\n" +
 				"Short: a\nb\n",
@@ -221,6 +222,7 @@ func TestBuildErrors(t *testing.T) {
 	p := &Program{Submission: submission.Submission{Dir: "my dir", Files: tracedFiles()}}
 
 	for output, want := range map[string]string{
+
 		"my dir/a.go:2:3: many\n    have (int)\nmy dir/b.go:7:1: no":                 "a.go:2 in 2 lines, b.go:7 in 1 lines",
 		"my dir/Main.java:9: error: ';' expected\n  int a\n       ^\n1 error":        "Main.java:9 in 4 lines",
 		"File \"leader.py\", line 3\n    def f(:\n          ^\nSyntaxError: invalid": "leader.py:3 in 4 lines",

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strconv"
+	"strings"
 	"time"
 
 	"muster/grader/internal/kafka/group"
@@ -130,4 +131,12 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 		fault.Quote = crash.message
 	}
 	return group.Answer{Fault: fault, Place: crash.place}, nil
+}
+
+// withOutput adds to the error of a sandbox what bubblewrap has printed about it, if anything.
+func withOutput(err error, output *tail) error {
+	if printed := strings.TrimSpace(output.String()); printed != "" {
+		return fmt.Errorf("%w: %s", err, text.EscapeLine(printed))
+	}
+	return err
 }

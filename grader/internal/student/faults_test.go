@@ -87,7 +87,8 @@ func TestGarbageOfEarlierRequests(t *testing.T) {
 	t.Parallel()
 	requests, correct := twelve()
 
-	checkOutcome(t, sendAll(t, withFaults(t, "unused memory@m1,m2"), testLimits(patient), requests), correct, allCorrect)
+	reserving := withFaults(t, "unused memory@m1,m2")
+	checkOutcome(t, sendAll(t, reserving, testLimits(patient), requests), correct, allCorrect)
 
 	for i, got := range sendAll(t, withFaults(t, "garbage"), testLimits(patient), slices.Repeat(requests, 3)) {
 		if !group.Same(got, correct[i%len(correct)]) {

@@ -19,7 +19,8 @@ type history struct {
 	hasLargeClaim bool
 }
 
-// These limits allow 12 MiB of garbage for each call even in Go, which has the least memory.
+// A Go program has the least memory, 256 MiB. With these limits it may leave about 12 MiB of garbage
+// in each call.
 const (
 	manyCalls  = 20
 	largeClaim = 1 << 19 // bytes or topics; a topic takes 16 bytes in a list of strings
@@ -45,5 +46,7 @@ func (h *history) addCall(metadata []byte) {
 	h.calls++
 	_, err := wire.ReadHead(metadata)
 	invalid, ok := errors.AsType[*wire.Error](err)
-	h.hasLargeClaim = ok && invalid.Claim >= largeClaim
+	if ok && invalid.Claim >= largeClaim {
+		h.hasLargeClaim = true
+	}
 }

@@ -4,6 +4,7 @@ package student
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -104,7 +105,15 @@ func checkFault(t *testing.T, got group.Answer, kind group.FaultKind, detail str
 	t.Helper()
 
 	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(detail), `\*`, ".*") + "$"
-	if !got.HasFault(kind) || !regexp.MustCompile(pattern).MatchString(got.DescribeFault()) {
+	if !got.HasFault(kind) || !regexp.MustCompile(pattern).MatchString(describeFault(got)) {
 		t.Errorf("got  %+v\nwant %s: %s", got.Fault, kind, detail)
 	}
+}
+
+// describeFault returns the detail of an answer's fault, and its place if that is known.
+func describeFault(a group.Answer) string {
+	if !a.Place.IsKnown() {
+		return a.Fault.Detail
+	}
+	return fmt.Sprintf("%s (%v)", a.Fault.Detail, a.Place)
 }

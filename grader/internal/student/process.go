@@ -75,7 +75,7 @@ func (p *Program) start(limits Limits) (*process, error) {
 
 func (p *process) wait() {
 	if err := p.cmd.Wait(); errors.Is(err, sandbox.ErrSetup) {
-		p.setupErr = err
+		p.setupErr = withOutput(err, p.stderr)
 	}
 	close(p.gone)
 

@@ -56,6 +56,18 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	return s.Print(w)
 }
 
+// WriteShard is WriteTerminal for one shard of a class, whose files are only an input for merging.
+func WriteShard(w io.Writer, c *Class, dir string) error {
+	s := &screen{}
+	s.Wrap("", c.headline())
+	s.concerns(c.concerns())
+
+	s.Gap()
+	s.Line("When all shards are graded, give their folders to grader merge. This one is:")
+	s.Paste("  " + dir)
+	return s.Print(w)
+}
+
 func (s *screen) concerns(all []concern) {
 	if len(all) > 0 {
 		s.Gap()

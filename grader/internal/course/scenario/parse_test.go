@@ -233,7 +233,8 @@ func checkNoGoError(t *testing.T, text string, faults []Fault) {
 // FuzzStepArguments puts a table or a text below each step, before and after each kind of When step.
 func FuzzStepArguments(f *testing.F) {
 	arguments := []string{
-		"", "|", "||", "| |\n| |", "| member |\n| m |", "| member | t |\n| m | 0 |", "| topic | partitions |\n| u | 1 |",
+		"", "|", "||", "| |\n| |", "| member |\n| m |",
+		"| member | t |\n| m | 0 |", "| topic | partitions |\n| u | 1 |",
 		`"""` + "\n" + `"""`, `"""` + "\n00 *2\n" + `"""`, "```hex\n| a |\n```", "| a |\n" + `"""` + "\n00\n" + `"""`,
 	}
 	all := Steps()

@@ -63,7 +63,7 @@ const maxProblems = 100
 // the answer passes every check.
 func (s Scenario) Problems(a group.Answer) []string {
 	if a.Fault != nil {
-		return []string{a.DescribeFault()}
+		return []string{a.Fault.Detail}
 	}
 
 	var problems []string

@@ -19,7 +19,7 @@ func Diff(want, got Answer) []string {
 	case Same(want, got):
 		return nil
 	case got.Fault != nil:
-		return []string{got.DescribeFault()}
+		return []string{got.Fault.Detail}
 
 	case want.Refusal != "":
 		return []string{

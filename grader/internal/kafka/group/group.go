@@ -5,7 +5,6 @@ package group
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -107,14 +106,6 @@ func (a Answer) HasCause(cause Cause) bool { return a.Fault != nil && a.Fault.Ca
 
 // IsLost reports whether the program crashed or timed out, so that its process is gone.
 func (a Answer) IsLost() bool { return a.HasFault(Exited) || a.HasFault(TimedOut) }
-
-// DescribeFault returns a sentence for the student about the answer's Fault, which must not be nil.
-func (a Answer) DescribeFault() string {
-	if !a.Place.IsKnown() {
-		return a.Fault.Detail
-	}
-	return fmt.Sprintf("%s (%v)", a.Fault.Detail, a.Place)
-}
 
 // ExceedsLimit reports whether the grader has measured that the program takes too much time or memory.
 func (a Answer) ExceedsLimit() bool {

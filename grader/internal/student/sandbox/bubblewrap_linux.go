@@ -28,7 +28,7 @@ func (s settings) bubblewrap(bwrap string) []string {
 	args := []string{
 		bwrap, "--unshare-all", "--die-with-parent", "--hostname", "sandbox",
 		"--unshare-user", "--uid", nobody, "--gid", nobody,
-		"--cap-drop", "ALL", "--seccomp", filterFD,
+		"--cap-drop", "ALL", "--seccomp", filterFD, "--json-status-fd", fmt.Sprint(statusFD),
 	}
 	args = append(args, inMemory(memoryHome)...)
 

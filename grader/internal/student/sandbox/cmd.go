@@ -13,6 +13,7 @@ import (
 type Cmd struct {
 	*exec.Cmd
 	spec      Spec
+	level     Level
 	workspace workspace // "" if the program needs none on the disk
 	killTree  func()    // set by Start
 	status    status
@@ -25,7 +26,7 @@ const WaitDelay = 200 * time.Millisecond
 
 // Command returns a command that runs the program in the sandbox.
 func (box *Sandbox) Command(p Spec, l Limits) *Cmd {
-	c := &Cmd{spec: p}
+	c := &Cmd{spec: p, level: box.Level}
 	dir, home := "/", memoryHome
 	if box.Level != Full {
 		c.workspace = newWorkspace(p.Temp)

@@ -23,7 +23,7 @@ func launch(argument string) {
 		name string
 		do   func() error
 	}{
-		{name: "closing the grader's files", do: closeFiles},
+		{name: "closing the grader's files", do: s.closeFiles},
 		{name: "changing the user", do: s.changeUser},
 		{name: "confining the program", do: s.confine},
 		{name: "ending with the supervisor", do: s.endWithParent},
@@ -41,10 +41,15 @@ func launch(argument string) {
 
 // closeFiles lets the program inherit its standard streams and nothing else. It does not use
 // close_range(2), which lacks the necessary flag before Linux 5.11.
-func closeFiles() error {
+func (s *settings) closeFiles() error {
+	lastKept := unix.Stderr
+	if s.Level == Full { // Bubblewrap writes to the status pipe, and closes it for the program.
+		lastKept = statusFD
+	}
+
 	open, err := os.ReadDir("/proc/self/fd")
 	for _, entry := range open {
-		if fd, _ := strconv.Atoi(entry.Name()); fd > unix.Stderr {
+		if fd, _ := strconv.Atoi(entry.Name()); fd > lastKept {
 			unix.CloseOnExec(fd)
 		}
 	}

@@ -5,16 +5,21 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"time"
 )
 
 // A program can print any text and exit with any status, so the helpers cannot use those to report
 // to the grader. They have a pipe of their own, which is closed when the launcher executes the
 // program. A helper writes either outOfMemoryStatus to it, or why the sandbox cannot be set up.
+// Bubblewrap adds lines of JSON, of which one has an exit code if it has started the program.
 const (
 	statusFD          = 3 // the first of exec.Cmd.ExtraFiles
 	outOfMemoryStatus = "out of memory"
 )
+
+// bubblewrapFailed is the exit status of bubblewrap after an error of its own.
+const bubblewrapFailed = 1
 
 // status is the grader's end of that pipe.
 type status struct {
@@ -51,12 +56,17 @@ func (c *Cmd) readStatus() error {
 	if err := c.status.pipe.SetReadDeadline(time.Now().Add(timeout)); err != nil {
 		return err
 	}
-	reported, err := io.ReadAll(io.LimitReader(c.status.pipe, maxBytes))
+	all, err := io.ReadAll(io.LimitReader(c.status.pipe, maxBytes))
+	reported := string(all)
+	hasRun := c.level != Full || strings.Contains(reported, `"exit-code"`)
+
 	switch {
-	case string(reported) == outOfMemoryStatus:
+	case strings.HasSuffix(reported, outOfMemoryStatus):
 		c.status.outOfMemory = true
-	case len(reported) > 0:
+	case reported != "" && !strings.HasPrefix(reported, "{"):
 		return fmt.Errorf("%w: %s", ErrSetup, reported)
+	case !hasRun && c.ProcessState.ExitCode() == bubblewrapFailed:
+		return fmt.Errorf("%w: bubblewrap has failed", ErrSetup)
 	case !errors.Is(err, os.ErrDeadlineExceeded):
 		return err
 	}

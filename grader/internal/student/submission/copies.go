@@ -35,7 +35,7 @@ func (s *Submission) checkCopies() error {
 	for _, name := range s.Files.Names() {
 		original := withoutSuffixes(name)
 		if other, ok := byOriginal[original]; ok && isInStarter(original) {
-			return noProgram("%s and %s look like two versions of one file. Keep only one, and call it %s",
+			return NoProgramf("%s and %s look like two versions of one file. Keep only one, and call it %s",
 				path.Join(s.Dir, other), name, original)
 		}
 		byOriginal[original] = name
@@ -72,7 +72,7 @@ func (s *Submission) neededFiles() map[string]bool {
 }
 
 func misnamed(file, correctName string) error {
-	return noProgram("%s is not read, because of its name. Call it %s", file, correctName)
+	return NoProgramf("%s is not read, because of its name. Call it %s", file, correctName)
 }
 
 func isInStarter(file string) bool {

@@ -52,7 +52,7 @@ func (r *reader) loadFolder(f *folder, language Language) (*Submission, error) {
 		return nil, err
 	}
 	if language == Go && s.Files.Size() > maxGoBytes {
-		return nil, noProgram("the Go files are larger than %d MiB together: submit only the program", maxGoBytes>>20)
+		return nil, NoProgramf("the Go files are larger than %d MiB together: submit only the program", maxGoBytes>>20)
 	}
 
 	s.Examples = s.Files[ExamplesFile]
@@ -75,9 +75,9 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 			s.unread = append(s.unread, inProgram)
 			continue
 		case len(s.Files) == maxFiles:
-			return noProgram("more than %d files: submit only the program", maxFiles)
+			return NoProgramf("more than %d files: submit only the program", maxFiles)
 		case f.folders[name] != nil:
-			return noProgram("%s is both a file and a folder: remove one of them", f.folders[name].path)
+			return NoProgramf("%s is both a file and a folder: remove one of them", f.folders[name].path)
 		}
 
 		content, err := r.read(f, name)
@@ -107,13 +107,13 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 func (r *reader) read(f *folder, name string) ([]byte, error) {
 	file := f.files[name]
 	if file.size > maxBytes-r.loaded {
-		return nil, noProgram("the files are larger than %d MiB together: submit only the program", maxBytes>>20)
+		return nil, NoProgramf("the files are larger than %d MiB together: submit only the program", maxBytes>>20)
 	}
 	r.loaded += file.size
 
 	content, err := file.read()
 	if err != nil {
-		return nil, noProgram("%s cannot be read: %v", path.Join(f.path, name), err)
+		return nil, NoProgramf("%s cannot be read: %v", path.Join(f.path, name), err)
 	}
 	return content, nil
 }

@@ -102,12 +102,12 @@ func (r *reader) skips(name string) bool { return IsJunk(name) || isHidden(name)
 func (r *reader) list(f *folder, root *os.Root, dir string) error {
 	entries, err := readDir(root, dir)
 	if err != nil {
-		return noProgram("%s cannot be read: %v", f.path, err)
+		return NoProgramf("%s cannot be read: %v", f.path, err)
 	}
 
 	r.quota.Entries -= len(entries)
 	if r.quota.Entries < 0 {
-		return noProgram("more than %d files and folders: submit only the program", maxEntries)
+		return NoProgramf("more than %d files and folders: submit only the program", maxEntries)
 	}
 
 	for _, entry := range entries {
@@ -219,5 +219,5 @@ func readEntry(name string, data io.ReaderAt, size int64, quota *archive.Quota) 
 }
 
 func cannotUnpack(f *folder, err error) error {
-	return noProgram("%s cannot be unpacked: %v. Hand in a new zip file with only your program", f.path, err)
+	return NoProgramf("%s cannot be unpacked: %v. Hand in a new zip file with only your program", f.path, err)
 }

@@ -46,7 +46,7 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	switch {
 	case len(s.programs) > 1:
 		a, b := s.programs[0], s.programs[1]
-		return nil, noProgram("there is more than one program: in %s (%v) and in %s (%v). "+
+		return nil, NoProgramf("there is more than one program: in %s (%v) and in %s (%v). "+
 			"Hand in only one: remove the source files of the other",
 			a.Dir, a.Language, b.Dir, b.Language)
 	case len(s.programs) == 1:
@@ -80,7 +80,7 @@ func (s *Submission) checkRunScript() error {
 	if isBinary(script) || !goCommand.Match(script) {
 		return nil
 	}
-	return noProgram("%s uses the go command, but the grader builds Go programs itself. Delete this file",
+	return NoProgramf("%s uses the go command, but the grader builds Go programs itself. Delete this file",
 		path.Join(s.Dir, Other.MainFile()))
 }
 
@@ -252,7 +252,7 @@ func (r *reader) openArchive(f *folder, name string) (*folder, error) {
 // languages in which f has a program.
 func (s *search) noteUnusable(f *folder, present []Language) {
 	if solution := f.folders["solution"]; solution != nil && f.isCourse() && s.unusable == nil {
-		s.unusable = noProgram("%s belongs to the course, and there is no other work. Put your program into %s",
+		s.unusable = NoProgramf("%s belongs to the course, and there is no other work. Put your program into %s",
 			solution.path, path.Join(f.path, starterFolder))
 	}
 
@@ -268,12 +268,12 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 		case !f.hasFile(name):
 			s.unusable = notRegular(path.Join(f.path, name))
 		case !isPresent:
-			s.unusable = noProgram("%s is not a program that can be started. %s",
+			s.unusable = NoProgramf("%s is not a program that can be started. %s",
 				path.Join(f.path, name), whatToHandIn)
 		}
 	}
 }
 
 func notRegular(file string) error {
-	return noProgram("%s is a link or a special file. Hand in the file itself", file)
+	return NoProgramf("%s is a link or a special file. Hand in the file itself", file)
 }

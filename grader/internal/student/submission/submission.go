@@ -67,13 +67,19 @@ type Submission struct {
 // NoProgram is the error of a submission that cannot be graded until the student acts: it
 // has no program or several, or cannot be read.
 type NoProgram struct {
-	Reason string // what is wrong and what to do; safe to print
+	// Reason says what is wrong and what to do. It is safe to print, and has the form of an error
+	// message. Sentence is the same as a sentence, in which a leading path keeps its case.
+	Reason, Sentence string
 }
 
 func (e *NoProgram) Error() string { return e.Reason }
 
-func noProgram(format string, args ...any) error {
-	return &NoProgram{Reason: text.EscapeLine(fmt.Sprintf(format, args...))}
+// NoProgramf returns a *NoProgram with a formatted reason. It escapes the arguments.
+func NoProgramf(format string, args ...any) error {
+	return &NoProgram{
+		Reason:   text.EscapeLine(fmt.Sprintf(format, args...)),
+		Sentence: text.EscapeLine(fmt.Sprintf(text.Capitalize(format), args...)) + ".",
+	}
 }
 
 // Read returns the program in the folder or archive at path. The error is a *NoProgram, unless path
@@ -93,7 +99,7 @@ func Read(path string) (*Submission, error) {
 	}
 
 	if errors.Is(err, errNoWork) {
-		return nil, noProgram("there is no program in %s. %s", filepath.ToSlash(filepath.Clean(path)), whatToHandIn)
+		return nil, NoProgramf("there is no program in %s. %s", filepath.ToSlash(filepath.Clean(path)), whatToHandIn)
 	}
 	return s, err
 }
@@ -131,7 +137,7 @@ func (r *reader) readPath(path string) (*Submission, error) {
 	}
 	if err := r.unpack(top, file, info.Size()); err != nil {
 		if errors.Is(err, archive.ErrFormat) && slices.Contains(workExtensions, filepath.Ext(path)) {
-			return nil, noProgram("%s is a single file. Name the folder of the whole program", top.path)
+			return nil, NoProgramf("%s is a single file. Name the folder of the whole program", top.path)
 		}
 		return nil, cannotUnpack(top, err)
 	}
@@ -148,7 +154,7 @@ func (s *Submission) RefuseScripts() error {
 	if s.Language != Other {
 		return nil
 	}
-	return noProgram("%s is a script or a binary. Without --allow-scripts, a class grades only source code: "+
+	return NoProgramf("%s is a script or a binary. Without --allow-scripts, a class grades only source code: "+
 		"a Go program, main.py, main.js or Main.java, with no file called run beside it",
 		path.Join(s.Dir, Other.MainFile()))
 }
