@@ -50,8 +50,11 @@ func (r *Report) annotations() []annotation {
 		}
 	default:
 		for _, test := range r.Failures() {
-			message := cmp.Or(test.MessageIn(r.Folder), test.Status+": "+test.Rule)
-			all = append(all, annotation{title: test.Name, message: message, place: test.Place})
+			if test.Status != NotRun {
+				message := cmp.Or(test.Message, test.Status+": "+test.Rule)
+				place := cmp.Or(test.FailsAt.In(r.Folder), test.Place)
+				all = append(all, annotation{title: test.Name, message: message, place: place})
+			}
 		}
 	}
 	if len(all) == 0 && r.Verdict != Pass {
@@ -83,7 +86,7 @@ func annotateProblem(p explain.Problem, folder string) annotation {
 	if p.Case == nil {
 		add("", p.Detail)
 		add("", p.Code)
-	} else if p.Case.Place.IsKnown() {
+	} else if p.Case.Outcome == explain.Crash || p.Case.Outcome == explain.Error {
 		a.place = p.Case.Place.In(folder)
 		add("", text.Capitalize(p.Case.Got))
 	}

@@ -115,6 +115,9 @@ func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string)
 	cmd := p.command(limits, compiling, append([]string{p.executable}, r.versionArgs...)...)
 	cmd.Stdout = &printed
 	failure, err := p.runBuild(ctx, cmd, limits.Build)
+	if errors.Is(err, sandbox.ErrSetup) { // The sandbox may lack only this runtime, so the next one is tried.
+		failure, err = err.Error(), nil
+	}
 
 	version = versionNumber.FindString(printed.String())
 	if failure != "" || version == "" {
