@@ -13,8 +13,8 @@ const internal = "muster/grader/internal/"
 
 // layers are the folders of internal/. Each may import only itself and those after it.
 var layers = []string{
-	"command", "handout", "class", "grading", "report", "explain", "course",
-	"gradertest", "student", "kafka", "cli", "text",
+	"command", "handout", "class", "cli", "grading", "report", "explain", "course",
+	"gradertest", "student", "kafka", "panics", "text",
 }
 
 // onlyUsers says which part of the repository may import a library.

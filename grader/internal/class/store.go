@@ -17,7 +17,7 @@ import (
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/class/summary"
-	"muster/grader/internal/cli"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
@@ -302,7 +302,7 @@ func saveReport(name string, write func(io.Writer, *report.Report) error, r *rep
 // save is report.Save for a writer that may panic. If it fails, no older file is left that
 // could be taken for the new one.
 func save[T any](name string, write func(io.Writer, T) error, v T) error {
-	err := cli.Try(func() error { return report.Save(name, write, v) })
+	err := panics.Try(func() error { return report.Save(name, write, v) })
 	if err != nil {
 		os.Remove(name)
 	}

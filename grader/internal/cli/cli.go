@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"muster/grader/internal/panics"
 	"muster/grader/internal/text"
 )
 
@@ -107,7 +108,7 @@ func (p App) Run(ctx context.Context, std Streams, args []string) (exitCode int)
 	std.Invocation.Grader = p.programCommand("grader")
 	std.Invocation.Lab = p.programCommand("lab")
 
-	err := Try(func() error { return p.run(ctx, std, args[0], args[1:]) })
+	err := panics.Try(func() error { return p.run(ctx, std, args[0], args[1:]) })
 	switch {
 	case err == nil, errors.Is(err, pflag.ErrHelp):
 		return ExitOK
@@ -151,17 +152,6 @@ func (p App) run(ctx context.Context, std Streams, name string, args []string) e
 		return fmt.Errorf("there is no command %q; %s help lists them", name, p.self())
 	}
 	return p.runCommand(ctx, std, p.Commands[i], args)
-}
-
-// Try calls f. A panic in it becomes an error with the stack trace, so that the caller
-// can go on.
-func Try(f func() error) (err error) {
-	defer func() {
-		if reason := recover(); reason != nil {
-			err = fmt.Errorf("this is a bug in the grader, please report it: %v\n\n%s", reason, debug.Stack())
-		}
-	}()
-	return f()
 }
 
 func (p App) printUsage(w io.Writer) error {

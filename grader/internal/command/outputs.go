@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 )
 
@@ -82,7 +83,7 @@ func (o *outputs) write(std cli.Streams, r *report.Report) error {
 	errs := []error{o.save(r), o.show(std.Out, shown, style)}
 	if o.github {
 		errs = append(errs,
-			cli.Try(func() error { return report.WriteGitHub(std.Out, shown) }),
+			panics.Try(func() error { return report.WriteGitHub(std.Out, shown) }),
 			report.Safely(shown, appendSummary))
 	}
 	return errors.Join(errs...)

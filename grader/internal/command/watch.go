@@ -16,6 +16,7 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 )
@@ -173,7 +174,7 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 				w.clear()
 			}
 			show := func() error { return write(w.std.Out, r, w.style()) }
-			if err := cli.Try(show); err != nil {
+			if err := panics.Try(show); err != nil {
 				fmt.Fprintln(w.std.Err, "grader watch:", err)
 			}
 		}

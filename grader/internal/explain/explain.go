@@ -14,12 +14,12 @@ import (
 	"iter"
 	"slices"
 
-	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/text"
 )
 
@@ -78,7 +78,7 @@ const (
 //
 // If explaining panics, Problems returns an error, and still at least the first failing case.
 func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing) (problems []Problem, err error) {
-	err = cli.Try(func() error {
+	err = panics.Try(func() error {
 		var drafts, unwritten []draft
 		for i, part := range parts {
 			part.target, part.session = target, target.newSession(part)

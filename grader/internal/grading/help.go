@@ -7,11 +7,11 @@ import (
 	"iter"
 	"slices"
 
-	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 )
 
@@ -30,14 +30,14 @@ func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, 
 	a.progress("looking for mistakes in")
 
 	if a.course.NotRun > 0 {
-		err = cli.Try(func() error {
+		err = panics.Try(func() error {
 			h.cases = a.drawFailures(ctx, results)
 			return nil
 		})
 		return h, err
 	}
 
-	err = cli.Try(func() (err error) {
+	err = panics.Try(func() (err error) {
 		h.examples, err = runExamples(ctx, a.target)
 		return err
 	})

@@ -9,10 +9,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 )
@@ -124,7 +124,7 @@ func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, rules ru
 	running, ctx := errgroup.WithContext(ctx)
 	for _, level := range levels {
 		running.Go(func() error {
-			return cli.Try(func() error { return a.runLevel(ctx, level, rules) })
+			return panics.Try(func() error { return a.runLevel(ctx, level, rules) })
 		})
 	}
 	return running.Wait()

@@ -1,17 +1,17 @@
 package report
 
 import (
-	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
+	"muster/grader/internal/panics"
 )
 
 // Safely calls write with r. If that panics or fails, it calls it again with a report that
 // has nothing to draw, so that a bug in a picture never loses a score. It returns the first
 // error all the same.
 func Safely(r *Report, write func(*Report) error) error {
-	err := cli.Try(func() error { return write(r) })
+	err := panics.Try(func() error { return write(r) })
 	if err != nil {
-		cli.Try(func() error { return write(r.withoutPictures()) })
+		panics.Try(func() error { return write(r.withoutPictures()) })
 	}
 	return err
 }
