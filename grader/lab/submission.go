@@ -1,12 +1,10 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"sync"
 	"time"
@@ -20,11 +18,7 @@ import (
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 	"muster/grader/lab/internal/live"
-	"muster/grader/lab/internal/wait"
 )
-
-// watchInterval is how often a submission is checked for changes.
-const watchInterval = time.Second
 
 // builtSubmission is a submission as a live.StudentLeader. It must be closed.
 type builtSubmission struct {
@@ -34,7 +28,7 @@ type builtSubmission struct {
 	assignors []string // with which it may be asked to lead
 	course    *course.Course
 	limits    student.Limits
-	files     submission.Files // as they were before the last build
+	snapshot  string // snapshot describes the files as they were before the last build.
 
 	watching     sync.WaitGroup
 	stopWatching context.CancelFunc
@@ -72,7 +66,7 @@ func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) 
 		return nil, err
 	}
 
-	s.hasChanged()
+	s.snapshot = s.watcher().Snapshot()
 	if s.failure = s.rebuild(ctx); ctx.Err() != nil {
 		s.close()
 		return nil, context.Cause(ctx)
@@ -85,9 +79,10 @@ func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) 
 func (s *builtSubmission) watch(ctx context.Context, onStatus func()) {
 	ctx, s.stopWatching = context.WithCancel(ctx)
 	s.watching.Go(func() {
-		for wait.For(ctx, watchInterval) == nil {
-			if !s.hasChanged() {
-				continue
+		for {
+			var err error
+			if s.snapshot, err = s.watcher().Wait(ctx, s.snapshot); err != nil {
+				return
 			}
 			s.setStatus(live.Status{Building: true, Text: "Building your program."})
 			onStatus()
@@ -100,15 +95,7 @@ func (s *builtSubmission) watch(ctx context.Context, onStatus func()) {
 	})
 }
 
-// hasChanged reports whether the files differ from those of the last call.
-func (s *builtSubmission) hasChanged() bool {
-	last := s.files
-	s.files = nil
-	if source, err := s.read(); err == nil { // the build reports the same error
-		s.files = source.Files
-	}
-	return !maps.EqualFunc(last, s.files, bytes.Equal)
-}
+func (s *builtSubmission) watcher() submission.Watcher { return submission.Watcher{Named: s.named} }
 
 // read returns the program's source. It finds the folder anew, since the student may have created one.
 func (s *builtSubmission) read() (*submission.Submission, error) {

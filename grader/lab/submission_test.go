@@ -67,7 +67,7 @@ func TestProgramChanges(t *testing.T) {
 	if got.Leads || got.Building || !want.MatchString(out.String()) {
 		t.Errorf("after a compile error: %+v\n%s", got, &out)
 	}
-	if s.hasChanged() {
+	if s.watcher().Snapshot() != s.snapshot {
 		t.Error("the program would be built again, although it has not changed")
 	}
 }

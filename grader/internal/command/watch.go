@@ -4,12 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
-	"io/fs"
 	"os"
-	"path/filepath"
-	"strings"
-	"time"
 
 	"github.com/spf13/pflag"
 
@@ -73,13 +68,13 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		w.Tracing = explain.TraceAll
 	}
 	keys := cli.NewKeyboard(os.Stdin)
-	watched := watchedFiles{named: named, course: []string{course.Features, course.Golden}, page: w.page}
+	watcher := submission.Watcher{Named: named, Others: []string{course.Features, course.Golden}, Ignored: w.page}
 
 	for ctx.Err() == nil {
 		unchanged, stop := context.WithCancel(ctx)
-		files := watched.list()
+		snapshot := watcher.Snapshot()
 		go func() {
-			watched.waitForChange(unchanged, files)
+			_, _ = watcher.Wait(unchanged, snapshot)
 			stop()
 		}()
 
@@ -180,54 +175,4 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 		}
 	}
 	return false
-}
-
-const lookEvery = 100 * time.Millisecond
-
-// watchedFiles are the files in some folders and below them. Hidden ones are left out, because many
-// editors keep their own files there.
-type watchedFiles struct {
-	named  string   // named is the submission that the user has named, or "" for all starter folders.
-	course []string // course has the folders of the course.
-	page   string   // The grader writes this file, which must not start the next run.
-}
-
-// waitForChange returns when the files are no longer those in the list, or when ctx ends. It
-// polls, because many network drives and containers do not report changes.
-func (w watchedFiles) waitForChange(ctx context.Context, list string) {
-	for ctx.Err() == nil && w.list() == list {
-		time.Sleep(lookEvery)
-	}
-}
-
-// list returns the names, sizes and times of the files.
-func (w watchedFiles) list() string {
-	dirs := []string{w.named}
-	if w.named == "" { // The student may create another starter at any time.
-		dirs = submission.StarterFolders()
-	}
-
-	var list strings.Builder
-	for _, dir := range append(dirs, w.course...) {
-		w.listFolder(&list, dir)
-	}
-	return list.String()
-}
-
-func (w watchedFiles) listFolder(list io.Writer, dir string) {
-	fs.WalkDir(os.DirFS(dir), ".", func(path string, entry fs.DirEntry, err error) error {
-		if err != nil { // it has just been deleted
-			return nil
-		}
-		if path != "." && strings.HasPrefix(entry.Name(), ".") {
-			if entry.IsDir() {
-				return fs.SkipDir
-			}
-			return nil
-		}
-		if info, err := entry.Info(); err == nil && !entry.IsDir() && entry.Name() != filepath.Base(w.page) {
-			fmt.Fprintln(list, dir, path, info.Size(), info.ModTime())
-		}
-		return nil
-	})
 }
