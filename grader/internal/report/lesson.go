@@ -1,7 +1,6 @@
 package report
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"html/template"
@@ -9,7 +8,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -17,7 +15,10 @@ import (
 	"muster/grader/internal/explain"
 
 	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/extension"
+	extensionast "github.com/yuin/goldmark/extension/ast"
+	goldmarktext "github.com/yuin/goldmark/text"
 )
 
 // lesson is a section of the exercise, without the sections inside it.
@@ -28,10 +29,8 @@ type lesson struct {
 	link    string // see explain.LessonLink
 }
 
-var (
-	headingMark  = regexp.MustCompile(`(?m)^#+ `)
-	markdownLink = regexp.MustCompile(`\[([^\]]+)\]\([^)]+\)`)
-)
+// markdownConverter parses and renders the exercise, which has tables.
+var markdownConverter = goldmark.New(goldmark.WithExtensions(extension.Table))
 
 // lessonsOf returns the sections of an exercise. A page has them all, so that its links work
 // wherever it is sent.
@@ -43,27 +42,47 @@ func lessonsOf(exercise course.Exercise) []lesson {
 	return lessons
 }
 
-func sections(page, source string) []lesson {
-	source = strings.ReplaceAll(source, "\r\n", "\n")
+// sections converts a page of Markdown to HTML, and cuts it at its headings. It drops what stands
+// before the first heading.
+func sections(page, markdown string) []lesson {
+	source := []byte(strings.ReplaceAll(markdown, "\r\n", "\n"))
+	document := markdownConverter.Parser().Parse(goldmarktext.NewReader(source))
+	adaptToPage(document)
 
 	var lessons []lesson
-	for _, section := range headingMark.Split(source, -1)[1:] {
-		heading, content, _ := strings.Cut(section, "\n")
-		link := explain.LessonLink(page + "#" + heading)
-		_, anchor, _ := strings.Cut(link, "#")
-		lessons = append(lessons, lesson{Heading: heading, Anchor: anchor, Text: toHTML(content), link: link})
+	for block := document.FirstChild(); block != nil; block = block.NextSibling() {
+		if block.Kind() == ast.KindHeading {
+			heading := string(block.Lines().Value(source))
+			link := explain.LessonLink(page + "#" + heading)
+			_, anchor, _ := strings.Cut(link, "#")
+			lessons = append(lessons, lesson{Heading: heading, Anchor: anchor, link: link})
+		} else if len(lessons) > 0 {
+			var html strings.Builder
+			_ = markdownConverter.Renderer().Render(&html, source, block) // Writing to memory cannot fail.
+			lessons[len(lessons)-1].Text += template.HTML(html.String())
+		}
 	}
 	return lessons
 }
 
-// toHTML converts Markdown. Links become plain text, since a page has no files beside it.
-func toHTML(markdown string) template.HTML {
-	markdown = markdownLink.ReplaceAllString(markdown, "$1")
+// adaptToPage replaces each link below a node by its text, since a page has no files beside it. It
+// also marks the header cells of tables for screen readers.
+func adaptToPage(parent ast.Node) {
+	for node := parent.FirstChild(); node != nil; {
+		next := node.NextSibling()
+		adaptToPage(node)
 
-	var out bytes.Buffer
-	converter := goldmark.New(goldmark.WithExtensions(extension.Table))
-	_ = converter.Convert([]byte(markdown), &out) // writing to a buffer cannot fail
-	return template.HTML(strings.ReplaceAll(out.String(), "<th>", `<th scope="col">`))
+		switch {
+		case node.Kind() == ast.KindLink, node.Kind() == ast.KindImage:
+			for node.HasChildren() {
+				parent.InsertBefore(parent, node, node.FirstChild())
+			}
+			parent.RemoveChild(parent, node)
+		case parent.Kind() == extensionast.KindTableHeader:
+			node.SetAttributeString("scope", "col")
+		}
+		node = next
+	}
 }
 
 // findLesson returns the section that the Lesson of a problem names, or nil.

@@ -39,3 +39,19 @@ func TestPageLinksToExercise(t *testing.T) {
 		t.Error("there is no link")
 	}
 }
+
+// Only Markdown's own headings and links count, and not what looks like them in code.
+func TestSections(t *testing.T) {
+	const page = "Title\n=====\n\n```python\n# a comment\nf[0](x)\n```\n\n" +
+		"## Next\n\nSee [*this* page](a.md).\n\n| a |\n|---|\n| 1 |\n"
+
+	got := sections("README.md", page)
+	if len(got) != 2 || got[0].Anchor != "title" || got[1].Heading != "Next" {
+		t.Fatalf("the sections are %+v", got)
+	}
+	for _, want := range []string{"# a comment\nf[0](x)", "<p>See <em>this</em> page.</p>", `<th scope="col">a`} {
+		if all := string(got[0].Text + got[1].Text); !strings.Contains(all, want) {
+			t.Errorf("%q is not in %q", want, all)
+		}
+	}
+}
