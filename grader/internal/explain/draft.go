@@ -277,7 +277,7 @@ func isSameFault(a, b group.Answer) bool {
 func caseDetail(c *counterexample.Case, m mistake.Mistake) string {
 	req := c.Request
 	switch {
-	case m.IsAboutShares() && len(req.Topics) == 1 && len(req.Members) > 1 && req.SubscribeAlike():
+	case m.AboutShares && len(req.Topics) == 1 && len(req.Members) > 1 && req.SubscribeAlike():
 		n, members := int(req.Topics[0].Partitions), len(req.Members)
 		return fmt.Sprintf("Here %d members share %s: each gets %d, and the remainder is %d.",
 			members, text.Count(n, "partition"), n/members, n%members)

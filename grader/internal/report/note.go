@@ -78,7 +78,7 @@ func (n *note) list(title string, items []string) {
 	n.WriteString("\n")
 }
 
-// failingTests names the first failing tests of each rule that has a file to look at.
+// failingTests names the first failing tests of each rule that is not hidden.
 func (n *note) failingTests() []string {
 	const maxPerRule = 5 // keeps the note short enough for a comment
 
@@ -86,7 +86,7 @@ func (n *note) failingTests() []string {
 	for _, rule := range n.report.rules() {
 		var failing []string
 		for _, test := range rule.WithResult(false) {
-			if test.Place.IsKnown() && !test.Bonus && test.Status != NotRun && n.report.isWritten(rule) {
+			if !rule.Hidden && !test.Bonus && test.Status != NotRun && n.report.isWritten(rule) {
 				failing = append(failing, fmt.Sprintf("%s (%s)", test.Name, test.Place))
 			}
 		}

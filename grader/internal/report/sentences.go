@@ -81,9 +81,11 @@ func (r *Report) TestsPassedInWords() string {
 	}
 
 	passed := map[course.Kind]int{}
-	for _, test := range r.Tests {
-		if !test.Bonus && test.Place.IsKnown() {
-			passed[test.Kind]++
+	for _, rule := range r.rules() {
+		for _, test := range rule.Tests {
+			if !test.Bonus && !rule.Hidden {
+				passed[test.Kind]++
+			}
 		}
 	}
 

@@ -43,6 +43,10 @@ type Mistake struct {
 	// Symptom says that the title names an effect, such as a crash, and not its cause.
 	Symptom bool
 
+	// AboutShares says that the mistake is in how one topic is cut into ranges. The explanation then
+	// works out the correct shares.
+	AboutShares bool
+
 	// Plain says that the mistake shows in the plainest groups; see plainMatch.
 	Plain bool
 
@@ -127,9 +131,6 @@ func (m Mistake) SmallCase() *counterexample.Case {
 	}
 	return cases.Wrong().Clearest()
 }
-
-// IsAboutShares reports whether the mistake is in how one topic is cut into ranges.
-func (m Mistake) IsAboutShares() bool { return m.Lesson == cuttingHeading }
 
 // is reports whether id names this mistake or its family.
 func (m Mistake) is(id string) bool { return id == m.ID || id == m.Family }
