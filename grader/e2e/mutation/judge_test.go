@@ -148,6 +148,6 @@ func (c changedLine) isAboutNumbers() bool {
 
 // show returns a request with both answers.
 func show(c *counterexample.Case) string {
-	x := explain.NewCounterexample(c)
+	x := explain.NewDrawing(c)
 	return fmt.Sprintf("%s\n      want: %s\n      got:  %s", x.Request, x.Expected, x.Got)
 }

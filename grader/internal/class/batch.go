@@ -25,8 +25,8 @@ import (
 
 // Batch grades a part of a class, several uploads at a time.
 type Batch struct {
-	Part  Part
-	Store Store
+	Manifest Manifest
+	Store    Store
 
 	// GradeOne grades the upload at path. If something failed that does not affect the score,
 	// it returns both a report and the error.
@@ -52,14 +52,14 @@ type Result struct {
 // as finished. It returns an error if ctx ends or a record cannot be stored; the records so
 // far stay in the store. The caller must hold the store's lock.
 func (b Batch) Grade(ctx context.Context) error {
-	if err := b.Store.begin(b.Part); err != nil {
+	if err := b.Store.begin(b.Manifest); err != nil {
 		return err
 	}
 
 	running, runningCtx := errgroup.WithContext(ctx)
 	running.SetLimit(cmp.Or(b.Jobs, runtime.GOMAXPROCS(0)))
 	var mu sync.Mutex // for Done
-	for _, u := range b.Part.Uploads {
+	for _, u := range b.Manifest.Uploads {
 		if runningCtx.Err() != nil {
 			break
 		}
@@ -80,16 +80,16 @@ func (b Batch) Grade(ctx context.Context) error {
 	if err := cmp.Or(running.Wait(), ctx.Err()); err != nil {
 		return err
 	}
-	return b.Store.finish(b.Part)
+	return b.Store.finish(b.Manifest)
 }
 
 // grade stores the record of one upload. The error is that of ctx or of the store.
 func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
-	r, err := b.Store.read(b.Part, u.Name)
+	r, err := b.Store.read(b.Manifest, u.Name)
 	isCurrent := err == nil && b.isCurrent(u, r)
 	if !isCurrent {
 		r = b.newRecord(ctx, u)
-		r.Key = b.Part.Keys[u.Name]
+		r.Key = b.Manifest.Keys[u.Name]
 	}
 	if ctx.Err() != nil {
 		return Result{}, ctx.Err()
@@ -97,12 +97,12 @@ func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 
 	// An old record is written too, since its pages may have to disclose less now.
 	result := Result{Name: u.Name, Report: r.Report, Old: isCurrent}
-	return result, b.Store.write(b.Part, u.Name, r)
+	return result, b.Store.write(b.Manifest, u.Name, r)
 }
 
 // isCurrent reports whether the stored record of an upload can stand for a new grading.
 func (b Batch) isCurrent(u export.Upload, r record) bool {
-	if b.Fresh || b.Part.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
+	if b.Fresh || b.Manifest.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
 		return false
 	}
 	return r.Work == nil || r.Runtime == b.Runtime(r.Work.Language)

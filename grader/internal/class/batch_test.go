@@ -54,7 +54,7 @@ func TestOnlyChangesAreGraded(t *testing.T) {
 		terms := Terms{Grader: step.build, Course: step.course, Seed: SeedSum(step.seed), Disclose: report.Full}
 		graded := ""
 		run(t, Batch{
-			Part:     NewPart(all, Whole, terms, step.settings),
+			Manifest: NewManifest(all, Whole, terms, step.settings),
 			Store:    store,
 			GradeOne: fakeGrade,
 			Fresh:    step.fresh,
@@ -104,12 +104,12 @@ func TestStoppedAndContinued(t *testing.T) {
 	b.Done = func(Result) { stop() }
 	wantError(t, b.Grade(ctx), "canceled")
 
-	if _, err := b.Store.read(b.Part, "s0"); err != nil {
+	if _, err := b.Store.read(b.Manifest, "s0"); err != nil {
 		t.Error("the result from before is lost:", err)
 	}
-	_, err := b.Store.read(b.Part, "s1")
+	_, err := b.Store.read(b.Manifest, "s1")
 	wantError(t, err, "grade it again")
-	_, err = ReadParts([]string{b.Store.Dir}, usualTerms.Grader)
+	_, err = ReadManifests([]string{b.Store.Dir}, usualTerms.Grader)
 	wantError(t, err, "is not finished")
 
 	wantSameFiles(t, run(t, b), run(t, fakeBatch(t, class, Whole)))
@@ -145,7 +145,7 @@ func TestFolderWithOtherFiles(t *testing.T) {
 	}
 }
 
-// Parts of one class have the same seed.
+// Manifests of one class have the same seed.
 func TestNeighbours(t *testing.T) {
 	dir := tree{"part-1/seed.txt": "7", "notes/a.txt": ""}.Write(t, t.TempDir())
 	want := []string{filepath.Join(dir, "part-2"), filepath.Join(dir, "part-1")}
@@ -173,7 +173,7 @@ func TestRecordOfOtherWork(t *testing.T) {
 	files := gradertest.ReadTree(t, run(t, b))
 	tree{"submissions/s1.json": files["submissions/s0.json"]}.Write(t, b.Store.Dir)
 
-	_, err := b.Store.Summarize(b.Part)
+	_, err := b.Store.Summarize(b.Manifest)
 	wantError(t, err, "does not belong to this run")
 }
 
@@ -186,7 +186,7 @@ func TestFilesThatCannotBeWritten(t *testing.T) {
 	}
 	wantError(t, b.Grade(t.Context()), "s1.json")
 
-	r, err := b.Store.read(b.Part, "s0")
+	r, err := b.Store.read(b.Manifest, "s0")
 	if err != nil || r.Verdict != report.Pass || !strings.Contains(r.GraderError, "s0.html") {
 		t.Errorf("without a page, the record is %+v, %v", r, err)
 	}
@@ -196,7 +196,7 @@ func TestFilesThatCannotBeWritten(t *testing.T) {
 func TestDisclose(t *testing.T) {
 	b := fakeBatch(t, fakeClass(t, 2), Whole)
 	for _, d := range []report.Disclosure{report.Full, report.Counts} {
-		b.Part.Disclose = d
+		b.Manifest.Disclose = d
 		files := gradertest.ReadTree(t, run(t, b))
 
 		isFull := d == report.Full
@@ -213,11 +213,11 @@ func TestPageWithoutPictures(t *testing.T) {
 	cannotBeDrawn := &explain.Bytes{Hex: []string{"00"}, Fields: []wire.Field{{Offset: -1, Length: 1}}}
 	r := report.New("ann")
 	r.Verdict = report.Fail
-	r.Problems = []explain.Problem{{Case: &explain.Counterexample{Request: request, Bytes: cannotBeDrawn}}}
+	r.Problems = []explain.Problem{{Case: &explain.Drawing{Request: request, Bytes: cannotBeDrawn}}}
 
 	store := Store{Dir: t.TempDir()}
 	tree{"submissions/ann.html": "an old page"}.Write(t, store.Dir)
-	inFull := Part{Terms: Terms{Disclose: report.Full}}
+	inFull := Manifest{Terms: Terms{Disclose: report.Full}}
 	if err := store.write(inFull, "ann", record{Document: r.Document()}); err != nil {
 		t.Fatal(err)
 	}
@@ -225,7 +225,7 @@ func TestPageWithoutPictures(t *testing.T) {
 	if page := gradertest.ReadFile(t, store.studentFile("ann", ".html")); !strings.Contains(page, request) {
 		t.Errorf("the page lacks the case:\n%s", page)
 	}
-	if saved, err := store.read(Part{}, "ann"); err != nil || saved.GraderError == "" {
+	if saved, err := store.read(Manifest{}, "ann"); err != nil || saved.GraderError == "" {
 		t.Errorf("the instructor is not told; error %v", err)
 	}
 }

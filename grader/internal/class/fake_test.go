@@ -127,7 +127,7 @@ var usualTerms = Terms{Grader: "build", Course: "course", Seed: SeedSum(7), Disc
 // fakeBatch returns a batch that grades a shard of an export into a new store.
 func fakeBatch(t testing.TB, path string, shard Shard) Batch {
 	return Batch{
-		Part:     NewPart(roster(t, path), shard, usualTerms, ""),
+		Manifest: NewManifest(roster(t, path), shard, usualTerms, ""),
 		Store:    Store{Dir: t.TempDir()},
 		GradeOne: fakeGrade,
 		Done:     func(Result) {},
@@ -140,7 +140,7 @@ func run(t testing.TB, b Batch) string {
 	if err := b.Grade(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Store.Summarize(b.Part); err != nil {
+	if _, err := b.Store.Summarize(b.Manifest); err != nil {
 		t.Fatal(err)
 	}
 	return b.Store.Dir

@@ -17,7 +17,7 @@ var noTime = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // saveFeedback packs the students' pages under the names that their platform expects, and notes
 // in the summary who is left out. Only Canvas and Moodle take such a file.
-func (s Store) saveFeedback(p Part, class *summary.Class) error {
+func (s Store) saveFeedback(p Manifest, class *summary.Class) error {
 	if p.Shard != Whole || p.Platform != export.Canvas && p.Platform != export.Moodle {
 		return nil
 	}

@@ -8,40 +8,40 @@ import (
 	"strings"
 )
 
-// storedPart is a part and where its records are.
-type storedPart struct {
-	Part
+// storedManifest is a part and where its records are.
+type storedManifest struct {
+	Manifest
 	store Store
 }
 
-func (p storedPart) String() string { return fmt.Sprintf("part %v in %s", p.Shard, p.store.Dir) }
+func (p storedManifest) String() string { return fmt.Sprintf("part %v in %s", p.Shard, p.store.Dir) }
 
-// Parts are the parts of one class, each exactly once and complete.
-type Parts []storedPart
+// Manifests are the parts of one class, each exactly once and complete.
+type Manifests []storedManifest
 
-// ReadParts returns the parts in some folders, which the build of Muster with that checksum must
+// ReadManifests returns the parts in some folders, which the build of Muster with that checksum must
 // have graded.
-func ReadParts(dirs []string, build string) (Parts, error) {
-	parts, err := readParts(dirs)
+func ReadManifests(dirs []string, build string) (Manifests, error) {
+	manifests, err := readManifests(dirs)
 	if err != nil {
 		return nil, err
 	}
 
-	for _, p := range parts {
+	for _, p := range manifests {
 		if p.Grader != build {
 			return nil, fmt.Errorf("%v was graded by another build of Muster: grade and merge with the same one", p)
 		}
 	}
-	return parts, checkParts(parts)
+	return manifests, checkManifests(manifests)
 }
 
 // Whole returns the part that has the whole class.
-func (parts Parts) Whole() Part {
-	whole := parts[0].Part
+func (manifests Manifests) Whole() Manifest {
+	whole := manifests[0].Manifest
 	whole.Shard = Whole
 	whole.Uploads = nil
 	whole.Keys = map[string]string{}
-	for _, p := range parts {
+	for _, p := range manifests {
 		whole.Uploads = append(whole.Uploads, p.Uploads...)
 		maps.Copy(whole.Keys, p.Keys)
 	}
@@ -49,31 +49,31 @@ func (parts Parts) Whole() Part {
 	return whole
 }
 
-func readParts(dirs []string) ([]storedPart, error) {
-	var parts []storedPart
+func readManifests(dirs []string) ([]storedManifest, error) {
+	var manifests []storedManifest
 	for _, dir := range dirs {
 		store := Store{Dir: dir}
-		names := store.partFiles()
+		names := store.manifestFiles()
 		if len(names) == 0 {
 			return nil, fmt.Errorf("%s has no results of grader class: name the --out folder of each part", dir)
 		}
 
 		for _, name := range names {
-			p := storedPart{store: store}
-			if err := readJSON(store.path(name), &p.Part); err != nil || !p.Shard.isValid() {
+			p := storedManifest{store: store}
+			if err := readJSON(store.path(name), &p.Manifest); err != nil || !p.Shard.isValid() {
 				return nil, fmt.Errorf("%s cannot be read: grade that part again", store.path(name))
 			}
-			parts = append(parts, p)
+			manifests = append(manifests, p)
 		}
 	}
-	return parts, nil
+	return manifests, nil
 }
 
-func checkParts(parts []storedPart) error {
-	first := parts[0]
-	found := map[Shard]storedPart{}
-	for _, p := range parts {
-		if difference := p.differenceFrom(first.Part); difference != "" {
+func checkManifests(manifests []storedManifest) error {
+	first := manifests[0]
+	found := map[Shard]storedManifest{}
+	for _, p := range manifests {
+		if difference := p.differenceFrom(first.Manifest); difference != "" {
 			return fmt.Errorf("%v and %v %s", first, p, difference)
 		}
 		if other, isDoubled := found[p.Shard]; isDoubled {
@@ -100,7 +100,7 @@ func checkParts(parts []storedPart) error {
 }
 
 // differenceFrom returns the rest of a sentence on why two parts do not fit, or "".
-func (p Part) differenceFrom(other Part) string {
+func (p Manifest) differenceFrom(other Manifest) string {
 	switch {
 	case p.Shard.Count != other.Shard.Count:
 		return "divide the class differently: use the same N in --shard I/N"
@@ -118,12 +118,12 @@ func (p Part) differenceFrom(other Part) string {
 
 // checkComplete reads each record and drops it. Copying reads it again, so that the records
 // of a large class need not fit into memory.
-func (p storedPart) checkComplete() error {
+func (p storedManifest) checkComplete() error {
 	if !p.Finished {
 		return fmt.Errorf("%v is not finished: run its command again to continue it", p)
 	}
 	for _, u := range p.Uploads {
-		if _, err := p.store.read(p.Part, u.Name); err != nil {
+		if _, err := p.store.read(p.Manifest, u.Name); err != nil {
 			return err
 		}
 	}
@@ -132,15 +132,15 @@ func (p storedPart) checkComplete() error {
 
 // Merge copies the records of the parts into s, as if one run had graded them all. The caller must
 // hold the lock of s.
-func (s Store) Merge(parts Parts) error {
-	whole := parts.Whole()
+func (s Store) Merge(manifests Manifests) error {
+	whole := manifests.Whole()
 	if s.HasOtherSeed(whole) {
 		return fmt.Errorf("%s has results of another seed: grade the parts with that one in %s, "+
 			"or choose another folder with --out", s.Dir, SeedVariable)
 	}
 
 	// The seed may have been kept back when the parts were collected. Merging does not need it.
-	seed, err := parts[0].store.readSeed()
+	seed, err := manifests[0].store.readSeed()
 	switch {
 	case err == nil:
 		if err := s.KeepSeed(seed); err != nil {
@@ -153,9 +153,9 @@ func (s Store) Merge(parts Parts) error {
 	if err := s.begin(whole); err != nil {
 		return err
 	}
-	for _, p := range parts {
+	for _, p := range manifests {
 		for _, u := range p.Uploads {
-			r, err := p.store.read(p.Part, u.Name)
+			r, err := p.store.read(p.Manifest, u.Name)
 			if err != nil {
 				return err
 			}

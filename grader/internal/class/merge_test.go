@@ -20,12 +20,12 @@ func TestMerge(t *testing.T) {
 		}
 
 		for _, into := range []Store{{Dir: t.TempDir()}, {Dir: dirs[0]}} {
-			parts, err := ReadParts(dirs, usualTerms.Grader)
+			manifests, err := ReadManifests(dirs, usualTerms.Grader)
 			if err == nil {
-				err = into.Merge(parts)
+				err = into.Merge(manifests)
 			}
 			if err == nil {
-				_, err = into.Summarize(parts.Whole())
+				_, err = into.Summarize(manifests.Whole())
 			}
 			if err != nil {
 				t.Fatal(err)
@@ -38,13 +38,13 @@ func TestMerge(t *testing.T) {
 func TestMergeKeepsSeedsApart(t *testing.T) {
 	class := fakeClass(t, 2)
 	other := fakeBatch(t, class, Whole)
-	other.Part.Seed = SeedSum(8)
+	other.Manifest.Seed = SeedSum(8)
 
-	parts, err := ReadParts([]string{run(t, fakeBatch(t, class, Whole))}, usualTerms.Grader)
+	manifests, err := ReadManifests([]string{run(t, fakeBatch(t, class, Whole))}, usualTerms.Grader)
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantError(t, Store{Dir: run(t, other)}.Merge(parts), "another seed")
+	wantError(t, Store{Dir: run(t, other)}.Merge(manifests), "another seed")
 }
 
 func TestShardsKeepApart(t *testing.T) {
@@ -67,7 +67,7 @@ func TestMergeRefuses(t *testing.T) {
 		terms := usualTerms
 		change(&terms)
 		b := fakeBatch(t, class, second)
-		b.Part = NewPart(all, second, terms, "")
+		b.Manifest = NewManifest(all, second, terms, "")
 		return run(t, b)
 	}
 	damaged := func(files tree) string { return files.Write(t, run(t, fakeBatch(t, class, second))) }
@@ -90,7 +90,7 @@ func TestMergeRefuses(t *testing.T) {
 		"belong to this run":    {first, damaged(tree{"submissions/s1.json": ofAnother})},
 		"grade that part again": {first, damaged(tree{"part-2-of-2.json": `null`})},
 	} {
-		_, err := ReadParts(dirs, usualTerms.Grader)
+		_, err := ReadManifests(dirs, usualTerms.Grader)
 		wantError(t, err, want)
 	}
 }

@@ -30,8 +30,8 @@ func (s Store) ChooseSeed(shard Shard) (uint64, error) {
 }
 
 // HasOtherSeed reports whether the store has results that were graded with another seed than a part.
-func (s Store) HasOtherSeed(p Part) bool {
-	earlier, ok := s.earlierPart()
+func (s Store) HasOtherSeed(p Manifest) bool {
+	earlier, ok := s.earlierManifest()
 	return ok && earlier.Seed != p.Seed
 }
 

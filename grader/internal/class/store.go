@@ -28,7 +28,7 @@ import (
 //	class.html, class.csv, class.json, gradebook.csv, feedback.zip
 //	seed.txt
 //	history.json            a gradebook.History
-//	part-1-of-1.json        a Part
+//	part-1-of-1.json        a Manifest
 //	submissions/NAME.json   a record
 //	submissions/NAME.html   the student's page
 //	submissions/NAME.md     the student's note
@@ -51,7 +51,7 @@ const (
 type record struct {
 	report.Document
 
-	Key         string `json:"key"`                   // see Part.Keys
+	Key         string `json:"key"`                   // see Manifest.Keys
 	Runtime     string `json:"runtime,omitempty"`     // see Batch.Runtime
 	GraderError string `json:"graderError,omitempty"` // what went wrong in the grader
 }
@@ -75,11 +75,11 @@ func (s Store) Replaces(file string) bool {
 	})
 }
 
-func partFile(index, count any) string { return fmt.Sprintf("part-%v-of-%v.json", index, count) }
+func manifestFile(index, count any) string { return fmt.Sprintf("part-%v-of-%v.json", index, count) }
 
-// partFiles returns the names of the parts in the store.
-func (s Store) partFiles() []string {
-	names, _ := fs.Glob(os.DirFS(s.Dir), partFile("*", "*")) // the pattern is valid
+// manifestFiles returns the names of the parts in the store.
+func (s Store) manifestFiles() []string {
+	names, _ := fs.Glob(os.DirFS(s.Dir), manifestFile("*", "*")) // the pattern is valid
 	return names
 }
 
@@ -106,7 +106,7 @@ func (s Store) Lock() (unlock func(), err error) {
 // Admit prepares the store for a part, with a gradebook to fill in or nil. A store is for one
 // assignment of one class, so Admit returns an error if it has results of another. The caller must
 // hold the lock.
-func (s *Store) Admit(p Part, book *gradebook.Book) error {
+func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	const advice = "Give each assignment and section a folder of its own, with --out"
 
 	var history gradebook.History
@@ -123,7 +123,7 @@ func (s *Store) Admit(p Part, book *gradebook.Book) error {
 
 	// The gradebook knows best, since an export may have only the late work. One more student can
 	// change everybody in a shard.
-	earlier, ok := s.earlierPart()
+	earlier, ok := s.earlierManifest()
 	canCompare := ok && len(history.Scores) == 0 && earlier.Shard == Whole && p.Shard == Whole
 	if canCompare && !export.IsSameClass(earlier.Names(), p.Names()) {
 		return fmt.Errorf("%s has other results: they are of other students than this export. %s", s.Dir, advice)
@@ -131,16 +131,16 @@ func (s *Store) Admit(p Part, book *gradebook.Book) error {
 	return nil
 }
 
-// earlierPart returns the part of the last run, if there is one that can be read.
-func (s Store) earlierPart() (p Part, ok bool) {
-	names := s.partFiles()
+// earlierManifest returns the part of the last run, if there is one that can be read.
+func (s Store) earlierManifest() (p Manifest, ok bool) {
+	names := s.manifestFiles()
 	ok = len(names) > 0 && readJSON(s.path(names[0]), &p) == nil
 	return p, ok
 }
 
 // foreignFile returns a file that a run would replace or remove although Muster has not written it, or "".
 func (s Store) foreignFile() string {
-	isNew := s.partFiles() == nil
+	isNew := s.manifestFiles() == nil
 
 	entries, _ := os.ReadDir(s.path(summary.StudentsFolder))
 	for _, entry := range entries {
@@ -172,8 +172,8 @@ func isStudentFile(entry fs.DirEntry) bool {
 
 // CheckShard returns an error if grading a shard into the store would delete the results of others.
 func (s Store) CheckShard(shard Shard) error {
-	for _, name := range s.partFiles() {
-		if shard != Whole && name != partFile(shard.Index, shard.Count) {
+	for _, name := range s.manifestFiles() {
+		if shard != Whole && name != manifestFile(shard.Index, shard.Count) {
 			return fmt.Errorf("%s has the results of another part (%s): give each part its own --out", s.Dir, name)
 		}
 	}
@@ -193,11 +193,11 @@ func (s Store) Neighbours() []string {
 
 // begin notes that a part is not finished, and removes what earlier runs have written and this one
 // does not need. Nobody can then take an old gradebook or an old page for a new one.
-func (s Store) begin(p Part) error {
+func (s Store) begin(p Manifest) error {
 	old := s.oldFiles(p) // while the earlier part is still there
 
 	p.Finished = false
-	if err := s.writePart(p); err != nil {
+	if err := s.writeManifest(p); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(s.path(summary.StudentsFolder), 0o777); err != nil {
@@ -216,11 +216,11 @@ func (s Store) begin(p Part) error {
 // one is compared with it. So do the files of a student whose record belongs to the part. Once a
 // gradebook has been filled, the files of students who are not in the export stay too, since their
 // scores do, unless the seed changes.
-func (s Store) oldFiles(p Part) []string {
+func (s Store) oldFiles(p Manifest) []string {
 	old, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
 	old = append(old, classFiles...)
-	for _, name := range s.partFiles() {
-		if name != partFile(p.Shard.Index, p.Shard.Count) {
+	for _, name := range s.manifestFiles() {
+		if name != manifestFile(p.Shard.Index, p.Shard.Count) {
 			old = append(old, name)
 		}
 	}
@@ -245,18 +245,18 @@ func (s Store) oldFiles(p Part) []string {
 	return old
 }
 
-func (s Store) finish(p Part) error {
+func (s Store) finish(p Manifest) error {
 	p.Finished = true
-	return s.writePart(p)
+	return s.writeManifest(p)
 }
 
-func (s Store) writePart(p Part) error {
-	return report.Save(s.path(partFile(p.Shard.Index, p.Shard.Count)), text.WriteJSON, p)
+func (s Store) writeManifest(p Manifest) error {
+	return report.Save(s.path(manifestFile(p.Shard.Index, p.Shard.Count)), text.WriteJSON, p)
 }
 
 // read returns the record of an upload of a part. It returns an error if that is missing or
 // damaged, or is about other work, another course or seed, or from another build of Muster.
-func (s Store) read(p Part, name string) (record, error) {
+func (s Store) read(p Manifest, name string) (record, error) {
 	var r record
 	err := readJSON(s.studentFile(name, ".json"), &r)
 	if err == nil && (r.Report == nil || r.Key != p.Keys[name]) {
@@ -278,7 +278,7 @@ func readJSON(file string, v any) error {
 
 // write stores a record, with a page and a note for the student. If one of those fails, the
 // record says so.
-func (s Store) write(p Part, name string, r record) error {
+func (s Store) write(p Manifest, name string, r record) error {
 	shown := *r.Disclosed(p.Disclose)
 	shown.InClass, shown.Exercise = true, p.Exercise
 	if s.book != nil && r.Of > 0 {
@@ -311,7 +311,7 @@ func save[T any](name string, write func(io.Writer, T) error, v T) error {
 
 // Summarize sums up the records of a part, and writes the files of the class. If one file fails,
 // the others are still written.
-func (s Store) Summarize(p Part) (*summary.Class, error) {
+func (s Store) Summarize(p Manifest) (*summary.Class, error) {
 	class := summary.New()
 	class.Skipped = p.Skipped
 

@@ -35,7 +35,7 @@ func TestSubprocessTrouble(t *testing.T) {
 	run(t, b)
 
 	for name, want := range tests {
-		r, err := b.Store.read(b.Part, name)
+		r, err := b.Store.read(b.Manifest, name)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -105,11 +105,11 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 func checkLessons(c *course.Course) error {
 	const advice = `correct the link; the heading "One topic" is written #one-topic`
 
-	var faults []scenario.Fault
+	var diagnostics []scenario.Diagnostic
 	check := func(file, link string) {
 		if err := report.CheckLesson(link); err != nil {
 			problem := "its link leads nowhere: " + err.Error()
-			faults = append(faults, scenario.Fault{File: file, Problem: problem, Advice: advice})
+			diagnostics = append(diagnostics, scenario.Diagnostic{File: file, Problem: problem, Advice: advice})
 		}
 	}
 	for _, level := range c.Levels {
@@ -121,10 +121,10 @@ func checkLessons(c *course.Course) error {
 		}
 	}
 
-	if faults == nil {
+	if diagnostics == nil {
 		return nil
 	}
-	return &scenario.FaultyFiles{Faults: faults}
+	return &scenario.FaultyFiles{Diagnostics: diagnostics}
 }
 
 // printScores prints what a program scores that makes one mistake in the most usual way.

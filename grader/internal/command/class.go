@@ -114,7 +114,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	}
 
 	progress.Update("grading the first submissions")
-	counter := classProgress{log: std.Err, line: progress, total: len(batch.Part.Uploads), began: time.Now()}
+	counter := classProgress{log: std.Err, line: progress, total: len(batch.Manifest.Uploads), began: time.Now()}
 	batch.Done = counter.show
 	batch.Runtime = c.runtimes(ctx)
 	err = batch.Grade(ctx)
@@ -126,7 +126,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	case err != nil:
 		return err
 	}
-	return c.summarize(std.Out, batch.Part)
+	return c.summarize(std.Out, batch.Manifest)
 }
 
 func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
@@ -197,14 +197,14 @@ func (c *classCommand) newBatch(
 		Disclose: c.disclose,
 	}
 
-	part := class.NewPart(all, c.shard, terms, fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded)))
-	part.SetCourse(loaded)
-	if err := c.admit(part, book); err != nil {
+	manifest := class.NewManifest(all, c.shard, terms, fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded)))
+	manifest.SetCourse(loaded)
+	if err := c.admit(manifest, book); err != nil {
 		return class.Batch{}, err
 	}
 
 	batch := class.Batch{
-		Part:     part,
+		Manifest: manifest,
 		Store:    c.store,
 		GradeOne: grade.Grade,
 		Jobs:     int(c.jobs),
@@ -214,11 +214,11 @@ func (c *classCommand) newBatch(
 }
 
 // admit returns an error if the folder of results is another class's, or has another seed.
-func (c *classCommand) admit(part class.Part, book *gradebook.Book) error {
-	if err := c.store.Admit(part, book); err != nil {
+func (c *classCommand) admit(manifest class.Manifest, book *gradebook.Book) error {
+	if err := c.store.Admit(manifest, book); err != nil {
 		return err
 	}
-	if c.store.HasOtherSeed(part) && !c.fresh {
+	if c.store.HasOtherSeed(manifest) && !c.fresh {
 		return fmt.Errorf("%s has results of another seed. To go on with it, give the same one, or leave out --seed "+
 			"and %s. To replace that seed and all results, add --fresh; or choose another folder with --out",
 			c.store.Dir, class.SeedVariable)

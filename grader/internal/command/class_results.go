@@ -53,14 +53,14 @@ func (c *classResults) openGradebook(roster export.Roster) (*gradebook.Book, err
 
 // summarize writes and prints the summary of a class. A wrong or unusable submission is a
 // result like any other, but it is an error if the grader's trouble has cost a score.
-func (c *classResults) summarize(w io.Writer, part class.Part) error {
-	result, err := c.store.Summarize(part)
+func (c *classResults) summarize(w io.Writer, manifest class.Manifest) error {
+	result, err := c.store.Summarize(manifest)
 	if err != nil {
 		return err
 	}
 
 	write := summary.WriteTerminal
-	if part.Shard != class.Whole {
+	if manifest.Shard != class.Whole {
 		write = summary.WriteShard
 	}
 	if err := write(w, result, c.store.Dir); err != nil {

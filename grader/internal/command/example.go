@@ -43,13 +43,13 @@ func runExample(_ context.Context, std cli.Streams, _ []string) error {
 		return err
 	}
 
-	examples, faults := scenario.ParseExamples(file, content)
-	if len(faults) > 0 {
-		if faults[0].Advice == scenario.StepsAdvice { // An instructor has make, but a student may not.
+	examples, diagnostics := scenario.ParseExamples(file, content)
+	if len(diagnostics) > 0 {
+		if diagnostics[0].Advice == scenario.StepsAdvice { // An instructor has make, but a student may not.
 			withoutFolder := text.Invocation{Make: std.Invocation.Make, Grader: std.Invocation.Grader}
-			faults[0].Advice = "see every step with an example: " + withoutFolder.Command("steps")
+			diagnostics[0].Advice = "see every step with an example: " + withoutFolder.Command("steps")
 		}
-		fmt.Fprintf(std.Out, "Your examples cannot be used yet:\n  %s\n", text.Escape(faults[0].Error()))
+		fmt.Fprintf(std.Out, "Your examples cannot be used yet:\n  %s\n", text.Escape(diagnostics[0].Error()))
 		return cli.ErrWrong
 	}
 

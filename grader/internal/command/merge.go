@@ -34,11 +34,11 @@ func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) er
 	if err != nil {
 		return err
 	}
-	parts, err := class.ReadParts(dirs, build)
+	manifests, err := class.ReadManifests(dirs, build)
 	if err != nil {
 		return err
 	}
-	whole := parts.Whole()
+	whole := manifests.Whole()
 	book, err := m.openGradebook(whole.Roster)
 	if err != nil {
 		return err
@@ -52,7 +52,7 @@ func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) er
 	if err := m.store.Admit(whole, book); err != nil {
 		return err
 	}
-	if err := m.store.Merge(parts); err != nil {
+	if err := m.store.Merge(manifests); err != nil {
 		return err
 	}
 

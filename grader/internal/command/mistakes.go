@@ -42,7 +42,7 @@ func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 
 		explained := explain.Describe(m)
 		if c := m.SmallCase(); c != nil {
-			explained.Case = explain.NewCounterexample(c)
+			explained.Case = explain.NewDrawing(c)
 		}
 		if err := report.WriteMistake(std.Out, explained, cli.StyleFor(std.Out)); err != nil {
 			return err

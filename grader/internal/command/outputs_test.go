@@ -25,7 +25,7 @@ func wrongReport() *report.Report {
 		ID:     "astray",
 		Title:  "You go astray",
 		Lesson: explain.LessonLink("Your task"),
-		Case:   &explain.Counterexample{Request: "{}", Expected: "right", Got: "SECRET"},
+		Case:   &explain.Drawing{Request: "{}", Expected: "right", Got: "SECRET"},
 	}}
 	return r
 }

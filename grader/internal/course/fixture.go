@@ -21,7 +21,7 @@ const ExpectedSuffix = ".golden"
 // pattern. Each .bin must have its .golden, which must say what the bytes say.
 func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	if l.goldenErr != nil {
-		l.fault(all.File, all.Line, l.goldenErr.Error(), "if you do not want these tests, delete them")
+		l.reject(all.File, all.Line, l.goldenErr.Error(), "if you do not want these tests, delete them")
 		return nil
 	}
 	l.course.Golden = l.golden.dir
@@ -30,7 +30,7 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	descriptions, _ := fs.Glob(l.golden, strings.TrimSuffix(pattern, ".bin")+ExpectedSuffix)
 	for _, name := range descriptions {
 		if !slices.Contains(messages, strings.TrimSuffix(name, ExpectedSuffix)+".bin") {
-			l.fault(path.Join(l.golden.name, name), 0, "there is no .bin file of this name",
+			l.reject(path.Join(l.golden.name, name), 0, "there is no .bin file of this name",
 				"delete it, or put the .bin file back")
 		}
 	}
@@ -45,7 +45,7 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 
 		req, err := readFixture(l.golden, stem)
 		if err != nil {
-			l.fault(test.File, 0, err.Error(), "run: make golden")
+			l.reject(test.File, 0, err.Error(), "run: make golden")
 			return nil
 		}
 		test.Name = stem
@@ -54,7 +54,7 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	}
 
 	if tests == nil {
-		l.fault(all.File, all.Line, fmt.Sprintf("%s has no subscription that matches %q", l.golden.dir, pattern),
+		l.reject(all.File, all.Line, fmt.Sprintf("%s has no subscription that matches %q", l.golden.dir, pattern),
 			"correct the pattern, or delete the scenario")
 	}
 	return tests
@@ -102,7 +102,7 @@ func (l *loader) checkHiddenFixtures() {
 		if use, isPublic := public[string(test.Published.Request.Metadata)]; isPublic {
 			problem := fmt.Sprintf("the hidden rule %s uses these bytes, but students would get them, "+
 				"because the public rule %s", rule.File, use)
-			l.fault(test.File, 0, problem, `keep them and their .golden file only in golden/hidden, `+
+			l.reject(test.File, 0, problem, `keep them and their .golden file only in golden/hidden, `+
 				`and write "golden/hidden/*.bin" in the hidden rule`)
 		}
 	}

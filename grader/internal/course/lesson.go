@@ -63,7 +63,7 @@ func (l *loader) takeLesson(feature *scenario.Feature) string {
 	link := strings.Join(links, " ")
 	isHandedOut := IsWebLink(link) || strings.HasPrefix(path.Clean(link), exerciseFolder)
 	if !isHandedOut || strings.ContainsAny(link, " \t[") {
-		l.fault(feature.File, feature.Line,
+		l.reject(feature.File, feature.Line,
 			fmt.Sprintf("%s needs one link that students can follow, not %q", readLabel, link),
 			"write a web address, or a line such as: Read: starter/README.md#one-topic")
 	}

@@ -19,7 +19,7 @@ var (
 func (l *loader) addLevel(folder string) *Level {
 	_, id := splitNumber(folder)
 	if slices.ContainsFunc(l.course.Levels, func(other *Level) bool { return other.ID == id }) {
-		l.fault(path.Join(l.features.name, folder), 0, "there is already a level called "+id,
+		l.reject(path.Join(l.features.name, folder), 0, "there is already a level called "+id,
 			"rename one of the folders")
 	}
 
@@ -32,7 +32,7 @@ func (l *loader) addLevel(folder string) *Level {
 func (l *loader) describeLevel(level *Level, file string, text []byte) {
 	title := heading.FindSubmatch(text)
 	if title == nil {
-		l.fault(file, 1, "this file gives its level no title", "begin it with a line such as: # Assign by range")
+		l.reject(file, 1, "this file gives its level no title", "begin it with a line such as: # Assign by range")
 		return
 	}
 	level.File = file
@@ -50,7 +50,7 @@ func (l *loader) describeLevel(level *Level, file string, text []byte) {
 	// Reports show the link as from the folder above features, where students work.
 	level.Lesson = path.Join(featuresFolder, path.Base(path.Dir(file)), level.Lesson)
 	if !strings.HasPrefix(level.Lesson, exerciseFolder) {
-		l.fault(file, 0, "the link leads to "+level.Lesson+", which students do not get",
+		l.reject(file, 0, "the link leads to "+level.Lesson+", which students do not get",
 			"link to a file in ../../starter, or to a web address")
 	}
 }

@@ -59,12 +59,12 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 	}
 	l.checkMistakeTags()
 	l.checkHiddenFixtures()
-	if len(l.faults) == 0 && l.course.Points() == 0 {
-		l.fault(features.name, 0, "no rule here is worth any points",
+	if len(l.diagnostics) == 0 && l.course.Points() == 0 {
+		l.reject(features.name, 0, "no rule here is worth any points",
 			"add a .feature file to the folder of a level, with @points:10 above its Feature")
 	}
-	if len(l.faults) > 0 {
-		return nil, &scenario.FaultyFiles{Faults: l.faults}
+	if len(l.diagnostics) > 0 {
+		return nil, &scenario.FaultyFiles{Diagnostics: l.diagnostics}
 	}
 
 	c := l.course.filter(func(*Rule, *Test) bool { return true }) // a folder without rules is no level
@@ -86,13 +86,13 @@ type loader struct {
 	goldenErr   error // why there is no golden
 	mistakes    KnownMistakes
 	mistakeTags []placedTag
-	faults      []scenario.Fault
+	diagnostics []scenario.Diagnostic
 }
 
-func (l *loader) fault(file string, line int, problem, advice string) {
-	fault := scenario.Fault{File: file, Line: line, Problem: problem, Advice: advice}
-	if !slices.Contains(l.faults, fault) { // the rows of an outline share their tags
-		l.faults = append(l.faults, fault)
+func (l *loader) reject(file string, line int, problem, advice string) {
+	diagnostic := scenario.Diagnostic{File: file, Line: line, Problem: problem, Advice: advice}
+	if !slices.Contains(l.diagnostics, diagnostic) { // the rows of an outline share their tags
+		l.diagnostics = append(l.diagnostics, diagnostic)
 	}
 }
 
@@ -124,11 +124,11 @@ func (l *loader) readFiles() error {
 			l.describeLevel(levelOf(folder), shown, text)
 		case path.Ext(name) != ".feature":
 			if path.Ext(name) != ".md" && featureLine.Match(text) {
-				l.fault(shown, 1, "this file has a Feature, but its name does not end in .feature",
+				l.reject(shown, 1, "this file has a Feature, but its name does not end in .feature",
 					"rename it, or move it out of this folder")
 			}
 		case !isInFolder:
-			l.fault(shown, 1, "this file is in no level", "move it into the folder of a level, such as 2-range")
+			l.reject(shown, 1, "this file is in no level", "move it into the folder of a level, such as 2-range")
 		default:
 			l.addRule(levelOf(folder), shown, text)
 		}

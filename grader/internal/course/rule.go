@@ -15,15 +15,15 @@ import (
 
 // addRule reads a feature file, and adds its rule to a level.
 func (l *loader) addRule(level *Level, file string, text []byte) {
-	feature, faults := scenario.ParseFeature(file, text)
-	if len(faults) > 0 {
-		l.faults = append(l.faults, faults...)
+	feature, diagnostics := scenario.ParseFeature(file, text)
+	if len(diagnostics) > 0 {
+		l.diagnostics = append(l.diagnostics, diagnostics...)
 		return
 	}
 
 	hasSameName := func(other *Rule) bool { return other.Name == feature.Name }
 	if feature.Name == "" || slices.ContainsFunc(level.Rules, hasSameName) {
-		l.fault(file, feature.Line, fmt.Sprintf("the name %q does not tell this rule from the others", feature.Name),
+		l.reject(file, feature.Line, fmt.Sprintf("the name %q does not tell this rule from the others", feature.Name),
 			"write a name of its own after Feature:")
 	}
 	l.checkTags(feature)

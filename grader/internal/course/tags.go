@@ -74,17 +74,17 @@ func (l *loader) checkTag(file string, tag scenario.Tag, aboveFeature bool) {
 
 	switch {
 	case !isKnown && number.MatchString(value):
-		l.fault(file, tag.Line, tag.Name+" has a number, but gives no points",
+		l.reject(file, tag.Line, tag.Name+" has a number, but gives no points",
 			fmt.Sprintf("write %s:%s for points, or %s-%[2]s for a tag of your own", pointsTag, value, name))
 	case !isKnown: // the instructor's own
 	case name == "@level-points":
-		l.fault(file, tag.Line, "a level has no points of its own: it is worth the sum of its rules",
+		l.reject(file, tag.Line, "a level has no points of its own: it is worth the sum of its rules",
 			"delete this tag, and write @points:N above the Feature of each file")
 	case name != known.name || hasValue != (known.example != ""):
-		l.fault(file, tag.Line, fmt.Sprintf("there is no tag %s; it looks like %s", tag.Name, known.name),
+		l.reject(file, tag.Line, fmt.Sprintf("there is no tag %s; it looks like %s", tag.Name, known.name),
 			"write it like "+known.name+known.example+", or choose a name that is less similar")
 	case known.wholeFile && !aboveFeature:
-		l.fault(file, tag.Line, name+" is about a whole file, not about a scenario",
+		l.reject(file, tag.Line, name+" is about a whole file, not about a scenario",
 			"move it above Feature, or move the scenario to a file of its own")
 	case name == mistakeTag:
 		l.mistakeTags = append(l.mistakeTags, placedTag{Tag: tag, file: file})
@@ -110,16 +110,16 @@ func (l *loader) points(feature scenario.Feature) int {
 		switch {
 		case !isPoints: // checkTag has refused it
 		case err != nil || n < 0 || n > maxPoints:
-			l.fault(feature.File, tag.Line, fmt.Sprintf("%q is not a number of points", value),
+			l.reject(feature.File, tag.Line, fmt.Sprintf("%q is not a number of points", value),
 				fmt.Sprintf("write a whole number from 0 to %d, such as @points:5", maxPoints))
 		case tags > 1:
-			l.fault(feature.File, tag.Line, "there is already a tag for the points", "delete one of them")
+			l.reject(feature.File, tag.Line, "there is already a tag for the points", "delete one of them")
 		}
 		points = n
 	}
 
 	if tags == 0 {
-		l.fault(feature.File, feature.Line, "this rule does not say what it is worth",
+		l.reject(feature.File, feature.Line, "this rule does not say what it is worth",
 			"write a line such as @points:5 above Feature, or @points:0 if it does not count")
 	}
 	return points

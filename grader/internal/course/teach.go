@@ -60,7 +60,7 @@ func (l *loader) readMistakes(feature scenario.Feature) (hiddenHint string) {
 	isHidden := hasTag(feature, hiddenTag)
 	read := func(line int, tags []scenario.Tag, p paragraphs) {
 		if p.title != "" && isHidden {
-			l.fault(feature.File, line, "a hidden rule cannot name a mistake, since only its result comes back",
+			l.reject(feature.File, line, "a hidden rule cannot name a mistake, since only its result comes back",
 				"write a "+hintLabel+" below Feature, or move the scenario to a file that is not hidden")
 		} else if p.title != "" {
 			l.addMistake(feature.File, line, tags, p)
@@ -70,14 +70,14 @@ func (l *loader) readMistakes(feature scenario.Feature) (hiddenHint string) {
 	top := splitDescription(feature.Description)
 	read(feature.Line, feature.Tags, top)
 	if top.hint != "" && top.title == "" && !isHidden {
-		l.fault(feature.File, feature.Line, "only a hidden rule has a hint of its own", "move it below a Scenario line")
+		l.reject(feature.File, feature.Line, "only a hidden rule has a hint of its own", "move it below a Scenario line")
 	}
 
 	for _, s := range feature.Scenarios {
 		p := splitDescription(s.Description)
 		read(s.DescribedAt, s.OwnTags, p)
 		if p.hint != "" && p.title == "" && isHidden {
-			l.fault(feature.File, s.DescribedAt, "nobody would see the hint of a hidden scenario",
+			l.reject(feature.File, s.DescribedAt, "nobody would see the hint of a hidden scenario",
 				"move it below the Feature line")
 		}
 	}
@@ -97,14 +97,14 @@ func (l *loader) addMistake(file string, line int, tags []scenario.Tag, p paragr
 		}
 	}
 	if len(ids) != 1 || !mistakeID.MatchString(ids[0]) {
-		l.fault(file, line, "this mistake needs one id that Muster does not have already",
+		l.reject(file, line, "this mistake needs one id that Muster does not have already",
 			"write a tag such as @mistake:dots-replaced above this line, with small letters, digits and hyphens")
 		return
 	}
 
 	m := Mistake{ID: ids[0], Title: strings.TrimSuffix(p.title, "."), Hint: p.hint}
 	if other, ok := l.course.Mistakes[m.ID]; ok && other != m {
-		l.fault(file, line, fmt.Sprintf("the mistake %q has another text elsewhere", m.ID),
+		l.reject(file, line, fmt.Sprintf("the mistake %q has another text elsewhere", m.ID),
 			"keep only the tag here, or choose another id")
 	}
 	l.course.Mistakes[m.ID] = m
@@ -115,7 +115,7 @@ func (l *loader) checkMistakeTags() {
 	for _, tag := range l.mistakeTags {
 		id := strings.TrimPrefix(tag.Name, mistakeTag+":")
 		if _, isOwn := l.course.Mistakes[id]; !isOwn && !slices.Contains(l.mistakes.Catchable, id) {
-			l.fault(tag.file, tag.Line, fmt.Sprintf("there is no mistake %q that a scenario can catch", id),
+			l.reject(tag.file, tag.Line, fmt.Sprintf("there is no mistake %q that a scenario can catch", id),
 				"see the ids with: make mistakes\nor name a new one below the Scenario line:\n"+
 					titleLabel+" You ...\n"+hintLabel+" ...")
 		}

@@ -175,7 +175,7 @@ func (d draft) problem(ctx context.Context) Problem {
 	p.Task = d.part.Task
 	p.Detail = d.Detail
 	p.Code = d.code
-	p.Symptom = d.Symptom || d.Breaks != reference.NoRule // a broken rule does not say why
+	p.Symptom = d.Symptom || d.Breaks != reference.NoInvariant // a broken rule does not say why
 	p.Distinct = d.Exact
 	p.Explains = len(d.cases)
 	p.Of = len(d.part.worthExplaining().Wrong())
@@ -184,7 +184,7 @@ func (d draft) problem(ctx context.Context) Problem {
 	if c == nil {
 		return p
 	}
-	p.Case = NewCounterexample(c)
+	p.Case = NewDrawing(c)
 	printed := d.part.target.Printed(ctx, d.part.session.limits, c.Request)
 	if c.Got.Fault == nil || c.Got.Fault.Quote != printed {
 		p.Case.Printed = printed
@@ -282,7 +282,7 @@ func caseDetail(c *counterexample.Case, m mistake.Mistake) string {
 		return fmt.Sprintf("Here %d members share %s: each gets %d, and the remainder is %d.",
 			members, text.Count(n, "partition"), n/members, n%members)
 	case req.Op.HasManyAnswers() && c.Got.Assignment != nil:
-		_, how := reference.BrokenRule(req, c.Got)
+		_, how := reference.BrokenInvariant(req, c.Got)
 		return text.Capitalize(how) + "."
 	case req.Op == group.Lead && c.Expected.Refusal != "":
 		return "If the bytes of one member are invalid, the whole answer is an error."

@@ -152,7 +152,7 @@ func fallbackProblems(parts []Part) []Problem {
 					ID:     mistake.Unknown,
 					Title:  mistake.Named(mistake.Unknown).Title,
 					Lesson: rule.Lesson,
-					Case:   plainCounterexample(c),
+					Case:   plainDrawing(c),
 				}}
 			}
 		}

@@ -16,7 +16,7 @@ import (
 
 // asDrawn returns the group that a reader takes from a picture. It has only the
 // subscriptions and generations from the request, since those are words.
-func asDrawn(x *Counterexample) group.Request {
+func asDrawn(x *Drawing) group.Request {
 	sent := x.Origin.Request
 	req := group.Request{Op: sent.Op}
 	for _, strip := range x.Strips {
@@ -63,7 +63,7 @@ func TestProgramFailsOnTheCaseAsItIsDrawn(t *testing.T) {
 		}
 
 		for _, c := range wrong {
-			x := NewCounterexample(counterexample.Shrink(t.Context(), program, c, (*counterexample.Case).Wrong))
+			x := NewDrawing(counterexample.Shrink(t.Context(), program, c, (*counterexample.Case).Wrong))
 			if req := asDrawn(x); reference.Judge(req, program.Answer(req)) == nil {
 				t.Errorf("the program is right about the picture of %s", x.Request)
 			}

@@ -43,7 +43,7 @@ type Problem struct {
 	Explains int `json:"explains"` // how many wrong answers it can be a reason for
 	Of       int `json:"of"`       // how many wrong answers to its kind of request were examined
 
-	Case *Counterexample `json:"case"` // the simplest case in which the problem shows, or nil
+	Case *Drawing `json:"case"` // the simplest case in which the problem shows, or nil
 
 	// Only the first problem has a worked answer and a trace.
 	Worked []string     `json:"worked,omitempty"` // the way to the correct answer to Case, or to a first example

@@ -129,10 +129,10 @@ func runExamples(ctx context.Context, t explain.Target) ([]report.TestResult, er
 	if t.Built == nil || t.Built.Examples == nil {
 		return nil, nil
 	}
-	examples, faults := scenario.ParseExamples(student.ExamplesFile, t.Built.Examples)
-	if len(faults) > 0 {
-		file := &course.Test{Kind: exampleKind, File: student.ExamplesFile, Line: max(1, faults[0].Line)}
-		return []report.TestResult{notRun(file, text.Escape(faults[0].Problem))}, nil
+	examples, diagnostics := scenario.ParseExamples(student.ExamplesFile, t.Built.Examples)
+	if len(diagnostics) > 0 {
+		file := &course.Test{Kind: exampleKind, File: student.ExamplesFile, Line: max(1, diagnostics[0].Line)}
+		return []report.TestResult{notRun(file, text.Escape(diagnostics[0].Problem))}, nil
 	}
 
 	leader := t.Start(t.Limits)

@@ -23,7 +23,7 @@ type help struct {
 }
 
 // drawings has the counterexample of each test that failed.
-type drawings map[*testResult]*explain.Counterexample
+type drawings map[*testResult]*explain.Drawing
 
 // explain finds out what the student should do next, from the visible rules.
 func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, err error) {
@@ -186,7 +186,7 @@ func (a *attempt) drawFailures(ctx context.Context, results []*levelResult) draw
 
 			last := test.lastAnswer()
 			c := counterexample.New(last.request, last.Answer)
-			cases[test] = explain.NewCounterexample(c)
+			cases[test] = explain.NewDrawing(c)
 			if len(cases) <= maxPrinted {
 				cases[test].Printed = a.target.Printed(ctx, a.Limits, c.Request)
 			}

@@ -12,7 +12,7 @@ import (
 // caseView is a counterexample laid out in rows and fields, which the terminal and the
 // page both draw.
 type caseView struct {
-	explain.Counterexample
+	explain.Drawing
 	ExpectedLabel string
 	GotLabel      string
 	Input         []string // the lines that the program got, if its author knows them
@@ -20,12 +20,12 @@ type caseView struct {
 }
 
 // newCaseView returns nil if there is no case.
-func newCaseView(c *explain.Counterexample, folder string) *caseView {
+func newCaseView(c *explain.Drawing, folder string) *caseView {
 	if c == nil {
 		return nil
 	}
 
-	v := &caseView{Counterexample: *c, ExpectedLabel: "expected", GotLabel: "yours", folder: folder}
+	v := &caseView{Drawing: *c, ExpectedLabel: "expected", GotLabel: "yours", folder: folder}
 	if c.OneOf {
 		v.ExpectedLabel = "could be"
 	}
@@ -33,7 +33,7 @@ func newCaseView(c *explain.Counterexample, folder string) *caseView {
 }
 
 // caseOf is like newCaseView, and adds the requests unless a starter has read them for the student.
-func (r *Report) caseOf(c *explain.Counterexample) *caseView {
+func (r *Report) caseOf(c *explain.Drawing) *caseView {
 	v := newCaseView(c, r.Folder)
 	if v != nil && !r.UsesStarter {
 		v.Input = strings.Split(strings.TrimSpace(c.Earlier+"\n"+c.Request), "\n")

@@ -29,7 +29,7 @@ func TestFieldViews(t *testing.T) {
 
 		var hex []string
 		marks := 0
-		for _, v := range newCaseView(&explain.Counterexample{Bytes: &b}, "").Fields() {
+		for _, v := range newCaseView(&explain.Drawing{Bytes: &b}, "").Fields() {
 			if v.Wrong {
 				marks++
 				if len(hex) != b.Mark || v.Path == "name" {

@@ -23,7 +23,7 @@ func (r *Report) withoutPictures() *Report {
 	plain.Problems = withoutCases(r.Problems)
 	for i, p := range r.Problems {
 		if c := p.Case; c != nil {
-			plain.Problems[i].Case = &explain.Counterexample{
+			plain.Problems[i].Case = &explain.Drawing{
 				Earlier:  c.Earlier,
 				Request:  c.Request,
 				Expected: c.Expected,

@@ -49,7 +49,7 @@ func WriteHTML(w io.Writer, r *Report) error {
 
 // CaseHTML draws a case for another page that uses StyleSheet. It leaves out what belongs to
 // one program: what that printed.
-func CaseHTML(c *explain.Counterexample) (template.HTML, error) {
+func CaseHTML(c *explain.Drawing) (template.HTML, error) {
 	view := newCaseView(c, "")
 	view.Printed = ""
 

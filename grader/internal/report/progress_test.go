@@ -40,7 +40,7 @@ func TestRulesWonAndLost(t *testing.T) {
 
 func TestCommentLocatesACrash(t *testing.T) {
 	r := withRules(".")
-	crashing := &explain.Counterexample{Outcome: explain.Crash, Place: text.Place{File: "assign.py", Line: 7}}
+	crashing := &explain.Drawing{Outcome: explain.Crash, Place: text.Place{File: "assign.py", Line: 7}}
 	r.Problems = []explain.Problem{{Rule: "A", Title: "It crashes", Symptom: true, Case: crashing}}
 
 	for level, want := range map[Disclosure]string{

@@ -190,8 +190,8 @@ type TestResult struct {
 
 	// Source and Case are there if the test failed in a run of only some tests: the
 	// steps of the scenario, and the request with both answers.
-	Source string                  `json:"source,omitempty"`
-	Case   *explain.Counterexample `json:"case,omitempty"`
+	Source string           `json:"source,omitempty"`
+	Case   *explain.Drawing `json:"case,omitempty"`
 }
 
 // MessageIn returns the Message, and below it a line with FailsAt. folder is the program's folder.

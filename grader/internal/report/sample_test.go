@@ -97,8 +97,8 @@ func sharing(topic group.Topic, ids ...string) group.Request {
 	return req
 }
 
-func drawn(req group.Request, got group.Answer) *explain.Counterexample {
-	return explain.NewCounterexample(counterexample.New(req, got))
+func drawn(req group.Request, got group.Answer) *explain.Drawing {
+	return explain.NewDrawing(counterexample.New(req, got))
 }
 
 func numericOrder() explain.Problem {
@@ -260,7 +260,7 @@ func hostile() *Report {
 }
 
 // crowd has 30 members, a stranger, and a request that is too long to show.
-func crowd() *explain.Counterexample {
+func crowd() *explain.Drawing {
 	var ids []string
 	got := group.Assignment{evil: {longName: {math.MinInt32}}}
 	for i := range 30 {
@@ -271,7 +271,7 @@ func crowd() *explain.Counterexample {
 }
 
 // farBytes is a long subscription of which the program gets the last topic wrong.
-func farBytes() *explain.Counterexample {
+func farBytes() *explain.Drawing {
 	s := group.Subscription{Topics: slices.Repeat([]string{longName}, 12)}
 	req := group.Request{Op: group.Decode, Metadata: wire.AppendHead(nil, s)}
 

@@ -62,11 +62,11 @@ type Entry struct {
 
 // Card is one thing to teach, and the submissions that need it.
 type Card struct {
-	ID    string                  `json:"id"` // of the mistake; "" if it has no name
-	Title string                  `json:"title"`
-	What  string                  `json:"what"`
-	By    []string                `json:"by"`   // names of submissions
-	Case  *explain.Counterexample `json:"case"` // the smallest in the class, or null
+	ID    string           `json:"id"` // of the mistake; "" if it has no name
+	Title string           `json:"title"`
+	What  string           `json:"what"`
+	By    []string         `json:"by"`   // names of submissions
+	Case  *explain.Drawing `json:"case"` // the smallest in the class, or null
 }
 
 // LevelCount says how many submissions are done with a level.

@@ -22,7 +22,7 @@ import (
 var numericOrder = explain.Problem{
 	ID:    "numeric-member-order",
 	Title: "You sort member ids as numbers",
-	Case:  &explain.Counterexample{Request: "{}", Expected: "c10 first", Got: "c2 first"},
+	Case:  &explain.Drawing{Request: "{}", Expected: "c10 first", Got: "c2 first"},
 }
 
 func of(name string) export.Upload { return export.Upload{Name: name} }
@@ -93,7 +93,7 @@ func smallClass() *Class {
 
 // classOf returns a class that has s wherever a student or a platform chooses the text.
 func classOf(s string) *Class {
-	problem := explain.Problem{Title: s, Rule: s, Case: &explain.Counterexample{Request: s, Expected: s, Got: s}}
+	problem := explain.Problem{Title: s, Rule: s, Case: &explain.Drawing{Request: s, Expected: s, Got: s}}
 	remarks := []gradebook.Remark{{Name: s, Detail: s}}
 
 	c := New()
@@ -242,7 +242,7 @@ func TestSpreadsheetFormulas(t *testing.T) {
 func TestCardNamesNobody(t *testing.T) {
 	refusal := explain.Problem{Rule: "Order", Level: "a"}
 	got := group.Answer{Refusal: "ValueError: too short, at ann/decode.py:12"}
-	refusal.Case = &explain.Counterexample{Got: explain.DescribeAnswer(got), Outcome: explain.Error}
+	refusal.Case = &explain.Drawing{Got: explain.DescribeAnswer(got), Outcome: explain.Error}
 
 	c := New()
 	c.Add(Entry{Upload: of("ann")}, graded(50, refusal))
@@ -255,7 +255,7 @@ func TestOneCardForOneMistake(t *testing.T) {
 	crash := explain.Describe(mistake.Named(mistake.Crash))
 	general := crash.What
 	crash.What = "Your code divides by 0."
-	crash.Case = &explain.Counterexample{
+	crash.Case = &explain.Drawing{
 		Got: "panic in ann/", Outcome: explain.Crash, Place: text.Place{File: "assign.go", Line: 7},
 	}
 	condition := func(title string) explain.Problem { return explain.Problem{Title: title, Rule: "Order", Level: "a"} }
@@ -268,7 +268,7 @@ func TestOneCardForOneMistake(t *testing.T) {
 	c.Add(Entry{Upload: of("dora")}, graded(100, numericOrder))
 	c.Finish(nil)
 
-	anonymous := &explain.Counterexample{Got: "the program crashes", Outcome: explain.Crash}
+	anonymous := &explain.Drawing{Got: "the program crashes", Outcome: explain.Crash}
 	want := []Card{
 		{ID: crash.ID, Title: crash.Title, What: general, By: []string{"ann", "bob"}, Case: anonymous},
 		{Title: `Other mistakes in "Order" (a)`, By: []string{"ann", "cem", "eve"}},

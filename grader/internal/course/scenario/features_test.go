@@ -31,10 +31,10 @@ var scenarioLine = regexp.MustCompile(`(?m)^\s*(Scenario|Example): `)
 func TestFeatures(t *testing.T) {
 	total := 0
 	for name, text := range courseTexts(t) {
-		feature, faults := ParseFeature(name, text)
+		feature, diagnostics := ParseFeature(name, text)
 		written := len(scenarioLine.FindAll(text, -1))
-		if faults != nil || len(feature.Scenarios) < written {
-			t.Errorf("%s: %d of %d scenarios were read: %v", name, len(feature.Scenarios), written, faults)
+		if diagnostics != nil || len(feature.Scenarios) < written {
+			t.Errorf("%s: %d of %d scenarios were read: %v", name, len(feature.Scenarios), written, diagnostics)
 		}
 		total += written
 	}

@@ -27,9 +27,9 @@ func TestAssignmentTable(t *testing.T) {
 				"| m      |",
 		},
 	} {
-		feature, faults := parseText(steps(c.request + assigns + "Then the assignment is\n" + c.want))
-		if faults != nil {
-			t.Errorf("%s\n%v", c.want, faults)
+		feature, diagnostics := parseText(steps(c.request + assigns + "Then the assignment is\n" + c.want))
+		if diagnostics != nil {
+			t.Errorf("%s\n%v", c.want, diagnostics)
 			continue
 		}
 

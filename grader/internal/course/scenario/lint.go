@@ -61,7 +61,7 @@ func (p *parser) lintScenario(s *messages.Scenario, background int) {
 
 	p.checkDescription(s.Location, s.Description)
 	if len(s.Steps) == 0 {
-		p.fault(line, fmt.Sprintf("scenario %q has no steps", s.Name), "add steps, or delete the scenario")
+		p.reject(line, fmt.Sprintf("scenario %q has no steps", s.Name), "add steps, or delete the scenario")
 	}
 
 	switch {
@@ -71,7 +71,7 @@ func (p *parser) lintScenario(s *messages.Scenario, background int) {
 		}
 	case strings.HasSuffix(s.Keyword, "Outline"), strings.HasSuffix(s.Keyword, "Template"):
 		problem := fmt.Sprintf("scenario outline %q has no Examples", s.Name)
-		p.fault(line, problem, "add an Examples table, or write Scenario instead")
+		p.reject(line, problem, "add an Examples table, or write Scenario instead")
 	default:
 		p.countScenario(s, nil, background)
 	}
@@ -82,7 +82,7 @@ func (p *parser) lintExamples(s *messages.Scenario, examples *messages.Examples,
 	p.rowCounts[int(s.Location.Line)] += len(examples.TableBody)
 	if len(examples.TableBody) == 0 {
 		const problem = "these Examples have no rows, so nothing would run"
-		p.fault(int(examples.Location.Line), problem, "add a row, or delete them")
+		p.reject(int(examples.Location.Line), problem, "add a row, or delete them")
 	}
 
 	for _, row := range examples.TableBody {
@@ -91,7 +91,7 @@ func (p *parser) lintExamples(s *messages.Scenario, examples *messages.Examples,
 		// Gherkin also replaces placeholders in values, so each column could multiply the text.
 		for _, cell := range row.Cells {
 			if strings.Contains(cell.Value, "<") {
-				p.fault(int(row.Location.Line), `a value in Examples cannot contain "<"`, "write it in words")
+				p.reject(int(row.Location.Line), `a value in Examples cannot contain "<"`, "write it in words")
 			}
 		}
 	}
@@ -106,7 +106,7 @@ func (p *parser) countScenario(s *messages.Scenario, row []*messages.TableCell, 
 	p.used.scenarios++
 	p.used.expanded += background + expandedSize(s.Name, s.Steps, row)
 	if p.isTooLong() {
-		p.fault(int(s.Location.Line), "with this scenario, the file is too large", shortenAdvice)
+		p.reject(int(s.Location.Line), "with this scenario, the file is too large", shortenAdvice)
 	}
 }
 
@@ -149,13 +149,13 @@ func (p *parser) checkDescription(above *messages.Location, description string) 
 		if keyword := similarKeyword(word); hasColon && keyword != "" {
 			const format = "%q looks like a misspelled %s, and would be read as a description"
 			problem := fmt.Sprintf(format, text, keyword)
-			p.fault(line, problem, "write "+keyword+", or start the line with another word")
+			p.reject(line, problem, "write "+keyword+", or start the line with another word")
 		}
 
 		_, sentence, _ := strings.Cut(text, " ")
 		if _, ok := findStep(p.steps, sentence); ok {
 			const advice = "start it with Given, When, Then, And or But, below a Scenario line"
-			p.fault(line, "this step would be read as a description", advice)
+			p.reject(line, "this step would be read as a description", advice)
 		}
 	}
 }

@@ -100,10 +100,10 @@ func readHex(text string, room *quota) ([]byte, error) {
 	for i, line := range strings.Split(text, "\n") {
 		words, _, _ := strings.Cut(strings.TrimSpace(line), "  ")
 		for word := range strings.FieldsSeq(words) {
-			b, count, fault := readHexWord(word, data)
-			if fault != nil {
-				fault.Line = i + 1
-				return nil, *fault
+			b, count, diagnostic := readHexWord(word, data)
+			if diagnostic != nil {
+				diagnostic.Line = i + 1
+				return nil, *diagnostic
 			}
 			if err := room.spend(count, 1); err != nil {
 				return nil, err
@@ -115,11 +115,11 @@ func readHex(text string, room *quota) ([]byte, error) {
 }
 
 // readHexWord returns the byte that a word adds to those before it, and how often.
-func readHexWord(word string, before []byte) (b []byte, count int, fault *Fault) {
+func readHexWord(word string, before []byte) (b []byte, count int, diagnostic *Diagnostic) {
 	if times, ok := strings.CutPrefix(word, "*"); ok {
 		total, err := strconv.Atoi(times)
 		if err != nil || total < 1 || len(before) == 0 {
-			return nil, 0, &Fault{
+			return nil, 0, &Diagnostic{
 				Problem: fmt.Sprintf("%q does not repeat a byte", word),
 				Advice:  "write a byte and a count: 78 *249",
 			}
@@ -129,7 +129,7 @@ func readHexWord(word string, before []byte) (b []byte, count int, fault *Fault)
 
 	b, err := hex.DecodeString(word)
 	if err != nil || len(b) != 1 {
-		return nil, 0, &Fault{
+		return nil, 0, &Diagnostic{
 			Problem: fmt.Sprintf("%q is not a byte", word),
 			Advice:  "write two hex digits for each byte, and two spaces before a comment",
 		}

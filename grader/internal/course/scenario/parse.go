@@ -18,7 +18,7 @@ import (
 // scenario, and every request must be one that the exercise may ask.
 //
 // The faults are in the order of their lines. If there are any, the feature is incomplete.
-func ParseFeature(name string, text []byte) (Feature, []Fault) {
+func ParseFeature(name string, text []byte) (Feature, []Diagnostic) {
 	p := newParser(name, courseLimits)
 	p.parse(text)
 	for _, s := range p.feature.Scenarios {
@@ -30,7 +30,7 @@ func ParseFeature(name string, text []byte) (Feature, []Fault) {
 // ParseExamples is like ParseFeature, but for a file that a student wrote. Its scenarios
 // may expect wrong answers. The text is not trusted: a file that would take much time or
 // memory, now or when its requests are answered, has a fault.
-func ParseExamples(name string, text []byte) (Feature, []Fault) {
+func ParseExamples(name string, text []byte) (Feature, []Diagnostic) {
 	p := newParser(name, exampleLimits)
 	p.parse(text)
 	return p.result()
@@ -51,9 +51,9 @@ type parser struct {
 	draft *draft // the scenario that godog is running
 	steps []Step // their functions write to draft
 
-	feature   Feature
-	faults    []Fault
-	rowFaults []rowFault
+	feature        Feature
+	diagnostics    []Diagnostic
+	rowDiagnostics []rowDiagnostic
 }
 
 func newParser(name string, limits limits) *parser {
@@ -70,19 +70,19 @@ func newParser(name string, limits limits) *parser {
 	}
 }
 
-func (p *parser) result() (Feature, []Fault) {
-	p.addRowFaults()
+func (p *parser) result() (Feature, []Diagnostic) {
+	p.addRowDiagnostics()
 	numberRepeatedNames(p.feature.Scenarios)
-	slices.SortStableFunc(p.faults, func(a, b Fault) int { return a.Line - b.Line })
-	return p.feature, p.faults
+	slices.SortStableFunc(p.diagnostics, func(a, b Diagnostic) int { return a.Line - b.Line })
+	return p.feature, p.diagnostics
 }
 
-// fault adds a fault. An Examples table can cause the same one for each of its
+// reject adds a fault. An Examples table can cause the same one for each of its
 // rows, and a Background for each scenario, so repeated ones are left out.
-func (p *parser) fault(line int, problem, advice string) {
-	fault := Fault{File: p.feature.File, Line: line, Problem: text.EscapeLine(problem), Advice: advice}
-	if !slices.Contains(p.faults, fault) {
-		p.faults = append(p.faults, fault)
+func (p *parser) reject(line int, problem, advice string) {
+	diagnostic := Diagnostic{File: p.feature.File, Line: line, Problem: text.EscapeLine(problem), Advice: advice}
+	if !slices.Contains(p.diagnostics, diagnostic) {
+		p.diagnostics = append(p.diagnostics, diagnostic)
 	}
 }
 
@@ -95,7 +95,7 @@ func plainText(content []byte) string {
 
 func (p *parser) parse(content []byte) {
 	if len(content) > p.limits.file {
-		p.fault(1, fmt.Sprintf("the file is longer than %d KiB", p.limits.file>>10), shortenAdvice)
+		p.reject(1, fmt.Sprintf("the file is longer than %d KiB", p.limits.file>>10), shortenAdvice)
 		return
 	}
 
@@ -110,18 +110,18 @@ func (p *parser) parse(content []byte) {
 	if document.Feature != nil {
 		p.lint(document.Feature)
 	}
-	if len(p.faults) > 0 {
+	if len(p.diagnostics) > 0 {
 		return
 	}
 	if p.used.scenarios == 0 {
-		p.fault(0, "the file has no scenario", "add one, or delete the file")
+		p.reject(0, "the file has no scenario", "add one, or delete the file")
 		return
 	}
 
 	p.run(source)
-	if read := len(p.feature.Scenarios); len(p.faults)+len(p.rowFaults) == 0 && read != p.used.scenarios {
+	if read := len(p.feature.Scenarios); len(p.diagnostics)+len(p.rowDiagnostics) == 0 && read != p.used.scenarios {
 		problem := fmt.Sprintf("only %d of %d scenarios were read", read, p.used.scenarios)
-		p.fault(0, problem, "this is a bug in the grader: please report it")
+		p.reject(0, problem, "this is a bug in the grader: please report it")
 	}
 }
 
@@ -157,7 +157,7 @@ func (p *parser) checkExpectations(s Scenario) {
 		if s.isRow() { // Pasting the steps would replace the placeholders.
 			advice = "correct the values, so that the step expects Kafka's answer, which is:\n"
 		}
-		p.faultIn(s, c.line, "a correct program fails this step", advice+correct)
+		p.rejectIn(s, c.line, "a correct program fails this step", advice+correct)
 	}
 }
 
@@ -178,5 +178,5 @@ func (p *parser) addSyntaxError(err error) {
 		}
 	}
 	const advice = "compare this line and those above it with another feature file"
-	p.fault(line, "this is not valid Gherkin: "+problem, advice)
+	p.reject(line, "this is not valid Gherkin: "+problem, advice)
 }

@@ -41,11 +41,11 @@ func unmark(marked string) (text string, line int) {
 	return before + strings.TrimSuffix(after, "\n"), strings.Count(before, "\n") + 1
 }
 
-func parseText(text string) (Feature, []Fault) { return ParseFeature("x.feature", []byte(text)) }
+func parseText(text string) (Feature, []Diagnostic) { return ParseFeature("x.feature", []byte(text)) }
 
-func faultsOf(text string) []Fault {
-	_, faults := parseText(text)
-	return faults
+func diagnosticsOf(text string) []Diagnostic {
+	_, diagnostics := parseText(text)
+	return diagnostics
 }
 
 func brokenFiles(t testing.TB) []txtar.File {
@@ -60,16 +60,16 @@ func TestBrokenFiles(t *testing.T) {
 	var messages strings.Builder
 	for _, file := range brokenFiles(t) {
 		text, line := unmark(string(file.Data))
-		faults := faultsOf(text)
-		if len(faults) == 0 || faults[0].File != "x.feature" || faults[0].Line != line {
-			t.Errorf("%s: want a fault in line %d, got %v, in\n%s", file.Name, line, faults, text)
+		diagnostics := diagnosticsOf(text)
+		if len(diagnostics) == 0 || diagnostics[0].File != "x.feature" || diagnostics[0].Line != line {
+			t.Errorf("%s: want a fault in line %d, got %v, in\n%s", file.Name, line, diagnostics, text)
 		}
 
 		fmt.Fprintf(&messages, "# %s\n", file.Name)
 		if line > 0 {
 			fmt.Fprintln(&messages, strings.Split(text, "\n")[line-1])
 		}
-		for _, f := range faults {
+		for _, f := range diagnostics {
 			fmt.Fprintln(&messages, f)
 		}
 		fmt.Fprintln(&messages)
@@ -95,12 +95,12 @@ func TestWrongExpectations(t *testing.T) {
 		{text: outline + `Then member "m" owns partitions <p> of "t"` + rows, want: "0-2"},
 	} {
 		text, line := unmark(c.text)
-		faults := faultsOf(text)
-		if len(faults) != 1 || faults[0].Line != line || !strings.Contains(faults[0].Advice, c.want) {
-			t.Errorf("%s\nwant one fault in line %d with %q, got %v", text, line, c.want, faults)
+		diagnostics := diagnosticsOf(text)
+		if len(diagnostics) != 1 || diagnostics[0].Line != line || !strings.Contains(diagnostics[0].Advice, c.want) {
+			t.Errorf("%s\nwant one fault in line %d with %q, got %v", text, line, c.want, diagnostics)
 		}
-		if _, faults := ParseExamples("x", []byte(text)); faults != nil {
-			t.Errorf("%s\nas an example: %v", text, faults)
+		if _, diagnostics := ParseExamples("x", []byte(text)); diagnostics != nil {
+			t.Errorf("%s\nas an example: %v", text, diagnostics)
 		}
 	}
 }
@@ -117,22 +117,22 @@ func TestMissingThenCanBePasted(t *testing.T) {
 		"Given the bytes \"00\"\n" + decodes,
 		"Given the bytes \"00 01 00 00 00 02 00 01 61 00 00 00 00 00 40 07 *64\"\n" + decodes,
 	} {
-		faults := faultsOf(steps(request))
-		if len(faults) != 1 {
-			t.Fatalf("%s: want one fault, got %v", request, faults)
+		diagnostics := diagnosticsOf(steps(request))
+		if len(diagnostics) != 1 {
+			t.Fatalf("%s: want one fault, got %v", request, diagnostics)
 		}
 
-		_, then, _ := strings.Cut(faults[0].Advice, "\n")
-		if faults := faultsOf(steps(request + then)); faults != nil {
-			t.Errorf("%s%s\n%v", request, then, faults)
+		_, then, _ := strings.Cut(diagnostics[0].Advice, "\n")
+		if diagnostics := diagnosticsOf(steps(request + then)); diagnostics != nil {
+			t.Errorf("%s%s\n%v", request, then, diagnostics)
 		}
 	}
 }
 
 func TestSoundFile(t *testing.T) {
-	feature, faults := parseText("Feature: f\n" + sound)
-	if faults != nil || len(feature.Scenarios) != 1 {
-		t.Fatalf("%d scenarios, %v", len(feature.Scenarios), faults)
+	feature, diagnostics := parseText("Feature: f\n" + sound)
+	if diagnostics != nil || len(feature.Scenarios) != 1 {
+		t.Fatalf("%d scenarios, %v", len(feature.Scenarios), diagnostics)
 	}
 }
 
@@ -141,13 +141,13 @@ func TestRepeatedNamesAreNumbered(t *testing.T) {
 		"Then the assignment is empty\nExamples:\n| n |\n| 1 |\n| 2 |\n"
 	once := strings.Replace(sound, "sound", "once", 1)
 
-	feature, faults := parseText("Feature: f\n" + sound + outline + once + "\n" + sound)
+	feature, diagnostics := parseText("Feature: f\n" + sound + outline + once + "\n" + sound)
 	var names []string
 	for _, s := range feature.Scenarios {
 		names = append(names, s.Name)
 	}
-	if got := strings.Join(names, ", "); got != "sound (1), plain (1), plain (2), once, sound (2)" || faults != nil {
-		t.Errorf("got %s, %v", got, faults)
+	if got := strings.Join(names, ", "); got != "sound (1), plain (1), plain (2), once, sound (2)" || diagnostics != nil {
+		t.Errorf("got %s, %v", got, diagnostics)
 	}
 }
 
@@ -191,11 +191,11 @@ func TestHostileExamples(t *testing.T) {
 	for name, text := range hostileFiles() {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		_, faults := ParseExamples("x", []byte(text))
+		_, diagnostics := ParseExamples("x", []byte(text))
 		runtime.ReadMemStats(&after)
 
-		if allocated := after.TotalAlloc - before.TotalAlloc; faults == nil || allocated > maxAllocated {
-			t.Errorf("%s: %d faults after allocating %d MiB", name, len(faults), allocated>>20)
+		if allocated := after.TotalAlloc - before.TotalAlloc; diagnostics == nil || allocated > maxAllocated {
+			t.Errorf("%s: %d faults after allocating %d MiB", name, len(diagnostics), allocated>>20)
 		}
 	}
 }
@@ -208,11 +208,11 @@ func FuzzParseExamples(f *testing.F) {
 	}
 
 	f.Fuzz(func(t *testing.T, text string) {
-		feature, faults := ParseExamples("x", []byte(text))
-		if len(feature.Scenarios) == 0 && len(faults) == 0 {
+		feature, diagnostics := ParseExamples("x", []byte(text))
+		if len(feature.Scenarios) == 0 && len(diagnostics) == 0 {
 			t.Error("neither a scenario nor a fault")
 		}
-		checkNoGoError(t, text, faults)
+		checkNoGoError(t, text, diagnostics)
 		for _, s := range feature.Scenarios {
 			s.Problems(reference.Leader{}.Answer(s.Request))
 		}
@@ -222,8 +222,8 @@ func FuzzParseExamples(f *testing.F) {
 // goError matches what Go, reflection and godog say about a bug in a step's function.
 var goError = regexp.MustCompile(`runtime error|reflect|godog|cannot convert|func expected|bug in the grader`)
 
-func checkNoGoError(t *testing.T, text string, faults []Fault) {
-	for _, f := range faults {
+func checkNoGoError(t *testing.T, text string, diagnostics []Diagnostic) {
+	for _, f := range diagnostics {
 		if found := goError.FindString(f.Problem + f.Advice); found != "" && !strings.Contains(text, found) {
 			t.Errorf("%v\nin\n%s", f, text)
 		}
@@ -248,7 +248,7 @@ func FuzzStepArguments(f *testing.F) {
 		sentence, _, _ := strings.Cut(all[index%uint(len(all))].Example, "\n")
 		for _, above := range []string{oneMember, oneMember + assigns, validBytes + decodes} {
 			text := steps(above + sentence + "\n" + argument)
-			checkNoGoError(t, text, faultsOf(text))
+			checkNoGoError(t, text, diagnosticsOf(text))
 		}
 	})
 }
@@ -258,8 +258,8 @@ func TestParseConcurrently(t *testing.T) {
 	var running sync.WaitGroup
 	for range 4 {
 		running.Go(func() {
-			if feature, faults := parseText(allShapes); faults != nil || len(feature.Scenarios) != 4 {
-				t.Errorf("%d scenarios, %v", len(feature.Scenarios), faults)
+			if feature, diagnostics := parseText(allShapes); diagnostics != nil || len(feature.Scenarios) != 4 {
+				t.Errorf("%d scenarios, %v", len(feature.Scenarios), diagnostics)
 			}
 		})
 	}

@@ -6,41 +6,41 @@ import "fmt"
 // So the line of a step does not tell an instructor which row to correct. The parser collects the
 // faults of rows, and reports each at its row unless all rows of the outline have the same one.
 
-// A rowFault is a fault that one row of an outline has.
-type rowFault struct {
-	Fault
+// A rowDiagnostic is a fault that one row of an outline has.
+type rowDiagnostic struct {
+	Diagnostic
 	outline int // the line of the outline
 	row     int // the line of the row
 }
 
-// faultIn adds a fault at a line of a scenario, which may be a row of an outline.
-func (p *parser) faultIn(s Scenario, line int, problem, advice string) {
+// rejectIn adds a fault at a line of a scenario, which may be a row of an outline.
+func (p *parser) rejectIn(s Scenario, line int, problem, advice string) {
 	if !s.isRow() {
-		p.fault(line, problem, advice)
+		p.reject(line, problem, advice)
 		return
 	}
 
-	fault := Fault{Line: line, Problem: problem, Advice: advice}
-	p.rowFaults = append(p.rowFaults, rowFault{Fault: fault, outline: s.DescribedAt, row: s.Line})
+	diagnostic := Diagnostic{Line: line, Problem: problem, Advice: advice}
+	p.rowDiagnostics = append(p.rowDiagnostics, rowDiagnostic{Diagnostic: diagnostic, outline: s.DescribedAt, row: s.Line})
 }
 
-// addRowFaults adds the faults that faultIn has held back.
-func (p *parser) addRowFaults() {
-	rowsWith := map[rowFault]int{}
-	for _, f := range p.rowFaults {
+// addRowDiagnostics adds the faults that rejectIn has held back.
+func (p *parser) addRowDiagnostics() {
+	rowsWith := map[rowDiagnostic]int{}
+	for _, f := range p.rowDiagnostics {
 		f.row = 0
 		rowsWith[f]++
 	}
 
-	for _, f := range p.rowFaults {
+	for _, f := range p.rowDiagnostics {
 		rows := p.rowCounts[f.outline]
 		switch {
-		case rows > 1 && rowsWith[rowFault{Fault: f.Fault, outline: f.outline}] == rows:
-			p.fault(f.Line, f.Problem, f.Advice)
+		case rows > 1 && rowsWith[rowDiagnostic{Diagnostic: f.Diagnostic, outline: f.outline}] == rows:
+			p.reject(f.Line, f.Problem, f.Advice)
 		case f.Line == f.outline:
-			p.fault(f.row, f.Problem, f.Advice)
+			p.reject(f.row, f.Problem, f.Advice)
 		default:
-			p.fault(f.row, fmt.Sprintf("with this row, in line %d: %s", f.Line, f.Problem), f.Advice)
+			p.reject(f.row, fmt.Sprintf("with this row, in line %d: %s", f.Line, f.Problem), f.Advice)
 		}
 	}
 }

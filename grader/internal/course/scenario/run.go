@@ -93,38 +93,38 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 	}
 
 	step, found := findStep(p.steps, st.Text)
-	fault := Fault{Advice: StepsAdvice}
+	diagnostic := Diagnostic{Advice: StepsAdvice}
 	switch {
 	case !found:
-		fault.Problem = "there is no such step: " + st.Text
+		diagnostic.Problem = "there is no such step: " + st.Text
 		if similar := similarStep(p.steps, st); similar != "" {
-			fault.Advice = "did you mean: " + similar
+			diagnostic.Advice = "did you mean: " + similar
 		}
 
 	case step.argument() == noArgument && st.Argument != nil:
-		fault.Problem = "this step does not use the table or text below it"
-		fault.Advice = "delete it"
+		diagnostic.Problem = "this step does not use the table or text below it"
+		diagnostic.Advice = "delete it"
 	case step.argument() != argumentOf(st):
-		fault.Problem = fmt.Sprintf("this step needs a %s below it", step.argument())
-		fault.Advice = "write it like this:\n" + step.Example
+		diagnostic.Problem = fmt.Sprintf("this step needs a %s below it", step.argument())
+		diagnostic.Advice = "write it like this:\n" + step.Example
 
-	case errors.As(err, &fault):
+	case errors.As(err, &diagnostic):
 	case err != nil:
-		fault.Problem = err.Error()
+		diagnostic.Problem = err.Error()
 
 	case strings.HasPrefix(step.Example, "Given") && p.draft.request.Op != "":
-		fault.Problem = "this Given step has no effect, because it comes after the When step"
-		fault.Advice = "move it up"
+		diagnostic.Problem = "this Given step has no effect, because it comes after the When step"
+		diagnostic.Advice = "move it up"
 	default:
 		return
 	}
 
 	line := p.draft.line
-	if st.Argument != nil && fault.Line > 0 {
-		line = p.stringLines[st.AstNodeIds[0]] + fault.Line
+	if st.Argument != nil && diagnostic.Line > 0 {
+		line = p.stringLines[st.AstNodeIds[0]] + diagnostic.Line
 	}
 	p.draft.faulty = true
-	p.faultIn(p.draft.scenario, line, fault.Problem, fault.Advice)
+	p.rejectIn(p.draft.scenario, line, diagnostic.Problem, diagnostic.Advice)
 }
 
 // placeholder matches a <name> that no Examples column has replaced.
@@ -133,14 +133,14 @@ var placeholder = regexp.MustCompile(`<[^<>\s][^<>]*>`)
 // addUnfilled adds the fault of a placeholder without a value. No row can be corrected for that.
 func (p *parser) addUnfilled(line int, name string) {
 	p.draft.faulty = true
-	p.fault(line, "there is no value for the placeholder "+name,
+	p.reject(line, "there is no value for the placeholder "+name,
 		"add a column with this name to the Examples (a Background cannot have placeholders)")
 }
 
 // finishScenario adds the scenario that the steps have described.
 func (p *parser) finishScenario(sc *godog.Scenario) {
 	s := p.draft.scenario
-	fault := func(problem, advice string) { p.faultIn(s, s.DescribedAt, problem, advice) }
+	diagnostic := func(problem, advice string) { p.rejectIn(s, s.DescribedAt, problem, advice) }
 
 	req := p.draft.request
 	size := p.limits.scenario - int(p.draft.room)
@@ -148,28 +148,28 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 
 	switch unfilled := placeholder.FindString(sc.Name); {
 	case p.used.checked > p.limits.checked:
-		p.fault(p.feature.Line, "together, the scenarios are too large", shortenAdvice)
+		p.reject(p.feature.Line, "together, the scenarios are too large", shortenAdvice)
 	case unfilled != "":
 		p.addUnfilled(s.DescribedAt, unfilled)
 
 	case req.Op == "":
-		fault(fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
+		diagnostic(fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
 	case p.draft.source != nil && !p.draft.isJudged:
-		fault(fmt.Sprintf("scenario %q has no Then step", sc.Name), "add:\n"+everyAnswerCorrect)
+		diagnostic(fmt.Sprintf("scenario %q has no Then step", sc.Name), "add:\n"+everyAnswerCorrect)
 	case p.draft.source != nil:
 		p.addScenario(sc)
 
 	case !generate.Fair(req) && req.Op.IsStrategy():
 		const advice = `see "What you are never asked" in starter/beyond.md`
-		fault("the exercise does not say what is correct for this group", advice)
+		diagnostic("the exercise does not say what is correct for this group", advice)
 
 	case !generate.Fair(req):
 		const advice = "use names in UTF-8, and no length of user data below -1"
-		fault("the exercise does not say what is correct for these bytes", advice)
+		diagnostic("the exercise does not say what is correct for these bytes", advice)
 
 	case len(p.draft.checks) == 0:
 		advice := "to expect Kafka's answer, add:\n" + thenStepsText(req, reference.Leader{}.Answer(req))
-		fault(fmt.Sprintf("scenario %q has no Then step", sc.Name), advice)
+		diagnostic(fmt.Sprintf("scenario %q has no Then step", sc.Name), advice)
 
 	default:
 		p.addScenario(sc)

@@ -53,9 +53,9 @@ Feature: The rule
 // A row of an outline is a scenario with its own line. A Background applies to
 // its Feature or its Rule, and tags are inherited.
 func TestShapes(t *testing.T) {
-	feature, faults := parseText(allShapes)
-	if faults != nil {
-		t.Fatal(faults)
+	feature, diagnostics := parseText(allShapes)
+	if diagnostics != nil {
+		t.Fatal(diagnostics)
 	}
 
 	got := []string{fmt.Sprintf("%s:%d %s %v", feature.File, feature.Line, feature.Name, feature.Tags)}
@@ -88,11 +88,11 @@ func TestLineEnds(t *testing.T) {
 	broken := steps("Given the bytes\n\"\"\"\n00 0g\n\"\"\"\n" + decodes)
 
 	for _, end := range []string{"\n", "\r\n", "\r"} {
-		got, faults := parseText("\ufeff" + strings.ReplaceAll(allShapes, "\n", end))
-		if diff := cmp.Diff(want, got, cmpopts.IgnoreUnexported(Scenario{})); diff != "" || faults != nil {
-			t.Errorf("%q: %v\n%s", end, faults, diff)
+		got, diagnostics := parseText("\ufeff" + strings.ReplaceAll(allShapes, "\n", end))
+		if diff := cmp.Diff(want, got, cmpopts.IgnoreUnexported(Scenario{})); diff != "" || diagnostics != nil {
+			t.Errorf("%q: %v\n%s", end, diagnostics, diff)
 		}
-		if f := faultsOf(strings.ReplaceAll(broken, "\n", end)); len(f) != 1 || f[0].Line != 5 {
+		if f := diagnosticsOf(strings.ReplaceAll(broken, "\n", end)); len(f) != 1 || f[0].Line != 5 {
 			t.Errorf("%q: want one fault in line 5, got %v", end, f)
 		}
 	}

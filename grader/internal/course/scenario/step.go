@@ -35,7 +35,7 @@ func newStep(example, pattern string, function any) Step {
 	return Step{Example: example, pattern: compiled.(*regexp.Regexp), function: function}
 }
 
-// StepsAdvice is the Advice of a Fault for which the list of steps is the only help.
+// StepsAdvice is the Advice of a Diagnostic for which the list of steps is the only help.
 const StepsAdvice = "see every step with an example: make steps"
 
 // draft is the scenario that godog is running. The step functions are its
@@ -56,8 +56,8 @@ type draft struct {
 	memberIndex map[string]int // into request.Members, by id
 }
 
-// misuse returns the error of a step function: a Fault that has no place yet.
-func misuse(problem, advice string) error { return Fault{Problem: problem, Advice: advice} }
+// misuse returns the error of a step function: a Diagnostic that has no place yet.
+func misuse(problem, advice string) error { return Diagnostic{Problem: problem, Advice: advice} }
 
 // steps returns every step, with functions that write to d.
 func (d *draft) steps() []Step {

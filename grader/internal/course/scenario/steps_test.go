@@ -70,11 +70,11 @@ func TestEveryExampleRuns(t *testing.T) {
 		}
 
 		works := false
-		var all [][]Fault
+		var all [][]Diagnostic
 		for _, text := range tries {
-			faults := faultsOf(steps(text))
-			works = works || onlyWrongExpectations(faults)
-			all = append(all, faults)
+			diagnostics := diagnosticsOf(steps(text))
+			works = works || onlyWrongExpectations(diagnostics)
+			all = append(all, diagnostics)
 		}
 
 		if !works {
@@ -83,8 +83,8 @@ func TestEveryExampleRuns(t *testing.T) {
 	}
 }
 
-func onlyWrongExpectations(faults []Fault) bool {
-	for _, f := range faults {
+func onlyWrongExpectations(diagnostics []Diagnostic) bool {
+	for _, f := range diagnostics {
 		if !strings.HasPrefix(f.Problem, wrongExpectation) {
 			return false
 		}
@@ -95,7 +95,7 @@ func onlyWrongExpectations(faults []Fault) bool {
 // In a table cell, \| is a bar, \\ is a backslash and \n is a line feed. A comma
 // and a space separate the topics of a member.
 func TestCells(t *testing.T) {
-	feature, faults := parseText(steps("Given these topics\n" +
+	feature, diagnostics := parseText(steps("Given these topics\n" +
 		`| topic | partitions |` + "\n" +
 		`| a\|b  | 2          |` + "\n" +
 		`| c\\d  | 1          |` + "\n" +
@@ -110,8 +110,8 @@ func TestCells(t *testing.T) {
 		`| x\|y   | 0 1  | 0    |` + "\n" +
 		`| z      |      |      |` + "\n"))
 
-	if faults != nil {
-		t.Fatal(faults)
+	if diagnostics != nil {
+		t.Fatal(diagnostics)
 	}
 
 	req := feature.Scenarios[0].Request
@@ -161,8 +161,8 @@ func TestHex(t *testing.T) {
 func TestExamplesHaveNoSources(t *testing.T) {
 	const text = "Feature: F\nScenario: S\nGiven 100000 random requests\nWhen the subscription is decoded\n"
 
-	_, faults := ParseExamples("mine", []byte(text+everyAnswerCorrect))
-	if len(faults) == 0 || faults[0].Problem != "this step is for the course, not for examples" {
-		t.Errorf("got %v", faults)
+	_, diagnostics := ParseExamples("mine", []byte(text+everyAnswerCorrect))
+	if len(diagnostics) == 0 || diagnostics[0].Problem != "this step is for the course, not for examples" {
+		t.Errorf("got %v", diagnostics)
 	}
 }

@@ -74,7 +74,7 @@ func (d *draft) expectPart(ops []group.Op, problems func(group.Answer) []string)
 func (d *draft) keepsRules() error {
 	req := d.request
 	return d.expectPart([]group.Op{group.Sticky, group.Cooperative}, func(a group.Answer) []string {
-		if _, says := reference.BrokenRule(req, a); says != "" {
+		if _, says := reference.BrokenInvariant(req, a); says != "" {
 			return []string{says}
 		}
 		return nil

@@ -45,7 +45,7 @@ func New(req group.Request, got group.Answer) *Case {
 	}
 
 	c := &Case{Request: req, First: first, Expected: got, Got: got}
-	if !req.Op.HasManyAnswers() || c.BrokenRule() != reference.NoRule {
+	if !req.Op.HasManyAnswers() || c.BrokenInvariant() != reference.NoInvariant {
 		c.Expected = reference.Leader{}.Answer(req)
 	}
 	return c
@@ -54,10 +54,10 @@ func New(req group.Request, got group.Answer) *Case {
 // Wrong reports whether the program's answer is wrong or missing.
 func (c *Case) Wrong() bool { return !group.Same(c.Expected, c.Got) }
 
-// BrokenRule returns the first rule that the answer breaks. It is for requests with
+// BrokenInvariant returns the first rule that the answer breaks. It is for requests with
 // many correct answers.
-func (c *Case) BrokenRule() reference.Rule {
-	rule, _ := reference.BrokenRule(c.Request, c.Got)
+func (c *Case) BrokenInvariant() reference.Invariant {
+	rule, _ := reference.BrokenInvariant(c.Request, c.Got)
 	return rule
 }
 

@@ -154,7 +154,7 @@ func isMemorised(cases counterexample.Cases) bool {
 func brokenRules(op group.Op, wrong counterexample.Cases) []Finding {
 	var findings []Finding
 	for _, m := range stickyMistakes {
-		shows := func(c *counterexample.Case) bool { return c.Got.Assignment != nil && c.BrokenRule() == m.Breaks }
+		shows := func(c *counterexample.Case) bool { return c.Got.Assignment != nil && c.BrokenInvariant() == m.Breaks }
 		if slices.Contains(m.Ops, op) && slices.ContainsFunc(wrong, shows) {
 			findings = append(findings, Finding{Mistake: m, Shows: shows})
 		}

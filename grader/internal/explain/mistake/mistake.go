@@ -65,7 +65,7 @@ type Mistake struct {
 	Needs predicate
 
 	// Breaks is for the ops with many correct answers: the mistake is to break this rule.
-	Breaks reference.Rule
+	Breaks reference.Invariant
 }
 
 type predicate = func(*counterexample.Case) bool

@@ -17,7 +17,7 @@ func checkGroup(c *counterexample.Case) []checklist {
 	case c.Got.Refusal != "":
 		return []checklist{{{"you return an error for a valid group", true}}}
 	case c.Request.Op.HasManyAnswers():
-		rule := c.BrokenRule()
+		rule := c.BrokenInvariant()
 		return []checklist{{
 			{"your assignment is not valid", rule == reference.Valid},
 			{"the members do not get equal shares", rule == reference.Balanced},

@@ -143,10 +143,10 @@ func TestMistakenAnswers(t *testing.T) {
 		wrong := group.Answer{Assignment: g.Wrong}
 		correct := group.Answer{Assignment: g.Kafka[g.Strategy]}
 		if req.Op.HasManyAnswers() {
-			if _, says := reference.BrokenRule(req, correct); says != "" {
+			if _, says := reference.BrokenInvariant(req, correct); says != "" {
 				t.Errorf("%s: Kafka's answer breaks a rule: %s", g.ID, says)
 			}
-			if rule, _ := reference.BrokenRule(req, wrong); rule == reference.NoRule {
+			if rule, _ := reference.BrokenInvariant(req, wrong); rule == reference.NoInvariant {
 				t.Errorf("%s: the answer breaks no rule", g.ID)
 			}
 		} else if a := (reference.Leader{}).Answer(req); !group.Same(a, correct) || group.Same(a, wrong) {

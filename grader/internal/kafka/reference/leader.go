@@ -12,7 +12,7 @@
 //	ranges.go         3. divide the topic into a range for each of them
 //	roundrobin.go   assign them by round-robin, with the same first steps
 //	sticky.go       assign them so that few of them move
-//	rules.go          the rules that every such answer keeps
+//	invariants.go     the rules that every such answer keeps
 //
 // The first value of every knob is the correct one.
 package reference

@@ -8,7 +8,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-func (c *ruleChecker) checkUnmoved() {
+func (c *invariantChecker) checkUnmoved() {
 	lost := c.losses()
 	moves := len(slices.Concat(lost...))
 	if moves == 0 {
@@ -47,7 +47,7 @@ func enough(moves int) string {
 
 // losses returns, for each member, the partitions that were taken from it in any round
 // although it still subscribes to their topics.
-func (c *ruleChecker) losses() [][]group.Partition {
+func (c *invariantChecker) losses() [][]group.Partition {
 	lost := make([][]group.Partition, len(c.members))
 	for round, readers := range c.rounds {
 		for i, p := range c.partitions {
@@ -66,7 +66,7 @@ func (c *ruleChecker) losses() [][]group.Partition {
 // requiredLosses returns how many partitions each member loses in an answer with the fewest
 // moves. Of several such answers it takes the one that is closest to lost. It returns false
 // if the rule Unmoved says nothing about the group.
-func (c *ruleChecker) requiredLosses(lost [][]group.Partition) ([]int, bool) {
+func (c *invariantChecker) requiredLosses(lost [][]group.Partition) ([]int, bool) {
 	before := newSharing(c.request.Topics, c.members)
 	for i, reader := range c.rounds[0] {
 		if before.partitions[i].isWantedBy(reader) {

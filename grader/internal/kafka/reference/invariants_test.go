@@ -25,11 +25,11 @@ func spelled(owners string) group.Assignment {
 	return a
 }
 
-func TestBrokenRule(t *testing.T) {
+func TestBrokenInvariant(t *testing.T) {
 	for _, c := range []struct {
 		op        group.Op
 		rounds    string // what the members had, and then each answer
-		rule      reference.Rule
+		rule      reference.Invariant
 		sentence  string
 		offending []int32
 	}{
@@ -117,7 +117,7 @@ func TestBrokenRule(t *testing.T) {
 			a = group.Answer{Assignment: spelled(owners), LastRound: &next}
 		}
 
-		if rule, sentence := reference.BrokenRule(req, a); rule != c.rule || !strings.Contains(sentence, c.sentence) {
+		if rule, sentence := reference.BrokenInvariant(req, a); rule != c.rule || !strings.Contains(sentence, c.sentence) {
 			t.Errorf("%s: got rule %d, %q, want %d, %q", c.rounds, rule, sentence, c.rule, c.sentence)
 		}
 		if diff := cmp.Diff(c.offending, reference.Offending(req, a)["t"]); diff != "" {
@@ -136,7 +136,7 @@ func TestOffendingInRange(t *testing.T) {
 	}
 }
 
-// TestRulesByBruteForce judges every valid assignment of small groups twice: with BrokenRule,
+// TestRulesByBruteForce judges every valid assignment of small groups twice: with BrokenInvariant,
 // and by comparing it with all others, in the words of the exercise.
 func TestRulesByBruteForce(t *testing.T) {
 	const maxPartitions = 6 // 729 assignments for three members
@@ -157,8 +157,8 @@ func TestRulesByBruteForce(t *testing.T) {
 
 		for _, c := range all {
 			want := c.balanced && (!staysCount || c.stays == best.stays)
-			rule, sentence := reference.BrokenRule(req, group.Answer{Assignment: c.assignment})
-			if (rule == reference.NoRule) != want {
+			rule, sentence := reference.BrokenInvariant(req, group.Answer{Assignment: c.assignment})
+			if (rule == reference.NoInvariant) != want {
 				t.Fatalf("%+v\n%v: right is %v, but got %q", req, c.assignment, want, sentence)
 			}
 		}
@@ -249,12 +249,12 @@ func measure(req group.Request, partitions []group.Partition, owners []string) c
 	return c
 }
 
-func BenchmarkBrokenRule(b *testing.B) {
+func BenchmarkBrokenInvariant(b *testing.B) {
 	all := generate.Sample(group.Sticky)
 	answers := gradertest.SendAll(b, reference.Leader{}, all...)
 	for b.Loop() {
 		for i, req := range all {
-			reference.BrokenRule(req, answers[i])
+			reference.BrokenInvariant(req, answers[i])
 		}
 	}
 }

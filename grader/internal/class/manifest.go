@@ -33,8 +33,8 @@ func (s *Shard) Set(value string) error {
 
 func (s Shard) isValid() bool { return 1 <= s.Index && s.Index <= s.Count }
 
-// Part says who is graded in one run, and on which terms.
-type Part struct {
+// Manifest says who is graded in one run, and on which terms.
+type Manifest struct {
 	Shard Shard `json:"shard"`
 	Terms
 	export.Roster      // with the uploads of this shard
@@ -53,7 +53,7 @@ type Part struct {
 }
 
 // SetCourse copies into the part what its pages need of the course.
-func (p *Part) SetCourse(c *course.Course) {
+func (p *Manifest) SetCourse(c *course.Course) {
 	p.Exercise = c.Exercise
 	p.RuleNames = map[string][]string{}
 	for _, level := range c.Levels {
@@ -64,7 +64,7 @@ func (p *Part) SetCourse(c *course.Course) {
 }
 
 // nameHiddenRules gives the hidden rules of a report their real names, for the instructor's page.
-func (p Part) nameHiddenRules(r *report.Report) {
+func (p Manifest) nameHiddenRules(r *report.Report) {
 	for _, level := range r.Levels {
 		names := p.RuleNames[level.ID]
 		for i, rule := range level.Rules {
@@ -87,10 +87,10 @@ type Terms struct {
 // SeedSum returns what stands for a seed in files that need not be kept secret.
 func SeedSum(seed uint64) string { return checksum(fmt.Sprint(seed)) }
 
-// NewPart returns a shard of a class, and fills in terms.Class. The sizes of the shards differ by
+// NewManifest returns a shard of a class, and fills in terms.Class. The sizes of the shards differ by
 // one at most. settings is what else a result depends on, which may differ between the shards.
-func NewPart(all export.Roster, shard Shard, terms Terms, settings string) Part {
-	p := Part{
+func NewManifest(all export.Roster, shard Shard, terms Terms, settings string) Manifest {
+	p := Manifest{
 		Shard:   shard,
 		Terms:   terms,
 		Roster:  export.Roster{Platform: all.Platform, Skipped: all.Skipped},

@@ -8,13 +8,13 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// Rule is a rule for the answers to group.Sticky and group.Cooperative. There can be
+// Invariant is a rule for the answers to group.Sticky and group.Cooperative. There can be
 // several answers that keep all of them. starter/beyond.md states them for students.
-type Rule int
+type Invariant int
 
 // The rules, in the order in which they are checked.
 const (
-	NoRule Rule = iota
+	NoInvariant Invariant = iota
 
 	// Valid: every member is in the answer, and each partition has one owner, which
 	// subscribes to its topic. In cooperative-sticky it may have none.
@@ -41,18 +41,18 @@ const (
 // maxRounds is how often a group is asked in cooperative-sticky. Kafka never needs more.
 const maxRounds = 3
 
-// BrokenRule returns the first rule that an answer breaks, and how, in a sentence
-// without its end. It returns NoRule if the answer is correct.
-func BrokenRule(req group.Request, a group.Answer) (Rule, string) {
+// BrokenInvariant returns the first rule that an answer breaks, and how, in a sentence
+// without its end. It returns NoInvariant if the answer is correct.
+func BrokenInvariant(req group.Request, a group.Answer) (Invariant, string) {
 	if a.Assignment == nil {
 		return Valid, "there is no assignment"
 	}
-	v := newRuleChecker(req, a).check()
+	v := newInvariantChecker(req, a).check()
 	return v.rule, v.sentence
 }
 
 // Offending returns the partitions that make an assignment wrong, by topic and in ascending
-// order. For the sticky strategies they break the rule that BrokenRule returns; for the
+// order. For the sticky strategies they break the rule that BrokenInvariant returns; for the
 // others their owners are not Kafka's. It is empty if no partition is to blame, as when
 // only an idle member is missing.
 func Offending(req group.Request, a group.Answer) map[string][]int32 {
@@ -60,7 +60,7 @@ func Offending(req group.Request, a group.Answer) map[string][]int32 {
 	switch {
 	case a.Assignment == nil:
 	case req.Op.HasManyAnswers():
-		partitions = newRuleChecker(req, a).check().partitions
+		partitions = newInvariantChecker(req, a).check().partitions
 	default:
 		want := Leader{}.Answer(req).Assignment
 		partitions = append(surplus(want, a.Assignment), surplus(a.Assignment, want)...)
@@ -106,8 +106,8 @@ func NextRound(req group.Request, a group.Answer) (next group.Request, ok bool) 
 	if req.Op != group.Cooperative || a.Assignment == nil {
 		return req, false
 	}
-	c := newRuleChecker(req, a)
-	if c.check().rule != NoRule || len(c.waiting()) == 0 {
+	c := newInvariantChecker(req, a)
+	if c.check().rule != NoInvariant || len(c.waiting()) == 0 {
 		return c.request, false
 	}
 
@@ -122,13 +122,13 @@ func NextRound(req group.Request, a group.Answer) (next group.Request, ok bool) 
 
 // violation says how an answer breaks a rule.
 type violation struct {
-	rule       Rule
+	rule       Invariant
 	sentence   string            // about the first offence
 	partitions []group.Partition // all that offend
 }
 
-// ruleChecker looks for the first rule that an assignment breaks.
-type ruleChecker struct {
+// invariantChecker looks for the first rule that an assignment breaks.
+type invariantChecker struct {
 	*sharing               // the assignment, once checkValid has read it
 	request  group.Request // of the last round
 	got      group.Assignment
@@ -136,12 +136,12 @@ type ruleChecker struct {
 	found    violation
 }
 
-func newRuleChecker(req group.Request, a group.Answer) *ruleChecker {
+func newInvariantChecker(req group.Request, a group.Answer) *invariantChecker {
 	if a.LastRound != nil {
 		req = *a.LastRound
 	}
 
-	c := &ruleChecker{sharing: newSharing(req.Topics, req.Members), request: req, got: a.Assignment}
+	c := &invariantChecker{sharing: newSharing(req.Topics, req.Members), request: req, got: a.Assignment}
 	for _, claims := range req.Before() {
 		c.rounds = append(c.rounds, c.readers(claims))
 	}
@@ -149,7 +149,7 @@ func newRuleChecker(req group.Request, a group.Answer) *ruleChecker {
 }
 
 // check returns the violation of the first broken rule. It must be called only once.
-func (c *ruleChecker) check() violation {
+func (c *invariantChecker) check() violation {
 	checks := []func(){c.checkValid}
 	switch c.request.Op {
 	case group.Sticky:
@@ -160,7 +160,7 @@ func (c *ruleChecker) check() violation {
 
 	for _, check := range checks {
 		check()
-		if c.found.rule != NoRule {
+		if c.found.rule != NoInvariant {
 			break
 		}
 	}
@@ -168,15 +168,15 @@ func (c *ruleChecker) check() violation {
 }
 
 // report records that a rule is broken. The first sentence is kept.
-func (c *ruleChecker) report(rule Rule, format string, args ...any) {
-	if c.found.rule == NoRule {
+func (c *invariantChecker) report(rule Invariant, format string, args ...any) {
+	if c.found.rule == NoInvariant {
 		c.found.rule = rule
 		c.found.sentence = fmt.Sprintf(format, args...)
 	}
 }
 
 // blame is like report, and also records a partition that offends.
-func (c *ruleChecker) blame(p group.Partition, rule Rule, format string, args ...any) {
+func (c *invariantChecker) blame(p group.Partition, rule Invariant, format string, args ...any) {
 	c.report(rule, format, args...)
 	c.found.partitions = append(c.found.partitions, p)
 }
@@ -186,12 +186,12 @@ type quotedID string
 
 func (id quotedID) String() string { return group.Names([]string{string(id)}) }
 
-func (c *ruleChecker) id(member int) quotedID { return quotedID(c.members[member].ID) }
+func (c *invariantChecker) id(member int) quotedID { return quotedID(c.members[member].ID) }
 
 // reader returns who read a partition before the last round.
-func (c *ruleChecker) reader(partition int) int { return c.rounds[len(c.rounds)-1][partition] }
+func (c *invariantChecker) reader(partition int) int { return c.rounds[len(c.rounds)-1][partition] }
 
-func (c *ruleChecker) checkValid() {
+func (c *invariantChecker) checkValid() {
 	indexes := make(map[string]int, len(c.members))
 	for member, m := range c.members {
 		indexes[m.ID] = member
@@ -221,7 +221,7 @@ func (c *ruleChecker) checkValid() {
 }
 
 // checkOwner gives a partition to a member, if it may have it.
-func (c *ruleChecker) checkOwner(p group.Partition, member int) {
+func (c *invariantChecker) checkOwner(p group.Partition, member int) {
 	switch i, exists := c.find(p.Topic, p.Number); {
 	case !slices.Contains(c.members[member].Topics, p.Topic):
 		c.blame(p, Valid, "%s gets %s, but does not subscribe to that topic", c.id(member), p)
@@ -236,7 +236,7 @@ func (c *ruleChecker) checkOwner(p group.Partition, member int) {
 	}
 }
 
-func (c *ruleChecker) checkUnclaimed() {
+func (c *invariantChecker) checkUnclaimed() {
 	format := "nobody had %s, so it needs an owner in the first answer"
 	if len(c.rounds) > 1 {
 		format = "nobody has %s any more, so it needs an owner in this answer"
@@ -249,7 +249,7 @@ func (c *ruleChecker) checkUnclaimed() {
 	}
 }
 
-func (c *ruleChecker) checkFree() {
+func (c *invariantChecker) checkFree() {
 	for i, p := range c.partitions {
 		if reader := c.reader(i); reader >= 0 && p.owner != nobody && p.owner != reader {
 			c.blame(p.Partition, Free, "%s goes to %s while %s still reads it", p, c.id(p.owner), c.id(reader))
@@ -257,7 +257,7 @@ func (c *ruleChecker) checkFree() {
 	}
 }
 
-func (c *ruleChecker) checkBalanced() {
+func (c *invariantChecker) checkBalanced() {
 	if len(c.waiting()) > 0 {
 		return // the next round decides
 	}
@@ -277,7 +277,7 @@ func (c *ruleChecker) checkBalanced() {
 	}
 }
 
-func (c *ruleChecker) checkCompleted() {
+func (c *invariantChecker) checkCompleted() {
 	if len(c.rounds) < maxRounds {
 		return
 	}

@@ -17,9 +17,9 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A Counterexample is a request that the program answered wrongly, ready to be drawn. Members and
+// A Drawing is a request that the program answered wrongly, ready to be drawn. Members and
 // Strips show a group, and Bytes shows a subscription, all in the request's order.
-type Counterexample struct {
+type Drawing struct {
 	Request  string `json:"request"`           // a line for the program's standard input
 	Earlier  string `json:"earlier,omitempty"` // a line that must come first for the answer to be wrong
 	Expected string `json:"expected"`
@@ -105,9 +105,9 @@ const (
 // strangerMark stands for an owner that is not in the group.
 const strangerMark = "?"
 
-// NewCounterexample draws a case.
-func NewCounterexample(c *counterexample.Case) *Counterexample {
-	x := plainCounterexample(c)
+// NewDrawing draws a case.
+func NewDrawing(c *counterexample.Case) *Drawing {
+	x := plainDrawing(c)
 	if c.Request.Op == group.Decode {
 		x.Bytes = drawBytes(c)
 	} else {
@@ -125,8 +125,8 @@ func NewCounterexample(c *counterexample.Case) *Counterexample {
 	return x
 }
 
-func plainCounterexample(c *counterexample.Case) *Counterexample {
-	return &Counterexample{
+func plainDrawing(c *counterexample.Case) *Drawing {
+	return &Drawing{
 		Origin:   c,
 		Request:  string(student.EncodeRequest(1, c.Request)),
 		Expected: DescribeAnswer(c.Expected),
@@ -154,11 +154,11 @@ func DescribeAnswer(a group.Answer) string {
 	return text.Escape(string(assignment))
 }
 
-func (x *Counterexample) addFact(format string, args ...any) {
+func (x *Drawing) addFact(format string, args ...any) {
 	x.Facts = append(x.Facts, fmt.Sprintf(format, args...))
 }
 
-func (x *Counterexample) drawGroup(c *counterexample.Case) {
+func (x *Drawing) drawGroup(c *counterexample.Case) {
 	req := c.Request
 	x.ExpectedDrawn = c.Expected.Assignment != nil
 	x.GotDrawn = c.Got.Assignment != nil
@@ -249,7 +249,7 @@ func describeMember(op group.Op, m group.Member) string {
 }
 
 // drawTopics draws the topics of the request, and then the unlisted topics that have an owner.
-func (x *Counterexample) drawTopics(c *counterexample.Case, marks map[string]string) {
+func (x *Drawing) drawTopics(c *counterexample.Case, marks map[string]string) {
 	topics := slices.Clone(c.Request.Topics)
 	unlisted := unlistedTopics(c)
 	for _, topic := range unlisted[:min(len(unlisted), maxStrips)] {
@@ -361,7 +361,7 @@ func aroundFirst[T any](all []T, n int, isWanted func(T) bool) []T {
 }
 
 // compareMembers says who is missing from the answer, and who does not belong there.
-func (x *Counterexample) compareMembers(c *counterexample.Case, marks map[string]string) {
+func (x *Drawing) compareMembers(c *counterexample.Case, marks map[string]string) {
 	var missing, strangers []string
 	for _, m := range c.Request.Members {
 		if _, isThere := c.Got.Assignment[m.ID]; !isThere {

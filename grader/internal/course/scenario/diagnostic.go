@@ -7,15 +7,15 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Fault is something wrong with a file of a course, or with a student's examples.
-type Fault struct {
+// Diagnostic is something wrong with a file of a course, or with a student's examples.
+type Diagnostic struct {
 	File    string
 	Line    int // 0 for the whole file
 	Problem string
 	Advice  string // how to fix it; any lines after the first are steps to paste
 }
 
-func (f Fault) Error() string {
+func (f Diagnostic) Error() string {
 	place := text.Place{File: f.File, Line: f.Line}
 	advice := strings.ReplaceAll(f.Advice, "\n", "\n    ")
 	return fmt.Sprintf("%s: %s\n    -> %s", place, f.Problem, advice)
@@ -23,15 +23,15 @@ func (f Fault) Error() string {
 
 // FaultyFiles is the error for files that an instructor must fix before anything
 // can be graded.
-type FaultyFiles struct{ Faults []Fault }
+type FaultyFiles struct{ Diagnostics []Diagnostic }
 
 func (e *FaultyFiles) Error() string {
 	const shown = 10
 	lines := []string{"fix these files first:"}
-	for _, f := range e.Faults[:min(shown, len(e.Faults))] {
+	for _, f := range e.Diagnostics[:min(shown, len(e.Diagnostics))] {
 		lines = append(lines, "  "+f.Error())
 	}
-	if more := len(e.Faults) - shown; more > 0 {
+	if more := len(e.Diagnostics) - shown; more > 0 {
 		lines = append(lines, fmt.Sprintf("  ... and %d more", more))
 	}
 	return strings.Join(lines, "\n")

@@ -19,9 +19,9 @@ func TestParts(t *testing.T) {
 			var joined export.Roster
 			var sizes []int
 			for i := range count {
-				part := NewPart(all, Shard{Index: i + 1, Count: count}, Terms{}, "")
-				joined.Uploads = append(joined.Uploads, part.Uploads...)
-				sizes = append(sizes, len(part.Uploads))
+				manifest := NewManifest(all, Shard{Index: i + 1, Count: count}, Terms{}, "")
+				joined.Uploads = append(joined.Uploads, manifest.Uploads...)
+				sizes = append(sizes, len(manifest.Uploads))
 			}
 
 			joined.Sort()
