@@ -6,8 +6,20 @@ run:
 
 linters:
   default: none
-  enable: [govet, ineffassign, lll, revive, staticcheck, unconvert, unused]
+  enable: [errcheck, govet, ineffassign, lll, revive, staticcheck, unconvert, unused]
+  exclusions:
+    presets: [std-error-handling] # Closing, removing and printing may go unchecked.
+    rules:
+      - path: _test\.go
+        linters: [errcheck]
   settings:
+    errcheck:
+      exclude-functions: # These only print, or write to memory.
+        - io.WriteString
+        - muster/grader/internal/text.WriteLine
+        - muster/grader/internal/text.WriteParagraphs
+        - muster/grader/internal/text.WriteTable
+        - (*github.com/go-json-experiment/json/jsontext.Encoder).WriteToken
     lll:
       line-length: 120
       tab-width: 4

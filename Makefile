@@ -60,7 +60,7 @@ TAGGED = slow hostile chaos roundtrip languages flakiness mutation diagnosis kaf
 # The packages in which goroutines share data.
 CONCURRENT = ./grader/internal/class ./grader/lab/...
 
-.PHONY: test lint build build-lab race sandbox $(TAGGED) windows fuzz bench
+.PHONY: test cover lint build build-lab race sandbox $(TAGGED) windows fuzz bench
 
 # Many tests wait for programs, so more of them run at a time than there are processors,
 # and those that wait longest begin. Vetting is a part of make lint. The lab is a part of
@@ -71,6 +71,13 @@ test: SUBMISSION = solution
 test:
 	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./grader/e2e/... ./grader/internal/... \
 		./grader/steps ./features ./golden ./solution ./starter
+
+# Each package counts only what its own tests run. The end-to-end tests start the grader as a
+# program, so they would add nothing.
+cover: build
+	go test -vet=off -coverprofile .bin/cover.out ./grader/internal/...
+	go tool cover -html .bin/cover.out -o .bin/cover.html
+	@echo Open in a browser: .bin/cover.html
 
 lint:
 	$(GOLANGCI_LINT) run
@@ -100,9 +107,13 @@ fuzz:
 bench:
 	$(GOTEST) -run '^$$' -bench . -benchtime 3x ./...
 
-# $(call compile,PROGRAM,PACKAGE). Asking git for a version would fail in a folder that
-# belongs to another user.
+# Where git cannot name the commit, it prints an error of several words or nothing. The go command
+# would fail instead, as in a folder that belongs to another user, so it does not ask git itself.
+oneWord = $(if $(word 2,$(1)),,$(1))
+commit = $(if $(wildcard .git),$(call oneWord,$(shell git rev-parse HEAD 2>&1 || exit 0)))
+
+# $(call compile,PROGRAM,PACKAGE) builds one of the two programs.
 define compile
 $(if $(wildcard $(1)),,@echo Building the $(notdir $(2)). The first time this takes a minute or two. >&2)
-@go build -buildvcs=false -o $(1) $(2)
+@go build -buildvcs=false -ldflags=-X=muster/grader/internal/cli.commit=$(commit) -o $(1) $(2)
 endef

@@ -70,7 +70,7 @@ func waitForEnter(ctx context.Context, in *bufio.Reader, out io.Writer) error {
 	fmt.Fprint(out, "  Press Enter to see what happens.")
 	pressed := make(chan struct{})
 	go func() {
-		in.ReadString('\n')
+		_, _ = in.ReadString('\n')
 		close(pressed)
 	}()
 

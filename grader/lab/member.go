@@ -212,9 +212,9 @@ func (p *memberPrinter) status(program *builtSubmission) {
 		if !status.Leads {
 			status.Text += " A built-in assignor takes its place."
 		}
-		writeStatus(p.std.Out, status)
+		_ = writeStatus(p.std.Out, status)
 		if !status.Leads && !status.Building {
-			suggestGrading(p.std)
+			_ = suggestGrading(p.std)
 		}
 	}
 }
@@ -222,7 +222,7 @@ func (p *memberPrinter) status(program *builtSubmission) {
 func (p *memberPrinter) suggestGrading() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	suggestGrading(p.std)
+	_ = suggestGrading(p.std)
 }
 
 func (p *memberPrinter) line(says string) {

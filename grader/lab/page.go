@@ -47,7 +47,7 @@ func (p *pageCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 	if err != nil {
 		return err
 	}
-	cli.ShowPage(std.Out, url)
+	_ = cli.ShowPage(std.Out, url)
 	fmt.Fprintln(std.Out, "Ctrl+C ends the lab.")
 	return server.Serve(ctx)
 }

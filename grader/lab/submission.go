@@ -87,7 +87,7 @@ func (s *builtSubmission) watch(ctx context.Context, onStatus func()) {
 			s.setStatus(live.Status{Building: true, Text: "Building your program."})
 			onStatus()
 
-			s.rebuild(ctx) // The status shows the error.
+			_ = s.rebuild(ctx) // The status shows the error.
 			if ctx.Err() == nil {
 				onStatus()
 			}

@@ -100,7 +100,7 @@ func (s Store) Lock() (unlock func(), err error) {
 	} else if !isLocked {
 		return nil, fmt.Errorf("another run is writing to %s: wait for it, or choose another folder with --out", s.Dir)
 	}
-	return func() { lock.Unlock() }, nil
+	return func() { _ = lock.Unlock() }, nil
 }
 
 // Admit prepares the store for a part, with a gradebook to fill in or nil. A store is for one

@@ -97,7 +97,7 @@ func (s Subprocess) run(ctx context.Context, args []string, job Job) error {
 	}
 	cmd.Cancel = stdin.Close // see ReceiveJob
 	cmd.WaitDelay = gracePeriod
-	go gob.NewEncoder(stdin).Encode(job) // unlike JSON, it keeps paths that are not UTF-8
+	go func() { _ = gob.NewEncoder(stdin).Encode(job) }() // unlike JSON, it keeps paths that are not UTF-8
 
 	_, err = cmd.Output()
 	exit, hasExited := errors.AsType[*exec.ExitError](err)
@@ -128,7 +128,7 @@ func ReceiveJob(ctx context.Context) (context.Context, *Job, error) {
 
 	ctx, stop := context.WithCancel(ctx)
 	go func() {
-		io.Copy(io.Discard, os.Stdin)
+		_, _ = io.Copy(io.Discard, os.Stdin)
 		stop()
 		time.Sleep(gracePeriod)
 		os.Exit(cli.ExitError)

@@ -177,7 +177,7 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 		c.Flags(f)
 	}
 	f.BoolVar(&std.Invocation.Make, "make", false, "suggest make commands")
-	f.MarkHidden("make") // Only the Makefile uses it.
+	_ = f.MarkHidden("make") // Only the Makefile uses it.
 	f.Usage = func() {
 		text.WriteParagraphs(std.Out, strings.TrimSpace(p.Name+" "+c.Name+" "+c.Args)+": "+c.About, "")
 		const switchValues = "[=true|false]" // which pflag adds to every switch

@@ -33,7 +33,7 @@ func NewKeyboard(in *os.File) *Keyboard {
 // Wait returns the next of the wanted keys, or Interrupt. It returns 0 when ctx ends.
 func (k *Keyboard) Wait(ctx context.Context, wanted string) byte {
 	if before, err := term.MakeRaw(int(k.in.Fd())); err == nil {
-		defer term.Restore(int(k.in.Fd()), before)
+		defer func() { _ = term.Restore(int(k.in.Fd()), before) }()
 	}
 
 	for {

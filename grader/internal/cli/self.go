@@ -8,13 +8,30 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"strings"
 
 	"muster/grader/internal/text"
 )
 
 // Version is that of Muster.
-const Version = "3.0.0"
+const Version = "4.0.0"
+
+// commit is the Git commit of the source, which the Makefile sets through the linker. It is empty in
+// other builds.
+var commit string
+
+// knownCommit returns the commit that the Makefile or the go command has recorded, or "".
+func knownCommit() string {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		for _, setting := range info.Settings {
+			if setting.Key == "vcs.revision" {
+				return setting.Value
+			}
+		}
+	}
+	return commit
+}
 
 // Build returns the SHA-256 of this program's file, in hexadecimal.
 func Build() (string, error) {
@@ -26,14 +43,19 @@ func Build() (string, error) {
 	return fmt.Sprintf("%x", sha256.Sum256(binary)), err
 }
 
-// printVersion prints the version, the first digits of the build, and the course.
+// printVersion prints the version, the commit if it is known, and the checksums of the executable and
+// of the course.
 func (p App) printVersion(w io.Writer) error {
 	build, err := Build()
 	if err != nil {
 		return err
 	}
+	version := Version
+	if commit := knownCommit(); commit != "" {
+		version += fmt.Sprintf(", commit %.12s", commit)
+	}
 	fmt.Fprintf(w, "%s %s, build %.12s (%s %s/%s)\n",
-		p.Name, Version, build, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+		p.Name, version, build, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 
 	sum, err := p.CourseSum()
 	if err != nil {

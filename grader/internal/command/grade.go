@@ -109,7 +109,7 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 	// An open page follows this grading. Nobody has asked for that, so it may fail, as in a read-only folder.
 	if !g.untrusted && !g.quiet {
 		r.PageCommand = std.Invocation.Command("report")
-		savePage("", r.Disclosed(g.disclose))
+		_, _ = savePage("", r.Disclosed(g.disclose))
 	}
 	return r, errors.Join(err, g.write(std, r)) // the score is shown and saved even if something failed
 }

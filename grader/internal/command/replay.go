@@ -44,7 +44,7 @@ func saveReplay(shown *report.Report) {
 		return
 	}
 
-	root.Remove(replayFile)
+	_ = root.Remove(replayFile)
 	if len(shown.Problems) == 0 || shown.Problems[0].Case == nil {
 		return
 	}
@@ -60,7 +60,7 @@ func saveReplay(shown *report.Report) {
 		saved.Wrong = newReplayAnswer(c.Origin.Got)
 	}
 	if file, err := root.OpenFile(replayFile, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644); err == nil {
-		json.NewEncoder(file).Encode(saved)
+		_ = json.NewEncoder(file).Encode(saved)
 		file.Close()
 	}
 }

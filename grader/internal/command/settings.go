@@ -63,8 +63,8 @@ const scenarioFlag, tagFlag = "scenario", "tag"
 
 // hideSelection is for a command that gives a score, and calls checkWholeCourse.
 func hideSelection(f *pflag.FlagSet) {
-	f.MarkHidden(scenarioFlag)
-	f.MarkHidden(tagFlag)
+	_ = f.MarkHidden(scenarioFlag)
+	_ = f.MarkHidden(tagFlag)
 }
 
 func (s *settings) checkWholeCourse() error {
@@ -103,7 +103,7 @@ func (s *settings) start(submission string) (grading.Loader, error) {
 	}
 
 	load := sync.OnceValues(s.loadCourse)
-	go load()
+	go func() { _, _ = load() }()
 	if s.Limits.Sandbox, err = sandbox.Find(level); err != nil {
 		return nil, err
 	}

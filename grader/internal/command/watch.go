@@ -112,7 +112,7 @@ func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error)
 	showErr := showReport(w.std.Out, r, w.style())
 	if r.HasRun() {
 		if w.last != nil && w.last.Submission == r.Submission {
-			report.WriteChanges(w.std.Out, w.last, r, w.style())
+			_ = report.WriteChanges(w.std.Out, w.last, r, w.style())
 		}
 		w.last = r
 	}

@@ -73,7 +73,7 @@ func (s Sources) Paths() []string {
 		}
 
 		paths = append(paths, dir)
-		fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
+		_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
 			if err == nil && entry.Type() == fs.ModeSymlink {
 				paths = append(paths, filepath.Join(dir, name))
 			}

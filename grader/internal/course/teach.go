@@ -70,7 +70,8 @@ func (l *loader) readMistakes(feature scenario.Feature) (hiddenHint string) {
 	top := splitDescription(feature.Description)
 	read(feature.Line, feature.Tags, top)
 	if top.hint != "" && top.title == "" && !isHidden {
-		l.reject(feature.File, feature.Line, "only a hidden rule has a hint of its own", "move it below a Scenario line")
+		const problem = "only a hidden rule has a hint of its own"
+		l.reject(feature.File, feature.Line, problem, "move it below a Scenario line")
 	}
 
 	for _, s := range feature.Scenarios {

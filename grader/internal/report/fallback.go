@@ -11,7 +11,7 @@ import (
 func Safely(r *Report, write func(*Report) error) error {
 	err := panics.Try(func() error { return write(r) })
 	if err != nil {
-		panics.Try(func() error { return write(r.withoutPictures()) })
+		_ = panics.Try(func() error { return write(r.withoutPictures()) })
 	}
 	return err
 }

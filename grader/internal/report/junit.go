@@ -87,7 +87,8 @@ func junitVerdict(r *Report) junitCase {
 		return c
 	}
 
-	c.Outcome = &junitOutcome{XMLName: junitError, Message: r.nextForStudentAtWork(), Type: r.Verdict, Text: r.Build.Output}
+	next := r.nextForStudentAtWork()
+	c.Outcome = &junitOutcome{XMLName: junitError, Message: next, Type: r.Verdict, Text: r.Build.Output}
 	if r.HasRun() {
 		var titles []string
 		for _, p := range r.ToFix() {

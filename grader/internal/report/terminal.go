@@ -146,9 +146,9 @@ func (s screen) failures(r *Report) {
 	}
 }
 
-func (c TestResult) nameAndPlace() string {
-	_, place := path.Split(c.Place.String())
-	return text.Truncate(c.Name, testNameWidth) + "  " + place
+func (t TestResult) nameAndPlace() string {
+	_, place := path.Split(t.Place.String())
+	return text.Truncate(t.Name, testNameWidth) + "  " + place
 }
 
 // plainText returns the score, what is wrong and what to do next, without colours.

@@ -223,7 +223,8 @@ func TestBuildErrors(t *testing.T) {
 
 	for output, want := range map[string]string{
 
-		"my dir/a.go:2:3: many\n    have (int)\nmy dir/b.go:7:1: no":                 "a.go:2 in 2 lines, b.go:7 in 1 lines",
+		"my dir/a.go:2:3: many\n    have (int)\nmy dir/b.go:7:1: no": "a.go:2 in 2 lines, b.go:7 in 1 lines",
+
 		"my dir/Main.java:9: error: ';' expected\n  int a\n       ^\n1 error":        "Main.java:9 in 4 lines",
 		"File \"leader.py\", line 3\n    def f(:\n          ^\nSyntaxError: invalid": "leader.py:3 in 4 lines",
 		"Sorry: IndentationError: unexpected indent (leader.py, line 8)":             "leader.py:8 in 1 lines",

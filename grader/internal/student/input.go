@@ -23,7 +23,7 @@ func newInput() (*input, error) {
 func (in *input) write(lines []byte, isLast bool) {
 	in.writing.Add(1)
 	go func() {
-		in.writer.Write(lines) // fails only after close
+		_, _ = in.writer.Write(lines) // fails only after close
 		in.writing.Add(-1)
 		if isLast {
 			in.writer.Close()

@@ -196,7 +196,7 @@ func Runtime(ctx context.Context, language submission.Language, limits Limits) s
 
 	p := newProgram(submission.Submission{Language: language}, scratch)
 	if os.Mkdir(p.dir, copyMode) == nil && p.writeFiles(nil) == nil {
-		p.findRuntime(ctx, limits) // grading a program reports the error
+		_ = p.findRuntime(ctx, limits) // grading a program reports the error
 	}
 	return p.runtime
 }

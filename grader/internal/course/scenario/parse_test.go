@@ -146,7 +146,8 @@ func TestRepeatedNamesAreNumbered(t *testing.T) {
 	for _, s := range feature.Scenarios {
 		names = append(names, s.Name)
 	}
-	if got := strings.Join(names, ", "); got != "sound (1), plain (1), plain (2), once, sound (2)" || diagnostics != nil {
+	got := strings.Join(names, ", ")
+	if got != "sound (1), plain (1), plain (2), once, sound (2)" || diagnostics != nil {
 		t.Errorf("got %s, %v", got, diagnostics)
 	}
 }

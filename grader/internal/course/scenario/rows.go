@@ -21,7 +21,8 @@ func (p *parser) rejectIn(s Scenario, line int, problem, advice string) {
 	}
 
 	diagnostic := Diagnostic{Line: line, Problem: problem, Advice: advice}
-	p.rowDiagnostics = append(p.rowDiagnostics, rowDiagnostic{Diagnostic: diagnostic, outline: s.DescribedAt, row: s.Line})
+	inRow := rowDiagnostic{Diagnostic: diagnostic, outline: s.DescribedAt, row: s.Line}
+	p.rowDiagnostics = append(p.rowDiagnostics, inRow)
 }
 
 // addRowDiagnostics adds the faults that rejectIn has held back.

@@ -117,7 +117,8 @@ func TestBrokenInvariant(t *testing.T) {
 			a = group.Answer{Assignment: spelled(owners), LastRound: &next}
 		}
 
-		if rule, sentence := reference.BrokenInvariant(req, a); rule != c.rule || !strings.Contains(sentence, c.sentence) {
+		rule, sentence := reference.BrokenInvariant(req, a)
+		if rule != c.rule || !strings.Contains(sentence, c.sentence) {
 			t.Errorf("%s: got rule %d, %q, want %d, %q", c.rounds, rule, sentence, c.rule, c.sentence)
 		}
 		if diff := cmp.Diff(c.offending, reference.Offending(req, a)["t"]); diff != "" {

@@ -75,7 +75,7 @@ func (c *Cmd) Wait() error {
 }
 
 func (c *Cmd) removeWorkspace() {
-	removeAll(string(c.workspace)) // what is left goes with the scratch folder
+	_ = removeAll(string(c.workspace)) // what is left goes with the scratch folder
 }
 
 // Run starts the program and waits for it.

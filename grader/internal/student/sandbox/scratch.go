@@ -116,7 +116,7 @@ func (s *Scratch) Close() error {
 func removeWhenInputEnds(dir string) {
 	const attempts, pause = 100, 50 * time.Millisecond
 
-	io.Copy(io.Discard, os.Stdin)
+	_, _ = io.Copy(io.Discard, os.Stdin)
 	for range attempts {
 		if removeAll(dir) == nil {
 			return

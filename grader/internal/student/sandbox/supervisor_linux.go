@@ -39,7 +39,7 @@ func supervise(argument string) {
 	go r.reap(launcher.Process.Pid)
 
 	reason := s.watch(r.ended, terminated)
-	launcher.Process.Kill() // some kernels do not list the processes below another
+	_ = launcher.Process.Kill() // some kernels do not list the processes below another
 	killUntil(r.allEnded)
 
 	switch reason {
@@ -122,7 +122,7 @@ func killUntil(allEnded chan bool) {
 		case <-time.After(100 * time.Microsecond):
 		}
 		for _, pid := range descendants(os.Getpid()) {
-			unix.Kill(pid, unix.SIGKILL)
+			_ = unix.Kill(pid, unix.SIGKILL)
 		}
 	}
 }
@@ -144,7 +144,7 @@ func shellStatus(status unix.WaitStatus) int {
 // program may have stopped the supervisor, if it runs as the same user.
 func treeKiller(supervisor *os.Process) func() {
 	return func() {
-		supervisor.Signal(syscall.SIGTERM)
-		supervisor.Signal(syscall.SIGCONT)
+		_ = supervisor.Signal(syscall.SIGTERM)
+		_ = supervisor.Signal(syscall.SIGCONT)
 	}
 }

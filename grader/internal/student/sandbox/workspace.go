@@ -91,9 +91,9 @@ func removeAll(dir string) error {
 		return nil
 	}
 
-	filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
+	_ = filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.IsDir() {
-			os.Chmod(name, 0o700) // if that fails, so does the second try
+			_ = os.Chmod(name, 0o700) // if that fails, so does the second try
 		}
 		return nil
 	})

@@ -111,7 +111,7 @@ func (k *Kafka) Addresses() []string {
 func (k *Kafka) Close() error {
 	for _, b := range k.Brokers {
 		if b.Process != nil {
-			b.Process.Kill() // it may have ended already
+			_ = b.Process.Kill() // it may have ended already
 		}
 	}
 	k.running.Wait()
@@ -229,7 +229,7 @@ func (k *Kafka) run(b *Broker, onExit func(error)) error {
 	b.Process = broker.Process
 
 	k.running.Go(func() {
-		broker.Wait()
+		_ = broker.Wait()
 		output, _ := os.ReadFile(log.Name())
 		onExit(fmt.Errorf("broker %d has ended (%v):\n%s", b.ID, broker.ProcessState, output))
 	})

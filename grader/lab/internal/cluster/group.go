@@ -125,7 +125,7 @@ func (c *Cluster) DeleteGroup(ctx context.Context, name string) error {
 // because a member can send JoinGroup just before it is killed.
 func (c *Cluster) disband(ctx context.Context, name string) error {
 	var err error
-	wait.Until(ctx, func() bool {
+	_ = wait.Until(ctx, func() bool {
 		if err = c.RemoveMembers(ctx, name); err == nil {
 			err = c.DeleteGroup(ctx, name)
 		}

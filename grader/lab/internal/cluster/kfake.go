@@ -207,7 +207,7 @@ func (e *embedded) expireStaticMembers() {
 
 		// If the member is back by then under a new id, this has no effect.
 		heartbeat.MemberEpoch = leaveEpoch
-		leave := func() { heartbeat.RequestWith(e.ctx, e.client) }
+		leave := func() { _, _ = heartbeat.RequestWith(e.ctx, e.client) }
 		sessions[heartbeat.MemberID] = time.AfterFunc(e.timeouts.Session, leave)
 	})
 }
@@ -236,7 +236,7 @@ func (e *embedded) repeatDuring(state string, heartbeat kmsg.HeartbeatRequest) {
 		if now, generation := e.phase(heartbeat.Group); now != state || generation != heartbeat.Generation {
 			return
 		}
-		heartbeat.RequestWith(e.ctx, e.client) // the response does not matter
+		_, _ = heartbeat.RequestWith(e.ctx, e.client) // the response does not matter
 	}
 }
 
@@ -255,7 +255,7 @@ func (e *embedded) delayNewGroups() {
 		}
 
 		end, _ := delayEnds.LoadOrStore(join.Group, time.Now().Add(e.timeouts.NewGroup))
-		e.SleepControl(func() { wait.For(e.ctx, time.Until(end.(time.Time))) })
+		e.SleepControl(func() { _ = wait.For(e.ctx, time.Until(end.(time.Time))) })
 		delayEnds.Delete(join.Group)
 	})
 

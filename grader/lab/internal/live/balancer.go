@@ -101,7 +101,7 @@ func (b balancer) readMember(j kmsg.JoinGroupResponseMember) group.Member {
 		m.Metadata = slices.Clone(j.ProtocolMetadata)
 	case Sticky:
 		var before kmsg.StickyMemberMetadata
-		before.ReadFrom(head.UserData)
+		_ = before.ReadFrom(head.UserData)
 		m.Generation = max(0, before.Generation)
 		m.Owned = Partitions{}
 		for _, t := range before.CurrentAssignment {
@@ -109,7 +109,7 @@ func (b balancer) readMember(j kmsg.JoinGroupResponseMember) group.Member {
 		}
 	case CooperativeSticky:
 		var whole kmsg.ConsumerMemberMetadata
-		whole.ReadFrom(j.ProtocolMetadata)
+		_ = whole.ReadFrom(j.ProtocolMetadata)
 		m.Generation = max(0, whole.Generation)
 		m.Owned = Partitions{}
 		for _, t := range whole.OwnedPartitions {

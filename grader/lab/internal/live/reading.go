@@ -71,7 +71,7 @@ func (m *Member) work(ctx context.Context, records []*kgo.Record) {
 	if len(first) > 0 {
 		m.report(Event{Kind: Reads, Text: "reads " + formatOffsets(first, "from", 0)})
 	}
-	m.commit(m.positions()) // if this fails, the next one makes up for it
+	_ = m.commit(m.positions()) // if this fails, the next one makes up for it
 }
 
 func (m *Member) onAssigned(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
@@ -81,7 +81,7 @@ func (m *Member) onAssigned(_ context.Context, _ *kgo.Client, partitions map[str
 func (m *Member) onRevoked(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
 	m.commitLast(m.changePartitions(Revoked, partitions))
 	if Partitions(partitions).count() > 0 {
-		wait.For(m.alive, m.config.Handover)
+		_ = wait.For(m.alive, m.config.Handover)
 	}
 }
 

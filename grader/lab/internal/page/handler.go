@@ -30,6 +30,9 @@ const (
 	securityPolicy = "default-src 'self'; img-src data:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'"
 )
 
+// files has the lab's page. web/lit-html.js is the file of that name in the npm package lit-html
+// 3.3.3 (https://lit.dev), without its link to a source map. web/lit-html.LICENSE is its licence.
+//
 //go:embed web
 var files embed.FS
 
@@ -78,7 +81,7 @@ func withBody[T any](do func(context.Context, T) error) http.HandlerFunc {
 
 func serveStyleSheet(w http.ResponseWriter, _ *http.Request) {
 	w.Header().Set("Content-Type", "text/css; charset=utf-8")
-	w.Write(report.StyleSheet)
+	_, _ = w.Write(report.StyleSheet)
 }
 
 // serveEvents sends the state again and again, as server-sent events.
@@ -135,5 +138,5 @@ func (s *Server) serveRequests(w http.ResponseWriter, r *http.Request) {
 			break
 		}
 	}
-	json.MarshalWrite(w, found) // if this fails, the browser has gone
+	_ = json.MarshalWrite(w, found) // if this fails, the browser has gone
 }

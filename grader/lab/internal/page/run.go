@@ -130,7 +130,7 @@ func (r *run) play(ctx context.Context) {
 func (r *run) settle(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, r.settings.session()+settleTimeout)
 	defer cancel()
-	wait.Until(ctx, func() bool { return r.lab.Timeline().IsSettled() })
+	_ = wait.Until(ctx, func() bool { return r.lab.Timeline().IsSettled() })
 }
 
 func (r *run) close() error {

@@ -92,9 +92,9 @@ func (e encoder) writeValue(out *jsontext.Encoder, v reflect.Value, f field) {
 func (e encoder) writePlain(out *jsontext.Encoder, name string, value any) {
 	if b, ok := value.([]byte); ok && e.decodes {
 		if decoded, _, err := decode(name, b); err == nil {
-			json.MarshalEncode(out, decoded, json.FormatNilSliceAsNull(true))
+			_ = json.MarshalEncode(out, decoded, json.FormatNilSliceAsNull(true))
 			return
 		}
 	}
-	json.MarshalEncode(out, value)
+	_ = json.MarshalEncode(out, value)
 }
