@@ -38,6 +38,13 @@ func showHTML(t *testing.T, page string) context.Context {
 	return show(t, "file://"+file)
 }
 
+// crop makes the window show only a strip of the page, which begins just above the element that a
+// JavaScript expression finds. height is in pixels.
+func crop(t *testing.T, browser context.Context, element string, height int64) {
+	gradertest.Do(t, browser, chromedp.EmulateViewport(pictureWidth, height))
+	gradertest.Evaluate[any](t, browser, element+`.scrollIntoView({behavior: "instant"}); scrollBy(0, -12)`)
+}
+
 func takePicture(t *testing.T, browser context.Context, name string) {
 	picture := must(chromedp.Run(browser, chromedp.CaptureScreenshot()))
 	if err := os.WriteFile(filepath.Join(gradertest.Root(), ".github", "pictures", name), picture, 0o644); err != nil {
@@ -55,7 +62,7 @@ func TestPictureOfTheTrace(t *testing.T) {
 	}
 
 	browser := showHTML(t, page.String())
-	gradertest.Do(t, browser, chromedp.EmulateViewport(pictureWidth, 2*pictureHeight))
+	crop(t, browser, `document.querySelector(".listing")`, 470)
 	takePicture(t, browser, "trace.png")
 }
 
@@ -72,7 +79,9 @@ func TestPictureOfTheClass(t *testing.T) {
 	}
 
 	must(exec.Command(gradertest.Install(t), "class", "--out", results, class).Output())
-	takePicture(t, show(t, "file://"+filepath.Join(results, "class.html")), "class.png")
+	browser := show(t, "file://"+filepath.Join(results, "class.html"))
+	crop(t, browser, `[...document.querySelectorAll("h2")].find((h) => h.textContent == "What to teach next")`, 258)
+	takePicture(t, browser, "class.png")
 }
 
 func TestPictureOfTheLab(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -23,7 +24,7 @@ import (
 // files for the handout, whose links work only there.
 func documents(t *testing.T) []string {
 	t.Helper()
-	all := []string{"../../README.md"}
+	all := []string{"../../README.md", "../../.github/CONTRIBUTING.md", "../../.github/SECURITY.md"}
 	collect := func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && (entry.Name() == "testdata" || entry.Name() == "handout") {
 			return fs.SkipDir
@@ -167,6 +168,27 @@ func TestDiagnosisInReadme(t *testing.T) {
 	}
 	if !slices.Contains(readPage(t, "../../README.md").blocks, codeBlock{"text", strings.TrimSpace(screen.String())}) {
 		t.Errorf("README.md does not show:\n%s", screen.String())
+	}
+}
+
+// The README quotes a real scenario and a real fixture, and counts the fixtures.
+func TestCourseInReadme(t *testing.T) {
+	readme := readPage(t, "../../README.md")
+
+	i := slices.IndexFunc(readme.blocks, func(b codeBlock) bool { return b.kind == "gherkin" })
+	rule := gradertest.ReadFile(t, "../../features/2-range/2-member-order.feature")
+	if i < 0 || !strings.Contains(rule, readme.blocks[i].text) {
+		t.Error("the scenario is not in its feature file")
+	}
+
+	fixture := gradertest.ReadFile(t, "../../golden/sub-kafka-go-0.4.51-range-v1-truncated-one.bin")
+	if want := fmt.Sprintf("% x", fixture); !slices.Contains(readme.blocks, codeBlock{"text", want}) {
+		t.Errorf("README.md does not show %s", want)
+	}
+
+	want := fmt.Sprint(len(must(filepath.Glob("../../golden/*.bin"))), " subscriptions")
+	if !strings.Contains(readme.prose, want) {
+		t.Errorf("README.md does not say %q", want)
 	}
 }
 
