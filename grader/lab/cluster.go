@@ -48,7 +48,7 @@ func (o *clusterCommand) addFlags(f *pflag.FlagSet) {
 	f.StringSliceVar(&o.brokers, "brokers", nil, brokersUsage+"; the topics are deleted in the end")
 	f.IntVar(&o.port, "port", defaultPort, "the port of the first broker (0: any free one)")
 	f.StringSliceVar(&o.topics, "topic", []string{defaultTopic}, "the topics to create")
-	f.Int32Var(&o.partitions, "partitions", 6, "how many partitions each of them has")
+	f.Int32Var(&o.partitions, "partitions", 6, "how many partitions each topic has")
 	f.DurationVar(&o.every, "every", time.Second, "how often each partition gets a record")
 	f.Int32Var(&o.delayMS, "group.initial.rebalance.delay.ms", defaultNewGroupDelay,
 		"how long a new group waits for more members")

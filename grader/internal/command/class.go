@@ -71,7 +71,7 @@ func (c *classCommand) addFlags(f *pflag.FlagSet) {
 	f.Func("shard", "grade only part `I/N` of the submissions; grader merge joins the results, "+
 		"and fills in the gradebook", c.shard.Set)
 	f.Func("disclose", "the `level` of detail in the students' pages and notes: "+
-		"full, which is the default, mistakes or counts", c.disclose.Set)
+		"full, mistakes or counts (default: full)", c.disclose.Set)
 	f.Uint16Var(&c.jobs, "jobs", 0, "grade `N` submissions at a time (default: one per processor)")
 	f.BoolVar(&c.fresh, "fresh", false, "also grade submissions that have not changed since they were graded")
 }

@@ -26,11 +26,11 @@ func (c *classResults) addFlags(f *pflag.FlagSet) {
 
 	g := &c.gradebook
 	f.StringVar(&g.File, "gradebook", "", "fill in a copy of this CSV `file` from your platform")
-	f.StringVar(&g.ID, "id", "", "the gradebook's `column` with the students' ids, if it is not found")
-	f.StringVar(&g.Grade, "grade", "", "the gradebook's `column` for the points, if it is not found")
+	f.StringVar(&g.ID, "id", "", "the gradebook's `column` with the students' ids, if Muster does not find it")
+	f.StringVar(&g.Grade, "grade", "", "the gradebook's `column` for the points, if Muster does not find it")
 	f.Float64Var(&g.Maximum, "max", 0, "how many `points` the assignment is worth, if the gradebook does not say")
 	f.BoolVar(&g.Lower, "lower", false, "in a regrade, also lower scores that Muster has written")
-	f.BoolVar(&g.Overwrite, "overwrite", false, "also replace your own scores and EX, unless locked")
+	f.BoolVar(&g.Overwrite, "overwrite", false, "also replace your own scores and EX (excused), but no locked cell")
 }
 
 // openGradebook returns nil if no gradebook was named.

@@ -47,7 +47,7 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.settings.addFlags(f)
 	g.outputs.addFlags(f)
 	f.BoolVar(&g.untrusted, untrustedFlag, false,
-		"as in class: grade only source code, and only where it cannot read the course")
+		"grade only source code, and only in a sandbox that hides the course, as class does")
 	g.trust.addFlags(f)
 }
 

@@ -35,7 +35,7 @@ const (
 
 var formats = []format{
 	{flag: "json", write: report.WriteJSON, forPlatform: true,
-		about: "as JSON, whatever --disclose says", complete: true},
+		about: "as JSON; --disclose does not shorten it", complete: true},
 	{flag: "junit", write: report.WriteJUnit, forPlatform: true, about: "as JUnit XML, for GitLab, Jenkins and others"},
 	{flag: "gradescope", write: report.WriteGradescope, forPlatform: true, about: "for a Gradescope autograder"},
 	{flag: pageFlag, write: report.WriteHTML, about: "as a single HTML page"},
@@ -52,7 +52,7 @@ type outputs struct {
 
 func (o *outputs) addFlags(f *pflag.FlagSet) {
 	o.disclose = report.Full
-	f.Func("disclose", "the `level` of detail, where others can read it: full, which is the default; "+
+	f.Func("disclose", "the `level` of detail, for reports that others can read: full (the default); "+
 		"mistakes (no inputs, no answers, nothing that the program printed); or counts", o.disclose.Set)
 
 	o.files = map[string]*string{}
@@ -63,7 +63,7 @@ func (o *outputs) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&o.all, "all", false, allUsage)
 	f.BoolVar(&o.quiet, "quiet", false, "print one line instead of the report")
 	f.BoolVar(&o.github, "github", os.Getenv("GITHUB_ACTIONS") == "true",
-		"print annotations for GitHub Actions and write the summary of the step (default: on there)")
+		"print annotations and write a summary for GitHub Actions (default: true in GitHub Actions)")
 }
 
 // page returns the name of the HTML file, or "".

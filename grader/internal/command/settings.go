@@ -32,7 +32,7 @@ type settings struct {
 func (s *settings) addFlags(f *pflag.FlagSet) {
 	s.addTestFlags(f)
 	s.addSelectionFlags(f)
-	f.StringVar(&s.sandbox, sandboxFlag, "", "refuse to run below this sandbox level: full, restricted or portable")
+	f.StringVar(&s.sandbox, sandboxFlag, "", "demand at least this sandbox `level`: full, restricted or portable")
 }
 
 // addTestFlags adds the flags that choose the tests and their limits. Every command that grades has
@@ -55,8 +55,9 @@ func (s *settings) addTestFlags(f *pflag.FlagSet) {
 // addSelectionFlags adds the flags that leave out tests.
 func (s *settings) addSelectionFlags(f *pflag.FlagSet) {
 	f.StringVar(&s.only.Name, scenarioFlag, "",
-		"run only the tests with this in their name, or at this file or file:line")
-	f.StringVar(&s.only.Tags, tagFlag, "", "run only scenarios with these tags: @a, ~@a, @a && @b, @a,@b (or)")
+		"run only the tests whose name contains this `text`, or those in a file or at a file:line")
+	f.StringVar(&s.only.Tags, tagFlag, "",
+		"run only the tests with these `tags`: @a, ~@a (not), @a && @b (and), @a,@b (or)")
 }
 
 const scenarioFlag, tagFlag = "scenario", "tag"

@@ -43,7 +43,7 @@ func (s *submitCommand) addFlags(f *pflag.FlagSet) {
 	s.settings.addFlags(f)
 	hideSelection(f)
 	f.StringVar(&s.out, "out", "", "write the zip to this `file` (default: "+submission.ZipFile+")")
-	f.BoolVar(&s.allowsScripts, scriptsFlag, false, "your instructor also grades programs with a run script")
+	f.BoolVar(&s.allowsScripts, scriptsFlag, false, "accept a run script, if your instructor allows one")
 }
 
 func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
