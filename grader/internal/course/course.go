@@ -1,4 +1,4 @@
-// Package course is the one model of what submissions are graded with.
+// Package course defines the levels, rules and tests with which submissions are graded.
 //
 // The course is the features folder, and nothing else: a folder is a Level, a file is a Rule,
 // and a scenario is a Test. Load reads it from disk and validates it.
@@ -16,12 +16,13 @@ import (
 
 // Course is a validated course. It does not change, and is safe for concurrent use.
 type Course struct {
-	Mistakes map[string]Mistake // those that its feature files name, by id
+	// Mistakes has the mistakes that the instructor names in the feature files, by id.
+	Mistakes map[string]Mistake
 
-	Levels []*Level // in the order in which a student takes them
-	Seed   uint64   // of the renamed copies and the random tests
-	Sum    string   // a short checksum of the rules, their tests and their points
-	NotRun int      // how many tests Select has left out
+	Levels []*Level // Levels are in the order in which a student takes them.
+	Seed   uint64   // Seed determines the renamed copies and the random tests.
+	Sum    string   // Sum is a short checksum of the rules, their tests and their points.
+	NotRun int      // NotRun counts the tests that Select has left out.
 
 	// Exercise is the text that students read. No score depends on it.
 	Exercise Exercise
@@ -33,24 +34,34 @@ type Course struct {
 
 // Level is a folder of rules.
 type Level struct {
-	ID     string // the name of the folder without its number
-	Title  string // from its file level.md, or else the ID
-	Lesson string // where to read about it, such as "starter/README.md#the-range-rule", or ""
-	File   string // its level.md, or ""
+	ID     string // ID is the name of the folder without its number.
+	Title  string // Title is the first heading of level.md, or else the ID.
+	Lesson string // Lesson is a link such as "starter/README.md#the-range-rule", or "".
+	File   string // File is the path of level.md, or "" if the level has none.
 	Rules  []*Rule
 }
 
 // Rule is a feature file: a group of tests, and a line of the rubric. It earns its
 // points if all its tests pass, and none otherwise.
 type Rule struct {
-	Name   string // unique in its level
+	Name   string // Name is unique within the level.
 	File   string
 	Points int
-	Counts bool   // a program has to pass it: it has points, or Select has picked only such rules
-	Bonus  bool   // it does not count, and its level can be done without it
-	Hidden bool   // students may learn whether it passes, and nothing else
-	Hint   string // what a student who fails a hidden rule may read, or ""
-	Tests  []*Test
+
+	// Counts is true if a program must pass the rule. Normally these are the rules with points. If
+	// Select picks only rules without points, they all count.
+	Counts bool
+
+	// Bonus is true if the rule does not count, and its level can be completed without it.
+	Bonus bool
+
+	// Hidden is true if students may learn whether they pass the rule, but not what it tests.
+	Hidden bool
+
+	// Hint is shown to a student who fails a hidden rule. It may be empty.
+	Hint string
+
+	Tests []*Test
 
 	// Description is the text below the Feature line, in one line. It may be empty.
 	Description string
@@ -65,22 +76,24 @@ type Kind string
 
 // The kinds of tests.
 const (
-	Scenario Kind = "scenario" // the feature file spells out one request
-	Fixture  Kind = "fixture"  // a real client has sent it
-	Random   Kind = "random"   // the grader makes many
+	Scenario Kind = "scenario" // The feature file spells out one request.
+	Fixture  Kind = "fixture"  // The request is a subscription recorded from a real client.
+	Random   Kind = "random"   // The grader generates many requests.
 )
 
-// Test passes if the answers to all its requests do.
+// A Test is a scenario, a fixture or a set of generated requests. It passes if the answers to all its
+// requests pass.
 type Test struct {
 	Kind  Kind
-	Op    group.Op // of its requests
+	Op    group.Op // Op is the op of all requests of the test.
 	Name  string
 	File  string
-	Line  int      // 0 for a fixture
-	Tags  []string // each with its @
-	Steps string   // of its scenario, one on each line
+	Line  int      // Line is 0 for a fixture.
+	Tags  []string // Each tag includes its @.
+	Steps string   // Steps has the steps of the scenario, one on each line.
 
-	Description string // of its scenario, in one line; may be empty
+	// Description is the scenario's description, joined into one line. It may be empty.
+	Description string
 
 	// Published is the request that anybody can read in File. It is nil if Kind is Random.
 	Published *Request
@@ -88,11 +101,15 @@ type Test struct {
 	// Requests returns all requests, in order: at least one, and Published first.
 	Requests func() []Request
 
-	scenario     string // the name of its scenario; Name differs for a fixture
-	scenarioLine int    // the line with the keyword Scenario; Line differs for a row of an outline
+	// scenario is the name of the test's scenario. It differs from Name for a fixture.
+	scenario string
+
+	// scenarioLine is the line with the keyword Scenario. It differs from Line for a row of an
+	// outline.
+	scenarioLine int
 }
 
-// Request is a request and the way to judge its answer.
+// A Request is a request together with the function that judges its answer.
 type Request struct {
 	Request group.Request
 
@@ -123,8 +140,8 @@ func (l *Level) Counts() bool {
 	return slices.ContainsFunc(l.Rules, func(r *Rule) bool { return r.Counts })
 }
 
-// Requires reports whether one of its rules must pass for the level to be done: it is no
-// bonus, or the level has only such rules.
+// Requires reports whether rule must pass for the level to be done. A bonus rule is required only if
+// all rules of the level are bonus rules.
 func (l *Level) Requires(rule *Rule) bool {
 	return !rule.Bonus || !slices.ContainsFunc(l.Rules, func(r *Rule) bool { return !r.Bonus })
 }
@@ -160,8 +177,9 @@ func (t *Test) Catches(knobs reference.Knobs) bool {
 	return t.Published != nil && t.Published.Judge(reference.Leader{Knobs: knobs}.Answer(t.Published.Request)) != nil
 }
 
-// Demands reports whether a program has to answer a request as Kafka does. It does not if
-// the answer depends on Kafka's own order of members, and the course has that only as a bonus.
+// Demands reports whether the course requires Kafka's answer to req. It returns false if the answer
+// depends on the finer points of Kafka's member order (see needsKafkaOrder), and the course tests
+// those points in bonus rules at most.
 func (c *Course) Demands(req group.Request) bool {
 	if !needsKafkaOrder(req) {
 		return true

@@ -15,18 +15,20 @@ import (
 // featuresFolder is the usual name of the course.
 const featuresFolder = "features"
 
-// ErrNotFound is part of the error if a folder of the course is in none of its usual places.
+// ErrNotFound is wrapped by the error that Load returns if the features folder is in none of its
+// usual places.
 var ErrNotFound = errors.New("the course is not here")
 
-// tree is a folder of the course's files.
+// A tree is one of the two folders of a course: features or golden.
 type tree struct {
 	fs.FS
-	dir  string // its absolute path
-	name string // what messages call it
+	dir  string // dir is the folder's absolute path.
+	name string // name is what messages call the folder.
 }
 
-// find opens one of the two folders of a course. That is given, unless given is "". Otherwise it
-// is the first folder called name in one of the places, or beside the program's folder .bin.
+// find opens the features or the golden folder. If given is not empty, it is the folder's path.
+// Otherwise find looks for a folder called name in each of the places, and then beside the folder
+// .bin that contains this executable. It never opens a folder that a student may have supplied.
 func (s Sources) find(name, given string, places ...string) (tree, error) {
 	if given != "" {
 		if !isFolder(given) {
@@ -59,9 +61,10 @@ func (s Sources) findGolden(features tree) (tree, error) {
 	return s.find(scenario.GoldenFolder, s.Golden, filepath.Dir(features.dir), ".")
 }
 
-// Paths returns the folders and files that have the course or its answers, without reading the
-// course: its two folders, the links in them, their repository, and each copy of Muster's source around them or
-// around this program. What cannot be found is left out; Load reports that.
+// Paths returns the folders and files that contain the course or its answers, without loading the
+// course. These are the features and golden folders, the symbolic links in them, any .git folder
+// above features, and any nearby copy of Muster's source, which has the solution. Paths omits a
+// course folder that it cannot find, since Load reports that error.
 func (s Sources) Paths() []string {
 	features, _ := s.find(featuresFolder, s.Features, ".")
 	golden, _ := s.findGolden(features)
@@ -123,17 +126,18 @@ func (s Sources) OwnDir() string {
 	return "."
 }
 
-// isStudents reports whether a student may have written a folder, and so could choose their own
-// tests. That is no concern if this program is theirs too, as when they grade their whole handout.
+// isStudents reports whether dir is inside the submission, where a student could supply their own
+// tests. It returns false if this executable is inside the submission too, as when students grade
+// their whole handout.
 func (s Sources) isStudents(dir string) bool {
 	submission, err := os.Stat(s.Submission)
 	return err == nil && isWithin(dir, submission) && !isWithin(programFolder(), submission)
 }
 
-// isWithin reports whether a path is a folder or leads through it, as it is written or with its
-// links followed.
+// isWithin reports whether the path name is folder or lies below it, either as written or after
+// resolving symbolic links.
 func isWithin(name string, folder fs.FileInfo) bool {
-	written, _ := filepath.Abs(name) // without a working directory, nothing can be read
+	written, _ := filepath.Abs(name) // Abs fails only without a working directory, when nothing can be read.
 	followed, _ := filepath.EvalSymlinks(written)
 
 	return name != "" && slices.ContainsFunc([]string{written, followed}, func(name string) bool {

@@ -13,12 +13,12 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// ExpectedSuffix ends the name of the file that says what a .bin file means. Goldie writes it; see
-// golden/golden_test.go.
+// ExpectedSuffix is the extension of the file that has the expected decoding of a .bin fixture. The
+// goldie library writes these files in golden/golden_test.go.
 const ExpectedSuffix = ".golden"
 
-// readFixtures returns a copy of a test for each subscription in the golden files that match a
-// pattern. Each .bin must have its .golden, which must say what the bytes say.
+// readFixtures returns a copy of the test all for each .bin file in the golden folder that matches
+// pattern. Each .bin file must have a .golden file that describes its bytes correctly.
 func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	if l.goldenErr != nil {
 		l.reject(all.File, all.Line, l.goldenErr.Error(), "if you do not want these tests, delete them")
@@ -26,7 +26,7 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	}
 	l.course.Golden = l.golden.dir
 
-	messages, _ := fs.Glob(l.golden, pattern) // the step has checked the pattern
+	messages, _ := fs.Glob(l.golden, pattern) // The Given step has validated the pattern.
 	descriptions, _ := fs.Glob(l.golden, strings.TrimSuffix(pattern, ".bin")+ExpectedSuffix)
 	for _, name := range descriptions {
 		if !slices.Contains(messages, strings.TrimSuffix(name, ExpectedSuffix)+".bin") {
@@ -60,8 +60,8 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	return tests
 }
 
-// readFixture reads a subscription and its description. It returns an error if they do not
-// say the same.
+// readFixture returns the decode request for the file stem.bin. It returns an error if stem.golden is
+// missing or disagrees with the reference's decoding.
 func readFixture(files fs.FS, stem string) (req group.Request, err error) {
 	req.Op = group.Decode
 	if req.Metadata, err = fs.ReadFile(files, stem+".bin"); err != nil {
@@ -85,10 +85,10 @@ func readFixture(files fs.FS, stem string) (req group.Request, err error) {
 	return req, nil
 }
 
-// checkHiddenFixtures adds a fault for each fixture of a hidden rule that a public rule takes too,
-// or of which it takes a copy. The handout would have those bytes with their answer.
+// checkHiddenFixtures adds a diagnostic for each fixture of a hidden rule whose bytes a public rule
+// also uses, in the same file or in a copy. The handout would reveal those bytes and their answer.
 func (l *loader) checkHiddenFixtures() {
-	public := map[string]string{} // which rule takes which file, by the bytes
+	public := map[string]string{} // public maps a fixture's bytes to a phrase naming its rule and file.
 	for rule, test := range l.course.Tests() {
 		if test.Kind == Fixture && !rule.Hidden {
 			public[string(test.Published.Request.Metadata)] = rule.File + " takes " + test.File

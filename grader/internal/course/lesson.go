@@ -15,14 +15,15 @@ import (
 // link is written as students see it in a report.
 const readLabel = "Read:"
 
-// exerciseFolder begins the path of every text that students get.
+// exerciseFolder is the folder of the texts that students receive.
 const exerciseFolder = "starter/"
 
 // An Exercise has the Markdown of each page in the folder starter, by the name of its file.
 type Exercise map[string]string
 
-// readExercise reads the folder starter beside a course's features, or else the one in the working
-// directory. A course needs no exercise, so what cannot be read is left out.
+// readExercise reads the Markdown pages in the folder starter, which it looks for beside the features
+// folder and then in the working directory. The exercise is optional, so unreadable pages are
+// skipped.
 func readExercise(features tree) Exercise {
 	dir := filepath.Join(filepath.Dir(features.dir), exerciseFolder)
 	if !isFolder(dir) {

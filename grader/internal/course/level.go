@@ -7,7 +7,8 @@ import (
 	"strings"
 )
 
-// levelFile gives its folder a title and a lesson: the first heading, and the first link.
+// levelFile is the file that describes a level. Its first heading is the level's title, and its first
+// link is the level's lesson.
 const levelFile = "level.md"
 
 var (
@@ -28,7 +29,7 @@ func (l *loader) addLevel(folder string) *Level {
 	return level
 }
 
-// describeLevel reads the text of a level's levelFile.
+// describeLevel sets a level's title and lesson from the text of its levelFile.
 func (l *loader) describeLevel(level *Level, file string, text []byte) {
 	title := heading.FindSubmatch(text)
 	if title == nil {
@@ -47,7 +48,7 @@ func (l *loader) describeLevel(level *Level, file string, text []byte) {
 		return
 	}
 
-	// Reports show the link as from the folder above features, where students work.
+	// Make the link relative to the parent of the features folder, where students work.
 	level.Lesson = path.Join(featuresFolder, path.Base(path.Dir(file)), level.Lesson)
 	if !strings.HasPrefix(level.Lesson, exerciseFolder) {
 		l.reject(file, 0, "the link leads to "+level.Lesson+", which students do not get",

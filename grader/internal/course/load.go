@@ -17,29 +17,34 @@ import (
 
 // Sources say what a course is made from.
 type Sources struct {
-	// Features is the folder of the feature files. If it is "", that is features in the working
-	// directory, or else beside the folder .bin of this program.
+	// Features is the folder of the feature files. If it is "", Load looks for a folder features in
+	// the working directory, and then beside the folder .bin that contains this executable.
 	Features string
 
-	// Golden is the folder of the messages of real clients. If it is "", that is golden beside
-	// Features, or else where Features would be looked for.
+	// Golden is the folder of the messages recorded from real clients. If it is "", Load looks for a
+	// folder golden beside Features, and then in the default places of Features.
 	Golden string
 
-	Submission string // the path of what is to be graded, or ""; no course is taken from there
-	Seed       uint64 // see Course.Seed
+	// Submission is the path of the work to be graded, or "". The course is not loaded from inside
+	// it.
+	Submission string
 
-	// AsHandedOut calls the folders features and golden, as students know them.
+	// Seed becomes Course.Seed.
+	Seed uint64
+
+	// AsHandedOut makes paths in messages begin with features and golden, the names that students
+	// know, whatever the real paths are.
 	AsHandedOut bool
 }
 
 // KnownMistakes are the ids of Muster's own mistakes.
 type KnownMistakes struct {
-	All       []string // which a course cannot give to mistakes of its own
-	Catchable []string // which a @mistake tag can name
+	All       []string // All has every id. A course cannot reuse these for its own mistakes.
+	Catchable []string // Catchable has the ids that a @mistake tag can name.
 }
 
-// Load reads a course and validates it. The error is a *scenario.FaultyFiles, with every fault, if
-// the files are wrong.
+// Load reads a course and validates it. If the files are invalid, the error is a
+// *scenario.FaultyFiles with all their diagnostics.
 func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 	features, err := from.find(featuresFolder, from.Features, ".")
 	if err != nil {
@@ -67,7 +72,8 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 		return nil, &scenario.FaultyFiles{Diagnostics: l.diagnostics}
 	}
 
-	c := l.course.filter(func(*Rule, *Test) bool { return true }) // a folder without rules is no level
+	// Keeping every test still drops the levels that have no rules.
+	c := l.course.filter(func(*Rule, *Test) bool { return true })
 	for _, level := range c.Levels {
 		for _, rule := range level.Rules {
 			rule.Lesson = cmp.Or(rule.Lesson, level.Lesson)
@@ -83,7 +89,7 @@ type loader struct {
 	course      *Course
 	features    tree
 	golden      tree
-	goldenErr   error // why there is no golden
+	goldenErr   error // goldenErr says why the golden folder was not found.
 	mistakes    KnownMistakes
 	mistakeTags []placedTag
 	diagnostics []scenario.Diagnostic
@@ -91,7 +97,8 @@ type loader struct {
 
 func (l *loader) reject(file string, line int, problem, advice string) {
 	diagnostic := scenario.Diagnostic{File: file, Line: line, Problem: problem, Advice: advice}
-	if !slices.Contains(l.diagnostics, diagnostic) { // the rows of an outline share their tags
+	// The rows of an outline share their tags, and so can repeat a diagnostic.
+	if !slices.Contains(l.diagnostics, diagnostic) {
 		l.diagnostics = append(l.diagnostics, diagnostic)
 	}
 }
@@ -103,7 +110,7 @@ func (l *loader) readFiles() error {
 		return err
 	}
 
-	levels := map[string]*Level{} // by folder
+	levels := map[string]*Level{} // levels is keyed by folder name.
 	levelOf := func(folder string) *Level {
 		if levels[folder] == nil {
 			levels[folder] = l.addLevel(folder)
@@ -138,8 +145,8 @@ func (l *loader) readFiles() error {
 
 var featureLine = regexp.MustCompile(`(?m)^\s*Feature:`)
 
-// listFiles returns the files in dir and below it, by the numbers in front of their
-// names. It follows links, and leaves out the lock and backup files of editors.
+// listFiles returns the files in dir and below it, sorted by the numbers in front of their names. It
+// follows links, and leaves out the lock and backup files of editors.
 func listFiles(files fs.FS, dir string) ([]string, error) {
 	entries, err := fs.ReadDir(files, dir)
 	if err != nil {
@@ -172,7 +179,8 @@ func listFiles(files fs.FS, dir string) ([]string, error) {
 
 var editorFile = regexp.MustCompile(`^[.#]|~$`)
 
-// splitNumber splits a name such as 2-range. A name without a number comes last.
+// splitNumber splits a name such as "2-range" into 2 and "range". For a name without a number it
+// returns math.MaxInt, so that the name sorts last.
 func splitNumber(name string) (number int, rest string) {
 	digits, rest, _ := strings.Cut(name, "-")
 	number, err := strconv.Atoi(digits)
@@ -182,7 +190,8 @@ func splitNumber(name string) (number int, rest string) {
 	return number, rest
 }
 
-// checksum does not depend on where the files lie, on comments or on line ends.
+// checksum returns the value for Course.Sum. It does not depend on the location of the files, on
+// comments or on line endings.
 func (c *Course) checksum() string {
 	sum := sha256.New()
 	for _, level := range c.Levels {

@@ -70,8 +70,8 @@ func (l *loader) testsOf(rule *Rule, s scenario.Scenario) []*Test {
 	return []*Test{&test}
 }
 
-// publish gives a test a request that anybody can read. Knowing its answer by heart is not
-// enough to pass.
+// publish sets the request that students can read for a test. The test also sends a renamed copy, so
+// a program cannot pass by hard-coding the published answer.
 func (c *Course) publish(test *Test, published Request) {
 	seed := c.seedFor(test.Name)
 
@@ -81,7 +81,8 @@ func (c *Course) publish(test *Test, published Request) {
 	}
 }
 
-// withValidRequest adds a valid request to the requests of a test, if refusing everything would pass them.
+// withValidRequest appends a valid request if all given requests expect an error. Otherwise a program
+// that refuses everything would pass the test.
 func withValidRequest(requests []Request, seed uint64) []Request {
 	for _, r := range requests {
 		if r.Judge(group.Answer{Refusal: "invalid"}) != nil {
@@ -91,8 +92,9 @@ func withValidRequest(requests []Request, seed uint64) []Request {
 	return append(requests, validRequest(requests[0].Request.Op, seed))
 }
 
-// seedFor returns the seed for one use. Students see some of the requests, and must not
-// be able to work out the course's seed from them.
+// seedFor derives a seed for one purpose, such as one test, from the course's seed. It uses a
+// cryptographic hash, so that students cannot recover the course's seed from the requests that they
+// see.
 func (c *Course) seedFor(use string) uint64 {
 	sum := sha256.Sum256(fmt.Appendln(nil, c.Seed, use))
 	return binary.BigEndian.Uint64(sum[:])
@@ -111,8 +113,8 @@ func (r Request) renamed(seed uint64) Request {
 	return Request{Request: request, Judge: judge}
 }
 
-// validRequest returns a request with plain valid bytes, which passes with any result but not with
-// an error. op is one of the two that have bytes.
+// validRequest returns a request with a simple, valid subscription. Any result passes, but an error
+// does not. op must be group.Decode or group.Lead.
 func validRequest(op group.Op, seed uint64) Request {
 	metadata := wire.AppendHead(nil, group.Subscription{Topics: []string{"a"}, UserData: []byte{1}})
 	req := group.Request{Op: op, Metadata: metadata}

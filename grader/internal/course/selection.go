@@ -8,13 +8,13 @@ import (
 
 // Selection picks some of the tests. The zero Selection picks all.
 type Selection struct {
-	Name string // a part of a test's name, its file, or its file:line
-	Tags string // a tag filter, such as "@a && ~@b"
+	Name string // Name is part of a test's name, or the test's file, or file:line.
+	Tags string // Tags is a tag filter, such as "@a && ~@b".
 }
 
-// Select returns the part of the course that is picked. If none of the picked tests
-// counts, all of them do, so that a run can fail. Hidden rules stay hidden unless the
-// filter is "@hidden". Select returns an error if nothing is picked.
+// Select returns a course with only the tests that s picks. If none of the picked rules has points,
+// they all count, so that the run can still fail. Hidden rules stay hidden unless the filter is
+// "@hidden". Select returns an error if the filter is invalid or nothing is picked.
 func (c *Course) Select(s Selection) (*Course, error) {
 	if s == (Selection{}) {
 		return c, nil
@@ -78,7 +78,7 @@ func (t *Test) isCalled(name string) bool {
 		strings.Contains(strings.ToLower(t.Name+"\n"+t.scenario), strings.ToLower(name))
 }
 
-// isPlace reports whether a path that somebody has typed is the end of place.
+// isPlace reports whether typed, a path from the user, matches the last path elements of place.
 func isPlace(typed, place string) bool {
 	return strings.HasSuffix("/"+place, "/"+strings.TrimPrefix(strings.ReplaceAll(typed, `\`, "/"), "./"))
 }

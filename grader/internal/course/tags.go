@@ -23,8 +23,8 @@ const (
 // knownTag says how a tag is used.
 type knownTag struct {
 	name      string
-	example   string // of the value after the colon; empty if the tag has none
-	wholeFile bool   // it can only stand above Feature
+	example   string // example is a sample value with its colon, or "" if the tag takes no value.
+	wholeFile bool   // wholeFile is true if the tag is allowed only above Feature.
 }
 
 var knownTags = []knownTag{
@@ -34,9 +34,9 @@ var knownTags = []knownTag{
 	{name: mistakeTag, example: ":arrival-order"},
 }
 
-// similarTag returns the known tag that a tag is, or seems to be meant as.
+// similarTag returns the known tag that tag equals or resembles, and whether there is one.
 func similarTag(tag string) (knownTag, bool) {
-	const maxTypos = 2 // two letters that have changed places count as two
+	const maxTypos = 2 // Swapping two letters counts as two typos.
 	name, _, _ := strings.Cut(strings.ReplaceAll(tag, "=", ":"), ":")
 	name = strings.TrimRight(strings.ToLower(name), "0123456789.-_()")
 
@@ -46,7 +46,8 @@ func similarTag(tag string) (knownTag, bool) {
 		}
 	}
 
-	// Whoever writes @hidden-exam must not find the exam in the handout.
+	// Also match a tag that contains a known word. An instructor who writes @hidden-exam expects the
+	// rule to be hidden, and ignoring the tag would put the exam in the handout.
 	words := strings.Split(strings.TrimPrefix(name, "@"), "-")
 	for _, known := range knownTags {
 		if slices.Contains(words, strings.TrimPrefix(known.name, "@")) {
@@ -56,7 +57,8 @@ func similarTag(tag string) (knownTag, bool) {
 	return knownTag{}, false
 }
 
-// checkTags refuses the tags of a feature that would be ignored without a word.
+// checkTags adds a diagnostic for each misspelled or misplaced tag, which would otherwise be ignored
+// silently.
 func (l *loader) checkTags(feature scenario.Feature) {
 	for _, tag := range feature.Tags {
 		l.checkTag(feature.File, tag, true)
@@ -76,7 +78,7 @@ func (l *loader) checkTag(file string, tag scenario.Tag, aboveFeature bool) {
 	case !isKnown && number.MatchString(value):
 		l.reject(file, tag.Line, tag.Name+" has a number, but gives no points",
 			fmt.Sprintf("write %s:%s for points, or %s-%[2]s for a tag of your own", pointsTag, value, name))
-	case !isKnown: // the instructor's own
+	case !isKnown: // The tag is one of the instructor's own.
 	case name == "@level-points":
 		l.reject(file, tag.Line, "a level has no points of its own: it is worth the sum of its rules",
 			"delete this tag, and write @points:N above the Feature of each file")
@@ -96,7 +98,8 @@ var number = regexp.MustCompile(`^\d+(\.\d+)?$`)
 // maxPoints keeps all sums far from overflowing.
 const maxPoints = 100_000
 
-// points returns what a feature is worth. It has to say so exactly once.
+// points returns the value of a feature's @points tag. It adds a diagnostic unless there is exactly
+// one such tag with a valid number.
 func (l *loader) points(feature scenario.Feature) int {
 	points, tags := 0, 0
 	for _, tag := range feature.Tags {
@@ -108,7 +111,7 @@ func (l *loader) points(feature scenario.Feature) int {
 		value, isPoints := strings.CutPrefix(tag.Name, pointsTag+":")
 		n, err := strconv.Atoi(value)
 		switch {
-		case !isPoints: // checkTag has refused it
+		case !isPoints: // checkTag has already rejected this tag.
 		case err != nil || n < 0 || n > maxPoints:
 			l.reject(feature.File, tag.Line, fmt.Sprintf("%q is not a number of points", value),
 				fmt.Sprintf("write a whole number from 0 to %d, such as @points:5", maxPoints))
@@ -129,7 +132,8 @@ func hasTag(feature scenario.Feature, name string) bool {
 	return slices.ContainsFunc(feature.Tags, func(t scenario.Tag) bool { return t.Name == name })
 }
 
-// Mistakes returns the ids in the test's @mistake tags: what it claims to catch.
+// Mistakes returns the ids in the test's @mistake tags, which name the mistakes that the test claims
+// to catch.
 func (t *Test) Mistakes() []string {
 	var ids []string
 	for _, tag := range t.Tags {

@@ -9,7 +9,7 @@ import (
 	"muster/grader/internal/course/scenario"
 )
 
-// Mistake is one that an instructor has named, in the description below a new @mistake tag:
+// A Mistake is a mistake that an instructor defines, in the description below a new @mistake tag:
 //
 //	@mistake:dots-replaced
 //	Scenario: Two topics that differ in a dot
@@ -111,7 +111,8 @@ func (l *loader) addMistake(file string, line int, tags []scenario.Tag, p paragr
 	l.course.Mistakes[m.ID] = m
 }
 
-// checkMistakeTags refuses the tags that name no mistake. It needs all files of the course.
+// checkMistakeTags adds a diagnostic for each @mistake tag with an unknown id. It must run after all
+// files are read, since any file can define a mistake.
 func (l *loader) checkMistakeTags() {
 	for _, tag := range l.mistakeTags {
 		id := strings.TrimPrefix(tag.Name, mistakeTag+":")

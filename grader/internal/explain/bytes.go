@@ -12,17 +12,22 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Bytes is a subscription, and how Kafka reads it.
+// Bytes is an encoded subscription laid out for display, with the fields that Kafka reads from it.
 type Bytes struct {
-	Hex    []string     `json:"hex"` // two digits for each byte
+	Hex    []string     `json:"hex"` // Hex has two hexadecimal digits for each byte.
 	Fields []wire.Field `json:"fields"`
-	Mark   int          `json:"mark"`  // offset of the byte where the program goes wrong
-	Wrong  string       `json:"wrong"` // what is wrong there, or "" if that place is not known
 
-	Misread bool `json:"misread,omitempty"` // Wrong says how the program reads a number
+	// Mark is the offset of the byte at which the program goes wrong.
+	Mark int `json:"mark"`
 
-	// Expected and Got are what both answers say about the version, the topics and the
-	// user data, in this order. An answer that is an error says nothing about them.
+	// Wrong says what is wrong at Mark. It is empty if the place of the mistake is not known.
+	Wrong string `json:"wrong"`
+
+	// Misread is true if Wrong describes how the program misreads a number, such as a length.
+	Misread bool `json:"misread,omitempty"`
+
+	// Expected and Got describe the correct answer and the program's answer. Each has three strings:
+	// the version, the topics and the user data. Each is nil if its answer is not a subscription.
 	Expected []string `json:"expected,omitempty"`
 	Got      []string `json:"got,omitempty"`
 }
@@ -103,10 +108,11 @@ var numberNames = map[reference.Parts]string{
 	reference.UserPart:    "the length of the user data",
 }
 
-// markMisreading marks the first number that a program with these mistakes reads in
-// another way than Kafka. It leaves b as it is if there is none.
+// markMisreading marks the first number that a decoder with the mistakes in knobs reads differently
+// from Kafka. It leaves b unchanged if both read all numbers alike.
 func (b *Bytes) markMisreading(knobs reference.Knobs, metadata []byte) {
-	padded := append(slices.Clone(metadata), 0, 0, 0, 0) // for a number that is not complete
+	// Pad the bytes with zeros, so that a number that is cut off at the end can still be read.
+	padded := append(slices.Clone(metadata), 0, 0, 0, 0)
 	kafka := reference.Knobs{}.Numbers(padded)
 	yours := knobs.Numbers(metadata)
 

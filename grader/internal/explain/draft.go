@@ -17,10 +17,16 @@ import (
 // A draft is a problem whose case has not been chosen yet.
 type draft struct {
 	mistake.Finding
-	part  *Part
-	rule  int                  // the index in part.Rules of the first rule that the mistake fails
-	cases counterexample.Cases // the wrong answers in which the mistake shows
-	code  string               // see Problem.Code
+	part *Part
+
+	// rule is the index in part.Rules of the first rule that fails because of the mistake.
+	rule int
+
+	// cases has the wrong answers in which the mistake shows.
+	cases counterexample.Cases
+
+	// code becomes Problem.Code.
+	code string
 }
 
 func findingOf(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
@@ -39,7 +45,8 @@ func problemsOf(ctx context.Context, drafts []draft) []Problem {
 	return problems
 }
 
-// drafts returns what is wrong with a part, in order.
+// drafts diagnoses the wrong answers of a part, and returns a draft for each problem. The drafts are
+// sorted by the first rule that they fail.
 func (p *Part) drafts(ctx context.Context) []draft {
 	var drafts []draft
 	cases := p.worthExplaining()
@@ -52,8 +59,8 @@ func (p *Part) drafts(ctx context.Context) []draft {
 		unexplained = unexplained.Without(d.cases)
 	}
 
-	// A mistake that shows in small cases often makes large cases fail in other ways. So large
-	// cases alone get a draft only if there is no other.
+	// A mistake that shows in small cases often makes large cases fail in other ways. So if all
+	// unexplained cases are large, they get a draft only if the part has no other draft.
 	if small := unexplained.WithoutLarge(); len(small) > 0 || len(unexplained) > 0 && drafts == nil {
 		d := draft{Finding: findingOf(mistake.Unknown), part: p, cases: unexplained}
 		d.rule = p.firstRuleWith(unexplained.Contains)
@@ -75,8 +82,9 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	return kept
 }
 
-// showsNoneOf returns the Shows of an unknown mistake. It keeps shrinking away from the cases of the
-// findings, so that no bug is listed both with and without its name.
+// showsNoneOf returns the Finding.Shows function for an unknown mistake: it accepts an answered case
+// in which none of the findings shows. Shrinking then cannot end at a case of a named mistake, which
+// would list one bug twice.
 func showsNoneOf(findings []mistake.Finding) func(*counterexample.Case) bool {
 	return func(c *counterexample.Case) bool {
 		for _, f := range findings {
@@ -122,13 +130,14 @@ func (p *Part) placeholderDraft() draft {
 	}}
 }
 
-// isMissing reports whether the starter has never found the part's function.
+// isMissing reports whether every request failed because the starter's code could not find the
+// student's function for this part.
 func (p *Part) isMissing() bool {
 	wasFound := func(c *counterexample.Case) bool { return !c.Got.HasCause(group.Missing) }
 	return p.Op != group.Lead && len(p.Cases) > 0 && !slices.ContainsFunc(p.Cases, wasFound)
 }
 
-// missingDraft returns the only draft of a part that isMissing. It needs no case.
+// missingDraft returns the only draft of a part whose function is missing. The draft has no case.
 func (p *Part) missingDraft() draft {
 	repair := p.target.Built.MissingFunction(p.Op)
 	return draft{part: p, code: repair.Code, Finding: mistake.Finding{
@@ -141,9 +150,9 @@ func (p *Part) missingDraft() draft {
 	}}
 }
 
-// worthExplaining returns the part's cases without the answers that were too long to read, if the
-// first failed rule has other wrong answers. An oversized answer mostly comes from the same mistake
-// in a larger group, and is slow to shrink.
+// worthExplaining returns the cases to diagnose. It leaves out answers that exceeded the size limit,
+// provided that the first failed rule has other wrong answers. An oversized answer usually comes from
+// the same mistake in a larger group, and is slow to shrink.
 func (p *Part) worthExplaining() counterexample.Cases {
 	wasRead := func(c *counterexample.Case) bool { return !c.Got.HasCause(group.Oversized) }
 	if slices.ContainsFunc(p.Rules[0].Failed.Wrong(), wasRead) {
@@ -175,7 +184,8 @@ func (d draft) problem(ctx context.Context) Problem {
 	p.Task = d.part.Task
 	p.Detail = d.Detail
 	p.Code = d.code
-	p.Symptom = d.Symptom || d.Breaks != reference.NoInvariant // a broken rule does not say why
+	// A broken invariant is a symptom too, since it does not reveal the cause.
+	p.Symptom = d.Symptom || d.Breaks != reference.NoInvariant
 	p.Distinct = d.Exact
 	p.Explains = len(d.cases)
 	p.Of = len(d.part.worthExplaining().Wrong())
@@ -206,7 +216,9 @@ func (d draft) problem(ctx context.Context) Problem {
 			p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 		}
 		if built.UsesStarter() && c.Got.Fault != nil && p.Lesson == LessonLink(mistake.ContractHeading) {
-			p.Lesson = rule.Lesson // the starter keeps the contract for the student
+			// The starter's code handles input and output, so the lesson on that contract would not
+			// help.
+			p.Lesson = rule.Lesson
 		}
 	}
 	p.Detail = cmp.Or(p.Detail, caseDetail(c, d.Mistake))
@@ -216,7 +228,8 @@ func (d draft) problem(ctx context.Context) Problem {
 	return p
 }
 
-// describeSymptom words a problem without a name. says is a clause from package symptom.
+// describeSymptom sets the title and the caption of a problem that matches no known mistake. says is
+// a clause from symptom.Describe, such as "you refuse valid bytes".
 func (p *Problem) describeSymptom(op group.Op, says string) {
 	input := "group"
 	if op == group.Decode {
@@ -249,16 +262,17 @@ func (d draft) simplestCase(ctx context.Context) *counterexample.Case {
 		return d.Case
 	}
 
-	// A wrong answer shows more than a missing one. But a symptom can have several causes, and the
-	// student needs the cause in the draft's rule, so a symptom starts from a case of that rule.
+	// Start from a wrong answer if possible, since it is more informative than a crash or a timeout.
+	// A symptom, however, can have several causes. The student needs the cause that fails the draft's
+	// rule, so a symptom starts from a case of that rule.
 	start := d.cases.Filter(isAnswered).Clearest()
 	if d.Symptom {
 		start = d.part.Rules[d.rule].Failed.Filter(d.cases.Contains).Clearest()
 	}
 	start = cmp.Or(start, d.cases.Clearest())
 
-	// Shrinking must not drift from one bug to another. An unknown mistake shows in any answer, so
-	// its smaller case must also fail in the same way as the first.
+	// Shrinking must not drift from one bug to another. The Shows function of an unknown mistake
+	// accepts almost any answer, so a smaller case must also fail in the same way as start.
 	return counterexample.Shrink(ctx, d.part.session, start, func(c *counterexample.Case) bool {
 		isSame := d.Shows(c) && isSameFault(c.Got, start.Got)
 		isAlike := (c.Got.Refusal == "") == (start.Got.Refusal == "") && symptom.FailsAsEarly(c, start)
@@ -273,7 +287,8 @@ func isSameFault(a, b group.Answer) bool {
 	return a.Fault.Kind == b.Fault.Kind && a.Place == b.Place
 }
 
-// caseDetail returns a sentence on how the answer of a case breaks a rule, or "".
+// caseDetail returns a sentence about the particular case, such as how its partitions divide or which
+// invariant its answer breaks. It returns "" if there is nothing to add.
 func caseDetail(c *counterexample.Case, m mistake.Mistake) string {
 	req := c.Request
 	switch {

@@ -17,28 +17,39 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A Drawing is a request that the program answered wrongly, ready to be drawn. Members and
-// Strips show a group, and Bytes shows a subscription, all in the request's order.
+// A Drawing is a counterexample laid out for display: a request, the expected answer and the
+// program's answer. Members and Strips show a group, and Bytes shows a subscription. All three keep
+// the order of the request.
 type Drawing struct {
-	Request  string `json:"request"`           // a line for the program's standard input
-	Earlier  string `json:"earlier,omitempty"` // a line that must come first for the answer to be wrong
-	Expected string `json:"expected"`
-	Got      string `json:"got"`
-	Printed  string `json:"printed,omitempty"` // what the program printed beside its answer
+	// Request is the request as a line of JSON for the program's standard input.
+	Request string `json:"request"`
 
-	// Outcome is the kind of Got. Place is the line that has crashed or has raised the error, if that
-	// is known; its file is relative to the program's folder.
+	// Earlier, if not empty, is a line that must be sent before Request to get the wrong answer.
+	Earlier string `json:"earlier,omitempty"`
+
+	// Expected and Got describe the correct answer and the program's answer, each on one line.
+	Expected string `json:"expected"`
+
+	Got string `json:"got"`
+
+	// Printed is what the program printed in addition to its answer.
+	Printed string `json:"printed,omitempty"`
+
+	// Outcome says what kind of answer Got is. Place is the source line that crashed or raised the
+	// error, if known. Its file name is relative to the program's folder.
 	Outcome Outcome    `json:"outcome"`
 	Place   text.Place `json:"place,omitzero"`
 
-	Origin *counterexample.Case `json:"-"` // the case that it shows
+	// Origin is the case that the drawing shows.
+	Origin *counterexample.Case `json:"-"`
 
 	Members []Member `json:"members,omitempty"`
 	Strips  []Strip  `json:"strips,omitempty"`
 	Bytes   *Bytes   `json:"bytes,omitempty"`
-	Facts   []string `json:"facts,omitempty"` // sentences about what the picture does not show
+	Facts   []string `json:"facts,omitempty"` // Facts are sentences about what the picture omits.
 
-	OneOf bool `json:"oneOf,omitempty"` // there are other correct answers than Expected
+	// OneOf is true if Expected is only one of several correct answers.
+	OneOf bool `json:"oneOf,omitempty"`
 
 	// ExpectedDrawn and GotDrawn say whether Strips show each answer. An error or a crash
 	// cannot be drawn.
@@ -49,13 +60,13 @@ type Drawing struct {
 // An Outcome is the kind of a program's answer.
 type Outcome string
 
-// The outcomes.
+// These are the possible values of Outcome.
 const (
 	Result    Outcome = "result"     // The program returns a subscription or an assignment.
-	Error     Outcome = "error"      // It refuses the request.
-	Crash     Outcome = "crash"      // It ends before it answers.
-	Timeout   Outcome = "timeout"    // It does not answer in time.
-	WrongForm Outcome = "wrong-form" // Its answer cannot be read.
+	Error     Outcome = "error"      // The program refuses the request.
+	Crash     Outcome = "crash"      // The program ends before it answers.
+	Timeout   Outcome = "timeout"    // The program does not answer in time.
+	WrongForm Outcome = "wrong-form" // The program's answer is malformed.
 )
 
 func outcomeOf(a group.Answer) Outcome {
@@ -74,9 +85,14 @@ func outcomeOf(a group.Answer) Outcome {
 
 // Member is a member of a consumer group.
 type Member struct {
-	Mark  string `json:"mark"` // stands for the member in a Cell: its id, if that is short
-	ID    string `json:"id"`
-	About string `json:"about"` // such as "subscribes to topics a, b"
+	// Mark stands for the member in a Cell. It is the id if all ids are short and plain, and
+	// otherwise a number such as "#1".
+	Mark string `json:"mark"`
+
+	ID string `json:"id"`
+
+	// About describes the member, such as "subscribes to topics a, b".
+	About string `json:"about"`
 }
 
 // Strip is a topic with the owners of its partitions.
@@ -87,15 +103,18 @@ type Strip struct {
 
 // Cell is a partition and the marks of the members that own it.
 type Cell struct {
-	Partition int32      `json:"partition"`
-	Exists    bool       `json:"exists"` // the topic has this partition
-	Wrong     bool       `json:"wrong"`
-	Expected  []string   `json:"expected"`
-	Got       []string   `json:"got"`
-	Earlier   [][]string `json:"earlier,omitempty"` // who claimed it before each round
+	Partition int32    `json:"partition"`
+	Exists    bool     `json:"exists"` // Exists is true if the topic has this partition.
+	Wrong     bool     `json:"wrong"`
+	Expected  []string `json:"expected"`
+	Got       []string `json:"got"`
+
+	// Earlier has, for each round, the marks of the members that claimed the partition before it.
+	Earlier [][]string `json:"earlier,omitempty"`
 }
 
-// The limits of a picture. Facts say what is left out.
+// A drawing shows at most this many members, topics and partitions per topic. Drawing.Facts tells the
+// reader when something is left out.
 const (
 	maxMembers = 40
 	maxStrips  = 6
@@ -105,7 +124,7 @@ const (
 // strangerMark stands for an owner that is not in the group.
 const strangerMark = "?"
 
-// NewDrawing draws a case.
+// NewDrawing lays out a case for display.
 func NewDrawing(c *counterexample.Case) *Drawing {
 	x := plainDrawing(c)
 	if c.Request.Op == group.Decode {
@@ -150,7 +169,7 @@ func DescribeAnswer(a group.Answer) string {
 		return strings.Join(describeFields(a), ", ")
 	}
 
-	assignment, _ := json.Marshal(a.Assignment) // maps of strings and numbers can always be written
+	assignment, _ := json.Marshal(a.Assignment) // Marshalling maps of strings and numbers cannot fail.
 	return text.Escape(string(assignment))
 }
 
@@ -184,15 +203,19 @@ func (x *Drawing) drawGroup(c *counterexample.Case) {
 	}
 }
 
-// plainID matches an id that can stand for itself in a cell, if there is room.
+// plainID matches a member id that is simple enough to be shown in a table cell as it is.
 var plainID = regexp.MustCompile(`^\w[\w.-]*$`)
 
-// memberMarks returns the mark of each id: the id itself if all ids fit into a table of the
-// partitions, and otherwise a number in order of arrival.
+// memberMarks maps each member id to its label in the table of partitions. The label is the id itself
+// if all ids are plain and fit into a cell. Otherwise it is the member's position in the request,
+// such as "#1".
 func memberMarks(req group.Request) map[string]string {
 	const (
-		rowWidth, gap     = 64, 2 // columns beside the labels of a table, and between two cells
-		narrowest, widest = 6, 20 // columns of a cell
+		// A row has rowWidth columns for its cells, with gap columns between two cells.
+		rowWidth, gap = 64, 2
+
+		// A cell is between narrowest and widest columns wide.
+		narrowest, widest = 6, 20
 	)
 
 	partitions := 0
@@ -280,7 +303,8 @@ func (x *Drawing) drawTopics(c *counterexample.Case, marks map[string]string) {
 	}
 }
 
-// unlistedTopics returns the topics without metadata that are wanted, claimed or assigned.
+// unlistedTopics returns the sorted names of the topics that are not in the request's list of topics,
+// but that a member subscribes to, has claimed or is assigned.
 func unlistedTopics(c *counterexample.Case) []string {
 	unlisted := map[string]bool{}
 	for _, m := range c.Request.Members {
@@ -302,7 +326,8 @@ func unlistedTopics(c *counterexample.Case) []string {
 	return slices.Sorted(maps.Keys(unlisted))
 }
 
-// drawCells returns a cell for each partition that exists, or that somebody has or had.
+// drawCells returns a cell for each partition of the topic, and for each partition that does not
+// exist but has an owner in an answer or in an earlier round.
 func drawCells(c *counterexample.Case, topic group.Topic, marks map[string]string) []Cell {
 	var numbers []int32
 	for p := range topic.Partitions {
@@ -326,7 +351,8 @@ func drawCells(c *counterexample.Case, topic group.Topic, marks map[string]strin
 	}
 
 	isWrong := func(p int32) bool { return !slices.Equal(expected[p], got[p]) }
-	if c.Request.Op.HasManyAnswers() { // to differ from one correct answer is no fault
+	// With many correct answers, a partition is wrong only if it breaks an invariant.
+	if c.Request.Op.HasManyAnswers() {
 		offending := reference.Offending(c.Request, c.Got)[topic.Name]
 		isWrong = func(p int32) bool { return slices.Contains(offending, p) }
 	}
@@ -360,7 +386,8 @@ func aroundFirst[T any](all []T, n int, isWanted func(T) bool) []T {
 	return slices.Clone(all[start : start+n])
 }
 
-// compareMembers says who is missing from the answer, and who does not belong there.
+// compareMembers adds facts that name the members missing from the program's answer, and the ids in
+// the answer that are not in the group.
 func (x *Drawing) compareMembers(c *counterexample.Case, marks map[string]string) {
 	var missing, strangers []string
 	for _, m := range c.Request.Members {

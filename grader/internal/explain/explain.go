@@ -26,17 +26,26 @@ import (
 // A Part is the code of a program that answers one op, such as the decoder, with the rules that it
 // fails.
 type Part struct {
-	Op     group.Op
-	Task   string               // what to write, if the part is not written yet
-	Rules  []FailedRule         // the rules that it fails, in order; at least one
-	Cases  counterexample.Cases // all its answers, correct and wrong
-	IsSlow bool                 // a failed rule did not wait for one of its answers
+	Op group.Op
 
-	// Placeholder is the line of the starter's error "not written yet", if the student has written
-	// code, but the part still answers with that error. Otherwise it is zero.
+	// Task says what the student must write. It is empty unless the part is not written yet.
+	Task string
+
+	// Rules has the rules that the part fails, in order. There is at least one.
+	Rules []FailedRule
+
+	// Cases has all answers of the part, both correct and wrong.
+	Cases counterexample.Cases
+
+	// IsSlow is true if a rule that had already failed stopped waiting for a slow answer.
+	IsSlow bool
+
+	// Placeholder is the source line that raises the starter's error "not written yet". It is set
+	// only if the student has written code and the part still answers with that error.
 	Placeholder text.Place
 
-	Mistakes map[string]course.Mistake // the mistakes that the instructor has named, by id
+	// Mistakes has the mistakes that the instructor has named in feature files, by id.
+	Mistakes map[string]course.Mistake
 
 	target  Target
 	session *explainSession
@@ -44,26 +53,27 @@ type Part struct {
 
 // FailedRule is a rule that a program fails.
 type FailedRule struct {
-	Level  string               // the id of the rule's level
-	Rule   string               // the name of the rule
-	Lesson string               // where to read about the rule; never empty
-	Failed counterexample.Cases // the answers that fail the rule
+	Level  string               // Level is the id of the rule's level.
+	Rule   string               // Rule is the name of the rule.
+	Lesson string               // Lesson links to the text about the rule. It is never empty.
+	Failed counterexample.Cases // Failed has the answers that fail the rule.
 
-	// Unsent has the rule's requests that the score did not need. It may be nil.
+	// Unsent yields the rule's requests that were skipped because the rule had already failed. It may
+	// be nil.
 	Unsent iter.Seq[group.Request]
 
 	// Passes reports whether another leader passes the rule.
 	Passes func(context.Context, group.Leader) bool
 }
 
-// Tracing says for which first problems the program is traced, which takes another build or run.
-// grading.AddTrace adds a trace later.
+// Tracing says when Problems records a trace of the program for the first problem. A trace costs
+// another build or run. grading.AddTrace can add a trace afterwards.
 type Tracing int
 
-// The values of Tracing.
+// These are the possible values of Tracing.
 const (
 	TraceNothing  Tracing = iota
-	TraceSymptoms         // a named mistake is clear without the code
+	TraceSymptoms         // TraceSymptoms skips named mistakes, which are clear without a trace.
 	TraceAll
 )
 
@@ -111,8 +121,8 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 	return problems, err
 }
 
-// gather sends the unsent requests of the failed rules, and adds the answers to the part. The score
-// needs only the first wrong answer of each test, but a name needs many.
+// gather sends the unsent requests of the failed rules, and adds the answers to the part. Scoring
+// needs only the first wrong answer of each test, but identifying a mistake needs many answers.
 func (p *Part) gather(ctx context.Context) {
 	p.Rules = slices.Clone(p.Rules)
 	for i, rule := range p.Rules {

@@ -18,8 +18,9 @@ import (
 // fails the instructor's scenarios too. So the words are used only if the wrong answers are
 // confined to the scenarios that the words are about.
 
-// fewScenarios is how many other scenarios the same wrong answers may fail, and still count as
-// confined. One special case is rarely in more than that, whereas a basic mistake is in dozens.
+// fewScenarios is the largest number of untagged scenarios that may fail for the same reason while an
+// instructor's mistake still counts as the explanation. A special case rarely occurs in more
+// scenarios than this, whereas a basic mistake fails dozens.
 const fewScenarios = 3
 
 // failures returns the first case of each test that fails because of a draft, in order.
@@ -39,15 +40,17 @@ func (d draft) failures() counterexample.Cases {
 
 func isScenario(c *counterexample.Case) bool { return c.Test.Kind == course.Scenario }
 
-// isAsWritten reports whether a case is a scenario's own, and not its renamed copy.
+// isAsWritten reports whether a case has the request exactly as a scenario states it, as opposed to a
+// renamed copy.
 func isAsWritten(c *counterexample.Case) bool { return isScenario(c) && c.IsPublished }
 
 func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
 
-// withInstructorNames returns a draft for each of the instructor's mistakes that explain d, and d
-// itself if it has more to say. A mistake explains d if all tests with the mistake's tag get a
-// wrong answer, and few other scenarios do. A cause that Muster has verified is replaced only if it
-// fails no other scenario.
+// withInstructorNames returns a draft for each instructor-defined mistake that explains d, or d alone
+// if no such mistake does. A mistake explains d if all tests with the mistake's tag get a wrong
+// answer, and at most fewScenarios other scenarios do. A cause that Muster has verified is replaced
+// only if it fails no other scenario. The result also includes d if one scenario with a description
+// remains unexplained.
 func (d draft) withInstructorNames() []draft {
 	var drafts []draft
 	others := d.failures().Filter(isScenario)
@@ -70,7 +73,8 @@ func (d draft) withInstructorNames() []draft {
 	return drafts
 }
 
-// calledAs returns the draft of an instructor's mistake, which shows in some cases of d.
+// calledAs returns a copy of d that has the title and the hint of the instructor's mistake own, and
+// covers only the given cases.
 func (d draft) calledAs(own course.Mistake, cases counterexample.Cases) draft {
 	d.cases = cases
 	d.Finding = mistake.Finding{Shows: isAnswered, Mistake: mistake.Mistake{
@@ -79,7 +83,7 @@ func (d draft) calledAs(own course.Mistake, cases counterexample.Cases) draft {
 		Hint:  text.EscapeLine(own.Hint),
 	}}
 	if written := cases.Filter(isAsWritten); len(written) > 0 {
-		d.Case = written[0] // the instructor's words are about this case, so it is not shrunk
+		d.Case = written[0] // The instructor's words are about this case, so it is not shrunk.
 		d.What = fmt.Sprintf("You fail the scenario \"%s\".", text.EscapeLine(d.Case.Test.Name))
 	}
 	return d
@@ -93,9 +97,10 @@ func countTests(cases counterexample.Cases) int {
 	return len(tests)
 }
 
-// describedCase returns the case of the only scenario that fails because of a draft, if that has a
-// description. With more scenarios, the description of one is hardly about the cause, and a shrunk
-// case says more. It also returns nil if Muster has words or a case of its own for the mistake.
+// describedCase returns the case of the scenario that fails because of d, if exactly one scenario
+// fails and it has a description. Otherwise it returns nil: when several scenarios fail, the
+// description of one is unlikely to name the cause. It also returns nil if Muster already has an
+// explanation or a case for the mistake.
 func (d draft) describedCase() *counterexample.Case {
 	scenarios := d.failures().Filter(isScenario)
 	hasOwnWords := d.ID != mistake.Unknown && (!d.Symptom || d.What != "")

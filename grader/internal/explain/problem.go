@@ -10,17 +10,26 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Problem is one thing to fix. Every kind of help fills this type. Text that comes from
-// the program is escaped, and is only in Detail, Case and Trace.
+// A Problem is one thing for the student to fix. All techniques of explaining report their results in
+// this type. Text that comes from the program is escaped, and is only in Detail, Case and Trace.
 type Problem struct {
-	Level string `json:"level"` // the id of the level of Rule
-	Rule  string `json:"rule"`  // the first rule that fails because of it
+	Level string `json:"level"` // Level is the id of the level that contains Rule.
+	Rule  string `json:"rule"`  // Rule is the first rule that fails because of the problem.
 
-	ID     string `json:"id"`     // of the mistake; empty if Title only describes a wrong answer
-	Title  string `json:"title"`  // what the program does
-	What   string `json:"what"`   // the rule that this breaks; may be empty
-	Hint   string `json:"hint"`   // what to change; may be empty
-	Lesson string `json:"lesson"` // where to read about it: a file and a heading
+	// ID identifies the mistake. It is empty if Title only describes a wrong answer.
+	ID string `json:"id"`
+
+	// Title says what the program does wrong.
+	Title string `json:"title"`
+
+	// What states the requirement that the program breaks. It may be empty.
+	What string `json:"what"`
+
+	// Hint says what to change. It may be empty.
+	Hint string `json:"hint"`
+
+	// Lesson is a link for further reading: a file and usually the anchor of a heading.
+	Lesson string `json:"lesson"`
 
 	// Caption takes the place of Title directly above Case, such as "In this case, you return no
 	// topics". It is empty if Title serves there too. Title always makes sense without the case.
@@ -29,7 +38,8 @@ type Problem struct {
 	// Task is set if the code is not written yet, such as "write AssignRange in assign.go".
 	Task string `json:"task,omitempty"`
 
-	Detail string `json:"detail"` // about this program; may be empty
+	// Detail adds facts about this particular program or case. It may be empty.
+	Detail string `json:"detail"`
 
 	// Code has lines for the student to write, which Detail introduces. It is usually empty.
 	Code string `json:"code,omitempty"`
@@ -40,14 +50,20 @@ type Problem struct {
 	// Distinct says that the problem is known to be one mistake, with no other hidden behind it.
 	Distinct bool `json:"distinct"`
 
-	Explains int `json:"explains"` // how many wrong answers it can be a reason for
-	Of       int `json:"of"`       // how many wrong answers to its kind of request were examined
+	// Explains counts the wrong answers that this problem can account for.
+	Explains int `json:"explains"`
 
-	Case *Drawing `json:"case"` // the simplest case in which the problem shows, or nil
+	// Of counts all wrong answers that were examined for the same kind of request.
+	Of int `json:"of"`
 
-	// Only the first problem has a worked answer and a trace.
-	Worked []string     `json:"worked,omitempty"` // the way to the correct answer to Case, or to a first example
-	Trace  *trace.Trace `json:"trace,omitempty"`  // what the program does for Case, or nil
+	// Case is the simplest case found that shows the problem. It may be nil.
+	Case *Drawing `json:"case"`
+
+	// Worked lists the steps to the correct answer for Case, or for a first example if the code is
+	// not written yet. Trace shows what the program does for Case, and may be nil. Only the first
+	// problem has these two fields.
+	Worked []string     `json:"worked,omitempty"`
+	Trace  *trace.Trace `json:"trace,omitempty"`
 }
 
 // CrashedAt returns the line at which the program crashes on the problem's case. It returns the zero
@@ -59,14 +75,14 @@ func (p Problem) CrashedAt() text.Place {
 	return p.Case.Place
 }
 
-// Exercise is the first page of the exercise.
+// Exercise is the path of the first page of the exercise.
 const Exercise = "starter/README.md"
 
 var punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
 
-// LessonLink returns the address of a heading of the exercise, as Markdown viewers make it.
-// A heading on another page is written like "beyond.md#Sticky". Without a heading, the
-// address is that of the first page.
+// LessonLink returns the link to a heading of the exercise, with the anchor that Markdown viewers
+// generate. A heading on another page is written like "beyond.md#Sticky". If heading is empty, the
+// link leads to the first page.
 func LessonLink(heading string) string {
 	if heading == "" {
 		return Exercise
@@ -81,7 +97,7 @@ func LessonLink(heading string) string {
 	return page + "#" + strings.ReplaceAll(anchor, " ", "-")
 }
 
-// Describe returns what the catalogue says about a mistake.
+// Describe returns a Problem with the catalogue's texts for a mistake, and without a case.
 func Describe(m mistake.Mistake) Problem {
 	return Problem{ID: m.ID, Title: m.Title, What: m.What, Hint: m.Hint, Lesson: LessonLink(m.Lesson)}
 }

@@ -17,7 +17,8 @@ const readableCount, readableLength = 12, 40
 
 // largeSizes returns what is too large to read in a request, such as "65 members", or nil.
 func largeSizes(req group.Request) []string {
-	var listed, partitions, name, userData, ignored int // the largest of each
+	// Each variable holds the largest size of its kind in the request.
+	var listed, partitions, name, userData, ignored int
 	measureNames := func(names ...string) {
 		for _, n := range names {
 			name = max(name, len(n))

@@ -17,25 +17,26 @@ import (
 // Target is what is graded and explained: a student's program, or a leader in this process.
 type Target struct {
 	Start  func(student.Limits) Session
-	Limits student.Limits   // of the tests
-	Built  *student.Program // nil for a leader in this process
+	Limits student.Limits   // Limits are the limits under which the tests run.
+	Built  *student.Program // Built is nil for a leader in this process.
 }
 
 // A Session is a series of requests to a Target.
 type Session = mistake.Session
 
-// Printed returns what the program prints for a request, beside its answer.
+// Printed sends req to the program, and returns what the program prints in addition to its answer. It
+// returns "" for a leader in this process.
 func (t Target) Printed(ctx context.Context, limits student.Limits, req group.Request) string {
 	if t.Built == nil {
 		return ""
 	}
-	printed, _ := t.Built.Leader(limits).Printed(ctx, req) // a case is complete without it
+	printed, _ := t.Built.Leader(limits).Printed(ctx, req) // The output is optional, so an error is ignored.
 	return printed
 }
 
-// explainingTime is how much of the program's own time the requests for explaining one part may take
-// together. Ordinary answers are too quick to count, so it only limits a program that hangs or
-// crawls. What is known by then is shown.
+// explainingTime is the total time that the program may spend on the extra requests for explaining
+// one part. Only a program that hangs or is very slow reaches this limit. The student then sees what
+// has been found so far.
 const explainingTime = 2 * time.Second
 
 // An explainSession is the session in which the answers of one part are explained. It enforces
@@ -44,16 +45,16 @@ type explainSession struct {
 	Session
 	target  Target
 	limits  student.Limits
-	isShort bool          // the timeout is shorter than in the tests
-	hangs   bool          // a small request has used up the whole timeout of a test
-	left    time.Duration // of the program's own time
+	isShort bool          // isShort is true if the timeout is shorter than in the tests.
+	hangs   bool          // hangs is true if a small request has timed out in the tests.
+	left    time.Duration // left is what remains of explainingTime.
 }
 
 // newSession starts a session for explaining a part.
 //
-// A program that hangs or is slow gets a short timeout, since shrinking makes it hang again and
-// again. Its slowest answer tells how short the timeout can be. If it has answered no small request,
-// the session sends nothing.
+// A program that hangs or is slow gets a short timeout, since shrinking makes it hang repeatedly. The
+// timeout is derived from the program's slowest answer. If such a program has answered no small
+// request, the session sends nothing.
 func (t Target) newSession(part Part) *explainSession {
 	e := &explainSession{target: t, limits: t.Limits, left: explainingTime}
 	e.hangs = slices.ContainsFunc(part.Cases, (*counterexample.Case).IsHang)
@@ -85,7 +86,8 @@ func (e *explainSession) Send(ctx context.Context, req group.Request) (group.Ans
 	answer, err := reference.InRounds{Leader: e.Session}.Send(ctx, req)
 	e.left -= answer.Took
 
-	// A short timeout counts only for a small request, and a program that is known to hang.
+	// Exceeding the shortened timeout counts as a hang only if the request is small and the program
+	// has already hung in the tests. Otherwise the program may merely be slow.
 	if e.isShort && answer.HasFault(group.TimedOut) {
 		if !e.hangs || !counterexample.New(req, answer).IsHang() {
 			return group.Answer{}, student.ErrSlow

@@ -16,12 +16,12 @@ import (
 	"muster/grader/internal/text"
 )
 
-// maxWorkedSteps is how many steps fit on a screen or two. Only a case that fails because of its
-// size has more.
+// maxWorkedSteps limits a worked answer to a screen or two. Only a case that fails because of its
+// size needs more steps.
 const maxWorkedSteps = 24
 
-// WorkedAnswer returns the way to a correct answer, a sentence or two for each step. It never
-// shows code. The results in it are the reference's, so they cannot differ from the tests.
+// WorkedAnswer returns the steps that lead to a correct answer to req, each as a sentence or two. It
+// never shows code. The results come from the reference leader, so they agree with the tests.
 func WorkedAnswer(req group.Request) []string {
 	w := &working{Request: req, correct: reference.Leader{}.Answer(req)}
 	switch req.Op {
@@ -43,8 +43,9 @@ func WorkedAnswer(req group.Request) []string {
 	return w.steps
 }
 
-// addFirstExample works out the first test of a rule, for code that is not written yet. If
-// reading the version passes the rule, the example stops there.
+// addFirstExample sets p.Worked to the worked answer for the first failed test of a rule, for code
+// that is not written yet. If decoding only the version is enough to pass the rule, the example stops
+// after the version.
 func (p *Problem) addFirstExample(ctx context.Context, rule FailedRule) {
 	req := rule.Failed[0].Request
 	p.Worked = WorkedAnswer(req)
@@ -252,7 +253,7 @@ func (w *working) shares(topic string) string {
 	return strings.Join(shares, "; ")
 }
 
-// finish adds the steps that all assignors share.
+// finish adds the closing steps, which are the same for all assignors.
 func (w *working) finish() {
 	if unlisted := unlistedTopics(counterexample.New(w.Request, w.correct)); len(unlisted) > 0 {
 		w.say("Nobody gets anything of a topic that is not in the list: %s.", displayNames(unlisted))

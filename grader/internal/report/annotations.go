@@ -12,10 +12,10 @@ import (
 
 // annotation is a message that GitHub shows beside a line of a file, or at the top of a run.
 type annotation struct {
-	level   string // "error", "warning" or "notice"
+	level   string // level is "error", "warning" or "notice".
 	title   string
 	message string
-	place   text.Place // Its file is relative to the working directory. It may be zero.
+	place   text.Place // place may be zero. Its file is relative to the working directory.
 }
 
 // WriteGitHub writes annotations for GitHub Actions: the errors of the compiler, or else the problems,
@@ -72,8 +72,8 @@ func (r *Report) annotations() []annotation {
 	return all
 }
 
-// annotateProblem returns the annotation of a problem. It stands at the line that crashes or raises
-// an error, if there is one. A case is too long for it.
+// annotateProblem returns the annotation for a problem. The annotation is attached to the line that
+// crashes or raises an error, if there is one. It omits the failing case, which would be too long.
 func annotateProblem(p explain.Problem, folder string) annotation {
 	a := annotation{title: p.Title}
 	var lines []string
@@ -117,12 +117,12 @@ func (a annotation) command() string {
 }
 
 func escapeValue(value string, escapes *strings.Replacer) string {
-	const maxBytes = 4 << 10 // more than anybody reads beside a line
+	const maxBytes = 4 << 10 // Nobody reads a longer message beside a line of code.
 	return escapes.Replace(text.EscapeLog(text.TruncateBytes(value, maxBytes)))
 }
 
-// What GitHub reads from a workflow command in place of characters that would
-// end a part of it.
+// These replacers percent-encode the characters that would otherwise end the message or a property of
+// a GitHub workflow command.
 var (
 	messageEscapes  = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A")
 	propertyEscapes = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")

@@ -9,17 +9,21 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// caseView is a counterexample laid out in rows and fields, which the terminal and the
-// page both draw.
+// A caseView arranges an explain.Drawing in rows and fields. Both the terminal and the HTML page draw
+// a failing case from it.
 type caseView struct {
 	explain.Drawing
 	ExpectedLabel string
 	GotLabel      string
-	Input         []string // the lines that the program got, if its author knows them
-	folder        string   // the program's folder, which belongs before the file of Place
+
+	// Input has the raw JSON requests. It is nil for students who use a starter's main.
+	Input []string
+
+	// folder is the program's folder, to which the file of Place is relative.
+	folder string
 }
 
-// newCaseView returns nil if there is no case.
+// newCaseView returns the view of a drawing, or nil if c is nil.
 func newCaseView(c *explain.Drawing, folder string) *caseView {
 	if c == nil {
 		return nil
@@ -32,7 +36,7 @@ func newCaseView(c *explain.Drawing, folder string) *caseView {
 	return v
 }
 
-// caseOf is like newCaseView, and adds the requests unless a starter has read them for the student.
+// caseOf is like newCaseView, but adds the raw JSON requests for students who wrote their own main.
 func (r *Report) caseOf(c *explain.Drawing) *caseView {
 	v := newCaseView(c, r.Folder)
 	if v != nil && !r.UsesStarter {
@@ -41,13 +45,13 @@ func (r *Report) caseOf(c *explain.Drawing) *caseView {
 	return v
 }
 
-// What a row says if a partition has no owner.
+// A cell without an owner shows noOwner, or noPartition if the partition does not exist.
 const (
 	noOwner     = "nobody"
 	noPartition = "no such"
 )
 
-// row is who owns the partitions of a topic, in one answer or at one time.
+// A row lists the owners of a topic's partitions, in one answer or before one round.
 type row struct {
 	Label string
 	Cells []rowCell
@@ -55,11 +59,12 @@ type row struct {
 
 type rowCell struct {
 	Owners []string
-	Empty  string // what to show if there are none
+	Empty  string // Empty is the text to show if there are no owners.
 	Wrong  bool
 }
 
-// Rows returns the rows of a strip: who had its partitions, and then both answers.
+// Rows returns the table rows for one topic: the earlier owners of its partitions, if any, then the
+// expected answer and the program's answer.
 func (v *caseView) Rows(strip explain.Strip) []row {
 	var rows []row
 	add := func(label string, isJudged bool, owners func(explain.Cell) []string) {
@@ -93,10 +98,12 @@ func (v *caseView) Rows(strip explain.Strip) []row {
 	return rows
 }
 
-// HasCorrectOwners reports whether the picture is complete and shows nothing wrong in who owns the
-// partitions, as when a member without partitions is missing. Two equal rows would only distract.
+// HasCorrectOwners reports whether both answers are drawn in full and give each partition the same
+// owners. That happens, for example, if the only error is a missing member without partitions. The
+// table can then be omitted, since two equal rows would only distract.
 func (v *caseView) HasCorrectOwners() bool {
-	const few = 9 // partitions; a longer strip may be only a part of its topic
+	// A strip with more than few partitions may have been shortened, and so may hide a difference.
+	const few = 9
 
 	for _, strip := range v.Strips {
 		if len(strip.Cells) > few || slices.ContainsFunc(strip.Cells, func(c explain.Cell) bool { return c.Wrong }) {
@@ -106,17 +113,17 @@ func (v *caseView) HasCorrectOwners() bool {
 	return v.ExpectedDrawn && v.GotDrawn && !v.OneOf
 }
 
-// Colour returns the class in style.css of the member with this mark.
+// Colour returns the CSS class in style.css that colours the member with this mark.
 func (v *caseView) Colour(mark string) string {
-	const colours = 8 // more members share them, and only their marks differ
+	const colours = 8 // Larger groups reuse the colours, so only the marks tell members apart.
 	i := slices.IndexFunc(v.Members, func(m explain.Member) bool { return m.Mark == mark })
 	return fmt.Sprint("owner-", i%colours+1)
 }
 
 // fieldView is a field of a subscription, or what an answer says about it.
 type fieldView struct {
-	Part   string // one of subscriptionParts, or ""
-	Offset int    // of its first byte
+	Part   string // Part is one of subscriptionParts, or "".
+	Offset int    // Offset is the position of the field's first byte.
 	Hex    string
 	Path   string
 	Text   string
@@ -175,15 +182,20 @@ func (v *caseView) Fields() []fieldView {
 	return views
 }
 
-// answerView is an answer that the rows do not show.
+// An answerView is an answer that is shown as text, because the table of partitions cannot show it.
 type answerView struct {
-	Label  string
-	Text   string
-	Raised string      // says which line has raised an error, such as " at decode.py:12"; may be empty
-	Fields []fieldView // the same by field, if it is a subscription
+	Label string
+	Text  string
+
+	// Raised names the line that raised an error, such as " at decode.py:12". It may be empty.
+	Raised string
+
+	// Fields has Text split into fields, if the answer is a subscription.
+	Fields []fieldView
 }
 
-// Answers returns the answers that are not drawn.
+// Answers returns those of the expected answer and the program's answer that are not shown in the
+// table of partitions.
 func (v *caseView) Answers() []answerView {
 	expected := answerView{Label: v.ExpectedLabel, Text: v.Expected}
 	got := answerView{Label: v.GotLabel, Text: v.Got}

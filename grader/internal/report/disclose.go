@@ -8,15 +8,20 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Disclosure is how much of a report to show. Where everybody can read a report,
-// they could copy the answers from it.
+// Disclosure is how much of a report to show. A full report in a public place would let others copy
+// the expected answers.
 type Disclosure string
 
 // The levels of disclosure. Each shows less than the one before.
 const (
-	Full     Disclosure = "full"     // everything
-	Mistakes Disclosure = "mistakes" // names of tests and mistakes, but no requests, answers or output
-	Counts   Disclosure = "counts"   // only how many tests of each rule passed
+	// Full shows everything.
+	Full Disclosure = "full"
+
+	// Mistakes shows the names of tests and mistakes, but no requests, answers or output.
+	Mistakes Disclosure = "mistakes"
+
+	// Counts shows only how many tests of each rule passed.
+	Counts Disclosure = "counts"
 )
 
 // Set sets d to the level with this name. It returns an error if there is none.
@@ -28,14 +33,14 @@ func (d *Disclosure) Set(name string) error {
 	return nil
 }
 
-// Disclosed returns a report with only what d allows to show of r. It starts
-// empty, so that a field that is added to Report stays private until it is added
-// here. It also leaves out how many answers a mistake explains: a program could use
-// that number to pass on what it was asked.
+// Disclosed returns a copy of r with only what d allows to be shown, or r itself for Full. The copy
+// starts empty, so that a new field of Report stays private until it is added here. The number of
+// answers that a mistake explains is omitted too: a program could encode the requests that it
+// received in that number.
 //
-// The compiler's output is shown at every level: the program had not been asked
-// anything yet. The output of the submission's own code is not, because
-// that could print what an earlier run was asked.
+// The compiler's output is shown at every level, since the program has received no requests at build
+// time. Output of the submission's own build script or program is withheld, because it could reveal
+// the requests of an earlier run.
 func (r *Report) Disclosed(d Disclosure) *Report {
 	if d == Full {
 		return r
@@ -87,7 +92,8 @@ func withoutMessages(tests []TestResult) []TestResult {
 	return tests
 }
 
-// withoutCases keeps only the words that the grader has chosen.
+// withoutCases returns copies of the problems with only the texts that the grader has chosen. It
+// drops the cases, details and traces, which contain data from the program.
 func withoutCases(problems []explain.Problem) []explain.Problem {
 	kept := []explain.Problem{}
 	for _, p := range problems {
@@ -116,8 +122,8 @@ func withoutNames(rules []ruleView) []TestResult {
 	return tests
 }
 
-// anonymous returns numbered tests in place of those of one rule. Those that passed come
-// first, so that the order does not show which failed.
+// anonymous returns the tests of one rule with their names replaced by "test 1", "test 2" and so on.
+// Passed tests come first, so that the order does not reveal which tests failed.
 func anonymous(tests []TestResult) []TestResult {
 	rule := ruleView{Tests: tests}
 

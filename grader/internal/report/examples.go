@@ -10,16 +10,30 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Examples is what is known about the examples that a student wrote.
+// Examples is the result of checking the example scenarios that a student wrote.
 type Examples struct {
-	File     string
-	Correct  int             // examples that expect the correct answer
-	Wrong    []TestResult    // the others; their messages are the correct answers
-	Reason   explain.Problem // leads to the answer that the first wrong one expects; may be empty
-	Known    int             // how many mistakes are known
-	Caught   int             // how many of them an example catches
-	Missed   string          // the title of a frequent mistake that no example catches, or ""
-	Question string          // leads to an example that catches it
+	File string
+
+	// Correct counts the examples that expect the correct answer.
+	Correct int
+
+	// Wrong has the other examples. The Message of each is the correct answer.
+	Wrong []TestResult
+
+	// Reason is a mistake that would produce the answer that the first wrong example expects. It may
+	// be zero.
+	Reason explain.Problem
+
+	// Known counts the known mistakes, and Caught counts those that some example catches.
+	Known int
+
+	Caught int
+
+	// Missed is the title of a frequent mistake that no example catches, or "".
+	Missed string
+
+	// Question prompts the student to write an example that catches the Missed mistake.
+	Question string
 }
 
 // WriteExamples writes what the examples achieve, and then one thing to do: to

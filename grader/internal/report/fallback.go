@@ -5,9 +5,9 @@ import (
 	"muster/grader/internal/panics"
 )
 
-// Safely calls write with r. If that panics or fails, it calls it again with a report that
-// has nothing to draw, so that a bug in a picture never loses a score. It returns the first
-// error all the same.
+// Safely calls write with r. If write panics or fails, Safely calls it again with a simplified report
+// that has nothing to draw, so that a bug in drawing does not lose a score. It returns the error of
+// the first call, even if the second call succeeds.
 func Safely(r *Report, write func(*Report) error) error {
 	err := panics.Try(func() error { return write(r) })
 	if err != nil {
@@ -16,7 +16,8 @@ func Safely(r *Report, write func(*Report) error) error {
 	return err
 }
 
-// withoutPictures returns the report with each case as its request and both answers.
+// withoutPictures returns a copy of the report in which each failing case is reduced to the text of
+// its request and of both answers.
 func (r *Report) withoutPictures() *Report {
 	plain := *r
 	plain.Tests = withoutMessages(r.Tests)
@@ -33,6 +34,6 @@ func (r *Report) withoutPictures() *Report {
 			}
 		}
 	}
-	plain.UsesStarter = false // so that the request is shown
+	plain.UsesStarter = false // This makes the writers show the raw request.
 	return &plain
 }

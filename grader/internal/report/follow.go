@@ -18,8 +18,8 @@ var followScript string
 // script. So each version of the page has a stamp, and follow.js polls a small script beside the
 // page that has the newest stamp. That needs no server.
 type Follow struct {
-	Stamp int64  // grows from one version to the next
-	Nonce string // allows the page's own scripts, and no others
+	Stamp int64  // Stamp identifies a version of the page. It is the time in Unix milliseconds.
+	Nonce string // Nonce lets the browser run the page's own scripts, and no others.
 
 	page string
 }
@@ -29,14 +29,14 @@ func NewFollow(page string) *Follow {
 	return &Follow{Stamp: time.Now().UnixMilli(), Nonce: rand.Text(), page: page}
 }
 
-// StampFile returns the name of the script beside the page. It is hidden, so that it is no part of
-// a program in the same folder.
+// StampFile returns the name of the script that holds the newest stamp. The name begins with a dot,
+// so that the file does not count as part of a program in the same folder.
 func (f *Follow) StampFile() string { return "." + filepath.Base(f.page) + ".js" }
 
-// Script returns the page's own script.
+// Script returns the content of follow.js, for embedding in the page.
 func (*Follow) Script() template.JS { return template.JS(followScript) }
 
-// Announce tells open pages of this version, which must have been saved.
+// Announce writes the stamp file, which makes open pages reload. Call it after saving the page.
 func (f *Follow) Announce() error {
 	write := func(w io.Writer, stamp int64) error {
 		_, err := fmt.Fprintf(w, "newestStampIs(%d);\n", stamp)

@@ -8,7 +8,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// The results.json of a Gradescope autograder, as Gradescope documents it.
+// These types mirror the results.json of a Gradescope autograder, as Gradescope documents it.
 type (
 	gradescope struct {
 		Score            *int             `json:"score,omitempty"`
@@ -34,8 +34,9 @@ type (
 // WriteGradescope writes the report as Gradescope's results.json, with a test for each
 // rule. If the program did not run, one test for the whole program says why.
 //
-// Gradescope has no word for "not graded". Such a result has no score and no tests; since
-// Gradescope requires one of them, it is a failed run of the autograder and not a score.
+// Gradescope has no status for "not graded". Such a result is written without a score and without
+// tests. Gradescope requires one of the two, so it treats the result as a failed run of the
+// autograder instead of as 0 points.
 func WriteGradescope(w io.Writer, r *Report) error {
 	out := gradescope{
 		Output:           plainText(r),

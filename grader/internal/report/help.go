@@ -9,9 +9,10 @@ import (
 	"muster/grader/internal/text"
 )
 
-// WriteHint writes the case of the first problem, and the way to its expected answer.
+// WriteHint writes the failing case of the first problem, and the steps to its expected answer.
 func WriteHint(w io.Writer, r *Report, style Style) error {
-	if failures := r.Failures(); len(failures) > 0 && failures[0].Case != nil { // only some tests have run
+	// A failed test has a Case only if the user has selected some of the tests.
+	if failures := r.Failures(); len(failures) > 0 && failures[0].Case != nil {
 		return writeHintFor(w, failures[0], r.Folder, style)
 	}
 	if len(r.Problems) == 0 || r.Problems[0].Worked == nil {
@@ -49,12 +50,12 @@ func WriteTrace(w io.Writer, r *Report, style Style) error {
 	return writeTerminal(w, r, style, true)
 }
 
-// writeWithout writes a sentence on what is missing, and then the usual report.
+// writeWithout writes a sentence that says why there is no hint or trace, and then the usual report.
 func writeWithout(w io.Writer, sentence string, r *Report, style Style) error {
 	return errors.Join(text.WriteParagraphs(w, sentence, ""), WriteTerminal(w, r, style))
 }
 
-// writeHintFor writes the case of a test that has failed, and the way to its expected answer.
+// writeHintFor writes the case of a failed test, and the steps to its expected answer.
 func writeHintFor(w io.Writer, test TestResult, folder string, style Style) error {
 	s := newScreen(style.Style)
 	s.Title(s.Red("fail "), test.Name, "")

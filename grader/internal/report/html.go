@@ -24,8 +24,8 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"escape": text.EscapeLine,
 }).ParseFS(templateFiles, "*.tmpl", "*.css"))
 
-// WriteHTML writes the report as one HTML page that needs no other file, and no script
-// unless it has a Follow. Parts that the report does not have leave no gap.
+// WriteHTML writes the report as a self-contained HTML page. The page has no script unless r.Follow
+// is set. Sections for which the report has no content are omitted.
 func WriteHTML(w io.Writer, r *Report) error {
 	page := reportPage{Report: r, Rules: r.rules(), Sections: lessonsOf(r.Exercise)}
 	for _, p := range r.ToFix() {
@@ -47,8 +47,8 @@ func WriteHTML(w io.Writer, r *Report) error {
 	return writePage(w, "report", page)
 }
 
-// CaseHTML draws a case for another page that uses StyleSheet. It leaves out what belongs to
-// one program: what that printed.
+// CaseHTML renders a failing case as an HTML fragment for another page that uses StyleSheet. It omits
+// the program's printed output, which is specific to one submission.
 func CaseHTML(c *explain.Drawing) (template.HTML, error) {
 	view := newCaseView(c, "")
 	view.Printed = ""
@@ -75,14 +75,14 @@ type reportPage struct {
 	Rules    []ruleView
 	Reasons  []scoreList
 	Sections []lesson
-	Reading  *lesson // what the exercise says about the next level, if nothing is to fix
+	Reading  *lesson // Reading is the section about the next level, if there is nothing to fix.
 }
 
-// problemView is something to fix.
+// A problemView is a problem prepared for the HTML template.
 type problemView struct {
 	explain.Problem
 	Details string
 	Case    *caseView
 	Listing *listingView
-	Reading *lesson // what the exercise says about it, or nil
+	Reading *lesson // Reading is the section of the exercise about the problem, or nil.
 }

@@ -6,7 +6,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Document is a Report as scripts read it.
+// A Document is the JSON form of a Report, for scripts to read.
 type Document struct {
 	*Report
 

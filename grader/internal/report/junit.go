@@ -42,11 +42,11 @@ type (
 		Time    int           `xml:"time,attr"`
 		File    string        `xml:"file,attr,omitempty"`
 		Line    int           `xml:"line,attr,omitempty"`
-		Outcome *junitOutcome // nil if it passed
+		Outcome *junitOutcome // Outcome is nil if the test passed.
 	}
 
 	junitOutcome struct {
-		XMLName xml.Name // failure, error or skipped
+		XMLName xml.Name // XMLName is failure, error or skipped.
 		Message string   `xml:"message,attr"`
 		Type    string   `xml:"type,attr"`
 		Text    string   `xml:",chardata"`

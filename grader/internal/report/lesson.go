@@ -24,16 +24,16 @@ import (
 // lesson is a section of the exercise, without the sections inside it.
 type lesson struct {
 	Heading string
-	Anchor  string // its id in the page
+	Anchor  string // Anchor is the section's id in the HTML page.
 	Text    template.HTML
-	link    string // see explain.LessonLink
+	link    string // link is the section's address, as explain.LessonLink returns it.
 }
 
 // markdownConverter parses and renders the exercise, which has tables.
 var markdownConverter = goldmark.New(goldmark.WithExtensions(extension.Table))
 
-// lessonsOf returns the sections of an exercise. A page has them all, so that its links work
-// wherever it is sent.
+// lessonsOf returns the sections of an exercise. The HTML report embeds them all, so that its links
+// work wherever the file is sent.
 func lessonsOf(exercise course.Exercise) []lesson {
 	var lessons []lesson
 	for _, page := range slices.Sorted(maps.Keys(exercise)) {
@@ -65,8 +65,8 @@ func sections(page, markdown string) []lesson {
 	return lessons
 }
 
-// adaptToPage replaces each link below a node by its text, since a page has no files beside it. It
-// also marks the header cells of tables for screen readers.
+// adaptToPage replaces each link or image below parent by its text, since the HTML report is a single
+// file without the link targets. It also marks the header cells of tables for screen readers.
 func adaptToPage(parent ast.Node) {
 	for node := parent.FirstChild(); node != nil; {
 		next := node.NextSibling()

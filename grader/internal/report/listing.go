@@ -10,14 +10,14 @@ import (
 	"muster/grader/internal/text"
 )
 
-// listingView is the student's code with what it did for a case, which the terminal and the page
-// both draw.
+// A listingView is the student's code together with what each line did for a case. Both the terminal
+// and the HTML page draw a trace from it.
 type listingView struct {
 	*trace.Trace
 	problem explain.Problem
 }
 
-// newListingView returns nil if the problem has no listing.
+// newListingView returns the view of a problem's trace, or nil if the problem has no listing.
 func newListingView(p explain.Problem) *listingView {
 	if p.Trace == nil || p.Trace.Listing == nil {
 		return nil
@@ -43,14 +43,19 @@ func (v *listingView) CrashesAt(line trace.Line) bool {
 	return v.problem.CrashedAt() == text.Place{File: line.File, Line: line.Number}
 }
 
-// visitView is a visit on the page. Its neighbours are 0 at the ends.
+// A visitView is one execution of a line, as the HTML page shows it.
 type visitView struct {
-	Values                 string
-	Number, Previous, Next int // from 1
-	Of                     int
+	Values string
 
-	// A line that does the same again and again shows only its first two visits. The second has
-	// GoesOn, and the others have IsRepetition: they appear only while stepping through the code.
+	// Number counts the visits from 1. Previous and Next are the numbers of the neighbouring visits,
+	// or 0 at either end.
+	Number, Previous, Next int
+
+	Of int
+
+	// Of three or more consecutive visits with the same values, only the first two are shown. GoesOn
+	// is set on the second. IsRepetition is set on the rest, which appear only while the student
+	// steps through the code.
 	GoesOn, IsRepetition bool
 }
 
@@ -79,7 +84,8 @@ func (v *listingView) VisitsOf(line trace.Line) []visitView {
 	return views
 }
 
-// A blockView is a function or a declaration. Its lines are consecutive, but for a docstring.
+// A blockView is a function or a declaration. Its lines are consecutive, except where a docstring is
+// omitted.
 type blockView struct {
 	Place text.Place // Place is the first line.
 	Lines []lineView
@@ -87,10 +93,10 @@ type blockView struct {
 
 type lineView struct {
 	trace.Line
-	AfterGap bool // lines before it are left out
+	AfterGap bool // AfterGap is true if lines directly before this one are omitted.
 }
 
-// Blocks returns the listing in its parts.
+// Blocks splits the listing into its functions and declarations.
 func (v *listingView) Blocks() []blockView {
 	var blocks []blockView
 	var before trace.Line
@@ -127,18 +133,19 @@ func (v *listingView) StoppedInWords() string {
 
 // The layout of a listing in a terminal, in columns.
 const (
-	codeColumn  = 6  // after the sign > and the number of a line
-	levelWidth  = 2  // of the indentation
-	belowColumn = 14 // of what has no room beside its code
+	codeColumn  = 6  // Code starts here, after the crash marker > and the line number.
+	levelWidth  = 2  // Each level of indentation is this wide.
+	belowColumn = 14 // Text that does not fit beside its code starts here, on the next row.
 
-	valuesPercent = 60 // of the terminal's width: values begin there at the latest
+	// The column of values starts no further right than this percentage of the terminal's width.
+	valuesPercent = 60
 )
 
 // valuesSign sets values apart from code, also without colours.
 const valuesSign = "» "
 
-// trace shows a problem's listing, or why it has none. folder is that of the program, and
-// side says whether the case stands "above" or "below".
+// trace shows a problem's listing, or the reason why it has none. folder is the program's folder.
+// side is "above" or "below", and says where the failing case is printed.
 func (s screen) trace(p explain.Problem, folder, side string) {
 	if p.Trace == nil {
 		return
@@ -168,7 +175,8 @@ func (s screen) trace(p explain.Problem, folder, side string) {
 	s.Wrap("note: ", v.StoppedInWords())
 }
 
-// valuesColumn returns where the values begin: after the longest code, if that leaves them room.
+// valuesColumn returns the column at which the values begin: after the longest line of code that has
+// values, but at most at valuesPercent of the width.
 func (s screen) valuesColumn(v *listingView) int {
 	column := 0
 	for _, line := range v.Listing {
@@ -179,7 +187,7 @@ func (s screen) valuesColumn(v *listingView) int {
 	return min(column, s.Width()*valuesPercent/100)
 }
 
-// code returns the sign of a crash, the number and the code of a line.
+// code formats a line of the listing with its number. The line of a crash is red and marked with >.
 func (s screen) code(v *listingView, line trace.Line) string {
 	const maxDepth = 16
 
@@ -191,7 +199,8 @@ func (s screen) code(v *listingView, line trace.Line) string {
 	return " " + code
 }
 
-// valuesOf returns what a line did, in the parts between which a row may end.
+// valuesOf returns the texts of a line's visits and its remark. A row may be broken between any two
+// of these texts.
 func (v *listingView) valuesOf(line trace.Line) []string {
 	var parts []string
 	for i, visit := range line.Visits {
@@ -210,8 +219,8 @@ func (v *listingView) valuesOf(line trace.Line) []string {
 	return parts
 }
 
-// withValues returns the rows of a line. Values that fit one row stand at the column, beside the
-// code or below it. Longer ones get the whole width below the code.
+// withValues returns the terminal rows for a line of code and its values. Values that fit in one row
+// start at column, beside the code or below it. Longer values are wrapped below the code.
 func (s screen) withValues(code string, values []string, column int) []string {
 	rows := breakRows(code, belowColumn, s.Width())
 	if values == nil {
@@ -236,7 +245,8 @@ func (s screen) withValues(code string, values []string, column int) []string {
 	return rows
 }
 
-// fillRows puts as many parts into each row as fit its width. It breaks only a part that is wider.
+// fillRows packs the parts into rows of at most width columns. It splits a part only if the part is
+// wider than a row.
 func fillRows(parts []string, width int) []string {
 	var rows []string
 	for _, part := range parts {

@@ -80,7 +80,7 @@ func (n *note) list(title string, items []string) {
 
 // failingTests names the first failing tests of each rule that is not hidden.
 func (n *note) failingTests() []string {
-	const maxPerRule = 5 // keeps the note short enough for a comment
+	const maxPerRule = 5 // This keeps the note short enough for a comment.
 
 	var lines []string
 	for _, rule := range n.report.rules() {
@@ -99,7 +99,8 @@ func (n *note) failingTests() []string {
 	return lines
 }
 
-// markup matches what Markdown may act on. An underscore inside a word is not among that.
+// markup matches the characters that Markdown may treat as formatting. It does not match an
+// underscore inside a word, which Markdown leaves alone.
 var markup = regexp.MustCompile("[\\\\`*\\[\\]<>|&]|\\b_+|_+\\b")
 
 // plain escapes text so that it shows in Markdown as it is. It leaves most punctuation

@@ -9,12 +9,12 @@ import (
 	"muster/grader/internal/text"
 )
 
-// room says how much of a case a terminal shows. Only a large case needs more than brief allows.
+// A room limits how much of a case a terminal shows. Only a large case exceeds the limits in brief.
 type room struct {
-	members int // lines
-	tables  int // of partitions or bytes, each as wide as the terminal
-	printed int // lines
-	answer  int // columns
+	members int // members limits the lines that describe members.
+	tables  int // tables limits the terminal-wide parts of a table of partitions or bytes.
+	printed int // printed limits the lines of the program's own output.
+	answer  int // answer limits the columns of an answer that is shown as text.
 }
 
 var (
@@ -25,7 +25,7 @@ var (
 // caseIndent sets a case apart from the texts around it.
 const caseIndent = "     "
 
-// labelWidth is that of the first column of a case, with the indentation.
+// labelWidth is the width of the first column of a case, including the indentation.
 const labelWidth = len(caseIndent) + 11
 
 // counterexample shows a case in full. v may be nil.
@@ -37,7 +37,8 @@ func (s screen) counterexample(title string, v *caseView) {
 	}
 }
 
-// input shows the requests of a case, if the student knows what to do with them.
+// input shows the raw JSON requests of a case. It shows nothing if v.Input is nil, as it is for
+// students who use a starter.
 func (s screen) input(v *caseView) {
 	const maxBytes = 1500
 
@@ -54,11 +55,11 @@ func (s screen) input(v *caseView) {
 	}
 }
 
-// picture shows what was asked, and both answers.
+// picture shows the request of a case, the expected answer and the program's answer.
 func (s screen) picture(v *caseView, limits room) {
 	s.members(v.Members, limits.members)
 	s.partitions(v, limits.tables)
-	s.fields(v, 2*limits.tables) // which have fewer rows
+	s.fields(v, 2*limits.tables) // A table of bytes has fewer rows, so twice as many parts fit.
 	for _, answer := range v.Answers() {
 		s.Wrap(text.Pad(caseIndent+answer.Label, labelWidth), text.Truncate(answer.Text, limits.answer)+answer.Raised)
 	}
@@ -66,15 +67,16 @@ func (s screen) picture(v *caseView, limits room) {
 		s.printed(v.Printed, limits.printed)
 	}
 
-	// Otherwise the two answers say the same.
+	// Point out the wrong byte only if that adds information. If both answers are subscriptions, they
+	// already show which field differs.
 	if b := v.Bytes; b != nil && b.Wrong != "" && (b.Expected == nil || b.Got == nil || b.Misread) {
 		s.Wrap(caseIndent, fmt.Sprintf("At byte %d: %s.", b.Mark, b.Wrong))
 	}
 	s.Wrap(caseIndent, strings.Join(v.Facts, " "))
 }
 
-// printed shows the first lines of a program's output. It does not count the others, since
-// a report has only the beginning of a long output.
+// printed shows the first lines of a program's output. It does not say how many lines are omitted,
+// since a report keeps only the beginning of a long output.
 func (s screen) printed(output string, maxLines int) {
 	lines := strings.Split(output, "\n")
 	if len(lines) > maxLines {
@@ -88,7 +90,8 @@ func (s screen) printed(output string, maxLines int) {
 	}
 }
 
-// members shows the members in order of arrival. Neighbours that are alike share a line.
+// members shows the members in order of arrival. Consecutive members with the same description share
+// a line.
 func (s screen) members(members []explain.Member, maxLines int) {
 	const maxIDs, maxAbout = 6, 2 * (text.Columns - labelWidth)
 
@@ -120,11 +123,11 @@ func (s screen) members(members []explain.Member, maxLines int) {
 // column is a partition or a field in a table. It has a cell for each row.
 type column struct {
 	cells   []string
-	isWrong bool // then its last cell is red
+	isWrong bool // isWrong makes the last cell red.
 }
 
-// table shows columns beside their labels, in as many parts as the terminal needs. If those are more
-// than limit, it begins with the part that has the first wrong column.
+// table shows columns beside their row labels. A table that is wider than the terminal is split into
+// parts. At most limit parts are shown, chosen to include the first wrong column.
 func (s screen) table(labels []string, columns []column, limit int) {
 	var parts [][]string
 	first := -1
@@ -198,8 +201,8 @@ func (s screen) partitions(v *caseView, limit int) {
 	s.table(labels, columns, limit)
 }
 
-// underline adds a row that points at the wrong columns, unless all or none are wrong. It returns
-// the labels with that of the new row.
+// underline adds a row of ^ signs below the wrong columns, unless all or none are wrong. It returns
+// the labels, with an empty label for the new row if it adds one.
 func underline(labels []string, columns []column) []string {
 	wrong := 0
 	for _, c := range columns {
@@ -223,7 +226,7 @@ func underline(labels []string, columns []column) []string {
 
 // String returns the owners of a partition, such as c1+c2.
 func (c rowCell) String() string {
-	const usualWidth = 12 // columns; the first two owners may take more
+	const usualWidth = 12 // This width is exceeded if the first two owners need more columns.
 	if len(c.Owners) == 0 {
 		return c.Empty
 	}

@@ -8,10 +8,11 @@ import (
 	"muster/grader/internal/text"
 )
 
-// This file shows how far a student has come. The current rule is that of the first problem.
+// This file shows a student's progress. The current rule is the rule of the first problem.
 
-// place shows what has passed, and the current rule. A problem without a name says only what
-// happens, so then the rule's description says what should happen, if mayDescribe is set.
+// place shows the rules that have passed, and the current rule. If mayDescribe is set and the first
+// problem is unnamed or is unwritten code, place adds the rule's description, which says what the
+// program should do.
 func (s screen) place(r *Report, mayDescribe bool) {
 	const passed = "Passed: "
 
@@ -61,8 +62,8 @@ func (r *Report) passedSoFar() (names []string, latest int) {
 	return names, len(names) - 1
 }
 
-// someNames lists as many names as fit a width, and counts the others. The name with the index keep
-// is always in the list.
+// someNames joins as many names as fit in width columns, and counts the rest, as in "a, b and 3
+// more". The name at index keep is always included.
 func someNames(names []string, keep, width int) string {
 	list := strings.Join(names, ", ")
 	for n := len(names) - 1; n > 0 && text.Width(list) > width; n-- {
@@ -100,7 +101,8 @@ func (s screen) status(r *Report) {
 	s.inOneLine("", "", []string{text.Pad(row, text.Columns-1-len(score)), s.Bold(score)})
 }
 
-// bar returns a sign for each rule that a level requires, such as [##>.#...].
+// bar returns a progress bar such as [##>.#...], with one character for each rule that is not a
+// bonus: # if the rule passes, > for the current rule, and a dot otherwise.
 func (s screen) bar(r *Report, level Level) string {
 	bar := ""
 	for _, rule := range level.Rules {
@@ -117,8 +119,9 @@ func (s screen) bar(r *Report, level Level) string {
 	return "[" + bar + "]"
 }
 
-// WriteChanges writes the rules that were won or lost from one report on a submission to the next.
-// The levels without points run only with a full score, so they are compared only then.
+// WriteChanges writes the rules that newly pass or newly fail between two reports on a submission.
+// Levels without points run only when the score is full, so rules without points are compared only if
+// both reports have the same verdict.
 func WriteChanges(w io.Writer, before, after *Report, style Style) error {
 	hadPassed := map[string]bool{}
 	for _, rule := range before.rules() {

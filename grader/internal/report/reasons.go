@@ -14,8 +14,8 @@ type scoreList struct {
 	IsOpen bool // A page shows the lines without a click.
 }
 
-// scoreReasons returns what a student who gets a score from the instructor wants to know: where the
-// points went, and why the score at home may have been another. It leaves out empty lists.
+// scoreReasons explains a score from the instructor: where points were lost, and why the student's
+// own runs may have shown a different score. It leaves out empty lists.
 func (r *Report) scoreReasons() []scoreList {
 	all := []scoreList{
 		{Title: "Where you lost points", Lines: r.lostPoints(), IsOpen: true},
@@ -42,19 +42,21 @@ func (r *Report) lostPoints() []string {
 	return lines
 }
 
-// otherMachine is why a program can fail to build, crash or time out only in class.
+// otherMachine explains why a program may fail to build, crash or time out only on the instructor's
+// machine.
 const otherMachine = "Your instructor's machine may have another version of your language. " +
 	"Its sandbox may also refuse what starter/contract.md does not promise, such as a file in /tmp."
 
-// differences returns the ways in which the rules that cost points can differ from what the
-// student has run. Which files the student had is not known.
+// differences returns sentences on why the instructor's score may differ from the student's own runs,
+// such as hidden rules or other random requests. They are only possibilities, since the grader does
+// not know which feature files the student had.
 func (r *Report) differences() []string {
 	if r.Verdict == Broken {
 		return []string{otherMachine}
 	}
 
 	var hidden, hiddenWorth int
-	var kinds []course.Kind // of the tests of the other rules
+	var kinds []course.Kind // kinds has the kind of test of each visible rule that lost points.
 	for _, rule := range r.rules() {
 		switch kind := rule.Tests[0].Kind; {
 		case rule.Hidden:
@@ -87,8 +89,8 @@ func (r *Report) differences() []string {
 	return lines
 }
 
-// isWritten reports whether the program has code for the level of a rule. If not, the rule
-// fails whatever is asked.
+// isWritten reports whether the program has code for the level of a rule. Without such code, the rule
+// fails regardless of its requests.
 func (r *Report) isWritten(rule ruleView) bool {
 	return slices.ContainsFunc(r.Levels, func(l Level) bool {
 		return l.ID == rule.Tests[0].Level && l.State != Untouched

@@ -1,6 +1,6 @@
-// Package report holds the result of grading a submission, as one value, and its writers,
-// one file for each. A writer shows a Report; it decides nothing and changes nothing.
-// Whoever puts text from a submission into a Report escapes it first, with package text.
+// Package report defines Report, the result of grading a submission, and has a writer for each output
+// format. A writer only displays a Report, and never changes it. Code that puts text from a
+// submission into a Report must first escape the text with package text.
 package report
 
 import (
@@ -19,37 +19,46 @@ const Schema = 2
 
 // The verdicts on a submission.
 const (
-	Pass      = "pass"       // every test that counts passed, so it has all points
-	Fail      = "fail"       // some did not
-	Broken    = "broken"     // the program could not be built or started: 0 points
-	NotGraded = "not-graded" // no program was found, or the grader failed: no score, not even 0
+	Pass      = "pass"       // Every test that counts passed, so the submission has all points.
+	Fail      = "fail"       // At least one test that counts did not pass.
+	Broken    = "broken"     // The program could not be built or started, and gets 0 points.
+	NotGraded = "not-graded" // No program was found, or the grader failed. There is no score, not even 0.
 )
 
 // Report is the result of grading one submission.
 type Report struct {
-	Schema     int    `json:"schema"`
-	Submission string `json:"submission"`       // the path as given
-	Source     string `json:"source,omitempty"` // what was graded, if not simply that folder
-	Course     string `json:"course"`           // see course.Course.Sum
-	Work       *Work  `json:"work,omitempty"`   // nil if no program was found
-	Build      Build  `json:"build"`
+	Schema int `json:"schema"`
+
+	// Submission is the path of the submission, as the user gave it.
+	Submission string `json:"submission"`
+
+	// Source says in a sentence what was graded, if that is not simply the folder Submission.
+	Source string `json:"source,omitempty"`
+
+	// Course is the checksum of the course, from course.Course.Sum.
+	Course string `json:"course"`
+
+	// Work is nil if no program was found.
+	Work *Work `json:"work,omitempty"`
+
+	Build Build `json:"build"`
 	Scorecard
 
 	// Folder is the program's folder, as a path from the working directory, or "" if there is no
 	// program. All places in the student's code are relative to it.
 	Folder string `json:"folder,omitempty"`
 
-	// IsPractice says that the student is waiting, and that nobody takes a score from the report.
-	// Otherwise it is a final result.
+	// IsPractice is true if the report is feedback for a waiting student, and no score is recorded
+	// from it. Otherwise the report is a final result.
 	IsPractice bool `json:"-"`
 
-	// Exercise is the text that a page quotes. It may be nil.
+	// Exercise is the text of the exercise, which the HTML page quotes. It may be nil.
 	Exercise course.Exercise `json:"-"`
 
-	// Runtime is what has run the program, such as "Python 3.11.7", or "" if that is not known.
+	// Runtime names the runtime that ran the program, such as "Python 3.11.7", or is "" if unknown.
 	Runtime string `json:"-"`
 
-	// Follow makes an open page follow the saves of a student. It may be nil.
+	// Follow, if not nil, makes the HTML page reload itself when a newer report is saved.
 	Follow *Follow `json:"-"`
 
 	// PageCommand is the command that writes the page again with a trace, or "".
@@ -61,47 +70,71 @@ type Report struct {
 	// InGradebook is a sentence with the score as the student's platform shows it, or "".
 	InGradebook string `json:"-"`
 
-	NotRun   int               `json:"notRun"` // tests left out by --scenario or --tag
-	Tests    []TestResult      `json:"tests"`
-	Examples []TestResult      `json:"examples,omitempty"` // the student's own; they do not count
-	Problems []explain.Problem `json:"problems"`           // in the order in which to fix them
-	Notes    []string          `json:"notes"`
-	Sandbox  []string          `json:"sandbox"` // what confined the program
+	// NotRun counts the tests that --scenario or --tag has left out.
+	NotRun int `json:"notRun"`
+
+	Tests []TestResult `json:"tests"`
+
+	// Examples has the results of the student's own examples, which do not affect the score.
+	Examples []TestResult `json:"examples,omitempty"`
+
+	// Problems are in the order in which the student should fix them.
+	Problems []explain.Problem `json:"problems"`
+
+	Notes   []string `json:"notes"`
+	Sandbox []string `json:"sandbox"` // Sandbox lists the measures that confined the program.
 
 	// RandomRequests is how many requests the random tests have sent. The seed is not in a report,
 	// because students may get the file.
 	RandomRequests int `json:"randomRequests"`
 
-	Next   string `json:"next"`             // what to do next, in a sentence or two
-	Lesson string `json:"lesson,omitempty"` // what to read for it
+	Next   string `json:"next"`             // Next says what to do next, in a sentence or two.
+	Lesson string `json:"lesson,omitempty"` // Lesson links to the text to read for that step.
 
-	Traceable   bool `json:"traceable,omitempty"`   // the trace command knows its language
-	UsesStarter bool `json:"usesStarter,omitempty"` // so the student does not know the contract
+	// Traceable is true if the trace command supports the program's language.
+	Traceable bool `json:"traceable,omitempty"`
+
+	// UsesStarter is true if a starter's code reads the requests and writes the answers. The student
+	// then does not need to know their JSON form.
+	UsesStarter bool `json:"usesStarter,omitempty"`
 }
 
 // Work describes a program for the instructor. None of it changes the score.
 type Work struct {
-	Language    string   `json:"language"`
-	Bytes       int      `json:"bytes"`              // of the student's own code, without the starter's
-	Fingerprint string   `json:"fingerprint"`        // of that code, or ""; see submission.Files.Fingerprint
-	Binaries    []string `json:"binaries,omitempty"` // its files that are not text
-	Ignored     []string `json:"ignored,omitempty"`  // archives beside it that may hold other work
+	Language string `json:"language"`
+
+	// Bytes is the size of the student's own code, without the starter's.
+	Bytes int `json:"bytes"`
+
+	// Fingerprint is a checksum for finding copies, or "". See submission.Files.Fingerprint.
+	Fingerprint string `json:"fingerprint"`
+
+	// Binaries lists the program's files that are not text.
+	Binaries []string `json:"binaries,omitempty"`
+
+	// Ignored lists archives beside the program that were not graded, but may hold other work.
+	Ignored []string `json:"ignored,omitempty"`
 }
 
 // Build is the result of building the program.
 type Build struct {
-	OK     bool   `json:"ok"`
-	Output string `json:"output"` // of the compiler, or why the program does not start
-	Own    bool   `json:"own"`    // the submission's own build script or program printed the output
+	OK bool `json:"ok"`
+
+	// Output is the compiler's output, or the reason why the program does not start.
+	Output string `json:"output"`
+
+	// Own is true if the submission's own build script or program printed Output.
+	Own bool `json:"own"`
 
 	// Errors has those parts of Output that are about a line of the submission.
 	Errors []student.BuildError `json:"errors,omitempty"`
 }
 
-// Scorecard is what an instructor signs. It depends only on the program's answers.
+// A Scorecard is the part of a report that determines the grade. It depends only on the program's
+// answers.
 type Scorecard struct {
 	Verdict string  `json:"verdict"`
-	Score           // of the tests that count
+	Score           // Score covers only the tests that count.
 	Levels  []Level `json:"levels"`
 }
 
@@ -116,7 +149,8 @@ type Score struct {
 // IsFull reports whether every test passed.
 func (s Score) IsFull() bool { return s.Passed == s.Total }
 
-// Percent returns the share of the points, or of the tests if they are worth nothing.
+// Percent returns the percentage of points earned, rounded down. If no points can be earned, it
+// returns the percentage of tests passed.
 func (s Score) Percent() int {
 	if s.Of > 0 {
 		return 100 * s.Points / s.Of
@@ -126,12 +160,12 @@ func (s Score) Percent() int {
 
 // The states of a level.
 const (
-	Untouched = "untouched" // nothing is written for it, or its turn has not come
+	Untouched = "untouched" // The level has no code yet, or its turn has not come.
 	Begun     = "begun"
-	Done      = "done" // every test passed that is no bonus
+	Done      = "done" // All tests passed, apart from bonus tests.
 )
 
-// Level is how far a program is in a level of the course.
+// A Level is a program's result in one level of the course.
 type Level struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
@@ -139,20 +173,20 @@ type Level struct {
 	Score
 	Rules []Rule `json:"rules"`
 
-	// StoppedAt is the name of the rule whose timeout has ended the level, or "". That happens only
-	// in practice, which writes no JSON.
+	// StoppedAt is the name of the rule whose timeout ended the level, or "". A timeout ends a level
+	// only in practice mode, which writes no JSON.
 	StoppedAt string `json:"-"`
 }
 
-// IsShown reports whether people see the level: it is worth points, or it is begun.
+// IsShown reports whether reports display the level: it must be worth points, or have been begun.
 func (l Level) IsShown() bool { return l.Of > 0 || l.State != Untouched }
 
-// Rule is how far a program is in a rule: a line of the rubric.
+// A Rule is a program's result in one rule of the course. It is a line of the rubric.
 type Rule struct {
 	Name string `json:"name"`
 	File string `json:"file"`
 	Score
-	Bonus bool `json:"bonus"` // its level can be done without it
+	Bonus bool `json:"bonus"` // Bonus is true if the level can be completed without this rule.
 
 	// Hidden says that students do not have the rule. Name then has only its number, and File is empty.
 	Hidden bool `json:"hidden,omitempty"`
@@ -168,28 +202,31 @@ type Rule struct {
 const (
 	Passed     = "passed"
 	Failed     = "failed"
-	Unanswered = "unanswered" // the program crashed, hung or printed too much
-	NotRun     = "not run"    // the test's rule or level had ended before its turn
+	Unanswered = "unanswered" // The program crashed, hung or printed too much.
+	NotRun     = "not run"    // The test's rule or level had ended before its turn.
 )
 
 // TestResult is the result of one test.
 type TestResult struct {
-	Kind    course.Kind `json:"kind"`
-	Name    string      `json:"name"`
-	Rule    string      `json:"rule"`
-	Level   string      `json:"level"`
-	Place   text.Place  `json:"place,omitzero"` // in the course; zero for a hidden rule
-	Tags    []string    `json:"tags"`
-	Status  string      `json:"status"`
-	Message string      `json:"message"` // what is wrong, one difference a line
-	Bonus   bool        `json:"bonus"`   // it does not count
+	Kind  course.Kind `json:"kind"`
+	Name  string      `json:"name"`
+	Rule  string      `json:"rule"`
+	Level string      `json:"level"`
+
+	// Place is where the course defines the test. It is zero for a hidden rule.
+	Place text.Place `json:"place,omitzero"`
+
+	Tags    []string `json:"tags"`
+	Status  string   `json:"status"`
+	Message string   `json:"message"` // Message says what is wrong, with one difference on each line.
+	Bonus   bool     `json:"bonus"`   // Bonus is true if the test does not count.
 
 	// FailsAt is the line of the student's code that has crashed or has raised an error, if that is
 	// known. Its file is relative to the program's folder.
 	FailsAt text.Place `json:"failsAt,omitzero"`
 
-	// Source and Case are there if the test failed in a run of only some tests: the
-	// steps of the scenario, and the request with both answers.
+	// Source has the steps of the scenario, and Case has the request with both answers. They are set
+	// only for a failed test, and only if the user has selected some of the tests.
 	Source string           `json:"source,omitempty"`
 	Case   *explain.Drawing `json:"case,omitempty"`
 }
@@ -223,11 +260,11 @@ func AfterError(submission string) *Report {
 	return r
 }
 
-// HasRun reports whether the program was asked anything.
+// HasRun reports whether the program was built and tested.
 func (r *Report) HasRun() bool { return r.Verdict == Pass || r.Verdict == Fail }
 
-// ToFix returns the things to fix, in order. A part that is not written is one of them in a final
-// result, where it has cost points. In practice it is only the next step.
+// ToFix returns the problems to fix, in order. A final result includes the parts that are not written
+// yet, since they cost points. Practice mode omits them, since they are just the student's next step.
 func (r *Report) ToFix() []explain.Problem {
 	if r.IsPractice || len(r.Problems) == 0 {
 		return r.InWrittenCode()
@@ -235,7 +272,8 @@ func (r *Report) ToFix() []explain.Problem {
 	return r.Problems
 }
 
-// InWrittenCode returns the problems other than parts that are not written, or nil.
+// InWrittenCode returns the problems in code that the student has written, omitting the parts that
+// are not written yet. It returns nil if there are none.
 func (r *Report) InWrittenCode() []explain.Problem {
 	var problems []explain.Problem
 	for _, p := range r.Problems {
@@ -274,12 +312,12 @@ func (r *Report) Failures() []TestResult {
 // ruleView is a rule with its tests.
 type ruleView struct {
 	Rule
-	Label string // with the number of its level, since each level has random tests
-	State string // see stateOf
+	Label string // Label is the numbered name, such as "2.1 Name", since names can repeat across levels.
+	State string // State is the result of stateOf.
 	Tests []TestResult
 }
 
-// rules returns the rules of which the report has tests.
+// rules returns a view of each rule that has at least one test in the report.
 func (r *Report) rules() []ruleView {
 	var views []ruleView
 	for i, level := range r.Levels {
@@ -299,7 +337,7 @@ func (r *Report) rules() []ruleView {
 	return views
 }
 
-// WithResult returns the tests that passed, or the others.
+// WithResult returns the tests that passed if passed is true, and all other tests otherwise.
 func (v ruleView) WithResult(passed bool) []TestResult {
 	var tests []TestResult
 	for _, c := range v.Tests {
@@ -313,7 +351,7 @@ func (v ruleView) WithResult(passed bool) []TestResult {
 // ruleState is a rule of the level that the student is working on.
 type ruleState struct {
 	Rule
-	State string // see stateOf
+	State string // State is the result of stateOf.
 	isNow bool
 }
 
@@ -331,8 +369,8 @@ func (r *Report) RuleStates() []ruleState {
 }
 
 // stateOf returns "pass", "now", "later" or "fail". In a final result, each rule that has cost points
-// fails. Otherwise the rules after that of the first problem are for later: they may well fail only
-// because of it.
+// is "fail". Otherwise the rule of the first problem is "now", and the other failing rules are
+// "later", since they may fail only because of that problem.
 func (r *Report) stateOf(level Level, rule Rule) string {
 	switch {
 	case rule.IsFull():
@@ -347,7 +385,7 @@ func (r *Report) stateOf(level Level, rule Rule) string {
 	return "fail"
 }
 
-// isNow reports whether a rule is the one to work on: that of the first problem.
+// isNow reports whether a rule is the one to work on, which is the rule of the first problem.
 func (r *Report) isNow(level Level, rule Rule) bool {
 	return r.isCurrent(level) && rule.Name == r.Problems[0].Rule && !rule.IsFull()
 }

@@ -12,10 +12,10 @@ import (
 	"syscall"
 )
 
-// Save replaces a file with what write writes about v. The file is always complete:
-// Save writes to a new file in the same directory and renames it. If name is a link,
-// Save replaces the file that it leads to. A device, a pipe and /dev/stdout are written
-// to directly. The umask decides on the permissions.
+// Save calls write with v, and stores the output in the file name. The file is replaced atomically:
+// Save writes a new file in the same directory and renames it. If name is a symbolic link, Save
+// replaces its target. A device, a pipe and /dev/stdout are written to directly. The umask determines
+// the permissions.
 func Save[T any](name string, write func(io.Writer, T) error, v T) error {
 	var content bytes.Buffer
 	err := write(&content, v)
@@ -36,10 +36,10 @@ func replaceFile(name string, content []byte) error {
 		name = target
 	}
 
-	// Files of os.CreateTemp can only be read by their owner, whatever the umask.
+	// Avoid os.CreateTemp: only the owner can read its files, whatever the umask.
 	unique := fmt.Sprintf(".muster-%d-%d", os.Getpid(), rand.Uint64())
 	temporary := filepath.Join(filepath.Dir(name), unique)
-	defer os.Remove(temporary) // fails after the rename, which is fine
+	defer os.Remove(temporary) // After a successful rename this fails, which is harmless.
 
 	if err := os.WriteFile(temporary, content, 0o666); err != nil {
 		return err
@@ -47,10 +47,10 @@ func replaceFile(name string, content []byte) error {
 	return os.Rename(temporary, name)
 }
 
-// isStream reports whether name must not be replaced, as a device or a pipe.
+// isStream reports whether name is a device, a pipe or the like, which must be written to in place.
 func isStream(name string) bool {
 	if strings.HasPrefix(name, "/dev/std") || strings.HasPrefix(name, "/dev/fd/") {
-		return true // even if it leads to a file
+		return true // This holds even if the stream is redirected to a regular file.
 	}
 
 	info, err := os.Stat(name)

@@ -13,7 +13,7 @@ import (
 
 // Words that more than one writer needs.
 const (
-	wholeProgram = "The whole program" // the name of the verdict among the tests
+	wholeProgram = "The whole program" // This names the pseudo-test that carries the overall verdict.
 	smallCase    = "A small case in which it shows"
 )
 
@@ -101,8 +101,8 @@ func (r *Report) TestsPassedInWords() string {
 	return text.Enumerate(counts)
 }
 
-// Announce returns the Next of a report that has problems. It names the first problem, and in a final
-// result also each part that is not written.
+// Announce returns the text for Report.Next if the report has problems. The text names the first
+// problem, and in a final result also each part that is not written.
 func (r *Report) Announce() string {
 	if r.ToFix() == nil {
 		return r.nextForStudentAtWork()
@@ -110,7 +110,8 @@ func (r *Report) Announce() string {
 	return r.announce("")
 }
 
-// Comment returns what to do next for a gradebook, where nothing else of the report is shown.
+// Comment returns the advice for a gradebook's comment field. Unlike Next, it also locates the first
+// problem, since a gradebook shows nothing else of the report.
 func (r *Report) Comment() string {
 	if r.ToFix() == nil {
 		return r.Next
@@ -118,8 +119,8 @@ func (r *Report) Comment() string {
 	return r.announce(whereabouts(r.Problems[0], ""))
 }
 
-// announce words the things to fix, and counts them if their number is known. where is a sentence to
-// put after the first one, or "".
+// announce returns sentences that introduce the problems to fix. It states their number only if each
+// is known to be a distinct mistake. where is a sentence to put after the first problem, or "".
 func (r *Report) announce(where string) string {
 	toFix := r.ToFix()
 	opening := "One thing to fix"
@@ -141,8 +142,9 @@ func (r *Report) announce(where string) string {
 	return words
 }
 
-// nextForStudentAtWork returns r.Next, unless the only thing to do is to write the next part. That is
-// no mistake as long as the student is at work, even if a CI job has asked for a final result.
+// nextForStudentAtWork returns r.Next, or an encouraging sentence if all that remains is to write the
+// next part. Unwritten code is not a mistake while the student is still working, even if a CI job has
+// asked for a final result.
 func (r *Report) nextForStudentAtWork() string {
 	switch {
 	case !r.needsOnlyMoreCode():
@@ -175,8 +177,8 @@ func titleWithID(p explain.Problem) string {
 	return p.Title + " (" + p.ID + ")"
 }
 
-// details returns what is known about a problem in this program, in a few sentences. folder is that
-// of the program, or "".
+// details returns the problem's Detail, preceded by the place of the crash if there is one. folder is
+// the program's folder, or "".
 func details(p explain.Problem, folder string) string {
 	if !p.CrashedAt().IsKnown() {
 		return p.Detail

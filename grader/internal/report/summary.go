@@ -11,7 +11,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// These limits keep a summary as small as WriteSummary promises.
+// These limits keep a summary below GitHub's maximum of 1 MiB.
 const (
 	maxSummaryProblems = 8
 	maxInlineBytes     = 1 << 10

@@ -16,8 +16,12 @@ type Style struct {
 	text.Style
 	text.Invocation
 
-	All     bool // every test, and every problem in full
-	HasKeys bool // the user gets the hint, the trace and the page by keys, and needs no commands for them
+	// All makes the report show every rule, the failed tests, and every problem in full.
+	All bool
+
+	// HasKeys is true if the user can press keys for the hint, the trace and the HTML page, as in
+	// watch. The report then does not suggest commands for them.
+	HasKeys bool
 }
 
 // screen draws the parts of a report.
@@ -25,9 +29,9 @@ type screen struct{ *text.Screen }
 
 func newScreen(style text.Style) screen { return screen{text.NewScreen(style)} }
 
-// WriteTerminal writes the report for a person. The verdict comes last, above the prompt. Whatever
-// may be long stands before it and scrolls: the compiler's output, or the student's code if the first
-// problem has no named cause.
+// WriteTerminal writes the report for a terminal. The verdict comes last, so that it stays visible
+// above the prompt. Output that may be long comes first, and may scroll away: the compiler's output,
+// or the student's code if the first problem has no named cause.
 func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	mistakes := r.InWrittenCode()
 	return writeTerminal(w, r, style, mistakes != nil && mistakes[0].Symptom)

@@ -12,15 +12,15 @@ import (
 // textIndent lines up the texts of a problem with its title.
 const textIndent = "   "
 
-// verdictRows is the height of a verdict. A terminal of 24 rows also has to show the error of make
-// and the prompt, or the lines that watch adds.
+// verdictRows is the height available for the verdict block. The rest of a 24-row terminal is needed
+// for make's error message and the prompt, or for the lines that watch adds.
 const verdictRows = 22
 
 // verdict shows the last block of a report: the student's place in the exercise, the first problem
-// with its case, the title of each further one, the score, and what to run. The block usually fits
-// 80 by 24 because the cases are small and the texts are short. Otherwise it gives up its empty
-// lines, and if that is not enough, the description of the rule, but never a problem. hasCode says
-// that the student's code has been dealt with above.
+// with its case, the titles of further problems, the score, and what to run. The block usually fits
+// 80 by 24 because the cases are small and the texts are short. If it is too tall, verdict drops
+// empty lines and then the description of the rule, but never a problem. hasCode is true if the
+// caller has already printed the trace, where there is one.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
 	room := verdictRows
 	if style.HasKeys { // watch adds a third line if a save both wins and loses rules.
@@ -47,7 +47,7 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 
 // advice shows the problems or the next task, and then the score and what to run.
 func (s screen) advice(r *Report, style Style, hasCode bool) {
-	if r.InWrittenCode() != nil && !style.All { // With All, they stand above in full.
+	if r.InWrittenCode() != nil && !style.All { // With --all, the problems have been printed already.
 		s.firstProblem(r.Problems[0], r.Folder, hasCode)
 		s.Gap()
 		s.furtherProblems(r.Problems[1:], r.Folder)
@@ -73,7 +73,8 @@ func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
 	if c := p.Case; c != nil {
 		s.Gap()
 		s.picture(newCaseView(c, folder), brief)
-		if c.Members == nil && c.Strips == nil && c.Bytes == nil && c.Facts == nil { // see Safely
+		// The fallback report of Safely has nothing to draw, so show the raw request.
+		if c.Members == nil && c.Strips == nil && c.Bytes == nil && c.Facts == nil {
 			s.Paste(c.Request)
 		}
 		s.Gap()
@@ -91,7 +92,7 @@ func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
 // furtherProblems shows the title of each problem, or what is still to write.
 func (s screen) furtherProblems(problems []explain.Problem, folder string) {
 	for i, p := range problems {
-		if p.Task != "" { // these come last
+		if p.Task != "" { // Unwritten parts come last, and only the first is mentioned.
 			s.Wrap("", "Later, "+p.Task+".")
 			return
 		}
@@ -129,14 +130,14 @@ func (s screen) nextSteps(r *Report, style Style, hasCode bool) {
 		}
 	}
 
-	const room = 2 // steps
+	const room = 2 // At most this many commands are suggested.
 	if len(steps) < room {
 		add("report", "in a browser")
 	}
 	s.inOneLine("More: ", ", ", steps)
 }
 
-// inOneLine shows some items in one line if they fit, and otherwise each in its own.
+// inOneLine shows the items on one line if they fit, and otherwise each on a line of its own.
 func (s screen) inOneLine(label, separator string, items []string) {
 	if all := strings.Join(items, separator); len(items) > 0 && text.Width(label+all) <= text.Columns {
 		items = []string{all}

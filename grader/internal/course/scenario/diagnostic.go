@@ -7,12 +7,12 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Diagnostic is something wrong with a file of a course, or with a student's examples.
+// A Diagnostic describes an error in a file of a course, or in a student's examples.
 type Diagnostic struct {
 	File    string
-	Line    int // 0 for the whole file
+	Line    int // Line is 0 if the error concerns the whole file.
 	Problem string
-	Advice  string // how to fix it; any lines after the first are steps to paste
+	Advice  string // Advice says how to fix the error. Any lines after the first are steps to paste.
 }
 
 func (f Diagnostic) Error() string {

@@ -66,13 +66,13 @@ func AssignmentTable(topics []group.Topic, a group.Assignment) string {
 	return strings.TrimSpace(tableText("", rows))
 }
 
-// maxPadded is the length of the longest cell that widens its whole column. Without
-// a limit, one long name would be paid for in every row.
+// maxPadded is the length of the longest cell that widens its whole column. Without a limit, one very
+// long name would add padding to every row.
 const maxPadded = 80
 
 var cellEscaper = strings.NewReplacer(`\`, `\\`, `|`, `\|`)
 
-// tableText returns a table for a feature file, with its columns below each other.
+// tableText returns a table for a feature file, with aligned columns.
 func tableText(indent string, rows [][]string) string {
 	var out strings.Builder
 	table := tabwriter.NewWriter(&out, 0, 0, 1, ' ', 0)
@@ -106,7 +106,7 @@ func thenStepsText(req group.Request, a group.Answer) string {
 		return "Then the assignment is empty"
 	}
 
-	// Nobody reads a larger table. The steps for one member show how to go on.
+	// A table with more cells is unreadable, so suggest the steps for the first member as a model.
 	const maxCells = 400
 	if len(req.Members)*(1+len(req.Topics)) > maxCells {
 		id := req.Members[0].ID

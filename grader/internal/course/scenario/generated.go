@@ -11,8 +11,8 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// Source stands for many requests of one op, in place of one that a scenario spells out.
-// The reference judges their answers. One of the first two fields is set.
+// A Source supplies many requests of one op, in place of a single request that a scenario spells out.
+// The reference judges their answers. Exactly one of Generate and Fixtures is set.
 type Source struct {
 	// Generate returns the requests for a seed. Most sources ignore the seed.
 	Generate func(op group.Op, seed uint64) []group.Request
@@ -20,13 +20,13 @@ type Source struct {
 	// Fixtures is a pattern for path.Match, relative to the folder GoldenFolder.
 	Fixtures string
 
-	ops []group.Op // that it has requests for
+	ops []group.Op // ops lists the ops for which the source has requests.
 }
 
 // GoldenFolder is what feature files call the folder with the messages of real clients.
 const GoldenFolder = "golden"
 
-// maxRandom stops a number with too many zeros.
+// maxRandom limits the number of random requests, to catch a number typed with too many zeros.
 const maxRandom = 100_000
 
 func (d *draft) sourceSteps() []Step {

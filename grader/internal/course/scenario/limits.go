@@ -10,13 +10,14 @@ import (
 // billions of partitions, so every size is checked before the thing is built.
 // Sizes are in bytes, roughly those of memory.
 type limits struct {
-	file      int // the text as it is written
-	scenarios int // the number of scenarios and rows of outlines
-	expanded  int // the text with outlines and backgrounds written out
-	scenario  int // what the steps of one scenario describe
-	checked   int // the same for all scenarios, counted once for each Then step
+	file      int // file limits the size of the file as it is written.
+	scenarios int // scenarios limits the number of scenarios and rows of outlines.
+	expanded  int // expanded limits the size with outlines and backgrounds written out.
+	scenario  int // scenario limits the size of the data that one scenario describes.
+	checked   int // checked limits the sum of those sizes, counted once for each Then step.
 
-	sources bool // a scenario may have a Source, whose size is not counted
+	// sources is true if a scenario may have a Source. The size of a Source is not counted.
+	sources bool
 }
 
 // itemSize is the size of a step, a table cell, a name or a partition, apart from its text.
@@ -46,10 +47,11 @@ var (
 
 var errTooLarge = misuse("this scenario is too large", "use fewer members, topics, partitions or bytes")
 
-// quota is the size that a scenario has left.
+// A quota is the number of bytes that a scenario may still use.
 type quota int
 
-// spend takes room for count things of a size, or returns errTooLarge.
+// spend deducts count items of the given size from the quota. It returns errTooLarge if they do not
+// fit.
 func (b *quota) spend(count, size int) error {
 	if count > int(*b)/max(1, size) {
 		return errTooLarge
@@ -74,7 +76,7 @@ func expandedSize(name string, steps []*messages.Step, row []*messages.TableCell
 		}
 		if step.DataTable != nil {
 			for _, r := range step.DataTable.Rows {
-				texts = append(texts, "") // a row takes room even without cells
+				texts = append(texts, "") // A row takes memory even if it has no cells.
 				for _, cell := range r.Cells {
 					texts = append(texts, cell.Value)
 				}

@@ -7,8 +7,8 @@ import (
 	messages "github.com/cucumber/messages/go/v34"
 )
 
-// lint finds mistakes that Gherkin accepts, although a part of the file would never
-// run. It also records lines, and measures the scenarios before they are written out.
+// lint finds errors that the Gherkin parser accepts, but that would keep part of the file from
+// running. It also records line numbers, and measures the scenarios before godog expands them.
 func (p *parser) lint(feature *messages.Feature) {
 	p.feature.Name = feature.Name
 	p.feature.Description = feature.Description
@@ -139,7 +139,7 @@ func (p *parser) checkDescription(above *messages.Location, description string) 
 			continue
 		}
 
-		// The description has no comments, so find the line in the source.
+		// Gherkin strips comments from a description, so search the source for the line's number.
 		line++
 		for line < len(p.source) && strings.TrimSpace(p.source[line-1]) != text {
 			line++

@@ -14,12 +14,12 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// Live runs scenarios against a leader in godog's own way: a Then step fails if the answer is wrong.
-// The steps are those with which ParseFeature records a scenario, and the files must have passed
-// it. Scenarios must run one at a time.
+// Live runs scenarios against a leader as an ordinary godog suite: a Then step fails if the answer is
+// wrong. It uses the same step definitions as ParseFeature, which must have accepted the files.
+// Scenarios must run one at a time.
 type Live struct {
 	Leader group.Leader
-	Golden fs.FS // the folder of the fixtures
+	Golden fs.FS // Golden is the folder of the fixtures.
 }
 
 // InitializeScenario is the ScenarioInitializer of a godog.TestSuite.
@@ -37,7 +37,7 @@ func (l Live) InitializeScenario(sc *godog.ScenarioContext) {
 			return ctx, nil
 		case d.isJudged:
 			return ctx, l.judgeSource(ctx, d.source, d.request.Op)
-		case d.checks == nil: // there has been no Then step yet
+		case d.checks == nil: // No Then step has run yet.
 			return ctx, nil
 		}
 
@@ -60,7 +60,7 @@ func (l Live) judgeSource(ctx context.Context, s *Source, op group.Op) error {
 	if s.Generate != nil {
 		requests = s.Generate(op, seed)
 	}
-	fixtures, _ := fs.Glob(l.Golden, s.Fixtures) // the step has checked the pattern
+	fixtures, _ := fs.Glob(l.Golden, s.Fixtures) // The Given step has validated the pattern.
 	for _, name := range fixtures {
 		metadata, err := fs.ReadFile(l.Golden, name)
 		if err != nil {

@@ -18,8 +18,8 @@ func splitNames(list string) []string {
 	return strings.Split(list[1:len(list)-1], `", "`)
 }
 
-// numberedNames returns the names from first to last, such as "m-08" to
-// "m-11". It returns an error if the names do not match the count, or the room.
+// numberedNames returns the names from first to last, such as "m-08" to "m-11". It returns an error
+// if their number is not count, or if they exceed the quota room.
 func numberedNames(count, first, last string, room quota) ([]string, error) {
 	prefix := strings.TrimRight(first, "0123456789")
 	digits := len(first) - len(prefix)
@@ -53,8 +53,8 @@ func cells(table *godog.Table) [][]string {
 	return rows
 }
 
-// tableRows returns the rows below the header of a table. It returns an error
-// if the header is another one, or if there are no rows.
+// tableRows returns the rows below the header of a table. It returns an error if the table's first
+// row differs from header, or if no rows follow.
 func tableRows(table *godog.Table, header ...string) ([][]string, error) {
 	rows := cells(table)
 	if len(rows) < 2 || !slices.Equal(rows[0], header) {
@@ -114,7 +114,8 @@ func readHex(text string, room *quota) ([]byte, error) {
 	return data, nil
 }
 
-// readHexWord returns the byte that a word adds to those before it, and how often.
+// readHexWord parses a word such as "78" or "*249", and returns a byte and how many times to append
+// it. before has the bytes read so far, the last of which "*249" repeats.
 func readHexWord(word string, before []byte) (b []byte, count int, diagnostic *Diagnostic) {
 	if times, ok := strings.CutPrefix(word, "*"); ok {
 		total, err := strconv.Atoi(times)

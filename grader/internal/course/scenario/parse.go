@@ -17,7 +17,7 @@ import (
 // ParseFeature reads a feature file of a course. The reference leader must pass every
 // scenario, and every request must be one that the exercise may ask.
 //
-// The faults are in the order of their lines. If there are any, the feature is incomplete.
+// The diagnostics are sorted by line. If there are any, the feature is incomplete.
 func ParseFeature(name string, text []byte) (Feature, []Diagnostic) {
 	p := newParser(name, courseLimits)
 	p.parse(text)
@@ -27,9 +27,9 @@ func ParseFeature(name string, text []byte) (Feature, []Diagnostic) {
 	return p.result()
 }
 
-// ParseExamples is like ParseFeature, but for a file that a student wrote. Its scenarios
-// may expect wrong answers. The text is not trusted: a file that would take much time or
-// memory, now or when its requests are answered, has a fault.
+// ParseExamples is like ParseFeature, but for a file that a student wrote. Its scenarios may expect
+// wrong answers. The text is not trusted: a file that would take much time or memory, now or when its
+// requests are answered, is rejected with a diagnostic.
 func ParseExamples(name string, text []byte) (Feature, []Diagnostic) {
 	p := newParser(name, exampleLimits)
 	p.parse(text)
@@ -40,16 +40,16 @@ func ParseExamples(name string, text []byte) (Feature, []Diagnostic) {
 // accepts, and then lets godog run the steps.
 type parser struct {
 	limits limits
-	used   limits // how much of them the file has taken so far
+	used   limits // used is how much of each limit the file has taken so far.
 
-	source       []string          // the lines of the file
-	lines        map[string]int    // line of each scenario, step and tag, by its id in the syntax tree
-	stringLines  map[string]int    // line of the """ below a step, by the step's id
-	descriptions map[string]string // of each scenario, by its id
-	rowCounts    map[int]int       // how many rows each outline has, by its line
+	source       []string          // source has the lines of the file.
+	lines        map[string]int    // lines maps the syntax tree id of a scenario, step or tag to its line.
+	stringLines  map[string]int    // stringLines maps a step's id to the line of the """ below the step.
+	descriptions map[string]string // descriptions maps a scenario's id to its description.
+	rowCounts    map[int]int       // rowCounts maps an outline's line to its number of rows.
 
-	draft *draft // the scenario that godog is running
-	steps []Step // their functions write to draft
+	draft *draft // draft is the scenario that godog is running.
+	steps []Step // The functions of these steps write to draft.
 
 	feature        Feature
 	diagnostics    []Diagnostic
@@ -77,8 +77,8 @@ func (p *parser) result() (Feature, []Diagnostic) {
 	return p.feature, p.diagnostics
 }
 
-// reject adds a fault. An Examples table can cause the same one for each of its
-// rows, and a Background for each scenario, so repeated ones are left out.
+// reject adds a diagnostic, unless an equal one exists. An Examples table can cause the same
+// diagnostic for each of its rows, and a Background for each scenario.
 func (p *parser) reject(line int, problem, advice string) {
 	diagnostic := Diagnostic{File: p.feature.File, Line: line, Problem: text.EscapeLine(problem), Advice: advice}
 	if !slices.Contains(p.diagnostics, diagnostic) {
@@ -127,8 +127,8 @@ func (p *parser) parse(content []byte) {
 
 const shortenAdvice = "delete scenarios that are much like others"
 
-// parseGherkin returns the syntax tree of a file, with the same ids as in godog's.
-// Whatever the text is, the parser must not take the grader down.
+// parseGherkin returns the syntax tree of a file, with the same node ids as godog's own tree. It
+// turns a panic into an error, so that no text can crash the grader.
 func parseGherkin(source string) (document *messages.GherkinDocument, err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -138,7 +138,7 @@ func parseGherkin(source string) (document *messages.GherkinDocument, err error)
 	return gherkin.ParseGherkinDocument(strings.NewReader(source), new(messages.Incrementing).NewId)
 }
 
-// checkExpectations adds a fault for each Then step that a correct program fails.
+// checkExpectations adds a diagnostic for each Then step that a correct program fails.
 func (p *parser) checkExpectations(s Scenario) {
 	answer := reference.Leader{}.Answer(s.Request)
 	for _, c := range s.checks {

@@ -4,16 +4,21 @@ import "fmt"
 
 // Each row of the Examples of an outline is a scenario, and all rows share the lines of their steps.
 // So the line of a step does not tell an instructor which row to correct. The parser collects the
-// faults of rows, and reports each at its row unless all rows of the outline have the same one.
+// diagnostics of rows, and reports each at its row, unless all rows of the outline have the same
+// diagnostic.
 
-// A rowDiagnostic is a fault that one row of an outline has.
+// A rowDiagnostic is a diagnostic for one row of an outline.
 type rowDiagnostic struct {
 	Diagnostic
-	outline int // the line of the outline
-	row     int // the line of the row
+
+	// outline and row are the line numbers of the outline and of the row.
+	outline int
+
+	row int
 }
 
-// rejectIn adds a fault at a line of a scenario, which may be a row of an outline.
+// rejectIn adds a diagnostic at a line of a scenario. If the scenario is a row of an outline, the
+// diagnostic is held back for addRowDiagnostics.
 func (p *parser) rejectIn(s Scenario, line int, problem, advice string) {
 	if !s.isRow() {
 		p.reject(line, problem, advice)
@@ -25,7 +30,7 @@ func (p *parser) rejectIn(s Scenario, line int, problem, advice string) {
 	p.rowDiagnostics = append(p.rowDiagnostics, inRow)
 }
 
-// addRowDiagnostics adds the faults that rejectIn has held back.
+// addRowDiagnostics adds the diagnostics that rejectIn has held back.
 func (p *parser) addRowDiagnostics() {
 	rowsWith := map[rowDiagnostic]int{}
 	for _, f := range p.rowDiagnostics {
@@ -47,8 +52,9 @@ func (p *parser) addRowDiagnostics() {
 }
 
 // numberRepeatedNames adds (1), (2) and so on to scenarios that have the same name, as the rows of
-// most outlines do. Some readers of test results would show only one of them. The line would not do
-// as the number: a name is a part of its test's seed, which a new comment must not change.
+// most outlines do. Some viewers of test results would show only one of them. Line numbers are not
+// used for this, because a test's name is part of its seed, and adding a comment to the file must not
+// change the seed.
 func numberRepeatedNames(scenarios []Scenario) {
 	total := map[string]int{}
 	for _, s := range scenarios {

@@ -15,8 +15,8 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// run lets godog call the function of each step. These only write to p.draft:
-// no leader is asked yet.
+// run lets godog call the function of each step. The functions only write to p.draft, and send no
+// requests.
 func (p *parser) run(source string) {
 	suite := godog.TestSuite{
 		ScenarioInitializer: p.startScenario,
@@ -28,9 +28,9 @@ func (p *parser) run(source string) {
 			NoColors:        true,
 		},
 	}
-	suite.Run() // its exit code says less than p.faults
+	suite.Run() // The exit code is ignored, since p.diagnostics has the details.
 
-	// godog leaves these behind, and child processes would inherit them.
+	// godog sets these variables and does not unset them, so child processes would inherit them.
 	os.Unsetenv("GODOG_SEED")
 	os.Unsetenv("GODOG_TESTED_PACKAGE")
 }
@@ -84,8 +84,8 @@ func (p *parser) afterScenario(ctx context.Context, sc *godog.Scenario, _ error)
 	return ctx, nil
 }
 
-// checkStep adds a fault if something is wrong with a step, given the error of
-// its function.
+// checkStep adds a diagnostic if a step is unknown or misused. err is the error that the step's
+// function returned.
 func (p *parser) checkStep(st *godog.Step, err error) {
 	if unfilled := placeholder.FindString(stepText(st)); unfilled != "" {
 		p.addUnfilled(p.draft.line, unfilled)
@@ -130,7 +130,8 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 // placeholder matches a <name> that no Examples column has replaced.
 var placeholder = regexp.MustCompile(`<[^<>\s][^<>]*>`)
 
-// addUnfilled adds the fault of a placeholder without a value. No row can be corrected for that.
+// addUnfilled adds a diagnostic for a placeholder without a value. It is not reported at a row, since
+// the fix is a new column.
 func (p *parser) addUnfilled(line int, name string) {
 	p.draft.faulty = true
 	p.reject(line, "there is no value for the placeholder "+name,

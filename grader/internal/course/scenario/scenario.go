@@ -12,35 +12,46 @@ import (
 // Feature is the content of one feature file.
 type Feature struct {
 	Name      string
-	File      string // the name under which it was parsed
+	File      string // File is the file name that was passed to the parser.
 	Line      int
-	Tags      []Tag // those above the Feature line
+	Tags      []Tag // Tags has the tags above the Feature line.
 	Scenarios []Scenario
 
-	Description string // the lines below the Feature line
+	Description string // Description has the text below the Feature line.
 }
 
 // Tag is a tag, and where it is written.
 type Tag struct {
-	Name string // with its @
+	Name string // Name includes the @.
 	Line int
 }
 
 // Scenario is one scenario, or one row of a scenario outline.
 type Scenario struct {
-	Feature string // name of the feature it belongs to
-	Name    string // with a number at its end if the file has several of that name
-	File    string // that of the feature
+	Feature string // Feature is the name of the scenario's feature.
+	Name    string // Name ends in a number, such as (2), if the file repeats the name.
+	File    string // File is the name of the feature file.
 	Line    int
-	Tags    []string      // each with its @, including those of the feature
-	OwnTags []Tag         // those below the Feature line: of its Rule, itself and its Examples
-	Steps   string        // as text, one on each line
-	Request group.Request // only its Op if there is a Source
-	Source  *Source       // nil unless the scenario stands for many requests
-	checks  []check
 
-	// Description is the text below DescribedAt, which is the line with the keyword Scenario. The rows
-	// of an outline share both.
+	// Tags has all tags, each with its @, including those inherited from the feature.
+	Tags []string
+
+	// OwnTags has only the tags of the scenario itself, of its Rule and of its Examples.
+	OwnTags []Tag
+
+	// Steps has the text of the steps, one on each line.
+	Steps string
+
+	// Request is the request that the steps describe. If there is a Source, only its Op is set.
+	Request group.Request
+
+	// Source is nil unless the scenario stands for many requests.
+	Source *Source
+
+	checks []check
+
+	// Description is the text below the line with the keyword Scenario, and DescribedAt is the number
+	// of that line. All rows of an outline share both.
 	Description string
 	DescribedAt int
 }
@@ -50,9 +61,13 @@ func (s Scenario) isRow() bool { return s.Line != s.DescribedAt }
 
 // check is one Then step.
 type check struct {
-	line     int
-	member   string                      // the id of the only member that it is about, or ""
-	problems func(group.Answer) []string // one sentence for each problem
+	line int
+
+	// member is the id of the member that the step is about, or "" if it is not about one member.
+	member string
+
+	// problems returns one sentence for each thing that is wrong with an answer.
+	problems func(group.Answer) []string
 }
 
 // maxProblems limits how many problems Problems returns, because an answer can be

@@ -12,8 +12,8 @@ import (
 // values matches what differs between two uses of a step: names, numbers and lists of them.
 var values = regexp.MustCompile(quotedNames + `|\d+(?:[-, ]+\d+)*`)
 
-// shapePenalty is how many wrong letters weigh as much as a wrong keyword, number of values
-// or table. People forget the words of a step more often than its shape.
+// shapePenalty is added to the edit distance for a wrong keyword, a wrong number of values, or a
+// wrong table or text below the step. People forget the words of a step more often than its shape.
 const shapePenalty = 8
 
 // similarStep returns the first line of the example that an unknown step is most like,
@@ -49,11 +49,11 @@ func similarStep(steps []Step, unknown *godog.Step) string {
 
 var headings = []string{"Scenario", "Scenario Outline", "Examples", "Background", "Rule", "Feature", "Example"}
 
-// similarKeyword returns the heading that a word is, apart from case and one or two wrong
-// letters, or "".
+// similarKeyword returns the Gherkin keyword that word matches, ignoring case and one or two typos.
+// It returns "" if there is none.
 func similarKeyword(word string) string {
 	for _, heading := range headings {
-		typos := min(2, len(heading)/3) // many ordinary words are two letters away from "Rule"
+		typos := min(2, len(heading)/3) // Many ordinary words are two letters away from "Rule".
 		if _, near := distanceWithin(strings.ToLower(word), strings.ToLower(heading), typos); near {
 			return heading
 		}

@@ -14,9 +14,13 @@ import (
 
 // Step is a sentence that scenarios can use.
 type Step struct {
-	Example  string // how to use it, with its keyword and with the table or text below it
-	pattern  *regexp.Regexp
-	function any // what godog calls with the groups of the pattern, and the table or text
+	// Example shows how to write the step, with its keyword and any table or text below it.
+	Example string
+
+	pattern *regexp.Regexp
+
+	// function is called by godog with the groups that pattern captures, and the table or text.
+	function any
 }
 
 // Steps returns every step, in the order in which a scenario uses them.
@@ -35,28 +39,30 @@ func newStep(example, pattern string, function any) Step {
 	return Step{Example: example, pattern: compiled.(*regexp.Regexp), function: function}
 }
 
-// StepsAdvice is the Advice of a Diagnostic for which the list of steps is the only help.
+// StepsAdvice is the Advice of a Diagnostic when there is nothing more specific to suggest than the
+// list of all steps.
 const StepsAdvice = "see every step with an example: make steps"
 
 // draft is the scenario that godog is running. The step functions are its
 // methods, and record what the steps say.
 type draft struct {
-	scenario Scenario // has only its name and its lines until the last step has run
-	line     int      // of the current step
+	scenario Scenario // scenario has only its name and line numbers while the steps run.
+	line     int      // line is the line of the current step.
 	faulty   bool
 	request  group.Request
 	checks   []check
 
 	allowsSources bool
 	source        *Source
-	isJudged      bool // the source has its Then step
+	isJudged      bool // isJudged is true once the Then step for the source has run.
 
 	room        quota
-	topicIndex  map[string]int // into request.Topics, by name
-	memberIndex map[string]int // into request.Members, by id
+	topicIndex  map[string]int // topicIndex maps a topic's name to its index in request.Topics.
+	memberIndex map[string]int // memberIndex maps a member's id to its index in request.Members.
 }
 
-// misuse returns the error of a step function: a Diagnostic that has no place yet.
+// misuse returns the error for a step function to return: a Diagnostic without a file or a line,
+// which checkStep adds later.
 func misuse(problem, advice string) error { return Diagnostic{Problem: problem, Advice: advice} }
 
 // steps returns every step, with functions that write to d.
@@ -74,7 +80,7 @@ func findStep(steps []Step, sentence string) (Step, bool) {
 	return steps[i], true
 }
 
-// An argumentKind is what stands below a step, in words for a message.
+// An argumentKind is the kind of argument below a step. Its value is worded for error messages.
 type argumentKind string
 
 const (
@@ -83,7 +89,7 @@ const (
 	docString  argumentKind = `text between two lines of """`
 )
 
-// argument returns what belongs below the step.
+// argument returns the kind of argument that the step requires, judging by its example.
 func (s Step) argument() argumentKind {
 	switch {
 	case strings.Contains(s.Example, `"""`):
@@ -94,7 +100,7 @@ func (s Step) argument() argumentKind {
 	return noArgument
 }
 
-// argumentOf returns what a file has below a step.
+// argumentOf returns the kind of argument that a step has in the feature file.
 func argumentOf(step *godog.Step) argumentKind {
 	switch {
 	case step.Argument == nil:
@@ -172,8 +178,8 @@ func (d *draft) checkWhen() error {
 	return nil
 }
 
-// expect adds a check of the answer. It returns an error if the When step did
-// not ask one of the ops.
+// expect adds a check of the answer. It returns an error if there is no When step, if the scenario
+// has a source, or if the request's op is not one of ops.
 func (d *draft) expect(ops []group.Op, problems func(group.Answer) []string) error {
 	if err := d.checkWhen(); err != nil {
 		return err

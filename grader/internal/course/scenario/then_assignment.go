@@ -60,7 +60,8 @@ func (d *draft) expectAssignment(want group.Assignment) error {
 	})
 }
 
-// expectPart adds a check of an assignment of which only a part is known.
+// expectPart adds a check of one aspect of an assignment. The check fails without calling problems if
+// the answer is not an assignment.
 func (d *draft) expectPart(ops []group.Op, problems func(group.Answer) []string) error {
 	return d.expect(ops, func(a group.Answer) []string {
 		if a.Assignment == nil {
@@ -70,7 +71,8 @@ func (d *draft) expectPart(ops []group.Op, problems func(group.Answer) []string)
 	})
 }
 
-// keepsRules is for strategies with many correct answers.
+// keepsRules adds a check that the assignment breaks no invariant. The step is for the sticky
+// strategies, which have many correct answers.
 func (d *draft) keepsRules() error {
 	req := d.request
 	return d.expectPart([]group.Op{group.Sticky, group.Cooperative}, func(a group.Answer) []string {

@@ -1,5 +1,6 @@
-// Package counterexample holds the requests that a program got and its answers, and shrinks a
-// failing case to a small one. Every way of explaining a wrong program starts from a Case.
+// Package counterexample records the requests sent to a program together with its answers, and
+// shrinks a failing case to a small one. Every technique for explaining a wrong program starts from a
+// Case.
 package counterexample
 
 import (
@@ -14,16 +15,34 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// Case is a request with a correct answer and the program's.
+// A Case is a request together with a correct answer and the answer that the program gave.
 type Case struct {
-	Request     group.Request
-	First       group.Request  // the first round of Request; the same if there is only one
-	Expected    group.Answer   // Kafka's answer, or Got if that is one of many correct ones
-	Got         group.Answer   // the program's answer
-	IsPublished bool           // whether the request is published, as a scenario or a fixture
-	Again       *group.Answer  // the program's second answer, if it was different
-	Earlier     *group.Request // a request that must come first for the answer to be Got; usually nil
-	Test        *course.Test   // the test that sent the request; nil if explaining sent it
+	Request group.Request
+
+	// First is the request of the first round, if Request is the last of several rounds. Otherwise it
+	// equals Request.
+	First group.Request
+
+	// Expected is Kafka's answer. If the request has many correct answers and Got is one of them,
+	// Expected equals Got.
+	Expected group.Answer
+
+	// Got is the program's answer.
+	Got group.Answer
+
+	// IsPublished is true if students can read the request in a scenario or a fixture.
+	IsPublished bool
+
+	// Again is the program's second answer to the same request, if that answer differed from Got.
+	Again *group.Answer
+
+	// Earlier is a request that the process must receive first in order to answer with Got. It is
+	// usually nil.
+	Earlier *group.Request
+
+	// Test is the test that sent the request. It is nil if the request was sent only to explain a
+	// failure.
+	Test *course.Test
 }
 
 // Conversation returns the requests that a new process must get, in order, for Got to be its last
@@ -35,8 +54,8 @@ func (c *Case) Conversation() []group.Request {
 	return []group.Request{*c.Earlier, c.Request}
 }
 
-// New returns the case of an answer. If the request took several rounds, the case is
-// about the last one.
+// New returns the Case for a request and the program's answer got, and computes the expected answer.
+// If the request took several rounds, the case is about the last round.
 func New(req group.Request, got group.Answer) *Case {
 	first := req
 	if got.LastRound != nil {
@@ -54,8 +73,8 @@ func New(req group.Request, got group.Answer) *Case {
 // Wrong reports whether the program's answer is wrong or missing.
 func (c *Case) Wrong() bool { return !group.Same(c.Expected, c.Got) }
 
-// BrokenInvariant returns the first rule that the answer breaks. It is for requests with
-// many correct answers.
+// BrokenInvariant returns the first invariant that the program's answer breaks, or
+// reference.NoInvariant. It applies to requests with many correct answers, such as sticky ones.
 func (c *Case) BrokenInvariant() reference.Invariant {
 	rule, _ := reference.BrokenInvariant(c.Request, c.Got)
 	return rule
@@ -86,10 +105,10 @@ func (c *Case) HasExpectedOwnerCounts() bool {
 // Cases is a list of cases. Its methods do not change it.
 type Cases []*Case
 
-// Send gives up on a batch of requests when it gets expensive, so that the time for explaining is left
-// for shrinking. Ordinary answers are too quick to count.
+// Send abandons a batch of requests when the batch gets expensive, so that time is left for
+// shrinking. A program that answers at ordinary speed does not reach these limits.
 const (
-	maxCrashes = 12 // each new process takes as long as thousands of answers
+	maxCrashes = 12 // Restarting a process takes as long as thousands of answers.
 	maxTook    = 300 * time.Millisecond
 )
 
@@ -120,7 +139,9 @@ func Gather(ctx context.Context, program group.Leader, requests iter.Seq[group.R
 func answers(ctx context.Context, program group.Leader, requests iter.Seq[group.Request]) iter.Seq[*Case] {
 	return func(yield func(*Case) bool) {
 		crashes, took := 0, time.Duration(0)
-		isWarm := false // a new process may be slow while its runtime loads code
+		// The time of a process's first answer is not counted, since its runtime may still be loading
+		// code.
+		isWarm := false
 		for req := range requests {
 			answer, err := program.Send(ctx, req)
 			if err != nil {
@@ -164,7 +185,8 @@ func (cases Cases) Contains(c *Case) bool { return slices.Contains(cases, c) }
 // Wrong returns the cases with a wrong or missing answer.
 func (cases Cases) Wrong() Cases { return cases.Filter((*Case).Wrong) }
 
-// WithFault returns the cases that have no answer because of this kind of fault.
+// WithFault returns the cases in which the program gave no usable answer because of a fault of the
+// given kind.
 func (cases Cases) WithFault(kind group.FaultKind) Cases {
 	return cases.Filter(func(c *Case) bool { return c.Got.HasFault(kind) })
 }
@@ -178,7 +200,7 @@ func (cases Cases) Without(others Cases) Cases {
 	return cases.Filter(func(c *Case) bool { return !isOther[c] })
 }
 
-// Requests returns the request with which each case began.
+// Requests returns the first-round request (Case.First) of each case.
 func (cases Cases) Requests() []group.Request {
 	requests := make([]group.Request, len(cases))
 	for i, c := range cases {

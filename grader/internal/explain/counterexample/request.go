@@ -10,8 +10,8 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// Subscribed returns the topics that a member subscribes to, whether it lists them or
-// sends bytes. Invalid bytes have none.
+// Subscribed returns the topics that a member subscribes to, whether the member lists them or sends
+// an encoded subscription. An invalid encoded subscription yields no topics.
 func Subscribed(m group.Member) []string {
 	if s, _, ok := splitSubscription(m.Metadata); ok {
 		return s.Topics
@@ -38,7 +38,8 @@ func RepeatsTopic(m group.Member) bool {
 	return len(slices.Compact(topics)) < len(topics)
 }
 
-// splitSubscription returns what valid bytes say, and the bytes after the user data.
+// splitSubscription decodes metadata, and returns the subscription and the bytes that follow its user
+// data. ok is false if metadata is nil or invalid.
 func splitSubscription(metadata []byte) (s group.Subscription, tail []byte, ok bool) {
 	if metadata == nil {
 		return s, nil, false
@@ -67,7 +68,8 @@ func topicNames(req group.Request) []string {
 	return slices.Compact(names)
 }
 
-// clone returns a request whose topics, members and maps of owned partitions can be changed.
+// clone returns a copy of req whose topics, members and maps of owned partitions can be changed
+// without affecting req.
 func clone(req group.Request) group.Request {
 	req.Topics = slices.Clone(req.Topics)
 	req.Members = slices.Clone(req.Members)
@@ -77,7 +79,8 @@ func clone(req group.Request) group.Request {
 	return req
 }
 
-// renaming has the new name of each topic. A topic that it does not have is removed.
+// A renaming maps the old name of each topic to its new name. Topics that are not in the map are
+// removed.
 type renaming map[string]string
 
 // withTopics returns the request with its topics renamed or removed, wherever they occur.
@@ -107,7 +110,7 @@ func withTopics(req group.Request, names renaming) group.Request {
 }
 
 func (r renaming) inList(topics []string) []string {
-	renamed := slices.Clone(topics[:0]) // nil stays nil
+	renamed := slices.Clone(topics[:0]) // Cloning keeps a nil list nil.
 	for _, topic := range topics {
 		if name, ok := r[topic]; ok {
 			renamed = append(renamed, name)

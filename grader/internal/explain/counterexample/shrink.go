@@ -13,12 +13,17 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// Shrinking has a quota of requests, so that the same program gets the same case on any machine. Only
-// a slow program runs out of its time for explaining first. An answered request costs 1.
+// Shrinking is limited by a quota of requests instead of by time, so that the same program gets the
+// same case on any machine. Only a slow program reaches the time limit for explaining before the
+// quota. An ordinary answered request costs 1.
 const (
 	shrinkQuota = 1500
-	crashCost   = 50  // the program has to be started again; also for a large request
-	hangCost    = 300 // the grader also has to wait for the timeout
+
+	// crashCost is the cost of a crash, after which the program must restart, and of a large request.
+	crashCost = 50
+
+	// hangCost is the cost of a request on which the program runs out of time or memory.
+	hangCost = 300
 )
 
 // Shrink returns the simplest failing case that it finds, starting from c. The result is c, or a
@@ -34,7 +39,8 @@ const (
 // oddities.
 func Shrink(ctx context.Context, program group.Leader, c *Case, shows func(*Case) bool) *Case {
 	if c.Got.HasFault(group.TimedOut) && !c.IsHang() {
-		return c // its size is the cause, and each try would take as long
+		// The request times out because of its size, so each attempt to shrink it would be slow too.
+		return c
 	}
 
 	spent := 0
@@ -65,8 +71,8 @@ func Shrink(ctx context.Context, program group.Leader, c *Case, shows func(*Case
 	return c
 }
 
-// shrinkPasses each return simpler variants of a request. Names come first, so that they are
-// plain even if the quota runs out.
+// shrinkPasses lists the functions that return simpler variants of a request. plainNames comes first,
+// so that the names are simple even if the quota runs out.
 var shrinkPasses = []func(group.Request) []group.Request{
 	plainNames, fewerMembers, fewerTopics, fewerPartitions, inOrder, simplerMembers, simplerBytes,
 }
@@ -115,8 +121,9 @@ func fewerTopics(req group.Request) []group.Request {
 	return simpler
 }
 
-// fewerPartitions tries very few partitions, half of them, one less for each member
-// (which leaves the same remainder), and then each single one left out.
+// fewerPartitions returns variants of req in which one topic has fewer partitions: 1, 2 or 3, half as
+// many, one fewer per member (which keeps the remainder), or one fewer. For sticky requests, it also
+// removes single partitions from the front and the middle.
 func fewerPartitions(req group.Request) []group.Request {
 	const maxSingles = 16
 	var simpler []group.Request
@@ -127,7 +134,8 @@ func fewerPartitions(req group.Request) []group.Request {
 				simpler = append(simpler, withoutPartitions(req, i, kept, n))
 			}
 		}
-		if req.Op.HasManyAnswers() { // only history makes one partition differ from another
+		// Partitions differ only by their previous owners, which matter only to sticky assignors.
+		if req.Op.HasManyAnswers() {
 			for p := range min(n-1, maxSingles) {
 				simpler = append(simpler, withoutPartitions(req, i, p, p+1))
 			}
@@ -136,8 +144,8 @@ func fewerPartitions(req group.Request) []group.Request {
 	return simpler
 }
 
-// withoutPartitions removes the partitions from start up to end of topic i, and numbers
-// the later ones anew.
+// withoutPartitions returns a copy of req without the partitions in [start, end) of topic i. The
+// later partitions are renumbered to close the gap.
 func withoutPartitions(req group.Request, i int, start, end int32) group.Request {
 	req = clone(req)
 	req.Topics[i].Partitions -= end - start
@@ -157,7 +165,8 @@ func withoutPartitions(req group.Request, i int, start, end int32) group.Request
 	return req
 }
 
-// inOrder sorts the members by id, or the topics by name.
+// inOrder returns up to two variants of req: one with the members sorted by id, and one with the
+// topics sorted by name.
 func inOrder(req group.Request) []group.Request {
 	byID := clone(req)
 	slices.SortFunc(byID.Members, CompareIDs)
@@ -168,9 +177,11 @@ func inOrder(req group.Request) []group.Request {
 	return differentFrom(req, byID, byName)
 }
 
-// simplerMembers removes all generations, or one member's owned partitions, topics or instance id.
+// simplerMembers returns variants of req that have no generations, or in which one member has fewer
+// owned partitions, a simpler subscription or no instance id.
 func simplerMembers(req group.Request) []group.Request {
-	const maxMembers = 12 // a larger group is wrong because of its size
+	// A group that is still larger than this after shrinking probably fails because of its size.
+	const maxMembers = 12
 	if len(req.Members) > maxMembers {
 		return nil
 	}
@@ -211,8 +222,9 @@ func simplerBytes(req group.Request) []group.Request {
 	return simpler
 }
 
-// simplerSubscriptions returns valid bytes without what follows the user data, with
-// version 0, and with less user data or fewer topics. It returns nothing for invalid bytes.
+// simplerSubscriptions returns simpler variants of an encoded subscription: without the bytes after
+// the user data, with version 0, with less user data, or with fewer topics. It returns nil if
+// metadata is invalid.
 func simplerSubscriptions(metadata []byte) [][]byte {
 	s, tail, ok := splitSubscription(metadata)
 	if !ok {
@@ -229,7 +241,7 @@ func simplerSubscriptions(metadata []byte) [][]byte {
 	add(s, nil)
 	add(group.Subscription{Topics: s.Topics, UserData: s.UserData}, tail)
 	for _, data := range shorter(s.UserData) {
-		if len(data) > 0 { // empty user data is another case
+		if len(data) > 0 { // Empty user data is a special case, not a simpler one.
 			add(group.Subscription{Version: s.Version, Topics: s.Topics, UserData: data}, tail)
 		}
 	}
@@ -239,8 +251,8 @@ func simplerSubscriptions(metadata []byte) [][]byte {
 	return simpler
 }
 
-// plainNames calls the members c1, c2 and so on, and the topics a, b and so on. Their
-// order stays the same.
+// plainNames returns variants of req in which the members are renamed c1, c2 and so on, or the topics
+// a, b and so on, or both. The new names sort in the same order as the old names.
 func plainNames(req group.Request) []group.Request {
 	members := clone(req)
 	sorted := slices.SortedFunc(slices.Values(req.Members), CompareIDs)
@@ -261,7 +273,8 @@ func plainNames(req group.Request) []group.Request {
 	return differentFrom(req, withTopics(members, names), members, withTopics(req, names))
 }
 
-// numbered returns name i of n. All have the same length, so that they sort by number.
+// numbered returns the name for index i in a list of n names, such as "c03". The number is padded
+// with zeros, so that sorting the names as text also sorts them by number.
 func numbered(prefix string, i, n int) string {
 	return fmt.Sprintf("%s%0*d", prefix, len(strconv.Itoa(n)), i+1)
 }

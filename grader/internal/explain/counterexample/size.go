@@ -8,11 +8,12 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// What the parts of a request cost a reader, compared with one byte or one partition.
+// These weights say how much each element of a request adds to Case.Size. One byte or one partition
+// adds 1.
 const (
 	topicCost    = 8
 	ownedCost    = 16
-	unsortedCost = 16 // the members do not arrive in the order of their ids
+	unsortedCost = 16 // This applies if the members are not sorted by id.
 	memberCost   = 64
 )
 
@@ -40,9 +41,12 @@ func sizeOf(req group.Request) int {
 // CompareIDs orders members by their ids alone, as strings of bytes.
 func CompareIDs(a, b group.Member) int { return strings.Compare(a.ID, b.ID) }
 
-// IsLarge reports whether answering a request takes as long as hundreds of others.
+// IsLarge reports whether a request is so large that answering it takes as long as answering hundreds
+// of ordinary requests.
 func IsLarge(req group.Request) bool {
-	const largeGroup, largeBytes = 20_000, 64 << 10 // about 250 members; bytes that only an instructor's own tests have
+	// Both limits are in the units of Case.Size. largeGroup corresponds to about 250 members. Only
+	// tests that an instructor adds have subscriptions above largeBytes.
+	const largeGroup, largeBytes = 20_000, 64 << 10
 
 	if req.Op == group.Decode {
 		return sizeOf(req) > largeBytes
@@ -56,7 +60,8 @@ func (c *Case) IsLarge() bool { return IsLarge(c.Request) }
 // IsHang reports whether the program timed out on a request that is too small to keep even
 // a slow program busy.
 func (c *Case) IsHang() bool {
-	const smallSize, fewPartitions = 1500, 100 // the size is that of about a dozen members
+	// A group of about a dozen members has a Size of smallSize.
+	const smallSize, fewPartitions = 1500, 100
 
 	partitions := 0
 	for _, t := range c.Request.Topics {
@@ -90,9 +95,9 @@ func (cases Cases) Clearest() *Case {
 	})
 }
 
-// oddities ranks how unusual a request is: an empty group, say, or a topic without partitions. A
-// reader takes anything unusual for the cause, so a case should have only the oddities that the
-// problem needs.
+// oddities returns a number that grows with the unusual features of a request, such as an empty group
+// or a topic without partitions. A student assumes that anything unusual is the cause of the failure,
+// so a case should have only the oddities that are needed to show the problem.
 func oddities(req group.Request) int {
 	if req.Op == group.Decode {
 		s, _, isValid := splitSubscription(req.Metadata)
@@ -106,7 +111,8 @@ func oddities(req group.Request) int {
 		slices.ContainsFunc(req.Topics, isEmpty), hasOddSubscription)
 }
 
-// rank returns the conditions as a binary number: each outweighs all that follow it.
+// rank reads the conditions as the digits of a binary number, so that each condition outweighs all
+// later conditions together.
 func rank(conditions ...bool) int {
 	number := 0
 	for _, condition := range conditions {

@@ -16,9 +16,9 @@ const (
 	idleHeading        = "Members with nothing"
 )
 
-// The ids that the diagnosis treats specially.
+// The diagnosis refers to these mistakes by id.
 const (
-	topicsNotIndependent = "topics-not-independent" // the family of the mistakes across topics
+	topicsNotIndependent = "topics-not-independent" // This family groups the mistakes that span topics.
 	sameEntryForAll      = "same-entry-for-all"
 )
 
@@ -161,7 +161,8 @@ var assignorMistakes = []Mistake{
 		Hint:     "Skip a topic that is not in the list of topics.",
 		Example:  "What happens if a member wants a topic that is not in the list of topics?",
 		Variants: []reference.Knobs{{UnknownTopics: true}},
-		// Programs make up different partitions for such a topic.
+		// Programs invent different partitions for an unknown topic, so accept any answer that is
+		// correct apart from such topics.
 		Accepts: func(c *counterexample.Case, _ group.Answer) bool {
 			return c.Got.Assignment != nil && !withoutUnknownTopics(c).Wrong()
 		},
@@ -390,7 +391,8 @@ var assignorMistakes = []Mistake{
 			{CrashesOn: reference.CrashesOnUnsubscribedTopic},
 			{CrashesOn: reference.CrashesOnEmptyGroup},
 		},
-		// Programs crash in some of these cases, and not all in the same ones.
+		// Programs differ in which requests without subscribers make them crash, so accept both a
+		// crash and a correct answer for those requests.
 		Accepts: func(c *counterexample.Case, _ group.Answer) bool {
 			return lacksSubscribers(c.Request) && (crashes(c) || !c.Wrong())
 		},
@@ -398,7 +400,8 @@ var assignorMistakes = []Mistake{
 	},
 }
 
-// inBothOrders returns variants for the topics sorted by name, and as they are listed.
+// inBothOrders returns two variants for each value of across: one that takes the topics sorted by
+// name, and one that takes them in the order of the request.
 func inBothOrders(across ...reference.AcrossTopics) []reference.Knobs {
 	var variants []reference.Knobs
 	for _, listed := range []bool{false, true} {

@@ -15,7 +15,7 @@ import (
 func assignorMetamorphicTests() []metamorphicTest {
 	two := sharing(6, "c1", "c2")
 	three := sharing(6, "c1", "c2", "c3")
-	twoOfThree := joined(two, "c3") // c3 subscribes to nothing
+	twoOfThree := joined(two, "c3") // c3 subscribes to nothing.
 
 	return []metamorphicTest{
 		{id: "numeric-member-order", relations: numericRelations(), affects: hasUnlikeIDs},
@@ -42,7 +42,8 @@ func assignorMetamorphicTests() []metamorphicTest {
 		{id: "divides-by-all-members", affects: hasNonSubscriber, relations: []relation{{
 			{base: two, changed: twoOfThree, holds: changes("a")},
 			{base: three, changed: twoOfThree, holds: losesOnlyLastShare},
-			{base: two, changed: three, holds: gives("c3", "a")}, // or it never serves the last member
+			// The last comparison rules out a program that always skips the last member.
+			{base: two, changed: three, holds: gives("c3", "a")},
 		}}},
 		{id: "leader-topics-only", affects: hasNonSubscriber, relations: []relation{{
 			{base: twoTopics(2, 2, "c1", "c2"), changed: apart("a", "b"), holds: loses("b")},
@@ -73,11 +74,13 @@ func assignorMetamorphicTests() []metamorphicTest {
 	}
 }
 
-// idStyles are the shapes of member ids. A program may find the number in only one of them.
+// idStyles are formats of member ids. A program that sorts ids by their numbers may recognise the
+// number in only one of these formats.
 var idStyles = []string{"c%d", "consumer-%d", "consumer-%d-fa", "consumer-app-%d"}
 
-// numericRelations replace the numbers 1 and 2 in two ids by others that are in the same order
-// as text. The shares must change places exactly if the numbers are in another order.
+// numericRelations returns relations that detect ids being sorted as numbers. Each comparison
+// replaces the 1 and the 2 in two ids by a pair that has the same order as text, such as 10 and 2. A
+// program with the mistake swaps the two shares exactly when the first number is the larger.
 func numericRelations() []relation {
 	numbers := [][2]int{{10, 2}, {11, 9}, {100, 20}, {12, 3}, {30, 4}, {3, 4}, {12, 13}, {5, 70}, {6, 8}, {21, 35}}
 
@@ -102,7 +105,8 @@ func numericRelations() []relation {
 	return relations
 }
 
-// letterCaseRelations are like numericRelations for capital letters, which come before all small ones.
+// letterCaseRelations returns a relation that detects sorting without regard to case. Kafka puts
+// capital letters before all small letters, so "Bob" comes before "ann".
 func letterCaseRelations() []relation {
 	base := sharing(2, "ann", "bob")
 
@@ -117,7 +121,8 @@ func letterCaseRelations() []relation {
 	return []relation{r}
 }
 
-// arrivalRelations let two members arrive the other way round, with every style of ids.
+// arrivalRelations returns relations that detect a missing sort. Each comparison reverses the order
+// in which two members join, and checks that the first to join still gets the same share.
 func arrivalRelations() []relation {
 	var relations []relation
 	for _, partitions := range []int32{2, 5} {
@@ -135,7 +140,8 @@ func arrivalRelations() []relation {
 	return relations
 }
 
-// secondTopicRelations send a topic alone, and together with another one.
+// secondTopicRelations returns relations that detect one topic affecting another. Each compares how a
+// topic is divided when it is alone and when the group has a second topic.
 func secondTopicRelations() []relation {
 	var relations []relation
 	for _, ids := range [][]string{{"c1", "c2"}, {"c1", "c2", "c3"}, {"c1", "c2", "c3", "c4", "c5"}} {
@@ -149,7 +155,8 @@ func secondTopicRelations() []relation {
 	return relations
 }
 
-// idleRelations leave a member without partitions, in each way in which that can happen.
+// idleRelations returns relations that detect a member without partitions being left out of the
+// answer. There is one relation for each reason why a member can get nothing.
 func idleRelations() []relation {
 	dropsMember := func(base, changed *counterexample.Case) bool {
 		return hasContent(base.Got) && !lacksMembers(base) && lacksMembers(changed)
@@ -167,7 +174,7 @@ func idleRelations() []relation {
 	return relations
 }
 
-// The groups that the metamorphic tests send.
+// The following functions build the groups that the metamorphic tests send.
 
 // sharing returns a group whose members all want topic a.
 func sharing(partitions int32, ids ...string) group.Request {
@@ -188,7 +195,7 @@ func apart(first, second string) group.Request {
 	return joined(joined(twoTopics(2, 2), "c1", first), "c2", second)
 }
 
-// only returns the same members with one of the topics.
+// only returns a group with the members of req and only the given topic, to which they all subscribe.
 func only(topic string, req group.Request) group.Request {
 	i := slices.IndexFunc(req.Topics, func(t group.Topic) bool { return t.Name == topic })
 	alone := group.Request{Topics: req.Topics[i : i+1]}
@@ -210,7 +217,7 @@ func reversed(req group.Request) group.Request {
 	return req
 }
 
-// The outcomes of comparisons.
+// The following functions compare the two answers of a comparison. See the type outcome.
 
 // shares returns what each member gets of a topic, in the order of arrival.
 func shares(c *counterexample.Case, topic string) [][]int32 {
@@ -237,8 +244,8 @@ func changesPlaces(base, changed *counterexample.Case) bool {
 	return !staysInPlace(base, changed) && sameShares(swapped, shares(changed, "a"))
 }
 
-// keeps holds if the first two members to arrive get shares of their own, and the same
-// ones both times.
+// keeps returns an outcome that holds if the first two members to arrive get different, non-empty
+// shares of topic, and each position in the order of arrival gets the same share in both answers.
 func keeps(topic string) outcome {
 	return func(base, changed *counterexample.Case) bool {
 		before := shares(base, topic)
@@ -247,7 +254,7 @@ func keeps(topic string) outcome {
 	}
 }
 
-// changes holds if a topic is assigned both times, but not in the same way.
+// changes returns an outcome that holds if both answers assign topic, but to different owners.
 func changes(topic string) outcome {
 	return func(base, changed *counterexample.Case) bool {
 		before, after := base.Got.Assignment.Owners(topic), changed.Got.Assignment.Owners(topic)
@@ -255,7 +262,8 @@ func changes(topic string) outcome {
 	}
 }
 
-// loses holds if a topic is no longer assigned, while the other one is.
+// loses returns an outcome that holds if the base answer assigns topic, and the changed answer
+// assigns only other topics.
 func loses(topic string) outcome {
 	return func(base, changed *counterexample.Case) bool {
 		return isAssigned(base, topic) && hasContent(changed.Got) && !isAssigned(changed, topic)
@@ -266,7 +274,8 @@ func gives(id, topic string) outcome {
 	return func(_, changed *counterexample.Case) bool { return len(changed.Got.Assignment[id][topic]) > 0 }
 }
 
-// servesNonSubscriber holds if c3 gets a share of topic a, and not just the entry of another member.
+// servesNonSubscriber reports whether the non-subscriber c3 gets a share of topic a in the changed
+// answer. It is false if all members have the same entry, which is a different mistake.
 func servesNonSubscriber(base, changed *counterexample.Case) bool {
 	return gives("c3", "a")(base, changed) && !hasEqualEntries(changed)
 }
@@ -287,15 +296,15 @@ func beginsToCrash(base, changed *counterexample.Case) bool {
 	return isAnswered(base) && crashes(changed)
 }
 
-// The cases that each mistake can affect.
+// The following predicates select the cases that a mistake can affect. See metamorphicTest.affects.
 
-// anyMember reports whether the answer is an assignment, and some member has a property.
+// anyMember reports whether the answer is an assignment and has returns true for some member.
 func anyMember(c *counterexample.Case, has func(group.Member) bool) bool {
 	return c.Got.Assignment != nil && slices.ContainsFunc(c.Request.Members, has)
 }
 
-// hasUnlikeIDs is false for ids such as c1 and c2 that arrive in order: every way of
-// sorting leaves such ids as they are.
+// hasUnlikeIDs reports whether a wrong way of sorting could reorder the members. It is false for ids
+// such as c1 and c2 that arrive in order, since every sort key leaves them as they are.
 func hasUnlikeIDs(c *counterexample.Case) bool {
 	const digits = "0123456789"
 	return arrivesUnsorted(c) || anyMember(c, func(m group.Member) bool {
@@ -322,8 +331,8 @@ func hasNonSubscriber(c *counterexample.Case) bool {
 
 func repeatsTopic(c *counterexample.Case) bool { return anyMember(c, counterexample.RepeatsTopic) }
 
-// hasEqualEntries reports whether there are several members, all get the same, and the
-// answer has no other keys.
+// hasEqualEntries reports whether the group has several members, the answer gives them all the same
+// partitions, and the answer names nobody outside the group.
 func hasEqualEntries(c *counterexample.Case) bool {
 	got, members := c.Got.Assignment, c.Request.Members
 	differs := func(m group.Member) bool { return !maps.EqualFunc(got[m.ID], got[members[0].ID], slices.Equal) }

@@ -18,8 +18,8 @@ func crashes(c *counterexample.Case) bool { return c.Got.HasFault(group.Exited) 
 
 func isLost(c *counterexample.Case) bool { return crashes(c) || c.IsHang() }
 
-// hasWrongResult reports whether the answer is wrong and has content. An error, a crash
-// or an empty answer can have many reasons.
+// hasWrongResult reports whether the answer is a wrong, non-empty subscription or assignment. Such an
+// answer is better evidence than an error, a crash or an empty answer, which have many causes.
 func hasWrongResult(c *counterexample.Case) bool { return hasContent(c.Got) && c.Wrong() }
 
 func hasContent(a group.Answer) bool {
@@ -64,8 +64,8 @@ func lacksSubscribers(req group.Request) bool {
 	return len(req.Members) == 0 || slices.ContainsFunc(req.Topics, isUnwanted)
 }
 
-// withoutUnknownTopics returns the case without what the program assigned of topics that
-// have no metadata.
+// withoutUnknownTopics returns a copy of c in which the program's answer omits the topics that have
+// no metadata.
 func withoutUnknownTopics(c *counterexample.Case) *counterexample.Case {
 	unknown := unknownTopics(c.Request)
 

@@ -100,7 +100,8 @@ var decoderMistakes = []Mistake{
 			{CountWidth: 2, NameLengthWidth: 4},
 			{NameLengthWidth: 4, UserDataLengthWidth: 2},
 		},
-		// A program that goes on after an error can answer invalid bytes in the same way.
+		// Require a wrong answer to valid bytes. For invalid bytes, a program that merely ignores an
+		// error can give the same answers as this mistake.
 		Needs: func(c *counterexample.Case) bool { return c.Expected.Subscription != nil && c.Wrong() },
 	},
 	{
@@ -240,7 +241,8 @@ var decoderMistakes = []Mistake{
 		Title:     "Your program crashes on invalid bytes",
 		What:      "One bad member must not stop the leader.",
 		Variants:  []reference.Knobs{{InvalidBytes: reference.InvalidCrashes}},
-		// Programs crash on some invalid bytes, and not all on the same ones.
+		// Programs differ in which invalid bytes make them crash, so accept both a crash and a
+		// correct refusal.
 		Accepts: func(c *counterexample.Case, _ group.Answer) bool {
 			return isInvalid(c) && (crashes(c) || !c.Wrong())
 		},
@@ -252,15 +254,17 @@ func hasNullUserData(c *counterexample.Case) bool {
 	return c.Expected.Subscription != nil && c.Expected.Subscription.UserData == nil
 }
 
-// hasWrongNames reports whether the program finds other names in valid bytes than Kafka does.
+// hasWrongNames reports whether the program decodes valid bytes to topic names that differ from
+// Kafka's.
 func hasWrongNames(c *counterexample.Case) bool {
 	want, got := c.Expected.Subscription, c.Got.Subscription
 	return want != nil && got != nil && len(got.Topics) > 0 && !slices.Equal(got.Topics, want.Topics)
 }
 
-// acceptsAsText accepts any version and user data, any way to split the text into
-// names, and any answer to invalid bytes: what a program makes of them as text depends
-// on its language. A version that is a text or a huge number even has the wrong form.
+// acceptsAsText is the Accepts function for a program that reads the bytes as text. The result of
+// doing so depends on the language, so it accepts any version, any user data, any split of the text
+// into names, and any answer to invalid bytes. It also accepts a malformed answer, since the version
+// may come out as a string or a huge number.
 func acceptsAsText(c *counterexample.Case, predicted group.Answer) bool {
 	if predicted.Subscription != nil && c.Got.Subscription != nil {
 		letters := func(s *group.Subscription) string {

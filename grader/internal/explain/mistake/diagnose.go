@@ -25,16 +25,25 @@ type Finding struct {
 	// Shows reports whether the mistake can be a reason for a wrong answer.
 	Shows func(*counterexample.Case) bool
 
-	Exact  bool                 // the mistake alone reproduces every answer
-	Case   *counterexample.Case // the case that proves the mistake; nil if any case that shows it will do
-	Detail string               // what Case shows, in a sentence or two; may be empty
-	Knobs  *reference.Knobs     // make the reference answer as the program does; may be nil
+	// Exact is true if the mistake alone reproduces every answer of the program.
+	Exact bool
+
+	// Case is the case that proves the mistake. It is nil if any case in which the mistake shows will
+	// do.
+	Case *counterexample.Case
+
+	// Detail says in a sentence or two what Case shows. It may be empty.
+	Detail string
+
+	// Knobs, if not nil, make the reference leader answer as the program does.
+	Knobs *reference.Knobs
 }
 
 // Diagnose returns the mistakes that a program makes in an op. cases are its answers so far,
 // correct and wrong. The findings need not cover all wrong answers. Diagnose sends more requests.
 func Diagnose(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
-	// If earlier requests are the cause of a crash, a diagnosis of the request itself would be false.
+	// First check whether state left by earlier requests caused the first crash or hang. If so,
+	// blaming the request that failed would be wrong.
 	if i := slices.IndexFunc(cases, isLost); i > 0 {
 		if f := findOldValues(ctx, program, cases[i:i+1], cases[:i]); f != nil {
 			return []Finding{*f}
@@ -43,7 +52,8 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 
 	findings := nameMistakes(ctx, program, op, cases)
 
-	// A mistake that shows in small cases often makes large answers too long or too slow.
+	// A mistake that shows in small cases often makes answers to large cases too long or too slow. So
+	// ignore the large cases if any small case is still unexplained.
 	rest := unexplained(cases, findings)
 	if small := rest.WithoutLarge(); len(small) > 0 {
 		rest = small
@@ -81,9 +91,10 @@ func nameOfFault(f *group.Fault) string {
 	return NoAnswer
 }
 
-// nameMistakes tries the techniques that name wrong answers, from the most certain to the least: a
-// hypothesis that reproduces all answers, the order of a set, metamorphic tests, answers that change,
-// memorised answers, and a hypothesis that reproduces the answers for plain groups.
+// nameMistakes tries to identify the mistakes behind the wrong answers. From the most certain
+// technique to the least, it looks for a hypothesis that reproduces all answers, a dependence on the
+// order of a set, a metamorphic relation, answers that change when resent, memorised answers, and a
+// hypothesis that reproduces the answers for plain groups (see plainMatch).
 func nameMistakes(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
 	canBeNamed := func(c *counterexample.Case) bool { return isAnswered(c) || crashes(c) }
 	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !slices.ContainsFunc(cases, isAnswered) {
@@ -122,11 +133,14 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 
 	for i, f := range findings {
 		switch f.ID {
-		case sameEntryForAll: // which hides how a topic is divided
+		// If all members share one entry, the answers do not reveal how the program divides a topic.
+		case sameEntryForAll:
 			return findings
 		case topicsNotIndependent:
 			if named := plainMatch(ctx, program, op, true); named != nil {
-				named.Shows = f.Shows // plain groups do not tell what it does with other subscriptions
+				// Keep the broader Shows of the metamorphic test: plain groups do not reveal what the
+				// program does when members have different subscriptions.
+				named.Shows = f.Shows
 				findings[i] = *named
 			}
 		}
@@ -137,10 +151,10 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 	return findings
 }
 
-// isMemorised reports whether a program is correct about nearly all published requests,
-// and about hardly any others.
+// isMemorised reports whether a program seems to have hard-coded answers: it answers nearly all
+// published requests correctly, and hardly any others.
 func isMemorised(cases counterexample.Cases) bool {
-	const exceptions = 5 // fewer than one case in five may be an exception
+	const exceptions = 5 // Fewer than one case in five may be an exception.
 	cases = cases.Filter(func(c *counterexample.Case) bool { return hasContent(c.Expected) })
 	published := cases.Filter(func(c *counterexample.Case) bool { return c.IsPublished })
 	unseen := cases.Without(published)
@@ -149,7 +163,7 @@ func isMemorised(cases counterexample.Cases) bool {
 	return exceptions*len(published.Wrong()) < len(published) && exceptions*correctUnseen < len(unseen)
 }
 
-// brokenRules returns a finding for each rule of the sticky assignors that a wrong answer breaks.
+// brokenRules returns a finding for each invariant of sticky assignments that a wrong answer breaks.
 // Such a finding says what is wrong, but not why.
 func brokenRules(op group.Op, wrong counterexample.Cases) []Finding {
 	var findings []Finding
@@ -196,13 +210,14 @@ func findInstability(ctx context.Context, program Session, history counterexampl
 		return f
 	}
 
-	// A new process is wrong too, so another mistake should come first, and this finding claims no
-	// case. The change may be no more than an address that the program returns in place of a value.
+	// The answers change, but neither chance nor earlier requests were shown to be the cause. The
+	// program may only be returning a memory address in place of a value. So this finding claims no
+	// wrong answers, which lets another mistake come first.
 	never := func(*counterexample.Case) bool { return false }
 	return &Finding{Mistake: Named(Nondeterministic), Shows: never, Case: shown}
 }
 
-// A Rehasher is a Session whose program may have a fixed seed for its hashes.
+// A Rehasher is a Session that can run its program with a different hash seed.
 type Rehasher interface {
 	// Rehashed returns a new session with another seed, or nil if the seed has no effect.
 	Rehashed() Session
@@ -244,10 +259,11 @@ func findHashOrder(ctx context.Context, program Session, cases counterexample.Ca
 	return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
 }
 
-// toResend returns the answered cases in another order. The smallest wrong case comes first, when
-// no other request can have left state behind.
+// toResend returns the small, answered cases in a shuffled but reproducible order. The smallest wrong
+// case comes first, so that no other request can have left state behind for it.
 func toResend(cases counterexample.Cases) counterexample.Cases {
-	const enoughWrong = 64 // the answers of a wrong program can be very slow
+	// Limit the number of wrong cases, since a wrong program can be very slow to answer.
+	const enoughWrong = 64
 
 	cases = cases.WithoutLarge().Filter(isAnswered)
 	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
@@ -276,8 +292,8 @@ func isRandom(ctx context.Context, program Session, cases counterexample.Cases) 
 	return false
 }
 
-// isShuffled reports whether chance alone can be the reason for an answer. Another order
-// of members or topics changes who owns a partition, but not how many owners it has.
+// isShuffled reports whether a random order of members or topics could explain the answer. Such an
+// order changes who owns a partition, but not how many owners the partition has.
 func isShuffled(c *counterexample.Case) bool {
 	return isAnswered(c) && c.HasExpectedOwnerCounts()
 }

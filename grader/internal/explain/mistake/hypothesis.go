@@ -64,7 +64,7 @@ func hasExcessEntries(req group.Request, a group.Assignment) bool {
 		return true
 	}
 
-	const maxEmptyTopics = 128 // a topic without partitions means nothing
+	const maxEmptyTopics = 128 // Allow for topics with an empty list of partitions, which are harmless.
 	limit := len(req.Topics) + maxEmptyTopics
 	for _, m := range req.Members {
 		limit += len(m.Topics) + len(m.Metadata)

@@ -10,9 +10,9 @@ import (
 
 // match returns the one mistake whose hypothesis reproduces the program's answers, or nil.
 //
-// It tries all answers first. But a program may also crash for an unrelated reason, and a decoder
-// usually gets its checks for invalid bytes last. So match then tries without the crashes, without
-// the invalid bytes, and without both.
+// match first tries to explain all answers. But a program may also crash for an unrelated reason, and
+// students usually write the checks for invalid bytes last. So match then tries without the crashes,
+// without the invalid bytes, and without both.
 func match(variants []variant, cases counterexample.Cases) *Finding {
 	cases = cases.Filter(func(c *counterexample.Case) bool { return isAnswered(c) || crashes(c) })
 	valid := cases.Filter(not(isInvalid))
@@ -42,16 +42,18 @@ func match(variants []variant, cases counterexample.Cases) *Finding {
 }
 
 // consistentVariants returns the variants that no case refutes, or nil if no case is wrong. If some
-// variants predict the wrong answers exactly, it leaves out the variants that only accept them.
+// variants predict the wrong answers exactly, it leaves out those that fit only through the looser
+// Mistake.Accepts.
 func consistentVariants(variants []variant, cases counterexample.Cases) []variant {
-	// Small wrong answers refute most variants, and take the least time.
+	// Check the small wrong answers first: they refute most variants, and take the least time.
 	wrong := cases.WithoutLarge().Wrong()
 	cases = slices.Concat(wrong, cases.Without(wrong))
 	if len(cases.Wrong()) == 0 {
 		return nil
 	}
 
-	// Two bugs can easily lead to the same error, but hardly to the same wrong result.
+	// Different bugs often lead to the same error or crash, but rarely to the same wrong result. So a
+	// variant needs a wrong result as evidence, unless its mistake has OnlyFails set.
 	anyWrongResult := slices.ContainsFunc(cases, hasWrongResult)
 	isUnproven := func(v variant) bool {
 		return !v.OnlyFails && !anyWrongResult || v.Needs != nil && !slices.ContainsFunc(cases, v.Needs)
@@ -122,7 +124,8 @@ func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross
 	return f
 }
 
-// invalidBytesFindings says what a decoder that can read some valid bytes does with invalid ones.
+// invalidBytesFindings returns findings for a decoder that accepts invalid bytes or crashes on them.
+// It returns nil until the decoder reads the topic names of some valid subscription correctly.
 func invalidBytesFindings(all, wrong counterexample.Cases) []Finding {
 	readsName := func(c *counterexample.Case) bool {
 		want, got := c.Expected.Subscription, c.Got.Subscription

@@ -18,9 +18,9 @@ import (
 // to join gets the same partitions both times, the program uses the order of arrival, however
 // wrongly it cuts its ranges.
 type metamorphicTest struct {
-	id string // of the mistake
+	id string // id identifies the mistake that the test detects.
 
-	// relations are the ways to show the mistake; one is enough.
+	// relations are alternative ways to detect the mistake. It is enough that one of them holds.
 	relations []relation
 
 	// affects reports whether the mistake could be a reason for a wrong answer. The wrong answers
@@ -35,13 +35,13 @@ type metamorphicTest struct {
 // the others rule out chance and other causes.
 type relation []comparison
 
-// comparison is two requests that differ in one thing.
+// A comparison is a pair of requests that differ in one respect, and a condition on their answers.
 type comparison struct {
 	base, changed group.Request
 	holds         outcome
 }
 
-// outcome reports whether two answers are those of a program with the mistake.
+// An outcome reports whether two answers are those of a program with the mistake.
 type outcome func(base, changed *counterexample.Case) bool
 
 // metamorphicTestsFor returns the metamorphic tests that make sense for an op.
@@ -74,7 +74,8 @@ func runMetamorphicTests(
 		findings = append(findings, invalidBytesFindings(all, unexplained(wrong, findings))...)
 	}
 
-	// That a program fails on some input does not say why: one bug can have several such effects.
+	// A finding that only says when the program fails is a symptom: one bug can cause several such
+	// failures.
 	for i, f := range findings {
 		findings[i].Symptom = f.Symptom || f.OnlyFails
 	}
@@ -88,7 +89,8 @@ func (test metamorphicTest) run(
 	program group.Leader,
 	op group.Op,
 ) (shown *counterexample.Case, detail string) {
-	const maxCrashes = 4 // each costs a new process, and such a program shows little here
+	// Give up after a few crashes: each costs a new process, and leaves no answer to compare.
+	const maxCrashes = 4
 	crashed := 0
 
 	for _, r := range test.relations {
@@ -125,16 +127,17 @@ func (r relation) check(
 	return cases, true
 }
 
-// beyondChance is how often a request is repeated to see whether its answer is random. A loop over
-// a small Go map has the same order 7 times out of 8.
+// beyondChance is how many times a request is repeated to see whether its answer is random. Many
+// repetitions are needed: a loop over a small Go map has the same order 7 times out of 8.
 const beyondChance = 40
 
-// isStable reports whether the program answers the first two cases the same way each time.
-// If one of them is a fault, such as a crash, any answer to the other one will do.
+// isStable resends the first two cases beyondChance times each, and reports whether the answers stay
+// the same. If one case is a fault, such as a crash, only the other case is resent, and it merely has
+// to get an answer each time.
 func isStable(ctx context.Context, program group.Leader, cases counterexample.Cases) bool {
 	answered := cases[:2].Filter(isAnswered)
 
-	// One at a time, since Send would give up on a long batch if the machine is busy.
+	// Send the requests one at a time, since Send would abandon a long batch on a busy machine.
 	for _, c := range answered {
 		for range beyondChance {
 			again := counterexample.Send(ctx, program, []group.Request{c.First})
@@ -146,7 +149,8 @@ func isStable(ctx context.Context, program group.Leader, cases counterexample.Ca
 	return true
 }
 
-// asOp returns a group's request for another op. For group.Lead, the members send bytes.
+// asOp returns req with its op set to op. For group.Lead, it replaces each member's list of topics by
+// an encoded subscription.
 func asOp(op group.Op, req group.Request) group.Request {
 	req.Op = op
 	if op == group.Lead {

@@ -1,8 +1,8 @@
 // Package mistake gives names to what a wrong program does. It has two techniques.
 //
-// The first tests hypotheses. A known mistake is a program: the reference with a knob turned. If
-// that program gives all of the student's answers, correct and wrong, then the student makes the
-// mistake (hypothesis.go and match.go).
+// The first tests hypotheses. Each known mistake can be run as a program: the reference leader with
+// an option (a knob) that builds in the bug. If that program gives all of the student's answers,
+// correct and wrong, then the student makes the mistake (hypothesis.go and match.go).
 //
 // Students write more variants than any catalogue has, and make several mistakes at once. So the
 // second technique, a metamorphic test, sends two groups that differ in one thing, and compares the
@@ -25,17 +25,33 @@ import (
 // Mistake is one row of the catalogue. To add a mistake, add a row and, if the reference
 // cannot make the mistake yet, a field of reference.Knobs.
 type Mistake struct {
-	ID     string     // never changed once published: reports and statistics use it
-	Ops    []group.Op // the ops in which the mistake can be made, the main one first
-	Family string     // the id of a wider mistake that includes this one, if there is one
+	// ID must not change once it is published, since reports and statistics use it.
+	ID string
 
-	// The texts for students, which the first screen shows whole. They must be true of every program
-	// that gets this name, and fit any case: no numbers of their own, and no guess at the cause.
-	Title   string // what the program does
-	What    string // the rule that this breaks, in two lines at most
-	Hint    string // what to change, in one line; empty if that is not known
-	Lesson  string // the heading of the exercise that explains the rule; empty for that of the level
-	Example string // for a frequent mistake: a question that leads to an example which catches it
+	// Ops lists the ops in which the mistake can be made, the main op first.
+	Ops []group.Op
+
+	// Family is the id of a broader mistake that includes this one, or "".
+	Family string
+
+	// Title says what the program does wrong. Title, What and Hint are shown to students in full on
+	// the first screen. They must be true of every program with this mistake and fit any failing
+	// case, so they have no example numbers and do not guess at the cause.
+	Title string
+
+	// What states the requirement that the program breaks, in two lines at most.
+	What string
+
+	// Hint says in one line what to change. It is empty if that is not known.
+	Hint string
+
+	// Lesson is the heading of the exercise that explains the requirement. If it is empty, the lesson
+	// of the failed rule is used.
+	Lesson string
+
+	// Example is a question that prompts the student to write an example that catches the mistake.
+	// Only frequent mistakes have one.
+	Example string
 
 	// Variants are the ways in which the reference makes the mistake, the most usual first.
 	Variants []reference.Knobs
@@ -47,7 +63,8 @@ type Mistake struct {
 	// works out the correct shares.
 	AboutShares bool
 
-	// Plain says that the mistake shows in the plainest groups; see plainMatch.
+	// Plain says that the mistake shows even in a group with one topic and simple, sorted member ids.
+	// plainMatch tests for these mistakes.
 	Plain bool
 
 	// OnlyFails is for a mistake whose title says only that the program returns an error or
@@ -60,17 +77,19 @@ type Mistake struct {
 	// for c.Got, although its variant predicts another answer.
 	Accepts func(c *counterexample.Case, predicted group.Answer) bool
 
-	// Needs is for a mistake that accepts so much that it could explain answers with another cause.
-	// The mistake is considered only if Needs is true of some case.
+	// Needs, if not nil, describes the evidence that the mistake requires: the mistake is considered
+	// only if Needs is true of some case. It guards mistakes that would otherwise fit answers with
+	// another cause.
 	Needs predicate
 
-	// Breaks is for the ops with many correct answers: the mistake is to break this rule.
+	// Breaks is the invariant that the mistake violates. It is set only for ops with many correct
+	// answers.
 	Breaks reference.Invariant
 }
 
 type predicate = func(*counterexample.Case) bool
 
-// The values of Mistake.Ops.
+// These are the values used for Mistake.Ops.
 var (
 	inDecode       = []group.Op{group.Decode, group.Lead}
 	inRange        = []group.Op{group.Assign, group.Lead}
@@ -86,7 +105,8 @@ func Catalogue() []Mistake {
 	return slices.Concat(decoderMistakes, assignorMistakes, roundRobinMistakes, stickyMistakes, programMistakes)
 }
 
-// IDs returns the ids of the catalogue. A scenario can catch the mistakes that the reference can make.
+// IDs returns the ids of all mistakes in the catalogue. The catchable ids are those of the mistakes
+// that the reference leader can make, since only these can be tried against a scenario.
 func IDs() course.KnownMistakes {
 	var ids course.KnownMistakes
 	for _, m := range Catalogue() {

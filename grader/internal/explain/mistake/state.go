@@ -8,22 +8,22 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// maxTries is how many suspects, and how many earlier requests, findOldValues tries. Each try takes
-// a new process.
+// maxTries limits how many suspects, and how many earlier requests, findOldValues tries. Each try
+// starts a new process.
 const maxTries = 8
 
 // findOldValues detects state that a program keeps between requests, such as a global position that
-// is never reset. The suspects are wrong answers, crashes or hangs of a used process, and history
-// has other cases, beginning with the first test. If a new process does better on a suspect,
-// earlier requests are the cause. Otherwise findOldValues returns nil.
+// is never reset. The suspects are wrong answers, crashes or hangs of a process that had already
+// served other requests. history has other cases, beginning with the first test. If a new process
+// does better on a suspect, earlier requests are the cause. Otherwise findOldValues returns nil.
 func findOldValues(ctx context.Context, program Session, suspects, history counterexample.Cases) *Finding {
 	used, alone := betterAlone(ctx, program, suspects)
 	if used == nil {
 		return nil
 	}
 
-	// A case can be traced only if one earlier request is enough. The simplest such case is the
-	// first test, sent twice.
+	// Look for a single earlier request that provokes the failure, since only such a case can be
+	// traced. The simplest candidate is the first test, sent twice.
 	opening := inNewProcess(ctx, program, history[0].First)
 	if second := worseAfter(ctx, program, history[0].First, opening); second != nil {
 		return oldValuesIn(second, opening)
@@ -45,7 +45,8 @@ func findOldValues(ctx context.Context, program Session, suspects, history count
 	return f
 }
 
-// oldValuesIn returns the finding for the answers of a used and of a new process to one request.
+// oldValuesIn returns the OldValues finding for two answers to one request: used came after other
+// requests, and alone came from a new process.
 func oldValuesIn(used, alone *counterexample.Case) *Finding {
 	detail := "As the first request after a start, this case passes."
 	if alone.Wrong() {
@@ -69,13 +70,15 @@ func betterAlone(
 	return nil, nil
 }
 
-// worseAfter sends the request of alone to a new process after another request. If the answer is
-// worse than alone, it returns that case, with Earlier set. Otherwise, or if alone is nil, it
-// returns nil.
+// worseAfter starts a new process, and sends it first and then the request of alone. If the second
+// answer is worse than the answer in alone, worseAfter returns its case, with Earlier set to first.
+// Otherwise, or if alone is nil, it returns nil.
 func worseAfter(
 	ctx context.Context, program Session, first group.Request, alone *counterexample.Case,
 ) *counterexample.Case {
-	const repetitions = 3 // a crash can also depend on the order of a set, which differs in each process
+	// A crash is confirmed several times, since it could also depend on the order of a set, which can
+	// differ between processes.
+	const repetitions = 3
 
 	if alone == nil {
 		return nil
@@ -105,9 +108,9 @@ func inNewProcess(ctx context.Context, program Session, requests ...group.Reques
 	return cases[len(cases)-1]
 }
 
-// isBetter reports whether a is a better answer than b to the same request. An unfinished program
-// has no correct answer yet, so it is also better not to crash, or to decode more fields correctly.
-// The result is false if either case is nil.
+// isBetter reports whether a is a better answer than b to the same request. An unfinished program may
+// have no correct answers, so a also counts as better if it avoids b's crash or timeout, or decodes
+// more fields correctly. The result is false if either case is nil.
 func isBetter(a, b *counterexample.Case) bool {
 	if a == nil || b == nil || a.Got.IsLost() || !b.Wrong() {
 		return false
@@ -115,8 +118,9 @@ func isBetter(a, b *counterexample.Case) bool {
 	return !a.Wrong() || b.Got.IsLost() || correctFields(a) > correctFields(b)
 }
 
-// correctFields counts the fields before the user data that an answer has correct, up to the first
-// wrong one. It returns 0 for an answer that is no subscription.
+// correctFields returns how far a decoded subscription is correct: 0 if the version is wrong, 1 if
+// the version is correct but the topics are not, and 2 if both are correct. It returns 0 if either
+// answer is not a subscription.
 func correctFields(c *counterexample.Case) int {
 	want, got := c.Expected.Subscription, c.Got.Subscription
 	switch {

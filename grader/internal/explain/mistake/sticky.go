@@ -11,8 +11,8 @@ const (
 	cooperativeHeading = "beyond.md#Moves take two steps"
 )
 
-// stickyMistakes has a row for each rule. A request has many correct answers, so it is
-// not known which ones a wrong program gives.
+// stickyMistakes has one mistake for each invariant. A sticky request has many correct answers, so
+// the exact answer of a wrong program cannot be predicted, as it can for the other assignors.
 var stickyMistakes = []Mistake{
 	{
 		ID:       "invalid-assignment",

@@ -10,15 +10,15 @@ import (
 
 func isValid(c *counterexample.Case) bool { return c.Expected.Subscription != nil }
 
-// checkBytes examines a wrong answer to group.Decode. The fields are in the order of the bytes,
-// since one wrong field spoils those after it.
+// checkBytes examines a wrong answer to group.Decode. It checks the fields in the order in which they
+// are encoded, since misreading one field makes the later fields wrong too.
 func checkBytes(c *counterexample.Case) checklist {
 	if !isValid(c) {
 		return checklist{{"you accept invalid bytes", true}}
 	}
 
 	want := c.Expected.Subscription
-	got := cmp.Or(c.Got.Subscription, want) // without an answer, no field is wrong
+	got := cmp.Or(c.Got.Subscription, want) // If the program returned no subscription, no field counts as wrong.
 	n := len(want.Topics)
 	hasSameNames := slices.Equal(sorted(got.Topics), sorted(want.Topics))
 

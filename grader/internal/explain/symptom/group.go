@@ -8,8 +8,8 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// checkGroup examines a wrong answer for a valid group: as a whole, or else each topic and each
-// member.
+// checkGroup examines a wrong answer for a valid group. It returns one checklist if the answer is
+// judged as a whole, and otherwise a checklist for each topic and each member.
 func checkGroup(c *counterexample.Case) []checklist {
 	switch {
 	case c.Expected.Assignment == nil:
@@ -42,7 +42,8 @@ func checkGroup(c *counterexample.Case) []checklist {
 	return all
 }
 
-// checkMember examines what a member gets. The symptoms of the topics cover the rest.
+// checkMember returns the checklist for the topics that one member gets. checkTopic examines the
+// individual partitions.
 func checkMember(c *counterexample.Case, id string) checklist {
 	topics := func(a group.Assignment) (n int) {
 		for _, partitions := range a[id] {

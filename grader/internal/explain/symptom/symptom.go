@@ -2,9 +2,9 @@
 //
 //	In this case, you refuse valid bytes.
 //
-// An answer is about several things, such as each topic and each member of a group. For each kind
-// of thing, bytes.go, group.go and topic.go list the ways to be wrong. A sentence is only about the
-// case that the student sees, so it needs no further request and cannot be false of another.
+// An answer is about several things, such as each topic and each member of a group. For each kind of
+// thing, bytes.go, group.go and topic.go list the ways to be wrong. A description claims something
+// only about the case that the student sees, so no further requests are needed to verify it.
 package symptom
 
 import (
@@ -14,8 +14,8 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// A checklist has the ways in which one thing can be wrong, the most specific first. The last one
-// is the most general.
+// A checklist lists the ways in which one subscription, topic or member can be wrong, from the most
+// specific to the most general.
 type checklist []symptom
 
 type symptom struct {
@@ -28,8 +28,9 @@ func (list checklist) first() int {
 	return slices.IndexFunc(list, func(s symptom) bool { return s.isShown })
 }
 
-// Describe returns a clause with the most specific symptom of a wrong answer. It returns "" if it
-// finds none, if the case is too large to examine, or if it has a fault, which has a name.
+// Describe returns a clause with the most specific symptom of a wrong answer, such as "you refuse
+// valid bytes". It returns "" if it finds no symptom, if the case is too large to examine, or if the
+// answer is a fault such as a crash, which package mistake names.
 func Describe(c *counterexample.Case) string {
 	if c.IsLarge() || c.Got.Fault != nil {
 		return ""

@@ -10,11 +10,12 @@ import (
 // topic is a topic of a group.
 type topic struct {
 	group.Topic
-	isListed    bool           // whether it has metadata
-	subscribers []group.Member // sorted by id
+	isListed    bool           // isListed is true if the topic is in the request's list of topics.
+	subscribers []group.Member // The subscribers are sorted by id.
 }
 
-// topicsOf returns the topics of a request in their order, and then those without metadata.
+// topicsOf returns the listed topics in their order, followed by the unlisted topics that members
+// subscribe to.
 func topicsOf(listed []group.Topic, members []group.Member) []topic {
 	var topics []topic
 	for _, t := range listed {
@@ -43,7 +44,7 @@ func (t topic) shares(a group.Assignment) [][]int32 {
 	return shares
 }
 
-// checkTopic examines how an answer divides a topic. It returns nil if that is correct.
+// checkTopic examines how an answer divides a topic. It returns nil if the division is correct.
 func checkTopic(c *counterexample.Case, t topic) checklist {
 	got, correct := t.division(c.Got.Assignment), t.shares(c.Expected.Assignment)
 	if got.toOthers == 0 && slices.EqualFunc(got.shares, correct, slices.Equal) {
@@ -55,7 +56,8 @@ func checkTopic(c *counterexample.Case, t topic) checklist {
 	isRange := !c.Request.Op.IsStrategy()
 	hasGaps := isRange && slices.ContainsFunc(got.shares, hasGap)
 
-	// Several subscribers share the topic, and each partition has one of them as its owner.
+	// isDivided means that the topic has several subscribers, that each partition belongs to exactly
+	// one of them, and that no range has a gap.
 	isDivided := n > 0 && m > 1 && got.existing == n && got.handedOut == n && got.toOthers == 0 && !hasGaps
 	inRanges := isDivided && isRange
 	hasCorrectSizes := slices.Equal(sorted(sizes(got.shares)), sorted(sizes(correct)))
@@ -80,14 +82,14 @@ func checkTopic(c *counterexample.Case, t topic) checklist {
 	}
 }
 
-// division is what an answer does with the partitions of a topic.
+// A division summarises how an answer distributes the partitions of one topic.
 type division struct {
-	shares       [][]int32 // see topic.shares
-	largest      int       // of the shares
-	handedOut    int       // a partition counts once for each owner
-	toOthers     int       // of these, to members that do not subscribe
-	existing     int       // partitions with an owner that the topic has
-	invented     int       // and that it does not have
+	shares       [][]int32 // shares has the sorted partitions of each subscriber.
+	largest      int       // largest is the size of the largest share.
+	handedOut    int       // handedOut counts each partition once for each of its owners.
+	toOthers     int       // toOthers is the part of handedOut that goes to non-subscribers.
+	existing     int       // existing counts the assigned partitions that the topic has.
+	invented     int       // invented counts the assigned partitions that the topic does not have.
 	hasTwoOwners bool
 }
 
@@ -111,7 +113,7 @@ func (t topic) division(a group.Assignment) division {
 	return d
 }
 
-// hasGap reports whether a number is missing between some sorted partitions.
+// hasGap reports whether the sorted partition numbers in share skip a number.
 func hasGap(share []int32) bool {
 	return len(share) > 0 && int(share[len(share)-1])-int(share[0]) >= len(share)
 }

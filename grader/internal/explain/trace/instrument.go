@@ -19,14 +19,15 @@ import (
 // recorderName is the folder and the name of package recorder in a student's program.
 const recorderName = "mustertrace"
 
-// instrument returns all files, with calls of the recorder in the named ones. It only inserts text,
-// and no newline before the end of a file, so the line numbers stay the same.
+// instrument returns a copy of files in which the named Go files call the recorder. It only inserts
+// text, and adds newlines only at the end of a file, so the line numbers stay the same.
 func instrument(files submission.Files, names []string, recorderPath string) submission.Files {
 	changed := maps.Clone(files)
 	for _, name := range names {
 		in := &instrumenter{fset: token.NewFileSet(), name: name}
 		file, err := parser.ParseFile(in.fset, name, files[name], 0)
-		if err != nil || path.Ext(name) != ".go" { // the compiler has not needed it
+		// The program has been built, so a file that does not parse is not part of the build.
+		if err != nil || path.Ext(name) != ".go" {
 			continue
 		}
 
@@ -41,12 +42,12 @@ func instrument(files submission.Files, names []string, recorderPath string) sub
 	return changed
 }
 
-// instrumenter changes one file.
+// An instrumenter collects the calls of the recorder to insert into one Go file.
 type instrumenter struct {
 	fset       *token.FileSet
 	name       string
 	insertions []insertion
-	announced  []string // the arguments of recorder.Announce
+	announced  []string // announced has the arguments for recorder.Announce.
 }
 
 type insertion struct {
@@ -73,8 +74,8 @@ func (in *instrumenter) apply(source []byte) []byte {
 
 func (in *instrumenter) line(at token.Pos) int { return in.fset.PositionFor(at, false).Line }
 
-// announce notes a function, a statement, or a declaration with its names. It returns the place as
-// a string literal.
+// announce records the first and last line of a function, a statement or a declaration, to be passed
+// to recorder.Announce. It returns the file and the first line as a Go string literal.
 func (in *instrumenter) announce(kind string, from, to token.Pos, names ...string) string {
 	place := fmt.Sprintf("%s\t%d", in.name, in.line(from))
 	fields := append([]string{kind, place, strconv.Itoa(in.line(to))}, names...)
@@ -82,7 +83,8 @@ func (in *instrumenter) announce(kind string, from, to token.Pos, names ...strin
 	return strconv.Quote(place)
 }
 
-// starterTypes are declared by the starter, and so cannot be the student's bug.
+// starterTypes are the types that the starter declares. The listing omits them, since they are not
+// the student's code.
 var starterTypes = []string{"Subscription", "Topic", "Member", "Assignment"}
 
 // declarations announces the constants, variables and types at the top level of a file.
@@ -96,7 +98,7 @@ func (in *instrumenter) declarations(file *ast.File) {
 	}
 }
 
-// event returns a call of recorder.Event.
+// event returns the source code of a call of recorder.Event.
 func event(kind, place string, paths []string) string {
 	return fmt.Sprintf("%s.Event(%q, %s%s)", recorderName, kind, place, arguments(paths))
 }
@@ -104,7 +106,8 @@ func event(kind, place string, paths []string) string {
 func (in *instrumenter) visit(node ast.Node) bool {
 	switch n := node.(type) {
 	case *ast.FuncDecl:
-		if n.Body == nil || n.Name.Name == "init" { // which runs before any request
+		// Skip init functions, which run before any request.
+		if n.Body == nil || n.Name.Name == "init" {
 			return false
 		}
 		place := in.announce(recorder.Function, n.Pos(), n.End())
@@ -129,7 +132,7 @@ func (in *instrumenter) visit(node ast.Node) bool {
 	return true
 }
 
-// loop records each round of a loop without a condition.
+// loop inserts an event at the start of the body of a range loop or a loop without a condition.
 func (in *instrumenter) loop(loop ast.Stmt, body *ast.BlockStmt, shown []string) {
 	place := in.announce(recorder.Statement, loop.Pos(), body.Lbrace)
 	in.insert(body.Lbrace+1, "%s;", event(recorder.Entered, place, shown))
@@ -143,7 +146,9 @@ func (in *instrumenter) condition(s ast.Stmt, cond ast.Expr, alsoShown []string)
 
 func (in *instrumenter) statements(list []ast.Stmt) {
 	for _, s := range list {
-		first := s // a label has to stay in front of its loop
+		// Insert code before the label, if any, since a label must stay directly in front of its
+		// loop.
+		first := s
 		if labeled, ok := s.(*ast.LabeledStmt); ok {
 			s = labeled.Stmt
 		}
@@ -164,7 +169,8 @@ func (in *instrumenter) statements(list []ast.Stmt) {
 	}
 }
 
-// arguments returns each path and the variable that it begins with, for a call of the recorder.
+// arguments returns the source code of the recorder's arguments for some paths. Each path gives a
+// string and its root variable: m.Topics gives `, "m.Topics", m`.
 func arguments(paths []string) string {
 	var list strings.Builder
 	for _, path := range paths {

@@ -16,13 +16,21 @@ import (
 type Line struct {
 	File   string `json:"file"`
 	Number int    `json:"number"`
-	Depth  int    `json:"depth"` // how many levels it is indented within its function
+	Depth  int    `json:"depth"` // Depth is the level of indentation within the function.
 	Code   string `json:"code"`
 
-	Visits   []string `json:"visits"`   // what it did, in order; see summarize
-	Runs     int      `json:"runs"`     // how many visits it has
-	NeverRan bool     `json:"neverRan"` // false if the recording has stopped, since that is not known then
-	IsLast   bool     `json:"isLast"`   // the run or the recording has ended here
+	// Visits describes what the line did each time it ran, in order. summarize shortens long lists.
+	Visits []string `json:"visits"`
+
+	// Runs is how many times the line ran.
+	Runs int `json:"runs"`
+
+	// NeverRan is true for a statement that did not run. It is always false if the recording stopped
+	// early, since the statement might have run later.
+	NeverRan bool `json:"neverRan"`
+
+	// IsLast is true if this line was the last to be recorded.
+	IsLast bool `json:"isLast"`
 }
 
 // listing returns the lines of Trace.Listing.
@@ -58,12 +66,12 @@ func (r *recording) listing() []Line {
 type block struct {
 	first   text.Place
 	last    int
-	names   []string // the names that a declaration gives a meaning or a value to
+	names   []string // names has the names that a declaration declares or changes.
 	isShown bool
 }
 
-// blocks returns the declarations of a file and its outermost functions that have run, in order.
-// Those in which a line has run are shown.
+// blocks returns the declarations of a file and its outermost functions that have run, in order. A
+// block is marked as shown if any of its lines has run.
 func (r *recording) blocks(file string, visits map[text.Place][]Visit) []block {
 	var blocks []block
 	for at := (text.Place{File: file, Line: 1}); at.Line <= len(r.source[file]); at.Line++ {
@@ -94,10 +102,11 @@ func (b block) lastVisited(visits map[text.Place][]Visit) int {
 	return 0
 }
 
-// showMentioned also shows the declarations that the shown blocks mention: a global variable, say,
-// or a comparator.
+// showMentioned marks as shown the declarations that the shown blocks mention, such as a global
+// variable or a comparator.
 func (r *recording) showMentioned(blocks []block) {
-	const maxSteps = 3 // from a function, through declarations that mention each other
+	// Declarations can mention other declarations. Such chains are followed for maxSteps steps.
+	const maxSteps = 3
 
 	isSeparator := func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) && c != '_' && c != '$' }
 	mentioned := map[string]bool{}
@@ -156,7 +165,7 @@ func (r *recording) code(at text.Place) (code string, indent int) {
 	return strings.TrimSpace(line), len(line) - len(strings.TrimLeft(line, " "))
 }
 
-// lines returns all lines of a block but its docstrings, which are mostly the starter's.
+// lines returns the lines of a block. It omits docstrings, which mostly come from the starter.
 func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
 	const maxCode = 1000 // bytes
 
@@ -192,8 +201,9 @@ func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
 	return lines
 }
 
-// summarize returns what a line did, one text for each visit. Of many visits it returns the first
-// few, how many more there are, and the last. Visits that all have nothing to show are only counted.
+// summarize returns one text for each visit of a line. If there are many visits, it returns the first
+// few, a count of those omitted, and the last. If no visit has values, it returns only a text such as
+// "ran 3 times".
 func summarize(visits []Visit) []string {
 	const first, ran = 4, "ran"
 
@@ -208,7 +218,8 @@ func summarize(visits []Visit) []string {
 		switch {
 		case i == 0:
 			texts = append(texts, cmp.Or(visit.Values, ran))
-		case i < first || left <= 1: // saying that one is left out would take as much room
+		// A single surplus visit is shown, since a note that it is omitted would take as much room.
+		case i < first || left <= 1:
 			texts = append(texts, cmp.Or(visit.after(visits[i-1]), ran))
 		default:
 			last := cmp.Or(visits[len(visits)-1].Values, ran)

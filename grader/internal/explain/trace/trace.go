@@ -12,9 +12,9 @@
 // with tabs between its fields: "muster-trace", its kind, a file, a line number, and values such as
 // "ids=[1, 2]". Package recorder lists the kinds.
 //
-// visits.go turns events into visits, and listing.go sets the visits beside the source code. The
-// listing has every function that ran, whole or up to a crash: no rule for choosing lines is both
-// short and safe.
+// visits.go turns events into visits, each of which is one execution of a line. listing.go sets the
+// visits beside the source code. The listing shows every function that ran, whole or up to a crash,
+// since any selection of lines might omit the line with the bug.
 package trace
 
 import (
@@ -37,24 +37,24 @@ var recorders embed.FS
 
 // Trace is what a program did for one case. All its text is safe to print.
 type Trace struct {
-	Visits  []Visit `json:"steps"`   // in the order in which they ran
-	Stopped bool    `json:"stopped"` // the recording has ended before the program did
+	Visits  []Visit `json:"steps"`   // Visits are in the order of execution.
+	Stopped bool    `json:"stopped"` // Stopped is true if the recording ended before the program did.
 
 	// Listing has the functions that ran for the case's last request, and the declarations that they
 	// mention. The files are in the order of their first use, and their lines are as written.
 	Listing []Line `json:"listing"`
 
-	// Failure is a sentence on why there is no listing, or "".
+	// Failure is a sentence that says why there is no listing. It is empty if there is a listing.
 	Failure string `json:"failure,omitempty"`
 }
 
 // CanRun reports whether there is a recorder for a language.
 func CanRun(l submission.Language) bool { return l != submission.Other }
 
-// Run traces a program on a case. If that does not work, the trace says so. Run returns nil if there
+// Run traces a program on a case. If tracing fails, Trace.Failure says why. Run returns nil if there
 // is no recorder for the program's language.
 func Run(ctx context.Context, program *student.Program, limits student.Limits, c *counterexample.Case) *Trace {
-	const maxLines = 2000 // several times a long sticky assignor
+	const maxLines = 2000 // This is several times the length of a long sticky assignor.
 
 	if !CanRun(program.Language) {
 		return nil
@@ -107,7 +107,7 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 			return nil, errors.New("the recorder has not started")
 		}
 
-		// The recorder also stops a long run that would have ended.
+		// A run without an answer counts as stopped if the original case timed out too.
 		answer := outputs[len(outputs)-1].Answer
 		r.stopped = r.stopped || answer == nil && c.Got.HasFault(group.TimedOut)
 		if !r.stopped && c.Got.HasFault(group.Exited) {
@@ -132,11 +132,12 @@ func endsAlike(recorded *group.Answer, got group.Answer) bool {
 	return group.Same(withoutAddresses(*recorded), withoutAddresses(got))
 }
 
-// address matches what differs from run to run in the text of an object, such as "[B@3b9a45b3", which
-// Java makes of bytes, or "<memory at 0x7f3a>".
+// address matches a memory address or identity hash in the text form of an object, such as Java's
+// "[B@3b9a45b3" or Python's "<memory at 0x7f3a>". These differ from run to run.
 var address = regexp.MustCompile(`(@|0x)[0-9a-f]{4,}`)
 
-// withoutAddresses returns an answer without the addresses in the names that it has decoded.
+// withoutAddresses returns a copy of the answer with memory addresses removed from its decoded topic
+// names.
 func withoutAddresses(a group.Answer) group.Answer {
 	if a.Subscription != nil {
 		s := *a.Subscription
@@ -149,9 +150,10 @@ func withoutAddresses(a group.Answer) group.Answer {
 	return a
 }
 
-// ownFiles returns the files that are recorded: the student's own, unless they are unused or do not fit.
+// ownFiles returns the files to record: those that the student wrote, up to a total size. It leaves
+// out the starter's own code, and Java files that are not among the program's sources.
 func ownFiles(p *student.Program) submission.Files {
-	room := 256 << 10 // bytes of source in all
+	room := 256 << 10 // room is the remaining size in bytes.
 
 	names := p.Files.Names()
 	if p.Language == submission.Java {
@@ -176,7 +178,7 @@ func withRecorder(
 	plumbing := slices.DeleteFunc(p.Files.Names(), func(name string) bool { return slices.Contains(own, name) })
 
 	wrap := func(name string, args ...string) (*student.Program, error) {
-		source, _ := recorders.ReadFile(path.Join("recorders", name)) // it is embedded
+		source, _ := recorders.ReadFile(path.Join("recorders", name)) // Reading an embedded file cannot fail.
 		return p.Wrap(name, source, args...)
 	}
 	switch p.Language {

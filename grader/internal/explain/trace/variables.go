@@ -6,8 +6,8 @@ import (
 	"go/types"
 )
 
-// The functions here choose what is shown beside a line. They return only expressions that
-// cannot fail where they are evaluated, and that have no effect.
+// The functions in this file choose the variables whose values are shown beside a line. They return
+// only expressions that have no side effects and cannot fail where they are evaluated.
 
 // isVariable reports whether a name is that of a variable. It uses the parser's scopes, although
 // they do not know the other files of a package, because a hostile program could keep the type
@@ -43,7 +43,7 @@ func operands(node ast.Node) []string {
 	return paths
 }
 
-// firstName returns a for a.b.c, or nil if the node is not such a path.
+// firstName returns the identifier a for a path such as a.b.c, or nil if the node is not a path.
 func firstName(n ast.Node) *ast.Ident {
 	if selector, ok := n.(*ast.SelectorExpr); ok {
 		return firstName(selector.X)
@@ -52,7 +52,7 @@ func firstName(n ast.Node) *ast.Ident {
 	return name
 }
 
-// results returns what a statement may have changed. s may be nil.
+// results returns the variables that a statement may change. s may be nil.
 func results(s ast.Stmt) []string {
 	switch s := s.(type) {
 	case *ast.AssignStmt:
@@ -64,8 +64,8 @@ func results(s ast.Stmt) []string {
 			return declared(d)
 		}
 	case *ast.ExprStmt:
-		// A call such as sort.Strings(ids) changes its arguments. A statement after a panic
-		// would make the compiler miss a return.
+		// A call such as sort.Strings(ids) may change its arguments. Calls of panic are skipped: an
+		// event inserted after one could cause the compile error "missing return".
 		if call, ok := ast.Unparen(s.X).(*ast.CallExpr); ok && types.ExprString(call.Fun) != "panic" {
 			return operands(s)
 		}
@@ -73,8 +73,8 @@ func results(s ast.Stmt) []string {
 	return nil
 }
 
-// targets returns what is assigned to: a variable, a field of one, or the whole map or
-// slice of an element.
+// targets returns the variables or fields that an assignment to the expressions changes. For an
+// element such as m[k], it returns the whole map or slice m.
 func targets(left ...ast.Expr) []string {
 	var names []string
 	for _, e := range left {
@@ -92,7 +92,7 @@ func targets(left ...ast.Expr) []string {
 	return names
 }
 
-// addressed returns the variables whose address is passed on, as to binary.Read.
+// addressed returns the variables whose address a statement takes, as in binary.Read(r, order, &n).
 func addressed(s ast.Stmt) []string {
 	var names []string
 	ast.Inspect(s, func(n ast.Node) bool {

@@ -15,45 +15,67 @@ import (
 
 // A Visit is one execution of a line.
 type Visit struct {
-	File    string `json:"file"`
-	Line    int    `json:"line"`
-	Code    string `json:"code"`
-	Values  string `json:"values"`            // what it has changed or found; its operands if it did not end
-	Request int    `json:"request"`           // for which request of the case it ran, from 0
-	Skipped int    `json:"skipped,omitempty"` // how many visits are left out before this one
+	File string `json:"file"`
+	Line int    `json:"line"`
+	Code string `json:"code"`
+
+	// Values describes what the line changed, tested or returned. If the statement has no recorded
+	// result, Values has its operands.
+	Values string `json:"values"`
+
+	// Request is the index, from 0, of the case's request for which the line ran.
+	Request int `json:"request"`
+
+	// Skipped is how many visits are omitted directly before this one.
+	Skipped int `json:"skipped,omitempty"`
 
 	place    text.Place
-	kind     string   // of its last event
-	operands []string // of its event Began
-	values   []string // the parts of Values, each like "i=1"
+	kind     string   // kind is the kind of the visit's last event.
+	operands []string // operands has the values of the visit's Began event.
+	values   []string // values has the parts of Values, such as "i=1".
 }
 
-// recording is what the events of one run say.
+// A recording holds the information parsed from the events of one run.
 type recording struct {
-	source       map[string][]string     // the lines of each file
-	functions    map[text.Place]int      // the last line of each function, by its first
-	statements   map[text.Place]int      // the same for statements
-	docstrings   map[text.Place]int      // and for docstrings
-	declarations map[text.Place]int      // and for declarations
-	declared     map[text.Place][]string // the names of each declaration
-	input        []byte                  // the bytes of a decode request
-	callers      map[text.Place][]string // the operands of each statement that has entered a callback
-	crash        *group.Answer           // nil unless the run has ended in a crash
-	visits       []Visit
-	requests     int
-	stopped      bool
+	// source has the lines of each file, by file name.
+	source map[string][]string
+
+	// These four maps lead from the first line of a function, statement, docstring or declaration to
+	// the number of its last line.
+	functions map[text.Place]int
+
+	statements   map[text.Place]int
+	docstrings   map[text.Place]int
+	declarations map[text.Place]int
+
+	// declared has the names that each declaration declares or changes.
+	declared map[text.Place][]string
+
+	// input has the bytes of the request, if it is a decode request.
+	input []byte
+
+	// callers has the operands of each statement that has entered a callback.
+	callers map[text.Place][]string
+
+	// crash is nil unless the run ended in a crash.
+	crash *group.Answer
+
+	visits   []Visit
+	requests int
+	stopped  bool
 }
 
-// A program can print anything, also lines that look like events, and the grader works on them
-// outside the program's limits. So what it reads is bounded. A recorder keeps these limits by itself,
-// unless a line has dozens of variables.
+// A program can print anything, including lines that look like events, and the grader parses them
+// outside the program's resource limits. These constants therefore bound what is parsed. A real
+// recorder stays within them, unless a line has dozens of variables.
 const (
-	maxFields = 40      // of an event
-	maxField  = 500     // bytes
-	maxBytes  = 2 << 20 // of all events
+	maxFields = 40      // An event has at most this many fields.
+	maxField  = 500     // A field has at most this many bytes.
+	maxBytes  = 2 << 20 // All events together have at most this many bytes.
 )
 
-// newRecording reads the events in a program's output. If they are too many, it stops the recording.
+// newRecording parses the events in a program's output. If there are too many, it ignores the rest
+// and marks the recording as stopped.
 func newRecording(files submission.Files, req group.Request, outputs []student.Output) *recording {
 	r := &recording{
 		source:       map[string][]string{},
@@ -85,9 +107,10 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 	return r
 }
 
-// parse adds the event in a line, unless it is about no line of the source.
+// parse adds the event in one line of output. It ignores an event that does not refer to an existing
+// line of the source.
 func (r *recording) parse(request int, line string) {
-	const kind, file, number, firstValue = 1, 2, 3, 4 // positions of the fields
+	const kind, file, number, firstValue = 1, 2, 3, 4 // These are the indexes of an event's fields.
 
 	var fields []string
 	for field := range strings.SplitSeq(line, "\t") {
@@ -107,11 +130,12 @@ func (r *recording) parse(request int, line string) {
 	}
 }
 
-// abbreviateInput says "(all 14 bytes)" for the bytes of a decode request in the values of an event.
-// A decoder passes them from line to line, and the case shows them anyway. A condition leaves out a
-// variable that has all of them, since the line that has set it shows that.
+// abbreviateInput replaces the complete bytes of a decode request in an event's values by a text such
+// as "(all 14 bytes)". A decoder passes these bytes from line to line, and the failing case shows
+// them anyway. For a condition, a variable that holds the complete bytes is omitted, since the line
+// that set the variable already shows it.
 func (r *recording) abbreviateInput(values []string, isCondition bool) []string {
-	const shortest = 5 // fewer bytes are no longer than their abbreviation
+	const shortest = 5 // A shorter input takes no more room than its abbreviation.
 
 	if len(r.input) < shortest {
 		return values
@@ -154,8 +178,9 @@ func (r *recording) add(request int, kind string, at text.Place, values []string
 // has visits on the same line.
 const afterCallbacks = "after callbacks"
 
-// addResult adds the visit of an event that can follow the event Began. The end of a statement with
-// a callback is not one more call of it, so it is a visit only if the statement has changed a value.
+// addResult adds the visit for an event such as Ended or True, which may complete an earlier Began
+// event. When a statement with a callback ends, it gets a visit only if it has changed a value.
+// Otherwise the visit would look like one more call of the callback.
 func (r *recording) addResult(request int, kind string, at text.Place, values []string) {
 	operands, wasOpen := r.takeOpenVisit(kind, at)
 	before, isCaller := r.callers[at]
@@ -172,15 +197,17 @@ func (r *recording) addResult(request int, kind string, at text.Place, values []
 	r.visits = append(r.visits, r.newVisit(request, kind, at, operands, values))
 }
 
-// extend notes in extents the last line of what begins at a place.
+// extend records in extents the last line of the construct that begins at the place at. values has
+// that line's number.
 func (r *recording) extend(extents map[text.Place]int, at text.Place, values []string) {
 	last, _ := strconv.Atoi(strings.Join(values, ""))
 	extents[at] = min(max(extents[at], at.Line, last), len(r.source[at.File]))
 }
 
-// takeOpenVisit removes the visit that an event ends, and returns its operands. So a statement is one
-// visit, which comes after the visits of the functions that it calls. A loop or a callback is
-// entered many times, and ends only the visit just before it.
+// takeOpenVisit removes the unfinished (Began) visit at a place, and returns its operands. The caller
+// appends the finished visit, so a statement appears once, after the visits of the functions that it
+// calls. A loop or a callback is entered many times, so an Entered event finishes only the visit
+// directly before it.
 func (r *recording) takeOpenVisit(kind string, at text.Place) (operands []string, found bool) {
 	for i, visit := range slices.Backward(r.visits) {
 		if visit.place == at && visit.kind == recorder.Began {
@@ -223,7 +250,8 @@ func (r *recording) newVisit(request int, kind string, at text.Place, operands, 
 
 func (v Visit) isCondition() bool { return v.kind == recorder.True || v.kind == recorder.False }
 
-// describe returns what the visit did, with some of its values.
+// describe formats the given values according to the visit's kind, such as "true: i=0" or "returns
+// 3".
 func (v Visit) describe(values []string) string {
 	all := strings.Join(values, " ")
 	switch {
@@ -233,14 +261,14 @@ func (v Visit) describe(values []string) string {
 		return "returns " + all
 	case v.kind == afterCallbacks:
 		return "ends with " + all
-	case v.kind == recorder.Began && all != "": // it has no result, so these are its operands
+	case v.kind == recorder.Began && all != "": // The statement has no recorded result, so show its operands.
 		return "with " + all
 	}
 	return all
 }
 
-// changed returns the values that a statement has changed. If there are none, it returns the first:
-// that a sort has changed nothing may be the bug.
+// changed returns the values that a statement has changed. If none has changed, it returns the first
+// value anyway, since a statement without effect, such as a sort, may be the bug.
 func changed(before, after []string) []string {
 	if fresh := without(after, before); len(fresh) > 0 {
 		return fresh
@@ -253,7 +281,8 @@ func without(values, others []string) []string {
 	return slices.DeleteFunc(slices.Clone(values), func(value string) bool { return slices.Contains(others, value) })
 }
 
-// withOldValues shows what a condition such as "n-- > 0" has changed like this: "n=1 -> 0".
+// withOldValues returns after, with the old value added to each variable that differs from before.
+// For example, the condition "n-- > 0" gives "n=1 -> 0".
 func withOldValues(before, after []string) []string {
 	after = slices.Clone(after)
 	for i, value := range after {
@@ -267,10 +296,11 @@ func withOldValues(before, after []string) []string {
 	return after
 }
 
-// shortVisits returns the beginning and the end of a long run.
+// shortVisits returns the visits of the run. For a long run it returns only the first and the last
+// visits, and sets Skipped after the gap.
 func (r *recording) shortVisits() []Visit {
 	first, last := 200, 50
-	if r.stopped { // an endless loop looks the same after a few rounds
+	if r.stopped { // An endless loop looks the same after a few iterations.
 		first, last = 50, 8
 	}
 

@@ -18,52 +18,56 @@ import (
 // Prefix is the first field of an event.
 const Prefix = "muster-trace"
 
-// The kinds of events, for every language. The first four come before the code runs, and their
-// first value is the number of a last line.
+// These are the kinds of events, which are the same for every language. Function, Statement,
+// Docstring and Declaration describe the source, and are printed before the code runs. Their first
+// value is the number of the last line of the construct.
 const (
-	Function  = "function"  // a function begins on this line
-	Statement = "statement" // so does a statement or a condition whose runs are recorded
-	Docstring = "docstring" // or a comment that the language takes for a statement
+	Function  = "function"  // A function begins on this line.
+	Statement = "statement" // A recorded statement or condition begins on this line.
+	Docstring = "docstring" // A docstring, which the language treats as a statement, begins here.
 
 	// Declaration is a statement outside of all functions. Its further values are the names that it
 	// declares or changes.
 	Declaration = "declaration"
 
-	Began   = "began"   // a statement is about to run, with these operands
-	Ended   = "ended"   // it has run, and may have changed these variables
-	True    = "true"    // a condition holds, for these operands
-	False   = "false"   // or does not
-	Returns = "returns" // a function returns this value, which has no name
-	Entered = "entered" // a function or a round of a loop begins, with these variables
-	Stopped = "stopped" // the program has had MaxEvents, and is ended
+	Began   = "began"   // A statement is about to run. The values are its operands.
+	Ended   = "ended"   // A statement has run. The values are the variables it may have changed.
+	True    = "true"    // A condition is true. The values are its operands.
+	False   = "false"   // A condition is false. The values are its operands.
+	Returns = "returns" // A function returns. The only value is its result, without a name.
+	Entered = "entered" // A function or an iteration begins. The values are its variables.
+	Stopped = "stopped" // The program has exceeded MaxEvents, and the recorder ends it.
 )
 
-// MaxEvents is many times what a correct program needs for a small case.
+// MaxEvents is the number of events after which the recorder ends the program. It is many times what
+// a correct program needs for a small case.
 const MaxEvents = 6000
 
-// A value is cut at these limits, which no value of a small case reaches. The depth also ends a
-// cycle of pointers.
+// A printed value is truncated at these limits, which no value of a small case reaches. maxDepth also
+// stops the printer in a cycle of pointers.
 const (
 	maxBytes    = 400
 	maxElements = 40
 	maxDepth    = 6
-	maxMapSize  = 1000 // sorting more keys at each event would take too long
+	maxMapSize  = 1000 // Sorting more keys at each event would take too long.
 )
 
-// opaquePackages have types whose insides tell a student nothing.
+// opaquePackages lists packages whose structs are shown only by their type name, since their fields
+// tell a student nothing.
 var opaquePackages = []string{"bufio", "encoding/json", "log", "os", "regexp", "sync", "time"}
 
 var events atomic.Int64
 
-// Announce prints events of the kinds Function, Statement and Declaration, without their prefix.
+// Announce prints events of the kinds Function, Statement and Declaration. Each argument is one event
+// without Prefix, which Announce adds. It returns true, so that it can initialise a variable.
 func Announce(events ...string) bool {
 	fmt.Print("\n" + Prefix + "\t" + strings.Join(events, "\n"+Prefix+"\t") + "\n")
 	return true
 }
 
-// Event records an event at a place: a file, a tab and a line. variables are paths such as
-// "m.Topics" and the values of their first names, in turn. It returns true, so that it can be put in
-// front of a condition with &&.
+// Event prints an event. place is a file name and a line number, separated by a tab. variables
+// alternates between a path such as "m.Topics" and the value of the path's root variable, here m.
+// Event returns true, so that a call can be put in front of a condition with &&.
 func Event(kind, place string, variables ...any) bool {
 	if events.Add(1) > MaxEvents {
 		kind = Stopped
@@ -77,7 +81,8 @@ func Event(kind, place string, variables ...any) bool {
 			fields = append(fields, value)
 		}
 	}
-	fmt.Print("\n" + strings.Join(fields, "\t") + "\n") // the program may have begun a line
+	// Start with a newline, in case the program has printed an unfinished line.
+	fmt.Print("\n" + strings.Join(fields, "\t") + "\n")
 	return true
 }
 
@@ -86,8 +91,8 @@ func Tested[B ~bool](place string, result B, variables ...any) bool {
 	return Event(fmt.Sprint(bool(result)), place, variables...) && bool(result)
 }
 
-// describe returns name=value for a path, as far as that leads through fields. It returns "" for
-// a function.
+// describe returns "path=value", where v is the value of the path's root variable. It follows the
+// path only as far as the path names struct fields. It returns "" if the value is a function.
 func describe(path string, v reflect.Value) string {
 	names := strings.Split(path, ".")
 	followed := 1
@@ -109,11 +114,12 @@ func describe(path string, v reflect.Value) string {
 	return strings.Join(names[:followed], ".") + "=" + show(v)
 }
 
-// Show returns a value as an event has it.
+// Show formats a value as it appears in an event.
 func Show(value any) string { return show(reflect.ValueOf(value)) }
 
-// show returns a value in the exercise's notation: bytes in hex, and an assignment as
-// {c1: {a: [0, 1]}}. It calls no method of the value, since those are traced, too.
+// show formats a value in the exercise's notation: bytes in hex, and an assignment as {c1: {a: [0,
+// 1]}}. It calls no method of the value, since the student's methods are instrumented too and would
+// print events.
 func show(v reflect.Value) string {
 	var p printer
 	p.value(v, 0)
@@ -160,7 +166,7 @@ func scalar(v reflect.Value) string {
 	return v.Kind().String()
 }
 
-// sequence prints the first of n elements between two brackets.
+// sequence prints up to maxElements of n elements between the two characters of brackets.
 func (p *printer) sequence(brackets, separator string, n int, element func(i int)) {
 	p.WriteByte(brackets[0])
 	for i := 0; i < min(n, maxElements); i++ {
@@ -183,7 +189,7 @@ func (p *printer) list(v reflect.Value, depth int) {
 	p.sequence("[]", ", ", v.Len(), func(i int) { p.value(v.Index(i), depth+1) })
 }
 
-// table prints a map in the order of its keys, which have no quotes.
+// table prints a map sorted by key, without quotes around the keys.
 func (p *printer) table(v reflect.Value, depth int) {
 	type entry struct {
 		key   string
@@ -203,14 +209,15 @@ func (p *printer) table(v reflect.Value, depth int) {
 	})
 }
 
-// fields prints a struct without its nil pointers. The errors and the reader of the
-// standard library are shown by what they mean.
+// fields prints a struct, omitting fields that are nil pointers. A standard error is shown as its
+// message, and a bytes.Reader or bytes.Buffer as its position.
 func (p *printer) fields(v reflect.Value, depth int) {
 	switch v.Type().String() {
 	case "errors.errorString", "fmt.wrapError":
 		p.WriteString("error " + scalar(v.Field(0)))
 		return
-	case "main.Member", "main.Topic": // the case on the screen has the rest
+	// Show only the id or name, since the failing case on the screen has the other fields.
+	case "main.Member", "main.Topic":
 		if v.NumField() > 0 && !v.Field(0).IsZero() {
 			p.WriteString(strings.Trim(scalar(v.Field(0)), `"`))
 			return
