@@ -29,8 +29,7 @@ type Drawing struct {
 
 	// Expected and Got describe the correct answer and the program's answer, each on one line.
 	Expected string `json:"expected"`
-
-	Got string `json:"got"`
+	Got      string `json:"got"`
 
 	// Printed is what the program printed in addition to its answer.
 	Printed string `json:"printed,omitempty"`

@@ -25,8 +25,7 @@ type Examples struct {
 	Reason explain.Problem
 
 	// Known counts the known mistakes, and Caught counts those that some example catches.
-	Known int
-
+	Known  int
 	Caught int
 
 	// Missed is the title of a frequent mistake that no example catches, or "".

@@ -222,7 +222,6 @@ func TestBuildErrors(t *testing.T) {
 	p := &Program{Submission: submission.Submission{Dir: "my dir", Files: tracedFiles()}}
 
 	for output, want := range map[string]string{
-
 		"my dir/a.go:2:3: many\n    have (int)\nmy dir/b.go:7:1: no": "a.go:2 in 2 lines, b.go:7 in 1 lines",
 
 		"my dir/Main.java:9: error: ';' expected\n  int a\n       ^\n1 error":        "Main.java:9 in 4 lines",

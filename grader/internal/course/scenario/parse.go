@@ -121,7 +121,7 @@ func (p *parser) parse(content []byte) {
 	p.run(source)
 	if read := len(p.feature.Scenarios); len(p.diagnostics)+len(p.rowDiagnostics) == 0 && read != p.used.scenarios {
 		problem := fmt.Sprintf("only %d of %d scenarios were read", read, p.used.scenarios)
-		p.reject(0, problem, "this is a bug in the grader: please report it")
+		p.reject(0, problem, "this is a bug in the grader: send this file to Muster's maintainers")
 	}
 }
 

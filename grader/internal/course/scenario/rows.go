@@ -13,8 +13,7 @@ type rowDiagnostic struct {
 
 	// outline and row are the line numbers of the outline and of the row.
 	outline int
-
-	row int
+	row     int
 }
 
 // rejectIn adds a diagnostic at a line of a scenario. If the scenario is a row of an outline, the

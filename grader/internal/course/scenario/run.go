@@ -141,7 +141,7 @@ func (p *parser) addUnfilled(line int, name string) {
 // finishScenario adds the scenario that the steps have described.
 func (p *parser) finishScenario(sc *godog.Scenario) {
 	s := p.draft.scenario
-	diagnostic := func(problem, advice string) { p.rejectIn(s, s.DescribedAt, problem, advice) }
+	reject := func(problem, advice string) { p.rejectIn(s, s.DescribedAt, problem, advice) }
 
 	req := p.draft.request
 	size := p.limits.scenario - int(p.draft.room)
@@ -154,23 +154,23 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 		p.addUnfilled(s.DescribedAt, unfilled)
 
 	case req.Op == "":
-		diagnostic(fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
+		reject(fmt.Sprintf("scenario %q has no When step", sc.Name), "add one")
 	case p.draft.source != nil && !p.draft.isJudged:
-		diagnostic(fmt.Sprintf("scenario %q has no Then step", sc.Name), "add:\n"+everyAnswerCorrect)
+		reject(fmt.Sprintf("scenario %q has no Then step", sc.Name), "add:\n"+everyAnswerCorrect)
 	case p.draft.source != nil:
 		p.addScenario(sc)
 
 	case !generate.Fair(req) && req.Op.IsStrategy():
 		const advice = `see "What you are never asked" in starter/beyond.md`
-		diagnostic("the exercise does not say what is correct for this group", advice)
+		reject("the exercise does not say what is correct for this group", advice)
 
 	case !generate.Fair(req):
 		const advice = "use names in UTF-8, and no length of user data below -1"
-		diagnostic("the exercise does not say what is correct for these bytes", advice)
+		reject("the exercise does not say what is correct for these bytes", advice)
 
 	case len(p.draft.checks) == 0:
 		advice := "to expect Kafka's answer, add:\n" + thenStepsText(req, reference.Leader{}.Answer(req))
-		diagnostic(fmt.Sprintf("scenario %q has no Then step", sc.Name), advice)
+		reject(fmt.Sprintf("scenario %q has no Then step", sc.Name), advice)
 
 	default:
 		p.addScenario(sc)

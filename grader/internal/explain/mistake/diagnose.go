@@ -108,7 +108,7 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 			return []Finding{*f}
 		}
 		findings := runMetamorphicTests(ctx, program, op, cases, cases.Wrong())
-		return append(findings, brokenRules(op, unexplained(cases, findings))...)
+		return append(findings, brokenInvariants(op, unexplained(cases, findings))...)
 	}
 
 	if f := match(variantsIn(op), cases); f != nil {
@@ -163,9 +163,9 @@ func isMemorised(cases counterexample.Cases) bool {
 	return exceptions*len(published.Wrong()) < len(published) && exceptions*correctUnseen < len(unseen)
 }
 
-// brokenRules returns a finding for each invariant of sticky assignments that a wrong answer breaks.
+// brokenInvariants returns a finding for each invariant of sticky assignments that a wrong answer breaks.
 // Such a finding says what is wrong, but not why.
-func brokenRules(op group.Op, wrong counterexample.Cases) []Finding {
+func brokenInvariants(op group.Op, wrong counterexample.Cases) []Finding {
 	var findings []Finding
 	for _, m := range stickyMistakes {
 		shows := func(c *counterexample.Case) bool { return c.Got.Assignment != nil && c.BrokenInvariant() == m.Breaks }

@@ -42,8 +42,7 @@ type recording struct {
 
 	// These four maps lead from the first line of a function, statement, docstring or declaration to
 	// the number of its last line.
-	functions map[text.Place]int
-
+	functions    map[text.Place]int
 	statements   map[text.Place]int
 	docstrings   map[text.Place]int
 	declarations map[text.Place]int

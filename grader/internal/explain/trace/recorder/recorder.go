@@ -117,9 +117,9 @@ func describe(path string, v reflect.Value) string {
 // Show formats a value as it appears in an event.
 func Show(value any) string { return show(reflect.ValueOf(value)) }
 
-// show formats a value in the exercise's notation: bytes in hex, and an assignment as {c1: {a: [0,
-// 1]}}. It calls no method of the value, since the student's methods are instrumented too and would
-// print events.
+// show formats a value in the exercise's notation: bytes in hex, and an assignment as
+// {c1: {a: [0, 1]}}. It calls no method of the value, since the student's methods are instrumented
+// too and would print events.
 func show(v reflect.Value) string {
 	var p printer
 	p.value(v, 0)
