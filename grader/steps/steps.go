@@ -13,8 +13,9 @@ import (
 	"muster/grader/internal/student/sandbox"
 )
 
-// Start validates the course in the folder features, and builds the submission at path. The method
-// InitializeScenario of the result defines the steps. The caller must call stop.
+// Start validates the course in the folder features, and builds the submission at path. The suite
+// defines its steps by calling live.InitializeScenario. After a successful Start, the caller must
+// call stop.
 func Start(ctx context.Context, features, path string) (live scenario.Live, stop func(), err error) {
 	c, err := grading.LoadCourse(course.Sources{Features: features})
 	if err != nil {

@@ -3,9 +3,9 @@
 //	export -> uploads -> records -> summary -> terminal, page, spreadsheet
 //	                           \--> gradebook
 //
-// Each upload is graded by the grade command in a process of its own, so that a crash costs
-// one result. The records are files in a Store. A run that was stopped can be continued,
-// and the parts that several machines have graded can be merged.
+// Each upload is graded by the grade command in a process of its own, so that a crash loses only one
+// result. The records are files in a Store. A run that was stopped can be continued, and the shards
+// that several machines have graded can be merged.
 package class
 
 import (
@@ -23,7 +23,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Batch grades a part of a class, several uploads at a time.
+// Batch grades the uploads of a Manifest, several at a time.
 type Batch struct {
 	Manifest Manifest
 	Store    Store
@@ -32,25 +32,33 @@ type Batch struct {
 	// it returns both a report and the error.
 	GradeOne func(ctx context.Context, path string) (*report.Report, error)
 
-	// Runtime returns the version of what runs a language now. A score depends on it: a program
-	// that a newer Python accepts must not keep the 0 that an older one gave it.
+	// Runtime returns the version of the compiler or interpreter that is now installed for a
+	// language. An upload is graded again when that version changes: a program that a newer Python
+	// accepts must not keep the 0 that an older Python gave it.
 	Runtime func(language string) string
 
-	Jobs  int          // uploads at a time; 0 for one per processor
-	Fresh bool         // also grade uploads that have a current record
-	Done  func(Result) // is called for each upload, one call at a time
+	// Jobs is how many uploads are graded at a time. 0 means one per processor.
+	Jobs int
+
+	// Fresh makes Grade also grade the uploads whose stored record is up to date.
+	Fresh bool
+
+	// Done is called with the result of each upload. The calls never overlap.
+	Done func(Result)
 }
 
-// Result says what became of one upload.
+// Result is the outcome of grading one upload.
 type Result struct {
 	Name   string
 	Report *report.Report
-	Old    bool // the upload has not changed since an earlier run
+
+	// Old is true if the upload has not changed, so that Report comes from an earlier run.
+	Old bool
 }
 
-// Grade grades the uploads that have no score for their present content, and marks the part
-// as finished. It returns an error if ctx ends or a record cannot be stored; the records so
-// far stay in the store. The caller must hold the store's lock.
+// Grade grades the uploads that have no up-to-date record, and marks the manifest as finished. It
+// returns an error if ctx ends or a record cannot be stored; the records written so far stay in the
+// store. The caller must hold the store's lock.
 func (b Batch) Grade(ctx context.Context) error {
 	if err := b.Store.begin(b.Manifest); err != nil {
 		return err
@@ -58,7 +66,7 @@ func (b Batch) Grade(ctx context.Context) error {
 
 	running, runningCtx := errgroup.WithContext(ctx)
 	running.SetLimit(cmp.Or(b.Jobs, runtime.GOMAXPROCS(0)))
-	var mu sync.Mutex // for Done
+	var mu sync.Mutex // mu serialises the calls of Done.
 	for _, u := range b.Manifest.Uploads {
 		if runningCtx.Err() != nil {
 			break
@@ -83,7 +91,8 @@ func (b Batch) Grade(ctx context.Context) error {
 	return b.Store.finish(b.Manifest)
 }
 
-// grade stores the record of one upload. The error is that of ctx or of the store.
+// grade grades one upload, unless its record is up to date, and stores the record. It returns an
+// error only if ctx has ended or the store has failed.
 func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 	r, err := b.Store.read(b.Manifest, u.Name)
 	isCurrent := err == nil && b.isCurrent(u, r)
@@ -95,12 +104,13 @@ func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 		return Result{}, ctx.Err()
 	}
 
-	// An old record is written too, since its pages may have to disclose less now.
+	// Write even an unchanged record again, since --disclose may now allow less detail in the
+	// student's page and note.
 	result := Result{Name: u.Name, Report: r.Report, Old: isCurrent}
 	return result, b.Store.write(b.Manifest, u.Name, r)
 }
 
-// isCurrent reports whether the stored record of an upload can stand for a new grading.
+// isCurrent reports whether the stored record of an upload can be reused instead of grading again.
 func (b Batch) isCurrent(u export.Upload, r record) bool {
 	if b.Fresh || b.Manifest.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
 		return false
@@ -130,7 +140,7 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 	return r
 }
 
-// firstLine returns the reason of an error without the stack trace below it.
+// firstLine returns the first line of an error message, which omits any stack trace.
 func firstLine(s string) string {
 	line, _, _ := strings.Cut(s, "\n")
 	return line

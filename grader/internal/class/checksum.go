@@ -23,15 +23,19 @@ func checksum(texts ...string) string {
 	return fmt.Sprintf("%x", sum.Sum(nil))
 }
 
-// content identifies the bytes of an upload. Nothing is unpacked or parsed for it, so a hostile
-// upload costs only the process that grades it.
+// content is a checksum of the names and bytes in an upload. Computing it unpacks and parses
+// nothing, so a hostile upload can harm only the subprocess that grades it.
 type content struct {
-	sum        string
-	isComplete bool // the sum covers all of the upload
+	sum string
+
+	// isComplete is true if sum covers the whole upload. It is false after a read error, or if the
+	// upload is too large.
+	isComplete bool
 }
 
 func contentOf(u export.Upload) content {
-	h := hasher{sum: sha256.New(), files: 100_000, bytes: 512 << 20} // twice what a submission may have
+	// The limits on files and bytes are twice what a submission may have.
+	h := hasher{sum: sha256.New(), files: 100_000, bytes: 512 << 20}
 	fmt.Fprintf(h.sum, "%q %q\n", u.Problem, filepath.Base(u.Path))
 
 	top, err := filepath.EvalSymlinks(u.Path)
@@ -50,7 +54,8 @@ func contentOf(u export.Upload) content {
 	return content{sum: fmt.Sprintf("%x", h.sum.Sum(nil)), isComplete: err == nil}
 }
 
-// hasher adds files to a checksum, as long as it has files and bytes left.
+// hasher adds files to a checksum. Its fields files and bytes are the remaining quota, and add
+// returns errTooLarge when either runs out.
 type hasher struct {
 	sum   hash.Hash
 	files int

@@ -12,11 +12,12 @@ import (
 	"muster/grader/internal/class/summary"
 )
 
-// noTime is the date of every page, so that the same results always have the same file.
+// noTime is the modification time of every page in the feedback zip. It is fixed, so that the same
+// results always produce the same bytes.
 var noTime = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// saveFeedback packs the students' pages under the names that their platform expects, and notes
-// in the summary who is left out. Only Canvas and Moodle take such a file.
+// saveFeedback writes a zip file of the students' pages, under the names that their platform
+// expects, and notes in the summary who is left out. Only Canvas and Moodle accept such a file.
 func (s Store) saveFeedback(p Manifest, class *summary.Class) error {
 	if p.Shard != Whole || p.Platform != export.Canvas && p.Platform != export.Moodle {
 		return nil

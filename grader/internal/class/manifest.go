@@ -8,13 +8,14 @@ import (
 	"muster/grader/internal/report"
 )
 
-// Shard is number Index, from 1, of the Count parts of a class.
+// A Shard is the share of a class that one run grades. The class is divided into Count shards, and
+// Index counts from 1.
 type Shard struct {
 	Index int `json:"index"`
 	Count int `json:"count"`
 }
 
-// Whole is the only part of a class that is not divided.
+// Whole is the shard 1/1, which stands for a class that is not divided.
 var Whole = Shard{Index: 1, Count: 1}
 
 func (s Shard) String() string { return fmt.Sprintf("%d/%d", s.Index, s.Count) }
@@ -33,26 +34,32 @@ func (s *Shard) Set(value string) error {
 
 func (s Shard) isValid() bool { return 1 <= s.Index && s.Index <= s.Count }
 
-// Manifest says who is graded in one run, and on which terms.
+// A Manifest describes one run over a shard or a whole class: who is graded, and on which terms.
 type Manifest struct {
 	Shard Shard `json:"shard"`
 	Terms
-	export.Roster      // with the uploads of this shard
-	Finished      bool `json:"finished"`
 
-	// Keys has a checksum for each upload, by name, of all that its result depends on. A record
-	// belongs to this part only if it has that key.
+	// Roster has only the uploads of this shard.
+	export.Roster
+
+	Finished bool `json:"finished"`
+
+	// Keys maps the name of each upload to a checksum of everything that its result depends on. A
+	// stored record is valid for this manifest only if it has the same key.
 	Keys map[string]string `json:"keys"`
 
-	// Merging reads no course, so a part has what the pages need of it; see SetCourse. Exercise is what
-	// the students' pages quote. RuleNames has the names of all rules, by the id of their level.
+	// Exercise is the text that the students' pages quote. RuleNames maps the id of each level to
+	// the names of its rules. SetCourse copies both from the course, because merging writes pages
+	// without reading the course.
 	Exercise  course.Exercise     `json:"exercise"`
 	RuleNames map[string][]string `json:"ruleNames"`
 
-	unknown map[string]bool // the uploads that may have changed although their key has not
+	// unknown marks the uploads whose checksum is incomplete. They may have changed although their
+	// key has not, so they are always graded again.
+	unknown map[string]bool
 }
 
-// SetCourse copies into the part what its pages need of the course.
+// SetCourse copies into the manifest what the pages need from the course.
 func (p *Manifest) SetCourse(c *course.Course) {
 	p.Exercise = c.Exercise
 	p.RuleNames = map[string][]string{}
@@ -75,20 +82,29 @@ func (p Manifest) nameHiddenRules(r *report.Report) {
 	}
 }
 
-// Terms are what all parts of a class have in common.
+// Terms are the conditions of grading that must be the same for all shards of a class.
 type Terms struct {
-	Grader   string            `json:"grader"`  // a checksum of its executable
-	Class    string            `json:"class"`   // a checksum of the names and bytes of all uploads
-	Course   string            `json:"course"`  // the course and the flags that can change a score
-	Seed     string            `json:"seedSum"` // see SeedSum
+	// Grader is a checksum of the grader's executable.
+	Grader string `json:"grader"`
+
+	// Class is a checksum of the names and bytes of all uploads, in all shards.
+	Class string `json:"class"`
+
+	// Course has the course's checksum, and the values of the flags that can change a score.
+	Course string `json:"course"`
+
+	// Seed is the checksum of the seed, as SeedSum returns it.
+	Seed string `json:"seedSum"`
+
 	Disclose report.Disclosure `json:"disclose"`
 }
 
-// SeedSum returns what stands for a seed in files that need not be kept secret.
+// SeedSum returns a checksum of a seed. It identifies the seed in files that need not be kept secret.
 func SeedSum(seed uint64) string { return checksum(fmt.Sprint(seed)) }
 
-// NewManifest returns a shard of a class, and fills in terms.Class. The sizes of the shards differ by
-// one at most. settings is what else a result depends on, which may differ between the shards.
+// NewManifest returns the manifest of one shard of a class, and fills in its field Class. Uploads
+// are dealt to the shards in turn, so the sizes of the shards differ by one at most. settings is a
+// text with everything else that a result depends on. Unlike terms, it may differ between shards.
 func NewManifest(all export.Roster, shard Shard, terms Terms, settings string) Manifest {
 	p := Manifest{
 		Shard:   shard,

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// storedManifest is a part and where its records are.
+// storedManifest is a manifest together with the store that holds its records.
 type storedManifest struct {
 	Manifest
 	store Store
@@ -16,11 +16,13 @@ type storedManifest struct {
 
 func (p storedManifest) String() string { return fmt.Sprintf("part %v in %s", p.Shard, p.store.Dir) }
 
-// Manifests are the parts of one class, each exactly once and complete.
+// Manifests has the manifests of all shards of one class. Each shard occurs exactly once, and is
+// completely graded.
 type Manifests []storedManifest
 
-// ReadManifests returns the parts in some folders, which the build of Muster with that checksum must
-// have graded.
+// ReadManifests reads the manifests in the given result folders. build is the checksum of the
+// running grader. ReadManifests returns an error if a shard is missing, repeated or unfinished, or
+// was graded by another build or on other terms.
 func ReadManifests(dirs []string, build string) (Manifests, error) {
 	manifests, err := readManifests(dirs)
 	if err != nil {
@@ -35,7 +37,7 @@ func ReadManifests(dirs []string, build string) (Manifests, error) {
 	return manifests, checkManifests(manifests)
 }
 
-// Whole returns the part that has the whole class.
+// Whole combines the manifests of the shards into one manifest of the whole class.
 func (manifests Manifests) Whole() Manifest {
 	whole := manifests[0].Manifest
 	whole.Shard = Whole
@@ -99,7 +101,8 @@ func checkManifests(manifests []storedManifest) error {
 	return nil
 }
 
-// differenceFrom returns the rest of a sentence on why two parts do not fit, or "".
+// differenceFrom says why two shards cannot be merged, or returns "" if they can. The result
+// completes a sentence whose subject is the two shards.
 func (p Manifest) differenceFrom(other Manifest) string {
 	switch {
 	case p.Shard.Count != other.Shard.Count:
@@ -116,8 +119,9 @@ func (p Manifest) differenceFrom(other Manifest) string {
 	return ""
 }
 
-// checkComplete reads each record and drops it. Copying reads it again, so that the records
-// of a large class need not fit into memory.
+// checkComplete returns an error unless the shard is finished and all its records can be read. It
+// discards each record, and Merge reads it again, so that the records of a large class need not fit
+// into memory.
 func (p storedManifest) checkComplete() error {
 	if !p.Finished {
 		return fmt.Errorf("%v is not finished: run its command again to continue it", p)
@@ -130,7 +134,7 @@ func (p storedManifest) checkComplete() error {
 	return nil
 }
 
-// Merge copies the records of the parts into s, as if one run had graded them all. The caller must
+// Merge copies the records of the shards into s, as if one run had graded them all. The caller must
 // hold the lock of s.
 func (s Store) Merge(manifests Manifests) error {
 	whole := manifests.Whole()
@@ -139,7 +143,8 @@ func (s Store) Merge(manifests Manifests) error {
 			"or choose another folder with --out", s.Dir, SeedVariable)
 	}
 
-	// The seed may have been kept back when the parts were collected. Merging does not need it.
+	// Copy the secret seed if it is readable. It may have been withheld when the shards' folders
+	// were collected, and merging does not need it.
 	seed, err := manifests[0].store.readSeed()
 	switch {
 	case err == nil:

@@ -16,8 +16,9 @@ const SeedVariable = "MUSTER_SEED"
 
 const seedFile = "seed.txt"
 
-// ChooseSeed returns a seed that no student knows: that of an earlier run into this store,
-// or else a random one. Shards cannot agree on a random one, so for them that is an error.
+// ChooseSeed returns a seed that no student knows: the seed of an earlier run into this store, or
+// else a random seed. Shards must all use the same seed, so for a shard without an earlier seed
+// ChooseSeed returns an error.
 func (s Store) ChooseSeed(shard Shard) (uint64, error) {
 	if seed, err := s.readSeed(); !errors.Is(err, fs.ErrNotExist) {
 		return seed, err
@@ -29,7 +30,8 @@ func (s Store) ChooseSeed(shard Shard) (uint64, error) {
 	return rand.Uint64(), nil
 }
 
-// HasOtherSeed reports whether the store has results that were graded with another seed than a part.
+// HasOtherSeed reports whether the store has results that were graded with a different seed from
+// that of the manifest p.
 func (s Store) HasOtherSeed(p Manifest) bool {
 	earlier, ok := s.earlierManifest()
 	return ok && earlier.Seed != p.Seed
@@ -55,7 +57,7 @@ func (s Store) KeepSeed(seed uint64) error {
 	if err != nil {
 		return fmt.Errorf("keeping the seed: %w", err)
 	}
-	defer os.Remove(file.Name()) // fails after the rename
+	defer os.Remove(file.Name()) // This cleans up after an error. After the rename, it fails harmlessly.
 
 	_, err = fmt.Fprintln(file, seed)
 	if err := errors.Join(err, file.Close()); err != nil {

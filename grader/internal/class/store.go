@@ -33,11 +33,13 @@ import (
 //	submissions/NAME.html   the student's page
 //	submissions/NAME.md     the student's note
 //
-// A file is complete or not there, even if the grader is killed. A Store has one part, and
-// one run at a time writes to it.
+// Each file is written atomically, so it is complete or absent even if the grader is killed. A Store
+// has one manifest, and only one run at a time writes to the folder.
 type Store struct {
-	Dir  string
-	book *gradebook.Book // to fill in, or nil
+	Dir string
+
+	// book is the gradebook to fill in, or nil. Admit sets it.
+	book *gradebook.Book
 }
 
 const (
@@ -51,9 +53,14 @@ const (
 type record struct {
 	report.Document
 
-	Key         string `json:"key"`                   // see Manifest.Keys
-	Runtime     string `json:"runtime,omitempty"`     // see Batch.Runtime
-	GraderError string `json:"graderError,omitempty"` // what went wrong in the grader
+	// Key is the upload's entry in Manifest.Keys at the time of grading.
+	Key string `json:"key"`
+
+	// Runtime is the version of the compiler or interpreter, as Batch.Runtime has returned it.
+	Runtime string `json:"runtime,omitempty"`
+
+	// GraderError says what went wrong in the grader, or is empty.
+	GraderError string `json:"graderError,omitempty"`
 }
 
 func (r record) grade(d report.Disclosure) gradebook.Grade {
@@ -66,9 +73,9 @@ func (s Store) studentFile(name, extension string) string {
 	return filepath.Join(s.Dir, summary.StudentsFolder, name+extension)
 }
 
-// Replaces reports whether a run would replace a file.
+// Replaces reports whether file is one of the outputs that a run into this store would overwrite.
 func (s Store) Replaces(file string) bool {
-	given, _ := os.Stat(file) // nil if it is missing
+	given, _ := os.Stat(file) // given is nil if the file is missing, and then matches nothing.
 	return slices.ContainsFunc(classFiles, func(name string) bool {
 		written, _ := os.Stat(s.path(name))
 		return os.SameFile(given, written)
@@ -77,14 +84,15 @@ func (s Store) Replaces(file string) bool {
 
 func manifestFile(index, count any) string { return fmt.Sprintf("part-%v-of-%v.json", index, count) }
 
-// manifestFiles returns the names of the parts in the store.
+// manifestFiles returns the names of the manifest files in the store.
 func (s Store) manifestFiles() []string {
-	names, _ := fs.Glob(os.DirFS(s.Dir), manifestFile("*", "*")) // the pattern is valid
+	names, _ := fs.Glob(os.DirFS(s.Dir), manifestFile("*", "*")) // Glob fails only on a malformed pattern.
 	return names
 }
 
 // Lock creates the folder, and keeps other runs out of it until unlock is called or the
-// process ends. It returns an error if the folder has other things than results.
+// process ends. It returns an error if another run holds the lock, or if a run could destroy a file
+// that Muster has not written.
 func (s Store) Lock() (unlock func(), err error) {
 	if name := s.foreignFile(); name != "" {
 		return nil, fmt.Errorf("%s is not a result of Muster, and could get lost: "+
@@ -103,9 +111,9 @@ func (s Store) Lock() (unlock func(), err error) {
 	return func() { _ = lock.Unlock() }, nil
 }
 
-// Admit prepares the store for a part, with a gradebook to fill in or nil. A store is for one
-// assignment of one class, so Admit returns an error if it has results of another. The caller must
-// hold the lock.
+// Admit prepares the store for the run that p describes. book is the gradebook to fill in, or nil. A
+// store is for one assignment of one class, so Admit returns an error if the store has results of
+// another assignment or class. The caller must hold the lock.
 func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	const advice = "Give each assignment and section a folder of its own, with --out"
 
@@ -121,8 +129,9 @@ func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	}
 	s.book = book
 
-	// The gradebook knows best, since an export may have only the late work. One more student can
-	// change everybody in a shard.
+	// Check that the earlier results are of the same students. Compare rosters only without a
+	// gradebook history, since an export may hold only late work. Skip shards: adding a student
+	// redistributes them.
 	earlier, ok := s.earlierManifest()
 	canCompare := ok && len(history.Scores) == 0 && earlier.Shard == Whole && p.Shard == Whole
 	if canCompare && !export.IsSameClass(earlier.Names(), p.Names()) {
@@ -131,7 +140,7 @@ func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	return nil
 }
 
-// earlierManifest returns the part of the last run, if there is one that can be read.
+// earlierManifest returns the manifest of the last run. ok is false if no manifest can be read.
 func (s Store) earlierManifest() (p Manifest, ok bool) {
 	names := s.manifestFiles()
 	ok = len(names) > 0 && readJSON(s.path(names[0]), &p) == nil
@@ -157,10 +166,10 @@ func (s Store) foreignFile() string {
 	return ""
 }
 
-// classFiles are what people read of a whole class.
+// classFiles are the outputs that cover the whole class and are meant for the instructor.
 var classFiles = []string{summary.GradebookFile, summary.FeedbackFile, summary.PageFile, spreadsheetFile}
 
-// temporaryFiles matches the files that a killed run leaves.
+// temporaryFiles is a glob for the temporary files that a killed run can leave behind.
 const temporaryFiles = ".muster-*"
 
 // isStudentFile reports whether a file is of a kind that a run writes for a student.
@@ -170,7 +179,8 @@ func isStudentFile(entry fs.DirEntry) bool {
 	return entry.Type().IsRegular() && (isResult || isTemporary)
 }
 
-// CheckShard returns an error if grading a shard into the store would delete the results of others.
+// CheckShard returns an error if grading a shard into the store would delete the results of another
+// shard, or of the whole class.
 func (s Store) CheckShard(shard Shard) error {
 	for _, name := range s.manifestFiles() {
 		if shard != Whole && name != manifestFile(shard.Index, shard.Count) {
@@ -184,17 +194,18 @@ func (s Store) CheckShard(shard Shard) error {
 func (s Store) Neighbours() []string {
 	dirs := []string{s.Dir}
 	parent := filepath.Join(s.Dir, "..")
-	seeds, _ := fs.Glob(os.DirFS(parent), "*/"+seedFile) // the pattern is valid
+	seeds, _ := fs.Glob(os.DirFS(parent), "*/"+seedFile) // Glob fails only on a malformed pattern.
 	for _, seed := range seeds {
 		dirs = append(dirs, filepath.Join(parent, filepath.Dir(seed)))
 	}
 	return dirs
 }
 
-// begin notes that a part is not finished, and removes what earlier runs have written and this one
-// does not need. Nobody can then take an old gradebook or an old page for a new one.
+// begin starts a run. It writes the manifest, marked as unfinished, and removes the files of earlier
+// runs that this run does not need. Nobody can then mistake an old gradebook or page for a new one.
 func (s Store) begin(p Manifest) error {
-	old := s.oldFiles(p) // while the earlier part is still there
+	// List the old files first, since oldFiles reads the earlier manifest, which is replaced below.
+	old := s.oldFiles(p)
 
 	p.Finished = false
 	if err := s.writeManifest(p); err != nil {
@@ -212,10 +223,10 @@ func (s Store) begin(p Manifest) error {
 	return nil
 }
 
-// oldFiles returns the names of the files that begin removes. The summary stays until the next
-// one is compared with it. So do the files of a student whose record belongs to the part. Once a
-// gradebook has been filled, the files of students who are not in the export stay too, since their
-// scores do, unless the seed changes.
+// oldFiles returns the names of the files that begin removes. Three kinds of files stay. The summary
+// stays, so that the next summary can be compared with it. A student's files stay if their record is
+// valid for p. Once a gradebook has been filled, the files of students who are not in this export
+// stay too, as their scores do, unless the seed changes.
 func (s Store) oldFiles(p Manifest) []string {
 	old, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
 	old = append(old, classFiles...)
@@ -237,7 +248,9 @@ func (s Store) oldFiles(p Manifest) []string {
 	for _, entry := range entries {
 		name := strings.TrimSuffix(entry.Name(), filepath.Ext(entry.Name()))
 		current, isInExport := isCurrent[name]
-		stays := current || !isInExport && keepsOthers && name != "" // a temporary file has no name
+
+		// The name of a temporary file is empty here, since all of ".muster-123" is an extension.
+		stays := current || !isInExport && keepsOthers && name != ""
 		if !stays && isStudentFile(entry) {
 			old = append(old, filepath.Join(summary.StudentsFolder, entry.Name()))
 		}
@@ -254,8 +267,9 @@ func (s Store) writeManifest(p Manifest) error {
 	return report.Save(s.path(manifestFile(p.Shard.Index, p.Shard.Count)), text.WriteJSON, p)
 }
 
-// read returns the record of an upload of a part. It returns an error if that is missing or
-// damaged, or is about other work, another course or seed, or from another build of Muster.
+// read returns the stored record of the named upload. It returns an error if the record is missing
+// or damaged, or if its key differs from the key in p. The key differs for other work, another
+// course or seed, or another build of Muster.
 func (s Store) read(p Manifest, name string) (record, error) {
 	var r record
 	err := readJSON(s.studentFile(name, ".json"), &r)
@@ -276,8 +290,8 @@ func readJSON(file string, v any) error {
 	return json.Unmarshal(content, v)
 }
 
-// write stores a record, with a page and a note for the student. If one of those fails, the
-// record says so.
+// write stores a record, with a page and a note for the student. If the page or the note cannot be
+// written, the record's GraderError says so.
 func (s Store) write(p Manifest, name string, r record) error {
 	shown := *r.Disclosed(p.Disclose)
 	shown.InClass, shown.Exercise = true, p.Exercise
@@ -299,8 +313,8 @@ func saveReport(name string, write func(io.Writer, *report.Report) error, r *rep
 	return report.Safely(r, func(r *report.Report) error { return save(name, write, r) })
 }
 
-// save is report.Save for a writer that may panic. If it fails, no older file is left that
-// could be taken for the new one.
+// save is like report.Save, but turns a panic of write into an error. After an error it removes the
+// file, so that an older version cannot be mistaken for the new one.
 func save[T any](name string, write func(io.Writer, T) error, v T) error {
 	err := panics.Try(func() error { return report.Save(name, write, v) })
 	if err != nil {
@@ -309,8 +323,8 @@ func save[T any](name string, write func(io.Writer, T) error, v T) error {
 	return err
 }
 
-// Summarize sums up the records of a part, and writes the files of the class. If one file fails,
-// the others are still written.
+// Summarize sums up the records of the uploads in p, and writes the files that cover the whole
+// class. If one file cannot be written, the others are still written.
 func (s Store) Summarize(p Manifest) (*summary.Class, error) {
 	class := summary.New()
 	class.Skipped = p.Skipped
@@ -349,7 +363,8 @@ func (s Store) saveGradebook(grades map[string]gradebook.Grade, class *summary.C
 		return nil
 	}
 
-	// The history comes first, so that no score can be imported that it does not have.
+	// Save the history before the gradebook, so that the instructor cannot import a score that the
+	// history lacks.
 	filled, outcome, history := s.book.Fill(grades)
 	class.Gradebook = outcome
 	if err := report.Save(s.path(historyFile), text.WriteJSON, history); err != nil {
@@ -358,7 +373,7 @@ func (s Store) saveGradebook(grades map[string]gradebook.Grade, class *summary.C
 	return save(s.path(summary.GradebookFile), writeBytes, filled)
 }
 
-// previousSummary returns nil if there was no run before.
+// previousSummary returns the summary of the previous run, or nil if none can be read.
 func (s Store) previousSummary() *summary.Class {
 	var previous summary.Class
 	if err := readJSON(s.path(summaryFile), &previous); err != nil {

@@ -22,30 +22,46 @@ import (
 // Subprocess grades uploads by running a grade command for each.
 type Subprocess struct {
 	Program string
-	Args    []string // without --json, --seed and the upload
-	Seed    uint64
-	Secrets []string      // see Job
-	Course  string        // the checksum of the course; each command reads its files anew
-	Timeout time.Duration // for one try
+
+	// Args are the arguments of the command, without --json, --seed and the upload.
+	Args []string
+
+	Seed uint64
+
+	// Secrets lists the absolute paths that no submission may read.
+	Secrets []string
+
+	// Course is the checksum of the course. Each command loads the course anew, so Grade uses the
+	// checksum to detect a course that has changed meanwhile.
+	Course string
+
+	// Timeout limits each try of the command.
+	Timeout time.Duration
 }
 
-// Job is what a grade command is told on its standard input, where no submission can read it.
+// Job holds the settings that a class command sends to a grade command. They are sent on standard
+// input, where no submission can read them.
 type Job struct {
 	Seed uint64
-	Dir  string // to work in, so that the report has no path but that within the upload
 
-	Secrets []string // absolute paths that no submission may read
+	// Dir is the folder that contains the upload. The grade command makes it the working directory,
+	// so that paths in the report reveal nothing outside the upload.
+	Dir string
+
+	// Secrets lists the absolute paths that no submission may read.
+	Secrets []string
 }
 
 const (
-	jobVariable = "MUSTER_UNDER_CLASS" // is set if there is a Job to read
+	// jobVariable is the environment variable that tells a grade command to read a Job.
+	jobVariable = "MUSTER_UNDER_CLASS"
 
 	// gracePeriod is how long a process may take to end after it was asked to.
 	gracePeriod = 5 * time.Second
 )
 
-// Grade is a GradeOne for a Batch. If the command ends without a score, Grade tries once more, since
-// the machine may have been in trouble only for a moment.
+// Grade grades the upload at path in a subprocess, and is meant for Batch.GradeOne. If the command
+// ends without a score, Grade tries once more, since the failure may have been transient.
 func (s Subprocess) Grade(ctx context.Context, path string) (*report.Report, error) {
 	if r, err := s.try(ctx, path); r != nil || ctx.Err() != nil {
 		return r, err
@@ -53,7 +69,8 @@ func (s Subprocess) Grade(ctx context.Context, path string) (*report.Report, err
 	return s.try(ctx, path)
 }
 
-// try returns the report if the command has written one that says more than its error.
+// try runs the grade command once. It returns a nil report if the command has failed without a
+// score, or has used another version of the course.
 func (s Subprocess) try(ctx context.Context, path string) (*report.Report, error) {
 	scratch, err := sandbox.NewScratch()
 	if err != nil {
@@ -61,7 +78,8 @@ func (s Subprocess) try(ctx context.Context, path string) (*report.Report, error
 	}
 	defer scratch.Close()
 
-	dir, err := os.MkdirTemp(scratch.Dir, "") // which only the grader's user can enter
+	// MkdirTemp creates a folder that only the grader's user can enter.
+	dir, err := os.MkdirTemp(scratch.Dir, "")
 	if err != nil {
 		return nil, err
 	}
@@ -87,7 +105,7 @@ func (s Subprocess) run(ctx context.Context, args []string, job Job) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.Timeout, fmt.Errorf("grading took more than %v", s.Timeout))
 	defer cancel()
 
-	// The other processors have uploads of their own.
+	// GOMAXPROCS=1 limits the command to one processor, since other uploads are graded in parallel.
 	cmd := exec.CommandContext(ctx, s.Program, args...)
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", jobVariable+"=1", SeedVariable+"=")
 
@@ -95,9 +113,11 @@ func (s Subprocess) run(ctx context.Context, args []string, job Job) error {
 	if err != nil {
 		return err
 	}
-	cmd.Cancel = stdin.Close // see ReceiveJob
+	cmd.Cancel = stdin.Close // Closing standard input asks the command to stop; see ReceiveJob.
 	cmd.WaitDelay = gracePeriod
-	go func() { _ = gob.NewEncoder(stdin).Encode(job) }() // unlike JSON, it keeps paths that are not UTF-8
+
+	// The job is sent as gob, which unlike JSON preserves paths that are not valid UTF-8.
+	go func() { _ = gob.NewEncoder(stdin).Encode(job) }()
 
 	_, err = cmd.Output()
 	exit, hasExited := errors.AsType[*exec.ExitError](err)
@@ -114,8 +134,9 @@ func (s Subprocess) run(ctx context.Context, args []string, job Job) error {
 
 // ReceiveJob returns the job of this process, or nil if no Subprocess has started it.
 //
-// The context ends when the job is no longer wanted, even if the class was killed by kill -9.
-// The sign for that is the end of standard input, which works on every system.
+// The returned context ends when standard input is closed. That happens when the class command
+// cancels the job or dies, even by kill -9, and it works on every system. If this process is still
+// running after gracePeriod, it exits.
 func ReceiveJob(ctx context.Context) (context.Context, *Job, error) {
 	if os.Getenv(jobVariable) == "" {
 		return ctx, nil, nil

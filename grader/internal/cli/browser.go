@@ -11,7 +11,7 @@ import (
 	"github.com/cli/browser"
 )
 
-// The browser may outlive this program, so it shares no stream with it.
+// The browser may outlive this program, so it must not inherit this program's output streams.
 func init() { browser.Stdout, browser.Stderr = nil, nil }
 
 // ShowPage prints the address of a page. If w is a terminal, it also opens the page in a browser.
@@ -24,8 +24,8 @@ func ShowPage(w io.Writer, address string) error {
 	return err
 }
 
-// openBrowser reports whether a browser has started. On Linux, opening may last until the browser
-// ends, so it counts as a success if it has not failed after a moment.
+// openBrowser opens an address in a browser, and reports whether that worked. On Linux, OpenURL may
+// block until the browser exits, so a call that has not failed after timeToFail counts as a success.
 func openBrowser(address string) bool {
 	const timeToFail = time.Second
 

@@ -20,11 +20,11 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Exit codes. A script can tell the student's mistakes from everything else.
+// These are the exit codes. They let a script tell a wrong submission from any other failure.
 const (
 	ExitOK    = 0
-	ExitWrong = 1 // the submission is wrong, or does not build
-	ExitError = 2 // the program or the instructor's files are at fault
+	ExitWrong = 1 // The submission is wrong, or does not build.
+	ExitError = 2 // Muster, its command line or the instructor's files are at fault.
 )
 
 // ErrWrong is what a command returns after it has shown that a submission is wrong.
@@ -33,25 +33,35 @@ var ErrWrong = errors.New("the submission is wrong")
 
 // App is a program with commands.
 type App struct {
-	Name     string
-	About    string // the rest of a sentence that begins with Name
+	Name string
+
+	// About completes a sentence that begins with Name, as in "is Muster's autograder".
+	About string
+
 	Commands []Command
 
-	// CourseSum identifies the course that the program uses, for --version.
+	// CourseSum returns the checksum of the course that the program uses. --version prints it.
 	CourseSum func() (string, error)
 }
 
-// Command is one thing that a program can do.
+// Command is a subcommand of an App, such as "grade".
 type Command struct {
-	Name     string
-	Args     string // what it needs: "DIR", "DIR..." for one or more; in brackets if optional
+	Name string
+
+	// Args describes the positional arguments: "DIR" for exactly one, "DIR..." for one or more, and
+	// "" for none. Optional arguments are in brackets.
+	Args string
+
 	About    string
 	Examples []string
-	Flags    func(*pflag.FlagSet) // adds the command's flags; nil if it has none
-	Run      func(ctx context.Context, std Streams, args []string) error
+
+	// Flags adds the command's flags to a set. It is nil if the command has no flags.
+	Flags func(*pflag.FlagSet)
+
+	Run func(ctx context.Context, std Streams, args []string) error
 }
 
-// Streams are where a command writes, and in which form it suggests other commands.
+// Streams holds a command's output streams, and the Invocation with which it suggests other commands.
 type Streams struct {
 	Out, Err io.Writer
 
@@ -59,20 +69,21 @@ type Streams struct {
 	Invocation text.Invocation
 }
 
-// OwnFolder is the Args of a command that works on the student's own folder unless one is named. The
-// command finds the name in Streams.Invocation.Folder.
+// OwnFolder is the value of Command.Args for a command that takes an optional folder, and by default
+// works on the student's own. The command finds the argument in Streams.Invocation.Folder.
 const OwnFolder = "[DIR]"
 
 const keptAnnotation = "kept"
 
-// Keep marks flags that suggested commands repeat if the user has given them.
+// Keep marks the named flags as inherited: if the user has given such a flag, every command that
+// Muster suggests includes it too.
 func Keep(f *pflag.FlagSet, names ...string) {
 	for _, name := range names {
 		f.Lookup(name).Annotations = map[string][]string{keptAnnotation: {}}
 	}
 }
 
-// WithCommand returns err with a command to paste in a line of its own.
+// WithCommand appends a suggested command to err, on a line of its own so that it can be pasted.
 func WithCommand(err error, command string) error { return fmt.Errorf("%w\n  %s", err, command) }
 
 // LabAdvice is an error that a command of the lab can resolve. App.Run prints the command below Text;
@@ -85,7 +96,8 @@ type LabAdvice struct {
 
 func (a *LabAdvice) Error() string { return a.Text }
 
-// gcPercent saves a tenth of the processor time, and takes 30 MB more than the default.
+// gcPercent is the garbage collector's target, as in GOGC. Compared with the default of 100, it
+// saves a tenth of the processor time, and takes 30 MB more memory.
 const gcPercent = 400
 
 // Main runs the command that the command line names, and exits. Commands end early if
@@ -117,15 +129,16 @@ func (p App) Run(ctx context.Context, std Streams, args []string) (exitCode int)
 	}
 
 	message := fmt.Sprintf("%s %s: %v", p.Name, args[0], err)
-	if isTerminal(std.Err) { // in a log, one line is easier to search for
+	// Wrap only on a terminal: in a log, a single line is easier to search for.
+	if isTerminal(std.Err) {
 		message = wrapError(message)
 	}
 	fmt.Fprintln(std.Err, message)
 	return ExitError
 }
 
-// wrapError breaks long lines between words. Those that are indented, such as commands to
-// paste, stay as they are.
+// wrapError breaks long lines between words. Indented lines, such as commands to paste, stay as they
+// are.
 func wrapError(message string) string {
 	lines := strings.Split(message, "\n")
 	for i, line := range lines {
@@ -180,7 +193,8 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 	_ = f.MarkHidden("make") // Only the Makefile uses it.
 	f.Usage = func() {
 		text.WriteParagraphs(std.Out, strings.TrimSpace(p.Name+" "+c.Name+" "+c.Args)+": "+c.About, "")
-		const switchValues = "[=true|false]" // which pflag adds to every switch
+		// pflag prints this suffix after a Boolean flag. Blanks replace it, to keep the alignment.
+		const switchValues = "[=true|false]"
 		blanks := text.Pad("", len(switchValues))
 		fmt.Fprintln(std.Out, strings.ReplaceAll(f.FlagUsagesWrapped(text.Columns), switchValues, blanks))
 		fmt.Fprintln(std.Out, "Examples:")

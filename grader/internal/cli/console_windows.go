@@ -7,7 +7,7 @@ import (
 )
 
 // enableEscapes makes a console interpret escape sequences, and reports whether it does. The old
-// console of Windows prints them as text unless a program asks for this.
+// console of Windows prints them as text unless a program enables virtual terminal processing.
 func enableEscapes(console *os.File) bool {
 	var mode uint32
 	handle := windows.Handle(console.Fd())

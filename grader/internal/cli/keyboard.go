@@ -9,16 +9,18 @@ import (
 	"golang.org/x/term"
 )
 
-// Interrupt is the key Ctrl+C. While a Keyboard waits, it sends no signal.
+// Interrupt is the byte that Ctrl+C produces. While Keyboard.Wait has the terminal in raw mode,
+// Ctrl+C arrives as this byte instead of as a signal.
 const Interrupt = 3
 
-// Keyboard reads single keys, without Enter.
+// Keyboard reads single key presses, without waiting for Enter.
 type Keyboard struct {
 	in   *os.File
 	keys chan byte
 }
 
-// NewKeyboard reads from in until that ends. It need not be a terminal.
+// NewKeyboard returns a Keyboard that reads from in until the end of the file. The file need not be
+// a terminal.
 func NewKeyboard(in *os.File) *Keyboard {
 	k := &Keyboard{in: in, keys: make(chan byte)}
 	go func() {
@@ -30,7 +32,8 @@ func NewKeyboard(in *os.File) *Keyboard {
 	return k
 }
 
-// Wait returns the next of the wanted keys, or Interrupt. It returns 0 when ctx ends.
+// Wait blocks until the user presses one of the keys in wanted, or Ctrl+C, and returns that key or
+// Interrupt. It returns 0 when ctx ends.
 func (k *Keyboard) Wait(ctx context.Context, wanted string) byte {
 	if before, err := term.MakeRaw(int(k.in.Fd())); err == nil {
 		defer func() { _ = term.Restore(int(k.in.Fd()), before) }()

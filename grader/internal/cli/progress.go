@@ -16,22 +16,30 @@ import (
 const clearLine = "\r\x1b[K"
 
 const (
-	showAfter = time.Second            // a shorter step would only flicker
-	showEvery = 500 * time.Millisecond // so that no second is skipped
+	// showAfter is how long a step must run before it is shown. A shorter step would only flicker.
+	showAfter = time.Second
+
+	// showEvery is the interval between redraws. It is short enough that the display skips no second.
+	showEvery = 500 * time.Millisecond
 )
 
-// Progress shows on a terminal what takes longer than a second. Elsewhere, and on
-// terminals that cannot erase a line, it prints nothing.
+// Progress is a status line that shows the current step once that has taken longer than a second. It
+// prints nothing unless the output is a terminal that can erase a line.
 type Progress struct {
-	mu    sync.Mutex
-	out   io.Writer // io.Discard if it is no terminal
+	mu sync.Mutex
+
+	// out is io.Discard unless the output is a terminal that can erase a line.
+	out io.Writer
+
 	step  string
 	since time.Time
 	shown bool
-	timer *time.Timer // of the next call of show; nil after Done
+
+	// timer schedules the next call of show. It is nil after Done.
+	timer *time.Timer
 }
 
-// NewProgress returns a progress that is shown on w until Done is called.
+// NewProgress returns a Progress that is shown on w until Done is called.
 func NewProgress(w io.Writer) *Progress {
 	p := &Progress{out: io.Discard}
 	if CanErase(w) {
@@ -44,7 +52,7 @@ func NewProgress(w io.Writer) *Progress {
 	return p
 }
 
-// Start says what is being done from now on.
+// Start begins a new step with the given description, and resets the elapsed time.
 func (p *Progress) Start(step string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -75,7 +83,7 @@ func (p *Progress) show() {
 	p.timer.Reset(showEvery)
 }
 
-// Done erases the line.
+// Done stops the updates and erases the status line.
 func (p *Progress) Done() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -86,11 +94,11 @@ func (p *Progress) Done() {
 	}
 }
 
-// IsVisible reports whether anything can be shown.
+// IsVisible reports whether the output is a terminal that can show the status line.
 func (p *Progress) IsVisible() bool { return p.out != io.Discard }
 
-// CanErase reports whether w is a terminal on which text can be erased and
-// replaced. The one in Emacs only prints what it gets.
+// CanErase reports whether w is a terminal on which text can be erased and replaced. A dumb
+// terminal, such as the shell in Emacs, can only append text.
 func CanErase(w io.Writer) bool {
 	return isTerminal(w) && os.Getenv("TERM") != "dumb" && enableEscapes(w.(*os.File))
 }
@@ -100,12 +108,12 @@ func isTerminal(w io.Writer) bool {
 	return ok && term.IsTerminal(int(f.Fd()))
 }
 
-// StyleFor returns how to print a report to w: with colours only on a terminal,
-// and not if the environment says otherwise.
+// StyleFor returns the style in which to print a report to w. Colours are used only on a terminal
+// that interprets escape sequences, and only if NO_COLOR is empty.
 func StyleFor(w io.Writer) text.Style {
 	if !isTerminal(w) {
 		return text.Style{}
 	}
-	columns, _, _ := term.GetSize(int(w.(*os.File).Fd())) // 0 if it is not known
+	columns, _, _ := term.GetSize(int(w.(*os.File).Fd())) // columns is 0 if the size is not known.
 	return text.Style{Colour: os.Getenv("NO_COLOR") == "" && CanErase(w), Width: columns}
 }

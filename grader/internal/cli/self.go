@@ -14,7 +14,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Version is that of Muster.
+// Version is Muster's version number.
 const Version = "4.0.0"
 
 // commit is the Git commit of the source, which the Makefile sets through the linker. It is empty in
@@ -33,7 +33,7 @@ func knownCommit() string {
 	return commit
 }
 
-// Build returns the SHA-256 of this program's file, in hexadecimal.
+// Build returns the SHA-256 of the running executable, in hexadecimal.
 func Build() (string, error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -71,8 +71,8 @@ var mainPackages = map[string]string{"grader": "./grader", "lab": "./grader/lab"
 // self returns what to type to start this program again.
 func (p App) self() string { return p.programCommand(p.Name) }
 
-// programCommand returns what to type to start one of Muster's two programs, or "" if that is not
-// installed beside this one.
+// programCommand returns what to type to start the program name, which is "grader" or "lab". It
+// returns "" if that program is not installed beside the running executable.
 func (p App) programCommand(name string) string {
 	const separator = string(filepath.Separator)
 
@@ -89,7 +89,8 @@ func (p App) programCommand(name string) string {
 		}
 	}
 
-	// PowerShell passes the whole path, but would not run that in quotes.
+	// PowerShell passes the absolute path in os.Args[0]. That path may need quotes, and PowerShell
+	// does not run a quoted path, so prefer a path relative to the working directory.
 	if here, err := os.Getwd(); err == nil {
 		if below, ok := strings.CutPrefix(file, here+separator); ok {
 			file = "." + separator + below

@@ -101,7 +101,8 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	return nil
 }
 
-// checkLessons returns a *scenario.FaultyFiles with the links of levels and rules that lead nowhere.
+// checkLessons returns a *scenario.FaultyFiles with a diagnostic for each broken lesson link of a
+// level or a rule. It returns nil if all links work.
 func checkLessons(c *course.Course) error {
 	const advice = `correct the link; the heading "One topic" is written #one-topic`
 
@@ -127,7 +128,8 @@ func checkLessons(c *course.Course) error {
 	return &scenario.FaultyFiles{Diagnostics: diagnostics}
 }
 
-// printScores prints what a program scores that makes one mistake in the most usual way.
+// printScores prints, for each known mistake, the score of a program that makes only that mistake,
+// in its most common variant.
 func printScores(ctx context.Context, s *text.Screen, c *course.Course, coverage grading.Coverage) error {
 	s.Line(s.Bold(fmt.Sprintf("%-33s %6s", "A program with only this mistake", "scores")))
 	for _, m := range mistake.Catalogue() {
@@ -173,7 +175,8 @@ func printRubric(s *text.Screen, c *course.Course) {
 	s.Line(s.Bold(row("In all", "", c.Points())))
 }
 
-// printAttention prints what an instructor may not have meant.
+// printAttention prints the findings that the instructor may not have intended, such as mistakes
+// that no scenario catches.
 func printAttention(s *text.Screen, c grading.Coverage) {
 	list := func(heading string, lines []string) {
 		if len(lines) > 0 {
@@ -191,8 +194,8 @@ func printAttention(s *text.Screen, c grading.Coverage) {
 	list("These @mistake tags are not true:", c.Untrue)
 }
 
-// printProgram prints whether a program passes every test, or none, and reports whether
-// it does.
+// printProgram prints and reports whether a program does what it must: pass every test if mustPass
+// is true, and otherwise pass none.
 func printProgram(s *text.Screen, r *report.Report, mustPass bool) bool {
 	const maxListed = 5
 	if !r.HasRun() {

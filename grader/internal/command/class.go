@@ -49,12 +49,15 @@ func defineClass() cli.Command {
 type classCommand struct {
 	settings
 	classResults
-	trust      trust
-	gradeFlags *pflag.FlagSet // flags shared with the grade command
-	shard      class.Shard
-	disclose   report.Disclosure
-	jobs       uint16
-	fresh      bool
+	trust trust
+
+	// gradeFlags holds the flags that are shared with the grade command.
+	gradeFlags *pflag.FlagSet
+
+	shard    class.Shard
+	disclose report.Disclosure
+	jobs     uint16
+	fresh    bool
 }
 
 const seedFlag, featuresFlag, goldenFlag, sandboxFlag = "seed", "features", "golden", "sandbox"
@@ -99,7 +102,8 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	if err != nil {
 		return err
 	}
-	if c.shard != class.Whole { // A shard has only checked the gradebook, which merge fills in.
+	// For a shard, the gradebook is opened only to validate it. The merge command fills it in.
+	if c.shard != class.Whole {
 		book = nil
 	}
 	unlock, err := c.store.Lock()
@@ -136,7 +140,7 @@ func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
 	}
 }
 
-// seed returns the instructor's seed, or else a secret one.
+// seed returns the seed that the instructor has given, or else a secret seed from the store.
 func (c *classCommand) seed() (uint64, error) {
 	if c.seedOption.Changed || os.Getenv(class.SeedVariable) != "" {
 		return c.sources.Seed, nil
@@ -144,12 +148,13 @@ func (c *classCommand) seed() (uint64, error) {
 	return c.store.ChooseSeed(c.shard)
 }
 
-// hideSecrets closes the results, the gradebook and the other students' work to submissions. It
-// returns their absolute paths.
+// hideSecrets makes the sandbox hide the results, the gradebook and the other students' work from
+// submissions. It returns the absolute paths of what it has hidden.
 func (c *classCommand) hideSecrets(exportPath string, all export.Roster) ([]string, error) {
 	names := append(c.store.Neighbours(), exportPath, c.gradebook.File)
 	for _, u := range all.Uploads {
-		if _, err := os.Readlink(u.Path); err == nil { // it lies elsewhere
+		// A symbolic link can lead out of the export, so such an upload is hidden separately.
+		if _, err := os.Readlink(u.Path); err == nil {
 			names = append(names, u.Path)
 		}
 	}
@@ -213,7 +218,8 @@ func (c *classCommand) newBatch(
 	return batch, c.store.KeepSeed(seed)
 }
 
-// admit returns an error if the folder of results is another class's, or has another seed.
+// admit returns an error if the results folder belongs to another class, or if it has results of
+// another seed and --fresh is not set.
 func (c *classCommand) admit(manifest class.Manifest, book *gradebook.Book) error {
 	if err := c.store.Admit(manifest, book); err != nil {
 		return err
@@ -226,7 +232,8 @@ func (c *classCommand) admit(manifest class.Manifest, book *gradebook.Book) erro
 	return nil
 }
 
-// runtimes returns a Batch.Runtime. It looks for each runtime once, when it is first needed.
+// runtimes returns a function for Batch.Runtime. That function looks up the version of each runtime
+// once, when it is first needed.
 func (c *classCommand) runtimes(ctx context.Context) func(language string) string {
 	found := map[string]func() string{}
 	for l := range submission.Other + 1 {
@@ -237,13 +244,13 @@ func (c *classCommand) runtimes(ctx context.Context) func(language string) strin
 		if find := found[language]; find != nil {
 			return find()
 		}
-		return "" // the record is damaged
+		return "" // Only a damaged record names an unknown language.
 	}
 }
 
-// gradeArgs returns the arguments of the grade command. The seed and the folders of the course
-// are not among them. It demands the class's level of the sandbox, or a moment of trouble would
-// make it choose a lower one.
+// gradeArgs returns the arguments of the grade command that runs for each upload, except for the
+// seed and the folders of the course. The arguments demand the sandbox level that the class command
+// has found. Otherwise a transient failure could make a grade command fall back to a weaker sandbox.
 func (c *classCommand) gradeArgs() []string {
 	args := []string{"grade", "--quiet", "--github=false", "--" + sandboxFlag + "=" + c.Limits.Sandbox.Level.String()}
 	c.gradeFlags.VisitAll(func(f *pflag.Flag) {
@@ -259,23 +266,31 @@ func folderArgs(c *course.Course) []string {
 	return []string{"--" + featuresFlag + "=" + c.Features, "--" + goldenFlag + "=" + c.Golden}
 }
 
-// timeout returns when a grade command counts as hung. It has limits of its own, so this is
-// only a backstop.
+// timeout returns the time after which a grade command counts as hung. The command enforces limits
+// of its own, so this timeout is only a backstop.
 func (c *classCommand) timeout(loaded *course.Course) time.Duration {
 	const (
-		runsOfARule = 4 // the first, and three to confirm a crash
-		builds      = 5 // two of the program, and the controls
-		busyMachine = 2 // the limits count the program's own time, not that on the wall
+		// runsOfARule counts the first run, and three repetitions to confirm a crash.
+		runsOfARule = 4
+
+		// builds counts two builds of the program, and the builds of the controls.
+		builds = 5
+
+		// busyMachine is a safety factor: the limits count the program's own time, and the
+		// wall-clock time can be longer.
+		busyMachine = 2
 	)
 
-	sessions := len(group.Ops) // to explain
+	// Explaining the failures takes one more session for each op.
+	sessions := len(group.Ops)
 	for _, level := range loaded.Levels {
 		sessions += runsOfARule * len(level.Rules)
 	}
 	return busyMachine * (builds*c.Limits.Build + c.Limits.Rule*time.Duration(sessions))
 }
 
-// wordsOfCourse returns what reports show of a course, although no score depends on it.
+// wordsOfCourse returns the texts of a course that appear in reports but affect no score, such as
+// titles and hints. They go into the keys of the records, so that editing them renews the reports.
 func wordsOfCourse(c *course.Course) []string {
 	words := []string{fmt.Sprint(c.Mistakes)}
 	for _, level := range c.Levels {
@@ -290,7 +305,8 @@ func wordsOfCourse(c *course.Course) []string {
 	return words
 }
 
-// startJob is start for a grade command, which a class may have given a job.
+// startJob is like start, but first applies the job that a class command has sent to this grade
+// command. job is nil if no class command has started this process.
 func (s *settings) startJob(job *class.Job, submission string) (grading.Loader, error) {
 	if job == nil {
 		return s.start(submission)

@@ -11,16 +11,18 @@ import (
 	"muster/grader/internal/text"
 )
 
-// classProgress shows how far a class is: in one line on a terminal, and otherwise with a
-// line in the log for each submission.
+// classProgress shows the progress of grading a class: as one status line on a terminal, and
+// otherwise as a line in the log for each submission.
 type classProgress struct {
 	log   io.Writer
 	line  *cli.Progress
 	began time.Time
 
-	total  int
-	done   int
-	graded int // of those that are done; the others had not changed
+	total int
+	done  int
+
+	// graded counts the done submissions that this run has graded. The others were unchanged.
+	graded int
 }
 
 func (p *classProgress) show(r class.Result) {
@@ -33,7 +35,8 @@ func (p *classProgress) show(r class.Result) {
 	}
 
 	if !p.line.IsVisible() {
-		const maxName = 40 // columns, which leaves room for the rest
+		// The name is limited to this many columns, to leave room for the rest of the line.
+		const maxName = 40
 		text.WriteLine(p.log, fmt.Sprintf("%d/%d %s: %s", p.done, p.total, text.Truncate(r.Name, maxName), verdict))
 		return
 	}

@@ -33,7 +33,8 @@ func (c *classResults) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&g.Overwrite, "overwrite", false, "also replace your own scores and EX (excused), but no locked cell")
 }
 
-// openGradebook returns nil if no gradebook was named.
+// openGradebook validates the gradebook's flags and opens the file. It returns nil if no gradebook
+// was named.
 func (c *classResults) openGradebook(roster export.Roster) (*gradebook.Book, error) {
 	if c.gradebook == (gradebook.Options{}) {
 		return nil, nil
@@ -51,8 +52,9 @@ func (c *classResults) openGradebook(roster export.Roster) (*gradebook.Book, err
 	return gradebook.Open(c.gradebook, roster)
 }
 
-// summarize writes and prints the summary of a class. A wrong or unusable submission is a
-// result like any other, but it is an error if the grader's trouble has cost a score.
+// summarize writes and prints the summary of a class. A wrong or unusable submission is a result
+// like any other. But summarize returns an error if a failure of the grader has left a submission
+// without a score.
 func (c *classResults) summarize(w io.Writer, manifest class.Manifest) error {
 	result, err := c.store.Summarize(manifest)
 	if err != nil {

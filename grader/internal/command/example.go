@@ -45,7 +45,8 @@ func runExample(_ context.Context, std cli.Streams, _ []string) error {
 
 	examples, diagnostics := scenario.ParseExamples(file, content)
 	if len(diagnostics) > 0 {
-		if diagnostics[0].Advice == scenario.StepsAdvice { // An instructor has make, but a student may not.
+		// The default advice names a make target, and a student may not have make.
+		if diagnostics[0].Advice == scenario.StepsAdvice {
 			withoutFolder := text.Invocation{Make: std.Invocation.Make, Grader: std.Invocation.Grader}
 			diagnostics[0].Advice = "see every step with an example: " + withoutFolder.Command("steps")
 		}

@@ -52,14 +52,16 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
-	if g.untrusted || g.disclose != report.Full { // Others read the output, and the seed may be secret.
+	// Others may read this output, so keep the seed, which may be secret, out of suggested commands.
+	if g.untrusted || g.disclose != report.Full {
 		isSeed := func(flag string) bool { return strings.HasPrefix(flag, "--"+seedFlag+"=") }
 		std.Invocation.Flags = slices.DeleteFunc(std.Invocation.Flags, isSeed)
 	}
 
 	r, err := g.gradeJob(ctx, std)
 
-	// A platform must not find the result of an earlier run.
+	// Write the output files even if there is no score, so that a platform does not pick up the
+	// result of an earlier run.
 	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
 		return cmp.Or(g.save(severalFoldersReport(several)), err)
 	}
@@ -106,12 +108,15 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		return nil, err
 	}
 
-	// An open page follows this grading. Nobody has asked for that, so it may fail, as in a read-only folder.
+	// Update the report page, which the student may have open in a browser. The user has not asked
+	// for the page, so errors, such as a read-only folder, are ignored.
 	if !g.untrusted && !g.quiet {
 		r.PageCommand = std.Invocation.Command("report")
 		_, _ = savePage("", r.Disclosed(g.disclose))
 	}
-	return r, errors.Join(err, g.write(std, r)) // the score is shown and saved even if something failed
+
+	// Show and save the score even if grading has also returned an error.
+	return r, errors.Join(err, g.write(std, r))
 }
 
 // chooseMode sets the mode and the tracing that the outputs need.

@@ -124,8 +124,9 @@ func checkUnsolved(ctx context.Context, s *text.Screen, c *course.Course) (err e
 	return err
 }
 
-// checkStarterKnown returns an error if the grader's copy of the starter is out of date. It
-// would take the starter in an upload for a second program of the student.
+// checkStarterKnown returns an error if the grader's built-in copy of the starter is out of date.
+// The grader would then mistake the untouched starter in an upload for a second program by the
+// student.
 func checkStarterKnown() error {
 	starter, err := submission.Read("starter")
 	if err == nil && !starter.IsUntouched() {

@@ -67,8 +67,8 @@ func inBrowser(page string) view {
 	}
 }
 
-// helpCommand grades a submission, and shows more about its first problem. Grading is
-// deterministic, so that is the problem which the student has just seen.
+// helpCommand implements hint, trace and report. It grades a submission, and shows more about the
+// first problem. Grading is deterministic, so the student has just seen the same problem.
 type helpCommand struct {
 	settings
 	write view

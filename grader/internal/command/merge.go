@@ -22,7 +22,7 @@ func defineMerge() cli.Command {
 	}
 }
 
-// mergeCommand joins the results of the parts of a class.
+// mergeCommand joins the results of the shards of a class.
 type mergeCommand struct{ classResults }
 
 func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) error {

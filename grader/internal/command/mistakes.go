@@ -24,7 +24,7 @@ func defineMistakes() cli.Command {
 	}
 }
 
-// runMistakes lists the mistakes that have a name, or explains some of them.
+// runMistakes lists the catalogue of known mistakes, or explains the mistakes with the given ids.
 func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 	if len(ids) == 0 {
 		s := text.NewScreen(cli.StyleFor(std.Out))

@@ -51,7 +51,9 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 	}
 
 	dir := path.Clean(filepath.ToSlash(cmp.Or(n.out, submission.BesideStarters(language.StarterFolder()))))
-	if n.out == "" && !submission.HasCode(dir) && submission.MarkNewest(dir) == nil { // The student comes back to it.
+	// If the language's untouched starter already exists, the student is switching back to it. Mark
+	// it as the newest starter instead of creating it.
+	if n.out == "" && !submission.HasCode(dir) && submission.MarkNewest(dir) == nil {
 		return printFirstStep(std, language, dir)
 	}
 

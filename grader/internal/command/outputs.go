@@ -19,13 +19,17 @@ func styleFor(std cli.Streams) report.Style {
 	return report.Style{Style: cli.StyleFor(std.Out), Invocation: std.Invocation}
 }
 
-// format is a kind of file that a flag can name.
+// format is an output file format. Each format has a flag that names the file to write.
 type format struct {
-	flag        string
-	about       string
-	write       func(io.Writer, *report.Report) error
-	complete    bool // --disclose does not apply
-	forPlatform bool // a program reads it, and takes the score from it
+	flag  string
+	about string
+	write func(io.Writer, *report.Report) error
+
+	// complete is true if the file always has the full report, whatever --disclose says.
+	complete bool
+
+	// forPlatform is true if a platform, such as Gradescope, reads the score from the file.
+	forPlatform bool
 }
 
 const (
@@ -44,10 +48,13 @@ var formats = []format{
 // outputs are the places that a result is written to.
 type outputs struct {
 	disclose report.Disclosure
-	files    map[string]*string // by the flag of the format; "" if it was not given
-	quiet    bool
-	github   bool
-	all      bool
+
+	// files maps the flag of each format to the path that the user has given, or to "".
+	files map[string]*string
+
+	quiet  bool
+	github bool
+	all    bool
 }
 
 func (o *outputs) addFlags(f *pflag.FlagSet) {
@@ -148,6 +155,7 @@ func appendSummary(r *report.Report) error {
 	}
 	defer f.Close()
 
-	files := os.ExpandEnv("$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA/") // of the graded commit
+	// files is the base URL for links to the files of the graded commit.
+	files := os.ExpandEnv("$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA/")
 	return report.WriteSummary(f, r, files)
 }

@@ -15,10 +15,12 @@ import (
 	"muster/grader/internal/text"
 )
 
-// This file has the defaults that spare a student all arguments: the folder and the page.
+// This file has the defaults that let a student run commands without arguments: which folder to
+// grade, and where to write the report page.
 
-// findFolder returns the submission that the user has named, or else the student's own folder. If the
-// student has to choose one first, it prints how, and the error wraps cli.ErrWrong.
+// findFolder returns the submission that the user has named, or else the student's own folder. If
+// several folders qualify, findFolder prints how to choose between them, and returns an error that
+// wraps cli.ErrWrong.
 func findFolder(std cli.Streams) (string, error) {
 	dir, err := submission.FindFolder(std.Invocation.Folder)
 	several, ok := errors.AsType[*submission.SeveralFolders](err)
@@ -29,7 +31,8 @@ func findFolder(std cli.Streams) (string, error) {
 	return "", cmp.Or(printChoice(std, severalFoldersReport(several)), errors.Join(err, cli.ErrWrong))
 }
 
-// printChoice prints a severalFoldersReport, with the commands last.
+// printChoice prints a report from severalFoldersReport: first the explanation, and then the
+// commands that choose a folder.
 func printChoice(std cli.Streams, r *report.Report) error {
 	s := text.NewScreen(cli.StyleFor(std.Out))
 	s.Wrap("", s.Bold(r.Next))
@@ -45,8 +48,9 @@ func severalFoldersReport(several *submission.SeveralFolders) *report.Report {
 	return r
 }
 
-// offerLanguages adds the choice of a language to the error of a missing runtime, if the student has
-// not begun. The handout's own starter is in Go, which many students do not have.
+// offerLanguages adds the commands that create a starter in another language to an error about a
+// missing runtime, if the student has not written any code yet. The handout's own starter is in Go,
+// which many students have not installed.
 func offerLanguages(err error, dir string, in text.Invocation) error {
 	if _, ok := errors.AsType[*student.RuntimeError](err); !ok || in.Folder != "" || submission.HasCode(dir) {
 		return err
@@ -67,9 +71,9 @@ func offerLanguages(err error, dir string, in text.Invocation) error {
 	return err
 }
 
-// ownPage returns the file of the page that follows the student's gradings. It is beside the grader in
-// the folder .bin, or else in the user's cache. The working directory would not do, since it may be
-// somebody else's submission.
+// ownPage returns the default path of the report page, which is rewritten whenever the student
+// grades. The page is beside the grader in the folder .bin, or else in the user's cache. It is not
+// in the working directory, since that may be somebody else's submission.
 func ownPage() (string, error) {
 	const name = "report.html"
 
@@ -84,8 +88,8 @@ func ownPage() (string, error) {
 	return filepath.Join(cache, "muster", name), os.MkdirAll(filepath.Join(cache, "muster"), 0o777)
 }
 
-// savePage writes a report to a page, which is ownPage if it is "", and returns the page's address. A
-// browser that shows the page loads it again.
+// savePage writes a report as HTML to the file page, or to ownPage if page is "", and returns the
+// file's URL. A browser that has the page open reloads it.
 func savePage(page string, r *report.Report) (address string, err error) {
 	if page == "" {
 		if page, err = ownPage(); err != nil {

@@ -9,16 +9,22 @@ import (
 	"muster/grader/internal/student/submission"
 )
 
-// replayFile has the last failing case. Each starter has a file beside it that replays the case.
+// replayFile is the file in the student's folder that holds the last failing case. Each starter
+// includes code that replays the case from this file.
 const replayFile = ".last-case.json"
 
 // replay is the content of replayFile.
 type replay struct {
-	Earlier  json.RawMessage `json:"earlier,omitempty"`
-	Request  json.RawMessage `json:"request"`
-	Expected string          `json:"expected"` // in words
-	Correct  replayAnswer    `json:"correct"`
-	Wrong    *replayAnswer   `json:"wrong,omitempty"` // if Correct is only one of many
+	Earlier json.RawMessage `json:"earlier,omitempty"`
+	Request json.RawMessage `json:"request"`
+
+	// Expected describes the correct answer in words.
+	Expected string `json:"expected"`
+
+	Correct replayAnswer `json:"correct"`
+
+	// Wrong is the program's answer. It is set only if Correct is one of several correct answers.
+	Wrong *replayAnswer `json:"wrong,omitempty"`
 }
 
 type replayAnswer struct {
@@ -31,11 +37,12 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 	return &replayAnswer{Subscription: a.Subscription, Assignment: a.Assignment, Error: a.Refusal}
 }
 
-// saveReplay stores the case that a report shows, if its submission is a folder with a
-// file to replay it. A folder that cannot be written to is graded all the same, so errors are
-// ignored.
+// saveReplay writes the failing case that a report shows to replayFile, if the submission is a
+// folder with the starter's code for replaying. Errors are ignored, since a read-only folder must
+// still be graded.
 func saveReplay(shown *report.Report) {
-	root, err := os.OpenRoot(shown.Submission) // a link must not lead the grader elsewhere
+	// OpenRoot keeps a symbolic link in the submission from redirecting writes out of the folder.
+	root, err := os.OpenRoot(shown.Submission)
 	if err != nil {
 		return
 	}

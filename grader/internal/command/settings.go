@@ -23,7 +23,9 @@ type settings struct {
 	grading.Settings
 	sources course.Sources
 	only    course.Selection
-	sandbox string // the level that is demanded
+
+	// sandbox is the value of --sandbox: the lowest sandbox level that is acceptable.
+	sandbox string
 
 	seedOption *pflag.Flag
 }
@@ -36,7 +38,7 @@ func (s *settings) addFlags(f *pflag.FlagSet) {
 }
 
 // addTestFlags adds the flags that choose the tests and their limits. Every command that grades has
-// them, so that it can show the same failing case as the command before.
+// these flags, so that hint, for example, can show the same failing case as grade did.
 func (s *settings) addTestFlags(f *pflag.FlagSet) {
 	f.StringVar(&s.sources.Features, featuresFlag, "",
 		"the `folder` of the course (default: features, here or beside the grader's folder .bin)")
@@ -62,7 +64,8 @@ func (s *settings) addSelectionFlags(f *pflag.FlagSet) {
 
 const scenarioFlag, tagFlag = "scenario", "tag"
 
-// hideSelection is for a command that gives a score, and calls checkWholeCourse.
+// hideSelection hides --scenario and --tag from the help of a command that always grades the whole
+// course. Such a command rejects these flags by calling checkWholeCourse.
 func hideSelection(f *pflag.FlagSet) {
 	_ = f.MarkHidden(scenarioFlag)
 	_ = f.MarkHidden(tagFlag)
@@ -76,7 +79,7 @@ func (s *settings) checkWholeCourse() error {
 		"To see why one program fails some tests, give that flag to grader grade")
 }
 
-// prepare is like start, but waits for the course.
+// prepare is like start, but waits until the course is loaded.
 func (s *settings) prepare(submission string) (*course.Course, error) {
 	load, err := s.start(submission)
 	if err != nil {
@@ -109,7 +112,8 @@ func (s *settings) start(submission string) (grading.Loader, error) {
 		return nil, err
 	}
 
-	self, _ := os.Executable() // it knows every answer
+	// Hide the grader's executable too, since it can compute every correct answer.
+	self, _ := os.Executable()
 	s.Limits.Sandbox.Hide(append(s.sources.Paths(), self)...)
 	return load, nil
 }

@@ -96,8 +96,8 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	return cli.ErrWrong
 }
 
-// read returns the program to pack. It is never the one that was packed before. A program that is
-// refused only for its run script is returned together with the error.
+// read returns the program to pack. It refuses the zip file of an earlier submit, and an untouched
+// starter. A program that is refused only for its run script is returned together with the error.
 func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	work, err := submission.Read(dir)
 	switch {

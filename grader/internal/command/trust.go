@@ -26,7 +26,7 @@ func (t *trust) addFlags(f *pflag.FlagSet) {
 		"grade untrusted work even in the portable sandbox, which stops no attack")
 }
 
-// args returns the flags with which a grade command has the same trust.
+// args returns the flags that pass these settings on to a grade command.
 func (t trust) args() []string {
 	return []string{
 		"--" + untrustedFlag,
@@ -35,14 +35,19 @@ func (t trust) args() []string {
 	}
 }
 
-// secure prepares limits for untrusted work, and returns an error if their sandbox is too weak.
+// secure adjusts limits for running untrusted work. It returns an error if limits.Sandbox is too
+// weak for that.
 func (t trust) secure(limits *student.Limits) error {
 	const readMore = "grader/internal/student/sandbox/README.md says what each level needs"
 
-	limits.RuntimeDir = string(filepath.Separator) // No submission has a file in the root.
+	// Version managers choose the runtime by files in RuntimeDir, such as .python-version. Use the
+	// root folder, where no submission has a file.
+	limits.RuntimeDir = string(filepath.Separator)
 
 	box := limits.Sandbox
-	cache := student.GoCache(*limits) // it has the solution, and other students' programs
+
+	// Go's build cache holds the compiled solution, and other students' programs.
+	cache := student.GoCache(*limits)
 	box.Hide(cache)
 
 	if t.allowsScripts && box.Level != sandbox.Full {

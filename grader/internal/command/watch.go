@@ -48,8 +48,8 @@ func (w *watchCommand) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&w.all, "all", false, allUsage)
 }
 
-// run grades the newest files until ctx ends. If they change while they are graded, that
-// run is stopped.
+// run grades the submission whenever its files change, until ctx ends or the student quits. A change
+// during a grading cancels that grading and starts a new one.
 func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	named := std.Invocation.Folder
 	course, err := w.prepare(named)
@@ -91,7 +91,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 }
 
 // gradeAndShow grades the submission, and prints the report. Then it traces the program and writes
-// the page, so the page always has the listing, even if the terminal shows none.
+// the page, so the page includes the trace even if the terminal does not show it.
 func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error) {
 	dir, err := submission.FindFolder(w.std.Invocation.Folder)
 	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
@@ -137,13 +137,15 @@ func (w *watchCommand) style() report.Style {
 }
 
 func (w *watchCommand) clear() {
-	const clearScreen = "\x1b[H\x1b[2J\x1b[3J" // also the lines that were scrolled away
+	// clearScreen erases the screen and the scrollback buffer.
+	const clearScreen = "\x1b[H\x1b[2J\x1b[3J"
 	if cli.CanErase(w.std.Out) {
 		fmt.Fprint(w.std.Out, clearScreen)
 	}
 }
 
-// offerHelp shows views of a report, which may be nil, until ctx ends or the student quits.
+// offerHelp waits for keys and shows the chosen views of r, such as the hint, until ctx ends or the
+// student quits. r may be nil.
 func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *report.Report) (quit bool) {
 	views := map[byte]view{
 		'h': report.WriteHint,
@@ -154,7 +156,8 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 
 	for ctx.Err() == nil {
 		end, later := "\n", ""
-		if cli.CanErase(w.std.Out) { // a newline would scroll a full screen
+		// On a terminal, delay the newline until after the wait, since it would scroll a full screen.
+		if cli.CanErase(w.std.Out) {
 			end, later = later, end
 		}
 		fmt.Fprint(w.std.Out, "Watching. Save a file, or press: h hint, t trace, r report, b browser, q quit", end)
@@ -165,7 +168,8 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 			return true
 		}
 		if write := views[key]; write != nil && r != nil {
-			if key != 'b' { // The address of the page is added to the report.
+			// For the browser, keep the report on the screen, and print the page's address below it.
+			if key != 'b' {
 				w.clear()
 			}
 			show := func() error { return write(w.std.Out, r, w.style()) }

@@ -16,12 +16,14 @@ import (
 // control detects a machine that is broken now, such as one with a full disk. The repetitions
 // detect a machine that was broken for a moment, such as one that killed a process to free memory.
 //
-// repeat runs the failed step again, and keeps the new result for the caller. confirm returns nil
-// as soon as a repetition succeeds, or when the failure is confirmed. If it returns an error, there
-// must be no score.
+// repeat runs the failed step again, and keeps the new result for the caller. exceedsLimit says that
+// the failure was an exceeded time or memory limit. confirm returns nil as soon as a repetition
+// succeeds, or when the failure is confirmed. If confirm returns an error, the caller must not give
+// a score.
 func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool, err error)) error {
-	// A machine that kills a process now and then may well do it twice. But it does not make a
-	// program exceed a limit on its own time or memory twice, and repeating that is slow.
+	// A machine that kills a process now and then may well do so twice, so a crash is repeated three
+	// times. An exceeded time or memory limit is repeated only once: the machine is unlikely to
+	// cause it twice, and each repetition is slow.
 	repetitions := 3
 	if exceedsLimit {
 		repetitions = 1
@@ -38,8 +40,9 @@ func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool
 	return control()
 }
 
-// build builds a submission and starts it once. For a final score, it confirms a *student.Broken
-// before returning it. In both modes, any other error goes through assignBlame.
+// build builds a submission and starts the program once. For a final score, it confirms a failed
+// build or start (a *student.Broken) before returning that error. In both modes, any other error
+// except a missing runtime goes through assignBlame.
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
 	program, buildErr := buildAndStart(ctx, source, a.Limits)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
@@ -60,9 +63,10 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 	return program, buildErr
 }
 
-// assignBlame decides who is at fault for an error that has kept the grader from building at all. If
-// the error is confirmed, its cause is in the upload, such as a folder that is called assign.py, and
-// the result is a *student.NoProgram. Otherwise it returns the error.
+// assignBlame decides who is at fault for cause, an error that has kept the grader from building at
+// all. If the error recurs while the control works, the upload is at fault (it may have a folder
+// that is called assign.py), and the result is a *student.NoProgram. Otherwise assignBlame returns
+// cause.
 func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission, cause error) error {
 	const maxColumns = 200
 
@@ -84,7 +88,8 @@ func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission
 		"and hand in only the program", source.Dir, text.Truncate(cause.Error(), maxColumns))
 }
 
-// buildControl returns a control for confirm that builds the starter anew each time.
+// buildControl returns a control function for confirm. Each call builds the starter anew and sends
+// it one request.
 func (a *attempt) buildControl(ctx context.Context, source *submission.Submission) func() error {
 	return func() error {
 		c, err := student.NewControl(ctx, source, a.Limits)
@@ -108,14 +113,15 @@ func buildAndStart(ctx context.Context, s *submission.Submission, limits student
 	return program, nil
 }
 
-// control is a *student.Control, or a fake one in tests.
+// control is a program that is known to work: a *student.Control, or a fake in tests.
 type control interface {
 	Run(context.Context, group.Request) error
 	Close()
 }
 
-// confirmRules confirms each doubtful answer that costs points, in the visible or the hidden rules.
-// It runs one rule at a time, which puts less load on the machine than the first run did.
+// confirmRules repeats each rule in the given set that has lost points through a failure that the
+// machine could have caused; see confirm. It runs one rule at a time, which puts less load on the
+// machine than the first run did.
 func (a *attempt) confirmRules(ctx context.Context, levels []*levelResult, rules ruleSet) error {
 	var c control
 	for _, level := range levels {

@@ -14,15 +14,22 @@ import (
 
 // Coverage says which scenarios catch which mistakes.
 type Coverage struct {
-	Scenarios []CoveredBy         `json:"scenarios"`
-	Uncaught  []string            `json:"uncaught"` // variants of mistakes that no scenario catches
-	Idle      []string            `json:"idle"`     // scenarios that catch nothing
-	Untrue    []string            `json:"untrue"`   // scenarios with a @mistake tag that is not true
-	By        map[string][]string `json:"by"`       // for each mistake, the scenarios that catch it
+	Scenarios []CoveredBy `json:"scenarios"`
 
-	// Leftover has the mistakes that no scenario is tagged with, as happens when the file of their
-	// rule is deleted. For each it lists the files of the rules in which the mistake still costs
-	// points.
+	// Uncaught lists the variants of mistakes that no scenario catches.
+	Uncaught []string `json:"uncaught"`
+
+	// Idle lists, as file:line, the scenarios that catch no mistake. It omits bonus rules.
+	Idle []string `json:"idle"`
+
+	// Untrue has a message for each @mistake tag whose scenario does not catch that mistake.
+	Untrue []string `json:"untrue"`
+
+	// By maps the id of each mistake to the names of the scenarios that catch it.
+	By map[string][]string `json:"by"`
+
+	// Leftover maps each untagged mistake to the feature files in which it still costs points.
+	// Deleting a feature file can leave such mistakes.
 	Leftover map[string][]string `json:"leftover"`
 }
 
@@ -72,7 +79,7 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 	return coverage, nil
 }
 
-// addLeftover lists the rules with points that a program with a mistake fails.
+// addLeftover records in Leftover the feature files in which the mistake m costs points.
 func (cov *Coverage) addLeftover(ctx context.Context, c *course.Course, m mistake.Mistake) error {
 	for _, level := range c.Levels {
 		for _, rule := range level.Rules {
@@ -81,7 +88,8 @@ func (cov *Coverage) addLeftover(ctx context.Context, c *course.Course, m mistak
 					break
 				}
 
-				result, err := runRule(ctx, rule, reference.Leader{Knobs: knobs}, 0, Final) // its answers take no time
+				// The time limit can be 0, since the reference's answers report no elapsed time.
+				result, err := runRule(ctx, rule, reference.Leader{Knobs: knobs}, 0, Final)
 				if err != nil {
 					return err
 				}
@@ -107,7 +115,8 @@ func (cov *Coverage) add(c *course.Course, rule *course.Rule, s *course.Test) {
 		cov.By[m.ID] = append(cov.By[m.ID], s.Name)
 	}
 	for _, id := range s.Mistakes() {
-		if _, isOwn := c.Mistakes[id]; isOwn { // the instructor's own: the tag cannot be verified
+		// The grader cannot simulate a mistake that the instructor has defined, so it trusts the tag.
+		if _, isOwn := c.Mistakes[id]; isOwn {
 			caught = append(caught, id)
 			cov.By[id] = append(cov.By[id], s.Name)
 		}

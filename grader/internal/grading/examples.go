@@ -35,11 +35,12 @@ func exampleTests(examples scenario.Feature) []*course.Test {
 	return tests
 }
 
-// expectsWrongAnswer reports whether a correct program fails an example.
+// expectsWrongAnswer reports whether a student's example is itself wrong, so that even a correct
+// program fails it.
 func expectsWrongAnswer(example *course.Test) bool { return example.Catches(reference.Knobs{}) }
 
-// ReviewExamples compares what a student's examples expect with the correct answers, and
-// finds out which mistakes of the course they catch.
+// ReviewExamples compares what a student's examples expect with the correct answers, and finds out
+// which of the known mistakes the examples would catch.
 func ReviewExamples(c *course.Course, examples scenario.Feature) *report.Examples {
 	review := &report.Examples{File: examples.File}
 	known := costlyMistakes(c)
@@ -102,7 +103,8 @@ func costlyMistakes(c *course.Course) []mistake.Mistake {
 	return slices.Concat(aboutGroups, aboutBytes, rare)
 }
 
-// isCaught reports whether a leader with these knobs fails a published request that counts.
+// isCaught reports whether the reference with these knobs fails a published request of a rule that
+// counts for the score.
 func isCaught(c *course.Course, knobs reference.Knobs) bool {
 	for rule, test := range c.Tests() {
 		if rule.Counts && test.Catches(knobs) {
@@ -112,7 +114,7 @@ func isCaught(c *course.Course, knobs reference.Knobs) bool {
 	return false
 }
 
-// missedBy returns the mistakes with which a program passes all of the examples.
+// missedBy returns the mistakes that none of the examples catches.
 func missedBy(mistakes []mistake.Mistake, examples ...*course.Test) []mistake.Mistake {
 	var missed []mistake.Mistake
 	for _, m := range mistakes {
@@ -163,6 +165,6 @@ func notRun(example *course.Test, reason string) report.TestResult {
 
 func (t *testResult) exampleTest() report.TestResult {
 	test := t.reportTest()
-	test.Bonus = true // it does not count
+	test.Bonus = true // The student's own examples do not count for the score.
 	return test
 }

@@ -27,17 +27,19 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A Mode says what a grading is for. Both modes have the same tests and limits, and differ only in
-// what follows a failure.
+// A Mode says whether a submission is graded for practice or for a final score. Both modes have the
+// same tests and limits, and differ only in what follows a failure.
 type Mode int
 
 const (
-	// Practice is for a student who is waiting. No failure of the program is confirmed, a timeout
-	// ends its level, and a rule that has already failed does not wait for slow answers.
+	// Practice is for a student who is waiting for the result. Failures of the program are not
+	// repeated to confirm them, a timeout ends its level, and a rule that has already failed does
+	// not wait for slow answers.
 	Practice Mode = iota
 
-	// Final is for a score that somebody relies on. Every rule runs, a failed build, a crash or a
-	// timeout has to be confirmed, and a part that is not written is a thing to fix.
+	// Final is for a score that somebody relies on. Every rule runs. A failed build, a crash or a
+	// timeout counts only if it happens again. A function that is not written yet is reported as a
+	// problem to fix.
 	Final
 )
 
@@ -47,7 +49,7 @@ type Settings struct {
 	Limits  student.Limits
 	Tracing explain.Tracing
 
-	// SourceOnly refuses to grade a submission that has a run script.
+	// SourceOnly makes Grade refuse a submission that has a run script.
 	SourceOnly bool
 
 	// Progress is called at the start of each phase, with a text such as "building starter". It may
@@ -81,8 +83,8 @@ type Loader = func() (*course.Course, error)
 // Loaded returns the Loader of a course that is already loaded.
 func Loaded(c *course.Course) Loader { return func() (*course.Course, error) { return c, nil } }
 
-// Grade builds the submission at path and grades it. If a phase fails that the score does not
-// depend on, such as the explanation, Grade returns both the Report and the error.
+// Grade builds the submission at path and grades it. If the failure of a phase does not affect the
+// score, as when the explanation fails, Grade returns both the Report and the error.
 func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.Report, error) {
 	a := &attempt{Settings: s, path: path}
 
@@ -118,8 +120,9 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 	return a.build(ctx, source)
 }
 
-// AddTrace traces the first problem of a report that Grade has returned, unless it has a trace or
-// no case. It builds the program again, so a verdict can be shown before the trace is known.
+// AddTrace adds an execution trace to the first problem of a report that Grade has returned. It does
+// nothing if that problem already has a trace or has no failing case. AddTrace builds the program
+// again, so that the caller can show the verdict first and wait for the trace afterwards.
 func AddTrace(ctx context.Context, r *report.Report, limits student.Limits) error {
 	if !r.Traceable || len(r.Problems) == 0 || r.Problems[0].Case == nil || r.Problems[0].Trace != nil {
 		return nil
@@ -136,8 +139,8 @@ func AddTrace(ctx context.Context, r *report.Report, limits student.Limits) erro
 	return ctx.Err()
 }
 
-// GradeLeader grades a leader that needs no build, such as the reference with a mistake, in the mode
-// Practice. The leader must be safe for concurrent use.
+// GradeLeader grades a leader that needs no build, such as the reference with a mistake, in Practice
+// mode. The leader must be safe for concurrent use.
 func GradeLeader(ctx context.Context, name string, l group.Leader, c *course.Course) (*report.Report, error) {
 	return newInProcess(name, l, c).grade(ctx)
 }
@@ -151,13 +154,19 @@ func newInProcess(name string, l group.Leader, c *course.Course) *attempt {
 // An attempt is the grading of one submission. It holds what the phases share.
 type attempt struct {
 	Settings
-	path       string
-	course     *course.Course
-	target     explain.Target // zero until the program is built
+	path   string
+	course *course.Course
+
+	// target is the program under test. It is zero until the program is built.
+	target explain.Target
+
 	newControl func() (control, error)
-	work       *report.Work // nil until a program is found
-	source     string       // see report.Report.Source
-	folder     string       // see report.Report.Folder
+
+	// work, source and folder are copied into the Report fields of the same names. They are zero
+	// until a program is found.
+	work   *report.Work
+	source string
+	folder string
 }
 
 // grade runs the levels that count and, if they pass, the optional levels. Hidden rules come last,
@@ -184,7 +193,9 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	if score(results).Verdict == report.Pass {
 		optionalErr = errors.Join(optionalErr, a.runOptional(ctx, optional, hiddenRules))
 	} else if passesVisibleRules(counted) {
-		h.problems = nil // they are about optional levels, but a hidden rule still costs points
+		// Drop the problems: they are about optional levels, and would distract from the hidden rule
+		// that still costs points.
+		h.problems = nil
 	}
 
 	if ctx.Err() != nil {

@@ -19,10 +19,12 @@ import (
 type help struct {
 	problems []explain.Problem
 	examples []report.TestResult
-	cases    drawings // only in a run of selected tests, which has no problems
+
+	// cases is set instead of problems when the user has selected only some of the tests.
+	cases drawings
 }
 
-// drawings has the counterexample of each test that failed.
+// drawings maps each failed test to its counterexample, laid out for display.
 type drawings map[*testResult]*explain.Drawing
 
 // explain finds out what the student should do next, from the visible rules.
@@ -60,9 +62,9 @@ func visible(levels []*levelResult) iter.Seq2[*ruleResult, *levelResult] {
 	}
 }
 
-// failingParts returns a part for each op that fails a visible rule. As long as points are missing,
-// it considers the rules that count. With all points, it considers the required rules of the first
-// level that is begun and not done.
+// failingParts returns an explain.Part (the student's code for one op) for each op that fails a
+// visible rule. While a visible rule costs points, only the rules that count are considered. After
+// that, failingParts considers the non-bonus rules of the first level that is begun and not done.
 func (a *attempt) failingParts(results []*levelResult) []explain.Part {
 	if !passesVisibleRules(results) {
 		return a.partsOf(results, (*ruleResult).counts)
@@ -129,7 +131,8 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 	return part
 }
 
-// cases returns all answers of a rule to one op, and the answers that failed a test.
+// cases returns all of the rule's answers to requests of one op, and separately the answers that
+// failed a test.
 func (r *ruleResult) cases(op group.Op) (all, failed counterexample.Cases) {
 	for _, test := range r.tests {
 		if test.Op != op {
@@ -148,7 +151,8 @@ func (r *ruleResult) cases(op group.Op) (all, failed counterexample.Cases) {
 	return all, failed
 }
 
-// ruleTest returns a function that reports whether another leader passes a rule.
+// ruleTest returns a function that runs the rule against a given leader, and reports whether that
+// leader passes.
 func (a *attempt) ruleTest(rule *course.Rule) func(context.Context, group.Leader) bool {
 	return func(ctx context.Context, other group.Leader) bool {
 		result, err := runRule(ctx, rule, other, a.Limits.Rule, Final)
@@ -173,9 +177,12 @@ func (r *ruleResult) unsent(op group.Op) iter.Seq[group.Request] {
 	}
 }
 
-// drawFailures returns the first wrong answer of each visible test, without shrinking it.
+// drawFailures returns a drawing of the first wrong answer of each visible test. The requests are
+// not shrunk.
 func (a *attempt) drawFailures(ctx context.Context, results []*levelResult) drawings {
-	const maxPrinted = 3 // finding out what a program prints takes a new process each time
+	// Only the first few cases show what the program printed, since capturing that output takes a
+	// new process each time.
+	const maxPrinted = 3
 
 	cases := drawings{}
 	for rule := range visible(results) {

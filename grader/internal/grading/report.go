@@ -37,7 +37,7 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 	return r
 }
 
-// newReport returns a report that says what was graded, and how.
+// newReport returns a report without results, which only says what was graded and how.
 func (a *attempt) newReport() *report.Report {
 	r := report.New(a.path)
 	r.Course = a.course.Sum
@@ -56,7 +56,8 @@ func (a *attempt) newReport() *report.Report {
 	return r
 }
 
-// describeWork returns what an instructor wants to know of a submission besides its score.
+// describeWork returns the facts about a submission that an instructor needs besides its score, such
+// as its language, size and fingerprint.
 func describeWork(s *submission.Submission) *report.Work {
 	own := s.OwnFiles()
 	work := &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
@@ -69,8 +70,9 @@ func describeWork(s *submission.Submission) *report.Work {
 	return work
 }
 
-// reportError returns the result of a grading that err has ended. If the error is the student's, as
-// with no program or a failed build, the result is a report. Any other error is passed on.
+// reportError handles an error that has ended the grading early. If the student is at fault, as with
+// a missing program or a failed build, reportError turns the error into a report. Any other error is
+// passed on.
 func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, error) {
 	if ctx.Err() != nil {
 		return nil, ErrInterrupted
@@ -110,8 +112,8 @@ func (l *levelResult) reportTests(h help) []report.TestResult {
 	return all
 }
 
-// reportTests returns the result of each test. A hidden rule has one result for all its tests, as
-// in its score.
+// reportTests returns the result of each test. A hidden rule gets a single result for all its tests,
+// so that it leaks nothing; see ruleResult.score.
 func (r *ruleResult) reportTests(h help) []report.TestResult {
 	if r.Hidden {
 		test := report.TestResult{Kind: course.Scenario, Name: "all tests", Tags: []string{}, Status: report.Failed}
@@ -166,7 +168,8 @@ func countRandomRequests(results []*levelResult) int {
 	return n
 }
 
-// nextStep says what to do next, and what to read for it. It quotes no output of the program.
+// nextStep returns a text that tells the student what to do next, and a link to the lesson to read.
+// The text quotes no output of the program.
 func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 	failed := text.Count(r.Total-r.Passed, "test") + " did not pass."
 	switch {
@@ -180,7 +183,7 @@ func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 		return a.beyondTheScore(r.Levels)
 	}
 
-	// Without a problem, there is no wrong answer that may be shown.
+	// There are failures but no problems to show, so the failed rules are hidden ones.
 	const onlyHidden = " Only your instructor has these scenarios. "
 	for _, test := range r.Failures() {
 		if test.Message != "" {
@@ -190,8 +193,9 @@ func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 	return failed + onlyHidden + "Which rule of the exercise have you not tested?", explain.Exercise
 }
 
-// beyondTheScore suggests the first strategy that is not written, or else the first bonus. A final
-// result suggests nothing, since neither is worth a point.
+// beyondTheScore is nextStep for a program with all points. It suggests the first strategy that is
+// not written, or else the first bonus rule that does not pass. In Final mode it suggests nothing,
+// since neither is worth a point.
 func (a *attempt) beyondTheScore(levels []report.Level) (next, lesson string) {
 	const correct = "Your program is correct: it passes every test that counts."
 	if a.Mode == Final {

@@ -13,37 +13,56 @@ import (
 // have rules, and rules have tests.
 type levelResult struct {
 	*course.Level
-	rules   []*ruleResult
-	ignored bool // the level is about a strategy that the program does not know
+	rules []*ruleResult
 
-	// stoppedAt is the name of the rule whose timeout has ended the level, or ""; see Practice.
+	// ignored is true if the level is about a strategy that the program does not implement.
+	ignored bool
+
+	// stoppedAt is the name of the rule whose timeout has ended the level, or "". Only Practice mode
+	// ends a level early.
 	stoppedAt string
 }
 
 type ruleResult struct {
 	*course.Rule
 	tests []*testResult
-	kept  int // bytes in the long answers of its tests; see keep
 
-	// cutShort says that the rule had failed, and did not wait for a slow answer; see runRule.
+	// kept is the total size in bytes of the rule's long answers, which keep limits.
+	kept int
+
+	// cutShort is true if the rule had already failed, and so runRule stopped waiting for a slow answer.
 	cutShort bool
 }
 
 type testResult struct {
 	*course.Test
-	status  string     // report.Passed and so on
-	reasons []string   // why it did not pass
-	failsAt text.Place // see report.TestResult.FailsAt
-	sent    int        // how many of its requests were sent
-	answers []answer   // in order; keep may drop a correct one, but never the failing one
+
+	// status is report.Passed, report.Failed, report.Unanswered or report.NotRun.
+	status string
+
+	// reasons explains why the test did not pass.
+	reasons []string
+
+	// failsAt is the line of the student's code that crashed or raised an error, if known.
+	failsAt text.Place
+
+	// sent counts the requests of the test that were sent.
+	sent int
+
+	// answers are in the order of their requests. To save memory, keep may drop a correct answer,
+	// but never the failing answer.
+	answers []answer
 }
 
 // An answer is the program's answer together with its request and the verdict.
 type answer struct {
 	group.Answer
-	request   group.Request
-	published bool // students can read the request, in a scenario or a fixture
-	failed    bool
+	request group.Request
+
+	// published is true if students can read the request in a scenario or a fixture.
+	published bool
+
+	failed bool
 }
 
 // newResults returns the results of a course of which nothing has run yet.
@@ -76,7 +95,7 @@ func (t *testResult) passed() bool { return t.status == report.Passed }
 // failed reports whether the test has run and did not pass.
 func (t *testResult) failed() bool { return !t.passed() && t.status != report.NotRun }
 
-// lastAnswer returns the answer at which a failed test has ended.
+// lastAnswer returns the test's last answer. In a failed test, that is the failing answer.
 func (t *testResult) lastAnswer() *answer { return &t.answers[len(t.answers)-1] }
 
 func (r *ruleResult) counts() bool { return r.Counts }
@@ -98,8 +117,8 @@ func (r *ruleResult) countPassed() int {
 }
 
 // doubtful returns the last failing answer of a rule, if the machine could have caused all its
-// failures, and otherwise nil. The machine can cause a crash, a timeout, and also an error: a
-// program that cannot write its log may well answer with one.
+// failures, and otherwise nil. The machine can cause a crash, a timeout, and also an error response:
+// a program that cannot write its log may well answer with an error.
 func (r *ruleResult) doubtful() *answer {
 	var found *answer
 	for _, test := range r.tests {
@@ -109,7 +128,7 @@ func (r *ruleResult) doubtful() *answer {
 
 		last := test.lastAnswer()
 		if !last.IsLost() && (last.Refusal == "" || isPlaceholder(last.Answer)) {
-			return nil // the rule fails whatever the machine does
+			return nil // This failure is certainly the program's own.
 		}
 		found = last
 	}
@@ -125,7 +144,8 @@ func (r *ruleResult) timedOut() bool {
 
 // record judges the answer to the next request of a test, and updates the test's status.
 func (r *ruleResult) record(test *testResult, request course.Request, got group.Answer) {
-	const maxReasons = 20 // an answer can be wrong in thousands of partitions
+	// The reasons are limited, since an answer can be wrong in thousands of partitions.
+	const maxReasons = 20
 
 	reasons := request.Judge(got)
 	if len(reasons) > maxReasons {
@@ -145,7 +165,8 @@ func (r *ruleResult) record(test *testResult, request course.Request, got group.
 // keep stores an answer for the explanation. A program can fill its answers with any amount of
 // junk, so the long answers of a rule share a memory limit.
 func (r *ruleResult) keep(test *testResult, a answer) {
-	const longAnswer, maxKept = 4 << 10, 32 << 20 // bytes; several times what correct answers take
+	// The sizes are in bytes. maxKept is several times what correct answers take.
+	const longAnswer, maxKept = 4 << 10, 32 << 20
 
 	if size := sizeOf(a.Answer); size > longAnswer {
 		r.kept += size
@@ -169,7 +190,7 @@ func statusOf(got group.Answer, reasons []string) string {
 	return report.Failed
 }
 
-// sizeOf returns about how many bytes of memory the result in an answer takes.
+// sizeOf estimates how many bytes of memory an answer's subscription or assignment takes.
 func sizeOf(a group.Answer) int {
 	const entrySize, nameSize, partitionSize = 100, 16, 4
 

@@ -21,8 +21,9 @@ import (
 // its first wrong answer. A crash or a timeout ends the whole rule, and the remaining tests are not
 // run. limit is the time for all answers together.
 //
-// In the mode Practice, the tests after a wrong answer only help to explain it, since the points
-// are lost. So they share a short timeout, and those that it does not cover count as not run.
+// In Practice mode, the tests after a wrong answer only help to explain that answer, since the
+// rule's points are already lost. So these tests share one short timeout, and any that are left when
+// it expires count as not run.
 func runRule(
 	ctx context.Context, rule *course.Rule, leader group.Leader, limit time.Duration, mode Mode,
 ) (*ruleResult, error) {
@@ -53,7 +54,8 @@ func runRule(
 			}
 		}
 
-		// This happens at most once, since the hurried leader has another type.
+		// After the first failure, switch to the short timeout. The switch happens at most once,
+		// since Hurried does not return a *student.Leader.
 		if program, ok := leader.(*student.Leader); ok && mode == Practice && test.failed() {
 			leader = program.Hurried()
 		}
@@ -79,13 +81,14 @@ func (s ruleSet) has(r *course.Rule) bool { return r.Hidden == (s == hiddenRules
 // runLevel runs the visible or the hidden rules of a level, and stores their results in level.
 //
 // Starting a program can take longer than a whole rule, so the rules of a level share one process.
-// The leader starts another only after a crash or a timeout. A wrong answer stands, even if its
-// cause is something that the program has kept from an earlier rule.
+// The leader starts a new process only after a crash or a timeout. A wrong answer is never retried,
+// even if its cause is state that the program has kept from an earlier rule.
 func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSet) error {
 	leader := a.target.Start(a.Limits)
 	defer leader.Close()
 
-	// A program that ignores the strategy answers by range, and has not begun the level.
+	// A program that ignores the requested strategy answers with a range assignment. Such a program
+	// has not begun the level.
 	if level.Op().IsStrategy() && rules == visibleRules && !Implements(ctx, leader, level.Op()) {
 		level.ignored = true
 		if !level.Counts() {
@@ -111,9 +114,9 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 	return nil
 }
 
-// stopsAt reports whether the result of a rule ends its level; see Practice. A timeout
-// in a hidden rule does not, because it could not be shown. Nor does a timeout in a bonus rule of a
-// level that counts, because the rules with points must still run.
+// stopsAt reports whether the result of a rule ends its level, as a timeout does in Practice mode.
+// There are two exceptions. A timeout in a hidden rule could not be shown to the student. After a
+// timeout in a bonus rule of a level that counts, the rules with points must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
 	return a.Mode == Practice && isShown && result.timedOut()

@@ -10,8 +10,8 @@ import (
 	"muster/grader/internal/report"
 )
 
-// score turns results into a score. It is a pure function, and the only one that knows about
-// points, or about pass and fail.
+// score turns results into a score. It is a pure function, and the only place that awards points and
+// decides between pass and fail.
 //
 // A rule earns its points if all its tests pass, and none otherwise. A program passes if it
 // passes every rule that counts.
@@ -78,7 +78,8 @@ func sum(a, b report.Score) report.Score {
 	}
 }
 
-// shownName returns what students may know of the name and the file of rule i.
+// shownName returns the name and the file of rule i as students see them. A hidden rule gets a
+// generic name and no file.
 func (l *levelResult) shownName(i int) (name, file string) {
 	if rule := l.rules[i]; !rule.Hidden {
 		return rule.Name, rule.File
@@ -90,7 +91,7 @@ func (l *levelResult) shownName(i int) (name, file string) {
 // leader must be safe for concurrent use.
 func Score(ctx context.Context, l group.Leader, c *course.Course) (report.Scorecard, error) {
 	a := newInProcess("", l, c)
-	a.Mode = Final // so that a timeout does not end its level
+	a.Mode = Final // In Practice mode, a timeout would end its level.
 	results := newResults(c)
 	counted, _ := splitLevels(results)
 

@@ -16,7 +16,8 @@ func newTarget(built *student.Program, limits student.Limits) explain.Target {
 	return explain.Target{Start: start, Limits: limits, Built: built}
 }
 
-// inProcess is a leader without a process. It is its own session.
+// inProcess wraps a leader that runs inside the grader, such as the reference. There is no process
+// to start or to close, so the value serves as its own explain.Session.
 type inProcess struct{ group.Leader }
 
 func (p inProcess) start(student.Limits) explain.Session { return p }
@@ -27,7 +28,9 @@ func (a *attempt) task(op group.Op) string {
 	if built := a.target.Built; built != nil {
 		if function, file := built.Language.Function(op); function != "" {
 			place := text.Place{File: file}
-			if a.Mode == Practice { // Editors make a link of the path. A final result is read on another machine.
+			// In practice, give the placeholder's path and line, which editors turn into a link. A
+			// final result is read on another machine, so it names only the file.
+			if a.Mode == Practice {
 				place = cmp.Or(built.Placeholder(op), place)
 			}
 			return fmt.Sprintf("write %s in %v", function, place)

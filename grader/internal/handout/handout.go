@@ -20,28 +20,38 @@ import (
 // ownFiles is the folder of the files that only a handout has.
 const ownFiles = "grader/deploy/handout"
 
-// settingsFile tells the handout's Makefile where the archives are, and their build. It also marks a folder
-// as a handout, in which files may be replaced.
+// settingsFile tells the handout's Makefile where the archives are, and their Programs.Build
+// checksum. Its presence also marks a folder as a handout, in which files may be replaced.
 const settingsFile = "programs.mk"
 
-// starterTypes are the files of the starter that are handed out. A backup such as
-// assign.go.bak may hold the instructor's solution.
+// starterTypes are the extensions of the starter's files that are handed out. Other files are left
+// out, since a backup such as assign.go.bak may hold the instructor's solution.
 var starterTypes = []string{".go", ".md", ".feature", ".png", ".jpg", ".svg", ".pdf"}
 
 var (
-	plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`) // means nothing else to make or a shell
-	goLine   = regexp.MustCompile(`(?m)^go \S+`)
+	// plainURL matches a URL without characters that are special to make or to a shell.
+	plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`)
+
+	goLine = regexp.MustCompile(`(?m)^go \S+`)
 )
 
 // Handout is a handout to create or to update.
 type Handout struct {
-	Source  string   // the root of Muster
-	Dir     string   // the students' repository
-	URL     string   // of the folder in which the archives are published, or ""
-	Systems []string // some of AllSystems
+	// Source is the root folder of Muster's source.
+	Source string
+
+	// Dir is the folder of the students' repository.
+	Dir string
+
+	// URL is the address of the folder in which the archives are published. If it is "", the
+	// archives are put into the repository.
+	URL string
+
+	// Systems is the subset of AllSystems to build the programs for.
+	Systems []string
 }
 
-// Check returns an error if a field is invalid, or if Dir holds something else than a handout.
+// Check returns an error if a field is invalid, or if Dir holds something other than a handout.
 func (h Handout) Check() error {
 	if _, err := os.Stat(filepath.Join(h.Source, ownFiles)); err != nil {
 		return errors.New("a handout is made from Muster's source: run this in its root folder")
@@ -61,7 +71,8 @@ func (h Handout) Check() error {
 	if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err == nil {
 		return nil
 	}
-	entries, _ := os.ReadDir(h.Dir) // if it is not just missing, writing fails too
+	// The error can be ignored: Dir may not exist yet, and any other trouble makes writing fail later.
+	entries, _ := os.ReadDir(h.Dir)
 	for _, entry := range entries {
 		if entry.Name() != ".git" {
 			return fmt.Errorf("%s is no handout, and has %s in it: name a new or empty folder", h.Dir, entry.Name())
@@ -81,7 +92,8 @@ func (h Handout) WriteRepository(c *course.Course, programs Programs) error {
 	if err := h.addPrograms(files, programs); err != nil {
 		return err
 	}
-	if err := writeFile(h.Dir, settingsFile, files[settingsFile]); err != nil { // A half-written handout is marked too.
+	// Write the settings file first, so that Check recognises even a half-written handout.
+	if err := writeFile(h.Dir, settingsFile, files[settingsFile]); err != nil {
 		return err
 	}
 
@@ -120,7 +132,7 @@ func (h Handout) setting(name string) string {
 	return ""
 }
 
-// readFiles returns the content of the students' files by their names.
+// readFiles returns the contents of the handout's files, keyed by their paths in the handout.
 func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	source := os.DirFS(h.Source)
 	origins := map[string]string{"LICENSE": "LICENSE", "go.mod": "go.mod", "lab.md": "grader/lab/README.md"}
@@ -154,8 +166,8 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	return files, nil
 }
 
-// publicFiles returns the files that the rules need which are not hidden. Copying the folders
-// without the hidden ones would give away their backups, and the instructor's notes.
+// publicFiles returns the files that the visible rules need. Copying whole folders and omitting only
+// the hidden rules would give away backups of those rules, and the instructor's notes.
 func publicFiles(c *course.Course) []string {
 	var names []string
 	for _, level := range c.Levels {

@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// AllSystems are those that the programs can be built for, as GOOS-GOARCH.
+// AllSystems lists the systems that the grader and the lab can be built for, as GOOS-GOARCH.
 var AllSystems = []string{"windows-amd64", "darwin-arm64", "darwin-amd64", "linux-amd64", "linux-arm64"}
 
 // systemTitles are the names by which students know the systems.
@@ -29,24 +29,26 @@ var systemTitles = map[string]string{
 	"linux-arm64":   "Linux on Arm",
 }
 
-// programsFolder has the archives of a handout without a URL.
+// programsFolder is the folder in the handout that holds the archives when there is no URL.
 const programsFolder = "programs"
 
-// checksumFile is in the format of sha256sum. The handout's Makefile checks its archive with it.
+// checksumFile lists the archives in the format of sha256sum. The handout's Makefile uses the file
+// to verify the archive that it installs.
 const checksumFile = "programs.sha256"
 
-// packedAt is the time of all files in an archive, so that the same programs have the same
-// checksum. Some versions of tar warn of the year 1970.
+// packedAt is the modification time of all files in an archive. It is fixed, so that the same
+// programs always have the same checksum. It is not zero, since some versions of tar warn about the
+// year 1970.
 var packedAt = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // ProgramsDir returns the folder of the archives that are to be published at the URL.
 func (h Handout) ProgramsDir() string { return filepath.Clean(h.Dir) + "-programs" }
 
-// Programs has a tar.gz file with the grader and the lab for some of AllSystems.
+// Programs maps a system, such as "linux-amd64", to a tar.gz file with the grader and the lab.
 type Programs map[string][]byte
 
-// Build returns a short checksum of all archives. It is a part of their names, so new programs never
-// replace those that an older handout downloads.
+// Build returns a short checksum of all archives. The archives' file names include this checksum, so
+// new programs never replace the programs that an older handout downloads.
 func (p Programs) Build() string {
 	sum := sha256.New()
 	for _, system := range AllSystems {
@@ -77,8 +79,8 @@ type archiveView struct {
 	Path      string // Path leads from the student's handout to the archive.
 }
 
-// addPrograms adds to the students' files what they need to install the programs. With a URL, it writes
-// the archives to ProgramsDir instead of adding them.
+// addPrograms adds to files what students need to install the programs: the settings, the checksums
+// and the archives. With a URL, it writes the archives to ProgramsDir instead.
 func (h Handout) addPrograms(files map[string][]byte, programs Programs) error {
 	url, build := strings.TrimRight(h.URL, "/"), programs.Build()
 	files[settingsFile] = fmt.Appendf(nil, "# Where the Makefile finds the archives.\nFROM = %s\nBUILD = %s\n",

@@ -12,10 +12,9 @@ import (
 // that is not UTF-8.
 var invisible = regexp.MustCompile(`[^\n \pL\pM\pN\pP\pS]|\x{fffd}`)
 
-// Escape returns s with everything written out that could act on a terminal
-// or that nobody can see: control characters, escape sequences, marks that
-// change the direction of text, and bytes that are not UTF-8 become \x1b,
-// \u202e and the like. Newlines stay, and a tab becomes four spaces.
+// Escape makes s safe to print by escaping everything that is invisible or could act on a terminal.
+// Control characters, escape sequences, marks that change the direction of text, and bytes that are
+// not UTF-8 become \x1b, \u202e and the like. Newlines stay, and a tab becomes four spaces.
 func Escape(s string) string {
 	return invisible.ReplaceAllStringFunc(s, func(char string) string {
 		if char == "\t" {
@@ -34,9 +33,9 @@ func EscapeLine(s string) string { return strings.ReplaceAll(Escape(s), "\n", `\
 // anywhere (GitHub Actions, Azure Pipelines, TeamCity).
 var ciCommand = regexp.MustCompile(`(^|\s)::|##\w*\[`)
 
-// EscapeLog returns s changed so that a CI system that reads it in a job's log
-// does not take any of it for a command: ::error:: becomes \x3a:error::, and
-// ##vso[ becomes #\x23vso[. Escaping it again changes nothing.
+// EscapeLog escapes the text in s that a CI system would execute as a command if it appeared in a
+// job's log: ::error:: becomes \x3a:error::, and ##vso[ becomes #\x23vso[. Escaping the result again
+// changes nothing.
 func EscapeLog(s string) string {
 	return ciCommand.ReplaceAllStringFunc(s, func(command string) string {
 		if space, ok := strings.CutSuffix(command, "::"); ok {
@@ -46,9 +45,9 @@ func EscapeLog(s string) string {
 	})
 }
 
-// Quote returns s in double quotes, like strconv.Quote. If it has letters that look
-// like others but are written in another way, such as o\u0308 for ö, only ASCII
-// characters stay as they are, so that two names never look the same.
+// Quote returns s in double quotes, like strconv.Quote. If s is not in Unicode normal form C, as
+// with o\u0308 for ö, Quote escapes all non-ASCII characters, so that the two spellings of a name do
+// not look the same.
 func Quote(s string) string {
 	if norm.NFC.IsNormalString(s) {
 		return strconv.Quote(s)
@@ -56,14 +55,15 @@ func Quote(s string) string {
 	return strconv.QuoteToASCII(s)
 }
 
-// Words that need no quotes.
+// These patterns match the words that need no quotes in a POSIX shell and in a Windows shell.
 var (
 	shellWord   = regexp.MustCompile(`^[\w/.,:@%+=-]+$`)
 	windowsWord = regexp.MustCompile(`^[\w/\\.:=-]+$`)
 )
 
 // QuoteArgument returns a path or a list of flags as one word for this system's shell.
-// The shells of Windows have only double quotes in common, and no path there has any.
+// On Windows it uses double quotes, the only kind that cmd and PowerShell share. They need no
+// escaping, since a Windows path cannot contain a double quote.
 func QuoteArgument(s string) string {
 	switch {
 	case HasUnixShell():

@@ -9,25 +9,26 @@ import (
 	"strings"
 )
 
-// An Invocation is the way in which the user has started Muster. Every suggested command comes from
-// it, so that the command has a form that works for this user: "make hint" after "make grade", and
+// An Invocation is the way in which the user has started Muster. Every suggested command is built
+// from it, and so has a form that works for this user: "make hint" after "make grade", and
 // ".bin/grader hint --seed=7 mine" after ".bin/grader grade --seed 7 mine".
 type Invocation struct {
 	// Make says that the user has run a target of the Makefile.
 	Make bool
 
-	// Grader and Lab start the two programs without make. Each is "" if that program was not found.
+	// Grader and Lab are what to type to start the two programs without make. Each is "" if that
+	// program was not found.
 	Grader, Lab string
 
-	// Folder is the submission that the user has named, or "" if Muster has found it.
+	// Folder is the submission that the user has named, or "" if the user has named none.
 	Folder string
 
 	// Flags are the user's flags that choose the tests and their limits.
 	Flags []string
 }
 
-// Command returns the grader's command with this name, for the same submission and the same tests.
-// flags are added to those of the user.
+// Command returns the command line that runs the grader's command name on the same submission and
+// the same tests. The given flags are added to the user's flags.
 func (in Invocation) Command(name string, flags ...string) string {
 	return in.line(cmp.Or(in.Grader, "grader"), name, "SUBMISSION", in.Folder, slices.Concat(in.Flags, flags))
 }
@@ -53,8 +54,9 @@ func (in Invocation) LabCommand(name, id string, flags ...string) string {
 	return in.line(cmp.Or(in.Lab, "lab"), name, "ID", id, flags)
 }
 
-// line returns a command line that is safe to print. The argument may be "". The Makefile takes it
-// from the given variable, and the flags from ARGS.
+// line returns a command line that is safe to print. The argument may be "". In a make command, the
+// argument is passed in the given variable and the flags in ARGS, as in
+// "make grade SUBMISSION=mine ARGS=--seed=7".
 func (in Invocation) line(program, name, variable, argument string, flags []string) string {
 	var quoted []string
 	for _, flag := range flags {
@@ -73,7 +75,8 @@ func (in Invocation) line(program, name, variable, argument string, flags []stri
 	}
 
 	line := EscapeLine(strings.Join(words, " "))
-	if in.Make { // To make, a single $ begins a variable.
+	// Double each $, since make would expand a single $ as a variable.
+	if in.Make {
 		return strings.ReplaceAll(line, "$", "$$")
 	}
 	return line

@@ -14,7 +14,7 @@ type Place struct {
 // IsKnown reports whether p is not the zero Place.
 func (p Place) IsKnown() bool { return p.File != "" }
 
-// In returns the place with a folder before its file. The zero Place stays as it is.
+// In returns the place with folder prepended to its path. The zero Place stays as it is.
 func (p Place) In(folder string) Place {
 	if p.IsKnown() {
 		p.File = path.Join(folder, p.File)

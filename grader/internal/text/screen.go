@@ -15,15 +15,20 @@ const Columns = 80
 // Style is how a terminal report looks.
 type Style struct {
 	Colour bool
-	Width  int // of the terminal in columns; 0 counts as 80. Paragraphs are never wider than 80
+
+	// Width is the terminal's width in columns, or 0 for the default of 80. Paragraphs are never
+	// wider than 80 columns, even on a wider terminal.
+	Width int
 }
 
-// Screen collects the lines of a report for a terminal. A CI system may read them in
-// the log of a job, so none of them is a command for it.
+// Screen collects the lines of a report for a terminal. The lines may end up in the log of a CI job,
+// so all methods except Paste escape CI commands; see EscapeLog.
 type Screen struct {
 	strings.Builder
 	colour bool
-	width  int // of the terminal; 0 for Columns
+
+	// width is the terminal's width in columns, or 0 for the default, Columns.
+	width int
 }
 
 // NewScreen returns an empty screen.
@@ -31,7 +36,7 @@ func NewScreen(style Style) *Screen {
 	return &Screen{colour: style.Colour, width: style.Width}
 }
 
-// Width returns the columns of the terminal.
+// Width returns the terminal's width in columns.
 func (s *Screen) Width() int { return cmp.Or(s.width, Columns) }
 
 // Print writes the lines to w.
@@ -40,46 +45,48 @@ func (s *Screen) Print(w io.Writer) error {
 	return err
 }
 
-// Gap writes an empty line, unless it would be the first or follow another.
+// Gap writes an empty line, unless the screen is empty or already ends with an empty line.
 func (s *Screen) Gap() {
 	if s.Len() > 0 && !strings.HasSuffix(s.String(), "\n\n") {
 		s.Line("")
 	}
 }
 
-// Line writes a line of at most 80 columns.
+// Line writes a line, truncated to 80 columns.
 func (s *Screen) Line(line string) { s.Paste(Truncate(EscapeLog(line), Columns)) }
 
-// Indent writes each line of a text, however long it is. It writes nothing if there is
-// no text.
+// Indent writes each of the lines after indent, without truncating or wrapping. It writes nothing if
+// lines is empty.
 func (s *Screen) Indent(indent, lines string) {
 	for line := range strings.Lines(lines) {
 		s.Paste(EscapeLog(indent + strings.TrimSuffix(line, "\n")))
 	}
 }
 
-// Wrap writes a paragraph in lines that fit the terminal. The lines after the
-// first are indented as far as first is long. It writes nothing if there is a first,
-// but no paragraph.
+// Wrap writes a paragraph in lines that fit the terminal. The first line begins with the prefix
+// first, and the other lines are indented by the width of that prefix. If there is a prefix but no
+// paragraph, Wrap writes nothing.
 func (s *Screen) Wrap(first, paragraph string) {
 	if first != "" && paragraph == "" {
 		return
 	}
 	for _, line := range Wrap(first, EscapeLog(paragraph), min(s.Width(), Columns)) {
-		s.Paste(EscapeLog(line)) // again: a long word may have been cut before a "::"
+		// Escape again, since breaking a long word may have put "::" at the start of a line.
+		s.Paste(EscapeLog(line))
 	}
 }
 
 // Paste writes a line as it is, so that it can be copied and pasted.
 func (s *Screen) Paste(line string) { s.WriteString(strings.TrimRight(line, " ") + "\n") }
 
-// CanPaste reports whether a command can be printed as it is.
+// CanPaste reports whether a command is safe to print without escaping, so that it still works when
+// it is copied and pasted.
 func CanPaste(command string) bool {
 	return EscapeLog(EscapeLine(command)) == command
 }
 
-// List shows the first of n things, and says how many more there are. It never leaves
-// out only one, since saying so would take a line too.
+// List calls show for the first limit of n items, and then says how many more there are. It never
+// leaves out just one item, since saying so would take a line too.
 func (s *Screen) List(limit, n int, indent string, show func(i int)) {
 	if n <= limit+1 {
 		limit = n
@@ -108,13 +115,13 @@ func (s *Screen) Red(words string) string { return s.paint("31", words) }
 // Green returns words in green, if the screen has colours.
 func (s *Screen) Green(words string) string { return s.paint("32", words) }
 
-// Title adds an empty line, and one with a bold title between two other parts.
+// Title writes an empty line, and then a line with before, the title in bold, and after.
 func (s *Screen) Title(before, title, after string) {
 	s.Line("")
 	s.Line(before + s.Bold(title) + after)
 }
 
-// Wrong adds a paragraph that says what is wrong.
+// Wrong writes a paragraph after the red label WRONG.
 func (s *Screen) Wrong(paragraph string) { s.Wrap("  "+s.Red("WRONG")+" ", paragraph) }
 
 // WriteParagraphs writes paragraphs in lines of at most 80 columns.

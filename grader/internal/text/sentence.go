@@ -22,7 +22,7 @@ func Clause(s string) string {
 	return s
 }
 
-// Enumerate returns words as a sentence lists them: "a", "a and b", or "a, b and c".
+// Enumerate joins words into an English list: "a", "a and b", or "a, b and c".
 func Enumerate(words []string) string {
 	if len(words) < 2 {
 		return strings.Join(words, "")

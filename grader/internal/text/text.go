@@ -25,8 +25,8 @@ func Width(s string) int { return ansi.StringWidth(s) }
 // beginning and an ellipsis.
 func Truncate(s string, width int) string { return ansi.Truncate(s, width, ellipsis) }
 
-// Split returns at most width columns of s, and the rest. It splits after a space, if there is
-// one in the second half. Both parts keep their colours.
+// Split divides s into a first piece of at most width columns, and the rest. It splits after a
+// space, if there is a space in the second half of that width. Both pieces keep their colours.
 func Split(s string, width int) (first, rest string) {
 	plain := ansi.Strip(ansi.Truncate(s, width, ""))
 	if words := Width(plain[:strings.LastIndex(plain, " ")+1]); words > width/2 {
@@ -43,7 +43,8 @@ func TruncateMiddle(s string, width int) string {
 		return s
 	}
 
-	// Wide characters and combining marks can leave more than was asked for.
+	// Wide characters and combining marks can make TruncateLeft leave more columns than requested,
+	// so cut again until the end fits.
 	endWidth := width / 3
 	end := s
 	for cut := total - endWidth; Width(end) > endWidth; cut += Width(end) - endWidth {

@@ -14,7 +14,7 @@ import (
 //	kimcem_1003_text.html             or link.html
 //	LATE_anon_x7Fq2_55505_assign.go   with anonymous grading
 //
-// A student's name is in lower case, and has no number between underscores.
+// In these file names, a student's name is in lower case, and has no number between underscores.
 const (
 	canvasName = `[^_\s\p{Lu}]*(?:_+\d*[^_\d\s\p{Lu}][^_\s\p{Lu}]*)*?_*?`
 	canvasFile = `(?:\d+_((?s).+)|(?:text|link)\.html)$`
@@ -41,20 +41,23 @@ func parseCanvas(it item) (piece, bool) {
 		return piece{}, false
 	}
 
-	// "Re-Upload Submissions" finds the student by the user id, and demands the id of one of
-	// their files. See infer_comment_context_from_filename in Canvas's assignment.rb.
+	// Name the feedback page so that Canvas's "Re-Upload Submissions" accepts it. Canvas finds the
+	// student by the user id, and demands the id of one of the student's files. See
+	// infer_comment_context_from_filename in Canvas's assignment.rb.
 	p.isText = p.file == ""
 	if p.isFile() {
 		p.feedback = strings.TrimSuffix(it.name, p.file) + feedbackPage
 	}
-	if it.isDir { // Canvas exports none, so somebody has unpacked a whole upload
+	// Canvas exports no folders, so this folder is a whole upload that somebody has unpacked.
+	if it.isDir {
 		p.owner = it.name
 	}
 	return p, true
 }
 
-// restoreNames removes from the starter's files the suffix that Canvas gives to a name that was used
-// before. Two versions of one file keep their names, and package submission refuses them.
+// restoreNames renames assign-1.go back to assign.go, and likewise the starter's other files. Canvas
+// adds such a suffix when a student uploads a name again. If there are two versions of one file,
+// both keep their names, and package submission refuses them.
 func restoreNames(files []piece) {
 	byOriginal := map[string][]*piece{}
 	for i, p := range files {

@@ -1,8 +1,8 @@
 // Package export splits what a learning platform exports into the uploads of its students.
 // Finding the program in an upload is the job of package submission.
 //
-// Students choose the names and the contents of their files. What is wrong with those is
-// the Problem of one Upload, and never an error of the export.
+// Students choose the names and the contents of their files. So a bad name or content is reported in
+// the Problem field of that Upload, and never makes the whole export fail.
 package export
 
 import (
@@ -23,23 +23,30 @@ import (
 // Platform is where an export comes from.
 type Platform string
 
-// The platforms.
+// These are the platforms whose exports Open recognises.
 const (
 	Canvas     Platform = "Canvas"
 	Moodle     Platform = "Moodle"
 	Gradescope Platform = "Gradescope"
-	Folders    Platform = "folders" // a clone or an archive for each student
+
+	// Folders is no platform, but a plain folder with a clone or an archive for each student.
+	Folders Platform = "folders"
 )
 
 // Roster says who has handed in something.
 type Roster struct {
 	Platform Platform `json:"platform"`
-	Uploads  []Upload `json:"uploads"` // sorted by name
-	Skipped  []string `json:"skipped"` // what belongs to no upload; safe to print
+
+	// Uploads is sorted by name.
+	Uploads []Upload `json:"uploads"`
+
+	// Skipped describes the files that belong to no upload. The texts are safe to print.
+	Skipped []string `json:"skipped"`
 }
 
-// IsSameClass reports whether two lists of ids or names can be those of one class at two times.
-// Students join and leave, so it is enough that half of the shorter list is in the other.
+// IsSameClass reports whether two lists of ids or names could be from the same class at different
+// times. Students join and leave, so it is enough that half of the shorter list is in the other
+// list.
 func IsSameClass(a, b []string) bool {
 	shared := 0
 	for _, id := range a {
@@ -52,18 +59,27 @@ func IsSameClass(a, b []string) bool {
 
 // Upload is what one student or team has handed in.
 type Upload struct {
-	Name     string    `json:"name"` // unique, and safe to print and to use as a file name
+	// Name is unique in the export, and is safe to print and to use as a file name.
+	Name string `json:"name"`
+
 	Students []Student `json:"students"`
 	Late     bool      `json:"late"`
 
-	// What identifies this version of the work. The texts are the platform's, and may be empty.
-	Exported  string `json:"exported"`  // its first file or folder in the export
-	Submitted string `json:"submitted"` // when it was handed in
-	Status    string `json:"status"`    // if it is late or a draft: "2 days late"
-	Checksum  string `json:"checksum"`  // of its names and bytes; set by package class
+	// Exported is the name of the upload's first file or folder in the export.
+	Exported string `json:"exported"`
 
-	// Feedback is the name that the platform expects for the student's page in a zip file, or ""
-	// if it takes none for this upload.
+	// Submitted is the time of handing in, as the platform writes it. It may be empty.
+	Submitted string `json:"submitted"`
+
+	// Status marks late work or a draft in the platform's words, such as "2 days late". It is empty
+	// otherwise.
+	Status string `json:"status"`
+
+	// Checksum covers the names and bytes in the upload. Package class sets it.
+	Checksum string `json:"checksum"`
+
+	// Feedback is the name that the platform expects for the student's page in a zip file of
+	// feedback. It is "" if the platform accepts no page for this upload.
 	Feedback string `json:"feedback"`
 
 	// Path is a folder or an archive. Only its last element means something to the student.
@@ -72,24 +88,38 @@ type Upload struct {
 	Problem string `json:"-"`
 }
 
-// Student is who an export says that an upload belongs to. Canvas and Moodle name a team as if it
+// Student is an owner of an upload, as the export names them. Canvas and Moodle name a team as if it
 // were a student, and only the gradebook shows the difference.
 type Student struct {
-	Name  string `json:"name"`  // as far as the platform gives it
-	ID    string `json:"id"`    // the platform's, or the name of the folder; may be empty
-	Email string `json:"email"` // only from Gradescope
+	// Name is the student's name as the export gives it, and may be empty.
+	Name string `json:"name"`
 
-	Anonymous bool `json:"anonymous,omitempty"` // the platform's gradebook does not have the ID
+	// ID is the platform's id of the student, or else the name of the folder. It may be empty.
+	ID string `json:"id"`
+
+	// Email is set only by Gradescope.
+	Email string `json:"email"`
+
+	// Anonymous is true with anonymous grading, where ID is a pseudonym that the platform's
+	// gradebook does not have.
+	Anonymous bool `json:"anonymous,omitempty"`
 }
 
 // Export is an open export. The paths of its uploads are valid until Close.
 type Export struct {
 	Roster
 
-	temp    *sandbox.Scratch // is removed even if the grader is killed
-	scratch string           // a folder in it that only the grader's user can enter
-	root    string           // the folder that was given, or where the archive was unpacked
-	damaged map[string]error // what could not be unpacked, by its path in root
+	// temp holds the temporary files. It is removed even if the grader is killed.
+	temp *sandbox.Scratch
+
+	// scratch is a folder in temp that only the grader's user can enter.
+	scratch string
+
+	// root is the folder that was given, or the folder into which the archive was unpacked.
+	root string
+
+	// damaged has the error of each item that could not be unpacked, keyed by its path in root.
+	damaged map[string]error
 }
 
 // item is a file or folder at the top of an export.
@@ -97,11 +127,14 @@ type item struct {
 	name  string
 	path  string
 	isDir bool
-	err   error // why it is incomplete
+
+	// err says why the item is incomplete or unreadable, or is nil.
+	err error
 }
 
-// Open reads the folder or archive at name. The folder results, which need not exist, is
-// not taken for an upload.
+// Open reads the export at name, which is a folder or an archive. results is the folder for the
+// grader's output. It need not exist, and if it lies in the export, it is not taken for an upload.
+// The caller must close the Export.
 func Open(name, results string) (*Export, error) {
 	info, err := os.Stat(name)
 	if err != nil {
@@ -129,7 +162,8 @@ func Open(name, results string) (*Export, error) {
 // Close removes the temporary files.
 func (e *Export) Close() { e.temp.Close() }
 
-// isInUpload reports whether results is dir, or lies in one of its folders.
+// isInUpload reports whether results is dir itself, or lies inside a subfolder of dir, which would
+// be a student's upload. A direct child of dir is allowed.
 func isInUpload(dir, results string) bool {
 	from, _ := filepath.Abs(dir)
 	to, _ := filepath.Abs(results)
@@ -149,7 +183,8 @@ func (e *Export) read(isPacked bool, results string) error {
 		return err
 	}
 	if len(items) == 1 && platformOf(items) == Folders {
-		inner, _ := e.list(items[0].name, results) // a file has none
+		// The only item may be a folder that wraps the real export. If it is a file, inner is empty.
+		inner, _ := e.list(items[0].name, results)
 		if platformOf(inner) != Folders || isPacked && isClass(inner) {
 			items = inner
 		}
@@ -180,7 +215,7 @@ func (e *Export) list(dir, results string) ([]item, error) {
 	if err != nil {
 		return nil, err
 	}
-	resultsInfo, _ := os.Stat(results) // nil if there are no results yet
+	resultsInfo, _ := os.Stat(results) // resultsInfo is nil if there are no results yet.
 
 	var items []item
 	for _, entry := range entries {
@@ -200,14 +235,15 @@ func (e *Export) list(dir, results string) ([]item, error) {
 	return items, nil
 }
 
-// isNobodys reports whether an item comes from a tool, like .git and .gitignore. A dot alone does
-// not show that: Moodle calls a student with only one name ". Suharto".
+// isNobodys reports whether an item comes from a tool, like .git and .gitignore, and so belongs to
+// no student. A leading dot alone does not prove that: Moodle calls a student with only one name ".
+// Suharto".
 func (it item) isNobodys() bool {
 	_, isPiece := parsePiece(it)
 	return submission.IsJunk(it.name) || strings.HasPrefix(it.name, ".") && !isPiece && !it.canBeUpload()
 }
 
-// platformOf returns the platform that has named most of the items.
+// platformOf returns the platform whose naming scheme fits the most items.
 func platformOf(items []item) Platform {
 	count := map[Platform]int{}
 	for _, it := range items {
@@ -216,7 +252,7 @@ func platformOf(items []item) Platform {
 		}
 
 		switch p, isPiece := parsePiece(it); {
-		case p.platform == Canvas && it.isDir: // Canvas exports no folders, so this can be a clone
+		case p.platform == Canvas && it.isDir: // Canvas exports no folders, so this may be a clone.
 		case isPiece:
 			count[p.platform]++
 		case it.canBeUpload():
@@ -233,7 +269,7 @@ func platformOf(items []item) Platform {
 	return most
 }
 
-// problem returns the Problem of an upload with this item.
+// problem returns the text for Upload.Problem if the item cannot be read, and otherwise "".
 func (it item) problem() string {
 	if it.err == nil {
 		return ""
@@ -241,7 +277,7 @@ func (it item) problem() string {
 	return text.EscapeLine(fmt.Sprintf("%s cannot be read: %v. Hand in only the program.", it.name, it.err))
 }
 
-// nameUploads makes the names safe and unique, also where file names ignore case.
+// nameUploads makes the uploads' names safe and unique, even on a file system that ignores case.
 func (e *Export) nameUploads() {
 	taken := map[string]bool{}
 	for i, u := range e.Uploads {
@@ -272,7 +308,8 @@ func (r *Roster) Sort() {
 var notInFileName = regexp.MustCompile(`[\\/:*?"<>|]|^\.`)
 
 func safeName(name string) string {
-	const maxBytes = 150 // file systems allow 255, and a number and an extension are added
+	// File systems allow 255 bytes. This limit leaves room for a number and an extension.
+	const maxBytes = 150
 
 	name = notInFileName.ReplaceAllString(text.EscapeLine(name), "_")
 	return text.TruncateBytes(cmp.Or(name, "_"), maxBytes)

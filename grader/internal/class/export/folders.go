@@ -17,14 +17,16 @@ func withoutExtension(name string) string { return archiveExtension.ReplaceAllSt
 
 func (it item) canBeUpload() bool { return it.isDir || archive.HasExtension(it.name) }
 
-// isClass reports whether the items are those of several students, and not the files of one.
+// isClass reports whether the items look like the uploads of several students, rather than the files
+// of one program.
 func isClass(items []item) bool {
 	return len(items) > 1 && !slices.ContainsFunc(items, func(it item) bool {
 		return partOfProgram.MatchString(it.name)
 	})
 }
 
-// addFolders adds an upload for each folder and archive. Its name stands for the student's id.
+// addFolders adds an upload for each folder and archive. The item's name, without an archive's
+// extension, serves as the student's id.
 func (e *Export) addFolders(items []item) {
 	for _, it := range items {
 		if !it.canBeUpload() {

@@ -12,7 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// gradescopeMetadata is the file that says whose each folder is:
+// gradescopeMetadata is the file of a Gradescope export that says who has submitted each folder:
 //
 //	submission_9001:
 //	  :submitters:
@@ -65,7 +65,8 @@ func (e *Export) addGradescope(items []item) (others []item, err error) {
 	return others, nil
 }
 
-// upload names the upload after its students, since the folder changes with each attempt.
+// upload returns the Upload of an entry. It is named after its students, since the name of the
+// folder changes with each attempt.
 func (g gradescopeEntry) upload(folder string) Upload {
 	var students []Student
 	var names []string
@@ -80,8 +81,9 @@ func (g gradescopeEntry) upload(folder string) Upload {
 	return Upload{Name: strings.Join(names, " + "), Students: students}
 }
 
-// readSubmitters parses only the lines about who handed in, and when. The others have the results of
-// every attempt with what the programs printed, which can be too much to hold in memory.
+// readSubmitters reads Gradescope's metadata file, but parses only the lines about who handed in,
+// and when. The other lines have the results of every attempt, including the programs' output, which
+// can be too much to hold in memory.
 func readSubmitters(name string) (map[string]gradescopeEntry, error) {
 	file, err := os.Open(name)
 	if err != nil {

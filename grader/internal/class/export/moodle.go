@@ -7,8 +7,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// moodleName matches the names from Moodle's mod/assign/classes/downloader.php. Only the
-// first part depends on the language: with blind marking it is the word for "Participant".
+// moodleName matches the names from Moodle's mod/assign/classes/downloader.php. Only the text before
+// the number depends on Moodle's language: with blind marking it is the word for "Participant".
 //
 //	Ann Lee_101_assignsubmission_file/           name, participant's number, plugin
 //	Ann Lee_101_assignsubmission_file_/          in older versions
@@ -34,18 +34,20 @@ func parseMoodle(it item) (piece, bool) {
 		file:     file,
 	}
 
-	// Moodle finds the receivers by the number. See mod/assign/feedback/file/importziplib.php.
+	// When feedback is uploaded, Moodle finds its recipients by the number in the name. See
+	// mod/assign/feedback/file/importziplib.php.
 	if number != "" {
 		p.feedback = owner + "_assignsubmission_file/" + feedbackPage
 	}
 	return p, true
 }
 
-// notInMoodleName matches what Moodle leaves out of a file's name. It first escapes a team's
+// notInMoodleName matches what Moodle leaves out of a file's name. Moodle first escapes a team's
 // name for HTML, so that "Bits & Bytes" becomes "Bits amp; Bytes".
 var notInMoodleName = regexp.MustCompile("&?(amp|lt|gt|quot|#0?39);|[&<>\"`|':\\\\/]")
 
-// MoodleKey returns the same text for a name in Moodle's worksheet and for that name in its export.
+// MoodleKey normalises the name of a student or a team, so that its spelling in Moodle's worksheet
+// and its spelling in the export's file names compare equal.
 func MoodleKey(name string) string {
 	name = notInMoodleName.ReplaceAllString(strings.ReplaceAll(name, "_", " "), "")
 	return norm.NFC.String(strings.Join(strings.Fields(name), " "))

@@ -13,17 +13,26 @@ import (
 	"muster/grader/internal/text"
 )
 
-// piece is an item whose name says whose it is. Canvas and Moodle export several of them
-// for one student.
+// A piece is a file or folder of a Canvas or Moodle export, whose name identifies its owner. One
+// student's upload can consist of several pieces.
 type piece struct {
 	item
 	platform Platform
-	owner    string // the name of the upload
-	student  Student
-	late     bool
-	isText   bool   // it was typed into the platform, and is not a file
-	file     string // the name that the student gave it, if it is a file
-	feedback string // see Upload.Feedback
+
+	// owner is the name of the upload that the piece belongs to.
+	owner string
+
+	student Student
+	late    bool
+
+	// isText is true if the student has typed a text or a link instead of uploading a file.
+	isText bool
+
+	// file is the name that the student gave the file.
+	file string
+
+	// feedback is the value for Upload.Feedback.
+	feedback string
 }
 
 func (p piece) isFile() bool { return !p.isText }
@@ -31,7 +40,9 @@ func (p piece) isFile() bool { return !p.isText }
 // feedbackPage is what a student's page is called on the platform.
 const feedbackPage = "feedback.html"
 
-// parsePiece tries Canvas first, since a student there could name a file as Moodle would.
+// parsePiece parses the name of an item, and reports whether it follows the scheme of Canvas or
+// Moodle. It tries Canvas first, since a Canvas student could give a file a name that fits Moodle's
+// scheme.
 func parsePiece(it item) (piece, bool) {
 	if p, ok := parseCanvas(it); ok {
 		return p, true
@@ -66,7 +77,8 @@ func (e *Export) addPieces(items []item) (others []item, err error) {
 
 		u.Path, u.Problem = e.gather(pieces)
 		if u.Problem != "" {
-			if err := e.temp.CheckRoom(); err != nil { // then the problem may not be the student's
+			// If the disk is full, the problem may not be the student's fault, so fail instead.
+			if err := e.temp.CheckRoom(); err != nil {
 				return nil, err
 			}
 		}
@@ -75,7 +87,8 @@ func (e *Export) addPieces(items []item) (others []item, err error) {
 	return others, nil
 }
 
-// gather returns a folder with the pieces of one owner, or else the problem.
+// gather collects the pieces of one owner in a folder, and returns the folder. If that fails, it
+// returns a text for Upload.Problem instead.
 func (e *Export) gather(pieces []piece) (dir, problem string) {
 	var work []piece
 	for _, p := range pieces {

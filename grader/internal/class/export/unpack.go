@@ -18,7 +18,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Limits on one item of a packed export. Package submission reads no more than this either.
+// These limits apply to each item of a packed export. Package submission has the same limits.
 const (
 	maxEntries = 50_000
 	maxBytes   = 256 << 20
@@ -26,8 +26,8 @@ const (
 
 var errNotRegular = errors.New("it is a link or a special file")
 
-// unpack unpacks the archive e.root, and makes the result the root. Each item has limits of
-// its own, so that no student can use up those of another.
+// unpack unpacks the archive e.root, and sets e.root to the unpacked folder. Each item has a quota
+// of its own, so that no student can use up another student's quota.
 func (e *Export) unpack() error {
 	packed := e.root
 	e.root = filepath.Join(e.scratch, "unpacked")
@@ -35,7 +35,7 @@ func (e *Export) unpack() error {
 		return err
 	}
 
-	// If one folder holds everything, the items are what it holds.
+	// If a single folder wraps the whole export, the items are one level deeper.
 	tops := map[string]bool{}
 	_, err := walk(packed, func(entry archive.Entry) { tops[firstElements(entry.Name, 1)] = true })
 	if err != nil {
@@ -66,14 +66,15 @@ func (e *Export) unpack() error {
 }
 
 func newQuota(owner string) *archive.Quota {
-	if path.Base(owner) == gradescopeMetadata { // it has every result of the whole class
+	// Gradescope's metadata file needs a larger quota, since it has every result of the whole class.
+	if path.Base(owner) == gradescopeMetadata {
 		return &archive.Quota{Entries: 1, Bytes: 16 * maxBytes}
 	}
 	return &archive.Quota{Entries: maxEntries, Bytes: maxBytes}
 }
 
-// walk visits the entries of an archive, except for what tools have left in it. It returns
-// a description of each entry whose name is not safe.
+// walk visits the entries of an archive, except for junk from tools, such as __MACOSX. It skips each
+// entry whose name is not safe, and returns descriptions of those entries.
 func walk(name string, visit func(archive.Entry)) (unsafe []string, err error) {
 	file, err := os.Open(name)
 	if err != nil {
@@ -89,7 +90,9 @@ func walk(name string, visit func(archive.Entry)) (unsafe []string, err error) {
 	unlimited := archive.Quota{Entries: math.MaxInt, Bytes: math.MaxInt64}
 	quota := unlimited
 	for entry, err := range archive.Entries(file, info.Size(), &quota) {
-		quota = unlimited // an entry can claim any size
+		// Reset the quota for each entry. An entry can claim any size, and must not exhaust the
+		// quota for the entries after it.
+		quota = unlimited
 
 		elements := strings.Split(entry.Name, "/")
 		folders := elements[:max(1, len(elements)-1)]
@@ -105,13 +108,15 @@ func walk(name string, visit func(archive.Entry)) (unsafe []string, err error) {
 	return unsafe, nil
 }
 
-// firstElements returns up to n elements of a path.
+// firstElements returns the path that consists of the first n elements of name, or of all if it has
+// fewer.
 func firstElements(name string, n int) string {
 	elements := strings.Split(name, "/")
 	return path.Join(elements[:min(n, len(elements))]...)
 }
 
-// unpackEntry creates a file, a folder or a dead link.
+// unpackEntry creates the file or folder of an entry, and charges it to quota. A link or a special
+// file becomes a dead link; see createDeadLink.
 func (e *Export) unpackEntry(entry archive.Entry, quota *archive.Quota) error {
 	local, err := filepath.Localize(entry.Name)
 	if err != nil {
@@ -120,7 +125,8 @@ func (e *Export) unpackEntry(entry archive.Entry, quota *archive.Quota) error {
 	target := filepath.Join(e.root, local)
 
 	quota.Entries--
-	if _, err := os.Lstat(filepath.Dir(target)); err != nil { // any of its folders may be new
+	// If the parent folder is missing, charge for every folder on the path, since all may be new.
+	if _, err := os.Lstat(filepath.Dir(target)); err != nil {
 		quota.Entries -= strings.Count(entry.Name, "/")
 	}
 	quota.Bytes -= entry.Size
@@ -141,8 +147,9 @@ func (e *Export) unpackEntry(entry archive.Entry, quota *archive.Quota) error {
 	})
 }
 
-// createDeadLink creates a link to itself, through which nothing can be read or written.
-// Package submission then decides whether the program can do without it, as in a folder.
+// createDeadLink creates a symbolic link to itself, through which nothing can be read or written.
+// Package submission then decides whether the program can do without that file, as it does for a
+// link in an export that was not packed.
 func createDeadLink(name string) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
 		return err
@@ -151,7 +158,7 @@ func createDeadLink(name string) error {
 		return nil
 	}
 
-	// Not every user of Windows may create links.
+	// On Windows, not every user may create links. Create an empty file instead, and return an error.
 	return createFile(name, func() (io.ReadCloser, error) { return nil, errNotRegular })
 }
 
@@ -177,7 +184,8 @@ func createFile(name string, open func() (io.ReadCloser, error)) error {
 func (e *Export) markDamaged(owner string, err error) {
 	err = withoutPath(err)
 	e.damaged[owner] = err
-	e.damaged[firstElements(owner, 1)] = err // in case that is the folder of the only student
+	// Mark the top folder too. It may be the upload of the only student, and not a wrapper.
+	e.damaged[firstElements(owner, 1)] = err
 
 	if _, missing := os.Lstat(filepath.Join(e.root, owner)); missing != nil {
 		e.Skipped = append(e.Skipped, text.EscapeLine(fmt.Sprintf("%s (%v)", owner, err)))

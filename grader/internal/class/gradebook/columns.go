@@ -17,7 +17,7 @@ import (
 //	Gradescope  Name,SID,Email,Kafka leader,Kafka leader - Max Points
 //	        or  Name,SID,Email,Total Score,Max Points
 //
-// For Moodle's, see worksheet.
+// The type worksheet describes Moodle's gradebook.
 var (
 	canvasAssignment = regexp.MustCompile(` \(\d+\)$`)
 	maximumHeading   = regexp.MustCompile(`(?i)(max points|maximum grade)$`)
@@ -26,16 +26,21 @@ var (
 	wordGrade        = regexp.MustCompile(`(?i)^(pass|fail|(in)?complete|[A-F][+-]?)$`)
 	nameHeading      = regexp.MustCompile(`(?i)^(student|((full|first|last) ?)?name)$`)
 
-	// decimal matches 7.5, 7,50 and 1,000.00. Its parts are the whole, the mark and the fraction.
+	// decimal matches 7.5, 7,50 and 1,000.00. Its groups are the integer part, the decimal mark and
+	// the fraction.
 	decimal = regexp.MustCompile(`^(\d+(?:[., ]\d{3})*)([.,])(\d+)$`)
 )
 
 const (
-	noColumn       = -1
-	pointsPossible = "Points Possible" // Canvas does not translate it
+	noColumn = -1
+
+	// pointsPossible labels the row of maxima in Canvas's gradebook. Canvas does not translate the
+	// label.
+	pointsPossible = "Points Possible"
 )
 
-// onlyColumn returns the column that is wanted, or noColumn if there is none or more than one.
+// onlyColumn returns the index of the single column for which isWanted is true. It returns noColumn
+// if there is no such column, or more than one.
 func (t *table) onlyColumn(isWanted func(column int) bool) int {
 	found := noColumn
 	for column := range t.header {
@@ -50,7 +55,8 @@ func (t *table) onlyColumn(isWanted func(column int) bool) int {
 	return found
 }
 
-// named returns the column with a name. Canvas's number after it may be left out.
+// named returns the index of the single column with the given heading, or noColumn. The name may
+// omit the number that Canvas appends, as in "Kafka leader (4711)".
 func (t *table) named(name string) int {
 	if slices.Contains(t.header, name) {
 		return t.onlyColumn(func(column int) bool { return t.header[column] == name })
@@ -69,7 +75,8 @@ func (t *table) pointsPossible() []cell {
 	return nil
 }
 
-// findID returns the column with the ids that the platform uses in its export, if certain.
+// findID returns the column with the ids that the platform uses in its export, or noColumn if the
+// column is not certain.
 func (b *Book) findID() int {
 	isCanvas := b.pointsPossible() != nil
 	switch {
@@ -78,13 +85,13 @@ func (b *Book) findID() int {
 	case b.platform == export.Gradescope && isCanvas:
 		return b.named("SIS User ID")
 	case b.platform == export.Gradescope:
-		return b.fullest("SID", "Email") // a student need not have an SID
+		return b.fullest("SID", "Email") // A student need not have an SID.
 	}
 	return noColumn
 }
 
-// fullest returns the first of the named columns with the most cells that are not empty,
-// or noColumn if the table has none of them.
+// fullest returns the column that has the most non-empty cells among the named columns. On a tie,
+// the first name wins. It returns noColumn if the table has none of the columns.
 func (t *table) fullest(names ...string) int {
 	found := noColumn
 	most := -1
@@ -111,7 +118,8 @@ func (t *table) fullest(names ...string) int {
 // isAssignment reports whether a platform has made a column for the points of an assignment.
 func (b *Book) isAssignment(column int) bool {
 	if possible := b.pointsPossible(); possible != nil {
-		_, hasPoints := ParseNumber(possible[column].text) // the others say "(read only)"
+		// Columns that are not assignments have "(read only)" in this row, or nothing.
+		_, hasPoints := ParseNumber(possible[column].text)
 		return hasPoints && canvasAssignment.MatchString(b.header[column])
 	}
 	return b.hasMaximumAfter(column)
@@ -121,7 +129,7 @@ func (t *table) hasMaximumAfter(column int) bool {
 	return column+1 < len(t.header) && maximumHeading.MatchString(t.header[column+1])
 }
 
-// maxima returns what the file says that the assignment is worth, each text once.
+// maxima returns the distinct texts that the file gives as the assignment's maximum points.
 func (b *Book) maxima() []string {
 	var cells []cell
 	switch possible := b.pointsPossible(); {
@@ -142,8 +150,9 @@ func (b *Book) maxima() []string {
 	return texts
 }
 
-// gradeInWords returns a grade that shows that the column has a scale such as Fail and Pass, or "".
-// A single unknown word, or one among numbers, is more likely somebody's remark.
+// gradeInWords detects a column that is graded on a scale of words, such as Fail and Pass. It
+// returns one such word, or "" for any other column. A single unknown word, or a word among numbers,
+// is more likely somebody's remark, and does not count.
 func (b *Book) gradeInWords() string {
 	var words []string
 	for _, row := range b.rows {
@@ -163,7 +172,7 @@ func (b *Book) gradeInWords() string {
 	return ""
 }
 
-// findMaximum returns what the assignment is worth. given is that of the flag, or 0.
+// findMaximum returns how many points the assignment is worth. given is the value of --max, or 0.
 func (b *Book) findMaximum(given float64) (float64, error) {
 	column := b.header[b.grade]
 	if word := b.gradeInWords(); word != "" {
@@ -191,8 +200,9 @@ func (b *Book) findMaximum(given float64) (float64, error) {
 	return maximum, nil
 }
 
-// findDecimalMark returns the mark of the maximum, or else of a grade.
-// Without one, semicolons are the sign of a country that writes commas.
+// findDecimalMark returns the decimal mark, "." or ",", that the file uses in the maximum, or else
+// in a grade. If no number has a mark, a file that is separated by semicolons is taken to be from a
+// locale with decimal commas.
 func (b *Book) findDecimalMark() string {
 	numbers := b.maxima()
 	for _, row := range b.rows {
@@ -210,8 +220,8 @@ func (b *Book) findDecimalMark() string {
 	return "."
 }
 
-// findDecimals returns how many decimals a score has. Moodle shows as many as it writes in the
-// maximum, and would round a score that has more.
+// findDecimals returns how many decimal places to write in a score. Moodle shows as many places as
+// it writes in the maximum, and would round a score that has more.
 func (b *Book) findDecimals() int {
 	if b.worksheet == nil {
 		return maxDecimals
@@ -224,7 +234,8 @@ func (b *Book) findDecimals() int {
 
 var withoutGrouping = strings.NewReplacer(".", "", ",", "", " ", "")
 
-// ParseNumber reads a number with either decimal mark.
+// ParseNumber parses a number that has a decimal point, a decimal comma or neither, such as 7.5,
+// 7,50 or 7.
 func ParseNumber(s string) (number float64, ok bool) {
 	if m := decimal.FindStringSubmatch(s); m != nil {
 		number, err := strconv.ParseFloat(withoutGrouping.Replace(m[1])+"."+m[3], 64)

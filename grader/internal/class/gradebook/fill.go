@@ -15,10 +15,12 @@ import (
 // Grade is the result of an upload. Of is 0 if it was not graded.
 type Grade struct {
 	Points, Of int
-	Comment    string // for the student, without the points
+
+	// Comment is the feedback for the student. It does not mention the points.
+	Comment string
 }
 
-// maxDecimals is how exact a score is, unless the gradebook is less so.
+// maxDecimals is the number of decimal places in a score, unless the gradebook shows fewer.
 const maxDecimals = 2
 
 // scoreOf returns the points on the gradebook's scale.
@@ -29,29 +31,46 @@ func (b *Book) scoreOf(g Grade) float64 {
 
 // Outcome says what Fill has done. Its texts are safe to print.
 type Outcome struct {
-	Column  string  `json:"column"`
-	Maximum float64 `json:"maximum"`          // that the points were scaled to
-	Prefix  string  `json:"prefix,omitempty"` // what the names of folders have before the id
-	Filled  int     `json:"filled"`           // cells that have the score of this run
+	Column string `json:"column"`
 
-	// Those of the filled cells that had another score.
-	Lowered  []Remark `json:"lowered"` // see Options.Lower
+	// Maximum is what the assignment is worth in the gradebook. Points are scaled to it.
+	Maximum float64 `json:"maximum"`
+
+	// Prefix is the text that precedes the student's id in the names of the folders, if any.
+	Prefix string `json:"prefix,omitempty"`
+
+	// Filled counts the cells that have the score of this run.
+	Filled int `json:"filled"`
+
+	// Lowered, Raised and Replaced list the filled cells that had another score before. In Lowered
+	// and Raised, Muster had written the old score, and in Replaced somebody else had. Lowering
+	// needs Options.Lower or Options.Overwrite, and replacing needs Options.Overwrite.
+	Lowered  []Remark `json:"lowered"`
 	Raised   []Remark `json:"raised"`
-	Replaced []Remark `json:"replaced"` // Muster had not written that score; see Options.Overwrite
+	Replaced []Remark `json:"replaced"`
 
-	// Refilled are those that were empty, although an earlier run has filled them. The teacher may
-	// have withheld the score.
+	// Refilled lists the filled cells that were empty, although an earlier run had filled them. The
+	// teacher may have withheld the score on purpose.
 	Refilled []Remark `json:"refilled"`
 
-	NotLowered []Remark `json:"notLowered"` // Muster's own cells that have more than the program earns now
-	Kept       []Remark `json:"kept"`       // other cells that were not empty
-	LeftOut    []Remark `json:"leftOut"`    // cells that stay empty
-	Missing    []Remark `json:"missing"`    // those of them that no upload claims
-	Unmatched  []Remark `json:"unmatched"`  // uploads that have no row of their own
-	Teams      []Remark `json:"teams"`      // uploads that seem to have more students than the export names
+	// NotLowered lists the cells that keep a score from Muster, although the program now earns less.
+	NotLowered []Remark `json:"notLowered"`
+
+	// Kept lists the other cells that stay as they are although they have a value or are locked.
+	Kept []Remark `json:"kept"`
+
+	// LeftOut lists the cells that stay empty. Missing is the subset for which no upload was found.
+	LeftOut []Remark `json:"leftOut"`
+	Missing []Remark `json:"missing"`
+
+	// Unmatched lists the uploads that have no row of their own.
+	Unmatched []Remark `json:"unmatched"`
+
+	// Teams lists the uploads that seem to have more students than the export names.
+	Teams []Remark `json:"teams"`
 }
 
-// Remark is about a row or an upload.
+// A Remark names a row or an upload, and may add a detail for the instructor.
 type Remark struct {
 	Name   string `json:"name"`
 	Detail string `json:"detail,omitempty"`
@@ -65,8 +84,8 @@ type filling struct {
 	next    History
 }
 
-// Fill returns the content of the gradebook with some grades, which are given by the names of their
-// uploads. It also returns the history that the next run needs.
+// Fill enters grades, which are keyed by the names of their uploads. It returns the content of the
+// filled CSV file, an account of the changes, and the history that the next run needs.
 func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 	next := History{Column: b.assignment(), Scores: map[string][]string{}, Comments: map[string][]string{}}
 	maps.Copy(next.Scores, b.history.Scores)
@@ -97,7 +116,8 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 	return b.with(f.changed), &f.Outcome, f.next
 }
 
-func isEmpty(c cell) bool { return c.text == "" || c.text == "-" } // as Moodle's gradebook writes it
+// isEmpty reports whether a cell has no grade. Moodle's gradebook writes "-" in such a cell.
+func isEmpty(c cell) bool { return c.text == "" || c.text == "-" }
 
 // mayWrite reports whether Muster may write a grade into a row.
 func (b *Book) mayWrite(row []cell, g Grade) bool {
@@ -107,13 +127,16 @@ func (b *Book) mayWrite(row []cell, g Grade) bool {
 	case isEmpty(row[b.grade]) || b.overwrite:
 		return true
 	}
-	old, _ := ParseNumber(row[b.grade].text) // Muster's own scores are numbers
+
+	// A parse error does not matter: old is used only for Muster's own scores, which are numbers.
+	old, _ := ParseNumber(row[b.grade].text)
 	return b.isOwn(row, b.grade) && (b.lower || b.scoreOf(g) >= old)
 }
 
 func (b *Book) isLocked(row []cell) bool { return b.worksheet != nil && b.worksheet.isLocked(row) }
 
-// isStudent reports whether a row is about somebody. Canvas has rows about the assignments, too.
+// isStudent reports whether a row is about a student. Canvas also has rows about the assignments,
+// such as "Points Possible".
 func (b *Book) isStudent(row []cell) bool {
 	if b.pointsPossible() != nil && row[b.id].text == "" {
 		return row[0].text != "" && row[0].text != pointsPossible
@@ -181,7 +204,9 @@ func (f *filling) leaveEmpty(row []cell, claims []string) {
 	}
 
 	switch w := f.worksheet; {
-	case w != nil: // such as "Reopened", after which Moodle no longer exports the first attempt
+	// Show Moodle's state of the submission, which may explain why it is missing. After "Reopened",
+	// for example, Moodle no longer exports the first attempt.
+	case w != nil:
 		remark.Detail = text.EscapeLine(w.statusParts(row)[0])
 	case f.idOf(row) != "":
 		remark.Detail = ""
@@ -189,7 +214,7 @@ func (f *filling) leaveEmpty(row []cell, claims []string) {
 	f.Missing = append(f.Missing, remark)
 }
 
-// whyNoScore returns the reason for a row that some uploads claim, if none of them gives it a score.
+// whyNoScore says why a row gets no score. claims has the names of the uploads that match the row.
 func (b *Book) whyNoScore(row []cell, claims []string) string {
 	switch {
 	case len(claims) > 1:
@@ -212,10 +237,11 @@ func (f *filling) write(row []cell, column int, text string) {
 	}
 }
 
-// asHTML escapes a comment, which Moodle takes for HTML.
+// asHTML escapes a comment, since Moodle interprets comments as HTML.
 var asHTML = strings.NewReplacer("<", "&lt;", ">", "&gt;", "&", "&amp;")
 
-// comment writes a note beside a score, if there is a column for that and no person has used it.
+// comment writes a note into Moodle's column for feedback comments, if the worksheet has that column
+// and the cell is empty or was written by Muster.
 func (f *filling) comment(row []cell, g Grade, score string) {
 	if f.worksheet == nil || f.worksheet.comment == noColumn {
 		return
@@ -230,7 +256,8 @@ func (b *Book) format(score float64) string {
 	return strings.Replace(strconv.FormatFloat(score, 'f', -1, 64), ".", b.decimalMark, 1)
 }
 
-// scoreInWords tells a student the text of their cell, and whether that is what the program earns.
+// scoreInWords returns a sentence that tells a student the score in their cell. If that score is not
+// what the program earns, a second sentence says that the instructor has set or kept it.
 func (b *Book) scoreInWords(score string, g Grade) string {
 	number, ok := ParseNumber(score)
 	if !ok {
@@ -244,8 +271,8 @@ func (b *Book) scoreInWords(score string, g Grade) string {
 	return words
 }
 
-// Cell returns what the filled gradebook has for the students of an upload. It returns "" if they
-// have no rows, no scores or different ones.
+// Cell returns the text that the filled gradebook has for the students of an upload. It returns ""
+// if those students have no rows, no scores or different scores.
 func (b *Book) Cell(upload string, g Grade) string {
 	shared := ""
 	for i, index := range b.rowsOf[upload] {

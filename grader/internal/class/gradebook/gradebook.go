@@ -19,25 +19,44 @@ import (
 
 // Options say which gradebook to fill in, and how.
 type Options struct {
-	File      string
-	ID        string  // the column that says whose row it is; empty to find it
-	Grade     string  // the column to fill in; empty to find it
-	Maximum   float64 // what the assignment is worth; 0 to find it
-	Lower     bool    // also lower scores that Muster has written
-	Overwrite bool    // replace every score, whoever has written it
+	File string
+
+	// ID is the heading of the column with the students' ids. If it is empty, Open finds the column.
+	ID string
+
+	// Grade is the heading of the column to fill in. If it is empty, Open finds the column.
+	Grade string
+
+	// Maximum is how many points the assignment is worth. If it is 0, Open reads it from the file.
+	Maximum float64
+
+	// Lower allows lowering the scores that Muster has written.
+	Lower bool
+
+	// Overwrite allows replacing any score that is not locked, whoever has written it.
+	Overwrite bool
 }
 
-// Book is a gradebook whose columns and owners are known.
+// Book is a gradebook whose columns are identified, and whose rows are matched to uploads.
 type Book struct {
 	*table
-	platform    export.Platform
-	id, grade   int        // columns
-	worksheet   *worksheet // nil unless the platform is Moodle
-	maximum     float64    // what the assignment is worth
+	platform export.Platform
+
+	// id and grade are the indices of the columns with the students' ids and with the scores.
+	id, grade int
+
+	// worksheet is nil unless the platform is Moodle.
+	worksheet *worksheet
+
+	// maximum is how many points the assignment is worth.
+	maximum float64
+
+	// decimalMark and decimals give the format of a score: "." or ",", and the number of decimal places.
 	decimalMark string
-	decimals    int // of a score
-	lower       bool
-	overwrite   bool
+	decimals    int
+
+	lower     bool
+	overwrite bool
 
 	matching
 	history History
@@ -91,7 +110,8 @@ func (b *Book) findColumns(o Options) (err error) {
 		return err
 	}
 
-	// Canvas and Moodle export their own numbers, which other ids can equal by chance.
+	// Refuse flags that contradict the platform. Canvas and Moodle identify uploads by their own
+	// numbers, and ids from another column could equal those by chance and match the wrong student.
 	switch {
 	case id != noColumn && b.id != id && b.platform != export.Gradescope:
 		return fmt.Errorf("the export of %s has the ids of the column %q: leave out --id", b.platform, b.header[id])
@@ -103,7 +123,8 @@ func (b *Book) findColumns(o Options) (err error) {
 	return nil
 }
 
-// choose returns the column that a flag names, or else the one that was found.
+// choose returns the column whose heading is name, the value of the given flag. If name is empty, it
+// returns found, the column that was detected. Without a column, the error lists all headings.
 func (b *Book) choose(flag, name string, found int) (int, error) {
 	problem := "it is not certain which column to use"
 	if name != "" {

@@ -15,20 +15,22 @@ import (
 
 // History has everything that Muster has written into the gradebooks of one assignment.
 //
-// A regrade must tell Muster's own cells from those of a teacher, but Muster does not see which of
-// its files were imported. So a cell is Muster's if it has any value that Muster has ever written
-// there. That includes an old score that the teacher has given back after an appeal, which is why a
-// regrade lowers no score unless it is asked to.
+// A regrade must tell Muster's own cells from a teacher's, but Muster does not see which of its
+// files were imported. So a cell counts as Muster's if it has any value that Muster has ever written
+// there. That includes an old score that the teacher has restored after an appeal, which is why a
+// regrade lowers no score unless Options.Lower is set.
 type History struct {
-	Column string `json:"column"` // see Book.assignment
+	// Column identifies the assignment, in the form that Book.assignment returns.
+	Column string `json:"column"`
 
-	// The values by the id of the row, the latest last; see Book.valueOf.
+	// Scores and Comments map the id of each row to the values that Muster has written there, the
+	// latest last. The values are normalised by Book.valueOf.
 	Scores   map[string][]string `json:"scores"`
 	Comments map[string][]string `json:"comments"`
 }
 
-// Recall tells the book what earlier runs have written. Without it, no cell is Muster's. It returns
-// an error if those runs were for another assignment or other students.
+// Recall tells the book what earlier runs have written. Without this call, no cell counts as
+// Muster's own. Recall returns an error if those runs were for another assignment or other students.
 func (b *Book) Recall(h History) error {
 	if len(h.Scores) == 0 {
 		return nil
@@ -51,8 +53,10 @@ func (b *Book) Recall(h History) error {
 	return nil
 }
 
-// assignment names the column of the scores. Canvas's number stays if the assignment is renamed.
-// Moodle translates the heading, but numbers the participants of each assignment anew.
+// assignment returns a stable identifier of the column of scores, usually its heading. For Canvas it
+// is the number in the heading, which survives renaming the assignment. For Moodle it is "", since
+// Moodle translates the heading; there the participant numbers, which differ for each assignment,
+// tell assignments apart.
 func (b *Book) assignment() string {
 	heading := b.header[b.grade]
 	switch number := canvasAssignment.FindString(heading); {
@@ -64,8 +68,8 @@ func (b *Book) assignment() string {
 	return heading
 }
 
-// valueOf returns what stays of a cell's text on the way through a platform, which writes 25 as
-// 25.00, and changes the spaces and signs of a comment.
+// valueOf normalises the text of a cell, so that it compares equal after a platform has imported and
+// exported it. A platform writes 25 as 25.00, and changes the spaces and punctuation of a comment.
 func (b *Book) valueOf(text string, column int) string {
 	if column != b.grade {
 		isOther := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
@@ -77,7 +81,7 @@ func (b *Book) valueOf(text string, column int) string {
 	return text
 }
 
-// written returns the part of a history that is about a column.
+// written returns h.Scores for the column of scores, and h.Comments for any other column.
 func (b *Book) written(h History, column int) map[string][]string {
 	if column == b.grade {
 		return h.Scores

@@ -11,21 +11,30 @@ import (
 	"muster/grader/internal/text"
 )
 
-// matching says whose each row is. Rows are given by their index.
+// matching records which rows belong to which uploads. Rows are given by their index.
 type matching struct {
-	claims    map[int][]string // the names of the uploads that a row could belong to
-	rowsOf    map[string][]int // by the name of an upload: the rows that are certainly its own
-	unmatched []Remark         // the uploads of which a student has no such row
-	teams     []Remark         // the uploads that seem to have more students than the export names
-	prefix    string           // what the names of folders have before the id
+	// claims maps a row to the names of the uploads that it could belong to.
+	claims map[int][]string
+
+	// rowsOf maps the name of an upload to the rows that no other upload claims.
+	rowsOf map[string][]int
+
+	// unmatched lists the uploads with a student who has no row, or whose row another upload claims too.
+	unmatched []Remark
+
+	// teams lists the uploads that seem to have more students than the export names.
+	teams []Remark
+
+	// prefix is the text that precedes the student's id in the names of the folders.
+	prefix string
 }
 
 // A finder returns the rows of a student of the export, or else why there are none.
 type finder func(export.Student) (rows []int, why string)
 
-// match gives each upload its rows. One way of finding them is chosen for the whole class, and
-// an upload for which it fails is listed. No other way is tried for it, because an id of another
-// kind can be somebody else's.
+// match finds the rows of each upload. It chooses one finder for the whole class, and lists in
+// b.unmatched the uploads for which that finder fails. It tries no other finder for them, because an
+// id of another kind could match somebody else's row.
 func (b *Book) match(uploads []export.Upload) error {
 	find := b.byID("")
 	switch b.platform {
@@ -83,8 +92,8 @@ func (b *Book) leaveOut(upload, why string) {
 	b.unmatched = append(b.unmatched, Remark{Name: upload, Detail: text.EscapeLine(why)})
 }
 
-// chooseMoodleFinder finds out whether the uploads are those of students or of teams. They are
-// of teams if more of them find their rows by a column of names than by their number.
+// chooseMoodleFinder returns the finder for individual students or for teams. It assumes teams if
+// some column, read as team names, matches more uploads than the participant numbers do.
 func (b *Book) chooseMoodleFinder(uploads []export.Upload) finder {
 	best := b.byID("")
 	for column := max(b.worksheet.name, b.worksheet.status) + 1; column < b.grade; column++ {
@@ -95,9 +104,10 @@ func (b *Book) chooseMoodleFinder(uploads []export.Upload) finder {
 	return best
 }
 
-// choosePrefix returns the common prefix without which most folders have the name of a row. It
-// returns "" if the whole names do as well, or if no prefix works for more than half of them.
-// One name alone does not show what is a prefix: kafka-ann-lee need not be Lee's.
+// choosePrefix returns the prefix to strip from the folders' names so that the most names equal the
+// id of a row, such as "kafka-" in kafka-annlee. It returns "" if the whole names match as many
+// rows, or if no prefix works for more than half of the uploads. A prefix must work for at least two
+// uploads, since one name is no evidence: kafka-ann-lee need not be Lee's.
 func (b *Book) choosePrefix(uploads []export.Upload) (string, error) {
 	var best []string
 	most := max(countFound(b.byID(""), uploads), len(uploads)/2, 1) + 1
@@ -127,12 +137,13 @@ func countFound(find finder, uploads []export.Upload) int {
 	return n
 }
 
-// serialNumber matches the end of a name such as team-12, which only counts the folders.
+// serialNumber matches the 12 in a name such as team-12. Such a number only counts the folders, and
+// is not a student's id.
 var serialNumber = regexp.MustCompile(`^\d{1,3}$`)
 
-// commonPrefixes returns what can be the name of the assignment in folders such as
-// kafka-leader-annlee: the beginnings that end in - or _, and that more than
-// half of the uploads have.
+// commonPrefixes returns the candidates for the assignment's name in folder names such as
+// kafka-leader-annlee. These are the prefixes that end in - or _, and that more than half of the
+// uploads have.
 func commonPrefixes(uploads []export.Upload) []string {
 	var common []string
 	uses := map[string]int{}
@@ -152,7 +163,7 @@ func commonPrefixes(uploads []export.Upload) []string {
 	return common
 }
 
-// idOf returns the id of a row in lower case, as logins and addresses ignore case.
+// idOf returns the id of a row. It is in lower case, since logins and email addresses ignore case.
 func (b *Book) idOf(row []cell) string {
 	if b.worksheet != nil {
 		return b.worksheet.number(row)
@@ -160,7 +171,8 @@ func (b *Book) idOf(row []cell) string {
 	return strings.ToLower(row[b.id].text)
 }
 
-// byID finds the one row with a student's id, which may come after a prefix.
+// byID returns a finder that looks for the single row with a student's id. The finder first strips
+// prefix from the id.
 func (b *Book) byID(prefix string) finder {
 	withID := map[string][]int{}
 	for i, row := range b.rows {
@@ -191,8 +203,9 @@ func (b *Book) byID(prefix string) finder {
 	}
 }
 
-// byTeam finds the rows that have the name of a Moodle team in a column. The number in the export
-// is of no use for that: it is the team's, and a participant can have the same one.
+// byTeam returns a finder that looks for the rows with a Moodle team's name in the given column. The
+// number in the export cannot be used: it is the team's number, and an unrelated participant can
+// have the same number.
 func (b *Book) byTeam(column int) finder {
 	members := map[string][]int{}
 	for i, row := range b.rows {
@@ -254,8 +267,8 @@ func (b *Book) label(row []cell) string {
 	return text.EscapeLine(name + id)
 }
 
-// Complete returns an upload with what its rows say: who its students are, when it was handed
-// in, and whether it is late or a draft.
+// Complete returns u with the details from its rows in the gradebook: who its students are, when it
+// was handed in, and whether it is late or a draft.
 func (b *Book) Complete(u export.Upload) export.Upload {
 	rows := b.rowsOf[u.Name]
 	if len(rows) >= len(u.Students) {
@@ -280,7 +293,7 @@ func (b *Book) Complete(u export.Upload) export.Upload {
 	return u
 }
 
-// timing returns when the work of a row was handed in, and what is unusual about that.
+// timing returns when the work of a row was handed in, and any unusual statuses, such as late or draft.
 func (b *Book) timing(row []cell) (submitted string, unusual []string) {
 	if w := b.worksheet; w != nil {
 		if w.submitted != noColumn {
@@ -289,7 +302,8 @@ func (b *Book) timing(row []cell) (submitted string, unusual []string) {
 		return submitted, w.unusualStatus(row)
 	}
 
-	// Gradescope's list for a whole course has the assignment's name before these headings.
+	// In Gradescope's gradebook for a whole course, each heading below is prefixed with the
+	// assignment's name, so try both forms.
 	value := func(heading string) string {
 		if column := max(b.named(heading), b.named(b.header[b.grade]+" - "+heading)); column != noColumn {
 			return row[column].text

@@ -10,25 +10,34 @@ import (
 	"strings"
 )
 
-// separators are those that Moodle offers. They include Canvas's.
+// separators are the CSV separators that Moodle offers. They include those that Canvas uses.
 const separators = ",;\t:"
 
-// table is a CSV file that remembers where its cells are, so that one can be replaced
-// while all other bytes stay.
+// table is a parsed CSV file that remembers the position of each cell, so that a cell can be
+// replaced while all other bytes stay the same.
 type table struct {
 	content   []byte
 	separator rune
 	header    []string
-	rows      [][]cell // after the header, and as long as it
+
+	// rows has the rows after the header. Short rows are padded to the header's length.
+	rows [][]cell
 }
 
 type cell struct {
-	text     string // without quotes and the spaces around it
-	from, to int    // in the content, with quotes
-	beyond   int    // in a short row: how many separators are missing before the cell
+	// text is the cell's value, without quotes and surrounding spaces.
+	text string
+
+	// from and to are the cell's byte offsets in table.content, including any quotes.
+	from, to int
+
+	// beyond is 0 unless the cell only pads a short row. Then it counts the separators that the file
+	// lacks before the cell.
+	beyond int
 }
 
-// parseTable uses the separator that yields the most cells.
+// parseTable parses a CSV file. It tries each of the separators, and keeps the one that yields the
+// most cells.
 func parseTable(content []byte) (*table, error) {
 	if bytes.IndexByte(content, 0) >= 0 {
 		return nil, errors.New("it is not a CSV file in UTF-8")
@@ -46,7 +55,7 @@ func parseTable(content []byte) (*table, error) {
 	return best, failure
 }
 
-// size returns the number of cells that the file really has.
+// size returns the number of cells in the file, without those that pad short rows.
 func (t *table) size() int {
 	n := len(t.header)
 	for _, row := range t.rows {
@@ -66,7 +75,8 @@ func (t *table) parse() error {
 
 	r := csv.NewReader(bytes.NewReader(body))
 	r.Comma = t.separator
-	r.FieldsPerRecord = -1 // Gradescope ends a row after "Missing"
+	// Allow short rows: Gradescope ends a row after the status "Missing".
+	r.FieldsPerRecord = -1
 	header, err := r.Read()
 	if err != nil {
 		return err
@@ -105,7 +115,8 @@ func (t *table) parse() error {
 	}
 }
 
-// with returns the content with new texts in some cells, which are given in order.
+// with returns the file's content with the changed cells replaced. The cells must be in the order of
+// the file.
 func (t *table) with(changed []cell) []byte {
 	var out bytes.Buffer
 	var last cell
@@ -113,7 +124,8 @@ func (t *table) with(changed []cell) []byte {
 		out.Write(t.content[last.to:c.from])
 
 		missing := c.beyond
-		if last.to == c.from { // the row has been made longer already
+		// If the previous cell has already extended this short row, its separators are written.
+		if last.to == c.from {
 			missing -= last.beyond
 		}
 		out.WriteString(strings.Repeat(string(t.separator), missing))
@@ -128,7 +140,7 @@ func (t *table) with(changed []cell) []byte {
 	return out.Bytes()
 }
 
-// every reports whether a pattern matches the whole column.
+// every reports whether the pattern matches every cell of a column.
 func (t *table) every(column int, pattern *regexp.Regexp) bool {
 	for _, row := range t.rows {
 		if !pattern.MatchString(row[column].text) {

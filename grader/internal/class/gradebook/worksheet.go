@@ -8,9 +8,9 @@ import (
 	"muster/grader/internal/class/export"
 )
 
-// worksheet has the columns of Moodle's grading worksheet. Moodle translates every heading, so
-// they are told by their order and by the shape of their cells. Those in brackets depend on the
-// assignment's settings, and may be noColumn.
+// worksheet has the column indices of Moodle's grading worksheet. Moodle translates every heading,
+// so columns are recognised by their order and by the shape of their cells. The columns in brackets
+// depend on the assignment's settings, and their index may be noColumn.
 //
 //	Identifier        Participant 27
 //	[Full name, ...]  not with blind marking
@@ -28,14 +28,19 @@ type worksheet struct {
 	*table
 	name, status, grade, submitted, comment int
 
-	participant string // the word before the number in an identifier
-	usualState  string // of work that is submitted; see findUsualState
+	// participant is the word before the number in an identifier: "Participant", in English.
+	participant string
+
+	// usualState is Moodle's text for "Submitted for grading"; findUsualState sets it.
+	usualState string
 }
 
 const identifierColumn = 0
 
 var (
-	identifier      = regexp.MustCompile(`^([^\da-z]\D{2,})(\d+)$`) // but not a login such as s101
+	// identifier matches "Participant 27" in any language, but not a login such as s101.
+	identifier = regexp.MustCompile(`^([^\da-z]\D{2,})(\d+)$`)
+
 	statusText      = regexp.MustCompile(` - | -$`)
 	numberOrNothing = regexp.MustCompile(`^[-\d.,]*$`)
 	no              = regexp.MustCompile(`^(No|Nein|Non|Nee|Não|Nej|Nei|Nie)$`)
@@ -58,7 +63,8 @@ func newWorksheet(t *table) (*worksheet, error) {
 		}
 	}
 
-	// If everybody has the same grade, that column looks like a maximum too, so the last one counts.
+	// The grade column is the column before the maximum. If everybody has the same grade, the grade
+	// column looks like a maximum too, so the last match wins.
 	for column := max(identifierColumn, w.status) + 1; column+1 < len(t.header); column++ {
 		if w.every(column, numberOrNothing) && w.isMaximum(column+1) {
 			w.grade = column
@@ -95,7 +101,8 @@ func (w *worksheet) findDatesAndComment() {
 		}
 	}
 
-	// Without a way to submit there is only the second date, but then there is no export either.
+	// Expect two dates: that of the submission and that of the grade. An assignment that accepts no
+	// submissions has only the second date, but then there is no export either.
 	if len(dates) == 2 {
 		w.submitted = dates[0]
 		if dates[1]+1 < len(w.header) {
@@ -114,8 +121,8 @@ func (w *worksheet) number(row []cell) string {
 	return identifier.FindStringSubmatch(row[identifierColumn].text)[2]
 }
 
-// isNamed reports whether a name in the export is that of a row. With blind marking it is the
-// word "Participant". Older versions of Moodle write a team's name before it.
+// isNamed reports whether a name in the export matches the student of a row. With blind marking, the
+// name is the word "Participant". Older versions of Moodle write a team's name before the student's.
 func (w *worksheet) isNamed(row []cell, name string) bool {
 	key := export.MoodleKey(name)
 	if key == export.MoodleKey(w.participant) {
@@ -134,7 +141,8 @@ var (
 	lateWord   = regexp.MustCompile(`(?i)\blate\b|spät|retard|retraso|tarde|te laat|ritardo|atras`)
 )
 
-// statusParts returns the parts of a row's status. The first is the state of the submission.
+// statusParts splits a row's status at its dashes. The first element is the state of the submission,
+// such as "Submitted for grading".
 func (w *worksheet) statusParts(row []cell) []string {
 	if w.status == noColumn {
 		return []string{""}
@@ -156,8 +164,8 @@ func (w *worksheet) findUsualState(withUpload [][]cell) {
 	}
 }
 
-// unusualStatus returns the parts of a row's status that say that its work is not simply
-// submitted in time: another state, or a part with a number, such as "2 days late".
+// unusualStatus returns the parts of a row's status that show that the work was not simply submitted
+// on time: a state other than usualState, or a part with a number, such as "2 days late".
 func (w *worksheet) unusualStatus(row []cell) []string {
 	var unusual []string
 	for i, part := range w.statusParts(row) {

@@ -6,8 +6,9 @@ import (
 	"muster/grader/internal/class/gradebook"
 )
 
-// compare notes what has changed since the previous run. If nothing has, it keeps the
-// changes of that run, so that repeating the command does not hide them.
+// compare sets Before for each submission whose program or score has changed since the previous run.
+// If nothing has changed, compare keeps the changes that the previous run has found, so that
+// repeating the command does not hide them.
 func (c *Class) compare(previous *Class) {
 	old := map[string]Entry{}
 	for _, e := range previous.Submissions {
@@ -34,8 +35,8 @@ func (c *Class) compare(previous *Class) {
 	}
 }
 
-// scale returns the maximum of the scores: the gradebook's, or else the total of this run. The
-// total of the previous run may have been different.
+// scale returns the maximum score: the gradebook's maximum, or else the total points of this run.
+// The previous run may have had another total, so scores are converted to this scale for comparison.
 func (c *Class) scale() float64 {
 	if c.Gradebook != nil {
 		return c.Gradebook.Maximum

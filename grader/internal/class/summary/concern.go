@@ -16,15 +16,20 @@ import (
 type concern struct {
 	Title, Why string
 	Who        []gradebook.Remark
-	NoPages    bool // the names are not those of submissions
-	InFull     bool // the terminal shows all names, since their scores are at stake
+
+	// NoPages is true if the names in Who are not names of submissions, and so have no pages to link to.
+	NoPages bool
+
+	// InFull makes the terminal show all names in Who, because their scores are at stake.
+	InFull bool
 }
 
 func (c *concern) add(name, detail string) {
 	c.Who = append(c.Who, gradebook.Remark{Name: name, Detail: detail})
 }
 
-// concerns returns the concerns that apply to somebody. Students without a score come first.
+// concerns returns the concerns that apply to at least one student or file. Students without a score
+// come first.
 func (c *Class) concerns() []concern {
 	var (
 		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}
@@ -102,8 +107,9 @@ func (c *Class) unusualWork() []concern {
 // farLarger is how many times the usual size a program must have to be listed.
 const farLarger = 5
 
-// usualSize returns the lower median of the bytes of the programs that are begun. It returns at
-// least the size of a short solution, or else a class that has hardly begun would list its best.
+// usualSize returns the lower median size, in bytes, of the programs that are begun. The result is
+// at least the size of a short solution. Otherwise, in a class that has hardly begun, the most
+// complete programs would be listed as too large.
 func (c *Class) usualSize() int {
 	const shortSolution = 8_000
 
@@ -113,17 +119,19 @@ func (c *Class) usualSize() int {
 			sizes = append(sizes, e.Work.Bytes)
 		}
 	}
-	if len(sizes) < 2 { // there are no others
+	// A single program has no others to be compared with.
+	if len(sizes) < 2 {
 		return shortSolution
 	}
 	slices.Sort(sizes)
 	return max(shortSolution, sizes[(len(sizes)-1)/2])
 }
 
-// size returns a number of bytes for people.
+// size formats a number of bytes, as in "8.2 kB".
 func size(bytes int) string { return fmt.Sprintf("%.1f kB", float64(bytes)/1000) }
 
-// platformConcerns returns who needs something that the gradebook or the feedback file cannot do.
+// platformConcerns returns the students whom the gradebook or the feedback file does not cover, so
+// that the instructor has to handle them by hand.
 func (c *Class) platformConcerns() []concern {
 	var all []concern
 	if o := c.Gradebook; o != nil {
@@ -151,7 +159,8 @@ func (c *Class) platformConcerns() []concern {
 	return all
 }
 
-// changedCells returns the cells of the gradebook that have had a score, by what became of them.
+// changedCells returns the gradebook's cells that already had a score, now or in an earlier run.
+// They are grouped by what this run has done with them: raised, lowered, kept and so on.
 func (c *Class) changedCells() []concern {
 	o := c.Gradebook
 	if o == nil {
@@ -164,7 +173,9 @@ func (c *Class) changedCells() []concern {
 			"these scores, take its row and its page out of what you give back. If this gradebook is older " +
 			"than your last import, download it again and repeat the command."
 	)
-	isUnimported := len(o.Refilled) == o.Filled // as when the command is simply repeated
+	// If every filled cell is a refill, the earlier scores were probably never imported, as when the
+	// command is simply repeated.
+	isUnimported := len(o.Refilled) == o.Filled
 
 	all := []concern{
 		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled, InFull: !isUnimported},

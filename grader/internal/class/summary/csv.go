@@ -58,9 +58,10 @@ func WriteCSV(w io.Writer, c *Class) error {
 	return csv.NewWriter(w).WriteAll(rows)
 }
 
-// formula matches where a spreadsheet would begin a formula. In many countries it also splits a line
-// at semicolons, whatever the quotes say.
+// formula matches the places where a spreadsheet would see the start of a formula (CSV injection).
+// That includes the text after a semicolon: in many locales, a spreadsheet splits lines at
+// semicolons even inside quotes.
 var formula = regexp.MustCompile(`(^|[;\n])([ "]*[=+\-@\t\r])`)
 
-// noFormula adds a quote to text that a spreadsheet would run as a formula.
+// noFormula puts an apostrophe before text that a spreadsheet would run as a formula.
 func noFormula(cell string) string { return formula.ReplaceAllString(cell, "$1'$2") }

@@ -18,7 +18,8 @@ type verdictCount struct {
 	Count   int
 }
 
-// verdicts counts the correct submissions, and those of each other verdict that occurs.
+// verdicts counts the submissions by verdict. It omits the verdicts that do not occur, except for
+// report.Pass.
 func (c *Class) verdicts() []verdictCount {
 	byVerdict := map[string]int{}
 	for _, e := range c.Submissions {
@@ -43,27 +44,30 @@ func (c *Class) headline() string {
 	return fmt.Sprintf("%s: %s.", text.Count(len(c.Submissions), "submission"), strings.Join(counts, ", "))
 }
 
-// tenths is how many steps a distribution has below full points.
+// tenths is the number of histogram columns below the column for full points.
 const tenths = 10
 
-// distribution describes the scores of a class; see Class.scoreOf.
+// distribution is the histogram and the median of the scores of a class, as Class.scoreOf returns them.
 type distribution struct {
-	Graded  int
-	Median  float64
-	Of      float64
-	Columns [tenths + 1]column // the last is for full points
+	Graded int
+	Median float64
+	Of     float64
+
+	// Columns has a column for each tenth of the scale, and a last column for full points.
+	Columns [tenths + 1]column
 }
 
-// column counts the submissions with From points or more, and less than the next column's.
+// column is a bar of the histogram. It counts the submissions with at least From points, but fewer
+// than the next column's From.
 type column struct {
 	From   float64
-	IsFull bool // From is all points
+	IsFull bool // IsFull marks the column for full points.
 	Count  int
-	Height int // in percent of the highest
+	Height int // Height is in percent of the highest column.
 }
 
-// scoreOf returns the score of a submission: the one that the gradebook has, if there is a
-// gradebook, or else its points. ok is false if that is not a number.
+// scoreOf returns the score of a submission: its cell in the gradebook, if there is a gradebook, or
+// else its points. ok is false if the submission has no numeric score.
 func (c *Class) scoreOf(e Entry) (score float64, ok bool) {
 	switch {
 	case c.Gradebook != nil:
@@ -74,7 +78,7 @@ func (c *Class) scoreOf(e Entry) (score float64, ok bool) {
 	return 0, false
 }
 
-// distribution returns nil if nobody has a score.
+// distribution returns the distribution of the scores, or nil if nobody has a score.
 func (c *Class) distribution() *distribution {
 	d := &distribution{Of: c.scale()}
 	var scores []float64

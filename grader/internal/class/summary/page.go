@@ -34,7 +34,7 @@ type page struct {
 	Distribution *distribution
 	Graded       int
 	LargestCard  int     // LargestCard is how many submissions the most frequent mistake has.
-	Students     []Entry // by rank
+	Students     []Entry // Students is sorted by Rank.
 }
 
 // WriteHTML writes a class as one page, which links to the pages of the students and needs
@@ -68,7 +68,8 @@ func WriteHTML(w io.Writer, c *Class) error {
 
 func signed(points float64) string { return fmt.Sprintf("%+g", points) }
 
-// Rank orders submissions by their scores, after those that have none.
+// Rank returns the sort key of a submission: its score, or -1 if it has none, so that submissions
+// without a score come first.
 func (p page) Rank(e Entry) float64 {
 	if score, ok := p.scoreOf(e); ok {
 		return score
@@ -76,5 +77,5 @@ func (p page) Rank(e Entry) float64 {
 	return -1
 }
 
-// studentPage returns the address of a student's page, as seen from that of the class.
+// studentPage returns the URL of a student's page, relative to the class's page.
 func studentPage(name string) string { return StudentsFolder + "/" + url.PathEscape(name+".html") }

@@ -1,5 +1,5 @@
-// Package summary sums up the reports of a class for the instructor, and writes that for
-// the terminal, as a page and as a spreadsheet.
+// Package summary sums up the reports of a class for the instructor, and writes the summary for the
+// terminal, as a page and as a spreadsheet.
 package summary
 
 import (
@@ -16,57 +16,91 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Class is the result of grading a class. It holds no times, so that the same submissions
-// always have the same result.
+// Class is the result of grading a class. It does not record when or how fast grading ran, so that
+// the same submissions always have the same result.
 type Class struct {
-	Schema      int          `json:"schema"`
-	Submissions []Entry      `json:"submissions"` // in the order in which they were added
-	Mistakes    []Card       `json:"mistakes"`    // the most frequent first, and those without a name last
-	Levels      []LevelCount `json:"levels"`
+	Schema int `json:"schema"`
 
-	// Same lists the submissions whose own code differs only in names, strings, comments and layout.
+	// Submissions are in the order in which they were added.
+	Submissions []Entry `json:"submissions"`
+
+	// Mistakes has the most frequent mistakes first, and the cards for unnamed mistakes last.
+	Mistakes []Card `json:"mistakes"`
+
+	Levels []LevelCount `json:"levels"`
+
+	// Same lists possible copies: groups of submissions whose own code differs only in names,
+	// strings, comments and layout.
 	Same [][]string `json:"same"`
 
-	Skipped   []string           `json:"skipped,omitempty"` // files of the export that are nobody's
+	// Skipped lists the files of the export that belong to no student.
+	Skipped []string `json:"skipped,omitempty"`
+
 	Gradebook *gradebook.Outcome `json:"gradebook,omitempty"`
-	Feedback  *Feedback          `json:"feedback,omitempty"` // nil if the platform takes no FeedbackFile
+
+	// Feedback is nil if the platform does not accept a FeedbackFile.
+	Feedback *Feedback `json:"feedback,omitempty"`
 }
 
 // Feedback says what is in the FeedbackFile.
 type Feedback struct {
-	LeftOut []string `json:"leftOut"` // the submissions whose page is not in it
+	// LeftOut names the submissions whose page is not in the file.
+	LeftOut []string `json:"leftOut"`
 }
 
 // Entry is one submission of a class.
 type Entry struct {
 	export.Upload
-	Cell        string `json:"cell,omitempty"`        // what the filled gradebook has for its students
-	Program     string `json:"program"`               // a checksum of the student's own code, or ""
-	GraderError string `json:"graderError,omitempty"` // what went wrong in the grader
 
-	// Add takes these from the report.
-	Work          *report.Work `json:"work,omitempty"` // nil if no program was found
-	Verdict       string       `json:"verdict"`
-	*report.Score              // nil if it was not graded
-	Started       bool         `json:"started"`  // something is written
-	Mistakes      []string     `json:"mistakes"` // their ids
-	ToFix         []string     `json:"toFix"`    // the titles of its problems, in order
-	Next          string       `json:"next"`
+	// Cell is the text that the filled gradebook has for the submission's students.
+	Cell string `json:"cell,omitempty"`
+
+	// Program is a checksum of the student's own code, or "".
+	Program string `json:"program"`
+
+	// GraderError says what went wrong in the grader, or is empty.
+	GraderError string `json:"graderError,omitempty"`
+
+	// Class.Add takes the fields from Work to EmptyLevels from the report. Work is nil if no program
+	// was found, and Score is nil if the submission was not graded.
+	Work    *report.Work `json:"work,omitempty"`
+	Verdict string       `json:"verdict"`
+	*report.Score
+
+	// Started is true if the student has written any code.
+	Started bool `json:"started"`
+
+	// Mistakes has the ids of the program's mistakes.
+	Mistakes []string `json:"mistakes"`
+
+	// ToFix has the titles of the program's problems, in the order in which to fix them.
+	ToFix []string `json:"toFix"`
+
+	Next string `json:"next"`
 
 	// EmptyLevels has the titles of the levels that are begun and have no points; see emptyLevels.
 	EmptyLevels []string `json:"emptyLevels,omitempty"`
 
-	Before *Entry  `json:"before,omitempty"` // in the previous run, if that was different
-	Gained float64 `json:"gained,omitempty"` // since then, unless there is a gradebook
+	// Before is the entry of the previous run, if its program or its score was different.
+	Before *Entry `json:"before,omitempty"`
+
+	// Gained is the change in points since Before. It is 0 if there is a gradebook.
+	Gained float64 `json:"gained,omitempty"`
 }
 
-// Card is one thing to teach, and the submissions that need it.
+// A Card is one mistake to discuss in class, with the submissions that make it.
 type Card struct {
-	ID    string           `json:"id"` // of the mistake; "" if it has no name
-	Title string           `json:"title"`
-	What  string           `json:"what"`
-	By    []string         `json:"by"`   // names of submissions
-	Case  *explain.Drawing `json:"case"` // the smallest in the class, or null
+	// ID is the id of the mistake, or "" for a card that collects unnamed mistakes.
+	ID string `json:"id"`
+
+	Title string `json:"title"`
+	What  string `json:"what"`
+
+	// By has the names of the submissions that make the mistake.
+	By []string `json:"by"`
+
+	// Case is the smallest failing case in the class, or nil.
+	Case *explain.Drawing `json:"case"`
 }
 
 // LevelCount says how many submissions are done with a level.
@@ -76,7 +110,8 @@ type LevelCount struct {
 	Done  int         `json:"done"`
 	Rules []RuleCount `json:"rules"`
 
-	position int // in the course
+	// position is the level's index in the course.
+	position int
 }
 
 // RuleCount says how many submissions pass all tests of a rule.
@@ -96,7 +131,8 @@ func New() *Class {
 	}
 }
 
-// Add adds a submission. It keeps little of the report, so a class can be large.
+// Add adds a submission. It keeps only a few fields of the report, so that a large class fits into
+// memory.
 func (c *Class) Add(e Entry, r *report.Report) {
 	e.Work = r.Work
 	e.Verdict = r.Verdict
@@ -107,7 +143,8 @@ func (c *Class) Add(e Entry, r *report.Report) {
 
 	e.Mistakes = r.MistakeIDs()
 	e.ToFix = []string{}
-	if r.Verdict != report.Pass { // what a correct program can fix is beyond the course
+	// Skip the problems of a correct program, since they are only about optional work.
+	if r.Verdict != report.Pass {
 		for _, p := range r.ToFix() {
 			e.ToFix = append(e.ToFix, p.Title)
 			c.addProblem(e.Name, p)
@@ -125,9 +162,9 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	c.Submissions = append(c.Submissions, e)
 }
 
-// emptyLevels returns the titles of the levels for which a program has code and earns nothing. It
-// leaves out a level that fails only through the problems of other levels, as the level that combines
-// decoding and assigning does in nearly every wrong program.
+// emptyLevels returns the titles of the levels for which a program has code but earns no points. It
+// leaves out a level that fails only because of problems in other levels. For example, the level
+// that combines decoding and assigning fails in nearly every wrong program.
 func emptyLevels(r *report.Report) []string {
 	hasProblem := map[string]bool{}
 	for _, p := range r.InWrittenCode() {
@@ -144,8 +181,9 @@ func emptyLevels(r *report.Report) []string {
 	return titles
 }
 
-// cardFor returns the empty card of a problem. Symptoms are worded for one case, and
-// would spread one mistake over many cards; they share the card of their rule.
+// cardFor returns the card that a problem belongs on, still without submissions. All symptoms
+// (problems without a known cause) of one rule share a card. Each symptom is worded for one failing
+// case, so separate cards would scatter a single mistake.
 func cardFor(p explain.Problem) Card {
 	isNamed := p.ID != "" && p.ID != mistake.Unknown
 	switch {
@@ -158,7 +196,8 @@ func cardFor(p explain.Problem) Card {
 	return Card{Title: fmt.Sprintf("Other mistakes in %q (%s)", p.Rule, p.Level)}
 }
 
-// key tells cards apart. One id can have several titles, such as one for each part that is not written.
+// key identifies a card. It includes the title, since one id can have several titles, such as one
+// for each function that is not written.
 func (c Card) key() string { return c.ID + " " + c.Title }
 
 // isMixed reports whether the card collects mistakes without a name, which may have nothing in common.
@@ -229,7 +268,8 @@ func (c *Class) Finish(previous *Class) {
 	if previous != nil {
 		c.compare(previous)
 	}
-	if c.Gradebook == nil { // which has its own account of the changes
+	// With a gradebook, its Outcome reports the changes instead.
+	if c.Gradebook == nil {
 		c.findGains()
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// The files of a folder of results that the summary points to.
+// These are the names, within a results folder, of the outputs that the summary refers to.
 const (
 	PageFile       = "class.html"
 	GradebookFile  = "gradebook.csv"
@@ -78,7 +78,8 @@ func (s *screen) concerns(all []concern) {
 	}
 }
 
-// concern writes a concern with the first of its people.
+// concern writes a concern with its names. Unless InFull is set, it shortens a list that is longer
+// than maxRows.
 func (s *screen) concern(c concern) {
 	rows := maxRows
 	if c.InFull {
@@ -108,7 +109,7 @@ func (s *screen) changes(c *Class) {
 	}
 }
 
-// table writes the first of n rows, each with a number and a text.
+// table writes a title and up to about maxRows of n rows, each with a number and a text.
 func (s *screen) table(title string, n int, row func(i int) (number any, words string)) {
 	if n == 0 {
 		return
