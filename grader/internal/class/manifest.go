@@ -25,7 +25,7 @@ func (s *Shard) Set(value string) error {
 	var parsed Shard
 	_, err := fmt.Sscanf(value, "%d/%d", &parsed.Index, &parsed.Count)
 	if err != nil || !parsed.isValid() || parsed.String() != value {
-		return fmt.Errorf("%q is not a part of a class; 2/5 is the second of five parts", value)
+		return fmt.Errorf("%q is not a shard; 2/5 is the second of five shards", value)
 	}
 
 	*s = parsed

@@ -11,7 +11,7 @@ import (
 	"muster/grader/internal/class/export"
 )
 
-// Each upload is in one part, and the sizes of the parts differ by one at most.
+// Each upload is in one shard, and the sizes of the shards differ by one at most.
 func TestParts(t *testing.T) {
 	var all export.Roster
 	for size := range 30 {
@@ -27,7 +27,7 @@ func TestParts(t *testing.T) {
 			joined.Sort()
 			diff := cmp.Diff(all, joined, cmpopts.IgnoreFields(export.Upload{}, "Checksum"))
 			if diff != "" || slices.Max(sizes)-slices.Min(sizes) > 1 {
-				t.Fatalf("%d in parts of %v (-want +got):\n%s", size, sizes, diff)
+				t.Fatalf("%d in shards of %v (-want +got):\n%s", size, sizes, diff)
 			}
 		}
 		all.Uploads = append(all.Uploads, export.Upload{Name: fmt.Sprintf("%02d", size), Problem: "It has no files."})

@@ -14,7 +14,7 @@ type storedManifest struct {
 	store Store
 }
 
-func (p storedManifest) String() string { return fmt.Sprintf("part %v in %s", p.Shard, p.store.Dir) }
+func (p storedManifest) String() string { return fmt.Sprintf("shard %v in %s", p.Shard, p.store.Dir) }
 
 // Manifests has the manifests of all shards of one class. Each shard occurs exactly once, and is
 // completely graded.
@@ -57,13 +57,13 @@ func readManifests(dirs []string) ([]storedManifest, error) {
 		store := Store{Dir: dir}
 		names := store.manifestFiles()
 		if len(names) == 0 {
-			return nil, fmt.Errorf("%s has no results of grader class: name the --out folder of each part", dir)
+			return nil, fmt.Errorf("%s has no results of grader class: name the --out folder of each shard", dir)
 		}
 
 		for _, name := range names {
 			p := storedManifest{store: store}
 			if err := readJSON(store.path(name), &p.Manifest); err != nil || !p.Shard.isValid() {
-				return nil, fmt.Errorf("%s cannot be read: grade that part again", store.path(name))
+				return nil, fmt.Errorf("%s cannot be read: grade that shard again", store.path(name))
 			}
 			manifests = append(manifests, p)
 		}
@@ -79,7 +79,7 @@ func checkManifests(manifests []storedManifest) error {
 			return fmt.Errorf("%v and %v %s", first, p, difference)
 		}
 		if other, isDoubled := found[p.Shard]; isDoubled {
-			return fmt.Errorf("%v is in %s, too: name each part once", other, p.store.Dir)
+			return fmt.Errorf("%v is in %s, too: name each shard once", other, p.store.Dir)
 		}
 		if err := p.checkComplete(); err != nil {
 			return err
@@ -95,7 +95,7 @@ func checkManifests(manifests []storedManifest) error {
 		}
 	}
 	if missing != nil {
-		return fmt.Errorf("missing parts: %s. Grade them with --shard, and name all folders",
+		return fmt.Errorf("missing shards: %s. Grade them with --shard, and name all folders",
 			strings.Join(missing, ", "))
 	}
 	return nil
@@ -139,7 +139,7 @@ func (p storedManifest) checkComplete() error {
 func (s Store) Merge(manifests Manifests) error {
 	whole := manifests.Whole()
 	if s.HasOtherSeed(whole) {
-		return fmt.Errorf("%s has results of another seed: grade the parts with that one in %s, "+
+		return fmt.Errorf("%s has results of another seed: grade the shards with that one in %s, "+
 			"or choose another folder with --out", s.Dir, SeedVariable)
 	}
 

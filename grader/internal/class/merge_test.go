@@ -8,7 +8,7 @@ import (
 	"muster/grader/internal/report"
 )
 
-// A class has the same results in one run and in parts, of which some are empty.
+// A class has the same results in one run and in shards, of which some are empty.
 func TestMerge(t *testing.T) {
 	class := fakeClass(t, 5)
 	whole := run(t, fakeBatch(t, class, Whole))
@@ -76,8 +76,8 @@ func TestMergeRefuses(t *testing.T) {
 	ofAnother := gradertest.ReadTree(t, first)["submissions/s0.json"]
 
 	for want, dirs := range map[string][]string{
-		"missing parts: 2/2":    {first},
-		"name each part once":   {first, first},
+		"missing shards: 2/2":    {first},
+		"name each shard once":   {first, first},
 		"has no results":        {first, t.TempDir()},
 		"divide the class":      {first, run(t, fakeBatch(t, class, Shard{Index: 2, Count: 3}))},
 		"different students":    {first, run(t, fakeBatch(t, fakeClass(t, 5), second))},
@@ -88,7 +88,7 @@ func TestMergeRefuses(t *testing.T) {
 		"the same --disclose":   {first, graded(func(t *Terms) { t.Disclose = report.Counts })},
 		"the result of s1":      {first, damaged(tree{"submissions/s1.json": `{"half`})},
 		"belong to this run":    {first, damaged(tree{"submissions/s1.json": ofAnother})},
-		"grade that part again": {first, damaged(tree{"part-2-of-2.json": `null`})},
+		"grade that shard again": {first, damaged(tree{"part-2-of-2.json": `null`})},
 	} {
 		_, err := ReadManifests(dirs, usualTerms.Grader)
 		wantError(t, err, want)

@@ -184,7 +184,7 @@ func isStudentFile(entry fs.DirEntry) bool {
 func (s Store) CheckShard(shard Shard) error {
 	for _, name := range s.manifestFiles() {
 		if shard != Whole && name != manifestFile(shard.Index, shard.Count) {
-			return fmt.Errorf("%s has the results of another part (%s): give each part its own --out", s.Dir, name)
+			return fmt.Errorf("%s has the results of another shard (%s): give each shard its own --out", s.Dir, name)
 		}
 	}
 	return nil

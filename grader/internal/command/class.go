@@ -71,7 +71,7 @@ func (c *classCommand) addFlags(f *pflag.FlagSet) {
 	c.classResults.addFlags(f)
 	c.trust.addFlags(f)
 
-	f.Func("shard", "grade only part `I/N` of the submissions; grader merge joins the results, "+
+	f.Func("shard", "grade only shard `I/N` of the submissions; grader merge joins the results, "+
 		"and fills in the gradebook", c.shard.Set)
 	f.Func("disclose", "the `level` of detail in the students' pages and notes: "+
 		"full, mistakes or counts (default: full)", c.disclose.Set)

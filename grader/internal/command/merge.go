@@ -28,7 +28,7 @@ type mergeCommand struct{ classResults }
 func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) error {
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()
-	progress.Start("joining the parts")
+	progress.Start("merging the shards")
 
 	build, err := cli.Build()
 	if err != nil {
