@@ -15,12 +15,13 @@ import (
 // browserTimeout ends a test that waits for something that the page never shows.
 const browserTimeout = 3 * time.Minute
 
-// Browser starts the Chromium or Chrome that is installed.
+// Browser starts the installed Chromium or Chrome, and returns its chromedp context. The browser is
+// closed when the test ends.
 func Browser(t *testing.T) context.Context {
 	t.Helper()
 	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.DisableGPU)
 	if os.Geteuid() == 0 {
-		options = append(options, chromedp.NoSandbox) // it does not start for root
+		options = append(options, chromedp.NoSandbox) // Chrome refuses to start as root with its sandbox on.
 	}
 
 	ctx, cancel := context.WithTimeout(t.Context(), browserTimeout)
@@ -36,8 +37,8 @@ func Browser(t *testing.T) context.Context {
 	return ctx
 }
 
-// Open opens an address in a window of this width. Messages on the console until
-// then fail the test.
+// Open loads a URL in a window of the given width, in pixels. The test fails if the page logs a
+// message to the console while it loads.
 func Open(t *testing.T, ctx context.Context, url string, width int64) {
 	t.Helper()
 	const last = "last message"
@@ -56,7 +57,7 @@ func Open(t *testing.T, ctx context.Context, url string, width int64) {
 	}
 }
 
-// Do does something in the browser.
+// Do runs actions in the browser, and ends the test if one of them fails.
 func Do(t *testing.T, ctx context.Context, steps ...chromedp.Action[chromedp.Void]) {
 	t.Helper()
 	if err := chromedp.Do(ctx, steps...); err != nil {
@@ -64,7 +65,7 @@ func Do(t *testing.T, ctx context.Context, steps ...chromedp.Action[chromedp.Voi
 	}
 }
 
-// Evaluate returns the value of a script.
+// Evaluate runs JavaScript in the open page, and returns its value.
 func Evaluate[T any](t *testing.T, ctx context.Context, script string) T {
 	t.Helper()
 	v, err := chromedp.Run(ctx, chromedp.Evaluate[T](script))

@@ -42,8 +42,9 @@ func Root() string {
 // Features returns the folder of the course as it is shipped.
 func Features() string { return filepath.Join(Root(), "features") }
 
-// Install copies the test binary to .bin/grader in a new folder, with the course beside it as in
-// a handout, and returns the path of the copy. See Main for how the binary can be the grader.
+// Install copies the test binary to .bin/grader in a new folder, with the course beside it as in a
+// handout, and returns the path of the copy. The copy acts as the grader if TestMain passes the
+// grader's main function to Main.
 func Install(t testing.TB) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -61,12 +62,14 @@ func Install(t testing.TB) string {
 		t.Fatal(err)
 	}
 
-	// A file that is open for writing cannot be executed, and a new process would inherit it.
+	// Block forks during the write. A process forked meanwhile would inherit the file while it is
+	// open for writing, and such a file cannot be executed ("text file busy").
 	syscall.ForkLock.RLock()
 	defer syscall.ForkLock.RUnlock()
 	WriteFile(t, program, ReadFile(t, self))
 	return program
 }
 
-// packageDir is the folder in which the tests were started; some leave it.
+// packageDir is the working directory at the start of the tests. It is saved because some tests
+// change the directory.
 var packageDir, _ = os.Getwd()

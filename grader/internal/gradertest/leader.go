@@ -7,7 +7,8 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// LeaderFunc is a program that runs in the test's own process.
+// LeaderFunc adapts a function to group.Leader, so that a test can fake a student's program without
+// starting a process.
 type LeaderFunc func(group.Request) group.Answer
 
 // Send implements group.Leader.
@@ -18,7 +19,8 @@ func (f LeaderFunc) Send(_ context.Context, req group.Request) (group.Answer, er
 // Close does nothing, since there is no process to end.
 func (LeaderFunc) Close() {}
 
-// SendAll returns the answers of a leader to some requests, whatever faults they have.
+// SendAll sends requests to a leader, and returns its answers. An error ends the test, but an
+// answer with a fault is returned like any other.
 func SendAll(t testing.TB, leader group.Leader, requests ...group.Request) []group.Answer {
 	t.Helper()
 	answers := make([]group.Answer, len(requests))

@@ -1,5 +1,5 @@
-// Package gradertest makes programs for tests: functions, edited copies of the solution,
-// and processes that make a known mistake.
+// Package gradertest has helpers for the grader's tests. Most of them make programs to grade: plain
+// functions, edited copies of the solution, and processes that make a known mistake.
 package gradertest
 
 import (
@@ -19,11 +19,12 @@ import (
 	"muster/grader/internal/text"
 )
 
-// mutantFlag makes a test binary the program of a Mutant.
+// mutantFlag is the argument that makes a test binary act as the program of a Mutant.
 const mutantFlag = "-mutant"
 
-// Main is what TestMain calls to let the test binary be the program of a Mutant, too. If the
-// binary is started with a command, Main calls program, which may be nil.
+// Main runs the tests, and must be called from TestMain in packages that use Mutant. It also lets
+// the test binary play two other roles. With mutantFlag, the binary is the program of a Mutant.
+// With a first argument that is not a test flag, it calls program, unless program is nil.
 func Main(m *testing.M, program func()) {
 	switch {
 	case len(os.Args) == 3 && os.Args[1] == mutantFlag:
@@ -34,19 +35,20 @@ func Main(m *testing.M, program func()) {
 	case program != nil && len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-test."):
 		program()
 	default:
-		os.Unsetenv("GITHUB_ACTIONS") // the tests may run there, but do not mean to
+		os.Unsetenv("GITHUB_ACTIONS") // The tests must behave the same in GitHub Actions as elsewhere.
 		os.Exit(m.Run())
 	}
 }
 
-// mutation is the argument of a Mutant's program.
+// A mutation configures the program of a Mutant, which gets it as JSON on its command line.
 type mutation struct {
 	Knobs      reference.Knobs
 	Strategies []group.Op
 }
 
-// Mutant returns the folder of a submission that leads as the knobs say. It knows only the
-// given strategies, and ignores all others, as most programs do.
+// Mutant returns the folder of a submission that answers like the reference leader with the given
+// knobs, which select known mistakes. It implements only the given strategies. For any other
+// strategy it ignores the request's "strategy" field, as most students' programs do.
 func Mutant(t testing.TB, knobs reference.Knobs, strategies ...group.Op) string {
 	t.Helper()
 	if runtime.GOOS == "windows" {
@@ -62,7 +64,7 @@ func Mutant(t testing.TB, knobs reference.Knobs, strategies ...group.Op) string 
 		t.Fatal(err)
 	}
 
-	// It has no PATH, since a package in this binary runs the go command if it finds one.
+	// The script clears PATH, since a package in this binary runs the go command if it finds one.
 	run := fmt.Sprintf("#!/bin/sh\nPATH= exec ./leader %s %s\n", mutantFlag, text.QuoteShell(string(argument)))
 	dir := t.TempDir()
 	WriteFile(t, filepath.Join(dir, "run"), run)
@@ -70,8 +72,8 @@ func Mutant(t testing.TB, knobs reference.Knobs, strategies ...group.Op) string 
 	return dir
 }
 
-// request is a line of the contract. A Mutant reads and writes those itself, and not with
-// the code that is tested.
+// request is the JSON form of a request, as starter/contract.md defines it. A Mutant has its own
+// code for the protocol, so that it does not depend on the code under test.
 type request struct {
 	ID       int64
 	Op       group.Op
@@ -88,7 +90,7 @@ type request struct {
 	}
 }
 
-// lead is the program of a Mutant.
+// lead is the main function of a Mutant's program. It answers requests until its input ends.
 func lead(argument string, in io.Reader, out io.Writer) error {
 	var m mutation
 	if err := json.Unmarshal([]byte(argument), &m); err != nil {
@@ -111,7 +113,7 @@ func lead(argument string, in io.Reader, out io.Writer) error {
 	return nil
 }
 
-// answer returns the JSON fields of the answer. The error is that of a crash.
+// answer returns the JSON fields of the response to r. An error means that the mutant must crash.
 func (m mutation) answer(r request) (map[string]any, error) {
 	req := group.Request{Op: r.Op, Metadata: r.Metadata, Topics: r.Topics}
 	if slices.Contains(m.Strategies, r.Strategy) {

@@ -7,8 +7,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// EditFile is the command "edit FILE OLD NEW" of a transcript. It replaces the first OLD, which must
-// be there. In both texts, \n is the end of a line.
+// EditFile implements the testscript command "edit FILE OLD NEW". It replaces the first occurrence
+// of OLD in FILE with NEW, and fails if there is none. In OLD and NEW, \n stands for a newline.
 func EditFile(ts *testscript.TestScript, _ bool, args []string) {
 	newlines := strings.NewReplacer(`\n`, "\n")
 	before, after, found := strings.Cut(ts.ReadFile(args[0]), newlines.Replace(args[1]))

@@ -9,10 +9,10 @@ import (
 // Edit replaces the first occurrence of some text in the solution.
 type Edit struct{ Old, New string }
 
-// After returns the edit that adds code behind some text.
+// After returns an Edit that inserts a line of code after the given text.
 func After(text, code string) Edit { return Edit{Old: text, New: text + code + "\n"} }
 
-// Places in the solution where tests add code.
+// These lines of the solution are places after which tests insert code; see After.
 const (
 	MainBegins   = "func main() {\n"
 	DecodeBegins = "func DecodeSubscription(metadata []byte) (Subscription, error) {\n"
@@ -20,14 +20,16 @@ const (
 	InnerLoop    = "for p := start; p < start+count; p++ {\n"
 )
 
-// Descending sorts the members the wrong way round.
+// Descending is an Edit that makes the solution sort the members in descending order, which is
+// wrong.
 var Descending = Edit{Old: "return compareStrings(a.ID, b.ID)", New: "return compareStrings(b.ID, a.ID)"}
 
-// ImportInAssign returns the edit that lets assign.go use a package.
+// ImportInAssign returns an Edit that adds an import of the named package to assign.go.
 func ImportInAssign(name string) Edit { return After("\t\"unicode/utf16\"\n", `"`+name+`"`) }
 
-// Solution returns the folder of an edited copy of the solution. Like most students'
-// programs, it has nothing beyond the lesson, unless that is what is edited.
+// Solution returns the folder of a copy of the solution, with the edits applied. Like most
+// students' programs, the copy lacks the further strategies in strategies.go, unless an edit
+// applies to that file.
 func Solution(t testing.TB, edits ...Edit) string {
 	t.Helper()
 	dir := t.TempDir()

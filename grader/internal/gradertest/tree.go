@@ -44,7 +44,8 @@ func (tree Tree) Write(t testing.TB, dir string) string {
 	return dir
 }
 
-// Zip returns the content of a zip file with the files. It accepts any name.
+// Zip returns the content of a zip file that holds the tree's files. It accepts any name, even an
+// unsafe one such as "../x".
 func (tree Tree) Zip(t testing.TB) string {
 	t.Helper()
 	var content strings.Builder
@@ -54,7 +55,7 @@ func (tree Tree) Zip(t testing.TB) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		io.WriteString(file, tree[name]) // fails only for a folder
+		io.WriteString(file, tree[name]) // Writing fails only for a folder's entry.
 	}
 
 	if err := w.Close(); err != nil {

@@ -2,10 +2,10 @@ package student
 
 import "muster/grader/internal/kafka/group"
 
-// isOversized reports whether the result in a response is far longer than any correct one.
-// Such a result is not read, since a few bytes of JSON can take a hundred in memory.
+// isOversized reports whether the result in a response is far longer than any correct result. Such
+// a result is not decoded, since a few bytes of JSON can take a hundred bytes of memory.
 func (r *response) isOversized(req group.Request) bool {
-	const shortResult = 1 << 10 // bytes that any result may have
+	const shortResult = 1 << 10 // A result of up to this many bytes is always accepted.
 
 	size := len(r.Topics) + len(r.UserData)
 	if req.Op != group.Decode {
@@ -14,8 +14,8 @@ func (r *response) isOversized(req group.Request) bool {
 	return size > shortResult && size > maxResult(req)
 }
 
-// maxResult returns the size of the result in which each member gets every partition twice,
-// in JSON with much white space and all names escaped.
+// maxResult returns an upper bound, in bytes, on the JSON of a plausible result. The bound allows
+// for every member getting every partition twice, with much white space and all names escaped.
 func maxResult(req group.Request) int {
 	const perRequestByte, perPartition = 5, 32
 

@@ -17,7 +17,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// build copies the files, builds them and sets p.argv.
+// build copies the submission's files to the scratch folder and builds them. It sets p.argv, the
+// command line that starts the program.
 func (p *Program) build(ctx context.Context, limits Limits) error {
 	if err := os.Mkdir(p.dir, copyMode); err != nil {
 		return err
@@ -39,7 +40,8 @@ func (p *Program) build(ctx context.Context, limits Limits) error {
 	return p.buildOther(ctx, limits)
 }
 
-// checkExecutable returns an error if the system refuses to run a file that has its executable bit.
+// checkExecutable returns an error if the system refuses to run a file even though its executable
+// bit is set, as happens on a file system that is mounted noexec.
 func checkExecutable(file string) error {
 	if _, err := exec.LookPath(file); err != nil {
 		return errors.New("this machine does not start the program; " +
@@ -48,8 +50,9 @@ func checkExecutable(file string) error {
 	return nil
 }
 
-// runBuild runs a compiler or a build script. If that fails it returns the output, and
-// otherwise "". The error is a *Broken if the build took more than limit of its own time.
+// runBuild runs a compiler or a build script. It returns "" if the command succeeds, and the
+// command's output if it fails. The error is a *Broken if the command exceeds limit, which is
+// measured in own time (see clock).
 func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Duration) (string, error) {
 	const maxOutput = 64 << 10
 
@@ -74,7 +77,8 @@ func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Dur
 
 	var exit *exec.ExitError
 	switch {
-	case err == nil, errors.Is(err, exec.ErrWaitDelay): // it may leave a child behind
+	// ErrWaitDelay means that the build succeeded, but a child process kept its output open.
+	case err == nil, errors.Is(err, exec.ErrWaitDelay):
 		return "", nil
 	case ctx.Err() != nil:
 		return "", fmt.Errorf("building: %w", ctx.Err())
@@ -91,7 +95,8 @@ func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Dur
 	return text.Escape(p.clean(message)), nil
 }
 
-// compileError returns the error of a program that a compiler has refused with this output.
+// compileError returns the *Broken for a program that does not compile, given the compiler's
+// output.
 func (p *Program) compileError(output string) error {
 	output = firstErrors(output)
 	broken := &Broken{Reason: p.failsTo("compile"), Output: output, Errors: p.buildErrors(output)}
@@ -106,8 +111,8 @@ func (p *Program) compileError(output string) error {
 var compilerPlace = regexp.MustCompile(
 	`(?m)^(?: *File "(.+)", line (\d+)|Sorry: .* \((.+), line (\d+)\)$|(\S.*?):(\d+)(?::|$))`)
 
-// buildErrors splits a compiler's output into its messages about lines of the submission. The output
-// must have the paths that the student knows.
+// buildErrors splits a compiler's output into messages, each about one line of the submission. The
+// grader's scratch paths in the output must already have been replaced by the student's paths.
 func (p *Program) buildErrors(output string) []BuildError {
 	var all []BuildError
 	for line := range strings.Lines(output) {
@@ -115,7 +120,8 @@ func (p *Program) buildErrors(output string) []BuildError {
 		if m := compilerPlace.FindStringSubmatch(strings.TrimSuffix(line, "\n")); m != nil {
 			name := strings.TrimPrefix(path.Clean(m[1]+m[3]+m[5]), text.EscapeLine(p.Dir)+"/")
 			number, _ := strconv.Atoi(m[2] + m[4] + m[6])
-			place = p.placeAt(name, min(number, p.countLines(name))) // A missing brace is after the last line.
+			// A compiler may report a missing brace after the last line, so the number is clamped.
+			place = p.placeAt(name, min(number, p.countLines(name)))
 		}
 
 		if place.IsKnown() {
@@ -132,8 +138,8 @@ func (p *Program) buildErrors(output string) []BuildError {
 	return all
 }
 
-// withRepair adds the cause and the line to write to an error, if its output shows that the starter
-// cannot reach the student's code. verb is as for failsTo.
+// withRepair adds a diagnosis and a suggested fix to b if b.Output shows that the starter's main
+// file cannot call the student's code. verb is "compile" or "start".
 func (p *Program) withRepair(verb string, b *Broken) *Broken {
 	if repair, ok := p.RepairFor(b.Output); ok {
 		b.Reason = p.failsTo(verb) + ": " + repair.Problem
@@ -142,8 +148,8 @@ func (p *Program) withRepair(verb string, b *Broken) *Broken {
 	return b
 }
 
-// firstErrors returns the first lines of a compiler's output, without the headings of
-// packages.
+// firstErrors returns the first lines of a compiler's output, without the "# package" headings that
+// the go command prints.
 func firstErrors(output string) string {
 	const maxLines = 8
 

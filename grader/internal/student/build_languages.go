@@ -32,14 +32,14 @@ func (p *Program) buildPython(ctx context.Context, limits Limits) error {
 	return p.compile(ctx, limits, append([]string{python, "-I", noPackages, "-m", "py_compile"}, p.loadedFiles()...))
 }
 
-// pythonMain does what "python main.py" does, and also defines exit and quit, which -S takes away
-// along with the installed packages.
+// pythonMain is a script that does what "python main.py" does, and also defines the built-ins exit
+// and quit. The flag -S, which hides the installed packages, would otherwise remove those two.
 const pythonMain = `import os, site, sys; site.setquit(); ` +
 	`sys.path[0] = os.getcwd(); __file__ = sys.argv[0] = os.path.abspath("main.py"); del os, site, sys; ` +
 	`exec(compile(open(__file__, "rb").read(), __file__, "exec"))`
 
-// Node also looks for packages in the folders above the program, one of which may be the student's
-// home. This file is loaded first, and keeps require from that.
+// Node looks for packages in the folders above the program, which may include the student's home
+// directory. The file nodePreload is loaded before the program, and turns that search off.
 const (
 	nodePreload       = ".no-packages.cjs"
 	nodePreloadSource = `require("module")._nodeModulePaths = () => [];`
@@ -59,9 +59,11 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 	}
 	runtime := []string{node, nodeNoPackages, "--require", "./" + nodePreload}
 	p.argv = slices.Concat(runtime, []string{p.Language.MainFile()})
-	p.wrapper = slices.Concat(runtime, []string{"--expose-internals"}) // for Node's own parser
+	// The flag lets a wrapper, such as the trace recorder, use Node's internal parser.
+	p.wrapper = slices.Concat(runtime, []string{"--expose-internals"})
 
-	// Node would advise "type": "module" for an import or an export, which breaks the starter.
+	// For an import or export statement, Node would print the advice to set "type": "module". That
+	// setting breaks the starter, so warnings are turned off.
 	const noModuleAdvice = "--no-warnings"
 	for _, name := range p.loadedFiles() {
 		if err := p.compile(ctx, limits, []string{node, noModuleAdvice, "--check", name}); err != nil {
@@ -71,8 +73,9 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 	return nil
 }
 
-// loadedFiles returns the files that a script is known to load: its main file, and the files
-// of the exercise if the main file is the starter's. Others may be drafts that nothing uses.
+// loadedFiles returns the files that a Python or JavaScript program is known to load: its main file
+// and, if that is the starter's main file, the files with the exercise's functions. Any other file
+// may be an unused draft.
 func (p *Program) loadedFiles() []string {
 	main := p.Language.MainFile()
 	names := []string{main}
@@ -92,12 +95,13 @@ func (p *Program) loadedFiles() []string {
 var javaOptions = []string{
 	"-Xms32m", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
 	"-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
-	"-Djava.io.tmpdir=.", "-Duser.home=.", // Java does not take them from the environment
+	// Java does not take its temporary folder and its home from the environment.
+	"-Djava.io.tmpdir=.", "-Duser.home=.",
 }
 
-// javaRelease is the version of the language and its library that every JDK compiles for. A newer
-// JDK at home would otherwise accept a program, such as one that calls List.getFirst, that the
-// instructor's JDK refuses.
+// javaRelease is the Java version that programs are compiled for, whichever JDK is installed.
+// Without it, a student's newer JDK would accept a program that the instructor's JDK refuses, such
+// as one that calls List.getFirst.
 const javaRelease = "17"
 
 // javacOptions returns the options of every run of the compiler.
@@ -128,16 +132,17 @@ func (p *Program) buildJava(ctx context.Context, limits Limits) error {
 
 	sources, folders := p.javaSources()
 	for i, name := range sources {
-		sources[i] = "./" + name // so that no name is taken for an option
+		sources[i] = "./" + name // The prefix keeps javac from taking a name for an option.
 	}
 	return p.compile(ctx, limits, slices.Concat([]string{javac}, javacOptions(), []string{
 		"-encoding", "UTF-8", "-d", classFolder, "-sourcepath", strings.Join(folders, string(filepath.ListSeparator)),
 	}, sources))
 }
 
-// javaSources returns the files to compile, and the folders in which the compiler may look for
-// more. A file of Main's package in another folder may be an old version, so it is compiled only
-// if something needs it. Tests are left out, since they need libraries.
+// javaSources returns the files to compile, and the folders in which the compiler may look for more
+// (its source path). A file that declares Main's package but lies in another folder may be an old
+// version, so it is compiled only if other code needs it. JUnit tests are left out, since they need
+// libraries.
 func (p *Program) javaSources() (sources, folders []string) {
 	folders = []string{"."}
 	mainPackage := submission.JavaPackage(p.javaMain())
@@ -169,7 +174,7 @@ func (p *Program) mainClass() string {
 
 var javaPosition = regexp.MustCompile(`(?m)^\.[/\\]`)
 
-// compile runs a compiler in the sandbox. The error is a *Broken if it refuses the program.
+// compile runs a compiler in the sandbox. The error is a *Broken if the program does not compile.
 func (p *Program) compile(ctx context.Context, limits Limits, argv []string) error {
 	if err := p.scratch.Chown(p.dir); err != nil {
 		return err
@@ -179,11 +184,12 @@ func (p *Program) compile(ctx context.Context, limits Limits, argv []string) err
 		return err
 	}
 
-	output, _, _ = strings.Cut(output, "\n    at ") // node adds a trace of its own code
+	output, _, _ = strings.Cut(output, "\n    at ") // Node appends a stack trace of its own code.
 	return p.compileError(javaPosition.ReplaceAllLiteralString(output, text.EscapeLine(p.Dir)+"/"))
 }
 
-// buildOther runs the file build of a submission with a run file, if it has one.
+// buildOther prepares a submission that is started by a file named "run". If the submission also
+// has a script named "build", buildOther runs that script.
 func (p *Program) buildOther(ctx context.Context, limits Limits) error {
 	if windows {
 		return errors.New("a submission with a file called run can be graded on Linux and macOS only; " +
@@ -211,12 +217,14 @@ func (p *Program) buildOther(ctx context.Context, limits Limits) error {
 	return &Broken{Reason: reason, Output: output, Errors: p.buildErrors(output), Own: true}
 }
 
-// runBuildScript is like runBuild, for the submission's own script. Like the program, it works
-// in a copy whose size is limited, and which ends with it. What it has made comes back as a tar file.
+// runBuildScript is like runBuild, for the submission's own build script. The script runs in a
+// size-limited copy of the files, which is deleted when the script ends. So the results of the
+// build are copied back to p.dir through a tar file.
 func (p *Program) runBuildScript(ctx context.Context, limits Limits) (string, error) {
 	const (
-		tar    = "PATH=$PATH:/usr/bin:/bin tar"
-		build  = "./build >&2 && " + tar + " -cf - ." // a shell also runs a script that does not begin with #!
+		tar = "PATH=$PATH:/usr/bin:/bin tar"
+		// The shell also runs a build script that has no #! line.
+		build  = "./build >&2 && " + tar + " -cf - ."
 		unpack = tar + " -xf -"
 	)
 

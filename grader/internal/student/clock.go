@@ -9,7 +9,7 @@ import (
 // tick is how often the stopwatch reads the clock of a running program.
 const tick = 25 * time.Millisecond
 
-// wallTimeFactor is how much longer all limits are on a system that has only wall time.
+// wallTimeFactor multiplies every time limit on systems where only wall time can be measured.
 const wallTimeFactor = 4
 
 // A clock measures a program's own time: its CPU time plus the time in which it slept.
@@ -21,17 +21,23 @@ const wallTimeFactor = 4
 // computes for 1s while it shares a processor with three others takes 4s of wall time, and is
 // charged 1s. A program that sleeps for 1s is charged 1s too.
 //
-// Only Linux reports what a process does. Other systems count wall time, divided by wallTimeFactor.
+// Only Linux reports the state and the CPU time of a process. On other systems the clock counts
+// wall time, divided by wallTimeFactor.
 type clock struct {
-	cmd     *sandbox.Cmd
-	counted time.Time     // the time of the last sample
-	used    time.Duration // CPU time at the last sample
-	asleep  bool          // whether the program was not runnable at the last sample
+	cmd *sandbox.Cmd
+
+	// These fields describe the last sample: when it was taken, the CPU time used until then, and
+	// whether the program was asleep (not runnable).
+	counted time.Time
+	used    time.Duration
+	asleep  bool
 }
 
-// next returns how much own time the program has had since the last call. The caller must call it
-// once per interval. A late call means that the grader had to wait for a processor, and a sleeping
-// program may have been waiting for the grader, so sleep counts for two intervals at most.
+// next returns how much own time the program has used since the last call. The caller must call
+// next once per interval.
+//
+// A late call means that the grader had to wait for a processor, and a sleeping program may have
+// been waiting for the grader meanwhile. So one call charges at most two intervals of sleep.
 func (c *clock) next(interval time.Duration) time.Duration {
 	now := time.Now()
 	used, ready := c.cmd.Activity()
@@ -51,10 +57,11 @@ func (c *clock) next(interval time.Duration) time.Duration {
 	return own
 }
 
-// ownPart returns how much of the wall time that passed was the program's own, given the CPU time
-// that the program used meanwhile.
+// ownPart returns how much of the elapsed wall time (passed) is charged to the program, given the
+// CPU time that the program used in that period.
 func ownPart(passed, used time.Duration, wasRunnable bool) time.Duration {
-	const leastPart = 50 // at least a fiftieth counts, so that even a starved program times out
+	// At least 1/50 of the wall time is charged, so that a program that gets no CPU times out too.
+	const leastPart = 50
 
 	if wasRunnable {
 		return max(min(passed, used), passed/leastPart)
@@ -62,9 +69,9 @@ func ownPart(passed, used time.Duration, wasRunnable bool) time.Duration {
 	return passed
 }
 
-// A stopwatch measures the own time that a process takes for a request. It starts at the first
-// tick, so the many requests that are answered sooner cost no measurement. For a new process it
-// starts when the process has read the request, or has used up Limits.Start.
+// A stopwatch measures the own time (see clock) that a process takes for one request. It starts at
+// the first tick, so the many requests that are answered sooner need no measurement. For a new
+// process, it starts only when the process has read the request or has used up Limits.Start.
 type stopwatch struct {
 	*time.Ticker
 	process   *process
@@ -96,10 +103,11 @@ func (s *stopwatch) count(timeout time.Duration) (expired bool) {
 	return s.running && s.elapsed >= timeout
 }
 
-// waitForEnd waits until ended is closed, and reports whether that happened within limit of
-// the own time of cmd.
+// waitForEnd waits until the channel ended is closed, and returns true. It returns false if cmd
+// uses up limit first, measured in own time (see clock).
 func waitForEnd(cmd *sandbox.Cmd, ended <-chan struct{}, limit time.Duration) bool {
-	const interval = 200 * time.Millisecond // measuring a compiler's many threads is not free
+	// The interval is longer than tick, because sampling a compiler's many threads takes time.
+	const interval = 200 * time.Millisecond
 
 	c := clock{cmd: cmd, counted: time.Now()}
 	c.used, _ = cmd.Activity()

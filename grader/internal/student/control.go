@@ -12,7 +12,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A Control tells the machine's faults from a student's, like the control group of an experiment.
+// A Control distinguishes a failure of the machine from a failure of the student's program, like
+// the control group of an experiment.
 //
 // A compiler that finds the disk full fails just like one that finds a typo, and a program that
 // gets no thread crashes like one with a bug. No list of messages could tell the two apart. So the
@@ -25,7 +26,10 @@ import (
 type Control struct {
 	program *Program
 	limits  Limits
-	canary  *Leader // its process lives from one Run to the next, to notice if processes get killed
+
+	// canary keeps its process alive from one Run to the next, so that the Control notices if
+	// something on the machine kills processes.
+	canary *Leader
 }
 
 // NewControl builds the starter of a submission's language. The caller must call Close.
@@ -39,12 +43,13 @@ func NewControl(ctx context.Context, s *submission.Submission, limits Limits) (*
 	return &Control{program: program, limits: limits, canary: program.Leader(limits)}, nil
 }
 
-// controlScript answers every request with an error. The id is the request's first field.
+// controlScript is the control for submissions with a run script. It answers every request with an
+// error, and relies on the id being the request's first field.
 const controlScript = `#!/bin/sh
 while IFS=:, read -r _ id _; do echo "{\"id\":$id,\"error\":\"not written yet\"}"; done
 `
 
-// controlFiles returns the source of the control for a submission.
+// controlFiles returns the source files of the control program for a submission.
 func controlFiles(s *submission.Submission, limits Limits) submission.Files {
 	if s.Language == submission.Other {
 		return submission.Files{"build": []byte("#!/bin/sh\n"), "run": []byte(controlScript)}
@@ -56,7 +61,7 @@ func controlFiles(s *submission.Submission, limits Limits) submission.Files {
 		// exercise the cache's entries for the packages that the student uses, which may be
 		// damaged.
 		more := "package main // " + rand.Text() + "\n"
-		tools, _ := findToolchain(limits.RuntimeDir) // the build reports a missing toolchain
+		tools, _ := findToolchain(limits.RuntimeDir) // The build reports a missing toolchain.
 		for _, name := range s.GoImports() {
 			if tools.canImport(name) {
 				more += fmt.Sprintf("import _ %q\n", name)
@@ -67,7 +72,8 @@ func controlFiles(s *submission.Submission, limits Limits) submission.Files {
 	return files
 }
 
-// Run sends a request to the starter, and returns an error unless the machine works.
+// Run sends a request to several processes of the starter, and checks for free disk space. An error
+// means that the machine does not work properly.
 func (c *Control) Run(ctx context.Context, req group.Request) error {
 	const newProcesses = 3
 
@@ -91,8 +97,8 @@ func (c *Control) Run(ctx context.Context, req group.Request) error {
 	return c.program.scratch.CheckRoom()
 }
 
-// machineError returns the error of a control that has failed. It does not wrap err, which could be
-// a *Broken and would then be taken for the student's.
+// machineError returns the error for a control that has failed. It does not wrap err, because err
+// may be a *Broken, which callers would blame on the student.
 func machineError(language submission.Language, err error) error {
 	const maxColumns = 300
 

@@ -14,49 +14,53 @@ import (
 	"muster/grader/internal/text"
 )
 
-// What the runtimes of Go, Java, JavaScript and Python write on standard error when a
-// program crashes.
+// These patterns match what the runtimes of Go, Java, JavaScript and Python write to standard error
+// when a program crashes.
 var (
 	errorLine = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |Exception in thread|` +
 		`(?:Uncaught )?[\w.$]*(?:Error|Exception|\.error)(?::| \[|$)).*$`)
 
-	// Python's exceptions can have any name. The group is the first line after the last call.
+	// A Python exception can have any name, so pythonErrorLine finds it by its position. The
+	// capture group is the first unindented line after a stack frame.
 	pythonErrorLine = regexp.MustCompile(`(?m)^  File ".+", line \d+.*\n(?: .*\n)*(\S.*)$`)
 
-	// What stands before the name of an exception that ends a Java program.
+	// javaPreamble matches the text before the name of an uncaught Java exception.
 	javaPreamble = regexp.MustCompile(`^Exception in thread "main" (java\.[a-z.]+)?`)
 
-	// The line with which Go reports a signal, sometimes after an errorLine.
+	// signalLine matches the line in which Go reports a signal, sometimes after an errorLine.
 	signalLine = regexp.MustCompile(`(?m)^SIG[A-Z]+: .*$`)
 
-	// Go's runtime has many messages for a lack of memory, and sometimes it crashes itself.
+	// goOutOfMemory matches the ways in which Go's runtime runs out of memory: with one of several
+	// messages, or with a segmentation fault in its allocator or garbage collector.
 	goOutOfMemory = regexp.MustCompile(`(?m)^fatal error: .*(?:out of memory|cannot allocate memory)|` +
 		`^SIGSEGV: (?s:.*)\nruntime\.(?:mallocgc|gcBgMarkWorker)\(`)
 
-	// These lines explain nothing. The last two kinds are a register in Go's report, and the frame
-	// around an exception group of Python.
+	// noMessage matches lines that do not explain a crash, such as stack frames. Its last two
+	// alternatives are a CPU register in Go's crash report, and the border that Python draws around
+	// an exception group.
 	noMessage = regexp.MustCompile(`^\s+at |^Node\.js v|^\(Use .node |^\s*\}?$|^\w+\s+0x[0-9a-f]+$|^ +\+-+$`)
 )
 
-// Messages of the runtimes for which the grader has words of its own.
+// These patterns match runtime errors that the grader explains in its own words.
 var (
 	outOfMemory   = regexp.MustCompile(`out of memory|MemoryError`)
 	missingModule = regexp.MustCompile(`No module named|Cannot find (?:module|package)`)
 )
 
-// A call in a stack trace. The groups are the file and the line.
+// These patterns match one frame of a stack trace. The capture groups are the file and the line.
 var (
 	goFrame     = regexp.MustCompile(`(?m)^\s+(\S.*\.go):(\d+)`)
 	javaFrame   = regexp.MustCompile(`(?m)^\s+at [\w.$<>]+\((\w+\.java):(\d+)\)`)
 	nodeFrame   = regexp.MustCompile(`(?m)^\s+at (?:.*\()?(?:file://)?(.+):(\d+):\d+\)?$`)
 	pythonFrame = regexp.MustCompile(`(?m)^[ |]+File "(.+)", line (\d+)`)
 
-	// Node begins with the line that has thrown, and points into it. Only that shows a syntax error.
+	// Node begins its crash report with the file and line, the source text and a caret. For a
+	// syntax error, only this heading shows the place.
 	nodeHeading = regexp.MustCompile(`(?m)^(?:file://)?(.+):(\d+)\n.*\n *\^`)
 )
 
-// reportInLine matches the report of a crash after debug output that has no line end. Go begins
-// the lines of further panics with a tab.
+// reportInLine matches a crash report that begins in the middle of a line, after debug output
+// without a newline. It does not match after a tab, since Go indents nested panics with one.
 var reportInLine = regexp.MustCompile(
 	`([^\n\t])(panic: |fatal error: |Exception in thread "|Traceback \(most recent)`)
 
@@ -64,10 +68,10 @@ func withReportOnItsLine(stderr string) string {
 	return reportInLine.ReplaceAllString(stderr, "$1\n$2")
 }
 
-// crash is what a program's standard error says about its end.
+// A crash is what a program's standard error says about why the program ended.
 type crash struct {
-	message string     // safe to show; "" if there is none
-	place   text.Place // in the student's own code; see group.Answer
+	message string     // message is escaped for display. It is "" if none was found.
+	place   text.Place // place is the line in the student's own code, if that is known.
 }
 
 // readCrash finds the line of a program's standard error that says why it crashed. If no
@@ -96,14 +100,15 @@ func (p *Program) readCrash(stderr string) crash {
 func findErrorLine(stderr string) (start, end int, found bool) {
 	for _, line := range []*regexp.Regexp{pythonErrorLine, errorLine, signalLine} {
 		if all := line.FindAllStringSubmatchIndex(stderr, -1); all != nil {
-			last := all[len(all)-1] // It ends with the offsets of the group, or else of the whole match.
+			// The last two indexes delimit the capture group or, without one, the whole match.
+			last := all[len(all)-1]
 			return last[len(last)-2], last[len(last)-1], true
 		}
 	}
 	return 0, 0, false
 }
 
-// cause returns the cause that the message names, or "".
+// cause returns group.OutOfMemory if the crash message reports a lack of memory, and otherwise "".
 func (c crash) cause() group.Cause {
 	if outOfMemory.MatchString(c.message) {
 		return group.OutOfMemory
@@ -120,8 +125,9 @@ func lastMessage(stderr string) string {
 	return ""
 }
 
-// crashPlace returns the place of the innermost call in the student's own code, if there is one.
-// Python prints the calls before the error message, and the others print them after it.
+// crashPlace returns the place of the innermost stack frame in the student's own code, or the zero
+// Place. before and after are the output around the error message: Python prints the stack trace
+// before the message, and the other runtimes print it afterwards.
 func (p *Program) crashPlace(before, after string) text.Place {
 	frames := nodeHeading.FindAllStringSubmatch(before, -1)
 	for _, frame := range []*regexp.Regexp{goFrame, javaFrame, nodeFrame} {
@@ -139,8 +145,8 @@ func (p *Program) crashPlace(before, after string) text.Place {
 	return text.Place{}
 }
 
-// ownPlace is like placeAt for a file as the running program knows it. It returns the zero Place for
-// a file of the starter in which the student has nothing to write.
+// ownPlace is like placeAt, but takes a path as it appears in a stack trace. It returns the zero
+// Place for a starter file that the student is not meant to edit, such as main.go.
 func (p *Program) ownPlace(traced string, line int) text.Place {
 	name := p.sourceName(traced)
 	if p.Language.IsPlumbing(name, p.Files[name]) {
@@ -149,8 +155,8 @@ func (p *Program) ownPlace(traced string, line int) text.Place {
 	return p.placeAt(name, line)
 }
 
-// placeAt returns a line of one of p.Files. A program can forge what it prints, so placeAt returns the
-// zero Place unless that line exists.
+// placeAt returns the Place of a line in one of p.Files. A program can forge a stack trace, so
+// placeAt returns the zero Place unless the file and the line exist.
 func (p *Program) placeAt(name string, line int) text.Place {
 	if line < 1 || line > p.countLines(name) {
 		return text.Place{}
@@ -167,7 +173,7 @@ func (p *Program) countLines(name string) int {
 	return 1 + bytes.Count(bytes.TrimSuffix(content, []byte("\n")), []byte("\n"))
 }
 
-// sourceName returns the name that a file in a trace would have in p.Files.
+// sourceName converts a path from a stack trace to the name that the file would have in p.Files.
 func (p *Program) sourceName(traced string) string {
 	traced = path.Clean(filepath.ToSlash(sandbox.WithoutWorkspace(traced)))
 	for _, root := range []string{p.module, filepath.ToSlash(p.dir), sandbox.WorkDir} {
@@ -176,7 +182,7 @@ func (p *Program) sourceName(traced string) string {
 		}
 	}
 
-	if path.Ext(traced) == ".java" { // Java leaves out the folder
+	if path.Ext(traced) == ".java" { // Java's stack traces leave out the folder.
 		for _, name := range p.Files.Names() {
 			if path.Base(name) == traced {
 				return name

@@ -2,11 +2,14 @@
 // builds them there (build.go), starts the program (process.go), and exchanges lines of JSON with
 // it (leader.go).
 //
-// The type of an error says what the error means for the score. A *Broken program does not build or
-// start, and earns no points. With a *NoProgram nothing is graded until the student acts. Any other
-// error is the machine's or the grader's. What a program does wrong after its start is never an
-// error, but a group.Fault in the answer. A failing machine can cause a *Broken or a fault too, and
-// odd files can cause another error. A Control tells whose fault it is.
+// The type of an error says what the error means for the score. A *Broken means that the program
+// does not build or start, and earns no points. A *NoProgram means that nothing is graded until the
+// student repairs the upload. Any other error is a failure of the machine or the grader. What a
+// program does wrong after its start is never an error, but a group.Fault in the answer.
+//
+// The type can mislead: a failing machine can cause a *Broken or a fault, and unusual files in a
+// submission can cause one of the other errors. A Control finds out whether the machine is to
+// blame.
 //
 // # Time
 //

@@ -8,17 +8,17 @@ import (
 	"muster/grader/internal/student/sandbox"
 )
 
-// role is what a command does for a submission.
+// A role says what a command does for a submission, which decides its rights in the sandbox.
 type role int
 
 const (
-	running   role = iota // it is the program
-	scripting             // it is the submission's own build
-	compiling             // it runs no code of the submission, and so may write to the original files
+	running   role = iota // The command is the student's program.
+	scripting             // The command is the submission's own build script.
+	compiling             // The command runs no student code, so it may write to the original files.
 )
 
-// command returns a command that runs in a sandbox, in the surroundings that starter/contract.md
-// promises. The surroundings are the same at home and in class.
+// command returns a command that runs in a sandbox, in the environment that starter/contract.md
+// promises. That environment is the same on the student's machine and on the instructor's.
 func (p *Program) command(limits Limits, r role, argv ...string) *sandbox.Cmd {
 	spec := sandbox.Spec{
 		Argv:    argv,
@@ -41,22 +41,22 @@ func (p *Program) command(limits Limits, r role, argv ...string) *sandbox.Cmd {
 	return limits.Sandbox.Command(spec, resources)
 }
 
-// passedVariables are the variables that a submission's programs get from the grader's
-// environment: those by which runtimes are found. Nothing else is passed, since it may be
-// secret or show that the program runs in CI.
+// passedVariables are the environment variables that a submission's programs inherit from the
+// grader, because they are needed to find runtimes. No others are passed, since they may hold
+// secrets or reveal that the program runs in CI.
 var passedVariables = []string{
 	"PATH", "SYSTEMROOT", "COMSPEC", "PATHEXT",
 	"JAVA_HOME", "CARGO_HOME", "RUSTUP_HOME",
 }
 
-// environment returns the variables of a submission's programs. The sandbox adds their home.
+// environment returns the environment variables of a submission's programs. The sandbox adds HOME.
 func environment() []string {
 	env := []string{"LANG=C.UTF-8"}
 	home, err := os.UserHomeDir()
 	for _, name := range passedVariables {
 		if value, ok := os.LookupEnv(name); ok {
 			env = append(env, name+"="+value)
-		} else if name == "RUSTUP_HOME" && err == nil { // Its default is in the home, which the sandbox replaces.
+		} else if name == "RUSTUP_HOME" && err == nil { // The default is below HOME, which the sandbox changes.
 			env = append(env, name+"="+filepath.Join(home, ".rustup"))
 		}
 	}

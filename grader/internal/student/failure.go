@@ -20,8 +20,8 @@ func faultf(kind group.FaultKind, cause group.Cause, format string, args ...any)
 	return &group.Fault{Kind: kind, Cause: cause, Detail: fmt.Sprintf(format, args...)}
 }
 
-// quoting adds a line of the program's output to a fault. The id of the request differs in each
-// run, so a placeholder replaces it.
+// quoting adds a line of the program's output to fault, and returns fault. It replaces the
+// request's id with "(id)", because the id differs in each run.
 func (p *Program) quoting(line []byte, id int64, fault *group.Fault) *group.Fault {
 	const maxColumns, maxBytes = 120, 1 << 10
 
@@ -36,23 +36,25 @@ func (p *Program) quoting(line []byte, id int64, fault *group.Fault) *group.Faul
 type timeout struct {
 	id      int64
 	request group.Request
-	asleep  bool  // the program was waiting for something
-	printed int64 // bytes on standard output since the request
+	asleep  bool  // asleep is set if the program was blocked, and not computing.
+	printed int64 // printed counts the bytes of standard output since the request was sent.
 }
 
-// timeoutFault ends the process, and says why it did not answer.
+// timeoutFault ends the process, and returns a fault that says why it did not answer.
 //
-// A program that sleeps may be waiting for its next request, with the answer still in a
-// buffer, or printed in a form that the grader does not recognise. A second run shows that:
-// a new process gets the same request, and then the end of its input.
+// A sleeping program may be waiting for its next request, because its answer is still in an output
+// buffer, or was printed in a form that the grader does not recognise. To find out, timeoutFault
+// sends the same request to a new process and then closes its input, so that the program exits and
+// flushes its output.
 func (l *Leader) timeoutFault(ctx context.Context, t timeout) (*group.Fault, error) {
-	const floodBytes = 16 << 10 // more than anybody reads
+	const floodBytes = 16 << 10 // More output than this is too much for a person to read.
 
 	hasAnswered := l.process.answers > 0
 	l.Close()
 
 	if t.asleep {
-		// On a busy machine the program waits for the grader, and the clock counts some ticks of that.
+		// Allow some extra ticks: on a busy machine the program sleeps while it waits for the
+		// grader, and the clock charges part of that wait.
 		short := l.program.WithShortTimeout(l.limits, 4*tick)
 		out, err := l.program.runWithInput(ctx, short, requestLines(t.id, t.request))
 		if err != nil {
@@ -69,8 +71,8 @@ func (l *Leader) timeoutFault(ctx context.Context, t timeout) (*group.Fault, err
 	return faultf(group.TimedOut, "", "your program %s", l.limits.notAnswered()), nil
 }
 
-// notAnswered describes a timeout. It does not give the length of a short timeout, which is not a
-// limit that the student has to keep.
+// notAnswered describes a timeout for the student. It omits the length of a short timeout (see
+// WithShortTimeout), because the student's program is not required to meet that limit.
 func (l Limits) notAnswered() string {
 	if l.isShort {
 		return "did not answer, so the grader stopped it"
@@ -78,15 +80,18 @@ func (l Limits) notAnswered() string {
 	return fmt.Sprint("did not answer within ", l.Request)
 }
 
-// waitingFault returns the fault that the output of timeoutFault's second run shows, or nil.
-// hasAnswered says whether the process that timed out had answered earlier requests.
+// waitingFault diagnoses a timeout from the output of timeoutFault's second run. It returns nil if
+// the output shows no cause. hasAnswered says whether the process that timed out had answered
+// earlier requests.
 func (l *Leader) waitingFault(out output, id int64, hasAnswered bool) *group.Fault {
-	var stray []byte // an answer follows the debug output, so the last such line is the likeliest
+	// stray is the last line that looks like an answer but is not a valid response. The last line
+	// is the likeliest, since an answer follows the debug output.
+	var stray []byte
 	for line := range bytes.Lines(out.stdout) {
 		_, r := findResponse(line)
 		switch {
 		case r.answers(id) && hasAnswered:
-			return nil // the program does flush, so an earlier request is the cause
+			return nil // The program does flush its output, so an earlier request caused the hang.
 		case r.answers(id):
 			return faultf(group.TimedOut, group.Unflushed, "your program answers only after its input has ended")
 		case looksLikeAnswer(line):
@@ -103,10 +108,11 @@ func (l *Leader) waitingFault(out output, id int64, hasAnswered bool) *group.Fau
 	return l.program.quoting(stray, id, faultf(group.TimedOut, group.Unreadable, "%s", whyNoAnswer(stray, id)))
 }
 
-// crashAnswer returns the answer of a process whose output has ended. It returns an error if the
-// program never ran.
+// crashAnswer returns an answer with a fault that says why the process's standard output has ended.
+// It returns an error if the sandbox could not be set up, so that the program never ran.
 func (l *Leader) crashAnswer() (group.Answer, error) {
-	const exitTime = 500 * time.Millisecond // a program that exits closes its output first
+	// An exiting program closes its output just before it ends, so wait this long for the exit.
+	const exitTime = 500 * time.Millisecond
 
 	p := l.process
 	if !waitForEnd(p.cmd, p.gone, exitTime) {
@@ -133,7 +139,7 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	return group.Answer{Fault: fault, Place: crash.place}, nil
 }
 
-// withOutput adds to the error of a sandbox what bubblewrap has printed about it, if anything.
+// withOutput appends to a sandbox error whatever the command, usually bubblewrap, has printed.
 func withOutput(err error, output *tail) error {
 	if printed := strings.TrimSpace(output.String()); printed != "" {
 		return fmt.Errorf("%w: %s", err, text.EscapeLine(printed))

@@ -7,23 +7,28 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// A history sums up the requests that a process has got, to tell garbage from a bug when the process
-// runs out of memory.
+// A history summarises the requests that a process has received. When the process runs out of
+// memory, the history decides whether uncollected garbage may be the cause, in which case
+// Leader.Send retries the request in a new process.
 //
-// Two kinds of correct programs fill their memory with garbage. One wastes a little on each of many
-// requests. The other allocates all that a false length claims, and only then sees that the bytes are
-// not there. Both need only a few new processes in a whole grading. A process that is full after a
-// few ordinary requests has a bug, and repeating its requests would take thousands of processes.
+// Two kinds of correct program fill their memory with garbage. The first wastes a little on each of
+// many requests. The second allocates as much as a false length field claims, and only then sees
+// that the data is missing. Both need only a few retries in a whole grading. A process that runs
+// out of memory after a few ordinary requests has a bug, and retrying its requests would take
+// thousands of processes.
 type history struct {
-	calls         int // A request counts once, and once more for each member that sends bytes.
+	// calls counts each request once, and a lead request once more for each of its members.
+	calls int
+
+	// hasLargeClaim is set once a request has had a false length or count of at least largeClaim.
 	hasLargeClaim bool
 }
 
-// A Go program has the least memory, 256 MiB. With these limits it may leave about 12 MiB of garbage
-// in each call.
+// These are the thresholds of explainsGarbage. A Go program has the lowest memory limit, 256 MiB,
+// so with manyCalls it may leave about 12 MiB of garbage in each call.
 const (
 	manyCalls  = 20
-	largeClaim = 1 << 19 // bytes or topics; a topic takes 16 bytes in a list of strings
+	largeClaim = 1 << 19 // The unit is bytes or topics. A topic takes 16 bytes in a list of strings.
 )
 
 // explainsGarbage reports whether the requests can have filled the memory of a correct program.

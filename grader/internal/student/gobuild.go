@@ -22,8 +22,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// This file is added to each Go program, since only the program can limit its stack. Its
-// name comes last, so that errors about the package name the student's files.
+// stackFile is added to each Go program to limit its stack, which only the program itself can do.
+// The name sorts last, so that compiler errors about the whole package name the student's files.
 const (
 	stackFile   = "zz_muster_stack.go"
 	stackSource = `package main
@@ -34,9 +34,9 @@ var _ = musterStackLimit.SetMaxStack(%d)
 `
 )
 
-// buildGo compiles the .go files of a submission in a module of their own. There the go
-// command has no other module, no C compiler and no file to embed, so it refuses whatever
-// is not Go's standard library or the student's own.
+// buildGo compiles the .go files of a submission in a scratch module. There the go command has no
+// other module, no C compiler and no file to embed, so a program can use only Go's standard library
+// and the student's own packages.
 func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 	tools, err := findToolchain(limits.RuntimeDir)
 	if err != nil {
@@ -79,11 +79,15 @@ func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 // since the compiler executes nothing of the submission.
 func (p *Program) compiler(tools toolchain, binary string) *sandbox.Cmd {
 	const (
-		noDebugInfo = "-ldflags=-s" // saves a third of the time; traces of a panic do not need it
-		lazyGC      = "GOGC=400"    // the compiler runs too briefly to collect much
+		// Leaving out debug information saves a third of the time. Stack traces do not need it.
+		noDebugInfo = "-ldflags=-s"
+
+		// The compiler runs too briefly for frequent garbage collection to pay off.
+		lazyGC = "GOGC=400"
 	)
 
-	// In a new home, the go command would set up its telemetry and start a process for that.
+	// HOME is empty, because in a new home directory the go command would set up its telemetry and
+	// start an extra process to do so.
 	env := slices.Concat(environment(), tools.env(), []string{"HOME="})
 
 	compiler := sandbox.Spec{
@@ -98,21 +102,22 @@ func (p *Program) compiler(tools toolchain, binary string) *sandbox.Cmd {
 		InPlace: true,
 	}
 
-	// Many times what a program of the exercise needs. The go command keeps all that it compiles
-	// in its temporary folder, so that is also the most that a submission adds to the build cache.
+	// These limits are many times what a program of the exercise needs. The go command keeps all
+	// that it compiles in its temporary folder, so the disk limit also bounds how much a submission
+	// can add to the build cache.
 	limits := sandbox.Limits{Memory: 3 << 30, Disk: 256 << 20, OpenFiles: 4096}
 	return new(sandbox.Sandbox).Command(compiler, limits)
 }
 
-// What the go command prints.
+// These patterns match parts of the go command's error messages.
 var (
 	missingEmbed  = regexp.MustCompile(`pattern (\S+): no matching files found`)
 	missingImport = regexp.MustCompile(`cannot find module providing package (\S+):.*|package (\S+) is not in std.*`)
 	goPosition    = regexp.MustCompile(`(?m)^[^:\s][^:\n]*\.go:\d+`)
 )
 
-// goError returns the error of a failed build. It has the paths that the student knows, and
-// says why an import cannot be used.
+// goError returns the *Broken for a failed Go build. It rewrites the compiler's output to use the
+// student's paths, and to explain why an import cannot be used.
 func (p *Program) goError(output string) error {
 	for _, name := range p.Files.Names() {
 		if p.importsC(name) {
@@ -129,8 +134,8 @@ func (p *Program) goError(output string) error {
 	return p.compileError(output)
 }
 
-// importsC reports whether a file of the main package uses cgo. The go command leaves such
-// a file out without a word.
+// importsC reports whether the named file is in the main package and uses cgo. With cgo disabled,
+// the go command silently skips such a file.
 func (p *Program) importsC(name string) bool {
 	platform := build.Default
 	platform.CgoEnabled = true
@@ -150,8 +155,9 @@ func (p *Program) importsC(name string) bool {
 	return false
 }
 
-// modulePath returns the path for the scratch module, so that the submission's folders can import
-// each other. Only its own files decide: a go.mod above them would be there at home, and not in class.
+// modulePath returns the module path for the scratch module, chosen so that the submission's
+// packages can import each other. Only the submission's own files are consulted: a go.mod in a
+// parent folder would exist on the student's machine, but not on the instructor's.
 func (p *Program) modulePath(tools toolchain) string {
 	const fallback = "submission"
 
@@ -162,8 +168,8 @@ func (p *Program) modulePath(tools toolchain) string {
 	return name
 }
 
-// importedAs returns the path by which a program imports its own folder, or "". With a folder
-// wire and an import of "exercise/starter/wire", that is "exercise/starter".
+// importedAs infers the module path from the program's imports, or returns "". For example, if the
+// program has a folder wire and imports "exercise/starter/wire", the path is "exercise/starter".
 func (p *Program) importedAs(tools toolchain) string {
 	folders := map[string]bool{}
 	for name := range p.Files {

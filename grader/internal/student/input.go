@@ -10,7 +10,7 @@ import (
 // it can see whether the program has read what was written.
 type input struct {
 	reader, writer *os.File
-	writing        atomic.Int32 // how many writes have not ended
+	writing        atomic.Int32 // writing counts the writes in progress.
 }
 
 func newInput() (*input, error) {
@@ -18,12 +18,12 @@ func newInput() (*input, error) {
 	return &input{reader: reader, writer: writer}, err
 }
 
-// write writes lines without waiting for the program, which may never read them. If isLast is
-// set, the input ends after them.
+// write writes lines in the background, because the program may never read them. If isLast is set,
+// write closes the pipe afterwards, so that the program sees the end of its input.
 func (in *input) write(lines []byte, isLast bool) {
 	in.writing.Add(1)
 	go func() {
-		_, _ = in.writer.Write(lines) // fails only after close
+		_, _ = in.writer.Write(lines) // Write fails only after the pipe was closed.
 		in.writing.Add(-1)
 		if isLast {
 			in.writer.Close()
@@ -37,7 +37,7 @@ func (in *input) isRead() bool { return in.writing.Load() == 0 && isEmptyPipe(in
 // drain returns how many bytes a program that has ended left unread. The last write must have had
 // isLast set.
 func (in *input) drain() int {
-	n, _ := io.Copy(io.Discard, in.reader) // a pipe has no errors but its end
+	n, _ := io.Copy(io.Discard, in.reader) // Reading a pipe ends only with EOF.
 	return int(n)
 }
 

@@ -4,5 +4,5 @@ package student
 
 import "os"
 
-// isEmptyPipe returns false: the grader looks into pipes on Linux only.
+// isEmptyPipe always returns false, because the grader can inspect a pipe only on Linux.
 func isEmptyPipe(*os.File) bool { return false }

@@ -17,7 +17,7 @@ import (
 type Leader struct {
 	program *Program
 	limits  Limits
-	process *process // nil if none is running
+	process *process // process is nil if none is running.
 }
 
 // Leader returns a Leader for this program. Several of them can run at once.
@@ -25,7 +25,7 @@ func (p *Program) Leader(limits Limits) *Leader {
 	return &Leader{program: p, limits: limits}
 }
 
-// Close ends the process, if one is running. The next request goes to a new one.
+// Close ends the process, if one is running. The next request starts a new process.
 func (l *Leader) Close() {
 	if l.process != nil {
 		l.process.end()
@@ -54,16 +54,17 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 // program, which might have answered within its real limit.
 var ErrSlow = errors.New("the program did not answer quickly")
 
-// Hurried returns a leader that shares the process of l, but has one short timeout for all its
-// answers together; see WithShortTimeout. An answer that comes before the stopwatch's first tick
-// uses none of that time. When the time is over, it ends the process and returns ErrSlow.
+// Hurried returns a leader that shares the process of l, but whose answers must together fit in one
+// short timeout; see WithShortTimeout. An answer that arrives before the stopwatch's first tick
+// uses none of that time. When the time is used up, the leader ends the process and returns
+// ErrSlow.
 func (l *Leader) Hurried() group.Leader {
 	return &hurriedLeader{leader: l, limits: l.program.WithShortTimeout(l.limits, 0)}
 }
 
 type hurriedLeader struct {
 	leader *Leader
-	limits Limits // Request is the time that is left.
+	limits Limits // limits.Request is the time that is left.
 }
 
 func (h *hurriedLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
@@ -78,8 +79,8 @@ func (h *hurriedLeader) Send(ctx context.Context, req group.Request) (group.Answ
 	return answer, err
 }
 
-// sendOnce starts a process if none is running, and times one round trip. It ends the process if
-// the answer is lost.
+// sendOnce starts a process if none is running, and times one round trip. It ends the process after
+// a crash, a timeout or an error.
 func (l *Leader) sendOnce(ctx context.Context, req group.Request) (answer group.Answer, err error) {
 	if l.process == nil {
 		if l.process, err = l.program.start(l.limits); err != nil {
@@ -90,7 +91,8 @@ func (l *Leader) sendOnce(ctx context.Context, req group.Request) (answer group.
 	l.process.history.add(req)
 
 	// Only Linux shows when a program has read its input. Elsewhere the first request always gets
-	// the whole time for the start, so that time is not stretched by wallTimeFactor.
+	// the whole of Limits.Start. The division cancels the clock's wallTimeFactor, which would
+	// otherwise make that wait several times as long.
 	start := l.limits.Start
 	if !sandbox.HasActivity {
 		start /= wallTimeFactor
@@ -144,7 +146,8 @@ func (l *Leader) roundTrip(ctx context.Context, req group.Request, watch *stopwa
 	}
 }
 
-// newID returns an id for a request that no debug output has by chance. It fits an int32.
+// newID returns a random request id of ten digits, which debug output is unlikely to contain by
+// chance. The id fits an int32.
 func newID() int64 {
 	const lowest = 1_000_000_000
 	return lowest + rand.Int64N(lowest)

@@ -6,30 +6,46 @@ import (
 	"muster/grader/internal/student/sandbox"
 )
 
-// Limits are the limits on a submission. Durations are in the program's own time. Begin with
-// DefaultLimits, since a zero limit is not usable.
+// Limits are the limits on a submission. Durations count the program's own time: its CPU time plus
+// the time in which it sleeps. Begin with DefaultLimits, since a zero limit is not usable.
 type Limits struct {
-	Build   time.Duration    // for compiling, or the submission's own build
-	Start   time.Duration    // for a new process, until it has read its first request
-	Request time.Duration    // for one answer: the timeout
-	Rule    time.Duration    // for all answers of one rule together; package grading enforces it
-	Answer  int              // bytes in the line of an answer
-	Memory  uint64           // bytes for a Go program; other runtimes need more, and get the sandbox's default
-	Sandbox *sandbox.Sandbox // what the programs run in
+	// Build limits a run of the compiler, or of the submission's own build script.
+	Build time.Duration
 
-	// RuntimeDir is the folder in which version managers choose the runtime, or "" for the working
-	// directory. They do that outside the sandbox, by files such as .python-version, which can name
-	// any program. So no untrusted file may be in this folder or in one above it.
+	// Start limits the time that a new process takes to read its first request.
+	Start time.Duration
+
+	// Request is the timeout for one answer.
+	Request time.Duration
+
+	// Rule limits the total time of all answers in one rule. Package grading enforces it.
+	Rule time.Duration
+
+	// Answer is the maximum length of an answer's line, in bytes.
+	Answer int
+
+	// Memory is the memory limit of a Go program, in bytes. Other runtimes need more, and get the
+	// sandbox's default.
+	Memory uint64
+
+	// Sandbox is the sandbox that the programs run in.
+	Sandbox *sandbox.Sandbox
+
+	// RuntimeDir is the folder in which version managers, such as pyenv, choose the runtime, or ""
+	// for the working directory. They run outside the sandbox, and obey files such as
+	// .python-version, which can name any program. So no untrusted file may be in this folder or in
+	// a folder above it.
 	RuntimeDir string
 
-	// HashSeed is the seed of Python's hashes, which decide the order of a set. Python would choose a
-	// new one for each process, and the score would change with it. Every score uses 0.
+	// HashSeed is the value of PYTHONHASHSEED, which decides the iteration order of Python's sets.
+	// By default Python picks a random seed for each process, so the score could vary between runs.
+	// Every run that counts for a score uses 0.
 	HashSeed int
 
-	isShort bool // see WithShortTimeout
+	isShort bool // isShort is set by WithShortTimeout.
 }
 
-// DefaultLimits returns limits that a slow but correct program keeps easily.
+// DefaultLimits returns limits that even a slow but correct program meets easily.
 func DefaultLimits() Limits {
 	return Limits{
 		Build:   60 * time.Second,
@@ -42,13 +58,16 @@ func DefaultLimits() Limits {
 	}
 }
 
-// WithShortTimeout returns limits for requests that serve only to explain. The timeout is about a
-// thousand times what a small request takes, plus twice the time of the program's slowest answer,
-// which may be the first of each process. No final score may depend on these limits.
+// WithShortTimeout returns limits with a shorter timeout, for requests that serve only to explain a
+// failure. No final score may depend on these limits.
+//
+// The timeout is about a thousand times what a small request takes, plus twice slowest. slowest is
+// the time of the program's slowest answer so far; a delay like that may recur at the first request
+// of each new process.
 func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits {
 	const (
 		compiled    = 100 * time.Millisecond
-		interpreted = 250 * time.Millisecond // such runtimes pause to load or compile code
+		interpreted = 250 * time.Millisecond // These runtimes pause to load or compile code.
 	)
 
 	short := interpreted
@@ -64,7 +83,7 @@ func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits 
 // but small enough that an endless recursion overflows it in a moment.
 const goStack = 8 << 20
 
-// goUnused is how many bytes a Go program may allocate without touching them: enough for a slice of
-// bytes of any int32 length. Linux does not refuse the large allocation itself, but only the
-// runtime's next one, so with less it would be a matter of chance whether the program survives.
+// goUnused is how many bytes a Go program may allocate without touching them: enough for a byte
+// slice of any int32 length. With a lower limit, Linux would not refuse the large allocation
+// itself, but the runtime's next allocation, so the program would survive or crash by chance.
 const goUnused = 3 << 30

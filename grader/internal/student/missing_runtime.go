@@ -10,10 +10,11 @@ import (
 	"slices"
 )
 
-// ErrNoRuntime is wrapped by the error of a script that needs a program which this machine lacks.
+// ErrNoRuntime is wrapped by the error for a build or run script that needs a program which this
+// machine lacks.
 //
-// A Control cannot detect that, because nobody knows beforehand what a script will start. So for
-// scripts, and only for them, the grader believes the message of the shell.
+// A Control cannot detect a missing program, because nobody knows beforehand what a script will
+// start. So for scripts, and only for scripts, the grader trusts the shell's error message.
 var ErrNoRuntime = errors.New("a runtime is missing")
 
 // notFound matches what shells, env and make print if they cannot run a program.
@@ -30,8 +31,9 @@ var bashOnly = []string{
 	"source", "function", "declare", "typeset", "let", "shopt", "pushd", "popd", "mapfile", "readarray", "select",
 }
 
-// missingRuntime returns an ErrNoRuntime if a script failed because this machine has no cargo,
-// say, or has it where submissions cannot use it. output is what the script printed.
+// missingRuntime returns an ErrNoRuntime if a script failed because a program that it needs, such
+// as cargo, is not installed, or is installed where submissions cannot reach it. Otherwise it
+// returns nil. output is what the script printed.
 func (p *Program) missingRuntime(output string) error {
 	for _, match := range notFound.FindAllStringSubmatch(output, -1) {
 		name := match[1] + match[2] + match[3] + match[4]
@@ -51,7 +53,7 @@ func (p *Program) missingRuntime(output string) error {
 	return nil
 }
 
-// inSystem matches the files that every submission can use.
+// inSystem matches paths in the system folders that every submission can read.
 var inSystem = regexp.MustCompile(`^/(usr|opt|bin|sbin|nix/store)/`)
 
 func notInstalled(name string) error { return fmt.Errorf("%s is not installed on this machine", name) }

@@ -15,19 +15,20 @@ import (
 	"muster/grader/internal/text"
 )
 
-// This file has the single runs: a new process gets its whole input at once, and then the end of
-// the input. They serve the check of the start, the trace, and the debug output of a case.
+// This file implements single runs, in which a new process gets all its input at once, followed by
+// end of file. Single runs are used to check that a program starts, to record a trace, and to
+// capture the debug output of a failing case.
 
-// maxOutput is how many bytes of standard output a single run keeps. It is room for the
-// events of a trace, and for some debug output.
+// maxOutput is how many bytes of standard output a single run keeps. That is enough for the events
+// of a trace, and for some debug output.
 const maxOutput = 16 << 20
 
 // output is what a process has printed in a single run.
 type output struct {
 	stdout   []byte
-	stderr   string // its beginning
-	finished bool   // the program closed its output or ended, and was not stopped
-	crashed  bool   // it finished with an exit status other than 0
+	stderr   string // stderr holds only the beginning of standard error.
+	finished bool   // finished is set if the program ended or closed its output by itself.
+	crashed  bool   // crashed is set if the program finished with a non-zero exit status.
 }
 
 func (o *output) add(block []byte) {
@@ -36,12 +37,12 @@ func (o *output) add(block []byte) {
 
 // Output is what a process has printed for one request.
 type Output struct {
-	Printed string        // its standard output before the answer; not escaped
-	Answer  *group.Answer // nil if there is none
+	Printed string        // Printed is the standard output before the answer. It is not escaped.
+	Answer  *group.Answer // Answer is nil if the process did not answer.
 }
 
-// RunOnce sends requests to a new process all at once, and returns an Output for each. It stops
-// the process at the timeout of one request, and keeps the first 16 MiB of the output.
+// RunOnce sends requests to a new process all at once, and returns an Output for each. All requests
+// together get one timeout, limits.Request. Only the first 16 MiB of the output are kept.
 func (p *Program) RunOnce(ctx context.Context, limits Limits, requests []group.Request) ([]Output, error) {
 	const firstID = 1
 
@@ -72,7 +73,8 @@ func (p *Program) runWithInput(ctx context.Context, limits Limits, lines []byte)
 
 	out := process.collect(ctx, limits, lines)
 	process.kill()
-	for block := range process.blocks { // such as a line without its end, before a hang
+	// Collect the remaining output, such as an unfinished line that was printed before a hang.
+	for block := range process.blocks {
 		out.add(block)
 	}
 	process.end()
@@ -93,7 +95,7 @@ func (p *process) collect(ctx context.Context, limits Limits, lines []byte) (out
 		select {
 		case block, more := <-p.blocks:
 			if !more {
-				waitForEnd(p.cmd, p.gone, limits.Request) // it may still write to standard error
+				waitForEnd(p.cmd, p.gone, limits.Request) // The process may still write to standard error.
 				out.finished = true
 				return out
 			}
@@ -112,14 +114,14 @@ func (p *process) collect(ctx context.Context, limits Limits, lines []byte) (out
 // reads its input, as with an import that fails. The answer to the request does not matter.
 func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 	process, err := p.start(limits)
-	if isBadFile(err) && p.Language == submission.Other { // the student has written that file
+	if isBadFile(err) && p.Language == submission.Other { // The student wrote the run script.
 		return &Broken{Reason: p.failsTo("start") + ": " + strings.TrimSpace(p.readable(err.Error())), Own: true}
 	} else if err != nil {
 		return fmt.Errorf("starting a process: %w", err)
 	}
 	defer process.end()
 
-	limits.Request = 0 // so the run ends when the start is over
+	limits.Request = 0 // The run then ends as soon as the program has started.
 	request := requestLines(1, group.Request{Op: group.Decode})
 	out := process.collect(ctx, limits, request)
 	process.kill()
@@ -138,10 +140,10 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 	return p.startError(process)
 }
 
-// startError returns the error of a process that has ended before it read its input. Whether the
-// machine is at fault is for a Control to say, since a program can print any message.
+// startError returns the error for a process that ended before it read its input. A program can
+// print any message, so only a Control can tell whether the machine is at fault.
 func (p *Program) startError(process *process) error {
-	const cannotExecute, notFound = 126, 127 // the exit statuses of a shell
+	const cannotExecute, notFound = 126, 127 // A shell uses these exit statuses.
 
 	stderr, code := process.stderr.String(), process.cmd.ProcessState.ExitCode()
 	if p.Language == submission.Other && (code == cannotExecute || code == notFound) {
@@ -158,7 +160,7 @@ func (p *Program) startError(process *process) error {
 
 	reason := p.failsTo("start") + ": it " + process.howEnded() + " before it read a request"
 	broken := &Broken{Reason: reason, Output: message, Own: true}
-	if crash.place.IsKnown() { // The output is like a compiler's, so that editors can jump to the line.
+	if crash.place.IsKnown() { // Format the output like a compiler's, so that editors can jump to the line.
 		broken.Output = fmt.Sprintf("%v: %s", crash.place.In(text.EscapeLine(p.Dir)), message)
 		broken.Errors = []BuildError{{Place: crash.place, Message: message}}
 	}

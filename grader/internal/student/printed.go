@@ -10,13 +10,13 @@ import (
 	"muster/grader/internal/text"
 )
 
-// maxPrinted is how many bytes of what a program prints beside its answers are kept. It is
-// enough for some screens of text.
+// maxPrinted is how many bytes of a program's debug output are kept. That is enough for a few
+// screens of text.
 const maxPrinted = 8 << 10
 
-// crashReport matches the beginning of a runtime's report of a crash. Printed cuts the report off,
-// because the answer's fault already has its message, and parts of it differ in each run. Node's
-// report begins with a file and a line, and then points into that line.
+// crashReport matches the beginning of a runtime's crash report. Printed cuts the report off,
+// because the answer's fault already has its message, and parts of the report differ in each run.
+// The last alternative is for Node, which prints a file and line, the source text and a caret.
 var crashReport = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |SIG[A-Z]+: |` +
 	`runtime: (?:goroutine stack|out of memory)|Traceback \(most recent|Exception in thread |` +
 	`thread '.*' panicked |.+:\d+\r?\n.*\n\s*\^)`)
@@ -24,7 +24,7 @@ var crashReport = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |SIG[A-Z]+: |
 // Printed returns the debug output for one request: all standard output but the answer, and
 // then standard error. It sends the request alone to a new process.
 func (l *Leader) Printed(ctx context.Context, req group.Request) (string, error) {
-	const id = 1 // as in the request that the student sees
+	const id = 1 // The request that is shown to the student has this id too.
 
 	out, err := l.program.runWithInput(ctx, l.limits, requestLines(id, req))
 	if err != nil {
@@ -65,6 +65,6 @@ func (h *head) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// readable returns output so that it can be shown, with the student's folder in place of the
-// grader's own.
+// readable returns output escaped for display, with the grader's scratch paths replaced by the
+// student's paths.
 func (p *Program) readable(output string) string { return text.Escape(p.clean(output)) }

@@ -17,21 +17,30 @@ import (
 )
 
 const (
-	pipeSize  = 64 << 10  // bytes, on most systems
-	maxStderr = 256 << 10 // bytes that are kept: enough for the trace of a deep recursion
+	// pipeSize is the capacity of a pipe on most systems, in bytes.
+	pipeSize = 64 << 10
+
+	// maxStderr is how many bytes are kept from the end of standard error. That is enough for the
+	// stack trace of a deep recursion.
+	maxStderr = 256 << 10
 )
 
 // process is a running program.
 type process struct {
-	cmd     *sandbox.Cmd
-	input   *input
-	stdout  *os.File
-	stderr  *tail
-	logged  head          // the beginning of stderr; complete when gone is closed
-	blocks  chan []byte   // standard output, in whole lines; closed after the last one
-	printed atomic.Int64  // bytes of standard output so far
-	gone    chan struct{} // closed when the process has ended
-	answers int           // how many requests it has answered
+	cmd    *sandbox.Cmd
+	input  *input
+	stdout *os.File
+	stderr *tail
+
+	// logged holds the beginning of standard error. It is complete once gone is closed.
+	logged head
+
+	// blocks delivers standard output in blocks of whole lines, and is closed when the output ends.
+	blocks chan []byte
+
+	printed atomic.Int64  // printed counts the bytes of standard output so far.
+	gone    chan struct{} // gone is closed when the process has ended.
+	answers int           // answers counts the requests that the process has answered.
 	history history
 
 	// setupErr is a sandbox.ErrSetup if the program never ran. It is valid when gone is closed.
@@ -79,20 +88,22 @@ func (p *process) wait() {
 	}
 	close(p.gone)
 
-	if runtime.GOOS != "linux" { // a process that left the program's session may hold the other end
+	// Except on Linux, a child process that left the program's session may outlive the program and
+	// keep the pipe open, so the reader would never see the end of the output.
+	if runtime.GOOS != "linux" {
 		time.Sleep(sandbox.WaitDelay)
 		p.stdout.Close()
 	}
 }
 
 // read sends the standard output of the process to p.blocks, until the output ends. A line can have
-// any length, since debug output need not end with a newline. Of a very long line, read keeps the
-// beginning, and enough of the end for an answer of maxAnswer bytes.
+// any length, since debug output need not end with a newline. If a line is very long, read drops
+// its middle, and keeps enough of its end for an answer of maxAnswer bytes.
 func (p *process) read(maxAnswer int) {
 	const keptBeginning = 1 << 10
 	defer close(p.blocks)
 
-	var line []byte // the last line, as long as it has no newline
+	var line []byte // line holds the output since the last newline.
 	buffer := make([]byte, pipeSize)
 	for {
 		n, err := p.stdout.Read(buffer)
@@ -120,19 +131,20 @@ func (p *process) kill() {
 	<-p.gone
 }
 
-// end kills the program, and closes its pipes. The input stays open until the program is
-// gone, since it may be in the middle of a request.
+// end kills the program, and closes its pipes. The input is closed only after the program has
+// ended, since the program may be in the middle of reading a request.
 func (p *process) end() {
 	p.kill()
 	p.input.close()
 	p.stdout.Close()
-	for range p.blocks { // until the reader has ended
+	for range p.blocks { // Drain the channel, so that the goroutine of p.read can end.
 	}
 }
 
 // howEnded returns how the program ended, such as "ended with exit status 2".
 func (p *process) howEnded() string {
-	const signaled, lastSignal = 128, 31 // the sandbox, like a shell, adds 128 to a signal
+	// Like a shell, the sandbox reports a signal as an exit status of 128 plus the signal's number.
+	const signaled, lastSignal = 128, 31
 
 	state := p.cmd.ProcessState
 	signal := state.ExitCode() - signaled

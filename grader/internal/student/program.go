@@ -20,28 +20,36 @@ import (
 
 const windows = runtime.GOOS == "windows"
 
-// NoProgram is the error of a submission that is not graded until the student acts.
+// NoProgram is the error for a submission that cannot be graded until the student repairs it, such
+// as an upload with no program or with two.
 type NoProgram = submission.NoProgram
 
 // ExamplesFile is the file of a submission that has the student's own examples.
 const ExamplesFile = submission.ExamplesFile
 
-// Broken is the error of a submission that cannot be built or started, in words for the
-// student.
+// Broken is the error for a submission that cannot be built or started. Its texts are written for
+// the student.
 type Broken struct {
-	Reason string // one sentence
-	Output string // what the compiler or the build printed, escaped; may be empty
-	Own    bool   // whether Output comes from the submission's own code
+	// Reason says in one sentence what has failed.
+	Reason string
+
+	// Output is what the compiler, the build script or the runtime printed, escaped for display. It
+	// may be empty.
+	Output string
+
+	// Own is set if Output comes from running the submission's own code, and not from a compiler.
+	Own bool
 
 	// Errors has those parts of Output that are about a line of the submission, in order.
 	Errors []BuildError
 
-	TimedOut bool // the build or the start did not fail, but ran out of time
+	// TimedOut is set if the build or the start ran out of time, as opposed to failing.
+	TimedOut bool
 }
 
 // A BuildError is a message of a compiler, or of a runtime that does not start the program.
 type BuildError struct {
-	Place   text.Place `json:"place"`   // Its file is relative to the program's folder.
+	Place   text.Place `json:"place"`   // Place.File is relative to the program's folder.
 	Message string     `json:"message"` // Message may have several lines, and is safe to print.
 }
 
@@ -59,15 +67,33 @@ type Program struct {
 	// executable is the path of the interpreter, or of the Java compiler. Other programs have "".
 	executable string
 
-	runtime string // what builds and runs it, such as "Python 3.11.7"; "" for a run script
-	module  string // the path of the Go module, which stack traces contain
-	argv    []string
-	wrapper []string // the command that runs a source file of the language; nil for Go
-	wrapped string   // the source file that Wrap has added, or ""
-	static  bool     // whether it is a Go binary, which needs no other file
+	// runtime names what builds and runs the program, such as "Python 3.11.7". It is "" for a run
+	// script.
+	runtime string
+
+	// module is the path of the Go module, which appears in stack traces.
+	module string
+
+	// argv is the command line that starts the program.
+	argv []string
+
+	// wrapper is the command with which Wrap runs a source file of the language. It is nil for Go.
+	wrapper []string
+
+	// wrapped is the source file that Wrap has added, or "".
+	wrapped string
+
+	// static is set for a Go binary, which needs no other file to run.
+	static bool
+
 	scratch *sandbox.Scratch
-	dir     string            // in scratch: the submission's files, of which each process gets a copy
-	paths   *strings.Replacer // replaces the grader's own paths in messages
+
+	// dir is the folder in scratch that holds the submission's files. Each process gets a copy,
+	// unless the program is static.
+	dir string
+
+	// paths replaces the grader's scratch paths in messages by the student's paths.
+	paths *strings.Replacer
 }
 
 // Build finds the program in the folder or archive at path, and builds a copy of it. The
@@ -138,10 +164,11 @@ func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
 // Runtime returns what builds and runs the program, such as "Python 3.11.7", or "" for a run script.
 func (p *Program) Runtime() string { return p.runtime }
 
-// Module returns the path below which the folders of a Go program are imported.
+// Module returns the module path of a Go program, which is the prefix of its packages' import
+// paths.
 func (p *Program) Module() string { return p.module }
 
-// clean returns output with the student's folder in place of the grader's own.
+// clean returns output with the grader's scratch paths replaced by the student's paths.
 func (p *Program) clean(output string) string {
 	return p.paths.Replace(sandbox.WithoutWorkspace(output))
 }
@@ -157,11 +184,12 @@ func (p *Program) Close() error {
 // path returns the path by which the student knows a file of the submission.
 func (p *Program) path(name string) string { return path.Join(p.Dir, name) }
 
-// copyMode lets everybody read and execute the copies: the program may run as another user,
-// and executable bits get lost on the way from the student.
+// copyMode lets everybody read and execute the copied files. The program may run as another user,
+// and executable bits are often lost when a submission is packed or uploaded.
 const copyMode fs.FileMode = 0o755
 
-// writeFiles writes files and p.Folders to the program's folder, whatever the umask.
+// writeFiles writes files and p.Folders to the program's folder. They get copyMode, whatever the
+// umask is.
 func (p *Program) writeFiles(files submission.Files) error {
 	root, err := os.OpenRoot(p.dir)
 	if err != nil {

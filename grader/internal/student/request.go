@@ -54,12 +54,13 @@ func EncodeRequest(id int64, req group.Request) []byte {
 
 	line, err := json.Marshal(r)
 	if err != nil {
-		panic("writing a request: " + err.Error()) // strings and numbers can always be written
+		panic("writing a request: " + err.Error()) // Strings and numbers can always be marshalled.
 	}
 	return line
 }
 
-// newMember returns what a request of the given op says about a member.
+// newMember returns the JSON form of a member. A lead request has the member's metadata bytes, and
+// the other ops have its list of topics.
 func newMember(op group.Op, m group.Member) member {
 	out := member{ID: m.ID, InstanceID: m.InstanceID, Generation: m.Generation, Owned: map[string][]int32{}}
 	for name, partitions := range m.Owned {

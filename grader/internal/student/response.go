@@ -27,15 +27,15 @@ type response struct {
 	UserData   jsontext.Value `json:"userData"`
 	Assignment jsontext.Value `json:"assignment"`
 
-	// WrongForm is a message from the starter, in the terms of its language, that the student's
-	// function has returned the wrong type. It is used only if the result cannot be decoded, so it
-	// never changes a score.
+	// WrongForm is a message in which the starter says that the student's function has returned the
+	// wrong type, using the type names of the student's language. It is used only if the result
+	// cannot be decoded, so it never changes a score.
 	WrongForm jsontext.Value `json:"wrongForm"`
 
 	// Missing is the name of a function that the starter does not find. It is used like WrongForm.
 	Missing jsontext.Value `json:"missing"`
 
-	// Place is the file and the line that have raised Error, if the starter knows them.
+	// Place is the file and the line at which Error was raised, if the starter knows them.
 	Place jsontext.Value `json:"place"`
 
 	// Others has all other fields.
@@ -63,7 +63,8 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 		line = line[len(before):]
 	}
 
-	// Of a line above the limit, the middle may be missing; see process.read.
+	// beginsWithID recognises an answer that is too long to parse, because process.read may have
+	// dropped the middle of a line that exceeds the limit.
 	isTooLong := len(line) > l.limits.Answer
 	switch {
 	case !r.answers(id) && (!isTooLong || !beginsWithID(line, id)):
@@ -95,7 +96,8 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	return answer, true
 }
 
-// missingFault returns the fault of a response whose field Missing has this value.
+// missingFault returns the fault for a response which says that the starter cannot find a function.
+// name is the response's field Missing.
 func (p *Program) missingFault(name jsontext.Value) *group.Fault {
 	for _, op := range group.Ops {
 		if function, file := p.Language.Function(op); function != "" && string(name) == strconv.Quote(function) {
@@ -105,8 +107,8 @@ func (p *Program) missingFault(name jsontext.Value) *group.Fault {
 	return faultf(group.Malformed, "", "the starter does not find one of your functions")
 }
 
-// Most JSON libraries allow duplicate names, of which the last one counts, and
-// invalid UTF-8, so a program may print them.
+// lenient accepts duplicate names (the last one counts) and invalid UTF-8. Most JSON libraries
+// allow both, so a program may print them.
 var lenient = json.JoinOptions(jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 
 // strict refuses a null in place of a number or a string, which would be
@@ -121,17 +123,17 @@ func refuseNull[T any](d *jsontext.Decoder, _ *T) error {
 	if d.PeekKind() == 'n' {
 		return errors.New("null")
 	}
-	return errors.ErrUnsupported // leaves the value to the usual decoder
+	return errors.ErrUnsupported // ErrUnsupported leaves the value to the default decoder.
 }
 
 // findResponse finds the response at the end of a line of output: a JSON object with an
 // integer as its id. before is what the program printed on the same line before it, such as
 // debug output without a newline. r is nil if there is no response.
 func findResponse(line []byte) (before []byte, r *response) {
-	const byteOrderMark = "\ufeff" // some runtimes begin their output with one
+	const byteOrderMark = "\ufeff" // Some runtimes begin their output with this mark.
 
 	if !bytes.Contains(line, []byte(`"id"`)) {
-		return line, nil // a quick look, because a program may print millions of lines
+		return line, nil // This shortcut matters, because a program may print millions of lines.
 	}
 
 	start := lastObject(line)
@@ -142,8 +144,8 @@ func findResponse(line []byte) (before []byte, r *response) {
 	return bytes.TrimSuffix(line[:start], []byte(byteOrderMark)), r
 }
 
-// lastObject returns the index of the brace that matches the last one in a line, or -1. It reads
-// backwards, so it does not matter what the line begins with.
+// lastObject returns the index of the opening brace that matches the last closing brace in a line,
+// or -1. It scans backwards, so any text may precede the object.
 func lastObject(line []byte) int {
 	depth, inString := 0, false
 	for i := bytes.LastIndexByte(line, '}'); i >= 0; i-- {
@@ -164,17 +166,18 @@ func lastObject(line []byte) int {
 	return -1
 }
 
-// answerField matches the name of a field of an answer: in JSON, or at the beginning of
-// a map as a language prints it.
+// answerField matches the name of an answer's field, either in JSON or at the beginning of a map in
+// a language's own notation, such as Go's map[id:1].
 var answerField = regexp.MustCompile(`(?i)(?:["']|[{\[] ?)(?:id|assignment|version|topics|error)["']? ?[:=]`)
 
-// firstFields is how many bytes at the beginning of an answer have one of its fields.
+// firstFields is how many bytes at the beginning of a line are searched for an answer's field or
+// id.
 const firstFields = 100
 
 // looksLikeAnswer reports whether a line may be meant as an answer.
 func looksLikeAnswer(line []byte) bool { return answerField.Match(line[:min(len(line), firstFields)]) }
 
-// beginsWithID reports whether the first fields of a line have the id of a request.
+// beginsWithID reports whether the id of a request occurs in the first firstFields bytes of a line.
 func beginsWithID(line []byte, id int64) bool {
 	return bytes.Contains(line[:min(len(line), firstFields)], strconv.AppendInt(nil, id, 10))
 }
@@ -195,8 +198,8 @@ func whyNoAnswer(line []byte, id int64) string {
 // maxRefusal is how many bytes are kept of an error's text, which can have any length.
 const maxRefusal = 4 << 10
 
-// answer returns what the response says to a request of the given op. It returns an error,
-// which is safe to show, if a field is missing or has the wrong form.
+// answer decodes the response as the answer to a request of the given op. If a field is missing or
+// has the wrong form, it returns an error whose text is escaped for display.
 func (r *response) answer(op group.Op) (a group.Answer, err error) {
 	if !isNull(r.Error) {
 		if err := decodeField("error", r.Error, &a.Refusal, "a string"); err != nil || a.Refusal != "" {
@@ -262,7 +265,7 @@ func decodeField(name string, value jsontext.Value, to any, form string) error {
 
 	options := strict
 	if !bytes.Contains(value, []byte("null")) {
-		options = lenient // which reads a long list three times as fast
+		options = lenient // Without the check for nulls, a long list is read three times as fast.
 	}
 
 	err := json.Unmarshal(value, to, options)

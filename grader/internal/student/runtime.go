@@ -19,15 +19,16 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A language's runtime is its interpreter or its compiler.
+// runtimes says how to find the runtime of each language: its interpreter or its compiler. Go is
+// handled by findToolchain instead.
 //
 // The python3 or node on the PATH is often a shim: a small program of a version manager, such as
-// pyenv or Volta, that chooses the real one by the working directory, the home and the environment.
-// All three are different in the sandbox. So the grader asks the runtime for its real path outside
-// the sandbox, in Limits.RuntimeDir, and runs only that path inside. Go has findToolchain.
+// pyenv or Volta, that chooses the real runtime by the working directory, the home and the
+// environment. All three are different in the sandbox. So the grader asks the runtime for its real
+// path outside the sandbox, in Limits.RuntimeDir, and runs only that path inside.
 var runtimes = map[submission.Language]struct {
 	commands    []string // The first command that works is used.
-	pathArgs    []string // pathArgs make a command print its real path; without them, it is used as it is.
+	pathArgs    []string // pathArgs make a command print its real path. If nil, the command itself is used.
 	versionArgs []string // versionArgs make a command print its version.
 	product     string   // product is the name of what the user has to install.
 	oldest      string   // oldest is the oldest version that can be used.
@@ -73,9 +74,9 @@ func (e *RuntimeError) Error() string { return e.Problem + ".\nInstall " + e.Nee
 
 var versionNumber = regexp.MustCompile(`\d+(\.\d+){0,2}`)
 
-// findRuntime sets p.executable and p.runtime, or returns a *RuntimeError. It passes over commands
-// that do not work, because Windows and macOS have placeholders that only print advice. It stops
-// at a version that is too old, since that is the one which the student uses.
+// findRuntime sets p.executable and p.runtime, or returns a *RuntimeError. It skips commands that
+// do not work, because Windows and macOS have placeholders that only print installation advice. It
+// does not skip a version that is too old, since that is the version which the student uses.
 func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 	r := runtimes[p.Language]
 	needed := r.product + " " + r.oldest
@@ -85,7 +86,8 @@ func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 		version, problem, err := p.tryRuntime(ctx, limits, command)
 		switch {
 		case err != nil:
-			return fmt.Errorf("trying %s: %v", command, err) // It is not wrapped, as it is never the student's.
+			// The error is not wrapped, so that a *Broken in it is not blamed on the student.
+			return fmt.Errorf("trying %s: %v", command, err)
 		case problem != nil:
 			firstProblem = cmp.Or(firstProblem, problem)
 		case semver.Compare("v"+version, "v"+r.oldest) < 0:
@@ -99,8 +101,9 @@ func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 	return &RuntimeError{Problem: cmp.Or(firstProblem, notInstalled(r.commands[0])).Error(), Needed: needed}
 }
 
-// tryRuntime sets p.executable to the runtime behind a command, and returns the version that it
-// prints in the sandbox. problem says why it cannot be used, and err why it could not be tried.
+// tryRuntime sets p.executable to the runtime behind a command, and returns the version that the
+// runtime prints in the sandbox. problem says why the runtime is unusable. err means that the
+// attempt itself failed.
 func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string) (version string, problem, err error) {
 	r := runtimes[p.Language]
 
@@ -115,7 +118,8 @@ func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string)
 	cmd := p.command(limits, compiling, append([]string{p.executable}, r.versionArgs...)...)
 	cmd.Stdout = &printed
 	failure, err := p.runBuild(ctx, cmd, limits.Build)
-	if errors.Is(err, sandbox.ErrSetup) { // The sandbox may lack only this runtime, so the next one is tried.
+	// The setup may have failed only for this runtime, so let the caller try the next command.
+	if errors.Is(err, sandbox.ErrSetup) {
 		failure, err = err.Error(), nil
 	}
 
@@ -131,7 +135,8 @@ func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string)
 	return version, problem, err
 }
 
-// realPath runs a command as the user's shell would, and returns the path in its last line of output.
+// realPath runs a command outside the sandbox, in Limits.RuntimeDir, and returns the absolute path
+// that it prints in its last line.
 func realPath(ctx context.Context, limits Limits, command string, args []string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, limits.Build)
 	defer cancel()
@@ -158,8 +163,8 @@ func firstLine(output string) string {
 	return strings.TrimSpace(line)
 }
 
-// lookPathAll returns every program on the PATH that has one of the names. The first one may
-// be in a home that submissions cannot enter.
+// lookPathAll returns every program on the PATH that has one of the names. The first match alone
+// would not do, since it may be in a home directory that submissions cannot enter.
 func lookPathAll(names []string) []string {
 	var files []string
 	for _, name := range names {
@@ -172,9 +177,9 @@ func lookPathAll(names []string) []string {
 	return files
 }
 
-// Runtime returns the name and the version of what would run a language's programs now, such as
-// "Python 3.11.7", or "" if nothing would. A run script can use any runtime, so for
-// submission.Other it returns all four.
+// Runtime returns the name and the version of the runtime that a language's programs would use now,
+// such as "Python 3.11.7", or "" if there is none. A run script can use any runtime, so for
+// submission.Other it lists the runtimes of all four languages.
 func Runtime(ctx context.Context, language submission.Language, limits Limits) string {
 	switch language {
 	case submission.Go:
@@ -196,13 +201,13 @@ func Runtime(ctx context.Context, language submission.Language, limits Limits) s
 
 	p := newProgram(submission.Submission{Language: language}, scratch)
 	if os.Mkdir(p.dir, copyMode) == nil && p.writeFiles(nil) == nil {
-		_ = p.findRuntime(ctx, limits) // grading a program reports the error
+		_ = p.findRuntime(ctx, limits) // The error is reported when a program is graded.
 	}
 	return p.runtime
 }
 
 // failsTo returns the reason of a *Broken, such as "your program does not compile with Go 1.26.8".
-// It names the runtime, since the student's own may be newer.
+// It names the runtime, since the student may have a newer version.
 func (p *Program) failsTo(verb string) string {
 	if p.runtime == "" {
 		return "your program does not " + verb

@@ -18,19 +18,19 @@ import (
 	"sync"
 )
 
-// oldestGo is the first Go that fetches a newer toolchain by itself.
+// oldestGo is the first version of Go that can download a newer toolchain by itself.
 const oldestGo = "1.21"
 
-// toolchain is the Go that compiles submissions.
+// A toolchain is the Go installation that compiles submissions, as "go env" describes it.
 type toolchain struct{ GOROOT, GOCACHE, GOVERSION string }
 
-// command returns the path of its go command. Some distributions, such as conda, keep that
-// outside GOROOT.
+// command returns the path of the toolchain's go command. Some distributions, such as conda, keep
+// the command outside GOROOT.
 func (t toolchain) command() string {
 	if inRoot, err := exec.LookPath(filepath.Join(t.GOROOT, "bin", "go")); err == nil {
 		return inRoot
 	}
-	onPath, _ := exec.LookPath("go") // chooseToolchain has run it
+	onPath, _ := exec.LookPath("go") // This cannot fail: chooseToolchain has already run go.
 	return onPath
 }
 
@@ -60,17 +60,17 @@ func (t toolchain) canImport(path string) bool {
 // name returns a name such as "Go 1.26.8", or "" for the zero toolchain.
 func (t toolchain) name() string { return strings.Replace(t.GOVERSION, "go", "Go ", 1) }
 
-// GoCache returns the folder of the build cache of the Go that compiles submissions. It returns ""
-// if there is no Go; a submission that needs it gets the error.
+// GoCache returns the build cache folder of the toolchain that compiles submissions. It returns ""
+// if Go is not installed; that error is reported when a Go submission is built.
 func GoCache(limits Limits) string {
 	t, _ := findToolchain(limits.RuntimeDir)
 	return t.GOCACHE
 }
 
-// toolchains has a func() (toolchain, error) for each folder that findToolchain was called with.
+// toolchains is the cache of findToolchain. It maps a folder to a func() (toolchain, error).
 var toolchains sync.Map
 
-// findToolchain is chooseToolchain, but asks the go command only once for each folder.
+// findToolchain is like chooseToolchain, but caches the result for each folder.
 func findToolchain(dir string) (toolchain, error) {
 	choose := sync.OnceValues(func() (toolchain, error) { return chooseToolchain(dir) })
 	stored, _ := toolchains.LoadOrStore(dir, choose)

@@ -34,7 +34,8 @@ var (
 	ErrUnsafeName = errors.New("it has a path that is not allowed")
 )
 
-// Quota is how much may still be unpacked. Archives within archives should share one.
+// A Quota is the number of entries and bytes that may still be unpacked, as a defence against zip
+// bombs. Nested archives should share one Quota.
 type Quota struct {
 	Entries int
 	Bytes   int64
@@ -42,15 +43,21 @@ type Quota struct {
 
 // Entry is a file, folder or link in an archive.
 type Entry struct {
-	Name string      // a clean, relative path with slashes, in UTF-8
-	Type fs.FileMode // 0 for a regular file, fs.ModeDir, or fs.ModeIrregular for links and the like
-	Size int64       // bytes; no more than that can be read
+	// Name is a clean, relative path with slashes, in UTF-8.
+	Name string
+
+	// Type is 0 for a regular file, fs.ModeDir for a folder, and fs.ModeIrregular for links and
+	// other special files.
+	Type fs.FileMode
+
+	// Size is the unpacked size in bytes. Reading the entry never returns more.
+	Size int64
 
 	open func() (io.ReadCloser, error)
 }
 
-// Read returns the content of a regular file. It can be called once, and only until the
-// loop over the entries goes on.
+// Read returns the content of a regular file. It can be called only once, and only before the loop
+// over Entries moves on to the next entry.
 func (e Entry) Read() ([]byte, error) {
 	r, err := e.open()
 	if err != nil {
@@ -73,10 +80,10 @@ var extension = regexp.MustCompile(`(?i)\.(zip|tar|tgz|gz)$`)
 // HasExtension reports whether a file is named like an archive that Entries can read.
 func HasExtension(name string) bool { return extension.MatchString(name) }
 
-// Entries returns the entries of the archive in r, which has size bytes, and takes each
-// from the quota. The format is told from the content.
+// Entries iterates over the entries of the archive in r, which has size bytes, and charges each
+// entry to the quota. The format is detected from the content.
 //
-// After ErrUnsafeName the loop can go on with the next entry. Any other error is the last.
+// After ErrUnsafeName, the iteration can continue with the next entry. Any other error ends it.
 func Entries(r io.ReaderAt, size int64, quota *Quota) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
 		w := walker{quota: quota, yield: yield}
@@ -89,7 +96,7 @@ func Entries(r io.ReaderAt, size int64, quota *Quota) iter.Seq2[Entry, error] {
 // errStopped says that the caller has left the loop.
 var errStopped = errors.New("stopped")
 
-// walker passes the entries of one archive to a loop.
+// A walker yields the entries of one archive to the caller of Entries.
 type walker struct {
 	quota *Quota
 	yield func(Entry, error) bool
@@ -119,7 +126,8 @@ func (w walker) walk(r *io.SectionReader) error {
 }
 
 func (w walker) walkZip(r *io.SectionReader) error {
-	// The reader keeps the whole directory in memory, before any entry is taken from the quota.
+	// zip.NewReader loads the whole central directory before any entry is charged to the quota. So
+	// limit the bytes that it may read, in proportion to the entries that the quota still allows.
 	const bytesPerEntry, searchForEnd = 256, 1 << 20
 	directory := &limitedReaderAt{r, searchForEnd + bytesPerEntry*int64(min(w.quota.Entries, math.MaxInt32))}
 
@@ -182,7 +190,8 @@ func openZipped(file *zip.File) (io.ReadCloser, error) {
 	return r, nil
 }
 
-// walkTar takes the whole stream from the quota, since headers can be a bomb too.
+// walkTar yields the entries of a tar stream. It charges the whole stream to the quota, since the
+// headers alone can be a decompression bomb.
 func (w walker) walkTar(r io.Reader) error {
 	stream := &io.LimitedReader{R: r, N: w.quota.Bytes}
 	defer func() { w.quota.Bytes = min(w.quota.Bytes, stream.N) }()
@@ -192,7 +201,7 @@ func (w walker) walkTar(r io.Reader) error {
 	for {
 		header, err := archive.Next()
 		if err == io.EOF {
-			_, err = io.Copy(io.Discard, stream) // gzip has its checksum at the end
+			_, err = io.Copy(io.Discard, stream) // Read to the end, where gzip verifies its checksum.
 		}
 		switch {
 		case stream.N <= 0:
@@ -205,7 +214,7 @@ func (w walker) walkTar(r io.Reader) error {
 
 		entry := Entry{Name: header.Name, Type: fs.ModeIrregular, open: open}
 		switch header.Typeflag {
-		case tar.TypeXGlobalHeader: // git writes its commit there
+		case tar.TypeXGlobalHeader: // "git archive" stores the commit id in this header, which is not a file.
 			continue
 		case tar.TypeDir:
 			entry.Type = fs.ModeDir
@@ -219,7 +228,7 @@ func (w walker) walkTar(r io.Reader) error {
 	}
 }
 
-// visit checks an entry and passes it to the loop.
+// visit charges an entry to the quota, cleans its name, and yields it.
 func (w walker) visit(e Entry) error {
 	switch {
 	case w.quota.Entries <= 0:
@@ -240,19 +249,20 @@ func (w walker) visit(e Entry) error {
 	return nil
 }
 
-// unsafeName matches an absolute path, a drive, a step upwards, and a zero byte.
+// unsafeName matches an absolute path, a Windows drive letter, a ".." element, or a zero byte.
 var unsafeName = regexp.MustCompile(`^/|^[A-Za-z]:|(^|/)\.\.(/|$)|\x00`)
 
 // cleanName returns a name in the form of Entry.Name.
 func cleanName(name string) (string, error) {
-	const maxPath, maxPart = 1024, 255 // bytes that common file systems allow
+	const maxPath, maxPart = 1024, 255 // Common file systems allow this many bytes in a path and in one name.
 
-	if !utf8.ValidString(name) { // the zip format's own encoding, in which every byte is valid
+	// Code page 437 is the zip format's original encoding. Every byte is valid in it.
+	if !utf8.ValidString(name) {
 		name, _ = charmap.CodePage437.NewDecoder().String(name)
 	}
-	name = strings.ReplaceAll(name, `\`, "/") // as some programs on Windows write it
+	name = strings.ReplaceAll(name, `\`, "/") // Some programs on Windows write backslashes.
 	if name == "/" {
-		return ".", nil // some online drives list the top folder so
+		return ".", nil // Some cloud storage services list the top folder as "/".
 	}
 
 	clean := path.Clean(name)

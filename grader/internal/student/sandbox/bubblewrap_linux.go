@@ -7,12 +7,13 @@ import (
 	"slices"
 )
 
-// filterFD stands for a file descriptor, in arguments that are written before
-// the file is open.
+// filterFD is a placeholder in bubblewrap's arguments for the file descriptor of the seccomp
+// filter. The arguments are built before that file exists; passFilter fills in the number.
 const filterFD = "@filter"
 
-// copyAndRun is a shell script that copies the folder originals to the working directory, and
-// executes its arguments. bubblewrap cannot fill a file system that has a limit on its size.
+// copyAndRun is a shell script that copies the program's files from /originals to the working
+// directory, and then executes its arguments. It is needed because the working directory is a
+// size-limited tmpfs, which bubblewrap cannot fill with a copy of a folder.
 const (
 	originals  = "/originals"
 	copyAndRun = `PATH=$PATH:/usr/bin:/bin cp -R ` + originals + `/. . && exec "$@"`
@@ -32,8 +33,8 @@ func (s settings) bubblewrap(bwrap string) []string {
 	}
 	args = append(args, inMemory(memoryHome)...)
 
-	// bubblewrap's own --dev would also have room for files in memory, and
-	// /dev/zero, which gives memory that no limit counts.
+	// Devices are bound one by one. Bubblewrap's option --dev would add a writable tmpfs and
+	// /dev/zero, and both provide memory that no limit counts.
 	for _, device := range []string{"/dev/null", "/dev/random", "/dev/urandom"} {
 		args = append(args, "--dev-bind", device, device)
 	}
@@ -63,8 +64,8 @@ func (s settings) bubblewrap(bwrap string) []string {
 	return slices.Concat(args, []string{"--chdir", WorkDir, "--remount-ro", "/", "--"}, argv)
 }
 
-// runtimeMounts returns the arguments that show the runtimes, with something empty in the place
-// of each secret.
+// runtimeMounts returns the bubblewrap arguments that mount the runtimes read-only. Each secret
+// inside them is covered by an empty folder or by /dev/null.
 func (s settings) runtimeMounts() []string {
 	var args []string
 	for _, path := range runtimes(s.Program) {
@@ -73,7 +74,7 @@ func (s settings) runtimeMounts() []string {
 		for _, secret := range s.Secrets.within(path) {
 			switch info, err := os.Stat(secret); {
 			case err != nil, s.Program.UID != 0 && !isOpenToAll(filepath.Dir(secret)):
-				// Neither the program nor bubblewrap can reach it.
+				// Neither the program nor bubblewrap can reach this secret, so it needs no cover.
 			case info.IsDir():
 				args = append(args, "--tmpfs", secret, "--remount-ro", secret)
 			default:

@@ -14,14 +14,14 @@ type Cmd struct {
 	*exec.Cmd
 	spec      Spec
 	level     Level
-	workspace workspace // "" if the program needs none on the disk
-	killTree  func()    // set by Start
+	workspace workspace // workspace is "" at level Full, which keeps the program's files in memory.
+	killTree  func()    // Start sets killTree.
 	status    status
 }
 
-// WaitDelay is how long the output of a program can stay open after its end. A
-// process that left the program's session may hold it, except on Linux, where
-// nothing outlives the program.
+// WaitDelay is how long a program's output pipes may stay open after the program has ended. A child
+// process that left the program's session may keep them open, except on Linux, where the supervisor
+// kills all such processes.
 const WaitDelay = 200 * time.Millisecond
 
 // Command returns a command that runs the program in the sandbox.
@@ -40,7 +40,7 @@ func (box *Sandbox) Command(p Spec, l Limits) *Cmd {
 	return c
 }
 
-// memoryHome is the home at level Full.
+// memoryHome is the program's home directory at level Full, where it is a tmpfs.
 const memoryHome = "/tmp"
 
 // Start starts the program.
@@ -48,7 +48,8 @@ func (c *Cmd) Start() error {
 	if c.workspace != "" {
 		if err := c.workspace.create(c.spec); err != nil {
 			c.removeWorkspace()
-			return fmt.Errorf("making the working directory: %v", err) // not wrapped: the program is not at fault
+			// The error is not wrapped, so that callers do not blame its cause on the program.
+			return fmt.Errorf("making the working directory: %v", err)
 		}
 	}
 
@@ -60,8 +61,8 @@ func (c *Cmd) Start() error {
 	return nil
 }
 
-// ErrSetup is wrapped by the error of a program that never ran, because the machine refused a part
-// of its sandbox. A program cannot cause it.
+// ErrSetup is wrapped by the error for a program that never ran, because the machine refused to set
+// up a part of its sandbox. A program cannot cause this error.
 var ErrSetup = errors.New("the sandbox cannot be set up")
 
 // Wait waits for the program to end, and removes the processes and files that it leaves behind. It
@@ -75,7 +76,7 @@ func (c *Cmd) Wait() error {
 }
 
 func (c *Cmd) removeWorkspace() {
-	_ = removeAll(string(c.workspace)) // what is left goes with the scratch folder
+	_ = removeAll(string(c.workspace)) // Any leftovers are removed with the scratch folder.
 }
 
 // Run starts the program and waits for it.
@@ -86,6 +87,6 @@ func (c *Cmd) Run() error {
 	return c.Wait()
 }
 
-// Kill kills the program and everything that it started. It does not wait for
-// that, and does nothing if the program has ended.
+// Kill kills the program and everything that it started, without waiting for them to end. It does
+// nothing if the program has ended already.
 func (c *Cmd) Kill() { c.killTree() }

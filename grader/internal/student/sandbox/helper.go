@@ -6,9 +6,10 @@ import (
 	"runtime"
 )
 
-// This package starts the binary again as a helper. In such a process, init does the
-// helper's work and does not return. That works in every binary, and spares each start
-// of a program the initialisation of the packages that come later.
+// This package re-executes the current binary as a helper process: a supervisor, a launcher or a
+// remover. In such a process, init does the helper's work and never returns. Using init works in
+// every binary, including tests, and is fast, because the packages that come later are never
+// initialised.
 func init() {
 	if len(os.Args) != 3 {
 		return
@@ -24,15 +25,15 @@ func init() {
 // nothing of the grader's environment.
 func helperCommand(helper, argument string) *exec.Cmd {
 	var err error
-	path := "/proc/self/exe" // is correct even if the file has been replaced meanwhile
+	path := "/proc/self/exe" // This path works even if the binary has been replaced meanwhile.
 	if runtime.GOOS != "linux" {
 		path, err = os.Executable()
 	}
 
 	cmd := exec.Command(path, helper, argument)
 	cmd.Env = []string{
-		"GOGC=400",                 // no garbage collection while the packages are initialised
-		"GORACE=atexit_sleep_ms=0", // with the race detector, a process takes a second to exit
+		"GOGC=400",                 // This avoids garbage collection while packages are initialised.
+		"GORACE=atexit_sleep_ms=0", // By default, the race detector delays each exit by a second.
 	}
 	if err != nil {
 		cmd.Err = err

@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// The helpers of this package, by the argument that starts them.
+// helpers maps the first command-line argument of a helper process to its main function.
 var helpers = map[string]func(argument string){
 	removerArgument:    removeWhenInputEnds,
 	supervisorArgument: supervise,
@@ -22,22 +22,26 @@ const (
 
 // settings are what the grader tells the supervisor and the launcher.
 type settings struct {
-	Grader     int // process id
-	Supervisor int // likewise; set by the supervisor
+	Grader     int // Grader is the grader's process id.
+	Supervisor int // Supervisor is the supervisor's process id, which it fills in itself.
 	Program    Spec
 	Limits     Limits
 	Level      Level
 
-	Writable []string // the folders on the disk that the program may write to
-	Readable []string // what else Landlock leaves open,
-	Secrets  secrets  // except for these
+	// Writable lists the folders on the disk that the program may write to.
+	Writable []string
+
+	// Readable lists the other paths that Landlock lets the program read. Secrets stay unreadable,
+	// even inside those paths.
+	Readable []string
+	Secrets  secrets
 }
 
 // argument returns the settings as an argument for a helper.
 func (s settings) argument() string {
 	argument, err := json.Marshal(s)
 	if err != nil {
-		panic(err) // strings and numbers always have a JSON form
+		panic(err) // Strings and numbers can always be marshalled.
 	}
 	return string(argument)
 }
@@ -45,17 +49,19 @@ func (s settings) argument() string {
 func parseSettings(argument string) settings {
 	var s settings
 	if err := json.Unmarshal([]byte(argument), &s); err != nil {
-		panic(err) // The argument is one that this binary has written.
+		panic(err) // This cannot fail: the same binary has written the argument.
 	}
 	return s
 }
 
-const cannotExecute = 126 // the exit status of a shell that cannot execute a program
+// cannotExecute is the exit status of a shell that cannot execute a program.
+const cannotExecute = 126
 
 // command returns the command that starts the supervisor.
 func (box *Sandbox) command(p Spec, l Limits, w workspace) *exec.Cmd {
 	s := settings{Grader: os.Getpid(), Program: p, Limits: l, Level: box.Level}
-	s.Secrets = append(slices.Clone(box.secrets), filepath.Dir(p.Temp)) // which has the other submissions
+	// The parent of the scratch folder is hidden too, since it holds the other submissions.
+	s.Secrets = append(slices.Clone(box.secrets), filepath.Dir(p.Temp))
 	if w != "" {
 		s.Writable = append(s.Writable, string(w))
 	}

@@ -14,10 +14,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// launch gives up the rights that the program must not have, and executes the
-// program. The order matters: each step takes away what an earlier one needs.
+// launch is the main function of the launcher. It drops the privileges that the program must not
+// have, and executes the program. The order matters: later steps take away what earlier steps need.
 func launch(argument string) {
-	runtime.LockOSThread() // some rights belong to a thread, and the one that executes the program matters
+	// Some privileges are per thread, so they must be dropped on the thread that calls exec.
+	runtime.LockOSThread()
 	s, status := parseSettings(argument), statusPipe()
 	for _, step := range []struct {
 		name string
@@ -27,7 +28,8 @@ func launch(argument string) {
 		{name: "changing the user", do: s.changeUser},
 		{name: "confining the program", do: s.confine},
 		{name: "ending with the supervisor", do: s.endWithParent},
-		{name: "setting limits", do: s.setLimits}, // last, since the race detector has gigabytes of data
+		// Limits come last: with the race detector, the launcher itself has gigabytes of data.
+		{name: "setting limits", do: s.setLimits},
 	} {
 		if err := step.do(); err != nil {
 			fail(status, fmt.Errorf("%s: %w", step.name, err))
@@ -43,7 +45,7 @@ func launch(argument string) {
 // close_range(2), which lacks the necessary flag before Linux 5.11.
 func (s *settings) closeFiles() error {
 	lastKept := unix.Stderr
-	if s.Level == Full { // Bubblewrap writes to the status pipe, and closes it for the program.
+	if s.Level == Full { // Bubblewrap needs the status pipe, and closes it before the program runs.
 		lastKept = statusFD
 	}
 
@@ -62,7 +64,8 @@ func (s *settings) changeUser() error {
 	}
 	uid := s.Program.UID
 
-	// To open /dev/stderr is to open its pipe again, which only the owner may.
+	// Opening /dev/stderr reopens the pipe behind it, which only the pipe's owner may do. So the
+	// new user becomes the owner of the standard streams.
 	for fd := range 3 {
 		var stat unix.Stat_t
 		if unix.Fstat(fd, &stat) == nil && stat.Mode&unix.S_IFMT == unix.S_IFIFO {
@@ -95,8 +98,8 @@ func (s *settings) confine() error {
 	return loadFilter(filter)
 }
 
-// restrictFiles closes the file system, except for the settings' paths and what
-// every runtime needs: the process's own entry in /proc and /dev/null.
+// restrictFiles uses Landlock to deny access to the file system, except for s.Readable, s.Writable
+// and what every runtime needs: /dev/null and the process's own entry in /proc.
 func (s *settings) restrictFiles() error {
 	var files, dirs []string
 	for _, readable := range s.Readable {
@@ -118,15 +121,16 @@ func (s *settings) restrictFiles() error {
 	)
 }
 
-// passFilter puts the filter into a file in memory, and the number of that file
-// into the arguments of bubblewrap.
+// passFilter writes the seccomp filter to an in-memory file, and replaces the placeholder filterFD
+// in bubblewrap's arguments with that file's descriptor.
 func (s *settings) passFilter(filter []bpf.RawInstruction) error {
-	content, err := binary.Append(nil, binary.NativeEndian, filter) // the fields are those of struct sock_filter
+	// A RawInstruction has the same layout as the kernel's struct sock_filter.
+	content, err := binary.Append(nil, binary.NativeEndian, filter)
 	if err != nil {
 		return err
 	}
 
-	fd, err := unix.MemfdCreate("filter", 0) // stays open when bubblewrap is executed
+	fd, err := unix.MemfdCreate("filter", 0) // Without MFD_CLOEXEC, bubblewrap inherits the file.
 	if err != nil {
 		return err
 	}
@@ -142,8 +146,8 @@ func (s *settings) passFilter(filter []bpf.RawInstruction) error {
 	return nil
 }
 
-// endWithParent kills the program if somebody kills its supervisor. Changing the
-// user would undo it.
+// endWithParent asks the kernel to kill the program if its supervisor dies. It must run after
+// changeUser, because changing the user clears that setting.
 func (s *settings) endWithParent() error {
 	if err := unix.Prctl(unix.PR_SET_PDEATHSIG, uintptr(unix.SIGKILL), 0, 0, 0); err != nil {
 		return err
@@ -154,7 +158,8 @@ func (s *settings) endWithParent() error {
 	return nil
 }
 
-// setLimits sets the limits on a process. A limit that is lower already stays.
+// setLimits sets the resource limits (rlimits) of this process, and disables core dumps. It keeps
+// an existing limit that is lower.
 func (s *settings) setLimits() error {
 	limits := map[int]uint64{
 		unix.RLIMIT_DATA:   s.Limits.Memory + s.Limits.Unused,

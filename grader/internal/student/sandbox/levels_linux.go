@@ -9,11 +9,12 @@ import (
 	landlock "github.com/landlock-lsm/go-landlock/landlock/syscall"
 )
 
-// The versions of Landlock that are the first to restrict TCP, and signals.
+// oldestLandlock is the first version of Landlock that can restrict TCP, and signalLandlock is the
+// first that can restrict signals.
 const oldestLandlock, signalLandlock = 4, 6
 
-// try runs a program that does nothing. It returns an error if the level does
-// not work on this machine.
+// try runs the command "true" in the sandbox. It returns an error if the sandbox's level does not
+// work on this machine.
 func (box *Sandbox) try() error {
 	switch box.Level {
 	case Portable:
@@ -50,9 +51,9 @@ func (box *Sandbox) try() error {
 	return nil
 }
 
-// landlockVersion returns the version of Landlock in the kernel, 0 for none.
+// landlockVersion returns the kernel's version of Landlock, or 0 if the kernel has no Landlock.
 func landlockVersion() int {
-	version, _ := landlock.LandlockGetABIVersion() // below 0 if there is an error
+	version, _ := landlock.LandlockGetABIVersion() // The version is negative after an error.
 	return max(0, version)
 }
 
@@ -88,7 +89,7 @@ func (box *Sandbox) describe() []string {
 		"not prevented: it can read, write and connect to whatever that user can"}
 }
 
-// readablePaths returns what a program can read in spite of Landlock, besides its own folders.
+// readablePaths returns the paths that Landlock lets a program read, besides its own folders.
 func readablePaths(p Spec) []string {
 	paths := []string{"/dev/urandom", "/dev/random", "/dev/zero", p.Argv[0]}
 	if !p.Static {

@@ -12,43 +12,45 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Activity returns the processor time that the program and everything that it
-// started have used so far, and whether any of them wants to run now: it has a
-// processor, or waits for one or for a disk.
+// Activity returns the CPU time that the program and its descendants have used so far. ready
+// reports whether any of them is running, waiting for a processor, or waiting for a disk.
 func (c *Cmd) Activity() (used time.Duration, ready bool) {
 	supervisor := c.Process.Pid
 	pids := append(descendants(supervisor), supervisor)
 	for _, pid := range pids {
 		stat := processStat("/proc/" + strconv.Itoa(pid) + "/stat")
 		if len(stat) < endOfTimes {
-			continue // it has just ended
+			continue // The process has just ended.
 		}
 
 		times := stat[firstTime:endOfTimes]
-		if pid == supervisor { // what it spends on watching is not the program's time
+		if pid == supervisor { // Count the supervisor's ended children, but not its own time.
 			times = stat[firstChildTime:endOfTimes]
 		}
 		for _, ticks := range times {
 			n, _ := strconv.Atoi(string(ticks))
 			used += time.Duration(n) * time.Second / ticksPerSecond
 		}
-		isProgram := pid != supervisor || len(pids) == 1 // which is still starting
+		// A supervisor without children is still starting the program, and so stands in for it.
+		isProgram := pid != supervisor || len(pids) == 1
 		ready = ready || isProgram && hasReadyThread(pid)
 	}
 	return used, ready
 }
 
-// These fields of processStat are the time of a process and that of its dead children, in
-// user and in system mode; see proc_pid_stat(5).
+// These are indexes into the result of processStat. The fields from firstTime are the user and
+// system CPU time of a process, and those from firstChildTime are the same for its ended children;
+// see proc_pid_stat(5).
 const firstTime, firstChildTime, endOfTimes = 11, 13, 15
 
-const ticksPerSecond = 100 // Linux reports times so on every architecture that Go supports
+// ticksPerSecond is the unit of CPU times in /proc, on every architecture that Go supports.
+const ticksPerSecond = 100
 
-// threadFiles returns the path of a file in /proc for each thread of a process. It is called
-// many times a second, and filepath.Glob would list the folder of every thread.
+// threadFiles returns the path /proc/PID/task/TID/name for each thread of a process. It is called
+// many times a second, so it avoids filepath.Glob, which would list the folder of every thread.
 func threadFiles(pid int, name string) []string {
 	dir := "/proc/" + strconv.Itoa(pid) + "/task/"
-	threads, _ := os.ReadDir(dir) // there are none if it has just ended
+	threads, _ := os.ReadDir(dir) // There are no threads if the process has just ended.
 
 	var files []string
 	for _, thread := range threads {
@@ -66,8 +68,8 @@ func hasReadyThread(pid int) bool {
 	return false
 }
 
-// processStat returns the fields of a stat file in /proc from the state on. The
-// name before them can contain anything.
+// processStat returns the fields of a stat file in /proc, beginning with the process state. It
+// skips the command name before the state, which can contain spaces and parentheses.
 func processStat(file string) [][]byte {
 	text, _ := os.ReadFile(file)
 	return bytes.Fields(text[bytes.LastIndexByte(text, ')')+1:])
@@ -87,8 +89,8 @@ func descendants(pid int) []int {
 	return all
 }
 
-// memoryOf returns the bytes that processes have in memory for themselves:
-// what is neither shared nor a file's.
+// memoryOf returns the total private resident memory of some processes, in bytes. Shared pages and
+// pages that are backed by a file do not count.
 func memoryOf(pids []int) uint64 {
 	pages := uint64(0)
 	for _, pid := range pids {
@@ -102,15 +104,16 @@ func memoryOf(pids []int) uint64 {
 	return pages * uint64(os.Getpagesize())
 }
 
-// exceedsDisk reports whether more than limit bytes are in some folders, and in the deleted files
-// that some processes keep open. A folder that cannot be measured exceeds any limit.
+// exceedsDisk reports whether a program's files take more than limit bytes. It counts the files in
+// folders, and the deleted files that the processes pids keep open. A folder that cannot be
+// measured exceeds any limit.
 func exceedsDisk(limit uint64, folders []string, pids []int) bool {
-	const leastSize = 4 << 10 // an empty file uses up the disk too
+	const leastSize = 4 << 10 // Even an empty file takes up space on the disk.
 
 	var used uint64
 	for _, pid := range pids {
 		dir := "/proc/" + strconv.Itoa(pid) + "/fd/"
-		open, _ := os.ReadDir(dir) // there are none if it has just ended
+		open, _ := os.ReadDir(dir) // There are no open files if the process has just ended.
 		for _, fd := range open {
 			var stat unix.Stat_t
 			if unix.Stat(dir+fd.Name(), &stat) == nil && stat.Mode&unix.S_IFMT == unix.S_IFREG && stat.Nlink == 0 {
@@ -126,7 +129,7 @@ func exceedsDisk(limit uint64, folders []string, pids []int) bool {
 				info, err = entry.Info()
 			}
 			switch {
-			case errors.Is(err, fs.ErrNotExist): // it has just been deleted
+			case errors.Is(err, fs.ErrNotExist): // The file has just been deleted.
 				return nil
 			case err != nil:
 				return err

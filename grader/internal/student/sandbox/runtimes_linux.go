@@ -7,14 +7,15 @@ import (
 	"strings"
 )
 
-// systemPaths are the folders and files of the system that runtimes need.
+// systemPaths are the folders and files of the system that runtimes need. The last two files are
+// listed because runtimes cope if they are missing, but not if they are unreadable.
 var systemPaths = []string{"/usr", "/lib", "/lib32", "/lib64", "/bin", "/sbin", "/opt", "/nix/store",
 	"/etc/alternatives", "/etc/ld.so.cache", "/etc/ld.so.conf", "/etc/ld.so.conf.d", "/etc/localtime",
-	"/etc/ssl/openssl.cnf", "/etc/mime.types"} // runtimes cope if these are missing, but not if they are unreadable
+	"/etc/ssl/openssl.cnf", "/etc/mime.types"}
 
-// runtimes returns the paths that a program in another language can read: the
-// system's, its runtime's, and what its environment names. Paths that the program's user
-// cannot reach are left out.
+// runtimes returns the paths that a program can read unless it is a static binary: systemPaths, the
+// installation of its runtime, and the folders that its environment names, as in PATH. Paths that
+// the program's user cannot reach are left out.
 func runtimes(p Spec) []string {
 	paths, _ := filepath.Glob("/etc/java*")
 	paths = append(paths, systemPaths...)
@@ -32,7 +33,7 @@ func runtimes(p Spec) []string {
 			}
 		case "JAVA_HOME", "RUSTUP_HOME":
 			paths = append(paths, value)
-		case "CARGO_HOME": // it also has the passwords for registries
+		case "CARGO_HOME": // Only parts are readable, since the folder also holds registry credentials.
 			for _, name := range []string{"bin", "registry", "git", "config", "config.toml"} {
 				paths = append(paths, filepath.Join(value, name))
 			}
@@ -41,11 +42,11 @@ func runtimes(p Spec) []string {
 
 	for _, path := range slices.Clone(paths) {
 		if real, err := filepath.EvalSymlinks(path); err == nil {
-			paths = append(paths, real) // where some runtimes look for their files
+			paths = append(paths, real) // Some runtimes look for their files at the resolved path.
 		}
 	}
 
-	slices.Sort(paths) // a folder before what lies in it
+	slices.Sort(paths) // Sorting puts a folder before its contents.
 	var reachable []string
 	for _, path := range paths {
 		if !isWithin(path, reachable) && filepath.IsAbs(path) && !containsHome(path) && canReach(p.UID, path) {
@@ -55,9 +56,10 @@ func runtimes(p Spec) []string {
 	return reachable
 }
 
-// installation returns what belongs to a folder of programs: /srv/node for
-// /srv/node/bin. If the folder around it is not that of one runtime, such as a
-// home, the rest of it stays closed. Java and run scripts may start through a folder of shims.
+// installation returns the paths that the executables in dir need, such as /srv/node for
+// /srv/node/bin. If the parent folder is not the installation of one runtime, but a home directory
+// for example, at most its lib folder is included. A folder named shims is treated like bin,
+// because Java and run scripts may be started through a version manager.
 func installation(dir string) []string {
 	dir = filepath.Clean(dir)
 	around := filepath.Dir(dir)
@@ -76,11 +78,11 @@ func installation(dir string) []string {
 	return []string{dir}
 }
 
-// maxLinks is how many links in a row the kernel follows.
+// maxLinks is the longest chain of symbolic links that the kernel follows.
 const maxLinks = 40
 
-// linkedFrom returns the installations of the programs that are only links in a
-// folder of programs.
+// linkedFrom follows the symbolic links in dir, a folder on the PATH, and returns the installations
+// of the programs that they point to.
 func linkedFrom(dir string) []string {
 	if dir = filepath.Clean(dir); dir != "/usr/local/bin" && isWithin(dir, systemPaths) {
 		return nil
@@ -110,15 +112,15 @@ func linkedFrom(dir string) []string {
 	return paths
 }
 
-// containsHome reports whether path is a user's home, or a folder around one.
+// containsHome reports whether path is a user's home directory, or an ancestor of one.
 func containsHome(path string) bool {
 	home, err := os.UserHomeDir()
 	return path == "/" || path == "/home" || filepath.Dir(path) == "/home" || path == "/root" ||
 		err == nil && (path == home || strings.HasPrefix(home, path+"/"))
 }
 
-// canReach reports whether path exists and the user can read it. For the
-// grader's own user, 0, it is enough that it exists.
+// canReach reports whether path exists and the user can read it. A uid of 0 stands for the grader's
+// own user, for whom it is enough that the path exists.
 func canReach(uid int, path string) bool {
 	const othersRead = 0o004
 

@@ -5,10 +5,10 @@
 //
 //	grader -> supervisor -> program -> whatever the program starts
 //
-// The supervisor adopts every process that the program leaves behind, and kills
-// them all when the program ends or the grader does. The program itself starts
-// as a launcher, which gives up its rights before it executes the program. Both
-// are this binary again; see helper.go.
+// The supervisor adopts every process that the program leaves behind, and kills them all when the
+// program or the grader ends. The program's process begins as a launcher, which drops its
+// privileges and then executes the program. The supervisor and the launcher are both the grader's
+// own binary, started with special arguments; see helper.go.
 package sandbox
 
 import (
@@ -21,11 +21,11 @@ import (
 // Level says how well a program is confined. A higher level is better.
 type Level int
 
-// The levels.
+// These are the levels, from the weakest to the strongest.
 const (
-	Portable   Level = iota // a clean environment, a scratch folder and limits
-	Restricted              // also Landlock and a system call filter
-	Full                    // bubblewrap's namespaces in place of Landlock
+	Portable   Level = iota // Portable gives a clean environment, a scratch folder and limits.
+	Restricted              // Restricted adds Landlock and a system call filter.
+	Full                    // Full uses bubblewrap's namespaces in place of Landlock.
 )
 
 var levelNames = []string{"portable", "restricted", "full"}
@@ -47,13 +47,13 @@ func ParseLevel(name string) (Level, error) {
 // run programs in it at once.
 type Sandbox struct {
 	Level       Level
-	bwrap       string   // the path of bubblewrap, for Full
-	unavailable []string // the levels that were tried before, and why they failed
+	bwrap       string   // bwrap is the path of bubblewrap, which level Full needs.
+	unavailable []string // unavailable lists the higher levels that Find tried, and why they failed.
 	secrets     secrets
 }
 
-// Find returns the best sandbox that works on this machine, or an error if that
-// is below the level demanded. It tries the levels from highest to lowest.
+// Find returns a sandbox of the highest level that works on this machine. It returns an error if no
+// level at or above demanded works.
 func Find(demanded Level) (*Sandbox, error) {
 	var failed []string
 	for level := Full; level >= demanded; level-- {
@@ -70,8 +70,8 @@ func Find(demanded Level) (*Sandbox, error) {
 	return nil, fmt.Errorf("the sandbox level %v does not work on this machine (%s); %s", demanded, reasons, advice)
 }
 
-// At returns a sandbox of exactly this level. It runs a program to find out whether that
-// works on this machine, and returns an error if it does not.
+// At returns a sandbox of exactly this level. It runs a trial program, and returns an error if the
+// level does not work on this machine.
 func At(level Level) (*Sandbox, error) {
 	box := &Sandbox{Level: level}
 	return box, box.try()
@@ -86,36 +86,63 @@ func (box *Sandbox) Description() []string {
 	return lines
 }
 
-// WorkDir is the working directory at level Full. The messages of compilers and runtimes name it.
+// WorkDir is the program's working directory at level Full. It appears in the messages of compilers
+// and runtimes.
 const WorkDir = "/work"
 
 // HasActivity says whether Cmd.Activity works on this system.
 const HasActivity = runtime.GOOS == "linux"
 
-// Spec is a program to run in a sandbox. At every level it can write to its working
-// directory, which is a copy of Dir, and to the folder that HOME and TMPDIR name.
+// A Spec describes a program to run in a sandbox. At every level the program can write to its
+// working directory, which is a copy of Dir, and to the folder that HOME and TMPDIR name.
 type Spec struct {
-	Argv []string // Argv[0] is a path, which may be relative to the working directory
+	// Argv and Env are the command line and the environment. Argv[0] is a path, which may be
+	// relative to the working directory.
+	Argv []string
 	Env  []string
-	Dir  string // what the working directory begins with; "" for nothing
-	Temp string // a folder for the sandbox's own files, such as Scratch.Dir
-	UID  int    // the user to run as if the grader is root; 0 is the grader's own
+
+	// Dir is the folder that is copied to the working directory. If it is "", the working directory
+	// begins empty.
+	Dir string
+
+	// Temp is a folder for the sandbox's own files, such as Scratch.Dir.
+	Temp string
+
+	// UID is the user to run as, if the grader is root. 0 means the grader's own user.
+	UID int
 
 	// Runtime is the path of an interpreter whose installation the program can read, or "".
 	Runtime string
 
-	Static  bool // it needs no other file and starts no other program
-	Build   bool // it can change the modes and times of files
-	InPlace bool // it works in Dir itself; only for tools that run no code of the submission
+	// Static means that the program needs no other file and starts no other process.
+	Static bool
+
+	// Build allows the program to change the modes and times of files, as compilers do.
+	Build bool
+
+	// InPlace makes the program work in Dir itself, and not in a copy. It is only for tools that
+	// run no code of the submission.
+	InPlace bool
 }
 
 // Limits are the limits on a program and the processes that it starts. Zero is no limit.
 type Limits struct {
-	Memory    uint64 // bytes of data in all processes
-	Unused    uint64 // more bytes that a process may ask for, as long as it does not touch them
-	Disk      uint64 // bytes in its files
-	OpenFiles uint64 // of one process
-	Processes uint64 // of a user; not applied to the grader's own, who runs other things too
+	// Memory limits the data of all processes together, in bytes.
+	Memory uint64
+
+	// Unused is how many bytes a process may allocate beyond Memory, as long as it does not touch
+	// them.
+	Unused uint64
+
+	// Disk limits the size of the program's files, in bytes.
+	Disk uint64
+
+	// OpenFiles limits the number of open files of each process.
+	OpenFiles uint64
+
+	// Processes limits the number of processes of the program's user. It is not applied if that is
+	// the grader's own user, who runs other processes too.
+	Processes uint64
 }
 
 // DefaultLimits returns limits that suit any healthy runtime.

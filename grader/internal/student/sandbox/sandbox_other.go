@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// The helpers of this package, by the argument that starts them.
+// helpers maps the first command-line argument of a helper process to its main function.
 var helpers = map[string]func(argument string){removerArgument: removeWhenInputEnds}
 
 func (box *Sandbox) try() error {
@@ -19,7 +19,7 @@ func (box *Sandbox) try() error {
 	return nil
 }
 
-// command returns the command that starts the program itself.
+// command returns the command that starts the program directly, since only Linux has a supervisor.
 func (box *Sandbox) command(p Spec, _ Limits, _ workspace) *exec.Cmd {
 	cmd := exec.Command(p.Argv[0], p.Argv[1:]...)
 	cmd.Env = p.Env
@@ -36,7 +36,7 @@ func (c *Cmd) readStatus() error   { return nil }
 // OutOfMemory returns false: memory is limited on Linux only.
 func (c *Cmd) OutOfMemory() bool { return false }
 
-// Activity returns nothing: these systems do not tell.
+// Activity returns zero values, because the grader can measure a process's activity only on Linux.
 func (c *Cmd) Activity() (used time.Duration, ready bool) { return 0, false }
 
 // claimUser returns 0: programs run as the grader's user.

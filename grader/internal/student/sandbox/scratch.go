@@ -14,14 +14,14 @@ import (
 // comes with a user id for the submission's programs.
 type Scratch struct {
 	Dir         string
-	UID         int // for Spec.UID
+	UID         int // UID is the value for Spec.UID.
 	releaseUser func()
 	remover     *exec.Cmd
-	alive       io.Closer // the remover's input
+	alive       io.Closer // alive is the remover's standard input. Closing it removes Dir.
 }
 
-// removerArgument starts a helper that removes a folder when its input ends:
-// that happens when the folder is closed, and also when the grader is killed.
+// removerArgument starts the remover: a helper process that deletes the scratch folder when its
+// standard input ends. The input ends in Scratch.Close, and also when the grader is killed.
 const removerArgument = "-muster-remover"
 
 // NewScratch makes a scratch folder. Close removes it.
@@ -53,15 +53,17 @@ func (s *Scratch) create() error {
 	if s.alive, err = s.remover.StdinPipe(); err != nil {
 		return err
 	}
-	return errors.Join(os.Chmod(s.Dir, 0o711), s.remover.Start()) // the programs' user passes through
+	// The mode lets the submission's user enter the folder, but not list it.
+	return errors.Join(os.Chmod(s.Dir, 0o711), s.remover.Start())
 }
 
-// parent returns the folder for temporary files. That of root may be closed to the
-// submission's user, and then no program would start.
+// parent returns the folder in which to create the scratch folder. It falls back on /tmp, because
+// the submission's user may be unable to enter root's temporary folder, and then no program would
+// start.
 func (s *Scratch) parent() (string, error) {
 	for _, dir := range []string{os.TempDir(), "/tmp"} {
 		if real, err := filepath.EvalSymlinks(dir); err == nil {
-			dir = real // runtimes print it so in their messages
+			dir = real // Runtimes print the resolved path in their messages.
 		}
 		if dir, err := filepath.Abs(dir); err == nil && (s.UID == 0 || isOpenToAll(dir)) {
 			return dir, nil
@@ -89,7 +91,8 @@ func (s *Scratch) Chown(folder string) error {
 	return os.Chown(folder, s.UID, s.UID)
 }
 
-// CheckRoom returns an error unless a file can be written that is several times the size of a build.
+// CheckRoom returns an error if the scratch folder has no room for a file of 16 MiB, which is
+// several times the size of a build.
 func (s *Scratch) CheckRoom() error {
 	const room = 16 << 20 // bytes
 
@@ -111,8 +114,9 @@ func (s *Scratch) Close() error {
 	return nil
 }
 
-// removeWhenInputEnds is the remover's work. If the grader was killed, the
-// programs in the folder are being killed just now, and may still write to it.
+// removeWhenInputEnds is the main function of the remover. It retries for a few seconds: if the
+// grader was killed, the programs in the folder are still being killed, and may write to it
+// meanwhile.
 func removeWhenInputEnds(dir string) {
 	const attempts, pause = 100, 50 * time.Millisecond
 

@@ -11,17 +11,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The filter forbids system calls that no program of the exercise needs. Landlock
-// does not cover most of them.
+// This file builds the seccomp filter, which forbids system calls that no program of the exercise
+// needs. Landlock does not cover most of those calls.
 //
 // A list of forbidden calls says nothing about those that Linux gets later: setxattrat, of Linux
 // 6.13, does what the older setxattr does. So the filter fails closed, like that of runc. A call
 // that is newer than the lists fails with ENOSYS, as on an older kernel, and runtimes fall back on
 // the older call.
 
-// The lists cover the calls up to lastOwnCall, and those from firstCommonCall to lastCommonCall.
-// Since Linux 5.1, new calls have the same numbers on all architectures, and the numbers before
-// firstCommonCall are left for calls that only one architecture has.
+// The lists in this file cover the system call numbers up to lastOwnCall, and those from
+// firstCommonCall to lastCommonCall. Since Linux 5.1, new calls have the same numbers on all
+// architectures, and the numbers before firstCommonCall are left for calls that only one
+// architecture has.
 const (
 	lastOwnCall     = unix.SYS_RSEQ              // Linux 4.18
 	firstCommonCall = unix.SYS_PIDFD_SEND_SIGNAL // Linux 5.1
@@ -39,20 +40,20 @@ var metadataCalls = []string{
 
 var forbiddenCalls = []string{
 	"bind", "listen", "connect", "mknod", "mknodat",
-	// seeing which files of the runtimes another program opens
+	// These calls reveal which files of the runtimes another program opens.
 	"inotify_init", "inotify_init1", "cachestat",
-	// other processes
+	// These calls inspect or influence other processes.
 	"ptrace", "process_vm_readv", "process_vm_writev", "pidfd_getfd", "kcmp", "process_madvise",
 	"sched_setscheduler", "sched_setattr", "sched_setparam", "setpriority", "ioprio_set",
 	"sched_setaffinity", "migrate_pages", "move_pages", "process_mrelease",
-	// namespaces and mounts
+	// These calls deal with namespaces and mounts.
 	"mount", "umount2", "move_mount", "open_tree", "fsopen", "fsmount", "fspick", "mount_setattr",
 	"pivot_root", "chroot", "setns", "unshare", "name_to_handle_at", "open_by_handle_at",
 	"fsconfig", "statmount", "listmount",
-	// memory that no limit counts, and queues that outlive a process
+	// These calls provide memory that no limit counts, or queues that outlive a process.
 	"memfd_create", "memfd_secret", "shmget", "shmat", "shmctl", "msgget", "msgsnd", "msgrcv",
 	"msgctl", "semget", "semop", "semctl", "mq_open", "mq_unlink",
-	// the kernel itself
+	// These calls administer the kernel, or expose large parts of it to attack.
 	"bpf", "perf_event_open", "userfaultfd", "io_uring_setup", "io_uring_enter",
 	"io_uring_register", "keyctl", "add_key", "request_key", "init_module", "finit_module",
 	"delete_module", "kexec_load", "kexec_file_load", "reboot", "swapon", "swapoff", "acct",
@@ -67,18 +68,20 @@ var newNamespaces = []uint64{
 	unix.CLONE_NEWIPC, unix.CLONE_NEWUTS, unix.CLONE_NEWCGROUP,
 }
 
-// pretend is the action for a call that succeeds and does nothing. The seccomp library cannot
-// return the error number 0, so this stands for it until the filter is assembled.
+// pretend is the action that makes a call report success without doing anything, by returning errno
+// 0. The seccomp library cannot express errno 0, so this value is a placeholder, which
+// systemCallFilter replaces.
 const pretend = seccomp.ActionErrno | seccomp.Action(unix.SECCOMP_RET_DATA)
 
 // policy returns the rules of the filter. A system call can be in only one group.
 func policy(info *arch.Info, static, build bool) seccomp.Policy {
 	forbidden := forbiddenCalls
-	if static { // it needs no other process
+	if static { // A static program needs no child process.
 		forbidden = slices.Concat(forbidden, []string{"fork", "vfork"})
 	}
 
-	// Libraries make these calls for a log or a temporary file, and give up if they fail.
+	// Libraries make these calls when they write a log or a temporary file, and give up if a call
+	// fails. So the filter pretends that the calls succeed.
 	pretended := []string{"flock"}
 	if !build {
 		pretended = append(pretended, metadataCalls...)
@@ -90,20 +93,22 @@ func policy(info *arch.Info, static, build bool) seccomp.Policy {
 			{Names: existing(info, forbidden), Action: seccomp.ActionErrno},
 			{Names: existing(info, pretended), Action: pretend},
 			{NamesWithCondtions: fileLocks(info), Action: pretend},
-			// Runtimes cope with a system that supports no sockets. Java needs
-			// socketpair, which reaches nobody else.
+			// Runtimes cope with a system that supports no sockets. socketpair stays allowed: Java
+			// needs it, and it cannot reach another program.
 			{Names: []string{"socket"}, Action: seccomp.ActionErrno | seccomp.Action(unix.EAFNOSUPPORT)},
-			// It could fill a disk between two measurements. The C library then writes zeros.
+			// fallocate could fill the disk between two of the supervisor's measurements. When it
+			// is unsupported, the C library writes zeros instead.
 			{Names: []string{"fallocate"}, Action: seccomp.ActionErrno | seccomp.Action(unix.EOPNOTSUPP)},
 			{NamesWithCondtions: forbiddenArguments(static), Action: seccomp.ActionErrno},
 			{NamesWithCondtions: fileControls(), Action: seccomp.ActionErrno | seccomp.Action(unix.ENOTTY)},
-			// The C library then uses clone, whose flags a filter can read.
+			// A filter cannot read the flags of clone3. When clone3 is missing, the C library falls
+			// back on clone, whose flags the filter checks.
 			{Names: []string{"clone3"}, Action: seccomp.ActionErrno | seccomp.Action(unix.ENOSYS)},
 		},
 	}
 }
 
-// existing returns those of the calls that an architecture has.
+// existing returns the names in calls that exist on the given architecture.
 func existing(info *arch.Info, calls []string) []string {
 	var names []string
 	for _, name := range calls {
@@ -115,11 +120,13 @@ func existing(info *arch.Info, calls []string) []string {
 }
 
 // fileLocks returns the uses of fcntl that lock or watch a file. Everybody who can read a file can
-// lock it and see the locks of others, so two programs could talk through /dev/urandom.
+// lock it and see the locks of others, so two submissions could signal to each other by locking a
+// shared file such as /dev/urandom.
 func fileLocks(info *arch.Info) []seccomp.NameWithConditions {
-	const command = 1 // the position of that argument
+	const command = 1 // The command is the second argument of fcntl.
 
-	// Linux ignores the upper half of the command, but the filter does not.
+	// Linux ignores the upper 32 bits of the command, but the filter compares all 64. Match every
+	// command with upper bits set, or a program could use them to evade the filter.
 	conditions := []seccomp.Condition{{Argument: command, Operation: seccomp.GreaterThan, Value: math.MaxUint32}}
 	for _, value := range []uint64{
 		unix.F_SETLK, unix.F_SETLKW, unix.F_SETLK64, unix.F_SETLKW64, unix.F_OFD_SETLK, unix.F_OFD_SETLKW,
@@ -137,11 +144,11 @@ func fileLocks(info *arch.Info) []seccomp.NameWithConditions {
 	return calls
 }
 
-// fileControls returns the uses of ioctl that are not about a stream. Each file system has commands
-// of its own, and some change the attributes of a file that is only open for reading.
+// fileControls returns the uses of ioctl that are not for terminals or pipes. Each file system has
+// commands of its own, and some change the attributes of a file that is only open for reading.
 func fileControls() []seccomp.NameWithConditions {
-	const command = 1                  // the position of that argument
-	const first, last = 0x5400, 0x54ff // the commands of terminals and pipes, such as FIONREAD
+	const command = 1                  // The command is the second argument of ioctl.
+	const first, last = 0x5400, 0x54ff // Terminals and pipes use this range of commands, such as FIONREAD.
 
 	below := seccomp.Condition{Argument: command, Operation: seccomp.LessThan, Value: first}
 	above := seccomp.Condition{Argument: command, Operation: seccomp.GreaterThan, Value: last}
@@ -153,7 +160,7 @@ func fileControls() []seccomp.NameWithConditions {
 
 // forbiddenArguments returns the calls that a program cannot make with certain arguments.
 func forbiddenArguments(static bool) []seccomp.NameWithConditions {
-	const cloneFlags, mmapFlags, prlimitProcess = 0, 3, 0 // positions of arguments
+	const cloneFlags, mmapFlags, prlimitProcess = 0, 3, 0 // These are the positions of the arguments.
 
 	var calls []seccomp.NameWithConditions
 	forbid := func(name string, conditions ...seccomp.Condition) {
@@ -168,17 +175,17 @@ func forbiddenArguments(static bool) []seccomp.NameWithConditions {
 		forbid("clone", seccomp.Condition{Argument: cloneFlags, Operation: seccomp.BitsSet, Value: flag})
 	}
 
-	// The limit on memory does not count shared memory without a file.
+	// Forbid anonymous shared memory, because the memory limit does not count it.
 	forbid("mmap",
 		seccomp.Condition{Argument: mmapFlags, Operation: seccomp.BitsSet, Value: unix.MAP_SHARED},
 		seccomp.Condition{Argument: mmapFlags, Operation: seccomp.BitsSet, Value: unix.MAP_ANONYMOUS})
 
-	// The limits of other processes, such as the grader.
+	// Forbid access to the limits of other processes, such as the grader. Process 0 is the caller.
 	forbid("prlimit64", seccomp.Condition{Argument: prlimitProcess, Operation: seccomp.NotEqual, Value: 0})
 	return calls
 }
 
-// systemCallFilter returns the filter as a program for the kernel.
+// systemCallFilter returns the seccomp filter as a BPF program for the kernel.
 func systemCallFilter(static, build bool) ([]bpf.RawInstruction, error) {
 	info, err := arch.GetInfo("")
 	if err != nil {
@@ -204,7 +211,8 @@ func systemCallFilter(static, build bool) ([]bpf.RawInstruction, error) {
 // does not cover: new ones, and those of other architectures. On amd64, a program could use the
 // calls of i386, whose numbers mean something else.
 func refuseUnknown(info *arch.Info) []bpf.Instruction {
-	const number, architecture, size = 0, 4, 4 // offsets and size of the fields of struct seccomp_data
+	// These are the offsets of two fields of struct seccomp_data, and the size of each, in bytes.
+	const number, architecture, size = 0, 4, 4
 
 	return []bpf.Instruction{
 		bpf.LoadAbsolute{Off: architecture, Size: size},

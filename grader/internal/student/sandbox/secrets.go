@@ -6,13 +6,14 @@ import (
 
 // secrets are files and folders that no program may read, as absolute paths without links.
 //
-// A program can read its runtime, and nobody can list the files that a runtime needs. So all of
-// /usr, /opt and the folders of PATH are open to it, except for the secrets that lie there.
+// A program must be able to read its runtime, but the files that a runtime needs cannot be listed
+// in advance. So a program can read all of /usr, /opt and the folders of PATH, except for the
+// secrets that lie there.
 type secrets []string
 
-// Hide closes files and folders to all programs that start from now on, wherever they lie. It
-// ignores those that do not exist, and has no effect at level Portable. Hide must not be called
-// while a program is being started.
+// Hide makes files and folders unreadable to all programs that start from now on, even inside a
+// folder such as /opt. It ignores paths that do not exist, and has no effect at level Portable.
+// Hide must not be called while a program is being started.
 func (box *Sandbox) Hide(paths ...string) {
 	for _, path := range paths {
 		if real, err := realPath(path); err == nil && path != "" {

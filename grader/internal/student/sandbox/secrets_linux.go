@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// within returns the outermost secrets that can be reached through a path, as paths that begin
-// with it. That includes the path itself.
+// within returns the secrets at or below path, leaving out those inside another returned secret.
+// The results begin with path as it was given, even if path leads through a symbolic link.
 func (s secrets) within(path string) []string {
 	real, err := realPath(path)
 	if err != nil {
@@ -16,7 +16,7 @@ func (s secrets) within(path string) []string {
 	}
 
 	var found []string
-	for _, secret := range slices.Sorted(slices.Values(s)) { // a folder before what lies in it
+	for _, secret := range slices.Sorted(slices.Values(s)) { // Sorting puts a folder before its contents.
 		reached := path + strings.TrimPrefix(secret, real)
 		if isWithin(secret, []string{real}) && !isWithin(reached, found) {
 			found = append(found, reached)
@@ -25,8 +25,8 @@ func (s secrets) within(path string) []string {
 	return found
 }
 
-// around returns paths that cover everything in path but the secrets. It leaves out links, since
-// Landlock judges by where a link leads.
+// around returns paths that together cover everything in path except the secrets. It leaves out
+// symbolic links, since Landlock checks access at a link's target.
 func (s secrets) around(path string) []string {
 	inside := s.within(path)
 	if inside == nil {
@@ -37,7 +37,7 @@ func (s secrets) around(path string) []string {
 	}
 
 	var open []string
-	entries, _ := os.ReadDir(path) // what cannot be listed stays closed
+	entries, _ := os.ReadDir(path) // A folder that cannot be listed stays unreadable.
 	for _, entry := range entries {
 		if entry.Type().IsRegular() || entry.IsDir() {
 			open = append(open, s.around(filepath.Join(path, entry.Name()))...)

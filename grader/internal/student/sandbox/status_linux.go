@@ -9,19 +9,21 @@ import (
 	"time"
 )
 
-// A program can print any text and exit with any status, so the helpers cannot use those to report
-// to the grader. They have a pipe of their own, which is closed when the launcher executes the
-// program. A helper writes either outOfMemoryStatus to it, or why the sandbox cannot be set up.
-// Bubblewrap adds lines of JSON, of which one has an exit code if it has started the program.
+// The supervisor and the launcher report to the grader through a status pipe. They cannot use the
+// output or the exit status, because a program can forge both. The program does not inherit the
+// pipe.
+//
+// A helper writes either outOfMemoryStatus, or the reason why the sandbox cannot be set up.
+// Bubblewrap writes lines of JSON, one of which has an "exit-code" if the program was started.
 const (
-	statusFD          = 3 // the first of exec.Cmd.ExtraFiles
+	statusFD          = 3 // The first of exec.Cmd.ExtraFiles gets this descriptor.
 	outOfMemoryStatus = "out of memory"
 )
 
 // bubblewrapFailed is the exit status of bubblewrap after an error of its own.
 const bubblewrapFailed = 1
 
-// status is the grader's end of that pipe.
+// status holds the grader's end of the status pipe, and what was read from it.
 type status struct {
 	pipe        *os.File
 	outOfMemory bool
@@ -44,8 +46,8 @@ func (c *Cmd) startProcess() error {
 	return nil
 }
 
-// readStatus reads what the helpers of an ended program have reported. It returns an ErrSetup if
-// they could not do their work.
+// readStatus reads the status pipe after the program has ended. It returns an ErrSetup if the
+// supervisor, the launcher or bubblewrap could not set up the sandbox.
 func (c *Cmd) readStatus() error {
 	const (
 		maxBytes = 4 << 10
@@ -77,10 +79,10 @@ func (c *Cmd) readStatus() error {
 // than Limits.Memory. It is valid after Wait.
 func (c *Cmd) OutOfMemory() bool { return c.status.outOfMemory }
 
-// statusPipe returns a helper's end of the pipe. A helper calls it once.
+// statusPipe returns a helper's end of the status pipe. A helper must call it only once.
 func statusPipe() *os.File { return os.NewFile(statusFD, "status") }
 
-// fail ends a helper that cannot do its work.
+// fail reports err on the status pipe, and ends the helper process.
 func fail(pipe *os.File, err error) {
 	fmt.Fprint(pipe, err)
 	os.Exit(cannotExecute)

@@ -11,14 +11,16 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// supervise runs the launcher and exits like it, once nothing is left of what
-// it started.
+// supervise is the main function of the supervisor. It starts the launcher, enforces the limits on
+// memory and disk, and kills every process that the program leaves behind. Unless a limit was
+// exceeded, it then exits with the program's exit status.
 func supervise(argument string) {
 	s, status := parseSettings(argument), statusPipe()
 	terminated := make(chan os.Signal, 1)
 	signal.Notify(terminated, unix.SIGTERM)
 
-	// Some container runtimes refuse this. The portable level then leaves orphans running.
+	// As a subreaper, the supervisor adopts the program's orphaned processes. Some container
+	// runtimes refuse this call, and the portable level then leaves orphans running.
 	if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0); err != nil && s.Level != Portable {
 		fail(status, fmt.Errorf("adopting orphans: %w", err))
 	}
@@ -32,14 +34,17 @@ func supervise(argument string) {
 	if err := launcher.Start(); err != nil {
 		fail(status, err)
 	}
-	os.Stdin.Close() // the program's alone from here, so that the grader sees when it closes them
+
+	// From here on only the program holds these streams, so the grader sees when it closes them.
+	os.Stdin.Close()
 	os.Stdout.Close()
 
 	r := &reaper{exitCode: killed, ended: make(chan bool), allEnded: make(chan bool)}
 	go r.reap(launcher.Process.Pid)
 
 	reason := s.watch(r.ended, terminated)
-	_ = launcher.Process.Kill() // some kernels do not list the processes below another
+	// Kill the launcher directly, because some kernels do not list the children of a process.
+	_ = launcher.Process.Kill()
 	killUntil(r.allEnded)
 
 	switch reason {
@@ -47,25 +52,28 @@ func supervise(argument string) {
 		fmt.Fprint(status, outOfMemoryStatus)
 		os.Exit(killed)
 	case outOfDisk:
-		os.Exit(signaled + int(unix.SIGXFSZ)) // as for one file that is too large
+		os.Exit(signaled + int(unix.SIGXFSZ)) // Linux sends this signal when a single file is too large.
 	}
 	os.Exit(r.exitCode)
 }
 
-// ending is why a program has to end.
+// An ending is the reason why the supervisor ends a program.
 type ending int
 
 const (
-	finished ending = iota // it has ended itself, the grader wants it to, or the grader is gone
+	// finished means that the program has exited, that the grader has asked to kill it, or that the
+	// grader is gone.
+	finished ending = iota
+
 	outOfMemory
 	outOfDisk
 )
 
 // reaper waits for the children of the supervisor, including those that it has adopted.
 type reaper struct {
-	exitCode int       // of the program
-	ended    chan bool // closed when the program has ended
-	allEnded chan bool // closed when no child is left
+	exitCode int       // exitCode is the program's exit status.
+	ended    chan bool // ended is closed when the program has ended.
+	allEnded chan bool // allEnded is closed when no child is left.
 }
 
 func (r *reaper) reap(program int) {
@@ -74,7 +82,7 @@ func (r *reaper) reap(program int) {
 		pid, err := unix.Wait4(-1, &status, 0, nil)
 		switch {
 		case pid == program:
-			program = 0 // another process can get this id now
+			program = 0 // Another process can reuse this id now.
 			r.exitCode = shellStatus(status)
 			close(r.ended)
 		case errors.Is(err, unix.ECHILD):
@@ -84,10 +92,12 @@ func (r *reaper) reap(program int) {
 	}
 }
 
-// watch returns when the program has to end. It measures the limits that Linux has only for one
-// process or one file.
+// watch blocks until the program has to end, and returns the reason. Meanwhile it polls the
+// program's total memory and disk use, because Linux's rlimits apply only to one process or one
+// file.
 func (s settings) watch(ended chan bool, terminated chan os.Signal) ending {
-	const interval = 50 * time.Millisecond // too short to take much more
+	// The interval is short, so that a program cannot go far beyond a limit between two polls.
+	const interval = 50 * time.Millisecond
 
 	tick := time.NewTicker(interval)
 	for {
@@ -111,13 +121,13 @@ func (s settings) watch(ended chan bool, terminated chan os.Signal) ending {
 	}
 }
 
-// killUntil kills everything below this process until allEnded is closed. It
-// takes several rounds if processes start others meanwhile.
+// killUntil kills all descendants of this process until allEnded is closed. That takes several
+// rounds if they start new processes meanwhile.
 func killUntil(allEnded chan bool) {
-	const timeout = 10 * time.Second // for a process that the kernel cannot end
+	const timeout = 10 * time.Second // Give up on a process that the kernel cannot end.
 	for began := time.Now(); time.Since(began) < timeout; {
 		select {
-		case <-allEnded: // most programs leave nothing behind
+		case <-allEnded: // Most programs leave nothing behind.
 			return
 		case <-time.After(100 * time.Microsecond):
 		}
@@ -140,8 +150,9 @@ func shellStatus(status unix.WaitStatus) int {
 	return status.ExitStatus()
 }
 
-// treeKiller returns a function that lets the supervisor kill its program. The
-// program may have stopped the supervisor, if it runs as the same user.
+// treeKiller returns a function that tells the supervisor to kill the program and its descendants.
+// The function also sends SIGCONT, because a program that runs as the same user may have stopped
+// the supervisor.
 func treeKiller(supervisor *os.Process) func() {
 	return func() {
 		_ = supervisor.Signal(syscall.SIGTERM)

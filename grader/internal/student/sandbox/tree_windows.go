@@ -11,14 +11,14 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// newSession keeps Ctrl+C in the grader's console from the command.
+// newSession starts the command in a new process group, so that Ctrl+C in the grader's console does
+// not reach it.
 func newSession(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{CreationFlags: windows.CREATE_NEW_PROCESS_GROUP}
 }
 
-// treeKiller puts the process into a job object, and returns a function that
-// kills all processes in the job. It kills the process alone if there cannot be
-// a job.
+// treeKiller puts the process into a job object, and returns a function that kills all processes in
+// the job. If no job can be created, the function kills only the process itself.
 func treeKiller(process *os.Process) func() {
 	job, err := newJob(process)
 	if err != nil {

@@ -8,14 +8,13 @@ import (
 	"sync"
 )
 
-// The user ids for programs are those that systemd reserves for dynamic users,
-// so no person has one.
+// Programs get their user ids from the range that systemd reserves for dynamic users, so no
+// person's account has one of these ids.
 const firstUser, lastUser = 61_184, 65_519
 
-// claimUser returns a user id that no other submission on this machine has
-// until release is called or the grader ends. The claim is an abstract socket,
-// which only one process can listen on. The user id is 0 if programs have to
-// run as the grader's user.
+// claimUser reserves a user id that no other submission on this machine gets until release is
+// called or the grader ends. The reservation is an abstract Unix socket named after the id, on
+// which only one process can listen. The user id is 0 if programs have to run as the grader's user.
 func claimUser() (uid int, release func(), err error) {
 	if !canChangeUser() {
 		return 0, func() {}, nil

@@ -13,15 +13,15 @@ import (
 	"syscall"
 )
 
-// A workspace is where one process may write: a working directory that begins as a copy of the
-// program's files, and an empty home. Both are deleted when the process ends. So a program can
-// keep a log at every level, and yet no process can leave anything for another one.
+// A workspace is the folder in which one process may write. It has a working directory that begins
+// as a copy of the program's files, and an empty home. Both are deleted when the process ends. So a
+// program can write a log at every sandbox level, but cannot leave files for a later process.
 //
 // At level Full, bubblewrap makes both folders in memory, and Linux limits their size. At the
 // other levels they are on the disk, and the supervisor measures them.
 type workspace string
 
-// The folders of a workspace.
+// These are the names of the working directory and the home within a workspace.
 const (
 	WorkFolder = "src"
 	homeFolder = "home"
@@ -33,8 +33,8 @@ func newWorkspace(parent string) workspace {
 
 var workspaceInPath = regexp.MustCompile(`[/\\]process-\d+([/\\])`)
 
-// WithoutWorkspace removes the random name of a process's folder from the paths in its output.
-// A file of its working directory is then in the WorkFolder of Spec.Temp.
+// WithoutWorkspace removes the random name of a process's workspace from the paths in its output.
+// For example, TEMP/process-123/src/main.py becomes TEMP/src/main.py, where TEMP is Spec.Temp.
 func WithoutWorkspace(output string) string { return workspaceInPath.ReplaceAllString(output, "$1") }
 
 func (w workspace) home() string { return filepath.Join(string(w), homeFolder) }
@@ -47,7 +47,8 @@ func (w workspace) dir(p Spec) string {
 	return filepath.Join(string(w), WorkFolder)
 }
 
-// create makes the folders, and gives them to the program's user.
+// create makes the workspace's folders, copies the program's files, and makes the program's user
+// their owner.
 func (w workspace) create(p Spec) error {
 	work := filepath.Join(string(w), WorkFolder)
 	if err := errors.Join(os.MkdirAll(work, 0o700), os.Mkdir(w.home(), 0o700)); err != nil {
@@ -55,8 +56,8 @@ func (w workspace) create(p Spec) error {
 	}
 
 	if p.Dir != "" && !p.InPlace {
-		// A process that is started meanwhile would inherit an open file, and a file that is
-		// open for writing cannot be executed ("text file busy").
+		// Block forks during the copy. A process forked meanwhile would inherit a file that is open
+		// for writing, and such a file cannot be executed ("text file busy").
 		syscall.ForkLock.RLock()
 		err := os.CopyFS(work, os.DirFS(p.Dir))
 		syscall.ForkLock.RUnlock()
@@ -73,8 +74,8 @@ func (w workspace) create(p Spec) error {
 	})
 }
 
-// withHome returns env with the variables that name a home or a folder for temporary files,
-// unless it has them already.
+// withHome returns a copy of env in which HOME, TMPDIR and their Windows equivalents are set to
+// home. A variable that env already has keeps its value.
 func withHome(env []string, home string) []string {
 	env = slices.Clone(env)
 	for _, name := range []string{"HOME=", "USERPROFILE=", "TMPDIR=", "TEMP=", "TMP="} {
@@ -85,7 +86,8 @@ func withHome(env []string, home string) []string {
 	return env
 }
 
-// removeAll is os.RemoveAll for a folder in which a program may have closed folders to its own user.
+// removeAll is like os.RemoveAll, but also removes folders whose permissions a program has taken
+// away.
 func removeAll(dir string) error {
 	if os.RemoveAll(dir) == nil {
 		return nil
@@ -93,7 +95,7 @@ func removeAll(dir string) error {
 
 	_ = filepath.WalkDir(dir, func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.IsDir() {
-			_ = os.Chmod(name, 0o700) // if that fails, so does the second try
+			_ = os.Chmod(name, 0o700) // If this fails, the second RemoveAll reports an error.
 		}
 		return nil
 	})

@@ -7,20 +7,23 @@ import (
 	"slices"
 )
 
-// What platforms, browsers and file managers add to a name that is taken.
+// These patterns match the suffixes that course platforms, browsers and file managers add to a file
+// name that is already taken.
 const (
-	numberSuffix = `[- ]\d+| ?\(\d+\)` // assign-1.go, "assign (2).go"
+	numberSuffix = `[- ]\d+| ?\(\d+\)` // Examples are assign-1.go and "assign (2).go".
 	wordSuffix   = ` copy| \(copy\)| - Copy`
 	uuidSuffix   = `-[[:xdigit:]]{8}(?:-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}`
 )
 
 var copyName = regexp.MustCompile(`^(.+?)(?:` + numberSuffix + `|` + wordSuffix + `|` + uuidSuffix + `)+(\.\w+)?$`)
 
-// withoutSuffixes returns a name without what may be the suffixes of a copy.
+// withoutSuffixes returns a file name without any suffixes that mark a copy, such as "-1" or "
+// copy".
 func withoutSuffixes(name string) string { return copyName.ReplaceAllString(name, "$1$2") }
 
-// OriginalName returns the name of the starter's file of which a file is a copy, such as assign.go
-// for assign-1.go. It returns any other name as it is: the student may have chosen utf-8.js.
+// OriginalName returns the name of the starter file that name is a copy of, such as assign.go for
+// assign-1.go. It returns any other name unchanged, since a student may really have called a file
+// utf-8.js.
 func OriginalName(name string) string {
 	if original := withoutSuffixes(name); original != name && isInStarter(original) {
 		return original
@@ -28,8 +31,9 @@ func OriginalName(name string) string {
 	return name
 }
 
-// checkCopies returns an error if there are two versions of a file of a starter. Only the
-// student knows which one counts. A single copy is an error if the program needs its old name.
+// checkCopies returns an error if there are two versions of a starter file, such as assign.go and
+// assign-1.go, because only the student knows which one counts. A copy without its original is an
+// error too, if the program needs the file under its original name.
 func (s *Submission) checkCopies() error {
 	byOriginal := map[string]string{}
 	for _, name := range s.Files.Names() {
@@ -41,7 +45,7 @@ func (s *Submission) checkCopies() error {
 		byOriginal[original] = name
 	}
 
-	if s.Language == Go || s.Language == Other { // to them the names of files mean nothing
+	if s.Language == Go || s.Language == Other { // The grader does not load their files by name.
 		return nil
 	}
 	needed := s.neededFiles()
@@ -53,8 +57,8 @@ func (s *Submission) checkCopies() error {
 	return nil
 }
 
-// neededFiles returns the names of the files that the program cannot do without: those of the
-// starter, and those that its source names.
+// neededFiles returns the names of the files that the program requires: the starter's files, and
+// the files that its source code refers to, for example in an import.
 func (s *Submission) neededFiles() map[string]bool {
 	needed := map[string]bool{}
 	for name := range s.Language.Starter() {

@@ -11,15 +11,18 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// Limits on the files that are read into memory.
+// These constants limit the number and the total size of the files that are read into memory.
 const (
 	maxFiles = 2000
 	maxBytes = 64 << 20
 
-	maxGoBytes = 4 << 20 // the grader parses Go itself, which can take a hundred times its size
+	// Go source has a lower limit, because the grader parses it, which can take a hundred times its
+	// size in memory.
+	maxGoBytes = 4 << 20
 )
 
-// load reads the program of a language in f, with the packages beside f that belong to it.
+// load reads the program in the given language from folder f. For Go and Java, that includes
+// packages outside f that belong to the program.
 func (r *reader) load(f *folder, language Language) (*Submission, error) {
 	s, err := r.loadFolder(f, language)
 	if err != nil {
@@ -60,7 +63,8 @@ func (r *reader) loadFolder(f *folder, language Language) (*Submission, error) {
 	return s, nil
 }
 
-// addFiles adds what the program needs of f, which is its folder dir.
+// addFiles adds to s the files in and below f that the program may need. dir is the path of f
+// within the program.
 func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 	for _, name := range f.links {
 		if inProgram := path.Join(dir, name); s.Language.needs(inProgram) {
@@ -85,7 +89,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 			return err
 		}
 		s.Files[inProgram] = normalize(content)
-		if s.Language != Other { // whose files may be data
+		if s.Language != Other { // A program in another language may have data files, which are not recoded.
 			s.Files[inProgram] = toUTF8(s.Files[inProgram])
 		}
 	}
@@ -128,17 +132,18 @@ func normalize(content []byte) []byte {
 	return bytes.ReplaceAll(decoded, []byte("\r\n"), []byte("\n"))
 }
 
-// toUTF8 returns source code that an editor has saved in a Western code page, as compilers need it.
+// toUTF8 converts source code from Windows-1252 to UTF-8, which compilers need. It leaves valid
+// UTF-8 and binary files unchanged.
 func toUTF8(source []byte) []byte {
 	if utf8.Valid(source) || isBinary(source) {
 		return source
 	}
-	decoded, _ := charmap.Windows1252.NewDecoder().Bytes(source) // every byte has a meaning there
+	decoded, _ := charmap.Windows1252.NewDecoder().Bytes(source) // Decoding accepts every byte.
 	return decoded
 }
 
-// Binaries returns the names of the program's files that are not text. Other files of the upload are
-// not copied, so the program cannot use them.
+// Binaries returns the names in s.Files whose content is not text. It ignores the rest of the
+// upload, which is not copied to the sandbox, so that the program cannot use it.
 func (s *Submission) Binaries() []string {
 	return slices.DeleteFunc(s.Files.Names(), func(name string) bool { return !isBinary(s.Files[name]) })
 }

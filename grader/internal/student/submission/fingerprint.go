@@ -13,10 +13,10 @@ import (
 	"strings"
 )
 
-// OwnFiles returns the files with the student's own code: not those that everybody was given,
-// and none that has only comments.
+// OwnFiles returns the files with the student's own code. It leaves out unchanged starter files,
+// settings, hidden files, and files that have only comments.
 func (s *Submission) OwnFiles() Files {
-	given := []string{codeChecksum("", nil)} // that of a file without code
+	given := []string{codeChecksum("", nil)} // This is the checksum of a file without code.
 	for name, content := range s.Language.Starter() {
 		given = append(given, codeChecksum(name, content))
 	}
@@ -49,7 +49,8 @@ func (f Files) Fingerprint() string {
 
 // codeChecksum returns a checksum of a file without its comments, its formatting and the text of its strings.
 func codeChecksum(name string, content []byte) string {
-	const maxSource = 1 << 18 // nobody types more bytes, and scanning them takes much memory
+	// A file of more bytes was not typed by hand, and tokenising it would take much memory.
+	const maxSource = 1 << 18
 
 	sum := sha256.New()
 	switch {
@@ -65,8 +66,9 @@ func codeChecksum(name string, content []byte) string {
 	return string(sum.Sum(nil))
 }
 
-// writeGoTokens writes the tokens of a Go file, with a number for each name. Names after a dot
-// stay, because most belong to the library: LittleEndian and BigEndian are not the same.
+// writeGoTokens writes the tokens of a Go file, with each identifier replaced by a number, so that
+// renaming does not change the result. Identifiers after a dot are kept, because most belong to the
+// library, where they matter: LittleEndian and BigEndian are not the same.
 func writeGoTokens(w io.Writer, source []byte) {
 	var s scanner.Scanner
 	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
@@ -78,7 +80,7 @@ func writeGoTokens(w io.Writer, source []byte) {
 		switch {
 		case kind == token.EOF:
 			return
-		case kind == token.SEMICOLON: // the scanner adds some at line ends
+		case kind == token.SEMICOLON: // Semicolons are ignored, since the scanner inserts them at line ends.
 		case kind == token.STRING:
 			fmt.Fprintln(w, kind)
 		case kind == token.IDENT && previous != token.PERIOD && types.Universe.Lookup(literal) == nil:
@@ -93,8 +95,9 @@ func writeGoTokens(w io.Writer, source []byte) {
 	}
 }
 
-// These match a comment, a string, a name or another token, and have a group for each of the first
-// three. A text in triple quotes counts as a comment. In Python, a string can have a prefix such as f.
+// These patterns match one token: a comment, a string, an identifier or anything else. The first
+// three kinds have a capture group each. Text in triple quotes counts as a comment. In Python, a
+// string can have a prefix such as f.
 var (
 	scriptToken = regexp.MustCompile(`(#.*|\pL{0,2}(?s:""".*?"""|'''.*?'''))|(\pL{0,2}(?:` + quoted + `))|` + codeToken)
 	cLikeToken  = regexp.MustCompile(`(//.*|(?s:/\*.*?\*/))|(` + quoted + "|`[^`]*`)|" + codeToken)
@@ -105,11 +108,13 @@ const (
 	codeToken = `([\pL_$][\pL\d_$]*)|\w+|[^\s;]`
 )
 
-// keywords are the words of Python, JavaScript and Java that decide what a program does.
+// keywords are the keywords and built-ins of Python, JavaScript and Java that decide what a program
+// does. writeTokens keeps them, and replaces other identifiers by numbers.
 var keywords = strings.Fields(`if elif else for while in of return break continue and or not is raise throw
 	try None null True true False false min max sorted reversed len range byte short int long`)
 
-// writeTokens is like writeGoTokens for a language of which only the shape of the tokens is known.
+// writeTokens is like writeGoTokens for other languages, whose source it splits with the regular
+// expression token.
 func writeTokens(w io.Writer, token *regexp.Regexp, source []byte) {
 	numbers := map[string]int{}
 	previous := ""
@@ -118,7 +123,7 @@ func writeTokens(w io.Writer, token *regexp.Regexp, source []byte) {
 		switch {
 		case isComment:
 			continue
-		case isString: // An f-string or a template has names in it, which a copy may have changed.
+		case isString: // The text is dropped, since an f-string or a template may hold renamed variables.
 			fmt.Fprintln(w, "string")
 		case isName && previous != "." && !slices.Contains(keywords, text):
 			if _, ok := numbers[text]; !ok {

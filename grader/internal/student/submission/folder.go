@@ -15,26 +15,27 @@ import (
 	"muster/grader/internal/student/archive"
 )
 
-// Limits on all that is handed in. A handout with the grader's binaries fits.
+// These limits apply to the whole upload. They are high enough for a handout with the grader's
+// binaries.
 const (
-	maxEntries  = 50_000    // files and folders
-	maxUnpacked = 256 << 20 // bytes in all archives
-	maxDepth    = 20        // of folders; deeper ones are ignored
-	maxNesting  = 3         // of archives within archives
+	maxEntries  = 50_000    // maxEntries limits the number of files and folders.
+	maxUnpacked = 256 << 20 // maxUnpacked limits the unpacked bytes of all archives together.
+	maxDepth    = 20        // Folders that are nested deeper than maxDepth are ignored.
+	maxNesting  = 3         // maxNesting limits the depth of archives within archives.
 
-	// Files of an archive up to smallFile bytes are unpacked at once. Larger ones are
-	// rarely needed, and wait until they are.
+	// Files of up to smallFile bytes are unpacked while their archive is listed. Larger files are
+	// rarely needed, so they are unpacked only on demand.
 	smallFile = 2 << 20
 )
 
 // folder is a folder on the disk or in an archive, or an archive itself.
 type folder struct {
-	path    string // as the student knows it
+	path    string // path is the folder's path as the student knows it.
 	parent  *folder
-	nesting int // how many archives it is in
+	nesting int // nesting counts the archives that enclose the folder's contents.
 	folders map[string]*folder
-	files   map[string]file // the regular ones
-	links   []string        // links and other special files
+	files   map[string]file // files holds the regular files.
+	links   []string        // links names the symbolic links and other special files.
 }
 
 // file is a regular file that may not have been read yet.
@@ -60,7 +61,8 @@ func (f *folder) hasFile(name string) bool {
 func (f *folder) fileNames() []string   { return slices.Sorted(maps.Keys(f.files)) }
 func (f *folder) folderNames() []string { return slices.Sorted(maps.Keys(f.folders)) }
 
-// junk matches what tools leave behind, libraries that they have installed, and the handout's archives.
+// junk matches the names of files and folders that tools create, of installed libraries, and of the
+// handout's archives.
 var junk = regexp.MustCompile(`^(\.(git|hg|svn|gradle|venv|cache|bin|DS_Store)|\.[_#].*|` +
 	`\..*(rc|config)\.\w+|__MACOSX|__pycache__|node_modules|muster-\w+-(linux|darwin|windows)-\w+\.tar\.gz)$`)
 
@@ -69,20 +71,24 @@ func IsJunk(name string) bool { return junk.MatchString(name) }
 
 func isHidden(name string) bool { return strings.HasPrefix(name, ".") }
 
-// scope says in which unusual places a reader also looks for work.
+// A scope says which of the usually skipped places a reader also searches for the student's work.
 type scope struct {
-	showsHidden bool // in files and folders whose names begin with a dot
-	readsCopy   bool // in a ZipFile beside folders
+	showsHidden bool // showsHidden includes files and folders whose names begin with a dot.
+	readsCopy   bool // readsCopy includes a ZipFile that lies beside folders.
 }
 
-// reader reads one submission, within the limits for all of it.
+// A reader reads one submission, and enforces the limits that apply to the upload as a whole.
 type reader struct {
 	scope
 
-	quota     archive.Quota
-	rereading archive.Quota // for going through an archive again, to each large file that is needed
-	unpacked  int64         // bytes of small files in memory
-	loaded    int64         // bytes of files that were needed
+	quota archive.Quota
+
+	// rereading is a separate quota for large files. Each is read on demand, by going through its
+	// archive again.
+	rereading archive.Quota
+
+	unpacked int64 // unpacked counts the bytes of small files that were unpacked into memory.
+	loaded   int64 // loaded counts the bytes that the method read has loaded.
 }
 
 func newReader(where scope) *reader {
@@ -95,10 +101,10 @@ func newReader(where scope) *reader {
 	}
 }
 
-// skips reports whether the reader looks for no work in a file or folder.
+// skips reports whether the reader ignores a file or folder of this name when it searches for work.
 func (r *reader) skips(name string) bool { return IsJunk(name) || isHidden(name) && !r.showsHidden }
 
-// list fills f with what the folder dir of root holds.
+// list fills f with the files and folders in and below dir, which is a path within root.
 func (r *reader) list(f *folder, root *os.Root, dir string) error {
 	entries, err := readDir(root, dir)
 	if err != nil {
@@ -140,7 +146,7 @@ func readDir(root *os.Root, name string) ([]fs.FileInfo, error) {
 	return dir.Readdir(0)
 }
 
-// unpack fills f with what an archive of size bytes holds.
+// unpack fills f with the files and folders of the archive in data, which has size bytes.
 func (r *reader) unpack(f *folder, data io.ReaderAt, size int64) error {
 	f.nesting++
 	if f.nesting > maxNesting {
@@ -173,7 +179,8 @@ func (r *reader) unpack(f *folder, data io.ReaderAt, size int64) error {
 	return nil
 }
 
-// makeFolders returns the folder dir within f, or nil if that is to be ignored.
+// makeFolders returns the folder at path dir within f, and creates it if necessary. It returns nil
+// if the folder is skipped or nested too deeply.
 func (r *reader) makeFolders(f *folder, dir string) *folder {
 	for depth, name := range strings.Split(dir, "/") {
 		switch {

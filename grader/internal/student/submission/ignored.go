@@ -8,15 +8,17 @@ import (
 	"muster/grader/internal/student/archive"
 )
 
-// ignoredArchives returns the paths of the archives in the upload that may hold other work than found.
+// ignoredArchives returns the paths of the uploaded archives that may hold a program other than
+// found, the program that is graded.
 //
-// Loose files go before an archive, which is often an old ZipFile or a backup. But a platform may
-// keep a student's early files when the student adds the ZipFile, and only the student knows which
-// is newer. So the report names what was not graded.
+// Loose files take precedence over an archive, which is often an old ZipFile or a backup. But a
+// course platform may keep a student's earlier files when the student adds the ZipFile, and only
+// the student knows which is newer. So the report names the archives that were not graded.
 func (r *reader) ignoredArchives(found *Submission) []string {
-	r.readsCopy = true // the search for the program is over
+	r.readsCopy = true // The program has been chosen, so the ZipFile need not be skipped any more.
 
-	// The program may lie in an archive, whose folders are not among those of the upload.
+	// Collect the folders of the upload. If the program lies in an archive, collect that archive's
+	// folders too, since they are not linked into the upload's tree.
 	var folders []*folder
 	for f := found.folder; f != nil; f = f.parent {
 		if f.parent == nil || f.parent.nesting < f.nesting {
@@ -37,7 +39,7 @@ func (r *reader) ignoredArchives(found *Submission) []string {
 	return ignored
 }
 
-// isUnreadableArchive reports whether a file is named like an archive of a format that is not read.
+// isUnreadableArchive reports whether a file has the extension of an unsupported archive format.
 func isUnreadableArchive(name string) bool {
 	return slices.Contains([]string{".rar", ".7z", ".xz", ".bz2"}, strings.ToLower(path.Ext(name)))
 }
@@ -53,7 +55,8 @@ func (f *folder) withAllBelow() []*folder {
 	return all
 }
 
-// differs reports whether an archive in f has another program than found, or may have one.
+// differs reports whether the named archive in f holds a program other than found. It also returns
+// true if it cannot tell, as for an archive that cannot be read.
 func (r *reader) differs(f *folder, name string, found *Submission) bool {
 	inner, err := r.openArchive(f, name)
 	s := search{reader: r}

@@ -12,7 +12,7 @@ import (
 // Language is the programming language of a submission.
 type Language int
 
-// The languages. A submission with a file called run is Other, whatever it is written in.
+// These are the languages. A submission with a file called run is Other, whatever it is written in.
 const (
 	Go Language = iota
 	Python
@@ -25,17 +25,31 @@ const (
 type function struct{ name, file string }
 
 var languages = [...]struct {
-	name       string
-	mainFile   string
-	extensions []string // of the files that a program needs
-	keyword    string   // a regular expression for what precedes a function's name where it is defined; not for Go
-	mention    string   // one for code that needs a file; its group is the name without the extension
-	functions  map[group.Op]function
+	name     string
+	mainFile string
 
-	replayFile string // runs the last failing case; it is no part of the program
-	refusal    string // how a function of the starter refuses invalid bytes
+	// extensions are the extensions of the files that a program needs.
+	extensions []string
 
-	loadsByName bool // the starter's main file loads the others by their names
+	// keyword is a regular expression for the text before a function's name in its definition. Go
+	// has none, because Go source is tokenised instead.
+	keyword string
+
+	// mention is a regular expression for code that requires a file, such as an import. Its capture
+	// group is the file's name without the extension.
+	mention string
+
+	functions map[group.Op]function
+
+	// replayFile is the starter's file that reruns the last failing case. It is not part of the
+	// graded program.
+	replayFile string
+
+	// refusal tells the student how a function of the starter must reject invalid bytes.
+	refusal string
+
+	// loadsByName is set if the starter's main file loads the other files by their names.
+	loadsByName bool
 }{
 	Go: {
 		name:       "Go",
@@ -104,8 +118,8 @@ var languages = [...]struct {
 	Other: {name: "another language", mainFile: "run"},
 }
 
-// ParseLanguage returns the language of this name, in any case. It returns an error if
-// there is no starter for it.
+// ParseLanguage returns the language with this name, ignoring case. It returns an error unless the
+// name is that of a language with a starter.
 func ParseLanguage(name string) (Language, error) {
 	var names []string
 	for l := range Other {
@@ -145,7 +159,7 @@ func (l Language) needs(name string) bool {
 	case name == l.ReplayFile():
 		return false
 	case l == Go && (strings.HasPrefix(base, "_") || strings.HasSuffix(base, "_test.go")):
-		return false // the go command ignores them, too
+		return false // The go command ignores these files too.
 	}
 	return l.hasExtension(base) && !isHidden(base)
 }

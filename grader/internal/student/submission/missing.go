@@ -11,15 +11,16 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A Repair says how to connect the student's code with the starter's main file again, as after a
-// function was renamed. It never changes a score, and its texts are safe to print.
+// A Repair is advice for a student whose code the starter's main file cannot call, for example
+// because a function was renamed. It never changes a score, and its texts are safe to print.
 type Repair struct {
 	Problem string // Problem is a clause, such as "your assign.js does not export assignRange".
 	Advice  string // Advice is a sentence with the path of the file, and ends in a colon.
 	Code    string // Code has the lines to write.
 }
 
-// MissingFunction returns the Repair for the function of an op that the starter cannot call.
+// MissingFunction returns the Repair for a program in which the starter cannot call the student's
+// function for op.
 func (s *Submission) MissingFunction(op group.Op) Repair {
 	function, file := s.Language.Function(op)
 	inFile := s.pathOf(file)
@@ -37,7 +38,8 @@ func (s *Submission) MissingFunction(op group.Op) Repair {
 		r.Problem = fmt.Sprintf("your %s does not export %s", file, function)
 		r.Advice = "End " + inFile + " with this line, outside of every function:"
 		r.Code = exports
-		if bytes.Contains(s.Files[file], []byte("module.exports = {")) { // Other files may need those exports.
+		// Keep the existing exports, which other files may need.
+		if bytes.Contains(s.Files[file], []byte("module.exports = {")) {
 			r.Code = "module.exports." + function + " = " + function + ";"
 		}
 	case s.Language == JavaScript:
@@ -56,20 +58,21 @@ func (s *Submission) MissingFunction(op group.Op) Repair {
 	return r
 }
 
-// signature returns the line with which the starter begins the function of an op.
+// signature returns the header of the function for op, as it is written in the starter.
 func (l Language) signature(op group.Op) string {
 	function, file := l.Function(op)
 	header := regexp.MustCompile(`(?m)(?:def|func|function|static .*) ` + function + `\((?s:.*?)[{:]$`)
 	return string(header.Find(l.Starter()[file]))
 }
 
-// pathOf returns the path by which the student knows a file beside the main file, safe to print.
+// pathOf returns the student's path of a file in the main file's folder, escaped for display.
 func (s *Submission) pathOf(file string) string {
 	return text.EscapeLine(path.Join(s.Dir, s.MainPackage, file))
 }
 
-// RepairFor returns the Repair for a program of a starter that does not build or start, or false if it
-// knows none. output is the message of the compiler or the runtime.
+// RepairFor returns the Repair for a program that is based on a starter and does not build or
+// start. output is the message of the compiler or the runtime. RepairFor returns false if it does
+// not recognise the error.
 func (s *Submission) RepairFor(output string) (Repair, bool) {
 	if !s.UsesStarter() {
 		return Repair{}, false

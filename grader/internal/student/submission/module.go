@@ -16,8 +16,8 @@ import (
 	"golang.org/x/mod/modfile"
 )
 
-// hasMainPackage reports whether a Go file in f says package main. One that cannot be read
-// or parsed counts too, so that the student hears what is wrong with it.
+// hasMainPackage reports whether a Go file in f declares package main. A file that cannot be read
+// or parsed counts too, so that the student is told what is wrong with it.
 func (r *reader) hasMainPackage(f *folder) bool {
 	for _, name := range f.fileNames() {
 		if !Go.hasExtension(name) || !Go.needs(name) {
@@ -37,8 +37,9 @@ func (r *reader) hasMainPackage(f *folder) bool {
 	return false
 }
 
-// isCompiled reports whether the go command reads a file. It skips one that begins with
-// //go:build ignore, for example. A file with a fault counts, as the build fails on it.
+// isCompiled reports whether the go command would compile a file. For example, it skips a file with
+// the build constraint "ignore". A file whose header is invalid counts as compiled, since it makes
+// the build fail.
 func isCompiled(name string, content []byte) bool {
 	platform := build.Default
 	platform.OpenFile = func(string) (io.ReadCloser, error) {
@@ -74,7 +75,7 @@ func (s *Submission) GoImports() []string {
 			continue
 		}
 		for _, spec := range file.Imports {
-			imported, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+			imported, _ := strconv.Unquote(spec.Path.Value) // The parser has already checked the literal.
 			paths = append(paths, imported)
 		}
 	}
@@ -82,9 +83,9 @@ func (s *Submission) GoImports() []string {
 	return slices.Compact(paths)
 }
 
-// goRoot returns the root folder of the program whose main package s is in f, and the path from the
-// root to f. The root is the module around f if s imports a package of that module from outside f.
-// Otherwise the root is f.
+// goRoot returns the root folder of a Go program, and the path from that root to the main package.
+// s holds the main package, which was read from folder f. The root is normally f. It is the root of
+// the enclosing module if s imports a package of that module that lies outside f.
 func (r *reader) goRoot(f *folder, s *Submission) (root *folder, mainPackage string) {
 	root = f
 	for !root.hasFile("go.mod") {
@@ -95,7 +96,7 @@ func (r *reader) goRoot(f *folder, s *Submission) (root *folder, mainPackage str
 		root = root.parent
 	}
 
-	content, _ := r.read(root, "go.mod") // without it nothing can be imported
+	content, _ := r.read(root, "go.mod") // If go.mod is unreadable, no import matches and f is the root.
 	module := modfile.ModulePath(normalize(content))
 	for _, imported := range s.GoImports() {
 		if root != f && isBelow(imported, module) && !isBelow(imported, path.Join(module, mainPackage)) {
@@ -142,8 +143,8 @@ func javaRoot(f *folder, s *Submission) (root *folder, mainPackage string) {
 	return root, path.Clean(mainPackage)
 }
 
-// findJavaMain corrects s.MainPackage if Main.java is in another folder. Then the program is the
-// same, whichever of its packages the search has found first.
+// findJavaMain points s.MainPackage at the folder of Main.java, if that is another folder. This
+// makes the Submission the same, whichever of the program's packages the search found first.
 func (s *Submission) findJavaMain() {
 	if s.Files[path.Join(s.MainPackage, Java.MainFile())] != nil {
 		return

@@ -13,15 +13,17 @@ import (
 	"muster/grader/internal/text"
 )
 
-// StarterFolder returns the name of the folder that the command new creates for a language.
+// StarterFolder returns the name of the folder that "grader new" creates for a language, such as
+// "starter-python".
 func (l Language) StarterFolder() string { return starterFolder + "-" + strings.ToLower(l.String()) }
 
 func isStarterFolder(name string) bool {
 	return name == starterFolder || strings.HasPrefix(name, starterFolder+"-")
 }
 
-// StarterFolders returns the paths of the folders starter and starter-* in the working directory,
-// sorted by name. If the user stands in one of these folders, it looks in the folder above.
+// StarterFolders returns the paths of the folders named starter or starter-* in the working
+// directory, sorted by name. If the working directory is itself such a folder and contains none,
+// StarterFolders looks in its parent.
 func StarterFolders() []string {
 	dirs := starterFoldersIn(".")
 	if here, _ := os.Getwd(); dirs == nil && isStarterFolder(filepath.Base(here)) {
@@ -32,7 +34,7 @@ func StarterFolders() []string {
 
 func starterFoldersIn(parent string) []string {
 	var dirs []string
-	entries, _ := os.ReadDir(parent) // A folder that cannot be read has none.
+	entries, _ := os.ReadDir(parent) // An unreadable folder is treated as empty.
 	for _, entry := range entries {
 		dir := path.Join(parent, entry.Name())
 		if info, err := os.Stat(dir); isStarterFolder(entry.Name()) && err == nil && info.IsDir() {
@@ -42,7 +44,8 @@ func starterFoldersIn(parent string) []string {
 	return dirs
 }
 
-// BesideStarters returns the path of a name in the folder that has the StarterFolders.
+// BesideStarters returns the path that a file of this name has in the parent of the StarterFolders.
+// If there are no such folders, it returns name.
 func BesideStarters(name string) string {
 	if dirs := StarterFolders(); dirs != nil {
 		return path.Join(path.Dir(dirs[0]), name)
@@ -54,9 +57,9 @@ func BesideStarters(name string) string {
 var ErrNoFolder = errors.New("there is no folder starter here. Go to the folder of the handout, " +
 	"or name the folder of your program")
 
-// FindFolder returns named, unless that is "". Then it returns the student's own folder: of the
-// StarterFolders, the one in which the student has written code, and until then the one created last.
-// The error is ErrNoFolder or a *SeveralFolders.
+// FindFolder returns the folder to grade. If named is not "", that is the folder. Otherwise
+// FindFolder picks the one of the StarterFolders in which the student has written code or, if none
+// has code yet, the one that was created last. The error is ErrNoFolder or a *SeveralFolders.
 func FindFolder(named string) (string, error) {
 	if named != "" {
 		return named, nil
@@ -73,7 +76,8 @@ func FindFolder(named string) (string, error) {
 			withCode = append(withCode, dir)
 		}
 
-		// The folder starter is always the oldest, although an update of the handout writes it anew.
+		// The folder named starter always counts as the oldest, even if an update of the handout
+		// has rewritten its files.
 		if path.Base(newest) == starterFolder || createdAt(dir).After(createdAt(newest)) {
 			newest = dir
 		}
@@ -98,8 +102,8 @@ func HasCode(dir string) bool {
 	return !s.IsUntouched()
 }
 
-// createdAt returns when a starter was created, or when its examples were last changed. The time of
-// the folder itself would not do, because tools put their files there.
+// createdAt estimates when a starter folder was created, by the modification time of its
+// ExamplesFile. The folder's own time would not do, because it changes whenever a tool adds a file.
 func createdAt(dir string) time.Time {
 	info, err := os.Stat(path.Join(dir, ExamplesFile))
 	if err != nil {
@@ -121,7 +125,8 @@ func (e *SeveralFolders) Error() string {
 	return "you have written code in " + text.EscapeLine(text.Enumerate(e.Dirs)) + ", but only one folder can count"
 }
 
-// Advice returns lines that tell the student how to go on in each of the folders.
+// Advice returns lines that tell the student, for each folder, how to make it the one that is
+// graded.
 func (e *SeveralFolders) Advice() string {
 	advice := "Choose one. The other code goes to a hidden folder, and you can move it back.\n"
 	for _, dir := range e.Dirs {
@@ -130,9 +135,9 @@ func (e *SeveralFolders) Advice() string {
 	return advice
 }
 
-// HowToChoose returns lines with the shell commands after which no other of the StarterFolders than dir
-// has code, or "" if that is so already. The commands move the code to hidden folders, in which Read
-// looks only if there is no other work.
+// HowToChoose returns a heading and shell commands that leave dir as the only one of the
+// StarterFolders with code, or "" if it already is. The commands move the other code to hidden
+// folders, which Read searches only if it finds no other work.
 func HowToChoose(dir string) string {
 	var commands string
 	for _, other := range StarterFolders() {
@@ -166,9 +171,9 @@ func putAside(dir string) []string {
 		return []string{move(text.ShellPath(dir))}
 	}
 
-	// The folder starter has to stay, because the exercise is in it.
+	// The folder named starter also holds the text of the exercise, so only its code is moved.
 	commands := []string{"mkdir " + text.ShellPath(aside)}
-	entries, _ := os.ReadDir(dir) // HasCode has read it.
+	entries, _ := os.ReadDir(dir) // HasCode has already read this folder.
 	for _, entry := range entries {
 		name, extension := entry.Name(), path.Ext(entry.Name())
 		switch {

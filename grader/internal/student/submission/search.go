@@ -18,7 +18,7 @@ const ZipFile = "submission.zip"
 // starterFolder is where the handout tells students to work.
 const starterFolder = "starter"
 
-// workExtensions are those of files that may hold a student's work.
+// workExtensions are the extensions of files that may hold a student's work.
 var workExtensions = []string{
 	".go", ".py", ".ipynb", ".js", ".mjs", ".ts", ".java", ".kt", ".rs", ".c", ".cpp", ".cs", ".rb",
 }
@@ -26,16 +26,22 @@ var workExtensions = []string{
 const whatToHandIn = "Hand in a folder, zip or tar.gz with Go files of package main, " +
 	"or with main.py, main.js or Main.java"
 
-// search collects what may be the student's program.
+// A search walks an upload, and collects the candidates for the student's program.
 type search struct {
 	*reader
-	programs []*Submission // all different, and none an untouched starter
-	starter  *Submission   // the last untouched starter, so starter-python goes before starter
-	unusable error         // about the first file that may be the work, but is no program
+
+	// programs holds the distinct programs found so far, except for untouched starters.
+	programs []*Submission
+
+	// starter is the last untouched starter found, so starter-python takes precedence over starter.
+	starter *Submission
+
+	// unusable describes the first file that looks like the student's work but cannot be graded.
+	unusable error
 }
 
-// choose returns the one program in top. An untouched starter counts only if there is no
-// sign of other work, since it would earn 0 points.
+// choose returns the only program in or below top, and an error if there is none or more than one.
+// It chooses an untouched starter, which earns 0 points, only if there is no sign of other work.
 func (r *reader) choose(top *folder) (*Submission, error) {
 	s := search{reader: r}
 	if err := s.visit(top); err != nil {
@@ -72,9 +78,9 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 
 var goCommand = regexp.MustCompile(`(?m)^[^#\n]*\bgo[ \t]+(-C \S+ )?(run|build)\b`)
 
-// checkRunScript returns an error if the file run compiles Go. In the sandbox that takes
-// longer than an answer may, so a correct program would earn 0 points. The script cannot simply
-// be ignored, since it may choose the files or pass arguments.
+// checkRunScript returns an error if the run script calls "go run" or "go build". In the sandbox,
+// compiling takes longer than the timeout, so a correct program would earn 0 points. The script
+// cannot simply be ignored, since it may choose the files or pass arguments.
 func (s *Submission) checkRunScript() error {
 	script := s.Files[Other.MainFile()]
 	if isBinary(script) || !goCommand.Match(script) {
@@ -143,7 +149,7 @@ func (s *search) visitBelow(f *folder, first *Submission) error {
 	below := search{reader: s.reader}
 	for _, inner := range below.foldersIn(f) {
 		if inner != f.folders[starterFolder] {
-			_ = below.visit(inner) // what cannot be read there must not cost a score
+			_ = below.visit(inner) // An unreadable file there must not keep the first program from being graded.
 		}
 	}
 
@@ -155,8 +161,8 @@ func (s *search) visitBelow(f *folder, first *Submission) error {
 	return nil
 }
 
-// canImport reports whether a program below s can be a part of s. A program in an archive cannot,
-// and neither can a main package of Go.
+// canImport reports whether other, a program found in a folder below s, may simply be a package
+// that s imports. A program in an archive cannot be imported, and neither can a main package of Go.
 func (s *Submission) canImport(other *Submission) bool {
 	isInOther := func(name string) bool { return path.Dir(path.Join(s.Dir, name)) == other.Dir }
 	return s.Language == other.Language && s.Language != Go && slices.ContainsFunc(s.Files.Names(), isInOther)
@@ -194,12 +200,14 @@ func (f *folder) isCourse() bool {
 	return f.folders["grader"] != nil || f.folders["golden"] != nil
 }
 
-// isPythonEnvironment reports whether f has installed packages, and is not also where a student works.
+// isPythonEnvironment reports whether f is a Python virtual environment without the student's own
+// files in it.
 func (f *folder) isPythonEnvironment() bool {
 	return f.hasFile("pyvenv.cfg") && !slices.ContainsFunc([]string{"decode.py", "assign.py"}, f.hasFile)
 }
 
-// languagesIn returns the languages in which f has a program. A run file decides alone.
+// languagesIn returns the languages in which f has a program. If f has a file named run, the only
+// language is Other.
 func (s *search) languagesIn(f *folder) []Language {
 	if f.hasFile(Other.MainFile()) {
 		return []Language{Other}
@@ -248,8 +256,9 @@ func (r *reader) openArchive(f *folder, name string) (*folder, error) {
 	return inner, nil
 }
 
-// noteUnusable sets s.unusable if a file in f seems to be work, but belongs to none of the
-// languages in which f has a program.
+// noteUnusable sets s.unusable if a file in f looks like the student's work but cannot be graded:
+// it is hidden, it is a link, or it is in none of the languages in present, for which f has a
+// program.
 func (s *search) noteUnusable(f *folder, present []Language) {
 	if solution := f.folders["solution"]; solution != nil && f.isCourse() && s.unusable == nil {
 		s.unusable = NoProgramf("%s belongs to the course, and there is no other work. Put your program into %s",

@@ -12,30 +12,31 @@ import (
 	"muster/grader/internal/text"
 )
 
-// starters has a folder for each language with a starter, named in lower case. The files
-// have .txt after their names, so that no tool takes them for the grader's own code. Those
-// for Go are a copy of starter/, which cannot be embedded from here.
+// starters has a folder for each language with a starter, named in lower case. The file names end
+// in .txt, so that no tool takes the files for the grader's own code. The Go files are a copy of
+// starter/, which cannot be embedded from here.
 //
 //go:generate go test -run TestGoStarter -update
 //go:embed starters
 var starters embed.FS
 
-// firstExample is the ExamplesFile of every starter. It is a copy of that in starter/, too.
+// firstExample is the ExamplesFile of every starter. It is a copy of the file in starter/.
 //
 //go:embed starters/examples.feature.txt
 var firstExample []byte
 
-// nodeSettings is the file that tells Node how to read the JavaScript starter. Without it, that would
-// depend on the version of Node, and on the folders above the starter.
+// nodeSettings is the file that tells Node to load the JavaScript starter as CommonJS. Without the
+// file, the module system would depend on the version of Node, and on the folders above the
+// starter.
 const nodeSettings = "package.json"
 
-// isSettings reports whether a file has the settings of a program, and so none of its code.
+// isSettings reports whether a file holds a program's settings, such as go.mod, and not its code.
 func isSettings(name string) bool {
 	return slices.Contains([]string{"go.mod", nodeSettings, "package-lock.json", "jsconfig.json"}, name)
 }
 
-// Starter returns the source files that a student begins with, if the language has any.
-// They are the program, without the examples, the file for replaying a case, and Node's settings.
+// Starter returns the source files that a student begins with, which are none for Other. Unlike
+// NewFolder, it leaves out the ExamplesFile, the ReplayFile and package.json.
 func (l Language) Starter() Files {
 	files := l.NewFolder()
 	delete(files, ExamplesFile)
@@ -47,11 +48,11 @@ func (l Language) Starter() Files {
 // NewFolder returns all files of the starter.
 func (l Language) NewFolder() Files {
 	dir := path.Join("starters", strings.ToLower(l.String()))
-	entries, _ := starters.ReadDir(dir) // none if there is no starter
+	entries, _ := starters.ReadDir(dir) // There are no entries if the language has no starter.
 
 	files := Files{ExamplesFile: normalize(firstExample)}
 	for _, entry := range entries {
-		content, _ := starters.ReadFile(path.Join(dir, entry.Name())) // it was just listed
+		content, _ := starters.ReadFile(path.Join(dir, entry.Name())) // This cannot fail: the file was just listed.
 		files[strings.TrimSuffix(entry.Name(), ".txt")] = normalize(content)
 	}
 	return files
@@ -60,9 +61,9 @@ func (l Language) NewFolder() Files {
 // plumbingMark is in every file of a starter in which the student has nothing to write.
 const plumbingMark = "You do not need to read or change this file."
 
-// IsPlumbing reports whether a file is one of the starter's in which the student has nothing
-// to write, such as main.go. It may be from another version of the starter, but it must not
-// have become the home of the student's functions.
+// IsPlumbing reports whether a file is one of the starter's files that the student need not edit,
+// such as main.go. The file may come from another version of the starter. It no longer counts as
+// plumbing if the student has defined one of the exercise's functions in it.
 func (l Language) IsPlumbing(name string, content []byte) bool {
 	if _, ok := l.NewFolder()[name]; !ok || !bytes.Contains(content, []byte(plumbingMark)) {
 		return false
@@ -118,8 +119,9 @@ func (s *Submission) IsUntouched() bool {
 	return unchanged > 0
 }
 
-// Placeholder returns the line of the starter's error "not written yet" for an op, with the path by
-// which the student knows its file, safe to print. It returns the zero Place if that error is gone.
+// Placeholder returns the place of the starter's "not written yet" error in the function for op.
+// The file is given by the student's path, escaped for display. Placeholder returns the zero Place
+// if the student has removed that error, or did not hand in the file.
 func (s *Submission) Placeholder(op group.Op) text.Place {
 	function, file := s.Language.Function(op)
 	content := s.Files[file]
@@ -131,8 +133,8 @@ func (s *Submission) Placeholder(op group.Op) text.Place {
 	return text.Place{File: s.pathOf(file), Line: 1 + bytes.Count(content[:at], []byte("\n"))}
 }
 
-// PlaceholderLeft is like Placeholder, but also returns the zero Place if the student has not changed
-// the code around that error.
+// PlaceholderLeft is like Placeholder, but finds only an error that the student has left behind in
+// an edited file. It returns the zero Place if the file's code is still the starter's.
 func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	_, file := s.Language.Function(op)
 	if codeChecksum(file, s.Files[file]) == codeChecksum(file, s.Language.Starter()[file]) {
@@ -167,7 +169,8 @@ func (s *Submission) addStarterFiles() {
 		return
 	}
 
-	// An unchanged main.py imports each file, wherever the student has put the functions.
+	// An unchanged main.py or main.js imports every starter file by name, so all of them must
+	// exist, even if the student has defined the functions elsewhere.
 	needsAll := languages[s.Language].loadsByName && (!hasMain || bytes.Equal(main, starter[mainFile]))
 
 	for _, name := range starter.Names() {
@@ -178,9 +181,9 @@ func (s *Submission) addStarterFiles() {
 	}
 }
 
-// checkStubs returns an error if an unfinished file of the starter has taken the place of
-// one that the student did hand in: as a link, or with a name such as assign.go.txt or
-// Assign.js.
+// checkStubs returns an error if an unfinished starter file (a stub) would be graded in place of a
+// file that the student did hand in. That happens if the student's file is a link, or has a wrong
+// name such as assign.go.txt or Assign.js.
 func (s *Submission) checkStubs() error {
 	starter := s.Language.Starter()
 	for _, stub := range starter.Names() {
@@ -197,7 +200,8 @@ func (s *Submission) checkStubs() error {
 			}
 		}
 
-		// Beside a file that was handed in, assign.go~ is only an editor's backup.
+		// If the student handed in assign.go itself, then a name like assign.go~ is only an
+		// editor's backup, and only assign.go.txt counts as misnamed.
 		prefix := strings.ToLower(stub)
 		if !slices.Contains(s.Added, stub) {
 			prefix += ".txt"
@@ -211,8 +215,9 @@ func (s *Submission) checkStubs() error {
 	return nil
 }
 
-// lacks reports whether the starter's main file cannot do without one of its other files.
-// The student may have written that file's functions elsewhere.
+// lacks reports whether a missing starter file has to be added for the starter's main file to work.
+// main is the content of that main file. The file is not needed if the student has defined any of
+// its functions elsewhere.
 func (s *Submission) lacks(file string, main []byte) bool {
 	functions := s.Language.functionsIn(file)
 	isNeeded := functions == nil
@@ -225,7 +230,7 @@ func (s *Submission) lacks(file string, main []byte) bool {
 	return isNeeded
 }
 
-// defines reports whether a file at the top of the program defines a function.
+// defines reports whether a file in the program's top folder defines the named function.
 func (s *Submission) defines(function string) bool {
 	for name, content := range s.Files {
 		if path.Dir(name) == "." && s.Language.defines(name, content, function) {
@@ -239,7 +244,10 @@ func (s *Submission) defines(function string) bool {
 func (l Language) defines(file string, content []byte, function string) bool {
 	const (
 		notInComment = `^[^/#]*`
-		maxLine      = 500 // bytes before the name; matching is slow, and a line can have megabytes
+
+		// Only the first maxLine bytes of a line are searched, because matching is slow and a line
+		// can have megabytes.
+		maxLine = 500
 	)
 
 	if l == Go {

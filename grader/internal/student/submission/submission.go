@@ -1,10 +1,10 @@
 // Package submission finds the program in what a student has handed in.
 //
-// That can be a folder, a zip or a tar.gz, with the program at any depth, also in a further
-// archive. Executable bits, line ends and byte order marks do not matter, and files of the
-// starter are added if they are missing. If there are two programs, none is chosen.
+// The upload can be a folder, a zip or a tar.gz. The program may lie at any depth, even in a nested
+// archive. Executable bits, line ends and byte order marks do not matter, and missing starter files
+// are added. An upload with two different programs is an error.
 //
-// Nothing is written or executed, and no link is followed.
+// The search writes and executes nothing, and follows no symbolic link.
 package submission
 
 import (
@@ -41,34 +41,52 @@ func (f Files) Size() int {
 // Submission is the source of one program.
 type Submission struct {
 	Language Language
-	Files    Files    // text has no byte order mark, and its lines end in \n
-	Folders  []string // only for Other, whose build may need an empty folder
-	Added    []string // the names of the Files that were added from the starter
-	LeftOut  []string // links and special files that are named like files of the program
-	Ignored  []string // other archives that may hold other work, by paths like Dir's
-	Examples []byte   // the content of ExamplesFile; nil if there is none
+
+	// Files holds the program's files. Text files have no byte order mark, and their lines end in
+	// \n.
+	Files Files
+
+	// Folders lists the program's folders. It is set only for Other, whose build script may need an
+	// empty folder.
+	Folders []string
+
+	// Added names the Files that were missing, and were added from the starter.
+	Added []string
+
+	// LeftOut names the links and special files that were not read, although they are named like
+	// files of the program.
+	LeftOut []string
+
+	// Ignored lists the uploaded archives that were not graded but may hold a different program.
+	// Their paths have the same form as Dir.
+	Ignored []string
+
+	// Examples is the content of ExamplesFile, or nil if there is no such file.
+	Examples []byte
 
 	// Dir is the program's folder as the student knows it. It begins with the path that
 	// was given, and leads through an archive if Packed is set: "work.zip/starter".
 	Dir    string
 	Packed bool
 
-	// Source is a sentence on what is graded, or "" if that is simply the folder given.
+	// Source is a sentence that tells the student which program was graded. It is "" if that is
+	// simply the given folder, with nothing added or ignored.
 	Source string
 
-	// MainPackage is the folder within Dir in which the program starts. It is "." unless a
-	// program in Go or Java has packages beside that one.
+	// MainPackage is the folder within Dir that holds the program's entry point. It is "." unless a
+	// Go or Java program is laid out in packages, with the entry point in a subfolder.
 	MainPackage string
 
-	folder *folder  // that Dir names
-	unread []string // the paths of the files in Dir that are not of the language
+	folder *folder  // folder is the folder at Dir.
+	unread []string // unread lists the files in and below Dir that the language does not need.
 }
 
 // NoProgram is the error of a submission that cannot be graded until the student acts: it
 // has no program or several, or cannot be read.
 type NoProgram struct {
-	// Reason says what is wrong and what to do. It is safe to print, and has the form of an error
-	// message. Sentence is the same as a sentence, in which a leading path keeps its case.
+	// Reason says what is wrong and what to do, in the form of a Go error message. Sentence is the
+	// same text with a capital letter and a full stop, except that a leading path keeps its case.
+	// Both are safe to print.
 	Reason, Sentence string
 }
 
@@ -159,7 +177,7 @@ func (s *Submission) RefuseScripts() error {
 		path.Join(s.Dir, Other.MainFile()))
 }
 
-// describe returns the Source of a submission that was found in or below top.
+// describe returns the sentence for s.Source. top is the root folder of the upload.
 func (s *Submission) describe(top *folder) string {
 	if s.Dir == top.path && !s.Packed && s.Added == nil && s.Ignored == nil {
 		return ""

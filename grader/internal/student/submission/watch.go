@@ -24,7 +24,7 @@ type Watcher struct {
 	// Others are further folders to watch, such as those of the course.
 	Others []string
 
-	// Ignored is the path of a file that the caller itself writes, or "".
+	// Ignored is the path of a file whose changes are ignored because the caller writes it, or "".
 	Ignored string
 }
 
@@ -43,8 +43,8 @@ func (w Watcher) Snapshot() string {
 	return snapshot.String()
 }
 
-// Wait returns a new snapshot as soon as it differs from the last one. It returns an error only if
-// ctx ends first.
+// Wait blocks until the snapshot differs from last, and returns the new snapshot. It returns an
+// error only if ctx ends first.
 func (w Watcher) Wait(ctx context.Context, last string) (string, error) {
 	for {
 		select {

@@ -10,7 +10,7 @@ import (
 // WriteZip writes a zip file in which Read finds the same program. It has only what the program
 // needs and the student's examples, and the same files always give the same bytes.
 func WriteZip(w io.Writer, s *Submission) error {
-	const folder = "program/" // so that unpacking it by hand scatters no files
+	const folder = "program/" // With a top folder, unpacking the zip by hand scatters no files.
 
 	files := maps.Clone(s.Files)
 	if s.Examples != nil {
