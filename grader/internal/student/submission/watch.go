@@ -25,6 +25,7 @@ type Watcher struct {
 	Others []string
 
 	// Ignored is the path of a file whose changes are ignored because the caller writes it, or "".
+	// Only its last element is compared.
 	Ignored string
 }
 
