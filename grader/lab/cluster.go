@@ -24,12 +24,12 @@ const (
 	defaultPort  = 9092
 	defaultTopic = "orders"
 
-	// maxPartitions keeps a typing error from filling the memory.
+	// maxPartitions keeps a mistyped --partitions from exhausting the memory.
 	maxPartitions = 1000
 )
 
-// defaultBrokers are those of --kafka: three, so that a majority is left when one dies.
-// An embedded cluster has only the first.
+// defaultBrokers are the addresses of the brokers that --kafka starts. There are three, so that a
+// majority is left when one dies. An embedded cluster uses only the first address.
 var defaultBrokers = []string{"127.0.0.1:9092", "127.0.0.1:9093", "127.0.0.1:9094"}
 
 // clusterCommand runs a cluster and writes records to it, until the command is stopped.
@@ -123,7 +123,8 @@ func (o *clusterCommand) runKafka(ctx context.Context, std cli.Streams) error {
 	return o.serve(ctx, std, c, about...)
 }
 
-// serve creates the topics, says how to go on, and writes records until the context ends.
+// serve creates the topics, prints the paragraphs in about and how to start a member, and produces
+// records until the context ends.
 func (o *clusterCommand) serve(ctx context.Context, std cli.Streams, c *cluster.Cluster, about ...string) error {
 	var topics []group.Topic
 	for _, name := range o.topics {
@@ -145,7 +146,8 @@ func (o *clusterCommand) serve(ctx context.Context, std cli.Streams, c *cluster.
 	fmt.Fprintf(std.Out, "\n  %s\n", std.Invocation.LabCommand("member", "1", o.joinFlags(c)...))
 
 	for wait.For(ctx, o.every) == nil {
-		// While a broker starts or dies, a round of records may be left out.
+		// Retriable errors occur while a broker starts or dies. Losing a round of records then is
+		// acceptable.
 		err := c.Produce(ctx, topics).FirstErr()
 		if err != nil && !kerr.IsRetriable(err) && ctx.Err() == nil {
 			return fmt.Errorf("producing records: %w", err)
@@ -154,7 +156,7 @@ func (o *clusterCommand) serve(ctx context.Context, std cli.Streams, c *cluster.
 	return nil
 }
 
-// joinFlags returns the flags that a member needs for the cluster.
+// joinFlags returns the flags that the command "member" needs to read from this cluster.
 func (o *clusterCommand) joinFlags(c *cluster.Cluster) []string {
 	var flags []string
 	if c.Brokers[0] != defaultBrokers[0] {

@@ -10,19 +10,19 @@ import (
 	"muster/grader/lab/internal/cluster"
 )
 
-// Kafka's defaults, in ms.
+// Kafka's default timeouts, in milliseconds.
 const (
 	defaultNewGroupDelay = 3000
 	defaultHeartbeat     = 3000
 	defaultSession       = 45_000
-	defaultRebalance     = 60_000 // that of franz-go
+	defaultRebalance     = 60_000 // This default is franz-go's.
 )
 
 func milliseconds(ms int32) time.Duration { return time.Duration(ms) * time.Millisecond }
 
 const brokersUsage = "use the cluster of these brokers (host:port, ...), not an embedded one"
 
-// openCluster returns the cluster of the brokers or, if there are none, an embedded one.
+// openCluster connects to the given brokers. If there are none, it starts an embedded cluster.
 func openCluster(ctx context.Context, brokers []string, port int, t cluster.Timeouts) (*cluster.Cluster, error) {
 	if len(brokers) > 0 {
 		return cluster.Connect(ctx, brokers)

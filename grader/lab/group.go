@@ -31,7 +31,8 @@ func (g *groupFlags) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&g.group, "group.id", defaultGroup, "the name of the group")
 }
 
-// changed returns the flags that another command needs for the same group.
+// changed returns the flags that differ from their defaults, so that a suggested command refers to
+// the same group.
 func (g *groupFlags) changed() []string {
 	var flags []string
 	if !slices.Equal(g.brokers, defaultBrokers) {
@@ -116,7 +117,7 @@ func positionRow(g cluster.Group, p cluster.Position) []string {
 		lag = fmt.Sprint(p.End - p.Committed)
 	}
 
-	var owners []string // a wrong leader can name several
+	var owners []string // A buggy leader can assign a partition to several members.
 	for _, m := range g.Members {
 		if m.Assignment.Lookup(p.Topic, p.Partition) {
 			owners = append(owners, m.ClientID)

@@ -21,7 +21,7 @@ import (
 	"muster/grader/lab/internal/timing"
 )
 
-// staticRestartWarning is for a static member of the consumer protocol.
+// staticRestartWarning is printed when a static member uses the consumer protocol (KIP-848).
 const staticRestartWarning = "If you restart this member, the embedded cluster takes it back at once. " +
 	"Kafka refuses it until its session timeout is over, because its client, franz-go, leaves " +
 	"the instance id out of its last heartbeat."
@@ -81,7 +81,8 @@ func (m *memberCommand) checkFlags() error {
 	return nil
 }
 
-// checkCluster returns an error if the member would wait in vain.
+// checkCluster returns an error if a topic of the member does not exist, or if the cluster cannot
+// add a member with this protocol to the group.
 func (m *memberCommand) checkCluster(ctx context.Context, c *cluster.Cluster) error {
 	existing, err := c.Topics(ctx)
 	if err != nil {

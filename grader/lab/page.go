@@ -27,7 +27,9 @@ func (p *pageCommand) addFlags(f *pflag.FlagSet) {
 
 func (p *pageCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	server := page.Server{OpenCluster: p.openCluster, Assignors: slices.Clone(live.Assignors)}
-	if len(p.brokers) == 0 { // other brokers would ignore the session timeout that the page shows
+	// Offer the consumer protocol only on an embedded cluster. In that protocol the broker sets the
+	// session timeout, so other brokers would ignore the one that the page shows.
+	if len(p.brokers) == 0 {
 		server.Assignors = append(server.Assignors, live.Consumer)
 	}
 
@@ -40,7 +42,7 @@ func (p *pageCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 
 		server.Program = program
 		server.GradeCommand = std.Invocation.Command("grade")
-		program.watch(ctx, func() {}) // the page polls the status
+		program.watch(ctx, func() {}) // No callback is needed, since the page polls the status.
 	}
 
 	url, err := server.Listen(ctx, p.port)

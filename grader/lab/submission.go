@@ -20,27 +20,38 @@ import (
 	"muster/grader/lab/internal/live"
 )
 
-// builtSubmission is a submission as a live.StudentLeader. It must be closed.
+// builtSubmission is a student's built program. It implements live.StudentLeader, and must be closed.
 type builtSubmission struct {
-	named   string // named is the folder that the user has named, or "" for the student's own.
-	failure error  // failure says why the machine could not make the first build, such as a missing runtime.
+	// named is the folder that the user has named. If it is "", the student's folder is searched for.
+	named string
 
-	assignors []string // with which it may be asked to lead
-	course    *course.Course
-	limits    student.Limits
-	snapshot  string // snapshot describes the files as they were before the last build.
+	// failure is set if the first build failed through no fault of the student's code, for example
+	// because a runtime is missing.
+	failure error
+
+	// assignors are the assignors with which the program may be asked to lead.
+	assignors []string
+
+	course *course.Course
+	limits student.Limits
+
+	// snapshot describes the files as they were before the last build.
+	snapshot string
 
 	watching     sync.WaitGroup
 	stopWatching context.CancelFunc
 
-	statuses sync.Map // live.Status by assignor
+	statuses sync.Map // statuses maps an assignor's name to its live.Status.
 
-	mu      sync.Mutex       // held while the program runs, so that it is not removed
-	program *student.Program // nil if it cannot be built
+	// mu guards program. It is held while the program runs, so that a rebuild cannot delete it.
+	mu sync.Mutex
+
+	// program is nil if the build has failed.
+	program *student.Program
 }
 
-// buildSubmission builds the program in the folder of std.Invocation. One that cannot lead is no error,
-// because the student can fix it while the lab runs.
+// buildSubmission builds the program in the folder of std.Invocation. A program that cannot lead is
+// not an error, because the student can fix it while the lab runs.
 func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) (*builtSubmission, error) {
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()
@@ -58,7 +69,7 @@ func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) 
 	var err error
 	s.course, err = grading.LoadCourse(sources)
 	if errors.Is(err, course.ErrNotFound) {
-		s.course = &course.Course{} // the lab needs it only to know whether the bonus counts
+		s.course = &course.Course{} // The lab needs the course only to know whether the bonus counts.
 	} else if err != nil {
 		return nil, err
 	}
@@ -74,8 +85,9 @@ func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) 
 	return s, nil
 }
 
-// watch builds the program again whenever it changes. It calls onStatus before and after
-// each build. In between the program does not lead, so that old code is not taken for new.
+// watch rebuilds the program in the background whenever its files change. It calls onStatus before
+// and after each build. During a build the program does not lead, so that the student does not
+// mistake answers of the old code for those of the new code.
 func (s *builtSubmission) watch(ctx context.Context, onStatus func()) {
 	ctx, s.stopWatching = context.WithCancel(ctx)
 	s.watching.Go(func() {
@@ -97,7 +109,8 @@ func (s *builtSubmission) watch(ctx context.Context, onStatus func()) {
 
 func (s *builtSubmission) watcher() submission.Watcher { return submission.Watcher{Named: s.named} }
 
-// read returns the program's source. It finds the folder anew, since the student may have created one.
+// read returns the program's source. It searches for the folder each time, since the student may
+// have created it after the lab started.
 func (s *builtSubmission) read() (*submission.Submission, error) {
 	dir, err := submission.FindFolder(s.named)
 	if err != nil {
@@ -106,8 +119,8 @@ func (s *builtSubmission) read() (*submission.Submission, error) {
 	return submission.Read(dir)
 }
 
-// rebuild builds the program, and sets the status of each assignor. It also returns a failure as an
-// error if that is not the student's fault.
+// rebuild builds the program, and sets the status of each assignor. A failure shows in the status.
+// It is also returned as an error if it is not the student's fault.
 func (s *builtSubmission) rebuild(ctx context.Context) error {
 	var program *student.Program
 	source, err := s.read()
@@ -153,8 +166,9 @@ func (s *builtSubmission) findStatus(ctx context.Context, assignor string) live.
 	return live.Status{Leads: true, Text: "Your program, built at " + built + ", leads with " + assignor + "."}
 }
 
-// neededOps returns what a program must implement to lead with an assignor. For range,
-// group.Lead would not tell: a group without members can be led without a decoder.
+// neededOps returns the ops that a program must implement to lead with an assignor. For range,
+// testing group.Lead would not be enough, since a program without a decoder can still answer it for
+// a group without members.
 func neededOps(assignor string) []group.Op {
 	if assignor == live.Range {
 		return []group.Op{group.Decode, group.Assign}
@@ -199,7 +213,7 @@ func (s *builtSubmission) Send(ctx context.Context, req group.Request) (group.An
 
 func (s *builtSubmission) Demands(req group.Request) bool { return s.course.Demands(req) }
 
-// writeStatus writes a status, and below it the compiler's lines as they are.
+// writeStatus writes the text of a status, and below it the compiler's output without rewrapping.
 func writeStatus(out io.Writer, status live.Status) error {
 	screen := text.NewScreen(cli.StyleFor(out))
 	screen.Wrap("", status.Text)
@@ -207,7 +221,7 @@ func writeStatus(out io.Writer, status live.Status) error {
 	return screen.Print(out)
 }
 
-// suggestGrading sends the author of a program that is not correct to the grader.
+// suggestGrading prints the grade command, which tells the student what to fix next.
 func suggestGrading(std cli.Streams) error {
 	_, err := fmt.Fprintf(std.Out, "\nTo see what to do next, run:\n  %s\n", std.Invocation.Command("grade"))
 	return err

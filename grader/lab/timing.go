@@ -15,7 +15,7 @@ import (
 	"muster/grader/lab/internal/timing"
 )
 
-// timingFlags are the settings that are flags, by Kafka's names.
+// timingFlags are the Kafka settings that can be given as flags. Each flag has the setting's name.
 var timingFlags = []struct{ name, about string }{
 	{name: timing.Heartbeat, about: "time between two heartbeats, in `ms`"},
 	{name: timing.Session, about: "time without a heartbeat after which a member is removed, in `ms`"},
@@ -26,7 +26,7 @@ var timingFlags = []struct{ name, about string }{
 	{name: timing.MaxSession, about: "the longest session timeout that the broker allows, in `ms`"},
 }
 
-// timingCommand says what goes wrong with the timeouts of a consumer.
+// timingCommand reports the problems that a consumer's timeout settings would cause.
 type timingCommand struct {
 	flags            *pflag.FlagSet
 	client, instance string

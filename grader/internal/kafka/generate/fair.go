@@ -8,8 +8,8 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// Fair reports whether the exercise may ask a request: its text says what is correct, and
-// Kafka's own classes agree. These requests are not fair:
+// Fair reports whether a request may be used for grading: the text of the exercise must define the
+// correct answer, and Kafka's own classes must agree with it. These requests are not fair:
 //
 //   - bytes that are not Specified;
 //   - a group without members for any strategy but range, since Kafka throws an exception;
@@ -39,19 +39,20 @@ func topicSet(m group.Member) []string {
 	return slices.Compact(slices.Sorted(slices.Values(m.Topics)))
 }
 
-// hasFairClaims reports whether it is clear who had each partition, also to Kafka.
+// hasFairClaims reports whether the partitions that the members claim to have owned are possible
+// and unambiguous, and whether Kafka handles these claims correctly.
 func hasFairClaims(req group.Request) bool {
 	counts := map[string]int32{}
 	for _, t := range req.Topics {
 		counts[t.Name] = t.Partitions
 	}
 
-	held := map[string]int{} // by member id
+	held := map[string]int{} // held counts the partitions that each member may keep, by member id.
 	generations := map[int32]bool{}
 	contested := false
 	for p, claimants := range req.Claims() {
 		count, exists := counts[p.Topic]
-		if exists && p.Number >= count { // a topic never shrinks
+		if exists && p.Number >= count { // This claim is impossible, since a topic never shrinks.
 			return false
 		}
 		for i, m := range claimants {
@@ -69,14 +70,17 @@ func hasFairClaims(req group.Request) bool {
 
 	switch {
 	case len(generations) > 1 && !req.SubscribeAlike():
-		return false // Kafka may give a partition back to a member that has left its topic
+		// Here Kafka may give a partition back to a member that has unsubscribed from its topic.
+		return false
 	case contested && req.Op == group.Cooperative:
-		return canAllStay(req, held) // Kafka moves a partition to an outdated claimant at once
+		// If a contested partition has to move, Kafka gives it to the outdated claimant at once.
+		return canAllStay(req, held)
 	}
 	return true
 }
 
-// canAllStay reports whether members that subscribe alike can keep all that they hold.
+// canAllStay reports whether a balanced assignment lets every member keep all partitions that held
+// counts for it. All members must subscribe to the same topics.
 func canAllStay(req group.Request, held map[string]int) bool {
 	total := 0
 	for _, t := range req.Topics {
@@ -98,12 +102,11 @@ func canAllStay(req group.Request, held map[string]int) bool {
 	return largerShares >= 0
 }
 
-// Specified reports whether the exercise specifies the answer to a
-// subscription. It does not if a topic name is not UTF-8, or if the length of
-// user data is below -1, even if there is an error before: a program may look
-// at these fields first.
+// Specified reports whether the exercise defines the answer to the encoded subscription b. The
+// answer is undefined if a topic name is not UTF-8, or if the length of the user data is below -1.
+// That holds even if an earlier field is invalid, since a program may look at these fields first.
 func Specified(b []byte) bool {
-	const namesOffset = 6 // after the version and the count
+	const namesOffset = 6 // The names begin after the version and the topic count.
 	if len(b) < namesOffset {
 		return true
 	}

@@ -1,8 +1,8 @@
-// Package generate generates the requests beyond the feature files.
+// Package generate generates test requests, in addition to those written in the feature files.
 //
-// Every program is asked the [Sample], and what [Draw] returns for the seed of its class.
-// [Small] has many more, for tests that need all small cases. All of them are [Fair].
-// [Rename] gives a request other names, so that a remembered answer is of no use.
+// Every program gets the requests of [Sample], and those that [Draw] returns for the seed of its
+// class. [Small] returns many more, for tests that need all small cases. All of these requests are
+// [Fair]. [Rename] gives a request other names, so that a hard-coded answer is of no use.
 package generate
 
 import (
@@ -11,12 +11,12 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// fixedSeed is for the random choices that are the same in every grading.
+// fixedSeed seeds the random choices that must be the same in every grading.
 const fixedSeed = 1
 
-// Small returns all small requests of an op, in order of size: tens of thousands, built
-// anew by each call. group.Lead has none, since it only joins two other ops. The tests of
-// the reference use them.
+// Small returns all small requests of an op, in order of size. There are tens of thousands, and
+// each call builds them anew. It returns nil for group.Lead, which only combines Decode and Assign.
+// The tests of the reference use these requests.
 func Small(op group.Op) []group.Request {
 	switch op {
 	case group.Decode:
@@ -27,9 +27,9 @@ func Small(op group.Op) []group.Request {
 	return newRandom(fixedSeed).requests(op, smallGroups())
 }
 
-// Sample returns the 500 to 1,000 requests of an op that every program is asked, whatever
-// the seed. They begin with the smallest. Most are a selection of those of Small; the
-// others take one size at a time through its middle values.
+// Sample returns the 500 to 1,000 requests of an op that every program gets, whatever the seed. The
+// smallest come first. Most are selected from Small. The others vary one size at a time, such as
+// the number of members, through medium values.
 //
 // Requests share their slices, so callers must copy what they change.
 func Sample(op group.Op) []group.Request {
@@ -48,8 +48,9 @@ func Sample(op group.Op) []group.Request {
 	return append(inOrderOfSize(small), inOrderOfSize(r.requests(op, r.middleGroups()))...)
 }
 
-// Draw returns n random requests of an op, the same for the same seed. They look like those
-// of the feature files, but with names and numbers that a program cannot know beforehand.
+// Draw returns n random requests of an op. The same seed gives the same requests. They look like
+// the requests in the feature files, but have names and numbers that a program cannot know
+// beforehand.
 func Draw(op group.Op, seed uint64, n int) []group.Request {
 	r := newRandom(seed)
 	drawn := make([]group.Request, 0, n)

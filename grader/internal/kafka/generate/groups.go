@@ -11,12 +11,12 @@ import (
 const (
 	maxMembers    = 3
 	maxTopics     = 2
-	maxPartitions = 5 // of each topic
+	maxPartitions = 5 // This limit applies to each topic.
 )
 
-// memberIDs has, for each number of members, the ids that they get, in order of
-// arrival. Most lists are traps: the order of arrival is not the order of the
-// ids, or numbers or capital letters sort in an unexpected way.
+// memberIDs[n] holds the lists of ids that a group of n members can have, each in order of arrival.
+// Most lists expose sorting mistakes: the order of arrival is not the sorted order, or numbers or
+// capital letters sort in an unexpected way.
 var memberIDs = [][][]string{
 	{{}},
 	{{"c1"}},
@@ -27,21 +27,21 @@ var memberIDs = [][][]string{
 	},
 }
 
-// withoutMetadata is the name of a topic that is in no group.
+// withoutMetadata is the name of a topic that members may subscribe to, but that does not exist.
 const withoutMetadata = "x"
 
-// subscriptions has, for each number of topics, what a member may subscribe to: any set
-// of the topics and of one without metadata, or the same topic twice.
+// subscriptions[n] lists what a member may subscribe to in a group with n topics: any subset of
+// those topics and "x" (withoutMetadata), or the same topic twice.
 var subscriptions = [][][]string{
 	{{}, {"x"}},
 	{{}, {"a"}, {"x"}, {"a", "x"}, {"a", "a"}},
 	{{}, {"a"}, {"b"}, {"a", "b"}, {"x"}, {"a", "x"}, {"b", "x"}, {"a", "b", "x"}, {"a", "a"}},
 }
 
-// alikeGroup returns a group in which all members subscribe to all topics. These are called
-// a, b, c and so on, and have the given numbers of partitions.
+// alikeGroup returns a group in which all members subscribe to all topics. The topics are called a,
+// b, c and so on, and have the given numbers of partitions.
 func alikeGroup(ids []string, partitions ...int) group.Request {
-	const letters = "abcdefghijklmnopqrstuvw" // up to withoutMetadata
+	const letters = "abcdefghijklmnopqrstuvw" // The list stops before "x", which is withoutMetadata.
 
 	names := make([]string, len(partitions))
 	topics := make([]group.Topic, len(partitions))
@@ -57,10 +57,14 @@ func alikeGroup(ids []string, partitions ...int) group.Request {
 	return group.Request{Topics: topics, Members: members}
 }
 
-// family is all small groups with the same numbers of members and topics, apart from ids.
+// family describes all small groups with a given number of members and of topics. It leaves the
+// member ids open.
 type family struct {
-	partitions [][]int // how many each topic can have, in order of their sum
-	choices    [][]int // what the members can subscribe to, as indexes into subscriptions
+	// partitions lists every combination of partition counts for the topics, by ascending sum.
+	partitions [][]int
+
+	// choices lists every combination of subscriptions for the members, as indexes into subscriptions.
+	choices [][]int
 }
 
 func newFamily(members, topics int) family {
@@ -71,20 +75,21 @@ func newFamily(members, topics int) family {
 
 func (f family) size() int { return len(f.partitions) * len(f.choices) }
 
-// group returns the group with an index below f.size.
+// group returns the family's group number index, with the given member ids. index must be less than
+// f.size().
 func (f family) group(index int, ids []string) group.Request {
 	req := alikeGroup(ids, f.partitions[index/len(f.choices)]...)
 	for i, choice := range f.choices[index%len(f.choices)] {
 		req.Members[i].Topics = subscriptions[len(req.Topics)][choice]
 	}
-	if index%5 >= 3 { // the metadata is in any order
+	if index%5 >= 3 { // Vary the order of the topics, since a request may list them in any order.
 		slices.Reverse(req.Topics)
 	}
 	return req
 }
 
-// smallGroups returns all groups of Small, in order of size. A group of up to two
-// members is there once for each list of memberIDs, a larger one with one of the lists.
+// smallGroups returns all groups of Small, in order of size. A group of up to two members appears
+// once for each list of ids in memberIDs. A larger group appears with only one of the lists.
 func smallGroups() []group.Request {
 	var all []group.Request
 	for members, idLists := range memberIDs {
@@ -102,7 +107,7 @@ func smallGroups() []group.Request {
 	return all
 }
 
-// sampleSizes says how many groups of each family are in the sample, by members and topics.
+// sampleSizes[m][t] says how many groups with m members and t topics are in the sample.
 var sampleSizes = [maxMembers + 1][maxTopics + 1]int{
 	{1, 3, 3},
 	{2, 20, 25},
@@ -110,10 +115,11 @@ var sampleSizes = [maxMembers + 1][maxTopics + 1]int{
 	{2, 30, 55},
 }
 
-// sampleGroups returns a selection of the small groups. Only those in which all members
-// share one topic come with every list of ids, because there the ids decide everything.
+// sampleGroups returns a selection of the small groups. Only the groups in which all members share
+// a single topic appear with every list of ids, because there the order of the ids decides the
+// whole answer.
 func sampleGroups() []group.Request {
-	const stride = 7919 // a prime, so its multiples spread over a family without repeats
+	const stride = 7919 // The stride is prime, so its multiples spread over a family without repeats.
 
 	var all []group.Request
 	for members, idLists := range memberIDs {
@@ -142,8 +148,8 @@ func sampleGroups() []group.Request {
 	return all
 }
 
-// inOrderOfSize returns groups by their number of members, then of topics, then of
-// partitions. It leaves out repeats.
+// inOrderOfSize returns the groups sorted by their number of members, then of topics, then of
+// partitions. It leaves out duplicates.
 func inOrderOfSize(groups []group.Request) []group.Request {
 	bySize := map[[3]int][]*group.Request{}
 	for i, req := range groups {

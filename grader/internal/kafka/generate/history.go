@@ -6,25 +6,26 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// addHistory says what the members of a group had before, for the sticky strategies.
+// addHistory fills in, at random, the partitions that the members owned before the rebalance. The
+// sticky strategies need this history. It changes the members in place.
 func (r random) addHistory(req group.Request) {
 	switch r.IntN(8) {
-	case 0: // the group is new
+	case 0: // The group is new, so nobody owned anything.
 		return
-	case 1, 2: // nothing has changed
+	case 1, 2: // Nothing has changed since the last rebalance.
 		r.settle(req.Topics, req.Members)
-	case 3: // the first member is new
+	case 3: // The first member has just joined.
 		r.settle(req.Topics, req.Members[1:])
 	default:
 		r.scatter(req)
 	}
 
 	if first := &req.Members[0]; slices.Contains(first.Topics, withoutMetadata) {
-		claim(first, withoutMetadata, 0) // this topic is gone
+		claim(first, withoutMetadata, 0) // The member claims a partition of a deleted topic.
 	}
 }
 
-// claim adds a partition to what a member had, unless it is there.
+// claim adds a partition to m.Owned, unless it is already there.
 func claim(m *group.Member, topic string, partition int32) {
 	if m.Owned == nil {
 		m.Owned = map[string][]int32{}
@@ -34,8 +35,9 @@ func claim(m *group.Member, topic string, partition int32) {
 	}
 }
 
-// settle gives each partition to a subscriber with the fewest. The balance is often the best
-// there is, but the owners are not those that a program would choose.
+// settle simulates an earlier rebalance: it lets each partition be claimed by a subscriber with the
+// fewest partitions so far. The balance is often optimal, but the owners are random, so they differ
+// from those that a program would choose.
 func (r random) settle(topics []group.Topic, members []group.Member) {
 	load := make([]int, len(members))
 	for _, t := range topics {
@@ -57,8 +59,8 @@ func (r random) settle(topics []group.Topic, members []group.Member) {
 	}
 }
 
-// scatter gives most partitions to any member. In some groups, a member has left the topic
-// of a partition since.
+// scatter lets random members claim most of the partitions, without regard to balance. In some
+// groups, a member may claim partitions of a topic to which it no longer subscribes.
 func (r random) scatter(req group.Request) {
 	mayHaveLeft := r.oneIn(2)
 	for _, t := range req.Topics {
@@ -71,8 +73,8 @@ func (r random) scatter(req group.Request) {
 	}
 }
 
-// outdate lets one member miss a rebalance. It has an older generation, and claims some
-// partitions that others have got since.
+// outdate simulates a member that has missed a rebalance. That member has an older generation, and
+// claims some partitions that other members may have received since.
 func (r random) outdate(req group.Request) {
 	current := int32(r.between(2, 12))
 	for i := range req.Members {
@@ -90,8 +92,9 @@ func (r random) outdate(req group.Request) {
 	}
 }
 
-// allShares returns groups with one topic, of which two or three members had every number
-// of partitions below maxPartitions. Some have one more partition, which nobody had.
+// allShares returns groups with one topic and two or three members. There is a group for every
+// combination of how many partitions each member owned, from 0 to maxPartitions-1. Some groups have
+// one more partition, which nobody owned.
 func (r random) allShares(op group.Op) []group.Request {
 	var all []group.Request
 	for _, shares := range slices.Concat(tuples(2, maxPartitions), tuples(3, maxPartitions)) {

@@ -10,10 +10,10 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// A fixed array, a bit set or a narrow integer goes wrong at one size, which no small
-// request has. So every size up to these is asked.
+// A fixed array, a bit set or a narrow integer fails at a particular size, which no small request
+// reaches. The sample therefore includes every size up to these limits, called the middle sizes.
 const (
-	middleLength  = 70 // partitions of a topic, and bytes of a name or of user data
+	middleLength  = 70 // This limits the partitions of a topic, and the bytes of a name or of user data.
 	middleMembers = 40
 	middleTopics  = 20
 )
@@ -28,7 +28,8 @@ func middleLengths() []int {
 	return append(lengths, 99, 100, 101, 127, 128, 129, 200, 255, 256, 257, 300)
 }
 
-// numbered returns n names such as c01, c02. They sort alike as text and as numbers.
+// numbered returns n names such as c01, c02. Leading zeros make them sort in the same order as text
+// and as numbers.
 func numbered(prefix string, n int) []string {
 	width := len(strconv.Itoa(n))
 	names := make([]string, n)
@@ -39,8 +40,8 @@ func numbered(prefix string, n int) []string {
 	return names
 }
 
-// middleGroups returns groups with every middle number of partitions, members and topics,
-// and some with long names.
+// middleGroups returns groups for every medium number of partitions, members and topics (up to
+// middleLength, middleMembers and middleTopics), and some groups with long names.
 func (r random) middleGroups() []group.Request {
 	var all []group.Request
 	for _, n := range middleLengths()[maxPartitions:] {
@@ -50,7 +51,7 @@ func (r random) middleGroups() []group.Request {
 	for n := maxMembers + 1; n <= middleMembers; n++ {
 		ids := numbered("c", n)
 		if n%2 == 0 {
-			ids = r.names(n) // sorting many ids can go wrong where sorting few does not
+			ids = r.names(n) // A sort can work for a few ids and still fail for many.
 		}
 		all = append(all, alikeGroup(ids, r.between(n, 2*n)))
 	}
@@ -75,8 +76,8 @@ func (r random) middleGroups() []group.Request {
 	return all
 }
 
-// middleSubscriptions returns subscriptions with every middle length of a name and of user
-// data, and every middle number of topics and version.
+// middleSubscriptions returns subscriptions with a topic name, and with user data, of each length
+// in middleLengths. Others have medium values as their number of topics or their version.
 func middleSubscriptions() [][]byte {
 	var all [][]byte
 	add := func(s group.Subscription) { all = append(all, wire.AppendHead(nil, s)) }
@@ -92,8 +93,8 @@ func middleSubscriptions() [][]byte {
 	return all
 }
 
-// leadsOfAllLengths returns group.Lead requests with every middle length of a name and of
-// user data.
+// leadsOfAllLengths returns a group.Lead request for each length in middleLengths. Its topic name
+// and its user data have that length.
 func (r random) leadsOfAllLengths() []group.Request {
 	var all []group.Request
 	for _, n := range middleLengths() {

@@ -6,7 +6,7 @@ import "encoding/binary"
 // for little-endian.
 type format [numberKinds]int
 
-// The indexes of a format.
+// These constants index a format.
 const (
 	versionWidth = iota
 	countWidth
@@ -17,12 +17,13 @@ const (
 
 var kafkaFormat = format{2, 4, 2, 4}
 
-// misreadSubscriptions returns subscriptions in the formats that wrong decoders expect. Most
-// are invalid in Kafka's format. A program that finds the topics in one of them shows which
-// format it reads; its error for a valid subscription would not.
+// misreadSubscriptions returns subscriptions encoded in the formats that wrong decoders expect.
+// Most are invalid in Kafka's format. If a program decodes one of them successfully, that reveals
+// which format it expects. Its error for a valid subscription would not reveal that.
 func misreadSubscriptions() [][]byte {
 	var formats []format
-	for littleEndian := 1; littleEndian < 1<<numberKinds; littleEndian++ { // a set of the numbers
+	// Each bit of littleEndian selects one of the numbers.
+	for littleEndian := 1; littleEndian < 1<<numberKinds; littleEndian++ {
 		f := kafkaFormat
 		for i := range f {
 			if littleEndian&(1<<i) != 0 {
@@ -32,7 +33,7 @@ func misreadSubscriptions() [][]byte {
 		formats = append(formats, f)
 	}
 
-	formats = append(formats, format{0, 4, 2, 4}) // no version
+	formats = append(formats, format{0, 4, 2, 4}) // This format has no version field.
 	for _, n := range []int{1, 2, 4} {
 		formats = append(formats, format{n, 4, 2, 4}, format{2, n, 2, 4}, format{2, 4, n, 4}, format{2, 4, 2, n},
 			format{2, 4, 4, n}, format{2, 2, 2, n}, format{2, 2, n, 4})
@@ -60,8 +61,8 @@ func (f format) write(version int, topics []string, userData []byte) []byte {
 	return append(appendNumber(b, f[userDataLengthWidth], len(userData)), userData...)
 }
 
-// appendNumber appends the last bytes of a number: as many as width says, in
-// little-endian order if it is negative.
+// appendNumber appends n as an integer of width bytes, in big-endian order. A negative width means
+// -width bytes in little-endian order.
 func appendNumber(b []byte, width, n int) []byte {
 	if width < 0 {
 		return append(b, binary.LittleEndian.AppendUint32(nil, uint32(n))[:-width]...)

@@ -7,27 +7,28 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// unusualNames are sets of names that a program with a mistake about the rule takes for the same,
-// or treats specially. No set needs Kafka's own order, which is a bonus.
+// unusualNames are sets of names that a buggy program confuses with each other, or treats
+// specially. No set depends on the finer points of Kafka's member order, which are a bonus.
 //
-// A name is here only if the ordinary way of writing each language handles it. So there is no
-// "constructor", which every JavaScript object has, no "10", which such an object sorts as a number,
-// no emoji, which Java's readUTF refuses, and no "t:1", which breaks a key like topic + ":" + p.
+// A name is included only if idiomatic code in every language handles it. That excludes
+// "constructor", which every JavaScript object has as a property; "10", which such an object sorts
+// as a number; emoji, which Java's readUTF rejects; and "t:1", which breaks a key like topic + ":"
+// + p.
 var unusualNames = [][]string{
-	// Nearly equal.
+	// These names are nearly equal.
 	{"orders", "Orders", "ORDERS", "order"},
 	{"pay.eu", "pay_eu", "pay-eu", "payeu"},
 	{"logs", "logs-eu", "app-logs", "og", "logs.", ".logs"},
 	{"a", " a", "a "},
-	{"ab", "ba", "Aa", "BB"}, // with the same sum of bytes, or the same hashCode in Java
+	{"ab", "ba", "Aa", "BB"}, // These pairs have the same sum of bytes, or the same hashCode in Java.
 	{"\u00e9", "e\u0301", "e", "f", "\u00c9", "\u00df", "ss", "\u65e5\u672c"},
-	{"i", "I", "\u0131", "\u0130", "k", "\u212a"}, // equal in some upper or lower case
+	{"i", "I", "\u0131", "\u0130", "k", "\u212a"}, // Some of these become equal when their case is converted.
 
-	// Equal once they are joined with a partition or with each other.
+	// These names collide when they are concatenated with a partition number or with each other.
 	{"t", "t1", "t-1", "t_1", "t-0"},
 	{"a", "aa", "a-a", "a.a", "a_a"},
 
-	// Taken for a pattern, or for a topic of Kafka's own.
+	// These names can be mistaken for a regular expression, or for an internal topic of Kafka.
 	{"a.c", "abc", "a..", "..."},
 	{"__consumer_offsets", "_schemas", "a"},
 }
@@ -51,11 +52,13 @@ func WithUnusualNames(op group.Op) []group.Request {
 	return r.edgeRequests(op, groups)
 }
 
-// groupsCalled returns three groups. In the first, each member has a topic of its own, and one more
-// member wants the first two. In the second, every other topic has no metadata. In the third, all
-// share all topics, so that their order matters.
+// groupsCalled returns three groups with the given member ids and topic names. In the first, each
+// member has a topic of its own, and one more member subscribes to the first two topics. In the
+// second, every other topic has no metadata. In the third, all members subscribe to all topics, so
+// that the order of the members matters.
 func (r random) groupsCalled(ids, names []string) []group.Request {
-	const twoDigits = 12 // partitions, so that "t" and 11 can be mistaken for "t1" and 1
+	// With 12 partitions, partition 11 of "t" can be mistaken for partition 1 of "t1".
+	const twoDigits = 12
 
 	var apart, halfKnown, shared group.Request
 	for i, name := range names {

@@ -24,7 +24,7 @@ func (r random) between(low, high int) int { return low + r.IntN(high-low+1) }
 
 func (r random) choose(options ...string) string { return options[r.IntN(len(options))] }
 
-// letters returns n small letters.
+// letters returns n random lower-case letters.
 func (r random) letters(n int) string {
 	b := make([]byte, n)
 	for i := range b {
@@ -86,7 +86,7 @@ func (r random) group(op group.Op) group.Request {
 		if !op.HasManyAnswers() {
 			wanted = r.repeatOne(wanted)
 		} else if len(wanted) == 0 {
-			continue // it would not be Fair
+			continue // A sticky request with a member that subscribes to nothing is not Fair.
 		}
 		req.Members = append(req.Members, group.Member{ID: id, Topics: wanted})
 	}
@@ -101,7 +101,9 @@ func (r random) repeatOne(topics []string) []string {
 	return topics
 }
 
-// disturb sometimes lets a member send any bytes, or miss a rebalance.
+// disturb occasionally adds an irregularity to req, in place. For group.Lead, one member gets a
+// random subscription, which may be invalid. For the sticky strategies, one member misses a
+// rebalance.
 func (r random) disturb(req group.Request) {
 	switch {
 	case len(req.Members) == 0:
@@ -112,7 +114,7 @@ func (r random) disturb(req group.Request) {
 	}
 }
 
-// subset returns some topics, or all of them, shuffled.
+// subset returns a random subset of the topics, shuffled. If all is true, it includes every topic.
 func (r random) subset(topics []string, all bool) []string {
 	subset := []string{}
 	for _, topic := range topics {
@@ -124,10 +126,10 @@ func (r random) subset(topics []string, all bool) []string {
 	return subset
 }
 
-// validSubscription returns the bytes of a subscription to the topics. One in
-// four stops after user data, as some real clients do.
+// validSubscription returns an encoded subscription to the topics. One in four of these
+// subscriptions ends after the user data, as those of some real clients do.
 func (r random) validSubscription(topics []string) []byte {
-	versions := []int16{0, 0, 1, 1, 2, 3, 4, 7} // the last two do not exist yet
+	versions := []int16{0, 0, 1, 1, 2, 3, 4, 7} // Versions 4 and 7 do not exist in Kafka yet.
 	s := group.Subscription{Version: versions[r.IntN(len(versions))], Topics: topics}
 	switch r.IntN(3) {
 	case 0:
@@ -149,31 +151,31 @@ func (r random) validSubscription(topics []string) []byte {
 		b = append(b, owned...)
 	}
 	if s.Version >= 2 {
-		b = append(b, 0xff, 0xff, 0xff, 0xff) // generation -1
+		b = append(b, 0xff, 0xff, 0xff, 0xff) // The generation is -1.
 	}
 	if s.Version >= 3 {
-		b = append(b, 0xff, 0xff) // no rack
+		b = append(b, 0xff, 0xff) // The rack is null.
 	}
 	return b
 }
 
-// ownedPartitions returns the bytes of that field: one partition of the first topic, if any.
+// ownedPartitions returns the encoded field ownedPartitions of a subscription. It lists one
+// partition of the first topic, or nothing if there are no topics.
 func (r random) ownedPartitions(topics []string) []byte {
 	if len(topics) == 0 {
 		return binary.BigEndian.AppendUint32(nil, 0)
 	}
 
-	b := binary.BigEndian.AppendUint32(nil, 1) // one topic
+	b := binary.BigEndian.AppendUint32(nil, 1) // The number of topics is 1.
 	b = binary.BigEndian.AppendUint16(b, uint16(len(topics[0])))
 	b = append(b, topics[0]...)
-	b = binary.BigEndian.AppendUint32(b, 1) // one partition
+	b = binary.BigEndian.AppendUint32(b, 1) // The number of partitions is 1.
 	return binary.BigEndian.AppendUint32(b, uint32(r.IntN(9)))
 }
 
-// subscription returns the bytes of a subscription. About one in three is
-// invalid.
+// subscription returns a random encoded subscription. About one in three is invalid.
 func (r random) subscription() []byte {
-	const tries = 20 // few damaged copies are not Specified
+	const tries = 20 // This is plenty, since most damaged copies are Specified.
 
 	valid := r.validSubscription(r.repeatOne(r.names(r.IntN(5))))
 	for range tries {

@@ -9,15 +9,16 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// Rename returns the same request under other names, and a function that turns an answer
-// to it back to the original names. A name that the renamed copy does not have comes back as one
-// that no request has, so the remembered answer to the original is wrong.
+// Rename returns a copy of req with other names for its members and topics, and a function that
+// translates an answer to the copy back to the original names. If the answer has a name that is not
+// in the copy, the function marks that name as unknown. A hard-coded answer to the original request
+// is therefore wrong.
 //
-// All names get the same prefix, and their letters are replaced by others in the same order.
-// Digits, case and all other characters stay. So ids sort as before, also for a program that
-// sorts them by number or by length. Empty names stay empty.
+// All names get the same prefix, and their letters are replaced by others in the same alphabetical
+// order. Digits, case and all other characters are unchanged. So ids sort as before, even for a
+// program that sorts them by number or by length. Empty names stay empty.
 //
-// Invalid bytes stay invalid for the same reason. Valid bytes without a name do not change.
+// Invalid bytes stay invalid, and keep the same defect. Valid bytes without a name do not change.
 func Rename(req group.Request, seed uint64) (group.Request, func(group.Answer) group.Answer) {
 	r := newRandom(seed)
 	names := namesOf(req)
@@ -58,14 +59,15 @@ func namesOf(req group.Request) []string {
 	return names
 }
 
-// lengthLimits are the lengths beyond which a name is another case: its length needs another
-// bit or byte, or Kafka does not allow it for a topic.
+// lengthLimits are the name lengths that renaming must not cross, since a longer name would test
+// something else: its length needs another bit or byte, or exceeds Kafka's limit of 249 for a
+// topic.
 var lengthLimits = []int{math.MaxInt8, 249, math.MaxUint8, math.MaxInt16}
 
-// prefixFor returns a prefix such as "qxbe-", or "" if that would take a name over a limit.
-// The dash keeps an id that is a number apart from the letters.
+// prefixFor returns a random prefix such as "qxbe-", or "" if the prefix would push a name over one
+// of the lengthLimits. The dash separates the letters from an id that is a number.
 func (r random) prefixFor(names []string) string {
-	const letters = 4 // too many prefixes for a table of answers
+	const letters = 4 // Four letters give too many prefixes for a table of hard-coded answers.
 
 	prefix := r.letters(letters) + "-"
 	for _, name := range names {
@@ -80,10 +82,11 @@ func (r random) prefixFor(names []string) string {
 
 const alphabetSize = 26
 
-// alphabet says by how many places each letter from a to z is moved.
+// alphabet is a substitution of letters. It says by how many places each letter from a to z is shifted.
 type alphabet [alphabetSize]int
 
-// letterIndex returns the place of a small or capital ASCII letter in the alphabet.
+// letterIndex returns the position of an ASCII letter of either case in the alphabet, from 0. It
+// returns false if c is not a letter.
 func letterIndex(c byte) (int, bool) {
 	if 'A' <= c && c <= 'Z' {
 		return int(c - 'A'), true
@@ -91,8 +94,8 @@ func letterIndex(c byte) (int, bool) {
 	return int(c - 'a'), 'a' <= c && c <= 'z'
 }
 
-// alphabetFor returns an alphabet that keeps the order of the letters in some names, and
-// changes at least one of them if that is possible.
+// alphabetFor returns a random substitution that preserves the alphabetical order of the letters
+// used in names. It changes at least one of those letters, if that is possible.
 func (r random) alphabetFor(names []string) alphabet {
 	var used []int
 	for _, name := range names {
@@ -126,15 +129,16 @@ func (a *alphabet) translate(name string) string {
 	return string(b)
 }
 
-// varyInvalid changes the version of invalid bytes in place, but not its sign.
+// varyInvalid changes the version field of an invalid subscription in place, so that a copy without
+// names still differs from its original. The version keeps its sign. Valid bytes are left alone.
 func (r random) varyInvalid(b []byte) {
 	if _, err := wire.ReadHead(b); err != nil && len(b) > 0 {
 		b[min(1, len(b)-1)] ^= byte(r.between(1, math.MaxInt8))
 	}
 }
 
-// renaming returns the new name of a member, an instance or a topic. Its methods return
-// renamed copies, in which nil stays nil.
+// renaming is a function that maps a member id, an instance id or a topic name to its new name. Its
+// methods return renamed copies, in which nil stays nil.
 type renaming func(name string) string
 
 func (rename renaming) request(req group.Request) group.Request {
@@ -168,8 +172,8 @@ func (rename renaming) member(m group.Member) group.Member {
 	return m
 }
 
-// metadata renames the topics before the first invalid field. The bytes from there on stay
-// as they are, and so does what is wrong with them.
+// metadata renames the topics in an encoded subscription, up to the first invalid field. The bytes
+// from there on are copied unchanged, so an invalid subscription keeps its defect.
 func (rename renaming) metadata(b []byte) []byte {
 	const lengthSize = 2
 	if len(b) == 0 {

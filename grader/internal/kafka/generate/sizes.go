@@ -15,16 +15,17 @@ import (
 
 // Size is a count or a length in a request.
 //
-// A fixed buffer, a narrow integer or a fast path goes wrong beyond some size, and random
-// requests hardly ever get there. Boundary-value analysis finds such bugs: Around takes one
-// size just below a number, to it and just above it, and keeps all other sizes small. For
-// example, 257 members show a remainder that is kept in 8 bits.
+// A fixed buffer, a narrow integer or a fast path fails beyond some size, and random requests
+// hardly ever reach that size. Boundary-value analysis finds such bugs: Around sets one size to
+// n-1, n and n+1 for a boundary n, and keeps all other sizes small. For example, 257 members expose
+// a remainder that is stored in 8 bits.
 type Size struct {
-	Name string     // as a feature file writes it
-	Ops  []group.Op // whose requests have this size
-	Max  int        // the largest value that Kafka allows, or that the grader has room for
+	Name string     // Name is how feature files refer to the size.
+	Ops  []group.Op // Ops are the ops whose requests have this size.
+	Max  int        // Max is the largest value that Kafka allows, or that the grader has room for.
 
-	// A size has one of these. The groups have no Op yet.
+	// Exactly one of these two functions is set. It generates inputs in which the size is n. The
+	// requests that groups returns have no Op yet.
 	subscriptions func(r random, n int) [][]byte
 	groups        func(r random, n int) []group.Request
 }
@@ -35,11 +36,11 @@ var (
 	withHistory = []group.Op{group.Sticky, group.Cooperative}
 )
 
-// These keep every request and every correct answer within a few megabytes.
+// These limits keep every request and every correct answer within a few megabytes.
 const (
-	maxCount  = 1 << 17 // of things that take a few bytes
-	maxNamed  = 1 << 13 // of members or topics
-	maxSquare = 1 << 9  // of members and topics at once
+	maxCount  = 1 << 17 // maxCount limits items of a few bytes each, such as partitions.
+	maxNamed  = 1 << 13 // maxNamed limits the number of members or of topics.
+	maxSquare = 1 << 9  // maxSquare limits members and topics if both grow at once.
 )
 
 // Sizes are all sizes that Around can vary.
@@ -62,16 +63,16 @@ var Sizes = []Size{
 	{Name: "the generation", Ops: withHistory, Max: math.MaxInt32, groups: random.lateMember},
 }
 
-// MinSize is the smallest number that Around takes. Sample has the sizes below it.
+// MinSize is the smallest boundary that Around accepts. Sample covers the smaller sizes.
 const MinSize = 4
 
-// Around returns requests of one of s.Ops in which the size is each of the numbers, one less and
-// one more, as far as s.Max allows. The requests do not depend on any seed.
+// Around returns requests in which the size is n-1, n and n+1 for each n in numbers, as far as
+// s.Max allows. op must be one of s.Ops. The requests do not depend on the seed of the grading.
 func (s Size) Around(op group.Op, numbers []int) []group.Request {
 	var all []group.Request
 	for _, number := range numbers {
 		for n := number - 1; n <= min(number+1, s.Max); n++ {
-			r := newRandom(uint64(n)) // so that the other numbers make no difference
+			r := newRandom(uint64(n)) // Seed with n, so that a request does not depend on the other numbers.
 			if s.groups != nil {
 				all = append(all, r.edgeRequests(op, s.groups(r, n))...)
 			} else {
@@ -82,8 +83,9 @@ func (s Size) Around(op group.Op, numbers []int) []group.Request {
 	return all
 }
 
-// sending returns a request for each subscription. For group.Lead, the subscription is that of
-// one of two members, and its last topic is the one in the metadata.
+// sending returns a request for each encoded subscription. For group.Lead, the request has two
+// members, one of which sends the subscription. The only topic with metadata is the subscription's
+// last topic.
 func (r random) sending(op group.Op, subscriptions [][]byte) []group.Request {
 	var all []group.Request
 	for _, b := range subscriptions {
@@ -108,9 +110,9 @@ func (r random) sending(op group.Op, subscriptions [][]byte) []group.Request {
 
 // edgeRequests turns groups into requests of an op.
 //
-// In the sticky strategies, the first member is new and the others had all partitions, listed in
-// any order. Only a group that subscribes alike has to move as few as possible, so each group
-// also comes in that form.
+// For the sticky strategies, a group without a history gets one: the first member is new, and the
+// others owned all partitions, which they list in random order. Moves only have to be minimal if
+// all members subscribe to the same topics, so each group is also added in that form.
 func (r random) edgeRequests(op group.Op, groups []group.Request) []group.Request {
 	if !op.HasManyAnswers() {
 		return r.requests(op, groups)
@@ -139,8 +141,8 @@ func (r random) edgeRequests(op group.Op, groups []group.Request) []group.Reques
 	return all
 }
 
-// subscribingAlike returns a copy of a group without history in which all members subscribe to
-// all topics.
+// subscribingAlike returns a copy of req in which all members subscribe to all topics. The members
+// must not own any partitions yet.
 func subscribingAlike(req group.Request) group.Request {
 	req.Members = slices.Clone(req.Members)
 	for i := range req.Members {
@@ -172,7 +174,7 @@ func (r random) withVersion(n int) [][]byte {
 	return [][]byte{completed(s)}
 }
 
-// completed returns a subscription with the fields that its version has after the user data.
+// completed encodes s, and appends empty values for the fields that its version has after the user data.
 func completed(s group.Subscription) []byte {
 	const noPartitions, noGeneration, noRack = "\x00\x00\x00\x00", "\xff\xff\xff\xff", "\xff\xff"
 
@@ -185,8 +187,9 @@ func (r random) withTopics(n int) [][]byte {
 	return [][]byte{wire.AppendHead(nil, s)}
 }
 
-// withFalseCount returns invalid bytes that claim n topics. They are valid for a program that keeps
-// only the lowest bits of that count. Unlike n real topics, they take a simple decoder no time.
+// withFalseCount returns an invalid subscription whose count promises n topics, although fewer
+// follow. It looks valid to a program that keeps only the lowest bits of the count. Unlike n real
+// topics, it costs a slow decoder no time.
 func (r random) withFalseCount(n int) [][]byte {
 	const countOffset, lowestByte = 2, 0xff
 
@@ -195,7 +198,8 @@ func (r random) withFalseCount(n int) [][]byte {
 	return [][]byte{b}
 }
 
-// withName has characters of two bytes at odd offsets, so that some lie across the end of any buffer.
+// withName returns subscriptions with topic names of n bytes. One name has two-byte characters at
+// odd offsets, so that a character straddles the boundary if a program decodes the name in chunks.
 func (r random) withName(n int) [][]byte {
 	wide := "n" + strings.Repeat("é", (n-1)/2) + strings.Repeat("n", (n-1)%2)
 	return withCut(group.Subscription{Topics: []string{r.letters(n), wide}})
@@ -209,7 +213,7 @@ func (r random) withUserData(n int) [][]byte {
 	return withCut(group.Subscription{Topics: []string{"a"}, UserData: data})
 }
 
-// withTail returns a subscription of a future version, with n bytes after the fields of today.
+// withTail returns a subscription of a future version, with n extra bytes after the known fields.
 func (r random) withTail(n int) [][]byte {
 	const futureVersion = 4
 
@@ -227,9 +231,9 @@ func (r random) shuffledNames(prefix string, n int) []string {
 	return names
 }
 
-// unevenGroup returns a group whose members subscribe differently, and list their topics in any
-// order. All want the first topic and about half want each other one, but the last member
-// wants all.
+// unevenGroup returns a group whose members have different subscriptions, each in random order. All
+// members subscribe to the first topic, and about half of them to each other topic. The last member
+// subscribes to all topics.
 func (r random) unevenGroup(ids, names []string, partitions func(topic int) int) group.Request {
 	var req group.Request
 	for i, name := range names {
@@ -244,14 +248,15 @@ func (r random) unevenGroup(ids, names []string, partitions func(topic int) int)
 	return req
 }
 
-// manyMembers leaves the largest possible remainder in the first topic.
+// manyMembers returns a group of n members. Its first topic has 2n-1 partitions, which leaves the
+// largest possible remainder.
 func (r random) manyMembers(n int) []group.Request {
 	partitions := []int{2*n - 1, n / 3, 1}
 	req := r.unevenGroup(r.shuffledNames("c", n), []string{"b", "c", "a"}, func(i int) int { return partitions[i] })
 	return []group.Request{req}
 }
 
-// manyTopics returns a second group, in which a member lists every topic twice.
+// manyTopics returns two groups with n topics. In the second, a member lists every topic twice.
 func (r random) manyTopics(n int) []group.Request {
 	req := r.unevenGroup(r.shuffledNames("c", 3), r.shuffledNames("t", n), fewPartitions)
 
@@ -280,7 +285,8 @@ func (r random) largeShares(n int) []group.Request {
 	return []group.Request{alikeGroup(r.shuffledNames("c", 2), 2*n+1)}
 }
 
-// longNames returns a group whose ids differ only in their last byte, and so do its topics.
+// longNames returns a group whose member ids and topic names have n bytes, and differ only in their
+// last byte.
 func (r random) longNames(n int) []group.Request {
 	prefix := r.letters(n - 1)
 	return []group.Request{{
@@ -292,7 +298,8 @@ func (r random) longNames(n int) []group.Request {
 	}}
 }
 
-// manyMoves returns a group in which a new member gets half of what another one had.
+// manyMoves returns a group of two members and 2n partitions. edgeRequests lets the second member
+// own them all, so n partitions have to move.
 func (r random) manyMoves(n int) []group.Request {
 	return []group.Request{alikeGroup([]string{"c1", "c2"}, 2*n)}
 }

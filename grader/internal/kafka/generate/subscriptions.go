@@ -40,9 +40,10 @@ func smallSubscriptions() [][]byte {
 
 // sampleSubscriptions returns a selection of the small subscriptions, and the middle ones.
 func sampleSubscriptions() [][]byte {
-	// The strides share no factor with the lengths of the lists in validSubscriptions.
+	// The strides share no factor with the lengths of the lists in validSubscriptions, so the
+	// selection does not keep hitting the same entries of those lists.
 	const (
-		simplest      = 84 // version 0 with short names: all are taken
+		simplest      = 84 // The first 84 have version 0 and short names, and are all included.
 		validStride   = 5
 		damagedStride = 97
 	)
@@ -79,7 +80,7 @@ func (r random) leadsWithBadBytes() []group.Request {
 
 // damaged returns copies of a subscription that are cut short or have a wrong number.
 func damaged(valid []byte) [][]byte {
-	const longestCut = 23 // further on, only long names would be cut again and again
+	const longestCut = 23 // Later cuts would mostly repeat one case, a truncated long name.
 
 	all := corrupt(valid)
 	for end := range min(len(valid), longestCut+1) {
@@ -106,7 +107,7 @@ func validSubscriptions() [][]byte {
 	}
 
 	userDatas := [][]byte{nil, {}, {0}, []byte("a"), {0xff, 0xfe}, []byte("topic"), {0, 0, 0, 1}}
-	rests := map[int16][][]byte{ // by version
+	rests := map[int16][][]byte{ // rests lists, by version, the bytes after the user data.
 		0: {nil, {7}},
 		1: {nil, {0, 0, 0, 0}, {0, 0, 0, 1, 0, 1, 'a', 0, 0, 0, 1, 0, 0, 0, 0}},
 		2: {{0, 0, 0, 0, 0, 0, 0, 5}, {0, 0, 0, 0}},
@@ -131,8 +132,9 @@ func validSubscriptions() [][]byte {
 	return all
 }
 
-// corrupt returns copies of a subscription, each with one number replaced by a
-// wrong one. In some copies it is a topic name of two bytes that is replaced.
+// corrupt returns copies of a subscription, each with one numeric field replaced by a wrong value.
+// Any field of two bytes is treated as a number, so some copies have a two-byte topic name replaced
+// instead.
 func corrupt(b []byte) [][]byte {
 	var all [][]byte
 	replace := func(f wire.Field, numbers ...int) {

@@ -17,8 +17,8 @@ func (p Partition) String() string {
 	return fmt.Sprintf("partition %d of topic %s", p.Number, quote(p.Topic))
 }
 
-// Claims returns the members that say that they had each partition. The one with the
-// newest generation comes first.
+// Claims returns, for each partition, the members that claim to have owned it before the request
+// (see Member.Owned). The member with the newest generation comes first.
 func (req Request) Claims() map[Partition][]*Member {
 	claims := map[Partition][]*Member{}
 	for i, m := range req.Members {

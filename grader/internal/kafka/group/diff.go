@@ -10,10 +10,10 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Diff returns sentences that say how got differs from want, or nil if they
-// mean the same. For an assignment they name the members, topics and
-// partitions; for a subscription the fields. They are safe to print: names are
-// quoted, and what is long is shortened.
+// Diff returns sentences that say how got differs from want, or nil if both answers mean the same.
+// For an assignment the sentences name the members, topics and partitions that differ, and for a
+// subscription the fields. The sentences are safe to print: names are quoted, and long values are
+// truncated.
 func Diff(want, got Answer) []string {
 	switch {
 	case Same(want, got):
@@ -36,7 +36,7 @@ func Diff(want, got Answer) []string {
 	return []string{"your answer is " + got.kind()}
 }
 
-// kind says what an answer is that is neither an error nor missing.
+// kind returns "a subscription" or "an assignment". The answer must not be a refusal or a fault.
 func (a Answer) kind() string {
 	if a.Subscription != nil {
 		return "a subscription"
@@ -84,8 +84,8 @@ func diffAssignment(want, got Assignment) []string {
 	return out
 }
 
-// sharedPartitions returns a sentence for each partition that has several
-// owners, or one owner several times.
+// sharedPartitions returns a sentence for each partition that is assigned more than once, whether
+// to several members or repeatedly to one member.
 func sharedPartitions(a Assignment) []string {
 	owners := map[Partition][]string{}
 	var shared []Partition
@@ -128,8 +128,8 @@ func diffMember(id string, want, got map[string][]int32) []string {
 	return out
 }
 
-// counted returns partitions so that a number cannot be mistaken for how many there
-// are.
+// counted formats partitions as "partition 3", "partitions 0-2" or "none". The noun prevents
+// readers from mistaking a partition's number for a count.
 func counted(partitions []int32) string {
 	switch len(partitions) {
 	case 0:

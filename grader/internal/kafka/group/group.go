@@ -14,19 +14,27 @@ import (
 // Topic is a topic in the cluster metadata.
 type Topic struct {
 	Name       string
-	Partitions int32 // number of partitions, 0 or more
+	Partitions int32 // Partitions counts the topic's partitions. It may be 0.
 }
 
 // Member is a member of a consumer group.
 type Member struct {
-	ID         string
-	InstanceID *string  // group.instance.id of a static member, or nil
-	Topics     []string // the topics it subscribes to; not for Lead
-	Metadata   []byte   // its subscription as bytes; only for Lead
+	ID string
 
-	// For Sticky and Cooperative:
-	Owned      map[string][]int32 // the partitions of each topic that it had before
-	Generation int32              // when it had them: higher is later
+	// InstanceID is the group.instance.id of a static member. It is nil for other members.
+	InstanceID *string
+
+	// Topics lists the topics that the member subscribes to. A Lead request uses Metadata instead.
+	Topics []string
+
+	// Metadata is the member's encoded subscription. Only a Lead request uses it.
+	Metadata []byte
+
+	// Owned lists, by topic, the partitions that the member owned before the rebalance. Generation
+	// says when it owned them: a higher number is more recent. Only Sticky and Cooperative requests
+	// use these two fields.
+	Owned      map[string][]int32
+	Generation int32
 }
 
 // Subscription is what a member sends when it joins a group: the first fields
@@ -34,11 +42,11 @@ type Member struct {
 type Subscription struct {
 	Version  int16
 	Topics   []string
-	UserData []byte // nil for null, which is not the same as empty
+	UserData []byte // UserData is nil for null, which is not the same as empty.
 }
 
-// Assignment says which partitions each member owns: the keys are member ids,
-// then topics.
+// Assignment says which partitions each member owns. It maps a member id, and then a topic name, to
+// partition numbers.
 type Assignment map[string]map[string][]int32
 
 // Op is the kind of a request.
@@ -46,17 +54,24 @@ type Op string
 
 // The kinds of requests.
 const (
-	Decode Op = "decode" // decode Request.Metadata
-	Assign Op = "assign" // assign Request.Topics to Members, by their Topics
-	Lead   Op = "lead"   // the same, by their Metadata
+	// Decode asks the leader to decode the subscription in Request.Metadata.
+	Decode Op = "decode"
 
-	RoundRobin  Op = "roundrobin"         // the same as Assign, with the strategy of this name
-	Sticky      Op = "sticky"             // the same
-	Cooperative Op = "cooperative-sticky" // the same, in rounds
+	// Assign asks for a range assignment of Request.Topics. The subscriptions are in Member.Topics.
+	Assign Op = "assign"
+
+	// Lead is like Assign, but the subscriptions must first be decoded from Member.Metadata.
+	Lead Op = "lead"
+
+	// RoundRobin, Sticky and Cooperative are like Assign, but ask for the assignment strategy of
+	// that name. Cooperative can take several rounds, each with a request of its own.
+	RoundRobin  Op = "roundrobin"
+	Sticky      Op = "sticky"
+	Cooperative Op = "cooperative-sticky"
 )
 
-// Strategies are the kinds of requests that ask for another strategy than range.
-// They go beyond the lesson.
+// Strategies are the kinds of requests that ask for an assignment strategy other than range. They
+// go beyond the lesson.
 var Strategies = []Op{RoundRobin, Sticky, Cooperative}
 
 // Ops are all kinds of requests, in the order in which a student learns to answer
@@ -71,29 +86,45 @@ func (op Op) HasManyAnswers() bool { return op == Sticky || op == Cooperative }
 
 // Request is one request to a leader.
 type Request struct {
-	Op       Op
-	Metadata []byte       // for Decode
-	Topics   []Topic      // for Assign and Lead, in any order
-	Members  []Member     // for Assign and Lead, in order of arrival
-	Earlier  []Assignment // for Cooperative: what the members had before the rounds until now
+	Op Op
+
+	// Metadata is the encoded subscription of a Decode request.
+	Metadata []byte
+
+	// Topics and Members describe the group, for every op except Decode. The topics are in any
+	// order, and the members in order of arrival.
+	Topics  []Topic
+	Members []Member
+
+	// Earlier is for the later rounds of Cooperative. It holds what the members owned before each
+	// of the earlier rounds, oldest first.
+	Earlier []Assignment
 }
 
 // Answer is the answer to a request. Exactly one of the first four fields is set.
 type Answer struct {
-	Subscription *Subscription // to Decode
-	Assignment   Assignment    // to Assign and Lead; not nil, even if it is empty
-	Refusal      string        // the leader's error message for invalid bytes
-	Fault        *Fault        // why there is no usable answer
+	// Subscription answers a Decode request.
+	Subscription *Subscription
 
-	// Place is the line of the student's own code that has crashed, or that has raised the error of
-	// a Refusal, if that is known. Its file is relative to the program's folder, and safe to print.
+	// Assignment answers every other request. An empty assignment is an empty map, not nil.
+	Assignment Assignment
+
+	// Refusal is the leader's error message if it rejects the bytes as invalid.
+	Refusal string
+
+	// Fault says why there is no usable answer.
+	Fault *Fault
+
+	// Place is the line of the student's own code that crashed or raised the error of a Refusal, if
+	// that line is known. Its file name is relative to the program's folder, and is safe to print.
 	Place text.Place
 
-	// LastRound is the request of the last round of Cooperative, which this answers.
-	// It is nil if there was only one round.
+	// LastRound is set if a Cooperative request took several rounds. It is the request of the last
+	// round, to which this answer belongs.
 	LastRound *Request
 
-	// Took is the own time that a program needed for the answer. It is 0 for a quick one.
+	// Took is the time that the program needed for the answer, as counted against its timeout. The
+	// stopwatch advances in ticks, so Took is 0 for a quick answer.
 	Took time.Duration
 }
 
@@ -114,30 +145,36 @@ func (a Answer) ExceedsLimit() bool {
 
 // Fault says why there is no usable answer.
 type Fault struct {
-	Kind   FaultKind
-	Detail string // for the student: one or more sentences that are safe to print
-	Quote  string // the part of Detail that the program has printed, or ""
-	Cause  Cause  // "" if it is not known
+	Kind FaultKind
 
-	// OverLimit says that the sandbox has measured too much memory, and has stopped the program.
+	// Detail describes the fault for the student, in one or more sentences that are safe to print.
+	Detail string
+
+	// Quote is the part of Detail that quotes the program's output. It may be empty.
+	Quote string
+
+	// Cause is empty if the cause is not known.
+	Cause Cause
+
+	// OverLimit is true if the sandbox stopped the program for exceeding the memory limit.
 	OverLimit bool
 }
 
-// Cause is what is known about the reason for a fault, in any language.
+// Cause is the specific reason for a fault. It does not depend on the programming language.
 type Cause string
 
-// The causes.
+// The known causes of faults.
 const (
 	OutOfMemory Cause = "out of memory"
-	Finished    Cause = "finished" // the program ended with exit status 0
+	Finished    Cause = "finished" // The program ended with exit status 0.
 
-	Flood      Cause = "flood"      // until the timeout, it printed and printed
-	Unflushed  Cause = "unflushed"  // the answer comes only after the input has ended
-	Unreadable Cause = "unreadable" // it printed something like an answer, and then waited
-	Slow       Cause = "slow"       // no single answer was late, but all of a rule together
+	Flood      Cause = "flood"      // The program printed a lot of output, but timed out.
+	Unflushed  Cause = "unflushed"  // The answer arrived only after the program's input was closed.
+	Unreadable Cause = "unreadable" // The program printed a malformed answer, and then waited.
+	Slow       Cause = "slow"       // No single answer timed out, but a rule's answers together did.
 
-	Oversized Cause = "oversized" // the answer was too long to be read
-	Missing   Cause = "missing"   // the starter does not find the function for the request
+	Oversized Cause = "oversized" // The answer was too long to be read.
+	Missing   Cause = "missing"   // The starter cannot find the student's function for the request.
 )
 
 // FaultKind is the kind of a fault.
@@ -145,15 +182,16 @@ type FaultKind string
 
 // The kinds of faults.
 const (
-	Exited    FaultKind = "ended"     // the program crashed or ended before it answered
-	TimedOut  FaultKind = "late"      // it did not answer in time
-	Malformed FaultKind = "malformed" // its answer has the wrong form
+	Exited    FaultKind = "ended"     // The program crashed or exited before it answered.
+	TimedOut  FaultKind = "late"      // The program did not answer in time.
+	Malformed FaultKind = "malformed" // The program's answer has the wrong form.
 )
 
 // Leader answers requests. A student's program, the reference and every known
 // mistake are Leaders, so most code works with all of them.
 type Leader interface {
-	// Send returns the answer to one request. What the program does wrong is a Fault in the
-	// answer. An error means that the request could not be sent, or that ctx has ended.
+	// Send returns the answer to one request. If the program crashes, times out or sends a
+	// malformed answer, Send reports that in Answer.Fault, not as an error. An error means that the
+	// request could not be sent, or that ctx has ended.
 	Send(ctx context.Context, req Request) (Answer, error)
 }

@@ -20,12 +20,12 @@ func Partitions(partitions []int32) string {
 	return text.TruncateMiddle(Ranges(partitions), maxWidth)
 }
 
-// Ranges is like Partitions, but never cuts the text short, and returns "" for none.
+// Ranges is like Partitions, but never truncates the text, and returns "" if there are no partitions.
 func Ranges(partitions []int32) string {
 	p := sorted(partitions)
 	var ranges []string
 	for len(p) > 0 {
-		n := 1 // partitions in the range that begins here
+		n := 1 // n counts the consecutive partitions from p[0] on.
 		for n < len(p) && p[n] == p[n-1]+1 {
 			n++
 		}
@@ -43,7 +43,7 @@ func Ranges(partitions []int32) string {
 // Names returns names as text, quoted and safe to print. It returns "none" if
 // there are none.
 func Names(names []string) string {
-	const maxListed = 8 // enough to see a pattern
+	const maxListed = 8 // This many names are enough to show a pattern.
 	if len(names) == 0 {
 		return "none"
 	}

@@ -18,8 +18,8 @@ func (a Assignment) Owners(topic string) map[int32][]string {
 	return owners
 }
 
-// Before returns what the members had before each round that was asked, for Sticky and
-// Cooperative.
+// Before returns what the members owned before each round, up to and including the round of this
+// request. It returns nil unless the op is Sticky or Cooperative.
 func (req Request) Before() []Assignment {
 	if !req.Op.HasManyAnswers() {
 		return nil
@@ -31,8 +31,8 @@ func (req Request) Before() []Assignment {
 	return append(slices.Clip(req.Earlier), before)
 }
 
-// Renamed returns the same assignment with other member ids. newID must not
-// return the same id for two members.
+// Renamed returns a copy of the assignment in which newID has replaced each member id. newID must
+// not return the same id for two members.
 func (a Assignment) Renamed(newID func(id string) string) Assignment {
 	renamed := make(Assignment, len(a))
 	for id, owned := range a {

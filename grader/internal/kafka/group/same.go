@@ -32,7 +32,7 @@ func sameAssignment(a, b Assignment) bool {
 	return maps.EqualFunc(a, b, func(x, y map[string][]int32) bool { return covers(x, y) && covers(y, x) })
 }
 
-// covers reports whether a has the same partitions as b of every topic in b.
+// covers reports whether a and b have the same partitions for every topic of which b has any.
 func covers(a, b map[string][]int32) bool {
 	for topic, partitions := range b {
 		if len(partitions) > 0 && !samePartitions(partitions, a[topic]) {

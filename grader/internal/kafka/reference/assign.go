@@ -10,19 +10,31 @@ import (
 // assigner assigns the partitions of one group.
 type assigner struct {
 	*Knobs
-	members     []group.Member   // sorted
-	subscribers map[string][]int // by topic name: indexes into members
-	topics      []group.Topic    // those to assign
-	owned       group.Assignment // the result
-	carried     int              // where the topic before stopped, for Rotated and Shifted
+
+	// members are sorted in the order in which they get partitions.
+	members []group.Member
+
+	// subscribers maps a topic's name to its subscribers, as indexes into members.
+	subscribers map[string][]int
+
+	// topics are the topics to assign.
+	topics []group.Topic
+
+	// owned is the assignment that is being built.
+	owned group.Assignment
+
+	// carried is the position among the subscribers at which the previous topic stopped. Only the
+	// mistakes Rotated and Shifted use it.
+	carried int
 }
 
-// assign returns the assignment that divide makes, once the members are sorted and
-// the subscribers of each topic are known.
+// assign runs the steps that all strategies share. It sorts the members and finds the subscribers
+// of each topic. Then it calls divide to hand out the partitions, and returns the resulting
+// assignment.
 func (k *Knobs) assign(topics []group.Topic, members []group.Member, divide func(*assigner)) group.Answer {
 	a := &assigner{Knobs: k, members: k.sortMembers(members), owned: make(group.Assignment, len(members))}
 	for _, m := range members {
-		a.owned[m.ID] = map[string][]int32{} // stays empty if the member gets nothing
+		a.owned[m.ID] = map[string][]int32{} // The entry stays empty if the member gets nothing.
 		if k.OneEntry {
 			a.owned[m.ID] = a.owned[members[0].ID]
 		}
@@ -66,7 +78,7 @@ func (a *assigner) assignTopic(topic string, partitions int) {
 		return
 	}
 
-	extra := 0 // the range that is the first longer one
+	extra := 0 // extra is the index of the first range that gets an extra partition.
 	switch a.AcrossTopics {
 	case Rotated:
 		subscribers = slices.Concat(subscribers[a.carried%m:], subscribers[:a.carried%m])
@@ -87,7 +99,7 @@ func (a *assigner) assignTopic(topic string, partitions int) {
 	}
 }
 
-// load returns how many partitions a member owns by now.
+// load returns how many partitions a member has been assigned so far.
 func (a *assigner) load(member int) int {
 	sum := 0
 	for _, partitions := range a.owned[a.members[member].ID] {

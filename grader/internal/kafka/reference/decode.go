@@ -8,37 +8,37 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// FirstTopic specifies which topics are read.
+// FirstTopic specifies which topics of a subscription the decoder reads.
 type FirstTopic int
 
 // The values of FirstTopic.
 const (
-	AllTopics FirstTopic = iota // Kafka: all
-	OneThenOn                   // the first, and what follows is read as user data
-	LastKept                    // all, but only the last is in the answer
-	OneAlways                   // one, even if the count is 0
+	AllTopics FirstTopic = iota // Kafka reads all topics.
+	OneThenOn                   // The decoder reads the first topic, and takes what follows for user data.
+	LastKept                    // The decoder reads all topics, but returns only the last.
+	OneAlways                   // The decoder reads exactly one topic, even if the count is 0.
 )
 
-// Unsigned specifies what a negative length of user data means.
+// Unsigned specifies how the decoder interprets a negative length of user data.
 type Unsigned int
 
 // The values of Unsigned.
 const (
-	Signed         Unsigned = iota // Kafka: -1 is null
-	UnsignedError                  // -1 is 4294967295, which runs past the end
-	UnsignedToRest                 // the same, but user data is what is left
+	Signed         Unsigned = iota // Kafka reads a length of -1 as null.
+	UnsignedError                  // The decoder reads -1 as 4294967295, which runs past the end.
+	UnsignedToRest                 // The decoder takes all remaining bytes as the user data.
 )
 
-// NoUserData specifies what becomes of user data.
+// NoUserData specifies whether and how the decoder loses the user data.
 type NoUserData int
 
 // The values of NoUserData.
 const (
-	UserDataRead   NoUserData = iota // Kafka: it is read
-	StopsBefore                      // it is null, and its bytes are not read
-	ReadButDropped                   // it is null, but its bytes must be valid
-	AlwaysEmpty                      // it has no bytes, and none are read
-	ReadButEmptied                   // it has no bytes, but null stays null
+	UserDataRead   NoUserData = iota // Kafka reads the user data and returns it.
+	StopsBefore                      // The decoder returns null without reading the user data.
+	ReadButDropped                   // The decoder validates the user data, but returns null.
+	AlwaysEmpty                      // The decoder returns empty user data without reading any.
+	ReadButEmptied                   // The decoder reads the user data, but empties it unless it is null.
 )
 
 // decode returns the version, topics and user data of a subscription, or a
@@ -63,8 +63,8 @@ func (k *Knobs) decode(metadata []byte) group.Answer {
 	return refused
 }
 
-// NamesIn returns what looks like a topic name in a text: the runs of characters that
-// Kafka allows in one.
+// NamesIn returns the parts of a text that look like topic names: the runs of characters that Kafka
+// allows in a topic name.
 func NamesIn(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool {
 		return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9') && !strings.ContainsRune("._-", r)

@@ -2,15 +2,15 @@ package reference
 
 import "slices"
 
-// Parts is a set of the numbers in a subscription.
+// Parts is a bit set that selects numeric fields of a subscription.
 type Parts int
 
-// The numbers in a subscription.
+// The numeric fields of a subscription.
 const (
 	VersionPart Parts = 1 << iota
-	CountPart         // the number of topics
-	NamePart          // the length of each topic name
-	UserPart          // the length of user data
+	CountPart         // CountPart is the number of topics.
+	NamePart          // NamePart is the length of each topic name.
+	UserPart          // UserPart is the length of the user data.
 )
 
 // The widths of Kafka's numbers, in bytes.
@@ -24,9 +24,9 @@ type InvalidBytes int
 
 // The values of InvalidBytes.
 const (
-	InvalidRefused InvalidBytes = iota // Kafka: it refuses them
-	InvalidClamped                     // it reads the bytes that there are, and goes on
-	InvalidCrashes                     // it crashes
+	InvalidRefused InvalidBytes = iota // Kafka rejects invalid bytes with an error.
+	InvalidClamped                     // The program reads as many bytes as there are, and continues.
+	InvalidCrashes                     // The program crashes.
 )
 
 // decoder reads the fields of a subscription one after the other. Once it has
@@ -36,17 +36,23 @@ type decoder struct {
 	bytes   []byte
 	offset  int
 	stopped bool
-	invalid bool     // the bytes are invalid, also if the decoder goes on
-	numbers []Number // those read so far, unless it is nil
+
+	// invalid records that the bytes are invalid, even if InvalidClamped lets the decoder continue.
+	invalid bool
+
+	// numbers collects the numbers read so far. If it is nil, they are not collected.
+	numbers []Number
 }
 
-// Number is a number in a subscription as a program reads it.
+// Number is a numeric field of a subscription as a program reads it, correctly or not. Offset and
+// Width are in bytes.
 type Number struct {
 	Part                 Parts
 	Offset, Width, Value int
 }
 
-// Numbers returns the numbers that a program with these mistakes reads.
+// Numbers returns the numeric fields that a program with the mistakes in k reads from an encoded
+// subscription, in order.
 func (k Knobs) Numbers(metadata []byte) []Number {
 	d := &decoder{Knobs: &k, bytes: metadata, numbers: []Number{}}
 	d.version()
@@ -55,8 +61,7 @@ func (k Knobs) Numbers(metadata []byte) []Number {
 	return d.numbers
 }
 
-// fail records that the bytes are invalid, and stops unless the program then reads those
-// that there are.
+// fail records that the bytes are invalid. It stops the decoder, except with InvalidClamped.
 func (d *decoder) fail() {
 	d.invalid = true
 	d.stopped = d.InvalidBytes != InvalidClamped
@@ -71,13 +76,13 @@ func (d *decoder) next(n int) []byte {
 	if d.stopped {
 		return nil
 	}
-	n = min(max(0, n), left) // if it goes on with invalid bytes
+	n = min(max(0, n), left) // This matters only with InvalidClamped.
 	d.offset += n
 	return d.bytes[d.offset-n : d.offset]
 }
 
-// number reads a signed number of 2 or 4 bytes, or an unsigned one of 1 byte.
-// It is big-endian unless LittleEndian has the part.
+// number reads a signed number of 2 or 4 bytes, or an unsigned number of 1 byte. The byte order is
+// big-endian, unless the knob LittleEndian includes part.
 func (d *decoder) number(width int, part Parts) int {
 	if !d.stopped && width > len(d.bytes)-d.offset {
 		d.invalid = true

@@ -8,41 +8,46 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// Invariant is a rule for the answers to group.Sticky and group.Cooperative. There can be
-// several answers that keep all of them. starter/beyond.md states them for students.
+// Invariant is a property that every correct answer to group.Sticky or group.Cooperative has.
+// Several different answers can satisfy all invariants. starter/beyond.md states the invariants for
+// students.
 type Invariant int
 
-// The rules, in the order in which they are checked.
+// The invariants, in the order in which they are checked. NoInvariant means that none is broken.
 const (
 	NoInvariant Invariant = iota
 
-	// Valid: every member is in the answer, and each partition has one owner, which
-	// subscribes to its topic. In cooperative-sticky it may have none.
+	// Valid requires that every member is in the answer, and that each partition has one owner,
+	// which subscribes to its topic. In cooperative-sticky, a partition may also have no owner.
 	Valid
 
-	// Unclaimed: in cooperative-sticky, a partition that nobody had gets an owner at once.
+	// Unclaimed requires, in cooperative-sticky, that a partition that nobody owned gets an owner
+	// at once.
 	Unclaimed
 
-	// Free: in cooperative-sticky, no member gets a partition that another one still reads.
+	// Free requires, in cooperative-sticky, that no member gets a partition that another member
+	// still reads.
 	Free
 
-	// Balanced: no partition could move to a member that has at least two fewer.
+	// Balanced requires that no partition could move to a subscriber that has at least two
+	// partitions fewer than its owner.
 	Balanced
 
-	// Unmoved: if the members subscribe alike, as few partitions move as the balance allows,
-	// in all rounds together. Otherwise nothing moves if all partitions had an owner and no
-	// balance is better. Kafka itself promises no more.
+	// Unmoved limits how many partitions move, in all rounds together. If all members subscribe to
+	// the same topics, as few partitions must move as the balance allows. If the subscriptions
+	// differ, Unmoved covers only one case: nothing may move if every partition had an owner and
+	// the balance was already optimal. Kafka itself promises no more.
 	Unmoved
 
-	// Completed: in cooperative-sticky, the last round leaves no partition without an owner.
+	// Completed requires, in cooperative-sticky, that every partition has an owner after the last round.
 	Completed
 )
 
-// maxRounds is how often a group is asked in cooperative-sticky. Kafka never needs more.
+// maxRounds limits the rounds of a cooperative-sticky rebalance. Kafka never needs more.
 const maxRounds = 3
 
-// BrokenInvariant returns the first rule that an answer breaks, and how, in a sentence
-// without its end. It returns NoInvariant if the answer is correct.
+// BrokenInvariant returns the first invariant that an answer breaks, and a sentence without a full
+// stop that says how. It returns NoInvariant if the answer is correct.
 func BrokenInvariant(req group.Request, a group.Answer) (Invariant, string) {
 	if a.Assignment == nil {
 		return Valid, "there is no assignment"
@@ -51,10 +56,10 @@ func BrokenInvariant(req group.Request, a group.Answer) (Invariant, string) {
 	return v.rule, v.sentence
 }
 
-// Offending returns the partitions that make an assignment wrong, by topic and in ascending
-// order. For the sticky strategies they break the rule that BrokenInvariant returns; for the
-// others their owners are not Kafka's. It is empty if no partition is to blame, as when
-// only an idle member is missing.
+// Offending returns the partitions that make an assignment wrong, by topic and in ascending order.
+// For the sticky strategies, these are the partitions that break the invariant that BrokenInvariant
+// returns. For the other strategies, they are the partitions whose owners differ from Kafka's. The
+// result is empty if no partition is to blame, as when only an idle member is missing.
 func Offending(req group.Request, a group.Answer) map[string][]int32 {
 	var partitions []group.Partition
 	switch {
@@ -97,9 +102,9 @@ func surplus(a, b group.Assignment) []group.Partition {
 	return partitions
 }
 
-// NextRound returns the request that follows an answer to group.Cooperative: now the
-// members have what they were given. It returns false if the answer breaks a rule, or
-// if every partition has an owner.
+// NextRound returns the request for the round that follows an answer to group.Cooperative. In that
+// request, the members own what the answer gave them. NextRound returns false if the answer breaks
+// an invariant, or if every partition has an owner.
 //
 // The members keep their generations, which still say whose claim counted in the first round.
 func NextRound(req group.Request, a group.Answer) (next group.Request, ok bool) {
@@ -120,20 +125,26 @@ func NextRound(req group.Request, a group.Answer) (next group.Request, ok bool) 
 	return next, true
 }
 
-// violation says how an answer breaks a rule.
+// violation says how an answer breaks an invariant.
 type violation struct {
 	rule       Invariant
-	sentence   string            // about the first offence
-	partitions []group.Partition // all that offend
+	sentence   string            // sentence describes the first offence only.
+	partitions []group.Partition // partitions lists every offending partition.
 }
 
-// invariantChecker looks for the first rule that an assignment breaks.
+// invariantChecker looks for the first invariant that an assignment breaks.
 type invariantChecker struct {
-	*sharing               // the assignment, once checkValid has read it
-	request  group.Request // of the last round
-	got      group.Assignment
-	rounds   [][]int // the readers before each round
-	found    violation
+	// sharing holds the owners of the partitions, once checkValid has copied them from got.
+	*sharing
+
+	// request is the request of the last round, and got is the answer to it.
+	request group.Request
+	got     group.Assignment
+
+	// rounds[r][p] is the member that read partition p before round r (see sharing.readers).
+	rounds [][]int
+
+	found violation
 }
 
 func newInvariantChecker(req group.Request, a group.Answer) *invariantChecker {
@@ -148,7 +159,7 @@ func newInvariantChecker(req group.Request, a group.Answer) *invariantChecker {
 	return c
 }
 
-// check returns the violation of the first broken rule. It must be called only once.
+// check returns the violation of the first broken invariant. It must be called only once.
 func (c *invariantChecker) check() violation {
 	checks := []func(){c.checkValid}
 	switch c.request.Op {
@@ -167,7 +178,7 @@ func (c *invariantChecker) check() violation {
 	return c.found
 }
 
-// report records that a rule is broken. The first sentence is kept.
+// report records that an invariant is broken. Only the first call has an effect.
 func (c *invariantChecker) report(rule Invariant, format string, args ...any) {
 	if c.found.rule == NoInvariant {
 		c.found.rule = rule
@@ -175,20 +186,21 @@ func (c *invariantChecker) report(rule Invariant, format string, args ...any) {
 	}
 }
 
-// blame is like report, and also records a partition that offends.
+// blame is like report, but also adds p to the offending partitions.
 func (c *invariantChecker) blame(p group.Partition, rule Invariant, format string, args ...any) {
 	c.report(rule, format, args...)
 	c.found.partitions = append(c.found.partitions, p)
 }
 
-// quotedID is a member id that is quoted only if it is printed.
+// quotedID is a member id whose String method quotes it. This defers the quoting until a message is
+// actually formatted.
 type quotedID string
 
 func (id quotedID) String() string { return group.Names([]string{string(id)}) }
 
 func (c *invariantChecker) id(member int) quotedID { return quotedID(c.members[member].ID) }
 
-// reader returns who read a partition before the last round.
+// reader returns the member that read a partition before the last round, or nobody or disputed.
 func (c *invariantChecker) reader(partition int) int { return c.rounds[len(c.rounds)-1][partition] }
 
 func (c *invariantChecker) checkValid() {
@@ -220,7 +232,7 @@ func (c *invariantChecker) checkValid() {
 	}
 }
 
-// checkOwner gives a partition to a member, if it may have it.
+// checkOwner records member as the owner of p, or reports why that breaks the invariant Valid.
 func (c *invariantChecker) checkOwner(p group.Partition, member int) {
 	switch i, exists := c.find(p.Topic, p.Number); {
 	case !slices.Contains(c.members[member].Topics, p.Topic):
@@ -259,7 +271,7 @@ func (c *invariantChecker) checkFree() {
 
 func (c *invariantChecker) checkBalanced() {
 	if len(c.waiting()) > 0 {
-		return // the next round decides
+		return // The balance is judged in a later round, when every partition has an owner.
 	}
 
 	i, to, ok := c.bestMove()
@@ -267,7 +279,8 @@ func (c *invariantChecker) checkBalanced() {
 		return
 	}
 
-	// Any of these could move, so none is more to blame than the others.
+	// Blame every partition of the overloaded member that the other member could take, since moving
+	// any of them would improve the balance.
 	const format = "%s has %d partitions and %s has %d, although %[3]s could take one from %[1]s"
 	from := c.partitions[i].owner
 	for _, p := range c.partitions {

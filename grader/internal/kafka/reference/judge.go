@@ -18,8 +18,9 @@ func Judge(req group.Request, a group.Answer) []string {
 	return nil
 }
 
-// InRounds asks a leader about cooperative-sticky as a group does: again and again,
-// until every partition has an owner or a rule is broken. Other requests are asked once.
+// InRounds wraps a leader so that it plays all rounds of a cooperative-sticky rebalance. As a real
+// group does, it sends one request after another, until every partition has an owner or an
+// invariant is broken. Requests of other ops are sent once.
 type InRounds struct{ group.Leader }
 
 // Send implements group.Leader. It returns the answer of the last round.

@@ -1,65 +1,93 @@
 package reference
 
-// Knobs are the ways to make a leader wrong. The zero value of each field is
-// correct. Each field changes one thing, so any of them can be combined.
+// Knobs are options that make a leader commit known mistakes. The zero value of each field is the
+// correct behaviour. Each field changes one thing, so any of them can be combined.
 type Knobs struct {
-	// Decoding a subscription.
+	// These knobs change how a subscription is decoded.
 
-	ReadsText           bool  // search the bytes for topic names, as if they were text
-	SkipsVersion        bool  // answer version 0, and look for the topics at byte 0
-	RefuseFrom          int16 // refuse versions from this one on; 0 for none
-	FirstTopic          FirstTopic
-	NameLength          NameLength
-	Unsigned            Unsigned
-	NoUserData          NoUserData
-	NullAsEmpty         bool // answer null user data as empty
-	EmptyAsNull         bool // answer empty user data as null
-	AfterUserData       AfterUserData
-	InvalidBytes        InvalidBytes
-	LittleEndian        Parts // the numbers to read as little-endian
-	VersionWidth        int   // bytes of the version: 1, 2 or 4; 0 for the correct 2
-	CountWidth          int   // bytes of the topic count; 0 for the correct 4
-	NameLengthWidth     int   // bytes of the length of a name; 0 for the correct 2
-	UserDataLengthWidth int   // bytes of the length of user data; 0 for the correct 4
+	// ReadsText searches the bytes for topic names, as if they were text.
+	ReadsText bool
 
-	// Sorting members.
+	// SkipsVersion answers with version 0, and looks for the topic count at byte 0.
+	SkipsVersion bool
 
-	ArrivalOrder    bool // keep the members in order of arrival
-	DescendingOrder bool // sort them in descending order
+	// RefuseFrom rejects subscriptions of this version or later, unless it is 0.
+	RefuseFrom int16
+
+	FirstTopic FirstTopic
+	NameLength NameLength
+	Unsigned   Unsigned
+	NoUserData NoUserData
+
+	// NullAsEmpty returns null user data as empty.
+	NullAsEmpty bool
+
+	// EmptyAsNull returns empty user data as null.
+	EmptyAsNull bool
+
+	AfterUserData AfterUserData
+	InvalidBytes  InvalidBytes
+
+	// LittleEndian selects the numbers that are read as little-endian.
+	LittleEndian Parts
+
+	// These knobs set the width of each number, in bytes: 1, 2 or 4. The value 0 selects the
+	// correct width, which is 2 for the version and a name's length, and 4 for the others.
+	VersionWidth        int
+	CountWidth          int
+	NameLengthWidth     int
+	UserDataLengthWidth int
+
+	// These knobs change how the members are sorted.
+
+	ArrivalOrder    bool // ArrivalOrder keeps the members in order of arrival.
+	DescendingOrder bool // DescendingOrder reverses the order of the members.
 	SortKey         SortKey
-	TiesByArrival   bool // with SortKey: keep ids with equal keys in order of arrival
+	TiesByArrival   bool // TiesByArrival keeps ids with an equal SortKey in order of arrival.
 
-	// Assigning partitions.
+	// These knobs change how partitions are assigned.
 
-	TopicsAsListed     bool // assign topics in the order of the request, not sorted by name
-	UnknownTopics      bool // assign one partition of each topic without metadata
-	TopicsOf           TopicsOf
-	SharedWith         SharedWith
-	DuplicateTopic     DuplicateTopic
-	RangeLength        RangeLength
-	RangeStart         RangeStart
-	RangeEnd           RangeEnd
-	OneBased           bool // number partitions from 1
-	KeepsLastPartition bool // assign only the last partition of each range
-	KeptTopics         KeptTopics
-	AcrossTopics       AcrossTopics
-	OneEntry           bool // all members share one entry of the assignment
-	OmittedMembers     OmittedMembers
-	CrashesOn          CrashesOn
+	// TopicsAsListed assigns the topics in the order of the request, instead of sorted by name.
+	TopicsAsListed bool
 
-	// Round-robin, and range with Dealt.
+	// UnknownTopics assigns one partition of each subscribed topic that has no metadata.
+	UnknownTopics bool
+
+	TopicsOf       TopicsOf
+	SharedWith     SharedWith
+	DuplicateTopic DuplicateTopic
+	RangeLength    RangeLength
+	RangeStart     RangeStart
+	RangeEnd       RangeEnd
+
+	// OneBased numbers the partitions from 1.
+	OneBased bool
+
+	// KeepsLastPartition assigns only the last partition of each range.
+	KeepsLastPartition bool
+
+	KeptTopics   KeptTopics
+	AcrossTopics AcrossTopics
+
+	// OneEntry makes all members share one map of partitions, as an aliasing bug does.
+	OneEntry bool
+
+	OmittedMembers OmittedMembers
+	CrashesOn      CrashesOn
+
+	// These knobs apply to round-robin, and to range if AcrossTopics is Dealt.
 
 	Turn             Turn
-	PartitionsAsText bool // deal partition 10 before partition 2
+	PartitionsAsText bool // PartitionsAsText sorts partition 10 before partition 2.
 
-	// Both sticky strategies.
+	// These knobs apply to both sticky strategies.
 
-	ForgetsOwned      bool // ignore what the members had
-	NeverTakesAway    bool // leave them all that they had
-	KeepsUnsubscribed bool // let them keep partitions of topics that they have left
+	ForgetsOwned      bool // ForgetsOwned ignores what the members owned before.
+	NeverTakesAway    bool // NeverTakesAway never moves a partition to improve the balance.
+	KeepsUnsubscribed bool // KeepsUnsubscribed lets members keep partitions of topics that they left.
 
-	// Cooperative-sticky.
+	// These knobs apply to cooperative-sticky only.
 
-	MovesAtOnce    bool // assign a partition to a new member while its owner still has it
-	NeverHandsOver bool // leave a partition without an owner as long as anybody had it
+	MovesAtOnce    bool // MovesAtOnce reassigns a partition while its old owner still reads it.
+	NeverHandsOver bool // NeverHandsOver leaves every partition that a member claims unassigned.
 }

@@ -1,9 +1,8 @@
-// Package reference is what programs are compared with: a leader
-// that answers as Kafka does. Its knobs make it wrong in known ways.
+// Package reference provides the leader that programs are compared with. It answers as Kafka does.
+// Its knobs are options that make it commit known mistakes.
 //
-// To learn the rules, read solution/assign.go and solution/decode.go: they
-// follow the same rules in plain code. Here every step can be made wrong, and
-// has a file of its own:
+// To learn the algorithms, read solution/assign.go and solution/decode.go, which implement them
+// without knobs. Here every step can be made wrong, and has a file of its own:
 //
 //	decode.go       read a member's subscription
 //	assign.go       assign the partitions by range, with these steps:
@@ -12,7 +11,7 @@
 //	ranges.go         3. divide the topic into a range for each of them
 //	roundrobin.go   assign them by round-robin, with the same first steps
 //	sticky.go       assign them so that few of them move
-//	invariants.go     the rules that every such answer keeps
+//	invariants.go     check the invariants of every sticky answer
 //
 // The first value of every knob is the correct one.
 package reference
@@ -23,11 +22,11 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// Leader is a group.Leader that makes the mistakes that its Knobs say. The zero
-// Leader makes none. It is safe for concurrent use.
+// Leader is a group.Leader that commits the mistakes that its Knobs select. The zero Leader is
+// correct. A Leader is safe for concurrent use.
 type Leader struct{ Knobs }
 
-// Send implements group.Leader. The only error is that of ctx.
+// Send implements group.Leader. It returns an error only if ctx has ended.
 func (l Leader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
 	return l.Answer(req), context.Cause(ctx)
 }

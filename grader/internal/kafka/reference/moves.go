@@ -63,9 +63,9 @@ func (c *invariantChecker) losses() [][]group.Partition {
 	return lost
 }
 
-// requiredLosses returns how many partitions each member loses in an answer with the fewest
-// moves. Of several such answers it takes the one that is closest to lost. It returns false
-// if the rule Unmoved says nothing about the group.
+// requiredLosses returns how many partitions each member loses in an optimal answer, which is one
+// with the fewest moves. If several answers are optimal, it uses the one that is closest to the
+// actual losses in lost. It returns false if the invariant Unmoved does not apply to the group.
 func (c *invariantChecker) requiredLosses(lost [][]group.Partition) ([]int, bool) {
 	before := newSharing(c.request.Topics, c.members)
 	for i, reader := range c.rounds[0] {
@@ -80,7 +80,7 @@ func (c *invariantChecker) requiredLosses(lost [][]group.Partition) ([]int, bool
 	}
 
 	share := len(c.partitions) / len(c.members)
-	var above []int // the members that had more than a share
+	var above []int // above lists the members that owned more than an equal share.
 	for member, had := range before.load {
 		if had > share {
 			required[member] = had - share
@@ -88,7 +88,8 @@ func (c *invariantChecker) requiredLosses(lost [][]group.Partition) ([]int, bool
 		}
 	}
 
-	// Some of them may keep one more. Choose those that the answer lets keep most.
+	// If the partitions do not divide evenly, some of these members may keep one extra partition.
+	// Choose the members that keep the most partitions in the answer.
 	kept := func(member int) int { return before.load[member] - len(lost[member]) }
 	slices.SortStableFunc(above, func(a, b int) int { return kept(b) - kept(a) })
 	largerShares := len(c.partitions) % len(c.members)

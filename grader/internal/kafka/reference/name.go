@@ -10,10 +10,17 @@ type NameLength int
 
 // The values of NameLength.
 const (
-	ByteLength NameLength = iota // Kafka: bytes
-	CharsTaken                   // characters; the next field follows them
-	CharsMixed                   // characters; the next field starts as if they were bytes
-	CharsWhole                   // characters, since all bytes were turned into text before
+	// ByteLength counts bytes, as Kafka does.
+	ByteLength NameLength = iota
+
+	// CharsTaken reads a name of length n as n characters, and advances past them.
+	CharsTaken
+
+	// CharsMixed reads n characters, but advances by n bytes.
+	CharsMixed
+
+	// CharsWhole counts characters, because it first converts the whole message to text.
+	CharsWhole
 )
 
 func (d *decoder) topicName() string {
@@ -23,7 +30,7 @@ func (d *decoder) topicName() string {
 	}
 
 	rest := d.bytes[d.offset:]
-	end := 0 // of the characters
+	end := 0 // end is the offset in rest after the characters read so far.
 	for range length {
 		if end == len(rest) {
 			d.fail()

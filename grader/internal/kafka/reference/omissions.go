@@ -6,14 +6,14 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// KeptTopics specifies which of the topics that it is assigned a member keeps.
+// KeptTopics specifies which topics remain in the answer if a member gets partitions of several.
 type KeptTopics int
 
 // The values of KeptTopics.
 const (
-	KeepAll   KeptTopics = iota // Kafka: all
-	KeepLast                    // the last
-	KeepFirst                   // the first
+	KeepAll   KeptTopics = iota // Kafka keeps all topics.
+	KeepLast                    // Each topic replaces the previous one.
+	KeepFirst                   // Only the first topic remains.
 )
 
 // OmittedMembers specifies which members are left out of the assignment.
@@ -21,10 +21,18 @@ type OmittedMembers int
 
 // The values of OmittedMembers.
 const (
-	OmitNone                 OmittedMembers = iota // Kafka: none
-	OmitIdle                                       // those that own nothing
-	OmitWithoutAssignedTopic                       // those that subscribe to no assigned topic
-	OmitWithoutSubscription                        // those that subscribe to nothing
+	// OmitNone lists every member, as Kafka does.
+	OmitNone OmittedMembers = iota
+
+	// OmitIdle leaves out the members that get no partition.
+	OmitIdle
+
+	// OmitWithoutAssignedTopic leaves out the members that subscribe to none of the topics that are
+	// assigned.
+	OmitWithoutAssignedTopic
+
+	// OmitWithoutSubscription leaves out the members that subscribe to nothing.
+	OmitWithoutSubscription
 )
 
 // CrashesOn specifies what crashes the program.
@@ -32,9 +40,9 @@ type CrashesOn int
 
 // The values of CrashesOn.
 const (
-	CrashesNever               CrashesOn = iota // Kafka: nothing
-	CrashesOnUnsubscribedTopic                  // a topic without subscribers
-	CrashesOnEmptyGroup                         // a group without members
+	CrashesNever               CrashesOn = iota // Kafka does not crash.
+	CrashesOnUnsubscribedTopic                  // A topic without subscribers crashes the program.
+	CrashesOnEmptyGroup                         // A group without members crashes the program.
 )
 
 // crashes reports whether the program crashes on this group.

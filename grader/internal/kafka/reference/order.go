@@ -15,18 +15,18 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// SortKey specifies what of a member id is compared. Numbers are compared as numbers.
+// SortKey specifies the key by which member ids are sorted. Numeric keys are compared by value.
 type SortKey int
 
 // The values of SortKey.
 const (
-	WholeID    SortKey = iota // Kafka: all of it, as it is
-	LowerCase                 // all as lower case, so that _ comes before the letters
-	UpperCase                 // all as upper case, so that _ comes after the letters
-	Dictionary                // all as in a dictionary
-	LastDigits                // the digits at the end
-	AllDigits                 // each run of digits, and the text between them
-	Length                    // its length
+	WholeID    SortKey = iota // Kafka compares the whole id, unchanged.
+	LowerCase                 // The key is the id in lower case, so _ sorts before the letters.
+	UpperCase                 // The key is the id in upper case, so _ sorts after the letters.
+	Dictionary                // Ids are compared by Unicode collation, as in a dictionary.
+	LastDigits                // The key is the number at the end of the id.
+	AllDigits                 // Every run of digits is compared as a number (natural sort order).
+	Length                    // The key is the length of the id.
 )
 
 // SortMembers returns the members in Kafka's order.
@@ -78,7 +78,8 @@ func compareUTF16(a, b string) int {
 
 var digits = regexp.MustCompile(`[0-9]+`)
 
-// keyOf returns the SortKey of an id as text that sorts in the same way.
+// keyOf returns the key that k.SortKey selects for an id, encoded so that keys can be compared as
+// plain strings.
 func (k *Knobs) keyOf(id string) string {
 	switch k.SortKey {
 	case LowerCase:

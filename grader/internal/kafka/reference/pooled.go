@@ -8,19 +8,35 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// AcrossTopics specifies how topics depend on each other.
+// AcrossTopics specifies how the assignment of one topic depends on the other topics.
 type AcrossTopics int
 
 // The values of AcrossTopics.
 const (
-	Independent  AcrossTopics = iota // Kafka: they do not
-	Pooled                           // the partitions of all topics are divided together, among all members
-	PooledWanted                     // the same, but among the members that subscribe to any
-	PooledAlike                      // the same, but only for topics with the same subscribers
-	Rotated                          // the first range goes to the member where the topic before stopped
-	Shifted                          // the first longer range is where the topic before stopped
-	Dealt                            // partitions are dealt like cards, as in round-robin
-	LeastLoaded                      // the first range goes to the member that owns the fewest partitions by then
+	// Independent divides each topic on its own, as Kafka does.
+	Independent AcrossTopics = iota
+
+	// Pooled divides the partitions of all topics as one list, among all members.
+	Pooled
+
+	// PooledWanted is like Pooled, but leaves out members that subscribe to none of the topics.
+	PooledWanted
+
+	// PooledAlike is like Pooled, but pools only topics that have the same subscribers.
+	PooledAlike
+
+	// Rotated gives a topic's first range to the member at which the previous topic stopped.
+	Rotated
+
+	// Shifted hands out a topic's extra partitions starting with the member at which the previous
+	// topic stopped.
+	Shifted
+
+	// Dealt hands out the partitions one by one, as round-robin does.
+	Dealt
+
+	// LeastLoaded gives a topic's first range to the member with the fewest partitions so far.
+	LeastLoaded
 )
 
 // partitionsOf returns the partitions of all the topics, in order.
@@ -34,7 +50,7 @@ func partitionsOf(topics []group.Topic) []group.Partition {
 	return out
 }
 
-// wantedTopics returns the topics that are divided among any members.
+// wantedTopics returns the topics that have at least one member to be divided among.
 func (a *assigner) wantedTopics() []group.Topic {
 	var wanted []group.Topic
 	for _, t := range a.topics {
@@ -52,7 +68,7 @@ func (a *assigner) assignPooled() {
 	members := a.allMembers()
 	switch a.AcrossTopics {
 	case PooledAlike:
-		alike := map[string][]group.Topic{} // by their subscribers
+		alike := map[string][]group.Topic{} // alike groups the topics by their lists of subscribers.
 		for _, t := range topics {
 			subscribers := fmt.Sprint(a.membersFor(t.Name))
 			alike[subscribers] = append(alike[subscribers], t)

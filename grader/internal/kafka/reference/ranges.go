@@ -5,28 +5,28 @@ type RangeLength int
 
 // The values of RangeLength.
 const (
-	FirstGetMore     RangeLength = iota // Kafka: each gets n div m, the first n mod m one more
-	LastGetMore                         // the last n mod m get one more
-	FirstGetsAll                        // the first gets all n mod m
-	LastGetsAll                         // the last gets all n mod m
-	NobodyGets                          // n mod m partitions get no owner
-	RoundedUp                           // each gets n / m rounded up, as long as there are any left
-	DealtWithinTopic                    // no ranges: partition p goes to member p mod m
-	FloorSteps                          // range i ends at n*(i+1)/m, rounded down
-	RoundSteps                          // range i ends at n*(i+1)/m, rounded to the nearest
-	FirstTakesAll                       // the first gets all partitions
-	LastTakesAll                        // the last gets all partitions
-	EachTakesAll                        // every member gets all partitions
+	FirstGetMore     RangeLength = iota // Kafka gives each member n div m, and the first n mod m one more.
+	LastGetMore                         // The last n mod m members get one more partition.
+	FirstGetsAll                        // The first member gets the whole remainder, n mod m.
+	LastGetsAll                         // The last member gets the whole remainder, n mod m.
+	NobodyGets                          // The remaining n mod m partitions get no owner.
+	RoundedUp                           // Each member gets n / m rounded up, until the partitions run out.
+	DealtWithinTopic                    // There are no ranges: partition p goes to member p mod m.
+	FloorSteps                          // Range i ends at n*(i+1)/m, rounded down.
+	RoundSteps                          // Range i ends at n*(i+1)/m, rounded to the nearest integer.
+	FirstTakesAll                       // The first member gets all partitions.
+	LastTakesAll                        // The last member gets all partitions.
+	EachTakesAll                        // Every member gets all partitions.
 )
 
-// RangeStart specifies where the range of member i starts.
+// RangeStart specifies where the range of member i starts, if n partitions are divided among m members.
 type RangeStart int
 
 // The values of RangeStart.
 const (
-	AfterPrevious      RangeStart = iota // Kafka: where the range before it ends
-	IndexTimesQuotient                   // at i * (n div m)
-	IndexTimesLength                     // at i times its own length
+	AfterPrevious      RangeStart = iota // In Kafka, a range starts where the previous range ends.
+	IndexTimesQuotient                   // Range i starts at i * (n div m).
+	IndexTimesLength                     // Range i starts at i times its own length.
 )
 
 // RangeEnd specifies whether a range includes its end, which is the first
@@ -35,15 +35,15 @@ type RangeEnd int
 
 // The values of RangeEnd.
 const (
-	HalfOpen     RangeEnd = iota // Kafka: it does not
-	Closed                       // it does, even if there is no such partition
-	ClosedInside                 // it does, if there is such a partition
-	ClosedFull                   // Closed, except for empty ranges
+	HalfOpen     RangeEnd = iota // In Kafka, a range excludes its end.
+	Closed                       // A range includes its end, even if there is no such partition.
+	ClosedInside                 // A range includes its end if that partition exists.
+	ClosedFull                   // ClosedFull is like Closed, but an empty range stays empty.
 )
 
-// ranges divides the partitions 0 to n-1 into m ranges. In Kafka each has
-// n div m partitions, and the first n mod m have one more. extra is the index
-// of the range that gets the first of those; it is 0 in Kafka.
+// ranges divides the partitions 0 to n-1 into m ranges. In Kafka each range has n div m partitions,
+// and the first n mod m ranges have one extra partition. extra is the index of the first range with
+// an extra partition, which is always 0 in Kafka.
 func (k *Knobs) ranges(n, m, extra int) [][]int32 {
 	out := make([][]int32, m)
 	if k.RangeLength == DealtWithinTopic {

@@ -13,10 +13,19 @@ type Turn int
 
 // The values of Turn.
 const (
-	NextSubscriber Turn = iota // Kafka: the next member that subscribes to its topic
-	FirstAgain                 // the same, but every topic begins with the first member again
-	ByIndex                    // turn i goes to subscriber i mod m of a topic with m subscribers
-	LostIfSkipped              // the next member; if that does not subscribe, the partition gets no owner
+	// NextSubscriber chooses the next member that subscribes to the partition's topic, as Kafka does.
+	NextSubscriber Turn = iota
+
+	// FirstAgain is like NextSubscriber, but starts every topic with the first member again.
+	FirstAgain
+
+	// ByIndex gives the i-th partition overall to subscriber i mod m, where m counts the
+	// subscribers of its topic.
+	ByIndex
+
+	// LostIfSkipped chooses the next member even if that member does not subscribe to the topic.
+	// The partition then gets no owner.
+	LostIfSkipped
 )
 
 // assignInTurn makes the assignment of Kafka's RoundRobinAssignor. It deals the

@@ -6,17 +6,23 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// disputed is the reader of a partition that two members claim in the same generation.
-// Like nobody, it is not the index of a member.
+// disputed stands in for the reader of a partition that two members claim in the same generation.
+// Like the constant nobody, it is not a valid member index.
 const disputed = -2
 
-// sharing is a group in which partitions get an owner one by one. It refers to members and
-// partitions by their indexes.
+// sharing is a sticky assignment under construction, in which partitions get their owners one by
+// one. It refers to members and partitions by their indexes.
 type sharing struct {
-	members    []group.Member
-	topics     map[string]sharedTopic // those with metadata and a subscriber
-	partitions []sharedPartition      // of these topics, in order
-	load       []int                  // how many partitions each member owns
+	members []group.Member
+
+	// topics holds the topics that have metadata and at least one subscriber, by name.
+	topics map[string]sharedTopic
+
+	// partitions lists the partitions of those topics, topic by topic.
+	partitions []sharedPartition
+
+	// load counts the partitions that each member owns.
+	load []int
 }
 
 // sharedTopic says where the partitions of a topic are in sharing.partitions.
@@ -24,8 +30,8 @@ type sharedTopic struct{ first, count int }
 
 type sharedPartition struct {
 	group.Partition
-	subscribers []int // in ascending order
-	owner       int   // or nobody
+	subscribers []int // subscribers holds member indexes, in ascending order.
+	owner       int   // owner is a member index, or nobody.
 }
 
 func (p sharedPartition) isWantedBy(member int) bool {
@@ -61,7 +67,8 @@ func newSharing(topics []group.Topic, members []group.Member) *sharing {
 	return s
 }
 
-// find returns the index of a partition, or false if it is not one to share.
+// find returns the index of a partition in s.partitions. It returns false if the partition does not
+// exist, or if its topic has no subscriber.
 func (s *sharing) find(topic string, number int32) (int, bool) {
 	t := s.topics[topic]
 	return t.first + int(number), number >= 0 && int(number) < t.count
@@ -88,8 +95,9 @@ func (s *sharing) waiting() []group.Partition {
 	return waiting
 }
 
-// readers returns who reads each partition: the member that claims it in the newest
-// generation, or nobody, or disputed. A reader may have left the topic since.
+// readers returns the current reader of each partition, which is the member that claims it in the
+// newest generation. The value is nobody if there is no claim, and disputed if the newest claims
+// tie. A reader may no longer subscribe to the partition's topic.
 func (s *sharing) readers(claims group.Assignment) []int {
 	readers := slices.Repeat([]int{nobody}, len(s.partitions))
 	newest := make([]int32, len(s.partitions))
@@ -110,19 +118,19 @@ func (s *sharing) readers(claims group.Assignment) []int {
 	return readers
 }
 
-// leastLoaded returns the first of some members that owns the fewest partitions.
+// leastLoaded returns the one of members that owns the fewest partitions. In a tie, the first wins.
 func (s *sharing) leastLoaded(members []int) int {
 	return slices.MinFunc(members, func(a, b int) int { return s.load[a] - s.load[b] })
 }
 
-// bestMove returns the partition whose owner is furthest ahead of another subscriber, and
-// that subscriber. It returns false if no move improves the balance. Every partition must
-// have an owner.
+// bestMove finds the move that closes the widest gap in load between a partition's owner and
+// another subscriber. It returns the partition and that subscriber, or false if no move improves
+// the balance. Every partition must have an owner.
 func (s *sharing) bestMove() (partition, to int, ok bool) {
-	widest := 1 // a move across a gap of one only turns it around
+	widest := 1 // If two loads differ by only 1, a move would merely swap them.
 	poorest := nobody
 	for i, p := range s.partitions {
-		if p.Number == 0 { // the next topic begins
+		if p.Number == 0 { // A new topic begins, which has its own subscribers.
 			poorest = s.leastLoaded(p.subscribers)
 		}
 		if gap := s.load[p.owner] - s.load[poorest]; gap > widest {
@@ -134,12 +142,14 @@ func (s *sharing) bestMove() (partition, to int, ok bool) {
 	return partition, to, widest > 1
 }
 
-// hasBestBalance reports whether no assignment has a smaller sum of squared loads. That is
-// so unless a chain of members, each passing a partition to the next, ends at one that has
-// at least two fewer than the first (Harvey and others, "Semi-matchings for bipartite graphs
-// and load balancing"). Every partition must have an owner.
+// hasBestBalance reports whether the balance is optimal: no assignment has a smaller sum of squared
+// loads. The balance can be improved exactly if there is a chain of members, each able to pass a
+// partition to the next, whose last member has at least two partitions fewer than its first (Harvey
+// and others, "Semi-matchings for bipartite graphs and load balancing"). Every partition must have
+// an owner.
 func (s *sharing) hasBestBalance() bool {
-	lowest := slices.Clone(s.load) // the lowest load that a chain from each member reaches
+	// lowest[m] becomes the lowest load of any member that a chain from member m reaches.
+	lowest := slices.Clone(s.load)
 	for changed := true; changed; {
 		changed = false
 		for _, p := range s.partitions {

@@ -2,9 +2,9 @@ package reference
 
 import "muster/grader/internal/kafka/group"
 
-// assignSticky returns an assignment that Kafka's StickyAssignor could make, or its
-// CooperativeStickyAssignor in one round: then a partition that has to move gets no
-// owner as long as another member reads it.
+// assignSticky returns an assignment that Kafka's StickyAssignor could make or, for
+// group.Cooperative, one round of its CooperativeStickyAssignor. In such a round, a partition that
+// has to move gets no owner as long as another member still reads it.
 func (k *Knobs) assignSticky(req group.Request) group.Answer {
 	takesTwoSteps := req.Op == group.Cooperative && !k.MovesAtOnce
 	claims := req.Before()[len(req.Earlier)]

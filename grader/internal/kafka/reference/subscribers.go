@@ -8,14 +8,14 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// DuplicateTopic specifies how a member is counted that lists a topic twice.
+// DuplicateTopic specifies how to count a member that lists a topic twice.
 type DuplicateTopic int
 
 // The values of DuplicateTopic.
 const (
-	Once       DuplicateTopic = iota // Kafka: as one subscriber
-	BothRanges                       // as two, and it gets both ranges
-	LastRange                        // as two, and it gets the last of its ranges
+	Once       DuplicateTopic = iota // Kafka counts the member once.
+	BothRanges                       // The member counts twice, and gets both ranges.
+	LastRange                        // The member counts twice, but gets only its last range.
 )
 
 // SharedWith specifies which members a topic is divided among.
@@ -23,11 +23,11 @@ type SharedWith int
 
 // The values of SharedWith.
 const (
-	SubscribersOnly SharedWith = iota // Kafka: its subscribers
-	EveryTopic                        // all members
-	WantedTopics                      // all members, if it has a subscriber
-	CountedAll                        // its subscribers, but there are as many ranges as members
-	IndexedAll                        // all members, but only subscribers get their range
+	SubscribersOnly SharedWith = iota // Kafka divides a topic among its subscribers.
+	EveryTopic                        // Every topic is divided among all members.
+	WantedTopics                      // Every topic that has a subscriber is divided among all members.
+	CountedAll                        // There is a range per member, and the subscribers get the first ones.
+	IndexedAll                        // Member i gets range i, but only if it subscribes to the topic.
 )
 
 // findSubscribers returns the subscribers of each topic, in the order of
@@ -65,8 +65,8 @@ func (a *assigner) allMembers() []int {
 	return all
 }
 
-// rangeOwners returns the owner of each range of a topic. In Kafka there is
-// one for each subscriber.
+// rangeOwners returns the owner of each range of a topic, which may be nobody. In Kafka, there is
+// exactly one range for each subscriber.
 func (a *assigner) rangeOwners(subscribers []int) []int {
 	if a.SharedWith != CountedAll && a.SharedWith != IndexedAll {
 		return subscribers
@@ -83,15 +83,15 @@ func (a *assigner) rangeOwners(subscribers []int) []int {
 	return owners
 }
 
-// TopicsOf specifies whose topics are assigned.
+// TopicsOf specifies whose subscriptions decide which topics are assigned.
 type TopicsOf int
 
 // The values of TopicsOf.
 const (
-	AllMembers   TopicsOf = iota // Kafka: every member
-	FirstArrived                 // the first in the request
-	FirstSorted                  // the first after sorting
-	LastArrived                  // the last in the request
+	AllMembers   TopicsOf = iota // Kafka assigns the topics of all members.
+	FirstArrived                 // Only the topics of the first member in the request are assigned.
+	FirstSorted                  // Only the topics of the first member in sorted order are assigned.
+	LastArrived                  // Only the topics of the last member in the request are assigned.
 )
 
 // chooseTopics returns the topics to assign, in order. In Kafka these are all

@@ -1,17 +1,25 @@
 package reference
 
-// AfterUserData specifies what must follow user data.
+// AfterUserData specifies which bytes the decoder accepts after the user data.
 type AfterUserData int
 
 // The values of AfterUserData.
 const (
-	TailIgnored   AfterUserData = iota // anything, since some real clients leave fields out
-	TailRefused                        // nothing
-	TailRequired                       // all fields of the version, as in Kafka
-	OwnedRequired                      // the owned partitions, from version 1 on
+	// TailIgnored accepts anything. This is correct in the exercise, since some real clients leave
+	// out the later fields.
+	TailIgnored AfterUserData = iota
+
+	// TailRefused accepts no bytes after the user data.
+	TailRefused
+
+	// TailRequired requires all fields of the subscription's version, as Kafka does.
+	TailRequired
+
+	// OwnedRequired requires the owned partitions, from version 1 on.
+	OwnedRequired
 )
 
-// checkRest stops if AfterUserData does not allow what follows user data.
+// checkRest stops the decoder if AfterUserData does not allow the bytes that follow the user data.
 func (d *decoder) checkRest(version int16) {
 	switch d.AfterUserData {
 	case TailRefused:
@@ -26,7 +34,7 @@ func (d *decoder) checkRest(version int16) {
 // skipFields reads the fields that Kafka has after user data: the owned
 // partitions since version 1, the generation since 2 and the rack since 3.
 func (d *decoder) skipFields(version int16) {
-	const bigEndian Parts = 0 // no knob changes these numbers
+	const bigEndian Parts = 0 // The knob LittleEndian does not affect these numbers.
 
 	if version >= 1 {
 		topics := d.number(int32Width, bigEndian)

@@ -14,11 +14,12 @@ const (
 
 // Error describes the first field that is invalid.
 type Error struct {
-	Field  string // its path, such as "topics[1]" or "userData.length"
-	Offset int    // where it starts, in bytes
-	Reason string // such as "length 9 runs past the end: only 1 byte is left"
+	Field  string // Field is the field's path, such as "topics[1]" or "userData.length".
+	Offset int    // Offset is where the field starts, in bytes.
+	Reason string // Reason is a text such as "length 9 runs past the end: only 1 byte is left".
 
-	// Claim is the count or the length that runs past the end. It is 0 for other errors.
+	// Claim is the value of a count or length field that promises more data than the message has
+	// left. It is 0 for other errors.
 	Claim int
 }
 
@@ -28,10 +29,15 @@ func (e *Error) Error() string {
 
 // Field is a field that has been read.
 type Field struct {
-	Path   string `json:"path"`   // such as "version", "topics.count" or "topics[0]"
-	Offset int    `json:"offset"` // where it starts, in bytes
-	Length int    `json:"length"` // in bytes
-	Value  string `json:"value"`  // for display: a number, a quoted string, or bytes in hex
+	// Path names the field, such as "version", "topics.count" or "topics[0]".
+	Path string `json:"path"`
+
+	// Offset and Length locate the field in the message. Both are in bytes.
+	Offset int `json:"offset"`
+	Length int `json:"length"`
+
+	// Value is formatted for display: a number, a quoted string, or bytes in hexadecimal.
+	Value string `json:"value"`
 }
 
 // reader reads big-endian fields one after the other. After the first error
@@ -39,9 +45,9 @@ type Field struct {
 type reader struct {
 	bytes  []byte
 	offset int
-	err    error // nil or an *Error
+	err    error // err is nil or an *Error.
 	fields []Field
-	names  []Field // those that are topic names
+	names  []Field // names holds the fields that are topic names.
 }
 
 // failNegative records that a version, count or length is negative.
@@ -52,7 +58,7 @@ func (r *reader) failNegative(offset int, field, what string, n int) {
 	}
 }
 
-// failClaim records that a count or a length claims more than the bytes have.
+// failClaim records that a count or length field promises more data than the message has left.
 func (r *reader) failClaim(offset int, field, what string, n int) {
 	if r.err == nil {
 		reason := fmt.Sprintf("%s %d runs past the end: %s", what, n, r.left())
@@ -97,9 +103,9 @@ func (r *reader) number(size int, field string) int {
 	return value
 }
 
-// count reads the number of elements of an array, each of which takes at least
-// size bytes. It fails at once if they cannot all be there, so that nobody
-// allocates memory for them.
+// count reads the number of elements of an array, where each element takes at least size bytes. It
+// fails at once if the remaining bytes cannot hold that many elements, so that a false count cannot
+// cause a huge allocation.
 func (r *reader) count(field string, size int) int {
 	offset := r.offset
 	n := r.number(int32Size, field+".count")
@@ -114,8 +120,9 @@ func (r *reader) count(field string, size int) int {
 	return n
 }
 
-// nullable reads a length of 2 or 4 bytes, and then as many bytes. It returns nil if
-// the length is -1, which stands for null. format is that of the field's Value.
+// nullable reads a length field of size bytes (2 or 4), and then that many bytes of data. It
+// returns nil if the length is -1, which stands for null. format is the fmt verb that turns the
+// data into Field.Value.
 func (r *reader) nullable(size int, field, format string) []byte {
 	offset := r.offset
 	n := r.number(size, field+".length")

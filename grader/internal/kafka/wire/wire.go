@@ -27,7 +27,7 @@ type TopicPartitions struct {
 type Subscription struct {
 	Version         int16              `json:"version"`
 	Topics          []string           `json:"topics"`
-	UserData        []byte             `json:"userData"` // nil for null
+	UserData        []byte             `json:"userData"` // UserData is nil for null.
 	OwnedPartitions *[]TopicPartitions `json:"ownedPartitions"`
 	GenerationID    *int32             `json:"generationId"`
 	RackID          *string            `json:"rackId"`
@@ -37,12 +37,12 @@ type Subscription struct {
 type Assignment struct {
 	Version            int16             `json:"version"`
 	AssignedPartitions []TopicPartitions `json:"assignedPartitions"`
-	UserData           []byte            `json:"userData"` // nil for null
+	UserData           []byte            `json:"userData"` // UserData is nil for null.
 }
 
-// ReadHead reads the version, topics and user data of a subscription, as the
-// exercise does. It ignores what follows: real clients declare version 1 and
-// stop there. Any error is an *Error.
+// ReadHead reads the version, topics and user data of a subscription, as the exercise does. It
+// ignores what follows, because some real clients declare version 1 but send none of its further
+// fields. Any error is an *Error.
 func ReadHead(b []byte) (group.Subscription, error) {
 	s, _, err := read(b, (*reader).head)
 	return s, err
@@ -55,7 +55,8 @@ func ReadSubscription(b []byte) (Subscription, []Field, error) {
 	return read(b, (*reader).subscription)
 }
 
-// ReadAssignment does the same for an assignment.
+// ReadAssignment reads a whole assignment, and also returns its fields up to the first invalid one.
+// Any error is an *Error.
 func ReadAssignment(b []byte) (Assignment, []Field, error) { return read(b, (*reader).assignment) }
 
 // Fields returns the fields that ReadHead reads, up to the first invalid one.
@@ -64,8 +65,8 @@ func Fields(b []byte) []Field {
 	return fields
 }
 
-// TopicNames returns the fields of a subscription that are topic names, also among the
-// owned partitions, up to the first invalid field.
+// TopicNames returns the fields of a subscription that are topic names, including those among the
+// owned partitions. It stops at the first invalid field.
 func TopicNames(b []byte) []Field {
 	r := &reader{bytes: b}
 	r.subscription()
@@ -89,7 +90,7 @@ func AppendHead(b []byte, s group.Subscription) []byte {
 		b = append(binary.BigEndian.AppendUint16(b, uint16(len(t))), t...)
 	}
 	if s.UserData == nil {
-		return binary.BigEndian.AppendUint32(b, math.MaxUint32) // -1 for null
+		return binary.BigEndian.AppendUint32(b, math.MaxUint32) // A length of -1 stands for null.
 	}
 	return append(binary.BigEndian.AppendUint32(b, uint32(len(s.UserData))), s.UserData...)
 }
@@ -137,7 +138,7 @@ func (r *reader) assignment() Assignment {
 }
 
 func (r *reader) partitions(field string) []TopicPartitions {
-	const minSize = int16Size + int32Size // an empty name and no partitions
+	const minSize = int16Size + int32Size // The smallest element has an empty name and no partitions.
 
 	all := []TopicPartitions{}
 	for i := range r.count(field, minSize) {

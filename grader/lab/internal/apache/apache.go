@@ -45,17 +45,23 @@ var ErrNotInstalled = errors.New("to run Apache Kafka, install a JDK (17 or late
 
 // Config describes the brokers to start.
 type Config struct {
-	Brokers       int
-	Port          int           // of the first broker, and the others follow; 0 for any free ones
-	NewGroupDelay time.Duration // group.initial.rebalance.delay.ms
-	Progress      func(activity string)
+	Brokers int
+
+	// Port is the port of the first broker. The other brokers use the following ports. If Port is
+	// 0, all brokers use any free ports.
+	Port int
+
+	// NewGroupDelay is the brokers' group.initial.rebalance.delay.ms.
+	NewGroupDelay time.Duration
+
+	Progress func(activity string)
 }
 
 // Broker is a process that is both a broker and a controller.
 type Broker struct {
 	ID         int
-	Address    string // for clients
-	Controller string // the address for the other controllers
+	Address    string // Address is where clients connect.
+	Controller string // Controller is where the other controllers connect.
 	Process    *os.Process
 }
 
@@ -63,8 +69,8 @@ type Broker struct {
 type Kafka struct {
 	Brokers []Broker
 
-	jars    string // the folder of Kafka's classes
-	data    string // the folder of all that the brokers write
+	jars    string // jars is the folder of Kafka's jar files.
+	data    string // data is the folder for everything that the brokers write.
 	running sync.WaitGroup
 }
 
@@ -111,7 +117,7 @@ func (k *Kafka) Addresses() []string {
 func (k *Kafka) Close() error {
 	for _, b := range k.Brokers {
 		if b.Process != nil {
-			_ = b.Process.Kill() // it may have ended already
+			_ = b.Process.Kill() // Kill fails if the broker has already ended.
 		}
 	}
 	k.running.Wait()
@@ -141,8 +147,8 @@ func download(ctx context.Context) (string, error) {
 	return filepath.Join(dir, "lib"), nil
 }
 
-// chooseAddresses returns brokers whose ports are free. It holds each port until it has
-// them all, so that they differ.
+// chooseAddresses returns brokers whose ports are free. It keeps listening on each port until all
+// are chosen, so that no port is chosen twice.
 func chooseAddresses(config Config) ([]Broker, error) {
 	var brokers []Broker
 	for i := range config.Brokers {
@@ -212,7 +218,7 @@ func (k *Kafka) format(b Broker, config Config) error {
 	return nil
 }
 
-// run starts a broker. When that ends, onExit gets an error with what it has printed.
+// run starts a broker. When the broker exits, onExit is called with an error that includes its output.
 func (k *Kafka) run(b *Broker, onExit func(error)) error {
 	log, err := os.Create(filepath.Join(k.data, fmt.Sprint(b.ID, ".log")))
 	if err != nil {
@@ -245,8 +251,8 @@ func (k *Kafka) java(args ...string) *exec.Cmd {
 	return cmd
 }
 
-// waitUntilReady waits until groups have coordinators. Kafka creates __consumer_offsets
-// when it is first asked for one, and needs all brokers for that.
+// waitUntilReady waits until the brokers can name a group coordinator. The first request for a
+// coordinator makes Kafka create __consumer_offsets, which needs all brokers to be up.
 func (k *Kafka) waitUntilReady(ctx context.Context) error {
 	admin, err := kadm.NewOptClient(kgo.SeedBrokers(k.Addresses()...))
 	if err != nil {

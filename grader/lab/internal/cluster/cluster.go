@@ -1,8 +1,8 @@
 // Package cluster connects to a Kafka cluster, or embeds one, and manages its topics
 // and groups.
 //
-// The embedded cluster is franz-go's kfake, which speaks Kafka's protocol but is not
-// Kafka. The file kfake.go has all known differences.
+// The embedded cluster is franz-go's kfake, which speaks Kafka's protocol but is not Kafka. The
+// file kfake.go lists all known differences.
 package cluster
 
 import (
@@ -26,26 +26,32 @@ const (
 	// AdminClientID is the client id of the requests that a Cluster itself sends.
 	AdminClientID = "muster"
 
-	// brokerTimeout limits connecting and cleaning up, during which a person waits.
+	// brokerTimeout limits how long connecting and cleaning up may take, since the user waits for both.
 	brokerTimeout = 10 * time.Second
 )
 
 // Cluster is a Kafka cluster. It is safe for concurrent use.
 type Cluster struct {
-	Brokers  []string        // where clients find it, as host:port
-	Requests *requestlog.Log // has at least the requests on connections from Dial
+	// Brokers are the addresses at which clients find the cluster, as host:port.
+	Brokers []string
 
-	// Prefix makes the name of a topic or group unique on a cluster that is shared.
+	// Requests logs the requests on connections from Dial. A cluster that runs in this process logs
+	// those of all other connections too.
+	Requests *requestlog.Log
+
+	// Prefix is put before the names of topics and groups, to make them unique on a shared cluster.
 	Prefix string
 
 	id       string
-	embedded *embedded // nil unless the cluster runs in this process
+	embedded *embedded // embedded is nil unless the cluster runs in this process.
 	client   *kgo.Client
 	admin    *kadm.Client
 
-	mu     sync.Mutex
-	topics []string // for Close to delete
-	groups []string // likewise
+	mu sync.Mutex
+
+	// topics and groups are the names that Close deletes.
+	topics []string
+	groups []string
 }
 
 // Connect returns the cluster of the first broker (host:port) that answers.
@@ -71,7 +77,7 @@ func Connect(ctx context.Context, brokers []string) (*Cluster, error) {
 		}
 		if err := c.connect(ctx); err != nil {
 			failure = fmt.Errorf("%s must be a Kafka broker without TLS: %w", broker, err)
-			continue // it may have died just now
+			continue // The broker may have died just now, so try the next one.
 		}
 		return c, nil
 	}
@@ -112,7 +118,7 @@ func (c *Cluster) ClientOptions(clientID string) []kgo.Opt {
 func (c *Cluster) Dial(ctx context.Context, network, address string) (net.Conn, error) {
 	dialer := net.Dialer{Timeout: brokerTimeout}
 	conn, err := dialer.DialContext(ctx, network, address)
-	if err != nil || c.embedded != nil { // an embedded broker logs its own end
+	if err != nil || c.embedded != nil { // An embedded broker already logs its end of the connection.
 		return conn, err
 	}
 	return c.Requests.Client(conn), nil
@@ -121,8 +127,8 @@ func (c *Cluster) Dial(ctx context.Context, network, address string) (net.Conn, 
 // IsEmbedded reports whether the cluster is an embedded one, in this process or another.
 func (c *Cluster) IsEmbedded() bool { return c.id == embeddedID }
 
-// Close stops a cluster that runs in this process. On any other, it deletes what
-// CreateTopic and NewGroup have made.
+// Close stops a cluster that runs in this process. On any other cluster, it deletes the topics from
+// CreateTopic and the groups from NewGroup.
 func (c *Cluster) Close() error {
 	defer c.Disconnect()
 	if c.embedded != nil {

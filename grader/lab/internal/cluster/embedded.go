@@ -19,7 +19,8 @@ const (
 	// KafkaMinSession is the shortest session timeout that Kafka accepts by default.
 	KafkaMinSession = 6 * time.Second
 
-	// minSession is the same for an embedded cluster, on which demos and tests are quick.
+	// minSession is the shortest session timeout that an embedded cluster accepts. It is short so
+	// that demos and tests run quickly.
 	minSession = time.Second
 )
 
@@ -30,26 +31,26 @@ var embeddedTopicConfigs = map[string]*string{
 	"segment.bytes":   new("16384"),
 }
 
-// Timeouts says how fast a group lives.
+// Timeouts holds the timing settings of a consumer group.
 type Timeouts struct {
-	NewGroup  time.Duration // how long a new group waits for more members
-	Heartbeat time.Duration // between two heartbeats of a member
-	Session   time.Duration // how long a member may go without a heartbeat
+	NewGroup  time.Duration // NewGroup is how long a new group waits for more members.
+	Heartbeat time.Duration // Heartbeat is the time between two heartbeats of a member.
+	Session   time.Duration // Session is how long a member may go without a heartbeat.
 }
 
-// embedded is a kfake cluster, with what the corrections need.
+// embedded is a kfake cluster, together with the state that the corrections in kfake.go need.
 type embedded struct {
 	*kfake.Cluster
 	timeouts Timeouts
 	log      *requestlog.Log
-	client   *kgo.Client     // sends requests in the name of members
-	ctx      context.Context // ends with the cluster
+	client   *kgo.Client     // client sends requests on behalf of members.
+	ctx      context.Context // ctx is cancelled when the cluster closes.
 	cancel   context.CancelFunc
 }
 
-// Embedded starts a cluster with one broker in this process, on a port of 127.0.0.1;
-// 0 stands for any free one. Heartbeat and Session apply to the consumer protocol, in
-// which members cannot choose them.
+// Embedded starts a cluster with one broker in this process, on a port of 127.0.0.1. Port 0 selects
+// any free port. t.Heartbeat and t.Session apply only to the consumer protocol (KIP-848), in which
+// the broker sets these times.
 func Embedded(ctx context.Context, port int, t Timeouts) (*Cluster, error) {
 	return embed(ctx, port, t, corrections)
 }
@@ -60,12 +61,13 @@ func embed(ctx context.Context, port int, t Timeouts, corrections []correction) 
 		kfake.ClusterID(embeddedID),
 		kfake.Ports(port),
 		kfake.ListenFn(log.Listen),
-		kfake.MaxVersions(kversion.V4_0_0()), // later, OFFSET_COMMIT has topic ids instead of names
+		// In later versions, OFFSET_COMMIT has topic ids instead of names.
+		kfake.MaxVersions(kversion.V4_0_0()),
 		kfake.GroupMinSessionTimeout(minSession),
 		kfake.BrokerConfigs(map[string]string{
 			"group.consumer.heartbeat.interval.ms": fmt.Sprint(t.Heartbeat.Milliseconds()),
 			"group.consumer.session.timeout.ms":    fmt.Sprint(t.Session.Milliseconds()),
-			"log.cleaner.backoff.ms":               "10000", // how often old records are deleted
+			"log.cleaner.backoff.ms":               "10000", // This is how often old records are deleted.
 		}))
 	if err != nil {
 		return nil, fmt.Errorf("starting the embedded cluster (--port chooses another port): %w", err)

@@ -16,12 +16,12 @@ const (
 	// failoverTimeout is several times what Kafka needs to replace a broker that has died.
 	failoverTimeout = time.Minute
 
-	// retryInterval spares the brokers that are busy taking over.
+	// retryInterval is the pause between attempts. It avoids flooding the brokers during a failover.
 	retryInterval = 500 * time.Millisecond
 )
 
-// RetryDuringFailover calls f again for as long as it fails because a broker has died and
-// no other has taken over yet. It returns the last result.
+// RetryDuringFailover calls f repeatedly while f fails because a broker has died and no other
+// broker has taken over yet. It gives up after failoverTimeout, and returns the last result of f.
 func RetryDuringFailover(ctx context.Context, f func() error) error {
 	ctx, cancel := context.WithTimeout(ctx, failoverTimeout)
 	defer cancel()

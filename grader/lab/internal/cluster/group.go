@@ -13,28 +13,28 @@ import (
 	"muster/grader/lab/internal/wait"
 )
 
-// States of a group, by Kafka's names. The consumer protocol has more.
+// These are the states of a group, by Kafka's names. The consumer protocol has further states.
 const (
 	Preparing  = "PreparingRebalance"
 	Completing = "CompletingRebalance"
 	Stable     = "Stable"
 	Empty      = "Empty"
-	Dead       = "Dead" // there is no such group
+	Dead       = "Dead" // Dead means that the group does not exist.
 )
 
-// The epochs with which a member of the consumer protocol leaves its group.
+// A member of the consumer protocol leaves its group by sending a heartbeat with one of these epochs.
 const (
-	leaveEpoch = -1 // for good
-	awayEpoch  = -2 // it is static, and will be back
+	leaveEpoch = -1 // The member leaves permanently.
+	awayEpoch  = -2 // A static member leaves temporarily.
 )
 
 // Group is what a coordinator says about a group, in one form for both protocols.
 type Group struct {
 	kadm.DescribedConsumerGroup
-	Classic bool // it uses the classic protocol, not that of KIP-848
+	Classic bool // Classic is true for the classic protocol, and false for that of KIP-848.
 }
 
-// NewGroup returns the name for a group that Close will delete.
+// NewGroup returns a new group name, and remembers it so that Close deletes the group.
 func (c *Cluster) NewGroup() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -44,7 +44,7 @@ func (c *Cluster) NewGroup() string {
 	return name
 }
 
-// Describe asks the coordinator about a group. One that does not exist is Dead.
+// Describe asks the coordinator about a group. A group that does not exist has the state Dead.
 func (c *Cluster) Describe(ctx context.Context, name string) (Group, error) {
 	if all, err := c.admin.DescribeConsumerGroups(ctx, name); err == nil && all[name].Err == nil {
 		return Group{DescribedConsumerGroup: all[name]}, nil
@@ -90,8 +90,9 @@ func (c *Cluster) RemoveMembers(ctx context.Context, name string) error {
 	return nil
 }
 
-// leaveRequests returns the requests that remove all members. A classic group gets only one: after
-// the first of several, the other members would revoke their partitions for a rebalance.
+// leaveRequests returns the requests that remove all members. A classic group gets a single request
+// for all of them. With one request per member, the first would start a rebalance, in which the
+// other members would revoke their partitions.
 func (g Group) leaveRequests() []kmsg.Request {
 	if g.Classic && len(g.Members) > 0 {
 		leave := &kmsg.LeaveGroupRequest{Group: g.Group}

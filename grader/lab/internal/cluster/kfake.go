@@ -1,8 +1,8 @@
 package cluster
 
-// This file has the known differences between kfake and Kafka. Most are corrected from
-// outside, so that no changed copy of the library is needed; the others are explained to
-// whoever runs into them. The tests fail when kfake no longer needs one of them.
+// This file lists the known differences between kfake and Kafka. Most are corrected by intercepting
+// requests and responses, so that the library needs no fork. The others are explained to the user
+// who runs into them. The tests fail when kfake no longer needs one of the corrections.
 
 import (
 	"context"
@@ -35,8 +35,9 @@ var corrections = []correction{
 	{name: "new group", install: (*embedded).delayNewGroups},
 }
 
-// The differences that cannot be corrected. One more has no error: kfake's assignor "uniform"
-// sets the members' quotas without regard to their subscriptions. The demo and the guide say so.
+// These errors explain the differences that cannot be corrected. One further difference has no
+// error: kfake's assignor "uniform" sets the members' quotas without regard to their subscriptions.
+// The demo and the guide mention that.
 var (
 	errNoOffsetsTopic = needsKafka("the embedded cluster has no __consumer_offsets.\nStart Apache Kafka instead:")
 	errMixedProtocols = needsKafka("this group uses the other --protocol.\n" +
@@ -48,8 +49,8 @@ func needsKafka(text string) error {
 	return &cli.LabAdvice{Text: text, Command: "cluster", Flags: []string{"--kafka"}}
 }
 
-// CheckProtocol returns an error if the cluster cannot add a member to a group because
-// of its protocol, although Kafka could.
+// CheckProtocol returns an error if a new member's protocol (classic or not) differs from its
+// group's and the cluster is embedded. Kafka can mix both protocols in a group, but kfake cannot.
 func (c *Cluster) CheckProtocol(ctx context.Context, group string, classic bool) error {
 	if !c.IsEmbedded() {
 		return nil
@@ -63,7 +64,7 @@ func (c *Cluster) CheckProtocol(ctx context.Context, group string, classic bool)
 	return err
 }
 
-// before calls f with each request of an API, before kfake handles it.
+// before registers f to be called with each request of an API, before kfake handles the request.
 func (e *embedded) before(api kmsg.Key, f func(kmsg.Request)) {
 	e.ControlKey(api.Int16(), func(r kmsg.Request) (kmsg.Response, error, bool) {
 		f(r)
@@ -79,14 +80,15 @@ func (e *embedded) phase(group string) (state string, generation int32) {
 	return Dead, 0
 }
 
-// nameOneLeader corrects JoinGroup. When the leader is gone, kfake tells every member that
-// it leads, but accepts the assignment of only one. It names that one if a member asks again.
+// nameOneLeader corrects JoinGroup. When the leader is gone, kfake tells every member that it is
+// the new leader, but accepts the assignment of only one. If a member repeats its request, kfake
+// names the true leader. So nameOneLeader repeats the request, and passes on the second response.
 func (e *embedded) nameOneLeader() {
 	e.log.Correct(kmsg.JoinGroup, func(entry *requestlog.Entry) {
 		request := *entry.Request.(*kmsg.JoinGroupRequest)
 		response := entry.Response.(*kmsg.JoinGroupResponse)
 
-		// For a static leader that comes back, asking again would start a rebalance.
+		// Do not repeat the request of a static leader that rejoins, since that would start a rebalance.
 		const skipAssignmentSince = 9
 		cameBack := response.SkipAssignment || entry.Version < skipAssignmentSince && request.MemberID == ""
 		leads := response.ErrorCode == 0 && response.LeaderID == response.MemberID
@@ -105,12 +107,13 @@ func (e *embedded) nameOneLeader() {
 				entry.Response = again
 				return
 			}
-			response = again // another rebalance came between
+			response = again // Another rebalance has intervened, so repeat the request once more.
 		}
 	})
 }
 
-// nameTopics corrects ConsumerGroupDescribe, in which kfake has only the ids of topics.
+// nameTopics corrects ConsumerGroupDescribe, in whose response kfake fills in the ids of topics,
+// but not their names.
 func (e *embedded) nameTopics() {
 	e.log.Correct(kmsg.ConsumerGroupDescribe, func(entry *requestlog.Entry) {
 		for _, g := range entry.Response.(*kmsg.ConsumerGroupDescribeResponse).Groups {
@@ -130,8 +133,8 @@ func (e *embedded) addTopicNames(a kmsg.Assignment) {
 	}
 }
 
-// fillReplicaLists corrects DescribeTopicPartitions. kfake has null for two empty lists,
-// on which kafka-consumer-groups crashes.
+// fillReplicaLists corrects DescribeTopicPartitions. kfake sends null in place of two empty lists,
+// which crashes Kafka's tool kafka-consumer-groups.
 func (e *embedded) fillReplicaLists() {
 	e.log.Correct(kmsg.DescribeTopicPartitions, func(entry *requestlog.Entry) {
 		for _, t := range entry.Response.(*kmsg.DescribeTopicPartitionsResponse).Topics {
@@ -154,8 +157,9 @@ func (e *embedded) ignoreCaseOfTypes() {
 	})
 }
 
-// keepStaticMembers lets a static member come back to a stable group without a rebalance.
-// kfake wants the same bytes as before, but those of the sticky assignors change.
+// keepStaticMembers lets a static member rejoin a stable group without a rebalance. kfake allows
+// that only if the member's subscription has the same bytes as before, but with the sticky
+// assignors the bytes change. So keepStaticMembers substitutes the previous bytes.
 func (e *embedded) keepStaticMembers() {
 	type instance struct{ group, id string }
 	last := map[instance][]kmsg.JoinGroupRequestProtocol{}
@@ -190,10 +194,10 @@ func (e *embedded) isInStableGroup(group, instanceID string) bool {
 	return false
 }
 
-// expireStaticMembers ends the session of a static member of the consumer protocol that
-// has said that it will be back. kfake would keep its partitions for ever.
+// expireStaticMembers removes a static member of the consumer protocol that has left temporarily
+// and does not return within its session timeout. kfake would reserve its partitions for ever.
 func (e *embedded) expireStaticMembers() {
-	sessions := map[string]*time.Timer{} // by member id
+	sessions := map[string]*time.Timer{} // sessions holds the expiry timers, by member id.
 
 	e.before(kmsg.ConsumerGroupHeartbeat, func(r kmsg.Request) {
 		heartbeat := *r.(*kmsg.ConsumerGroupHeartbeatRequest)
@@ -205,19 +209,21 @@ func (e *embedded) expireStaticMembers() {
 			return
 		}
 
-		// If the member is back by then under a new id, this has no effect.
+		// Leave permanently on the member's behalf when the timer fires. If the member has returned
+		// under a new id by then, the request has no effect.
 		heartbeat.MemberEpoch = leaveEpoch
 		leave := func() { _, _ = heartbeat.RequestWith(e.ctx, e.client) }
 		sessions[heartbeat.MemberID] = time.AfterFunc(e.timeouts.Session, leave)
 	})
 }
 
-// keepWaitingMembers sends heartbeats for members that wait in JoinGroup or SyncGroup.
-// kfake would end their sessions, and never answer them.
+// keepWaitingMembers sends heartbeats on behalf of members that wait for a JoinGroup or SyncGroup
+// response. Without them, kfake would expire these members' sessions, and never answer them.
 func (e *embedded) keepWaitingMembers() {
 	e.before(kmsg.JoinGroup, func(r kmsg.Request) {
 		join := r.(*kmsg.JoinGroupRequest)
-		// A member that asks again while the rebalance completes is answered at once.
+		// A member that repeats JoinGroup while the rebalance completes is answered at once, so it
+		// needs no heartbeats.
 		if state, generation := e.phase(join.Group); state != Completing && join.MemberID != "" {
 			heartbeat := kmsg.HeartbeatRequest{Group: join.Group, MemberID: join.MemberID, Generation: generation}
 			go e.repeatDuring(Preparing, heartbeat)
@@ -230,21 +236,23 @@ func (e *embedded) keepWaitingMembers() {
 	})
 }
 
-// repeatDuring sends a heartbeat for as long as its generation is in a state.
+// repeatDuring sends the heartbeat repeatedly, as long as the group stays in the given state and in
+// the heartbeat's generation.
 func (e *embedded) repeatDuring(state string, heartbeat kmsg.HeartbeatRequest) {
 	for wait.For(e.ctx, minSession/5) == nil {
 		if now, generation := e.phase(heartbeat.Group); now != state || generation != heartbeat.Generation {
 			return
 		}
-		_, _ = heartbeat.RequestWith(e.ctx, e.client) // the response does not matter
+		_, _ = heartbeat.RequestWith(e.ctx, e.client) // The response does not matter.
 	}
 }
 
-// delayNewGroups lets a group without members wait in PreparingRebalance
-// (group.initial.rebalance.delay.ms). Unlike Kafka, it does not wait longer when more members
-// come, and kfake then takes them one by one, which can cost a short extra generation.
+// delayNewGroups implements group.initial.rebalance.delay.ms: a group without members waits in
+// PreparingRebalance before its first rebalance. Unlike in Kafka, the delay is not extended when
+// more members arrive. After the delay kfake admits the members one by one, which can cause a short
+// extra generation.
 func (e *embedded) delayNewGroups() {
-	var delayEnds sync.Map // time.Time by group
+	var delayEnds sync.Map // delayEnds maps a group's name to the time.Time at which its delay ends.
 
 	e.before(kmsg.JoinGroup, func(r kmsg.Request) {
 		const memberIDRequiredSince = 4

@@ -22,8 +22,8 @@ const offsetsTopic = "__consumer_offsets"
 type Position struct {
 	Topic     string
 	Partition int32
-	Committed int64 // negative if there is no commit
-	End       int64 // the offset of the next record to be written
+	Committed int64 // Committed is the committed offset. It is negative if there is no commit.
+	End       int64 // End is the offset of the next record to be written.
 }
 
 // Positions returns the positions of a group in the topics that it reads or has read.
@@ -40,7 +40,8 @@ func (c *Cluster) Positions(ctx context.Context, g Group) ([]Position, error) {
 
 	ends, err := c.admin.ListEndOffsets(ctx, topics.Topics()...)
 	ends.Each(func(end kadm.ListedOffset) {
-		if errors.Is(end.Err, kerr.UnknownTopicOrPartition) { // a wrong leader can assign any topic
+		// Skip partitions that do not exist, since a buggy leader can assign any topic.
+		if errors.Is(end.Err, kerr.UnknownTopicOrPartition) {
 			delete(ends[end.Topic], end.Partition)
 		}
 	})
@@ -60,7 +61,7 @@ func (c *Cluster) Positions(ctx context.Context, g Group) ([]Position, error) {
 
 // Commit is a record of __consumer_offsets.
 type Commit struct {
-	StoredIn  int32 // the partition of __consumer_offsets
+	StoredIn  int32 // StoredIn is the partition of __consumer_offsets that holds the record.
 	Topic     string
 	Partition int32
 	Offset    int64
@@ -74,7 +75,7 @@ func (c *Cluster) Commits(ctx context.Context, group string) ([]Commit, error) {
 		return nil, errNoOffsetsTopic
 	}
 
-	// Keys of later versions describe groups, not commits.
+	// Record keys with a later version belong to group metadata, not to commits.
 	const lastCommitVersion = 1
 	last := map[kmsg.OffsetCommitKey]Commit{}
 	err := c.readTopic(ctx, offsetsTopic, func(r *kgo.Record) {
@@ -83,7 +84,7 @@ func (c *Cluster) Commits(ctx context.Context, group string) ([]Commit, error) {
 			return
 		}
 		var value kmsg.OffsetCommitValue
-		if value.ReadFrom(r.Value) != nil { // a record without a value deletes the commit
+		if value.ReadFrom(r.Value) != nil { // A record without a value (a tombstone) deletes the commit.
 			delete(last, key)
 			return
 		}
@@ -110,7 +111,7 @@ func (c *Cluster) readTopic(ctx context.Context, topic string, visit func(*kgo.R
 	if err = cmp.Or(err, ends.Error()); err != nil {
 		return err
 	}
-	unread := map[int32]int64{} // the end offsets, by partition
+	unread := map[int32]int64{} // unread maps each unfinished partition to its end offset.
 	for partition, end := range ends[topic] {
 		if end.Offset > 0 {
 			unread[partition] = end.Offset

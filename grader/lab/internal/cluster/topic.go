@@ -58,7 +58,7 @@ func (c *Cluster) GrowTopic(ctx context.Context, t group.Topic) error {
 	return nil
 }
 
-// Topics returns the sorted names of all topics but Kafka's own.
+// Topics returns the sorted names of all topics, except Kafka's internal ones.
 func (c *Cluster) Topics(ctx context.Context) ([]string, error) {
 	topics, err := c.admin.ListTopics(ctx)
 	if err != nil {

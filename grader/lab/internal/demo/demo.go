@@ -19,11 +19,11 @@ const (
 	// settleTimeout is longer than two of Kafka's default session timeouts.
 	settleTimeout = 2 * time.Minute
 
-	// reminderInterval is how often a long wait is explained.
+	// reminderInterval is how often the demo prints "still waiting" while the group settles.
 	reminderInterval = 5 * time.Second
 )
 
-// Quick are the timeouts on an embedded cluster, for people who do not want to wait.
+// Quick holds short timeouts, so that the demo on an embedded cluster involves little waiting.
 var Quick = cluster.Timeouts{
 	NewGroup:  300 * time.Millisecond,
 	Heartbeat: 100 * time.Millisecond,
@@ -37,10 +37,13 @@ var (
 
 // Config says who leads the group, and how to show the demo.
 type Config struct {
-	Program live.StudentLeader // leads with range; nil for the consumer protocol, which has no leader
+	// Program leads the group with the range assignor. If it is nil, the demo uses the consumer
+	// protocol, which has no leader.
+	Program live.StudentLeader
+
 	Out     io.Writer
 	Style   text.Style
-	Explain bool // show the members' requests
+	Explain bool // Explain shows the members' requests.
 
 	// Wait is called after a change is announced, and before it is made. It may be nil.
 	Wait func(context.Context) error
@@ -49,11 +52,11 @@ type Config struct {
 type demo struct {
 	Config
 	lab       *live.Lab
-	described float64 // up to when, in seconds since the start
+	described float64 // described is the time up to which events have been printed, in seconds.
 }
 
-// Run plays the demo with a new group, and reports whether the program made no mistake.
-// The error is never the program's fault.
+// Run plays the demo with a new group, and reports whether the program made no mistake. A mistake
+// of the program is not an error. An error means that the demo itself failed.
 func Run(ctx context.Context, c *cluster.Cluster, config Config) (correct bool, err error) {
 	labConfig := live.LabConfig{
 		Assignor:  live.Range,
@@ -115,7 +118,8 @@ func (dm *demo) perform(ctx context.Context, scene scene) error {
 	return dm.settle(ctx)
 }
 
-// settle waits until the group has settled, or cannot.
+// settle waits until the group has settled. It returns an error if the leader fails, or if
+// settleTimeout passes first.
 func (dm *demo) settle(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, settleTimeout, errNotSettled)
 	defer cancel()

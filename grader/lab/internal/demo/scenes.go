@@ -7,7 +7,7 @@ import (
 	"muster/grader/lab/internal/live"
 )
 
-// The topics. Nobody creates refunds.
+// These are the demo's topics. The topic refunds is subscribed to, but never created.
 const (
 	orders  = "orders"
 	clicks  = "clicks"
@@ -19,9 +19,10 @@ var topics = []group.Topic{{Name: clicks, Partitions: 2}, {Name: orders, Partiti
 // longSession is for the members whose session must not end, however busy the machine is.
 const longSession = time.Minute
 
-// consumers are those that take part. In Kafka's order they are D, B, A, C. This is not
-// the order in which they join, not that of the numbers in their ids, and not one that
-// ignores upper and lower case. A joins first and leaves last, so it always leads.
+// consumers are the members of the demo. Kafka sorts them as D, B, A, C. That differs from the
+// order in which they join, from the order of the numbers in their ids, and from case-insensitive
+// order, so each of these sorting mistakes shows. A joins first and leaves last, so it always
+// leads.
 var consumers = map[string]live.ConsumerConfig{
 	"A": {ClientID: "consumer-2", Topics: []string{orders}, SessionTimeout: longSession},
 	"B": {ClientID: "consumer-10", Topics: []string{clicks, orders}, MissingTopics: []string{refunds}},
@@ -31,12 +32,20 @@ var consumers = map[string]live.ConsumerConfig{
 
 // scene is one change to the group, with its explanation.
 type scene struct {
-	title        string
-	setup        string // what one must know to predict the result
-	actions      []live.Action
-	deletesGroup bool   // after the actions
-	classic      string // the explanation
-	consumer     string // the one for the consumer protocol, if it differs
+	title string
+
+	// setup tells the reader what they need to know to predict the result.
+	setup string
+
+	actions []live.Action
+
+	// deletesGroup deletes the group after the actions.
+	deletesGroup bool
+
+	// classic and consumer explain the scene for each protocol. If consumer is empty, classic
+	// serves for both.
+	classic  string
+	consumer string
 }
 
 const (

@@ -13,10 +13,12 @@ import (
 	"muster/grader/lab/internal/live"
 )
 
-// shownEvents are the kinds of events that do not depend on when records arrive.
+// shownEvents are the kinds of events that the demo prints. The kinds that depend on when records
+// arrive are left out.
 var shownEvents = []live.EventKind{live.Acted, live.Assigned, live.Revoked, live.Lost}
 
-// countedAPIs are in the order in which a member needs them.
+// countedAPIs are the APIs whose requests the demo counts at its end, in the order in which a
+// member uses them.
 var countedAPIs = []string{
 	"FIND_COORDINATOR", "JOIN_GROUP", "SYNC_GROUP", "HEARTBEAT",
 	"OFFSET_FETCH", "OFFSET_COMMIT", "LEAVE_GROUP", "CONSUMER_GROUP_HEARTBEAT",
@@ -45,8 +47,8 @@ func (dm *demo) introduce(c *cluster.Cluster) error {
 	return text.WriteParagraphs(dm.Out, dm.byProtocol(classicIntroduction, consumerIntroduction), where)
 }
 
-// announce says what a scene is going to do, but not what comes of it. It asks for a
-// prediction only with range: the result of a broker's assignor cannot be worked out.
+// announce prints what a scene is going to do, but not its result. It asks for a prediction only
+// with range, since the reader cannot work out the result of a broker's assignor.
 func (dm *demo) announce(scene scene) error {
 	screen := text.NewScreen(dm.Style)
 	screen.Title("", scene.title, "")
@@ -64,7 +66,7 @@ func (dm *demo) explain(scene scene) error {
 	return screen.Print(dm.Out)
 }
 
-// describe says what has happened since the last call.
+// describe prints what has happened since its last call.
 func (dm *demo) describe(settled bool) error {
 	screen := text.NewScreen(dm.Style)
 	t := dm.lab.Timeline()
@@ -86,7 +88,8 @@ func (dm *demo) describe(settled bool) error {
 		}
 	}
 
-	// The harm of a wrong answer says the same as its problems, and more briefly.
+	// For a wrong answer, prefer to show its effect on the group. That says the same as the list of
+	// its problems, but more briefly.
 	final := t.LastDecision()
 	isHarmShown := settled && final != nil && final.Verdict == live.Wrong && describeHarm(screen, t, final)
 	for _, e := range t.Events {
@@ -127,9 +130,10 @@ func (dm *demo) states(t *live.Timeline, since float64) string {
 	return list
 }
 
-// describeHarm says how the group differs from one with a correct leader, and reports whether it does.
+// describeHarm prints how the readers of the partitions differ from the correct assignment, and
+// which members the answer has left out. It reports whether it printed anything.
 func describeHarm(screen *text.Screen, t *live.Timeline, d *live.Decision) bool {
-	harmed := map[string]live.Partitions{} // by what is wrong with them
+	harmed := map[string]live.Partitions{} // harmed groups the partitions by the text of their problem.
 	for _, p := range t.Partitions {
 		owners := d.Expected.Owners(p.Topic)[p.Number]
 		if slices.Equal(p.Readers(), owners) {
@@ -167,11 +171,12 @@ func describeRequest(screen *text.Screen, r live.Request) {
 		r.Header(), request, response, r.Took().Seconds()*1000)
 
 	screen.Title(sinceStart(r.At)+"  ", r.API(), "  "+r.ClientID)
-	screen.Wrap("  ", text.Escape(strings.ReplaceAll(line, ",", ", "))) // so that lines can break
+	// A space after each comma lets Wrap break the line.
+	screen.Wrap("  ", text.Escape(strings.ReplaceAll(line, ",", ", ")))
 	screen.Wrap("  # ", r.Explain())
 }
 
-// conclude says how the demo has ended; stopped is why it did so early, or nil.
+// conclude prints the demo's result. stopped is the error that ended the demo early, or nil.
 func (dm *demo) conclude(stopped error) (correct bool, err error) {
 	t := dm.lab.Timeline()
 	verdicts := map[live.Verdict]int{}

@@ -9,16 +9,21 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// maxPartitions of a topic keeps the picture of a lab readable.
+// maxPartitions limits the size of a topic, so that the lab's timeline stays readable.
 const maxPartitions = 100
 
 // Action is something that is done to the group of a Lab.
 type Action struct {
-	Kind       ActionKind `json:"kind"`
-	Member     string     `json:"member,omitzero"`
-	Static     bool       `json:"static,omitzero"`     // for Add
-	Topic      string     `json:"topic,omitzero"`      // for Grow; without the cluster's prefix
-	Partitions int32      `json:"partitions,omitzero"` // how many the topic is to have
+	Kind   ActionKind `json:"kind"`
+	Member string     `json:"member,omitzero"`
+
+	// Static makes the member of an Add action a static member.
+	Static bool `json:"static,omitzero"`
+
+	// Topic and Partitions are for Grow. Topic is the name without the cluster's prefix, and
+	// Partitions is the new total.
+	Topic      string `json:"topic,omitzero"`
+	Partitions int32  `json:"partitions,omitzero"`
 }
 
 // ActionKind is the kind of an action.
@@ -26,14 +31,17 @@ type ActionKind string
 
 // The kinds of actions.
 const (
-	Add        ActionKind = "add"        // start a member
-	Stop       ActionKind = "stop"       // as with Ctrl+C
-	Kill       ActionKind = "kill"       // as with kill -9
-	Pause      ActionKind = "pause"      // as with kill -STOP
-	Resume     ActionKind = "resume"     // as with kill -CONT
-	Disconnect ActionKind = "disconnect" // it runs on, but reaches no broker
-	Restart    ActionKind = "restart"    // Stop if it runs, then Add
-	Grow       ActionKind = "partitions" // add partitions to a topic, or create it for all members
+	Add        ActionKind = "add"        // Add starts a member.
+	Stop       ActionKind = "stop"       // Stop ends a member as Ctrl+C does.
+	Kill       ActionKind = "kill"       // Kill ends a member as kill -9 does.
+	Pause      ActionKind = "pause"      // Pause suspends a member as kill -STOP does.
+	Resume     ActionKind = "resume"     // Resume continues a member as kill -CONT does.
+	Disconnect ActionKind = "disconnect" // Disconnect cuts a running member off from the brokers.
+	Restart    ActionKind = "restart"    // Restart stops a member if it runs, and starts it again.
+
+	// Grow adds partitions to a topic. If the topic does not exist, Grow creates it and subscribes
+	// all members to it.
+	Grow ActionKind = "partitions"
 )
 
 var verbs = map[ActionKind]string{
@@ -54,7 +62,7 @@ func (a Action) String() string {
 	return a.Member + " " + verbs[a.Kind]
 }
 
-// Do does something to the group. It does not wait until the group has settled.
+// Do applies an action to the group. It does not wait until the group has settled.
 func (l *Lab) Do(ctx context.Context, a Action) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -94,8 +102,8 @@ func (l *Lab) Do(ctx context.Context, a Action) error {
 	return nil
 }
 
-// check returns an error if an action on a member is not possible now. Because even Add
-// names its member, a repeated Add, Stop or Kill is refused.
+// check returns an error if an action on a member is not possible now. Every such action names its
+// member, even Add, so check can refuse an Add, Stop or Kill that is sent twice.
 func (l *Lab) check(a Action) error {
 	_, known := l.isStatic[a.Member]
 	switch {
@@ -115,7 +123,8 @@ func (l *Lab) check(a Action) error {
 	return nil
 }
 
-// end stops or kills a member. That takes time, so it releases l.mu meanwhile.
+// end stops or kills a member. The caller must hold l.mu. Ending a member takes time, so end
+// releases the lock meanwhile.
 func (l *Lab) end(m *Member, kind ActionKind) {
 	name := m.config.Name
 	l.journal.AddAction(kind, m.config)
@@ -168,7 +177,8 @@ func (l *Lab) consumerConfig(name string) ConsumerConfig {
 	}
 
 	if l.isStatic[name] {
-		// Kafka puts static members first. With this id, plain sorting does too.
+		// Kafka sorts static members first. Their ids begin with "fixed-", which sorts before
+		// "member-", so a program that simply sorts by id gets the same order.
 		config.InstanceID = "fixed-" + name
 	}
 	if config.Topics == nil {

@@ -18,13 +18,16 @@ const (
 	RoundRobin        = "roundrobin"
 	Sticky            = "sticky"
 	CooperativeSticky = "cooperative-sticky"
-	Consumer          = "consumer" // the protocol of KIP-848: the coordinator decides, and nobody leads
+
+	// Consumer selects the protocol of KIP-848, in which the coordinator assigns the partitions and
+	// no member leads.
+	Consumer = "consumer"
 )
 
 // Assignors are the partition assignors of the classic protocol.
 var Assignors = []string{Range, RoundRobin, Sticky, CooperativeSticky}
 
-// Ops has the kind of request that a leader gets with each of the Assignors.
+// Ops maps each of the Assignors to the kind of request that the group's leader must answer.
 var Ops = map[string]group.Op{
 	Range:             group.Lead,
 	RoundRobin:        group.RoundRobin,
@@ -32,7 +35,8 @@ var Ops = map[string]group.Op{
 	CooperativeSticky: group.Cooperative,
 }
 
-// errNoAssignment makes franz-go join again, and ask again.
+// errNoAssignment is returned to franz-go if the leader's answer has no assignment. franz-go then
+// rejoins the group, and asks the leader again.
 var errNoAssignment = errors.New("the leader returned no assignment")
 
 // balancer is a kgo.GroupBalancer that asks the member's Decider.
@@ -54,7 +58,8 @@ func (b balancer) JoinGroupMetadata(_ []string, owned map[string][]int32, genera
 	case CooperativeSticky:
 		return kgo.CooperativeStickyBalancer().JoinGroupMetadata(m.topics, owned, generation)
 	case Sticky:
-		// The member has revoked everything. Like Kafka's StickyAssignor, it says what it had.
+		// Sticky is eager, so the member has already revoked everything. Like Kafka's
+		// StickyAssignor, it reports its previous assignment.
 		return kgo.StickyBalancer().JoinGroupMetadata(m.topics, m.assignment.Owned, m.assignment.Generation)
 	}
 
@@ -65,7 +70,8 @@ func (b balancer) JoinGroupMetadata(_ []string, owned map[string][]int32, genera
 	return subscription.AppendTo(nil)
 }
 
-// ParseSyncAssignment also accepts no bytes, which a member gets if the leader omits it.
+// ParseSyncAssignment decodes the member's assignment. It also accepts an empty message, which a
+// member receives if the leader has left it out of the assignment.
 func (balancer) ParseSyncAssignment(assignment []byte) (map[string][]int32, error) {
 	if len(assignment) == 0 {
 		return map[string][]int32{}, nil
@@ -76,7 +82,8 @@ func (balancer) ParseSyncAssignment(assignment []byte) (map[string][]int32, erro
 // topicSet has the topics whose partitions franz-go is to look up.
 type topicSet = map[string]struct{}
 
-// MemberBalancer begins a rebalance in which the member leads.
+// MemberBalancer is called by franz-go when this member leads a rebalance. It decodes the
+// subscriptions of all members, and returns the topics that they subscribe to.
 func (b balancer) MemberBalancer(joined []kmsg.JoinGroupResponseMember) (kgo.GroupMemberBalancer, topicSet, error) {
 	r := rebalance{balancer: b}
 	topics := topicSet{}
@@ -90,8 +97,9 @@ func (b balancer) MemberBalancer(joined []kmsg.JoinGroupResponseMember) (kgo.Gro
 	return r, topics, nil
 }
 
-// readMember decodes as much of a subscription as is valid. A new member has generation -1
-// in Kafka, but none in the exercise.
+// readMember converts a member of a JoinGroup response, decoding as much of its subscription as is
+// valid. Kafka gives a new member the generation -1. The exercise does not use that value, so it
+// becomes 0.
 func (b balancer) readMember(j kmsg.JoinGroupResponseMember) group.Member {
 	head, _ := wire.ReadHead(j.ProtocolMetadata)
 	m := group.Member{ID: j.MemberID, InstanceID: j.InstanceID, Topics: head.Topics}
@@ -125,7 +133,7 @@ type rebalance struct {
 	members []group.Member
 }
 
-// Balance is never called, because there is BalanceOrError.
+// Balance only satisfies the interface. franz-go calls BalanceOrError instead.
 func (rebalance) Balance(map[string]int32) kgo.IntoSyncAssignment { return nil }
 
 func (r rebalance) BalanceOrError(partitions map[string]int32) (kgo.IntoSyncAssignment, error) {

@@ -20,19 +20,23 @@ const maxProblems = 4
 type StudentLeader interface {
 	group.Leader
 
-	// Status returns whether the program can lead with an assignor now.
+	// Status says whether the program can currently lead with an assignor.
 	Status(assignor string) Status
 
-	// Demands reports whether the course demands the correct answer to req.
+	// Demands reports whether the course requires Kafka's answer to req.
 	Demands(req group.Request) bool
 }
 
 // Status is the state of a StudentLeader. Its texts are safe to print.
 type Status struct {
-	Leads    bool   `json:"leads"`
-	Building bool   `json:"building"`
-	Text     string `json:"text"`   // the same in sentences
-	Output   string `json:"output"` // of the compiler, or of a program that does not start
+	Leads    bool `json:"leads"`
+	Building bool `json:"building"`
+
+	// Text describes the state in sentences.
+	Text string `json:"text"`
+
+	// Output is what the compiler printed, or what a program printed that fails to start.
+	Output string `json:"output"`
 }
 
 // Verdict says whether the answer of a StudentLeader is correct.
@@ -40,41 +44,56 @@ type Verdict string
 
 // The verdicts.
 const (
-	NotAsked   Verdict = "not asked" // the reference has answered
+	NotAsked   Verdict = "not asked" // The reference has answered instead of the program.
 	Correct    Verdict = "correct"
 	Wrong      Verdict = "wrong"
-	NotCounted Verdict = "not counted" // it differs from Kafka's, but the course allows that
+	NotCounted Verdict = "not counted" // The answer differs from Kafka's, but the course allows that.
 )
 
-// Decision is what the leader made of one rebalance.
+// Decision is the leader's answer in one rebalance, with the verdict on it.
 type Decision struct {
-	Verdict  Verdict  `json:"verdict"`
-	Problems []string `json:"problems"` // what is wrong; safe to print
+	Verdict Verdict `json:"verdict"`
 
-	// Expected is the correct assignment, by the names of the members. It is nil if several
-	// are correct.
+	// Problems says what is wrong with the answer, in sentences that are safe to print.
+	Problems []string `json:"problems"`
+
+	// Expected is the correct assignment, keyed by the members' short names. It is nil for the
+	// sticky strategies, which have several correct answers.
 	Expected group.Assignment `json:"-"`
 
-	Sent    group.Assignment `json:"-"` // by member id; nil if the answer is no assignment
-	Omitted []string         `json:"-"` // the names of the members that Sent lacks
-	Err     error            `json:"-"` // why the program could not be asked; not its fault
+	// Sent is the assignment that goes to the group, keyed by member id. It is nil if the answer
+	// has no assignment.
+	Sent group.Assignment `json:"-"`
 
-	request    group.Request
-	nextRound  *group.Request // what cooperative-sticky must ask next, or nil
+	// Omitted lists the names of the members that are missing from Sent.
+	Omitted []string `json:"-"`
+
+	// Err says why the request could not be sent to the program. It is never the program's fault.
+	Err error `json:"-"`
+
+	request group.Request
+
+	// nextRound is the request that should follow in cooperative-sticky, or nil if no further round
+	// is due.
+	nextRound *group.Request
+
 	generation int32
 }
 
 // Decider makes and judges the assignments of a group. The members in one process share it.
 type Decider struct {
-	Program StudentLeader // if it is nil or cannot lead, the reference does
+	// Program makes the assignments. If it is nil or cannot lead, the reference makes them.
+	Program StudentLeader
 
-	names sync.Map // of members, by their ids without the random part
+	// names maps a member id without its random suffix to the member's short name.
+	names sync.Map
 
 	mu   sync.Mutex
 	last Decision
 }
 
-// decide answers a request whose members have Topics, even for group.Lead.
+// decide gets an answer to req from the program or the reference, and judges it. The members of req
+// must have their Topics set, even for group.Lead.
 func (d *Decider) decide(ctx context.Context, assignor string, req group.Request) *Decision {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -132,8 +151,9 @@ func (d *Decider) judge(ctx context.Context, req group.Request, a group.Answer, 
 	return Wrong, problems
 }
 
-// failsWithoutStatic reports whether the program makes a mistake that counts if no member is
-// static. Static members may be a bonus, but they do not excuse other mistakes.
+// failsWithoutStatic repeats req with all members made non-static, and reports whether the program
+// then gives a wrong answer that the course counts. Ordering static members may be only a bonus,
+// but their presence must not excuse other mistakes.
 func (d *Decider) failsWithoutStatic(ctx context.Context, req group.Request) bool {
 	req.Members = slices.Clone(req.Members)
 	for i := range req.Members {
@@ -147,8 +167,8 @@ func (d *Decider) failsWithoutStatic(ctx context.Context, req group.Request) boo
 	return err == nil && len(reference.Judge(req, answer)) > 0
 }
 
-// sortByArrival puts new members after those of the last request. franz-go sorts them by
-// id, which would hide that a program does not.
+// sortByArrival restores the order of arrival: new members come after those of the last request.
+// franz-go sorts the members by id, which would hide the mistake of a program that does not sort.
 func (d *Decider) sortByArrival(members []group.Member) {
 	seniority := map[string]int{}
 	for i, m := range d.last.request.Members {
@@ -170,10 +190,11 @@ func isSameMember(a, b group.Member) bool {
 	return slices.Equal(a.Topics, b.Topics) && group.Same(ownedByA, ownedByB)
 }
 
-// memberNames has a short, unique name for member ids.
+// memberNames maps member ids to short, unique names.
 type memberNames map[string]string
 
-// randomPart is what a coordinator adds to a client id or an instance id.
+// randomPart matches the UUID that a coordinator appends to a client id or an instance id to form a
+// member id.
 var randomPart = regexp.MustCompile(`-[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12}$`)
 
 func (d *Decider) namesOf(members []group.Member) memberNames {
@@ -203,7 +224,7 @@ func (n memberNames) rename(a group.Answer) group.Answer {
 
 // problems says what is wrong with an answer, with names in place of ids.
 func (n memberNames) problems(req group.Request, a group.Answer) []string {
-	if !req.Op.HasManyAnswers() { // the correct answer depends on the ids
+	if !req.Op.HasManyAnswers() { // Rename only the answers, since the correct one depends on the ids.
 		return group.Diff(n.rename(reference.Leader{}.Answer(req)), n.rename(a))
 	}
 

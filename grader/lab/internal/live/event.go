@@ -12,16 +12,23 @@ import (
 
 // Event is something that a member did or noticed, or that was done to it.
 type Event struct {
-	At     float64   `json:"at"` // seconds since the Lab began; 0 outside a Lab
+	// At is the time in seconds since the Lab began. It is 0 for a member outside a Lab.
+	At float64 `json:"at"`
+
 	Kind   EventKind `json:"kind"`
 	Member string    `json:"member"`
-	Text   string    `json:"text"`             // for people; "" if it is not worth a line
-	Answer *Decision `json:"answer,omitempty"` // for Leads
 
-	// For Assigned, Revoked and Lost:
+	// Text describes the event for display. If it is empty, the event is not shown.
+	Text string `json:"text"`
+
+	// Answer is set for events of the kind Leads.
+	Answer *Decision `json:"answer,omitempty"`
+
+	// These fields are set for Assigned, Revoked and Lost. With the consumer protocol, Generation
+	// is the member's epoch. Owned lists all partitions that the member has after the event.
 	MemberID   string     `json:"-"`
-	Generation int32      `json:"-"` // with the consumer protocol, the member's epoch
-	Owned      Partitions `json:"-"` // all that the member has afterwards
+	Generation int32      `json:"-"`
+	Owned      Partitions `json:"-"`
 }
 
 // EventKind is the kind of an event.
@@ -29,19 +36,19 @@ type EventKind string
 
 // The kinds of events.
 const (
-	Acted     EventKind = "acted"     // an Action was done to the member
-	Assigned  EventKind = "ASSIGNED"  // it owns more partitions from now on
-	Revoked   EventKind = "REVOKED"   // it revokes partitions, and can still commit
-	Lost      EventKind = "LOST"      // they were taken away
-	Leads     EventKind = "leads"     // it has made an assignment, or tried to
-	Reads     EventKind = "reads"     // it has the first records of new partitions
-	Committed EventKind = "committed" // its commit after Revoked or Lost was accepted
-	Refused   EventKind = "refused"   // that commit failed
-	Failed    EventKind = "failed"    // it cannot join or read
-	Ended     EventKind = "ended"     // Leave is over
+	Acted     EventKind = "acted"     // An Action was applied to the member.
+	Assigned  EventKind = "ASSIGNED"  // The member has received an assignment.
+	Revoked   EventKind = "REVOKED"   // The member revokes partitions, and can still commit.
+	Lost      EventKind = "LOST"      // The member's partitions were taken away.
+	Leads     EventKind = "leads"     // The member has made an assignment, or tried to.
+	Reads     EventKind = "reads"     // The member has read the first records of new partitions.
+	Committed EventKind = "committed" // The member's commit after Revoked or Lost was accepted.
+	Refused   EventKind = "refused"   // The member's commit after Revoked or Lost failed.
+	Failed    EventKind = "failed"    // The member cannot join or read.
+	Ended     EventKind = "ended"     // Member.Leave has finished.
 )
 
-// Partitions has the numbers of partitions, by topic.
+// Partitions maps topic names to partition numbers.
 type Partitions map[string][]int32
 
 // String returns the partitions as "clicks 0 1, orders 4-6", or "nothing".

@@ -15,10 +15,11 @@ import (
 )
 
 const (
-	// A group is quiet this many seconds after its last event: no session lasts longer.
+	// quietAfter is the number of seconds without an event after which a group counts as quiet. It
+	// is longer than the session timeouts that the lab's page offers.
 	quietAfter = 60
 
-	// recentHeartbeats is how many of a member's heartbeats are kept in a quiet time.
+	// recentHeartbeats is how many of a member's latest heartbeats are kept while the group is quiet.
 	recentHeartbeats = 5
 
 	// maxRequests limits memory in a group that never becomes quiet.
@@ -28,26 +29,32 @@ const (
 // Request is a request of a member, with its response.
 type Request struct {
 	requestlog.Entry
-	At float64 // when the response came, as in a Timeline
+	At float64 // At is when the response arrived, in seconds since the Lab began.
 }
 
-// journal writes a Timeline. Its exported methods are safe for concurrent use; the others
-// need the lock.
+// journal records a Timeline. Its exported methods are safe for concurrent use. The caller of an
+// unexported method must hold mu.
 type journal struct {
-	clock func() time.Duration // since the lab began
+	clock func() time.Duration // clock returns the time since the lab began.
 
 	mu       sync.Mutex
 	timeline Timeline
 	requests []Request
-	counts   map[string]int      // of all requests, by API
-	routine  map[string][]string // by client: the APIs that are kept once since its last other request
+
+	// counts holds the number of requests of each API, including those that are not kept.
+	counts map[string]int
+
+	// routine lists, by client id, the APIs of which a routine request has been kept since the
+	// client's last non-routine request (see AddRequest).
+	routine map[string][]string
 }
 
 func newJournal(clock func() time.Duration) *journal {
 	return &journal{clock: clock, counts: map[string]int{}, routine: map[string][]string{}}
 }
 
-// now returns a later time at each call, even if the system's clock is coarse.
+// now returns the seconds since the lab began. The result increases with every call, even if the
+// system's clock is coarse.
 func (j *journal) now() float64 {
 	const tick = 1e-6
 	j.timeline.End = max(j.clock().Seconds(), j.timeline.End+tick)
@@ -60,7 +67,7 @@ func (j *journal) Timeline() *Timeline {
 	defer j.mu.Unlock()
 	j.updateOutcome()
 
-	// Lists that are only appended to can be shared.
+	// Clone the slices that are changed in place. The append-only slices can be shared with the copy.
 	t := j.timeline
 	t.Outcomes = slices.Clone(t.Outcomes)
 	t.States = slices.Clone(t.States)
@@ -75,7 +82,7 @@ func (j *journal) Timeline() *Timeline {
 	return &t
 }
 
-// AddOutcome ends the outcome of the last action and begins that of a.
+// AddOutcome closes the Outcome of the previous action, and starts a new Outcome for the action a.
 func (j *journal) AddOutcome(a Action) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -98,7 +105,8 @@ func (j *journal) updateOutcome() {
 	}
 }
 
-// AddPartitions gives each partition of a topic a lane. All members subscribe to a new topic.
+// AddPartitions adds a lane to the timeline for each new partition of a topic. If the topic itself
+// is new, all members are recorded as subscribing to it.
 func (j *journal) AddPartitions(topic group.Topic, label string) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -199,7 +207,8 @@ func (j *journal) AddState(g cluster.Group) {
 	}
 }
 
-// Settle ends the last outcome if the members agree with what the coordinator says.
+// Settle marks the last outcome as settled if the members and their coordinator, whose view is g,
+// agree that the rebalance is over.
 func (j *journal) Settle(g cluster.Group) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -210,8 +219,9 @@ func (j *journal) Settle(g cluster.Group) {
 	}
 }
 
-// AddRequest records a request. Of a client's routine requests it keeps only the first of
-// each kind, until the client sends a request that is not routine.
+// AddRequest records a request. Routine requests, such as heartbeats that change nothing, are
+// thinned out: only a client's first one of each API is kept, until that client sends a request
+// that is not routine.
 func (j *journal) AddRequest(e requestlog.Entry) {
 	j.mu.Lock()
 	defer j.mu.Unlock()

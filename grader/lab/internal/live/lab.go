@@ -22,20 +22,26 @@ const (
 	// observeInterval is how often the coordinator is asked for the state of the group.
 	observeInterval = 100 * time.Millisecond
 
-	// observeTimeout limits how long a rebalance waits for that.
+	// observeTimeout limits one such query, because a rebalance may be waiting for it (see onEvent).
 	observeTimeout = 2 * time.Second
 )
 
 // LabConfig says how a Lab begins. Names of topics are without the cluster's prefix.
 type LabConfig struct {
-	Assignor string        // one of Assignors, or Consumer
-	Program  StudentLeader // may be nil
+	// Assignor is one of Assignors, or Consumer.
+	Assignor string
+
+	// Program leads the group. If it is nil, the reference leads.
+	Program StudentLeader
+
 	Topics   []group.Topic
 	Timeouts cluster.Timeouts
-	Handover time.Duration // as in ConsumerConfig
 
-	// Consumers has the ids, topics and session timeouts of special members, by name.
-	// The others subscribe to all topics.
+	// Handover is how long each member takes to revoke partitions.
+	Handover time.Duration
+
+	// Consumers overrides the ids, topics and session timeouts of particular members, by name. The
+	// other members subscribe to all topics.
 	Consumers map[string]ConsumerConfig
 }
 
@@ -47,16 +53,20 @@ type Lab struct {
 	decider *Decider
 	journal *journal
 
-	ctx        context.Context // ends with the lab
+	ctx        context.Context // ctx is cancelled when the lab closes.
 	cancel     context.CancelFunc
 	background sync.WaitGroup
 
-	observing sync.Mutex // keeps the coordinator's answers in order
+	observing sync.Mutex // observing serialises the queries to the coordinator, to keep the states in order.
 
-	mu       sync.Mutex         // held during an action, but not while a member ends
-	running  map[string]*Member // by name
+	// mu guards the maps below. It is held during an action, but not while a member shuts down.
+	mu sync.Mutex
+
+	// These maps are keyed by member name. isStatic has an entry for every member that has ever
+	// been added, so it also tells which names are taken.
+	running  map[string]*Member
 	ending   map[string]bool
-	isStatic map[string]bool // has all members that have run
+	isStatic map[string]bool
 }
 
 // StartLab creates the topics of a lab. Its group has no members yet.
@@ -102,7 +112,7 @@ func (l *Lab) Close() {
 	l.background.Wait()
 }
 
-// Timeline returns what has happened until now. It must not be changed.
+// Timeline returns what has happened until now. The caller must not modify the result.
 func (l *Lab) Timeline() *Timeline { return l.journal.Timeline() }
 
 // Requests returns the members' requests, the oldest first. Routine requests that only
@@ -137,8 +147,9 @@ func (l *Lab) DeleteGroup(ctx context.Context) error {
 	return nil
 }
 
-// onEvent records what a member reports. Some states of the group are so short that they
-// can only be seen while a rebalance waits for this.
+// onEvent records what a member reports. On Revoked and Leads it first queries the state of the
+// group. Some states are so brief that they can only be seen while this callback holds up the
+// rebalance.
 func (l *Lab) onEvent(e Event) {
 	if e.Kind == Revoked || e.Kind == Leads {
 		l.observe()
@@ -173,7 +184,8 @@ func (l *Lab) watch() {
 	}
 }
 
-// produce writes records, from the first member on.
+// produce writes records to all partitions until the lab ends. It starts when the first member has
+// been added.
 func (l *Lab) produce() {
 	for wait.For(l.ctx, produceInterval) == nil {
 		t := l.Timeline()
@@ -181,7 +193,7 @@ func (l *Lab) produce() {
 			continue
 		}
 		for _, result := range l.cluster.Produce(l.ctx, t.topics()) {
-			if result.Err == nil { // a new partition may not be known yet
+			if result.Err == nil { // Errors are ignored, since a new partition may not be known yet.
 				l.journal.AddProduced(result.Record)
 			}
 		}

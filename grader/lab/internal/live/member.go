@@ -17,7 +17,8 @@ import (
 )
 
 const (
-	// fetchWait limits how long a new partition waits for the fetch of the others to end.
+	// fetchWait limits how long a fetch waits for records. A newly assigned partition is not
+	// fetched until the current fetch has returned.
 	fetchWait = 250 * time.Millisecond
 
 	// leaveTimeout limits Leave. A member that waits in JoinGroup cannot leave before the
@@ -27,23 +28,31 @@ const (
 
 // ConsumerConfig describes a consumer that joins a group.
 type ConsumerConfig struct {
-	Name          string // what it is called in events
-	ClientID      string
-	InstanceID    string // group.instance.id of a static member, or ""
-	Group         string
-	Topics        []string
-	MissingTopics []string // subscribed to as well, although they do not exist
-	Assignors     []string // in order of preference; or only Consumer
-	Decider       *Decider // makes the assignment when the member leads
+	Name       string // Name identifies the member in events.
+	ClientID   string
+	InstanceID string // InstanceID is the group.instance.id of a static member, or "".
+	Group      string
+	Topics     []string
+
+	// MissingTopics are subscribed to as well, although they do not exist.
+	MissingTopics []string
+
+	// Assignors are in order of preference. For KIP-848, the list has only Consumer.
+	Assignors []string
+
+	// Decider makes the assignment when the member leads.
+	Decider *Decider
 
 	Heartbeat        time.Duration
 	SessionTimeout   time.Duration
-	RebalanceTimeout time.Duration // 0 for a minute
-	Work             time.Duration // for the records of one poll
-	Handover         time.Duration // to clean up when it revokes partitions
+	RebalanceTimeout time.Duration // RebalanceTimeout defaults to one minute.
+	Work             time.Duration // Work is how long the member takes to process the records of one poll.
+	Handover         time.Duration // Handover is how long the member takes to revoke partitions.
 
-	// OnEvent can be called by several goroutines at once. A rebalance waits for it.
+	// OnEvent is called with each event, possibly by several goroutines at once. A rebalance waits
+	// until it returns.
 	OnEvent func(Event)
+
 	// OnRecord is called with each record that is read. It may be nil.
 	OnRecord func(*kgo.Record)
 }
@@ -53,22 +62,25 @@ type Member struct {
 	config  ConsumerConfig
 	network *network
 	client  *kgo.Client
-	started chan struct{} // closed when client is set
+	started chan struct{} // started is closed once client is set.
 
 	alive       context.Context
 	kill        context.CancelFunc
 	stopPolling context.CancelFunc
 	polling     sync.WaitGroup
 
-	// working is full while records are worked on or partitions change. Unlike a mutex it
-	// is fair, so a rebalance waits for one poll at most.
-	working  chan struct{}
-	lastRead map[partition]*kgo.Record // has all partitions that are owned; nil before the first record
+	// working is a semaphore, held while processing records or changing partitions. Unlike a mutex
+	// it is fair, so a rebalance waits for one poll at most.
+	working chan struct{}
+
+	// lastRead maps each owned partition to the last record read from it, or to nil if none has
+	// been read yet.
+	lastRead map[partition]*kgo.Record
 
 	mu         sync.Mutex
 	topics     []string
-	assignment Event  // the last one of the kind Assigned
-	failure    string // the last one since then
+	assignment Event  // assignment is the latest event of the kind Assigned.
+	failure    string // failure is the latest failure reported since that event.
 }
 
 // Join starts a consumer. It does not wait until the consumer is in the group.
@@ -102,13 +114,14 @@ func (m *Member) options() []kgo.Opt {
 		kgo.Dialer(m.network.dial),
 		kgo.ConsumerGroup(m.config.Group),
 		kgo.ConsumeTopics(m.config.Topics...),
-		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), // auto.offset.reset=earliest
+		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()), // This corresponds to auto.offset.reset=earliest.
 		kgo.FetchMaxWait(fetchWait),
 		kgo.HeartbeatInterval(m.config.Heartbeat),
 		kgo.SessionTimeout(m.config.SessionTimeout),
 		kgo.RebalanceTimeout(cmp.Or(m.config.RebalanceTimeout, time.Minute)),
 		kgo.DisableAutoCommit(),
-		kgo.MaxVersions(kversion.V4_0_0()), // later, OFFSET_COMMIT has topic ids instead of names
+		// In later versions, OFFSET_COMMIT has topic ids instead of names.
+		kgo.MaxVersions(kversion.V4_0_0()),
 		kgo.OnPartitionsAssigned(m.onAssigned),
 		kgo.OnPartitionsRevoked(m.onRevoked),
 		kgo.OnPartitionsLost(m.onLost),
@@ -118,7 +131,8 @@ func (m *Member) options() []kgo.Opt {
 	}
 
 	if slices.Contains(m.config.Assignors, Consumer) {
-		// For franz-go, this balancer stands for the brokers' default assignor, uniform.
+		// With ServerSideBalancer, franz-go translates the sticky balancer to "uniform", the
+		// brokers' default assignor.
 		return append(options, kgo.Balancers(kgo.CooperativeStickyBalancer()), kgo.ServerSideBalancer())
 	}
 	var balancers []kgo.GroupBalancer
@@ -136,7 +150,8 @@ func (m *Member) report(e Event) {
 	}
 }
 
-// reportFailure reports an error once, although the client tries again and again.
+// reportFailure reports an error, unless it repeats the previous one. The client keeps retrying, so
+// the same error recurs.
 func (m *Member) reportFailure(err error) {
 	failure := explainFailure(err)
 	m.mu.Lock()

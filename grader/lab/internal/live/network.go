@@ -12,9 +12,9 @@ import (
 type network struct {
 	cluster    *cluster.Cluster
 	connected  context.Context
-	disconnect context.CancelFunc // closes all connections, and refuses new ones
+	disconnect context.CancelFunc // disconnect closes all connections, and refuses new ones.
 
-	resumed *sync.Cond // its lock guards paused
+	resumed *sync.Cond // The lock of resumed guards paused.
 	paused  bool
 }
 
@@ -37,7 +37,7 @@ func (n *network) dial(ctx context.Context, kind, address string) (net.Conn, err
 	return pausableConn{Conn: conn, network: n, forget: forget}, nil
 }
 
-// pause holds up all bytes. To the group, this looks like kill -STOP.
+// pause blocks all reads and writes. To the group, the member looks as if it had got kill -STOP.
 func (n *network) pause() { n.setPaused(true) }
 
 func (n *network) resume() { n.setPaused(false) }
@@ -71,7 +71,7 @@ func (c pausableConn) Read(b []byte) (int, error) {
 
 func (c pausableConn) Write(b []byte) (int, error) {
 	c.network.waitWhilePaused()
-	if c.network.connected.Err() != nil { // the connection may not be closed yet
+	if c.network.connected.Err() != nil { // disconnect closes connections asynchronously, so check here too.
 		return 0, net.ErrClosed
 	}
 	return c.Conn.Write(b)

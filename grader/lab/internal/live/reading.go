@@ -55,7 +55,7 @@ func (m *Member) work(ctx context.Context, records []*kgo.Record) {
 	for _, r := range records {
 		p := partition{topic: r.Topic, number: r.Partition}
 		last, owned := m.lastRead[p]
-		if !owned { // it was revoked just after the poll
+		if !owned { // The partition was revoked just after the poll.
 			continue
 		}
 		if last == nil {
@@ -71,7 +71,7 @@ func (m *Member) work(ctx context.Context, records []*kgo.Record) {
 	if len(first) > 0 {
 		m.report(Event{Kind: Reads, Text: "reads " + formatOffsets(first, "from", 0)})
 	}
-	_ = m.commit(m.positions()) // if this fails, the next one makes up for it
+	_ = m.commit(m.positions()) // If this commit fails, the next commit covers its records.
 }
 
 func (m *Member) onAssigned(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
@@ -85,13 +85,15 @@ func (m *Member) onRevoked(_ context.Context, _ *kgo.Client, partitions map[stri
 	}
 }
 
-// onLost tries to commit too. A real program need not: this shows that it is too late.
+// onLost commits on purpose, so that the lab can show the broker rejecting a late commit. A real
+// program need not do this.
 func (m *Member) onLost(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
 	m.commitLast(m.changePartitions(Lost, partitions))
 }
 
-// changePartitions waits for the work in hand, adds or removes partitions, and reports
-// that. It returns the last record that was read from each removed partition.
+// changePartitions waits until the current records are processed. Then it adds or removes
+// partitions, and reports the event. It returns the last record that was read from each removed
+// partition.
 func (m *Member) changePartitions(kind EventKind, changed Partitions) (last []*kgo.Record) {
 	<-m.started
 	m.working <- struct{}{}
@@ -150,11 +152,12 @@ func (m *Member) positions() []*kgo.Record {
 	return records
 }
 
-// commit commits the offsets after the records, one for each partition.
+// commit commits the offset that follows each of the records. There must be at most one record per
+// partition.
 //
-// It sends the request itself. franz-go's own commits wait while the member joins, so a
-// cooperative member would stop reading. And if one is refused, franz-go joins again
-// without calling OnPartitionsLost.
+// It sends the OffsetCommit request directly, because franz-go's own commit functions have two
+// drawbacks here. They block while the member joins, so a cooperative member would stop reading.
+// And if a commit is refused, franz-go rejoins without calling OnPartitionsLost.
 func (m *Member) commit(records []*kgo.Record) error {
 	if len(records) == 0 {
 		return nil
@@ -190,7 +193,8 @@ func (m *Member) commitRequest(records []*kgo.Record) *kmsg.OffsetCommitRequest 
 	return request
 }
 
-// commitLast commits for partitions that the member no longer owns, and reports the result.
+// commitLast makes the final commit for partitions that were just revoked or lost, and reports the
+// result.
 func (m *Member) commitLast(records []*kgo.Record) {
 	if len(records) == 0 {
 		return

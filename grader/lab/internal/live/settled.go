@@ -23,7 +23,7 @@ func (t *Timeline) agreesWith(g cluster.Group) bool {
 		case m.IsActive():
 			active = append(active, m)
 		case g.Classic && m.LastAction == Disconnect && len(m.owned) > 0:
-			return false // it is going to notice that it has lost them
+			return false // The disconnected member has yet to notice that it has lost its partitions.
 		}
 	}
 
@@ -40,8 +40,9 @@ func (t *Timeline) agreesWith(g cluster.Group) bool {
 	return t.isReadOnce(active)
 }
 
-// followsLeader reports whether the last decision is final, is about the present topics,
-// and has reached all members. If it is wrong, partitions may have no reader.
+// followsLeader reports whether the leader's last decision needs no further round, covers the
+// current partitions, and has reached all active members. It does not require a reader for every
+// partition, since a wrong assignment may leave some unread.
 func (t *Timeline) followsLeader(active []MemberLane) bool {
 	d := t.LastDecision()
 	if d == nil || d.nextRound != nil || d.generation != t.State().Generation {

@@ -25,28 +25,33 @@ type Outcome struct {
 	Until   float64 `json:"until"`
 	Settled bool    `json:"settled"`
 
-	Stopped int     `json:"stopped"` // partitions that had a reader, and then had none
-	Moved   int     `json:"moved"`   // partitions that have another reader in the end
-	Unread  float64 `json:"unread"`  // seconds without a reader, added up over all partitions
+	Stopped int     `json:"stopped"` // Stopped counts the partitions that lost their reader.
+	Moved   int     `json:"moved"`   // Moved counts the partitions that ended up with another reader.
+	Unread  float64 `json:"unread"`  // Unread sums the seconds without a reader over all partitions.
 }
 
-// StateChange is the state of the group from a time on, as its coordinator says.
+// StateChange records that the coordinator reported a new state of the group at the time At.
 type StateChange struct {
 	At         float64 `json:"at"`
 	State      string  `json:"state"`
-	Generation int32   `json:"generation"` // 0 unless the group is stable
+	Generation int32   `json:"generation"` // Generation is 0 unless the group is stable.
 }
 
 // PartitionLane is what has happened to a partition since the first member started.
 type PartitionLane struct {
-	Topic   string         `json:"topic"`
-	Label   string         `json:"label"` // the topic without the prefix of its cluster
+	Topic string `json:"topic"`
+
+	// Label is the topic's name without the cluster's prefix.
+	Label string `json:"label"`
+
 	Number  int32          `json:"number"`
 	Changes []ReaderChange `json:"changes"`
-	Lag     []LagPoint     `json:"lag"` // between two points, it is a straight line
 
-	produced, read int64 // the offsets of the next records
-	lagChange      int64 // between the last two samples
+	// Lag holds samples of the consumer lag. Values between two samples are interpolated linearly.
+	Lag []LagPoint `json:"lag"`
+
+	produced, read int64 // These are the offsets of the next record to be written and to be read.
+	lagChange      int64 // lagChange is the difference between the last two samples of the lag.
 }
 
 // ReaderChange says who reads a partition from a time on. There can be several readers if
@@ -56,7 +61,7 @@ type ReaderChange struct {
 	Readers []string `json:"readers"`
 }
 
-// LagPoint says how many records were still to be read.
+// LagPoint is a sample of a partition's lag: the number of records that were still unread at a time.
 type LagPoint struct {
 	At      float64 `json:"at"`
 	Records int64   `json:"records"`
@@ -64,12 +69,18 @@ type LagPoint struct {
 
 // MemberLane is what a member has done.
 type MemberLane struct {
-	Name       string     `json:"name"`
-	SortsAs    string     `json:"sortsAs"` // how its member id begins, in the classic protocol
+	Name string `json:"name"`
+
+	// SortsAs is the prefix of the member id in the classic protocol, which decides the sort order.
+	SortsAs string `json:"sortsAs"`
+
 	Static     bool       `json:"static"`
 	LastAction ActionKind `json:"lastAction"`
 	Waits      []Wait     `json:"waits"`
-	Heartbeats []float64  `json:"heartbeats"` // without those in long quiet times
+
+	// Heartbeats are the times of the member's heartbeats. Most of those in long quiet periods are
+	// dropped.
+	Heartbeats []float64 `json:"heartbeats"`
 
 	memberID   string
 	clientID   string
@@ -131,9 +142,12 @@ func (t *Timeline) topics() []group.Topic {
 	return topics
 }
 
-// addCost adds what the action has cost one partition.
+// addCost adds one partition's contribution to Stopped, Moved and Unread, given the changes of its
+// readers.
 func (o *Outcome) addCost(changes []ReaderChange) {
-	var before, after []string // the last readers before the action, and at its end
+	// before holds the partition's last readers before the action, and after holds its last readers
+	// up to o.Until.
+	var before, after []string
 	stopped := false
 
 	for i, c := range changes {
@@ -164,7 +178,8 @@ func (o *Outcome) addCost(changes []ReaderChange) {
 	}
 }
 
-// sampleLag adds the present lag. A point that continues a straight line replaces its end.
+// sampleLag appends the current lag to p.Lag. If the new point continues a straight line, it
+// replaces the previous point, which keeps the list short.
 func (p *PartitionLane) sampleLag(at float64) {
 	point := LagPoint{At: at, Records: max(0, p.produced-p.read)}
 	if n := len(p.Lag); n > 0 {

@@ -21,10 +21,10 @@ import (
 )
 
 const (
-	// updateInterval makes the picture move smoothly enough.
+	// updateInterval is how often the server sends the state, which is often enough for smooth motion.
 	updateInterval = 250 * time.Millisecond
 
-	// shownRequests is enough for a rebalance of three members.
+	// shownRequests is how many requests the page lists. It is enough for a rebalance of three members.
 	shownRequests = 20
 
 	securityPolicy = "default-src 'self'; img-src data:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'"
@@ -36,10 +36,10 @@ const (
 //go:embed web
 var files embed.FS
 
-// handler refuses requests for another host and from other pages. Otherwise a page from
-// the internet could kill members.
+// handler returns the server's HTTP handler. It refuses cross-origin requests, and requests whose
+// Host is not this computer. Otherwise a page from the internet could kill members.
 func (s *Server) handler() http.Handler {
-	web, _ := fs.Sub(files, "web") // the name is valid
+	web, _ := fs.Sub(files, "web") // This cannot fail: "web" is a valid path.
 	mux := http.NewServeMux()
 	mux.Handle("GET /", http.FileServerFS(web))
 	mux.HandleFunc("GET /style.css", serveStyleSheet)
@@ -59,13 +59,14 @@ func (s *Server) handler() http.Handler {
 	})
 }
 
-// isLoopback reports whether a host is this computer. Its port may have been forwarded.
+// isLoopback reports whether a Host header names this computer. It ignores the port, which can
+// differ from the server's because of port forwarding.
 func isLoopback(host string) bool {
 	name := (&url.URL{Host: host}).Hostname()
 	return name == "localhost" || net.ParseIP(name).IsLoopback()
 }
 
-// withBody returns a handler that calls do with the JSON of the request.
+// withBody returns a handler that decodes the request's JSON body, and passes the value to do.
 func withBody[T any](do func(context.Context, T) error) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var body T
@@ -84,7 +85,7 @@ func serveStyleSheet(w http.ResponseWriter, _ *http.Request) {
 	_, _ = w.Write(report.StyleSheet)
 }
 
-// serveEvents sends the state again and again, as server-sent events.
+// serveEvents sends the state every updateInterval, as server-sent events.
 func (s *Server) serveEvents(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	for {
@@ -111,7 +112,8 @@ type request struct {
 	Messages []requestlog.Message `json:"messages"`
 }
 
-// serveRequests sends the last requests that were sent before a time, the newest first.
+// serveRequests responds with the last Kafka requests that the members sent up to the time in the
+// parameter "at", the newest first.
 func (s *Server) serveRequests(w http.ResponseWriter, r *http.Request) {
 	at, err := strconv.ParseFloat(r.FormValue("at"), 64)
 	if err != nil {
@@ -138,5 +140,5 @@ func (s *Server) serveRequests(w http.ResponseWriter, r *http.Request) {
 			break
 		}
 	}
-	_ = json.MarshalWrite(w, found) // if this fails, the browser has gone
+	_ = json.MarshalWrite(w, found) // A failure means that the browser has disconnected.
 }

@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// newGroupDelay is Kafka's default.
+	// newGroupDelay is Kafka's default for group.initial.rebalance.delay.ms.
 	newGroupDelay = 3 * time.Second
 
 	// heartbeatInterval is a third of Kafka's default, so that a click soon has an effect.
@@ -28,8 +28,8 @@ const (
 	// replayPause lets people see the result of an action before the next one is played.
 	replayPause = 2 * time.Second
 
-	// settleTimeout is how much longer than a session a played action may take to settle.
-	// With a wrong program, it may never do so.
+	// settleTimeout limits how long a replay waits for an action to settle, in addition to the
+	// session timeout. With a wrong program, the group may never settle.
 	settleTimeout = 20 * time.Second
 )
 
@@ -44,21 +44,21 @@ func (s settings) session() time.Duration {
 	return time.Duration(s.SessionTimeoutMS) * time.Millisecond
 }
 
-// snapshot is a run until some moment.
+// snapshot is the state of a run at one moment, with its timeline up to that moment.
 type snapshot struct {
 	ID       string         `json:"id"`
 	Settings settings       `json:"settings"`
 	Timeline *live.Timeline `json:"timeline"`
 }
 
-// run is one group, and what is done to it.
+// run is one experiment on the page: a group with fixed settings, and the actions applied to it.
 type run struct {
 	id       string
 	settings settings
 	cluster  *cluster.Cluster
 	lab      *live.Lab
 
-	before      *snapshot // whose actions it plays again, or nil
+	before      *snapshot // before is the earlier run whose actions are replayed, or nil.
 	toPlay      atomic.Int32
 	playing     sync.WaitGroup
 	stopPlaying context.CancelFunc
@@ -97,8 +97,9 @@ func (r *run) snapshot() snapshot {
 	return snapshot{ID: r.id, Settings: r.settings, Timeline: r.lab.Timeline()}
 }
 
-// original returns the run to replay. A replay that is not over has only some of the
-// person's actions, so a second request starts again from the run before it.
+// original returns the run whose actions a new replay should play. That is normally r. But if r is
+// itself an unfinished replay, it has only some of the user's actions, so original returns the run
+// that r replays.
 func (r *run) original() *snapshot {
 	if r.toPlay.Load() > 0 {
 		return r.before
@@ -106,8 +107,8 @@ func (r *run) original() *snapshot {
 	return new(r.snapshot())
 }
 
-// play does the actions of the run before. Where the person let the group settle, it does
-// so too. Where they did not, it is as quick as they were.
+// play replays the actions of r.before. If the user let the group settle after an action, play
+// waits for that too. Otherwise it leaves the same interval as the user did.
 func (r *run) play(ctx context.Context) {
 	defer r.toPlay.Store(0)
 

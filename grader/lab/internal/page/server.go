@@ -1,7 +1,7 @@
 // Package page shows a consumer group in the browser: who reads which partition, and when
 // nobody does. People can change the group, go back in time, and compare assignors.
 //
-// The server has all state that tabs share. The scripts in web/ draw it.
+// The server holds all state that browser tabs share. The scripts in web/ draw that state.
 package page
 
 import (
@@ -21,16 +21,23 @@ import (
 // headerTimeout closes connections on which no request comes.
 const headerTimeout = 10 * time.Second
 
-// sessionTimeouts are those to choose from, in ms: from Kafka's minimum to its default.
+// sessionTimeouts are the values that the page offers, in milliseconds. They range from Kafka's
+// minimum to its default.
 var sessionTimeouts = []int{6000, 15000, 45000}
 
 // Server serves the page, on this computer only.
 type Server struct {
 	// OpenCluster returns the cluster for a new run. The server closes it.
-	OpenCluster  func(context.Context, cluster.Timeouts) (*cluster.Cluster, error)
-	Assignors    []string           // to choose from; the first run has the first
-	Program      live.StudentLeader // may be nil
-	GradeCommand string             // what to type to grade the Program
+	OpenCluster func(context.Context, cluster.Timeouts) (*cluster.Cluster, error)
+
+	// Assignors are the assignors that the page offers. The first run uses the first one.
+	Assignors []string
+
+	// Program is the student's program, or nil if there is none.
+	Program live.StudentLeader
+
+	// GradeCommand is the command line that grades Program.
+	GradeCommand string
 
 	listener net.Listener
 
@@ -40,13 +47,20 @@ type Server struct {
 
 // state is what the page shows.
 type state struct {
-	Now             snapshot    `json:"now"`
-	Before          *snapshot   `json:"before"`  // the same run with other settings, or null
-	ToPlay          int         `json:"toPlay"`  // how many of its actions are not over yet
-	Program         live.Status `json:"program"` // without a text if there is no program
-	GradeCommand    string      `json:"gradeCommand"`
-	Assignors       []string    `json:"assignors"`
-	SessionTimeouts []int       `json:"sessionTimeouts"`
+	Now snapshot `json:"now"`
+
+	// Before is the earlier run whose actions the current run replays, or nil.
+	Before *snapshot `json:"before"`
+
+	// ToPlay counts the actions that the replay has not finished yet.
+	ToPlay int `json:"toPlay"`
+
+	// Program is the status of the student's program. Its Text is empty if there is no program.
+	Program live.Status `json:"program"`
+
+	GradeCommand    string   `json:"gradeCommand"`
+	Assignors       []string `json:"assignors"`
+	SessionTimeouts []int    `json:"sessionTimeouts"`
 }
 
 // Listen opens a port of 127.0.0.1, or any free one if port is 0, and begins the first run.
@@ -118,7 +132,7 @@ func (s *Server) programStatus(chosen settings) live.Status {
 // startRequest asks for a new run.
 type startRequest struct {
 	Settings settings `json:"settings"`
-	Replay   bool     `json:"replay"` // with the actions of the present one
+	Replay   bool     `json:"replay"` // Replay repeats the actions of the current run in the new one.
 }
 
 // start replaces the run by a new one.
@@ -146,7 +160,7 @@ func (s *Server) start(ctx context.Context, r startRequest) error {
 	return last.close()
 }
 
-// do does what a person asks for.
+// do applies the user's action to the current run, unless a replay is in progress.
 func (s *Server) do(ctx context.Context, a live.Action) error {
 	r := s.current()
 	if r.toPlay.Load() > 0 {

@@ -18,12 +18,16 @@ const lengthSize = 4
 type connection struct {
 	net.Conn
 	log      *Log
-	atBroker bool // this is the broker's end, not the client's
+	atBroker bool // atBroker is true at the broker's end, and false at the client's.
 
-	mu        sync.Mutex
-	requests  []byte          // the beginning of the next request
-	responses []byte          // and of the next response
-	pending   map[int32]Entry // requests without a response, by correlation id
+	mu sync.Mutex
+
+	// requests and responses buffer the bytes of frames that are not complete yet.
+	requests  []byte
+	responses []byte
+
+	// pending holds the requests that await a response, by correlation id.
+	pending map[int32]Entry
 }
 
 func (c *connection) Read(b []byte) (int, error) {
@@ -36,7 +40,7 @@ func (c *connection) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Write logs the bytes before it sends them, so that nobody can react to them earlier.
+// Write logs the bytes before it sends them, so that no reaction of the peer can be logged first.
 func (c *connection) Write(b []byte) (int, error) {
 	sent := b
 	if c.atBroker {
@@ -57,8 +61,8 @@ func (c *connection) readRequests(b []byte) {
 	c.requests = readFrames(append(c.requests, b...), c.addRequest)
 }
 
-// readResponses returns the bytes to send in place of b: those of a corrected
-// response, if b is a whole response and Log.Correct has changed it.
+// readResponses logs the responses in b, and returns the bytes to send. These are b itself, unless
+// b is exactly one response and a function passed to Log.Correct has changed that response.
 func (c *connection) readResponses(b []byte) []byte {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -98,7 +102,9 @@ func (c *connection) addRequest(frame []byte) {
 	c.pending[e.CorrelationID] = e
 }
 
-// addResponse returns the response with its length if it was corrected, or nil.
+// addResponse pairs a response with its request, and publishes the entry. If the API has a
+// correction, it returns the corrected frame, including its length prefix. Otherwise it returns
+// nil.
 func (c *connection) addResponse(frame []byte) (corrected []byte) {
 	r := kbin.Reader{Src: frame}
 	id := r.Int32()
@@ -130,8 +136,8 @@ func (c *connection) addResponse(frame []byte) (corrected []byte) {
 	return corrected
 }
 
-// readFrames calls f with each frame that b begins with, and returns the rest. A
-// frame is a length of four bytes, then that many bytes.
+// readFrames calls f with each complete frame at the start of b, and returns the remaining bytes. A
+// frame is a length of four bytes, followed by that many bytes.
 func readFrames(b []byte, f func(frame []byte)) []byte {
 	for len(b) >= lengthSize {
 		length := binary.BigEndian.Uint32(b)

@@ -12,7 +12,7 @@ import (
 
 // Entry is a request and the response to it.
 type Entry struct {
-	Key, Version   int16 // of the API
+	Key, Version   int16 // Key and Version identify the API and its version.
 	CorrelationID  int32
 	ClientID       string
 	Sent, Answered time.Time
@@ -26,7 +26,7 @@ func (e Entry) API() string { return apis[e.Key].name }
 // Took returns how long the client waited for the response.
 func (e Entry) Took() time.Duration { return e.Answered.Sub(e.Sent) }
 
-// ErrorCode returns the error code of the response, or 0. For a commit, it is that of the
+// ErrorCode returns the error code of the response, or 0. For a commit, it returns the code of the
 // first partition that was refused.
 func (e Entry) ErrorCode() int16 {
 	if commit, ok := e.Response.(*kmsg.OffsetCommitResponse); ok {
@@ -66,15 +66,21 @@ const (
 
 // Message is a subscription or an assignment in a request or its response.
 type Message struct {
-	Name   string         `json:"name"`   // "metadata" or "assignment"
-	Member string         `json:"member"` // whose it is; "" for the sender's own
-	Fields []MessageField `json:"fields"` // up to the first invalid one
+	// Name is "metadata" for a subscription, and "assignment" for an assignment.
+	Name string `json:"name"`
+
+	// Member is the id of the member that the message belongs to. It is "" for the member that sent
+	// the request.
+	Member string `json:"member"`
+
+	// Fields lists the fields up to the first invalid one.
+	Fields []MessageField `json:"fields"`
 }
 
 // MessageField is a field of a Message.
 type MessageField struct {
 	Path  string `json:"path"`
-	Hex   string `json:"hex"` // such as "00 03"
+	Hex   string `json:"hex"` // Hex shows the field's bytes, such as "00 03".
 	Value string `json:"value"`
 }
 
@@ -113,7 +119,7 @@ func appendMessage(all []Message, name, member string, b []byte) []Message {
 	return append(all, m)
 }
 
-// decode reads the bytes of the field with the given name.
+// decode reads b as a subscription if name is subscriptionField, and otherwise as an assignment.
 func decode(name string, b []byte) (any, []wire.Field, error) {
 	if name == subscriptionField {
 		return wire.ReadSubscription(b)

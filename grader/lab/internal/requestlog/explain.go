@@ -9,7 +9,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// longJoin is so long that the coordinator must have waited for other members.
+// longJoin is the duration of a JoinGroup request beyond which the coordinator is assumed to have
+// waited for other members.
 const longJoin = 250 * time.Millisecond
 
 // refusals explains the errors that a member can get in a group's normal life.

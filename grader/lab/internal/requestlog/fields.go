@@ -8,12 +8,12 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// apis has the APIs that a consumer group uses, by their keys.
+// apis describes the APIs that a consumer group uses, by API key.
 //
-// The names of the fields are those of Kafka's message definitions, which
-// Kafka's request log prints. After a name, "?" means that the field can be
-// null, ":2-4" and ":3-" in which versions it exists if not in all, and brackets
-// contain its own fields. The order is that of the fields in kmsg's structs.
+// The field names are those of Kafka's message definitions, which Kafka's request log prints. A
+// name can have three suffixes. "?" means that the field can be null. A range such as ":2-4" or
+// ":3-" gives the versions that have the field, if not all do. Square brackets enclose nested
+// fields. The order is that of the fields in kmsg's structs.
 var apis = map[int16]api{
 	kmsg.OffsetCommit.Int16(): {
 		name: "OFFSET_COMMIT",
@@ -106,11 +106,11 @@ type field struct {
 	fields      []field
 }
 
-// fieldPattern matches a name, "?", versions and the bracket that begins its own
-// fields, or one that ends them.
+// fieldPattern matches one token of the notation in apis. A token is either a field name with its
+// optional "?", version range and opening bracket, or a closing bracket.
 var fieldPattern = regexp.MustCompile(`(\w+)(\?)?(?::(\d+)-(\d*))?(\[)?|\]`)
 
-// The groups of fieldPattern.
+// These constants number the capture groups of fieldPattern.
 const (
 	nameGroup = iota + 1
 	nullableGroup
@@ -150,7 +150,7 @@ func parseList(matches [][]string) (fields []field, rest [][]string) {
 	return fields, matches
 }
 
-// parseVersion returns 0 if there is no number.
+// parseVersion parses a version number. It returns 0 if text is empty.
 func parseVersion(text string) int16 {
 	n, _ := strconv.ParseInt(text, 10, 16)
 	return int16(n)

@@ -12,20 +12,21 @@ import (
 
 // Header returns the header of the request, written as in Kafka's request log.
 func (e Entry) Header() string {
-	clientID, _ := jsontext.AppendQuote(nil, e.ClientID) // what is not UTF-8 is replaced
+	clientID, _ := jsontext.AppendQuote(nil, e.ClientID) // AppendQuote replaces invalid UTF-8.
 	const format = `{"requestApiKey":%d,"requestApiVersion":%d,"correlationId":%d,` +
 		`"clientId":%s,"requestApiKeyName":%q}`
 	return fmt.Sprintf(format, e.Key, e.Version, e.CorrelationID, clientID, e.API())
 }
 
-// Bodies returns the request and the response, written as in Kafka's request
-// log: JSON with the field names of Kafka's message definitions, only those of
-// the request's version, and bytes in base64.
+// Bodies returns the request and the response as JSON, in the format of Kafka's request log. The
+// field names are those of Kafka's message definitions. Only the fields of the request's version
+// appear, and bytes are in base64.
 func (e Entry) Bodies() (request, response string) {
 	return encoder{version: e.Version}.bodies(e)
 }
 
-// DecodedBodies is like Bodies, but valid subscriptions and assignments are objects.
+// DecodedBodies is like Bodies, but writes valid subscriptions and assignments as JSON objects
+// instead of base64.
 func (e Entry) DecodedBodies() (request, response string) {
 	return encoder{version: e.Version, decodes: true}.bodies(e)
 }
@@ -49,8 +50,8 @@ func (e encoder) write(message any, fields []field) string {
 	return string(bytes.TrimSpace(text.Bytes()))
 }
 
-// writeStruct writes a struct of package kmsg. In a request or response, a
-// field Version comes before the fields of the message.
+// writeStruct writes a struct of package kmsg. The struct of a whole request or response begins
+// with a field Version, which is not part of the message and is skipped.
 func (e encoder) writeStruct(out *jsontext.Encoder, v reflect.Value, fields []field) {
 	offset := 0
 	if v.Type().Field(0).Name == "Version" {
@@ -75,7 +76,7 @@ func (e encoder) writeValue(out *jsontext.Encoder, v reflect.Value, f field) {
 		e.writeValue(out, v.Elem(), f)
 	case kind == reflect.Struct:
 		e.writeStruct(out, v, f.fields)
-	case kind == reflect.Array: // a topic id, in the form of Kafka's class Uuid
+	case kind == reflect.Array: // The only arrays are topic ids. Format them as Kafka's class Uuid does.
 		id := v.Interface().([16]byte)
 		out.WriteToken(jsontext.String(base64.RawURLEncoding.EncodeToString(id[:])))
 	case kind == reflect.Slice && f.fields != nil:

@@ -19,8 +19,8 @@ type Log struct {
 	corrections map[kmsg.Key]func(*Entry)
 }
 
-// Correct lets f change each response of an API before the client gets it. This works
-// only on the brokers' side, and only if the broker writes each response at once.
+// Correct registers f to change each response of an API before the client gets it. This works only
+// on connections from Listen, and only if the broker sends each response in a single Write.
 func (l *Log) Correct(api kmsg.Key, f func(*Entry)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -31,16 +31,15 @@ func (l *Log) Correct(api kmsg.Key, f func(*Entry)) {
 	l.corrections[api] = f
 }
 
-// correction returns what Correct was given for an API, or nil.
+// correction returns the function that Correct has registered for an API, or nil.
 func (l *Log) correction(key int16) func(*Entry) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.corrections[kmsg.Key(key)]
 }
 
-// Subscribe has f called with every new entry, one at a time. If the log is on the
-// brokers' side, f returns before the client gets the response, so the entries are in
-// the order of cause and effect.
+// Subscribe registers f to be called with every new entry, one at a time. If the log is on the
+// brokers' side, f returns before the client gets the response, so the entries are in causal order.
 func (l *Log) Subscribe(f func(Entry)) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -78,8 +77,7 @@ func (l loggedListener) Accept() (net.Conn, error) {
 	return &connection{Conn: conn, log: l.log, atBroker: true, pending: map[int32]Entry{}}, nil
 }
 
-// Client returns conn, a client's connection to a broker, as one that the log
-// reads.
+// Client wraps a client's connection to a broker, so that the log reads its traffic.
 func (l *Log) Client(conn net.Conn) net.Conn {
 	return &connection{Conn: conn, log: l, pending: map[int32]Entry{}}
 }

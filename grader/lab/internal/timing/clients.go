@@ -7,14 +7,24 @@ import "time"
 type Client struct {
 	Name     string
 	Settings []Setting
-	PerPoll  int64 // how many records a poll returns; 0 if max.poll.records says so, or nothing does
-	Silent   bool  // it sends no heartbeats while the program works
 
-	// refuses reports whether it does not start with these times. It is nil if it always does.
+	// PerPoll is how many records a poll returns. It is 0 if max.poll.records sets that number, or
+	// if there is no limit.
+	PerPoll int64
+
+	// Silent is true if the client sends no heartbeats while the program processes records.
+	Silent bool
+
+	// refuses reports whether the client refuses to start with this heartbeat interval and session
+	// timeout. It is nil if the client accepts any combination.
 	refuses func(heartbeat, session time.Duration) bool
 
-	needsLongPoll bool   // it does not start if max.poll.interval.ms is less than session.timeout.ms
-	slowWorkNote  string // what to know if the work takes longer than the rebalance timeout
+	// needsLongPoll is true if the client refuses to start when max.poll.interval.ms is less than
+	// session.timeout.ms.
+	needsLongPoll bool
+
+	// slowWorkNote is added to the explanation if the work takes longer than the rebalance timeout.
+	slowWorkNote string
 }
 
 func longer(heartbeat, session time.Duration) bool     { return heartbeat > session }
@@ -25,7 +35,7 @@ func notShorter(heartbeat, session time.Duration) bool { return heartbeat >= ses
 //   - java: kafka-clients 4.4.0, "Consumer Configs". It sends
 //     max.poll.interval.ms as the rebalance timeout.
 //   - librdkafka: CONFIGURATION.md of 2.16.0. It is also in confluent-kafka for
-//     Python, Go and .NET. It sends the same.
+//     Python, Go and .NET. It too sends max.poll.interval.ms as the rebalance timeout.
 //   - franz-go: the options of package kgo 1.22.3.
 //   - kafkajs: the options of kafka.consumer in 2.2.4. It sends heartbeats
 //     between messages, or when the program calls heartbeat().
@@ -86,7 +96,7 @@ var Clients = []Client{
 	},
 }
 
-// ByName returns the client with a name, or one without a name.
+// ByName returns the known client with the given name, or the zero Client if there is none.
 func ByName(name string) Client {
 	for _, c := range Clients {
 		if c.Name == name {

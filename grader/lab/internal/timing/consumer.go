@@ -1,7 +1,6 @@
-// Package timing says what the timeouts of a consumer do to it in its group:
-// when the others think that it is dead, when it leaves, and why it may never
-// get in. This is about the classic protocol. With the new one,
-// group.protocol=consumer, the broker chooses these times.
+// Package timing explains how a consumer's timeouts affect it in its group: when the group
+// considers it dead, when it leaves, and why it may never manage to join. The package covers the
+// classic protocol. With the new protocol, group.protocol=consumer, the broker chooses these times.
 package timing
 
 import (
@@ -13,22 +12,23 @@ import (
 	"time"
 )
 
-// The settings, by Kafka's names. All but Records are in milliseconds.
+// The settings, by Kafka's names. All but Records are in milliseconds. MinSession and MaxSession
+// are settings of the broker, and the others of the client.
 const (
 	Heartbeat  = "heartbeat.interval.ms"
 	Session    = "session.timeout.ms"
 	Poll       = "max.poll.interval.ms"
 	Rebalance  = "rebalance.timeout.ms"
 	Records    = "max.poll.records"
-	MinSession = "group.min.session.timeout.ms" // of the broker
-	MaxSession = "group.max.session.timeout.ms" // of the broker
+	MinSession = "group.min.session.timeout.ms"
+	MaxSession = "group.max.session.timeout.ms"
 )
 
 // Setting is a setting of a client or a broker.
 type Setting struct {
 	Name       string
 	Value      int64
-	ClientName string // what the client calls it, or "" if it uses Kafka's name
+	ClientName string // ClientName is the client's name for the setting, or "" if it uses Kafka's.
 }
 
 // brokerSettings has the defaults of Kafka's GroupCoordinatorConfig.
@@ -37,9 +37,9 @@ var brokerSettings = []Setting{{Name: MinSession, Value: 6000}, {Name: MaxSessio
 // Consumer is a consumer with its settings.
 type Consumer struct {
 	Client   Client
-	Settings []Setting     // of the client and the broker
-	Static   bool          // it has a group.instance.id
-	Work     time.Duration // of the program between two polls; 0 if not known
+	Settings []Setting     // Settings holds the settings of both the client and the broker.
+	Static   bool          // Static is true if the consumer has a group.instance.id.
+	Work     time.Duration // Work is the processing time between two polls, or 0 if it is not known.
 }
 
 // New returns a consumer with the defaults of a client.
@@ -47,7 +47,7 @@ func New(client Client) *Consumer {
 	return &Consumer{Client: client, Settings: slices.Concat(client.Settings, brokerSettings)}
 }
 
-// setting returns a setting. Its value is 0 if the client does not have it.
+// setting returns the setting with the given name, or a zero Setting if the client does not have it.
 func (c *Consumer) setting(name string) *Setting {
 	for i := range c.Settings {
 		if c.Settings[i].Name == name {
@@ -72,8 +72,9 @@ func (c *Consumer) Set(name string, value int64) error {
 	return nil
 }
 
-// SetRecordTime sets Work to the time for the records of one poll, each of
-// which takes the time given.
+// SetRecordTime sets Work from the processing time of a single record, by multiplying it by the
+// number of records in a poll. It returns an error if that number has no limit, or if the product
+// overflows.
 func (c *Consumer) SetRecordTime(record time.Duration) error {
 	records := cmp.Or(c.setting(Records).Value, c.Client.PerPoll)
 	if records == 0 {
@@ -91,7 +92,7 @@ func (c *Consumer) time(name string) time.Duration {
 	return time.Duration(c.setting(name).Value) * time.Millisecond
 }
 
-// rebalance returns the setting that the client sends as its rebalance timeout.
+// rebalance returns the name of the setting that the client sends as its rebalance timeout.
 func (c *Consumer) rebalance() string { return cmp.Or(c.setting(Rebalance).Name, Poll) }
 
 // Consequences returns sentences on how the group treats the consumer in normal cases.
@@ -124,7 +125,7 @@ func (c *Consumer) Consequences() []string {
 	return out
 }
 
-// FormatDuration returns d without a zero for minutes or seconds: 5m, not 5m0s.
+// FormatDuration formats d without trailing zero minutes or seconds: 5m, not 5m0s.
 func FormatDuration(d time.Duration) string {
 	short := strings.Replace(d.String(), "m0s", "m", 1)
 	return strings.Replace(short, "h0m", "h", 1)

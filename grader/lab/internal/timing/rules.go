@@ -13,8 +13,8 @@ type Problem struct {
 	Fix    string
 }
 
-// rules return nil if they find no problem. The worst problems come first: the consumer
-// does not start, does not get into the group, does not stay in it.
+// rules are the checks that Check runs. Each returns nil if it finds no problem. They are ordered
+// by severity: the consumer does not start, cannot join the group, or does not stay in it.
 var rules = []func(*Consumer) *Problem{
 	heartbeatOverSession,
 	sessionOverPoll,
@@ -104,7 +104,8 @@ func sessionOverBroker(c *Consumer) *Problem {
 	}
 }
 
-// heartbeatOverThird checks the limit in Kafka's documentation of heartbeat.interval.ms.
+// heartbeatOverThird reports a heartbeat interval above a third of the session timeout. Kafka's
+// documentation of heartbeat.interval.ms recommends that limit.
 func heartbeatOverThird(c *Consumer) *Problem {
 	heartbeat := c.time(Heartbeat)
 	session := c.time(Session)
@@ -179,8 +180,8 @@ func workOverSession(c *Consumer) *Problem {
 	}
 }
 
-// workOverRebalance is for clients without a poll interval. The others send that as their
-// rebalance timeout, so workOverPoll covers them.
+// workOverRebalance applies to clients without max.poll.interval.ms. The other clients send that
+// setting as their rebalance timeout, so workOverPoll covers them.
 func workOverRebalance(c *Consumer) *Problem {
 	rebalance := c.time(Rebalance)
 	if rebalance == 0 || c.Work < rebalance {
@@ -201,7 +202,8 @@ func workOverRebalance(c *Consumer) *Problem {
 	}
 }
 
-// atMost and the three functions after it return what follows "Set" in a fix.
+// atMost, atLeast, below and above return the words that follow "Set" in Problem.Fix, such as
+// "session.timeout.ms to 6000 or less".
 func (c *Consumer) atMost(setting string, limit time.Duration) string {
 	return fmt.Sprintf("%s to %d or less", c.name(setting), max(1, limit.Milliseconds()))
 }
@@ -218,7 +220,7 @@ func (c *Consumer) above(setting string, limit time.Duration) string {
 	return fmt.Sprintf("%s to more than %d", c.name(setting), limit.Milliseconds())
 }
 
-// name returns a setting by Kafka's name and, if it has another one, the client's.
+// name returns Kafka's name for a setting, followed by the client's name in brackets if that differs.
 func (c *Consumer) name(setting string) string {
 	if s := c.setting(setting); s.ClientName != "" {
 		return setting + " (" + s.ClientName + ")"
@@ -226,8 +228,9 @@ func (c *Consumer) name(setting string) string {
 	return setting
 }
 
-// fewerRecords returns how many records a poll may return for the work to end in time, as
-// the end of a sentence, or "" if this does not help.
+// fewerRecords returns a clause such as ", or max.poll.records to 200 or less", with the largest
+// number of records that can be processed in time. It returns "" if lowering that setting cannot
+// help.
 func (c *Consumer) fewerRecords() string {
 	records := c.setting(Records).Value
 	if records == 0 {

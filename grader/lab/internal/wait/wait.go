@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// pollInterval is too short for a person to notice.
+// pollInterval is how often Until tests its condition. The delay is too short for a person to notice.
 const pollInterval = 25 * time.Millisecond
 
 // For sleeps for d. If the context ends first, it returns the cause.

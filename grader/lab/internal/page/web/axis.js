@@ -1,15 +1,17 @@
-// The time axis. A place on it is in seconds too, but quiet times are cut out.
+// This module implements the time axis. Quiet periods are cut out of the axis, so it distinguishes
+// a "time" since the run began from a "place" on the axis. Both are in seconds.
 
-const MARGIN = 2; // seconds that are shown before and after something happens
-const SHORTEST_CUT = 3; // a quiet time that is shorter stays
-const CUT_WIDTH = 0.6; // the room for the mark of a cut
-const LONGEST_ACTION = 60; // after this, an action that never settles counts as quiet
+const MARGIN = 2; // This many seconds are shown before and after each event.
+const SHORTEST_CUT = 3; // A quiet period of fewer seconds is not cut out.
+const CUT_WIDTH = 0.6; // The mark of a cut takes this much room on the axis.
+const LONGEST_ACTION = 60; // After this many seconds, an action that has not settled counts as quiet.
 const SMALLEST_WIDTH = 20;
-const GROWTH = 1.3; // the picture has spare room, so that it rarely changes its scale
-const MOST_TICKS = 7; // their labels must fit on a phone
+const GROWTH = 1.3; // The axis grows by this factor, so that its scale rarely changes.
+const MOST_TICKS = 7; // The labels of the ticks must fit on a phone's screen.
 const SMALLEST_LAG_SCALE = 10;
 
-// busyTimes returns when something happens, in order. The present always counts.
+// busyTimes returns the periods in which something happens, as { from, to }, sorted by their start.
+// The current moment is always included.
 function busyTimes({ outcomes, events, end }) {
   const times = [
     ...outcomes.map((outcome) => ({ from: outcome.at, to: Math.min(outcome.until, outcome.at + LONGEST_ACTION) })),
@@ -22,7 +24,7 @@ function busyTimes({ outcomes, events, end }) {
 }
 
 class Axis {
-  // shown are the times between the cuts, each with the place where it begins.
+  // shown lists the periods between the cuts, each with the place on the axis where it begins.
   shown = [];
 
   constructor(timeline) {
@@ -59,7 +61,7 @@ class Axis {
     return ticks;
   }
 
-  // shownParts returns what the cuts leave of a span of time.
+  // shownParts returns the parts of a period that are not cut out.
   shownParts(span) {
     return this.shown
       .map(({ from, to }) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) }))
@@ -80,7 +82,7 @@ class Axis {
     return Math.min(part.from + place - part.place, part.to);
   }
 
-  // x returns where a time is in a lane, from 0 to 1.
+  // x returns the horizontal position of a time within a lane, from 0 to 1.
   x(time) {
     return this.place(time) / this.width;
   }

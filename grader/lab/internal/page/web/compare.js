@@ -1,4 +1,4 @@
-// The settings of a run, and its comparison with the run before.
+// This module draws the settings of a run, and its comparison with the previous run.
 import { html, nothing } from "./lit-html.js";
 import { post } from "./page.js";
 import { actionLane, partitionLane, tickLane } from "./picture.js";
@@ -17,7 +17,7 @@ function option(value, text, chosen) {
   return html`<option value=${value} .selected=${value === chosen}>${text}</option>`;
 }
 
-// settingsForm replays the actions so far as soon as a setting changes.
+// settingsForm returns the form for the settings. Changing a setting replays the actions so far.
 export function settingsForm({ now, toPlay, program, assignors, sessionTimeouts }) {
   const { assignor, sessionTimeoutMs, useProgram } = now.settings;
   const programBox = html`<label>
@@ -50,8 +50,9 @@ function costCells(outcomes) {
     <td>${sum("unread").toFixed(1)}${unfinished}</td>`;
 }
 
-// costTable begins its total after the first member has joined. That costs mostly the wait of
-// a new group, which only the classic protocol has.
+// costTable compares the cost of each action in the two runs. The total leaves out the actions up
+// to the first member's join. That join mostly costs the initial delay of a new group, which only
+// the classic protocol has.
 export function costTable({ before, now }) {
   const runs = [before, now];
   const { outcomes } = before.timeline;

@@ -1,5 +1,5 @@
-// Before a member joins or goes, the page asks how many partitions stop and how many move.
-// Unlike the new owner of a partition, both follow from the rule of every assignor.
+// Before a member joins or leaves, the page asks the user to guess how many partitions stop and how
+// many move. Unlike a partition's new owner, both numbers can be worked out for every assignor.
 import { html } from "./lit-html.js";
 import { page, post, update } from "./page.js";
 import { activeMembers, decisions } from "./timeline.js";
@@ -13,7 +13,7 @@ function canPredict(timeline, { kind, member }) {
   return kind in VERBS && staying.length > 0 && timeline.outcomes.at(-1).settled;
 }
 
-// act does what a person asks for, after a question if there is something to predict.
+// act performs the user's action. If its result can be predicted, act first asks for a guess.
 export function act(action) {
   page.guess = null;
   if (!page.asksFirst || !canPredict(page.state.now.timeline, action)) {
@@ -30,7 +30,7 @@ function closeQuestion() {
   update({ question: null });
 }
 
-// submit does the action. A field that is empty is no guess.
+// submit stores the guess and performs the action. An empty field counts as no guess.
 function submit(event) {
   event.preventDefault();
   const { action } = page.question;
@@ -53,12 +53,13 @@ export function questionForm({ partitions }, { action }) {
   </form>`;
 }
 
-// verdict compares a guess with the outcome, unless the student's program has spoilt that.
+// verdict compares a guess with the outcome. It does not judge the guess if a wrong assignment from
+// the student's program may have changed the outcome.
 export function verdict({ timeline, settings }, guess) {
   const outcome = timeline.outcomes[guess.index];
   if (!outcome?.settled) return "Watch the lanes until the group has settled.";
 
-  // What moves depends on the assignment before the action, too.
+  // What moves also depends on the last assignment before the action, so check that one too.
   const all = decisions(timeline);
   const first = Math.max(0, all.findLastIndex(({ at }) => at < outcome.at));
   if (all.slice(first).some(({ answer }) => answer.problems.length)) {

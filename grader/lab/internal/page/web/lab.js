@@ -1,4 +1,4 @@
-// The page of the lab. The server sends what has happened, and page.draw shows it.
+// This is the main module of the lab's page. The server sends what has happened, and page.draw shows it.
 import { axes } from "./axis.js";
 import { costTable, pictureBefore, settingsForm } from "./compare.js";
 import { act, questionForm, verdict } from "./guess.js";
@@ -48,7 +48,8 @@ function memberButtons(member, disabled) {
   ];
 }
 
-// timeAt returns the moment at a place of the axis. After its end, the page is live.
+// timeAt returns the time at a place on the axis. Beyond the end of the axis it returns null, which
+// makes the page follow the present.
 const timeAt = (axis, place) => (place < axis.length ? axis.time(place) : null);
 
 function slider({ axis, time }) {
@@ -96,8 +97,9 @@ function rule({ timeline, settings: { assignor } }, time) {
   return html`${RULES[assignor]} ${sorts ? `Sort order: ${sorted.map(({ name }) => name).join(", ")}.` : ""}`;
 }
 
-// mistakes says what was wrong with an answer of the student's program. It stays for the rest
-// of the action: after a crash, the group shrinks and gets correct answers for a while.
+// mistakes says what was wrong with an answer of the student's program. The message stays until the
+// next action, even if correct answers follow: after a crash, the group shrinks and gets correct
+// answers for a while.
 function mistakes({ now: { timeline }, gradeCommand }, time) {
   const past = decisions(timeline).filter((event) => event.at <= time);
   const outcome = lastBefore(timeline.outcomes, time);
@@ -131,7 +133,7 @@ function failures({ outcomes, events }, time) {
     html`<p class="failure">${member} at ${seconds(at)}: ${text}.</p>`);
 }
 
-// secondLine stands below the summary: a question, the verdict on a guess, or what to try next.
+// secondLine returns the line below the summary: a question, the verdict on a guess, or what to try next.
 function secondLine(state) {
   if (page.question) return questionForm(state.now.timeline, page.question);
   if (page.problem) return html`<p role="alert" class="wrong">${page.problem}</p>`;
@@ -158,7 +160,7 @@ function eventTable({ events }, time) {
   </table>`;
 }
 
-// logs shows either the members' events or their requests, until a moment.
+// logs shows either the members' events or their requests, up to the given time.
 function logs(timeline, time) {
   const tab = (text, showsRequests) => html`<button class="quiet"
     aria-pressed=${page.showsRequests === showsRequests}
@@ -199,8 +201,8 @@ function content(state) {
     </aside>`;
 }
 
-// ignoreDoubleClick drops the second click on a button. By then the button may stand for the
-// next member, or another button may have taken its place.
+// ignoreDoubleClick drops the second click of a double click on a button. After the first click,
+// the button may refer to the next member, or another button may have taken its place.
 function ignoreDoubleClick(event) {
   if (event.detail < 2 || !event.target.closest("button")) return;
   event.preventDefault();
@@ -210,7 +212,7 @@ function ignoreDoubleClick(event) {
 page.draw = () => {
   if (page.state) render(content(page.state), document.getElementById("lab"));
 };
-// Without mousedown, the second click would still take the focus from a question.
+// Intercept mousedown too, or the second click would still take the focus away from the guess form.
 for (const type of ["mousedown", "click"]) document.addEventListener(type, ignoreDoubleClick, true);
 document.addEventListener("visibilitychange", connect);
 connect();

@@ -1,10 +1,11 @@
-// The lanes of a picture. Each gets a view: { axis, timeline, time, onPick }, where time is
-// the chosen moment, and onPick, if there is one, is called with the place of a click.
+// This module draws the lanes of the timeline. Each lane function takes a view: { axis, timeline,
+// time, onPick }. time is the selected moment. onPick is optional, and is called with the place on
+// the axis that the user has clicked.
 import { html, nothing, svg } from "./lit-html.js";
 import { decisions, lag, lastBefore, partitionName, readers, seconds, spans } from "./timeline.js";
 
-const COLOURS = 8; // the style sheet has owner-1 to owner-8
-const LAG_HEIGHT = 0.8; // of a lane, for the largest lag
+const COLOURS = 8; // The style sheet defines the classes owner-1 to owner-8.
+const LAG_HEIGHT = 0.8; // The largest lag fills this fraction of a lane's height.
 
 const percent = (share) => `${share * 100}%`;
 
@@ -106,7 +107,8 @@ export function memberLane(view, member, buttons) {
   });
 }
 
-// groupLane shows the states. The counter is called "generation" or "epoch".
+// groupLane shows the states of the group. counter is the protocol's word for the number of a
+// rebalance: "generation" or "epoch".
 export function groupLane(view, counter) {
   const { axis, timeline, time } = view;
   const describe = ({ state = "Dead", generation } = {}) => {
@@ -114,7 +116,8 @@ export function groupLane(view, counter) {
     return generation ? `${state}, ${counter} ${generation}` : state;
   };
 
-  // A state has a bar on each side of a cut, whose mark would hide a part of its name.
+  // Draw a separate bar on each side of a cut. With one bar, the cut's mark would hide a part of
+  // the state's name.
   const bars = (span) => axis.shownParts(span).map((part) =>
     bar(axis, part, { kind: span.state, text: describe(span) }));
 
@@ -141,7 +144,7 @@ export function programLane(view) {
   });
 }
 
-// actionLane names the actions. Each label ends where the next one begins it.
+// actionLane labels the actions. Each label ends where the next one begins.
 export function actionLane(view) {
   const marks = view.timeline.outcomes.map(({ at, title }, i, all) =>
     mark(view.axis, at, { kind: "action", text: `${i + 1} ${title}`, title, until: all[i + 1]?.at }));

@@ -1,13 +1,14 @@
-// The requests until a moment, and the bytes in them, field by field.
+// This module shows the requests up to a given time, and their bytes field by field.
 import { html, nothing } from "./lit-html.js";
 import { page } from "./page.js";
 import { seconds } from "./timeline.js";
 
 let loaded = [];
-let query = ""; // the last one that was sent
-let expanded = null; // the time of the request whose content is shown
+let query = ""; // query is the URL of the latest fetch.
+let expanded = null; // expanded identifies the request whose content is shown, by its time.
 
-// load asks for the requests until a moment. While the page is live, it asks once a second.
+// load fetches the requests up to the given time. While the page follows the present, it fetches
+// once a second.
 async function load(time) {
   const at = page.time ?? Math.ceil(time);
   const wanted = `requests?at=${at}&run=${page.state.now.id}`;

@@ -1,4 +1,5 @@
-// What a timeline says about a moment. See the type Timeline in live/timeline.go.
+// These functions look up the state of a timeline at a given time. The type Timeline in
+// live/timeline.go defines the data.
 
 export const seconds = (n) => `${n.toFixed(1)} s`;
 export const partitionName = ({ label, number }) => `${label} ${number}`;
@@ -12,7 +13,7 @@ export const readers = (partition, time) => lastBefore(partition.changes, time)?
 // decisions returns the events in which a leader has made an assignment.
 export const decisions = ({ events }) => events.filter((event) => event.answer);
 
-// spans adds to each change the time for which it lasts: from and to.
+// spans returns the changes with two added fields, from and to: the period until the next change.
 export function spans(changes, end) {
   return changes.map((change, i) => ({ ...change, from: change.at, to: changes[i + 1]?.at ?? end }));
 }
@@ -27,7 +28,7 @@ export function lag(partition, time) {
   return before.records + share * (after.records - before.records);
 }
 
-// lastOutcome returns the outcome of the last action on a member until a moment.
+// lastOutcome returns the outcome of the last action on a member up to the given time.
 export function lastOutcome({ outcomes }, member, time) {
   return lastBefore(outcomes.filter((outcome) => outcome.action.member === member.name), time);
 }
@@ -38,8 +39,8 @@ export function activeMembers(timeline, time) {
   return timeline.members.filter((m) => activeAfter.includes(lastOutcome(timeline, m, time)?.action.kind));
 }
 
-// silentMembers returns those that are gone without a LeaveGroup, and whose sessions last.
-// Static members never send one.
+// silentMembers returns the members that have gone without sending LeaveGroup, and whose sessions
+// have not expired yet. Static members never send LeaveGroup.
 export function silentMembers({ timeline, settings }, time) {
   return timeline.members.filter((member) => {
     const outcome = lastOutcome(timeline, member, time);

@@ -1,9 +1,9 @@
-// What the page says about the group, in sentences.
+// This module writes the sentences with which the page describes the group.
 import { activeMembers, lastBefore, readers, silentMembers } from "./timeline.js";
 
 export const assignorName = (assignor) => (assignor === "consumer" ? "KIP-848" : assignor);
 
-// RULES say how each assignor decides. Each follows the assignor's name.
+// RULES say how each assignor decides. The page shows each text after the assignor's name.
 export const RULES = {
   range: "sorts the members by id, and gives each a contiguous range of every topic.",
   roundrobin: "sorts the members by id, and hands out the partitions one by one.",
