@@ -53,7 +53,7 @@ func BrokenInvariant(req group.Request, a group.Answer) (Invariant, string) {
 		return Valid, "there is no assignment"
 	}
 	v := newInvariantChecker(req, a).check()
-	return v.rule, v.sentence
+	return v.invariant, v.sentence
 }
 
 // Offending returns the partitions that make an assignment wrong, by topic and in ascending order.
@@ -112,7 +112,7 @@ func NextRound(req group.Request, a group.Answer) (next group.Request, ok bool) 
 		return req, false
 	}
 	c := newInvariantChecker(req, a)
-	if c.check().rule != NoInvariant || len(c.waiting()) == 0 {
+	if c.check().invariant != NoInvariant || len(c.waiting()) == 0 {
 		return c.request, false
 	}
 
@@ -127,7 +127,7 @@ func NextRound(req group.Request, a group.Answer) (next group.Request, ok bool) 
 
 // violation says how an answer breaks an invariant.
 type violation struct {
-	rule       Invariant
+	invariant  Invariant
 	sentence   string            // sentence describes the first offence only.
 	partitions []group.Partition // partitions lists every offending partition.
 }
@@ -171,7 +171,7 @@ func (c *invariantChecker) check() violation {
 
 	for _, check := range checks {
 		check()
-		if c.found.rule != NoInvariant {
+		if c.found.invariant != NoInvariant {
 			break
 		}
 	}
@@ -179,16 +179,16 @@ func (c *invariantChecker) check() violation {
 }
 
 // report records that an invariant is broken. Only the first call has an effect.
-func (c *invariantChecker) report(rule Invariant, format string, args ...any) {
-	if c.found.rule == NoInvariant {
-		c.found.rule = rule
+func (c *invariantChecker) report(invariant Invariant, format string, args ...any) {
+	if c.found.invariant == NoInvariant {
+		c.found.invariant = invariant
 		c.found.sentence = fmt.Sprintf(format, args...)
 	}
 }
 
 // blame is like report, but also adds p to the offending partitions.
-func (c *invariantChecker) blame(p group.Partition, rule Invariant, format string, args ...any) {
-	c.report(rule, format, args...)
+func (c *invariantChecker) blame(p group.Partition, invariant Invariant, format string, args ...any) {
+	c.report(invariant, format, args...)
 	c.found.partitions = append(c.found.partitions, p)
 }
 

@@ -29,70 +29,70 @@ func TestBrokenInvariant(t *testing.T) {
 	for _, c := range []struct {
 		op        group.Op
 		rounds    string // what the members had, and then each answer
-		rule      reference.Invariant
+		invariant reference.Invariant
 		sentence  string
 		offending []int32
 	}{
 		{
 			op:        group.Sticky,
 			rounds:    "AAB AB-",
-			rule:      reference.Valid,
+			invariant: reference.Valid,
 			sentence:  "has no owner",
 			offending: []int32{2},
 		},
 		{
 			op:        group.Sticky,
 			rounds:    "AAB ACBA",
-			rule:      reference.Valid,
+			invariant: reference.Valid,
 			sentence:  "does not exist",
 			offending: []int32{3},
 		},
 		{
 			op:        group.Sticky,
 			rounds:    "AAB AAB",
-			rule:      reference.Balanced,
+			invariant: reference.Balanced,
 			sentence:  `"A" has 2 partitions and "C" has 0`,
 			offending: []int32{0, 1},
 		},
 		{
 			op:        group.Sticky,
 			rounds:    "AABBB CACBB",
-			rule:      reference.Unmoved,
+			invariant: reference.Unmoved,
 			sentence:  "you move 2 partitions, and 1 is enough",
 			offending: []int32{0},
 		},
 		{
 			op:        group.Cooperative,
 			rounds:    "AAB- A-B-",
-			rule:      reference.Unclaimed,
+			invariant: reference.Unclaimed,
 			sentence:  "nobody had partition 3",
 			offending: []int32{3},
 		},
 		{
 			op:        group.Cooperative,
 			rounds:    "AAB ACB",
-			rule:      reference.Free,
+			invariant: reference.Free,
 			sentence:  `while "A" still reads it`,
 			offending: []int32{1},
 		},
 		{
 			op:        group.Cooperative,
 			rounds:    "ABC -BC",
-			rule:      reference.Unmoved,
+			invariant: reference.Unmoved,
 			sentence:  "none has to move",
 			offending: []int32{0},
 		},
 		{
 			op:        group.Cooperative,
 			rounds:    "AABBBB -ABBBB CA--BB",
-			rule:      reference.Unmoved,
+			invariant: reference.Unmoved,
 			sentence:  "3 partitions in 2 rounds, and 2 are enough",
 			offending: []int32{0},
 		},
 		{
 			op:        group.Cooperative,
 			rounds:    "AAAAAA -AAAAA B-AAAA BC--AA",
-			rule:      reference.Completed,
+			invariant: reference.Completed,
 			sentence:  "after 3 rounds",
 			offending: []int32{2, 3},
 		},
@@ -117,9 +117,9 @@ func TestBrokenInvariant(t *testing.T) {
 			a = group.Answer{Assignment: spelled(owners), LastRound: &next}
 		}
 
-		rule, sentence := reference.BrokenInvariant(req, a)
-		if rule != c.rule || !strings.Contains(sentence, c.sentence) {
-			t.Errorf("%s: got rule %d, %q, want %d, %q", c.rounds, rule, sentence, c.rule, c.sentence)
+		invariant, sentence := reference.BrokenInvariant(req, a)
+		if invariant != c.invariant || !strings.Contains(sentence, c.sentence) {
+			t.Errorf("%s: got invariant %d, %q, want %d, %q", c.rounds, invariant, sentence, c.invariant, c.sentence)
 		}
 		if diff := cmp.Diff(c.offending, reference.Offending(req, a)["t"]); diff != "" {
 			t.Errorf("%s: offending partitions:\n%s", c.rounds, diff)
@@ -158,8 +158,8 @@ func TestRulesByBruteForce(t *testing.T) {
 
 		for _, c := range all {
 			want := c.balanced && (!staysCount || c.stays == best.stays)
-			rule, sentence := reference.BrokenInvariant(req, group.Answer{Assignment: c.assignment})
-			if (rule == reference.NoInvariant) != want {
+			invariant, sentence := reference.BrokenInvariant(req, group.Answer{Assignment: c.assignment})
+			if (invariant == reference.NoInvariant) != want {
 				t.Fatalf("%+v\n%v: right is %v, but got %q", req, c.assignment, want, sentence)
 			}
 		}
@@ -171,7 +171,7 @@ func TestRulesByBruteForce(t *testing.T) {
 	}
 }
 
-// candidate is a valid assignment, with what the rules look at.
+// candidate is a valid assignment, with what the invariants look at.
 type candidate struct {
 	assignment group.Assignment
 	balanced   bool

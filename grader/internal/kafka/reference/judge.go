@@ -12,7 +12,7 @@ func Judge(req group.Request, a group.Answer) []string {
 	if !req.Op.HasManyAnswers() || a.Assignment == nil {
 		return group.Diff(Leader{}.Answer(req), a)
 	}
-	if rule, how := BrokenInvariant(req, a); rule != NoInvariant {
+	if invariant, how := BrokenInvariant(req, a); invariant != NoInvariant {
 		return []string{how}
 	}
 	return nil

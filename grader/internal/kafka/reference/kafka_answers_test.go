@@ -81,7 +81,7 @@ func (g kafkaGroup) request(strategy group.Op) group.Request {
 }
 
 // TestStrategies compares the reference and the solution with answers of Kafka. Where
-// there are many correct ones, Kafka's keep the rules, and so do the others.
+// there are many correct ones, Kafka's keep the invariants, and so do the others.
 func TestStrategies(t *testing.T) {
 	groups := readGroups(t, "testdata/kafka-answers.json")
 	var all []group.Request
@@ -144,10 +144,10 @@ func TestMistakenAnswers(t *testing.T) {
 		correct := group.Answer{Assignment: g.Kafka[g.Strategy]}
 		if req.Op.HasManyAnswers() {
 			if _, says := reference.BrokenInvariant(req, correct); says != "" {
-				t.Errorf("%s: Kafka's answer breaks a rule: %s", g.ID, says)
+				t.Errorf("%s: Kafka's answer breaks an invariant: %s", g.ID, says)
 			}
-			if rule, _ := reference.BrokenInvariant(req, wrong); rule == reference.NoInvariant {
-				t.Errorf("%s: the answer breaks no rule", g.ID)
+			if invariant, _ := reference.BrokenInvariant(req, wrong); invariant == reference.NoInvariant {
+				t.Errorf("%s: the answer breaks no invariant", g.ID)
 			}
 		} else if a := (reference.Leader{}).Answer(req); !group.Same(a, correct) || group.Same(a, wrong) {
 			t.Errorf("%s: the reference answers %v", g.ID, a.Assignment)

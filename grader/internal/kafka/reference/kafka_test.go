@@ -75,7 +75,7 @@ func compareWithKafka(t *testing.T, kafkaDir string, all []group.Request, differ
 }
 
 // compareStrategy checks that Kafka and the reference give the same answers. Where a
-// request has many correct ones, Kafka's must keep the rules, also in the groups that
+// request has many correct ones, Kafka's must keep the invariants, also in the groups that
 // follow from its answers.
 func compareStrategy(t *testing.T, kafkaDir string, strategy group.Op) {
 	all := slices.Concat(generate.Sample(strategy), generate.Draw(strategy, 5, 5_000))

@@ -12,8 +12,8 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// TestStickyRules checks that the reference keeps the rules, in each round.
-func TestStickyRules(t *testing.T) {
+// TestStickyInvariants checks that the reference keeps the invariants, in each round.
+func TestStickyInvariants(t *testing.T) {
 	for _, op := range []group.Op{group.Sticky, group.Cooperative} {
 		all := slices.Concat(generate.Small(op), generate.Sample(op), generate.Draw(op, 1, 2000))
 		answers := gradertest.SendAll(t, reference.InRounds{Leader: reference.Leader{}}, all...)
