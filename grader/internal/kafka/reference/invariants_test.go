@@ -137,9 +137,9 @@ func TestOffendingInRange(t *testing.T) {
 	}
 }
 
-// TestRulesByBruteForce judges every valid assignment of small groups twice: with BrokenInvariant,
+// TestInvariantsByBruteForce judges every valid assignment of small groups twice: with BrokenInvariant,
 // and by comparing it with all others, in the words of the exercise.
-func TestRulesByBruteForce(t *testing.T) {
+func TestInvariantsByBruteForce(t *testing.T) {
 	const maxPartitions = 6 // 729 assignments for three members
 
 	judged := 0
