@@ -12,6 +12,8 @@ linters:
     rules:
       - path: _test\.go
         linters: [errcheck]
+      - text: unknown `embed` tag option # staticcheck knows only the tags of encoding/json.
+        linters: [staticcheck]
   settings:
     errcheck:
       exclude-functions: # These only print, or write to memory.

@@ -39,7 +39,7 @@ type response struct {
 	Place jsontext.Value `json:"place"`
 
 	// Others has all other fields.
-	Others jsontext.Value `json:",embed"` //nolint:staticcheck // it knows only encoding/json
+	Others jsontext.Value `json:",embed"`
 }
 
 // answers reports whether r is the response to the request with this id. r may be nil.
