@@ -67,7 +67,7 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	}
 	switch {
 	case r == nil:
-		return errors.Join(err, g.saveForPlatforms(report.AfterError(cmp.Or(std.Invocation.Folder, "."))))
+		return errors.Join(err, g.save(report.AfterError(cmp.Or(std.Invocation.Folder, "."))))
 	case err == nil && r.Verdict != report.Pass:
 		return cli.ErrWrong
 	}

@@ -116,17 +116,6 @@ func (o *outputs) save(r *report.Report) error {
 	return errors.Join(errs...)
 }
 
-// saveForPlatforms writes only the files that a platform reads.
-func (o *outputs) saveForPlatforms(r *report.Report) error {
-	var errs []error
-	for _, format := range formats {
-		if path := *o.files[format.flag]; format.forPlatform && path != "" {
-			errs = append(errs, report.Save(path, format.write, r))
-		}
-	}
-	return errors.Join(errs...)
-}
-
 // show prints the report.
 func (o *outputs) show(w io.Writer, shown *report.Report, style report.Style) error {
 	if o.quiet {
