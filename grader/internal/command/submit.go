@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -103,7 +104,7 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case work.Packed && strings.Contains(work.Dir, filepath.Base(s.out)):
+	case work.Packed && slices.Contains(strings.Split(filepath.ToSlash(work.Dir), "/"), filepath.Base(s.out)):
 		return nil, submission.NoProgramf("that program is packed already. Name its folder instead")
 	case work.IsUntouched():
 		return nil, submission.NoProgramf("%s has no work of yours yet", dir)
