@@ -23,7 +23,7 @@ def junit_schema(file):
 
 def expected(record, level):
     """Counts what the report must have for each test, and for the verdict."""
-    if record["verdict"] == "broken":  # no test was run
+    if record["verdict"] == "broken":  # No test was run.
         return Counter(tests=1, errors=1)
     unwritten = {part["id"] for part in record["levels"] if part["state"] == "untouched"}
     counts = Counter(tests=len(record["tests"]) + 1)

@@ -14,8 +14,8 @@ type Topic struct {
 // Member is a member of the group.
 type Member struct {
 	ID         string
-	InstanceID *string  // only for the bonus; nil if the member is not static
-	Topics     []string // what it subscribes to; may be empty or list a topic twice
+	InstanceID *string  // This is only for the bonus. It is nil unless the member is static.
+	Topics     []string // The member subscribes to these. The list may be empty or repeat a topic.
 }
 
 // Assignment says who owns which partitions. It has a map for each member id,
@@ -28,7 +28,7 @@ type Assignment map[string]map[string][]int32
 func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 	assignment := Assignment{}
 	for _, m := range members {
-		assignment[m.ID] = map[string][]int32{} // stays empty if the member gets nothing
+		assignment[m.ID] = map[string][]int32{} // The map stays empty if the member gets nothing.
 	}
 
 	subscribers := subscribersByTopic(members)
@@ -64,7 +64,7 @@ func subscribersByTopic(members []Member) map[string][]string {
 	subscribers := map[string][]string{}
 	for _, m := range sorted {
 		for _, topic := range m.Topics {
-			if !slices.Contains(subscribers[topic], m.ID) { // a topic may be listed twice
+			if !slices.Contains(subscribers[topic], m.ID) { // A member may list a topic twice.
 				subscribers[topic] = append(subscribers[topic], m.ID)
 			}
 		}

@@ -22,7 +22,7 @@ func AssignRoundRobin(topics []Topic, members []Member) (Assignment, error) {
 	})
 	members = slices.SortedFunc(slices.Values(members), compareMembers)
 
-	next := 0 // whose turn it is, also when the next topic begins
+	next := 0 // The member at this index is next, even when a new topic begins.
 	for _, topic := range topics {
 		wanted := func(m Member) bool { return slices.Contains(m.Topics, topic.Name) }
 		if !slices.ContainsFunc(members, wanted) {
@@ -59,7 +59,7 @@ func AssignSticky(topics []Topic, members []Member, before Assignment) (Assignme
 		load:        map[string]int{},
 	}
 
-	var all []partition // that somebody wants
+	var all []partition // These are the partitions of all topics with a subscriber.
 	for _, topic := range topics {
 		for p := range topic.Partitions {
 			if len(s.subscribers[topic.Name]) > 0 {
@@ -104,9 +104,9 @@ type partition struct {
 
 // sharing is an assignment on which AssignSticky is still working.
 type sharing struct {
-	subscribers map[string][]string // ids by topic
+	subscribers map[string][]string // subscribers has the member ids for each topic.
 	owner       map[partition]string
-	load        map[string]int // how many partitions each member has
+	load        map[string]int // load counts the partitions of each member.
 }
 
 // give makes a member the owner of a partition.
@@ -129,7 +129,7 @@ func (s sharing) fewest(topic string) string {
 // false if no move improves the balance.
 func (s sharing) moveOne(all []partition) bool {
 	var best partition
-	most := 1 // if a member has one more than another, a move only turns that around
+	most := 1 // If two loads differ by only 1, a move would just swap them.
 	for _, p := range all {
 		if more := s.load[s.owner[p]] - s.load[s.fewest(p.topic)]; more > most {
 			best = p

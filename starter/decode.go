@@ -5,8 +5,8 @@ import "errors"
 // Subscription is what a member wants to consume.
 type Subscription struct {
 	Version  int16
-	Topics   []string // in the order of the bytes
-	UserData []byte   // nil if it is null; not nil if it is empty
+	Topics   []string // The topics are in the same order as in the bytes.
+	UserData []byte   // Null user data is nil. Empty user data is not nil.
 }
 
 // DecodeSubscription reads the subscription that a member has sent.

@@ -15,7 +15,7 @@ AUTOGRADER=${AUTOGRADER:-/autograder}
 RUNTIMES=${RUNTIMES:-/opt/runtimes}
 
 GO_VERSION=1.26.8
-GO_SHA256=d0f743b33e8d8945e6b1f432edd15785c70507121d6e2a723b21285eddf8b57b # for linux-amd64, from go.dev/dl
+GO_SHA256=d0f743b33e8d8945e6b1f432edd15785c70507121d6e2a723b21285eddf8b57b # See linux-amd64 at go.dev/dl.
 
 if ! hash bwrap curl; then
 	apt-get update -q

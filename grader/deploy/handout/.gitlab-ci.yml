@@ -4,7 +4,7 @@ grade:
   image: golang:1.26.8-bookworm
   timeout: 15 minutes
   variables:
-    RUNTIMES: /opt/runtimes # the folder for Python, Node and a JDK
+    RUNTIMES: /opt/runtimes # Python, Node and a JDK are installed here.
   before_script:
     - sh .install-runtimes.sh "$RUNTIMES"
     - export PATH="$RUNTIMES/bin:$PATH"

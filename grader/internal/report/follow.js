@@ -21,7 +21,7 @@ function newestStampIs(stamp) {
 
   if (scrollY !== restoredTop) place.top = scrollY;
   parts.forEach((part, i) => part.open !== wasOpen[i] && (place.open[nameOf(part)] = part.open));
-  history.replaceState(place, "", location.href.split("#")[0]); // a step of the old trace means nothing
+  history.replaceState(place, "", location.href.split("#")[0]); // Drop the link to a step of the old trace.
   location.reload();
 }
 

@@ -17,8 +17,8 @@ const (
 
 var copyName = regexp.MustCompile(`^(.+?)(?:` + numberSuffix + `|` + wordSuffix + `|` + uuidSuffix + `)+(\.\w+)?$`)
 
-// withoutSuffixes returns a file name without any suffixes that mark a copy, such as "-1" or "
-// copy".
+// withoutSuffixes returns a file name without any suffixes that mark a copy, such as "-1" or
+// " copy".
 func withoutSuffixes(name string) string { return copyName.ReplaceAllString(name, "$1$2") }
 
 // OriginalName returns the name of the starter file that name is a copy of, such as assign.go for

@@ -178,7 +178,7 @@ public class MusterRecorder {
             items.stream().limit(MAX_ELEMENTS).forEach(item -> shown.add(element.apply(item)));
             String more = items.size() > MAX_ELEMENTS ? " ... " + items.size() + " in all" : "";
             return brackets.charAt(0) + shown.toString() + more + brackets.charAt(1);
-        } catch (ConcurrentModificationException outdated) { // a view of a list that has changed
+        } catch (ConcurrentModificationException outdated) { // The value is a view of a list that has changed.
             return "<outdated>";
         }
     }
@@ -194,7 +194,7 @@ public class MusterRecorder {
         final Set<String> declared = new HashSet<>(Set.of("this"));
         final List<Insertion> insertions = new ArrayList<>();
         boolean inMethod;
-        String returnType; // null in a lambda
+        String returnType; // It is null in a lambda.
 
         Rewriter(String file, CompilationUnitTree unit, SourcePositions positions) throws Exception {
             this.file = file;
@@ -366,7 +366,7 @@ public class MusterRecorder {
 
         @Override
         public Void visitIf(IfTree branch, Void none) {
-            if (!condition(branch, branch.getCondition())) { // a statement on the same line may never run
+            if (!condition(branch, branch.getCondition())) { // A statement on the same line may never run.
                 insert(start(branch), event("began", branch, List.of()) + ";");
             }
             body(branch.getThenStatement(), "");
@@ -426,7 +426,7 @@ public class MusterRecorder {
         }
 
         void statements(List<? extends StatementTree> statements) {
-            var initialised = new ArrayList<String>(); // "int a = 1, b = 2;" is two trees, which begin at one place
+            var initialised = new ArrayList<String>(); // "int a = 1, b = 2;" is two trees, which begin at one place.
             long previous = -1;
             for (StatementTree statement : statements) {
                 boolean isNew = start(statement) != previous;

@@ -9,7 +9,7 @@ const Module = require("module");
 const path = require("path");
 const acorn = require("internal/deps/acorn/acorn/dist/acorn");
 
-const plumbing = process.argv.slice(2); // the files that are not recorded
+const plumbing = process.argv.slice(2); // These files are not recorded.
 const [maxEvents, maxLength, maxElements, maxDepth] = [6000, 400, 40, 6];
 let events = 0;
 
@@ -88,7 +88,7 @@ function describe(variables) {
     try {
       value = read();
     } catch {
-      continue; // it is not declared, or not yet
+      continue; // The variable is not declared, or not yet.
     }
     if (name !== "this" && name in globalThis && value === globalThis[name]) continue;
 

@@ -11,7 +11,7 @@ import site
 import sys
 
 FOLDER = os.getcwd()
-PLUMBING = sys.argv[1:]  # the files that are not recorded
+PLUMBING = sys.argv[1:]  # These files are not recorded.
 MAX_EVENTS, MAX_LENGTH, MAX_ELEMENTS, MAX_DEPTH = 6000, 400, 40, 6
 write = sys.stdout.write
 events = 0
@@ -89,7 +89,7 @@ def describe(paths):
     """Return name=value for paths such as "m.topics", as far as each of them leads through attributes."""
     frame = sys._getframe(2)
     variables = {**frame.f_globals, **frame.f_locals}
-    for unset in set(frame.f_code.co_varnames) - set(frame.f_locals):  # it hides a global of its name
+    for unset in set(frame.f_code.co_varnames) - set(frame.f_locals):  # An unset local hides a global of its name.
         variables.pop(unset, None)
     shown = {}
     for path in paths:
@@ -133,7 +133,7 @@ def paths_in(*nodes):
             attributes, root = [root.attr, *attributes], root.value
         if isinstance(root, ast.Name):
             paths.append(".".join([root.id, *attributes]))
-        elif hasattr(node, "generators"):  # a comprehension's variables are not those of the function
+        elif hasattr(node, "generators"):  # A comprehension's variables are not those of the function.
             own = {path for generator in node.generators for path in paths_in(generator.target)}
             paths += [path for path in paths_in(*ast.iter_child_nodes(node)) if path.split(".")[0] not in own]
         elif not isinstance(node, ast.Lambda):
