@@ -60,20 +60,20 @@ type Manifest struct {
 }
 
 // SetCourse copies into the manifest what the pages need from the course.
-func (p *Manifest) SetCourse(c *course.Course) {
-	p.Exercise = c.Exercise
-	p.RuleNames = map[string][]string{}
+func (m *Manifest) SetCourse(c *course.Course) {
+	m.Exercise = c.Exercise
+	m.RuleNames = map[string][]string{}
 	for _, level := range c.Levels {
 		for _, rule := range level.Rules {
-			p.RuleNames[level.ID] = append(p.RuleNames[level.ID], rule.Name)
+			m.RuleNames[level.ID] = append(m.RuleNames[level.ID], rule.Name)
 		}
 	}
 }
 
 // nameHiddenRules gives the hidden rules of a report their real names, for the instructor's page.
-func (p Manifest) nameHiddenRules(r *report.Report) {
+func (m Manifest) nameHiddenRules(r *report.Report) {
 	for _, level := range r.Levels {
-		names := p.RuleNames[level.ID]
+		names := m.RuleNames[level.ID]
 		for i, rule := range level.Rules {
 			if rule.Hidden && i < len(names) {
 				level.Rules[i].Name = names[i] + " (hidden)"
@@ -106,7 +106,7 @@ func SeedSum(seed uint64) string { return checksum(fmt.Sprint(seed)) }
 // are dealt to the shards in turn, so the sizes of the shards differ by one at most. settings is a
 // text with everything else that a result depends on. Unlike terms, it may differ between shards.
 func NewManifest(all export.Roster, shard Shard, terms Terms, settings string) Manifest {
-	p := Manifest{
+	m := Manifest{
 		Shard:   shard,
 		Terms:   terms,
 		Roster:  export.Roster{Platform: all.Platform, Skipped: all.Skipped},
@@ -120,11 +120,11 @@ func NewManifest(all export.Roster, shard Shard, terms Terms, settings string) M
 		class = append(class, u.Name, c.sum)
 		if i%shard.Count == shard.Index-1 {
 			u.Checksum = c.sum
-			p.Uploads = append(p.Uploads, u)
-			p.Keys[u.Name] = checksum(u.Name, c.sum, terms.Grader, terms.Course, terms.Seed, settings)
-			p.unknown[u.Name] = !c.isComplete
+			m.Uploads = append(m.Uploads, u)
+			m.Keys[u.Name] = checksum(u.Name, c.sum, terms.Grader, terms.Course, terms.Seed, settings)
+			m.unknown[u.Name] = !c.isComplete
 		}
 	}
-	p.Class = checksum(class...)
-	return p
+	m.Class = checksum(class...)
+	return m
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // Each upload is in one shard, and the sizes of the shards differ by one at most.
-func TestParts(t *testing.T) {
+func TestShardsDivideTheClass(t *testing.T) {
 	var all export.Roster
 	for size := range 30 {
 		for count := 1; count <= 12; count++ {

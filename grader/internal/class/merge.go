@@ -14,7 +14,7 @@ type storedManifest struct {
 	store Store
 }
 
-func (p storedManifest) String() string { return fmt.Sprintf("shard %v in %s", p.Shard, p.store.Dir) }
+func (m storedManifest) String() string { return fmt.Sprintf("shard %v in %s", m.Shard, m.store.Dir) }
 
 // Manifests has the manifests of all shards of one class. Each shard occurs exactly once, and is
 // completely graded.
@@ -29,9 +29,9 @@ func ReadManifests(dirs []string, build string) (Manifests, error) {
 		return nil, err
 	}
 
-	for _, p := range manifests {
-		if p.Grader != build {
-			return nil, fmt.Errorf("%v was graded by another build of Muster: grade and merge with the same one", p)
+	for _, m := range manifests {
+		if m.Grader != build {
+			return nil, fmt.Errorf("%v was graded by another build of Muster: grade and merge with the same one", m)
 		}
 	}
 	return manifests, checkManifests(manifests)
@@ -43,9 +43,9 @@ func (manifests Manifests) Whole() Manifest {
 	whole.Shard = Whole
 	whole.Uploads = nil
 	whole.Keys = map[string]string{}
-	for _, p := range manifests {
-		whole.Uploads = append(whole.Uploads, p.Uploads...)
-		maps.Copy(whole.Keys, p.Keys)
+	for _, m := range manifests {
+		whole.Uploads = append(whole.Uploads, m.Uploads...)
+		maps.Copy(whole.Keys, m.Keys)
 	}
 	whole.Sort()
 	return whole
@@ -61,11 +61,11 @@ func readManifests(dirs []string) ([]storedManifest, error) {
 		}
 
 		for _, name := range names {
-			p := storedManifest{store: store}
-			if err := readJSON(store.path(name), &p.Manifest); err != nil || !p.Shard.isValid() {
+			m := storedManifest{store: store}
+			if err := readJSON(store.path(name), &m.Manifest); err != nil || !m.Shard.isValid() {
 				return nil, fmt.Errorf("%s cannot be read: grade that shard again", store.path(name))
 			}
-			manifests = append(manifests, p)
+			manifests = append(manifests, m)
 		}
 	}
 	return manifests, nil
@@ -74,17 +74,17 @@ func readManifests(dirs []string) ([]storedManifest, error) {
 func checkManifests(manifests []storedManifest) error {
 	first := manifests[0]
 	found := map[Shard]storedManifest{}
-	for _, p := range manifests {
-		if difference := p.differenceFrom(first.Manifest); difference != "" {
-			return fmt.Errorf("%v and %v %s", first, p, difference)
+	for _, m := range manifests {
+		if difference := m.differenceFrom(first.Manifest); difference != "" {
+			return fmt.Errorf("%v and %v %s", first, m, difference)
 		}
-		if other, isDoubled := found[p.Shard]; isDoubled {
-			return fmt.Errorf("%v is in %s, too: name each shard once", other, p.store.Dir)
+		if other, isDoubled := found[m.Shard]; isDoubled {
+			return fmt.Errorf("%v is in %s, too: name each shard once", other, m.store.Dir)
 		}
-		if err := p.checkComplete(); err != nil {
+		if err := m.checkComplete(); err != nil {
 			return err
 		}
-		found[p.Shard] = p
+		found[m.Shard] = m
 	}
 
 	var missing []string
@@ -103,17 +103,17 @@ func checkManifests(manifests []storedManifest) error {
 
 // differenceFrom says why two shards cannot be merged, or returns "" if they can. The result
 // completes a sentence whose subject is the two shards.
-func (p Manifest) differenceFrom(other Manifest) string {
+func (m Manifest) differenceFrom(other Manifest) string {
 	switch {
-	case p.Shard.Count != other.Shard.Count:
+	case m.Shard.Count != other.Shard.Count:
 		return "divide the class differently: use the same N in --shard I/N"
-	case p.Class != other.Class:
+	case m.Class != other.Class:
 		return "have different students or files: grade both from the same export"
-	case p.Course != other.Course:
+	case m.Course != other.Course:
 		return "were graded with different courses or limits: grade both with the same files and flags"
-	case p.Seed != other.Seed:
+	case m.Seed != other.Seed:
 		return "were graded with different seeds: grade both with the same " + SeedVariable
-	case p.Disclose != other.Disclose:
+	case m.Disclose != other.Disclose:
 		return "show students different things: grade both with the same --disclose"
 	}
 	return ""
@@ -122,12 +122,12 @@ func (p Manifest) differenceFrom(other Manifest) string {
 // checkComplete returns an error unless the shard is finished and all its records can be read. It
 // discards each record, and Merge reads it again, so that the records of a large class need not fit
 // into memory.
-func (p storedManifest) checkComplete() error {
-	if !p.Finished {
-		return fmt.Errorf("%v is not finished: run its command again to continue it", p)
+func (m storedManifest) checkComplete() error {
+	if !m.Finished {
+		return fmt.Errorf("%v is not finished: run its command again to continue it", m)
 	}
-	for _, u := range p.Uploads {
-		if _, err := p.store.read(p.Manifest, u.Name); err != nil {
+	for _, u := range m.Uploads {
+		if _, err := m.store.read(m.Manifest, u.Name); err != nil {
 			return err
 		}
 	}
@@ -158,9 +158,9 @@ func (s Store) Merge(manifests Manifests) error {
 	if err := s.begin(whole); err != nil {
 		return err
 	}
-	for _, p := range manifests {
-		for _, u := range p.Uploads {
-			r, err := p.store.read(p.Manifest, u.Name)
+	for _, m := range manifests {
+		for _, u := range m.Uploads {
+			r, err := m.store.read(m.Manifest, u.Name)
 			if err != nil {
 				return err
 			}

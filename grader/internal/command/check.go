@@ -101,7 +101,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	return nil
 }
 
-// checkLessons returns a *scenario.FaultyFiles with a diagnostic for each broken lesson link of a
+// checkLessons returns a *scenario.InvalidFiles with a diagnostic for each broken lesson link of a
 // level or a rule. It returns nil if all links work.
 func checkLessons(c *course.Course) error {
 	const advice = `correct the link; the heading "One topic" is written #one-topic`
@@ -125,7 +125,7 @@ func checkLessons(c *course.Course) error {
 	if diagnostics == nil {
 		return nil
 	}
-	return &scenario.FaultyFiles{Diagnostics: diagnostics}
+	return &scenario.InvalidFiles{Diagnostics: diagnostics}
 }
 
 // printScores prints, for each known mistake, the score of a program that makes only that mistake,

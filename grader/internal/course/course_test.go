@@ -155,7 +155,7 @@ func TestRuleHasItsOwnLessonOrItsLevels(t *testing.T) {
 	}
 }
 
-func TestFaults(t *testing.T) {
+func TestDiagnostics(t *testing.T) {
 	const b, one = "2-range/b.feature", "@points:1 "
 	for _, test := range []struct{ file, text, want string }{
 		{file: b, text: ruleB, want: "b.feature:1: this rule does not say what it is worth"},

@@ -44,7 +44,7 @@ type KnownMistakes struct {
 }
 
 // Load reads a course and validates it. If the files are invalid, the error is a
-// *scenario.FaultyFiles with all their diagnostics.
+// *scenario.InvalidFiles with all their diagnostics.
 func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 	features, err := from.find(featuresFolder, from.Features, ".")
 	if err != nil {
@@ -69,7 +69,7 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 			"add a .feature file to the folder of a level, with @points:10 above its Feature")
 	}
 	if len(l.diagnostics) > 0 {
-		return nil, &scenario.FaultyFiles{Diagnostics: l.diagnostics}
+		return nil, &scenario.InvalidFiles{Diagnostics: l.diagnostics}
 	}
 
 	// Keeping every test still drops the levels that have no rules.

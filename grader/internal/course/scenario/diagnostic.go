@@ -21,11 +21,11 @@ func (f Diagnostic) Error() string {
 	return fmt.Sprintf("%s: %s\n    -> %s", place, f.Problem, advice)
 }
 
-// FaultyFiles is the error for files that an instructor must fix before anything
+// InvalidFiles is the error for files that an instructor must fix before anything
 // can be graded.
-type FaultyFiles struct{ Diagnostics []Diagnostic }
+type InvalidFiles struct{ Diagnostics []Diagnostic }
 
-func (e *FaultyFiles) Error() string {
+func (e *InvalidFiles) Error() string {
 	const shown = 10
 	lines := []string{"fix these files first:"}
 	for _, f := range e.Diagnostics[:min(shown, len(e.Diagnostics))] {

@@ -27,7 +27,7 @@ func courseTexts(t testing.TB) map[string][]byte {
 
 var scenarioLine = regexp.MustCompile(`(?m)^\s*(Scenario|Example): `)
 
-// The feature files have no faults, and none of their scenarios is lost.
+// The feature files have no diagnostics, and none of their scenarios is lost.
 func TestFeatures(t *testing.T) {
 	total := 0
 	for name, text := range courseTexts(t) {

@@ -49,7 +49,7 @@ func diagnosticsOf(text string) []Diagnostic {
 }
 
 func brokenFiles(t testing.TB) []txtar.File {
-	archive, err := txtar.ParseFile("testdata/faults.txtar")
+	archive, err := txtar.ParseFile("testdata/diagnostics.txtar")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,7 +62,7 @@ func TestBrokenFiles(t *testing.T) {
 		text, line := unmark(string(file.Data))
 		diagnostics := diagnosticsOf(text)
 		if len(diagnostics) == 0 || diagnostics[0].File != "x.feature" || diagnostics[0].Line != line {
-			t.Errorf("%s: want a fault in line %d, got %v, in\n%s", file.Name, line, diagnostics, text)
+			t.Errorf("%s: want a diagnostic in line %d, got %v, in\n%s", file.Name, line, diagnostics, text)
 		}
 
 		fmt.Fprintf(&messages, "# %s\n", file.Name)
@@ -74,7 +74,7 @@ func TestBrokenFiles(t *testing.T) {
 		}
 		fmt.Fprintln(&messages)
 	}
-	goldie.New(t, goldie.WithFixtureDir("testdata/golden")).Assert(t, "faults", []byte(messages.String()))
+	goldie.New(t, goldie.WithFixtureDir("testdata/golden")).Assert(t, "diagnostics", []byte(messages.String()))
 }
 
 // A course must expect Kafka's answer, and is told which that is. A student need not.
@@ -97,7 +97,7 @@ func TestWrongExpectations(t *testing.T) {
 		text, line := unmark(c.text)
 		diagnostics := diagnosticsOf(text)
 		if len(diagnostics) != 1 || diagnostics[0].Line != line || !strings.Contains(diagnostics[0].Advice, c.want) {
-			t.Errorf("%s\nwant one fault in line %d with %q, got %v", text, line, c.want, diagnostics)
+			t.Errorf("%s\nwant one diagnostic in line %d with %q, got %v", text, line, c.want, diagnostics)
 		}
 		if _, diagnostics := ParseExamples("x", []byte(text)); diagnostics != nil {
 			t.Errorf("%s\nas an example: %v", text, diagnostics)
@@ -119,7 +119,7 @@ func TestMissingThenCanBePasted(t *testing.T) {
 	} {
 		diagnostics := diagnosticsOf(steps(request))
 		if len(diagnostics) != 1 {
-			t.Fatalf("%s: want one fault, got %v", request, diagnostics)
+			t.Fatalf("%s: want one diagnostic, got %v", request, diagnostics)
 		}
 
 		_, then, _ := strings.Cut(diagnostics[0].Advice, "\n")
@@ -196,7 +196,7 @@ func TestHostileExamples(t *testing.T) {
 		runtime.ReadMemStats(&after)
 
 		if allocated := after.TotalAlloc - before.TotalAlloc; diagnostics == nil || allocated > maxAllocated {
-			t.Errorf("%s: %d faults after allocating %d MiB", name, len(diagnostics), allocated>>20)
+			t.Errorf("%s: %d diagnostics after allocating %d MiB", name, len(diagnostics), allocated>>20)
 		}
 	}
 }
@@ -211,7 +211,7 @@ func FuzzParseExamples(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		feature, diagnostics := ParseExamples("x", []byte(text))
 		if len(feature.Scenarios) == 0 && len(diagnostics) == 0 {
-			t.Error("neither a scenario nor a fault")
+			t.Error("neither a scenario nor a diagnostic")
 		}
 		checkNoGoError(t, text, diagnostics)
 		for _, s := range feature.Scenarios {

@@ -93,7 +93,7 @@ func TestLineEnds(t *testing.T) {
 			t.Errorf("%q: %v\n%s", end, diagnostics, diff)
 		}
 		if f := diagnosticsOf(strings.ReplaceAll(broken, "\n", end)); len(f) != 1 || f[0].Line != 5 {
-			t.Errorf("%q: want one fault in line 5, got %v", end, f)
+			t.Errorf("%q: want one diagnostic in line 5, got %v", end, f)
 		}
 	}
 }

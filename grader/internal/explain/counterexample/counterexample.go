@@ -76,8 +76,8 @@ func (c *Case) Wrong() bool { return !group.Same(c.Expected, c.Got) }
 // BrokenInvariant returns the first invariant that the program's answer breaks, or
 // reference.NoInvariant. It applies to requests with many correct answers, such as sticky ones.
 func (c *Case) BrokenInvariant() reference.Invariant {
-	rule, _ := reference.BrokenInvariant(c.Request, c.Got)
-	return rule
+	invariant, _ := reference.BrokenInvariant(c.Request, c.Got)
+	return invariant
 }
 
 // HasStranger reports whether the answer has a member that is not in the group.
