@@ -22,7 +22,8 @@ import (
 
 // builtSubmission is a student's built program. It implements live.StudentLeader, and must be closed.
 type builtSubmission struct {
-	// named is the folder that the user has named. If it is "", the student's folder is searched for.
+	// named is the folder that the user specified. If it is "", the lab searches for the student's
+	// folder.
 	named string
 
 	// failure is set if the first build failed through no fault of the student's code, for example
@@ -35,7 +36,7 @@ type builtSubmission struct {
 	course *course.Course
 	limits student.Limits
 
-	// snapshot describes the files as they were before the last build.
+	// snapshot records the state of the source files just before the last build, to detect changes.
 	snapshot string
 
 	watching     sync.WaitGroup
@@ -119,8 +120,8 @@ func (s *builtSubmission) read() (*submission.Submission, error) {
 	return submission.Read(dir)
 }
 
-// rebuild builds the program, and sets the status of each assignor. A failure shows in the status.
-// It is also returned as an error if it is not the student's fault.
+// rebuild builds the program, and sets the status of each assignor. Any failure is recorded in the
+// status. rebuild also returns it as an error, unless it is the student's fault.
 func (s *builtSubmission) rebuild(ctx context.Context) error {
 	var program *student.Program
 	source, err := s.read()
@@ -136,7 +137,7 @@ func (s *builtSubmission) rebuild(ctx context.Context) error {
 		s.setStatus(live.Status{Text: "Your program cannot lead: " + broken.Reason + ".", Output: broken.Output})
 		return nil
 	}
-	if missing, ok := errors.AsType[*student.NoProgram](err); ok {
+	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		s.setStatus(live.Status{Text: "The lab finds no program that it can run.", Output: missing.Reason})
 		return nil
 	}
@@ -166,9 +167,9 @@ func (s *builtSubmission) findStatus(ctx context.Context, assignor string) live.
 	return live.Status{Leads: true, Text: "Your program, built at " + built + ", leads with " + assignor + "."}
 }
 
-// neededOps returns the ops that a program must implement to lead with an assignor. For range,
-// testing group.Lead would not be enough, since a program without a decoder can still answer it for
-// a group without members.
+// neededOps returns the ops that a program must implement to lead with an assignor. For range, it
+// returns Decode and Assign instead of Lead. Probing with Lead would not be enough, since even a
+// program without a decoder can lead a group that has no members.
 func neededOps(assignor string) []group.Op {
 	if assignor == live.Range {
 		return []group.Op{group.Decode, group.Assign}
@@ -198,7 +199,7 @@ func (s *builtSubmission) replace(next *student.Program) {
 	s.program = next
 }
 
-// Send starts the program anew each time, since it may have been built again.
+// Send starts a new process for each request, since the program may have been rebuilt.
 func (s *builtSubmission) Send(ctx context.Context, req group.Request) (group.Answer, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -14,6 +14,7 @@ import (
 
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 )
 
 // hostileFolder is a submission that attacks the grader while it is built.
@@ -160,7 +161,7 @@ func containsSecret(scratch, message, secret string) bool {
 // check compares the error of a build with what is wanted.
 func (f hostileFolder) check(err error) []string {
 	broken, isStudents := errors.AsType[*student.Broken](err)
-	if none, ok := errors.AsType[*student.NoProgram](err); ok {
+	if none, ok := errors.AsType[*submission.NoProgram](err); ok {
 		broken = &student.Broken{Reason: none.Reason}
 		isStudents = true
 	}

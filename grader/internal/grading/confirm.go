@@ -65,7 +65,7 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 
 // assignBlame decides who is at fault for cause, an error that has kept the grader from building at
 // all. If the error recurs while the control works, the upload is at fault (it may have a folder
-// that is called assign.py), and the result is a *student.NoProgram. Otherwise assignBlame returns
+// that is called assign.py), and the result is a *submission.NoProgram. Otherwise assignBlame returns
 // cause.
 func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission, cause error) error {
 	const maxColumns = 200

@@ -11,7 +11,7 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
-	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -131,9 +131,9 @@ func runExamples(ctx context.Context, t explain.Target) ([]report.TestResult, er
 	if t.Built == nil || t.Built.Examples == nil {
 		return nil, nil
 	}
-	examples, diagnostics := scenario.ParseExamples(student.ExamplesFile, t.Built.Examples)
+	examples, diagnostics := scenario.ParseExamples(submission.ExamplesFile, t.Built.Examples)
 	if len(diagnostics) > 0 {
-		file := &course.Test{Kind: exampleKind, File: student.ExamplesFile, Line: max(1, diagnostics[0].Line)}
+		file := &course.Test{Kind: exampleKind, File: submission.ExamplesFile, Line: max(1, diagnostics[0].Line)}
 		return []report.TestResult{notRun(file, text.Escape(diagnostics[0].Problem))}, nil
 	}
 

@@ -78,7 +78,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 		return nil, ErrInterrupted
 	}
 
-	if missing, ok := errors.AsType[*student.NoProgram](err); ok {
+	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		r := report.New(a.path)
 		r.Course = a.course.Sum
 		r.Work = a.work

@@ -3,9 +3,10 @@
 // it (leader.go).
 //
 // The type of an error says what the error means for the score. A *Broken means that the program
-// does not build or start, and earns no points. A *NoProgram means that nothing is graded until the
-// student repairs the upload. Any other error is a failure of the machine or the grader. What a
-// program does wrong after its start is never an error, but a group.Fault in the answer.
+// does not build or start, and earns no points. A *submission.NoProgram means that nothing is
+// graded until the student repairs the upload. Any other error is a failure of the machine or the
+// grader. What a program does wrong after its start is never an error, but a group.Fault in the
+// answer.
 //
 // The type can mislead: a failing machine can cause a *Broken or a fault, and unusual files in a
 // submission can cause one of the other errors. A Control finds out whether the machine is to

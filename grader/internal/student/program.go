@@ -20,13 +20,6 @@ import (
 
 const windows = runtime.GOOS == "windows"
 
-// NoProgram is the error for a submission that cannot be graded until the student repairs it, such
-// as an upload with no program or with two.
-type NoProgram = submission.NoProgram
-
-// ExamplesFile is the file of a submission that has the student's own examples.
-const ExamplesFile = submission.ExamplesFile
-
 // Broken is the error for a submission that cannot be built or started. Its texts are written for
 // the student.
 type Broken struct {
