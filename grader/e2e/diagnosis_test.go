@@ -30,12 +30,8 @@ func TestEveryMistakeIsNamed(t *testing.T) {
 				t.Fatalf("named %v among %d problems", namedIn(r), len(r.Problems))
 			}
 
-			explained := 0
-			for _, p := range r.Problems {
-				explained += p.Explains
-			}
-			if p := r.Problems[0]; explained != p.Of || len(p.Case.Members) > maxMembers {
-				t.Errorf("explains %d of %d, with the case %s", explained, p.Of, p.Case.Request)
+			if c := r.Problems[0].Case; len(c.Members) > maxMembers {
+				t.Errorf("the case is too large: %s", c.Request)
 			}
 		})
 	}

@@ -187,8 +187,6 @@ func (d draft) problem(ctx context.Context) Problem {
 	// A broken invariant is a symptom too, since it does not reveal the cause.
 	p.Symptom = d.Symptom || d.Breaks != reference.NoInvariant
 	p.Distinct = d.Exact
-	p.Explains = len(d.cases)
-	p.Of = len(d.part.worthExplaining().Wrong())
 
 	c := d.simplestCase(ctx)
 	if c == nil {
@@ -215,9 +213,7 @@ func (d draft) problem(ctx context.Context) Problem {
 		if c.Expected.Refusal != "" && d.Symptom {
 			p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 		}
-		if built.UsesStarter() && c.Got.Fault != nil && p.Lesson == LessonLink(mistake.ContractHeading) {
-			// The starter's code handles input and output, so the lesson on that contract would not
-			// help.
+		if built.UsesStarter() && d.AboutIO {
 			p.Lesson = rule.Lesson
 		}
 	}

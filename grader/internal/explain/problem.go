@@ -50,12 +50,6 @@ type Problem struct {
 	// Distinct says that the problem is known to be one mistake, with no other hidden behind it.
 	Distinct bool `json:"distinct"`
 
-	// Explains counts the wrong answers that this problem can account for.
-	Explains int `json:"explains"`
-
-	// Of counts all wrong answers that were examined for the same kind of request.
-	Of int `json:"of"`
-
 	// Case is the simplest case found that shows the problem. It may be nil.
 	Case *Drawing `json:"case"`
 

@@ -34,9 +34,7 @@ func (d *Disclosure) Set(name string) error {
 }
 
 // Disclosed returns a copy of r with only what d allows to be shown, or r itself for Full. The copy
-// starts empty, so that a new field of Report stays private until it is added here. The number of
-// answers that a mistake explains is omitted too: a program could encode the requests that it
-// received in that number.
+// starts empty, so that a new field of Report stays private until it is added here.
 //
 // The compiler's output is shown at every level, since the program has received no requests at build
 // time. Output of the submission's own build script or program is withheld, because it could reveal

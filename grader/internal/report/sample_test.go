@@ -112,8 +112,6 @@ func numericOrder() explain.Problem {
 		Hint:     "Does your code take the ids apart?",
 		Lesson:   "starter/README.md#order-of-the-members",
 		Distinct: true,
-		Explains: 2,
-		Of:       2,
 		Case:     drawn(req, group.Answer{Assignment: group.Assignment{"c10": {}, "c2": {"a": {0, 7}}}}),
 		Worked:   []string{"Sort the members: c10, c2.", "c10 gets partition 0."},
 	}
@@ -133,22 +131,20 @@ func twoProblems() *Report {
 	const code = "if length < -1 {"
 	req := group.Request{Op: group.Decode, Metadata: wire.AppendHead(nil, group.Subscription{})}
 	empty := explain.Problem{
-		Level:    "read",
-		Rule:     "User data",
-		Title:    "You return empty user data instead of null.",
-		Lesson:   "starter/README.md#the-bytes-of-a-subscription",
-		Explains: 9,
-		Of:       9,
-		Case:     drawn(req, group.Answer{Subscription: &group.Subscription{UserData: []byte{}}}),
-		Worked:   []string{"The length -1 means null."},
-		Symptom:  true,
+		Level:   "read",
+		Rule:    "User data",
+		Title:   "You return empty user data instead of null.",
+		Lesson:  "starter/README.md#the-bytes-of-a-subscription",
+		Case:    drawn(req, group.Answer{Subscription: &group.Subscription{UserData: []byte{}}}),
+		Worked:  []string{"The length -1 means null."},
+		Symptom: true,
 		Trace: &trace.Trace{Visits: []trace.Visit{
 			{File: "decode.go", Line: 30, Code: "version := in.int16()", Values: "version=0"},
 			{File: "decode.go", Line: 42, Code: code, Values: "false, length=-1", Skipped: 3},
 		}, Listing: []trace.Line{
 			{File: "decode.go", Number: 29, Code: "func DecodeSubscription(metadata []byte) (Subscription, error) {"},
 			{File: "decode.go", Number: 30, Depth: 1, Code: "version := in.int16()", Visits: []string{"version=0"}},
-			{File: "decode.go", Number: 42, Depth: 1, Code: code, Runs: 1, Visits: []string{"false, length=-1"}},
+			{File: "decode.go", Number: 42, Depth: 1, Code: code, Visits: []string{"false, length=-1"}},
 			{File: "decode.go", Number: 43, Depth: 2, Code: "return s, nil", NeverRan: true},
 		}},
 	}
@@ -250,7 +246,7 @@ func hostile() *Report {
 	first := &r.Problems[0]
 	first.Detail = longName + evil
 	first.Trace.Visits[0] = trace.Visit{File: "::error::.go", Code: evil, Values: "::error::" + evil}
-	first.Trace.Listing[1] = trace.Line{File: "::error::.go", Code: evil, Runs: 1, Visits: []string{"::error::" + evil}}
+	first.Trace.Listing[1] = trace.Line{File: "::error::.go", Code: evil, Visits: []string{"::error::" + evil}}
 	first.Case = crowd()
 	first.Case.Outcome, first.Case.Place = explain.Crash, text.Place{File: evil, Line: 1}
 	first.Case.Printed = r.Notes[0] + "\n" + strings.Repeat("語", 70) + strings.Repeat("\n"+longName, 30)

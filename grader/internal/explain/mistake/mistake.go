@@ -63,6 +63,10 @@ type Mistake struct {
 	// works out the correct shares.
 	AboutShares bool
 
+	// AboutIO says that the lesson is on reading requests and writing responses. A program that leaves
+	// this to the starter's code is sent to the lesson of the failed rule instead.
+	AboutIO bool
+
 	// Plain says that the mistake shows even in a group with one topic and simple, sorted member ids.
 	// plainMatch tests for these mistakes.
 	Plain bool

@@ -15,10 +15,10 @@ const (
 	Unknown          = "unknown"
 )
 
-// The headings of the exercise that explain what a program has to do.
+// These headings of the exercise explain what a program has to do.
 const (
 	TaskHeading     = "Your task"
-	ContractHeading = "contract.md#The contract for other languages"
+	contractHeading = "contract.md#The contract for other languages"
 )
 
 var programMistakes = []Mistake{
@@ -40,22 +40,25 @@ var programMistakes = []Mistake{
 	{
 		ID:      WrongForm,
 		Symptom: true,
-		Lesson:  ContractHeading,
+		AboutIO: true,
+		Lesson:  contractHeading,
 		Title:   "Your result has the wrong form",
 	},
 	{
 		ID:      TooMuch,
 		Symptom: true,
-		Lesson:  ContractHeading,
+		AboutIO: true,
+		Lesson:  contractHeading,
 		Title:   "Your program prints too much",
 		What:    "You may print what you like, but it has to end in time.",
 	},
 	{
-		ID:     Unflushed,
-		Lesson: ContractHeading,
-		Title:  "Your answers come only after the input has ended",
-		What:   "The next request comes only after your answer.",
-		Hint:   "Read one line, answer it, and flush the output.",
+		ID:      Unflushed,
+		AboutIO: true,
+		Lesson:  contractHeading,
+		Title:   "Your answers come only after the input has ended",
+		What:    "The next request comes only after your answer.",
+		Hint:    "Read one line, answer it, and flush the output.",
 	},
 	{
 		ID:      Nondeterministic,

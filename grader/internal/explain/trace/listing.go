@@ -22,9 +22,6 @@ type Line struct {
 	// Visits describes what the line did each time it ran, in order. summarize shortens long lists.
 	Visits []string `json:"visits"`
 
-	// Runs is how many times the line ran.
-	Runs int `json:"runs"`
-
 	// NeverRan is true for a statement that did not run. It is always false if the recording stopped
 	// early, since the statement might have run later.
 	NeverRan bool `json:"neverRan"`
@@ -188,7 +185,6 @@ func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
 			Number:   at.Line,
 			Code:     text.EscapeLine(text.TruncateBytes(code, maxCode)),
 			Visits:   summarize(visits[at]),
-			Runs:     len(visits[at]),
 			NeverRan: isStatement && visits[at] == nil && !r.stopped,
 			IsLast:   at == r.visits[len(r.visits)-1].place,
 		})

@@ -74,7 +74,7 @@ func listings(t *testing.T, file, source string) []string {
 				text += "stopped; "
 			case line.IsLast:
 				text += fmt.Sprintf("%d last; ", line.Number)
-			case version == 0 && line.Runs > 0:
+			case version == 0 && len(line.Visits) > 0:
 				text += fmt.Sprintf("%d %s; ", line.Number, strings.Join(line.Visits, " | "))
 			}
 		}
