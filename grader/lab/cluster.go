@@ -123,8 +123,8 @@ func (o *clusterCommand) runKafka(ctx context.Context, std cli.Streams) error {
 	return o.serve(ctx, std, c, about...)
 }
 
-// serve creates the topics, prints the paragraphs in about and how to start a member, and produces
-// records until the context ends.
+// serve creates the topics, and prints the given paragraphs and the command that starts a member.
+// Then it produces records until the context ends.
 func (o *clusterCommand) serve(ctx context.Context, std cli.Streams, c *cluster.Cluster, about ...string) error {
 	var topics []group.Topic
 	for _, name := range o.topics {
@@ -146,8 +146,8 @@ func (o *clusterCommand) serve(ctx context.Context, std cli.Streams, c *cluster.
 	fmt.Fprintf(std.Out, "\n  %s\n", std.Invocation.LabCommand("member", "1", o.joinFlags(c)...))
 
 	for wait.For(ctx, o.every) == nil {
-		// Retriable errors occur while a broker starts or dies. Losing a round of records then is
-		// acceptable.
+		// Ignore retriable errors, which occur while a broker starts or dies. They cost only this
+		// round of records.
 		err := c.Produce(ctx, topics).FirstErr()
 		if err != nil && !kerr.IsRetriable(err) && ctx.Err() == nil {
 			return fmt.Errorf("producing records: %w", err)

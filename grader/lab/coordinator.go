@@ -14,8 +14,8 @@ import (
 	"muster/grader/internal/cli"
 )
 
-// coordinatorCommand finds the partition of __consumer_offsets that has the offsets
-// of a group. The broker that leads this partition coordinates the group.
+// coordinatorCommand finds the partition of __consumer_offsets that stores the offsets of a group.
+// The broker that leads this partition coordinates the group.
 type coordinatorCommand struct{ partitions int32 }
 
 func (c *coordinatorCommand) addFlags(f *pflag.FlagSet) {
@@ -62,14 +62,14 @@ func explainPartition(out *strings.Builder, group string, partitions int32) {
 	fmt.Fprintln(out, "The broker that leads this partition is its coordinator.")
 }
 
-// offsetsPartition returns the partition of __consumer_offsets that has a
-// group's offsets, as GroupMetadataManager.partitionFor does in Kafka.
+// offsetsPartition returns the partition of __consumer_offsets that stores a group's offsets, as
+// GroupMetadataManager.partitionFor does in Kafka.
 func offsetsPartition(group string, partitions int32) int32 {
 	return kafkaAbs(javaHash(group)) % partitions
 }
 
-// javaHash returns what String.hashCode does in Java. int32 overflows in the
-// same way as Java's int.
+// javaHash returns the same hash as Java's String.hashCode. int32 overflows in the same way as
+// Java's int.
 func javaHash(s string) int32 {
 	var hash int32
 	for _, unit := range utf16.Encode([]rune(s)) {
@@ -78,6 +78,6 @@ func javaHash(s string) int32 {
 	return hash
 }
 
-// kafkaAbs returns the absolute value of n, or 0 if it is too large for an
-// int32, as Utils.abs does in Kafka.
+// kafkaAbs returns the absolute value of n. Like Kafka's Utils.abs, it returns 0 for math.MinInt32,
+// whose absolute value does not fit in an int32.
 func kafkaAbs(n int32) int32 { return max(n, -n, 0) }

@@ -15,7 +15,7 @@ const (
 	defaultNewGroupDelay = 3000
 	defaultHeartbeat     = 3000
 	defaultSession       = 45_000
-	defaultRebalance     = 60_000 // This default is franz-go's.
+	defaultRebalance     = 60_000 // This default comes from franz-go, not from Kafka.
 )
 
 func milliseconds(ms int32) time.Duration { return time.Duration(ms) * time.Millisecond }

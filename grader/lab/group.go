@@ -18,7 +18,7 @@ import (
 	"muster/grader/lab/internal/cluster"
 )
 
-// groupFlags name a group on a running cluster.
+// groupFlags are the flags that identify a group on a running cluster.
 type groupFlags struct {
 	brokers []string
 	group   string

@@ -1,6 +1,5 @@
-// Command lab forms groups of real Kafka consumers, to watch and to control.
-// Only this program needs a Kafka client and a cluster, so the grader is small
-// without it.
+// Command lab runs groups of real Kafka consumers that the user can watch and control. It is a
+// separate program so that the grader, which needs no Kafka client or cluster, stays small.
 package main
 
 import (

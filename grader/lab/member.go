@@ -203,7 +203,7 @@ func (p *memberPrinter) decision(d *live.Decision) {
 	}
 }
 
-// status says whether the program can lead with each of the member's assignors.
+// status prints whether the program can lead with each of the member's assignors.
 func (p *memberPrinter) status(program *builtSubmission) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

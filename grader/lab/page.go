@@ -28,7 +28,7 @@ func (p *pageCommand) addFlags(f *pflag.FlagSet) {
 func (p *pageCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	server := page.Server{OpenCluster: p.openCluster, Assignors: slices.Clone(live.Assignors)}
 	// Offer the consumer protocol only on an embedded cluster. In that protocol the broker sets the
-	// session timeout, so other brokers would ignore the one that the page shows.
+	// session timeout, so an external cluster would ignore the timeout chosen on the page.
 	if len(p.brokers) == 0 {
 		server.Assignors = append(server.Assignors, live.Consumer)
 	}

@@ -14,7 +14,7 @@ import (
 //   - bytes that are not Specified;
 //   - a group without members for any strategy but range, since Kafka throws an exception;
 //   - for the sticky strategies, a member that subscribes to nothing or lists a topic
-//     twice, and claims that no group can have or that Kafka gets wrong.
+//     twice, and ownership claims that are impossible or that Kafka handles wrongly.
 func Fair(req group.Request) bool {
 	for _, m := range req.Members {
 		if !Specified(m.Metadata) {
@@ -52,7 +52,7 @@ func hasFairClaims(req group.Request) bool {
 	contested := false
 	for p, claimants := range req.Claims() {
 		count, exists := counts[p.Topic]
-		if exists && p.Number >= count { // This claim is impossible, since a topic never shrinks.
+		if exists && p.Number >= count { // The claimed partition never existed: topics do not shrink.
 			return false
 		}
 		for i, m := range claimants {
@@ -70,17 +70,21 @@ func hasFairClaims(req group.Request) bool {
 
 	switch {
 	case len(generations) > 1 && !req.SubscribeAlike():
-		// Here Kafka may give a partition back to a member that has unsubscribed from its topic.
+		// In such a group, Kafka may give a partition back to a member that has unsubscribed from
+		// its topic.
 		return false
 	case contested && req.Op == group.Cooperative:
-		// If a contested partition has to move, Kafka gives it to the outdated claimant at once.
+		// Kafka mishandles a partition that two members claim, if that partition has to move: it
+		// goes to the outdated claimant at once. So the request is fair only if nothing has to
+		// move.
 		return canAllStay(req, held)
 	}
 	return true
 }
 
-// canAllStay reports whether a balanced assignment lets every member keep all partitions that held
-// counts for it. All members must subscribe to the same topics.
+// canAllStay reports whether the group can be balanced without taking a partition from any member.
+// held is the number of partitions that each member has, by member id. All members must subscribe
+// to the same topics.
 func canAllStay(req group.Request, held map[string]int) bool {
 	total := 0
 	for _, t := range req.Topics {
@@ -104,7 +108,8 @@ func canAllStay(req group.Request, held map[string]int) bool {
 
 // Specified reports whether the exercise defines the answer to the encoded subscription b. The
 // answer is undefined if a topic name is not UTF-8, or if the length of the user data is below -1.
-// That holds even if an earlier field is invalid, since a program may look at these fields first.
+// That holds even if the version or the topic count is invalid, since a program may check the
+// fields in any order.
 func Specified(b []byte) bool {
 	const namesOffset = 6 // The names begin after the version and the topic count.
 	if len(b) < namesOffset {

@@ -1,8 +1,9 @@
 // Package generate generates test requests, in addition to those written in the feature files.
 //
-// Every program gets the requests of [Sample], and those that [Draw] returns for the seed of its
-// class. [Small] returns many more, for tests that need all small cases. All of these requests are
-// [Fair]. [Rename] gives a request other names, so that a hard-coded answer is of no use.
+// Every program is tested with the fixed requests of [Sample], and with the random requests that
+// [Draw] generates from the class's seed. [Small] returns many more, for tests that need all small
+// cases. All of these requests are [Fair]. [Rename] gives a request other names, so that a
+// hard-coded answer is of no use.
 package generate
 
 import (
@@ -28,10 +29,10 @@ func Small(op group.Op) []group.Request {
 }
 
 // Sample returns the 500 to 1,000 requests of an op that every program gets, whatever the seed. The
-// smallest come first. Most are selected from Small. The others vary one size at a time, such as
-// the number of members, through medium values.
+// smallest come first. Most are selected from Small. The others are medium-sized: each increases
+// one size, such as the number of members, and keeps the rest small.
 //
-// Requests share their slices, so callers must copy what they change.
+// The requests share slices with each other, so a caller must copy a slice before changing it.
 func Sample(op group.Op) []group.Request {
 	if op == group.Decode {
 		return decodeRequests(sampleSubscriptions())

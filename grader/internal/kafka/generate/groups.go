@@ -7,7 +7,7 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// The size of the largest group in Small.
+// These are the dimensions of the largest group in Small.
 const (
 	maxMembers    = 3
 	maxTopics     = 2
@@ -57,8 +57,8 @@ func alikeGroup(ids []string, partitions ...int) group.Request {
 	return group.Request{Topics: topics, Members: members}
 }
 
-// family describes all small groups with a given number of members and of topics. It leaves the
-// member ids open.
+// family describes all small groups with a given number of members and of topics. The member ids
+// are not part of a family: they are passed to its method group.
 type family struct {
 	// partitions lists every combination of partition counts for the topics, by ascending sum.
 	partitions [][]int
@@ -75,8 +75,8 @@ func newFamily(members, topics int) family {
 
 func (f family) size() int { return len(f.partitions) * len(f.choices) }
 
-// group returns the family's group number index, with the given member ids. index must be less than
-// f.size().
+// group returns the group at the given index in the family, with the given member ids. index must
+// be less than f.size().
 func (f family) group(index int, ids []string) group.Request {
 	req := alikeGroup(ids, f.partitions[index/len(f.choices)]...)
 	for i, choice := range f.choices[index%len(f.choices)] {
@@ -115,11 +115,11 @@ var sampleSizes = [maxMembers + 1][maxTopics + 1]int{
 	{2, 30, 55},
 }
 
-// sampleGroups returns a selection of the small groups. Only the groups in which all members share
-// a single topic appear with every list of ids, because there the order of the ids decides the
-// whole answer.
+// sampleGroups returns a selection of the small groups. Most of them appear with just one list of
+// ids. Groups in which all members share a single topic appear with every list, because the order
+// of the ids decides their whole assignment.
 func sampleGroups() []group.Request {
-	const stride = 7919 // The stride is prime, so its multiples spread over a family without repeats.
+	const stride = 7919 // A prime stride spreads the picks over a family, and never repeats one.
 
 	var all []group.Request
 	for members, idLists := range memberIDs {
@@ -187,7 +187,7 @@ func sameMember(a, b group.Member) bool {
 		maps.EqualFunc(a.Owned, b.Owned, slices.Equal)
 }
 
-// tuples returns all lists of n numbers below limit, in order.
+// tuples returns all lists of n numbers from 0 to limit-1, in lexicographic order.
 func tuples(n, limit int) [][]int {
 	if n == 0 {
 		return [][]int{{}}

@@ -35,9 +35,9 @@ func claim(m *group.Member, topic string, partition int32) {
 	}
 }
 
-// settle simulates an earlier rebalance: it lets each partition be claimed by a subscriber with the
-// fewest partitions so far. The balance is often optimal, but the owners are random, so they differ
-// from those that a program would choose.
+// settle simulates an earlier rebalance: each partition is claimed in turn by a subscriber that has
+// the fewest partitions so far. The balance is often optimal, but the owners are random, so they
+// differ from those that a program would choose.
 func (r random) settle(topics []group.Topic, members []group.Member) {
 	load := make([]int, len(members))
 	for _, t := range topics {

@@ -11,15 +11,16 @@ import (
 )
 
 // A fixed array, a bit set or a narrow integer fails at a particular size, which no small request
-// reaches. The sample therefore includes every size up to these limits, called the middle sizes.
+// reaches. Sample therefore tests every single size up to the following values. These are called
+// the middle sizes.
 const (
-	middleLength  = 70 // This limits the partitions of a topic, and the bytes of a name or of user data.
+	middleLength  = 70 // This applies to partition counts, and to the lengths of names and user data.
 	middleMembers = 40
 	middleTopics  = 20
 )
 
-// middleLengths returns the numbers up to middleLength, and some larger ones at which
-// a number needs another digit or bit.
+// middleLengths returns every number from 1 to middleLength, followed by some larger numbers. Most
+// of those are near 100, 128 and 256, where a number needs one more digit or bit.
 func middleLengths() []int {
 	var lengths []int
 	for n := 1; n <= middleLength; n++ {
@@ -64,7 +65,7 @@ func (r random) middleGroups() []group.Request {
 		all = append(all, alikeGroup(numbered("c", r.between(2, 4)), partitions...))
 	}
 
-	// The names differ only after a common prefix of each of these lengths.
+	// Add groups whose names are identical in their first n bytes, and differ only in the last byte.
 	for _, n := range []int{8, 16, 32, 64, 128, 248} {
 		names := numbered(strings.Repeat("t", n), 2)
 		ids := numbered(strings.Repeat("c", n), 2)
@@ -76,8 +77,9 @@ func (r random) middleGroups() []group.Request {
 	return all
 }
 
-// middleSubscriptions returns subscriptions with a topic name, and with user data, of each length
-// in middleLengths. Others have medium values as their number of topics or their version.
+// middleSubscriptions returns medium-sized subscriptions. For each n in middleLengths, one has a
+// topic name of n bytes, and another has n bytes of user data. For some n, there is also one with n
+// topics, and one with version n.
 func middleSubscriptions() [][]byte {
 	var all [][]byte
 	add := func(s group.Subscription) { all = append(all, wire.AppendHead(nil, s)) }

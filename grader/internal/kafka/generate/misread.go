@@ -2,8 +2,8 @@ package generate
 
 import "encoding/binary"
 
-// format has the width in bytes of each number of a subscription. A negative width stands
-// for little-endian.
+// format describes an encoding of subscriptions by the width, in bytes, of each numeric field. A
+// negative width means that the field is little-endian.
 type format [numberKinds]int
 
 // These constants index a format.
@@ -19,10 +19,11 @@ var kafkaFormat = format{2, 4, 2, 4}
 
 // misreadSubscriptions returns subscriptions encoded in the formats that wrong decoders expect.
 // Most are invalid in Kafka's format. If a program decodes one of them successfully, that reveals
-// which format it expects. Its error for a valid subscription would not reveal that.
+// which format it expects. A valid subscription would only make such a program return an error,
+// which does not identify the format.
 func misreadSubscriptions() [][]byte {
 	var formats []format
-	// Each bit of littleEndian selects one of the numbers.
+	// Try every combination of byte orders: bit i of littleEndian makes field i little-endian.
 	for littleEndian := 1; littleEndian < 1<<numberKinds; littleEndian++ {
 		f := kafkaFormat
 		for i := range f {

@@ -11,16 +11,16 @@ import (
 // specially. No set depends on the finer points of Kafka's member order, which are a bonus.
 //
 // A name is included only if idiomatic code in every language handles it. That excludes
-// "constructor", which every JavaScript object has as a property; "10", which such an object sorts
-// as a number; emoji, which Java's readUTF rejects; and "t:1", which breaks a key like topic + ":"
-// + p.
+// "constructor", which is a property of every JavaScript object, and "10", which a JavaScript
+// object orders as a number. It also excludes emoji, which Java's readUTF rejects, and "t:1", which
+// breaks a map key that joins a topic and a partition with a colon.
 var unusualNames = [][]string{
 	// These names are nearly equal.
 	{"orders", "Orders", "ORDERS", "order"},
 	{"pay.eu", "pay_eu", "pay-eu", "payeu"},
 	{"logs", "logs-eu", "app-logs", "og", "logs.", ".logs"},
 	{"a", " a", "a "},
-	{"ab", "ba", "Aa", "BB"}, // These pairs have the same sum of bytes, or the same hashCode in Java.
+	{"ab", "ba", "Aa", "BB"}, // The first two have equal byte sums, the last two equal Java hash codes.
 	{"\u00e9", "e\u0301", "e", "f", "\u00c9", "\u00df", "ss", "\u65e5\u672c"},
 	{"i", "I", "\u0131", "\u0130", "k", "\u212a"}, // Some of these become equal when their case is converted.
 
@@ -54,7 +54,7 @@ func WithUnusualNames(op group.Op) []group.Request {
 
 // groupsCalled returns three groups with the given member ids and topic names. In the first, each
 // member has a topic of its own, and one more member subscribes to the first two topics. In the
-// second, every other topic has no metadata. In the third, all members subscribe to all topics, so
+// second, every second topic lacks metadata. In the third, all members subscribe to all topics, so
 // that the order of the members matters.
 func (r random) groupsCalled(ids, names []string) []group.Request {
 	// With 12 partitions, partition 11 of "t" can be mistaken for partition 1 of "t1".

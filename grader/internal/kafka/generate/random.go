@@ -10,8 +10,8 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// random generates the parts of requests. A change of the order in which it
-// draws numbers changes the requests of every seed.
+// random generates the parts of requests. Changing the order in which it draws numbers changes the
+// requests that every seed produces.
 type random struct{ *rand.Rand }
 
 func newRandom(seed uint64) random { return random{rand.New(rand.NewPCG(seed, 0))} }
@@ -159,7 +159,7 @@ func (r random) validSubscription(topics []string) []byte {
 	return b
 }
 
-// ownedPartitions returns the encoded field ownedPartitions of a subscription. It lists one
+// ownedPartitions returns the bytes of a subscription's ownedPartitions field. It lists one
 // partition of the first topic, or nothing if there are no topics.
 func (r random) ownedPartitions(topics []string) []byte {
 	if len(topics) == 0 {
@@ -175,7 +175,7 @@ func (r random) ownedPartitions(topics []string) []byte {
 
 // subscription returns a random encoded subscription. About one in three is invalid.
 func (r random) subscription() []byte {
-	const tries = 20 // This is plenty, since most damaged copies are Specified.
+	const tries = 20 // Retries are rare, since most damaged subscriptions are still Specified.
 
 	valid := r.validSubscription(r.repeatOne(r.names(r.IntN(5))))
 	for range tries {

@@ -18,7 +18,8 @@ import (
 // order. Digits, case and all other characters are unchanged. So ids sort as before, even for a
 // program that sorts them by number or by length. Empty names stay empty.
 //
-// Invalid bytes stay invalid, and keep the same defect. Valid bytes without a name do not change.
+// An invalid encoded subscription stays invalid, with the same defect. A valid one that contains no
+// names is not changed.
 func Rename(req group.Request, seed uint64) (group.Request, func(group.Answer) group.Answer) {
 	r := newRandom(seed)
 	names := namesOf(req)
@@ -60,14 +61,14 @@ func namesOf(req group.Request) []string {
 }
 
 // lengthLimits are the name lengths that renaming must not cross, since a longer name would test
-// something else: its length needs another bit or byte, or exceeds Kafka's limit of 249 for a
-// topic.
+// something else. Above each limit, the length needs another bit or byte, or exceeds Kafka's
+// maximum of 249 for a topic name.
 var lengthLimits = []int{math.MaxInt8, 249, math.MaxUint8, math.MaxInt16}
 
 // prefixFor returns a random prefix such as "qxbe-", or "" if the prefix would push a name over one
-// of the lengthLimits. The dash separates the letters from an id that is a number.
+// of the lengthLimits. If an id is a number, the dash keeps it apart from the prefix's letters.
 func (r random) prefixFor(names []string) string {
-	const letters = 4 // Four letters give too many prefixes for a table of hard-coded answers.
+	const letters = 4 // With four letters, there are too many prefixes to hard-code an answer for each.
 
 	prefix := r.letters(letters) + "-"
 	for _, name := range names {
@@ -129,8 +130,9 @@ func (a *alphabet) translate(name string) string {
 	return string(b)
 }
 
-// varyInvalid changes the version field of an invalid subscription in place, so that a copy without
-// names still differs from its original. The version keeps its sign. Valid bytes are left alone.
+// varyInvalid changes the version field of an invalid subscription in place. This makes the copy
+// differ from the original even if it contains no names to replace. The version keeps its sign.
+// Valid bytes are left alone.
 func (r random) varyInvalid(b []byte) {
 	if _, err := wire.ReadHead(b); err != nil && len(b) > 0 {
 		b[min(1, len(b)-1)] ^= byte(r.between(1, math.MaxInt8))

@@ -21,8 +21,8 @@ import (
 // a remainder that is stored in 8 bits.
 type Size struct {
 	Name string     // Name is how feature files refer to the size.
-	Ops  []group.Op // Ops are the ops whose requests have this size.
-	Max  int        // Max is the largest value that Kafka allows, or that the grader has room for.
+	Ops  []group.Op // Ops lists the ops to which this size applies.
+	Max  int        // Max is the largest value to test: Kafka's limit, or the grader's own.
 
 	// Exactly one of these two functions is set. It generates inputs in which the size is n. The
 	// requests that groups returns have no Op yet.
@@ -66,13 +66,14 @@ var Sizes = []Size{
 // MinSize is the smallest boundary that Around accepts. Sample covers the smaller sizes.
 const MinSize = 4
 
-// Around returns requests in which the size is n-1, n and n+1 for each n in numbers, as far as
-// s.Max allows. op must be one of s.Ops. The requests do not depend on the seed of the grading.
+// Around returns requests in which the size is n-1, n and n+1 for each n in numbers. It skips
+// values above s.Max. op must be one of s.Ops. The requests do not depend on the seed of the
+// grading.
 func (s Size) Around(op group.Op, numbers []int) []group.Request {
 	var all []group.Request
 	for _, number := range numbers {
 		for n := number - 1; n <= min(number+1, s.Max); n++ {
-			r := newRandom(uint64(n)) // Seed with n, so that a request does not depend on the other numbers.
+			r := newRandom(uint64(n)) // Seed with n, so that each request depends only on its own size.
 			if s.groups != nil {
 				all = append(all, r.edgeRequests(op, s.groups(r, n))...)
 			} else {
@@ -111,8 +112,9 @@ func (r random) sending(op group.Op, subscriptions [][]byte) []group.Request {
 // edgeRequests turns groups into requests of an op.
 //
 // For the sticky strategies, a group without a history gets one: the first member is new, and the
-// others owned all partitions, which they list in random order. Moves only have to be minimal if
-// all members subscribe to the same topics, so each group is also added in that form.
+// others owned all partitions, which they list in random order. The number of moves must be minimal
+// only if all members subscribe to the same topics. So if a group's subscriptions differ,
+// edgeRequests also adds a copy in which they are the same.
 func (r random) edgeRequests(op group.Op, groups []group.Request) []group.Request {
 	if !op.HasManyAnswers() {
 		return r.requests(op, groups)
@@ -174,7 +176,8 @@ func (r random) withVersion(n int) [][]byte {
 	return [][]byte{completed(s)}
 }
 
-// completed encodes s, and appends empty values for the fields that its version has after the user data.
+// completed encodes s in full. The fields that its version requires after the user data are filled
+// with empty values.
 func completed(s group.Subscription) []byte {
 	const noPartitions, noGeneration, noRack = "\x00\x00\x00\x00", "\xff\xff\xff\xff", "\xff\xff"
 
@@ -188,8 +191,8 @@ func (r random) withTopics(n int) [][]byte {
 }
 
 // withFalseCount returns an invalid subscription whose count promises n topics, although fewer
-// follow. It looks valid to a program that keeps only the lowest bits of the count. Unlike n real
-// topics, it costs a slow decoder no time.
+// follow. It looks valid to a program that keeps only the lowest bits of the count. Unlike a
+// subscription with n real topics, it is quick to decode even for a slow program.
 func (r random) withFalseCount(n int) [][]byte {
 	const countOffset, lowestByte = 2, 0xff
 
@@ -199,7 +202,7 @@ func (r random) withFalseCount(n int) [][]byte {
 }
 
 // withName returns subscriptions with topic names of n bytes. One name has two-byte characters at
-// odd offsets, so that a character straddles the boundary if a program decodes the name in chunks.
+// odd offsets, so a program that decodes the name in chunks splits a character between two chunks.
 func (r random) withName(n int) [][]byte {
 	wide := "n" + strings.Repeat("é", (n-1)/2) + strings.Repeat("n", (n-1)%2)
 	return withCut(group.Subscription{Topics: []string{r.letters(n), wide}})
@@ -222,7 +225,8 @@ func (r random) withTail(n int) [][]byte {
 	return [][]byte{append(b, bytes.Repeat([]byte{'x'}, n-2)...)}
 }
 
-// shuffledNames returns n names that sort differently as text and as numbers, in any order.
+// shuffledNames returns n numbered names in random order. The numbers have no leading zeros, so
+// sorting the names as text differs from sorting them by number.
 func (r random) shuffledNames(prefix string, n int) []string {
 	names := make([]string, n)
 	for i, number := range r.Perm(n) {
@@ -304,7 +308,8 @@ func (r random) manyMoves(n int) []group.Request {
 	return []group.Request{alikeGroup([]string{"c1", "c2"}, 2*n)}
 }
 
-// lateMember returns groups in which both members claim a partition, in the generations n-1 and n.
+// lateMember returns groups whose two members claim the same partition, one in generation n-1 and
+// the other in generation n.
 func (r random) lateMember(n int) []group.Request {
 	var all []group.Request
 	for late := range 2 {

@@ -27,8 +27,8 @@ func decodeRequests(all [][]byte) []group.Request {
 	return requests
 }
 
-// smallSubscriptions returns valid subscriptions, damaged copies of each, and some in
-// other formats.
+// smallSubscriptions returns valid subscriptions, damaged copies of each, and subscriptions in the
+// wrong formats of misreadSubscriptions.
 func smallSubscriptions() [][]byte {
 	all := misreadSubscriptions()
 	for _, valid := range validSubscriptions() {
@@ -38,12 +38,12 @@ func smallSubscriptions() [][]byte {
 	return all
 }
 
-// sampleSubscriptions returns a selection of the small subscriptions, and the middle ones.
+// sampleSubscriptions returns a selection of the small subscriptions, and all of middleSubscriptions.
 func sampleSubscriptions() [][]byte {
 	// The strides share no factor with the lengths of the lists in validSubscriptions, so the
 	// selection does not keep hitting the same entries of those lists.
 	const (
-		simplest      = 84 // The first 84 have version 0 and short names, and are all included.
+		simplest      = 84 // Keep the first 84 subscriptions, which have version 0 and short names.
 		validStride   = 5
 		damagedStride = 97
 	)
@@ -78,7 +78,8 @@ func (r random) leadsWithBadBytes() []group.Request {
 	return all
 }
 
-// damaged returns copies of a subscription that are cut short or have a wrong number.
+// damaged returns copies of a subscription that are truncated, or have a wrong value in a numeric
+// field.
 func damaged(valid []byte) [][]byte {
 	const longestCut = 23 // Later cuts would mostly repeat one case, a truncated long name.
 
@@ -89,8 +90,8 @@ func damaged(valid []byte) [][]byte {
 	return all
 }
 
-// validSubscriptions returns subscriptions with every combination of some
-// versions, topics, user data and bytes after it.
+// validSubscriptions returns a subscription for every combination of a few versions, topic lists,
+// values of user data and trailing bytes.
 func validSubscriptions() [][]byte {
 	topicLists := [][]string{
 		{},

@@ -12,7 +12,7 @@ type Partition struct {
 	Number int32
 }
 
-// String returns the partition in words that are safe to print.
+// String returns a text such as `partition 3 of topic "a"`, which is safe to print.
 func (p Partition) String() string {
 	return fmt.Sprintf("partition %d of topic %s", p.Number, quote(p.Topic))
 }

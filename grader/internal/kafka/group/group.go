@@ -1,6 +1,5 @@
-// Package group has the types that all other packages share: the topics and
-// members of a consumer group, the requests to a leader and its answers, and
-// the Leader interface.
+// Package group defines the types that all other packages share: the topics and members of a
+// consumer group, the requests to a leader and its answers, and the Leader interface.
 package group
 
 import (
@@ -71,7 +70,7 @@ const (
 )
 
 // Strategies are the kinds of requests that ask for an assignment strategy other than range. They
-// go beyond the lesson.
+// are not part of the core exercise.
 var Strategies = []Op{RoundRobin, Sticky, Cooperative}
 
 // Ops are all kinds of requests, in the order in which a student learns to answer
@@ -96,8 +95,8 @@ type Request struct {
 	Topics  []Topic
 	Members []Member
 
-	// Earlier is for the later rounds of Cooperative. It holds what the members owned before each
-	// of the earlier rounds, oldest first.
+	// Earlier is set from the second round of a Cooperative rebalance on. It holds what the members
+	// owned before each of the earlier rounds, oldest first.
 	Earlier []Assignment
 }
 
@@ -138,7 +137,7 @@ func (a Answer) HasCause(cause Cause) bool { return a.Fault != nil && a.Fault.Ca
 // IsLost reports whether the program crashed or timed out, so that its process is gone.
 func (a Answer) IsLost() bool { return a.HasFault(Exited) || a.HasFault(TimedOut) }
 
-// ExceedsLimit reports whether the grader has measured that the program takes too much time or memory.
+// ExceedsLimit reports whether the program was stopped for exceeding the time or memory limit.
 func (a Answer) ExceedsLimit() bool {
 	return a.HasFault(TimedOut) || a.Fault != nil && a.Fault.OverLimit
 }
@@ -168,7 +167,7 @@ const (
 	OutOfMemory Cause = "out of memory"
 	Finished    Cause = "finished" // The program ended with exit status 0.
 
-	Flood      Cause = "flood"      // The program printed a lot of output, but timed out.
+	Flood      Cause = "flood"      // The program timed out while printing a lot of output.
 	Unflushed  Cause = "unflushed"  // The answer arrived only after the program's input was closed.
 	Unreadable Cause = "unreadable" // The program printed a malformed answer, and then waited.
 	Slow       Cause = "slow"       // No single answer timed out, but a rule's answers together did.

@@ -8,11 +8,11 @@ import (
 	"muster/grader/internal/text"
 )
 
-// maxWidth is how many terminal columns one name or list may take.
+// maxWidth is the maximum width of one name or list, in terminal columns.
 const maxWidth = 72
 
-// Partitions returns partitions as text, in ascending order and with ranges
-// shortened: "0-2 5". It returns "none" if there are none.
+// Partitions formats partition numbers in ascending order, with consecutive runs written as ranges:
+// "0-2 5". It returns "none" if there are none.
 func Partitions(partitions []int32) string {
 	if len(partitions) == 0 {
 		return "none"

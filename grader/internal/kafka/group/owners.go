@@ -5,9 +5,8 @@ import (
 	"slices"
 )
 
-// Owners returns the ids of the members that own each partition of a topic, in
-// ascending order. A member that was assigned a partition twice is in its list
-// twice.
+// Owners returns the owners of each partition of a topic, as sorted member ids. A member that was
+// assigned a partition twice is listed twice.
 func (a Assignment) Owners(topic string) map[int32][]string {
 	owners := map[int32][]string{}
 	for _, id := range slices.Sorted(maps.Keys(a)) {
@@ -31,8 +30,8 @@ func (req Request) Before() []Assignment {
 	return append(slices.Clip(req.Earlier), before)
 }
 
-// Renamed returns a copy of the assignment in which newID has replaced each member id. newID must
-// not return the same id for two members.
+// Renamed returns a copy of the assignment in which each member id is replaced by newID(id). newID
+// must not return the same id for two members.
 func (a Assignment) Renamed(newID func(id string) string) Assignment {
 	renamed := make(Assignment, len(a))
 	for id, owned := range a {

@@ -6,10 +6,9 @@ import (
 	"slices"
 )
 
-// Same reports whether two answers mean the same. The order of partitions, the
-// text of an error, and whether a topic without partitions is listed make no
-// difference; null and empty user data are different. Two faults are the same
-// if they are of the same kind.
+// Same reports whether two answers mean the same. It ignores the order of partitions, the text of
+// an error, and topics that are listed without partitions. It does distinguish null from empty user
+// data. Two faults are the same if they are of the same kind.
 func Same(a, b Answer) bool {
 	switch {
 	case a.Fault != nil || b.Fault != nil:
@@ -32,7 +31,8 @@ func sameAssignment(a, b Assignment) bool {
 	return maps.EqualFunc(a, b, func(x, y map[string][]int32) bool { return covers(x, y) && covers(y, x) })
 }
 
-// covers reports whether a and b have the same partitions for every topic of which b has any.
+// covers reports whether a has the same partitions as b for each topic in b. It skips the topics
+// for which b lists no partitions.
 func covers(a, b map[string][]int32) bool {
 	for topic, partitions := range b {
 		if len(partitions) > 0 && !samePartitions(partitions, a[topic]) {

@@ -23,8 +23,8 @@ type assigner struct {
 	// owned is the assignment that is being built.
 	owned group.Assignment
 
-	// carried is the position among the subscribers at which the previous topic stopped. Only the
-	// mistakes Rotated and Shifted use it.
+	// carried is the index of the subscriber that would have been next after the previous topic, if
+	// partitions were dealt out in turn. Only the mistakes Rotated and Shifted use it.
 	carried int
 }
 
@@ -108,7 +108,7 @@ func (a *assigner) load(member int) int {
 	return sum
 }
 
-// nobody is the owner of a range that no member gets.
+// nobody is the member index that means "no owner".
 const nobody = -1
 
 // give adds partitions of a topic to what a member owns.

@@ -14,7 +14,7 @@ type FirstTopic int
 // The values of FirstTopic.
 const (
 	AllTopics FirstTopic = iota // Kafka reads all topics.
-	OneThenOn                   // The decoder reads the first topic, and takes what follows for user data.
+	OneThenOn                   // The decoder reads the first topic, and treats the next bytes as user data.
 	LastKept                    // The decoder reads all topics, but returns only the last.
 	OneAlways                   // The decoder reads exactly one topic, even if the count is 0.
 )

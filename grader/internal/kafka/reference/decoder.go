@@ -76,7 +76,7 @@ func (d *decoder) next(n int) []byte {
 	if d.stopped {
 		return nil
 	}
-	n = min(max(0, n), left) // This matters only with InvalidClamped.
+	n = min(max(0, n), left) // n can be out of range here only with InvalidClamped.
 	d.offset += n
 	return d.bytes[d.offset-n : d.offset]
 }

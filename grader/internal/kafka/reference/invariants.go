@@ -34,7 +34,7 @@ const (
 	Balanced
 
 	// Unmoved limits how many partitions move, in all rounds together. If all members subscribe to
-	// the same topics, as few partitions must move as the balance allows. If the subscriptions
+	// the same topics, only the minimum number needed for balance may move. If the subscriptions
 	// differ, Unmoved covers only one case: nothing may move if every partition had an owner and
 	// the balance was already optimal. Kafka itself promises no more.
 	Unmoved
@@ -82,7 +82,7 @@ func Offending(req group.Request, a group.Answer) map[string][]int32 {
 	return byTopic
 }
 
-// surplus returns the partitions that a member has more often in a than in b.
+// surplus returns each partition that assignment a gives to a member more often than b does.
 func surplus(a, b group.Assignment) []group.Partition {
 	var partitions []group.Partition
 	for id, owned := range a {
@@ -106,7 +106,8 @@ func surplus(a, b group.Assignment) []group.Partition {
 // request, the members own what the answer gave them. NextRound returns false if the answer breaks
 // an invariant, or if every partition has an owner.
 //
-// The members keep their generations, which still say whose claim counted in the first round.
+// The members' generations are not advanced, because the checker still needs them to decide whose
+// claim counted in the first round.
 func NextRound(req group.Request, a group.Answer) (next group.Request, ok bool) {
 	if req.Op != group.Cooperative || a.Assignment == nil {
 		return req, false
@@ -200,7 +201,8 @@ func (id quotedID) String() string { return group.Names([]string{string(id)}) }
 
 func (c *invariantChecker) id(member int) quotedID { return quotedID(c.members[member].ID) }
 
-// reader returns the member that read a partition before the last round, or nobody or disputed.
+// reader returns the member that was reading a partition before the last round. The result can also
+// be one of the constants nobody and disputed.
 func (c *invariantChecker) reader(partition int) int { return c.rounds[len(c.rounds)-1][partition] }
 
 func (c *invariantChecker) checkValid() {

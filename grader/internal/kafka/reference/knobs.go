@@ -11,7 +11,7 @@ type Knobs struct {
 	// SkipsVersion answers with version 0, and looks for the topic count at byte 0.
 	SkipsVersion bool
 
-	// RefuseFrom rejects subscriptions of this version or later, unless it is 0.
+	// RefuseFrom, if not 0, rejects subscriptions of this version or later.
 	RefuseFrom int16
 
 	FirstTopic FirstTopic
@@ -84,10 +84,10 @@ type Knobs struct {
 
 	ForgetsOwned      bool // ForgetsOwned ignores what the members owned before.
 	NeverTakesAway    bool // NeverTakesAway never moves a partition to improve the balance.
-	KeepsUnsubscribed bool // KeepsUnsubscribed lets members keep partitions of topics that they left.
+	KeepsUnsubscribed bool // KeepsUnsubscribed lets members keep partitions after unsubscribing.
 
 	// These knobs apply to cooperative-sticky only.
 
 	MovesAtOnce    bool // MovesAtOnce reassigns a partition while its old owner still reads it.
-	NeverHandsOver bool // NeverHandsOver leaves every partition that a member claims unassigned.
+	NeverHandsOver bool // NeverHandsOver assigns no partition that any member claims to own.
 }

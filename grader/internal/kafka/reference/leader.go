@@ -2,7 +2,7 @@
 // Its knobs are options that make it commit known mistakes.
 //
 // To learn the algorithms, read solution/assign.go and solution/decode.go, which implement them
-// without knobs. Here every step can be made wrong, and has a file of its own:
+// without knobs. In this package, each step has its own file, and knobs that make it go wrong:
 //
 //	decode.go       read a member's subscription
 //	assign.go       assign the partitions by range, with these steps:
@@ -13,7 +13,7 @@
 //	sticky.go       assign them so that few of them move
 //	invariants.go     check the invariants of every sticky answer
 //
-// The first value of every knob is the correct one.
+// The zero value of every knob selects the correct behaviour.
 package reference
 
 import (

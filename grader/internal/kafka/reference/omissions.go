@@ -6,7 +6,7 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// KeptTopics specifies which topics remain in the answer if a member gets partitions of several.
+// KeptTopics specifies which topics remain in the answer if a member gets partitions of several topics.
 type KeptTopics int
 
 // The values of KeptTopics.

@@ -108,8 +108,8 @@ func withZeros(number string) string {
 // for concurrent use.
 var collators = sync.Pool{New: func() any { return collate.New(language.Und) }}
 
-// dictionaryKey returns the key of Unicode's default collation, by which JavaScript's
-// localeCompare and Java's Collator compare.
+// dictionaryKey returns the sort key of s under Unicode's default collation. JavaScript's
+// localeCompare and Java's Collator sort strings in this way.
 func dictionaryKey(s string) string {
 	c := collators.Get().(*collate.Collator)
 	defer collators.Put(c)

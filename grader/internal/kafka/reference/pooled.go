@@ -50,7 +50,8 @@ func partitionsOf(topics []group.Topic) []group.Partition {
 	return out
 }
 
-// wantedTopics returns the topics that have at least one member to be divided among.
+// wantedTopics returns the topics for which membersFor finds at least one member. Normally these
+// are the topics that have a subscriber.
 func (a *assigner) wantedTopics() []group.Topic {
 	var wanted []group.Topic
 	for _, t := range a.topics {
@@ -87,8 +88,8 @@ func subscribesToAny(m group.Member, topics []group.Topic) bool {
 	return slices.ContainsFunc(topics, func(t group.Topic) bool { return slices.Contains(m.Topics, t.Name) })
 }
 
-// assignTogether divides the partitions of topics, laid end to end, among
-// members.
+// assignTogether joins the partitions of all the topics into one list, and divides that list among
+// the members.
 func (a *assigner) assignTogether(topics []group.Topic, members []int) {
 	if len(members) == 0 {
 		return

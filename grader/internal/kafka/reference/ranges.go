@@ -5,7 +5,7 @@ type RangeLength int
 
 // The values of RangeLength.
 const (
-	FirstGetMore     RangeLength = iota // Kafka gives each member n div m, and the first n mod m one more.
+	FirstGetMore     RangeLength = iota // As in Kafka, the first n mod m members get one more partition.
 	LastGetMore                         // The last n mod m members get one more partition.
 	FirstGetsAll                        // The first member gets the whole remainder, n mod m.
 	LastGetsAll                         // The last member gets the whole remainder, n mod m.
@@ -107,7 +107,7 @@ func (k *Knobs) length(n, m, i, extra int) int {
 	return quotient
 }
 
-// end returns the partition after the last one of a range.
+// end returns the exclusive end of a range: the number of its last partition, plus 1.
 func (k *Knobs) end(start, length, n int) int {
 	end := start + length
 	switch {

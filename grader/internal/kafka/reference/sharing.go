@@ -118,7 +118,8 @@ func (s *sharing) readers(claims group.Assignment) []int {
 	return readers
 }
 
-// leastLoaded returns the one of members that owns the fewest partitions. In a tie, the first wins.
+// leastLoaded returns whichever of the given members owns the fewest partitions. In a tie, the
+// first wins.
 func (s *sharing) leastLoaded(members []int) int {
 	return slices.MinFunc(members, func(a, b int) int { return s.load[a] - s.load[b] })
 }

@@ -2,9 +2,9 @@ package reference
 
 import "muster/grader/internal/kafka/group"
 
-// assignSticky returns an assignment that Kafka's StickyAssignor could make or, for
-// group.Cooperative, one round of its CooperativeStickyAssignor. In such a round, a partition that
-// has to move gets no owner as long as another member still reads it.
+// assignSticky returns an assignment that Kafka's StickyAssignor could make. For group.Cooperative,
+// it returns one round of Kafka's CooperativeStickyAssignor instead. In such a round, a partition
+// that has to move gets no owner as long as another member still reads it.
 func (k *Knobs) assignSticky(req group.Request) group.Answer {
 	takesTwoSteps := req.Op == group.Cooperative && !k.MovesAtOnce
 	claims := req.Before()[len(req.Earlier)]
@@ -23,8 +23,8 @@ func (k *Knobs) assignSticky(req group.Request) group.Answer {
 	})
 }
 
-// shareOut gives each partition an owner. Members keep what they read, as far as the
-// balance allows.
+// shareOut gives each partition an owner. Each member keeps the partitions that it currently reads,
+// as far as the balance allows.
 func (k *Knobs) shareOut(s *sharing, readers []int) {
 	for i, p := range s.partitions {
 		mayKeep := p.isWantedBy(readers[i]) || k.KeepsUnsubscribed && readers[i] >= 0

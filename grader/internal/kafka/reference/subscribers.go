@@ -94,8 +94,8 @@ const (
 	LastArrived                  // Only the topics of the last member in the request are assigned.
 )
 
-// chooseTopics returns the topics to assign, in order. In Kafka these are all
-// topics with metadata, sorted by name, which matters only in round-robin.
+// chooseTopics returns the topics to assign, in order. In Kafka these are all topics with metadata,
+// sorted by name. The order matters only for round-robin.
 func (a *assigner) chooseTopics(topics []group.Topic, members []group.Member) []group.Topic {
 	out := slices.Clone(topics)
 	if a.UnknownTopics {

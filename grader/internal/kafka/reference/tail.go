@@ -31,8 +31,8 @@ func (d *decoder) checkRest(version int16) {
 	}
 }
 
-// skipFields reads the fields that Kafka has after user data: the owned
-// partitions since version 1, the generation since 2 and the rack since 3.
+// skipFields reads past the fields that follow the user data: the owned partitions (since version
+// 1), the generation (since version 2) and the rack (since version 3).
 func (d *decoder) skipFields(version int16) {
 	const bigEndian Parts = 0 // The knob LittleEndian does not affect these numbers.
 

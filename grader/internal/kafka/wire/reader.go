@@ -66,7 +66,7 @@ func (r *reader) failClaim(offset int, field, what string, n int) {
 	}
 }
 
-// left describes the number of bytes that are left, as the end of a sentence.
+// left returns a phrase such as "only 3 bytes are left", for an error message.
 func (r *reader) left() string {
 	switch n := len(r.bytes) - r.offset; n {
 	case 0:

@@ -79,10 +79,9 @@ func read[Message any](b []byte, message func(*reader) Message) (Message, []Fiel
 	return m, r.fields, r.err
 }
 
-// AppendHead appends the version, topics and user data of a subscription to b.
-// That is all of a subscription of version 0, and the start of every later
-// one. Topic names must not be longer than 32767 bytes, the limit of the
-// format.
+// AppendHead appends the version, topics and user data of a subscription to b. These fields make up
+// a whole subscription of version 0, and begin a subscription of any later version. Topic names
+// must not be longer than 32767 bytes, the limit of the format.
 func AppendHead(b []byte, s group.Subscription) []byte {
 	b = binary.BigEndian.AppendUint16(b, uint16(s.Version))
 	b = binary.BigEndian.AppendUint32(b, uint32(len(s.Topics)))

@@ -124,7 +124,7 @@ func (k *Kafka) Close() error {
 	return os.RemoveAll(k.data)
 }
 
-// download returns a folder in the user's cache with the jars that the pom names.
+// download fetches the jars listed in pom.xml into the user's cache, and returns their folder.
 func download(ctx context.Context) (string, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {

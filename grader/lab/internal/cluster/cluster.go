@@ -35,8 +35,8 @@ type Cluster struct {
 	// Brokers are the addresses at which clients find the cluster, as host:port.
 	Brokers []string
 
-	// Requests logs the requests on connections from Dial. A cluster that runs in this process logs
-	// those of all other connections too.
+	// Requests logs the requests on connections from Dial. If the cluster runs in this process, the
+	// requests of all other clients are logged too.
 	Requests *requestlog.Log
 
 	// Prefix is put before the names of topics and groups, to make them unique on a shared cluster.
@@ -54,7 +54,7 @@ type Cluster struct {
 	groups []string
 }
 
-// Connect returns the cluster of the first broker (host:port) that answers.
+// Connect connects to a cluster through the first of the brokers (host:port) that answers.
 func Connect(ctx context.Context, brokers []string) (*Cluster, error) {
 	ctx, cancel := context.WithTimeout(ctx, brokerTimeout)
 	defer cancel()
@@ -103,7 +103,8 @@ func (c *Cluster) connect(ctx context.Context) error {
 	return nil
 }
 
-// ClientOptions returns the options of a client that finds new partitions within a second.
+// ClientOptions returns the options for a client of this cluster. The client refreshes its metadata
+// often enough to notice new partitions within a second.
 func (c *Cluster) ClientOptions(clientID string) []kgo.Opt {
 	return []kgo.Opt{
 		kgo.SeedBrokers(c.Brokers...),
@@ -127,8 +128,8 @@ func (c *Cluster) Dial(ctx context.Context, network, address string) (net.Conn, 
 // IsEmbedded reports whether the cluster is an embedded one, in this process or another.
 func (c *Cluster) IsEmbedded() bool { return c.id == embeddedID }
 
-// Close stops a cluster that runs in this process. On any other cluster, it deletes the topics from
-// CreateTopic and the groups from NewGroup.
+// Close stops a cluster that runs in this process. On any other cluster, it deletes the topics and
+// groups that were created with CreateTopic and NewGroup.
 func (c *Cluster) Close() error {
 	defer c.Disconnect()
 	if c.embedded != nil {

@@ -61,7 +61,7 @@ func embed(ctx context.Context, port int, t Timeouts, corrections []correction) 
 		kfake.ClusterID(embeddedID),
 		kfake.Ports(port),
 		kfake.ListenFn(log.Listen),
-		// In later versions, OFFSET_COMMIT has topic ids instead of names.
+		// Stay at Kafka 4.0: later versions of OFFSET_COMMIT identify topics by id, not by name.
 		kfake.MaxVersions(kversion.V4_0_0()),
 		kfake.GroupMinSessionTimeout(minSession),
 		kfake.BrokerConfigs(map[string]string{

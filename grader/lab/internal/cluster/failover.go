@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// failoverTimeout is several times what Kafka needs to replace a broker that has died.
+	// failoverTimeout is several times as long as Kafka takes to replace a broker that has died.
 	failoverTimeout = time.Minute
 
 	// retryInterval is the pause between attempts. It avoids flooding the brokers during a failover.

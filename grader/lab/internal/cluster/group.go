@@ -28,7 +28,7 @@ const (
 	awayEpoch  = -2 // A static member leaves temporarily.
 )
 
-// Group is what a coordinator says about a group, in one form for both protocols.
+// Group is a coordinator's description of a group. The same type serves for both protocols.
 type Group struct {
 	kadm.DescribedConsumerGroup
 	Classic bool // Classic is true for the classic protocol, and false for that of KIP-848.

@@ -2,7 +2,7 @@ package cluster
 
 // This file lists the known differences between kfake and Kafka. Most are corrected by intercepting
 // requests and responses, so that the library needs no fork. The others are explained to the user
-// who runs into them. The tests fail when kfake no longer needs one of the corrections.
+// who runs into them. If a new version of kfake makes a correction unnecessary, a test fails.
 
 import (
 	"context"
@@ -49,8 +49,9 @@ func needsKafka(text string) error {
 	return &cli.LabAdvice{Text: text, Command: "cluster", Flags: []string{"--kafka"}}
 }
 
-// CheckProtocol returns an error if a new member's protocol (classic or not) differs from its
-// group's and the cluster is embedded. Kafka can mix both protocols in a group, but kfake cannot.
+// CheckProtocol returns an error if a new member would mix the classic and the consumer protocol in
+// one group of an embedded cluster. Kafka supports such a mix, but kfake does not. classic says
+// which protocol the new member uses.
 func (c *Cluster) CheckProtocol(ctx context.Context, group string, classic bool) error {
 	if !c.IsEmbedded() {
 		return nil
@@ -146,8 +147,8 @@ func (e *embedded) fillReplicaLists() {
 	})
 }
 
-// ignoreCaseOfTypes corrects ListGroups. kafka-consumer-groups asks for the types "Classic"
-// and "Consumer", which kfake finds only in lower case.
+// ignoreCaseOfTypes corrects ListGroups. kafka-consumer-groups asks for the types "Classic" and
+// "Consumer", but kfake recognises these names only in lower case.
 func (e *embedded) ignoreCaseOfTypes() {
 	e.before(kmsg.ListGroups, func(r kmsg.Request) {
 		types := r.(*kmsg.ListGroupsRequest).TypesFilter

@@ -75,7 +75,8 @@ func (c *Cluster) Commits(ctx context.Context, group string) ([]Commit, error) {
 		return nil, errNoOffsetsTopic
 	}
 
-	// Record keys with a later version belong to group metadata, not to commits.
+	// The version of a record's key gives the record's type: 0 and 1 are commits, and later
+	// versions are group metadata.
 	const lastCommitVersion = 1
 	last := map[kmsg.OffsetCommitKey]Commit{}
 	err := c.readTopic(ctx, offsetsTopic, func(r *kgo.Record) {
@@ -105,7 +106,7 @@ func (c *Cluster) Commits(ctx context.Context, group string) ([]Commit, error) {
 	}), nil
 }
 
-// readTopic calls visit with each record that a topic has now.
+// readTopic calls visit with each record that is currently in a topic.
 func (c *Cluster) readTopic(ctx context.Context, topic string, visit func(*kgo.Record)) error {
 	ends, err := c.admin.ListEndOffsets(ctx, topic)
 	if err = cmp.Or(err, ends.Error()); err != nil {

@@ -16,7 +16,8 @@ import (
 )
 
 const (
-	// settleTimeout is longer than two of Kafka's default session timeouts.
+	// settleTimeout limits the wait for the group to settle. It is more than twice Kafka's default
+	// session timeout.
 	settleTimeout = 2 * time.Minute
 
 	// reminderInterval is how often the demo prints "still waiting" while the group settles.

@@ -16,13 +16,13 @@ const (
 
 var topics = []group.Topic{{Name: clicks, Partitions: 2}, {Name: orders, Partitions: 7}}
 
-// longSession is for the members whose session must not end, however busy the machine is.
+// longSession is the session timeout of the members that must not time out, even on a busy machine.
 const longSession = time.Minute
 
 // consumers are the members of the demo. Kafka sorts them as D, B, A, C. That differs from the
 // order in which they join, from the order of the numbers in their ids, and from case-insensitive
-// order, so each of these sorting mistakes shows. A joins first and leaves last, so it always
-// leads.
+// order, so a program that uses any of these orders gives a visibly wrong answer. A joins first and
+// leaves last, so it always leads.
 var consumers = map[string]live.ConsumerConfig{
 	"A": {ClientID: "consumer-2", Topics: []string{orders}, SessionTimeout: longSession},
 	"B": {ClientID: "consumer-10", Topics: []string{clicks, orders}, MissingTopics: []string{refunds}},

@@ -47,8 +47,9 @@ func (dm *demo) introduce(c *cluster.Cluster) error {
 	return text.WriteParagraphs(dm.Out, dm.byProtocol(classicIntroduction, consumerIntroduction), where)
 }
 
-// announce prints what a scene is going to do, but not its result. It asks for a prediction only
-// with range, since the reader cannot work out the result of a broker's assignor.
+// announce prints what a scene is going to do, but not its result. It asks the user to predict the
+// result only if the range assignor is used, since the user cannot work out what the broker's own
+// assignor will do.
 func (dm *demo) announce(scene scene) error {
 	screen := text.NewScreen(dm.Style)
 	screen.Title("", scene.title, "")
@@ -59,7 +60,7 @@ func (dm *demo) announce(scene scene) error {
 	return screen.Print(dm.Out)
 }
 
-// explain says why a scene has the effect that it has.
+// explain prints the scene's explanation for the demo's protocol.
 func (dm *demo) explain(scene scene) error {
 	screen := text.NewScreen(dm.Style)
 	screen.Wrap("  ", dm.byProtocol(scene.classic, scene.consumer))
@@ -88,8 +89,8 @@ func (dm *demo) describe(settled bool) error {
 		}
 	}
 
-	// For a wrong answer, prefer to show its effect on the group. That says the same as the list of
-	// its problems, but more briefly.
+	// For a wrong answer, prefer to show its effect on the group. The effect conveys the same as
+	// the answer's list of problems, but is shorter.
 	final := t.LastDecision()
 	isHarmShown := settled && final != nil && final.Verdict == live.Wrong && describeHarm(screen, t, final)
 	for _, e := range t.Events {
@@ -108,7 +109,7 @@ func (dm *demo) describe(settled bool) error {
 	return screen.Print(dm.Out)
 }
 
-// states lists the states that the group has had since a time.
+// states lists the states that the group has passed through since the given time.
 func (dm *demo) states(t *live.Timeline, since float64) string {
 	var states []string
 	for _, change := range t.States {

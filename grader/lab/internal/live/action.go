@@ -103,7 +103,7 @@ func (l *Lab) Do(ctx context.Context, a Action) error {
 }
 
 // check returns an error if an action on a member is not possible now. Every such action names its
-// member, even Add, so check can refuse an Add, Stop or Kill that is sent twice.
+// member, even Add. That lets check detect and refuse a duplicate Add, Stop or Kill.
 func (l *Lab) check(a Action) error {
 	_, known := l.isStatic[a.Member]
 	switch {

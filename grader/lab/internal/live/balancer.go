@@ -39,7 +39,7 @@ var Ops = map[string]group.Op{
 // rejoins the group, and asks the leader again.
 var errNoAssignment = errors.New("the leader returned no assignment")
 
-// balancer is a kgo.GroupBalancer that asks the member's Decider.
+// balancer is a kgo.GroupBalancer that delegates the assignment to the member's Decider.
 type balancer struct {
 	member   *Member
 	assignor string
@@ -79,7 +79,7 @@ func (balancer) ParseSyncAssignment(assignment []byte) (map[string][]int32, erro
 	return kgo.ParseConsumerSyncAssignment(assignment)
 }
 
-// topicSet has the topics whose partitions franz-go is to look up.
+// topicSet is the set of topics whose partition counts franz-go must look up.
 type topicSet = map[string]struct{}
 
 // MemberBalancer is called by franz-go when this member leads a rebalance. It decodes the

@@ -23,7 +23,7 @@ type StudentLeader interface {
 	// Status says whether the program can currently lead with an assignor.
 	Status(assignor string) Status
 
-	// Demands reports whether the course requires Kafka's answer to req.
+	// Demands reports whether the course requires the program to answer req as Kafka does.
 	Demands(req group.Request) bool
 }
 
@@ -35,7 +35,7 @@ type Status struct {
 	// Text describes the state in sentences.
 	Text string `json:"text"`
 
-	// Output is what the compiler printed, or what a program printed that fails to start.
+	// Output is the compiler's output, or the program's own output if it failed to start.
 	Output string `json:"output"`
 }
 
@@ -152,8 +152,8 @@ func (d *Decider) judge(ctx context.Context, req group.Request, a group.Answer, 
 }
 
 // failsWithoutStatic repeats req with all members made non-static, and reports whether the program
-// then gives a wrong answer that the course counts. Ordering static members may be only a bonus,
-// but their presence must not excuse other mistakes.
+// then gives a wrong answer that the course counts. The course may treat the order of static
+// members as an optional bonus, but a static member in the group must not excuse other mistakes.
 func (d *Decider) failsWithoutStatic(ctx context.Context, req group.Request) bool {
 	req.Members = slices.Clone(req.Members)
 	for i := range req.Members {

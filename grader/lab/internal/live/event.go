@@ -45,7 +45,7 @@ const (
 	Committed EventKind = "committed" // The member's commit after Revoked or Lost was accepted.
 	Refused   EventKind = "refused"   // The member's commit after Revoked or Lost failed.
 	Failed    EventKind = "failed"    // The member cannot join or read.
-	Ended     EventKind = "ended"     // Member.Leave has finished.
+	Ended     EventKind = "ended"     // The member has shut down through Member.Leave.
 )
 
 // Partitions maps topic names to partition numbers.

@@ -22,7 +22,7 @@ const (
 	// recentHeartbeats is how many of a member's latest heartbeats are kept while the group is quiet.
 	recentHeartbeats = 5
 
-	// maxRequests limits memory in a group that never becomes quiet.
+	// maxRequests is how many requests are kept. It bounds memory use if a group never becomes quiet.
 	maxRequests = 5000
 )
 
@@ -44,8 +44,8 @@ type journal struct {
 	// counts holds the number of requests of each API, including those that are not kept.
 	counts map[string]int
 
-	// routine lists, by client id, the APIs of which a routine request has been kept since the
-	// client's last non-routine request (see AddRequest).
+	// routine lets AddRequest drop repeated routine requests. For each client id, it lists the APIs
+	// whose routine request is already recorded. A request that is not routine clears the list.
 	routine map[string][]string
 }
 
@@ -61,7 +61,7 @@ func (j *journal) now() float64 {
 	return j.timeline.End
 }
 
-// Timeline returns a copy of the timeline until now.
+// Timeline returns a copy of the timeline so far.
 func (j *journal) Timeline() *Timeline {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -91,7 +91,8 @@ func (j *journal) AddOutcome(a Action) {
 	j.timeline.Outcomes = append(j.timeline.Outcomes, Outcome{Action: a, Title: a.String(), At: j.now()})
 }
 
-// updateOutcome extends the last outcome until now, unless it has settled.
+// updateOutcome extends the last outcome to the present and recalculates its cost. It does nothing
+// if that outcome has settled.
 func (j *journal) updateOutcome() {
 	now := j.now()
 	if j.timeline.IsSettled() {
@@ -207,8 +208,8 @@ func (j *journal) AddState(g cluster.Group) {
 	}
 }
 
-// Settle marks the last outcome as settled if the members and their coordinator, whose view is g,
-// agree that the rebalance is over.
+// Settle marks the last outcome as settled if the members and their coordinator agree that the
+// rebalance is over. g is the coordinator's view of the group.
 func (j *journal) Settle(g cluster.Group) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -260,7 +261,7 @@ func (j *journal) addToLane(m *MemberLane, r Request) {
 	}
 }
 
-// AddProduced records that a record was written, and the lag just before it.
+// AddProduced notes that a record was written to a partition. It first samples the partition's lag.
 func (j *journal) AddProduced(r *kgo.Record) {
 	j.mu.Lock()
 	defer j.mu.Unlock()

@@ -26,7 +26,7 @@ const (
 	observeTimeout = 2 * time.Second
 )
 
-// LabConfig says how a Lab begins. Names of topics are without the cluster's prefix.
+// LabConfig is the initial configuration of a Lab. Its topic names omit the cluster's prefix.
 type LabConfig struct {
 	// Assignor is one of Assignors, or Consumer.
 	Assignor string
@@ -69,7 +69,7 @@ type Lab struct {
 	isStatic map[string]bool
 }
 
-// StartLab creates the topics of a lab. Its group has no members yet.
+// StartLab creates the configured topics, and returns a Lab whose group has no members yet.
 func StartLab(ctx context.Context, c *cluster.Cluster, config LabConfig) (*Lab, error) {
 	began := time.Now()
 	l := &Lab{

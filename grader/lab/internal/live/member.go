@@ -120,7 +120,7 @@ func (m *Member) options() []kgo.Opt {
 		kgo.SessionTimeout(m.config.SessionTimeout),
 		kgo.RebalanceTimeout(cmp.Or(m.config.RebalanceTimeout, time.Minute)),
 		kgo.DisableAutoCommit(),
-		// In later versions, OFFSET_COMMIT has topic ids instead of names.
+		// Stay at Kafka 4.0: later versions of OFFSET_COMMIT identify topics by id, not by name.
 		kgo.MaxVersions(kversion.V4_0_0()),
 		kgo.OnPartitionsAssigned(m.onAssigned),
 		kgo.OnPartitionsRevoked(m.onRevoked),
@@ -142,7 +142,7 @@ func (m *Member) options() []kgo.Opt {
 	return append(options, kgo.Balancers(balancers...))
 }
 
-// report passes on an event, unless the member was killed.
+// report passes an event to OnEvent, unless the member was killed.
 func (m *Member) report(e Event) {
 	if m.alive.Err() == nil {
 		e.Member = m.config.Name
@@ -189,7 +189,8 @@ func (m *Member) subscribe(topic string) {
 	m.client.AddConsumeTopics(topic)
 }
 
-// Leave ends the consumer as Ctrl+C does: it revokes its partitions and sends LeaveGroup.
+// Leave ends the consumer as Ctrl+C does: it revokes its partitions and, unless it is a static
+// member, sends LeaveGroup.
 func (m *Member) Leave() {
 	m.network.resume()
 	m.stopPolling()

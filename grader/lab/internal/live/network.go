@@ -8,7 +8,7 @@ import (
 	"muster/grader/lab/internal/cluster"
 )
 
-// network has the connections of one member, which can be paused or cut.
+// network manages the connections of one member, so that the lab can pause or cut them.
 type network struct {
 	cluster    *cluster.Cluster
 	connected  context.Context
@@ -37,7 +37,8 @@ func (n *network) dial(ctx context.Context, kind, address string) (net.Conn, err
 	return pausableConn{Conn: conn, network: n, forget: forget}, nil
 }
 
-// pause blocks all reads and writes. To the group, the member looks as if it had got kill -STOP.
+// pause blocks all reads and writes. To the group, the member looks like a process that was
+// suspended with kill -STOP.
 func (n *network) pause() { n.setPaused(true) }
 
 func (n *network) resume() { n.setPaused(false) }

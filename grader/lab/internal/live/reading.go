@@ -25,7 +25,7 @@ type partition struct {
 	number int32
 }
 
-// poll reads records until the context ends. It goes on during a rebalance, with the
+// poll reads records until the context ends. During a rebalance, it continues to read the
 // partitions that the member keeps.
 func (m *Member) poll(ctx context.Context) {
 	for {

@@ -7,8 +7,8 @@ import (
 	"muster/grader/lab/internal/cluster"
 )
 
-// agreesWith reports whether the members and their coordinator agree that no rebalance is
-// going on or still to come.
+// agreesWith reports whether the members' own state and the coordinator's view g both show that no
+// rebalance is in progress or pending.
 func (t *Timeline) agreesWith(g cluster.Group) bool {
 	inGroup := map[string]bool{}
 	for _, m := range g.Members {
@@ -73,7 +73,7 @@ func countPartitions(topics []group.Topic, names []string) int32 {
 	return n
 }
 
-// isReadOnce reports whether each partition that a member subscribes to has one reader.
+// isReadOnce reports whether every partition of every subscribed topic has exactly one reader.
 func (t *Timeline) isReadOnce(active []MemberLane) bool {
 	for _, p := range t.Partitions {
 		for _, m := range active {

@@ -17,7 +17,8 @@ type Timeline struct {
 	Events     []Event         `json:"events"`
 }
 
-// Outcome is an action and its cost, until the group settled or the next action began.
+// Outcome is an action and the disruption that it caused. The disruption is measured from the
+// action until the group settles or the next action begins.
 type Outcome struct {
 	Action  Action  `json:"action"`
 	Title   string  `json:"title"`
@@ -37,7 +38,7 @@ type StateChange struct {
 	Generation int32   `json:"generation"` // Generation is 0 unless the group is stable.
 }
 
-// PartitionLane is what has happened to a partition since the first member started.
+// PartitionLane is the history of one partition since the first member started.
 type PartitionLane struct {
 	Topic string `json:"topic"`
 
@@ -54,8 +55,8 @@ type PartitionLane struct {
 	lagChange      int64 // lagChange is the difference between the last two samples of the lag.
 }
 
-// ReaderChange says who reads a partition from a time on. There can be several readers if
-// the leader makes a mistake, or if a member has missed a rebalance.
+// ReaderChange records which members read a partition from the time At on. There can be several
+// readers if the leader makes a mistake, or if a member has missed a rebalance.
 type ReaderChange struct {
 	At      float64  `json:"at"`
 	Readers []string `json:"readers"`
@@ -67,7 +68,7 @@ type LagPoint struct {
 	Records int64   `json:"records"`
 }
 
-// MemberLane is what a member has done.
+// MemberLane is the history of one member.
 type MemberLane struct {
 	Name string `json:"name"`
 
@@ -89,7 +90,7 @@ type MemberLane struct {
 	generation int32
 }
 
-// Wait is the time for which a member waited for the response to JoinGroup or SyncGroup.
+// Wait is a period during which a member waited for the response to JoinGroup or SyncGroup.
 type Wait struct {
 	API  string  `json:"api"`
 	From float64 `json:"from"`
@@ -107,7 +108,7 @@ func (p *PartitionLane) Readers() []string {
 	return p.Changes[len(p.Changes)-1].Readers
 }
 
-// IsSettled reports whether the last action has had all its effects.
+// IsSettled reports whether the group has finished reacting to the last action.
 func (t *Timeline) IsSettled() bool {
 	return len(t.Outcomes) == 0 || t.Outcomes[len(t.Outcomes)-1].Settled
 }
@@ -120,7 +121,7 @@ func (t *Timeline) State() StateChange {
 	return t.States[len(t.States)-1]
 }
 
-// LastDecision returns what the leader has last decided, or nil.
+// LastDecision returns the leader's most recent decision, or nil if there is none.
 func (t *Timeline) LastDecision() *Decision {
 	for _, e := range slices.Backward(t.Events) {
 		if e.Answer != nil {

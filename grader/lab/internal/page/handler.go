@@ -30,8 +30,8 @@ const (
 	securityPolicy = "default-src 'self'; img-src data:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'"
 )
 
-// files has the lab's page. web/lit-html.js is the file of that name in the npm package lit-html
-// 3.3.3 (https://lit.dev), without its link to a source map. web/lit-html.LICENSE is its licence.
+// files contains the lab's web page. web/lit-html.js is copied from the npm package lit-html 3.3.3
+// (https://lit.dev), with its source map link removed. web/lit-html.LICENSE is its licence.
 //
 //go:embed web
 var files embed.FS

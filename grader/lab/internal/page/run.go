@@ -21,15 +21,15 @@ const (
 	// heartbeatInterval is a third of Kafka's default, so that a click soon has an effect.
 	heartbeatInterval = time.Second
 
-	// handover is how long members need to revoke partitions. Without it, an eager
-	// rebalance would be too short to see. The caption of the comparison mentions it.
+	// handover is how long each member takes to revoke partitions. Without this delay, an eager
+	// rebalance would be too short to see. The caption in web/compare.js repeats the value.
 	handover = time.Second
 
 	// replayPause lets people see the result of an action before the next one is played.
 	replayPause = 2 * time.Second
 
-	// settleTimeout limits how long a replay waits for an action to settle, in addition to the
-	// session timeout. With a wrong program, the group may never settle.
+	// settleTimeout plus the session timeout is the longest that a replay waits for the group to
+	// settle after an action. With a wrong program, the group may never settle.
 	settleTimeout = 20 * time.Second
 )
 

@@ -18,7 +18,7 @@ import (
 	"muster/grader/lab/internal/live"
 )
 
-// headerTimeout closes connections on which no request comes.
+// headerTimeout is how long the server waits for a request's headers before it closes the connection.
 const headerTimeout = 10 * time.Second
 
 // sessionTimeouts are the values that the page offers, in milliseconds. They range from Kafka's

@@ -13,8 +13,8 @@ import (
 // lengthSize is the size in bytes of the length that begins a frame.
 const lengthSize = 4
 
-// connection is one end of a connection. It pairs the requests and responses by
-// their correlation ids.
+// connection wraps the client's or the broker's end of a connection, to log its traffic. It pairs
+// the requests and responses by their correlation ids.
 type connection struct {
 	net.Conn
 	log      *Log
@@ -40,7 +40,8 @@ func (c *connection) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// Write logs the bytes before it sends them, so that no reaction of the peer can be logged first.
+// Write logs the bytes before it sends them, so that they are always logged before the peer's
+// reaction to them.
 func (c *connection) Write(b []byte) (int, error) {
 	sent := b
 	if c.atBroker {
@@ -61,8 +62,9 @@ func (c *connection) readRequests(b []byte) {
 	c.requests = readFrames(append(c.requests, b...), c.addRequest)
 }
 
-// readResponses logs the responses in b, and returns the bytes to send. These are b itself, unless
-// b is exactly one response and a function passed to Log.Correct has changed that response.
+// readResponses logs the responses in b, and returns the bytes to send. Normally it returns b
+// unchanged. If b is exactly one response, and a correction is registered for its API (see
+// Log.Correct), it returns the corrected response.
 func (c *connection) readResponses(b []byte) []byte {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -9,11 +9,11 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// longJoin is the duration of a JoinGroup request beyond which the coordinator is assumed to have
-// waited for other members.
+// longJoin is a threshold: if a JoinGroup request takes longer, Explain assumes that the
+// coordinator was waiting for other members.
 const longJoin = 250 * time.Millisecond
 
-// refusals explains the errors that a member can get in a group's normal life.
+// refusals explains the errors that a member can get during a group's normal operation.
 var refusals = map[string]map[*kerr.Error]string{
 	"JOIN_GROUP": {
 		kerr.MemberIDRequired: "Refused (79): a new member first gets an id, then joins again with it.",
@@ -38,7 +38,7 @@ var refusals = map[string]map[*kerr.Error]string{
 	},
 }
 
-// Explain returns a line on what the request is for and what the response means.
+// Explain returns one line that says what the request is for and what the response means.
 func (e Entry) Explain() string {
 	if code := e.ErrorCode(); code != 0 {
 		err := kerr.TypedErrorForCode(code)

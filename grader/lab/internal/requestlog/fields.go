@@ -124,7 +124,8 @@ func parseFields(text string) []field {
 	return fields
 }
 
-// parseList returns the fields up to the bracket that ends the list, and the matches after it.
+// parseList parses tokens (matches of fieldPattern) up to the bracket that closes the current list.
+// It returns the list's fields and the remaining tokens.
 func parseList(matches [][]string) (fields []field, rest [][]string) {
 	for len(matches) > 0 {
 		m := matches[0]

@@ -10,9 +10,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Log passes on an Entry for each request that is answered on one of its
-// connections, if the request belongs to one of the APIs that a consumer group
-// uses. It skips what it cannot read.
+// Log watches connections, and sends its subscribers an Entry for each answered request. It covers
+// only the APIs that consumer groups use, and skips messages that it cannot parse.
 type Log struct {
 	mu          sync.Mutex
 	subscribers []func(Entry)
@@ -54,8 +53,7 @@ func (l *Log) publish(e Entry) {
 	}
 }
 
-// Listen is net.Listen for a broker. The log reads every connection that is
-// accepted.
+// Listen is like net.Listen, but logs the traffic of every accepted connection. A broker uses it.
 func (l *Log) Listen(network, address string) (net.Listener, error) {
 	listener, err := net.Listen(network, address)
 	if err != nil {

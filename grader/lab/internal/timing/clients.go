@@ -2,8 +2,8 @@ package timing
 
 import "time"
 
-// Client is a Kafka client library: its settings, and how it behaves. A client
-// with max.poll.interval.ms leaves the group after that time without a poll.
+// Client is a Kafka client library: its settings, and how it behaves. If a client has the setting
+// max.poll.interval.ms, it leaves the group when the program does not poll for that long.
 type Client struct {
 	Name     string
 	Settings []Setting
@@ -30,7 +30,7 @@ type Client struct {
 func longer(heartbeat, session time.Duration) bool     { return heartbeat > session }
 func notShorter(heartbeat, session time.Duration) bool { return heartbeat >= session }
 
-// Clients are the known clients, with the defaults of their documentation:
+// Clients are the known clients, with their default settings. The defaults come from these sources:
 //
 //   - java: kafka-clients 4.4.0, "Consumer Configs". It sends
 //     max.poll.interval.ms as the rebalance timeout.

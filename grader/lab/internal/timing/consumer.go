@@ -1,6 +1,7 @@
 // Package timing explains how a consumer's timeouts affect it in its group: when the group
 // considers it dead, when it leaves, and why it may never manage to join. The package covers the
-// classic protocol. With the new protocol, group.protocol=consumer, the broker chooses these times.
+// classic protocol. With the new protocol, group.protocol=consumer, the broker sets the heartbeat
+// interval and the session timeout.
 package timing
 
 import (
@@ -31,7 +32,7 @@ type Setting struct {
 	ClientName string // ClientName is the client's name for the setting, or "" if it uses Kafka's.
 }
 
-// brokerSettings has the defaults of Kafka's GroupCoordinatorConfig.
+// brokerSettings holds the broker's defaults, taken from Kafka's GroupCoordinatorConfig.
 var brokerSettings = []Setting{{Name: MinSession, Value: 6000}, {Name: MaxSession, Value: 1_800_000}}
 
 // Consumer is a consumer with its settings.
@@ -57,8 +58,8 @@ func (c *Consumer) setting(name string) *Setting {
 	return &Setting{}
 }
 
-// Set changes a setting. It returns an error if the client does not have it, or
-// if the value is not from 1 to 2147483647.
+// Set changes a setting. It returns an error if the client has no such setting, or if the value is
+// outside the range 1 to 2147483647.
 func (c *Consumer) Set(name string, value int64) error {
 	s := c.setting(name)
 	if s.Name == "" {
@@ -95,7 +96,8 @@ func (c *Consumer) time(name string) time.Duration {
 // rebalance returns the name of the setting that the client sends as its rebalance timeout.
 func (c *Consumer) rebalance() string { return cmp.Or(c.setting(Rebalance).Name, Poll) }
 
-// Consequences returns sentences on how the group treats the consumer in normal cases.
+// Consequences returns sentences that say what the settings mean in common situations, such as a
+// crash, a hang or a rebalance.
 func (c *Consumer) Consequences() []string {
 	session := FormatDuration(c.time(Session))
 	poll := c.time(Poll)

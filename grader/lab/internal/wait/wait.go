@@ -1,4 +1,5 @@
-// Package wait waits for a time or a condition, but no longer than a context lasts.
+// Package wait provides functions that wait for a duration or a condition, and return early if
+// their context ends.
 package wait
 
 import (

@@ -47,7 +47,8 @@ class Axis {
     return this.shown.slice(1).map((after, i) => ({ from: this.shown[i].to, to: after.from }));
   }
 
-  // ticks are round times that are far enough apart for a label.
+  // ticks returns the times to label on the axis. They are round numbers, far enough apart that
+  // their labels do not overlap.
   get ticks() {
     const room = this.width / MOST_TICKS;
     const interval = Math.ceil(room / 5) * 5;

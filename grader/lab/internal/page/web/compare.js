@@ -39,7 +39,8 @@ export function settingsForm({ now, toPlay, program, assignors, sessionTimeouts 
   </form>`;
 }
 
-// costCells adds up what some actions have cost.
+// costCells returns three table cells with the totals of the given outcomes: partitions stopped,
+// partitions moved and seconds unread.
 function costCells(outcomes) {
   if (!outcomes.length) return html`<td class="first" colspan="3"></td>`;
 
@@ -51,8 +52,8 @@ function costCells(outcomes) {
 }
 
 // costTable compares the cost of each action in the two runs. The total leaves out the actions up
-// to the first member's join. That join mostly costs the initial delay of a new group, which only
-// the classic protocol has.
+// to the first member's join. Most of that join's cost is the initial delay of a new group, which
+// exists only in the classic protocol.
 export function costTable({ before, now }) {
   const runs = [before, now];
   const { outcomes } = before.timeline;

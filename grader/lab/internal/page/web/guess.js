@@ -7,7 +7,8 @@ import { whyStopped } from "./words.js";
 
 const VERBS = { add: "joins", stop: "is stopped", kill: "is killed" };
 
-// canPredict reports whether an action changes a settled group that has readers before and after.
+// canPredict reports whether the user can predict the result of an action. The action must add,
+// stop or kill a member of a settled group, and at least one other member must be active.
 function canPredict(timeline, { kind, member }) {
   const staying = activeMembers(timeline, timeline.end).filter(({ name }) => name !== member);
   return kind in VERBS && staying.length > 0 && timeline.outcomes.at(-1).settled;

@@ -1,4 +1,5 @@
-// This is the main module of the lab's page. The server sends what has happened, and page.draw shows it.
+// This is the main module of the lab's page. The server sends the lab's state, and page.draw
+// renders it.
 import { axes } from "./axis.js";
 import { costTable, pictureBefore, settingsForm } from "./compare.js";
 import { act, questionForm, verdict } from "./guess.js";
@@ -90,7 +91,8 @@ function picture({ now, before, toPlay }, axis, time) {
   </section>`;
 }
 
-// rule says how the assignor decides and, if it sorts the members, in which order they are.
+// rule describes how the assignor works. For an assignor that sorts the members, it also lists them
+// in sorted order.
 function rule({ timeline, settings: { assignor } }, time) {
   const sorted = activeMembers(timeline, time).sort((a, b) => (a.sortsAs < b.sortsAs ? -1 : 1));
   const sorts = (assignor === "range" || assignor === "roundrobin") && sorted.length > 1;
@@ -98,8 +100,8 @@ function rule({ timeline, settings: { assignor } }, time) {
 }
 
 // mistakes says what was wrong with an answer of the student's program. The message stays until the
-// next action, even if correct answers follow: after a crash, the group shrinks and gets correct
-// answers for a while.
+// next action, even if correct answers follow. For example, the group shrinks after the program
+// crashes, and the answers for that smaller group may be correct.
 function mistakes({ now: { timeline }, gradeCommand }, time) {
   const past = decisions(timeline).filter((event) => event.at <= time);
   const outcome = lastBefore(timeline.outcomes, time);
@@ -122,7 +124,7 @@ function mistakes({ now: { timeline }, gradeCommand }, time) {
   </div>`;
 }
 
-// failures says what has gone wrong for the members since the last action before a moment.
+// failures lists the members' errors and refused commits between the last action and the given time.
 function failures({ outcomes, events }, time) {
   const began = lastBefore(outcomes, time)?.at;
   const found = events

@@ -1,25 +1,25 @@
-// What this tab knows, and how it talks to the server.
+// This module holds the state of the browser tab, and communicates with the server.
 
 const NO_ANSWER = "The lab does not answer. Is it still running?";
 
 export const page = {
-  state: null, // what the server has last sent; see the type state in server.go
-  time: null, // the chosen moment; null follows the group
-  asksFirst: true, // whether to ask for a guess before an action
+  state: null, // state is the server's latest message (see the type state in server.go).
+  time: null, // time is the selected moment. If it is null, the page follows the present.
+  asksFirst: true, // asksFirst is true if the page asks for a guess before an action.
   question: null,
   guess: null,
   showsRequests: false,
   problem: "",
-  draw() {}, // lab.js sets it
+  draw() {}, // lab.js replaces draw with the function that renders the page.
 };
 
-// update changes what the tab knows, and draws it.
+// update applies changes to the tab's state, and redraws the page.
 export function update(changes) {
   Object.assign(page, changes);
   page.draw();
 }
 
-// post asks the server to do something. If that is not possible, the page says why.
+// post sends a command to the server. If the command fails, the page shows the reason.
 export async function post(path, body) {
   update({ time: null, question: null, problem: "" });
   try {
@@ -40,8 +40,8 @@ function receive(message) {
 
 let events = null;
 
-// connect listens to the server while the tab is visible. Hidden tabs would use up the six
-// connections that a browser has to one server.
+// connect subscribes to the server's updates, but only while the tab is visible. A browser allows
+// just six connections to one server, and hidden tabs would use them up.
 export function connect() {
   events?.close();
   if (document.hidden) return;

@@ -51,7 +51,8 @@ function lane({ axis, onPick }, { kind, label = "", track, aside = "" }) {
   </div>`;
 }
 
-// readerBars divides the height of the lane if several members read at the same time.
+// readerBars draws a bar for each member that reads a partition during a span. If there are several
+// readers, their bars share the lane's height.
 function readerBars({ axis, timeline }, partition, span) {
   const reads = `reads ${partitionName(partition)} for ${seconds(span.to - span.from)}`;
   if (!span.readers.length) return bar(axis, span, { kind: "unread", title: `Nobody ${reads}` });

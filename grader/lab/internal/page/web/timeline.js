@@ -5,7 +5,7 @@ export const seconds = (n) => `${n.toFixed(1)} s`;
 export const partitionName = ({ label, number }) => `${label} ${number}`;
 export const isRunning = (member) => member.lastAction !== "stop" && member.lastAction !== "kill";
 
-// lastBefore returns the last entry of a list that is not later than a moment.
+// lastBefore returns the last entry of a list at or before the given time.
 export const lastBefore = (list, time) => list.findLast((entry) => entry.at <= time);
 
 export const readers = (partition, time) => lastBefore(partition.changes, time)?.readers ?? [];

@@ -72,7 +72,7 @@ function whyUnread(run, unread, time) {
     : "The group is new. It waits a moment for more members before anybody reads.";
 }
 
-// nextIdea returns something to try that has not been done yet.
+// nextIdea suggests an experiment that the user has not tried yet.
 export function nextIdea({ now, before }) {
   const actions = now.timeline.outcomes.map((outcome) => outcome.action);
   const count = (kind) => actions.filter((action) => action.kind === kind).length;
