@@ -3,9 +3,9 @@
 //	export -> uploads -> records -> summary -> terminal, page, spreadsheet
 //	                           \--> gradebook
 //
-// Each upload is graded by the grade command in a process of its own, so that a crash loses only one
-// result. The records are files in a Store. A run that was stopped can be continued, and the shards
-// that several machines have graded can be merged.
+// Each upload is graded by the grade command in a process of its own, so that a crash affects only
+// that upload. Each result is saved as a record, which is a file in a Store. An interrupted run can
+// be resumed, and shards that were graded on different machines can be merged.
 package class
 
 import (
@@ -40,7 +40,7 @@ type Batch struct {
 	// Jobs is how many uploads are graded at a time. 0 means one per processor.
 	Jobs int
 
-	// Fresh makes Grade also grade the uploads whose stored record is up to date.
+	// Fresh makes Grade regrade every upload, even if its stored record is up to date.
 	Fresh bool
 
 	// Done is called with the result of each upload. The calls never overlap.
@@ -52,7 +52,7 @@ type Result struct {
 	Name   string
 	Report *report.Report
 
-	// Old is true if the upload has not changed, so that Report comes from an earlier run.
+	// Old is true if Report was reused from an earlier run, because the upload has not changed.
 	Old bool
 }
 
@@ -104,8 +104,8 @@ func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 		return Result{}, ctx.Err()
 	}
 
-	// Write even an unchanged record again, since --disclose may now allow less detail in the
-	// student's page and note.
+	// Write the record even if it is unchanged. That regenerates the student's page and note, which
+	// matters if --disclose now allows less detail.
 	result := Result{Name: u.Name, Report: r.Report, Old: isCurrent}
 	return result, b.Store.write(b.Manifest, u.Name, r)
 }
@@ -140,7 +140,7 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 	return r
 }
 
-// firstLine returns the first line of an error message, which omits any stack trace.
+// firstLine returns the first line of an error message, to leave out any stack trace.
 func firstLine(s string) string {
 	line, _, _ := strings.Cut(s, "\n")
 	return line

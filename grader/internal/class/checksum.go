@@ -34,7 +34,7 @@ type content struct {
 }
 
 func contentOf(u export.Upload) content {
-	// The limits on files and bytes are twice what a submission may have.
+	// The hasher accepts twice as many files and bytes as a submission may contain.
 	h := hasher{sum: sha256.New(), files: 100_000, bytes: 512 << 20}
 	fmt.Fprintf(h.sum, "%q %q\n", u.Problem, filepath.Base(u.Path))
 

@@ -17,7 +17,8 @@ import (
 var noTime = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // saveFeedback writes a zip file of the students' pages, under the names that their platform
-// expects, and notes in the summary who is left out. Only Canvas and Moodle accept such a file.
+// expects, and records in the summary whose page is left out. Only Canvas and Moodle accept such a
+// file.
 func (s Store) saveFeedback(p Manifest, class *summary.Class) error {
 	if p.Shard != Whole || p.Platform != export.Canvas && p.Platform != export.Moodle {
 		return nil

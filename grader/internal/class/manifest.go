@@ -15,7 +15,7 @@ type Shard struct {
 	Count int `json:"count"`
 }
 
-// Whole is the shard 1/1, which stands for a class that is not divided.
+// Whole is the shard 1/1, which represents an undivided class.
 var Whole = Shard{Index: 1, Count: 1}
 
 func (s Shard) String() string { return fmt.Sprintf("%d/%d", s.Index, s.Count) }
@@ -39,7 +39,7 @@ type Manifest struct {
 	Shard Shard `json:"shard"`
 	Terms
 
-	// Roster has only the uploads of this shard.
+	// Roster lists only the uploads of this shard.
 	export.Roster
 
 	Finished bool `json:"finished"`
@@ -54,8 +54,8 @@ type Manifest struct {
 	Exercise  course.Exercise     `json:"exercise"`
 	RuleNames map[string][]string `json:"ruleNames"`
 
-	// unknown marks the uploads whose checksum is incomplete. They may have changed although their
-	// key has not, so they are always graded again.
+	// unknown marks the uploads whose checksum is incomplete. Such an upload can change without its
+	// key changing, so it is always graded again.
 	unknown map[string]bool
 }
 
@@ -90,7 +90,7 @@ type Terms struct {
 	// Class is a checksum of the names and bytes of all uploads, in all shards.
 	Class string `json:"class"`
 
-	// Course has the course's checksum, and the values of the flags that can change a score.
+	// Course combines the course's checksum with the values of the flags that can change a score.
 	Course string `json:"course"`
 
 	// Seed is the checksum of the seed, as SeedSum returns it.
@@ -102,9 +102,10 @@ type Terms struct {
 // SeedSum returns a checksum of a seed. It identifies the seed in files that need not be kept secret.
 func SeedSum(seed uint64) string { return checksum(fmt.Sprint(seed)) }
 
-// NewManifest returns the manifest of one shard of a class, and fills in its field Class. Uploads
-// are dealt to the shards in turn, so the sizes of the shards differ by one at most. settings is a
-// text with everything else that a result depends on. Unlike terms, it may differ between shards.
+// NewManifest returns the manifest of one shard of a class, and computes Terms.Class. Uploads are
+// dealt to the shards round-robin, so the shards differ in size by at most one. The settings
+// argument describes anything else that a result depends on; unlike terms, it may differ between
+// shards.
 func NewManifest(all export.Roster, shard Shard, terms Terms, settings string) Manifest {
 	m := Manifest{
 		Shard:   shard,

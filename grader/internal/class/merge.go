@@ -16,8 +16,8 @@ type storedManifest struct {
 
 func (m storedManifest) String() string { return fmt.Sprintf("shard %v in %s", m.Shard, m.store.Dir) }
 
-// Manifests has the manifests of all shards of one class. Each shard occurs exactly once, and is
-// completely graded.
+// Manifests is the complete set of shard manifests for one class. Each shard occurs exactly once,
+// and is completely graded.
 type Manifests []storedManifest
 
 // ReadManifests reads the manifests in the given result folders. build is the checksum of the
@@ -119,9 +119,8 @@ func (m Manifest) differenceFrom(other Manifest) string {
 	return ""
 }
 
-// checkComplete returns an error unless the shard is finished and all its records can be read. It
-// discards each record, and Merge reads it again, so that the records of a large class need not fit
-// into memory.
+// checkComplete returns an error unless the shard is finished and all its records can be read. The
+// records are not kept, since those of a large class may not fit in memory; Merge reads them again.
 func (m storedManifest) checkComplete() error {
 	if !m.Finished {
 		return fmt.Errorf("%v is not finished: run its command again to continue it", m)
@@ -143,8 +142,8 @@ func (s Store) Merge(manifests Manifests) error {
 			"or choose another folder with --out", s.Dir, SeedVariable)
 	}
 
-	// Copy the secret seed if it is readable. It may have been withheld when the shards' folders
-	// were collected, and merging does not need it.
+	// Copy the secret seed if it is readable. Merging does not need the seed, and the instructor
+	// may have left it out when collecting the shards' folders.
 	seed, err := manifests[0].store.readSeed()
 	switch {
 	case err == nil:

@@ -10,15 +10,15 @@ import (
 	"strings"
 )
 
-// SeedVariable is the environment variable in which an instructor can give the seed. Other
-// users can read a command line, but not an environment.
+// SeedVariable is the environment variable in which an instructor can set the seed. It is safer
+// than a flag: other users can read a process's command line, but not its environment.
 const SeedVariable = "MUSTER_SEED"
 
 const seedFile = "seed.txt"
 
 // ChooseSeed returns a seed that no student knows: the seed of an earlier run into this store, or
-// else a random seed. Shards must all use the same seed, so for a shard without an earlier seed
-// ChooseSeed returns an error.
+// else a random seed. All shards must use the same seed, so ChooseSeed returns an error rather than
+// pick a random seed for a shard.
 func (s Store) ChooseSeed(shard Shard) (uint64, error) {
 	if seed, err := s.readSeed(); !errors.Is(err, fs.ErrNotExist) {
 		return seed, err
@@ -30,8 +30,7 @@ func (s Store) ChooseSeed(shard Shard) (uint64, error) {
 	return rand.Uint64(), nil
 }
 
-// HasOtherSeed reports whether the store has results that were graded with a different seed from
-// that of the manifest p.
+// HasOtherSeed reports whether the results in the store were graded with a seed other than p's.
 func (s Store) HasOtherSeed(p Manifest) bool {
 	earlier, ok := s.earlierManifest()
 	return ok && earlier.Seed != p.Seed

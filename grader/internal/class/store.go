@@ -56,7 +56,8 @@ type record struct {
 	// Key is the upload's entry in Manifest.Keys at the time of grading.
 	Key string `json:"key"`
 
-	// Runtime is the version of the compiler or interpreter, as Batch.Runtime has returned it.
+	// Runtime is the version of the compiler or interpreter that Batch.Runtime reported at the time
+	// of grading.
 	Runtime string `json:"runtime,omitempty"`
 
 	// GraderError says what went wrong in the grader, or is empty.
@@ -90,9 +91,9 @@ func (s Store) manifestFiles() []string {
 	return names
 }
 
-// Lock creates the folder, and keeps other runs out of it until unlock is called or the
-// process ends. It returns an error if another run holds the lock, or if a run could destroy a file
-// that Muster has not written.
+// Lock creates the folder, and keeps other runs out of it until unlock is called or the process
+// ends. It returns an error if another run holds the lock, or if the folder contains a file that
+// Muster did not write and that a run could destroy.
 func (s Store) Lock() (unlock func(), err error) {
 	if name := s.foreignFile(); name != "" {
 		return nil, fmt.Errorf("%s is not a result of Muster, and could get lost: "+
@@ -111,9 +112,9 @@ func (s Store) Lock() (unlock func(), err error) {
 	return func() { _ = lock.Unlock() }, nil
 }
 
-// Admit prepares the store for the run that p describes. book is the gradebook to fill in, or nil. A
-// store is for one assignment of one class, so Admit returns an error if the store has results of
-// another assignment or class. The caller must hold the lock.
+// Admit prepares the store for the run that p describes. book is the gradebook to fill in, or nil.
+// A store belongs to one assignment of one class, so Admit returns an error if it contains results
+// for a different assignment or class. The caller must hold the lock.
 func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	const advice = "Give each assignment and section a folder of its own, with --out"
 
@@ -129,9 +130,10 @@ func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	}
 	s.book = book
 
-	// Check that the earlier results are of the same students. Compare rosters only without a
-	// gradebook history, since an export may hold only late work. Skip shards: adding a student
-	// redistributes them.
+	// Check that the earlier results are for the same students, by comparing the rosters. Skip this
+	// if there is a gradebook history: Recall has then checked the students, and the export may
+	// contain only late work. Also skip it for shards, since adding one student moves others to
+	// different shards.
 	earlier, ok := s.earlierManifest()
 	canCompare := ok && len(history.Scores) == 0 && earlier.Shard == Whole && p.Shard == Whole
 	if canCompare && !export.IsSameClass(earlier.Names(), p.Names()) {
@@ -147,7 +149,8 @@ func (s Store) earlierManifest() (p Manifest, ok bool) {
 	return p, ok
 }
 
-// foreignFile returns a file that a run would replace or remove although Muster has not written it, or "".
+// foreignFile returns the path of a file that Muster did not write, but that a run would replace or
+// remove. It returns "" if there is none.
 func (s Store) foreignFile() string {
 	isNew := s.manifestFiles() == nil
 
@@ -190,7 +193,7 @@ func (s Store) CheckShard(shard Shard) error {
 	return nil
 }
 
-// Neighbours returns the store's folder, and the other folders of results beside it.
+// Neighbours returns the store's folder, and every sibling folder that also contains results.
 func (s Store) Neighbours() []string {
 	dirs := []string{s.Dir}
 	parent := filepath.Join(s.Dir, "..")
@@ -223,10 +226,11 @@ func (s Store) begin(p Manifest) error {
 	return nil
 }
 
-// oldFiles returns the names of the files that begin removes. Three kinds of files stay. The summary
-// stays, so that the next summary can be compared with it. A student's files stay if their record is
-// valid for p. Once a gradebook has been filled, the files of students who are not in this export
-// stay too, as their scores do, unless the seed changes.
+// oldFiles returns the names of the files that begin removes. Three kinds of files are kept. The
+// summary is kept, so that the next summary can be compared with it. A student's files are kept if
+// the student's record is valid for p. Finally, if a gradebook has been filled in and the seed is
+// unchanged, students who are absent from this export keep their files, just as they keep their
+// scores.
 func (s Store) oldFiles(p Manifest) []string {
 	old, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
 	old = append(old, classFiles...)
@@ -249,7 +253,8 @@ func (s Store) oldFiles(p Manifest) []string {
 		name := strings.TrimSuffix(entry.Name(), filepath.Ext(entry.Name()))
 		current, isInExport := isCurrent[name]
 
-		// The name of a temporary file is empty here, since all of ".muster-123" is an extension.
+		// For a temporary file, name is empty, since filepath.Ext treats all of ".muster-123" as
+		// the extension.
 		stays := current || !isInExport && keepsOthers && name != ""
 		if !stays && isStudentFile(entry) {
 			old = append(old, filepath.Join(summary.StudentsFolder, entry.Name()))
@@ -268,8 +273,8 @@ func (s Store) writeManifest(p Manifest) error {
 }
 
 // read returns the stored record of the named upload. It returns an error if the record is missing
-// or damaged, or if its key differs from the key in p. The key differs for other work, another
-// course or seed, or another build of Muster.
+// or damaged, or if its key differs from the key in p. The key changes whenever the upload, the
+// course, the seed or the build of Muster changes.
 func (s Store) read(p Manifest, name string) (record, error) {
 	var r record
 	err := readJSON(s.studentFile(name, ".json"), &r)
@@ -308,12 +313,13 @@ func (s Store) write(p Manifest, name string, r record) error {
 	return report.Save(s.studentFile(name, ".json"), text.WriteJSON, r)
 }
 
-// saveReport is like save, but if the cases cannot be drawn, it writes them as plain text.
+// saveReport is like save, but falls back to plain text if the report's failing cases cannot be
+// drawn.
 func saveReport(name string, write func(io.Writer, *report.Report) error, r *report.Report) error {
 	return report.Safely(r, func(r *report.Report) error { return save(name, write, r) })
 }
 
-// save is like report.Save, but turns a panic of write into an error. After an error it removes the
+// save is like report.Save, but turns a panic in write into an error. After an error it removes the
 // file, so that an older version cannot be mistaken for the new one.
 func save[T any](name string, write func(io.Writer, T) error, v T) error {
 	err := panics.Try(func() error { return report.Save(name, write, v) })
@@ -363,8 +369,8 @@ func (s Store) saveGradebook(grades map[string]gradebook.Grade, class *summary.C
 		return nil
 	}
 
-	// Save the history before the gradebook, so that the instructor cannot import a score that the
-	// history lacks.
+	// Save the history before the gradebook. Otherwise a failure could leave a gradebook to import
+	// whose scores are missing from the history.
 	filled, outcome, history := s.book.Fill(grades)
 	class.Gradebook = outcome
 	if err := report.Save(s.path(historyFile), text.WriteJSON, history); err != nil {

@@ -35,7 +35,7 @@ type Subprocess struct {
 	// checksum to detect a course that has changed meanwhile.
 	Course string
 
-	// Timeout limits each try of the command.
+	// Timeout is the time limit for one run of the command.
 	Timeout time.Duration
 }
 
@@ -60,7 +60,7 @@ const (
 	gracePeriod = 5 * time.Second
 )
 
-// Grade grades the upload at path in a subprocess, and is meant for Batch.GradeOne. If the command
+// Grade grades the upload at path in a subprocess. It can be used as Batch.GradeOne. If the command
 // ends without a score, Grade tries once more, since the failure may have been transient.
 func (s Subprocess) Grade(ctx context.Context, path string) (*report.Report, error) {
 	if r, err := s.try(ctx, path); r != nil || ctx.Err() != nil {
@@ -69,8 +69,8 @@ func (s Subprocess) Grade(ctx context.Context, path string) (*report.Report, err
 	return s.try(ctx, path)
 }
 
-// try runs the grade command once. It returns a nil report if the command has failed without a
-// score, or has used another version of the course.
+// try runs the grade command once. It returns a nil report if the command failed without producing
+// a score, or loaded a different version of the course.
 func (s Subprocess) try(ctx context.Context, path string) (*report.Report, error) {
 	scratch, err := sandbox.NewScratch()
 	if err != nil {
@@ -132,11 +132,12 @@ func (s Subprocess) run(ctx context.Context, args []string, job Job) error {
 	return errors.New(cmp.Or(strings.TrimSpace(string(exit.Stderr)), exit.String()))
 }
 
-// ReceiveJob returns the job of this process, or nil if no Subprocess has started it.
+// ReceiveJob returns the job of this process, or nil if the process was not started by a
+// Subprocess.
 //
-// The returned context ends when standard input is closed. That happens when the class command
-// cancels the job or dies, even by kill -9, and it works on every system. If this process is still
-// running after gracePeriod, it exits.
+// The returned context is cancelled when standard input is closed. On every operating system, that
+// happens when the class command cancels the job or dies, even by kill -9. If this process is still
+// running gracePeriod later, it exits.
 func ReceiveJob(ctx context.Context) (context.Context, *Job, error) {
 	if os.Getenv(jobVariable) == "" {
 		return ctx, nil, nil

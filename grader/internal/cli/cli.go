@@ -1,5 +1,5 @@
-// Package cli has what the grader and the lab share: a table of commands with their
-// flags, exit codes, and progress on a terminal.
+// Package cli contains the command-line code that the grader and the lab share: a table of commands
+// with their flags, exit codes, and progress on a terminal.
 package cli
 
 import (
@@ -61,7 +61,8 @@ type Command struct {
 	Run func(ctx context.Context, std Streams, args []string) error
 }
 
-// Streams holds a command's output streams, and the Invocation with which it suggests other commands.
+// Streams holds a command's output streams, and the Invocation from which it builds suggested
+// commands.
 type Streams struct {
 	Out, Err io.Writer
 
@@ -69,8 +70,8 @@ type Streams struct {
 	Invocation text.Invocation
 }
 
-// OwnFolder is the value of Command.Args for a command that takes an optional folder, and by default
-// works on the student's own. The command finds the argument in Streams.Invocation.Folder.
+// OwnFolder is the value of Command.Args for a command that takes an optional folder, which
+// defaults to the student's own folder. The argument is stored in Streams.Invocation.Folder.
 const OwnFolder = "[DIR]"
 
 const keptAnnotation = "kept"
@@ -86,8 +87,9 @@ func Keep(f *pflag.FlagSet, names ...string) {
 // WithCommand appends a suggested command to err, on a line of its own so that it can be pasted.
 func WithCommand(err error, command string) error { return fmt.Errorf("%w\n  %s", err, command) }
 
-// LabAdvice is an error that a command of the lab can resolve. App.Run prints the command below Text;
-// the other fields are the arguments of text.Invocation.LabCommand.
+// LabAdvice is an error that the user can fix by running a lab command. App.Run prints Text, and
+// then the suggested command, which it builds by passing the other fields to
+// text.Invocation.LabCommand.
 type LabAdvice struct {
 	Text        string
 	Command, ID string

@@ -71,7 +71,7 @@ var mainPackages = map[string]string{"grader": "./grader", "lab": "./grader/lab"
 // self returns what to type to start this program again.
 func (p App) self() string { return p.programCommand(p.Name) }
 
-// programCommand returns what to type to start the program name, which is "grader" or "lab". It
+// programCommand returns what to type to start the named program, which is "grader" or "lab". It
 // returns "" if that program is not installed beside the running executable.
 func (p App) programCommand(name string) string {
 	const separator = string(filepath.Separator)

@@ -34,9 +34,10 @@ func defineCheck() cli.Command {
 	}
 }
 
-// checkCommand shows an instructor what each known mistake would score, and last the rubric. It
-// fails unless the course is sound: every link leads somewhere, every @mistake tag is true, the
-// solution passes every test, bonus tests included, and the starter passes none.
+// checkCommand prints the score that a program with each known mistake would earn, followed by the
+// rubric. It fails unless the course is sound: every link works, every scenario catches the
+// mistakes that it is tagged with, the solution passes every test, bonus tests included, and the
+// starter passes none.
 type checkCommand struct {
 	settings
 	jsonFile string
@@ -194,8 +195,8 @@ func printAttention(s *text.Screen, c grading.Coverage) {
 	list("These @mistake tags are not true:", c.Untrue)
 }
 
-// printProgram prints and reports whether a program does what it must: pass every test if mustPass
-// is true, and otherwise pass none.
+// printProgram checks that a program passes every test if mustPass is true, or no test if it is
+// false. It prints the outcome, and reports whether the check succeeded.
 func printProgram(s *text.Screen, r *report.Report, mustPass bool) bool {
 	const maxListed = 5
 	if !r.HasRun() {

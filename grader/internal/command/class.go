@@ -218,8 +218,8 @@ func (c *classCommand) newBatch(
 	return batch, c.store.KeepSeed(seed)
 }
 
-// admit returns an error if the results folder belongs to another class, or if it has results of
-// another seed and --fresh is not set.
+// admit returns an error if the results folder belongs to another class, or if its results were
+// graded with a different seed and --fresh is not set.
 func (c *classCommand) admit(manifest class.Manifest, book *gradebook.Book) error {
 	if err := c.store.Admit(manifest, book); err != nil {
 		return err
@@ -249,8 +249,9 @@ func (c *classCommand) runtimes(ctx context.Context) func(language string) strin
 }
 
 // gradeArgs returns the arguments of the grade command that runs for each upload, except for the
-// seed and the folders of the course. The arguments demand the sandbox level that the class command
-// has found. Otherwise a transient failure could make a grade command fall back to a weaker sandbox.
+// seed and the folders of the course. The arguments require the same sandbox level that the class
+// command detected. Otherwise a transient failure could make a grade command fall back to a weaker
+// sandbox.
 func (c *classCommand) gradeArgs() []string {
 	args := []string{"grade", "--quiet", "--github=false", "--" + sandboxFlag + "=" + c.Limits.Sandbox.Level.String()}
 	c.gradeFlags.VisitAll(func(f *pflag.Flag) {
@@ -261,7 +262,8 @@ func (c *classCommand) gradeArgs() []string {
 	return append(args, c.trust.args()...)
 }
 
-// folderArgs returns the arguments with which a grade command reads the same folders as the class.
+// folderArgs returns the arguments with which a grade command reads the same course folders as the
+// class command.
 func folderArgs(c *course.Course) []string {
 	return []string{"--" + featuresFlag + "=" + c.Features, "--" + goldenFlag + "=" + c.Golden}
 }
@@ -273,7 +275,7 @@ func (c *classCommand) timeout(loaded *course.Course) time.Duration {
 		// runsOfARule counts the first run, and three repetitions to confirm a crash.
 		runsOfARule = 4
 
-		// builds counts two builds of the program, and the builds of the controls.
+		// builds allows for two builds of the student's program, and three of the control.
 		builds = 5
 
 		// busyMachine is a safety factor: the limits count the program's own time, and the
@@ -290,7 +292,8 @@ func (c *classCommand) timeout(loaded *course.Course) time.Duration {
 }
 
 // wordsOfCourse returns the texts of a course that appear in reports but affect no score, such as
-// titles and hints. They go into the keys of the records, so that editing them renews the reports.
+// titles and hints. These texts are part of each record's key, so that editing one causes the
+// reports to be regenerated.
 func wordsOfCourse(c *course.Course) []string {
 	words := []string{fmt.Sprint(c.Mistakes)}
 	for _, level := range c.Levels {

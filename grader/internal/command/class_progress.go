@@ -21,7 +21,8 @@ type classProgress struct {
 	total int
 	done  int
 
-	// graded counts the done submissions that this run has graded. The others were unchanged.
+	// graded counts how many of the done submissions were graded in this run. The rest were
+	// unchanged, and their records were reused.
 	graded int
 }
 

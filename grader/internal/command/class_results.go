@@ -52,8 +52,8 @@ func (c *classResults) openGradebook(roster export.Roster) (*gradebook.Book, err
 	return gradebook.Open(c.gradebook, roster)
 }
 
-// summarize writes and prints the summary of a class. A wrong or unusable submission is a result
-// like any other. But summarize returns an error if a failure of the grader has left a submission
+// summarize writes and prints the summary of a class. A wrong or unusable submission is not an
+// error, but summarize does return an error if a failure of the grader has left a submission
 // without a score.
 func (c *classResults) summarize(w io.Writer, manifest class.Manifest) error {
 	result, err := c.store.Summarize(manifest)

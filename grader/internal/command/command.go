@@ -1,5 +1,4 @@
-// Package command has the commands of the grader: one file for each, with its flags and
-// what it prints.
+// Package command implements the grader's subcommands: their flags, and what they print.
 package command
 
 import (

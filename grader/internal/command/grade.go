@@ -52,7 +52,8 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
-	// Others may read this output, so keep the seed, which may be secret, out of suggested commands.
+	// The seed may be secret, and other people may read this output, so omit --seed from suggested
+	// commands.
 	if g.untrusted || g.disclose != report.Full {
 		isSeed := func(flag string) bool { return strings.HasPrefix(flag, "--"+seedFlag+"=") }
 		std.Invocation.Flags = slices.DeleteFunc(std.Invocation.Flags, isSeed)

@@ -56,7 +56,7 @@ func defineReport() cli.Command {
 // A view shows a report, or a part of it.
 type view = func(io.Writer, *report.Report, report.Style) error
 
-// inBrowser returns the view that saves a page with savePage, and opens it.
+// inBrowser returns a view that saves the report as HTML (see savePage), and opens it in a browser.
 func inBrowser(page string) view {
 	return func(w io.Writer, r *report.Report, _ report.Style) error {
 		address, err := savePage(page, r)
@@ -68,7 +68,8 @@ func inBrowser(page string) view {
 }
 
 // helpCommand implements hint, trace and report. It grades a submission, and shows more about the
-// first problem. Grading is deterministic, so the student has just seen the same problem.
+// first problem. Grading is deterministic, so this is the same problem that the grade command has
+// just shown.
 type helpCommand struct {
 	settings
 	write view

@@ -25,7 +25,7 @@ type format struct {
 	about string
 	write func(io.Writer, *report.Report) error
 
-	// complete is true if the file always has the full report, whatever --disclose says.
+	// complete is true if the file always contains the full report, whatever --disclose says.
 	complete bool
 
 	// forPlatform is true if a platform, such as Gradescope, reads the score from the file.
@@ -130,8 +130,8 @@ func showReport(w io.Writer, shown *report.Report, style report.Style) error {
 	return report.Safely(shown, func(r *report.Report) error { return report.WriteTerminal(w, r, style) })
 }
 
-// appendSummary appends to the summary of a GitHub step. It does nothing if
-// there is no such step.
+// appendSummary appends the report to the summary of the current GitHub Actions step. It does
+// nothing outside GitHub Actions.
 func appendSummary(r *report.Report) error {
 	name := os.Getenv("GITHUB_STEP_SUMMARY")
 	if name == "" {

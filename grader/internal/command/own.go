@@ -15,8 +15,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// This file has the defaults that let a student run commands without arguments: which folder to
-// grade, and where to write the report page.
+// This file provides the defaults that let a student run commands without arguments: which folder
+// to grade, and where to write the report page.
 
 // findFolder returns the submission that the user has named, or else the student's own folder. If
 // several folders qualify, findFolder prints how to choose between them, and returns an error that
@@ -40,7 +40,8 @@ func printChoice(std cli.Streams, r *report.Report) error {
 	return s.Print(std.Out)
 }
 
-// severalFoldersReport returns the report of a student who has to choose a folder. It has no score.
+// severalFoldersReport returns a report, without a score, that asks the student to choose one of
+// several folders.
 func severalFoldersReport(several *submission.SeveralFolders) *report.Report {
 	r := report.New(strings.Join(several.Dirs, ", "))
 	r.Next = text.Capitalize(several.Error()) + "."
@@ -48,9 +49,9 @@ func severalFoldersReport(several *submission.SeveralFolders) *report.Report {
 	return r
 }
 
-// offerLanguages adds the commands that create a starter in another language to an error about a
-// missing runtime, if the student has not written any code yet. The handout's own starter is in Go,
-// which many students have not installed.
+// offerLanguages extends an error about a missing runtime, if the student has not written any code
+// yet: it adds the commands that create a starter in each other language. The handout's default
+// starter is in Go, which many students have not installed.
 func offerLanguages(err error, dir string, in text.Invocation) error {
 	if _, ok := errors.AsType[*student.RuntimeError](err); !ok || in.Folder != "" || submission.HasCode(dir) {
 		return err

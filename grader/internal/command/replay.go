@@ -38,7 +38,7 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 }
 
 // saveReplay writes the failing case that a report shows to replayFile, if the submission is a
-// folder with the starter's code for replaying. Errors are ignored, since a read-only folder must
+// folder that contains the starter's replay code. Errors are ignored, since a read-only folder must
 // still be graded.
 func saveReplay(shown *report.Report) {
 	// OpenRoot keeps a symbolic link in the submission from redirecting writes out of the folder.

@@ -118,7 +118,8 @@ func (s *settings) start(submission string) (grading.Loader, error) {
 	return load, nil
 }
 
-// grade is grading.Grade, with its progress on the terminal. The report is nil only if there is an error.
+// grade calls grading.Grade, and shows its progress on the terminal. The report is nil only if
+// there is an error.
 func (s *settings) grade(ctx context.Context, std cli.Streams, path string, c grading.Loader) (*report.Report, error) {
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()

@@ -97,8 +97,9 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	return cli.ErrWrong
 }
 
-// read returns the program to pack. It refuses the zip file of an earlier submit, and an untouched
-// starter. A program that is refused only for its run script is returned together with the error.
+// read returns the program to pack. It rejects an untouched starter, and the zip file that an
+// earlier submit wrote. If the only objection is a run script, read returns both the program and
+// the error.
 func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	work, err := submission.Read(dir)
 	switch {

@@ -40,8 +40,9 @@ func (t trust) args() []string {
 func (t trust) secure(limits *student.Limits) error {
 	const readMore = "grader/internal/student/sandbox/README.md says what each level needs"
 
-	// Version managers choose the runtime by files in RuntimeDir, such as .python-version. Use the
-	// root folder, where no submission has a file.
+	// Version managers choose the runtime according to files in RuntimeDir, such as
+	// .python-version. Use the root of the file system, where no submission can have put such a
+	// file.
 	limits.RuntimeDir = string(filepath.Separator)
 
 	box := limits.Sandbox

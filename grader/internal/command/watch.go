@@ -30,15 +30,14 @@ func defineWatch() cli.Command {
 	}
 }
 
-// watchCommand grades a submission again whenever one of its files, or one of the course,
-// is saved.
+// watchCommand regrades a submission whenever a file in the submission or in the course is saved.
 type watchCommand struct {
 	settings
 	page string
 	all  bool
 
 	std  cli.Streams
-	last *report.Report // last is the report of the last program that has run.
+	last *report.Report // last is the most recent report in which the program ran.
 }
 
 func (w *watchCommand) addFlags(f *pflag.FlagSet) {
@@ -48,8 +47,8 @@ func (w *watchCommand) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&w.all, "all", false, allUsage)
 }
 
-// run grades the submission whenever its files change, until ctx ends or the student quits. A change
-// during a grading cancels that grading and starts a new one.
+// run grades the submission whenever its files change, until ctx ends or the student quits. If a
+// file changes while grading is in progress, grading starts again.
 func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	named := std.Invocation.Folder
 	course, err := w.prepare(named)
@@ -156,7 +155,8 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 
 	for ctx.Err() == nil {
 		end, later := "\n", ""
-		// On a terminal, delay the newline until after the wait, since it would scroll a full screen.
+		// On a terminal, print the newline only after the wait. If the report fills the screen, a
+		// newline would scroll its first line out of view.
 		if cli.CanErase(w.std.Out) {
 			end, later = later, end
 		}

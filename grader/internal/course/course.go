@@ -16,7 +16,7 @@ import (
 
 // Course is a validated course. It does not change, and is safe for concurrent use.
 type Course struct {
-	// Mistakes has the mistakes that the instructor names in the feature files, by id.
+	// Mistakes holds the mistakes that the instructor defines in the feature files, keyed by id.
 	Mistakes map[string]Mistake
 
 	Levels []*Level // Levels are in the order in which a student takes them.
@@ -63,11 +63,11 @@ type Rule struct {
 
 	Tests []*Test
 
-	// Description is the text below the Feature line, in one line. It may be empty.
+	// Description is the text below the Feature line, joined into one line. It may be empty.
 	Description string
 
-	// Lesson is where to read about the rule: the link in its line "Read:", or else the Lesson of
-	// its level. It may be empty.
+	// Lesson links to the reading for the rule. It comes from the "Read:" line of the feature file,
+	// or else from the level. It may be empty.
 	Lesson string
 }
 
@@ -98,7 +98,8 @@ type Test struct {
 	// Published is the request that anybody can read in File. It is nil if Kind is Random.
 	Published *Request
 
-	// Requests returns all requests, in order: at least one, and Published first.
+	// Requests returns the test's requests in order. There is always at least one, and Published,
+	// if set, comes first.
 	Requests func() []Request
 
 	// scenario is the name of the test's scenario. It differs from Name for a fixture.
@@ -135,7 +136,7 @@ func (l *Level) Points() int {
 	return sum
 }
 
-// Counts reports whether a rule of the level counts.
+// Counts reports whether any rule of the level counts; see Rule.Counts.
 func (l *Level) Counts() bool {
 	return slices.ContainsFunc(l.Rules, func(r *Rule) bool { return r.Counts })
 }
@@ -146,7 +147,7 @@ func (l *Level) Requires(rule *Rule) bool {
 	return !rule.Bonus || !slices.ContainsFunc(l.Rules, func(r *Rule) bool { return !r.Bonus })
 }
 
-// Op returns the op of all tests of the level, or "" if they have different ones.
+// Op returns the op that all tests of the level share, or "" if their ops differ.
 func (l *Level) Op() group.Op {
 	op := l.Rules[0].Tests[0].Op
 	for _, rule := range l.Rules {
@@ -177,9 +178,9 @@ func (t *Test) Catches(knobs reference.Knobs) bool {
 	return t.Published != nil && t.Published.Judge(reference.Leader{Knobs: knobs}.Answer(t.Published.Request)) != nil
 }
 
-// Demands reports whether the course requires Kafka's answer to req. It returns false if the answer
-// depends on the finer points of Kafka's member order (see needsKafkaOrder), and the course tests
-// those points in bonus rules at most.
+// Demands reports whether the course requires Kafka's answer to req. That is always so, unless the
+// answer depends on the finer points of Kafka's member order (see needsKafkaOrder). In that case,
+// Demands returns true only if a rule other than a bonus rule tests those points.
 func (c *Course) Demands(req group.Request) bool {
 	if !needsKafkaOrder(req) {
 		return true

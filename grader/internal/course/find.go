@@ -15,8 +15,8 @@ import (
 // featuresFolder is the usual name of the course.
 const featuresFolder = "features"
 
-// ErrNotFound is wrapped by the error that Load returns if the features folder is in none of its
-// usual places.
+// ErrNotFound means that Load did not find the features folder in any of the usual places. Load
+// returns it wrapped in another error.
 var ErrNotFound = errors.New("the course is not here")
 
 // A tree is one of the two folders of a course: features or golden.
@@ -117,8 +117,8 @@ func programFolder() string {
 	return filepath.Dir(program)
 }
 
-// OwnDir returns the working directory, unless that is a part of somebody else's submission. Then it
-// returns the folder of this program.
+// OwnDir returns the working directory. If that is inside somebody else's submission, it returns
+// the folder of this executable instead.
 func (s Sources) OwnDir() string {
 	if s.isStudents(".") {
 		return cmp.Or(programFolder(), string(filepath.Separator))
@@ -134,8 +134,8 @@ func (s Sources) isStudents(dir string) bool {
 	return err == nil && isWithin(dir, submission) && !isWithin(programFolder(), submission)
 }
 
-// isWithin reports whether the path name is folder or lies below it, either as written or after
-// resolving symbolic links.
+// isWithin reports whether name refers to folder or to something inside it. It checks the path both
+// as written and with symbolic links resolved.
 func isWithin(name string, folder fs.FileInfo) bool {
 	written, _ := filepath.Abs(name) // Abs fails only without a working directory, when nothing can be read.
 	followed, _ := filepath.EvalSymlinks(written)

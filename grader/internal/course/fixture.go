@@ -13,12 +13,13 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// ExpectedSuffix is the extension of the file that has the expected decoding of a .bin fixture. The
-// goldie library writes these files in golden/golden_test.go.
+// ExpectedSuffix is the extension of the file that contains the expected decoding of a .bin
+// fixture. The goldie library writes these files in golden/golden_test.go.
 const ExpectedSuffix = ".golden"
 
-// readFixtures returns a copy of the test all for each .bin file in the golden folder that matches
-// pattern. Each .bin file must have a .golden file that describes its bytes correctly.
+// readFixtures returns one test for each .bin file in the golden folder that matches pattern. The
+// argument all is the template for these tests. Each .bin file must have a .golden file that
+// describes its bytes correctly.
 func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	if l.goldenErr != nil {
 		l.reject(all.File, all.Line, l.goldenErr.Error(), "if you do not want these tests, delete them")
@@ -85,8 +86,8 @@ func readFixture(files fs.FS, stem string) (req group.Request, err error) {
 	return req, nil
 }
 
-// checkHiddenFixtures adds a diagnostic for each fixture of a hidden rule whose bytes a public rule
-// also uses, in the same file or in a copy. The handout would reveal those bytes and their answer.
+// checkHiddenFixtures adds a diagnostic if a hidden rule and a public rule use the same fixture, or
+// two fixtures with identical bytes. The handout would then reveal the hidden test and its answer.
 func (l *loader) checkHiddenFixtures() {
 	public := map[string]string{} // public maps a fixture's bytes to a phrase naming its rule and file.
 	for rule, test := range l.course.Tests() {

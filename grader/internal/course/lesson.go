@@ -18,7 +18,7 @@ const readLabel = "Read:"
 // exerciseFolder is the folder of the texts that students receive.
 const exerciseFolder = "starter/"
 
-// An Exercise has the Markdown of each page in the folder starter, by the name of its file.
+// An Exercise maps the file name of each Markdown page in the starter folder to the page's text.
 type Exercise map[string]string
 
 // readExercise reads the Markdown pages in the folder starter, which it looks for beside the features

@@ -16,7 +16,7 @@ var (
 	link    = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 )
 
-// addLevel adds the level of a folder, which has no rules yet.
+// addLevel adds a new, empty level for a folder.
 func (l *loader) addLevel(folder string) *Level {
 	_, id := splitNumber(folder)
 	if slices.ContainsFunc(l.course.Levels, func(other *Level) bool { return other.ID == id }) {

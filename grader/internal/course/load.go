@@ -21,8 +21,8 @@ type Sources struct {
 	// the working directory, and then beside the folder .bin that contains this executable.
 	Features string
 
-	// Golden is the folder of the messages recorded from real clients. If it is "", Load looks for a
-	// folder golden beside Features, and then in the default places of Features.
+	// Golden is the folder of the messages recorded from real clients. If it is "", Load looks for
+	// a folder golden beside Features, and then in the same places as for the features folder.
 	Golden string
 
 	// Submission is the path of the work to be graded, or "". The course is not loaded from inside
@@ -32,12 +32,12 @@ type Sources struct {
 	// Seed becomes Course.Seed.
 	Seed uint64
 
-	// AsHandedOut makes paths in messages begin with features and golden, the names that students
-	// know, whatever the real paths are.
+	// AsHandedOut makes messages refer to the two folders as "features" and "golden", their names
+	// in the handout, instead of by their real paths.
 	AsHandedOut bool
 }
 
-// KnownMistakes are the ids of Muster's own mistakes.
+// KnownMistakes lists the ids of the mistakes in Muster's built-in catalogue.
 type KnownMistakes struct {
 	All       []string // All has every id. A course cannot reuse these for its own mistakes.
 	Catchable []string // Catchable has the ids that a @mistake tag can name.
@@ -53,7 +53,7 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 	empty := &Course{Seed: from.Seed, Features: features.dir, Mistakes: map[string]Mistake{}}
 	l := &loader{course: empty, features: features, mistakes: mistakes}
 
-	// A course without fixtures needs no folder for them.
+	// A course without fixtures needs no golden folder, so its absence is not yet an error.
 	l.golden, l.goldenErr = from.findGolden(features)
 	if l.goldenErr != nil && from.Golden != "" {
 		return nil, l.goldenErr
@@ -72,7 +72,7 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 		return nil, &scenario.InvalidFiles{Diagnostics: l.diagnostics}
 	}
 
-	// Keeping every test still drops the levels that have no rules.
+	// Drop the levels that have no rules. filter does that even when it keeps every test.
 	c := l.course.filter(func(*Rule, *Test) bool { return true })
 	for _, level := range c.Levels {
 		for _, rule := range level.Rules {

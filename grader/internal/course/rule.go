@@ -100,7 +100,7 @@ func (c *Course) seedFor(use string) uint64 {
 	return binary.BigEndian.Uint64(sum[:])
 }
 
-// renamed returns a copy of the request with other names.
+// renamed returns a copy of the request with different names, and a judge for that copy.
 func (r Request) renamed(seed uint64) Request {
 	request, restore := generate.Rename(r.Request, seed)
 	judge := func(a group.Answer) []string {
@@ -113,8 +113,8 @@ func (r Request) renamed(seed uint64) Request {
 	return Request{Request: request, Judge: judge}
 }
 
-// validRequest returns a request with a simple, valid subscription. Any result passes, but an error
-// does not. op must be group.Decode or group.Lead.
+// validRequest returns a request with a simple, valid subscription. Any subscription or assignment
+// passes as its answer, but an error does not. op must be group.Decode or group.Lead.
 func validRequest(op group.Op, seed uint64) Request {
 	metadata := wire.AppendHead(nil, group.Subscription{Topics: []string{"a"}, UserData: []byte{1}})
 	req := group.Request{Op: op, Metadata: metadata}
@@ -133,7 +133,8 @@ func validRequest(op group.Op, seed uint64) Request {
 	return Request{Request: req, Judge: judge}
 }
 
-// judgedByReference returns requests whose whole answer has to be one that Kafka could give.
+// judgedByReference pairs each request with a judge that accepts only an answer that Kafka could
+// give.
 func judgedByReference(all ...group.Request) []Request {
 	requests := make([]Request, len(all))
 	for i, req := range all {

@@ -12,9 +12,10 @@ type Selection struct {
 	Tags string // Tags is a tag filter, such as "@a && ~@b".
 }
 
-// Select returns a course with only the tests that s picks. If none of the picked rules has points,
-// they all count, so that the run can still fail. Hidden rules stay hidden unless the filter is
-// "@hidden". Select returns an error if the filter is invalid or nothing is picked.
+// Select returns a course with only the tests that s picks. If none of the selected rules is worth
+// any points, Select marks them all as counting, so that the run can still fail. Hidden rules stay
+// hidden unless the filter is "@hidden". Select returns an error if the filter is invalid or
+// nothing is picked.
 func (c *Course) Select(s Selection) (*Course, error) {
 	if s == (Selection{}) {
 		return c, nil
@@ -78,7 +79,8 @@ func (t *Test) isCalled(name string) bool {
 		strings.Contains(strings.ToLower(t.Name+"\n"+t.scenario), strings.ToLower(name))
 }
 
-// isPlace reports whether typed, a path from the user, matches the last path elements of place.
+// isPlace reports whether the path that the user typed matches the trailing elements of the path
+// place.
 func isPlace(typed, place string) bool {
 	return strings.HasSuffix("/"+place, "/"+strings.TrimPrefix(strings.ReplaceAll(typed, `\`, "/"), "./"))
 }

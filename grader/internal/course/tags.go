@@ -12,7 +12,7 @@ import (
 	"muster/grader/internal/course/scenario"
 )
 
-// The tags that mean something to the grader. All others are the instructor's own.
+// The grader interprets these tags. The instructor is free to use others.
 const (
 	pointsTag  = "@points"
 	hiddenTag  = "@hidden"

@@ -25,7 +25,7 @@ const (
 	hintLabel  = "Hint:"
 )
 
-// paragraphs are the parts of a description, each in one line.
+// paragraphs holds the parts of a description, each joined into one line.
 type paragraphs struct{ plain, title, hint string }
 
 // splitDescription splits a description at its labels. A labelled part ends at an empty line.
@@ -46,7 +46,8 @@ func splitDescription(description string) paragraphs {
 	return p
 }
 
-// descriptionOf returns what a student who fails a scenario can read about it, in one line.
+// descriptionOf returns the description and the hint of a scenario, joined into one line. A student
+// who fails the scenario can read them.
 func descriptionOf(s scenario.Scenario) string {
 	p := splitDescription(s.Description)
 	return strings.TrimSpace(p.plain + " " + p.hint)
@@ -54,8 +55,8 @@ func descriptionOf(s scenario.Scenario) string {
 
 var mistakeID = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
 
-// readMistakes adds the mistakes that a feature names to the course. It returns the hint of a
-// hidden rule, or "".
+// readMistakes adds the mistakes that a feature defines to the course. If the feature is a hidden
+// rule, it returns the rule's hint, and otherwise "".
 func (l *loader) readMistakes(feature scenario.Feature) (hiddenHint string) {
 	isHidden := hasTag(feature, hiddenTag)
 	read := func(line int, tags []scenario.Tag, p paragraphs) {
@@ -89,7 +90,8 @@ func (l *loader) readMistakes(feature scenario.Feature) (hiddenHint string) {
 	return ""
 }
 
-// addMistake adds the mistake that is described below some tags.
+// addMistake adds the mistake that p describes. Its id comes from the one @mistake tag in tags that
+// does not name a built-in mistake.
 func (l *loader) addMistake(file string, line int, tags []scenario.Tag, p paragraphs) {
 	var ids []string
 	for _, tag := range tags {

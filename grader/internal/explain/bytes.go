@@ -20,7 +20,7 @@ type Bytes struct {
 	// Mark is the offset of the byte at which the program goes wrong.
 	Mark int `json:"mark"`
 
-	// Wrong says what is wrong at Mark. It is empty if the place of the mistake is not known.
+	// Wrong describes the error at offset Mark. It is empty if the error could not be located.
 	Wrong string `json:"wrong"`
 
 	// Misread is true if Wrong describes how the program misreads a number, such as a length.
@@ -32,8 +32,8 @@ type Bytes struct {
 	Got      []string `json:"got,omitempty"`
 }
 
-// drawBytes returns a subscription field by field, with a mark at the first field that is
-// invalid or that the program read wrong.
+// drawBytes lays out the request's subscription field by field. It marks the first field that is
+// invalid or that the program read incorrectly.
 func drawBytes(c *counterexample.Case) *Bytes {
 	metadata := c.Request.Metadata
 	b := &Bytes{
@@ -108,8 +108,8 @@ var numberNames = map[reference.Parts]string{
 	reference.UserPart:    "the length of the user data",
 }
 
-// markMisreading marks the first number that a decoder with the mistakes in knobs reads differently
-// from Kafka. It leaves b unchanged if both read all numbers alike.
+// markMisreading simulates a decoder with the bugs that knobs selects, and marks the first number
+// that this decoder reads differently from Kafka. If there is no such number, b is unchanged.
 func (b *Bytes) markMisreading(knobs reference.Knobs, metadata []byte) {
 	// Pad the bytes with zeros, so that a number that is cut off at the end can still be read.
 	padded := append(slices.Clone(metadata), 0, 0, 0, 0)

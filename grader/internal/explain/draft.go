@@ -14,7 +14,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A draft is a problem whose case has not been chosen yet.
+// A draft is a diagnosed mistake that has not been turned into a Problem yet: the failing case to
+// show still has to be chosen and shrunk.
 type draft struct {
 	mistake.Finding
 	part *Part
@@ -22,7 +23,7 @@ type draft struct {
 	// rule is the index in part.Rules of the first rule that fails because of the mistake.
 	rule int
 
-	// cases has the wrong answers in which the mistake shows.
+	// cases holds the wrong answers that the mistake can explain.
 	cases counterexample.Cases
 
 	// code becomes Problem.Code.
@@ -31,8 +32,8 @@ type draft struct {
 
 func findingOf(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
 
-// problemsOf turns drafts into problems. Of several named drafts with the same title, it keeps the
-// first.
+// problemsOf turns drafts into problems. If several drafts of known mistakes have the same title, it
+// keeps only the first.
 func problemsOf(ctx context.Context, drafts []draft) []Problem {
 	var problems []Problem
 	titles := map[string]bool{}
@@ -46,7 +47,7 @@ func problemsOf(ctx context.Context, drafts []draft) []Problem {
 }
 
 // drafts diagnoses the wrong answers of a part, and returns a draft for each problem. The drafts are
-// sorted by the first rule that they fail.
+// sorted by the first rule that each one causes to fail.
 func (p *Part) drafts(ctx context.Context) []draft {
 	var drafts []draft
 	cases := p.worthExplaining()
@@ -59,8 +60,9 @@ func (p *Part) drafts(ctx context.Context) []draft {
 		unexplained = unexplained.Without(d.cases)
 	}
 
-	// A mistake that shows in small cases often makes large cases fail in other ways. So if all
-	// unexplained cases are large, they get a draft only if the part has no other draft.
+	// Collect the unexplained cases in a draft for an unknown mistake. Skip that draft if these cases
+	// are all large and a mistake has already been found, since one mistake often makes large cases
+	// fail in other ways.
 	if small := unexplained.WithoutLarge(); len(small) > 0 || len(unexplained) > 0 && drafts == nil {
 		d := draft{Finding: findingOf(mistake.Unknown), part: p, cases: unexplained}
 		d.rule = p.firstRuleWith(unexplained.Contains)
@@ -82,9 +84,9 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	return kept
 }
 
-// showsNoneOf returns the Finding.Shows function for an unknown mistake: it accepts an answered case
-// in which none of the findings shows. Shrinking then cannot end at a case of a named mistake, which
-// would list one bug twice.
+// showsNoneOf returns the Finding.Shows function for an unknown mistake. The function accepts a case
+// if the program answered it and none of the findings explains it. This stops shrinking from ending
+// on an example of a known mistake, which would report the same bug twice.
 func showsNoneOf(findings []mistake.Finding) func(*counterexample.Case) bool {
 	return func(c *counterexample.Case) bool {
 		for _, f := range findings {
@@ -96,7 +98,7 @@ func showsNoneOf(findings []mistake.Finding) func(*counterexample.Case) bool {
 	}
 }
 
-// partNames are the names of the parts in every language.
+// partNames gives each part a name that does not depend on the student's programming language.
 var partNames = map[group.Op]string{
 	group.Decode:      "The decoder",
 	group.Assign:      "The range assignor",
@@ -106,7 +108,7 @@ var partNames = map[group.Op]string{
 	group.Cooperative: "The cooperative assignor",
 }
 
-// unwrittenDraft returns the only draft of a part that has a Task.
+// unwrittenDraft returns the draft for a part that the student has not written yet (see Part.Task).
 func (p *Part) unwrittenDraft() draft {
 	return draft{part: p, Finding: mistake.Finding{Exact: true, Mistake: mistake.Mistake{
 		ID:    mistake.NotImplemented,
@@ -115,8 +117,9 @@ func (p *Part) unwrittenDraft() draft {
 	}}}
 }
 
-// placeholderDraft returns the only draft of a part that has a Placeholder. Its case is from the
-// first rule, so that the student sees the prints and the values of what is written so far.
+// placeholderDraft returns the draft for a part that has some code but still ends in the starter's
+// "not written yet" error. The draft includes a case from the first failed rule, so that the student
+// can see what the code written so far prints and computes.
 func (p *Part) placeholderDraft() draft {
 	function, _ := p.target.Built.Language.Function(p.Op)
 	return draft{part: p, Finding: mistake.Finding{
@@ -137,7 +140,7 @@ func (p *Part) isMissing() bool {
 	return p.Op != group.Lead && len(p.Cases) > 0 && !slices.ContainsFunc(p.Cases, wasFound)
 }
 
-// missingDraft returns the only draft of a part whose function is missing. The draft has no case.
+// missingDraft returns the draft for a part whose function is missing. The draft has no case.
 func (p *Part) missingDraft() draft {
 	repair := p.target.Built.MissingFunction(p.Op)
 	return draft{part: p, code: repair.Code, Finding: mistake.Finding{
@@ -161,8 +164,8 @@ func (p *Part) worthExplaining() counterexample.Cases {
 	return p.Cases
 }
 
-// firstRuleWith returns the index of the first rule that has a wrong answer for which shows is
-// true, or of the last rule if there is none.
+// firstRuleWith returns the index of the first rule with a wrong answer that satisfies shows. If no
+// rule has one, it returns the index of the last rule.
 func (p *Part) firstRuleWith(shows func(*counterexample.Case) bool) int {
 	for i, rule := range p.Rules {
 		if slices.ContainsFunc(rule.Failed.Wrong(), shows) {
@@ -172,7 +175,7 @@ func (p *Part) firstRuleWith(shows func(*counterexample.Case) bool) int {
 	return len(p.Rules) - 1
 }
 
-// problem chooses and shrinks the case of a draft, and writes the problem's texts.
+// problem turns the draft into a Problem: it picks a failing case, shrinks it and fills in the text.
 func (d draft) problem(ctx context.Context) Problem {
 	rule := d.part.Rules[d.rule]
 	p := Describe(d.Mistake)
@@ -237,7 +240,8 @@ func (p *Problem) describeSymptom(op group.Op, says string) {
 	p.Caption = "In this case, " + says
 }
 
-// describeFault adds what is known about a crash or a malformed answer.
+// describeFault replaces the problem's title with a more specific one if the program exited too early
+// or its answer was too long.
 func (p *Problem) describeFault(fault *group.Fault) {
 	if p.ID == mistake.OldValues { // The cause is known, and the fault is only its effect.
 		return
@@ -258,9 +262,9 @@ func (d draft) simplestCase(ctx context.Context) *counterexample.Case {
 		return d.Case
 	}
 
-	// Start from a wrong answer if possible, since it is more informative than a crash or a timeout.
-	// A symptom, however, can have several causes. The student needs the cause that fails the draft's
-	// rule, so a symptom starts from a case of that rule.
+	// Prefer to start from a wrong answer, which is more informative than a crash or a timeout. For a
+	// symptom, start from a case of the draft's rule instead: a symptom can have several causes, and
+	// the student needs to see the one that fails this rule.
 	start := d.cases.Filter(isAnswered).Clearest()
 	if d.Symptom {
 		start = d.part.Rules[d.rule].Failed.Filter(d.cases.Contains).Clearest()

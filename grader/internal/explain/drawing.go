@@ -45,7 +45,7 @@ type Drawing struct {
 	Members []Member `json:"members,omitempty"`
 	Strips  []Strip  `json:"strips,omitempty"`
 	Bytes   *Bytes   `json:"bytes,omitempty"`
-	Facts   []string `json:"facts,omitempty"` // Facts are sentences about what the picture omits.
+	Facts   []string `json:"facts,omitempty"` // Facts are notes on what the picture cannot show.
 
 	// OneOf is true if Expected is only one of several correct answers.
 	OneOf bool `json:"oneOf,omitempty"`
@@ -84,8 +84,8 @@ func outcomeOf(a group.Answer) Outcome {
 
 // Member is a member of a consumer group.
 type Member struct {
-	// Mark stands for the member in a Cell. It is the id if all ids are short and plain, and
-	// otherwise a number such as "#1".
+	// Mark is the member's label in a Cell. It is the member's id if all ids in the group are short
+	// and plain, and otherwise a number such as "#1".
 	Mark string `json:"mark"`
 
 	ID string `json:"id"`
@@ -94,7 +94,7 @@ type Member struct {
 	About string `json:"about"`
 }
 
-// Strip is a topic with the owners of its partitions.
+// A Strip shows one topic as a row of cells, one for each partition.
 type Strip struct {
 	Topic string `json:"topic"`
 	Cells []Cell `json:"cells"`
@@ -108,7 +108,8 @@ type Cell struct {
 	Expected  []string `json:"expected"`
 	Got       []string `json:"got"`
 
-	// Earlier has, for each round, the marks of the members that claimed the partition before it.
+	// Earlier has one entry per rebalance round: the marks of the members that claimed to own the
+	// partition at the start of that round.
 	Earlier [][]string `json:"earlier,omitempty"`
 }
 
@@ -120,7 +121,7 @@ const (
 	maxCells   = 40
 )
 
-// strangerMark stands for an owner that is not in the group.
+// strangerMark is the label for a partition owner that is not a member of the group.
 const strangerMark = "?"
 
 // NewDrawing lays out a case for display.
@@ -236,7 +237,8 @@ func memberMarks(req group.Request) map[string]string {
 	return marks
 }
 
-// displayName returns the name of a member or a topic escaped and shortened, and never empty.
+// displayName escapes and shortens a member id or a topic name for display. An empty name is shown as
+// a pair of quotes.
 func displayName(s string) string {
 	const maxWidth = 40
 	return cmp.Or(text.TruncateMiddle(text.EscapeLine(s), maxWidth), `""`)
@@ -270,7 +272,8 @@ func describeMember(op group.Op, m group.Member) string {
 	return about
 }
 
-// drawTopics draws the topics of the request, and then the unlisted topics that have an owner.
+// drawTopics adds a strip for each topic that the request lists, followed by one for each unlisted
+// topic in which some partition has an owner.
 func (x *Drawing) drawTopics(c *counterexample.Case, marks map[string]string) {
 	topics := slices.Clone(c.Request.Topics)
 	unlisted := unlistedTopics(c)
@@ -350,7 +353,7 @@ func drawCells(c *counterexample.Case, topic group.Topic, marks map[string]strin
 	}
 
 	isWrong := func(p int32) bool { return !slices.Equal(expected[p], got[p]) }
-	// With many correct answers, a partition is wrong only if it breaks an invariant.
+	// If the request has many correct answers, a partition is wrong only if it breaks an invariant.
 	if c.Request.Op.HasManyAnswers() {
 		offending := reference.Offending(c.Request, c.Got)[topic.Name]
 		isWrong = func(p int32) bool { return slices.Contains(offending, p) }
@@ -378,8 +381,8 @@ func (c Cell) isWrong() bool { return c.Wrong }
 
 func (s Strip) hasWrongCell() bool { return slices.ContainsFunc(s.Cells, Cell.isWrong) }
 
-// aroundFirst returns n consecutive elements of a longer list, around the first for which isWanted
-// is true.
+// aroundFirst returns a window of n consecutive elements, centred on the first element that satisfies
+// isWanted. The list must have at least n elements.
 func aroundFirst[T any](all []T, n int, isWanted func(T) bool) []T {
 	start := min(max(0, slices.IndexFunc(all, isWanted)-n/2), len(all)-n)
 	return slices.Clone(all[start : start+n])

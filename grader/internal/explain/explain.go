@@ -1,12 +1,12 @@
 // Package explain turns wrong answers into problems to fix. It works on the results of the tests,
 // and cannot change a score.
 //
-// Problems decides what is said. Each package below this one has one technique:
+// The entry point is Problems. Each subpackage implements one technique:
 //
-//   - counterexample holds the answers, and shrinks a failing case.
-//   - mistake names a known mistake, by hypotheses and by metamorphic tests.
-//   - symptom describes a wrong answer that has no name.
-//   - trace shows the student's code with its values on the failing case.
+//   - counterexample stores the program's answers, and shrinks a failing case.
+//   - mistake identifies known mistakes by testing hypotheses and running metamorphic tests.
+//   - symptom describes a wrong answer that matches no known mistake.
+//   - trace shows the student's code with the values that it computed for the failing case.
 package explain
 
 import (
@@ -23,8 +23,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A Part is the code of a program that answers one op, such as the decoder, with the rules that it
-// fails.
+// A Part is the student's code for one op, such as the decoder, together with the rules that this
+// code fails.
 type Part struct {
 	Op group.Op
 
@@ -37,7 +37,8 @@ type Part struct {
 	// Cases has all answers of the part, both correct and wrong.
 	Cases counterexample.Cases
 
-	// IsSlow is true if a rule that had already failed stopped waiting for a slow answer.
+	// IsSlow is true if the grader stopped waiting for a slow answer in a rule that had already
+	// failed.
 	IsSlow bool
 
 	// Placeholder is the source line that raises the starter's error "not written yet". It is set
@@ -62,7 +63,7 @@ type FailedRule struct {
 	// be nil.
 	Unsent iter.Seq[group.Request]
 
-	// Passes reports whether another leader passes the rule.
+	// Passes runs the rule against the given leader, and reports whether that leader passes.
 	Passes func(context.Context, group.Leader) bool
 }
 
@@ -77,16 +78,16 @@ const (
 	TraceAll
 )
 
-// Problems decides what is said about a program, and in which order:
+// Problems returns the problems to report for a program, in the order in which to fix them:
 //
-//  1. Parts come in the order given, but written parts come before unwritten ones. Leading
-//     is decoding and assigning, so the part that leads is left out if it follows one of those.
-//  2. Within a part, wrong answers get the name of a mistake where possible. The mistakes are
-//     sorted by the first rule that they fail, and can get the instructor's words. One bug can
-//     have many symptoms, so only the first symptom is a problem.
-//  3. The first problem gets the worked answer, and a trace if tracing says so.
+//  1. Parts keep the given order, except that unwritten parts come last. A lead request combines
+//     decoding and assigning, so the lead part is skipped if a decode or assign part precedes it.
+//  2. Within a part, wrong answers are matched to known mistakes where possible, including mistakes
+//     that the instructor has defined. The mistakes are sorted by the first rule that each causes
+//     to fail. One bug can have many symptoms, so only the first symptom is reported.
+//  3. The first problem also includes the worked answer and, depending on tracing, a trace.
 //
-// If explaining panics, Problems returns an error, and still at least the first failing case.
+// If a panic occurs, Problems returns an error, but still returns at least one failing case.
 func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing) (problems []Problem, err error) {
 	err = panics.Try(func() error {
 		var drafts, unwritten []draft
@@ -150,8 +151,8 @@ func (d draft) addHelp(ctx context.Context, first *Problem, tracing Tracing) {
 	}
 }
 
-// fallbackProblems returns one problem with a failing case, not shrunk. It runs nothing and draws
-// nothing, so it still works when explaining has panicked.
+// fallbackProblems returns a single problem with an unshrunk failing case. It neither runs the
+// program nor lays out the case, so it still works after the normal explanation has panicked.
 func fallbackProblems(parts []Part) []Problem {
 	for _, part := range parts {
 		for _, rule := range part.Rules {

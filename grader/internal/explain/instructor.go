@@ -13,17 +13,18 @@ import (
 	"muster/grader/internal/text"
 )
 
-// The instructor's words reach a student in two ways: as a mistake that a feature file names, and
-// as the description of a scenario. Neither is verified, and a program that is wrong everywhere
-// fails the instructor's scenarios too. So the words are used only if the wrong answers are
-// confined to the scenarios that the words are about.
+// An instructor can explain a failure in two ways: by defining a mistake in a feature file, or by
+// giving a scenario a description. Muster cannot verify either explanation, and a program with a more
+// basic bug fails those scenarios too. So the instructor's text is shown only if the failures are
+// largely confined to the scenarios that it describes.
 
-// fewScenarios is the largest number of untagged scenarios that may fail for the same reason while an
-// instructor's mistake still counts as the explanation. A special case rarely occurs in more
+// fewScenarios is how many scenarios without a mistake's tag may also fail before that
+// instructor-defined mistake is rejected as the explanation. A special case rarely occurs in more
 // scenarios than this, whereas a basic mistake fails dozens.
 const fewScenarios = 3
 
-// failures returns the first case of each test that fails because of a draft, in order.
+// failures returns the tests that d causes to fail, in order, each represented by its first failing
+// case.
 func (d draft) failures() counterexample.Cases {
 	var first counterexample.Cases
 	seen := map[*course.Test]bool{nil: true}
@@ -46,11 +47,13 @@ func isAsWritten(c *counterexample.Case) bool { return isScenario(c) && c.IsPubl
 
 func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
 
-// withInstructorNames returns a draft for each instructor-defined mistake that explains d, or d alone
-// if no such mistake does. A mistake explains d if all tests with the mistake's tag get a wrong
-// answer, and at most fewScenarios other scenarios do. A cause that Muster has verified is replaced
-// only if it fails no other scenario. The result also includes d if one scenario with a description
-// remains unexplained.
+// withInstructorNames replaces d with a draft for each instructor-defined mistake that explains it.
+// It returns d alone if there is no such mistake.
+//
+// A mistake explains d if every test with the mistake's tag gets a wrong answer, and at most
+// fewScenarios other scenarios fail. If Muster has already verified the cause of d, no other scenario
+// may fail. If exactly one other scenario fails and it has a description, d is kept as well, to
+// explain that scenario.
 func (d draft) withInstructorNames() []draft {
 	var drafts []draft
 	others := d.failures().Filter(isScenario)
@@ -73,8 +76,8 @@ func (d draft) withInstructorNames() []draft {
 	return drafts
 }
 
-// calledAs returns a copy of d that has the title and the hint of the instructor's mistake own, and
-// covers only the given cases.
+// calledAs returns a copy of d that covers only the given cases, and takes its title and hint from
+// own, a mistake that the instructor has defined.
 func (d draft) calledAs(own course.Mistake, cases counterexample.Cases) draft {
 	d.cases = cases
 	d.Finding = mistake.Finding{Shows: isAnswered, Mistake: mistake.Mistake{
@@ -83,7 +86,7 @@ func (d draft) calledAs(own course.Mistake, cases counterexample.Cases) draft {
 		Hint:  text.EscapeLine(own.Hint),
 	}}
 	if written := cases.Filter(isAsWritten); len(written) > 0 {
-		d.Case = written[0] // The instructor's words are about this case, so it is not shrunk.
+		d.Case = written[0] // The instructor's text describes this exact case, so do not shrink it.
 		d.What = fmt.Sprintf("You fail the scenario \"%s\".", text.EscapeLine(d.Case.Test.Name))
 	}
 	return d
@@ -115,8 +118,8 @@ func (d draft) describedCase() *counterexample.Case {
 	return nil
 }
 
-// withDescription returns the draft with the description of a scenario, if describedCase finds one.
-// The description is about that scenario's own case, so the draft gets this case, not shrunk.
+// withDescription adds a scenario's description to the draft, if describedCase finds a suitable
+// scenario. The draft then shows that scenario's case unshrunk, so that it matches the description.
 func (d draft) withDescription() draft {
 	if c := d.describedCase(); c != nil {
 		d.Case = c

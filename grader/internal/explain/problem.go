@@ -10,8 +10,9 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A Problem is one thing for the student to fix. All techniques of explaining report their results in
-// this type. Text that comes from the program is escaped, and is only in Detail, Case and Trace.
+// A Problem is one thing for the student to fix. Every explanation technique reports its result as a
+// Problem. Text that comes from the student's program is escaped, and appears only in Detail, Case
+// and Trace.
 type Problem struct {
 	Level string `json:"level"` // Level is the id of the level that contains Rule.
 	Rule  string `json:"rule"`  // Rule is the first rule that fails because of the problem.
@@ -31,8 +32,8 @@ type Problem struct {
 	// Lesson is a link for further reading: a file and usually the anchor of a heading.
 	Lesson string `json:"lesson"`
 
-	// Caption takes the place of Title directly above Case, such as "In this case, you return no
-	// topics". It is empty if Title serves there too. Title always makes sense without the case.
+	// Caption, if not empty, replaces Title when Case is shown directly below it, as in "In this
+	// case, you return no topics". Title, by contrast, must make sense without the case.
 	Caption string `json:"-"`
 
 	// Task is set if the code is not written yet, such as "write AssignRange in assign.go".
@@ -47,7 +48,7 @@ type Problem struct {
 	// Symptom says that the title names an effect, such as a crash, and not its cause.
 	Symptom bool `json:"symptom"`
 
-	// Distinct says that the problem is known to be one mistake, with no other hidden behind it.
+	// Distinct is true if the problem is known to be a single mistake that hides no others.
 	Distinct bool `json:"distinct"`
 
 	// Case is the simplest case found that shows the problem. It may be nil.

@@ -11,11 +11,12 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A student can work through a case with up to readableCount members or topics, and up to
-// readableLength partitions in a topic or bytes in a field.
+// A case is small enough to work through by hand if it has at most readableCount members or topics,
+// and at most readableLength partitions per topic or bytes per field.
 const readableCount, readableLength = 12, 40
 
-// largeSizes returns what is too large to read in a request, such as "65 members", or nil.
+// largeSizes returns a phrase, such as "65 members", for each size in req that exceeds the limits
+// above. It returns nil if there is none.
 func largeSizes(req group.Request) []string {
 	// Each variable holds the largest size of its kind in the request.
 	var listed, partitions, name, userData, ignored int
@@ -60,8 +61,9 @@ func largeSizes(req group.Request) []string {
 	return sizes
 }
 
-// describeSize adds the sizes of a case that stays large after shrinking, since they are then the
-// best clue. A problem without a name gets a title about the size.
+// describeSize mentions the sizes of a case that is still large after shrinking, since its size is
+// then the best clue to the bug. If the problem matches no known mistake, describeSize also changes
+// the title to say that a large case fails.
 func (p *Problem) describeSize(c *counterexample.Case) {
 	sizes := largeSizes(c.Request)
 	if sizes == nil {

@@ -14,7 +14,7 @@ import (
 	"muster/grader/internal/student/submission"
 )
 
-// Target is what is graded and explained: a student's program, or a leader in this process.
+// A Target is the leader being graded: either a student's program or an in-process leader.
 type Target struct {
 	Start  func(student.Limits) Session
 	Limits student.Limits   // Limits are the limits under which the tests run.
@@ -39,8 +39,8 @@ func (t Target) Printed(ctx context.Context, limits student.Limits, req group.Re
 // has been found so far.
 const explainingTime = 2 * time.Second
 
-// An explainSession is the session in which the answers of one part are explained. It enforces
-// explainingTime.
+// An explainSession sends the extra requests that are needed to explain one part's failures. It stops
+// sending once explainingTime is used up.
 type explainSession struct {
 	Session
 	target  Target

@@ -43,9 +43,9 @@ func WorkedAnswer(req group.Request) []string {
 	return w.steps
 }
 
-// addFirstExample sets p.Worked to the worked answer for the first failed test of a rule, for code
-// that is not written yet. If decoding only the version is enough to pass the rule, the example stops
-// after the version.
+// addFirstExample helps a student who has not written this code yet: it sets p.Worked to the worked
+// answer for the rule's first failed test. If the rule only requires decoding a subscription's
+// version, the steps for the remaining fields are left out.
 func (p *Problem) addFirstExample(ctx context.Context, rule FailedRule) {
 	req := rule.Failed[0].Request
 	p.Worked = WorkedAnswer(req)

@@ -23,8 +23,9 @@ import (
 const mutantFlag = "-mutant"
 
 // Main runs the tests, and must be called from TestMain in packages that use Mutant. It also lets
-// the test binary play two other roles. With mutantFlag, the binary is the program of a Mutant.
-// With a first argument that is not a test flag, it calls program, unless program is nil.
+// the test binary play two other roles. When started with mutantFlag, the binary acts as a Mutant's
+// program. When its first argument is anything else that is not a test flag, Main calls the
+// function program, unless that is nil.
 func Main(m *testing.M, program func()) {
 	switch {
 	case len(os.Args) == 3 && os.Args[1] == mutantFlag:
@@ -40,7 +41,7 @@ func Main(m *testing.M, program func()) {
 	}
 }
 
-// A mutation configures the program of a Mutant, which gets it as JSON on its command line.
+// A mutation is the configuration of a Mutant's program. It is passed as JSON on the command line.
 type mutation struct {
 	Knobs      reference.Knobs
 	Strategies []group.Op

@@ -7,8 +7,8 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// OneMemberRequests returns twelve requests, with one member each, m0 to m11,
-// and the correct answers.
+// OneMemberRequests returns twelve assign requests and their correct answers. Each request has a
+// single member: m0 in the first, up to m11 in the last.
 func OneMemberRequests() (requests []group.Request, correct []group.Answer) {
 	for i := range 12 {
 		req := group.Request{

@@ -28,8 +28,8 @@ var Descending = Edit{Old: "return compareStrings(a.ID, b.ID)", New: "return com
 func ImportInAssign(name string) Edit { return After("\t\"unicode/utf16\"\n", `"`+name+`"`) }
 
 // Solution returns the folder of a copy of the solution, with the edits applied. Like most
-// students' programs, the copy lacks the further strategies in strategies.go, unless an edit
-// applies to that file.
+// students' programs, the copy omits strategies.go, which holds the optional strategies. That file
+// is included only if an edit applies to it.
 func Solution(t testing.TB, edits ...Edit) string {
 	t.Helper()
 	dir := t.TempDir()

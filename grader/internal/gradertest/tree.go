@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// Tree has the contents of files, by their relative paths with slashes.
+// Tree maps relative, slash-separated paths to file contents.
 type Tree map[string]string
 
 // ReadTree returns the files in a folder and below it.

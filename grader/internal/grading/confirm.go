@@ -16,14 +16,14 @@ import (
 // control detects a machine that is broken now, such as one with a full disk. The repetitions
 // detect a machine that was broken for a moment, such as one that killed a process to free memory.
 //
-// repeat runs the failed step again, and keeps the new result for the caller. exceedsLimit says that
-// the failure was an exceeded time or memory limit. confirm returns nil as soon as a repetition
-// succeeds, or when the failure is confirmed. If confirm returns an error, the caller must not give
-// a score.
+// repeat runs the failed step again, and keeps the new result for the caller. exceedsLimit is true
+// if the program failed by exceeding a time or memory limit. confirm returns nil as soon as a
+// repetition succeeds, or when the failure is confirmed. If confirm returns an error, the caller
+// must not give a score.
 func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool, err error)) error {
-	// A machine that kills a process now and then may well do so twice, so a crash is repeated three
-	// times. An exceeded time or memory limit is repeated only once: the machine is unlikely to
-	// cause it twice, and each repetition is slow.
+	// A machine that occasionally kills a process could easily do so twice, so the step is repeated
+	// three times after a crash. After a time or memory limit is exceeded, it is repeated only
+	// once: the machine is unlikely to cause that twice, and each repetition is slow.
 	repetitions := 3
 	if exceedsLimit {
 		repetitions = 1
@@ -41,8 +41,8 @@ func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool
 }
 
 // build builds a submission and starts the program once. For a final score, it confirms a failed
-// build or start (a *student.Broken) before returning that error. In both modes, any other error
-// except a missing runtime goes through assignBlame.
+// build or start (a *student.Broken) before returning that error. In both modes, an error about a
+// missing runtime is returned as it is, and any other error is passed to assignBlame.
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
 	program, buildErr := buildAndStart(ctx, source, a.Limits)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
@@ -64,9 +64,9 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 }
 
 // assignBlame decides who is at fault for cause, an error that has kept the grader from building at
-// all. If the error recurs while the control works, the upload is at fault (it may have a folder
-// that is called assign.py), and the result is a *submission.NoProgram. Otherwise assignBlame returns
-// cause.
+// all. If the error recurs while the control works, the upload is at fault (for example, it may
+// contain a folder named assign.py), and the result is a *submission.NoProgram. Otherwise
+// assignBlame returns cause.
 func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission, cause error) error {
 	const maxColumns = 200
 
@@ -119,8 +119,8 @@ type control interface {
 	Close()
 }
 
-// confirmRules repeats each rule in the given set that has lost points through a failure that the
-// machine could have caused; see confirm. It runs one rule at a time, which puts less load on the
+// confirmRules reruns each rule in the given set that counts and has failed, if the machine could
+// have caused the failure; see confirm. It runs one rule at a time, which puts less load on the
 // machine than the first run did.
 func (a *attempt) confirmRules(ctx context.Context, levels []*levelResult, rules ruleSet) error {
 	var c control

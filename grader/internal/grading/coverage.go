@@ -28,8 +28,9 @@ type Coverage struct {
 	// By maps the id of each mistake to the names of the scenarios that catch it.
 	By map[string][]string `json:"by"`
 
-	// Leftover maps each untagged mistake to the feature files in which it still costs points.
-	// Deleting a feature file can leave such mistakes.
+	// Leftover covers the mistakes that no @mistake tag names, but that still cost points. It maps
+	// the id of each to the feature files in which it costs points. This can happen after the
+	// feature file that taught a mistake is deleted.
 	Leftover map[string][]string `json:"leftover"`
 }
 
@@ -102,7 +103,8 @@ func (cov *Coverage) addLeftover(ctx context.Context, c *course.Course, m mistak
 	return nil
 }
 
-// add records which mistakes a scenario catches, and whether its tags are true.
+// add records which mistakes a scenario catches, and any @mistake tag on it that names a mistake it
+// does not catch.
 func (cov *Coverage) add(c *course.Course, rule *course.Rule, s *course.Test) {
 	place := text.Place{File: s.File, Line: s.Line}.String()
 

@@ -82,8 +82,8 @@ func correctAnswer(req group.Request) string {
 }
 
 // costlyMistakes returns the known mistakes that cost points in a course. Frequent mistakes come
-// first. Among them, mistakes about groups precede mistakes about bytes, since a table is easier to
-// write than bytes.
+// first. Among those, assignment mistakes precede decoding mistakes, since it is easier to write an
+// example as a table than as bytes.
 func costlyMistakes(c *course.Course) []mistake.Mistake {
 	var aboutGroups, aboutBytes, rare []mistake.Mistake
 	for _, m := range mistake.Catalogue() {

@@ -33,8 +33,8 @@ type Mode int
 
 const (
 	// Practice is for a student who is waiting for the result. Failures of the program are not
-	// repeated to confirm them, a timeout ends its level, and a rule that has already failed does
-	// not wait for slow answers.
+	// repeated to confirm them, a timeout ends its level, and once a rule has failed, the grader
+	// stops waiting for its slow answers.
 	Practice Mode = iota
 
 	// Final is for a score that somebody relies on. Every rule runs. A failed build, a crash or a
@@ -83,8 +83,8 @@ type Loader = func() (*course.Course, error)
 // Loaded returns the Loader of a course that is already loaded.
 func Loaded(c *course.Course) Loader { return func() (*course.Course, error) { return c, nil } }
 
-// Grade builds the submission at path and grades it. If the failure of a phase does not affect the
-// score, as when the explanation fails, Grade returns both the Report and the error.
+// Grade builds the submission at path and grades it. If something fails that does not affect the
+// score, such as explaining the wrong answers, Grade returns both the Report and the error.
 func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.Report, error) {
 	a := &attempt{Settings: s, path: path}
 
@@ -139,8 +139,8 @@ func AddTrace(ctx context.Context, r *report.Report, limits student.Limits) erro
 	return ctx.Err()
 }
 
-// GradeLeader grades a leader that needs no build, such as the reference with a mistake, in Practice
-// mode. The leader must be safe for concurrent use.
+// GradeLeader grades an in-process leader, such as the reference with a deliberate mistake. It uses
+// Practice mode. The leader must be safe for concurrent use.
 func GradeLeader(ctx context.Context, name string, l group.Leader, c *course.Course) (*report.Report, error) {
 	return newInProcess(name, l, c).grade(ctx)
 }
@@ -169,9 +169,9 @@ type attempt struct {
 	folder string
 }
 
-// grade runs the levels that count and, if they pass, the optional levels. Hidden rules come last,
-// when everything that the student will see is finished. Otherwise a program could remember a
-// hidden request, and print it in an answer that is shown.
+// grade runs the levels that count and, if they pass, the optional levels. Hidden rules run last,
+// after everything that the student will see has been collected. Otherwise a program could remember
+// a hidden request, and print it in an answer that is shown.
 func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	a.progress("testing")
 	results := newResults(a.course)
@@ -221,7 +221,7 @@ func (a *attempt) runOptional(ctx context.Context, levels []*levelResult, rules 
 	return nil
 }
 
-// passesVisibleRules reports whether only hidden rules can still cost points.
+// passesVisibleRules reports whether every visible rule that counts has passed.
 func passesVisibleRules(levels []*levelResult) bool {
 	for _, level := range levels {
 		for _, rule := range level.rules {

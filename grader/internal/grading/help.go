@@ -27,7 +27,7 @@ type help struct {
 // drawings maps each failed test to its counterexample, laid out for display.
 type drawings map[*testResult]*explain.Drawing
 
-// explain finds out what the student should do next, from the visible rules.
+// explain uses the results of the visible rules to work out what the student should do next.
 func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, err error) {
 	a.progress("looking for mistakes in")
 
@@ -63,8 +63,9 @@ func visible(levels []*levelResult) iter.Seq2[*ruleResult, *levelResult] {
 }
 
 // failingParts returns an explain.Part (the student's code for one op) for each op that fails a
-// visible rule. While a visible rule costs points, only the rules that count are considered. After
-// that, failingParts considers the non-bonus rules of the first level that is begun and not done.
+// visible rule. If a visible rule that counts has failed, only the rules that count are considered.
+// Otherwise failingParts considers only the first level that the student has begun but not
+// completed, and ignores its bonus rules.
 func (a *attempt) failingParts(results []*levelResult) []explain.Part {
 	if !passesVisibleRules(results) {
 		return a.partsOf(results, (*ruleResult).counts)
@@ -180,8 +181,8 @@ func (r *ruleResult) unsent(op group.Op) iter.Seq[group.Request] {
 // drawFailures returns a drawing of the first wrong answer of each visible test. The requests are
 // not shrunk.
 func (a *attempt) drawFailures(ctx context.Context, results []*levelResult) drawings {
-	// Only the first few cases show what the program printed, since capturing that output takes a
-	// new process each time.
+	// Only the first few cases show what the program printed, since capturing that output requires
+	// a new process for each case.
 	const maxPrinted = 3
 
 	cases := drawings{}

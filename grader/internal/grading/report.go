@@ -25,7 +25,8 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 
 	for i, level := range results {
 		for _, test := range level.reportTests(h) {
-			// Tests that do not count are listed only with a full score, or in a run of selected tests.
+			// List a test that does not count only if the program has full points, or if the user
+			// has selected which tests to run.
 			if !test.Bonus || r.NotRun > 0 || r.Verdict == report.Pass && r.Levels[i].IsShown() {
 				r.Tests = append(r.Tests, test)
 			}
@@ -193,9 +194,9 @@ func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 	return failed + onlyHidden + "Which rule of the exercise have you not tested?", explain.Exercise
 }
 
-// beyondTheScore is nextStep for a program with all points. It suggests the first strategy that is
-// not written, or else the first bonus rule that does not pass. In Final mode it suggests nothing,
-// since neither is worth a point.
+// beyondTheScore returns the next step for a program with full points. It suggests the first
+// strategy that the student has not begun, or else the first bonus rule that does not pass. In
+// Final mode it suggests nothing, since neither is worth a point.
 func (a *attempt) beyondTheScore(levels []report.Level) (next, lesson string) {
 	const correct = "Your program is correct: it passes every test that counts."
 	if a.Mode == Final {

@@ -9,8 +9,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A levelResult holds the results of a level's rules. Results have the shape of the course: levels
-// have rules, and rules have tests.
+// A levelResult holds the results of a level's rules. The results mirror the structure of the
+// course: levels contain rules, and rules contain tests.
 type levelResult struct {
 	*course.Level
 	rules []*ruleResult
@@ -27,7 +27,8 @@ type ruleResult struct {
 	*course.Rule
 	tests []*testResult
 
-	// kept is the total size in bytes of the rule's long answers, which keep limits.
+	// kept is the total size in bytes of the rule's long answers. The method keep uses it to limit
+	// memory use.
 	kept int
 
 	// cutShort is true if the rule had already failed, and so runRule stopped waiting for a slow answer.
@@ -49,8 +50,8 @@ type testResult struct {
 	// sent counts the requests of the test that were sent.
 	sent int
 
-	// answers are in the order of their requests. To save memory, keep may drop a correct answer,
-	// but never the failing answer.
+	// answers are in the order of their requests. To save memory, the method keep may omit a
+	// correct answer, but never the failing one.
 	answers []answer
 }
 
@@ -65,7 +66,7 @@ type answer struct {
 	failed bool
 }
 
-// newResults returns the results of a course of which nothing has run yet.
+// newResults returns the initial results for a course, with every test marked as not run.
 func newResults(c *course.Course) []*levelResult {
 	var levels []*levelResult
 	for _, level := range c.Levels {
@@ -116,9 +117,9 @@ func (r *ruleResult) countPassed() int {
 	return n
 }
 
-// doubtful returns the last failing answer of a rule, if the machine could have caused all its
-// failures, and otherwise nil. The machine can cause a crash, a timeout, and also an error response:
-// a program that cannot write its log may well answer with an error.
+// doubtful returns the rule's last failing answer if the machine could have caused every failure in
+// the rule. Otherwise it returns nil. The machine can cause a crash, a timeout, and also an error
+// response: a program that cannot write its log may well answer with an error.
 func (r *ruleResult) doubtful() *answer {
 	var found *answer
 	for _, test := range r.tests {
@@ -165,7 +166,7 @@ func (r *ruleResult) record(test *testResult, request course.Request, got group.
 // keep stores an answer for the explanation. A program can fill its answers with any amount of
 // junk, so the long answers of a rule share a memory limit.
 func (r *ruleResult) keep(test *testResult, a answer) {
-	// The sizes are in bytes. maxKept is several times what correct answers take.
+	// The sizes are in bytes. maxKept is several times the memory that correct answers need.
 	const longAnswer, maxKept = 4 << 10, 32 << 20
 
 	if size := sizeOf(a.Answer); size > longAnswer {

@@ -19,11 +19,11 @@ import (
 
 // runRule sends the requests of a rule's tests to a leader, and judges each answer. A test ends at
 // its first wrong answer. A crash or a timeout ends the whole rule, and the remaining tests are not
-// run. limit is the time for all answers together.
+// run. limit bounds the total time of all answers.
 //
 // In Practice mode, the tests after a wrong answer only help to explain that answer, since the
-// rule's points are already lost. So these tests share one short timeout, and any that are left when
-// it expires count as not run.
+// rule's points are already lost. So these tests share one short timeout. When it expires, the
+// remaining tests are marked as not run.
 func runRule(
 	ctx context.Context, rule *course.Rule, leader group.Leader, limit time.Duration, mode Mode,
 ) (*ruleResult, error) {
@@ -32,7 +32,8 @@ func runRule(
 
 	for _, test := range result.tests {
 		for _, request := range test.Requests() {
-			// InRounds repeats a cooperative request until the group is stable, and sends others once.
+			// InRounds repeats a cooperative request until the group is stable, and sends any other
+			// request once.
 			answer, err := reference.InRounds{Leader: leader}.Send(ctx, request.Request)
 			if errors.Is(err, student.ErrSlow) {
 				test.status, result.cutShort = report.NotRun, true
@@ -114,9 +115,10 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 	return nil
 }
 
-// stopsAt reports whether the result of a rule ends its level, as a timeout does in Practice mode.
-// There are two exceptions. A timeout in a hidden rule could not be shown to the student. After a
-// timeout in a bonus rule of a level that counts, the rules with points must still run.
+// stopsAt reports whether the result of a rule ends its level. In Practice mode a timeout does,
+// with two exceptions. One is a timeout in a hidden rule, which could not be shown to the student.
+// The other is a timeout in a bonus rule, if the level also has rules with points: those must still
+// run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
 	return a.Mode == Practice && isShown && result.timedOut()
@@ -133,7 +135,7 @@ func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, rules ru
 	return running.Wait()
 }
 
-// splitLevels returns the levels that have a rule that counts, and the other levels.
+// splitLevels divides the levels into those with at least one rule that counts, and the rest.
 func splitLevels(levels []*levelResult) (counted, optional []*levelResult) {
 	counted = slices.DeleteFunc(slices.Clone(levels), func(l *levelResult) bool { return !l.Counts() })
 	optional = slices.DeleteFunc(slices.Clone(levels), (*levelResult).Counts)

@@ -87,8 +87,8 @@ func (l *levelResult) shownName(i int) (name, file string) {
 	return fmt.Sprintf("Hidden scenarios (rule %d)", i+1), ""
 }
 
-// Score returns the score of a leader that needs no build, without explaining it. The
-// leader must be safe for concurrent use.
+// Score returns the score of an in-process leader, without explaining its failures. The leader must
+// be safe for concurrent use.
 func Score(ctx context.Context, l group.Leader, c *course.Course) (report.Scorecard, error) {
 	a := newInProcess("", l, c)
 	a.Mode = Final // In Practice mode, a timeout would end its level.

@@ -10,7 +10,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// newTarget returns the target whose sessions are processes of a built program.
+// newTarget returns a target that runs each session in a process of the built program.
 func newTarget(built *student.Program, limits student.Limits) explain.Target {
 	start := func(l student.Limits) explain.Session { return built.Leader(l) }
 	return explain.Target{Start: start, Limits: limits, Built: built}
@@ -28,8 +28,8 @@ func (a *attempt) task(op group.Op) string {
 	if built := a.target.Built; built != nil {
 		if function, file := built.Language.Function(op); function != "" {
 			place := text.Place{File: file}
-			// In practice, give the placeholder's path and line, which editors turn into a link. A
-			// final result is read on another machine, so it names only the file.
+			// In Practice mode, give the placeholder's path and line, which editors turn into a
+			// link. A final result is read on another machine, so it names only the file.
 			if a.Mode == Practice {
 				place = cmp.Or(built.Placeholder(op), place)
 			}
@@ -43,7 +43,8 @@ func (a *attempt) task(op group.Op) string {
 	return fmt.Sprintf("let your program answer %s requests", op)
 }
 
-// placeholderLeft is Submission.PlaceholderLeft for the program that is graded.
+// placeholderLeft calls Submission.PlaceholderLeft on the program being graded. It returns the zero
+// Place for an in-process leader.
 func (a *attempt) placeholderLeft(op group.Op) text.Place {
 	if a.target.Built == nil {
 		return text.Place{}

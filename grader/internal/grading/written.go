@@ -11,9 +11,9 @@ import (
 // This file distinguishes code that is not written yet from code that is wrong. No score depends on
 // the distinction.
 
-// isBegun reports whether the student has written code for a level. The level is not begun if the program
-// ignores the level's strategy, or if no answer has a result and at least one answer is the
-// starter's placeholder error.
+// isBegun reports whether the student has written code for a level. A level is not begun if the
+// program ignores the level's strategy. Nor is it begun if the program has never returned a
+// subscription or an assignment, and has returned the starter's placeholder error at least once.
 func (l *levelResult) isBegun() bool {
 	hasRun, hasPlaceholder := false, false
 	for _, rule := range l.rules {
@@ -31,17 +31,18 @@ func (l *levelResult) isBegun() bool {
 }
 
 // isPlaceholder reports whether an answer is the error of a function that is not written yet. The
-// exercise specifies these two phrases, so the grader can rely on them.
+// exercise's contract specifies the words "not written yet" for that error; "not implemented" is
+// accepted too.
 func isPlaceholder(a group.Answer) bool {
 	return strings.Contains(a.Refusal, "not written yet") || strings.Contains(a.Refusal, "not implemented")
 }
 
-// Implements reports whether a program has code for an op, correct or not. The program has no such
-// code if it always answers with an error, or if it answers requests for another strategy exactly as
-// it answers those for range. If a request cannot be sent, Implements returns true, and the caller's
-// next request meets the same error.
+// Implements reports whether a program has code for an op, correct or not. It returns false if the
+// program answers every request with an error. For a strategy other than range, it also returns
+// false if the program's answers are the same as its answers for range. If a request cannot be
+// sent, Implements returns true, so that the caller runs into the same error on its next request.
 func Implements(ctx context.Context, program group.Leader, op group.Op) bool {
-	// Thirty random groups are enough for every other strategy to differ from range on many.
+	// Among thirty random groups, there are many on which any other strategy differs from range.
 	const seed, groups = 1, 30
 
 	for _, req := range generate.Draw(op, seed, groups) {

@@ -1,6 +1,6 @@
 // Package handout creates what students receive: a repository with the exercise and its public
-// scenarios, and the grader and the lab in an archive for each system. The archives are in the
-// repository, unless the instructor publishes them at a URL.
+// scenarios, and one archive per system that contains the grader and the lab. The archives are
+// stored in the repository, unless the instructor publishes them at a URL.
 package handout
 
 import (
@@ -17,11 +17,11 @@ import (
 	"muster/grader/internal/course"
 )
 
-// ownFiles is the folder of the files that only a handout has.
+// ownFiles is the folder in Muster's source that holds the files used only in a handout.
 const ownFiles = "grader/deploy/handout"
 
-// settingsFile tells the handout's Makefile where the archives are, and their Programs.Build
-// checksum. Its presence also marks a folder as a handout, in which files may be replaced.
+// settingsFile tells the handout's Makefile where the archives are, and which build to use (see
+// Programs.Build). Its presence also marks a folder as a handout, whose files may be overwritten.
 const settingsFile = "programs.mk"
 
 // starterTypes are the extensions of the starter's files that are handed out. Other files are left
@@ -82,8 +82,8 @@ func (h Handout) Check() error {
 }
 
 // WriteRepository writes the students' files. The folders features, golden, starter and programs
-// are replaced as a whole; what the instructor has added elsewhere stays. With a URL, the archives are
-// added to ProgramsDir. The files of c must be named relative to Source.
+// are replaced as a whole; what the instructor has added elsewhere stays. With a URL, the archives
+// are added to ProgramsDir. The file paths in c must be relative to Source.
 func (h Handout) WriteRepository(c *course.Course, programs Programs) error {
 	files, err := h.readFiles(c)
 	if err != nil {

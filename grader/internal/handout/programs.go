@@ -71,7 +71,7 @@ func (h Handout) BuildPrograms(ctx context.Context, begin func(system string)) (
 	return programs, nil
 }
 
-// archiveView is what the handout's README says about one archive.
+// archiveView holds the data about one archive for the template of the handout's README.
 type archiveView struct {
 	Title     string
 	IsWindows bool

@@ -1,5 +1,5 @@
-// Package panics turns a panic into an error, so that a bug in one phase of a grading, such as the
-// explanation, does not lose the score.
+// Package panics turns a panic into an error, so that a bug in one phase of grading, such as
+// explaining the failures, does not lose the score.
 package panics
 
 import (

@@ -18,9 +18,10 @@ type annotation struct {
 	place   text.Place // place may be zero. Its file is relative to the working directory.
 }
 
-// WriteGitHub writes annotations for GitHub Actions: the errors of the compiler, or else the problems,
-// or else the tests that failed. A program that only needs its next part gets one notice. GitHub
-// reads the annotations from the standard output of a step.
+// WriteGitHub writes annotations for GitHub Actions, which reads them from a step's standard output.
+// It annotates the compiler's errors if the build failed, the problems if there are any, and
+// otherwise the failed tests. If the only thing left to do is to write the next part, it writes a
+// single notice.
 func WriteGitHub(w io.Writer, r *Report) error {
 	const maxAnnotations = 10 // GitHub shows no more for one step.
 

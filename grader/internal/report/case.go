@@ -19,7 +19,7 @@ type caseView struct {
 	// Input has the raw JSON requests. It is nil for students who use a starter's main.
 	Input []string
 
-	// folder is the program's folder, to which the file of Place is relative.
+	// folder is the program's folder. The file name in Place is relative to it.
 	folder string
 }
 
@@ -51,7 +51,7 @@ const (
 	noPartition = "no such"
 )
 
-// A row lists the owners of a topic's partitions, in one answer or before one round.
+// A row lists the owners of a topic's partitions, either in one answer or at the start of one round.
 type row struct {
 	Label string
 	Cells []rowCell
@@ -102,7 +102,7 @@ func (v *caseView) Rows(strip explain.Strip) []row {
 // owners. That happens, for example, if the only error is a missing member without partitions. The
 // table can then be omitted, since two equal rows would only distract.
 func (v *caseView) HasCorrectOwners() bool {
-	// A strip with more than few partitions may have been shortened, and so may hide a difference.
+	// A strip with more cells than this may have been shortened, which could hide a difference.
 	const few = 9
 
 	for _, strip := range v.Strips {
@@ -120,7 +120,8 @@ func (v *caseView) Colour(mark string) string {
 	return fmt.Sprint("owner-", i%colours+1)
 }
 
-// fieldView is a field of a subscription, or what an answer says about it.
+// A fieldView is one field of a subscription, taken either from the request's bytes or from an
+// answer.
 type fieldView struct {
 	Part   string // Part is one of subscriptionParts, or "".
 	Offset int    // Offset is the position of the field's first byte.
@@ -149,7 +150,7 @@ func (f fieldView) Label() string {
 
 var subscriptionParts = []string{"version", "topics", "userData"}
 
-// Fields returns the fields of the subscription, and after them the bytes that are left.
+// Fields returns the fields of the subscription, followed by any leftover bytes.
 func (v *caseView) Fields() []fieldView {
 	b := v.Bytes
 	if b == nil {
@@ -194,8 +195,8 @@ type answerView struct {
 	Fields []fieldView
 }
 
-// Answers returns those of the expected answer and the program's answer that are not shown in the
-// table of partitions.
+// Answers returns the answers to show as text: the expected answer and the program's, except for any
+// that the table of partitions already shows.
 func (v *caseView) Answers() []answerView {
 	expected := answerView{Label: v.ExpectedLabel, Text: v.Expected}
 	got := answerView{Label: v.GotLabel, Text: v.Got}

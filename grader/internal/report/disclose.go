@@ -90,8 +90,8 @@ func withoutMessages(tests []TestResult) []TestResult {
 	return tests
 }
 
-// withoutCases returns copies of the problems with only the texts that the grader has chosen. It
-// drops the cases, details and traces, which contain data from the program.
+// withoutCases returns copies of the problems that contain only the grader's own text. It drops the
+// cases, details and traces, which contain data from the program.
 func withoutCases(problems []explain.Problem) []explain.Problem {
 	kept := []explain.Problem{}
 	for _, p := range problems {

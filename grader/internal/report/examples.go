@@ -17,11 +17,11 @@ type Examples struct {
 	// Correct counts the examples that expect the correct answer.
 	Correct int
 
-	// Wrong has the other examples. The Message of each is the correct answer.
+	// Wrong holds the examples that expect a wrong answer. The Message of each is the correct answer.
 	Wrong []TestResult
 
-	// Reason is a mistake that would produce the answer that the first wrong example expects. It may
-	// be zero.
+	// Reason is a known mistake that would explain the first wrong example: a program with this
+	// mistake gives the answer that the example expects. It is zero if no mistake fits.
 	Reason explain.Problem
 
 	// Known counts the known mistakes, and Caught counts those that some example catches.
@@ -35,8 +35,8 @@ type Examples struct {
 	Question string
 }
 
-// WriteExamples writes what the examples achieve, and then one thing to do: to
-// correct a wrong example, or to write the next one.
+// WriteExamples writes how many of the student's examples are correct and how many known mistakes
+// they catch. It then suggests one next step, such as correcting an example or adding one.
 func WriteExamples(w io.Writer, e *Examples, style text.Style) error {
 	s := newScreen(style)
 	s.Line(fmt.Sprintf("Examples with the correct answer: %2d of %d", e.Correct, e.Correct+len(e.Wrong)))
@@ -70,8 +70,8 @@ func (s screen) wrongExample(e *Examples) {
 	s.Line("\nDo you see why? Correct the example, and run the same command again.")
 }
 
-// ExamplesInWords says whether the program passes the student's own examples, and if
-// not, what is wrong with the first one. It returns "" if there are none.
+// ExamplesInWords says that the program passes all of the student's own examples, or else describes
+// the first example that fails. It returns "" if there are no examples.
 func (r *Report) ExamplesInWords() string {
 	n := len(r.Examples)
 	if n == 0 {

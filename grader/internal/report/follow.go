@@ -13,10 +13,10 @@ import (
 //go:embed follow.js
 var followScript string
 
-// Follow lets a page that is open in a browser reload itself when its file is replaced, which is
-// known as live reload. A page that was opened from a file cannot fetch anything, but it can load a
-// script. So each version of the page has a stamp, and follow.js polls a small script beside the
-// page that has the newest stamp. That needs no server.
+// Follow implements live reload without a server: a page that is open in a browser reloads itself
+// when its file is replaced. A page opened from a local file cannot fetch anything, but it can load
+// scripts. So each version of the page carries a timestamp, and the newest timestamp is also written
+// to a small script next to the page. follow.js polls that script.
 type Follow struct {
 	Stamp int64  // Stamp identifies a version of the page. It is the time in Unix milliseconds.
 	Nonce string // Nonce lets the browser run the page's own scripts, and no others.
@@ -24,7 +24,7 @@ type Follow struct {
 	page string
 }
 
-// NewFollow returns the Follow for the next version of the page in a file.
+// NewFollow returns a Follow for a new version of a page. page is the path of the HTML file.
 func NewFollow(page string) *Follow {
 	return &Follow{Stamp: time.Now().UnixMilli(), Nonce: rand.Text(), page: page}
 }

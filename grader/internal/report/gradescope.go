@@ -34,9 +34,9 @@ type (
 // WriteGradescope writes the report as Gradescope's results.json, with a test for each
 // rule. If the program did not run, one test for the whole program says why.
 //
-// Gradescope has no status for "not graded". Such a result is written without a score and without
-// tests. Gradescope requires one of the two, so it treats the result as a failed run of the
-// autograder instead of as 0 points.
+// Gradescope has no status for "not graded", so such a result is written with neither a score nor
+// tests. Gradescope requires at least one of them, and therefore reports a failed autograder run
+// instead of awarding 0 points.
 func WriteGradescope(w io.Writer, r *Report) error {
 	out := gradescope{
 		Output:           plainText(r),

@@ -39,7 +39,8 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	return s.Print(w)
 }
 
-// WriteTrace writes the report with the student's code, even if the first problem has a named cause.
+// WriteTrace writes the terminal report with a trace of the student's code. Unlike WriteTerminal, it
+// includes the trace even if the cause of the first problem is known.
 func WriteTrace(w io.Writer, r *Report, style Style) error {
 	switch {
 	case len(r.Problems) == 0 || r.Problems[0].Case == nil:

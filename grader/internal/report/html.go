@@ -13,13 +13,13 @@ import (
 //go:embed *.tmpl *.css
 var templateFiles embed.FS
 
-// StyleSheet has the colours and the common parts of all pages.
+// StyleSheet is the CSS that all pages share, including the colours.
 //
 //go:embed style.css
 var StyleSheet []byte
 
-// templates are the templates of all pages. html/template escapes whatever a
-// report holds, wherever it is put.
+// templates holds the templates of all pages. html/template escapes the report's text to suit the
+// context in which it appears.
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"escape": text.EscapeLine,
 }).ParseFS(templateFiles, "*.tmpl", "*.css"))
@@ -68,7 +68,7 @@ func writePage(w io.Writer, name string, data any) error {
 	return err
 }
 
-// reportPage is what the template of a report shows.
+// reportPage is the data passed to the "report" template.
 type reportPage struct {
 	*Report
 	Cards    []problemView

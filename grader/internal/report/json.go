@@ -10,7 +10,8 @@ import (
 type Document struct {
 	*Report
 
-	// Mistakes names the known mistakes among the problems. Problems has their texts.
+	// Mistakes lists the ids of the known mistakes that were found. Their descriptions are in
+	// Problems.
 	Mistakes []mistakeJSON `json:"mistakes"`
 }
 

@@ -10,10 +10,9 @@ import (
 	"muster/grader/internal/text"
 )
 
-// The elements of JUnit XML, as the schema of Jenkins' xunit plugin defines them
-// (junit-10.xsd). Only the attributes file and line of a test case are not in it:
-// GitLab and reporters for GitHub use them, and others ignore them. All times are
-// 0, so that the same result always has the same bytes.
+// These types mirror the JUnit XML schema of Jenkins' xunit plugin (junit-10.xsd). The only additions
+// are a test case's file and line attributes, which GitLab and GitHub reporters use and other tools
+// ignore. All times are 0, so that the same result always produces the same file.
 type (
 	junitRun struct {
 		XMLName  xml.Name     `xml:"testsuites"`
@@ -53,10 +52,11 @@ type (
 	}
 )
 
-// WriteJUnit writes the report as JUnit XML, with a test suite for each rule and a
-// test case for each test. A wrong answer is a failure, and a missing one an error.
-// A test that did not pass is skipped if it was not run, if it is a bonus, or if its level is not
-// written yet. The first suite has one case for the verdict, since no test shows a failed build.
+// WriteJUnit writes the report as JUnit XML, with a test suite for each rule and a test case for each
+// test. A wrong answer is a failure, and a missing answer is an error. A test that did not pass is
+// marked as skipped if it was not run, is a bonus, or belongs to a level that is not written yet. An
+// extra suite at the start carries the overall verdict, since a failed build would otherwise not
+// appear.
 func WriteJUnit(w io.Writer, r *Report) error {
 	run := junitRun{Name: text.EscapeLine(r.Submission)}
 	run.add(junitSuite{Name: wholeProgram, Cases: []junitCase{junitVerdict(r)}, Out: plainText(r)})
@@ -74,7 +74,7 @@ func WriteJUnit(w io.Writer, r *Report) error {
 	return err
 }
 
-// The elements that a junitOutcome can be.
+// These are the possible element names of a junitOutcome.
 var (
 	junitFailure = xml.Name{Local: "failure"}
 	junitError   = xml.Name{Local: "error"}

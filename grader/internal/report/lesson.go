@@ -21,7 +21,7 @@ import (
 	goldmarktext "github.com/yuin/goldmark/text"
 )
 
-// lesson is a section of the exercise, without the sections inside it.
+// A lesson is one section of the exercise, excluding its subsections.
 type lesson struct {
 	Heading string
 	Anchor  string // Anchor is the section's id in the HTML page.
@@ -42,7 +42,7 @@ func lessonsOf(exercise course.Exercise) []lesson {
 	return lessons
 }
 
-// sections converts a page of Markdown to HTML, and cuts it at its headings. It drops what stands
+// sections converts a page of Markdown to HTML, and splits it at its headings. It drops any text
 // before the first heading.
 func sections(page, markdown string) []lesson {
 	source := []byte(strings.ReplaceAll(markdown, "\r\n", "\n"))
@@ -85,7 +85,7 @@ func adaptToPage(parent ast.Node) {
 	}
 }
 
-// findLesson returns the section that the Lesson of a problem names, or nil.
+// findLesson returns the section that link points to, or nil.
 func findLesson(lessons []lesson, link string) *lesson {
 	for _, l := range lessons {
 		if l.link == link {

@@ -25,7 +25,7 @@ func newListingView(p explain.Problem) *listingView {
 	return &listingView{Trace: p.Trace, problem: p}
 }
 
-// Remark returns what is known to happen on a line, in a few words, or "".
+// Remark returns a short note about a line, such as "crashes here" or "never ran", or "".
 func (v *listingView) Remark(line trace.Line) string {
 	switch {
 	case v.CrashesAt(line):
@@ -59,7 +59,8 @@ type visitView struct {
 	GoesOn, IsRepetition bool
 }
 
-// VisitsOf returns the visits of a line, numbered among all visits for the last request.
+// VisitsOf returns the visits of a line during the last request. Their numbers give the order of
+// execution across all lines.
 func (v *listingView) VisitsOf(line trace.Line) []visitView {
 	last := v.Visits[len(v.Visits)-1].Request
 	first := slices.IndexFunc(v.Visits, func(s trace.Visit) bool { return s.Request == last })
@@ -123,7 +124,7 @@ func (v *listingView) Skipped() int {
 	return skipped
 }
 
-// StoppedInWords says that the recording is not complete, or returns "".
+// StoppedInWords returns a warning if the recording is incomplete, and "" otherwise.
 func (v *listingView) StoppedInWords() string {
 	if !v.Stopped {
 		return ""
@@ -141,7 +142,7 @@ const (
 	valuesPercent = 60
 )
 
-// valuesSign sets values apart from code, also without colours.
+// valuesSign separates values from code, even in a terminal without colours.
 const valuesSign = "» "
 
 // trace shows a problem's listing, or the reason why it has none. folder is the program's folder.
@@ -175,8 +176,8 @@ func (s screen) trace(p explain.Problem, folder, side string) {
 	s.Wrap("note: ", v.StoppedInWords())
 }
 
-// valuesColumn returns the column at which the values begin: after the longest line of code that has
-// values, but at most at valuesPercent of the width.
+// valuesColumn returns the column at which the values begin. This is just past the longest line of
+// code that has values, capped at valuesPercent of the terminal's width.
 func (s screen) valuesColumn(v *listingView) int {
 	column := 0
 	for _, line := range v.Listing {
@@ -259,8 +260,8 @@ func fillRows(parts []string, width int) []string {
 	return rows
 }
 
-// breakRows breaks a text into rows of a width, and indents those after the first. Unlike text.Wrap,
-// it keeps the spaces within a row.
+// breakRows breaks s into rows of at most width columns, and indents all rows but the first. Unlike
+// text.Wrap, it preserves the spaces within a row.
 func breakRows(s string, indent, width int) []string {
 	const narrowest = 20 // columns after the indentation
 

@@ -29,7 +29,7 @@ func WriteNote(w io.Writer, r *Report) error {
 	return err
 }
 
-// note collects the note about a report.
+// A note accumulates the Markdown that WriteNote writes.
 type note struct {
 	markdown
 	report *Report
@@ -103,6 +103,6 @@ func (n *note) failingTests() []string {
 // underscore inside a word, which Markdown leaves alone.
 var markup = regexp.MustCompile("[\\\\`*\\[\\]<>|&]|\\b_+|_+\\b")
 
-// plain escapes text so that it shows in Markdown as it is. It leaves most punctuation
-// alone, because some platforms show comments as plain text.
+// plain escapes text so that Markdown displays it literally. It leaves most punctuation alone,
+// because some platforms show comments as plain text, where the backslashes would be visible.
 func plain(s string) string { return markup.ReplaceAllStringFunc(text.EscapeLine(s), inline) }

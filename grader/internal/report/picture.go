@@ -9,10 +9,11 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A room limits how much of a case a terminal shows. Only a large case exceeds the limits in brief.
+// A room limits how much of a case is shown in a terminal. Even the smaller preset, brief, shortens
+// only large cases.
 type room struct {
 	members int // members limits the lines that describe members.
-	tables  int // tables limits the terminal-wide parts of a table of partitions or bytes.
+	tables  int // tables limits the parts shown of a table that is split to fit the terminal.
 	printed int // printed limits the lines of the program's own output.
 	answer  int // answer limits the columns of an answer that is shown as text.
 }
@@ -189,7 +190,7 @@ func (s screen) partitions(v *caseView, limit int) {
 		}
 	}
 
-	// A few partitions of one topic need only one heading.
+	// If there is only one topic and it has few partitions, merge the two heading rows into one.
 	const few, shortName = 5, labelWidth - len(caseIndent+"topic ")
 	if len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < shortName {
 		labels = append([]string{"topic " + v.Strips[0].Topic}, labels[2:]...)
@@ -226,7 +227,7 @@ func underline(labels []string, columns []column) []string {
 
 // String returns the owners of a partition, such as c1+c2.
 func (c rowCell) String() string {
-	const usualWidth = 12 // This width is exceeded if the first two owners need more columns.
+	const usualWidth = 12 // Longer text is truncated, but there is always room for two owners.
 	if len(c.Owners) == 0 {
 		return c.Empty
 	}

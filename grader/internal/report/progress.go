@@ -10,9 +10,9 @@ import (
 
 // This file shows a student's progress. The current rule is the rule of the first problem.
 
-// place shows the rules that have passed, and the current rule. If mayDescribe is set and the first
-// problem is unnamed or is unwritten code, place adds the rule's description, which says what the
-// program should do.
+// place shows where the student is in the course: the rules passed so far, and the current rule. If
+// mayDescribe is set, it adds the rule's description when the first problem does not itself say what
+// the program should do. That is the case for a bare symptom and for unwritten code.
 func (s screen) place(r *Report, mayDescribe bool) {
 	const passed = "Passed: "
 
@@ -39,9 +39,9 @@ func (s screen) place(r *Report, mayDescribe bool) {
 	}
 }
 
-// passedSoFar returns the names of the rules that pass in the current level. If there are none and
-// points are missing, it names the levels that are done.
-// latest is the index of the last name before the current rule.
+// passedSoFar returns the names of the passing rules in the current level. If none passes and the
+// score is not yet full, it returns the names of the completed levels instead. latest is the index of
+// the name that comes just before the current rule.
 func (r *Report) passedSoFar() (names []string, latest int) {
 	for _, rule := range r.RuleStates() {
 		if rule.IsFull() {
@@ -73,8 +73,8 @@ func someNames(names []string, keep, width int) string {
 	return text.EscapeLine(list)
 }
 
-// status shows the progress of the current level, and the score. If there is no current level, it
-// shows each level that counts or is begun.
+// status shows a progress bar for the current level, and the score. If there is no current level, it
+// shows a bar for each level that is worth points or has been started.
 func (s screen) status(r *Report) {
 	if skipped := r.SkippedInWords(); skipped != "" {
 		s.Wrap("", skipped)
@@ -91,7 +91,7 @@ func (s screen) status(r *Report) {
 		}
 	}
 
-	// The score stands beside the last level.
+	// Print the score on the same row as the last level.
 	row := ""
 	for i, title := range titles {
 		s.Indent("", row)

@@ -11,11 +11,11 @@ import (
 type scoreList struct {
 	Title  string
 	Lines  []string
-	IsOpen bool // A page shows the lines without a click.
+	IsOpen bool // IsOpen makes the HTML page show the list expanded.
 }
 
-// scoreReasons explains a score from the instructor: where points were lost, and why the student's
-// own runs may have shown a different score. It leaves out empty lists.
+// scoreReasons explains the score that the instructor's run gave: where points were lost, and why the
+// student's own runs may have shown a different score. It leaves out empty lists.
 func (r *Report) scoreReasons() []scoreList {
 	all := []scoreList{
 		{Title: "Where you lost points", Lines: r.lostPoints(), IsOpen: true},

@@ -38,7 +38,7 @@ type Report struct {
 	// Course is the checksum of the course, from course.Course.Sum.
 	Course string `json:"course"`
 
-	// Work is nil if no program was found.
+	// Work describes the submitted program. It is nil if no program was found.
 	Work *Work `json:"work,omitempty"`
 
 	Build Build `json:"build"`
@@ -48,8 +48,8 @@ type Report struct {
 	// program. All places in the student's code are relative to it.
 	Folder string `json:"folder,omitempty"`
 
-	// IsPractice is true if the report is feedback for a waiting student, and no score is recorded
-	// from it. Otherwise the report is a final result.
+	// IsPractice is true if the report is only feedback for a practising student, and its score is
+	// not recorded. Otherwise the report is a final result.
 	IsPractice bool `json:"-"`
 
 	// Exercise is the text of the exercise, which the HTML page quotes. It may be nil.
@@ -64,7 +64,8 @@ type Report struct {
 	// PageCommand is the command that writes the page again with a trace, or "".
 	PageCommand string `json:"-"`
 
-	// InClass says that the report is the instructor's. The student may have seen another score.
+	// InClass is true if the report comes from the instructor's run over a class. The student's own
+	// runs may have shown a different score.
 	InClass bool `json:"-"`
 
 	// InGradebook is a sentence with the score as the student's platform shows it, or "".
@@ -84,8 +85,8 @@ type Report struct {
 	Notes   []string `json:"notes"`
 	Sandbox []string `json:"sandbox"` // Sandbox lists the measures that confined the program.
 
-	// RandomRequests is how many requests the random tests have sent. The seed is not in a report,
-	// because students may get the file.
+	// RandomRequests is how many requests the random tests sent. Their seed is deliberately left out
+	// of the report, because students may receive the file.
 	RandomRequests int `json:"randomRequests"`
 
 	Next   string `json:"next"`             // Next says what to do next, in a sentence or two.
@@ -138,7 +139,7 @@ type Scorecard struct {
 	Levels  []Level `json:"levels"`
 }
 
-// Score is how many tests of a rule, a level or a course passed, and what that is worth.
+// A Score counts the tests passed and the points earned in a rule, a level or a whole course.
 type Score struct {
 	Passed int `json:"passed"`
 	Total  int `json:"total"`
@@ -160,7 +161,7 @@ func (s Score) Percent() int {
 
 // The states of a level.
 const (
-	Untouched = "untouched" // The level has no code yet, or its turn has not come.
+	Untouched = "untouched" // The level has no code yet, or the student has not reached it.
 	Begun     = "begun"
 	Done      = "done" // All tests passed, apart from bonus tests.
 )
@@ -188,10 +189,11 @@ type Rule struct {
 	Score
 	Bonus bool `json:"bonus"` // Bonus is true if the level can be completed without this rule.
 
-	// Hidden says that students do not have the rule. Name then has only its number, and File is empty.
+	// Hidden is true if the rule is kept secret from students. Name then contains only the rule's
+	// number, and File is empty.
 	Hidden bool `json:"hidden,omitempty"`
 
-	// Description says what the rule demands. It is empty for a hidden rule, and may be for others.
+	// Description says what the rule requires. It is optional, and always empty for a hidden rule.
 	Description string `json:"-"`
 
 	// Skipped says that the rule was not run, because a timeout had ended its level.
@@ -203,7 +205,7 @@ const (
 	Passed     = "passed"
 	Failed     = "failed"
 	Unanswered = "unanswered" // The program crashed, hung or printed too much.
-	NotRun     = "not run"    // The test's rule or level had ended before its turn.
+	NotRun     = "not run"    // The test's rule or level was stopped before the test was reached.
 )
 
 // TestResult is the result of one test.
@@ -231,7 +233,8 @@ type TestResult struct {
 	Case   *explain.Drawing `json:"case,omitempty"`
 }
 
-// MessageIn returns the Message, and below it a line with FailsAt. folder is the program's folder.
+// MessageIn returns Message, followed by a line that gives FailsAt if it is known. folder is the
+// program's folder, and is prepended to the file name.
 func (t TestResult) MessageIn(folder string) string {
 	if !t.FailsAt.IsKnown() {
 		return t.Message
@@ -253,7 +256,7 @@ func New(submission string) *Report {
 	}
 }
 
-// AfterError returns the report of a submission that is not graded through no fault of the student's.
+// AfterError returns the report for a submission that could not be graded because the grader failed.
 func AfterError(submission string) *Report {
 	r := New(submission)
 	r.Next = "The grader ended with an error, which your instructor can see. This does not mean 0 points."
@@ -284,10 +287,10 @@ func (r *Report) InWrittenCode() []explain.Problem {
 	return problems
 }
 
-// needsOnlyMoreCode reports whether there are problems, and each is a part that is not written.
+// needsOnlyMoreCode reports whether there are problems and all of them are unwritten parts.
 func (r *Report) needsOnlyMoreCode() bool { return len(r.Problems) > 0 && r.InWrittenCode() == nil }
 
-// MistakeIDs returns the ids of the problems that have one, each once and in order. It is never nil.
+// MistakeIDs returns the distinct, non-empty ids of the problems, in order. The result is never nil.
 func (r *Report) MistakeIDs() []string {
 	ids := []string{}
 	for _, p := range r.Problems {
@@ -355,7 +358,8 @@ type ruleState struct {
 	isNow bool
 }
 
-// RuleStates returns the rules of the level of the first problem.
+// RuleStates returns the rules of the current level, except for bonus rules. The current level is the
+// one that contains the first problem.
 func (r *Report) RuleStates() []ruleState {
 	var rules []ruleState
 	for _, level := range r.Levels {

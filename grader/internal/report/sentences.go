@@ -11,7 +11,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Words that more than one writer needs.
+// These phrases are shared by several writers.
 const (
 	wholeProgram = "The whole program" // This names the pseudo-test that carries the overall verdict.
 	smallCase    = "A small case in which it shows"
@@ -27,8 +27,8 @@ var verdictWords = map[string]string{
 // VerdictInSentence returns a verdict as it reads in the middle of a sentence.
 func VerdictInSentence(verdict string) string { return strings.ToLower(verdictWords[verdict]) }
 
-// VerdictInWords returns the verdict for people. A program of which only some tests were
-// run is not called correct.
+// VerdictInWords returns the verdict in human-readable form. If only some tests were run and they all
+// passed, it says how many were run instead of "Correct".
 func (r *Report) VerdictInWords() string {
 	if r.Verdict == Pass && r.NotRun > 0 {
 		return r.TestsRun()
@@ -41,7 +41,8 @@ func (r *Report) TestsRun() string {
 	return fmt.Sprintf("%d of %d tests run", len(r.Tests), len(r.Tests)+r.NotRun)
 }
 
-// skipped returns how many rules were not run after a timeout, and the rule of the first such timeout.
+// skipped returns how many rules were skipped because of timeouts, and the name of the first rule
+// whose timeout caused a skip.
 func (r *Report) skipped() (rules int, after string) {
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
@@ -110,8 +111,8 @@ func (r *Report) Announce() string {
 	return r.announce("")
 }
 
-// Comment returns the advice for a gradebook's comment field. Unlike Next, it also locates the first
-// problem, since a gradebook shows nothing else of the report.
+// Comment returns the advice for a gradebook's comment field. Unlike Next, it also says where the
+// first problem occurs, since a gradebook shows no other part of the report.
 func (r *Report) Comment() string {
 	if r.ToFix() == nil {
 		return r.Next
@@ -155,8 +156,9 @@ func (r *Report) nextForStudentAtWork() string {
 	return "Good start. Next, " + r.Problems[0].Task + "."
 }
 
-// whereabouts returns a sentence that locates a problem whose case is not shown: the place of a
-// crash, or the rule of a problem without a name. It returns "" if the title says enough.
+// whereabouts returns a sentence that tells the student where to look when a problem's case is not
+// shown. It points to the line of a crash, or to the failed rule if the problem is only a symptom
+// (see isUnnamed). It returns "" if the title says enough.
 func whereabouts(p explain.Problem, folder string) string {
 	switch {
 	case p.CrashedAt().IsKnown():

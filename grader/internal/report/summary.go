@@ -19,13 +19,12 @@ const (
 	maxCodeLineBytes   = 2 << 10
 )
 
-// WriteSummary writes the report in Markdown, for the summary of a step in GitHub
-// Actions. Links into the exercise begin with base, the address of the
-// repository's files with a slash at the end; they are relative if it is empty.
+// WriteSummary writes the report in Markdown, as a step summary for GitHub Actions. base is the URL
+// of the repository's files, ending in a slash, and is prepended to links into the exercise. If base
+// is empty, the links are relative.
 //
-// GitHub accepts at most 1 MiB. A summary stays below that, however
-// large the report is. Nothing in the report acts as Markdown or HTML: output of
-// the program is in code blocks, and all other text is escaped.
+// The summary stays below GitHub's limit of 1 MiB, however large the report is. The report cannot
+// inject Markdown or HTML: the program's output goes into code blocks, and all other text is escaped.
 func WriteSummary(w io.Writer, r *Report, base string) error {
 	m := &markdown{}
 	heading := r.VerdictInWords()
@@ -57,7 +56,7 @@ func WriteSummary(w io.Writer, r *Report, base string) error {
 	return err
 }
 
-// markdown collects a summary.
+// markdown builds a Markdown document.
 type markdown struct{ strings.Builder }
 
 // paragraph writes Markdown and an empty line. It writes nothing if there is no text.
@@ -67,7 +66,7 @@ func (m *markdown) paragraph(before, text, after string) {
 	}
 }
 
-// problem writes all that the terminal can show of a problem: its texts, its case and its listing.
+// problem writes a problem in full: its text, its failing case and its trace.
 func (m *markdown) problem(r *Report, p explain.Problem, base string) {
 	m.paragraph("### ", inline(titleWithID(p)), "")
 	m.paragraph("", inline(p.What), "")
@@ -108,7 +107,8 @@ func (m *markdown) rules(r *Report) {
 	fmt.Fprintf(m, "| **Total** | **%d of %d** | **%s** |\n\n", r.Passed, r.Total, r.PointsInWords())
 }
 
-// code writes a code block. Each line is indented, so no line of the code can end it.
+// code writes a code block. It indents the block instead of fencing it, so that the code cannot close
+// the block early.
 func (m *markdown) code(code string) {
 	code = strings.Trim(code, "\n")
 	if code == "" {
@@ -129,8 +129,8 @@ func (m *markdown) code(code string) {
 
 var punctuation = regexp.MustCompile(`[[:punct:]]`)
 
-// inline escapes text for use within a line of Markdown. A backslash before any
-// punctuation character takes away its meaning.
+// inline escapes text for use within a line of Markdown. It puts a backslash before every punctuation
+// character, which makes Markdown treat the character literally.
 func inline(s string) string {
 	s = text.Escape(strings.Join(strings.Fields(s), " "))
 	return punctuation.ReplaceAllString(text.TruncateBytes(s, maxInlineBytes), `\$0`)

@@ -74,7 +74,7 @@ func (s screen) folder(r *Report, style Style) {
 	}
 }
 
-// notes shows what the reader should know about the report itself.
+// notes shows the remarks in Report.Notes.
 func (s screen) notes(r *Report) {
 	for _, note := range r.Notes {
 		s.Gap()
@@ -169,7 +169,7 @@ func plainText(r *Report) string {
 	return s.String()
 }
 
-// WriteMistake explains a mistake of the catalogue.
+// WriteMistake writes the explanation of one mistake from the catalogue.
 func WriteMistake(w io.Writer, p explain.Problem, style text.Style) error {
 	view := newCaseView(p.Case, "")
 	if view != nil {

@@ -9,18 +9,17 @@ import (
 	"muster/grader/internal/text"
 )
 
-// textIndent lines up the texts of a problem with its title.
+// textIndent aligns a problem's text with its title.
 const textIndent = "   "
 
 // verdictRows is the height available for the verdict block. The rest of a 24-row terminal is needed
 // for make's error message and the prompt, or for the lines that watch adds.
 const verdictRows = 22
 
-// verdict shows the last block of a report: the student's place in the exercise, the first problem
-// with its case, the titles of further problems, the score, and what to run. The block usually fits
-// 80 by 24 because the cases are small and the texts are short. If it is too tall, verdict drops
-// empty lines and then the description of the rule, but never a problem. hasCode is true if the
-// caller has already printed the trace, where there is one.
+// verdict shows the last block of a report: the student's progress, the first problem with its case,
+// the titles of further problems, the score, and the commands to run next. The block usually fits an
+// 80 by 24 terminal. If it is too tall, verdict drops empty lines and then the rule's description,
+// but never a problem. hasCode is true if the caller has already printed any available trace.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
 	room := verdictRows
 	if style.HasKeys { // watch adds a third line if a save both wins and loses rules.
@@ -66,7 +65,7 @@ func (s screen) advice(r *Report, style Style, hasCode bool) {
 
 func asSentence(title string) string { return strings.TrimSuffix(title, ".") + "." }
 
-// firstProblem shows what happens, on which case, and what to change.
+// firstProblem shows a problem's title, its failing case and the advice on fixing it.
 func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
 	s.Wrap(s.Bold("1. "), s.Bold(asSentence(cmp.Or(p.Caption, p.Title))))
 
@@ -89,7 +88,7 @@ func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
 	s.Wrap(textIndent+"Read: ", p.Lesson)
 }
 
-// furtherProblems shows the title of each problem, or what is still to write.
+// furtherProblems lists the titles of the remaining problems, followed by the next part to write.
 func (s screen) furtherProblems(problems []explain.Problem, folder string) {
 	for i, p := range problems {
 		if p.Task != "" { // Unwritten parts come last, and only the first is mentioned.
@@ -100,7 +99,7 @@ func (s screen) furtherProblems(problems []explain.Problem, folder string) {
 	}
 }
 
-// nextSteps shows what to run or to open.
+// nextSteps suggests the commands to run next.
 func (s screen) nextSteps(r *Report, style Style, hasCode bool) {
 	var steps []string
 	add := func(name, gives string) {

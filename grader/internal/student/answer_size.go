@@ -3,7 +3,8 @@ package student
 import "muster/grader/internal/kafka/group"
 
 // isOversized reports whether the result in a response is far longer than any correct result. Such
-// a result is not decoded, since a few bytes of JSON can take a hundred bytes of memory.
+// a result is not decoded, since a few bytes of JSON can take a hundred bytes of memory once
+// decoded.
 func (r *response) isOversized(req group.Request) bool {
 	const shortResult = 1 << 10 // A result of up to this many bytes is always accepted.
 

@@ -107,7 +107,8 @@ func (p *Program) compileError(output string) error {
 }
 
 // compilerPlace matches the beginning of a compiler's message. It has three alternatives: two for
-// Python, and "file:line" for the other languages. Each has a group for the file and one for the line.
+// Python, and "file:line" for the other languages. Each alternative captures the file name and the
+// line number.
 var compilerPlace = regexp.MustCompile(
 	`(?m)^(?: *File "(.+)", line (\d+)|Sorry: .* \((.+), line (\d+)\)$|(\S.*?):(\d+)(?::|$))`)
 
@@ -120,7 +121,8 @@ func (p *Program) buildErrors(output string) []BuildError {
 		if m := compilerPlace.FindStringSubmatch(strings.TrimSuffix(line, "\n")); m != nil {
 			name := strings.TrimPrefix(path.Clean(m[1]+m[3]+m[5]), text.EscapeLine(p.Dir)+"/")
 			number, _ := strconv.Atoi(m[2] + m[4] + m[6])
-			// A compiler may report a missing brace after the last line, so the number is clamped.
+			// Clamp the line number: a compiler may report a missing brace past the end of the
+			// file.
 			place = p.placeAt(name, min(number, p.countLines(name)))
 		}
 

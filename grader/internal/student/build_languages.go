@@ -33,7 +33,8 @@ func (p *Program) buildPython(ctx context.Context, limits Limits) error {
 }
 
 // pythonMain is a script that does what "python main.py" does, and also defines the built-ins exit
-// and quit. The flag -S, which hides the installed packages, would otherwise remove those two.
+// and quit. Python runs with the flag -S to hide the installed packages, but that flag also removes
+// those two built-ins.
 const pythonMain = `import os, site, sys; site.setquit(); ` +
 	`sys.path[0] = os.getcwd(); __file__ = sys.argv[0] = os.path.abspath("main.py"); del os, site, sys; ` +
 	`exec(compile(open(__file__, "rb").read(), __file__, "exec"))`
@@ -59,7 +60,7 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 	}
 	runtime := []string{node, nodeNoPackages, "--require", "./" + nodePreload}
 	p.argv = slices.Concat(runtime, []string{p.Language.MainFile()})
-	// The flag lets a wrapper, such as the trace recorder, use Node's internal parser.
+	// --expose-internals lets a wrapper, such as the trace recorder, use Node's internal parser.
 	p.wrapper = slices.Concat(runtime, []string{"--expose-internals"})
 
 	// For an import or export statement, Node would print the advice to set "type": "module". That
@@ -100,11 +101,11 @@ var javaOptions = []string{
 }
 
 // javaRelease is the Java version that programs are compiled for, whichever JDK is installed.
-// Without it, a student's newer JDK would accept a program that the instructor's JDK refuses, such
-// as one that calls List.getFirst.
+// Otherwise a student's newer JDK would accept a program that the instructor's JDK refuses, such as
+// one that calls List.getFirst.
 const javaRelease = "17"
 
-// javacOptions returns the options of every run of the compiler.
+// javacOptions returns the options that are passed to every javac command.
 func javacOptions() []string {
 	var options []string
 	for _, option := range javaOptions {
@@ -132,7 +133,7 @@ func (p *Program) buildJava(ctx context.Context, limits Limits) error {
 
 	sources, folders := p.javaSources()
 	for i, name := range sources {
-		sources[i] = "./" + name // The prefix keeps javac from taking a name for an option.
+		sources[i] = "./" + name // The prefix stops javac from parsing a file name as an option.
 	}
 	return p.compile(ctx, limits, slices.Concat([]string{javac}, javacOptions(), []string{
 		"-encoding", "UTF-8", "-d", classFolder, "-sourcepath", strings.Join(folders, string(filepath.ListSeparator)),
@@ -218,12 +219,12 @@ func (p *Program) buildOther(ctx context.Context, limits Limits) error {
 }
 
 // runBuildScript is like runBuild, for the submission's own build script. The script runs in a
-// size-limited copy of the files, which is deleted when the script ends. So the results of the
-// build are copied back to p.dir through a tar file.
+// size-limited copy of the files, which is deleted when the script ends. To keep the results,
+// runBuildScript packs that copy into a tar file, and unpacks it in p.dir.
 func (p *Program) runBuildScript(ctx context.Context, limits Limits) (string, error) {
 	const (
 		tar = "PATH=$PATH:/usr/bin:/bin tar"
-		// The shell also runs a build script that has no #! line.
+		// The script is started by a shell, so it works even without a #! line.
 		build  = "./build >&2 && " + tar + " -cf - ."
 		unpack = tar + " -xf -"
 	)

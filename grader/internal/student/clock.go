@@ -16,10 +16,10 @@ const wallTimeFactor = 4
 //
 // Neither usual measure is fair. Wall time fails a correct program on a busy machine, and CPU time
 // never runs out for a program that sleeps or is deadlocked. So the clock samples the process at
-// intervals. If the process was runnable at either end of an interval, only the CPU time that it
-// got counts. If it was asleep at both ends, the whole interval counts. For example, a program that
-// computes for 1s while it shares a processor with three others takes 4s of wall time, and is
-// charged 1s. A program that sleeps for 1s is charged 1s too.
+// intervals. If the process was runnable at the start or the end of an interval, it is charged only
+// the CPU time that it used. If it was asleep at both times, it is charged the whole interval. For
+// example, a program that computes for 1s while it shares a processor with three others takes 4s of
+// wall time, and is charged 1s. A program that sleeps for 1s is charged 1s too.
 //
 // Only Linux reports the state and the CPU time of a process. On other systems the clock counts
 // wall time, divided by wallTimeFactor.
@@ -36,8 +36,9 @@ type clock struct {
 // next returns how much own time the program has used since the last call. The caller must call
 // next once per interval.
 //
-// A late call means that the grader had to wait for a processor, and a sleeping program may have
-// been waiting for the grader meanwhile. So one call charges at most two intervals of sleep.
+// One call charges at most two intervals of sleep. If the call comes later than that, the grader
+// itself was waiting for a processor, and the program may have slept only because it was waiting
+// for the grader.
 func (c *clock) next(interval time.Duration) time.Duration {
 	now := time.Now()
 	used, ready := c.cmd.Activity()
@@ -69,9 +70,10 @@ func ownPart(passed, used time.Duration, wasRunnable bool) time.Duration {
 	return passed
 }
 
-// A stopwatch measures the own time (see clock) that a process takes for one request. It starts at
-// the first tick, so the many requests that are answered sooner need no measurement. For a new
-// process, it starts only when the process has read the request or has used up Limits.Start.
+// A stopwatch measures the own time (see clock) that a process takes for one request. Timing begins
+// at the first tick, so a request that is answered before then, as most are, is never measured. A
+// new process also gets time to start up: timing begins only once the process has read the request,
+// or has used up Limits.Start.
 type stopwatch struct {
 	*time.Ticker
 	process   *process

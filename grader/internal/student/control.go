@@ -15,11 +15,11 @@ import (
 // A Control distinguishes a failure of the machine from a failure of the student's program, like
 // the control group of an experiment.
 //
-// A compiler that finds the disk full fails just like one that finds a typo, and a program that
-// gets no thread crashes like one with a bug. No list of messages could tell the two apart. So the
-// grader runs a program that is known to work, the untouched starter of the same language, under
-// the same conditions. If the starter fails too, the machine is at fault, and the submission is not
-// graded.
+// A build fails the same way for a full disk as for a typo, and a program that cannot create a
+// thread crashes just like a buggy one. No list of error messages could reliably identify the
+// cause. So the grader runs a program that is known to work, the untouched starter of the same
+// language, under the same conditions. If the starter fails too, the machine is at fault, and the
+// submission is not graded.
 //
 // A machine that is nearly out of a resource would let one program work and the next one fail. So a
 // Control demands more than a submission needs: several processes at once, and room on the disk.
@@ -57,9 +57,9 @@ func controlFiles(s *submission.Submission, limits Limits) submission.Files {
 
 	files := s.Language.Starter()
 	if s.Language == submission.Go {
-		// The random comment forces a real compilation in spite of the build cache. The imports
-		// exercise the cache's entries for the packages that the student uses, which may be
-		// damaged.
+		// The random comment forces a real compilation in spite of the build cache. The file also
+		// imports the standard packages that the student uses, in case their entries in the cache
+		// are damaged.
 		more := "package main // " + rand.Text() + "\n"
 		tools, _ := findToolchain(limits.RuntimeDir) // The build reports a missing toolchain.
 		for _, name := range s.GoImports() {
@@ -97,8 +97,8 @@ func (c *Control) Run(ctx context.Context, req group.Request) error {
 	return c.program.scratch.CheckRoom()
 }
 
-// machineError returns the error for a control that has failed. It does not wrap err, because err
-// may be a *Broken, which callers would blame on the student.
+// machineError returns the error to report when the control program fails. It does not wrap err,
+// because err may be a *Broken, which callers would blame on the student.
 func machineError(language submission.Language, err error) error {
 	const maxColumns = 300
 

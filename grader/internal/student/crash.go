@@ -55,7 +55,7 @@ var (
 	pythonFrame = regexp.MustCompile(`(?m)^[ |]+File "(.+)", line (\d+)`)
 
 	// Node begins its crash report with the file and line, the source text and a caret. For a
-	// syntax error, only this heading shows the place.
+	// syntax error, this heading is the only part of the report that gives the location.
 	nodeHeading = regexp.MustCompile(`(?m)^(?:file://)?(.+):(\d+)\n.*\n *\^`)
 )
 
@@ -74,8 +74,9 @@ type crash struct {
 	place   text.Place // place is the line in the student's own code, if that is known.
 }
 
-// readCrash finds the line of a program's standard error that says why it crashed. If no
-// known runtime wrote it, the message is the last line.
+// readCrash finds the line of a program's standard error that says why it crashed. If no line has
+// the error format of a known runtime, readCrash uses the last line that is not blank or part of a
+// stack trace.
 func (p *Program) readCrash(stderr string) crash {
 	const maxColumns = 200
 

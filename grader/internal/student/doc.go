@@ -5,12 +5,12 @@
 // The type of an error says what the error means for the score. A *Broken means that the program
 // does not build or start, and earns no points. A *submission.NoProgram means that nothing is
 // graded until the student repairs the upload. Any other error is a failure of the machine or the
-// grader. What a program does wrong after its start is never an error, but a group.Fault in the
-// answer.
+// grader. Once a program has started, its misbehaviour is never returned as an error: it is
+// reported as a group.Fault in the answer.
 //
-// The type can mislead: a failing machine can cause a *Broken or a fault, and unusual files in a
-// submission can cause one of the other errors. A Control finds out whether the machine is to
-// blame.
+// The error's type can mislead: a failing machine can cause a *Broken or a fault, and unusual files
+// in a submission can cause an error that looks like the machine's fault. A Control finds out
+// whether the machine is to blame.
 //
 // # Time
 //

@@ -8,7 +8,8 @@ import (
 	"muster/grader/internal/student/sandbox"
 )
 
-// A role says what a command does for a submission, which decides its rights in the sandbox.
+// A role says what a command does for a submission, and so determines the command's permissions in
+// the sandbox.
 type role int
 
 const (

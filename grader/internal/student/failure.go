@@ -12,8 +12,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// This file finds and describes the cause of a crash or a timeout. By then leader.go has
-// already decided that the request has failed.
+// This file finds and describes the cause of a crash or a timeout. The code here runs only after
+// leader.go has decided that a request has failed.
 
 // faultf returns a fault with a formatted detail. The arguments must be safe to show.
 func faultf(kind group.FaultKind, cause group.Cause, format string, args ...any) *group.Fault {
@@ -42,10 +42,10 @@ type timeout struct {
 
 // timeoutFault ends the process, and returns a fault that says why it did not answer.
 //
-// A sleeping program may be waiting for its next request, because its answer is still in an output
-// buffer, or was printed in a form that the grader does not recognise. To find out, timeoutFault
-// sends the same request to a new process and then closes its input, so that the program exits and
-// flushes its output.
+// A sleeping program may be waiting for its next request, having already answered this one: the
+// answer may be stuck in an output buffer, or be in a form that the grader does not recognise. To
+// find out, timeoutFault sends the same request to a new process and then closes its input, so that
+// the program exits and flushes its output.
 func (l *Leader) timeoutFault(ctx context.Context, t timeout) (*group.Fault, error) {
 	const floodBytes = 16 << 10 // More output than this is too much for a person to read.
 
@@ -84,8 +84,8 @@ func (l Limits) notAnswered() string {
 // the output shows no cause. hasAnswered says whether the process that timed out had answered
 // earlier requests.
 func (l *Leader) waitingFault(out output, id int64, hasAnswered bool) *group.Fault {
-	// stray is the last line that looks like an answer but is not a valid response. The last line
-	// is the likeliest, since an answer follows the debug output.
+	// stray is the last line that looks like an answer but is not a valid response. The last such
+	// line is the most likely to be the answer, since debug output comes first.
 	var stray []byte
 	for line := range bytes.Lines(out.stdout) {
 		_, r := findResponse(line)
@@ -111,7 +111,7 @@ func (l *Leader) waitingFault(out output, id int64, hasAnswered bool) *group.Fau
 // crashAnswer returns an answer with a fault that says why the process's standard output has ended.
 // It returns an error if the sandbox could not be set up, so that the program never ran.
 func (l *Leader) crashAnswer() (group.Answer, error) {
-	// An exiting program closes its output just before it ends, so wait this long for the exit.
+	// A program's output closes just before the program exits, so wait up to exitTime for the exit.
 	const exitTime = 500 * time.Millisecond
 
 	p := l.process

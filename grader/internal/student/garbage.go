@@ -12,26 +12,29 @@ import (
 // Leader.Send retries the request in a new process.
 //
 // Two kinds of correct program fill their memory with garbage. The first wastes a little on each of
-// many requests. The second allocates as much as a false length field claims, and only then sees
-// that the data is missing. Both need only a few retries in a whole grading. A process that runs
-// out of memory after a few ordinary requests has a bug, and retrying its requests would take
-// thousands of processes.
+// many requests. The second trusts a false length field in the metadata, allocates that much
+// memory, and only then notices that the data is missing. Both kinds need only a few retries per
+// submission. In contrast, a process that runs out of memory after a few ordinary requests has a
+// bug, and retrying its requests would take thousands of processes.
 type history struct {
 	// calls counts each request once, and a lead request once more for each of its members.
 	calls int
 
-	// hasLargeClaim is set once a request has had a false length or count of at least largeClaim.
+	// hasLargeClaim is set once any metadata has claimed a length or count of at least largeClaim,
+	// without the data to match.
 	hasLargeClaim bool
 }
 
-// These are the thresholds of explainsGarbage. A Go program has the lowest memory limit, 256 MiB,
-// so with manyCalls it may leave about 12 MiB of garbage in each call.
+// These are the thresholds of explainsGarbage. The lowest memory limit is Go's, 256 MiB. So a
+// program that leaves up to about 12 MiB of garbage per call survives manyCalls calls, and
+// qualifies for a retry.
 const (
 	manyCalls  = 20
 	largeClaim = 1 << 19 // The unit is bytes or topics. A topic takes 16 bytes in a list of strings.
 )
 
-// explainsGarbage reports whether the requests can have filled the memory of a correct program.
+// explainsGarbage reports whether the requests so far could have filled a correct program's memory
+// with garbage.
 func (h *history) explainsGarbage() bool { return h.calls > manyCalls || h.hasLargeClaim }
 
 func (h *history) add(req group.Request) {

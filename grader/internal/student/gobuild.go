@@ -74,9 +74,9 @@ func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 	return checkExecutable(binary)
 }
 
-// compiler returns the command that compiles the program. The command runs in a sandbox, because
-// some source files take a compiler any amount of time and memory. The portable level is enough,
-// since the compiler executes nothing of the submission.
+// compiler returns the command that compiles the program. The command runs in a sandbox, because a
+// crafted source file can make the compiler use unlimited time and memory. The portable level is
+// enough, since the compiler runs none of the submission's code.
 func (p *Program) compiler(tools toolchain, binary string) *sandbox.Cmd {
 	const (
 		// Leaving out debug information saves a third of the time. Stack traces do not need it.
@@ -186,8 +186,8 @@ func (p *Program) importedAs(tools toolchain) string {
 	return ""
 }
 
-// goVersion returns the Go version for the scratch module: that of the submission's go.mod,
-// unless the toolchain is older.
+// goVersion returns the Go version for the scratch module: the version in the submission's go.mod
+// or the toolchain's version, whichever is older.
 func (p *Program) goVersion(tools toolchain) string {
 	file, err := modfile.ParseLax("go.mod", p.Files["go.mod"], nil)
 	if err == nil && file.Go != nil && version.Compare("go"+file.Go.Version, "go"+tools.language()) < 0 {

@@ -34,8 +34,8 @@ func (in *input) write(lines []byte, isLast bool) {
 // isRead reports whether the running program is known to have read all that was written.
 func (in *input) isRead() bool { return in.writing.Load() == 0 && isEmptyPipe(in.reader) }
 
-// drain returns how many bytes a program that has ended left unread. The last write must have had
-// isLast set.
+// drain returns how many bytes the program left unread. The program must have ended, and the last
+// call to write must have set isLast.
 func (in *input) drain() int {
 	n, _ := io.Copy(io.Discard, in.reader) // Reading a pipe ends only with EOF.
 	return int(n)

@@ -11,9 +11,9 @@ import (
 	"muster/grader/internal/student/sandbox"
 )
 
-// A Leader sends requests to a student's program, one at a time. It keeps a process until the
-// process crashes or times out, and its limits never change. A Leader is not safe for concurrent
-// use, and must be closed.
+// A Leader sends requests to a student's program, one at a time. It reuses one process until that
+// process crashes or times out. Its limits never change. A Leader is not safe for concurrent use,
+// and must be closed.
 type Leader struct {
 	program *Program
 	limits  Limits
@@ -35,9 +35,10 @@ func (l *Leader) Close() {
 
 // Send implements group.Leader.
 //
-// The memory limit is for one request, but whether a runtime has collected the garbage of earlier
-// requests is a matter of chance. So if a process that may hold much garbage runs out of memory,
-// Send repeats the request in a new process. The time of both tries counts.
+// The memory limit is meant to apply to a single request, but the runtime may not yet have
+// collected the garbage from earlier requests. So if a process runs out of memory and garbage is a
+// plausible cause (see history), Send repeats the request in a new process. The answer's time is
+// the sum of both attempts.
 func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
 	used := l.process
 	first, err := l.sendOnce(ctx, req)
@@ -50,8 +51,8 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 	return second, err
 }
 
-// ErrSlow is the error of a request for which a short timeout has expired. It is not a fault of the
-// program, which might have answered within its real limit.
+// ErrSlow means that a short timeout (see Hurried) expired before the program answered. It is not a
+// fault of the program, which might have answered within its real limit.
 var ErrSlow = errors.New("the program did not answer quickly")
 
 // Hurried returns a leader that shares the process of l, but whose answers must together fit in one
@@ -90,9 +91,10 @@ func (l *Leader) sendOnce(ctx context.Context, req group.Request) (answer group.
 
 	l.process.history.add(req)
 
-	// Only Linux shows when a program has read its input. Elsewhere the first request always gets
-	// the whole of Limits.Start. The division cancels the clock's wallTimeFactor, which would
-	// otherwise make that wait several times as long.
+	// Only on Linux can the grader see that a program has read its input. Elsewhere, the first
+	// request always gets all of Limits.Start on top of its timeout. The clock there runs
+	// wallTimeFactor times slower, so divide by that factor to keep this extra wait at Limits.Start
+	// of real time.
 	start := l.limits.Start
 	if !sandbox.HasActivity {
 		start /= wallTimeFactor

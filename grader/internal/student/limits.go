@@ -33,8 +33,8 @@ type Limits struct {
 
 	// RuntimeDir is the folder in which version managers, such as pyenv, choose the runtime, or ""
 	// for the working directory. They run outside the sandbox, and obey files such as
-	// .python-version, which can name any program. So no untrusted file may be in this folder or in
-	// a folder above it.
+	// .python-version, which can name any program. So this folder and the folders above it must not
+	// contain untrusted files.
 	RuntimeDir string
 
 	// HashSeed is the value of PYTHONHASHSEED, which decides the iteration order of Python's sets.
@@ -61,9 +61,9 @@ func DefaultLimits() Limits {
 // WithShortTimeout returns limits with a shorter timeout, for requests that serve only to explain a
 // failure. No final score may depend on these limits.
 //
-// The timeout is about a thousand times what a small request takes, plus twice slowest. slowest is
-// the time of the program's slowest answer so far; a delay like that may recur at the first request
-// of each new process.
+// The timeout is about a thousand times what a small request takes, plus twice slowest. The
+// argument slowest is how long the program's slowest answer has taken so far. It is added because
+// the same delay may recur on the first request to each new process.
 func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits {
 	const (
 		compiled    = 100 * time.Millisecond
@@ -84,6 +84,6 @@ func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits 
 const goStack = 8 << 20
 
 // goUnused is how many bytes a Go program may allocate without touching them: enough for a byte
-// slice of any int32 length. With a lower limit, Linux would not refuse the large allocation
-// itself, but the runtime's next allocation, so the program would survive or crash by chance.
+// slice of any int32 length. With a lower limit, such an allocation would succeed, but Linux would
+// refuse the runtime's next one. Whether the program crashed would then be a matter of chance.
 const goUnused = 3 << 30

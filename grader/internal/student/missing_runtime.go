@@ -10,8 +10,8 @@ import (
 	"slices"
 )
 
-// ErrNoRuntime is wrapped by the error for a build or run script that needs a program which this
-// machine lacks.
+// ErrNoRuntime means that a build or run script needs a program that is not available on this
+// machine.
 //
 // A Control cannot detect a missing program, because nobody knows beforehand what a script will
 // start. So for scripts, and only for scripts, the grader trusts the shell's error message.

@@ -84,8 +84,7 @@ func (p *Program) runWithInput(ctx context.Context, limits Limits, lines []byte)
 	return out, context.Cause(ctx)
 }
 
-// collect sends the whole input, and reads standard output until the process ends or its time
-// is over.
+// collect sends the whole input, and reads standard output until the process ends or times out.
 func (p *process) collect(ctx context.Context, limits Limits, lines []byte) (out output) {
 	watch := p.newStopwatch(limits.Start)
 	defer watch.Stop()
@@ -121,7 +120,7 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 	}
 	defer process.end()
 
-	limits.Request = 0 // The run then ends as soon as the program has started.
+	limits.Request = 0 // With no time to answer, the run ends as soon as the program has started.
 	request := requestLines(1, group.Request{Op: group.Decode})
 	out := process.collect(ctx, limits, request)
 	process.kill()

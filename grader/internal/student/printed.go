@@ -14,9 +14,10 @@ import (
 // screens of text.
 const maxPrinted = 8 << 10
 
-// crashReport matches the beginning of a runtime's crash report. Printed cuts the report off,
-// because the answer's fault already has its message, and parts of the report differ in each run.
-// The last alternative is for Node, which prints a file and line, the source text and a caret.
+// crashReport matches the beginning of a runtime's crash report. Leader.Printed drops the report,
+// because the answer's fault already contains the error message, and parts of the report differ in
+// each run. The last alternative is for Node, which prints a file and line, the source text and a
+// caret.
 var crashReport = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |SIG[A-Z]+: |` +
 	`runtime: (?:goroutine stack|out of memory)|Traceback \(most recent|Exception in thread |` +
 	`thread '.*' panicked |.+:\d+\r?\n.*\n\s*\^)`)

@@ -98,7 +98,7 @@ func (p *process) wait() {
 
 // read sends the standard output of the process to p.blocks, until the output ends. A line can have
 // any length, since debug output need not end with a newline. If a line is very long, read drops
-// its middle, and keeps enough of its end for an answer of maxAnswer bytes.
+// the middle, but keeps at least the last maxAnswer bytes, which may be the answer.
 func (p *process) read(maxAnswer int) {
 	const keptBeginning = 1 << 10
 	defer close(p.blocks)

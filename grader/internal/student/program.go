@@ -33,14 +33,15 @@ type Broken struct {
 	// Own is set if Output comes from running the submission's own code, and not from a compiler.
 	Own bool
 
-	// Errors has those parts of Output that are about a line of the submission, in order.
+	// Errors lists the messages in Output that refer to a line of the submission, in order.
 	Errors []BuildError
 
 	// TimedOut is set if the build or the start ran out of time, as opposed to failing.
 	TimedOut bool
 }
 
-// A BuildError is a message of a compiler, or of a runtime that does not start the program.
+// A BuildError is an error message from a compiler, or from a runtime that fails to start the
+// program.
 type BuildError struct {
 	Place   text.Place `json:"place"`   // Place.File is relative to the program's folder.
 	Message string     `json:"message"` // Message may have several lines, and is safe to print.
@@ -57,7 +58,8 @@ func (b *Broken) Error() string {
 type Program struct {
 	submission.Submission
 
-	// executable is the path of the interpreter, or of the Java compiler. Other programs have "".
+	// executable is the path of the interpreter, or of the Java compiler. It is "" for a Go program
+	// and for a run script.
 	executable string
 
 	// runtime names what builds and runs the program, such as "Python 3.11.7". It is "" for a run
@@ -99,7 +101,7 @@ func Build(ctx context.Context, path string, limits Limits) (*Program, error) {
 	return BuildSubmission(ctx, *s, limits)
 }
 
-// BuildFiles builds a program like p from other files, such as a changed copy of p.Files.
+// BuildFiles builds p's submission again with different files, such as an edited copy of p.Files.
 // The caller must close the new program.
 func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits Limits) (*Program, error) {
 	changed := p.Submission
@@ -107,10 +109,10 @@ func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits
 	return BuildSubmission(ctx, changed, limits)
 }
 
-// Wrap returns a program that runs a source file, such as a trace recorder, in place of p and in
-// p's folder. The file gets args as its arguments; for Java, p's main class and the folder of its
-// classes come first. p must be in Python, JavaScript or Java. The caller must close the new
-// program before it closes p.
+// Wrap returns a program that runs the given source file, such as a trace recorder, instead of p's
+// main file, in p's folder. The file receives args as its arguments. For Java, they are preceded by
+// p's main class and class folder. p must be a Python, JavaScript or Java program. The caller must
+// close the new program before it closes p.
 func (p *Program) Wrap(name string, source []byte, args ...string) (*Program, error) {
 	w := *p
 	w.wrapped = path.Join(".wrapper", name)

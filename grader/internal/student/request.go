@@ -59,8 +59,8 @@ func EncodeRequest(id int64, req group.Request) []byte {
 	return line
 }
 
-// newMember returns the JSON form of a member. A lead request has the member's metadata bytes, and
-// the other ops have its list of topics.
+// newMember returns the JSON form of a member. A lead request carries the member's raw metadata;
+// other requests carry the member's list of topics.
 func newMember(op group.Op, m group.Member) member {
 	out := member{ID: m.ID, InstanceID: m.InstanceID, Generation: m.Generation, Owned: map[string][]int32{}}
 	for name, partitions := range m.Owned {

@@ -27,18 +27,19 @@ type response struct {
 	UserData   jsontext.Value `json:"userData"`
 	Assignment jsontext.Value `json:"assignment"`
 
-	// WrongForm is a message in which the starter says that the student's function has returned the
-	// wrong type, using the type names of the student's language. It is used only if the result
-	// cannot be decoded, so it never changes a score.
+	// WrongForm is the starter's message that the student's function returned the wrong type. It
+	// uses the type names of the student's language. The grader reads it only if the result cannot
+	// be decoded, so it never changes a score.
 	WrongForm jsontext.Value `json:"wrongForm"`
 
-	// Missing is the name of a function that the starter does not find. It is used like WrongForm.
+	// Missing names a function that the starter cannot find. Like WrongForm, it is read only if the
+	// result cannot be decoded.
 	Missing jsontext.Value `json:"missing"`
 
 	// Place is the file and the line at which Error was raised, if the starter knows them.
 	Place jsontext.Value `json:"place"`
 
-	// Others has all other fields.
+	// Others collects all remaining fields.
 	Others jsontext.Value `json:",embed"`
 }
 
@@ -63,8 +64,8 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 		line = line[len(before):]
 	}
 
-	// beginsWithID recognises an answer that is too long to parse, because process.read may have
-	// dropped the middle of a line that exceeds the limit.
+	// A line over the limit may not parse, because process.read may have dropped its middle. Such a
+	// line still counts as the answer if the request's id appears near its beginning.
 	isTooLong := len(line) > l.limits.Answer
 	switch {
 	case !r.answers(id) && (!isTooLong || !beginsWithID(line, id)):
@@ -126,9 +127,9 @@ func refuseNull[T any](d *jsontext.Decoder, _ *T) error {
 	return errors.ErrUnsupported // ErrUnsupported leaves the value to the default decoder.
 }
 
-// findResponse finds the response at the end of a line of output: a JSON object with an
-// integer as its id. before is what the program printed on the same line before it, such as
-// debug output without a newline. r is nil if there is no response.
+// findResponse finds the response at the end of a line of output: a JSON object with an integer as
+// its id. The result before is the text that precedes the response on that line, such as debug
+// output without a newline. r is nil if there is no response.
 func findResponse(line []byte) (before []byte, r *response) {
 	const byteOrderMark = "\ufeff" // Some runtimes begin their output with this mark.
 
@@ -166,8 +167,8 @@ func lastObject(line []byte) int {
 	return -1
 }
 
-// answerField matches the name of an answer's field, either in JSON or at the beginning of a map in
-// a language's own notation, such as Go's map[id:1].
+// answerField matches the name of a response field, either in JSON or as the first key of a map
+// printed in a language's own notation, such as Go's map[id:1].
 var answerField = regexp.MustCompile(`(?i)(?:["']|[{\[] ?)(?:id|assignment|version|topics|error)["']? ?[:=]`)
 
 // firstFields is how many bytes at the beginning of a line are searched for an answer's field or
@@ -195,7 +196,8 @@ func whyNoAnswer(line []byte, id int64) string {
 	return `the grader found no answer, which must have "version", "assignment" or "error"`
 }
 
-// maxRefusal is how many bytes are kept of an error's text, which can have any length.
+// maxRefusal is how many bytes of a response's error message are kept. The message can be
+// arbitrarily long.
 const maxRefusal = 4 << 10
 
 // answer decodes the response as the answer to a request of the given op. If a field is missing or
@@ -221,7 +223,8 @@ func (r *response) answer(op group.Op) (a group.Answer, err error) {
 	return a, err
 }
 
-// missing returns the error of a response that has neither the field nor an error message.
+// missing returns an error saying that the response contains neither the named field nor an error
+// message.
 func (r *response) missing(field string) error {
 	switch {
 	case r.Error == nil:
@@ -256,8 +259,8 @@ func (r *response) subscription() (*group.Subscription, error) {
 	return &s, nil
 }
 
-// decodeField stores the value of a field in to. form describes the allowed values, for the error
-// message.
+// decodeField decodes a field's value into the variable that to points to. The argument form
+// describes the allowed values, for the error message.
 func decodeField(name string, value jsontext.Value, to any, form string) error {
 	if value == nil {
 		return fmt.Errorf("%q is missing", name)

@@ -23,9 +23,9 @@ import (
 // handled by findToolchain instead.
 //
 // The python3 or node on the PATH is often a shim: a small program of a version manager, such as
-// pyenv or Volta, that chooses the real runtime by the working directory, the home and the
-// environment. All three are different in the sandbox. So the grader asks the runtime for its real
-// path outside the sandbox, in Limits.RuntimeDir, and runs only that path inside.
+// pyenv or Volta, that chooses the real runtime based on the working directory, the home directory
+// and the environment. All three are different in the sandbox. So the grader asks the runtime for
+// its real path outside the sandbox, in Limits.RuntimeDir, and runs only that path inside.
 var runtimes = map[submission.Language]struct {
 	commands    []string // The first command that works is used.
 	pathArgs    []string // pathArgs make a command print its real path. If nil, the command itself is used.
@@ -64,7 +64,7 @@ var runtimes = map[submission.Language]struct {
 const pythonPath = `import os, sys; path = getattr(sys, '_base_executable', sys.executable); ` +
 	`sys.stdout.buffer.write(os.fsencode(path if os.name == 'nt' else os.path.realpath(path)))`
 
-// RuntimeError is the error of a machine that has no usable runtime for one of the four languages.
+// RuntimeError means that the machine has no usable runtime for the submission's language.
 type RuntimeError struct {
 	Problem string // Problem says what was found, such as "node is not installed on this machine".
 	Needed  string // Needed names the oldest usable runtime, such as "Node 18".
@@ -75,8 +75,9 @@ func (e *RuntimeError) Error() string { return e.Problem + ".\nInstall " + e.Nee
 var versionNumber = regexp.MustCompile(`\d+(\.\d+){0,2}`)
 
 // findRuntime sets p.executable and p.runtime, or returns a *RuntimeError. It skips commands that
-// do not work, because Windows and macOS have placeholders that only print installation advice. It
-// does not skip a version that is too old, since that is the version which the student uses.
+// do not work, because Windows and macOS have placeholders that only print installation advice. If
+// the first command that works is too old, findRuntime fails instead of trying the next, since that
+// command is the one that the student uses.
 func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 	r := runtimes[p.Language]
 	needed := r.product + " " + r.oldest
@@ -206,7 +207,7 @@ func Runtime(ctx context.Context, language submission.Language, limits Limits) s
 	return p.runtime
 }
 
-// failsTo returns the reason of a *Broken, such as "your program does not compile with Go 1.26.8".
+// failsTo returns a text for Broken.Reason, such as "your program does not compile with Go 1.26.8".
 // It names the runtime, since the student may have a newer version.
 func (p *Program) failsTo(verb string) string {
 	if p.runtime == "" {

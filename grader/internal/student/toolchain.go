@@ -34,7 +34,7 @@ func (t toolchain) command() string {
 	return onPath
 }
 
-// isStandard reports whether an import path is that of a folder of the standard library.
+// isStandard reports whether an import path names a folder in the standard library.
 func (t toolchain) isStandard(path string) bool {
 	_, err := os.Stat(filepath.Join(t.GOROOT, "src", path))
 	return err == nil
@@ -42,8 +42,7 @@ func (t toolchain) isStandard(path string) bool {
 
 var publicPackage = regexp.MustCompile(`^[a-z0-9]+(/[a-z0-9]+)*$`)
 
-// canImport reports whether a path is that of a package of the standard library which every program
-// may import.
+// canImport reports whether path names a standard library package that any program may import.
 func (t toolchain) canImport(path string) bool {
 	elements := strings.Split(path, "/")
 	if !publicPackage.MatchString(path) || elements[0] == "cmd" || elements[0] == "builtin" ||
@@ -77,9 +76,9 @@ func findToolchain(dir string) (toolchain, error) {
 	return stored.(func() (toolchain, error))()
 }
 
-// chooseToolchain returns the toolchain of the go command on the PATH. If that Go is older than the
-// grader's own, then the go command has downloaded the newer version to build the grader, and
-// chooseToolchain selects the newer version with GOTOOLCHAIN.
+// chooseToolchain returns the toolchain of the go command on the PATH. If that toolchain is older
+// than the one that built the grader, chooseToolchain tries to select the grader's version with
+// GOTOOLCHAIN. The go command has normally downloaded that version already, to build the grader.
 func chooseToolchain(dir string) (toolchain, error) {
 	found, err := readGoEnv(dir)
 	if err != nil || version.Compare(version.Lang(found.GOVERSION), version.Lang(runtime.Version())) >= 0 {

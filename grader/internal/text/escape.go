@@ -61,9 +61,9 @@ var (
 	windowsWord = regexp.MustCompile(`^[\w/\\.:=-]+$`)
 )
 
-// QuoteArgument returns a path or a list of flags as one word for this system's shell.
-// On Windows it uses double quotes, the only kind that cmd and PowerShell share. They need no
-// escaping, since a Windows path cannot contain a double quote.
+// QuoteArgument returns a path or a list of flags as one word for this system's shell. On Windows
+// it uses double quotes, the only kind that cmd and PowerShell share. Nothing inside the quotes
+// needs escaping, since a Windows path cannot contain a double quote.
 func QuoteArgument(s string) string {
 	switch {
 	case HasUnixShell():

@@ -9,9 +9,9 @@ import (
 	"strings"
 )
 
-// An Invocation is the way in which the user has started Muster. Every suggested command is built
-// from it, and so has a form that works for this user: "make hint" after "make grade", and
-// ".bin/grader hint --seed=7 mine" after ".bin/grader grade --seed 7 mine".
+// An Invocation records how the user started Muster. Every suggested command is built from it, so
+// that the suggestion takes the same form as the user's own command: "make hint" after "make
+// grade", and ".bin/grader hint --seed=7 mine" after ".bin/grader grade --seed 7 mine".
 type Invocation struct {
 	// Make says that the user has run a target of the Makefile.
 	Make bool
@@ -27,7 +27,7 @@ type Invocation struct {
 	Flags []string
 }
 
-// Command returns the command line that runs the grader's command name on the same submission and
+// Command returns the command line that runs the named grader command on the same submission and
 // the same tests. The given flags are added to the user's flags.
 func (in Invocation) Command(name string, flags ...string) string {
 	return in.line(cmp.Or(in.Grader, "grader"), name, "SUBMISSION", in.Folder, slices.Concat(in.Flags, flags))
@@ -49,7 +49,8 @@ func (in Invocation) LabPage() string {
 	return in.line(in.Lab, name, "SUBMISSION", in.Folder, nil)
 }
 
-// LabCommand returns a command of the lab that needs no submission. id names a member, or is "".
+// LabCommand returns the command line for a lab command that needs no submission. id names a
+// member, or is "".
 func (in Invocation) LabCommand(name, id string, flags ...string) string {
 	return in.line(cmp.Or(in.Lab, "lab"), name, "ID", id, flags)
 }

@@ -115,7 +115,8 @@ func (s *Screen) Red(words string) string { return s.paint("31", words) }
 // Green returns words in green, if the screen has colours.
 func (s *Screen) Green(words string) string { return s.paint("32", words) }
 
-// Title writes an empty line, and then a line with before, the title in bold, and after.
+// Title writes an empty line, and then the title in bold between the plain strings before and
+// after.
 func (s *Screen) Title(before, title, after string) {
 	s.Line("")
 	s.Line(before + s.Bold(title) + after)

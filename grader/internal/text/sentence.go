@@ -11,8 +11,8 @@ func Capitalize(s string) string {
 	return strings.ToUpper(s[:size]) + s[size:]
 }
 
-// Clause returns a title or a sentence as it reads after a colon: in lower case and
-// without a full stop. Names such as AssignRange stay as they are.
+// Clause adapts a title or a sentence for use after a colon: it lowers the initial capital and
+// removes the full stop. A leading name such as AssignRange keeps its case.
 func Clause(s string) string {
 	s = strings.TrimSuffix(s, ".")
 	word, _, _ := strings.Cut(s, " ")

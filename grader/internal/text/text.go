@@ -53,9 +53,9 @@ func TruncateMiddle(s string, width int) string {
 	return Truncate(s, width-endWidth) + end
 }
 
-// TruncateBytes returns s if it has at most size bytes, and otherwise its
-// beginning and an ellipsis, together at most size bytes. Use it where bytes are
-// limited: combining characters take bytes but no columns.
+// TruncateBytes returns s if it has at most size bytes, and otherwise its beginning and an
+// ellipsis, together at most size bytes. Use it instead of Truncate to enforce a byte limit, since
+// combining characters take bytes but no columns.
 func TruncateBytes(s string, size int) string {
 	if len(s) <= size {
 		return s
@@ -68,9 +68,9 @@ func Pad(s string, width int) string {
 	return s + strings.Repeat(" ", max(0, width-Width(s)))
 }
 
-// Wrap breaks s into lines of at most width columns, between words. The first
-// line begins with first, and the others are indented to match it. Only a word
-// that is longer than a line is cut.
+// Wrap breaks s into lines of at most width columns, between words. The first line begins with the
+// prefix first, and the other lines are indented by the width of that prefix. Only a word that is
+// longer than a line is cut.
 func Wrap(first, s string, width int) []string {
 	const widestCharacter = 2
 

@@ -14,7 +14,7 @@ import (
 //	kimcem_1003_text.html             or link.html
 //	LATE_anon_x7Fq2_55505_assign.go   with anonymous grading
 //
-// In these file names, a student's name is in lower case, and has no number between underscores.
+// The student's name is always in lower case, and never contains a number between underscores.
 const (
 	canvasName = `[^_\s\p{Lu}]*(?:_+\d*[^_\d\s\p{Lu}][^_\s\p{Lu}]*)*?_*?`
 	canvasFile = `(?:\d+_((?s).+)|(?:text|link)\.html)$`
@@ -41,9 +41,9 @@ func parseCanvas(it item) (piece, bool) {
 		return piece{}, false
 	}
 
-	// Name the feedback page so that Canvas's "Re-Upload Submissions" accepts it. Canvas finds the
-	// student by the user id, and demands the id of one of the student's files. See
-	// infer_comment_context_from_filename in Canvas's assignment.rb.
+	// Name the feedback page so that Canvas's "Re-Upload Submissions" accepts it. The name must
+	// contain the user id, by which Canvas finds the student, and the id of one of that student's
+	// files. See infer_comment_context_from_filename in Canvas's assignment.rb.
 	p.isText = p.file == ""
 	if p.isFile() {
 		p.feedback = strings.TrimSuffix(it.name, p.file) + feedbackPage
@@ -55,9 +55,9 @@ func parseCanvas(it item) (piece, bool) {
 	return p, true
 }
 
-// restoreNames renames assign-1.go back to assign.go, and likewise the starter's other files. Canvas
-// adds such a suffix when a student uploads a name again. If there are two versions of one file,
-// both keep their names, and package submission refuses them.
+// restoreNames renames assign-1.go back to assign.go, and likewise the starter's other files.
+// Canvas adds such a suffix when a student uploads a file with the same name again. If there are
+// two versions of one file, both keep their names, and package submission rejects the upload.
 func restoreNames(files []piece) {
 	byOriginal := map[string][]*piece{}
 	for i, p := range files {

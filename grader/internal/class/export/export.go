@@ -29,11 +29,12 @@ const (
 	Moodle     Platform = "Moodle"
 	Gradescope Platform = "Gradescope"
 
-	// Folders is no platform, but a plain folder with a clone or an archive for each student.
+	// Folders is not a real platform. It means a plain folder that contains a Git clone or an
+	// archive for each student.
 	Folders Platform = "folders"
 )
 
-// Roster says who has handed in something.
+// Roster lists the uploads in an export.
 type Roster struct {
 	Platform Platform `json:"platform"`
 
@@ -45,8 +46,8 @@ type Roster struct {
 }
 
 // IsSameClass reports whether two lists of ids or names could be from the same class at different
-// times. Students join and leave, so it is enough that half of the shorter list is in the other
-// list.
+// times. Students join and leave, so it is enough if half of the shorter list also appears in the
+// longer one.
 func IsSameClass(a, b []string) bool {
 	shared := 0
 	for _, id := range a {
@@ -68,7 +69,7 @@ type Upload struct {
 	// Exported is the name of the upload's first file or folder in the export.
 	Exported string `json:"exported"`
 
-	// Submitted is the time of handing in, as the platform writes it. It may be empty.
+	// Submitted is the submission time, in the platform's own format. It may be empty.
 	Submitted string `json:"submitted"`
 
 	// Status marks late work or a draft in the platform's words, such as "2 days late". It is empty
@@ -82,14 +83,15 @@ type Upload struct {
 	// feedback. It is "" if the platform accepts no page for this upload.
 	Feedback string `json:"feedback"`
 
-	// Path is a folder or an archive. Only its last element means something to the student.
+	// Path is the path of the upload's folder or archive. The student would recognise only its last
+	// element.
 	Path string `json:"-"`
 	// Problem says why there is nothing to grade, or is empty. It is safe to print.
 	Problem string `json:"-"`
 }
 
-// Student is an owner of an upload, as the export names them. Canvas and Moodle name a team as if it
-// were a student, and only the gradebook shows the difference.
+// Student is an owner of an upload, as named in the export. Canvas and Moodle export a team as if
+// it were one student, so only the gradebook can distinguish the two.
 type Student struct {
 	// Name is the student's name as the export gives it, and may be empty.
 	Name string `json:"name"`
@@ -100,8 +102,8 @@ type Student struct {
 	// Email is set only by Gradescope.
 	Email string `json:"email"`
 
-	// Anonymous is true with anonymous grading, where ID is a pseudonym that the platform's
-	// gradebook does not have.
+	// Anonymous is true if grading is anonymous. ID is then a pseudonym, which does not appear in
+	// the platform's gradebook.
 	Anonymous bool `json:"anonymous,omitempty"`
 }
 
@@ -118,7 +120,8 @@ type Export struct {
 	// root is the folder that was given, or the folder into which the archive was unpacked.
 	root string
 
-	// damaged has the error of each item that could not be unpacked, keyed by its path in root.
+	// damaged maps each item that could not be unpacked, by its path relative to root, to the
+	// error.
 	damaged map[string]error
 }
 
@@ -133,8 +136,8 @@ type item struct {
 }
 
 // Open reads the export at name, which is a folder or an archive. results is the folder for the
-// grader's output. It need not exist, and if it lies in the export, it is not taken for an upload.
-// The caller must close the Export.
+// grader's output. That folder need not exist; if it is inside the export, it is not treated as an
+// upload. The caller must close the Export.
 func Open(name, results string) (*Export, error) {
 	info, err := os.Stat(name)
 	if err != nil {
@@ -183,7 +186,8 @@ func (e *Export) read(isPacked bool, results string) error {
 		return err
 	}
 	if len(items) == 1 && platformOf(items) == Folders {
-		// The only item may be a folder that wraps the real export. If it is a file, inner is empty.
+		// A single item may be a folder that wraps the real export. If the item is a file, inner is
+		// empty.
 		inner, _ := e.list(items[0].name, results)
 		if platformOf(inner) != Folders || isPacked && isClass(inner) {
 			items = inner
@@ -236,8 +240,8 @@ func (e *Export) list(dir, results string) ([]item, error) {
 }
 
 // isNobodys reports whether an item comes from a tool, like .git and .gitignore, and so belongs to
-// no student. A leading dot alone does not prove that: Moodle calls a student with only one name ".
-// Suharto".
+// no student. A leading dot is not enough to decide: if a student has only one name, Moodle writes
+// it as ". Suharto".
 func (it item) isNobodys() bool {
 	_, isPiece := parsePiece(it)
 	return submission.IsJunk(it.name) || strings.HasPrefix(it.name, ".") && !isPiece && !it.canBeUpload()
@@ -252,7 +256,7 @@ func platformOf(items []item) Platform {
 		}
 
 		switch p, isPiece := parsePiece(it); {
-		case p.platform == Canvas && it.isDir: // Canvas exports no folders, so this may be a clone.
+		case p.platform == Canvas && it.isDir: // Canvas exports no folders, so this may be a Git clone.
 		case isPiece:
 			count[p.platform]++
 		case it.canBeUpload():
@@ -308,7 +312,8 @@ func (r *Roster) Sort() {
 var notInFileName = regexp.MustCompile(`[\\/:*?"<>|]|^\.`)
 
 func safeName(name string) string {
-	// File systems allow 255 bytes. This limit leaves room for a number and an extension.
+	// File systems allow 255 bytes. This limit leaves room for a suffix such as "~2", and an
+	// extension.
 	const maxBytes = 150
 
 	name = notInFileName.ReplaceAllString(text.EscapeLine(name), "_")

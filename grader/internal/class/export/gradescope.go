@@ -65,8 +65,8 @@ func (e *Export) addGradescope(items []item) (others []item, err error) {
 	return others, nil
 }
 
-// upload returns the Upload of an entry. It is named after its students, since the name of the
-// folder changes with each attempt.
+// upload returns the Upload of an entry. The upload is named after its students, since Gradescope's
+// folder name changes with each resubmission.
 func (g gradescopeEntry) upload(folder string) Upload {
 	var students []Student
 	var names []string
@@ -81,9 +81,9 @@ func (g gradescopeEntry) upload(folder string) Upload {
 	return Upload{Name: strings.Join(names, " + "), Students: students}
 }
 
-// readSubmitters reads Gradescope's metadata file, but parses only the lines about who handed in,
-// and when. The other lines have the results of every attempt, including the programs' output, which
-// can be too much to hold in memory.
+// readSubmitters reads Gradescope's metadata file, but parses only the lines that say who submitted
+// and when. The other lines contain the results of every attempt, including the programs' output,
+// which can be too much to hold in memory.
 func readSubmitters(name string) (map[string]gradescopeEntry, error) {
 	file, err := os.Open(name)
 	if err != nil {

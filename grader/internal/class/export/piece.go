@@ -37,7 +37,7 @@ type piece struct {
 
 func (p piece) isFile() bool { return !p.isText }
 
-// feedbackPage is what a student's page is called on the platform.
+// feedbackPage is the file name under which a student's page is uploaded to the platform.
 const feedbackPage = "feedback.html"
 
 // parsePiece parses the name of an item, and reports whether it follows the scheme of Canvas or
@@ -77,7 +77,8 @@ func (e *Export) addPieces(items []item) (others []item, err error) {
 
 		u.Path, u.Problem = e.gather(pieces)
 		if u.Problem != "" {
-			// If the disk is full, the problem may not be the student's fault, so fail instead.
+			// If the disk is full, the problem may not be the student's fault, so fail the whole
+			// export.
 			if err := e.temp.CheckRoom(); err != nil {
 				return nil, err
 			}

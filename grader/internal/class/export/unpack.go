@@ -26,8 +26,8 @@ const (
 
 var errNotRegular = errors.New("it is a link or a special file")
 
-// unpack unpacks the archive e.root, and sets e.root to the unpacked folder. Each item has a quota
-// of its own, so that no student can use up another student's quota.
+// unpack unpacks the archive e.root, and sets e.root to the unpacked folder. Each top-level item
+// has its own size quota, so that one student's huge upload cannot affect the others.
 func (e *Export) unpack() error {
 	packed := e.root
 	e.root = filepath.Join(e.scratch, "unpacked")
@@ -66,7 +66,8 @@ func (e *Export) unpack() error {
 }
 
 func newQuota(owner string) *archive.Quota {
-	// Gradescope's metadata file needs a larger quota, since it has every result of the whole class.
+	// Gradescope's metadata file needs a larger quota, since it contains every result of the whole
+	// class.
 	if path.Base(owner) == gradescopeMetadata {
 		return &archive.Quota{Entries: 1, Bytes: 16 * maxBytes}
 	}
@@ -90,8 +91,8 @@ func walk(name string, visit func(archive.Entry)) (unsafe []string, err error) {
 	unlimited := archive.Quota{Entries: math.MaxInt, Bytes: math.MaxInt64}
 	quota := unlimited
 	for entry, err := range archive.Entries(file, info.Size(), &quota) {
-		// Reset the quota for each entry. An entry can claim any size, and must not exhaust the
-		// quota for the entries after it.
+		// Reset the quota after each entry. An entry can declare any size, so it could otherwise
+		// use up the quota for all later entries.
 		quota = unlimited
 
 		elements := strings.Split(entry.Name, "/")
@@ -108,8 +109,7 @@ func walk(name string, visit func(archive.Entry)) (unsafe []string, err error) {
 	return unsafe, nil
 }
 
-// firstElements returns the path that consists of the first n elements of name, or of all if it has
-// fewer.
+// firstElements returns the first n elements of the path name, or all of them if there are fewer.
 func firstElements(name string, n int) string {
 	elements := strings.Split(name, "/")
 	return path.Join(elements[:min(n, len(elements))]...)
@@ -147,9 +147,10 @@ func (e *Export) unpackEntry(entry archive.Entry, quota *archive.Quota) error {
 	})
 }
 
-// createDeadLink creates a symbolic link to itself, through which nothing can be read or written.
-// Package submission then decides whether the program can do without that file, as it does for a
-// link in an export that was not packed.
+// createDeadLink creates a symbolic link that points to itself, so that nothing can be read or
+// written through it. The link stands in for an archive entry that is a link or a special file.
+// Package submission later decides whether the program needs that entry, just as it does for a link
+// in an export that is a plain folder.
 func createDeadLink(name string) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
 		return err
@@ -162,8 +163,9 @@ func createDeadLink(name string) error {
 	return createFile(name, func() (io.ReadCloser, error) { return nil, errNotRegular })
 }
 
-// createFile creates a new file with its folders, and copies into it what open returns. The
-// file stays even if open fails, so that its student is not forgotten.
+// createFile creates a new file and its parent folders, and fills it from the reader that open
+// returns. Even if open fails, the empty file is kept, so that the student still appears in the
+// roster.
 func createFile(name string, open func() (io.ReadCloser, error)) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
 		return err
@@ -184,7 +186,8 @@ func createFile(name string, open func() (io.ReadCloser, error)) error {
 func (e *Export) markDamaged(owner string, err error) {
 	err = withoutPath(err)
 	e.damaged[owner] = err
-	// Mark the top folder too. It may be the upload of the only student, and not a wrapper.
+	// Also mark the top-level folder. It may be the upload of the export's only student, rather
+	// than a wrapper around the export.
 	e.damaged[firstElements(owner, 1)] = err
 
 	if _, missing := os.Lstat(filepath.Join(e.root, owner)); missing != nil {
@@ -192,7 +195,7 @@ func (e *Export) markDamaged(owner string, err error) {
 	}
 }
 
-// withoutPath returns an error that does not name a temporary file.
+// withoutPath removes the file's path from err, since that path is in a temporary folder.
 func withoutPath(err error) error {
 	if errors.Is(err, fs.ErrExist) {
 		return errors.New("two files have the same name")

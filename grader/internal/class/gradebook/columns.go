@@ -17,7 +17,7 @@ import (
 //	Gradescope  Name,SID,Email,Kafka leader,Kafka leader - Max Points
 //	        or  Name,SID,Email,Total Score,Max Points
 //
-// The type worksheet describes Moodle's gradebook.
+// For Moodle's gradebook, see the type worksheet.
 var (
 	canvasAssignment = regexp.MustCompile(` \(\d+\)$`)
 	maximumHeading   = regexp.MustCompile(`(?i)(max points|maximum grade)$`)
@@ -75,8 +75,8 @@ func (t *table) pointsPossible() []cell {
 	return nil
 }
 
-// findID returns the column with the ids that the platform uses in its export, or noColumn if the
-// column is not certain.
+// findID returns the column that contains the same student ids as the platform's export, or
+// noColumn if it cannot tell which column that is.
 func (b *Book) findID() int {
 	isCanvas := b.pointsPossible() != nil
 	switch {
@@ -90,8 +90,8 @@ func (b *Book) findID() int {
 	return noColumn
 }
 
-// fullest returns the column that has the most non-empty cells among the named columns. On a tie,
-// the first name wins. It returns noColumn if the table has none of the columns.
+// fullest returns whichever of the named columns has the most non-empty cells. On a tie, the first
+// name wins. It returns noColumn if the table has none of the columns.
 func (t *table) fullest(names ...string) int {
 	found := noColumn
 	most := -1
@@ -115,7 +115,7 @@ func (t *table) fullest(names ...string) int {
 	return found
 }
 
-// isAssignment reports whether a platform has made a column for the points of an assignment.
+// isAssignment reports whether a column holds the scores of an assignment.
 func (b *Book) isAssignment(column int) bool {
 	if possible := b.pointsPossible(); possible != nil {
 		// Columns that are not assignments have "(read only)" in this row, or nothing.
@@ -151,8 +151,8 @@ func (b *Book) maxima() []string {
 }
 
 // gradeInWords detects a column that is graded on a scale of words, such as Fail and Pass. It
-// returns one such word, or "" for any other column. A single unknown word, or a word among numbers,
-// is more likely somebody's remark, and does not count.
+// returns one such word, or "" for any other column. A single unrecognised word, or a word in a
+// column that also contains numbers, is more likely a teacher's remark, and is ignored.
 func (b *Book) gradeInWords() string {
 	var words []string
 	for _, row := range b.rows {
@@ -220,8 +220,8 @@ func (b *Book) findDecimalMark() string {
 	return "."
 }
 
-// findDecimals returns how many decimal places to write in a score. Moodle shows as many places as
-// it writes in the maximum, and would round a score that has more.
+// findDecimals returns how many decimal places to write in a score. Moodle would round a score that
+// has more places than it displays, and the maximum in its worksheet shows how many places that is.
 func (b *Book) findDecimals() int {
 	if b.worksheet == nil {
 		return maxDecimals

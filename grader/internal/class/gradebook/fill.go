@@ -39,24 +39,26 @@ type Outcome struct {
 	// Prefix is the text that precedes the student's id in the names of the folders, if any.
 	Prefix string `json:"prefix,omitempty"`
 
-	// Filled counts the cells that have the score of this run.
+	// Filled counts the cells that contain the score from this run.
 	Filled int `json:"filled"`
 
-	// Lowered, Raised and Replaced list the filled cells that had another score before. In Lowered
-	// and Raised, Muster had written the old score, and in Replaced somebody else had. Lowering
-	// needs Options.Lower or Options.Overwrite, and replacing needs Options.Overwrite.
+	// Lowered, Raised and Replaced list the cells in which this run overwrote a different score.
+	// For Lowered and Raised, the old score was Muster's own; for Replaced, somebody else had
+	// entered it. Lowering requires Options.Lower or Options.Overwrite, and replacing requires
+	// Options.Overwrite.
 	Lowered  []Remark `json:"lowered"`
 	Raised   []Remark `json:"raised"`
 	Replaced []Remark `json:"replaced"`
 
-	// Refilled lists the filled cells that were empty, although an earlier run had filled them. The
-	// teacher may have withheld the score on purpose.
+	// Refilled lists the cells that this run found empty and filled, although an earlier run had
+	// already filled them. The teacher may have withheld the earlier score on purpose.
 	Refilled []Remark `json:"refilled"`
 
 	// NotLowered lists the cells that keep a score from Muster, although the program now earns less.
 	NotLowered []Remark `json:"notLowered"`
 
-	// Kept lists the other cells that stay as they are although they have a value or are locked.
+	// Kept lists all other cells that were left unchanged and that either contain a value or are
+	// locked.
 	Kept []Remark `json:"kept"`
 
 	// LeftOut lists the cells that stay empty. Missing is the subset for which no upload was found.
@@ -66,7 +68,8 @@ type Outcome struct {
 	// Unmatched lists the uploads that have no row of their own.
 	Unmatched []Remark `json:"unmatched"`
 
-	// Teams lists the uploads that seem to have more students than the export names.
+	// Teams lists the uploads that appear to be team work, although the export names only one
+	// student.
 	Teams []Remark `json:"teams"`
 }
 
@@ -227,7 +230,8 @@ func (b *Book) whyNoScore(row []cell, claims []string) string {
 	return "no submission found"
 }
 
-// write gives a cell a new text, unless it has that value already.
+// write sets the text of a cell, unless the cell already contains an equivalent value. Either way,
+// it adds the value to the history.
 func (f *filling) write(row []cell, column int, text string) {
 	value := f.valueOf(text, column)
 	f.remember(row, column, value)
@@ -271,8 +275,8 @@ func (b *Book) scoreInWords(score string, g Grade) string {
 	return words
 }
 
-// Cell returns the text that the filled gradebook has for the students of an upload. It returns ""
-// if those students have no rows, no scores or different scores.
+// Cell returns the text of the score cell that an upload's students have in the filled gradebook.
+// It returns "" if those students have no rows or no scores, or if their scores differ.
 func (b *Book) Cell(upload string, g Grade) string {
 	shared := ""
 	for i, index := range b.rowsOf[upload] {
@@ -291,8 +295,8 @@ func (b *Book) Cell(upload string, g Grade) string {
 	return shared
 }
 
-// InWords returns a sentence that tells the students of a graded upload their score as the
-// platform will show it.
+// InWords returns a sentence for the students of a graded upload. The sentence gives their score as
+// the platform will show it.
 func (b *Book) InWords(upload string, g Grade) string {
 	if cell := b.Cell(upload, g); cell != "" {
 		return b.scoreInWords(cell, g)

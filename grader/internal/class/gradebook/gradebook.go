@@ -3,7 +3,7 @@
 //
 //	Open    finds the columns, and the rows of each upload
 //	Recall  finds the cells that an earlier run has written
-//	Fill    raises the scores in those, and fills the empty ones
+//	Fill    fills the empty cells, and raises the scores that an earlier run has written
 //
 // It changes nothing but scores and comments, and leaves a cell alone if in doubt.
 package gradebook
@@ -62,8 +62,8 @@ type Book struct {
 	history History
 }
 
-// Open reads a gradebook, and finds the rows of the uploads. It returns an error that says what to
-// do if it is not sure how to fill in the file, or if no upload has a row.
+// Open reads a gradebook, and finds the rows of the uploads. If it cannot tell how to fill in the
+// file, or if no upload has a row, it returns an error that says what to do.
 func Open(o Options, roster export.Roster) (*Book, error) {
 	content, err := os.ReadFile(o.File)
 	if err != nil {
@@ -110,8 +110,9 @@ func (b *Book) findColumns(o Options) (err error) {
 		return err
 	}
 
-	// Refuse flags that contradict the platform. Canvas and Moodle identify uploads by their own
-	// numbers, and ids from another column could equal those by chance and match the wrong student.
+	// Reject flags that contradict the platform. Canvas and Moodle identify uploads by their own
+	// numeric ids. A value in another column could equal such an id by chance, and match the wrong
+	// student.
 	switch {
 	case id != noColumn && b.id != id && b.platform != export.Gradescope:
 		return fmt.Errorf("the export of %s has the ids of the column %q: leave out --id", b.platform, b.header[id])
@@ -123,8 +124,9 @@ func (b *Book) findColumns(o Options) (err error) {
 	return nil
 }
 
-// choose returns the column whose heading is name, the value of the given flag. If name is empty, it
-// returns found, the column that was detected. Without a column, the error lists all headings.
+// choose returns the column whose heading is name, which the user has passed with flag. If name is
+// empty, choose returns found, the column that was detected automatically. If there is no such
+// column, it returns an error that lists all headings.
 func (b *Book) choose(flag, name string, found int) (int, error) {
 	problem := "it is not certain which column to use"
 	if name != "" {

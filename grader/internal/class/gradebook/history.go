@@ -13,18 +13,19 @@ import (
 	"muster/grader/internal/class/export"
 )
 
-// History has everything that Muster has written into the gradebooks of one assignment.
+// History records everything that Muster has written into the gradebooks of one assignment.
 //
-// A regrade must tell Muster's own cells from a teacher's, but Muster does not see which of its
-// files were imported. So a cell counts as Muster's if it has any value that Muster has ever written
-// there. That includes an old score that the teacher has restored after an appeal, which is why a
-// regrade lowers no score unless Options.Lower is set.
+// A regrade must distinguish the cells that Muster wrote from those that a teacher entered, but
+// Muster cannot know which of its files were imported. So a cell counts as Muster's if it contains
+// any value that Muster has ever written there. An old score that the teacher has restored after an
+// appeal therefore counts as Muster's too. That is why a regrade lowers no score unless
+// Options.Lower is set.
 type History struct {
 	// Column identifies the assignment, in the form that Book.assignment returns.
 	Column string `json:"column"`
 
-	// Scores and Comments map the id of each row to the values that Muster has written there, the
-	// latest last. The values are normalised by Book.valueOf.
+	// Scores and Comments map the id of each row to the values that Muster has written there, from
+	// oldest to newest. The values are normalised by Book.valueOf.
 	Scores   map[string][]string `json:"scores"`
 	Comments map[string][]string `json:"comments"`
 }
@@ -53,10 +54,10 @@ func (b *Book) Recall(h History) error {
 	return nil
 }
 
-// assignment returns a stable identifier of the column of scores, usually its heading. For Canvas it
-// is the number in the heading, which survives renaming the assignment. For Moodle it is "", since
-// Moodle translates the heading; there the participant numbers, which differ for each assignment,
-// tell assignments apart.
+// assignment returns a stable identifier of the column of scores, usually its heading. For Canvas
+// it is the number in the heading, which survives renaming the assignment. For Moodle it is "",
+// since the heading depends on the user's language. Moodle's assignments are instead distinguished
+// by their participant numbers, which differ for each assignment.
 func (b *Book) assignment() string {
 	heading := b.header[b.grade]
 	switch number := canvasAssignment.FindString(heading); {
@@ -94,7 +95,8 @@ func (b *Book) isOwn(row []cell, column int) bool {
 	return slices.Contains(b.written(b.history, column)[b.idOf(row)], b.valueOf(row[column].text, column))
 }
 
-// lastScore returns the score that the latest of the earlier runs has written into a row, if any has.
+// lastScore returns the score that Muster most recently wrote into a row. ok is false if no earlier
+// run has written one.
 func (b *Book) lastScore(row []cell) (score float64, ok bool) {
 	scores := b.history.Scores[b.idOf(row)]
 	if len(scores) == 0 {

@@ -19,22 +19,25 @@ type matching struct {
 	// rowsOf maps the name of an upload to the rows that no other upload claims.
 	rowsOf map[string][]int
 
-	// unmatched lists the uploads with a student who has no row, or whose row another upload claims too.
+	// unmatched lists each upload in which a student has no row, or has a row that another upload
+	// also claims.
 	unmatched []Remark
 
-	// teams lists the uploads that seem to have more students than the export names.
+	// teams lists the uploads that appear to be team work, although the export names only one
+	// student.
 	teams []Remark
 
 	// prefix is the text that precedes the student's id in the names of the folders.
 	prefix string
 }
 
-// A finder returns the rows of a student of the export, or else why there are none.
+// A finder looks up the gradebook rows of a student who is named in the export. If it finds none,
+// it returns the reason.
 type finder func(export.Student) (rows []int, why string)
 
 // match finds the rows of each upload. It chooses one finder for the whole class, and lists in
-// b.unmatched the uploads for which that finder fails. It tries no other finder for them, because an
-// id of another kind could match somebody else's row.
+// b.unmatched the uploads for which that finder fails. It does not fall back to another finder for
+// those uploads, because a different kind of id could match somebody else's row.
 func (b *Book) match(uploads []export.Upload) error {
 	find := b.byID("")
 	switch b.platform {
@@ -92,8 +95,9 @@ func (b *Book) leaveOut(upload, why string) {
 	b.unmatched = append(b.unmatched, Remark{Name: upload, Detail: text.EscapeLine(why)})
 }
 
-// chooseMoodleFinder returns the finder for individual students or for teams. It assumes teams if
-// some column, read as team names, matches more uploads than the participant numbers do.
+// chooseMoodleFinder returns the finder for individual students or for teams. It tries each
+// candidate column as a column of team names, and assumes teams if one of them matches more uploads
+// than the participant numbers do.
 func (b *Book) chooseMoodleFinder(uploads []export.Upload) finder {
 	best := b.byID("")
 	for column := max(b.worksheet.name, b.worksheet.status) + 1; column < b.grade; column++ {
@@ -104,10 +108,11 @@ func (b *Book) chooseMoodleFinder(uploads []export.Upload) finder {
 	return best
 }
 
-// choosePrefix returns the prefix to strip from the folders' names so that the most names equal the
-// id of a row, such as "kafka-" in kafka-annlee. It returns "" if the whole names match as many
-// rows, or if no prefix works for more than half of the uploads. A prefix must work for at least two
-// uploads, since one name is no evidence: kafka-ann-lee need not be Lee's.
+// choosePrefix returns the prefix to strip from the folder names to obtain student ids, such as
+// "kafka-" in kafka-annlee. It picks the prefix with which the most folders match a row. It returns
+// "" if the unstripped names match just as many rows, or if no prefix works for more than half of
+// the uploads. A prefix must also work for at least two uploads, since one match proves nothing:
+// kafka-ann-lee need not belong to the student with the id "lee".
 func (b *Book) choosePrefix(uploads []export.Upload) (string, error) {
 	var best []string
 	most := max(countFound(b.byID(""), uploads), len(uploads)/2, 1) + 1
@@ -137,13 +142,13 @@ func countFound(find finder, uploads []export.Upload) int {
 	return n
 }
 
-// serialNumber matches the 12 in a name such as team-12. Such a number only counts the folders, and
-// is not a student's id.
+// serialNumber matches the 12 in a name such as team-12. That is a serial number, not a student's
+// id.
 var serialNumber = regexp.MustCompile(`^\d{1,3}$`)
 
 // commonPrefixes returns the candidates for the assignment's name in folder names such as
 // kafka-leader-annlee. These are the prefixes that end in - or _, and that more than half of the
-// uploads have.
+// uploads share.
 func commonPrefixes(uploads []export.Upload) []string {
 	var common []string
 	uses := map[string]int{}
@@ -232,8 +237,9 @@ func (b *Book) byTeam(column int) finder {
 
 var latinWord = regexp.MustCompile(`[a-z]+`)
 
-// findCanvasTeams lists the uploads that are not named after the student whose id they have.
-// Canvas exports the work of a team like that, and does not name the other members.
+// findCanvasTeams adds to b.teams each upload whose name differs from the student's name in the
+// matching row. Canvas exports a team's work under the team's name and the id of one member, and
+// does not list the other members.
 func (b *Book) findCanvasTeams(uploads []export.Upload) {
 	for _, u := range uploads {
 		for _, row := range b.rowsOf[u.Name] {
@@ -246,7 +252,7 @@ func (b *Book) findCanvasTeams(uploads []export.Upload) {
 	}
 }
 
-// nameOf returns the name of a row's student, or "" if the file does not have it.
+// nameOf returns the name of a row's student, or "" if the gradebook contains no name.
 func (b *Book) nameOf(row []cell) string {
 	var names []string
 	for column, heading := range b.header {
@@ -258,7 +264,8 @@ func (b *Book) nameOf(row []cell) string {
 	return strings.Join(names, " ")
 }
 
-// label returns the name and the id of a row, as far as it has them. It is safe to print.
+// label returns the student's name and id from a row, omitting whichever is missing. The result is
+// safe to print.
 func (b *Book) label(row []cell) string {
 	name, id := b.nameOf(row), row[b.id].text
 	if name != "" && id != "" {

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// separators are the CSV separators that Moodle offers. They include those that Canvas uses.
+// separators are the CSV separators that Moodle offers. Canvas uses a subset of them.
 const separators = ",;\t:"
 
 // table is a parsed CSV file that remembers the position of each cell, so that a cell can be
@@ -31,8 +31,8 @@ type cell struct {
 	// from and to are the cell's byte offsets in table.content, including any quotes.
 	from, to int
 
-	// beyond is 0 unless the cell only pads a short row. Then it counts the separators that the file
-	// lacks before the cell.
+	// beyond is 0 for a cell that exists in the file. For a cell that was added to pad a short row,
+	// it is the number of separators that must be appended to the row to reach the cell.
 	beyond int
 }
 
@@ -99,7 +99,8 @@ func (t *table) parse() error {
 			return fmt.Errorf("line %d has %d cells, but there are %d headings", line, len(record), len(header))
 		}
 
-		// A cell ends at the separator before the next one, so go backwards.
+		// A cell ends just before the separator that precedes the next cell, so work from right to
+		// left.
 		row := make([]cell, len(header))
 		end := len(bytes.TrimRight(t.content[:start+int(r.InputOffset())], "\r\n"))
 		for i := len(header) - 1; i >= 0; i-- {
@@ -124,7 +125,8 @@ func (t *table) with(changed []cell) []byte {
 		out.Write(t.content[last.to:c.from])
 
 		missing := c.beyond
-		// If the previous cell has already extended this short row, its separators are written.
+		// If the previous cell was padding in the same row, do not repeat the separators already
+		// written for it.
 		if last.to == c.from {
 			missing -= last.beyond
 		}

@@ -8,9 +8,9 @@ import (
 	"muster/grader/internal/class/export"
 )
 
-// worksheet has the column indices of Moodle's grading worksheet. Moodle translates every heading,
-// so columns are recognised by their order and by the shape of their cells. The columns in brackets
-// depend on the assignment's settings, and their index may be noColumn.
+// worksheet holds the column indices of Moodle's grading worksheet. Moodle translates every
+// heading, so columns are recognised by their order and by the shape of their cells. The columns in
+// brackets depend on the assignment's settings, and their index may be noColumn.
 //
 //	Identifier        Participant 27
 //	[Full name, ...]  not with blind marking
@@ -63,8 +63,9 @@ func newWorksheet(t *table) (*worksheet, error) {
 		}
 	}
 
-	// The grade column is the column before the maximum. If everybody has the same grade, the grade
-	// column looks like a maximum too, so the last match wins.
+	// The grade column comes just before the maximum, which has the same number in every row. If
+	// all students have the same grade, the grade column also looks like a maximum, so use the last
+	// match.
 	for column := max(identifierColumn, w.status) + 1; column+1 < len(t.header); column++ {
 		if w.every(column, numberOrNothing) && w.isMaximum(column+1) {
 			w.grade = column
@@ -101,8 +102,8 @@ func (w *worksheet) findDatesAndComment() {
 		}
 	}
 
-	// Expect two dates: that of the submission and that of the grade. An assignment that accepts no
-	// submissions has only the second date, but then there is no export either.
+	// Expect two date columns: one for the submission, and one for the grade. An assignment that
+	// accepts no submissions lacks the first, but such an assignment has no export to grade anyway.
 	if len(dates) == 2 {
 		w.submitted = dates[0]
 		if dates[1]+1 < len(w.header) {
@@ -150,8 +151,9 @@ func (w *worksheet) statusParts(row []cell) []string {
 	return strings.Split(strings.TrimRight(row[w.status].text, "- "), " - ")
 }
 
-// findUsualState finds Moodle's words for "Submitted for grading" in any language: they are
-// the most frequent state among the rows with an upload, apart from known words for a draft.
+// findUsualState sets usualState to Moodle's translation of "Submitted for grading". It takes the
+// most frequent state among the rows with an upload, ignoring the states that are known to mean a
+// draft.
 func (w *worksheet) findUsualState(withUpload [][]cell) {
 	count := map[string]int{}
 	for _, row := range withUpload {

@@ -6,9 +6,9 @@ import (
 	"muster/grader/internal/class/gradebook"
 )
 
-// compare sets Before for each submission whose program or score has changed since the previous run.
-// If nothing has changed, compare keeps the changes that the previous run has found, so that
-// repeating the command does not hide them.
+// compare sets Before for each submission whose program or score has changed since the previous
+// run. If nothing has changed, compare carries over the changes that the previous run reported, so
+// that repeating the command does not hide them.
 func (c *Class) compare(previous *Class) {
 	old := map[string]Entry{}
 	for _, e := range previous.Submissions {
@@ -36,7 +36,8 @@ func (c *Class) compare(previous *Class) {
 }
 
 // scale returns the maximum score: the gradebook's maximum, or else the total points of this run.
-// The previous run may have had another total, so scores are converted to this scale for comparison.
+// The previous run may have had a different total, so the scores of both runs are converted to this
+// scale before they are compared.
 func (c *Class) scale() float64 {
 	if c.Gradebook != nil {
 		return c.Gradebook.Maximum
@@ -77,8 +78,8 @@ func (c *Class) losers() []gradebook.Remark {
 	return all
 }
 
-// isStuck reports whether the program has changed since the previous run, and still has the
-// same thing to fix first.
+// isStuck reports whether the program has changed since the previous run, but the first problem to
+// fix is still the same.
 func (e Entry) isStuck() bool {
 	if e.Before == nil || len(e.ToFix) == 0 || len(e.Before.ToFix) == 0 {
 		return false
@@ -86,8 +87,9 @@ func (e Entry) isStuck() bool {
 	return e.Program != e.Before.Program && e.ToFix[0] == e.Before.ToFix[0]
 }
 
-// Changes says how many submissions have changed since the previous run. It returns "" if none has,
-// or if there is a gradebook, whose own changes are the ones that count.
+// Changes says how many submissions have changed since the previous run. It returns "" if none has
+// changed. It also returns "" if there is a gradebook, since the changes to the gradebook are
+// reported instead.
 func (c *Class) Changes() string {
 	if c.Gradebook != nil {
 		return ""

@@ -17,7 +17,8 @@ type concern struct {
 	Title, Why string
 	Who        []gradebook.Remark
 
-	// NoPages is true if the names in Who are not names of submissions, and so have no pages to link to.
+	// NoPages is true if Who names files or gradebook rows rather than submissions, so that there
+	// are no student pages to link to.
 	NoPages bool
 
 	// InFull makes the terminal show all names in Who, because their scores are at stake.
@@ -104,12 +105,12 @@ func (c *Class) unusualWork() []concern {
 	return []concern{ignored, hardCoded, binaries, large}
 }
 
-// farLarger is how many times the usual size a program must have to be listed.
+// farLarger is the threshold for listing a program as too large, as a multiple of the usual size.
 const farLarger = 5
 
-// usualSize returns the lower median size, in bytes, of the programs that are begun. The result is
-// at least the size of a short solution. Otherwise, in a class that has hardly begun, the most
-// complete programs would be listed as too large.
+// usualSize returns the lower median of the sizes, in bytes, of the programs that contain any of
+// the student's own code. It never returns less than the size of a short solution. Otherwise, in a
+// class that has hardly begun, the most complete programs would be listed as too large.
 func (c *Class) usualSize() int {
 	const shortSolution = 8_000
 
@@ -130,8 +131,9 @@ func (c *Class) usualSize() int {
 // size formats a number of bytes, as in "8.2 kB".
 func size(bytes int) string { return fmt.Sprintf("%.1f kB", float64(bytes)/1000) }
 
-// platformConcerns returns the students whom the gradebook or the feedback file does not cover, so
-// that the instructor has to handle them by hand.
+// platformConcerns returns the concerns about students who are missing from the gradebook or the
+// feedback file, or whose submission was not found. The instructor must handle these students by
+// hand.
 func (c *Class) platformConcerns() []concern {
 	var all []concern
 	if o := c.Gradebook; o != nil {
@@ -159,8 +161,8 @@ func (c *Class) platformConcerns() []concern {
 	return all
 }
 
-// changedCells returns the gradebook's cells that already had a score, now or in an earlier run.
-// They are grouped by what this run has done with them: raised, lowered, kept and so on.
+// changedCells lists the gradebook cells that were not simply filled in for the first time. It
+// groups them by what this run did with them: raised, lowered, kept and so on.
 func (c *Class) changedCells() []concern {
 	o := c.Gradebook
 	if o == nil {
@@ -173,8 +175,8 @@ func (c *Class) changedCells() []concern {
 			"these scores, take its row and its page out of what you give back. If this gradebook is older " +
 			"than your last import, download it again and repeat the command."
 	)
-	// If every filled cell is a refill, the earlier scores were probably never imported, as when the
-	// command is simply repeated.
+	// If an earlier run had already filled every cell that this run filled, its scores were
+	// probably never imported. That happens when the command is simply repeated.
 	isUnimported := len(o.Refilled) == o.Filled
 
 	all := []concern{

@@ -20,7 +20,7 @@ import (
 //	late, status                "yes" or nothing, and what the platform says, such as "2 days late"
 //	submitted, exported         when it was handed in, and its name in the export
 //	checksum                    changes with any byte of the work
-//	cell, maximum               what the filled gradebook has; empty without one
+//	cell, maximum               the score in the gradebook and its maximum; empty without a gradebook
 func WriteCSV(w io.Writer, c *Class) error {
 	rows := [][]string{{
 		"name", "verdict", "passed", "total", "points", "mistakes", "of", "students", "ids",

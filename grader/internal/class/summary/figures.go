@@ -11,7 +11,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-// verdictCount is how many submissions have a verdict.
+// verdictCount is the number of submissions with one particular verdict.
 type verdictCount struct {
 	Verdict string
 	Words   string
@@ -35,7 +35,7 @@ func (c *Class) verdicts() []verdictCount {
 	return counts
 }
 
-// headline says how many submissions have which verdict.
+// headline returns a sentence that gives the number of submissions with each verdict.
 func (c *Class) headline() string {
 	var counts []string
 	for _, v := range c.verdicts() {
@@ -47,7 +47,8 @@ func (c *Class) headline() string {
 // tenths is the number of histogram columns below the column for full points.
 const tenths = 10
 
-// distribution is the histogram and the median of the scores of a class, as Class.scoreOf returns them.
+// distribution holds the histogram and the median of a class's scores. Class.scoreOf defines the
+// score of a submission.
 type distribution struct {
 	Graded int
 	Median float64
@@ -63,7 +64,7 @@ type column struct {
 	From   float64
 	IsFull bool // IsFull marks the column for full points.
 	Count  int
-	Height int // Height is in percent of the highest column.
+	Height int // Height is a percentage of the tallest column's height.
 }
 
 // scoreOf returns the score of a submission: its cell in the gradebook, if there is a gradebook, or

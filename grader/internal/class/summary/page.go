@@ -33,7 +33,7 @@ type page struct {
 	OldGrades    []concern
 	Distribution *distribution
 	Graded       int
-	LargestCard  int     // LargestCard is how many submissions the most frequent mistake has.
+	LargestCard  int     // LargestCard counts the submissions that make the commonest mistake.
 	Students     []Entry // Students is sorted by Rank.
 }
 

@@ -24,7 +24,8 @@ type Class struct {
 	// Submissions are in the order in which they were added.
 	Submissions []Entry `json:"submissions"`
 
-	// Mistakes has the most frequent mistakes first, and the cards for unnamed mistakes last.
+	// Mistakes is sorted with the most frequent first, except that the cards for unnamed mistakes
+	// come last.
 	Mistakes []Card `json:"mistakes"`
 
 	Levels []LevelCount `json:"levels"`
@@ -52,7 +53,7 @@ type Feedback struct {
 type Entry struct {
 	export.Upload
 
-	// Cell is the text that the filled gradebook has for the submission's students.
+	// Cell is the text of the students' score cell in the filled gradebook; see Book.Cell.
 	Cell string `json:"cell,omitempty"`
 
 	// Program is a checksum of the student's own code, or "".
@@ -61,8 +62,8 @@ type Entry struct {
 	// GraderError says what went wrong in the grader, or is empty.
 	GraderError string `json:"graderError,omitempty"`
 
-	// Class.Add takes the fields from Work to EmptyLevels from the report. Work is nil if no program
-	// was found, and Score is nil if the submission was not graded.
+	// Class.Add uses the report to fill in these fields, up to and including EmptyLevels. Work is
+	// nil if no program was found, and Score is nil if the submission was not graded.
 	Work    *report.Work `json:"work,omitempty"`
 	Verdict string       `json:"verdict"`
 	*report.Score
@@ -78,10 +79,12 @@ type Entry struct {
 
 	Next string `json:"next"`
 
-	// EmptyLevels has the titles of the levels that are begun and have no points; see emptyLevels.
+	// EmptyLevels lists the titles of the levels that the student has begun, but that earn no
+	// points; see emptyLevels.
 	EmptyLevels []string `json:"emptyLevels,omitempty"`
 
-	// Before is the entry of the previous run, if its program or its score was different.
+	// Before is this submission's entry in the previous run. It is set only if the program or the
+	// score has changed; see Class.compare.
 	Before *Entry `json:"before,omitempty"`
 
 	// Gained is the change in points since Before. It is 0 if there is a gradebook.
@@ -103,7 +106,7 @@ type Card struct {
 	Case *explain.Drawing `json:"case"`
 }
 
-// LevelCount says how many submissions are done with a level.
+// LevelCount says how many submissions have completed a level.
 type LevelCount struct {
 	ID    string      `json:"id"`
 	Title string      `json:"title"`
@@ -181,9 +184,9 @@ func emptyLevels(r *report.Report) []string {
 	return titles
 }
 
-// cardFor returns the card that a problem belongs on, still without submissions. All symptoms
-// (problems without a known cause) of one rule share a card. Each symptom is worded for one failing
-// case, so separate cards would scatter a single mistake.
+// cardFor returns an empty card of the kind that a problem belongs on. All symptoms (problems
+// without a known cause) in one rule share a card. The title of a symptom describes one particular
+// failing case, so a card for each title would spread the same mistake over many cards.
 func cardFor(p explain.Problem) Card {
 	isNamed := p.ID != "" && p.ID != mistake.Unknown
 	switch {
@@ -251,7 +254,9 @@ func findOrAdd[T any](list *[]T, v T, key func(T) string) *T {
 	return &(*list)[len(*list)-1]
 }
 
-// Finish completes a class that has its submissions and its gradebook. previous is the run before, or nil.
+// Finish sorts the results, finds possible copies, and compares the class with previous, the
+// summary of the previous run, which may be nil. Call it after adding all submissions and setting
+// Gradebook.
 func (c *Class) Finish(previous *Class) {
 	slices.SortFunc(c.Levels, func(a, b LevelCount) int { return a.position - b.position })
 	slices.SortFunc(c.Mistakes, func(a, b Card) int {

@@ -18,7 +18,7 @@ const (
 	StudentsFolder = "submissions"
 )
 
-// maxRows limits most lists on the terminal. The page has all rows.
+// maxRows limits the length of most lists on the terminal. The HTML page shows every row.
 const maxRows = 10
 
 type screen struct{ text.Screen }
@@ -56,7 +56,8 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	return s.Print(w)
 }
 
-// WriteShard is WriteTerminal for one shard of a class, whose files are only an input for merging.
+// WriteShard is like WriteTerminal, but for one shard of a class. It writes less, since a shard's
+// results are only an input to the merge command.
 func WriteShard(w io.Writer, c *Class, dir string) error {
 	s := &screen{}
 	s.Wrap("", c.headline())

@@ -19,8 +19,8 @@ var keywords = map[messages.PickleStepType]string{
 	messages.PickleStepType_OUTCOME: "Then ",
 }
 
-// stepsAsText returns the steps of a scenario, one on each line, with the tables and
-// texts below them. Placeholders of an outline are replaced.
+// stepsAsText returns the steps of a scenario, one per line, each followed by its table or doc
+// string. An outline's placeholders are replaced by their values.
 func stepsAsText(sc *messages.Pickle) string {
 	var out strings.Builder
 	var before messages.PickleStepType
@@ -66,8 +66,8 @@ func AssignmentTable(topics []group.Topic, a group.Assignment) string {
 	return strings.TrimSpace(tableText("", rows))
 }
 
-// maxPadded is the length of the longest cell that widens its whole column. Without a limit, one very
-// long name would add padding to every row.
+// maxPadded is the maximum length of a cell that is aligned with the rest of its column. Without a
+// limit, one very long name would add padding to every row.
 const maxPadded = 80
 
 var cellEscaper = strings.NewReplacer(`\`, `\\`, `|`, `\|`)
@@ -91,7 +91,8 @@ func tableText(indent string, rows [][]string) string {
 	return out.String()
 }
 
-// thenStepsText returns the Then steps that expect an answer of the reference.
+// thenStepsText returns the Then steps with which a scenario would expect a, the reference's answer
+// to req.
 func thenStepsText(req group.Request, a group.Answer) string {
 	switch {
 	case a.Refusal != "" && req.Op == group.Decode:
@@ -106,7 +107,8 @@ func thenStepsText(req group.Request, a group.Answer) string {
 		return "Then the assignment is empty"
 	}
 
-	// A table with more cells is unreadable, so suggest the steps for the first member as a model.
+	// A table with more than maxCells cells is unreadable. In that case, show only the steps for
+	// the first member, as an example.
 	const maxCells = 400
 	if len(req.Members)*(1+len(req.Topics)) > maxCells {
 		id := req.Members[0].ID
@@ -117,7 +119,7 @@ func thenStepsText(req group.Request, a group.Answer) string {
 	return "Then the assignment is\n  " + strings.ReplaceAll(table, "\n", "\n  ")
 }
 
-// memberStepsText returns the Then steps that expect what one member owns.
+// memberStepsText returns the Then steps which state that a member owns the given partitions.
 func memberStepsText(id string, owned map[string][]int32) string {
 	if len(owned) == 0 {
 		return "Then member " + quoted(id) + " owns nothing"
@@ -144,7 +146,7 @@ func subscriptionStepsText(s group.Subscription) string {
 	return fmt.Sprintf("Then the version is %d\nAnd %s\nAnd the user data is %s", s.Version, topics, userData)
 }
 
-// quoted returns names as a step writes them: "a", "b".
+// quoted formats names in the notation of the steps: "a", "b".
 func quoted(names ...string) string {
 	return `"` + text.EscapeLine(strings.Join(names, `", "`)) + `"`
 }

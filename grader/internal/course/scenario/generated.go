@@ -23,7 +23,8 @@ type Source struct {
 	ops []group.Op // ops lists the ops for which the source has requests.
 }
 
-// GoldenFolder is what feature files call the folder with the messages of real clients.
+// GoldenFolder is the name by which feature files refer to the folder of messages recorded from
+// real clients.
 const GoldenFolder = "golden"
 
 // maxRandom limits the number of random requests, to catch a number typed with too many zeros.

@@ -6,25 +6,26 @@ import (
 	messages "github.com/cucumber/messages/go/v34"
 )
 
-// limits bound the time and memory that a file can cost. A few words can stand for
-// billions of partitions, so every size is checked before the thing is built.
-// Sizes are in bytes, roughly those of memory.
+// limits bound the time and memory that reading a file can take. A short step can describe billions
+// of partitions, so every size is checked before the data is allocated. Sizes are rough estimates
+// of memory use, in bytes.
 type limits struct {
 	file      int // file limits the size of the file as it is written.
 	scenarios int // scenarios limits the number of scenarios and rows of outlines.
 	expanded  int // expanded limits the size with outlines and backgrounds written out.
 	scenario  int // scenario limits the size of the data that one scenario describes.
-	checked   int // checked limits the sum of those sizes, counted once for each Then step.
+	checked   int // checked limits the sum over all scenarios of data size times Then steps.
 
 	// sources is true if a scenario may have a Source. The size of a Source is not counted.
 	sources bool
 }
 
-// itemSize is the size of a step, a table cell, a name or a partition, apart from its text.
+// itemSize is the fixed cost, in bytes, of a step, a table cell, a name or a partition. The length
+// of its text is counted separately.
 const itemSize = 64
 
 var (
-	// courseLimits only stop typos, such as a number with too many zeros.
+	// courseLimits are generous, and only catch typos, such as a number with too many zeros.
 	courseLimits = limits{
 		file:      4 << 20,
 		scenarios: 10_000,
@@ -60,8 +61,8 @@ func (b *quota) spend(count, size int) error {
 	return nil
 }
 
-// expandedSize returns an upper bound of the size of a scenario's name and steps, once
-// their placeholders are replaced by the values in a row. No value may contain a "<".
+// expandedSize returns an upper bound on the size of a scenario's name and steps, once their
+// placeholders are replaced by the values in a row. No value may contain a "<".
 func expandedSize(name string, steps []*messages.Step, row []*messages.TableCell) int {
 	longest := 0
 	for _, cell := range row {

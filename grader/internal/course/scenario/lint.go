@@ -31,7 +31,8 @@ func (p *parser) lint(feature *messages.Feature) {
 	}
 }
 
-// lintRule checks a rule. background is the size of the steps that it inherits.
+// lintRule checks a Gherkin Rule section. background is the size of the Background steps that it
+// inherits.
 func (p *parser) lintRule(rule *messages.Rule, background int) {
 	p.recordTags(rule.Tags)
 	p.checkDescription(rule.Location, rule.Description)
@@ -88,7 +89,8 @@ func (p *parser) lintExamples(s *messages.Scenario, examples *messages.Examples,
 	for _, row := range examples.TableBody {
 		p.countScenario(s, row.Cells, background)
 
-		// Gherkin also replaces placeholders in values, so each column could multiply the text.
+		// Gherkin also expands placeholders inside the values that it substitutes, so the text
+		// could grow exponentially with the number of columns.
 		for _, cell := range row.Cells {
 			if strings.Contains(cell.Value, "<") {
 				p.reject(int(row.Location.Line), `a value in Examples cannot contain "<"`, "write it in words")

@@ -14,9 +14,9 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// Live runs scenarios against a leader as an ordinary godog suite: a Then step fails if the answer is
-// wrong. It uses the same step definitions as ParseFeature, which must have accepted the files.
-// Scenarios must run one at a time.
+// Live runs scenarios against a leader as an ordinary godog suite: a Then step fails if the answer
+// is wrong. It uses the same step definitions as ParseFeature, and assumes that ParseFeature
+// accepts the files. Scenarios must run one at a time.
 type Live struct {
 	Leader group.Leader
 	Golden fs.FS // Golden is the folder of the fixtures.

@@ -19,7 +19,7 @@ func splitNames(list string) []string {
 }
 
 // numberedNames returns the names from first to last, such as "m-08" to "m-11". It returns an error
-// if their number is not count, or if they exceed the quota room.
+// if there are not exactly count names, or if they do not fit in the remaining quota, room.
 func numberedNames(count, first, last string, room quota) ([]string, error) {
 	prefix := strings.TrimRight(first, "0123456789")
 	digits := len(first) - len(prefix)
@@ -92,9 +92,9 @@ func readPartitions(text string, room *quota) ([]int32, error) {
 	return partitions, nil
 }
 
-// readHex reads bytes: pairs of hex digits, with one space between them. Two
-// spaces start a comment, and "78 *249" is the byte 78 repeated 249 times. The
-// Line of an error counts from the first line of the text, which is 1.
+// readHex reads bytes: pairs of hex digits, with one space between them. Two spaces start a
+// comment, and "78 *249" is the byte 78 repeated 249 times. In a returned Diagnostic, Line is
+// relative to text, whose first line is 1.
 func readHex(text string, room *quota) ([]byte, error) {
 	data := []byte{}
 	for i, line := range strings.Split(text, "\n") {
@@ -115,7 +115,7 @@ func readHex(text string, room *quota) ([]byte, error) {
 }
 
 // readHexWord parses a word such as "78" or "*249", and returns a byte and how many times to append
-// it. before has the bytes read so far, the last of which "*249" repeats.
+// it. before holds the bytes read so far; "*249" repeats the last of them.
 func readHexWord(word string, before []byte) (b []byte, count int, diagnostic *Diagnostic) {
 	if times, ok := strings.CutPrefix(word, "*"); ok {
 		total, err := strconv.Atoi(times)

@@ -14,8 +14,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// ParseFeature reads a feature file of a course. The reference leader must pass every
-// scenario, and every request must be one that the exercise may ask.
+// ParseFeature reads a feature file of a course. The reference leader must pass every scenario, and
+// the exercise must specify the answer to every request.
 //
 // The diagnostics are sorted by line. If there are any, the feature is incomplete.
 func ParseFeature(name string, text []byte) (Feature, []Diagnostic) {
@@ -163,8 +163,8 @@ func (p *parser) checkExpectations(s Scenario) {
 
 var syntaxError = regexp.MustCompile(`\((\d+):\d+\): (.*)`)
 
-// addSyntaxError adds the first error of the Gherkin parser, because others
-// often follow from it. An example of its text:
+// addSyntaxError adds the first error of the Gherkin parser, because later errors are often caused
+// by the first. The parser's message looks like this:
 //
 //	(3:5): expected: #StepLine, #TagLine, got 'Scenaro: One topic'
 func (p *parser) addSyntaxError(err error) {

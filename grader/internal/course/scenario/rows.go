@@ -2,10 +2,10 @@ package scenario
 
 import "fmt"
 
-// Each row of the Examples of an outline is a scenario, and all rows share the lines of their steps.
-// So the line of a step does not tell an instructor which row to correct. The parser collects the
-// diagnostics of rows, and reports each at its row, unless all rows of the outline have the same
-// diagnostic.
+// Each row in an outline's Examples table becomes a scenario, and all these scenarios share the
+// outline's steps. The line number of a step therefore does not tell the instructor which row to
+// correct. So the parser collects the diagnostics of all rows first. A diagnostic that every row
+// produces is reported once, at the step; any other is reported at its row.
 
 // A rowDiagnostic is a diagnostic for one row of an outline.
 type rowDiagnostic struct {

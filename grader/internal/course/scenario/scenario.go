@@ -1,6 +1,5 @@
-// Package scenario reads the feature files. Each scenario becomes a request and a list
-// of checks on its answer, or a Source of many requests. They can be sent later, to any
-// group.Leader.
+// Package scenario reads the feature files. Each scenario becomes a request and a list of checks on
+// its answer, or a Source of many requests. The requests can later be sent to any group.Leader.
 package scenario
 
 import (
@@ -45,7 +44,7 @@ type Scenario struct {
 	// Request is the request that the steps describe. If there is a Source, only its Op is set.
 	Request group.Request
 
-	// Source is nil unless the scenario stands for many requests.
+	// Source is nil unless the scenario describes many requests rather than one.
 	Source *Source
 
 	checks []check
@@ -70,8 +69,8 @@ type check struct {
 	problems func(group.Answer) []string
 }
 
-// maxProblems limits how many problems Problems returns, because an answer can be
-// wrong in thousands of partitions.
+// maxProblems limits the length of the list that Problems returns, because an answer can be wrong
+// in thousands of partitions.
 const maxProblems = 100
 
 // Problems returns the problems of an answer, one sentence for each, or nil if

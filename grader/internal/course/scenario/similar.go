@@ -9,15 +9,15 @@ import (
 	"github.com/cucumber/godog"
 )
 
-// values matches what differs between two uses of a step: names, numbers and lists of them.
+// values matches the parameters of a step: names, numbers and lists of them.
 var values = regexp.MustCompile(quotedNames + `|\d+(?:[-, ]+\d+)*`)
 
 // shapePenalty is added to the edit distance for a wrong keyword, a wrong number of values, or a
 // wrong table or text below the step. People forget the words of a step more often than its shape.
 const shapePenalty = 8
 
-// similarStep returns the first line of the example that an unknown step is most like,
-// or "" if it is like none.
+// similarStep finds the known step that most resembles an unknown step, and returns the first line
+// of its example. It returns "" if no step is similar enough.
 func similarStep(steps []Step, unknown *godog.Step) string {
 	written := values.ReplaceAllString(unknown.Text, "_")
 

@@ -26,8 +26,8 @@ type Step struct {
 // Steps returns every step, in the order in which a scenario uses them.
 func Steps() []Step { return new(draft).steps() }
 
-// patterns holds the compiled pattern of each step. Compiling them again for each file
-// took a tenth of the time that it takes to load a course.
+// patterns holds the compiled pattern of each step. Without this cache, recompiling the patterns
+// for each file took a tenth of a course's loading time.
 var patterns sync.Map
 
 func newStep(example, pattern string, function any) Step {
@@ -39,8 +39,7 @@ func newStep(example, pattern string, function any) Step {
 	return Step{Example: example, pattern: compiled.(*regexp.Regexp), function: function}
 }
 
-// StepsAdvice is the Advice of a Diagnostic when there is nothing more specific to suggest than the
-// list of all steps.
+// StepsAdvice is the default Advice of a Diagnostic. It points to the list of all steps.
 const StepsAdvice = "see every step with an example: make steps"
 
 // draft is the scenario that godog is running. The step functions are its
@@ -61,8 +60,8 @@ type draft struct {
 	memberIndex map[string]int // memberIndex maps a member's id to its index in request.Members.
 }
 
-// misuse returns the error for a step function to return: a Diagnostic without a file or a line,
-// which checkStep adds later.
+// misuse returns the error with which a step function reports that it was used wrongly. The error
+// is a Diagnostic without a file or a line; checkStep adds those later.
 func misuse(problem, advice string) error { return Diagnostic{Problem: problem, Advice: advice} }
 
 // steps returns every step, with functions that write to d.

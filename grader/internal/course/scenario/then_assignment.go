@@ -51,7 +51,7 @@ func (d *draft) assignmentSteps() []Step {
 	}
 }
 
-// withOneAnswer are the ops for which there is only one correct assignment.
+// withOneAnswer lists the ops for which there is only one correct assignment.
 var withOneAnswer = []group.Op{group.Assign, group.Lead, group.RoundRobin}
 
 func (d *draft) expectAssignment(want group.Assignment) error {

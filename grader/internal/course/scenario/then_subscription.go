@@ -65,8 +65,8 @@ func (d *draft) refused() error {
 	})
 }
 
-// expectField adds a check of one field of the subscription. It compares the
-// answer with a copy in which set has corrected that field.
+// expectField adds a check of one field of the subscription. The check copies the answer, calls set
+// to put the expected value into that field of the copy, and compares the two.
 func (d *draft) expectField(set func(*group.Subscription)) error {
 	return d.expect([]group.Op{group.Decode}, func(a group.Answer) []string {
 		want := group.Subscription{}

@@ -19,8 +19,8 @@ import (
 type Case struct {
 	Request group.Request
 
-	// First is the request of the first round, if Request is the last of several rounds. Otherwise it
-	// equals Request.
+	// First is the request that started a rebalance of several rounds, in which case Request belongs
+	// to the last round. If there is only one round, First equals Request.
 	First group.Request
 
 	// Expected is Kafka's answer. If the request has many correct answers and Got is one of them,
@@ -36,8 +36,8 @@ type Case struct {
 	// Again is the program's second answer to the same request, if that answer differed from Got.
 	Again *group.Answer
 
-	// Earlier is a request that the process must receive first in order to answer with Got. It is
-	// usually nil.
+	// Earlier is usually nil. It is set if the program answers with Got only after the same process
+	// has handled this other request.
 	Earlier *group.Request
 
 	// Test is the test that sent the request. It is nil if the request was sent only to explain a
@@ -45,7 +45,7 @@ type Case struct {
 	Test *course.Test
 }
 
-// Conversation returns the requests that a new process must get, in order, for Got to be its last
+// Conversation returns the requests to send to a new process, in order, to reproduce Got as its last
 // answer.
 func (c *Case) Conversation() []group.Request {
 	if c.Earlier == nil {
@@ -113,7 +113,8 @@ const (
 )
 
 // Send sends requests to a program, and returns a case for each, in order. It stops early after
-// maxCrashes crashes, after maxTook, after one slow failure, or if the program returns an error.
+// maxCrashes crashes, once the answers have taken more than maxTook in total, when the program runs
+// out of time or memory, or when a request cannot be sent.
 func Send(ctx context.Context, program group.Leader, requests []group.Request) Cases {
 	return slices.Collect(answers(ctx, program, slices.Values(requests)))
 }

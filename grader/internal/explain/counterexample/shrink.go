@@ -13,9 +13,9 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// Shrinking is limited by a quota of requests instead of by time, so that the same program gets the
-// same case on any machine. Only a slow program reaches the time limit for explaining before the
-// quota. An ordinary answered request costs 1.
+// Shrinking is limited by a quota instead of by time, so that the same program gets the same case on
+// any machine. Each request is charged against shrinkQuota, and an ordinary request costs 1. The time
+// limit for explaining still applies, but only a slow program reaches it.
 const (
 	shrinkQuota = 1500
 
@@ -30,13 +30,14 @@ const (
 // wrong answer that the program really gave and for which shows is true.
 //
 // This is the shrinking of property-based testing, also known as test-case reduction. A random test
-// may fail on 9 members and 5 topics, which nobody can work through by hand. So Shrink makes
-// simpler requests, with plain names or with fewer members, topics, partitions or bytes, and sends
-// them to the program. It greedily adopts the first one that still fails, and goes on from there
-// until no simpler request fails or the quota is spent. For example, a program that drops the
-// remainder may end with members c1 and c2 and one topic of 3 partitions. shows keeps the search
-// from drifting to another bug, and Shrink never adopts a request that is unfair or has more
-// oddities.
+// may fail on 9 members and 5 topics, which nobody can work through by hand. So Shrink builds simpler
+// requests, with plain names or with fewer members, topics, partitions or bytes, and sends them to
+// the program. It greedily adopts the first one that still fails, and repeats until no simpler
+// request fails or the quota is spent. For example, the case for a program that drops the remainder
+// may shrink to members c1 and c2 and one topic of 3 partitions.
+//
+// The predicate shows keeps the search from drifting to another bug. Shrink also skips requests that
+// are unfit for grading (see generate.Fair) or more unusual than the current one (see oddities).
 func Shrink(ctx context.Context, program group.Leader, c *Case, shows func(*Case) bool) *Case {
 	if c.Got.HasFault(group.TimedOut) && !c.IsHang() {
 		// The request times out because of its size, so each attempt to shrink it would be slow too.
@@ -87,8 +88,8 @@ func (c *Case) cost() int {
 	return 1
 }
 
-// shorter returns copies of a list with a part left out: first halves, then quarters,
-// and so on, down to single elements if the list is short.
+// shorter returns copies of a list, each with one chunk removed. The chunks are first halves, then
+// quarters, and so on, down to single elements if the list is short.
 func shorter[T any](list []T) [][]T {
 	const enough = 24
 	var lists [][]T
@@ -134,7 +135,8 @@ func fewerPartitions(req group.Request) []group.Request {
 				simpler = append(simpler, withoutPartitions(req, i, kept, n))
 			}
 		}
-		// Partitions differ only by their previous owners, which matter only to sticky assignors.
+		// For sticky assignors it matters which partition is removed, since each has its own previous
+		// owner.
 		if req.Op.HasManyAnswers() {
 			for p := range min(n-1, maxSingles) {
 				simpler = append(simpler, withoutPartitions(req, i, p, p+1))

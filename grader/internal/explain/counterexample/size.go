@@ -44,8 +44,8 @@ func CompareIDs(a, b group.Member) int { return strings.Compare(a.ID, b.ID) }
 // IsLarge reports whether a request is so large that answering it takes as long as answering hundreds
 // of ordinary requests.
 func IsLarge(req group.Request) bool {
-	// Both limits are in the units of Case.Size. largeGroup corresponds to about 250 members. Only
-	// tests that an instructor adds have subscriptions above largeBytes.
+	// Both limits are in the units of Case.Size. largeGroup corresponds to about 250 members. No
+	// built-in test has a subscription larger than largeBytes, but an instructor may add one.
 	const largeGroup, largeBytes = 20_000, 64 << 10
 
 	if req.Op == group.Decode {
@@ -57,8 +57,8 @@ func IsLarge(req group.Request) bool {
 // IsLarge reports whether the request of the case is large.
 func (c *Case) IsLarge() bool { return IsLarge(c.Request) }
 
-// IsHang reports whether the program timed out on a request that is too small to keep even
-// a slow program busy.
+// IsHang reports whether the program timed out on a request so small that slowness alone cannot be
+// the reason.
 func (c *Case) IsHang() bool {
 	// A group of about a dozen members has a Size of smallSize.
 	const smallSize, fewPartitions = 1500, 100
@@ -84,8 +84,8 @@ func (cases Cases) Smallest() *Case {
 	return slices.MinFunc(cases, func(a, b *Case) int { return cmp.Compare(a.Size(), b.Size()) })
 }
 
-// Clearest returns the smallest of the cases with the fewest oddities, or nil if there
-// are no cases.
+// Clearest returns the case that is easiest to understand: the least unusual one (see oddities), with
+// ties broken by size. It returns nil if there are no cases.
 func (cases Cases) Clearest() *Case {
 	if len(cases) == 0 {
 		return nil

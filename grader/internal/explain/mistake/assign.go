@@ -16,7 +16,7 @@ const (
 	idleHeading        = "Members with nothing"
 )
 
-// The diagnosis refers to these mistakes by id.
+// These ids have constants because the diagnosis code refers to them.
 const (
 	topicsNotIndependent = "topics-not-independent" // This family groups the mistakes that span topics.
 	sameEntryForAll      = "same-entry-for-all"

@@ -78,9 +78,10 @@ func assignorMetamorphicTests() []metamorphicTest {
 // number in only one of these formats.
 var idStyles = []string{"c%d", "consumer-%d", "consumer-%d-fa", "consumer-app-%d"}
 
-// numericRelations returns relations that detect ids being sorted as numbers. Each comparison
-// replaces the 1 and the 2 in two ids by a pair that has the same order as text, such as 10 and 2. A
-// program with the mistake swaps the two shares exactly when the first number is the larger.
+// numericRelations returns relations that detect ids being sorted as numbers. Each comparison starts
+// from ids such as c1 and c2, and renames them without changing their order as text, for example to
+// c10 and c2. A program that sorts numerically swaps the two members' shares exactly when the first
+// number is the larger.
 func numericRelations() []relation {
 	numbers := [][2]int{{10, 2}, {11, 9}, {100, 20}, {12, 3}, {30, 4}, {3, 4}, {12, 13}, {5, 70}, {6, 8}, {21, 35}}
 
@@ -176,12 +177,13 @@ func idleRelations() []relation {
 
 // The following functions build the groups that the metamorphic tests send.
 
-// sharing returns a group whose members all want topic a.
+// sharing returns a group with one topic, a, to which all the given members subscribe.
 func sharing(partitions int32, ids ...string) group.Request {
 	return only("a", twoTopics(partitions, 0, ids...))
 }
 
-// twoTopics returns a group whose members all want the topics a and b.
+// twoTopics returns a group whose members all subscribe to topics a and b. The parameters a and b are
+// the topics' partition counts.
 func twoTopics(a, b int32, ids ...string) group.Request {
 	req := group.Request{Topics: []group.Topic{{Name: "a", Partitions: a}, {Name: "b", Partitions: b}}}
 	for _, id := range ids {
@@ -190,7 +192,8 @@ func twoTopics(a, b int32, ids ...string) group.Request {
 	return req
 }
 
-// apart returns a group in which c1 wants one of two topics, and c2 the other.
+// apart returns a group with topics a and b, in which c1 subscribes only to first and c2 only to
+// second.
 func apart(first, second string) group.Request {
 	return joined(joined(twoTopics(2, 2), "c1", first), "c2", second)
 }
@@ -244,8 +247,9 @@ func changesPlaces(base, changed *counterexample.Case) bool {
 	return !staysInPlace(base, changed) && sameShares(swapped, shares(changed, "a"))
 }
 
-// keeps returns an outcome that holds if the first two members to arrive get different, non-empty
-// shares of topic, and each position in the order of arrival gets the same share in both answers.
+// keeps returns an outcome that holds if both answers give the same share of topic to the first
+// member to arrive, to the second, and so on. To rule out trivial matches, the first two shares must
+// be non-empty and different from each other.
 func keeps(topic string) outcome {
 	return func(base, changed *counterexample.Case) bool {
 		before := shares(base, topic)
@@ -298,7 +302,7 @@ func beginsToCrash(base, changed *counterexample.Case) bool {
 
 // The following predicates select the cases that a mistake can affect. See metamorphicTest.affects.
 
-// anyMember reports whether the answer is an assignment and has returns true for some member.
+// anyMember reports whether the answer is an assignment and some member satisfies the predicate has.
 func anyMember(c *counterexample.Case, has func(group.Member) bool) bool {
 	return c.Got.Assignment != nil && slices.ContainsFunc(c.Request.Members, has)
 }

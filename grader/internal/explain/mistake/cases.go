@@ -57,7 +57,7 @@ func unknownTopics(req group.Request) map[string]bool {
 	return unknown
 }
 
-// lacksSubscribers reports whether a group has no members, or a topic that nobody wants.
+// lacksSubscribers reports whether a group has no members, or has a topic without subscribers.
 func lacksSubscribers(req group.Request) bool {
 	subscribed := subscribedTopics(req)
 	isUnwanted := func(t group.Topic) bool { return !subscribed[t.Name] }

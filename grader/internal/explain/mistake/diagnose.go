@@ -22,14 +22,13 @@ type Session interface {
 type Finding struct {
 	Mistake
 
-	// Shows reports whether the mistake can be a reason for a wrong answer.
+	// Shows reports whether this mistake could have caused the wrong answer in a case.
 	Shows func(*counterexample.Case) bool
 
 	// Exact is true if the mistake alone reproduces every answer of the program.
 	Exact bool
 
-	// Case is the case that proves the mistake. It is nil if any case in which the mistake shows will
-	// do.
+	// Case is the case that proves the mistake. If it is nil, any case that satisfies Shows will do.
 	Case *counterexample.Case
 
 	// Detail says in a sentence or two what Case shows. It may be empty.
@@ -39,8 +38,9 @@ type Finding struct {
 	Knobs *reference.Knobs
 }
 
-// Diagnose returns the mistakes that a program makes in an op. cases are its answers so far,
-// correct and wrong. The findings need not cover all wrong answers. Diagnose sends more requests.
+// Diagnose returns the mistakes that a program makes in one op. It starts from cases, the program's
+// correct and wrong answers so far, and may send further requests. Some wrong answers may remain
+// unexplained.
 func Diagnose(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
 	// First check whether state left by earlier requests caused the first crash or hang. If so,
 	// blaming the request that failed would be wrong.
@@ -52,8 +52,8 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 
 	findings := nameMistakes(ctx, program, op, cases)
 
-	// A mistake that shows in small cases often makes answers to large cases too long or too slow. So
-	// ignore the large cases if any small case is still unexplained.
+	// Name the remaining faults. If any small case is still unexplained, ignore the large cases: the
+	// same bug often makes their answers too long or too slow.
 	rest := unexplained(cases, findings)
 	if small := rest.WithoutLarge(); len(small) > 0 {
 		rest = small
@@ -67,7 +67,7 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 	return findings
 }
 
-// unexplained returns the wrong answers in which none of the findings shows.
+// unexplained returns the wrong answers that none of the findings accounts for.
 func unexplained(cases counterexample.Cases, findings []Finding) counterexample.Cases {
 	rest := cases.Wrong()
 	for _, f := range findings {
@@ -91,10 +91,15 @@ func nameOfFault(f *group.Fault) string {
 	return NoAnswer
 }
 
-// nameMistakes tries to identify the mistakes behind the wrong answers. From the most certain
-// technique to the least, it looks for a hypothesis that reproduces all answers, a dependence on the
-// order of a set, a metamorphic relation, answers that change when resent, memorised answers, and a
-// hypothesis that reproduces the answers for plain groups (see plainMatch).
+// nameMistakes tries to identify the mistakes behind the wrong answers. It looks for the following,
+// from the most conclusive to the least:
+//
+//   - a hypothesis that reproduces all answers;
+//   - answers that depend on a set's iteration order;
+//   - a metamorphic relation that holds;
+//   - answers that change when the requests are resent;
+//   - memorised answers;
+//   - a hypothesis that reproduces the answers for plain groups (see plainMatch).
 func nameMistakes(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
 	canBeNamed := func(c *counterexample.Case) bool { return isAnswered(c) || crashes(c) }
 	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !slices.ContainsFunc(cases, isAnswered) {
@@ -125,8 +130,8 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 		return append(findings, *f)
 	}
 
-	// This comes after findInstability, because a program that breaks down after its first
-	// requests would also look as if it had memorised the published ones.
+	// Check for memorised answers only after findInstability. A program that breaks down after its
+	// first few requests would also seem to have memorised the published ones.
 	if isMemorised(cases) {
 		return []Finding{{Mistake: Named(HardCoded), Shows: (*counterexample.Case).Wrong}}
 	}
@@ -138,8 +143,8 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 			return findings
 		case topicsNotIndependent:
 			if named := plainMatch(ctx, program, op, true); named != nil {
-				// Keep the broader Shows of the metamorphic test: plain groups do not reveal what the
-				// program does when members have different subscriptions.
+				// Keep the metamorphic test's Shows, which accepts more cases. plainMatch has not
+				// tested what the program does when members have different subscriptions.
 				named.Shows = f.Shows
 				findings[i] = *named
 			}
@@ -210,9 +215,9 @@ func findInstability(ctx context.Context, program Session, history counterexampl
 		return f
 	}
 
-	// The answers change, but neither chance nor earlier requests were shown to be the cause. The
-	// program may only be returning a memory address in place of a value. So this finding claims no
-	// wrong answers, which lets another mistake come first.
+	// The answers change, but neither randomness nor earlier requests could be shown to be the cause.
+	// For example, the program may be returning a memory address in place of a value. So this finding
+	// claims to explain no wrong answers, which lets other mistakes be listed before it.
 	never := func(*counterexample.Case) bool { return false }
 	return &Finding{Mistake: Named(Nondeterministic), Shows: never, Case: shown}
 }
@@ -223,9 +228,10 @@ type Rehasher interface {
 	Rehashed() Session
 }
 
-// findHashOrder detects owners that depend on the order of a Python set. That order changes from run
-// to run, except in the grader, which fixes the seed. So findHashOrder sends the wrong cases again with
-// another seed. It returns nil if their answers stay the same.
+// findHashOrder detects an assignment that depends on the iteration order of a Python set. That order
+// normally changes from run to run, but the grader fixes the hash seed, which hides the bug. So
+// findHashOrder resends the wrong cases with another seed. It returns nil if the answers stay the
+// same.
 func findHashOrder(ctx context.Context, program Session, cases counterexample.Cases) *Finding {
 	rehasher, ok := program.(Rehasher)
 	if !ok {
@@ -249,7 +255,8 @@ func findHashOrder(ctx context.Context, program Session, cases counterexample.Ca
 		return nil
 	}
 
-	// New processes rule out that earlier requests have made the difference.
+	// Repeat the request in two new processes, to rule out earlier requests as the cause of the
+	// difference.
 	request := changed.Clearest().First
 	shown, again := inNewProcess(ctx, program, request), inNewProcess(ctx, other, request)
 	if shown == nil || again == nil || !shown.Wrong() || group.Same(shown.Got, again.Got) {

@@ -10,19 +10,21 @@ import (
 
 // A variant is one way of making a mistake, and so a hypothesis about the student's program.
 //
-// The reference implementation has knobs, each of which builds in one bug that students write. With
-// a variant's knobs the reference predicts an answer for every request, and one answer of the
-// student's that differs refutes the hypothesis. This is diagnosis by a bug library, as in tutoring
-// systems. For example, the knob ArrivalOrder skips the sorting of members. It predicts a wrong
-// answer if c2 joins before c1, and a correct one if they join in order. A program that agrees with
-// both predictions, and with all others, is told that it does not sort. Because correct answers
-// must agree too, a name is a verified cause and not a guess.
+// The reference leader has options, called knobs, that each introduce one bug that students write.
+// With a variant's knobs set, the reference predicts an answer for every request, and a single answer
+// from the student that differs refutes the hypothesis. Tutoring systems call this diagnosis with a
+// bug library.
+//
+// For example, the knob ArrivalOrder skips sorting the members. It predicts a wrong answer if c2
+// joins before c1, and a correct one if they join in order. If a program matches these and all other
+// predictions, the student is told that it does not sort. Because the correct answers must match too,
+// the named mistake is a verified cause and not a guess.
 type variant struct {
 	*Mistake
 	knobs reference.Knobs
 }
 
-// variantsIn returns every variant of every mistake that is made in an op.
+// variantsIn returns every variant of every mistake that applies to op.
 func variantsIn(op group.Op) []variant {
 	var variants []variant
 	for _, m := range Catalogue() {
@@ -46,8 +48,7 @@ func (v variant) predicts(c *counterexample.Case) bool {
 	return group.Same(v.predict(c.Request), c.Got)
 }
 
-// explains reports whether a program that makes this mistake, and no other, can give the answer
-// that this program gave.
+// explains reports whether this mistake alone could have produced the program's answer in c.
 func (v variant) explains(c *counterexample.Case) bool {
 	if hasExcessEntries(c.Request, c.Got.Assignment) {
 		return false

@@ -30,7 +30,8 @@ func match(variants []variant, cases counterexample.Cases) *Finding {
 			return nil
 		}
 
-		// With crashes the match is never exact, since a second bug's crash can look the same.
+		// A match that involves crashes is never exact, since a second bug could cause the same
+		// crash.
 		f := &Finding{Mistake: *v.Mistake, Shows: v.explains}
 		f.Exact = len(considered) == len(cases) && !slices.ContainsFunc(cases, crashes)
 		if len(found) == 1 {
@@ -75,11 +76,13 @@ func consistentVariants(variants []variant, cases counterexample.Cases) []varian
 	return loose
 }
 
-// plainMatch finds how a program divides topics, whatever else is wrong with it. It sends only
-// plain groups, in which all members want all topics and every way of sorting gives the same order,
-// and it overlooks missing members. If isAcross is set, the groups have two topics, and the
-// hypotheses are the mistakes across topics. Otherwise they have one topic, and the hypotheses are
-// the Plain mistakes.
+// plainMatch identifies a mistake in how a program divides topics, even if the program has other
+// bugs. To keep those bugs out of the way, it ignores members missing from the answer, and sends only
+// plain groups: all members subscribe to all topics, and their ids are ordered so that sorting
+// mistakes have no effect.
+//
+// If isAcross is set, the groups have two topics, and plainMatch tests the mistakes that span topics.
+// Otherwise the groups have one topic, and it tests the mistakes marked Plain.
 func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross bool) *Finding {
 	const maxPartitions = 11
 	ids := []string{"c1", "c2", "c3", "c4"}
@@ -125,7 +128,8 @@ func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross
 }
 
 // invalidBytesFindings returns findings for a decoder that accepts invalid bytes or crashes on them.
-// It returns nil until the decoder reads the topic names of some valid subscription correctly.
+// It returns nil unless the decoder has read the topic names of at least one valid subscription
+// correctly.
 func invalidBytesFindings(all, wrong counterexample.Cases) []Finding {
 	readsName := func(c *counterexample.Case) bool {
 		want, got := c.Expected.Subscription, c.Got.Subscription

@@ -11,23 +11,23 @@ import (
 
 // A metamorphicTest finds a mistake by comparing a program with itself.
 //
-// Metamorphic testing needs no expected answer. It sends a base request and a changed one, and
-// checks a relation between the two answers. That helps when a program has several bugs, so that no
-// hypothesis reproduces its answers. Here each relation describes a mistake, and not correct
-// behaviour. For example, members c1 and c2 join in this order, and then in the other. If the first
-// to join gets the same partitions both times, the program uses the order of arrival, however
-// wrongly it cuts its ranges.
+// Metamorphic testing needs no expected answer. It sends a base request and a changed one, and checks
+// a relation between the two answers. That helps when a program has several bugs, so that no single
+// hypothesis reproduces its answers. Here each relation describes a mistake instead of correct
+// behaviour. For example, c1 joins before c2 in one request, and after it in the other. If whoever
+// joins first gets the same partitions both times, the program uses the order of arrival. That
+// conclusion holds even if the program also computes its ranges incorrectly.
 type metamorphicTest struct {
 	id string // id identifies the mistake that the test detects.
 
 	// relations are alternative ways to detect the mistake. It is enough that one of them holds.
 	relations []relation
 
-	// affects reports whether the mistake could be a reason for a wrong answer. The wrong answers
-	// that no mistake affects are explained in another way.
+	// affects reports whether the mistake could have caused the wrong answer in a case. Wrong answers
+	// that no detected mistake affects are left to other techniques.
 	affects predicate
 
-	// describe says what the two answers of a comparison show. It may be nil.
+	// describe returns a sentence for the student that contrasts the two answers. It may be nil.
 	describe func(base, changed *counterexample.Case) string
 }
 
@@ -41,7 +41,7 @@ type comparison struct {
 	holds         outcome
 }
 
-// An outcome reports whether two answers are those of a program with the mistake.
+// An outcome reports whether a pair of answers exhibits the mistake.
 type outcome func(base, changed *counterexample.Case) bool
 
 // metamorphicTestsFor returns the metamorphic tests that make sense for an op.
@@ -82,8 +82,8 @@ func runMetamorphicTests(
 	return findings
 }
 
-// run returns the wrong answer that proves the mistake and a sentence on what it shows, or nil if
-// no relation holds.
+// run tries each relation until one holds. It returns the wrong answer that proves the mistake, and
+// an optional sentence that describes it. If no relation holds, it returns nil.
 func (test metamorphicTest) run(
 	ctx context.Context,
 	program group.Leader,
@@ -128,12 +128,13 @@ func (r relation) check(
 }
 
 // beyondChance is how many times a request is repeated to see whether its answer is random. Many
-// repetitions are needed: a loop over a small Go map has the same order 7 times out of 8.
+// repetitions are needed, because a loop over a small Go map can have the same order 7 times out of
+// 8.
 const beyondChance = 40
 
 // isStable resends the first two cases beyondChance times each, and reports whether the answers stay
-// the same. If one case is a fault, such as a crash, only the other case is resent, and it merely has
-// to get an answer each time.
+// the same. If one of the two ended in a fault, such as a crash, only the other is resent. Its
+// answers may then vary, as long as none is a fault.
 func isStable(ctx context.Context, program group.Leader, cases counterexample.Cases) bool {
 	answered := cases[:2].Filter(isAnswered)
 

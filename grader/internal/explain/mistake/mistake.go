@@ -1,12 +1,12 @@
-// Package mistake gives names to what a wrong program does. It has two techniques.
+// Package mistake identifies known mistakes from a program's answers. It uses two techniques.
 //
-// The first tests hypotheses. Each known mistake can be run as a program: the reference leader with
-// an option (a knob) that builds in the bug. If that program gives all of the student's answers,
-// correct and wrong, then the student makes the mistake (hypothesis.go and match.go).
+// The first is hypothesis testing. A known mistake can be run as a program: the reference leader with
+// an option (a knob) that introduces the bug. If that program reproduces all of the student's
+// answers, correct and wrong, then the student has made the mistake (hypothesis.go and match.go).
 //
-// Students write more variants than any catalogue has, and make several mistakes at once. So the
-// second technique, a metamorphic test, sends two groups that differ in one thing, and compares the
-// program with itself. Other bugs do not disturb the comparison (metamorphic.go).
+// No catalogue covers every variant that students write, and students make several mistakes at once.
+// So the second technique, metamorphic testing, sends two groups that differ in one respect, and
+// compares the program's two answers. Other bugs do not disturb the comparison (metamorphic.go).
 //
 // Diagnose combines the two. The catalogue is in decode.go, assign.go, roundrobin.go, sticky.go and
 // program.go.
@@ -35,8 +35,8 @@ type Mistake struct {
 	Family string
 
 	// Title says what the program does wrong. Title, What and Hint are shown to students in full on
-	// the first screen. They must be true of every program with this mistake and fit any failing
-	// case, so they have no example numbers and do not guess at the cause.
+	// the first screen. They must hold for every program with this mistake and for any failing case,
+	// so they must not use example numbers or guess at the cause.
 	Title string
 
 	// What states the requirement that the program breaks, in two lines at most.
@@ -53,7 +53,8 @@ type Mistake struct {
 	// Only frequent mistakes have one.
 	Example string
 
-	// Variants are the ways in which the reference makes the mistake, the most usual first.
+	// Variants lists the knob settings that make the reference leader commit the mistake, the most
+	// common first.
 	Variants []reference.Knobs
 
 	// Symptom says that the title names an effect, such as a crash, and not its cause.
@@ -63,27 +64,26 @@ type Mistake struct {
 	// works out the correct shares.
 	AboutShares bool
 
-	// AboutIO says that the lesson is on reading requests and writing responses. A program that leaves
-	// this to the starter's code is sent to the lesson of the failed rule instead.
+	// AboutIO is true if Lesson is about reading requests and writing responses. If the starter's
+	// code does that for the student, the report links to the failed rule's lesson instead.
 	AboutIO bool
 
 	// Plain says that the mistake shows even in a group with one topic and simple, sorted member ids.
 	// plainMatch tests for these mistakes.
 	Plain bool
 
-	// OnlyFails is for a mistake whose title says only that the program returns an error or
-	// crashes, and when. Any other mistake is named only if the program has given a wrong result,
-	// because errors and crashes have many causes.
+	// OnlyFails marks a mistake whose title says only when the program crashes or returns an error.
+	// Such a mistake can be diagnosed from crashes and errors alone. All other mistakes need at least
+	// one wrong result as evidence, because crashes and errors have many causes.
 	OnlyFails bool
 
-	// Accepts is for a mistake that looks different from program to program, such as what
-	// a decoder makes of invalid bytes. It reports whether the mistake can be the reason
-	// for c.Got, although its variant predicts another answer.
+	// Accepts, if not nil, loosens the match for a mistake whose effect varies between programs, such
+	// as decoding invalid bytes. It reports whether the mistake could have caused c.Got, even though
+	// c.Got differs from the predicted answer.
 	Accepts func(c *counterexample.Case, predicted group.Answer) bool
 
-	// Needs, if not nil, describes the evidence that the mistake requires: the mistake is considered
-	// only if Needs is true of some case. It guards mistakes that would otherwise fit answers with
-	// another cause.
+	// Needs, if not nil, is the evidence that the mistake requires: at least one case must satisfy
+	// it. This prevents a false diagnosis when a different bug would give similar answers.
 	Needs predicate
 
 	// Breaks is the invariant that the mistake violates. It is set only for ops with many correct
@@ -109,8 +109,8 @@ func Catalogue() []Mistake {
 	return slices.Concat(decoderMistakes, assignorMistakes, roundRobinMistakes, stickyMistakes, programMistakes)
 }
 
-// IDs returns the ids of all mistakes in the catalogue. The catchable ids are those of the mistakes
-// that the reference leader can make, since only these can be tried against a scenario.
+// IDs returns the ids of all mistakes in the catalogue. It lists a mistake as Catchable if the
+// reference leader can simulate it, which is needed to check whether a scenario catches the mistake.
 func IDs() course.KnownMistakes {
 	var ids course.KnownMistakes
 	for _, m := range Catalogue() {
@@ -132,7 +132,7 @@ func ByID(id string) (Mistake, bool) {
 	return Mistake{}, false
 }
 
-// Named is like ByID for an id that is written in the code. It panics if there is none.
+// Named is like ByID, but panics if the id is unknown. Use it for hard-coded ids.
 func Named(id string) Mistake {
 	m, ok := ByID(id)
 	if !ok {
@@ -141,8 +141,8 @@ func Named(id string) Mistake {
 	return m
 }
 
-// SmallCase returns a small case in which the reference makes the mistake, or nil if
-// there is none.
+// SmallCase returns a small case that illustrates the mistake, with the wrong answer simulated by the
+// reference leader. It returns nil if there is no such case.
 func (m Mistake) SmallCase() *counterexample.Case {
 	if len(m.Variants) == 0 {
 		return nil

@@ -1,7 +1,7 @@
 package mistake
 
-// The ids of the mistakes that the reference leader cannot make. The diagnosis
-// finds them by how the program behaves.
+// These are the ids of the mistakes that the reference leader cannot simulate. They are detected from
+// the program's behaviour instead.
 const (
 	NotImplemented   = "not-implemented"
 	Crash            = "crash"

@@ -13,17 +13,18 @@ import (
 const maxTries = 8
 
 // findOldValues detects state that a program keeps between requests, such as a global position that
-// is never reset. The suspects are wrong answers, crashes or hangs of a process that had already
-// served other requests. history has other cases, beginning with the first test. If a new process
-// does better on a suspect, earlier requests are the cause. Otherwise findOldValues returns nil.
+// is never reset. suspects holds failures (wrong answers, crashes or hangs) of a process that had
+// already served other requests. If a new process answers one of them better, earlier requests must
+// be the cause. Otherwise findOldValues returns nil. history holds the cases to try as the earlier
+// request, and begins with the first test.
 func findOldValues(ctx context.Context, program Session, suspects, history counterexample.Cases) *Finding {
 	used, alone := betterAlone(ctx, program, suspects)
 	if used == nil {
 		return nil
 	}
 
-	// Look for a single earlier request that provokes the failure, since only such a case can be
-	// traced. The simplest candidate is the first test, sent twice.
+	// Look for a single earlier request that triggers the failure, since a trace can replay only one
+	// earlier request. Start with the simplest candidate: sending the first test twice.
 	opening := inNewProcess(ctx, program, history[0].First)
 	if second := worseAfter(ctx, program, history[0].First, opening); second != nil {
 		return oldValuesIn(second, opening)
@@ -39,7 +40,7 @@ func findOldValues(ctx context.Context, program Session, suspects, history count
 
 	f := oldValuesIn(used, alone)
 	f.Detail += " It failed here after earlier requests."
-	if isLost(used) { // The cause need not be a variable: too many files may be open, say.
+	if isLost(used) { // Do not blame a variable: the cause could be leaked files, for example.
 		f.Mistake, f.Shows = Named(nameOfFault(used.Got.Fault)), isLost
 	}
 	return f
@@ -70,13 +71,14 @@ func betterAlone(
 	return nil, nil
 }
 
-// worseAfter starts a new process, and sends it first and then the request of alone. If the second
-// answer is worse than the answer in alone, worseAfter returns its case, with Earlier set to first.
-// Otherwise, or if alone is nil, it returns nil.
+// worseAfter checks whether the request first spoils the answer to a later request. alone is the
+// later request's case when it was sent on its own. worseAfter sends both requests to a new process.
+// If the second answer is worse than in alone, it returns that answer's case, with Earlier set to
+// first. Otherwise, or if alone is nil, it returns nil.
 func worseAfter(
 	ctx context.Context, program Session, first group.Request, alone *counterexample.Case,
 ) *counterexample.Case {
-	// A crash is confirmed several times, since it could also depend on the order of a set, which can
+	// Confirm a crash several times, since its real cause could be a set's iteration order, which can
 	// differ between processes.
 	const repetitions = 3
 

@@ -12,7 +12,7 @@ const (
 )
 
 // stickyMistakes has one mistake for each invariant. A sticky request has many correct answers, so
-// the exact answer of a wrong program cannot be predicted, as it can for the other assignors.
+// these mistakes are recognised by the invariant that they break, not by predicting exact answers.
 var stickyMistakes = []Mistake{
 	{
 		ID:       "invalid-assignment",

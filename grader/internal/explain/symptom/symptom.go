@@ -2,9 +2,10 @@
 //
 //	In this case, you refuse valid bytes.
 //
-// An answer is about several things, such as each topic and each member of a group. For each kind of
-// thing, bytes.go, group.go and topic.go list the ways to be wrong. A description claims something
-// only about the case that the student sees, so no further requests are needed to verify it.
+// An answer is examined piece by piece: a subscription as a whole, and an assignment by topic and by
+// member. bytes.go, topic.go and group.go list the ways in which each piece can be wrong. A
+// description applies only to the case that the student sees, so no further requests are needed to
+// verify it.
 package symptom
 
 import (
@@ -23,7 +24,7 @@ type symptom struct {
 	isShown bool
 }
 
-// first returns the index of the first symptom that is shown, or -1.
+// first returns the index of the first symptom that the answer exhibits, or -1.
 func (list checklist) first() int {
 	return slices.IndexFunc(list, func(s symptom) bool { return s.isShown })
 }
@@ -56,8 +57,9 @@ func checklists(c *counterexample.Case) []checklist {
 	return checkGroup(c)
 }
 
-// FailsAsEarly reports whether the wrong answer to a decode request goes wrong at the same field as
-// the other answer, or at an earlier one. For a group it is always true.
+// FailsAsEarly compares two failed decode cases. It reports whether the first error in wrong comes no
+// later in the checklist of checkBytes than the first error in other. It returns false if only one of
+// the two requests has valid bytes. For other ops, or if other is large, it always returns true.
 func FailsAsEarly(wrong, other *counterexample.Case) bool {
 	if wrong.Request.Op != group.Decode || other.IsLarge() {
 		return true

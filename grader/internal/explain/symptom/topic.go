@@ -7,7 +7,7 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// topic is a topic of a group.
+// A topic is a group.Topic together with the members that subscribe to it.
 type topic struct {
 	group.Topic
 	isListed    bool           // isListed is true if the topic is in the request's list of topics.

@@ -16,7 +16,8 @@ import (
 	"muster/grader/internal/student/submission"
 )
 
-// recorderName is the folder and the name of package recorder in a student's program.
+// recorderName is both the folder and the import name under which package recorder is added to a
+// student's program.
 const recorderName = "mustertrace"
 
 // instrument returns a copy of files in which the named Go files call the recorder. It only inserts
@@ -42,7 +43,7 @@ func instrument(files submission.Files, names []string, recorderPath string) sub
 	return changed
 }
 
-// An instrumenter collects the calls of the recorder to insert into one Go file.
+// An instrumenter collects the recorder calls to insert into one Go file.
 type instrumenter struct {
 	fset       *token.FileSet
 	name       string
@@ -169,8 +170,8 @@ func (in *instrumenter) statements(list []ast.Stmt) {
 	}
 }
 
-// arguments returns the source code of the recorder's arguments for some paths. Each path gives a
-// string and its root variable: m.Topics gives `, "m.Topics", m`.
+// arguments returns the source code that passes the given paths to the recorder. Each path becomes
+// two arguments, its text and its root variable: m.Topics becomes `, "m.Topics", m`.
 func arguments(paths []string) string {
 	var list strings.Builder
 	for _, path := range paths {

@@ -67,8 +67,8 @@ type block struct {
 	isShown bool
 }
 
-// blocks returns the declarations of a file and its outermost functions that have run, in order. A
-// block is marked as shown if any of its lines has run.
+// blocks returns a file's declarations, and those of its outermost functions that ran, in source
+// order. A block is marked as shown if any of its lines ran.
 func (r *recording) blocks(file string, visits map[text.Place][]Visit) []block {
 	var blocks []block
 	for at := (text.Place{File: file, Line: 1}); at.Line <= len(r.source[file]); at.Line++ {
@@ -122,15 +122,15 @@ func (r *recording) showMentioned(blocks []block) {
 	}
 }
 
-// untilCrash ends a function at the last line that ran, if the program has crashed in it or in a
-// function that it was calling. The later lines would push the crash off the screen.
+// untilCrash cuts off a function after the last line that ran, if the program crashed in that
+// function or in one that it called. The remaining lines would push the crash off the screen.
 func (r *recording) untilCrash(b block, visits map[text.Place][]Visit) block {
 	end := text.Place{File: b.first.File, Line: b.lastVisited(visits)}
 	if r.crash == nil || end.Line == 0 {
 		return b
 	}
 
-	// A caller is interrupted if its latest statement has begun and not ended.
+	// The crash interrupted this function if its most recent statement began but never ended.
 	isInterrupted := false
 	for _, visit := range r.visits {
 		if b.contains(visit.place) {
@@ -155,8 +155,7 @@ func (r *recording) untilCrash(b block, visits map[text.Place][]Visit) block {
 	return b
 }
 
-// code returns a line of the source without the space around it, and the columns by which it is
-// indented.
+// code returns a source line without leading and trailing space, and its indentation in columns.
 func (r *recording) code(at text.Place) (code string, indent int) {
 	line := strings.ReplaceAll(r.source[at.File][at.Line-1], "\t", "    ")
 	return strings.TrimSpace(line), len(line) - len(strings.TrimLeft(line, " "))
@@ -225,9 +224,9 @@ func summarize(visits []Visit) []string {
 	return texts
 }
 
-// after returns what a visit did, without repeating the visit before it. A condition leaves out the
-// operands that are the same: "true: i=0 n=2" is followed by "true: i=1". A single value leaves
-// out its name: "i=0" is followed by "1".
+// after describes v, omitting what is unchanged since the previous visit, before. A condition omits
+// unchanged operands: "true: i=0 n=2" is followed by "true: i=1". A single value omits its name:
+// "i=0" is followed by "1".
 func (v Visit) after(before Visit) string {
 	if v.isCondition() && before.isCondition() {
 		return v.describe(without(v.values, before.values))

@@ -1,7 +1,6 @@
-// Package trace runs a student's program on one case, and shows the student's own code with what
-// each line did, like a debugger that has stepped through the whole run. A trace needs no known
-// cause and works with any number of bugs, so it is the help that remains when a mistake has no
-// name. For example:
+// Package trace runs a student's program on one case, and shows the student's own code with what each
+// line did, like a debugger that has stepped through the whole run. A trace works with any number of
+// bugs and needs no diagnosis, so it still helps when no known mistake matches. For example:
 //
 //	if t == topic.Name {      false: t="a" topic.Name="b"
 //	    ids = append(ids, id) never ran
@@ -91,7 +90,8 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 	}
 	defer recorded.Close()
 
-	// Some recorders compile the program first. All tries share the time for that.
+	// Some recorders compile the program when they start, so allow as long for starting as for a
+	// build. All tries share that one time limit.
 	limits.Start = limits.Build
 	ctx, cancel := context.WithTimeout(ctx, limits.Build)
 	defer cancel()
@@ -120,8 +120,8 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 	return nil, errOtherAnswer
 }
 
-// endsAlike reports whether a recorded run has ended with the answer got. recorded is nil if the
-// run gave no answer.
+// endsAlike reports whether the traced run gave the same answer as the original run, got. recorded is
+// the traced run's answer, or nil if it gave none.
 func endsAlike(recorded *group.Answer, got group.Answer) bool {
 	switch {
 	case recorded == nil:

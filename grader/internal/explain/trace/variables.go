@@ -9,9 +9,9 @@ import (
 // The functions in this file choose the variables whose values are shown beside a line. They return
 // only expressions that have no side effects and cannot fail where they are evaluated.
 
-// isVariable reports whether a name is that of a variable. It uses the parser's scopes, although
-// they do not know the other files of a package, because a hostile program could keep the type
-// checker busy for hours.
+// isVariable reports whether an identifier refers to a variable. It relies on the parser's scopes,
+// which miss variables declared in other files. The type checker would be more accurate, but a
+// hostile program could keep it busy for hours.
 func isVariable(name *ast.Ident) bool {
 	return name.Obj != nil && name.Obj.Kind == ast.Var
 }
@@ -26,8 +26,8 @@ func parameters(function *ast.FuncType) []string {
 	return names
 }
 
-// operands returns the variables that a node uses and that exist before it, each with the fields
-// that follow it, as in "m.Topics".
+// operands returns the variables that a node uses but does not declare. Each includes any field
+// selectors, as in "m.Topics".
 func operands(node ast.Node) []string {
 	var paths []string
 	ast.Inspect(node, func(n ast.Node) bool {

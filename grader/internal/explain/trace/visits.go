@@ -23,7 +23,7 @@ type Visit struct {
 	// result, Values has its operands.
 	Values string `json:"values"`
 
-	// Request is the index, from 0, of the case's request for which the line ran.
+	// Request is the zero-based index of the request that the program was handling when the line ran.
 	Request int `json:"request"`
 
 	// Skipped is how many visits are omitted directly before this one.
@@ -40,8 +40,8 @@ type recording struct {
 	// source has the lines of each file, by file name.
 	source map[string][]string
 
-	// These four maps lead from the first line of a function, statement, docstring or declaration to
-	// the number of its last line.
+	// These four maps record where each function, statement, docstring and declaration ends. The key
+	// is its first line, and the value is the number of its last line.
 	functions    map[text.Place]int
 	statements   map[text.Place]int
 	docstrings   map[text.Place]int
@@ -173,8 +173,8 @@ func (r *recording) add(request int, kind string, at text.Place, values []string
 	}
 }
 
-// afterCallbacks is the kind of the visit that ends a statement such as a forEach, whose callback
-// has visits on the same line.
+// afterCallbacks is the kind of visit recorded when a statement with a callback, such as a forEach,
+// finishes. It distinguishes that visit from the callback's own visits on the same line.
 const afterCallbacks = "after callbacks"
 
 // addResult adds the visit for an event such as Ended or True, which may complete an earlier Began
@@ -196,17 +196,17 @@ func (r *recording) addResult(request int, kind string, at text.Place, values []
 	r.visits = append(r.visits, r.newVisit(request, kind, at, operands, values))
 }
 
-// extend records in extents the last line of the construct that begins at the place at. values has
-// that line's number.
+// extend records where the construct that begins on the line at ends. values holds the number of its
+// last line, as text.
 func (r *recording) extend(extents map[text.Place]int, at text.Place, values []string) {
 	last, _ := strconv.Atoi(strings.Join(values, ""))
 	extents[at] = min(max(extents[at], at.Line, last), len(r.source[at.File]))
 }
 
 // takeOpenVisit removes the unfinished (Began) visit at a place, and returns its operands. The caller
-// appends the finished visit, so a statement appears once, after the visits of the functions that it
-// calls. A loop or a callback is entered many times, so an Entered event finishes only the visit
-// directly before it.
+// then appends the finished visit, so that a statement appears only once, after the visits of the
+// functions that it calls. For an Entered event, only the most recent visit is considered, because a
+// loop or a callback is entered many times.
 func (r *recording) takeOpenVisit(kind string, at text.Place) (operands []string, found bool) {
 	for i, visit := range slices.Backward(r.visits) {
 		if visit.place == at && visit.kind == recorder.Began {

@@ -1,8 +1,8 @@
 // Package archive reads zip, tar and tar.gz files that cannot be trusted.
 //
-// It returns no name that leads out of the archive, follows no link, and unpacks no more
-// than a Quota allows. It holds no contents in memory, so an archive can be large. The
-// errors are written for the person who made the archive, and are safe to print.
+// It never returns a path that escapes the archive, never follows links, and unpacks no more than a
+// Quota allows. It streams the contents, so an archive can be large. The errors are written for the
+// person who made the archive, and are safe to print.
 package archive
 
 import (
@@ -159,7 +159,7 @@ func (w walker) walkZip(r *io.SectionReader) error {
 	return nil
 }
 
-// limitedReaderAt fails with ErrTooMany after it has read a number of bytes.
+// limitedReaderAt fails with ErrTooMany once its reads exceed the byte limit in the field left.
 type limitedReaderAt struct {
 	io.ReaderAt
 	left int64

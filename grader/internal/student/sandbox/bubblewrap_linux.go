@@ -12,8 +12,8 @@ import (
 const filterFD = "@filter"
 
 // copyAndRun is a shell script that copies the program's files from /originals to the working
-// directory, and then executes its arguments. It is needed because the working directory is a
-// size-limited tmpfs, which bubblewrap cannot fill with a copy of a folder.
+// directory, and then executes its arguments. The script is needed because the working directory is
+// a size-limited tmpfs, and bubblewrap has no option to copy a folder into one.
 const (
 	originals  = "/originals"
 	copyAndRun = `PATH=$PATH:/usr/bin:/bin cp -R ` + originals + `/. . && exec "$@"`

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// Cmd is an exec.Cmd whose program runs in a sandbox. Its streams can be set before
-// Start; the other fields are for this package.
+// Cmd is an exec.Cmd whose program runs in a sandbox. Callers may set Stdin, Stdout and Stderr
+// before Start, but must not change the other fields.
 type Cmd struct {
 	*exec.Cmd
 	spec      Spec
@@ -61,12 +61,12 @@ func (c *Cmd) Start() error {
 	return nil
 }
 
-// ErrSetup is wrapped by the error for a program that never ran, because the machine refused to set
-// up a part of its sandbox. A program cannot cause this error.
+// ErrSetup means that the program never ran, because the machine refused to set up part of its
+// sandbox. The program itself cannot cause this error.
 var ErrSetup = errors.New("the sandbox cannot be set up")
 
 // Wait waits for the program to end, and removes the processes and files that it leaves behind. It
-// returns an ErrSetup, or else the result of exec.Cmd.Wait.
+// returns an ErrSetup if the program never ran, and otherwise the result of exec.Cmd.Wait.
 func (c *Cmd) Wait() error {
 	defer c.removeWorkspace()
 	defer c.killTree()

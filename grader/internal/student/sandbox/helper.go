@@ -7,9 +7,9 @@ import (
 )
 
 // This package re-executes the current binary as a helper process: a supervisor, a launcher or a
-// remover. In such a process, init does the helper's work and never returns. Using init works in
-// every binary, including tests, and is fast, because the packages that come later are never
-// initialised.
+// remover. In such a process, init does the helper's work and never returns. Doing this in init
+// works in every binary, including test binaries. It is also fast, because the helper skips every
+// package that would be initialised after this one.
 func init() {
 	if len(os.Args) != 3 {
 		return
@@ -20,9 +20,9 @@ func init() {
 	}
 }
 
-// helperCommand returns a command that starts this binary as a helper. The
-// helper has a session of its own, so that Ctrl+C does not reach it. It needs
-// nothing of the grader's environment.
+// helperCommand returns a command that starts this binary as a helper. The helper has a session of
+// its own, so that Ctrl+C does not reach it. It inherits none of the grader's environment
+// variables.
 func helperCommand(helper, argument string) *exec.Cmd {
 	var err error
 	path := "/proc/self/exe" // This path works even if the binary has been replaced meanwhile.

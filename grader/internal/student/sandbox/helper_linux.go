@@ -54,7 +54,7 @@ func parseSettings(argument string) settings {
 	return s
 }
 
-// cannotExecute is the exit status of a shell that cannot execute a program.
+// cannotExecute is the exit status that a shell returns when it cannot execute a program.
 const cannotExecute = 126
 
 // command returns the command that starts the supervisor.

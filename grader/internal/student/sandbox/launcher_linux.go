@@ -28,7 +28,8 @@ func launch(argument string) {
 		{name: "changing the user", do: s.changeUser},
 		{name: "confining the program", do: s.confine},
 		{name: "ending with the supervisor", do: s.endWithParent},
-		// Limits come last: with the race detector, the launcher itself has gigabytes of data.
+		// Set the limits last: with the race detector, the launcher itself would exceed the memory
+		// limit.
 		{name: "setting limits", do: s.setLimits},
 	} {
 		if err := step.do(); err != nil {

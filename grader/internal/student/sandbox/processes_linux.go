@@ -31,16 +31,17 @@ func (c *Cmd) Activity() (used time.Duration, ready bool) {
 			n, _ := strconv.Atoi(string(ticks))
 			used += time.Duration(n) * time.Second / ticksPerSecond
 		}
-		// A supervisor without children is still starting the program, and so stands in for it.
+		// If the supervisor has no children, it is still starting the program, so its state counts
+		// as the program's.
 		isProgram := pid != supervisor || len(pids) == 1
 		ready = ready || isProgram && hasReadyThread(pid)
 	}
 	return used, ready
 }
 
-// These are indexes into the result of processStat. The fields from firstTime are the user and
-// system CPU time of a process, and those from firstChildTime are the same for its ended children;
-// see proc_pid_stat(5).
+// These are indexes into the result of processStat. The two fields starting at firstTime are a
+// process's user and system CPU time. The two starting at firstChildTime are the same times for its
+// children that have ended. See proc_pid_stat(5).
 const firstTime, firstChildTime, endOfTimes = 11, 13, 15
 
 // ticksPerSecond is the unit of CPU times in /proc, on every architecture that Go supports.
@@ -105,8 +106,8 @@ func memoryOf(pids []int) uint64 {
 }
 
 // exceedsDisk reports whether a program's files take more than limit bytes. It counts the files in
-// folders, and the deleted files that the processes pids keep open. A folder that cannot be
-// measured exceeds any limit.
+// the given folders, and any deleted files that the given processes still hold open. A folder that
+// cannot be measured exceeds any limit.
 func exceedsDisk(limit uint64, folders []string, pids []int) bool {
 	const leastSize = 4 << 10 // Even an empty file takes up space on the disk.
 

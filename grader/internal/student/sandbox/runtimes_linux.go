@@ -7,15 +7,15 @@ import (
 	"strings"
 )
 
-// systemPaths are the folders and files of the system that runtimes need. The last two files are
-// listed because runtimes cope if they are missing, but not if they are unreadable.
+// systemPaths are the system folders and files that runtimes need. openssl.cnf and mime.types are
+// listed because some runtimes fail if those files exist but are unreadable.
 var systemPaths = []string{"/usr", "/lib", "/lib32", "/lib64", "/bin", "/sbin", "/opt", "/nix/store",
 	"/etc/alternatives", "/etc/ld.so.cache", "/etc/ld.so.conf", "/etc/ld.so.conf.d", "/etc/localtime",
 	"/etc/ssl/openssl.cnf", "/etc/mime.types"}
 
-// runtimes returns the paths that a program can read unless it is a static binary: systemPaths, the
-// installation of its runtime, and the folders that its environment names, as in PATH. Paths that
-// the program's user cannot reach are left out.
+// runtimes returns the paths that a non-static program may read: systemPaths, the installation of
+// its runtime, and the folders named in environment variables such as PATH. Paths that the
+// program's user cannot reach are left out.
 func runtimes(p Spec) []string {
 	paths, _ := filepath.Glob("/etc/java*")
 	paths = append(paths, systemPaths...)
@@ -57,9 +57,9 @@ func runtimes(p Spec) []string {
 }
 
 // installation returns the paths that the executables in dir need, such as /srv/node for
-// /srv/node/bin. If the parent folder is not the installation of one runtime, but a home directory
-// for example, at most its lib folder is included. A folder named shims is treated like bin,
-// because Java and run scripts may be started through a version manager.
+// /srv/node/bin. If dir's parent is a general-purpose folder, such as a home directory, the result
+// contains only dir and, at most, the parent's lib folder. A folder named shims is treated like
+// bin, because Java and run scripts may be started through a version manager.
 func installation(dir string) []string {
 	dir = filepath.Clean(dir)
 	around := filepath.Dir(dir)

@@ -1,7 +1,7 @@
 // Package sandbox runs the programs of submissions, so that they can do as little
 // harm as the machine allows. README.md describes the levels.
 //
-// On Linux a program does not run directly below the grader:
+// On Linux, a program is not a direct child of the grader:
 //
 //	grader -> supervisor -> program -> whatever the program starts
 //
@@ -127,7 +127,7 @@ type Spec struct {
 
 // Limits are the limits on a program and the processes that it starts. Zero is no limit.
 type Limits struct {
-	// Memory limits the data of all processes together, in bytes.
+	// Memory limits the total private memory of all the program's processes, in bytes.
 	Memory uint64
 
 	// Unused is how many bytes a process may allocate beyond Memory, as long as it does not touch
@@ -140,8 +140,8 @@ type Limits struct {
 	// OpenFiles limits the number of open files of each process.
 	OpenFiles uint64
 
-	// Processes limits the number of processes of the program's user. It is not applied if that is
-	// the grader's own user, who runs other processes too.
+	// Processes limits the number of processes of the program's user. It is not applied if the
+	// program runs as the grader's user, because that user's unrelated processes would count too.
 	Processes uint64
 }
 

@@ -115,8 +115,8 @@ func (s *Scratch) Close() error {
 }
 
 // removeWhenInputEnds is the main function of the remover. It retries for a few seconds: if the
-// grader was killed, the programs in the folder are still being killed, and may write to it
-// meanwhile.
+// grader was killed, the submission's processes may still write to the folder until they are killed
+// too.
 func removeWhenInputEnds(dir string) {
 	const attempts, pause = 100, 50 * time.Millisecond
 

@@ -14,10 +14,10 @@ import (
 // This file builds the seccomp filter, which forbids system calls that no program of the exercise
 // needs. Landlock does not cover most of those calls.
 //
-// A list of forbidden calls says nothing about those that Linux gets later: setxattrat, of Linux
-// 6.13, does what the older setxattr does. So the filter fails closed, like that of runc. A call
-// that is newer than the lists fails with ENOSYS, as on an older kernel, and runtimes fall back on
-// the older call.
+// A list of forbidden calls cannot cover the calls that Linux adds later. For example, setxattrat,
+// added in Linux 6.13, does the same as the older setxattr. So the filter fails closed, as runc's
+// does: any call that is newer than the lists fails with ENOSYS. That looks like an older kernel,
+// so runtimes fall back on the older call.
 
 // The lists in this file cover the system call numbers up to lastOwnCall, and those from
 // firstCommonCall to lastCommonCall. Since Linux 5.1, new calls have the same numbers on all
@@ -29,9 +29,9 @@ const (
 	lastCommonCall  = unix.SYS_MSEAL             // Linux 6.10
 )
 
-// metadataCalls change the mode, owner, times and labels of files. Compilers use
-// some of them, so they work in a build. Landlock does not confine them: at level
-// Restricted they work on every file of the build's user.
+// metadataCalls change the mode, owner, times and labels of files. Compilers use some of them, so
+// they are allowed during a build. Landlock does not restrict them, so at level Restricted a build
+// can apply them to any file that its user owns.
 var metadataCalls = []string{
 	"chmod", "fchmod", "fchmodat", "fchmodat2", "chown", "fchown", "lchown", "fchownat",
 	"utime", "utimes", "utimensat", "futimesat", "setxattr", "lsetxattr", "fsetxattr",
@@ -125,8 +125,8 @@ func existing(info *arch.Info, calls []string) []string {
 func fileLocks(info *arch.Info) []seccomp.NameWithConditions {
 	const command = 1 // The command is the second argument of fcntl.
 
-	// Linux ignores the upper 32 bits of the command, but the filter compares all 64. Match every
-	// command with upper bits set, or a program could use them to evade the filter.
+	// Linux ignores the upper 32 bits of the command, but the filter compares all 64, so a program
+	// could evade the filter by setting an upper bit. Match all such commands too.
 	conditions := []seccomp.Condition{{Argument: command, Operation: seccomp.GreaterThan, Value: math.MaxUint32}}
 	for _, value := range []uint64{
 		unix.F_SETLK, unix.F_SETLKW, unix.F_SETLK64, unix.F_SETLKW64, unix.F_OFD_SETLK, unix.F_OFD_SETLKW,

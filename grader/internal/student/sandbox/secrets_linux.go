@@ -25,8 +25,8 @@ func (s secrets) within(path string) []string {
 	return found
 }
 
-// around returns paths that together cover everything in path except the secrets. It leaves out
-// symbolic links, since Landlock checks access at a link's target.
+// around returns a list of files and folders that together cover everything under path except the
+// secrets. It leaves out symbolic links, since Landlock checks access at a link's target.
 func (s secrets) around(path string) []string {
 	inside := s.within(path)
 	if inside == nil {

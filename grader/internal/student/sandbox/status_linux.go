@@ -20,7 +20,7 @@ const (
 	outOfMemoryStatus = "out of memory"
 )
 
-// bubblewrapFailed is the exit status of bubblewrap after an error of its own.
+// bubblewrapFailed is the status with which bubblewrap exits when bubblewrap itself fails.
 const bubblewrapFailed = 1
 
 // status holds the grader's end of the status pipe, and what was read from it.
@@ -75,8 +75,8 @@ func (c *Cmd) readStatus() error {
 	return nil
 }
 
-// OutOfMemory reports whether the program was killed because its processes had more memory together
-// than Limits.Memory. It is valid after Wait.
+// OutOfMemory reports whether the program was killed because its processes together used more than
+// Limits.Memory. It is valid after Wait.
 func (c *Cmd) OutOfMemory() bool { return c.status.outOfMemory }
 
 // statusPipe returns a helper's end of the status pipe. A helper must call it only once.

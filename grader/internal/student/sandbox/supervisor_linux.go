@@ -20,7 +20,7 @@ func supervise(argument string) {
 	signal.Notify(terminated, unix.SIGTERM)
 
 	// As a subreaper, the supervisor adopts the program's orphaned processes. Some container
-	// runtimes refuse this call, and the portable level then leaves orphans running.
+	// runtimes refuse this call. Level Portable tolerates that, and leaves the orphans running.
 	if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0); err != nil && s.Level != Portable {
 		fail(status, fmt.Errorf("adopting orphans: %w", err))
 	}
@@ -35,7 +35,8 @@ func supervise(argument string) {
 		fail(status, err)
 	}
 
-	// From here on only the program holds these streams, so the grader sees when it closes them.
+	// Close the supervisor's copies of these streams, so that the grader notices when the program
+	// closes its own.
 	os.Stdin.Close()
 	os.Stdout.Close()
 

@@ -30,8 +30,8 @@ func treeKiller(process *os.Process) func() {
 	})
 }
 
-// newJob returns a job object with the process in it. The processes in it end
-// when the grader does.
+// newJob returns a job object that contains the process. Windows kills the job's processes when the
+// grader exits.
 func newJob(process *os.Process) (windows.Handle, error) {
 	job, err := windows.CreateJobObject(nil, nil)
 	if err != nil {

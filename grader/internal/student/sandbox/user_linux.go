@@ -29,8 +29,8 @@ func claimUser() (uid int, release func(), err error) {
 	return 0, nil, fmt.Errorf("finding a user id for the submission: %w", err)
 }
 
-// canChangeUser reports whether the grader is root, and not in a user namespace
-// that lacks the user ids for programs.
+// canChangeUser reports whether the grader can run programs as other users. It must be root, and
+// its user namespace must map the ids from firstUser to lastUser.
 var canChangeUser = sync.OnceValue(func() bool {
 	if os.Getuid() != 0 {
 		return false

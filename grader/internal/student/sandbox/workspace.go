@@ -13,9 +13,10 @@ import (
 	"syscall"
 )
 
-// A workspace is the folder in which one process may write. It has a working directory that begins
-// as a copy of the program's files, and an empty home. Both are deleted when the process ends. So a
-// program can write a log at every sandbox level, but cannot leave files for a later process.
+// A workspace is the folder in which one process may write. It contains a working directory, which
+// starts as a copy of the program's files, and an empty home directory. Both are deleted when the
+// process ends. So a program can write a log at every sandbox level, but cannot leave files for a
+// later process.
 //
 // At level Full, bubblewrap makes both folders in memory, and Linux limits their size. At the
 // other levels they are on the disk, and the supervisor measures them.
@@ -75,7 +76,7 @@ func (w workspace) create(p Spec) error {
 }
 
 // withHome returns a copy of env in which HOME, TMPDIR and their Windows equivalents are set to
-// home. A variable that env already has keeps its value.
+// home. Variables that are already set in env keep their values.
 func withHome(env []string, home string) []string {
 	env = slices.Clone(env)
 	for _, name := range []string{"HOME=", "USERPROFILE=", "TMPDIR=", "TEMP=", "TMP="} {

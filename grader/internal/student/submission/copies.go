@@ -32,8 +32,8 @@ func OriginalName(name string) string {
 }
 
 // checkCopies returns an error if there are two versions of a starter file, such as assign.go and
-// assign-1.go, because only the student knows which one counts. A copy without its original is an
-// error too, if the program needs the file under its original name.
+// assign-1.go, because only the student knows which one counts. It also returns an error if only
+// the copy exists, such as assign-1.py, but the program needs the file under its original name.
 func (s *Submission) checkCopies() error {
 	byOriginal := map[string]string{}
 	for _, name := range s.Files.Names() {

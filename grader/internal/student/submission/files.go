@@ -89,7 +89,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 			return err
 		}
 		s.Files[inProgram] = normalize(content)
-		if s.Language != Other { // A program in another language may have data files, which are not recoded.
+		if s.Language != Other { // Other's files may be data, so their encoding must not change.
 			s.Files[inProgram] = toUTF8(s.Files[inProgram])
 		}
 	}
@@ -142,8 +142,8 @@ func toUTF8(source []byte) []byte {
 	return decoded
 }
 
-// Binaries returns the names in s.Files whose content is not text. It ignores the rest of the
-// upload, which is not copied to the sandbox, so that the program cannot use it.
+// Binaries returns the names in s.Files whose content is not text. Other files in the upload do not
+// matter: they are not copied to the sandbox, so the program cannot use them.
 func (s *Submission) Binaries() []string {
 	return slices.DeleteFunc(s.Files.Names(), func(name string) bool { return !isBinary(s.Files[name]) })
 }

@@ -31,9 +31,9 @@ func (s *Submission) OwnFiles() Files {
 	return own
 }
 
-// Fingerprint returns a checksum of source code, or "" if there is none. It stays the same if
-// somebody only renames things, edits strings or comments, or formats the code. So finding the copies
-// in a class takes one look-up for each student.
+// Fingerprint returns a checksum of source code, or "" if there is none. The checksum does not
+// change when identifiers are renamed, strings or comments are edited, or the code is reformatted.
+// So copied programs in a class can be found with one look-up per student.
 func (f Files) Fingerprint() string {
 	if len(f) == 0 {
 		return ""
@@ -47,9 +47,11 @@ func (f Files) Fingerprint() string {
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(sums, ""))))
 }
 
-// codeChecksum returns a checksum of a file without its comments, its formatting and the text of its strings.
+// codeChecksum returns a checksum of a file's code. It ignores comments, formatting, the contents
+// of strings, and the consistent renaming of identifiers.
 func codeChecksum(name string, content []byte) string {
-	// A file of more bytes was not typed by hand, and tokenising it would take much memory.
+	// A file larger than maxSource bytes is hashed as it is: it was not typed by hand, and
+	// tokenising it would take too much memory.
 	const maxSource = 1 << 18
 
 	sum := sha256.New()
@@ -67,8 +69,8 @@ func codeChecksum(name string, content []byte) string {
 }
 
 // writeGoTokens writes the tokens of a Go file, with each identifier replaced by a number, so that
-// renaming does not change the result. Identifiers after a dot are kept, because most belong to the
-// library, where they matter: LittleEndian and BigEndian are not the same.
+// renaming does not change the result. Identifiers after a dot are kept, because most are library
+// names that affect behaviour, such as binary.LittleEndian and binary.BigEndian.
 func writeGoTokens(w io.Writer, source []byte) {
 	var s scanner.Scanner
 	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
@@ -113,8 +115,8 @@ const (
 var keywords = strings.Fields(`if elif else for while in of return break continue and or not is raise throw
 	try None null True true False false min max sorted reversed len range byte short int long`)
 
-// writeTokens is like writeGoTokens for other languages, whose source it splits with the regular
-// expression token.
+// writeTokens is like writeGoTokens, but for other languages. It splits the source into tokens with
+// the given regular expression.
 func writeTokens(w io.Writer, token *regexp.Regexp, source []byte) {
 	numbers := map[string]int{}
 	previous := ""
@@ -123,7 +125,9 @@ func writeTokens(w io.Writer, token *regexp.Regexp, source []byte) {
 		switch {
 		case isComment:
 			continue
-		case isString: // The text is dropped, since an f-string or a template may hold renamed variables.
+		case isString:
+			// Ignore the string's contents: an f-string or a template can contain variable names,
+			// and renaming a variable must not change the checksum.
 			fmt.Fprintln(w, "string")
 		case isName && previous != "." && !slices.Contains(keywords, text):
 			if _, ok := numbers[text]; !ok {

@@ -61,20 +61,21 @@ func (f *folder) hasFile(name string) bool {
 func (f *folder) fileNames() []string   { return slices.Sorted(maps.Keys(f.files)) }
 func (f *folder) folderNames() []string { return slices.Sorted(maps.Keys(f.folders)) }
 
-// junk matches the names of files and folders that tools create, of installed libraries, and of the
-// handout's archives.
+// junk matches the names of tool-generated files and folders, installed libraries, and the
+// handout's own archives.
 var junk = regexp.MustCompile(`^(\.(git|hg|svn|gradle|venv|cache|bin|DS_Store)|\.[_#].*|` +
 	`\..*(rc|config)\.\w+|__MACOSX|__pycache__|node_modules|muster-\w+-(linux|darwin|windows)-\w+\.tar\.gz)$`)
 
-// IsJunk reports whether a file or folder is known to come from a tool, and so is nobody's work.
+// IsJunk reports whether a file or folder is known to come from a tool, and so is not the student's
+// work.
 func IsJunk(name string) bool { return junk.MatchString(name) }
 
 func isHidden(name string) bool { return strings.HasPrefix(name, ".") }
 
-// A scope says which of the usually skipped places a reader also searches for the student's work.
+// A scope widens a reader's search for the student's work to places that are normally skipped.
 type scope struct {
 	showsHidden bool // showsHidden includes files and folders whose names begin with a dot.
-	readsCopy   bool // readsCopy includes a ZipFile that lies beside folders.
+	readsCopy   bool // readsCopy includes a ZipFile even if there are folders next to it.
 }
 
 // A reader reads one submission, and enforces the limits that apply to the upload as a whole.
@@ -83,8 +84,8 @@ type reader struct {
 
 	quota archive.Quota
 
-	// rereading is a separate quota for large files. Each is read on demand, by going through its
-	// archive again.
+	// rereading is a separate quota for reading large files on demand, since each such read scans
+	// the file's archive again.
 	rereading archive.Quota
 
 	unpacked int64 // unpacked counts the bytes of small files that were unpacked into memory.

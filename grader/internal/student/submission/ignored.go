@@ -8,8 +8,8 @@ import (
 	"muster/grader/internal/student/archive"
 )
 
-// ignoredArchives returns the paths of the uploaded archives that may hold a program other than
-// found, the program that is graded.
+// ignoredArchives returns the paths of the uploaded archives that may hold a different program from
+// the one being graded (found).
 //
 // Loose files take precedence over an archive, which is often an old ZipFile or a backup. But a
 // course platform may keep a student's earlier files when the student adds the ZipFile, and only
@@ -55,8 +55,8 @@ func (f *folder) withAllBelow() []*folder {
 	return all
 }
 
-// differs reports whether the named archive in f holds a program other than found. It also returns
-// true if it cannot tell, as for an archive that cannot be read.
+// differs reports whether the named archive in f holds a different program from the one being
+// graded (found). It also returns true if it cannot tell, as for an archive that cannot be read.
 func (r *reader) differs(f *folder, name string, found *Submission) bool {
 	inner, err := r.openArchive(f, name)
 	s := search{reader: r}

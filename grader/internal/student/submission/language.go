@@ -118,8 +118,8 @@ var languages = [...]struct {
 	Other: {name: "another language", mainFile: "run"},
 }
 
-// ParseLanguage returns the language with this name, ignoring case. It returns an error unless the
-// name is that of a language with a starter.
+// ParseLanguage returns the language with this name, ignoring case. It accepts only the languages
+// that have a starter.
 func ParseLanguage(name string) (Language, error) {
 	var names []string
 	for l := range Other {
@@ -139,8 +139,8 @@ func (l Language) MainFile() string { return languages[l].mainFile }
 // ReplayFile returns the name of the starter's file that runs the last failing case, or "".
 func (l Language) ReplayFile() string { return languages[l].replayFile }
 
-// Function returns the names of the function that answers op in the language's starter,
-// and of its file. Both are "" for Other, and for group.Lead, which needs two functions.
+// Function returns the name of the starter function that answers op, and the name of its file. Both
+// are "" for Other, and for group.Lead, which needs two functions.
 func (l Language) Function(op group.Op) (name, file string) {
 	f := languages[l].functions[op]
 	return f.name, f.file

@@ -16,7 +16,7 @@ import (
 type Repair struct {
 	Problem string // Problem is a clause, such as "your assign.js does not export assignRange".
 	Advice  string // Advice is a sentence with the path of the file, and ends in a colon.
-	Code    string // Code has the lines to write.
+	Code    string // Code is the source code that the student should write.
 }
 
 // MissingFunction returns the Repair for a program in which the starter cannot call the student's
@@ -94,7 +94,8 @@ func (s *Submission) RepairFor(output string) (Repair, bool) {
 		}, true
 	}
 
-	// Each runtime begins with the place of its first error. Java quotes the code in the second line.
+	// The output begins with the location of the first error. Java quotes the offending code on the
+	// second line, so include that line too.
 	first, rest, _ := strings.Cut(output, "\n")
 	quoted, _, _ := strings.Cut(rest, "\n")
 	if s.Language == Java {

@@ -84,8 +84,8 @@ func (s *Submission) GoImports() []string {
 }
 
 // goRoot returns the root folder of a Go program, and the path from that root to the main package.
-// s holds the main package, which was read from folder f. The root is normally f. It is the root of
-// the enclosing module if s imports a package of that module that lies outside f.
+// s holds the main package, which was read from folder f. The root is normally f. But if s imports
+// a package from outside f in the enclosing module, goRoot returns that module's root.
 func (r *reader) goRoot(f *folder, s *Submission) (root *folder, mainPackage string) {
 	root = f
 	for !root.hasFile("go.mod") {
@@ -143,8 +143,9 @@ func javaRoot(f *folder, s *Submission) (root *folder, mainPackage string) {
 	return root, path.Clean(mainPackage)
 }
 
-// findJavaMain points s.MainPackage at the folder of Main.java, if that is another folder. This
-// makes the Submission the same, whichever of the program's packages the search found first.
+// findJavaMain sets s.MainPackage to the folder that contains Main.java, if the current value is a
+// different folder. This makes the Submission the same, whichever of the program's packages the
+// search found first.
 func (s *Submission) findJavaMain() {
 	if s.Files[path.Join(s.MainPackage, Java.MainFile())] != nil {
 		return

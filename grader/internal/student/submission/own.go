@@ -44,7 +44,7 @@ func starterFoldersIn(parent string) []string {
 	return dirs
 }
 
-// BesideStarters returns the path that a file of this name has in the parent of the StarterFolders.
+// BesideStarters returns the path of the named file in the folder that contains the StarterFolders.
 // If there are no such folders, it returns name.
 func BesideStarters(name string) string {
 	if dirs := StarterFolders(); dirs != nil {
@@ -53,13 +53,13 @@ func BesideStarters(name string) string {
 	return name
 }
 
-// ErrNoFolder is the error of FindFolder if there are no StarterFolders.
+// ErrNoFolder is returned by FindFolder if there are no StarterFolders.
 var ErrNoFolder = errors.New("there is no folder starter here. Go to the folder of the handout, " +
 	"or name the folder of your program")
 
-// FindFolder returns the folder to grade. If named is not "", that is the folder. Otherwise
-// FindFolder picks the one of the StarterFolders in which the student has written code or, if none
-// has code yet, the one that was created last. The error is ErrNoFolder or a *SeveralFolders.
+// FindFolder returns the folder to grade. If named is not "", FindFolder returns it. Otherwise it
+// picks the starter folder (see StarterFolders) in which the student has written code or, if none
+// has code yet, the most recently created one. The error is ErrNoFolder or a *SeveralFolders.
 func FindFolder(named string) (string, error) {
 	if named != "" {
 		return named, nil
@@ -92,8 +92,8 @@ func FindFolder(named string) (string, error) {
 	return "", &SeveralFolders{Dirs: withCode}
 }
 
-// HasCode reports whether a folder has more than an untouched starter. Work that cannot be graded as
-// it is, such as a file with a wrong name, counts too.
+// HasCode reports whether a folder contains any work beyond an untouched starter. Work that cannot
+// be graded as it is, such as a file with a wrong name, counts too.
 func HasCode(dir string) bool {
 	s, err := newReader(scope{}).readPath(dir)
 	if err != nil {
@@ -117,7 +117,7 @@ func MarkNewest(dir string) error {
 	return os.Chtimes(path.Join(dir, ExamplesFile), time.Time{}, time.Now())
 }
 
-// SeveralFolders is the error of a student who has written code in more than one of the
+// SeveralFolders is the error returned when the student has written code in more than one of the
 // StarterFolders. Only the student knows which of them counts.
 type SeveralFolders struct{ Dirs []string }
 
@@ -135,9 +135,9 @@ func (e *SeveralFolders) Advice() string {
 	return advice
 }
 
-// HowToChoose returns a heading and shell commands that leave dir as the only one of the
-// StarterFolders with code, or "" if it already is. The commands move the other code to hidden
-// folders, which Read searches only if it finds no other work.
+// HowToChoose returns a heading and shell commands that make dir the only starter folder with code.
+// It returns "" if no other starter folder has code. The commands move the other folders' code into
+// hidden folders, which Read searches only if it finds no other work.
 func HowToChoose(dir string) string {
 	var commands string
 	for _, other := range StarterFolders() {

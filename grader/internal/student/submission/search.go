@@ -33,7 +33,8 @@ type search struct {
 	// programs holds the distinct programs found so far, except for untouched starters.
 	programs []*Submission
 
-	// starter is the last untouched starter found, so starter-python takes precedence over starter.
+	// starter is the last untouched starter found. Folders are visited in name order, so one named
+	// "starter-python" takes precedence over one named "starter".
 	starter *Submission
 
 	// unusable describes the first file that looks like the student's work but cannot be graded.
@@ -132,10 +133,12 @@ func (s *search) add(program *Submission) {
 	}
 }
 
-// visitBelow looks for a second program below the first one, which is in f. The files below f
-// belong to the first program, with two exceptions: the handout's starter folder, and a program
-// that defines a function that the first one lacks. For example, f may have only a try.go with the
-// real work in a folder below, or half of the work with the other half in a zip file.
+// visitBelow looks for a second program in the subfolders and archives of f, where the program
+// first was found. Their files normally count as part of first, with two exceptions. The handout's
+// starter folder is always searched. And if first lacks the decoder or the range assignor, a
+// program that supplies the missing functions counts as a second program. For example, f may hold
+// only a scratch file while the real work is in a subfolder, or f may hold half of the work while
+// the other half is in a zip file.
 func (s *search) visitBelow(f *folder, first *Submission) error {
 	if starter := f.folders[starterFolder]; starter != nil {
 		if err := s.visit(starter); err != nil {
@@ -162,13 +165,13 @@ func (s *search) visitBelow(f *folder, first *Submission) error {
 }
 
 // canImport reports whether other, a program found in a folder below s, may simply be a package
-// that s imports. A program in an archive cannot be imported, and neither can a main package of Go.
+// that s imports. A program in an archive cannot be imported, and neither can a Go main package.
 func (s *Submission) canImport(other *Submission) bool {
 	isInOther := func(name string) bool { return path.Dir(path.Join(s.Dir, name)) == other.Dir }
 	return s.Language == other.Language && s.Language != Go && slices.ContainsFunc(s.Files.Names(), isInOther)
 }
 
-// foldersIn returns the folders and archives in f that may have the student's program.
+// foldersIn returns the folders and archives in f that may contain the student's program.
 func (s *search) foldersIn(f *folder) []*folder {
 	var folders []*folder
 	for _, name := range f.folderNames() {
@@ -206,7 +209,7 @@ func (f *folder) isPythonEnvironment() bool {
 	return f.hasFile("pyvenv.cfg") && !slices.ContainsFunc([]string{"decode.py", "assign.py"}, f.hasFile)
 }
 
-// languagesIn returns the languages in which f has a program. If f has a file named run, the only
+// languagesIn returns the languages of the programs in f. If f contains a file named run, the only
 // language is Other.
 func (s *search) languagesIn(f *folder) []Language {
 	if f.hasFile(Other.MainFile()) {
@@ -257,8 +260,8 @@ func (r *reader) openArchive(f *folder, name string) (*folder, error) {
 }
 
 // noteUnusable sets s.unusable if a file in f looks like the student's work but cannot be graded:
-// it is hidden, it is a link, or it is in none of the languages in present, for which f has a
-// program.
+// it is hidden, it is a link, or its language is not in present. The argument present lists the
+// languages of the programs found in f.
 func (s *search) noteUnusable(f *folder, present []Language) {
 	if solution := f.folders["solution"]; solution != nil && f.isCourse() && s.unusable == nil {
 		s.unusable = NoProgramf("%s belongs to the course, and there is no other work. Put your program into %s",

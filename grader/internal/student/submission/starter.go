@@ -12,9 +12,9 @@ import (
 	"muster/grader/internal/text"
 )
 
-// starters has a folder for each language with a starter, named in lower case. The file names end
-// in .txt, so that no tool takes the files for the grader's own code. The Go files are a copy of
-// starter/, which cannot be embedded from here.
+// starters contains each language's starter, in a folder named after the language in lower case.
+// The file names end in .txt, so that no tool mistakes the files for the grader's own code. The Go
+// files are a copy of starter/, which cannot be embedded from here.
 //
 //go:generate go test -run TestGoStarter -update
 //go:embed starters
@@ -35,8 +35,8 @@ func isSettings(name string) bool {
 	return slices.Contains([]string{"go.mod", nodeSettings, "package-lock.json", "jsconfig.json"}, name)
 }
 
-// Starter returns the source files that a student begins with, which are none for Other. Unlike
-// NewFolder, it leaves out the ExamplesFile, the ReplayFile and package.json.
+// Starter returns the source files that a student begins with. The result is empty for Other.
+// Unlike NewFolder, it leaves out the ExamplesFile, the ReplayFile and package.json.
 func (l Language) Starter() Files {
 	files := l.NewFolder()
 	delete(files, ExamplesFile)
@@ -58,7 +58,7 @@ func (l Language) NewFolder() Files {
 	return files
 }
 
-// plumbingMark is in every file of a starter in which the student has nothing to write.
+// plumbingMark is a sentence that appears in every starter file that the student need not edit.
 const plumbingMark = "You do not need to read or change this file."
 
 // IsPlumbing reports whether a file is one of the starter's files that the student need not edit,
@@ -77,7 +77,8 @@ func (l Language) IsPlumbing(name string, content []byte) bool {
 	return true
 }
 
-// UsesStarter reports whether the starter's main file calls the student's functions.
+// UsesStarter reports whether the program's main file is the starter's, as opposed to one that the
+// student wrote.
 func (s *Submission) UsesStarter() bool {
 	main := s.Language.MainFile()
 	return s.Language.IsPlumbing(main, s.Files[path.Join(s.MainPackage, main)])
@@ -102,8 +103,9 @@ func (l Language) functionsIn(file string) []string {
 	return names
 }
 
-// IsUntouched reports whether the program has only files of the starter, unchanged but for
-// comments. A starter imports no folders, so files in folders are ignored.
+// IsUntouched reports whether the program consists only of starter files whose code is unchanged,
+// as judged by codeChecksum. Files in subfolders are ignored, since a starter imports nothing from
+// subfolders.
 func (s *Submission) IsUntouched() bool {
 	starter := s.Language.Starter()
 	unchanged := 0
@@ -120,8 +122,8 @@ func (s *Submission) IsUntouched() bool {
 }
 
 // Placeholder returns the place of the starter's "not written yet" error in the function for op.
-// The file is given by the student's path, escaped for display. Placeholder returns the zero Place
-// if the student has removed that error, or did not hand in the file.
+// The file's path is the one that the student knows, escaped for display. Placeholder returns the
+// zero Place if the student has removed that error, or did not hand in the file.
 func (s *Submission) Placeholder(op group.Op) text.Place {
 	function, file := s.Language.Function(op)
 	content := s.Files[file]
@@ -216,8 +218,8 @@ func (s *Submission) checkStubs() error {
 }
 
 // lacks reports whether a missing starter file has to be added for the starter's main file to work.
-// main is the content of that main file. The file is not needed if the student has defined any of
-// its functions elsewhere.
+// main is the content of that main file. The missing file is not needed if the student has defined
+// any of its functions elsewhere.
 func (s *Submission) lacks(file string, main []byte) bool {
 	functions := s.Language.functionsIn(file)
 	isNeeded := functions == nil

@@ -20,16 +20,16 @@ import (
 	"muster/grader/internal/text"
 )
 
-// ExamplesFile is the file of a submission that has the student's own examples.
+// ExamplesFile is the name of the file in which students write their own examples.
 const ExamplesFile = "examples.feature"
 
-// Files are the contents of files, by their relative paths with slashes.
+// Files maps relative, slash-separated paths to file contents.
 type Files map[string][]byte
 
 // Names returns the paths in sorted order.
 func (f Files) Names() []string { return slices.Sorted(maps.Keys(f)) }
 
-// Size returns the bytes of all files together.
+// Size returns the total size of the files, in bytes.
 func (f Files) Size() int {
 	size := 0
 	for _, content := range f {
@@ -53,8 +53,8 @@ type Submission struct {
 	// Added names the Files that were missing, and were added from the starter.
 	Added []string
 
-	// LeftOut names the links and special files that were not read, although they are named like
-	// files of the program.
+	// LeftOut lists the links and special files that were skipped, but whose names suggest that
+	// they belong to the program.
 	LeftOut []string
 
 	// Ignored lists the uploaded archives that were not graded but may hold a different program.
@@ -64,8 +64,8 @@ type Submission struct {
 	// Examples is the content of ExamplesFile, or nil if there is no such file.
 	Examples []byte
 
-	// Dir is the program's folder as the student knows it. It begins with the path that
-	// was given, and leads through an archive if Packed is set: "work.zip/starter".
+	// Dir is the program's folder as the student knows it. It begins with the path that was passed
+	// to Read. If Packed is set, it leads through an archive, as in "work.zip/starter".
 	Dir    string
 	Packed bool
 
@@ -81,8 +81,8 @@ type Submission struct {
 	unread []string // unread lists the files in and below Dir that the language does not need.
 }
 
-// NoProgram is the error of a submission that cannot be graded until the student acts: it
-// has no program or several, or cannot be read.
+// NoProgram means that a submission cannot be graded until the student fixes it: it contains no
+// program or several programs, or it cannot be read.
 type NoProgram struct {
 	// Reason says what is wrong and what to do, in the form of a Go error message. Sentence is the
 	// same text with a capital letter and a full stop, except that a leading path keeps its case.
@@ -103,9 +103,9 @@ func NoProgramf(format string, args ...any) error {
 // Read returns the program in the folder or archive at path. The error is a *NoProgram, unless path
 // itself cannot be opened.
 //
-// Hidden folders mostly belong to tools. They may hold old versions of the work, and so may a
-// ZipFile beside the folder that it was made from. So Read searches hidden folders, and then the
-// ZipFile, only if it finds no sign of work elsewhere.
+// Hidden folders mostly belong to tools, and may hold old versions of the work. A ZipFile next to
+// the folder that it was made from may be out of date too. So Read searches hidden folders, and
+// then the ZipFile, only if it finds no sign of work elsewhere.
 func Read(path string) (*Submission, error) {
 	var s *Submission
 	var err error
@@ -167,7 +167,7 @@ func cannotOpen(path string) error {
 }
 
 // RefuseScripts returns a *NoProgram unless the submission is source code in a language with a
-// starter. A script or a binary could be anything, and it can do more harm.
+// starter. Scripts and binaries are refused because they can run anything, and so can do more harm.
 func (s *Submission) RefuseScripts() error {
 	if s.Language != Other {
 		return nil

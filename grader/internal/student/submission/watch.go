@@ -15,7 +15,8 @@ import (
 const pollInterval = 100 * time.Millisecond
 
 // A Watcher notices when a student saves a file. It polls, because many network drives and
-// containers do not report changes. It ignores hidden files, since editors keep their own files there.
+// containers do not report changes. It ignores hidden files and folders, which editors use for
+// their own data.
 type Watcher struct {
 	// Named is the folder or archive that the user has named. If it is "", all starter folders are
 	// watched, including those that the student creates later.
@@ -24,8 +25,8 @@ type Watcher struct {
 	// Others are further folders to watch, such as those of the course.
 	Others []string
 
-	// Ignored is the path of a file whose changes are ignored because the caller writes it, or "".
-	// Only its last element is compared.
+	// Ignored is the path of a file that the caller writes itself, or "". Changes to any file with
+	// the same base name are ignored.
 	Ignored string
 }
 

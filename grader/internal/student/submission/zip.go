@@ -7,8 +7,9 @@ import (
 	"maps"
 )
 
-// WriteZip writes a zip file in which Read finds the same program. It has only what the program
-// needs and the student's examples, and the same files always give the same bytes.
+// WriteZip writes s as a zip file, from which Read recovers the same program. The zip file contains
+// only the program's files and the student's examples. The same input always produces the same
+// bytes.
 func WriteZip(w io.Writer, s *Submission) error {
 	const folder = "program/" // With a top folder, unpacking the zip by hand scatters no files.
 

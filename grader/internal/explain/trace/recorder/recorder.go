@@ -1,4 +1,4 @@
-// The constraint lets this file use a newer Go than the student's go.mod names.
+// The build constraint enables Go 1.21 features here, even if the student's go.mod is older.
 //go:build go1.21
 
 // Package recorder is compiled into a student's program, and prints an event for each
