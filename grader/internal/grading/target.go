@@ -43,8 +43,9 @@ func (a *attempt) task(op group.Op) string {
 	return fmt.Sprintf("let your program answer %s requests", op)
 }
 
-// placeholderLeft calls Submission.PlaceholderLeft on the program being graded. It returns the zero
-// Place for an in-process leader.
+// placeholderLeft returns the place of the starter's "not written yet" error for op, if the student has
+// edited that file but left the error in. Otherwise, and for an in-process leader, it returns the
+// zero Place.
 func (a *attempt) placeholderLeft(op group.Op) text.Place {
 	if a.target.Built == nil {
 		return text.Place{}

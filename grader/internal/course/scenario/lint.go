@@ -31,8 +31,8 @@ func (p *parser) lint(feature *messages.Feature) {
 	}
 }
 
-// lintRule checks a Gherkin Rule section. background is the size of the Background steps that it
-// inherits.
+// lintRule checks a Gherkin Rule section. background is the estimated size in bytes of the
+// Background steps that the section inherits.
 func (p *parser) lintRule(rule *messages.Rule, background int) {
 	p.recordTags(rule.Tags)
 	p.checkDescription(rule.Location, rule.Description)

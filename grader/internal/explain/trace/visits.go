@@ -31,7 +31,7 @@ type Visit struct {
 
 	place    text.Place
 	kind     string   // kind is the kind of the visit's last event.
-	operands []string // operands has the values of the visit's Began event.
+	operands []string // operands has the statement's operands, recorded just before it ran.
 	values   []string // values has the parts of Values, such as "i=1".
 }
 

@@ -57,7 +57,7 @@ func WithUnusualNames(op group.Op) []group.Request {
 // second, every second topic lacks metadata. In the third, all members subscribe to all topics, so
 // that the order of the members matters.
 func (r random) groupsCalled(ids, names []string) []group.Request {
-	// With 12 partitions, partition 11 of "t" can be mistaken for partition 1 of "t1".
+	// With 12 partitions, a key that joins topic and partition collides: "t"+"11" equals "t1"+"1".
 	const twoDigits = 12
 
 	var apart, halfKnown, shared group.Request

@@ -27,7 +27,7 @@ func (box *Sandbox) command(p Spec, _ Limits, _ workspace) *exec.Cmd {
 	return cmd
 }
 
-// status is empty, since there are no helpers that could report anything.
+// status is empty, because only on Linux do helper processes report errors in setting up the sandbox.
 type status struct{}
 
 func (c *Cmd) startProcess() error { return c.Cmd.Start() }
