@@ -77,7 +77,7 @@ type Kind string
 // The kinds of tests.
 const (
 	Scenario Kind = "scenario" // The feature file spells out one request.
-	Fixture  Kind = "fixture"  // The request is a subscription recorded from a real client.
+	Fixture  Kind = "fixture"  // The request is a saved subscription, usually from a real client.
 	Random   Kind = "random"   // The grader generates many requests.
 )
 

@@ -305,8 +305,8 @@ func (x *Drawing) drawTopics(c *counterexample.Case, marks map[string]string) {
 	}
 }
 
-// unlistedTopics returns the sorted names of the topics that are not in the request's list of topics,
-// but that a member subscribes to, has claimed or is assigned.
+// unlistedTopics returns, sorted, the topics that are missing from Request.Topics but appear in a
+// subscription, in an earlier assignment or in the program's answer.
 func unlistedTopics(c *counterexample.Case) []string {
 	unlisted := map[string]bool{}
 	for _, m := range c.Request.Members {

@@ -25,8 +25,8 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 
 	for i, level := range results {
 		for _, test := range level.reportTests(h) {
-			// List a test that does not count only if the program has full points, or if the user
-			// has selected which tests to run.
+			// Tests that do not count are listed in two cases: the user has selected which tests to
+			// run, or the program has all points and the test's level is shown.
 			if !test.Bonus || r.NotRun > 0 || r.Verdict == report.Pass && r.Levels[i].IsShown() {
 				r.Tests = append(r.Tests, test)
 			}

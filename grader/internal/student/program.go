@@ -109,10 +109,10 @@ func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits
 	return BuildSubmission(ctx, changed, limits)
 }
 
-// Wrap returns a program that runs the given source file, such as a trace recorder, instead of p's
-// main file, in p's folder. The file receives args as its arguments. For Java, they are preceded by
-// p's main class and class folder. p must be a Python, JavaScript or Java program. The caller must
-// close the new program before it closes p.
+// Wrap returns a copy of p that starts the given source file, such as a trace recorder, instead of
+// the main file. The copy runs in p's folder, with args as its arguments. For Java, p's main class
+// and class folder come before args. p must be a Python, JavaScript or Java program. The caller must
+// close the copy before it closes p.
 func (p *Program) Wrap(name string, source []byte, args ...string) (*Program, error) {
 	w := *p
 	w.wrapped = path.Join(".wrapper", name)

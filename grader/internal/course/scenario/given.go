@@ -239,8 +239,8 @@ func unknownMember(id string) error {
 	return misuse(fmt.Sprintf("member %q is not in the group", id), "add it in a Given step above, or correct the id")
 }
 
-// mustBeNone returns an error if a scenario has topics or members, but also a step that
-// says there are none.
+// mustBeNone implements the steps that say that there are no topics, or no members. It returns an
+// error if earlier steps have added any.
 func mustBeNone(count int, what string) error {
 	if count > 0 {
 		return misuse("there are "+what+" above", "delete them, or this step")

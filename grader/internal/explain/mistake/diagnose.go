@@ -181,9 +181,10 @@ func brokenInvariants(op group.Op, wrong counterexample.Cases) []Finding {
 	return findings
 }
 
-// findInstability sends the answered requests again, in another order and to a new process. It
-// returns nil if the answers are the same. Otherwise the program is either nondeterministic, or
-// keeps state from one request to the next.
+// findInstability sends the answered requests again, in another order and to a new process. If an
+// answer changes and one of its two versions is wrong, the program is either nondeterministic or
+// keeps state from one request to the next. Otherwise findInstability returns nil. A request that
+// times out when it is sent again is ignored.
 func findInstability(ctx context.Context, program Session, history counterexample.Cases) *Finding {
 	cases := toResend(history)
 	program.Close()
@@ -216,8 +217,8 @@ func findInstability(ctx context.Context, program Session, history counterexampl
 	}
 
 	// The answers change, but neither randomness nor earlier requests could be shown to be the cause.
-	// For example, the program may be returning a memory address in place of a value. So this finding
-	// claims to explain no wrong answers, which lets other mistakes be listed before it.
+	// For example, the program may be returning a memory address in place of a value. Since the cause
+	// is unknown, Shows is always false, so that other mistakes are listed first.
 	never := func(*counterexample.Case) bool { return false }
 	return &Finding{Mistake: Named(Nondeterministic), Shows: never, Case: shown}
 }

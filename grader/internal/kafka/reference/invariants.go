@@ -133,7 +133,8 @@ type violation struct {
 	partitions []group.Partition // partitions lists every offending partition.
 }
 
-// invariantChecker looks for the first invariant that an assignment breaks.
+// invariantChecker tests an assignment against the invariants in a fixed order (see check), and stops
+// at the first one that is broken.
 type invariantChecker struct {
 	// sharing holds the owners of the partitions, once checkValid has copied them from got.
 	*sharing

@@ -146,8 +146,8 @@ func (t *Timeline) topics() []group.Topic {
 // addCost adds one partition's contribution to Stopped, Moved and Unread, given the changes of its
 // readers.
 func (o *Outcome) addCost(changes []ReaderChange) {
-	// before holds the partition's last readers before the action, and after holds its last readers
-	// up to o.Until.
+	// before and after are the partition's latest non-empty sets of readers, as of the action and as
+	// of o.Until.
 	var before, after []string
 	stopped := false
 
