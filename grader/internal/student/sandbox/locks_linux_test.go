@@ -3,6 +3,7 @@ package sandbox
 import (
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"golang.org/x/sys/unix"
@@ -58,7 +59,9 @@ func TestLocksCarryNoMessage(t *testing.T) {
 		scratch := newScratch(t)
 		p := Spec{Argv: []string{"./program", lockArgument}, Dir: dir, Temp: scratch.Dir, UID: scratch.UID}
 		out, err := output(box.Command(p, DefaultLimits()))
-		if want := fmt.Sprintln(box.Level == Portable, nil); out != want {
+
+		// With -cover, the test binary adds a warning that it cannot write its counters.
+		if want := fmt.Sprintln(box.Level == Portable, nil); !strings.HasPrefix(out, want) {
 			t.Errorf("got %q, %v; want %q", out, err, want)
 		}
 	})
