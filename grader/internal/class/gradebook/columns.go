@@ -201,7 +201,7 @@ func (b *Book) findMaximum(given float64) (float64, error) {
 }
 
 // findDecimalMark returns the decimal mark, "." or ",", that the file uses in the maximum, or else
-// in a grade. If no number has a mark, a file that is separated by semicolons is taken to be from a
+// in a grade. If no number has a decimal mark, a file that is separated by semicolons is taken to be from a
 // locale with decimal commas.
 func (b *Book) findDecimalMark() string {
 	numbers := b.maxima()

@@ -89,7 +89,7 @@ func (c *invariantChecker) requiredLosses(lost [][]group.Partition) ([]int, bool
 	}
 
 	// If the partitions do not divide evenly, some of these members may keep one extra partition.
-	// Give that allowance to the members that keep the most partitions in the program's answer.
+	// The extra ones go to the members that keep the most partitions in the program's answer.
 	kept := func(member int) int { return before.load[member] - len(lost[member]) }
 	slices.SortStableFunc(above, func(a, b int) int { return kept(b) - kept(a) })
 	largerShares := len(c.partitions) % len(c.members)
