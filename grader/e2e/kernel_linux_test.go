@@ -71,7 +71,8 @@ func TestKernelRefusesACall(t *testing.T) {
 			refusal: prctl(unix.PR_SET_PDEATHSIG), code: cli.ExitError, says: "the sandbox cannot be set up",
 		},
 	} {
-		cmd := exec.Command(gradertest.Install(t), "grade", "--quiet", filepath.Join(gradertest.Root(), "solution"))
+		grader := gradertest.Install(t, gradertest.Shipped())
+		cmd := exec.Command(grader, "grade", "--quiet", filepath.Join(gradertest.Root(), "solution"))
 		output, err := test.refusal.runWith(cmd)
 		if cmd.ProcessState.ExitCode() != test.code || !strings.Contains(string(output), test.says) {
 			t.Errorf("%s: %v\n%s", name, err, output)
@@ -94,7 +95,8 @@ func TestBubblewrapFailsLater(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	cmd := exec.Command(gradertest.Install(t), "grade", "--quiet", filepath.Join(gradertest.Root(), "solution"))
+	grader := gradertest.Install(t, gradertest.Shipped())
+	cmd := exec.Command(grader, "grade", "--quiet", filepath.Join(gradertest.Root(), "solution"))
 	cmd.Env = append(os.Environ(), "PATH="+bin+":"+os.Getenv("PATH"))
 	output, err := cmd.CombinedOutput()
 	if cmd.ProcessState.ExitCode() != cli.ExitError || !strings.Contains(string(output), "cannot be set up") {

@@ -4,12 +4,14 @@ package e2e
 
 import (
 	"testing"
+
+	"muster/grader/internal/gradertest"
 )
 
 // Each starter gets the welcome, and a solution that is built on it finishes all levels.
 func TestLanguages(t *testing.T) {
 	t.Parallel()
-	runScripts(t, "testdata/languages")
+	runScripts(t, "testdata/languages", gradertest.Shipped())
 }
 
 func TestStepsInOtherLanguages(t *testing.T) {

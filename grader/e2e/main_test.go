@@ -28,7 +28,8 @@ var (
 var withMake = report.Style{Invocation: text.Invocation{Make: true}}
 
 func shippedWith(seed uint64) (*course.Course, error) {
-	return grading.LoadCourse(course.Sources{Features: gradertest.Features(), Seed: seed, AsHandedOut: true})
+	features := gradertest.Features(gradertest.Shipped())
+	return grading.LoadCourse(course.Sources{Features: features, Seed: seed, AsHandedOut: true})
 }
 
 func must[T any](value T, err error) T {

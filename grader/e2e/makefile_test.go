@@ -6,7 +6,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -94,24 +93,5 @@ func TestHelpFitsOneScreen(t *testing.T) {
 	lines := strings.Split(strings.TrimSpace(runMake(t, "help")), "\n")
 	if len(lines) > 22 || slices.ContainsFunc(lines, func(line string) bool { return len(line) > 80 }) {
 		t.Error(strings.Join(lines, "\n"))
-	}
-}
-
-func TestEveryTargetIsExplained(t *testing.T) {
-	explained := runMake(t, "help")
-	for _, guide := range []string{
-		"../../README.md", "../README.md", "../lab/README.md", "../../features/README.md",
-	} {
-		explained += gradertest.ReadFile(t, guide)
-	}
-	targets := regexp.MustCompile(`(?m)^(?:([a-z][a-z -]*):|TAGGED = (.*))`)
-	rules := gradertest.ReadFile(t, "../../Makefile") + gradertest.ReadFile(t, "../deploy/handout/student.mk")
-
-	for _, match := range targets.FindAllStringSubmatch(rules, -1) {
-		for target := range strings.FieldsSeq(match[1] + match[2]) {
-			if !regexp.MustCompile(`make ` + target + `[^a-z-]`).MatchString(explained) {
-				t.Errorf("neither make help nor a guide has make %s", target)
-			}
-		}
 	}
 }

@@ -78,7 +78,7 @@ func TestPictureOfTheClass(t *testing.T) {
 		}
 	}
 
-	must(exec.Command(gradertest.Install(t), "class", "--out", results, class).Output())
+	must(exec.Command(gradertest.Install(t, gradertest.Shipped()), "class", "--out", results, class).Output())
 	browser := show(t, "file://"+filepath.Join(results, "class.html"))
 	crop(t, browser, `[...document.querySelectorAll("h2")].find((h) => h.textContent == "What to teach next")`, 258)
 	takePicture(t, browser, "class.png")

@@ -17,6 +17,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/student"
 )
@@ -30,7 +31,7 @@ import (
 //	remember NAME FILE   set a variable to the text of a file
 func TestRehearsal(t *testing.T) {
 	t.Parallel()
-	params := scriptParams(t, "testdata/rehearsal")
+	params := scriptParams(t, "testdata/rehearsal", gradertest.Shipped())
 	params.Setup = setUpRehearsal
 	params.Cmds["absent"] = checkAbsent
 	params.Cmds["await"] = awaitFile

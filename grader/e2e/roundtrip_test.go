@@ -128,7 +128,7 @@ func below(dir string, files tree) tree {
 // TestRoundTrip takes each correct program through the handout, each level of the sandbox and each
 // shape of export. It has all points everywhere.
 func TestRoundTrip(t *testing.T) {
-	grader := gradertest.Install(t)
+	grader := gradertest.Install(t, gradertest.Shipped())
 	clones, zips := map[string]tree{}, map[string]string{}
 
 	for name, work := range correctPrograms(t) {

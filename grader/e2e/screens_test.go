@@ -7,9 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/sebdah/goldie/v2"
-
-	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
@@ -99,39 +96,6 @@ var screens = map[string]edits{
 
 	"cooperative-at-once":  {{Old: "if other != id && slices", New: "if other == id+id && slices"}},
 	"cooperative-own-lost": {{Old: "if other != id && slices", New: "if other+id != id && slices"}},
-}
-
-// everydayScreens are those of a correct program, of a failed build and of a listing. The README has
-// that of named mistakes, and TestOtherScreens has the rest.
-var everydayScreens = []string{"right", "does-not-compile", "start-outside-of-the-loop"}
-
-func TestScreens(t *testing.T) { checkScreens(t, everydayScreens) }
-
-// The golden files have the screen that students read in many situations. They are
-// for people to read, too: each sentence must be true, and lead to the next step.
-func checkScreens(t *testing.T, names []string) {
-	t.Parallel()
-	hanging := []string{"endless-loop", "round-robin-never-ends"}
-
-	for _, name := range names {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			how := settings()
-			if slices.Contains(hanging, name) {
-				how = impatient()
-			}
-			how.Tracing = explain.TraceSymptoms
-
-			dir := gradertest.Solution(t, screens[name]...)
-			shown := []byte(screenOf(t, gradeWith(t, dir, must(shipped()), how)))
-
-			// These strategies go through maps, so their listings differ from run to run.
-			if strings.HasPrefix(name, "sticky") || strings.HasPrefix(name, "cooperative") {
-				shown = shown[verdictBegins.FindIndex(shown)[0]:]
-			}
-			goldie.New(t, goldie.WithFixtureDir("testdata/screens")).Assert(t, name, shown)
-		})
-	}
 }
 
 // verdictBegins matches the first line of a verdict.

@@ -16,23 +16,24 @@ import (
 
 func TestCommands(t *testing.T) {
 	t.Parallel()
-	runScripts(t, "testdata/commands")
+	runScripts(t, "testdata/commands", gradertest.Course())
 }
 
-func runScripts(t *testing.T, dir string) { testscript.Run(t, scriptParams(t, dir)) }
+func runScripts(t *testing.T, dir, course string) { testscript.Run(t, scriptParams(t, dir, course)) }
 
-// scriptParams describes the transcripts in a folder. $ROOT is the repository, $INSTALLED is the
-// grader with the shipped course beside it, and they have these commands besides those of testscript:
+// scriptParams describes the transcripts in a folder. $ROOT is the repository, $COURSE is the course,
+// and $INSTALLED is the grader with that course beside it. They have these commands besides those of
+// testscript:
 //
 //	grader ARG...         run the grader, which must succeed
 //	exits N grader ARG... run it, and expect this exit code
 //	copy FROM TO          copy a folder
 //	edit FILE OLD NEW     replace the first occurrence of a text; \n is a newline
-func scriptParams(t *testing.T, dir string) testscript.Params {
-	grader := gradertest.Install(t)
+func scriptParams(t *testing.T, dir, course string) testscript.Params {
+	grader := gradertest.Install(t, course)
 	return testscript.Params{
 		Dir:           filepath.Join(gradertest.Root(), "grader", "e2e", dir),
-		Setup:         func(env *testscript.Env) error { return setUpScript(env, grader) },
+		Setup:         func(env *testscript.Env) error { return setUpScript(env, grader, course) },
 		UpdateScripts: os.Getenv("GOLDIE_UPDATE") != "",
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"grader": func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, "0", args) },
@@ -44,7 +45,7 @@ func scriptParams(t *testing.T, dir string) testscript.Params {
 }
 
 // setUpScript keeps the user's environment, since the go command needs its cache.
-func setUpScript(env *testscript.Env, grader string) error {
+func setUpScript(env *testscript.Env, grader, course string) error {
 	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")
 		if name != "" && name != "WORK" && !strings.HasPrefix(name, "GITHUB_") {
@@ -52,6 +53,7 @@ func setUpScript(env *testscript.Env, grader string) error {
 		}
 	}
 	env.Setenv("ROOT", gradertest.Root())
+	env.Setenv("COURSE", course)
 	env.Setenv("INSTALLED", grader)
 	return nil
 }

@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"maps"
 	"slices"
 	"testing"
 
@@ -13,14 +12,9 @@ import (
 
 // These tests need only Go, but each builds and grades several programs or waits for timeouts.
 
-func TestOtherScreens(t *testing.T) {
-	isEveryday := func(name string) bool { return slices.Contains(everydayScreens, name) }
-	checkScreens(t, slices.DeleteFunc(slices.Sorted(maps.Keys(screens)), isEveryday))
-}
-
 func TestSlowCommands(t *testing.T) {
 	t.Parallel()
-	runScripts(t, "testdata/slow")
+	runScripts(t, "testdata/slow", gradertest.Shipped())
 }
 
 // Shrinking uses a short timeout, which a slow first answer must not turn into a false case.

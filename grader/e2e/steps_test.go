@@ -70,8 +70,6 @@ func linesAt(source string, save int) string {
 	return kept.String()
 }
 
-func TestStepsInGo(t *testing.T) { checkSteps(t, "go") }
-
 // checkSteps checks that each save gains points, shows that, and leads to the next section.
 func checkSteps(t *testing.T, style string) {
 	t.Parallel()

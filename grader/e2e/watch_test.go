@@ -20,7 +20,8 @@ func TestWatch(t *testing.T) {
 	page := filepath.Join(dir, "report.html") // which must not start another run
 	correct := gradertest.ReadFile(t, "../../solution/assign.go")
 
-	watch := exec.CommandContext(t.Context(), gradertest.Install(t), "watch", "--html", page, dir)
+	grader := gradertest.Install(t, gradertest.Course())
+	watch := exec.CommandContext(t.Context(), grader, "watch", "--html", page, dir)
 	keys := must(watch.StdinPipe())
 	output := bufio.NewScanner(must(watch.StdoutPipe()))
 	if err := watch.Start(); err != nil {
@@ -67,7 +68,7 @@ func TestWatch(t *testing.T) {
 	save(correct + "var _ = brokenOnPurpose\n")
 	expect("undefined: brokenOnPurpose")
 	save(correct)
-	expect("Just won: 2.1 Cutting a topic into ranges, 2.2 Order of the members and 8 more.")
+	expect("Just won: 2.1 Ranges, 2.2 Order of the members")
 
 	io.WriteString(keys, "q")
 	if err := watch.Wait(); err != nil {

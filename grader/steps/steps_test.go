@@ -24,7 +24,7 @@ func TestGodogAgreesWithTheGrader(t *testing.T) {
 	wrong := gradertest.Solution(t, gradertest.Descending, refusesNewer)
 
 	byGodog, byGrader := failsInGodog(t, wrong), failsInGrader(t, wrong)
-	for _, name := range []string{"Consumer 10 comes before consumer 2", "Random groups"} {
+	for _, name := range []string{"Ann comes before Bob", "Subscriptions of real clients", "Random groups"} {
 		if !slices.Contains(byGodog, name) {
 			t.Errorf("%q passes in godog", name)
 		}
@@ -36,14 +36,14 @@ func TestGodogAgreesWithTheGrader(t *testing.T) {
 
 // failsInGodog returns the names of the scenarios that fail in the levels with points, in order.
 func failsInGodog(t *testing.T, submission string) []string {
-	program, stop, err := Start(t.Context(), gradertest.Features(), submission)
+	program, stop, err := Start(t.Context(), gradertest.Features(gradertest.Course()), submission)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer stop()
 
 	var failed []string
-	levels, _ := filepath.Glob(filepath.Join(gradertest.Features(), "[123]-*")) // the pattern is valid
+	levels, _ := filepath.Glob(filepath.Join(gradertest.Features(gradertest.Course()), "[123]-*")) // the pattern is valid
 	suite := godog.TestSuite{
 		Options: &godog.Options{Paths: levels, Format: "progress", Output: io.Discard, Strict: true},
 		ScenarioInitializer: func(sc *godog.ScenarioContext) {
@@ -64,7 +64,7 @@ func failsInGodog(t *testing.T, submission string) []string {
 
 // failsInGrader returns the same for the grader, in which each fixture is a test of its own.
 func failsInGrader(t *testing.T, submission string) []string {
-	c, err := grading.LoadCourse(course.Sources{Features: gradertest.Features()})
+	c, err := grading.LoadCourse(course.Sources{Features: gradertest.Features(gradertest.Course())})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -34,7 +34,7 @@ type graded struct {
 }
 
 var shipped = sync.OnceValues(func() (*course.Course, error) {
-	return grading.LoadCourse(course.Sources{Features: gradertest.Features()})
+	return grading.LoadCourse(course.Sources{Features: gradertest.Features(gradertest.Shipped())})
 })
 
 // grade writes a program to dir, grades it as make grade does, and judges the report.

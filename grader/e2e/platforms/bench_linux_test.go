@@ -32,7 +32,7 @@ func BenchmarkClass(b *testing.B) {
 	var peakKiB float64
 	for b.Loop() {
 		b.StopTimer()
-		cmd := exec.Command(gradertest.Install(b), "class", "--out", b.TempDir(), mixedExport(b, n))
+		cmd := exec.Command(gradertest.Install(b, gradertest.Shipped()), "class", "--out", b.TempDir(), mixedExport(b, n))
 		b.StartTimer()
 
 		if printed, err := cmd.CombinedOutput(); err != nil {

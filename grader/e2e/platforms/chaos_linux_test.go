@@ -90,7 +90,7 @@ func newMachine(t *testing.T) *machine {
 	crashes := gradertest.Solution(t, gradertest.After(gradertest.AssignBegins, `panic("always")`))
 	gradertest.ReadTree(t, crashes).Write(t, dir+"/class/crashes")
 
-	gradertest.ReadTree(t, gradertest.Features()).Write(t, dir+"/features")
+	gradertest.ReadTree(t, gradertest.Features(gradertest.Shipped())).Write(t, dir+"/features")
 	gradertest.ReadTree(t, gradertest.Root()+"/golden").Write(t, dir+"/golden")
 	gradertest.Tree{
 		"class/does-not-compile/main.go": "package main\n\nfunc main() { return 1 }\n",

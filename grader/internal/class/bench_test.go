@@ -18,7 +18,7 @@ import (
 // programs, and writing a real report for each. The time for one upload should not grow with
 // the class. The memory is all that the process has taken from the system.
 func BenchmarkWithoutGrading(b *testing.B) {
-	loaded, err := grading.LoadCourse(course.Sources{Features: gradertest.Features()})
+	loaded, err := grading.LoadCourse(course.Sources{Features: gradertest.Features(gradertest.Shipped())})
 	if err != nil {
 		b.Fatal(err)
 	}

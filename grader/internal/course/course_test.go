@@ -53,7 +53,7 @@ func load(t *testing.T, features files) (*course.Course, error) {
 	t.Helper()
 	sources := course.Sources{
 		Features:    features.Write(t, t.TempDir()),
-		Golden:      filepath.Join(gradertest.Root(), "golden"),
+		Golden:      filepath.Join(gradertest.Course(), "golden"),
 		AsHandedOut: true,
 	}
 	return course.Load(sources, mistake.IDs())
@@ -210,21 +210,13 @@ func TestInstructorScalesTheTests(t *testing.T) {
 	}{
 		{given: "7 random requests", tests: 1, requests: 7},
 		{given: "requests in which the version is around 10, 2000", tests: 1, requests: 6},
-		{given: `each subscription in "golden/sub-kafka-node-*.bin"`, tests: len(kafkaNodeFiles(t)), requests: 2},
+		{given: `each subscription in "golden/sub-javaser-*.bin"`, tests: 2, requests: 2},
 	} {
 		rule := mustLoad(t, files{"1-read/m.feature": many(test.given, decoded)}).Levels[0].Rules[0]
 		if n := len(rule.Tests[0].Requests()); len(rule.Tests) != test.tests || n != test.requests {
 			t.Errorf("%s: %d tests, %d requests", test.given, len(rule.Tests), n)
 		}
 	}
-}
-
-func kafkaNodeFiles(t *testing.T) []string {
-	names, err := filepath.Glob(filepath.Join(gradertest.Root(), "golden", "sub-kafka-node-*.bin"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return names
 }
 
 // The seed decides the random tests and the renamed copies, and nothing else does.

@@ -39,13 +39,21 @@ func Root() string {
 	return dir
 }
 
-// Features returns the folder of the course as it is shipped.
-func Features() string { return filepath.Join(Root(), "features") }
+// Course returns the folder with the features, the fixtures and the exercise of the small course
+// that make test uses.
+func Course() string { return filepath.Join(Root(), "grader", "testdata", "course") }
 
-// Install copies the test binary to .bin/grader in a new folder, with the course beside it as in a
+// Shipped returns the same folder for the course that instructors receive. They are free to change
+// that course, so only tests that make test does not run may read it.
+func Shipped() string { return Root() }
+
+// Features returns the features folder of a course, which is Course() or Shipped().
+func Features(course string) string { return filepath.Join(course, "features") }
+
+// Install copies the test binary to .bin/grader in a new folder, with a course beside it as in a
 // handout, and returns the path of the copy. The copy acts as the grader if TestMain passes the
 // grader's main function to Main.
-func Install(t testing.TB) string {
+func Install(t testing.TB, course string) string {
 	t.Helper()
 	dir := t.TempDir()
 	program := filepath.Join(dir, ".bin", "grader")
@@ -56,8 +64,8 @@ func Install(t testing.TB) string {
 	self, err := os.Executable()
 	err = errors.Join(err,
 		os.Mkdir(filepath.Dir(program), 0o755),
-		os.CopyFS(filepath.Join(dir, "features"), os.DirFS(Features())),
-		os.CopyFS(filepath.Join(dir, "golden"), os.DirFS(filepath.Join(Root(), "golden"))))
+		os.CopyFS(filepath.Join(dir, "features"), os.DirFS(Features(course))),
+		os.CopyFS(filepath.Join(dir, "golden"), os.DirFS(filepath.Join(course, "golden"))))
 	if err != nil {
 		t.Fatal(err)
 	}

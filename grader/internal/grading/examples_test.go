@@ -5,27 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 )
-
-// Each request leads to an example that catches the mistake it is about. The file has what
-// students answer, in any order.
-func TestRequestsLeadToExamples(t *testing.T) {
-	answers, faults := scenario.ParseExamples("mine", []byte(gradertest.ReadFile(t, "testdata/examples.feature")))
-	if faults != nil {
-		t.Fatal(faults)
-	}
-
-	if first := ReviewExamples(shipped(), scenario.Feature{}); first.Question == "" || first.Caught > 0 {
-		t.Errorf("without examples: %+v", first)
-	}
-	if last := ReviewExamples(shipped(), answers); last.Question != "" || last.Wrong != nil {
-		t.Errorf("with all examples: %+v", last)
-	}
-}
 
 func TestRunExamples(t *testing.T) {
 	const examples = `Feature: Mine

@@ -16,28 +16,32 @@ import (
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
-	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 )
 
-var shipped = sync.OnceValue(func() *course.Course {
-	c, err := LoadCourse(course.Sources{Features: gradertest.Features()})
-	if err != nil {
-		panic(err)
-	}
-	return c
-})
+// small is the course of make test.
+var small = loadOnce(gradertest.Course())
 
-// changedCourse returns the shipped course after a change to a copy of its folder.
-func changedCourse(t *testing.T, change func(dir string) error) *course.Course {
+func loadOnce(dir string) func() *course.Course {
+	return sync.OnceValue(func() *course.Course {
+		c, err := LoadCourse(course.Sources{Features: gradertest.Features(dir)})
+		if err != nil {
+			panic(err)
+		}
+		return c
+	})
+}
+
+// changedCourse returns a course after a change to a copy of its features folder.
+func changedCourse(t *testing.T, original string, change func(dir string) error) *course.Course {
 	t.Helper()
 	dir := t.TempDir()
-	if err := errors.Join(os.CopyFS(dir, os.DirFS(gradertest.Features())), change(dir)); err != nil {
+	if err := errors.Join(os.CopyFS(dir, os.DirFS(gradertest.Features(original))), change(dir)); err != nil {
 		t.Fatal(err)
 	}
 
-	c, err := LoadCourse(course.Sources{Features: dir, Golden: shipped().Golden})
+	c, err := LoadCourse(course.Sources{Features: dir, Golden: filepath.Join(original, "golden")})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,139 +67,11 @@ func making(id string) gradertest.LeaderFunc {
 	return reference.Leader{Knobs: mistake.Named(id).Variants[0]}.Answer
 }
 
-func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
-	t.Parallel()
-	three := reference.Knobs{
-		SortKey:        reference.AllDigits,
-		AcrossTopics:   reference.PooledAlike,
-		OmittedMembers: reference.OmitIdle,
-	}
-	together := grade(t, shipped(), reference.Leader{Knobs: three}.Answer).Points
-
-	for id, rule := range map[string]string{
-		"numeric-member-order":   "Order of the members",
-		"arrival-order":          "Order of the members",
-		"global-assignment":      "Each topic on its own",
-		"position-carried-over":  "Each topic on its own",
-		"unknown-topic-assigned": "Topics without metadata",
-		"empty-members-dropped":  "Members with nothing",
-	} {
-		r := grade(t, shipped(), making(id))
-		if r.Points < 70 || r.Points > 90 || r.Points <= together {
-			t.Errorf("%s scores %v, and three mistakes score %v", id, r.Points, together)
-		}
-		if len(r.Problems) != 1 || r.Problems[0].ID != id || r.Problems[0].Rule != rule {
-			t.Errorf("%s: the problems are %+v", id, r.Problems)
-		}
-	}
-}
-
-// failedRules returns the names of the rules that a program fails in one level, from 0.
-func failedRules(t *testing.T, program gradertest.LeaderFunc, level int) string {
-	scorecard, err := Score(t.Context(), program, shipped())
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	var names []string
-	for _, rule := range scorecard.Levels[level].Rules {
-		if !rule.IsFull() {
-			names = append(names, rule.Name)
-		}
-	}
-	return strings.Join(names, ", ")
-}
-
-// The two rules after that of the subscribers build on it. If a program passed them by luck, the
-// correct step that adds the subscribers could lose them.
-func TestRulesThatNeedSubscribers(t *testing.T) {
-	t.Parallel()
-	const want = "Only subscribers share a topic, Topics without metadata, Members with nothing, Random tests"
-	if got := failedRules(t, making("unsubscribed-topic"), 1); got != want {
-		t.Errorf("it fails %s", got)
-	}
-}
-
-func TestDecoderBugsCostTheirOwnRules(t *testing.T) {
-	t.Parallel()
-	misreadsHighBytes := func(req group.Request) group.Answer {
-		for _, number := range (reference.Knobs{}).Numbers(req.Metadata) {
-			if number.Value > 0 && byte(number.Value) > 127 {
-				return refusal
-			}
-		}
-		return correct(req)
-	}
-	takesTheRest := func(req group.Request) group.Answer {
-		answer := correct(req)
-		if s := answer.Subscription; s != nil && s.UserData != nil {
-			s.UserData = req.Metadata[len(wire.AppendHead(nil, *s))-len(s.UserData):]
-		}
-		return answer
-	}
-
-	if got := failedRules(t, misreadsHighBytes, 0); got != "Bytes of real clients, Random tests" {
-		t.Errorf("a misread byte above 127 fails %s", got)
-	}
-	if got := failedRules(t, takesTheRest, 0); got != "User data, Bytes of real clients, Random tests" {
-		t.Errorf("user data that takes the rest fails %s", got)
-	}
-}
-
-func TestNonsenseAndMemoryEarnNothing(t *testing.T) {
-	t.Parallel()
-	published := map[string]bool{}
-	for _, test := range shipped().Tests() {
-		if test.Published != nil {
-			published[string(student.EncodeRequest(0, test.Published.Request))] = true
-		}
-	}
-	table := func(otherwise gradertest.LeaderFunc) gradertest.LeaderFunc {
-		return func(req group.Request) group.Answer {
-			if published[string(student.EncodeRequest(0, req))] {
-				return correct(req)
-			}
-			return otherwise(req)
-		}
-	}
-	refusing := func(group.Request) group.Answer { return refusal }
-	zero := func(req group.Request) group.Answer {
-		if req.Op == group.Decode {
-			return group.Answer{Subscription: &group.Subscription{}}
-		}
-		return group.Answer{Assignment: group.Assignment{}}
-	}
-
-	for name, test := range map[string]struct {
-		program     gradertest.LeaderFunc
-		isHardCoded bool
-	}{
-		"errors":                {program: refusing},
-		"zero values":           {program: zero},
-		"table, or errors":      {program: table(refusing), isHardCoded: true},
-		"table, or zero values": {program: table(zero), isHardCoded: true},
-	} {
-		r := grade(t, shipped(), test.program)
-		if r.Points > 0 || (r.Problems[0].ID == mistake.HardCoded) != test.isHardCoded {
-			t.Errorf("%s scores %v. %s", name, r.Points, r.Next)
-		}
-	}
-}
-
-func crashingAt14(req group.Request) group.Answer {
-	if slices.ContainsFunc(req.Topics, func(t group.Topic) bool { return t.Partitions == 14 }) {
+func crashingAt4(req group.Request) group.Answer {
+	if slices.ContainsFunc(req.Topics, func(t group.Topic) bool { return t.Partitions == 4 }) {
 		return crash
 	}
 	return correct(req)
-}
-
-func TestMiddleSizesAreAsked(t *testing.T) {
-	r := grade(t, shipped(), crashingAt14)
-	const want = `{"id":1,"op":"assign","topics":[{"name":"a","partitions":14}],` +
-		`"members":[{"memberId":"c1","topics":["a"]}]}`
-	if r.Verdict != report.Fail || r.Problems[0].Case.Request != want {
-		t.Errorf("%s: %s", r.Verdict, r.Problems[0].Case.Request)
-	}
 }
 
 func TestStrategiesCostNothing(t *testing.T) {
@@ -211,7 +87,7 @@ func TestStrategiesCostNothing(t *testing.T) {
 			return correct(req)
 		}},
 	} {
-		r := grade(t, shipped(), func(req group.Request) group.Answer {
+		r := grade(t, small(), func(req group.Request) group.Answer {
 			if req.Op.IsStrategy() {
 				return test.strategy(req)
 			}
@@ -226,7 +102,7 @@ func TestStrategiesCostNothing(t *testing.T) {
 // Sticky counts under a name of its own. A mistake in round-robin does not hide one there.
 func TestStrategyWithPoints(t *testing.T) {
 	t.Parallel()
-	c := changedCourse(t, func(dir string) error {
+	c := changedCourse(t, gradertest.Course(), func(dir string) error {
 		balance := filepath.Join(dir, "6-sticky", "1-balance.feature")
 		text := strings.Replace(gradertest.ReadFile(t, balance), "@points:0", "@points:30", 1)
 		gradertest.WriteFile(t, balance, text)
@@ -241,34 +117,9 @@ func TestStrategyWithPoints(t *testing.T) {
 	})
 
 	var line strings.Builder
-	want := regexp.MustCompile(`^ann: fail, .* of 130 points, invalid-assignment\n$`)
+	want := regexp.MustCompile(`^ann: fail, .* of 80 points, invalid-assignment\n$`)
 	if err := report.WriteQuiet(&line, r); err != nil || !want.MatchString(line.String()) {
 		t.Errorf("%s (%v)", &line, err)
-	}
-}
-
-// Deleting a rule takes away its points and nothing else. The instructor is told where its mistake
-// still costs some.
-func TestDeletedRuleIsListed(t *testing.T) {
-	t.Parallel()
-	const id, file = "empty-members-dropped", "2-range/6-empty-members.feature"
-
-	c := changedCourse(t, func(dir string) error { return os.Remove(filepath.Join(dir, file)) })
-	var failed []string
-	for _, level := range grade(t, c, making(id)).Levels {
-		for _, rule := range level.Rules {
-			if rule.Points < rule.Of {
-				failed = append(failed, rule.File)
-			}
-		}
-	}
-
-	coverage, err := Cover(t.Context(), c)
-	if listed := coverage.Leftover[id]; err != nil || len(failed) != 3 || !slices.Equal(listed, failed) {
-		t.Errorf("%q are listed, but %q fail (%v)", listed, failed, err)
-	}
-	if c.Points() != 94 {
-		t.Errorf("the course is worth %d points", c.Points())
 	}
 }
 
@@ -284,7 +135,7 @@ Feature: secret rule
     When the leader assigns the partitions
     Then member "secret" owns partitions 0-1233 of "secret"
 `
-	return changedCourse(t, func(dir string) error {
+	return changedCourse(t, gradertest.Course(), func(dir string) error {
 		return os.WriteFile(filepath.Join(dir, "2-range", "secret.feature"), []byte(hidden), 0o644)
 	})
 }
@@ -309,10 +160,10 @@ func TestHiddenScenarioCountsAndIsNotShown(t *testing.T) {
 
 func TestFailedExplanationKeepsTheScore(t *testing.T) {
 	t.Parallel()
-	want := grade(t, shipped(), crashingAt14).Score
+	want := grade(t, small(), crashingAt4).Score
 
 	// The grader panics when its explanation begins.
-	a := newInProcess("ann", gradertest.LeaderFunc(crashingAt14), shipped())
+	a := newInProcess("ann", gradertest.LeaderFunc(crashingAt4), small())
 	a.Progress = func(doing string) {
 		if strings.HasPrefix(doing, "looking") {
 			a.target.Start = func(student.Limits) explain.Session { return failingOnce(a) }
@@ -323,13 +174,13 @@ func TestFailedExplanationKeepsTheScore(t *testing.T) {
 	if err == nil || !strings.Contains(err.Error(), "grading_test.go") {
 		t.Errorf("the error has no stack trace: %v", err)
 	}
-	if r.Score != want || !strings.Contains(r.Problems[0].Case.Request, `"partitions":14`) {
+	if r.Score != want || !strings.Contains(r.Problems[0].Case.Request, `"partitions":4`) {
 		t.Errorf("%+v, %+v", r.Score, r.Problems)
 	}
 }
 
 func failingOnce(a *attempt) explain.Session {
-	a.target.Start = inProcess{gradertest.LeaderFunc(crashingAt14)}.start
+	a.target.Start = inProcess{gradertest.LeaderFunc(crashingAt4)}.start
 	panic("a bug")
 }
 
@@ -342,22 +193,8 @@ func TestTroubleInALevelWithoutPointsKeepsTheScore(t *testing.T) {
 		return reference.Leader{}.Answer(req)
 	})
 
-	r, err := GradeLeader(t.Context(), "right", leader, shipped())
+	r, err := GradeLeader(t.Context(), "right", leader, small())
 	if r == nil || !r.IsFull() || err == nil || !strings.Contains(err.Error(), "grading_test.go") {
 		t.Errorf("want full points and a stack trace, got the error %v", err)
-	}
-}
-
-func TestScenariosCatchEveryMistake(t *testing.T) {
-	t.Parallel()
-	c, err := Cover(t.Context(), shipped())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if len(c.Uncaught)+len(c.Untrue)+len(c.Idle) > 0 {
-		t.Errorf("uncaught: %q\nuntrue tags: %q\ncatch nothing: %q", c.Uncaught, c.Untrue, c.Idle)
-	}
-	if len(c.Leftover) > 0 {
-		t.Errorf("mistakes without a rule: %v", c.Leftover)
 	}
 }

@@ -1,3 +1,5 @@
+//go:build slow
+
 package grading
 
 import (
@@ -6,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
@@ -73,6 +76,28 @@ func TestShippedTestsAreSmall(t *testing.T) {
 				t.Errorf("%s, %s: a count of %d, %d partitions, a subscription of %d bytes",
 					rule.File, test.Name, count, partitions, bytes)
 			}
+		}
+	}
+}
+
+func TestRareBugsCostTheSameWithEverySeed(t *testing.T) {
+	t.Parallel()
+	other, err := LoadCourse(course.Sources{Features: gradertest.Features(gradertest.Shipped()), Seed: 7})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for name, isRare := range rareBugs {
+		var points []int
+		for _, c := range []*course.Course{shipped(), other} {
+			scorecard, err := Score(t.Context(), failingAt(isRare), c)
+			if err != nil {
+				t.Fatal(err)
+			}
+			points = append(points, scorecard.Points)
+		}
+		if points[0] == 100 || points[0] != points[1] {
+			t.Errorf("%s: %v points", name, points)
 		}
 	}
 }

@@ -88,13 +88,13 @@ func (p *wearing) Send(_ context.Context, req group.Request) (group.Answer, erro
 // A level has one process, and no rule gets a second try in another.
 func TestWrongAnswerStands(t *testing.T) {
 	t.Parallel()
-	level := newResults(shipped())[0]
+	level := newResults(small())[0]
 	inFirstRule := 0
 	for _, test := range level.Rules[0].Tests {
 		inFirstRule += len(test.Requests())
 	}
 
-	a := newInProcess("ann", nil, shipped())
+	a := newInProcess("ann", nil, small())
 	a.target.Start = func(student.Limits) explain.Session { return &wearing{lifetime: inFirstRule} }
 	if err := a.runLevel(t.Context(), level, visibleRules); err != nil {
 		t.Fatal(err)
@@ -110,7 +110,7 @@ func hangingWithThreeMembers(req group.Request) group.Answer {
 	if len(req.Members) == 3 {
 		return hang
 	}
-	return making("first-topic-only")(req)
+	return making("last-topic-only")(req)
 }
 
 func mistakeIDs(r *report.Report) string {
@@ -124,12 +124,12 @@ func mistakeIDs(r *report.Report) string {
 // In practice a timeout ends only its own level, and is explained in the order of the rules.
 func TestTimeoutWaitsItsTurn(t *testing.T) {
 	t.Parallel()
-	r := grade(t, shipped(), hangingWithThreeMembers)
-	if ids := mistakeIDs(r); ids != "first-topic-only no-answer" || len(r.Problems[1].Case.Members) != 3 {
+	r := grade(t, small(), hangingWithThreeMembers)
+	if ids := mistakeIDs(r); ids != "last-topic-only no-answer" || len(r.Problems[1].Case.Members) != 3 {
 		t.Errorf("the problems are %+v", r.Problems)
 	}
 
-	whole, err := Score(t.Context(), gradertest.LeaderFunc(hangingWithThreeMembers), shipped())
+	whole, err := Score(t.Context(), gradertest.LeaderFunc(hangingWithThreeMembers), small())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,8 +137,8 @@ func TestTimeoutWaitsItsTurn(t *testing.T) {
 		t.Errorf("practice has %+v, and a whole run %+v", r.Score, whole.Score)
 	}
 
-	// These are seven rules of level 2, and one of level 3.
-	const want = `Not run after a timeout (first in "Cutting a topic into ranges"): 8 rules.`
+	// These are the other rules of level 2.
+	const want = `Not run after a timeout (first in "Ranges"): 3 rules.`
 	if got := r.SkippedInWords(); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -146,13 +146,13 @@ func TestTimeoutWaitsItsTurn(t *testing.T) {
 
 func TestTimeoutKeepsLaterLevels(t *testing.T) {
 	t.Parallel()
-	r := grade(t, shipped(), func(req group.Request) group.Answer {
+	r := grade(t, small(), func(req group.Request) group.Answer {
 		if req.Op == group.Decode {
 			return hang
 		}
 		return correct(req)
 	})
-	if r.Points != 45+10 {
+	if r.Points != 20+10 {
 		t.Errorf("got %+v", r.Scorecard)
 	}
 }
@@ -165,18 +165,18 @@ func TestTimeoutBeyondTheScore(t *testing.T) {
 			return hang
 		}
 		return correct(req)
-	}), shipped())
+	}), small())
 
 	r, err := a.grade(t.Context())
-	if err != nil || r.Points != 100 || r.Problems[0].ID != mistake.NoAnswer {
+	if err != nil || r.Points != 50 || r.Problems[0].ID != mistake.NoAnswer {
 		t.Errorf("%v: %+v, %s", err, r.Score, r.Next)
 	}
 }
 
 func TestTimeoutInABonusRuleKeepsTheScore(t *testing.T) {
 	t.Parallel()
-	c := changedCourse(t, func(dir string) error {
-		return os.Rename(filepath.Join(dir, "4-kafka-order", "1-member-order.feature"),
+	c := changedCourse(t, gradertest.Course(), func(dir string) error {
+		return os.Rename(filepath.Join(dir, "4-static", "1-static-members.feature"),
 			filepath.Join(dir, "2-range", "0-bonus.feature"))
 	})
 	a := newInProcess("ann", gradertest.LeaderFunc(func(req group.Request) group.Answer {
@@ -186,7 +186,7 @@ func TestTimeoutInABonusRuleKeepsTheScore(t *testing.T) {
 		return correct(req)
 	}), c)
 
-	if r, err := a.grade(t.Context()); err != nil || r.Points != 100 {
+	if r, err := a.grade(t.Context()); err != nil || r.Points != 50 {
 		t.Errorf("%v: %+v", err, r.Scorecard)
 	}
 }

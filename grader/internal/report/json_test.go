@@ -50,7 +50,7 @@ func objectAt(object map[string]any, path string) map[string]any {
 
 // A result that is read back gives the same reports.
 func TestReadBack(t *testing.T) {
-	read := Report{Exercise: shippedExercise()}
+	read := Report{Exercise: smallExercise()}
 	if err := json.Unmarshal([]byte(written(t, WriteJSON, halfDone())), &read); err != nil {
 		t.Fatal(err)
 	}

@@ -10,8 +10,8 @@ import (
 	"muster/grader/internal/gradertest"
 )
 
-func shippedExercise() course.Exercise {
-	page, err := os.ReadFile(filepath.Join(gradertest.Root(), "starter", "README.md"))
+func smallExercise() course.Exercise {
+	page, err := os.ReadFile(filepath.Join(gradertest.Course(), "starter", "README.md"))
 	if err != nil {
 		panic(err)
 	}
@@ -20,7 +20,7 @@ func shippedExercise() course.Exercise {
 
 // A lesson is one section of the exercise.
 func TestFindLesson(t *testing.T) {
-	lessons := lessonsOf(shippedExercise())
+	lessons := lessonsOf(smallExercise())
 	got := findLesson(lessons, "starter/README.md#order-of-the-members")
 	if got == nil || got.Heading != "Order of the members" || !strings.Contains(string(got.Text), "<code>consumer-10") {
 		t.Errorf("found %+v", got)

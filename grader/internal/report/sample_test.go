@@ -49,7 +49,7 @@ func correct() *Report {
 	r.RandomRequests = 3000
 	r.Folder = r.Submission
 	r.IsPractice = true
-	r.Exercise = shippedExercise()
+	r.Exercise = smallExercise()
 	r.Score = Score{Passed: 2, Total: 2, Points: 2 * levelPoints, Of: 2 * levelPoints}
 
 	r.addLevel("Read a subscription", levelPoints, TestResult{Level: "read", Rule: "User data", Name: "Null"})

@@ -16,7 +16,7 @@ import (
 func contractRequests(t testing.TB) []group.Request {
 	t.Helper()
 	var out []group.Request
-	files, _ := filepath.Glob("../../../golden/sub-*.bin")
+	files, _ := filepath.Glob("../../testdata/course/golden/sub-*.bin")
 	if len(files) == 0 {
 		t.Fatal("no golden subscriptions")
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
@@ -21,12 +22,12 @@ import (
 // exactly the messages that kmsg accepts and writes unchanged, if their version
 // is not negative.
 
-// TestPrefixesAgreeWithKmsg reads the prefixes of all golden files. Both
+// checkPrefixes reads the prefixes of all golden files. Both
 // readers get both kinds of message; one of the wrong kind is a good example of
 // an invalid message.
-func TestPrefixesAgreeWithKmsg(t *testing.T) {
+func checkPrefixes(t *testing.T, all []fixture) {
 	const long = 700 // from here on, messages repeat themselves: read some prefixes only
-	for _, f := range fixtures(t) {
+	for _, f := range all {
 		t.Run(f.name, func(t *testing.T) {
 			for n := range len(f.bin) + 1 {
 				if long < n && n < len(f.bin)-long/10 && n%29 != 0 {
@@ -54,7 +55,7 @@ func FuzzAssignment(f *testing.F) {
 
 func addSeeds(f *testing.F) {
 	f.Add(unhex(f, "00 00 00 00 00 01 00 03 61 85 62 ff ff ff ff")) // a topic name that is not UTF-8
-	for _, fixture := range fixtures(f) {
+	for _, fixture := range fixtures(f, gradertest.Course()) {
 		f.Add(fixture.bin)
 	}
 	for _, c := range slices.Concat(subscriptionErrors, restErrors, assignmentErrors) {

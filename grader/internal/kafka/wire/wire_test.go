@@ -3,7 +3,6 @@ package wire_test
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
 )
@@ -37,11 +37,12 @@ func (f fixture) unknownBytes() int {
 	return 0
 }
 
-func fixtures(t testing.TB) []fixture {
+// fixtures returns the subscriptions of a course, and the assignments.
+func fixtures(t testing.TB, course string) []fixture {
 	t.Helper()
-	subscriptions, _ := filepath.Glob("../../../../golden/*.bin") // both patterns are valid
+	subscriptions, _ := filepath.Glob(filepath.Join(course, "golden", "*.bin")) // Both patterns are valid.
 	assignments, _ := filepath.Glob("testdata/assignments/*.bin")
-	if len(subscriptions) < 60 || len(assignments) < 20 {
+	if len(subscriptions) == 0 || len(assignments) < 20 {
 		t.Fatalf("there are only %d subscriptions and %d assignments", len(subscriptions), len(assignments))
 	}
 
@@ -70,8 +71,16 @@ func fixtures(t testing.TB) []fixture {
 	return out
 }
 
-func TestReadFixtures(t *testing.T) {
-	for _, f := range fixtures(t) {
+func TestFixtures(t *testing.T) { checkFixtures(t, fixtures(t, gradertest.Course())) }
+
+func checkFixtures(t *testing.T, all []fixture) {
+	t.Run("read", func(t *testing.T) { checkRead(t, all) })
+	t.Run("append head", func(t *testing.T) { checkAppendHead(t, all) })
+	t.Run("prefixes", func(t *testing.T) { checkPrefixes(t, all) })
+}
+
+func checkRead(t *testing.T, all []fixture) {
+	for _, f := range all {
 		t.Run(f.name, func(t *testing.T) {
 			if f.Assignment != nil {
 				got, _, err := wire.ReadAssignment(f.bin)
@@ -103,8 +112,8 @@ func checkMessage[T any](t *testing.T, got T, err error, want T) {
 	}
 }
 
-func TestAppendHead(t *testing.T) {
-	for _, f := range fixtures(t) {
+func checkAppendHead(t *testing.T, all []fixture) {
+	for _, f := range all {
 		if s := f.Subscription; s != nil {
 			got := wire.AppendHead(nil, group.Subscription{
 				Version:  s.Version,
@@ -115,37 +124,5 @@ func TestAppendHead(t *testing.T) {
 				t.Errorf("%s: got % x\nwant % x", f.name, got, f.bin)
 			}
 		}
-	}
-}
-
-// TestClientsThatStopEarly reads subscriptions of clients that declare version 1
-// and stop after user data: kafka-go, an old KafkaJS and platformatic. Kafka
-// refuses them; the exercise accepts them.
-func TestClientsThatStopEarly(t *testing.T) {
-	clients := map[string]bool{}
-	for _, f := range fixtures(t) {
-		if !f.stopsEarly() {
-			continue
-		}
-
-		clients[strings.Split(f.name, "-v1-")[0]] = true
-		_, _, err := wire.ReadSubscription(f.bin)
-		want := &wire.Error{
-			Field:  "ownedPartitions.count",
-			Offset: len(f.bin),
-			Reason: "needs 4 bytes, but no bytes are left",
-		}
-
-		var got *wire.Error
-		if !errors.As(err, &got) || *got != *want {
-			t.Errorf("%s: as a whole: got error %v, want %v", f.name, err, want)
-		}
-		if head, err := wire.ReadHead(f.bin); err != nil || head.Version != 1 {
-			t.Errorf("%s: its head: got version %d, %v, want version 1", f.name, head.Version, err)
-		}
-	}
-
-	if len(clients) < 3 {
-		t.Errorf("got %d such clients, want at least 3", len(clients))
 	}
 }
