@@ -1,3 +1,5 @@
+# These tests expect the course as it is shipped, so they run only in a repository whose variable
+# MUSTER_UPSTREAM is true. course.yml checks an instructor's own course.
 name: CI
 
 on:
@@ -13,6 +15,7 @@ permissions:
 
 jobs:
   linux:
+    if: vars.MUSTER_UPSTREAM == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
@@ -28,6 +31,7 @@ jobs:
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
 
   two-commands:
+    if: vars.MUSTER_UPSTREAM == 'true'
     strategy:
       fail-fast: false
       matrix:
