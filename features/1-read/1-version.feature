@@ -31,6 +31,7 @@ Feature: The version
     When the subscription is decoded
     Then the version is 0
 
+  @mistake:little-endian-lengths
   Scenario: Version 2
     Given the bytes
       """

@@ -29,7 +29,7 @@ Feature: One topic
     When the subscription is decoded
     Then the topics are "orders"
 
-  @mistake:metadata-as-text @mistake:length-in-characters
+  @mistake:length-in-characters
   Scenario: Letters that take two bytes
     The name has five letters but seven bytes, so its length is 7.
 
@@ -43,7 +43,7 @@ Feature: One topic
     When the subscription is decoded
     Then the topics are "größe"
 
-  @mistake:metadata-as-text @mistake:length-in-characters
+  @mistake:metadata-as-text
   Scenario: Letters that take three bytes
     Given the bytes
       """

@@ -20,7 +20,7 @@ Feature: User data
     Then the topics are "a"
     And the user data is "be ef"
 
-  @mistake:unsigned-lengths @mistake:null-user-data-refused @mistake:null-user-data-as-empty
+  @mistake:unsigned-lengths @mistake:null-user-data-as-empty @mistake:null-user-data-refused
   Scenario: A length of -1 means null
     As an unsigned number, ff ff ff ff would be a length of more than four billion bytes.
 

@@ -41,7 +41,7 @@ Feature: Order of the members
       | b      | 1      |
       | c      | 2      |
 
-  @mistake:arrival-order @mistake:case-insensitive-order
+  @mistake:case-insensitive-order
   Scenario: Capital letters come before small letters
     Given topic "orders" has 2 partitions
     And member "adam" subscribes to "orders"
@@ -99,6 +99,7 @@ Feature: Order of the members
       | consumer-02 | 0      |
       | consumer-1  | 1      |
 
+  @mistake:nondeterministic
   Scenario: Twelve numbered consumers
     Given topic "orders" has 12 partitions
     And these members, in order of arrival

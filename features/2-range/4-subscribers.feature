@@ -5,7 +5,7 @@ Feature: Only subscribers share a topic
   Read: starter/README.md#only-subscribers-share-a-topic
 
   # ruby-kafka once assigned only the leader's topics, even to members that did not subscribe to them.
-  @mistake:unsubscribed-topic @mistake:same-entry-for-all
+  @mistake:unsubscribed-topic
   Scenario: Two members with different topics
     Given topic "topic1" has 2 partitions
     And topic "topic2" has 2 partitions

@@ -48,7 +48,7 @@ Feature: Each member in turn
       | ann    | 0 | 0 |
       | bob    | 1 |   |
 
-  @mistake:turn-starts-over @mistake:topic-arrival-order
+  @mistake:topic-arrival-order
   Scenario: The topics are sorted by name
     Given topic "sales" has 1 partition
     And topic "audit" has 1 partition

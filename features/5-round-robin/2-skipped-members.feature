@@ -16,7 +16,7 @@ Feature: Members that are skipped
       | ann    |   | 0 |
       | bob    | 0 |   |
 
-  @mistake:turn-by-subscriber-count @mistake:skipped-partition-lost
+  @mistake:turn-by-subscriber-count
   Scenario: All members sit in one circle
     Partition 0 of "b" goes to cat, because she comes after bob. Then ann is next.
 

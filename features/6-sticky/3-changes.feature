@@ -4,7 +4,6 @@ Feature: What is not true any more
   now.
   Read: starter/beyond.md#what-is-not-true-any-more
 
-  @mistake:invalid-assignment
   Scenario: A member has left a topic
     Given topic "a" has 1 partition
     And topic "b" has 1 partition
