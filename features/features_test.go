@@ -30,6 +30,11 @@ func TestFeatures(t *testing.T) {
 	}
 	defer stop()
 
+	options.FS = program.Features
+	for i, name := range options.Paths {
+		options.Paths[i] = filepath.ToSlash(filepath.Clean(name)) // An fs.FS accepts only this form.
+	}
+
 	scenarios := 0
 	options.TestingT = t
 	options.Concurrency = 1 // the program answers one request at a time

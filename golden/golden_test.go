@@ -4,20 +4,21 @@
 package golden
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/sebdah/goldie/v2"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 func TestMessages(t *testing.T) {
-	files, err := filepath.Glob("*.bin")
-	if err != nil || len(files) == 0 {
-		t.Fatal("there is no .bin file: ", err)
-	}
+	files, _ := filepath.Glob("*.bin")       // A course may have no fixtures, and the pattern is valid.
 	inFolders, _ := filepath.Glob("*/*.bin") // such as those of hidden rules; the pattern is valid
 
 	for _, file := range append(files, inFolders...) {
@@ -28,13 +29,26 @@ func TestMessages(t *testing.T) {
 				t.Fatal(err)
 			}
 
+			// Every real subscription has a zero byte, at least in its number of topics.
+			if len(content) > 0 && utf8.Valid(content) && !slices.Contains(content, 0) {
+				t.Fatalf("%s contains text, such as hex or base64, and not the bytes themselves. "+
+					"Convert hex with xxd -r -p, or base64 with base64 -d; features/README.md shows how.", file)
+			}
+
 			decoded, err := decodeSubscription(content)
 			if err != nil {
 				t.Fatalf("%s is not a valid subscription: %v", file, err)
 			}
-			goldie.New(t, goldie.WithFixtureDir(".")).AssertJson(t, name, message{decoded})
+			expected := goldie.New(t, goldie.WithFixtureDir("."), goldie.WithEqualFn(isSameMessage))
+			expected.AssertJson(t, name, message{decoded})
 		})
 	}
+}
+
+// isSameMessage reports whether two .golden files say the same, however an editor has formatted them.
+func isSameMessage(a, b []byte) bool {
+	var first, second message
+	return json.Unmarshal(a, &first) == nil && json.Unmarshal(b, &second) == nil && reflect.DeepEqual(first, second)
 }
 
 // message is the content of a .golden file. A field is null if the message does not have it.

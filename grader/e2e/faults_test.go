@@ -22,7 +22,8 @@ func TestFaultCostsOnlyItsRules(t *testing.T) {
 	t.Parallel()
 	rules := gradertest.Tree{}
 	for _, name := range []string{"1-read/1-version", "1-read/2-one-topic", "2-range/1-ranges"} {
-		rules[name+".feature"] = gradertest.ReadFile(t, filepath.Join(gradertest.Shipped(), "features", name+".feature"))
+		file := name + ".feature"
+		rules[file] = gradertest.ReadFile(t, filepath.Join(gradertest.Features(gradertest.Shipped()), file))
 	}
 	c := must(grading.LoadCourse(course.Sources{Features: rules.Write(t, t.TempDir())}))
 	planted := c.Levels[0].Rules[0].Tests[0].Published.Request.Metadata // the first request of all

@@ -73,7 +73,12 @@ var (
 	localLink   = regexp.MustCompile(`\]\(([^):]*)\)`)
 )
 
-// checkLink follows a link from a file. Anchors are made as GitHub makes them.
+// anchorOf returns the anchor of a heading, as GitHub makes it.
+func anchorOf(heading string) string {
+	return strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(heading), ""), " ", "-")
+}
+
+// checkLink follows a link from a file.
 func checkLink(t *testing.T, from, link string) {
 	t.Helper()
 	file, anchor, _ := strings.Cut(link, "#")
@@ -83,9 +88,7 @@ func checkLink(t *testing.T, from, link string) {
 		return
 	}
 
-	isTarget := func(match []string) bool {
-		return strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(match[1]), ""), " ", "-") == anchor
-	}
+	isTarget := func(match []string) bool { return anchorOf(match[1]) == anchor }
 	if anchor != "" && !slices.ContainsFunc(heading.FindAllStringSubmatch(readPage(t, target).prose, -1), isTarget) {
 		t.Errorf("%s: %s: no such heading", from, link)
 	}
@@ -125,7 +128,7 @@ func TestLinksInHandout(t *testing.T) {
 
 func TestLinksInReports(t *testing.T) {
 	for _, m := range mistake.Catalogue() {
-		checkLink(t, "../../README.md", explain.Describe(m).Lesson)
+		checkLink(t, "../../README.md", explain.Describe(must(shipped()), m).Lesson)
 	}
 	for _, level := range must(shipped()).Levels {
 		checkLink(t, "../../README.md", level.Lesson)
@@ -137,7 +140,7 @@ func TestEachRuleHasItsSection(t *testing.T) {
 	var sections []string
 	for _, page := range []string{"README.md", "beyond.md"} {
 		for _, match := range heading.FindAllStringSubmatch(readPage(t, "../../starter/"+page).prose, -1) {
-			sections = append(sections, explain.LessonLink(page+"#"+match[1]))
+			sections = append(sections, "starter/"+page+"#"+anchorOf(match[1]))
 		}
 	}
 
@@ -228,6 +231,18 @@ func checkExcerpt(t *testing.T, path string, excerpt, whole any) {
 		if excerpt != whole {
 			t.Errorf("%s is %v, not %v", path, whole, excerpt)
 		}
+	}
+}
+
+// The guide's scenario about an instructor's own mistake is the one that a transcript tests.
+func TestOwnMistakeInGuide(t *testing.T) {
+	transcript := gradertest.ReadFile(t, "testdata/slow/own-mistake.txtar")
+	_, scenario, _ := strings.Cut(transcript, "-- scenario.txt --\n\n")
+	scenario = strings.Replace(scenario, "-- step-in-the-guide.txt --\n", "", 1)
+
+	guide := readPage(t, "../../features/README.md")
+	if !slices.Contains(guide.blocks, codeBlock{"gherkin", strings.TrimRight(scenario, "\n")}) {
+		t.Errorf("features/README.md does not show:\n%s", scenario)
 	}
 }
 

@@ -44,7 +44,7 @@ func setUpRehearsal(env *testscript.Env) error {
 	site := httptest.NewServer(http.FileServer(http.Dir(filepath.Join(env.WorkDir, "handout-programs"))))
 	env.Defer(site.Close)
 
-	err := setUpScript(env, "") // the instructor builds a grader of her own
+	err := setUpScript(env, "", gradertest.Shipped()) // the instructor builds a grader of her own
 	env.Setenv("SITE", site.URL)
 	env.Setenv("SYSTEM", runtime.GOOS+"-"+runtime.GOARCH)
 	env.Setenv("no_proxy", "127.0.0.1")

@@ -4,7 +4,11 @@ package steps
 
 import (
 	"context"
+	"errors"
+	"io/fs"
 	"os"
+	"path/filepath"
+	"testing/fstest"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/scenario"
@@ -14,10 +18,15 @@ import (
 )
 
 // Start validates the course in the folder features, and builds the submission at path. The suite
-// defines its steps by calling live.InitializeScenario. After a successful Start, the caller must
-// call stop.
+// reads the feature files from live.Features, and defines its steps by calling
+// live.InitializeScenario. After a successful Start, the caller must call stop.
 func Start(ctx context.Context, features, path string) (live scenario.Live, stop func(), err error) {
 	c, err := grading.LoadCourse(course.Sources{Features: features})
+	if err != nil {
+		return live, nil, err
+	}
+
+	files, err := ruleFiles(c, features)
 	if err != nil {
 		return live, nil, err
 	}
@@ -36,5 +45,22 @@ func Start(ctx context.Context, features, path string) (live scenario.Live, stop
 		leader.Close()
 		program.Close()
 	}
-	return scenario.Live{Leader: leader, Golden: os.DirFS(c.Golden)}, stop, nil
+	return scenario.Live{Leader: leader, Features: files, Golden: os.DirFS(c.Golden)}, stop, nil
+}
+
+// ruleFiles returns the feature files of a course as the grader has read them. In the folder itself,
+// godog would stumble over a byte order mark, and over the lock and backup files of editors.
+func ruleFiles(c *course.Course, features string) (fs.FS, error) {
+	files := fstest.MapFS{}
+	for _, level := range c.Levels {
+		for _, rule := range level.Rules {
+			name, nameErr := filepath.Rel(features, rule.File)
+			content, err := os.ReadFile(rule.File)
+			if err := errors.Join(nameErr, err); err != nil {
+				return nil, err
+			}
+			files[filepath.ToSlash(name)] = &fstest.MapFile{Data: []byte(scenario.PlainText(content))}
+		}
+	}
+	return files, nil
 }

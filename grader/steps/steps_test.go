@@ -3,7 +3,6 @@ package steps
 import (
 	"context"
 	"io"
-	"path/filepath"
 	"slices"
 	"testing"
 
@@ -43,9 +42,11 @@ func failsInGodog(t *testing.T, submission string) []string {
 	defer stop()
 
 	var failed []string
-	levels, _ := filepath.Glob(filepath.Join(gradertest.Features(gradertest.Course()), "[123]-*")) // the pattern is valid
+	levels := []string{"1-read", "2-range", "3-lead"}
 	suite := godog.TestSuite{
-		Options: &godog.Options{Paths: levels, Format: "progress", Output: io.Discard, Strict: true},
+		Options: &godog.Options{
+			FS: program.Features, Paths: levels, Format: "progress", Output: io.Discard, Strict: true,
+		},
 		ScenarioInitializer: func(sc *godog.ScenarioContext) {
 			program.InitializeScenario(sc)
 			sc.After(func(ctx context.Context, s *godog.Scenario, err error) (context.Context, error) {

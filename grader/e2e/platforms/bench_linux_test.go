@@ -32,7 +32,8 @@ func BenchmarkClass(b *testing.B) {
 	var peakKiB float64
 	for b.Loop() {
 		b.StopTimer()
-		cmd := exec.Command(gradertest.Install(b, gradertest.Shipped()), "class", "--out", b.TempDir(), mixedExport(b, n))
+		grader := gradertest.Install(b, gradertest.Shipped())
+		cmd := exec.Command(grader, "class", "--out", b.TempDir(), mixedExport(b, n))
 		b.StartTimer()
 
 		if printed, err := cmd.CombinedOutput(); err != nil {

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
@@ -29,22 +31,24 @@ func defineCheck() cli.Command {
 		Run:   c.run,
 		Examples: []string{
 			"grader check",
+			"grader check --mistakes",
 			"grader check --json matrix.json",
 		},
 	}
 }
 
-// checkCommand prints the score that a program with each known mistake would earn, followed by the
-// rubric. It fails unless the course is sound: every link works, every scenario catches the
-// mistakes that it is tagged with, the solution passes every test, bonus tests included, and the
-// starter passes none.
+// checkCommand prints the rubric, and what is wrong with the course. It fails unless the course is
+// sound: every link works, every fixture is valid, every scenario catches the mistakes that it is
+// tagged with, the solution passes every test, bonus tests included, and the starter passes none.
 type checkCommand struct {
 	settings
-	jsonFile string
+	jsonFile      string
+	listsMistakes bool
 }
 
 func (c *checkCommand) addFlags(f *pflag.FlagSet) {
 	c.settings.addFlags(f)
+	f.BoolVar(&c.listsMistakes, "mistakes", false, "also list what each known mistake scores, and what catches it")
 	f.StringVar(&c.jsonFile, "json", "", "write which scenario catches which mistake to this file")
 }
 
@@ -54,12 +58,12 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		return err
 	}
 
-	if err := checkLessons(loaded); err != nil {
+	if err := cmp.Or(checkLessons(loaded), course.CheckFixtures(c.sources)); err != nil {
 		return err
 	}
 
 	progress := cli.NewProgress(std.Err)
-	progress.Start("trying every known mistake")
+	progress.Start("checking the course")
 	s := text.NewScreen(cli.StyleFor(std.Out))
 	err = c.check(ctx, s, loaded)
 	progress.Done()
@@ -77,11 +81,19 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 		}
 	}
 
-	if err := printScores(ctx, s, loaded, coverage); err != nil {
-		return err
+	printRubric(s, loaded)
+	if c.listsMistakes {
+		if err := printMistakes(ctx, s, loaded, coverage); err != nil {
+			return err
+		}
 	}
-	printOwnMistakes(s, loaded, coverage)
-	printAttention(s, coverage)
+
+	warnings := slices.Concat(leftoverWarnings(loaded, coverage), alikeWarnings(loaded, coverage))
+	for _, warning := range warnings {
+		s.Gap()
+		s.Wrap("warning: ", warning)
+	}
+	printList(s, "These @mistake tags are not true:", coverage.Untrue)
 
 	s.Gap()
 	c.Mode = grading.Final
@@ -91,14 +103,17 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 		if err != nil {
 			return err
 		}
-		isSound = printProgram(s, r, dir == "solution") && isSound
+		isSound = checkProgram(s, r, dir == "solution") && isSound
 	}
 	if !isSound {
 		return errors.New("the course is not sound; fix what is listed above")
 	}
 
-	s.Line(fmt.Sprintf("The course is sound: %d scenarios, %v points.", len(coverage.Scenarios), loaded.Points()))
-	printRubric(s, loaded)
+	verdict := "The course is sound"
+	if warnings != nil {
+		verdict = "The course can be used, with " + text.Count(len(warnings), "warning")
+	}
+	s.Wrap("", s.Bold(verdict+".")+" The solution passes every test, and the starter passes none.")
 	return nil
 }
 
@@ -129,31 +144,39 @@ func checkLessons(c *course.Course) error {
 	return &scenario.InvalidFiles{Diagnostics: diagnostics}
 }
 
-// printScores prints, for each known mistake, the score of a program that makes only that mistake,
-// in its most common variant.
-func printScores(ctx context.Context, s *text.Screen, c *course.Course, coverage grading.Coverage) error {
-	s.Line(s.Bold(fmt.Sprintf("%-33s %6s", "A program with only this mistake", "scores")))
-	for _, m := range mistake.Catalogue() {
-		if len(m.Variants) == 0 {
+// printMistakes prints, for each mistake that a scenario can catch, the score of a program that makes
+// only that mistake in its most common variant. It names the scenario if only one catches the mistake.
+func printMistakes(ctx context.Context, s *text.Screen, c *course.Course, coverage grading.Coverage) error {
+	s.Title("", fmt.Sprintf("%-33s %6s", "A program with only this mistake", "scores"), "")
+	for _, m := range mistake.InCourse(c) {
+		var scenarios []grading.CoveredBy
+		for _, covered := range coverage.Scenarios {
+			if slices.Contains(covered.Mistakes, m.ID) {
+				scenarios = append(scenarios, covered)
+			}
+		}
+
+		points := "?" // The grader cannot simulate a mistake without variants.
+		if len(m.Variants) > 0 {
+			scorecard, err := grading.Score(ctx, reference.Leader{Knobs: m.Variants[0]}, c)
+			if err != nil {
+				return err
+			}
+			points = fmt.Sprint(scorecard.Points)
+		} else if scenarios == nil {
 			continue
 		}
-		scorecard, err := grading.Score(ctx, reference.Leader{Knobs: m.Variants[0]}, c)
-		if err != nil {
-			return err
-		}
-		scenarios := text.Count(len(coverage.By[m.ID]), "scenario")
-		s.Line(fmt.Sprintf("%-33s %6v  caught by %s", m.ID, scorecard.Points, scenarios))
-	}
-	return nil
-}
 
-func printOwnMistakes(s *text.Screen, c *course.Course, coverage grading.Coverage) {
-	if len(c.Mistakes) > 0 {
-		s.Title("", "Your own mistakes", "")
+		s.Line(fmt.Sprintf("%-33s %6s  caught by %s", m.ID, points, text.Count(len(scenarios), "scenario")))
+		if len(scenarios) == 1 {
+			only := scenarios[0]
+			s.Wrap("    only by ", fmt.Sprintf(`"%s" (%s:%d)`, text.EscapeLine(only.Name), only.File, only.Line))
+		}
 	}
-	for _, id := range slices.Sorted(maps.Keys(c.Mistakes)) {
-		s.Line(fmt.Sprintf("%-41s caught by %s", id, text.Count(len(coverage.By[id]), "scenario")))
-	}
+
+	printList(s, "No scenario with a request of its own catches these mistakes:", coverage.Uncaught)
+	printList(s, "These scenarios catch no known mistake:", coverage.Idle)
+	return nil
 }
 
 func printRubric(s *text.Screen, c *course.Course) {
@@ -176,28 +199,74 @@ func printRubric(s *text.Screen, c *course.Course) {
 	s.Line(s.Bold(row("In all", "", c.Points())))
 }
 
-// printAttention prints the findings that the instructor may not have intended, such as mistakes
-// that no scenario catches.
-func printAttention(s *text.Screen, c grading.Coverage) {
-	list := func(heading string, lines []string) {
-		if len(lines) > 0 {
-			s.Gap()
-			s.Wrap("", heading)
-			s.Indent("  ", strings.Join(lines, "\n"))
-		}
+// printList prints a heading and its lines, or nothing if there are no lines.
+func printList(s *text.Screen, heading string, lines []string) {
+	if len(lines) > 0 {
+		s.Gap()
+		s.Wrap("", heading)
+		s.Indent("  ", strings.Join(lines, "\n"))
 	}
-
-	list("No scenario with a request of its own catches these mistakes:", c.Uncaught)
-	for _, id := range slices.Sorted(maps.Keys(c.Leftover)) {
-		list("No scenario has the tag @mistake:"+id+", but it costs points in these rules:", c.Leftover[id])
-	}
-	list("These scenarios catch no known mistake:", c.Idle)
-	list("These @mistake tags are not true:", c.Untrue)
 }
 
-// printProgram checks that a program passes every test if mustPass is true, or no test if it is
-// false. It prints the outcome, and reports whether the check succeeded.
-func printProgram(s *text.Screen, r *report.Report, mustPass bool) bool {
+// leftoverWarnings returns warnings about mistakes that no rule teaches, but that still cost points.
+// Deleting one rule or level can leave many such mistakes, so the mistakes of one op share a warning.
+func leftoverWarnings(c *course.Course, coverage grading.Coverage) []string {
+	const maxNamed = 3
+	halvesOfLead := map[group.Op]string{group.Decode: "the decoder", group.Assign: "the range assignor"}
+
+	isTaught := map[group.Op]bool{}
+	for rule, test := range c.Tests() {
+		isTaught[test.Op] = isTaught[test.Op] || rule.Counts
+	}
+
+	var warnings []string
+	for _, op := range group.Ops {
+		var ids, files []string
+		for _, id := range slices.Sorted(maps.Keys(coverage.Leftover)) {
+			if mistake.Named(id).Ops[0] == op {
+				ids, files = append(ids, id), append(files, coverage.Leftover[id]...)
+			}
+		}
+		if ids == nil {
+			continue
+		}
+		slices.Sort(files)
+		rules := text.Enumerate(slices.Compact(files))
+
+		if half := halvesOfLead[op]; half != "" && !isTaught[op] {
+			const format = "No rule with points is about %s alone, but students still need that code to pass %s. " +
+				"If they should not write it, delete what needs it."
+			warnings = append(warnings, fmt.Sprintf(format, half, rules))
+			continue
+		}
+
+		if more := len(ids) - maxNamed; more > 1 {
+			ids = append(ids[:maxNamed], fmt.Sprint(more, " more mistakes"))
+		}
+		const format = "No scenario has a @mistake tag for %s, but students can still lose points that way in %s. " +
+			"Keep that part of the exercise, or put the tag on a scenario that teaches it."
+		warnings = append(warnings, fmt.Sprintf(format, text.Enumerate(ids), rules))
+	}
+	return warnings
+}
+
+// alikeWarnings returns a warning for each mistake whose wrong answer a built-in mistake gives too.
+func alikeWarnings(c *course.Course, coverage grading.Coverage) []string {
+	const format = "%s:%d: a program with %s gives this wrong answer too, so it would be told that it has " +
+		"the mistake %s. Change the case until the answers differ, or state a second wrong answer in another scenario."
+
+	var warnings []string
+	for _, id := range slices.Sorted(maps.Keys(coverage.Alike)) {
+		first := c.WrongAnswers()[id][0]
+		others := strings.Join(coverage.Alike[id], " or ")
+		warnings = append(warnings, fmt.Sprintf(format, first.File, first.Line, others, id))
+	}
+	return warnings
+}
+
+// checkProgram reports whether a program passes every test if mustPass is true, or no test if it is
+// false. If not, it prints what is wrong.
+func checkProgram(s *text.Screen, r *report.Report, mustPass bool) bool {
 	const maxListed = 5
 	if !r.HasRun() {
 		s.Wrap(r.Submission+": ", r.Next)
@@ -216,7 +285,6 @@ func printProgram(s *text.Screen, r *report.Report, mustPass bool) bool {
 		}
 	}
 	if unwanted == nil {
-		s.Line(fmt.Sprintf("%s passes %s of its tests, as it must.", r.Submission, want))
 		return true
 	}
 

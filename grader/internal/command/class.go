@@ -304,6 +304,9 @@ func wordsOfCourse(c *course.Course) []string {
 	}
 	for rule, test := range c.Tests() {
 		words = append(words, fmt.Sprintln(test.File, test.Line, test.Tags, test.Description, rule.Hint))
+		if test.WrongAnswer != nil {
+			words = append(words, test.WrongAnswer.Steps)
+		}
 	}
 	return words
 }

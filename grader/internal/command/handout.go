@@ -118,7 +118,7 @@ func checkUnsolved(ctx context.Context, s *text.Screen, c *course.Course) (err e
 
 	settings := grading.Settings{Mode: grading.Final, Limits: limits}
 	r, err := grading.Grade(ctx, "starter", grading.Loaded(c), settings)
-	if err == nil && !printProgram(s, r, false) {
+	if err == nil && !checkProgram(s, r, false) {
 		return errors.New("the starter cannot be handed out like this")
 	}
 	return err

@@ -24,7 +24,7 @@ func wrongReport() *report.Report {
 	r.Problems = []explain.Problem{{
 		ID:     "astray",
 		Title:  "You go astray",
-		Lesson: explain.LessonLink("Your task"),
+		Lesson: "starter/README.md#your-task",
 		Case:   &explain.Drawing{Request: "{}", Expected: "right", Got: "SECRET"},
 	}}
 	return r

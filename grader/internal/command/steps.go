@@ -24,5 +24,6 @@ func runSteps(_ context.Context, std cli.Streams, _ []string) error {
 	for _, s := range scenario.Steps() {
 		fmt.Fprintf(std.Out, "%s\n\n", s.Example)
 	}
+	fmt.Fprintln(std.Out, scenario.WrongAnswerHelp)
 	return nil
 }

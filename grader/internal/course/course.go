@@ -10,13 +10,14 @@ import (
 	"strings"
 	"unicode/utf16"
 
+	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
 
 // Course is a validated course. It does not change, and is safe for concurrent use.
 type Course struct {
-	// Mistakes holds the mistakes that the instructor defines in the feature files, keyed by id.
+	// Mistakes holds the instructor's words for new and for built-in mistakes, keyed by id.
 	Mistakes map[string]Mistake
 
 	Levels []*Level // Levels are in the order in which a student takes them.
@@ -94,6 +95,12 @@ type Test struct {
 
 	// Description is the scenario's description, joined into one line. It may be empty.
 	Description string
+
+	// WrongAnswer is nil unless the scenario states one. It has no effect on the test's result.
+	WrongAnswer *scenario.WrongAnswer
+
+	// Subject is the id of the mistake that WrongAnswer and the scenario's words are about, or "".
+	Subject string
 
 	// Published is the request that anybody can read in File. It is nil if Kind is Random.
 	Published *Request

@@ -155,7 +155,22 @@ func TestRuleHasItsOwnLessonOrItsLevels(t *testing.T) {
 	}
 }
 
+// described returns a rule with one scenario that has these tags and this description.
+func described(tags, description string) string {
+	return "@points:1\nFeature: B\n" + tags + strings.Replace(rangeScenario, "alone\n", "alone\n"+description+"\n", 1)
+}
+
+func TestFixtureInText(t *testing.T) {
+	for _, content := range []string{"000000000001000161ffffffff\n", "AAAAAAABAAFh/////w=="} {
+		err := course.CheckFixtures(course.Sources{Golden: files{"more/a.bin": content}.Write(t, t.TempDir())})
+		if err == nil || !strings.Contains(err.Error(), "a.bin: this file contains text") {
+			t.Errorf("%q: got %v", content, err)
+		}
+	}
+}
+
 func TestDiagnostics(t *testing.T) {
+	const wrongAnswer = `But with the mistake member "ann" owns nothing`
 	const b, one = "2-range/b.feature", "@points:1 "
 	for _, test := range []struct{ file, text, want string }{
 		{file: b, text: ruleB, want: "b.feature:1: this rule does not say what it is worth"},
@@ -172,10 +187,18 @@ func TestDiagnostics(t *testing.T) {
 		{file: b, text: "Feature: B\n@hidden" + rangeScenario, want: "b.feature:2: @hidden is about a whole file"},
 		{file: b, text: "Feature: B\n@bonus" + rangeScenario, want: "b.feature:2: @bonus is about a whole file"},
 		{file: b, text: one + "@mistake:sloth\n" + ruleB, want: `b.feature:1: there is no mistake "sloth"`},
-		{file: b, text: one + "\nFeature: B\nMistake: You nap" + rangeScenario, want: ":2: this mistake needs"},
-		{file: b, text: one + "@mistake:crash\nFeature: B\nMistake: You nap" + rangeScenario, want: "needs one id"},
+		{file: b, text: one + "\nFeature: B\nMistake: You nap" + rangeScenario, want: "belongs to a scenario"},
+		{file: b, text: described("", "Mistake: You nap"), want: ":4: this mistake needs an id"},
+		{file: b, text: described("", "") + wrongAnswer, want: "this mistake needs an id"},
+		{file: b, text: described("@mistake:nap", "Mistake: You nap"), want: "does not state its wrong answer"},
+		{file: b, text: described("@mistake:nap", "") + wrongAnswer, want: `there is no mistake "nap"`},
+		{file: b, text: described("@mistake:crash @mistake:no-answer", "Hint: Wake up"), want: "several @mistake tags"},
+		{file: b, text: "@hidden " + described("@mistake:crash", "") + wrongAnswer, want: "cannot name a mistake"},
+		{
+			file: b, text: described("@mistake:crash", "") + "But with the mistake every member is in the answer",
+			want: ":10: a correct program can give this answer",
+		},
 		{file: b, text: one + "\nFeature: B\nHint: Wake up" + rangeScenario, want: "only a hidden rule has a hint"},
-		{file: b, text: one + "@hidden\nFeature: B\nMistake: You nap" + rangeScenario, want: "cannot name a mistake"},
 		{file: b, text: ruleA, want: `b.feature:2: the name "A" does not tell this rule from the others`},
 		{file: "2-range/a.feature", text: bonusRule, want: "no rule here is worth any points"},
 		{file: "top.feature", text: ruleB, want: "top.feature:1: this file is in no level"},

@@ -8,7 +8,9 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
+	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -38,18 +40,16 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 
 	var tests []*Test
 	for _, name := range messages {
-		stem := strings.TrimSuffix(name, ".bin")
 		test := all
 		test.Kind = Fixture
 		test.File = path.Join(l.golden.name, name)
 		test.Line = 0
 
-		req, err := readFixture(l.golden, stem)
-		if err != nil {
-			l.reject(test.File, 0, err.Error(), "run: make golden")
+		req, ok := l.readFixture(name)
+		if !ok {
 			return nil
 		}
-		test.Name = stem
+		test.Name = strings.TrimSuffix(name, ".bin")
 		l.course.publish(&test, judgedByReference(req)[0])
 		tests = append(tests, &test)
 	}
@@ -61,29 +61,69 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	return tests
 }
 
-// readFixture returns the decode request for the file stem.bin. It returns an error if stem.golden is
-// missing or disagrees with the reference's decoding.
-func readFixture(files fs.FS, stem string) (req group.Request, err error) {
-	req.Op = group.Decode
-	if req.Metadata, err = fs.ReadFile(files, stem+".bin"); err != nil {
-		return req, err
+// CheckFixtures validates every .bin file in the golden folder or one folder below it, even those
+// that no scenario uses, as go test ./golden does. The error is a *scenario.InvalidFiles.
+func CheckFixtures(from Sources) error {
+	features, _ := from.find(featuresFolder, from.Features, ".") // Load reports a missing folder.
+	golden, err := from.findGolden(features)
+	if err != nil {
+		return nil // A course without fixtures needs no golden folder.
 	}
 
-	content, err := fs.ReadFile(files, stem+ExpectedSuffix)
+	l := &loader{golden: golden}
+	for _, pattern := range []string{"*.bin", "*/*.bin"} {
+		names, _ := fs.Glob(golden, pattern) // The patterns are valid.
+		for _, name := range names {
+			l.readFixture(name)
+		}
+	}
+	if l.diagnostics == nil {
+		return nil
+	}
+	return &scenario.InvalidFiles{Diagnostics: l.diagnostics}
+}
+
+// readFixture returns the decode request for a .bin file in the golden folder. If the file or its
+// .golden file is invalid, it adds a diagnostic and returns false.
+func (l *loader) readFixture(name string) (group.Request, bool) {
+	file := path.Join(l.golden.name, name)
+	metadata, err := fs.ReadFile(l.golden, name)
+	req := group.Request{Op: group.Decode, Metadata: metadata}
+
+	// Every real subscription has a zero byte, at least in its number of topics, and text has none.
+	if len(metadata) > 0 && utf8.Valid(metadata) && !slices.Contains(metadata, 0) {
+		l.reject(file, 0, "this file contains text, such as hex or base64, and not the bytes themselves",
+			"convert hex with xxd -r -p, or base64 with base64 -d; features/README.md shows how")
+		return req, false
+	}
+
+	if err == nil {
+		err = checkExpected(l.golden, strings.TrimSuffix(name, ".bin")+ExpectedSuffix, req)
+	}
+	if err != nil {
+		l.reject(file, 0, err.Error(), "run: make golden")
+	}
+	return req, err == nil
+}
+
+// checkExpected returns an error if the named .golden file is missing, or disagrees with the
+// reference's answer to req.
+func checkExpected(files fs.FS, name string, req group.Request) error {
+	content, err := fs.ReadFile(files, name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return req, errors.New("there is no .golden file that describes it")
+		return errors.New("there is no .golden file that describes it")
 	} else if err != nil {
-		return req, err
+		return err
 	}
 
 	var described struct{ Subscription *group.Subscription }
 	if err := json.Unmarshal(content, &described); err != nil || described.Subscription == nil {
-		return req, errors.New("its .golden file does not describe a subscription")
+		return errors.New("its .golden file does not describe a subscription")
 	}
 	if differences := reference.Judge(req, group.Answer{Subscription: described.Subscription}); differences != nil {
-		return req, errors.New("its .golden file does not say what the bytes say: " + differences[0])
+		return errors.New("its .golden file does not say what the bytes say: " + differences[0])
 	}
-	return req, nil
+	return nil
 }
 
 // checkHiddenFixtures adds a diagnostic if a hidden rule and a public rule use the same fixture, or

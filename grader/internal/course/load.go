@@ -37,21 +37,15 @@ type Sources struct {
 	AsHandedOut bool
 }
 
-// KnownMistakes lists the ids of the mistakes in Muster's built-in catalogue.
-type KnownMistakes struct {
-	All       []string // All has every id. A course cannot reuse these for its own mistakes.
-	Catchable []string // Catchable has the ids that a @mistake tag can name.
-}
-
-// Load reads a course and validates it. If the files are invalid, the error is a
-// *scenario.InvalidFiles with all their diagnostics.
-func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
+// Load reads a course and validates it. builtIn has the ids of the mistakes in Muster's catalogue. If
+// the files are invalid, the error is a *scenario.InvalidFiles with all their diagnostics.
+func Load(from Sources, builtIn []string) (*Course, error) {
 	features, err := from.find(featuresFolder, from.Features, ".")
 	if err != nil {
 		return nil, err
 	}
 	empty := &Course{Seed: from.Seed, Features: features.dir, Mistakes: map[string]Mistake{}}
-	l := &loader{course: empty, features: features, mistakes: mistakes}
+	l := &loader{course: empty, features: features, builtIn: builtIn}
 
 	// A course without fixtures needs no golden folder, so its absence is not yet an error.
 	l.golden, l.goldenErr = from.findGolden(features)
@@ -62,7 +56,9 @@ func Load(from Sources, mistakes KnownMistakes) (*Course, error) {
 	if err := l.readFiles(); err != nil {
 		return nil, fmt.Errorf("reading the feature files: %w", err)
 	}
-	l.checkMistakeTags()
+	if len(l.diagnostics) == 0 { // A file with an error may be the one that defines a mistake.
+		l.checkMistakeTags()
+	}
 	l.checkHiddenFixtures()
 	if len(l.diagnostics) == 0 && l.course.Points() == 0 {
 		l.reject(features.name, 0, "no rule here is worth any points",
@@ -89,8 +85,8 @@ type loader struct {
 	course      *Course
 	features    tree
 	golden      tree
-	goldenErr   error // goldenErr says why the golden folder was not found.
-	mistakes    KnownMistakes
+	goldenErr   error    // goldenErr says why the golden folder was not found.
+	builtIn     []string // builtIn has the ids of the mistakes in Muster's catalogue.
 	mistakeTags []placedTag
 	diagnostics []scenario.Diagnostic
 }

@@ -37,7 +37,7 @@ func (l *loader) addRule(level *Level, file string, text []byte) {
 		Counts: points > 0,
 		Bonus:  points == 0 && hasTag(feature, bonusTag),
 		Hidden: hasTag(feature, hiddenTag),
-		Hint:   l.readMistakes(feature),
+		Hint:   l.hiddenHint(feature),
 
 		Description: splitDescription(feature.Description).plain,
 		Lesson:      lesson,
@@ -52,7 +52,7 @@ func (l *loader) addRule(level *Level, file string, text []byte) {
 func (l *loader) testsOf(rule *Rule, s scenario.Scenario) []*Test {
 	test := Test{Op: s.Request.Op, Name: s.Name, File: s.File, Line: s.Line, Tags: s.Tags, Steps: s.Steps}
 	test.scenario, test.scenarioLine = s.Name, s.DescribedAt
-	test.Description = descriptionOf(s)
+	l.readDescription(rule, &test, s)
 
 	switch {
 	case s.Source == nil:

@@ -137,7 +137,7 @@ func hasTag(feature scenario.Feature, name string) bool {
 func (t *Test) Mistakes() []string {
 	var ids []string
 	for _, tag := range t.Tags {
-		if id, ok := strings.CutPrefix(tag, mistakeTag+":"); ok {
+		if id, ok := strings.CutPrefix(tag, mistakeTag+":"); ok && !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
 	}

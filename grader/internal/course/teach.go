@@ -1,6 +1,7 @@
 package course
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -9,14 +10,17 @@ import (
 	"muster/grader/internal/course/scenario"
 )
 
-// A Mistake is a mistake that an instructor defines, in the description below a new @mistake tag:
+// A Mistake holds an instructor's words for a mistake. They stand below a scenario with its tag:
 //
 //	@mistake:dots-replaced
 //	Scenario: Two topics that differ in a dot
 //	  Mistake: You take "pay.eu" and "pay_eu" for the same topic
 //	  Hint: Compare the names exactly as they are.
+//
+// For a new id, the scenario must also state a wrong answer, by which the mistake is recognised. For
+// a built-in id, Title and Hint replace Muster's own words, unless they are empty.
 type Mistake struct {
-	ID, Title, Hint string
+	Title, Hint string
 }
 
 // The labels that begin a paragraph of a description.
@@ -46,71 +50,85 @@ func splitDescription(description string) paragraphs {
 	return p
 }
 
-// descriptionOf returns the description and the hint of a scenario, joined into one line. A student
-// who fails the scenario can read them.
-func descriptionOf(s scenario.Scenario) string {
-	p := splitDescription(s.Description)
-	return strings.TrimSpace(p.plain + " " + p.hint)
-}
-
 var mistakeID = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
 
-// readMistakes adds the mistakes that a feature defines to the course. If the feature is a hidden
-// rule, it returns the rule's hint, and otherwise "".
-func (l *loader) readMistakes(feature scenario.Feature) (hiddenHint string) {
-	isHidden := hasTag(feature, hiddenTag)
-	read := func(line int, tags []scenario.Tag, p paragraphs) {
-		if p.title != "" && isHidden {
-			l.reject(feature.File, line, "a hidden rule cannot name a mistake, since only its result comes back",
-				"write a "+hintLabel+" below Feature, or move the scenario to a file that is not hidden")
-		} else if p.title != "" {
-			l.addMistake(feature.File, line, tags, p)
-		}
+// hiddenHint returns the hint below the Feature line, which only a hidden rule may have.
+func (l *loader) hiddenHint(feature scenario.Feature) string {
+	p := splitDescription(feature.Description)
+	switch {
+	case p.title != "":
+		l.reject(feature.File, feature.Line, "a mistake belongs to a scenario, not to a whole rule",
+			"move its tag and its text to a scenario that catches it")
+	case p.hint != "" && !hasTag(feature, hiddenTag):
+		l.reject(feature.File, feature.Line, "only a hidden rule has a hint of its own",
+			"move it below a Scenario line")
 	}
-
-	top := splitDescription(feature.Description)
-	read(feature.Line, feature.Tags, top)
-	if top.hint != "" && top.title == "" && !isHidden {
-		const problem = "only a hidden rule has a hint of its own"
-		l.reject(feature.File, feature.Line, problem, "move it below a Scenario line")
-	}
-
-	for _, s := range feature.Scenarios {
-		p := splitDescription(s.Description)
-		read(s.DescribedAt, s.OwnTags, p)
-		if p.hint != "" && p.title == "" && isHidden {
-			l.reject(feature.File, s.DescribedAt, "nobody would see the hint of a hidden scenario",
-				"move it below the Feature line")
-		}
-	}
-
-	if isHidden {
-		return top.hint
-	}
-	return ""
+	return p.hint
 }
 
-// addMistake adds the mistake that p describes. Its id comes from the one @mistake tag in tags that
-// does not name a built-in mistake.
-func (l *loader) addMistake(file string, line int, tags []scenario.Tag, p paragraphs) {
-	var ids []string
-	for _, tag := range tags {
-		if id, ok := strings.CutPrefix(tag.Name, mistakeTag+":"); ok && !slices.Contains(l.mistakes.All, id) {
-			ids = append(ids, id)
-		}
-	}
-	if len(ids) != 1 || !mistakeID.MatchString(ids[0]) {
-		l.reject(file, line, "this mistake needs one id that Muster does not have already",
-			"write a tag such as @mistake:dots-replaced above this line, with small letters, digits and hyphens")
+// readDescription reads what a scenario says besides its request and its correct answer. It sets the
+// test's Description and WrongAnswer, and adds the words for a mistake to the course.
+func (l *loader) readDescription(rule *Rule, test *Test, s scenario.Scenario) {
+	p := splitDescription(s.Description)
+	reject := func(problem, advice string) { l.reject(s.File, s.DescribedAt, problem, advice) }
+	test.Description = p.plain
+	if p.title == "" && p.hint == "" && s.WrongAnswer == nil {
 		return
 	}
 
-	m := Mistake{ID: ids[0], Title: strings.TrimSuffix(p.title, "."), Hint: p.hint}
-	if other, ok := l.course.Mistakes[m.ID]; ok && other != m {
-		l.reject(file, line, fmt.Sprintf("the mistake %q has another text elsewhere", m.ID),
+	switch id := l.subjectOf(test); {
+	case rule.Hidden:
+		reject("a hidden scenario cannot name a mistake or give a hint, since only its result comes back",
+			"write a "+hintLabel+" below Feature, or move the scenario to a file that is not hidden")
+
+	case test.Mistakes() == nil && p.title == "" && s.WrongAnswer == nil:
+		test.Description = strings.TrimSpace(p.plain + " " + p.hint) // The hint is about no mistake.
+	case len(test.Mistakes()) > 1 && id == "":
+		reject("this scenario has several @mistake tags, so it is not clear which mistake it describes",
+			"keep only the tag of that mistake here")
+	case !mistakeID.MatchString(id):
+		reject("this mistake needs an id",
+			"write a tag such as @mistake:dots-replaced above this line, with small letters, digits and hyphens")
+
+	default:
+		l.addWords(id, p, s)
+		test.WrongAnswer, test.Subject = s.WrongAnswer, id
+	}
+}
+
+// subjectOf returns the id of the mistake that a test's words and wrong answer are about: its only
+// @mistake tag, or else the only one that is not built in. It returns "" if there is no such tag.
+func (l *loader) subjectOf(test *Test) string {
+	ids := test.Mistakes()
+	if len(ids) > 1 {
+		ids = slices.DeleteFunc(ids, l.isBuiltIn)
+	}
+	if len(ids) != 1 {
+		return ""
+	}
+	return ids[0]
+}
+
+func (l *loader) isBuiltIn(id string) bool { return slices.Contains(l.builtIn, id) }
+
+// addWords adds the title and the hint that the scenario s gives to a mistake. Several scenarios may
+// repeat them, but each that gives a title to a new mistake must state a wrong answer.
+func (l *loader) addWords(id string, p paragraphs, s scenario.Scenario) {
+	lacksWrongAnswer := p.title != "" && !l.isBuiltIn(id) && s.WrongAnswer == nil
+	if lacksWrongAnswer && s.Source != nil {
+		l.reject(s.File, s.DescribedAt, "a new mistake needs a wrong answer, but this scenario has many requests",
+			"move its tag and its text to a scenario with one request")
+	} else if lacksWrongAnswer {
+		l.diagnostics = append(l.diagnostics, s.MissingWrongAnswer())
+	}
+
+	title, earlier := strings.TrimSuffix(p.title, "."), l.course.Mistakes[id]
+	differ := func(a, b string) bool { return a != "" && b != "" && a != b }
+	if differ(title, earlier.Title) || differ(p.hint, earlier.Hint) {
+		l.reject(s.File, s.DescribedAt, fmt.Sprintf("the mistake %q has another text elsewhere", id),
 			"keep only the tag here, or choose another id")
 	}
-	l.course.Mistakes[m.ID] = m
+	l.course.Mistakes[id] = Mistake{Title: cmp.Or(earlier.Title, title), Hint: cmp.Or(earlier.Hint, p.hint)}
 }
 
 // checkMistakeTags adds a diagnostic for each @mistake tag with an unknown id. It must run after all
@@ -118,12 +136,32 @@ func (l *loader) addMistake(file string, line int, tags []scenario.Tag, p paragr
 func (l *loader) checkMistakeTags() {
 	for _, tag := range l.mistakeTags {
 		id := strings.TrimPrefix(tag.Name, mistakeTag+":")
-		if _, isOwn := l.course.Mistakes[id]; !isOwn && !slices.Contains(l.mistakes.Catchable, id) {
-			l.reject(tag.file, tag.Line, fmt.Sprintf("there is no mistake %q that a scenario can catch", id),
+		if l.course.Mistakes[id].Title == "" && !l.isBuiltIn(id) {
+			l.reject(tag.file, tag.Line, fmt.Sprintf("there is no mistake %q", id),
 				"see the ids with: make mistakes\nor name a new one below the Scenario line:\n"+
 					titleLabel+" You ...\n"+hintLabel+" ...")
 		}
 	}
+}
+
+// WrongAnswers maps the id of a mistake to the tests that state its wrong answer, in order.
+func (c *Course) WrongAnswers() map[string][]*Test {
+	tests := map[string][]*Test{}
+	for _, test := range c.Tests() {
+		if test.WrongAnswer != nil {
+			tests[test.Subject] = append(tests[test.Subject], test)
+		}
+	}
+	return tests
+}
+
+// Mistakes returns the ids in the @mistake tags of the rule's scenarios.
+func (r *Rule) Mistakes() []string {
+	var ids []string
+	for _, test := range r.Tests {
+		ids = append(ids, test.Mistakes()...)
+	}
+	return ids
 }
 
 // placedTag is a tag with its file.

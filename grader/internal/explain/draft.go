@@ -32,19 +32,44 @@ type draft struct {
 
 func findingOf(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
 
-// problemsOf turns drafts into problems. If several drafts of known mistakes have the same title, it
-// keeps only the first.
-func problemsOf(ctx context.Context, drafts []draft) []Problem {
+// problemsOf turns drafts into problems. If several drafts are about the same known mistake, it keeps
+// only the first. failed has the failed rules of all parts.
+func problemsOf(ctx context.Context, drafts []draft, failed []FailedRule) []Problem {
+	// One id can have several titles, such as one for each function that is not written.
+	type name struct{ id, title string }
+
 	var problems []Problem
-	titles := map[string]bool{}
+	seen := map[name]bool{}
 	for _, d := range drafts {
-		if d.ID == mistake.Unknown || !titles[d.Title] {
-			problems = append(problems, d.withDescription().problem(ctx))
+		if d.ID == mistake.Unknown || !seen[name{d.ID, d.Title}] {
+			p := d.withDescription().problem(ctx)
+			p.Lesson = d.lesson(failed)
+			p.reword(d.part.Course)
+			problems = append(problems, p)
 		}
-		titles[d.Title] = true
+		seen[name{d.ID, d.Title}] = true
 	}
 	return problems
 }
+
+// lesson returns the link for the draft: that of the first failed rule with the mistake's tag, or
+// else that of the first rule that fails because of the mistake. A program with its own code for input
+// and output is sent to the contract for a mistake in that code.
+func (d draft) lesson(failed []FailedRule) string {
+	for _, rule := range failed {
+		if slices.Contains(rule.Mistakes, d.ID) {
+			return rule.Lesson
+		}
+	}
+	if built := d.part.target.Built; d.AboutIO && (built == nil || !built.UsesStarter()) {
+		return contract
+	}
+	return d.part.Rules[d.rule].Lesson
+}
+
+// isSymptom reports whether the draft names an effect, and not its cause. A broken invariant is a
+// symptom too.
+func (d draft) isSymptom() bool { return d.Symptom || d.Breaks != reference.NoInvariant }
 
 // drafts diagnoses the wrong answers of a part, and returns a draft for each problem. The drafts are
 // sorted by the first rule that each one causes to fail.
@@ -53,6 +78,7 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	cases := p.worthExplaining()
 	wrong := cases.Wrong()
 	unexplained := wrong
+	stated := mistake.Stated(ctx, p.session, p.Stated)
 	findings := mistake.Diagnose(ctx, p.session, p.Op, cases)
 	for _, f := range findings {
 		d := draft{Finding: f, part: p, cases: wrong.Filter(f.Shows), rule: p.firstRuleWith(f.Shows)}
@@ -62,24 +88,25 @@ func (p *Part) drafts(ctx context.Context) []draft {
 
 	// Collect the unexplained cases in a draft for an unknown mistake. Skip that draft if these cases
 	// are all large and a mistake has already been found, since one mistake often makes large cases
-	// fail in other ways.
-	if small := unexplained.WithoutLarge(); len(small) > 0 || len(unexplained) > 0 && drafts == nil {
+	// fail in other ways. Also skip it if the program gives a stated wrong answer. Muster cannot
+	// simulate that mistake, so it may well be the cause of all these cases.
+	isWorthADraft := len(unexplained.WithoutLarge()) > 0 || len(unexplained) > 0 && drafts == nil
+	if isWorthADraft && stated == nil {
 		d := draft{Finding: findingOf(mistake.Unknown), part: p, cases: unexplained}
 		d.rule = p.firstRuleWith(unexplained.Contains)
 		d.Shows = showsNoneOf(findings)
 		drafts = append(drafts, d)
 	}
+	drafts = p.withStated(drafts, stated)
 	slices.SortStableFunc(drafts, func(a, b draft) int { return cmp.Compare(a.rule, b.rule) })
 
 	var kept []draft
 	hasSymptom := false
-	for _, found := range drafts {
-		for _, d := range found.withInstructorNames() {
-			if !d.Symptom || !hasSymptom {
-				kept = append(kept, d)
-			}
-			hasSymptom = hasSymptom || d.Symptom
+	for _, d := range drafts {
+		if !d.Symptom || !hasSymptom {
+			kept = append(kept, d)
 		}
+		hasSymptom = hasSymptom || d.Symptom
 	}
 	return kept
 }
@@ -145,9 +172,8 @@ func (p *Part) missingDraft() draft {
 	repair := p.target.Built.MissingFunction(p.Op)
 	return draft{part: p, code: repair.Code, Finding: mistake.Finding{
 		Mistake: mistake.Mistake{
-			ID:     mistake.NotImplemented,
-			Title:  text.Capitalize(repair.Problem),
-			Lesson: mistake.TaskHeading,
+			ID:    mistake.NotImplemented,
+			Title: text.Capitalize(repair.Problem),
 		},
 		Detail: repair.Advice,
 	}}
@@ -178,17 +204,13 @@ func (p *Part) firstRuleWith(shows func(*counterexample.Case) bool) int {
 // problem turns the draft into a Problem: it picks a failing case, shrinks it and fills in the text.
 func (d draft) problem(ctx context.Context) Problem {
 	rule := d.part.Rules[d.rule]
-	p := Describe(d.Mistake)
-	if d.Lesson == "" {
-		p.Lesson = rule.Lesson
-	}
+	p := Problem{ID: d.ID, Title: d.Title, What: d.What, Hint: d.Hint}
 	p.Level = rule.Level
 	p.Rule = rule.Rule
 	p.Task = d.part.Task
 	p.Detail = d.Detail
 	p.Code = d.code
-	// A broken invariant is a symptom too, since it does not reveal the cause.
-	p.Symptom = d.Symptom || d.Breaks != reference.NoInvariant
+	p.Symptom = d.isSymptom()
 	p.Distinct = d.Exact
 
 	c := d.simplestCase(ctx)
@@ -212,13 +234,8 @@ func (d draft) problem(ctx context.Context) Problem {
 	if c.Got.Fault != nil {
 		p.describeFault(c.Got.Fault)
 	}
-	if built := d.part.target.Built; built != nil {
-		if c.Expected.Refusal != "" && d.Symptom {
-			p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
-		}
-		if built.UsesStarter() && d.AboutIO {
-			p.Lesson = rule.Lesson
-		}
+	if built := d.part.target.Built; built != nil && c.Expected.Refusal != "" && d.Symptom {
+		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 	}
 	p.Detail = cmp.Or(p.Detail, caseDetail(c, d.Mistake))
 	if d.Case == nil {

@@ -45,8 +45,11 @@ type Part struct {
 	// only if the student has written code and the part still answers with that error.
 	Placeholder text.Place
 
-	// Mistakes has the mistakes that the instructor has named in feature files, by id.
-	Mistakes map[string]course.Mistake
+	// Course supplies the instructor's mistakes and words. It is never nil.
+	Course *course.Course
+
+	// Stated has the scenarios with a wrong answer that the part could be the cause of.
+	Stated []*course.Test
 
 	target  Target
 	session *explainSession
@@ -58,6 +61,9 @@ type FailedRule struct {
 	Rule   string               // Rule is the name of the rule.
 	Lesson string               // Lesson links to the text about the rule. It is never empty.
 	Failed counterexample.Cases // Failed has the answers that fail the rule.
+
+	// Mistakes has the ids in the @mistake tags of the rule's scenarios.
+	Mistakes []string
 
 	// Unsent yields the rule's requests that were skipped because the rule had already failed. It may
 	// be nil.
@@ -91,9 +97,11 @@ const (
 func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing) (problems []Problem, err error) {
 	err = panics.Try(func() error {
 		var drafts, unwritten []draft
+		var failed []FailedRule
 		for i, part := range parts {
 			part.target, part.session = target, target.newSession(part)
 			defer part.session.Close()
+			failed = append(failed, part.Rules...)
 
 			switch {
 			case part.Op == group.Lead && slices.ContainsFunc(parts[:i], Part.isHalfOfLead):
@@ -110,7 +118,7 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 		}
 		drafts = append(drafts, unwritten...)
 
-		if problems = problemsOf(ctx, drafts); problems != nil {
+		if problems = problemsOf(ctx, drafts, failed); problems != nil {
 			drafts[0].addHelp(ctx, &problems[0], tracing)
 		}
 		return nil

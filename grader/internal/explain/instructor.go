@@ -2,8 +2,6 @@ package explain
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"muster/grader/internal/course"
@@ -13,15 +11,50 @@ import (
 	"muster/grader/internal/text"
 )
 
-// An instructor can explain a failure in two ways: by defining a mistake in a feature file, or by
-// giving a scenario a description. Muster cannot verify either explanation, and a program with a more
-// basic bug fails those scenarios too. So the instructor's text is shown only if the failures are
-// largely confined to the scenarios that it describes.
+// This file brings the instructor's words into the problems: the mistakes that scenarios define by a
+// wrong answer, new words for built-in mistakes, and the descriptions of scenarios.
 
-// fewScenarios is how many scenarios without a mistake's tag may also fail before that
-// instructor-defined mistake is rejected as the explanation. A special case rarely occurs in more
-// scenarios than this, whereas a basic mistake fails dozens.
-const fewScenarios = 3
+// withStated adds a draft for each mistake that the program has shown by giving a stated wrong
+// answer. Such a draft takes the place of any symptom of that answer, and comes before any built-in
+// mistake that could also have caused it. The built-in mistake keeps its other cases.
+func (p *Part) withStated(drafts []draft, stated []mistake.Finding) []draft {
+	var own []draft
+	for _, f := range stated {
+		f.Detail = describeScenario(f.Case.Test)
+		named := draft{Finding: f, part: p, rule: p.firstRuleWith(f.Shows)}
+
+		var kept []draft
+		for _, d := range drafts {
+			if d.Shows(f.Case) {
+				named.rule = min(named.rule, d.rule) // The drafts are sorted by this index.
+				d.cases = d.cases.Without(d.cases.Filter(f.Shows))
+				if d.isSymptom() || len(d.cases) == 0 {
+					continue
+				}
+			}
+			kept = append(kept, d)
+		}
+		own, drafts = append(own, named), kept
+	}
+	return append(own, drafts...)
+}
+
+// reword replaces the problem's title and advice by the course's, if it has any for the mistake.
+func (p *Problem) reword(c *course.Course) {
+	words := c.Mistakes[p.ID]
+	if words.Title != "" {
+		p.Title, p.Caption = text.EscapeLine(words.Title), ""
+	}
+	if words.Hint != "" {
+		p.What, p.Hint = "", text.EscapeLine(words.Hint)
+	}
+}
+
+// describeScenario returns sentences that name the scenario of a case, and quote its description.
+func describeScenario(test *course.Test) string {
+	described := fmt.Sprintf("This case is the scenario \"%s\". %s", test.Name, test.Description)
+	return text.EscapeLine(strings.TrimSpace(described))
+}
 
 // failures returns the tests that d causes to fail, in order, each represented by its first failing
 // case.
@@ -47,59 +80,6 @@ func isAsWritten(c *counterexample.Case) bool { return isScenario(c) && c.IsPubl
 
 func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
 
-// withInstructorNames replaces d with a draft for each instructor-defined mistake that explains it.
-// It returns d alone if there is no such mistake.
-//
-// A mistake explains d if every test with the mistake's tag gets a wrong answer, and at most
-// fewScenarios other scenarios fail. If Muster has already verified the cause of d, no other scenario
-// may fail. If exactly one other scenario fails and it has a description, d is kept as well, to
-// explain that scenario.
-func (d draft) withInstructorNames() []draft {
-	var drafts []draft
-	others := d.failures().Filter(isScenario)
-	for _, id := range slices.Sorted(maps.Keys(d.part.Mistakes)) {
-		hasTag := func(c *counterexample.Case) bool { return c.Test != nil && slices.Contains(c.Test.Mistakes(), id) }
-		tagged := d.failures().Filter(hasTag).Filter(isAnswered)
-		if len(tagged) > 0 && len(tagged) == countTests(d.part.Cases.Filter(hasTag)) {
-			drafts = append(drafts, d.calledAs(d.part.Mistakes[id], tagged))
-			others = others.Without(tagged)
-		}
-	}
-
-	isVerified := d.ID != mistake.Unknown && !d.Symptom
-	if drafts == nil || len(others) > fewScenarios || isVerified && len(others) > 0 {
-		return []draft{d}
-	}
-	if d.cases = others; d.describedCase() != nil {
-		drafts = append(drafts, d)
-	}
-	return drafts
-}
-
-// calledAs returns a copy of d that covers only the given cases, and takes its title and hint from
-// own, a mistake that the instructor has defined.
-func (d draft) calledAs(own course.Mistake, cases counterexample.Cases) draft {
-	d.cases = cases
-	d.Finding = mistake.Finding{Shows: isAnswered, Mistake: mistake.Mistake{
-		ID:    own.ID,
-		Title: text.EscapeLine(own.Title),
-		Hint:  text.EscapeLine(own.Hint),
-	}}
-	if written := cases.Filter(isAsWritten); len(written) > 0 {
-		d.Case = written[0] // The instructor's text describes this exact case, so do not shrink it.
-		d.What = fmt.Sprintf("You fail the scenario \"%s\".", text.EscapeLine(d.Case.Test.Name))
-	}
-	return d
-}
-
-func countTests(cases counterexample.Cases) int {
-	tests := map[*course.Test]bool{}
-	for _, c := range cases {
-		tests[c.Test] = true
-	}
-	return len(tests)
-}
-
 // describedCase returns the case of the scenario that fails because of d, if exactly one scenario
 // fails and it has a description. Otherwise it returns nil: when several scenarios fail, the
 // description of one is unlikely to name the cause. It also returns nil if Muster already has an
@@ -123,8 +103,7 @@ func (d draft) describedCase() *counterexample.Case {
 func (d draft) withDescription() draft {
 	if c := d.describedCase(); c != nil {
 		d.Case = c
-		described := fmt.Sprintf("This case is the scenario \"%s\". %s", c.Test.Name, c.Test.Description)
-		d.Detail = strings.TrimSpace(caseDetail(c, d.Mistake) + " " + text.EscapeLine(described))
+		d.Detail = strings.TrimSpace(caseDetail(c, d.Mistake) + " " + describeScenario(c.Test))
 	}
 	return d
 }

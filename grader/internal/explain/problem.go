@@ -1,10 +1,10 @@
 package explain
 
 import (
-	"path"
-	"regexp"
-	"strings"
+	"cmp"
+	"slices"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/text"
@@ -73,26 +73,23 @@ func (p Problem) CrashedAt() text.Place {
 // Exercise is the path of the first page of the exercise.
 const Exercise = "starter/README.md"
 
-var punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
+// contract is the path of the page that explains how a program reads requests and writes responses.
+const contract = "starter/contract.md"
 
-// LessonLink returns the link to a heading of the exercise, with the anchor that Markdown viewers
-// generate. A heading on another page is written like "beyond.md#Sticky". If heading is empty, the
-// link leads to the first page.
-func LessonLink(heading string) string {
-	if heading == "" {
-		return Exercise
+// Describe returns a Problem without a case, which explains a mistake in the words of a course. It
+// links to the first rule that has the mistake's tag, or else to the contract or the exercise.
+func Describe(c *course.Course, m mistake.Mistake) Problem {
+	p := Problem{ID: m.ID, Title: m.Title, What: m.What, Hint: m.Hint, Lesson: Exercise}
+	p.reword(c)
+	if m.AboutIO {
+		p.Lesson = contract
 	}
 
-	page := Exercise
-	if other, rest, ok := strings.Cut(heading, "#"); ok {
-		page = path.Join(path.Dir(Exercise), other)
-		heading = rest
+	for rule, test := range c.Tests() {
+		if !rule.Hidden && slices.Contains(test.Mistakes(), m.ID) {
+			p.Lesson = cmp.Or(rule.Lesson, p.Lesson)
+			break
+		}
 	}
-	anchor := punctuation.ReplaceAllString(strings.ToLower(heading), "")
-	return page + "#" + strings.ReplaceAll(anchor, " ", "-")
-}
-
-// Describe returns a Problem with the catalogue's texts for a mistake, and without a case.
-func Describe(m mistake.Mistake) Problem {
-	return Problem{ID: m.ID, Title: m.Title, What: m.What, Hint: m.Hint, Lesson: LessonLink(m.Lesson)}
+	return p
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/generate"
@@ -27,7 +28,7 @@ func problemsOf200(
 	isInStep func(*counterexample.Case) bool,
 ) []Problem {
 	cases := counterexample.Send(t.Context(), f, generate.Draw(op, 1, 200))
-	part := Part{Op: op, Cases: cases, Rules: []FailedRule{{Failed: cases.Filter(isInStep)}}}
+	part := Part{Course: &course.Course{}, Op: op, Cases: cases, Rules: []FailedRule{{Failed: cases.Filter(isInStep)}}}
 	program := Target{Start: func(student.Limits) Session { return inProcess{f} }, Limits: student.DefaultLimits()}
 
 	problems, err := Problems(t.Context(), program, []Part{part}, TraceNothing)
@@ -127,7 +128,7 @@ func TestSlowProgramKeepsItsName(t *testing.T) {
 	requests := generate.Draw(group.Assign, 1, 1000)
 	tested := counterexample.Send(t.Context(), descending, requests[:50])
 	rule := FailedRule{Failed: tested.Wrong(), Unsent: slices.Values(requests[50:])}
-	parts := []Part{{Op: group.Assign, Cases: tested, Rules: []FailedRule{rule}}}
+	parts := []Part{{Course: &course.Course{}, Op: group.Assign, Cases: tested, Rules: []FailedRule{rule}}}
 	program := Target{Start: func(student.Limits) Session { return inProcess{crawling} }}
 
 	problems, err := Problems(t.Context(), program, parts, TraceNothing)

@@ -25,6 +25,10 @@ type Coverage struct {
 	// Untrue has a message for each @mistake tag whose scenario does not catch that mistake.
 	Untrue []string `json:"untrue"`
 
+	// Alike maps the id of a mistake with a stated wrong answer to the built-in mistakes that give the
+	// same answer in all its scenarios.
+	Alike map[string][]string `json:"alike"`
+
 	// By maps the id of each mistake to the names of the scenarios that catch it.
 	By map[string][]string `json:"by"`
 
@@ -46,7 +50,7 @@ type CoveredBy struct {
 func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 	coverage := Coverage{
 		Uncaught: []string{}, Idle: []string{}, Untrue: []string{},
-		By: map[string][]string{}, Leftover: map[string][]string{},
+		Alike: map[string][]string{}, By: map[string][]string{}, Leftover: map[string][]string{},
 	}
 
 	var scenarios []*course.Test
@@ -59,7 +63,7 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 		}
 		if test.Kind == course.Scenario {
 			scenarios = append(scenarios, test)
-			coverage.add(c, rule, test)
+			coverage.add(rule, test)
 		}
 	}
 
@@ -70,7 +74,14 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 				coverage.Uncaught = append(coverage.Uncaught, fmt.Sprintf("%s (variant %d)", m.ID, i+1))
 			}
 		}
-		if isTagged[m.ID] {
+		for id, tests := range c.WrongAnswers() {
+			if id != m.ID && m.GivesWrongAnswers(ctx, tests) {
+				coverage.Alike[id] = append(coverage.Alike[id], m.ID)
+			}
+		}
+
+		// An invariant holds in every rule of its strategy, so it needs no rule of its own.
+		if isTagged[m.ID] || m.Breaks != reference.NoInvariant {
 			continue
 		}
 		if err := coverage.addLeftover(ctx, c, m); err != nil {
@@ -105,7 +116,7 @@ func (cov *Coverage) addLeftover(ctx context.Context, c *course.Course, m mistak
 
 // add records which mistakes a scenario catches, and any @mistake tag on it that names a mistake it
 // does not catch.
-func (cov *Coverage) add(c *course.Course, rule *course.Rule, s *course.Test) {
+func (cov *Coverage) add(rule *course.Rule, s *course.Test) {
 	place := text.Place{File: s.File, Line: s.Line}.String()
 
 	caught := []string{}
@@ -117,8 +128,8 @@ func (cov *Coverage) add(c *course.Course, rule *course.Rule, s *course.Test) {
 		cov.By[m.ID] = append(cov.By[m.ID], s.Name)
 	}
 	for _, id := range s.Mistakes() {
-		// The grader cannot simulate a mistake that the instructor has defined, so it trusts the tag.
-		if _, isOwn := c.Mistakes[id]; isOwn {
+		// The grader trusts the tag of a mistake that it cannot simulate, such as the instructor's own.
+		if m, _ := mistake.ByID(id); len(m.Variants) == 0 {
 			caught = append(caught, id)
 			cov.By[id] = append(cov.By[id], s.Name)
 		}

@@ -53,7 +53,7 @@ func ReviewExamples(c *course.Course, examples scenario.Feature) *report.Example
 		}
 
 		if passing := missedBy(known, example); review.Wrong == nil && passing != nil {
-			review.Reason = explain.Describe(passing[0])
+			review.Reason = explain.Describe(c, passing[0])
 		}
 		review.Wrong = append(review.Wrong, report.TestResult{
 			Name:    text.EscapeLine(example.Name),
@@ -67,7 +67,7 @@ func ReviewExamples(c *course.Course, examples scenario.Feature) *report.Example
 	review.Known = len(known)
 	review.Caught = len(known) - len(missed)
 	if missed != nil && missed[0].Example != "" {
-		review.Missed = missed[0].Title
+		review.Missed = explain.Describe(c, missed[0]).Title
 		review.Question = missed[0].Example
 	}
 	return review

@@ -17,6 +17,7 @@ import (
 	"fmt"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
@@ -96,6 +97,12 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 
 	var err error
 	if a.course, err = load(); err != nil {
+		// If a scenario lacks its wrong answer, the instructor may have brought this program to supply it.
+		if invalid, ok := errors.AsType[*scenario.InvalidFiles](err); ok && buildErr == nil {
+			program := built.Leader(s.Limits)
+			defer program.Close()
+			return nil, invalid.WithAnswersOf(ctx, program)
+		}
 		return nil, err
 	}
 	if buildErr != nil {

@@ -87,7 +87,33 @@ func (a *attempt) partsOf(results []*levelResult, matters func(*ruleResult) bool
 			parts = append(parts, *part)
 		}
 	}
+
+	for rule := range visible(results) {
+		for _, test := range rule.Tests {
+			if i := blamedPart(parts, test.Op); test.WrongAnswer != nil && matters(rule) && i >= 0 {
+				parts[i].Stated = append(parts[i].Stated, test)
+			}
+		}
+	}
 	return parts
+}
+
+// blamedPart returns the index of the failing part that a wrong answer to an op must come from, or -1
+// if that is not known. A lead request runs both the decoder and the range assignor, so its answer is
+// put down to one of them only if the other does not fail.
+func blamedPart(parts []explain.Part, op group.Op) int {
+	index := func(op group.Op) int {
+		return slices.IndexFunc(parts, func(p explain.Part) bool { return p.Op == op })
+	}
+
+	decoder, assignor := index(group.Decode), index(group.Assign)
+	switch {
+	case op != group.Lead, decoder < 0 && assignor < 0:
+		return index(op)
+	case decoder >= 0 && assignor >= 0:
+		return -1
+	}
+	return max(decoder, assignor)
 }
 
 // partOf collects the answers to one op in the visible rules for which matters is true. It returns
@@ -105,7 +131,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 		return nil
 	}
 
-	part := &explain.Part{Op: op, Mistakes: a.course.Mistakes}
+	part := &explain.Part{Op: op, Course: a.course}
 	for rule, level := range visible(results) {
 		if !matters(rule) {
 			continue
@@ -117,7 +143,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 			part.IsSlow = part.IsSlow || rule.cutShort
 			part.Rules = append(part.Rules, explain.FailedRule{
 				Level: level.ID, Rule: rule.Name, Failed: failed, Unsent: rule.unsent(op),
-				Lesson: cmp.Or(rule.Lesson, explain.Exercise), Passes: a.ruleTest(rule.Rule),
+				Lesson: cmp.Or(rule.Lesson, explain.Exercise), Mistakes: rule.Mistakes(), Passes: a.ruleTest(rule.Rule),
 			})
 		}
 	}

@@ -48,7 +48,7 @@ func randomCourse(t *rapid.T, dir string) *course.Course {
 	if err := errors.Join(os.RemoveAll(dir), os.CopyFS(dir, files)); err != nil {
 		t.Fatal(err)
 	}
-	c, err := course.Load(course.Sources{Features: dir, Golden: dir}, course.KnownMistakes{})
+	c, err := course.Load(course.Sources{Features: dir, Golden: dir}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

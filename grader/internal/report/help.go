@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -23,7 +24,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	s := newScreen(style.Style)
 	s.Wrap("", s.Bold(r.nextForStudentAtWork()))
 	if v := r.caseOf(p.Case); v != nil {
-		s.Wrap("  ", p.What)
+		s.Wrap("  ", cmp.Or(p.What, p.Hint))
 		s.Gap()
 		s.picture(v, inFull)
 		s.input(v)

@@ -7,7 +7,9 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -26,7 +28,7 @@ type lesson struct {
 	Heading string
 	Anchor  string // Anchor is the section's id in the HTML page.
 	Text    template.HTML
-	link    string // link is the section's address, as explain.LessonLink returns it.
+	link    string // link is the section's address, as a rule's Lesson gives it.
 }
 
 // markdownConverter parses and renders the exercise, which has tables.
@@ -53,8 +55,8 @@ func sections(page, markdown string) []lesson {
 	for block := document.FirstChild(); block != nil; block = block.NextSibling() {
 		if block.Kind() == ast.KindHeading {
 			heading := string(block.Lines().Value(source))
-			link := explain.LessonLink(page + "#" + heading)
-			_, anchor, _ := strings.Cut(link, "#")
+			anchor := anchorOf(heading)
+			link := path.Join(path.Dir(explain.Exercise), page) + "#" + anchor
 			lessons = append(lessons, lesson{Heading: heading, Anchor: anchor, link: link})
 		} else if len(lessons) > 0 {
 			var html strings.Builder
@@ -63,6 +65,13 @@ func sections(page, markdown string) []lesson {
 		}
 	}
 	return lessons
+}
+
+var notInAnchor = regexp.MustCompile(`[^\pL\pN _-]`)
+
+// anchorOf returns the anchor that Markdown viewers generate for a heading.
+func anchorOf(heading string) string {
+	return strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(heading), ""), " ", "-")
 }
 
 // adaptToPage replaces each link or image below parent by its text, since the HTML report is a single

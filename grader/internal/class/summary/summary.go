@@ -190,9 +190,12 @@ func emptyLevels(r *report.Report) []string {
 func cardFor(p explain.Problem) Card {
 	isNamed := p.ID != "" && p.ID != mistake.Unknown
 	switch {
-	case p.ID == mistake.Crash, !isNamed && p.CrashedAt().IsKnown():
-		crash := mistake.Named(mistake.Crash) // The card groups crashes with different causes.
-		return Card{ID: crash.ID, Title: crash.Title, What: crash.What}
+	case p.ID == mistake.Crash: // The card groups crashes with different causes, so it has no advice.
+		return Card{ID: p.ID, Title: p.Title}
+	case !isNamed && p.CrashedAt().IsKnown():
+		return Card{ID: mistake.Crash, Title: mistake.Named(mistake.Crash).Title}
+	case isNamed && p.What == "" && p.Task == "":
+		return Card{ID: p.ID, Title: p.Title, What: p.Hint} // An instructor's advice is all in the hint.
 	case isNamed:
 		return Card{ID: p.ID, Title: p.Title, What: p.What}
 	}

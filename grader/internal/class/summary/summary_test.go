@@ -12,6 +12,7 @@ import (
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
@@ -252,7 +253,7 @@ func TestCardNamesNobody(t *testing.T) {
 }
 
 func TestOneCardForOneMistake(t *testing.T) {
-	crash := explain.Describe(mistake.Named(mistake.Crash))
+	crash := explain.Describe(&course.Course{}, mistake.Named(mistake.Crash))
 	general := crash.What
 	crash.What = "Your code divides by 0."
 	crash.Case = &explain.Drawing{

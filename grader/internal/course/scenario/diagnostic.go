@@ -13,6 +13,9 @@ type Diagnostic struct {
 	Line    int // Line is 0 if the error concerns the whole file.
 	Problem string
 	Advice  string // Advice says how to fix the error. Any lines after the first are steps to paste.
+
+	// incomplete is the scenario that lacks its wrong answer, if that is the error.
+	incomplete *Scenario
 }
 
 func (f Diagnostic) Error() string {

@@ -21,10 +21,10 @@ var keywords = map[messages.PickleStepType]string{
 
 // stepsAsText returns the steps of a scenario, one per line, each followed by its table or doc
 // string. An outline's placeholders are replaced by their values.
-func stepsAsText(sc *messages.Pickle) string {
+func stepsAsText(steps []*messages.PickleStep) string {
 	var out strings.Builder
 	var before messages.PickleStepType
-	for _, step := range sc.Steps {
+	for _, step := range steps {
 		keyword := keywords[step.Type]
 		if step.Type == before {
 			keyword = "And "
@@ -95,16 +95,12 @@ func tableText(indent string, rows [][]string) string {
 // to req.
 func thenStepsText(req group.Request, a group.Answer) string {
 	switch {
-	case a.Refusal != "" && req.Op == group.Decode:
-		return "Then the bytes are refused"
 	case a.Refusal != "":
-		return "Then the leader refuses"
+		return "Then " + refusalSentence(req.Op)
 	case a.Subscription != nil:
-		return subscriptionStepsText(*a.Subscription)
+		return "Then " + strings.Join(subscriptionSentences(*a.Subscription), "\nAnd ")
 	case req.Op.HasManyAnswers():
 		return "Then the assignment keeps the rules"
-	case len(a.Assignment) == 0:
-		return "Then the assignment is empty"
 	}
 
 	// A table with more than maxCells cells is unreadable. In that case, show only the steps for
@@ -114,9 +110,21 @@ func thenStepsText(req group.Request, a group.Answer) string {
 		id := req.Members[0].ID
 		return memberStepsText(id, a.Assignment[id])
 	}
+	return "Then " + assignmentSentence(req.Topics, a.Assignment)
+}
 
-	table := AssignmentTable(req.Topics, a.Assignment)
-	return "Then the assignment is\n  " + strings.ReplaceAll(table, "\n", "\n  ")
+func refusalSentence(op group.Op) string {
+	if op == group.Decode {
+		return "the bytes are refused"
+	}
+	return "the leader refuses"
+}
+
+func assignmentSentence(topics []group.Topic, a group.Assignment) string {
+	if len(a) == 0 {
+		return "the assignment is empty"
+	}
+	return "the assignment is\n  " + strings.ReplaceAll(AssignmentTable(topics, a), "\n", "\n  ")
 }
 
 // memberStepsText returns the Then steps which state that a member owns the given partitions.
@@ -133,17 +141,20 @@ func memberStepsText(id string, owned map[string][]int32) string {
 	return "Then " + strings.Join(steps, "\nAnd ")
 }
 
-func subscriptionStepsText(s group.Subscription) string {
-	topics := "there are no topics"
-	if len(s.Topics) > 0 {
-		topics = "the topics are " + quoted(s.Topics...)
-	}
-
+// subscriptionSentences returns the sentence of a Then step for each field of a subscription.
+func subscriptionSentences(s group.Subscription) []string {
 	userData := group.UserData(s.UserData)
 	if len(s.UserData) > 0 {
 		userData = fmt.Sprintf(`"% x"`, s.UserData)
 	}
-	return fmt.Sprintf("Then the version is %d\nAnd %s\nAnd the user data is %s", s.Version, topics, userData)
+	return []string{fmt.Sprint("the version is ", s.Version), topicsSentence(s.Topics), "the user data is " + userData}
+}
+
+func topicsSentence(topics []string) string {
+	if len(topics) == 0 {
+		return "there are no topics"
+	}
+	return "the topics are " + quoted(topics...)
 }
 
 // quoted formats names in the notation of the steps: "a", "b".

@@ -10,6 +10,7 @@ import (
 // lint finds errors that the Gherkin parser accepts, but that would keep part of the file from
 // running. It also records line numbers, and measures the scenarios before godog expands them.
 func (p *parser) lint(feature *messages.Feature) {
+	p.language = feature.Language
 	p.feature.Name = feature.Name
 	p.feature.Description = feature.Description
 	p.feature.Line = int(feature.Location.Line)
@@ -156,7 +157,7 @@ func (p *parser) checkDescription(above *messages.Location, description string) 
 
 		_, sentence, _ := strings.Cut(text, " ")
 		if _, ok := findStep(p.steps, sentence); ok {
-			const advice = "start it with Given, When, Then, And or But, below a Scenario line"
+			advice := "put it below a Scenario line, and start it with one of " + listKeywords(p.language)
 			p.reject(line, "this step would be read as a description", advice)
 		}
 	}

@@ -18,8 +18,9 @@ import (
 // is wrong. It uses the same step definitions as ParseFeature, and assumes that ParseFeature
 // accepts the files. Scenarios must run one at a time.
 type Live struct {
-	Leader group.Leader
-	Golden fs.FS // Golden is the folder of the fixtures.
+	Leader   group.Leader
+	Features fs.FS // Features has the feature files, for godog.Options.FS.
+	Golden   fs.FS // Golden is the folder of the fixtures.
 }
 
 // InitializeScenario is the ScenarioInitializer of a godog.TestSuite.

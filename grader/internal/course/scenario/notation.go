@@ -92,7 +92,7 @@ func readPartitions(text string, room *quota) ([]int32, error) {
 	return partitions, nil
 }
 
-// readHex reads bytes: pairs of hex digits, with one space between them. Two spaces start a
+// readHex reads bytes: pairs of hex digits, with one space or none between them. Two spaces start a
 // comment, and "78 *249" is the byte 78 repeated 249 times. In a returned Diagnostic, Line is
 // relative to text, whose first line is 1.
 func readHex(text string, room *quota) ([]byte, error) {
@@ -105,7 +105,7 @@ func readHex(text string, room *quota) ([]byte, error) {
 				diagnostic.Line = i + 1
 				return nil, *diagnostic
 			}
-			if err := room.spend(count, 1); err != nil {
+			if err := room.spend(count, len(b)); err != nil {
 				return nil, err
 			}
 			data = append(data, bytes.Repeat(b, count)...)
@@ -114,8 +114,8 @@ func readHex(text string, room *quota) ([]byte, error) {
 	return data, nil
 }
 
-// readHexWord parses a word such as "78" or "*249", and returns a byte and how many times to append
-// it. before holds the bytes read so far; "*249" repeats the last of them.
+// readHexWord parses a word such as "78", "0078" or "*249", and returns its bytes and how many times
+// to append them. before holds the bytes read so far; "*249" repeats the last of them.
 func readHexWord(word string, before []byte) (b []byte, count int, diagnostic *Diagnostic) {
 	if times, ok := strings.CutPrefix(word, "*"); ok {
 		total, err := strconv.Atoi(times)
@@ -129,9 +129,9 @@ func readHexWord(word string, before []byte) (b []byte, count int, diagnostic *D
 	}
 
 	b, err := hex.DecodeString(word)
-	if err != nil || len(b) != 1 {
+	if err != nil {
 		return nil, 0, &Diagnostic{
-			Problem: fmt.Sprintf("%q is not a byte", word),
+			Problem: fmt.Sprintf("%q cannot be read as bytes", word),
 			Advice:  "write two hex digits for each byte, and two spaces before a comment",
 		}
 	}

@@ -42,6 +42,7 @@ type parser struct {
 	limits limits
 	used   limits // used is how much of each limit the file has taken so far.
 
+	language     string            // language is the code of the language of the file's keywords.
 	source       []string          // source has the lines of the file.
 	lines        map[string]int    // lines maps the syntax tree id of a scenario, step or tag to its line.
 	stringLines  map[string]int    // stringLines maps a step's id to the line of the """ below the step.
@@ -80,14 +81,15 @@ func (p *parser) result() (Feature, []Diagnostic) {
 // reject adds a diagnostic, unless an equal one exists. An Examples table can cause the same
 // diagnostic for each of its rows, and a Background for each scenario.
 func (p *parser) reject(line int, problem, advice string) {
+	advice = translate(advice, p.language)
 	diagnostic := Diagnostic{File: p.feature.File, Line: line, Problem: text.EscapeLine(problem), Advice: advice}
 	if !slices.Contains(p.diagnostics, diagnostic) {
 		p.diagnostics = append(p.diagnostics, diagnostic)
 	}
 }
 
-// plainText removes what editors add: a byte order mark, and line ends other than LF.
-func plainText(content []byte) string {
+// PlainText removes what editors add: a byte order mark, and line ends other than LF.
+func PlainText(content []byte) string {
 	s := strings.TrimPrefix(string(content), "\ufeff")
 	s = strings.ReplaceAll(s, "\r\n", "\n")
 	return strings.ReplaceAll(s, "\r", "\n")
@@ -99,7 +101,7 @@ func (p *parser) parse(content []byte) {
 		return
 	}
 
-	source := plainText(content)
+	source := PlainText(content)
 	document, err := parseGherkin(source)
 	if err != nil {
 		p.addSyntaxError(err)
@@ -138,9 +140,12 @@ func parseGherkin(source string) (document *messages.GherkinDocument, err error)
 	return gherkin.ParseGherkinDocument(strings.NewReader(source), new(messages.Incrementing).NewId)
 }
 
-// checkExpectations adds a diagnostic for each Then step that a correct program fails.
+// checkExpectations adds a diagnostic for each Then step that a correct program fails, and for a
+// wrong answer that a correct program gives.
 func (p *parser) checkExpectations(s Scenario) {
 	answer := reference.Leader{}.Answer(s.Request)
+	p.checkWrongAnswer(s, answer)
+
 	for _, c := range s.checks {
 		if len(c.problems(answer)) == 0 {
 			continue
@@ -156,6 +161,9 @@ func (p *parser) checkExpectations(s Scenario) {
 		advice := "expect Kafka's answer:\n"
 		if s.isRow() { // Pasting the steps would replace the placeholders.
 			advice = "correct the values, so that the step expects Kafka's answer, which is:\n"
+		}
+		if s.WrongAnswer != nil && c.line > s.WrongAnswer.checks[0].line {
+			advice = `if the step belongs to the wrong answer, repeat "with the mistake" in it. Otherwise ` + advice
 		}
 		p.rejectIn(s, c.line, "a correct program fails this step", advice+correct)
 	}

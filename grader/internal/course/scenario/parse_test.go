@@ -129,6 +129,22 @@ func TestMissingThenCanBePasted(t *testing.T) {
 	}
 }
 
+func TestSuggestedStepsAreInTheLanguageOfTheFile(t *testing.T) {
+	const file = "# language: ru\nФункция: f\nСценарий: s\nДано the bytes \"000000000000ffffffff\"\n" +
+		"Когда the subscription is decoded\n"
+
+	for _, last := range []string{"", "Тогда the version is 7", "Тогда there is no topics"} {
+		diagnostics := diagnosticsOf(file + last)
+		if len(diagnostics) != 1 {
+			t.Fatalf("%q: want one diagnostic, got %v", last, diagnostics)
+		}
+		_, then, _ := strings.Cut(diagnostics[0].Advice, "\n")
+		if diagnostics := diagnosticsOf(file + then); diagnostics != nil {
+			t.Errorf("%s\n%v", then, diagnostics)
+		}
+	}
+}
+
 func TestSoundFile(t *testing.T) {
 	feature, diagnostics := parseText("Feature: f\n" + sound)
 	if diagnostics != nil || len(feature.Scenarios) != 1 {
@@ -203,6 +219,7 @@ func TestHostileExamples(t *testing.T) {
 
 func FuzzParseExamples(f *testing.F) {
 	f.Add(allShapes)
+	f.Add(steps(validBytes + decodes + "Then there are no topics\n" + wrongAnswerExample))
 	for _, file := range brokenFiles(f) {
 		text, _ := unmark(string(file.Data))
 		f.Add(text)

@@ -46,6 +46,10 @@ func (p *parser) defineSteps(sc *godog.ScenarioContext) {
 	for _, s := range p.steps {
 		sc.Step(s.pattern, s.function)
 	}
+	sc.StepContext().Before(func(ctx context.Context, step *godog.Step) (context.Context, error) {
+		p.draft.isWrong = statesWrongAnswer(step.Text)
+		return ctx, nil
+	})
 }
 
 func (p *parser) startScenario(sc *godog.ScenarioContext) {
@@ -98,7 +102,7 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 	case !found:
 		diagnostic.Problem = "there is no such step: " + st.Text
 		if similar := similarStep(p.steps, st); similar != "" {
-			diagnostic.Advice = "did you mean: " + similar
+			diagnostic.Advice = "did you mean:\n" + similar
 		}
 
 	case step.argument() == noArgument && st.Argument != nil:
@@ -145,7 +149,7 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 
 	req := p.draft.request
 	size := p.limits.scenario - int(p.draft.room)
-	p.used.checked += size * max(1, len(p.draft.checks))
+	p.used.checked += size * max(1, len(p.draft.checks)+len(p.draft.wrongChecks))
 
 	switch unfilled := placeholder.FindString(sc.Name); {
 	case p.used.checked > p.limits.checked:
@@ -161,7 +165,7 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 		p.addScenario(sc)
 
 	case !generate.Fair(req) && req.Op.IsStrategy():
-		const advice = `see "What you are never asked" in starter/beyond.md`
+		const advice = "starter/beyond.md says which groups are never asked"
 		reject("the exercise does not say what is correct for this group", advice)
 
 	case !generate.Fair(req):
@@ -181,8 +185,21 @@ func (p *parser) addScenario(sc *godog.Scenario) {
 	s := p.draft.scenario
 	s.Feature, s.File = p.feature.Name, p.feature.File
 	s.Description = p.descriptions[sc.AstNodeIds[0]]
-	s.Steps = stepsAsText(sc)
+	s.language = p.language
 	s.Request, s.Source, s.checks = p.draft.request, p.draft.source, p.draft.checks
+
+	var steps, wrongSteps []*godog.Step
+	for _, step := range sc.Steps {
+		if statesWrongAnswer(step.Text) {
+			wrongSteps = append(wrongSteps, step)
+		} else {
+			steps = append(steps, step)
+		}
+	}
+	s.Steps = stepsAsText(steps)
+	if wrongSteps != nil {
+		s.WrongAnswer = &WrongAnswer{Steps: stepsAsText(wrongSteps), checks: p.draft.wrongChecks}
+	}
 
 	for _, tag := range sc.Tags {
 		s.Tags = append(s.Tags, tag.Name)

@@ -38,7 +38,7 @@ type Scenario struct {
 	// OwnTags has only the tags of the scenario itself, of its Rule and of its Examples.
 	OwnTags []Tag
 
-	// Steps has the text of the steps, one on each line.
+	// Steps has the text of the steps, one on each line, without those of WrongAnswer.
 	Steps string
 
 	// Request is the request that the steps describe. If there is a Source, only its Op is set.
@@ -47,7 +47,11 @@ type Scenario struct {
 	// Source is nil unless the scenario describes many requests rather than one.
 	Source *Source
 
-	checks []check
+	// WrongAnswer is nil unless the scenario states one.
+	WrongAnswer *WrongAnswer
+
+	checks   []check
+	language string // language is the code of the language of the file's keywords, such as "en".
 
 	// Description is the text below the line with the keyword Scenario, and DescribedAt is the number
 	// of that line. All rows of an outline share both.

@@ -19,7 +19,8 @@ const shapePenalty = 8
 // similarStep finds the known step that most resembles an unknown step, and returns the first line
 // of its example. It returns "" if no step is similar enough.
 func similarStep(steps []Step, unknown *godog.Step) string {
-	written := values.ReplaceAllString(unknown.Text, "_")
+	sentence, isWrong := strings.CutPrefix(unknown.Text, mistakePrefix)
+	written := values.ReplaceAllString(sentence, "_")
 
 	best := ""
 	least := math.MaxInt
@@ -43,6 +44,10 @@ func similarStep(steps []Step, unknown *godog.Step) string {
 			best = example
 			least = distance
 		}
+	}
+
+	if sentence, isThen := strings.CutPrefix(best, "Then "); isThen && isWrong {
+		return "But " + mistakePrefix + sentence
 	}
 	return best
 }

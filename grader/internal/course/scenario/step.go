@@ -39,6 +39,11 @@ func newStep(example, pattern string, function any) Step {
 	return Step{Example: example, pattern: compiled.(*regexp.Regexp), function: function}
 }
 
+// newThenStep is like newStep, for a step about one answer. Such a step can also state a WrongAnswer.
+func newThenStep(example, pattern string, function any) Step {
+	return newStep(example, "(?:"+mistakePrefix+")?"+pattern, function)
+}
+
 // StepsAdvice is the default Advice of a Diagnostic. It points to the list of all steps.
 const StepsAdvice = "see every step with an example: make steps"
 
@@ -50,6 +55,10 @@ type draft struct {
 	faulty   bool
 	request  group.Request
 	checks   []check
+
+	// isWrong is true if the current step states the wrong answer. Its check goes to wrongChecks.
+	isWrong     bool
+	wrongChecks []check
 
 	allowsSources bool
 	source        *Source
@@ -154,17 +163,17 @@ func (d *draft) send(op group.Op) error {
 		return d.checkSource()
 	}
 	if op == group.Decode && d.request.Metadata == nil {
-		return misuse("there are no bytes to decode", "add a step above: Given the bytes")
+		return misuse("there are no bytes to decode", "add a step above, such as:\n"+`Given the bytes "00 00 00 00"`)
 	}
 
 	for _, m := range d.request.Members {
 		if op != group.Lead && m.Metadata != nil {
 			return misuse(fmt.Sprintf("member %q sends bytes, which this step does not read", m.ID),
-				"write: When the leader reads the bytes and assigns the partitions")
+				"write:\nWhen the leader reads the bytes and assigns the partitions")
 		}
 		if op == group.Lead && m.Metadata == nil {
 			return misuse(fmt.Sprintf("member %q sends no bytes that the leader could read", m.ID),
-				"write: When the leader assigns the partitions")
+				"write:\nWhen the leader assigns the partitions")
 		}
 	}
 	return nil
@@ -184,15 +193,24 @@ func (d *draft) expect(ops []group.Op, problems func(group.Answer) []string) err
 		return err
 	}
 	if d.source != nil {
-		return misuse("this step is about one answer, but there are many requests", "write: "+everyAnswerCorrect)
+		return misuse("this step is about one answer, but there are many requests", "write:\n"+everyAnswerCorrect)
 	}
-	if !slices.Contains(ops, d.request.Op) {
+
+	// A wrong answer is one particular answer, even if there are many correct ones. So any assignor's
+	// wrong answer can be stated with the steps for a lead request, which include an error.
+	fitsWrongAnswer := d.isWrong && d.request.Op != group.Decode && slices.Contains(ops, group.Lead)
+	if !slices.Contains(ops, d.request.Op) && !fitsWrongAnswer {
 		advice := StepsAdvice
 		if d.request.Op.HasManyAnswers() {
-			advice = "there are many correct answers here, so write: Then the assignment keeps the rules"
+			advice = "there are many correct answers here, so write:\nThen the assignment keeps the rules"
 		}
 		return misuse("this Then step does not fit the When step, which asks for another kind of answer", advice)
 	}
-	d.checks = append(d.checks, check{line: d.line, problems: problems})
+
+	if c := (check{line: d.line, problems: problems}); d.isWrong {
+		d.wrongChecks = append(d.wrongChecks, c)
+	} else {
+		d.checks = append(d.checks, c)
+	}
 	return nil
 }

@@ -131,6 +131,7 @@ func TestHex(t *testing.T) {
 		"":                               {},
 		"00 ff  a comment with 00 in it": {0, 0xff},
 		"  00\n\n  FF\r\n":               {0, 0xff},
+		"00ff 0102 *2":                   {0, 0xff, 1, 2, 2},
 		"78 *3 79":                       {'x', 'x', 'x', 'y'},
 		"  ":                             {},
 	} {

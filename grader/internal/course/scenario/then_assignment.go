@@ -11,39 +11,39 @@ import (
 
 func (d *draft) assignmentSteps() []Step {
 	return []Step{
-		newStep(
+		newThenStep(
 			`Then the assignment is
   | member | orders | payments |
   | c1     | 0-4 7  |          |`,
 			`the assignment is`,
 			d.assignmentIs,
 		),
-		newStep(
+		newThenStep(
 			`Then the assignment keeps the rules`,
 			`the assignment keeps the rules`,
 			d.keepsRules,
 		),
-		newStep(
+		newThenStep(
 			`Then the assignment is empty`,
 			`the assignment is empty`,
 			func() error { return d.expectAssignment(group.Assignment{}) },
 		),
-		newStep(
+		newThenStep(
 			`Then member "m-0000" owns partitions 0-9 of "orders"`,
 			`member "([^"]*)" owns partitions? ([\d, -]+) of "([^"]*)"`,
 			d.memberOwns,
 		),
-		newStep(
+		newThenStep(
 			`Then member "m-0999" owns nothing`,
 			`member "([^"]*)" owns nothing`,
 			d.memberOwnsNothing,
 		),
-		newStep(
+		newThenStep(
 			`Then every member is in the answer`,
 			`every member is in the answer`,
 			d.everyMemberAnswered,
 		),
-		newStep(
+		newThenStep(
 			`Then every partition of "orders" is owned by exactly one member`,
 			`every partition of "([^"]*)" is owned by exactly one member`,
 			d.everyPartitionOwned,
@@ -88,6 +88,12 @@ func (d *draft) assignmentIs(table *godog.Table) error {
 	if err != nil {
 		return err
 	}
+
+	// The reference's answer is only one of the correct sticky assignments, so comparing the wrong
+	// answer with it would not be enough.
+	if d.isWrong && d.request.Op == group.Sticky && reference.Judge(d.request, group.Answer{Assignment: want}) == nil {
+		return misuse(notWrong, notWrongAdvice)
+	}
 	return d.expectAssignment(want)
 }
 
@@ -131,7 +137,7 @@ func (d *draft) expectOfMember(id string, problems func(group.Answer) []string) 
 	if _, ok := d.memberIndex[id]; !ok {
 		return unknownMember(id)
 	}
-	if err := d.expectPart(withOneAnswer, problems); err != nil {
+	if err := d.expectPart(withOneAnswer, problems); err != nil || d.isWrong {
 		return err
 	}
 

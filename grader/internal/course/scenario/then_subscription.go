@@ -11,47 +11,47 @@ import (
 
 func (d *draft) subscriptionSteps() []Step {
 	return []Step{
-		newStep(
+		newThenStep(
 			`Then the leader refuses`,
 			`the leader refuses`,
 			d.refused,
 		),
-		newStep(
+		newThenStep(
 			`Then the bytes are refused`,
 			`the bytes are refused`,
 			d.refused,
 		),
-		newStep(
+		newThenStep(
 			`Then the version is 3`,
 			`the version is (-?\d+)`,
 			d.versionIs,
 		),
-		newStep(
+		newThenStep(
 			`Then the topics are "a", "b"`,
 			`the topics are `+quotedNames,
 			func(names string) error { return d.expectTopics(splitNames(names)) },
 		),
-		newStep(
+		newThenStep(
 			`Then the topics are a name of 249 times "x"`,
 			`the topics are a name of (\d+) times "([^"]*)"`,
 			d.topicIsRepeated,
 		),
-		newStep(
+		newThenStep(
 			`Then there are no topics`,
 			`there are no topics`,
 			func() error { return d.expectTopics([]string{}) },
 		),
-		newStep(
+		newThenStep(
 			`Then the user data is null`,
 			`the user data is null`,
 			func() error { return d.expectUserData(nil) },
 		),
-		newStep(
+		newThenStep(
 			`Then the user data is empty`,
 			`the user data is empty`,
 			func() error { return d.expectUserData([]byte{}) },
 		),
-		newStep(
+		newThenStep(
 			`Then the user data is "0a 14 00"`,
 			`the user data is "([^"]*)"`,
 			d.userDataIs,

@@ -6,16 +6,6 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// The headings of the exercise that explain the range rule.
-const (
-	orderHeading       = "Order of the members"
-	cuttingHeading     = "Cutting a topic into ranges"
-	apartHeading       = "Each topic on its own"
-	subscribersHeading = "Only subscribers share a topic"
-	metadataHeading    = "Topics without metadata"
-	idleHeading        = "Members with nothing"
-)
-
 // These ids have constants because the diagnosis code refers to them.
 const (
 	topicsNotIndependent = "topics-not-independent" // This family groups the mistakes that span topics.
@@ -24,10 +14,9 @@ const (
 
 var assignorMistakes = []Mistake{
 	{
-		ID:     "numeric-member-order",
-		Ops:    inOrdered,
-		Lesson: orderHeading,
-		Title:  "You sort member ids as numbers, or by length",
+		ID:    "numeric-member-order",
+		Ops:   inOrdered,
+		Title: "You sort member ids as numbers, or by length",
 		What: "A member id is text, even with a number in it. Kafka compares ids from left to right, " +
 			"one character at a time.",
 		Hint:    "Sort the ids as they are, without looking at numbers or lengths.",
@@ -41,7 +30,6 @@ var assignorMistakes = []Mistake{
 	{
 		ID:       "arrival-order",
 		Ops:      inOrdered,
-		Lesson:   orderHeading,
 		Title:    "Your members are in the order in which they joined",
 		What:     "Members join in any order, so Kafka sorts them by id before it hands out partitions.",
 		Hint:     "Your code does not sort them, or its sort has no effect here.",
@@ -49,12 +37,11 @@ var assignorMistakes = []Mistake{
 		Variants: []reference.Knobs{{ArrivalOrder: true}},
 	},
 	{
-		ID:     "case-insensitive-order",
-		Ops:    inOrdered,
-		Lesson: orderHeading,
-		Title:  "You do not sort capital letters before small ones",
-		What:   "Kafka compares ids by their character codes, not as a dictionary does.",
-		Hint:   "Compare the ids as they are, without the rules of a language.",
+		ID:    "case-insensitive-order",
+		Ops:   inOrdered,
+		Title: "You do not sort capital letters before small ones",
+		What:  "Kafka compares ids by their character codes, not as a dictionary does.",
+		Hint:  "Compare the ids as they are, without the rules of a language.",
 		Variants: []reference.Knobs{
 			{SortKey: reference.LowerCase, TiesByArrival: true},
 			{SortKey: reference.UpperCase, TiesByArrival: true},
@@ -65,7 +52,6 @@ var assignorMistakes = []Mistake{
 		ID:       "descending-order",
 		Ops:      inOrdered,
 		Plain:    true,
-		Lesson:   orderHeading,
 		Title:    "You sort the member ids in the wrong direction",
 		What:     "Kafka begins with the smallest id, and gives it partition 0.",
 		Hint:     "Sort the ids from the smallest to the largest.",
@@ -75,7 +61,6 @@ var assignorMistakes = []Mistake{
 		ID:      topicsNotIndependent,
 		Ops:     inRange,
 		Symptom: true,
-		Lesson:  apartHeading,
 		Title:   "You let one topic change how another is divided",
 		What:    "Each topic is divided on its own, in the same way whatever other topics there are.",
 	},
@@ -83,7 +68,6 @@ var assignorMistakes = []Mistake{
 		ID:       "global-assignment",
 		Ops:      inRange,
 		Family:   topicsNotIndependent,
-		Lesson:   apartHeading,
 		Title:    "You divide all topics together instead of one by one",
 		What:     "Range divides each topic on its own, even if the totals are then unequal.",
 		Hint:     "Work out the share and the remainder again for each topic.",
@@ -94,19 +78,17 @@ var assignorMistakes = []Mistake{
 		ID:       "position-carried-over",
 		Ops:      inRange,
 		Family:   topicsNotIndependent,
-		Lesson:   apartHeading,
 		Title:    "You continue in the next topic where the last one stopped",
 		What:     "Each topic begins again with the first member, even if the totals are then unequal.",
 		Hint:     "Keep no position and no count from one topic to the next.",
 		Variants: inBothOrders(reference.Rotated, reference.Shifted),
 	},
 	{
-		ID:     "unsubscribed-topic",
-		Ops:    inAllAssignors,
-		Lesson: subscribersHeading,
-		Title:  "You count members that did not ask for the topic",
-		What:   "A topic is shared only by the members that subscribe to it.",
-		Hint:   "For each topic, take only the members that list exactly its name.",
+		ID:    "unsubscribed-topic",
+		Ops:   inAllAssignors,
+		Title: "You count members that did not ask for the topic",
+		What:  "A topic is shared only by the members that subscribe to it.",
+		Hint:  "For each topic, take only the members that list exactly its name.",
 		Variants: []reference.Knobs{
 			{SharedWith: reference.WantedTopics},
 			{SharedWith: reference.EveryTopic},
@@ -115,7 +97,6 @@ var assignorMistakes = []Mistake{
 	{
 		ID:      "divides-by-all-members",
 		Ops:     inRange,
-		Lesson:  subscribersHeading,
 		Title:   "You divide by all members, not by the subscribers",
 		What:    "A topic is shared only by the members that subscribe to it.",
 		Hint:    "Count only the subscribers of the topic, for each share and its start.",
@@ -126,12 +107,11 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:     "leader-topics-only",
-		Ops:    inOrdered,
-		Lesson: subscribersHeading,
-		Title:  "You assign only the topics of one member",
-		What:   "The leader assigns every topic that any member wants.",
-		Hint:   "Go through the topics of all members.",
+		ID:    "leader-topics-only",
+		Ops:   inOrdered,
+		Title: "You assign only the topics of one member",
+		What:  "The leader assigns every topic that any member wants.",
+		Hint:  "Go through the topics of all members.",
 		Variants: []reference.Knobs{
 			{TopicsOf: reference.FirstArrived},
 			{TopicsOf: reference.FirstSorted},
@@ -141,7 +121,6 @@ var assignorMistakes = []Mistake{
 	{
 		ID:      "empty-members-dropped",
 		Ops:     inAllAssignors,
-		Lesson:  idleHeading,
 		Title:   "Some members are missing from your answer",
 		What:    "A member that gets nothing still waits for an answer, so it needs an empty entry.",
 		Hint:    "Give every member an entry before you hand out partitions.",
@@ -155,7 +134,6 @@ var assignorMistakes = []Mistake{
 	{
 		ID:       "unknown-topic-assigned",
 		Ops:      inAllAssignors,
-		Lesson:   metadataHeading,
 		Title:    "You assign a topic that is not in the list of topics",
 		What:     "Nobody knows the partitions of a topic that is not in the list, so Kafka assigns none.",
 		Hint:     "Skip a topic that is not in the list of topics.",
@@ -171,7 +149,6 @@ var assignorMistakes = []Mistake{
 		ID:          "remainder-to-last",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You give the extra partitions to the last members",
 		What:        "The partitions that are left over go to the first members, one each.",
@@ -183,7 +160,6 @@ var assignorMistakes = []Mistake{
 		ID:          "remainder-to-one",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You give all extra partitions to one member",
 		What:        "The partitions that are left over go to the first members, one each.",
@@ -196,7 +172,6 @@ var assignorMistakes = []Mistake{
 		ID:          "remainder-dropped",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "Some partitions get no owner",
 		What:        "The partitions that are left over go to the first members, one each.",
@@ -207,7 +182,6 @@ var assignorMistakes = []Mistake{
 		ID:          "ceil-chunks",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You round the size of each share up",
 		What:        "Kafka rounds the share down. What is left over goes to the first members, one each.",
@@ -218,7 +192,6 @@ var assignorMistakes = []Mistake{
 		ID:          "fractional-ranges",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You cut the topic in proportion, which spreads the remainder",
 		What:        "What is left over goes to the first members, one each.",
@@ -232,7 +205,6 @@ var assignorMistakes = []Mistake{
 		ID:          "start-ignores-remainder",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "Some of your ranges start too early",
 		What: "Each range starts where the one before it ends, and the first ranges may have one " +
@@ -247,7 +219,6 @@ var assignorMistakes = []Mistake{
 		ID:          "overlapping-ranges",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You give members one partition too many",
 		What:        "A range ends before the partition at which the next one starts.",
@@ -262,7 +233,6 @@ var assignorMistakes = []Mistake{
 		ID:          "one-based-partitions",
 		Ops:         inOrdered,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You count partitions from 1",
 		What:        "The first partition of a topic is 0.",
@@ -273,7 +243,6 @@ var assignorMistakes = []Mistake{
 		ID:          "round-robin-within-topic",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You hand out partitions one by one, like cards",
 		What:        "Range gives each member a row of partitions without gaps.",
@@ -284,7 +253,6 @@ var assignorMistakes = []Mistake{
 		ID:     "round-robin-across-topics",
 		Ops:    inRange,
 		Family: topicsNotIndependent,
-		Lesson: apartHeading,
 		Title:  "You hand out the partitions of all topics in turn",
 		What: "That is round-robin. Range takes one topic at a time, and gives each member a row of " +
 			"partitions without gaps.",
@@ -300,7 +268,6 @@ var assignorMistakes = []Mistake{
 		ID:       "least-loaded-first",
 		Ops:      inRange,
 		Family:   topicsNotIndependent,
-		Lesson:   apartHeading,
 		Title:    "You start with the member that has the fewest partitions",
 		What:     "Each topic begins with the smallest id, even if the totals are then unequal.",
 		Hint:     "Do not look at what a member has already.",
@@ -310,7 +277,6 @@ var assignorMistakes = []Mistake{
 		ID:          "everybody-gets-everything",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You give every subscriber all partitions",
 		What:        "Each partition has exactly one owner.",
@@ -329,7 +295,6 @@ var assignorMistakes = []Mistake{
 		ID:          "one-takes-all",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You give a whole topic to one member",
 		What:        "All members that subscribe to a topic share it.",
@@ -344,7 +309,6 @@ var assignorMistakes = []Mistake{
 		ID:          "one-partition-each",
 		Ops:         inRange,
 		Plain:       true,
-		Lesson:      cuttingHeading,
 		AboutShares: true,
 		Title:       "You keep only one partition of each share",
 		What:        "A member gets all partitions of its range.",
@@ -354,7 +318,6 @@ var assignorMistakes = []Mistake{
 	{
 		ID:      "duplicate-subscription-counted",
 		Ops:     inOrdered,
-		Lesson:  subscribersHeading,
 		Title:   "If a member lists a topic twice, you count that member twice",
 		What:    "A topic that a member lists twice counts once.",
 		Hint:    "Count each member at most once for a topic.",
@@ -365,12 +328,11 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:     "one-topic-per-member",
-		Ops:    inOrdered,
-		Lesson: apartHeading,
-		Title:  "You keep only one topic for each member",
-		What:   "A member gets a share of every topic that it wants.",
-		Hint:   "Add each topic to the member's entry, and keep what is there.",
+		ID:    "one-topic-per-member",
+		Ops:   inOrdered,
+		Title: "You keep only one topic for each member",
+		What:  "A member gets a share of every topic that it wants.",
+		Hint:  "Add each topic to the member's entry, and keep what is there.",
 		Variants: []reference.Knobs{
 			{KeptTopics: reference.KeepLast, TopicsAsListed: true},
 			{KeptTopics: reference.KeepLast},
@@ -382,7 +344,6 @@ var assignorMistakes = []Mistake{
 		ID:        "no-subscriber-crash",
 		Ops:       inAllAssignors,
 		OnlyFails: true,
-		Lesson:    subscribersHeading,
 		Title:     "Your program crashes when there are no subscribers",
 		What: "A topic that nobody wants is normal, and so is a group without members. Nothing is " +
 			"assigned then.",

@@ -9,24 +9,12 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// The headings of the exercise that explain the bytes.
-const (
-	bytesHeading    = "The bytes of a subscription"
-	versionHeading  = "The version"
-	oneTopicHeading = "One topic"
-	topicsHeading   = "Several topics"
-	userDataHeading = "User data"
-	versionsHeading = "Later versions"
-	badHeading      = "Bad bytes"
-)
-
 const countNamesUser = reference.CountPart | reference.NamePart | reference.UserPart
 
 var decoderMistakes = []Mistake{
 	{
 		ID:       "metadata-as-text",
 		Ops:      inDecode,
-		Lesson:   bytesHeading,
 		Title:    "You read the bytes as text",
 		What:     "A subscription is a row of fields. Before each name, a number says how many bytes it has.",
 		Hint:     "Read each length, and then that many bytes.",
@@ -35,12 +23,11 @@ var decoderMistakes = []Mistake{
 		Needs:    hasWrongNames,
 	},
 	{
-		ID:     "little-endian-lengths",
-		Ops:    inDecode,
-		Lesson: versionHeading,
-		Title:  "You read the bytes of a number in the wrong order",
-		What:   "All numbers are big-endian: the first byte counts most.",
-		Hint:   "Read every number as big-endian.",
+		ID:    "little-endian-lengths",
+		Ops:   inDecode,
+		Title: "You read the bytes of a number in the wrong order",
+		What:  "All numbers are big-endian: the first byte counts most.",
+		Hint:  "Read every number as big-endian.",
 		Variants: []reference.Knobs{
 			{LittleEndian: countNamesUser},
 			{LittleEndian: countNamesUser | reference.VersionPart},
@@ -55,12 +42,11 @@ var decoderMistakes = []Mistake{
 		},
 	},
 	{
-		ID:     "unsigned-lengths",
-		Ops:    inDecode,
-		Lesson: userDataHeading,
-		Title:  "You read a negative length as a huge number",
-		What:   "All numbers are signed: ff ff ff ff is -1, and that length means null.",
-		Hint:   "Read the length of the user data as a signed int32.",
+		ID:    "unsigned-lengths",
+		Ops:   inDecode,
+		Title: "You read a negative length as a huge number",
+		What:  "All numbers are signed: ff ff ff ff is -1, and that length means null.",
+		Hint:  "Read the length of the user data as a signed int32.",
 		Variants: []reference.Knobs{
 			{Unsigned: reference.UnsignedToRest},
 			{Unsigned: reference.UnsignedError},
@@ -73,7 +59,6 @@ var decoderMistakes = []Mistake{
 		ID:        "null-user-data-refused",
 		Ops:       inDecode,
 		OnlyFails: true,
-		Lesson:    userDataHeading,
 		Title:     "You return an error if there is no user data",
 		What:      "The length ff ff ff ff is -1. It is valid, and means that the user data is null.",
 		Hint:      "Read this length with its sign, and return null for -1.",
@@ -81,10 +66,9 @@ var decoderMistakes = []Mistake{
 		Needs:     func(c *counterexample.Case) bool { return hasNullUserData(c) && c.Got.Refusal != "" },
 	},
 	{
-		ID:     "wrong-length-width",
-		Ops:    inDecode,
-		Lesson: bytesHeading,
-		Title:  "You read a number with the wrong size",
+		ID:    "wrong-length-width",
+		Ops:   inDecode,
+		Title: "You read a number with the wrong size",
 		What: "The version has 2 bytes, the number of topics 4, the length of a name 2, and the length " +
 			"of the user data 4.",
 		Variants: []reference.Knobs{
@@ -107,7 +91,6 @@ var decoderMistakes = []Mistake{
 	{
 		ID:       "version-not-read",
 		Ops:      inDecode,
-		Lesson:   versionHeading,
 		Title:    "You start to read the topics too early",
 		What:     "Bytes 0 and 1 are the version.",
 		Hint:     "Read the number of topics from byte 2 on.",
@@ -117,7 +100,6 @@ var decoderMistakes = []Mistake{
 		ID:        "newer-version-refused",
 		Ops:       inDecode,
 		OnlyFails: true,
-		Lesson:    versionsHeading,
 		Title:     "You return an error for newer versions",
 		What:      "Newer versions only add fields at the end, so all versions are read alike.",
 		Hint:      "Accept every version from 0 up.",
@@ -128,7 +110,6 @@ var decoderMistakes = []Mistake{
 		ID:        "trailing-bytes-refused",
 		Ops:       inDecode,
 		OnlyFails: true,
-		Lesson:    versionsHeading,
 		Title:     "You return an error if more bytes follow the user data",
 		What:      "Newer members send more fields after the user data. You need none of them.",
 		Hint:      "Return as soon as you have the user data.",
@@ -139,7 +120,6 @@ var decoderMistakes = []Mistake{
 		ID:        "missing-tail-refused",
 		Ops:       inDecode,
 		OnlyFails: true,
-		Lesson:    versionsHeading,
 		Title:     "You expect more fields after the user data",
 		What:      "Some real clients stop after the user data, whatever their version is.",
 		Hint:      "Return as soon as you have the user data.",
@@ -151,7 +131,6 @@ var decoderMistakes = []Mistake{
 	{
 		ID:       "null-user-data-as-empty",
 		Ops:      inDecode,
-		Lesson:   userDataHeading,
 		Title:    "You return empty user data instead of null",
 		What:     "The length -1 means null. Only the length 0 means empty.",
 		Hint:     "Return null if the length is -1.",
@@ -161,7 +140,6 @@ var decoderMistakes = []Mistake{
 	{
 		ID:       "empty-user-data-as-null",
 		Ops:      inDecode,
-		Lesson:   userDataHeading,
 		Title:    "You return null instead of empty user data",
 		What:     "The length 0 means empty: there is user data, with 0 bytes. Only -1 means null.",
 		Hint:     "Return empty bytes, not null, if the length is 0.",
@@ -169,12 +147,11 @@ var decoderMistakes = []Mistake{
 		Variants: []reference.Knobs{{EmptyAsNull: true}},
 	},
 	{
-		ID:     "user-data-ignored",
-		Ops:    inDecode,
-		Lesson: userDataHeading,
-		Title:  "You never return the user data",
-		What:   "After the topics come the length of the user data, in 4 bytes, and that many bytes.",
-		Hint:   "Return those bytes, or null if the length is -1.",
+		ID:    "user-data-ignored",
+		Ops:   inDecode,
+		Title: "You never return the user data",
+		What:  "After the topics come the length of the user data, in 4 bytes, and that many bytes.",
+		Hint:  "Return those bytes, or null if the length is -1.",
 		Variants: []reference.Knobs{
 			{NoUserData: reference.StopsBefore},
 			{NoUserData: reference.ReadButDropped},
@@ -185,7 +162,6 @@ var decoderMistakes = []Mistake{
 	{
 		ID:      "first-topic-only",
 		Ops:     inDecode,
-		Lesson:  topicsHeading,
 		Title:   "You read only one topic",
 		What:    "The number after the version says how many names follow.",
 		Hint:    "Read that many names, and return them all.",
@@ -198,7 +174,6 @@ var decoderMistakes = []Mistake{
 	{
 		ID:       "last-topic-only",
 		Ops:      inDecode,
-		Lesson:   topicsHeading,
 		Title:    "You return only the last topic",
 		What:     "Your answer needs all names, in the order of the bytes.",
 		Hint:     "Add each name to those that you have.",
@@ -207,7 +182,6 @@ var decoderMistakes = []Mistake{
 	{
 		ID:      "length-in-characters",
 		Ops:     inDecode,
-		Lesson:  oneTopicHeading,
 		Title:   "You count characters instead of bytes",
 		What:    "The length of a name counts bytes, and a character can have several.",
 		Hint:    "Take that many bytes, and move on by that many bytes.",
@@ -222,7 +196,6 @@ var decoderMistakes = []Mistake{
 		ID:       "bad-bytes-accepted",
 		Symptom:  true,
 		Ops:      inDecode,
-		Lesson:   badHeading,
 		Title:    "You accept some invalid bytes",
 		What:     "Bytes that end too early, or have a negative version, count or name length, must be refused.",
 		Example:  "What happens if the bytes end in the middle of a name?",
@@ -237,7 +210,6 @@ var decoderMistakes = []Mistake{
 		Symptom:   true,
 		Ops:       inDecode,
 		OnlyFails: true,
-		Lesson:    badHeading,
 		Title:     "Your program crashes on invalid bytes",
 		What:      "One bad member must not stop the leader.",
 		Variants:  []reference.Knobs{{InvalidBytes: reference.InvalidCrashes}},

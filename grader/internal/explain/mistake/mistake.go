@@ -8,11 +8,12 @@
 // So the second technique, metamorphic testing, sends two groups that differ in one respect, and
 // compares the program's two answers. Other bugs do not disturb the comparison (metamorphic.go).
 //
-// Diagnose combines the two. The catalogue is in decode.go, assign.go, roundrobin.go, sticky.go and
-// program.go.
+// Diagnose combines the two. A course can add mistakes by stating their wrong answers (stated.go).
+// The catalogue is in decode.go, assign.go, roundrobin.go, sticky.go and program.go.
 package mistake
 
 import (
+	"maps"
 	"slices"
 
 	"muster/grader/internal/course"
@@ -45,10 +46,6 @@ type Mistake struct {
 	// Hint says in one line what to change. It is empty if that is not known.
 	Hint string
 
-	// Lesson is the heading of the exercise that explains the requirement. If it is empty, the lesson
-	// of the failed rule is used.
-	Lesson string
-
 	// Example is a question that prompts the student to write an example that catches the mistake.
 	// Only frequent mistakes have one.
 	Example string
@@ -64,8 +61,8 @@ type Mistake struct {
 	// works out the correct shares.
 	AboutShares bool
 
-	// AboutIO is true if Lesson is about reading requests and writing responses. If the starter's
-	// code does that for the student, the report links to the failed rule's lesson instead.
+	// AboutIO is true if the mistake is in reading requests or writing responses. The report then links
+	// to the contract, unless the starter's code does that for the student.
 	AboutIO bool
 
 	// Plain says that the mistake shows even in a group with one topic and simple, sorted member ids.
@@ -109,17 +106,25 @@ func Catalogue() []Mistake {
 	return slices.Concat(decoderMistakes, assignorMistakes, roundRobinMistakes, stickyMistakes, programMistakes)
 }
 
-// IDs returns the ids of all mistakes in the catalogue. It lists a mistake as Catchable if the
-// reference leader can simulate it, which is needed to check whether a scenario catches the mistake.
-func IDs() course.KnownMistakes {
-	var ids course.KnownMistakes
+// IDs returns the ids of all mistakes in the catalogue.
+func IDs() []string {
+	var ids []string
 	for _, m := range Catalogue() {
-		ids.All = append(ids.All, m.ID)
-		if len(m.Variants) > 0 {
-			ids.Catchable = append(ids.Catchable, m.ID)
-		}
+		ids = append(ids, m.ID)
 	}
 	return ids
+}
+
+// InCourse returns the catalogue, followed by the course's own mistakes in the order of their ids. The
+// latter have only an ID, since their words are in the course.
+func InCourse(c *course.Course) []Mistake {
+	all := Catalogue()
+	for _, id := range slices.Sorted(maps.Keys(c.Mistakes)) {
+		if _, isBuiltIn := ByID(id); !isBuiltIn {
+			all = append(all, Mistake{ID: id})
+		}
+	}
+	return all
 }
 
 // ByID returns the mistake with the given id, and whether there is one.

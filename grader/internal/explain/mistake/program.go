@@ -15,12 +15,6 @@ const (
 	Unknown          = "unknown"
 )
 
-// These headings of the exercise explain what a program has to do.
-const (
-	TaskHeading     = "Your task"
-	contractHeading = "contract.md#The contract for other languages"
-)
-
 var programMistakes = []Mistake{
 	{
 		ID:    NotImplemented,
@@ -41,21 +35,18 @@ var programMistakes = []Mistake{
 		ID:      WrongForm,
 		Symptom: true,
 		AboutIO: true,
-		Lesson:  contractHeading,
 		Title:   "Your result has the wrong form",
 	},
 	{
 		ID:      TooMuch,
 		Symptom: true,
 		AboutIO: true,
-		Lesson:  contractHeading,
 		Title:   "Your program prints too much",
 		What:    "You may print what you like, but it has to end in time.",
 	},
 	{
 		ID:      Unflushed,
 		AboutIO: true,
-		Lesson:  contractHeading,
 		Title:   "Your answers come only after the input has ended",
 		What:    "The next request comes only after your answer.",
 		Hint:    "Read one line, answer it, and flush the output.",
@@ -63,7 +54,6 @@ var programMistakes = []Mistake{
 	{
 		ID:      Nondeterministic,
 		Symptom: true,
-		Lesson:  orderHeading,
 		Title:   "Your answer to the same request changes",
 		What: "The same request must always get the same answer, in whatever order a map or a set is " +
 			"gone through.",
@@ -75,11 +65,10 @@ var programMistakes = []Mistake{
 		Hint:  "Make your variables anew in each call.",
 	},
 	{
-		ID:     HardCoded,
-		Lesson: TaskHeading,
-		Title:  "Your program knows only the published examples",
-		What:   "With other names, most of your answers to the same cases are wrong.",
-		Hint:   "Work out each answer from its request.",
+		ID:    HardCoded,
+		Title: "Your program knows only the published examples",
+		What:  "With other names, most of your answers to the same cases are wrong.",
+		Hint:  "Work out each answer from its request.",
 	},
 	{
 		ID:      Unknown,

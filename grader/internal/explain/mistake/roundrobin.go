@@ -2,17 +2,10 @@ package mistake
 
 import "muster/grader/internal/kafka/reference"
 
-// The headings of the exercise that explain round-robin.
-const (
-	turnHeading    = "beyond.md#Each member in turn"
-	skippedHeading = "beyond.md#Members that are skipped"
-)
-
 var roundRobinMistakes = []Mistake{
 	{
 		ID:       "turn-starts-over",
 		Ops:      inRoundRobin,
-		Lesson:   turnHeading,
 		Title:    "You start each topic with the first member again",
 		What:     "In round-robin, a topic goes on with the member after the one at which the last topic stopped.",
 		Hint:     "Keep whose turn it is from one topic to the next.",
@@ -22,7 +15,6 @@ var roundRobinMistakes = []Mistake{
 		ID:       "partitions-as-text",
 		Ops:      inRoundRobin,
 		Plain:    true,
-		Lesson:   turnHeading,
 		Title:    "You sort the partitions as text",
 		What:     "Partitions are numbers, so 10 comes after 9.",
 		Hint:     "Sort the partitions as numbers.",
@@ -31,7 +23,6 @@ var roundRobinMistakes = []Mistake{
 	{
 		ID:       "topic-arrival-order",
 		Ops:      inRoundRobin,
-		Lesson:   turnHeading,
 		Title:    "Your topics are in the order of the request",
 		What:     "In round-robin, Kafka takes the topics in the order of their names.",
 		Hint:     "Your code does not sort them by name, or its sort has no effect here.",
@@ -40,7 +31,6 @@ var roundRobinMistakes = []Mistake{
 	{
 		ID:       "turn-by-subscriber-count",
 		Ops:      inRoundRobin,
-		Lesson:   skippedHeading,
 		Title:    "You count the turns among the subscribers of each topic",
 		What:     "All members sit in one circle. One that does not want the topic is skipped.",
 		Hint:     "Go round the list of all members, for every topic.",
@@ -49,7 +39,6 @@ var roundRobinMistakes = []Mistake{
 	{
 		ID:       "skipped-partition-lost",
 		Ops:      inRoundRobin,
-		Lesson:   skippedHeading,
 		Title:    "You lose a partition if the next member does not want it",
 		What:     "If a member does not want the topic, the next one that does gets the partition.",
 		Hint:     "Skip members, but not the partition.",

@@ -4,30 +4,21 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// The headings of the exercise that explain the sticky strategies.
-const (
-	balanceHeading     = "beyond.md#The balance comes first"
-	stayHeading        = "beyond.md#Partitions stay where they are"
-	cooperativeHeading = "beyond.md#Moves take two steps"
-)
-
 // stickyMistakes has one mistake for each invariant. A sticky request has many correct answers, so
 // these mistakes are recognised by the invariant that they break, not by predicting exact answers.
 var stickyMistakes = []Mistake{
 	{
 		ID:       "invalid-assignment",
 		Ops:      inSticky,
-		Lesson:   balanceHeading,
 		Title:    "Your assignment is not valid",
 		What:     "Each partition that exists has one owner that subscribes to its topic, whatever was before.",
 		Variants: []reference.Knobs{{KeepsUnsubscribed: true}},
 		Breaks:   reference.Valid,
 	},
 	{
-		ID:     "unbalanced-members",
-		Ops:    inSticky,
-		Lesson: balanceHeading,
-		Title:  "One member has too much, and another could help",
+		ID:    "unbalanced-members",
+		Ops:   inSticky,
+		Title: "One member has too much, and another could help",
 		What: "A member that has two partitions more than another must give it one, if it can. This " +
 			"comes before keeping.",
 		Variants: []reference.Knobs{{NeverTakesAway: true}},
@@ -36,7 +27,6 @@ var stickyMistakes = []Mistake{
 	{
 		ID:       "unneeded-move",
 		Ops:      inSticky,
-		Lesson:   stayHeading,
 		Title:    "You move partitions that could stay",
 		What:     "A member keeps what it had, as far as the balance allows.",
 		Variants: []reference.Knobs{{ForgetsOwned: true}},
@@ -45,7 +35,6 @@ var stickyMistakes = []Mistake{
 	{
 		ID:       "moved-at-once",
 		Ops:      inCooperative,
-		Lesson:   cooperativeHeading,
 		Title:    "You give a partition away while its owner still reads it",
 		What:     "A partition that has to move belongs to nobody for one round, until its owner has revoked it.",
 		Variants: []reference.Knobs{{MovesAtOnce: true}},
@@ -54,7 +43,6 @@ var stickyMistakes = []Mistake{
 	{
 		ID:     "free-partition-held-back",
 		Ops:    inCooperative,
-		Lesson: cooperativeHeading,
 		Title:  "You hold back a partition that nobody had",
 		What:   "A partition that no member had gets its owner in the first answer.",
 		Breaks: reference.Unclaimed,
@@ -62,7 +50,6 @@ var stickyMistakes = []Mistake{
 	{
 		ID:       "never-handed-over",
 		Ops:      inCooperative,
-		Lesson:   cooperativeHeading,
 		Title:    "Some partitions never get an owner",
 		What:     "In the round after a partition was revoked, it gets its new owner, and everything else stays.",
 		Variants: []reference.Knobs{{NeverHandsOver: true}},

@@ -1,0 +1,45 @@
+package scenario
+
+import (
+	"slices"
+	"strings"
+
+	gherkin "github.com/cucumber/gherkin/go/v42"
+)
+
+// stepKeywords are Gherkin's English keywords for steps.
+var stepKeywords = []string{"Given", "When", "Then", "And", "But"}
+
+// keywordIn returns an English step keyword in a language of Gherkin, such as "de". The result ends
+// in a space if that language puts one after the keyword.
+func keywordIn(language, english string) string {
+	if dialect := gherkin.DialectsBuiltin().GetDialect(language); dialect != nil {
+		for _, keyword := range dialect.Keywords[strings.ToLower(english)] {
+			if keyword != "* " { // Every language accepts an asterisk for any keyword.
+				return keyword
+			}
+		}
+	}
+	return english + " "
+}
+
+// translate replaces the English keyword at the start of each step by that of a language, so that
+// the steps can be pasted into a file in that language.
+func translate(steps, language string) string {
+	lines := strings.Split(steps, "\n")
+	for i, line := range lines {
+		if word, sentence, _ := strings.Cut(line, " "); slices.Contains(stepKeywords, word) {
+			lines[i] = keywordIn(language, word) + sentence
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// listKeywords returns all step keywords of a language, separated by commas.
+func listKeywords(language string) string {
+	var all []string
+	for _, english := range stepKeywords {
+		all = append(all, strings.TrimSpace(keywordIn(language, english)))
+	}
+	return strings.Join(all, ", ")
+}
