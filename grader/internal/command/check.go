@@ -120,7 +120,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 // checkLessons returns a *scenario.InvalidFiles with a diagnostic for each broken lesson link of a
 // level or a rule. It returns nil if all links work.
 func checkLessons(c *course.Course) error {
-	const advice = `correct the link; the heading "One topic" is written #one-topic`
+	const advice = `correct the link; for example, the heading "One topic" is written #one-topic`
 
 	var diagnostics []scenario.Diagnostic
 	check := func(file, link string) {
@@ -252,8 +252,8 @@ func leftoverWarnings(c *course.Course, coverage grading.Coverage) []string {
 
 // alikeWarnings returns a warning for each mistake whose wrong answer a built-in mistake gives too.
 func alikeWarnings(c *course.Course, coverage grading.Coverage) []string {
-	const format = "%s:%d: a program with %s gives this wrong answer too, so it would be told that it has " +
-		"the mistake %s. Change the case until the answers differ, or state a second wrong answer in another scenario."
+	const format = "%s:%d: a program with the mistake %s gives this wrong answer too, so it would get your " +
+		"words for %q. Change the case until the answers differ, or state a wrong answer in a second scenario."
 
 	var warnings []string
 	for _, id := range slices.Sorted(maps.Keys(coverage.Alike)) {

@@ -16,7 +16,6 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
@@ -54,7 +53,7 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 	// If the language's untouched starter already exists, the student is switching back to it. Mark
 	// it as the newest starter instead of creating it.
 	if n.out == "" && !submission.HasCode(dir) && submission.MarkNewest(dir) == nil {
-		return printFirstStep(std, language, dir)
+		return printFirstStep(std, dir)
 	}
 
 	if err := os.Mkdir(dir, 0o755); errors.Is(err, fs.ErrExist) {
@@ -68,15 +67,14 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 		}
 	}
 
-	return printFirstStep(std, language, dir)
+	return printFirstStep(std, dir)
 }
 
-// printFirstStep says how to begin in a new folder.
-func printFirstStep(std cli.Streams, language submission.Language, dir string) error {
-	function, file := language.Function(group.Decode)
+// printFirstStep says how to begin in a new folder. It names no function, since the course decides
+// which one comes first.
+func printFirstStep(std cli.Streams, dir string) error {
 	s := text.NewScreen(cli.StyleFor(std.Out))
-	s.Wrap("", fmt.Sprintf("%s is ready. Read %s, and begin with %s in %s.",
-		dir, explain.Exercise, function, path.Join(dir, file)))
+	s.Wrap("", fmt.Sprintf("%s is ready. Read %s.", dir, explain.Exercise))
 	s.Gap()
 
 	if !slices.Contains(submission.StarterFolders(), dir) {

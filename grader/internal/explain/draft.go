@@ -97,7 +97,7 @@ func (p *Part) drafts(ctx context.Context) []draft {
 		d.Shows = showsNoneOf(findings)
 		drafts = append(drafts, d)
 	}
-	drafts = p.withStated(drafts, stated)
+	drafts = p.withStated(drafts, stated, unexplained)
 	slices.SortStableFunc(drafts, func(a, b draft) int { return cmp.Compare(a.rule, b.rule) })
 
 	var kept []draft

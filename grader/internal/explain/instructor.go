@@ -16,12 +16,16 @@ import (
 
 // withStated adds a draft for each mistake that the program has shown by giving a stated wrong
 // answer. Such a draft takes the place of any symptom of that answer, and comes before any built-in
-// mistake that could also have caused it. The built-in mistake keeps its other cases.
-func (p *Part) withStated(drafts []draft, stated []mistake.Finding) []draft {
+// mistake that could also have caused it. The built-in mistake keeps its other cases. unexplained has
+// the wrong answers that no built-in mistake accounts for.
+func (p *Part) withStated(drafts []draft, stated []mistake.Finding, unexplained counterexample.Cases) []draft {
 	var own []draft
 	for _, f := range stated {
 		f.Detail = describeScenario(f.Case.Test)
 		named := draft{Finding: f, part: p, rule: p.firstRuleWith(f.Shows)}
+		if f.Case.Test.Op != p.Op { // A lead scenario is in none of this part's rules.
+			named.rule = p.firstRuleWith(unexplained.Contains)
+		}
 
 		var kept []draft
 		for _, d := range drafts {

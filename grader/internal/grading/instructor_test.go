@@ -115,8 +115,12 @@ func TestWrongAnswerNamesTheMistake(t *testing.T) {
 			return correct(req)
 		}, "old-values"},
 	} {
-		if got := mistakeIDs(grade(t, withText(t, test.file, test.text), test.program)); got != test.want {
+		r := grade(t, withText(t, test.file, test.text), test.program)
+		if got := mistakeIDs(r); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+		if test.text == inLead && r.Problems[0].Rule != "Order of the members" {
+			t.Errorf("%s: the student is sent to %q", name, r.Problems[0].Rule)
 		}
 	}
 }

@@ -13,14 +13,16 @@ var stepKeywords = []string{"Given", "When", "Then", "And", "But"}
 // keywordIn returns an English step keyword in a language of Gherkin, such as "de". The result ends
 // in a space if that language puts one after the keyword.
 func keywordIn(language, english string) string {
-	if dialect := gherkin.DialectsBuiltin().GetDialect(language); dialect != nil {
-		for _, keyword := range dialect.Keywords[strings.ToLower(english)] {
-			if keyword != "* " { // Every language accepts an asterisk for any keyword.
-				return keyword
-			}
-		}
+	dialect := gherkin.DialectsBuiltin().GetDialect(language)
+	if dialect == nil {
+		return english + " "
 	}
-	return english + " "
+
+	// The shortest synonym is the plainest, such as "Mais " beside "Mais que ". Every language also
+	// accepts an asterisk, which is not a word.
+	synonyms := slices.DeleteFunc(slices.Clone(dialect.Keywords[strings.ToLower(english)]),
+		func(keyword string) bool { return keyword == "* " })
+	return slices.MinFunc(synonyms, func(a, b string) int { return len(a) - len(b) })
 }
 
 // translate replaces the English keyword at the start of each step by that of a language, so that

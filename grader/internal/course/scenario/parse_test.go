@@ -145,6 +145,17 @@ func TestSuggestedStepsAreInTheLanguageOfTheFile(t *testing.T) {
 	}
 }
 
+func TestKeywordsArePlain(t *testing.T) {
+	for language, want := range map[string]string{
+		"en": "Given, When, Then, And, But",
+		"fr": "Soit, Quand, Donc, Et, Mais",
+	} {
+		if got := listKeywords(language); got != want {
+			t.Errorf("%s: got %s, want %s", language, got, want)
+		}
+	}
+}
+
 func TestSoundFile(t *testing.T) {
 	feature, diagnostics := parseText("Feature: f\n" + sound)
 	if diagnostics != nil || len(feature.Scenarios) != 1 {

@@ -86,7 +86,7 @@ func (e *InvalidFiles) WithAnswersOf(ctx context.Context, program group.Leader) 
 // adviceFrom returns the advice to state got as the scenario's wrong answer, or the reason why that
 // is not possible.
 func (s Scenario) adviceFrom(got group.Answer) string {
-	const another = "; choose another case, or grade another program"
+	const another = "; grade another program, or choose another case"
 
 	switch {
 	case got.Fault != nil:
