@@ -31,7 +31,7 @@ def expected(record, level):
     for test in record["tests"]:
         if test["status"] == "passed":
             continue
-        if test["bonus"] or test["level"] in unwritten or test["status"] == "not run" and level != "counts":
+        if test["optional"] or test["level"] in unwritten or test["status"] == "not run" and level != "counts":
             counts["skipped"] += 1
         elif test["status"] == "failed" or level == "counts":
             counts["failures"] += 1

@@ -14,7 +14,7 @@ type Topic struct {
 // Member is a member of the group.
 type Member struct {
 	ID         string
-	InstanceID *string  // This is only for the bonus. It is nil unless the member is static.
+	InstanceID *string  // This is beyond the lesson. It is nil unless the member is static.
 	Topics     []string // The member subscribes to these. The list may be empty or repeat a topic.
 }
 
@@ -72,8 +72,8 @@ func subscribersByTopic(members []Member) map[string][]string {
 	return subscribers
 }
 
-// compareMembers sorts members by id. For the bonus, static members come first,
-// sorted by instance id.
+// compareMembers sorts members by id. Static members, which are beyond the
+// lesson, come first, sorted by instance id.
 func compareMembers(a, b Member) int {
 	switch {
 	case a.InstanceID != nil && b.InstanceID != nil:
@@ -86,8 +86,8 @@ func compareMembers(a, b Member) int {
 	return compareStrings(a.ID, b.ID)
 }
 
-// compareStrings compares strings by their UTF-16 units, as Java does. This is
-// for the bonus too: up to U+FFFF, strings.Compare gives the same order.
+// compareStrings compares strings by their UTF-16 units, as Java does. No test
+// needs that: up to U+FFFF, strings.Compare gives the same order.
 func compareStrings(a, b string) int {
 	return slices.Compare(utf16.Encode([]rune(a)), utf16.Encode([]rune(b)))
 }

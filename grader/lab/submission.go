@@ -70,7 +70,7 @@ func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) 
 	var err error
 	s.course, err = grading.LoadCourse(sources)
 	if errors.Is(err, course.ErrNotFound) {
-		s.course = &course.Course{} // The lab needs the course only to know whether the bonus counts.
+		s.course = &course.Course{} // The lab needs the course only to know whether static members count.
 	} else if err != nil {
 		return nil, err
 	}

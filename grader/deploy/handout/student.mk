@@ -6,8 +6,7 @@ Students
   make new        choose a language: LANGUAGE=python, javascript or java
   make watch      grade your program whenever you save it
   make grade      grade it once; SUBMISSION=DIR grades another one
-  make trace      show your code on the failing case, with its values
-  make hint       work out the expected answer to that case
+  make hint       show your code on the failing case, and work out the answer
   make report     open the report in a browser
   make submit     write the zip file to hand in, and grade it as in class
   make example    check your own tests in examples.feature
@@ -37,10 +36,10 @@ arguments = --make $(ARGS) $(if $(SUBMISSION),$(call quoted,SUBMISSION))
 # shell can keep make from adding its own error.
 explained = $(if $(exe),,|| [ $$? = 1 ])
 
-.PHONY: grade watch hint trace report example submit new steps mistakes help
+.PHONY: grade watch hint report example submit new steps mistakes help
 .PHONY: live lab member cluster describe offsets delete-group
 
-grade watch hint trace report: build
+grade watch hint report: build
 	@"$(grader)" $@ $(arguments)
 
 example submit: build

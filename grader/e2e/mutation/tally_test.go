@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/report"
 )
 
@@ -31,6 +32,13 @@ func (g graded) beginsTrue() bool { return len(g.said) > 0 && g.said[0].isTrue()
 func (g graded) isCaught() bool   { return g.report.Verdict == report.Fail }
 func (g graded) isAccepted() bool { return g.report.Verdict == report.Pass && len(g.said) == 0 }
 
+// failsOnlyRandomTests reports whether a wrong program passes every scenario and fixture. If its bug
+// is one that students write, the rule that teaches the point lacks a scenario.
+func (g graded) failsOnlyRandomTests() bool {
+	isTaught := func(t report.TestResult) bool { return t.Kind != course.Random && t.Status != report.NotRun }
+	return g.isCaught() && !slices.ContainsFunc(g.report.Failures(), isTaught)
+}
+
 // summarize prints a table, and fails the test if a target is missed.
 func summarize(t *testing.T, wrong, correct []graded, mutants int) {
 	var statements []statement
@@ -47,6 +55,7 @@ func summarize(t *testing.T, wrong, correct []graded, mutants int) {
 	fmt.Printf("\n%d wrong programs, %.1f s each (median)\n", len(wrong), times[len(times)/2].Seconds())
 
 	row(t, "caught", wrong, graded.isCaught, always)
+	row(t, "caught only by random tests", wrong, graded.failsOnlyRandomTests, noTarget)
 	for _, kind := range []string{byName, bySymptom, bySize} {
 		row(t, "explained by a "+kind, wrong, says(kind), noTarget)
 	}
@@ -103,5 +112,7 @@ func (g graded) print() {
 		fmt.Println("  NOT CAUGHT")
 	case !g.correct && len(g.said) == 0:
 		fmt.Println("  NOTHING IS SAID")
+	case g.failsOnlyRandomTests():
+		fmt.Println("  Only random tests catch this.")
 	}
 }

@@ -39,7 +39,7 @@ func defineCheck() cli.Command {
 
 // checkCommand prints the rubric, and what is wrong with the course. It fails unless the course is
 // sound: every link works, every fixture is valid, every scenario catches the mistakes that it is
-// tagged with, the solution passes every test, bonus tests included, and the starter passes none.
+// tagged with, the solution passes every test, optional ones included, and the starter passes none.
 type checkCommand struct {
 	settings
 	jsonFile      string

@@ -19,7 +19,6 @@ func App() cli.App {
 			defineGrade(),
 			defineWatch(),
 			defineHint(),
-			defineTrace(),
 			defineReport(),
 			defineNew(),
 			defineExample(),

@@ -112,7 +112,6 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 	// Update the report page, which the student may have open in a browser. The user has not asked
 	// for the page, so errors, such as a read-only folder, are ignored.
 	if !g.untrusted && !g.quiet {
-		r.PageCommand = std.Invocation.Command("report")
 		_, _ = savePage("", r.Disclosed(g.disclose))
 	}
 

@@ -14,29 +14,17 @@ import (
 
 func defineHint() cli.Command {
 	c := &helpCommand{write: report.WriteHint}
+	c.Tracing = explain.TraceAll
 	return cli.Command{
 		Name:  "hint",
 		Args:  cli.OwnFolder,
-		About: "work out the expected answer to the failing case",
+		About: "show your code on the failing case, and work out the answer",
 		Flags: func(f *pflag.FlagSet) {
 			c.addTestFlags(f)
 			c.addSelectionFlags(f)
 		},
 		Run:      c.run,
 		Examples: []string{"grader hint"},
-	}
-}
-
-func defineTrace() cli.Command {
-	c := &helpCommand{write: report.WriteTrace}
-	c.Tracing = explain.TraceAll
-	return cli.Command{
-		Name:     "trace",
-		Args:     cli.OwnFolder,
-		About:    "trace your code on the failing case",
-		Flags:    c.addTestFlags,
-		Run:      c.run,
-		Examples: []string{"grader trace"},
 	}
 }
 
@@ -67,7 +55,7 @@ func inBrowser(page string) view {
 	}
 }
 
-// helpCommand implements hint, trace and report. It grades a submission, and shows more about the
+// helpCommand implements hint and report. It grades a submission, and shows more about the
 // first problem. Grading is deterministic, so this is the same problem that the grade command has
 // just shown.
 type helpCommand struct {

@@ -126,6 +126,9 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, path string, c gr
 
 	s.Progress = progress.Start
 	r, err := grading.Grade(ctx, path, c, s.Settings)
+	if r != nil && r.IsPractice {
+		r.Invocation = &std.Invocation
+	}
 	return r, offerLanguages(err, path, std.Invocation)
 }
 

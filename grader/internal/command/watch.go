@@ -148,7 +148,6 @@ func (w *watchCommand) clear() {
 func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *report.Report) (quit bool) {
 	views := map[byte]view{
 		'h': report.WriteHint,
-		't': report.WriteTrace,
 		'r': report.WriteTerminal,
 		'b': inBrowser(w.page),
 	}
@@ -160,8 +159,8 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 		if cli.CanErase(w.std.Out) {
 			end, later = later, end
 		}
-		fmt.Fprint(w.std.Out, "Watching. Save a file, or press: h hint, t trace, r report, b browser, q quit", end)
-		key := keys.Wait(ctx, "htrbq")
+		fmt.Fprint(w.std.Out, "Watching. Save a file, or press: h hint, r report, b browser, q quit", end)
+		key := keys.Wait(ctx, "hrbq")
 		fmt.Fprint(w.std.Out, later)
 
 		if key == 'q' || key == cli.Interrupt {

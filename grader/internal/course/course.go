@@ -7,8 +7,6 @@ package course
 import (
 	"iter"
 	"slices"
-	"strings"
-	"unicode/utf16"
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/kafka/group"
@@ -52,9 +50,6 @@ type Rule struct {
 	// Counts is true if a program must pass the rule. Normally these are the rules with points. If
 	// Select picks only rules without points, they all count.
 	Counts bool
-
-	// Bonus is true if the rule does not count, and its level can be completed without it.
-	Bonus bool
 
 	// Hidden is true if students may learn whether they pass the rule, but not what it tests.
 	Hidden bool
@@ -148,12 +143,6 @@ func (l *Level) Counts() bool {
 	return slices.ContainsFunc(l.Rules, func(r *Rule) bool { return r.Counts })
 }
 
-// Requires reports whether rule must pass for the level to be done. A bonus rule is required only if
-// all rules of the level are bonus rules.
-func (l *Level) Requires(rule *Rule) bool {
-	return !rule.Bonus || !slices.ContainsFunc(l.Rules, func(r *Rule) bool { return !r.Bonus })
-}
-
 // Op returns the op that all tests of the level share, or "" if their ops differ.
 func (l *Level) Op() group.Op {
 	op := l.Rules[0].Tests[0].Op
@@ -186,26 +175,23 @@ func (t *Test) Catches(knobs reference.Knobs) bool {
 }
 
 // Demands reports whether the course requires Kafka's answer to req. That is always so, unless the
-// answer depends on the finer points of Kafka's member order (see needsKafkaOrder). In that case,
-// Demands returns true only if a rule other than a bonus rule tests those points.
+// answer depends on the order of static members, and no rule that counts tests that order.
 func (c *Course) Demands(req group.Request) bool {
-	if !needsKafkaOrder(req) {
+	if !ordersStaticMembers(req) {
 		return true
 	}
 
 	for rule, test := range c.Tests() {
-		if !rule.Bonus && test.Published != nil && needsKafkaOrder(test.Published.Request) {
+		if rule.Counts && test.Published != nil && ordersStaticMembers(test.Published.Request) {
 			return true
 		}
 	}
 	return false
 }
 
-// needsKafkaOrder reports whether sorting the members by id may not be enough: Kafka puts
-// static members first, and compares UTF-16 units.
-func needsKafkaOrder(req group.Request) bool {
-	isWide := func(r rune) bool { return utf16.RuneLen(r) > 1 }
-	return !req.Op.HasManyAnswers() && slices.ContainsFunc(req.Members, func(m group.Member) bool {
-		return m.InstanceID != nil || strings.ContainsFunc(m.ID, isWide)
-	})
+// ordersStaticMembers reports whether sorting the members by id may not be enough, because Kafka puts
+// static members first.
+func ordersStaticMembers(req group.Request) bool {
+	isStatic := func(m group.Member) bool { return m.InstanceID != nil }
+	return !req.Op.HasManyAnswers() && slices.ContainsFunc(req.Members, isStatic)
 }

@@ -32,10 +32,10 @@ const stickyScenario = `
 `
 
 const (
-	ruleA      = "@points:6\nFeature: A" + rangeScenario
-	ruleB      = "Feature: B" + rangeScenario // without points
-	bonusRule  = "@points:0 @bonus\nFeature: C" + rangeScenario
-	stickyRule = "Feature: S" + stickyScenario
+	ruleA        = "@points:6\nFeature: A" + rangeScenario
+	ruleB        = "Feature: B" + rangeScenario // without points
+	optionalRule = "@points:0 @extra\nFeature: C" + rangeScenario
+	stickyRule   = "Feature: S" + stickyScenario
 )
 
 // many returns a rule with one scenario that has many requests.
@@ -93,9 +93,9 @@ func TestRubric(t *testing.T) {
 			files: files{"0-range/s.feature": "@points:0\n" + stickyRule, "2-assign/week/a.feature": ruleA},
 			want:  "range: S=0 assign: A=6",
 		},
-		"a bonus can count": {
-			files: files{"4-kafka-order/c.feature": strings.Replace(bonusRule, ":0", ":10", 1)},
-			want:  "kafka-order: C=10",
+		"an optional level can count": {
+			files: files{"4-static/c.feature": strings.Replace(optionalRule, ":0", ":10", 1)},
+			want:  "static: C=10",
 		},
 		"a level can mix ops, and reuse a name": {
 			files: files{"2-range/a.feature": ruleA, "1-exam/a.feature": ruleA + stickyScenario},
@@ -113,7 +113,7 @@ func TestRubric(t *testing.T) {
 			}
 
 			for rule := range c.Tests() {
-				if rule.Counts != (rule.Points > 0) || rule.Counts && rule.Bonus {
+				if rule.Counts != (rule.Points > 0) {
 					t.Errorf("%+v", rule)
 				}
 			}
@@ -185,7 +185,7 @@ func TestDiagnostics(t *testing.T) {
 		{file: b, text: "@points:1\n@points:2\n" + ruleB, want: "b.feature:2: there is already a tag for the points"},
 		{file: b, text: "Feature: B\n@points:5" + rangeScenario, want: "b.feature:2: @points is about a whole file"},
 		{file: b, text: "Feature: B\n@hidden" + rangeScenario, want: "b.feature:2: @hidden is about a whole file"},
-		{file: b, text: "Feature: B\n@bonus" + rangeScenario, want: "b.feature:2: @bonus is about a whole file"},
+		{file: b, text: "Feature: B\n@hidden" + rangeScenario, want: "b.feature:2: @hidden is about a whole file"},
 		{file: b, text: one + "@mistake:sloth\n" + ruleB, want: `b.feature:1: there is no mistake "sloth"`},
 		{file: b, text: one + "\nFeature: B\nMistake: You nap" + rangeScenario, want: "belongs to a scenario"},
 		{file: b, text: described("", "Mistake: You nap"), want: ":4: this mistake needs an id"},
@@ -200,7 +200,7 @@ func TestDiagnostics(t *testing.T) {
 		},
 		{file: b, text: one + "\nFeature: B\nHint: Wake up" + rangeScenario, want: "only a hidden rule has a hint"},
 		{file: b, text: ruleA, want: `b.feature:2: the name "A" does not tell this rule from the others`},
-		{file: "2-range/a.feature", text: bonusRule, want: "no rule here is worth any points"},
+		{file: "2-range/a.feature", text: optionalRule, want: "no rule here is worth any points"},
 		{file: "top.feature", text: ruleB, want: "top.feature:1: this file is in no level"},
 		{file: "2-range/b.feature.txt", text: ruleB, want: "its name does not end in .feature"},
 		{file: "3-range/b.feature", text: ruleA, want: "there is already a level called range"},
@@ -285,14 +285,14 @@ func TestSumFollowsOnlyWhatCounts(t *testing.T) {
 
 func TestDemands(t *testing.T) {
 	static := strings.Replace(ruleA, `And member "ann"`, `And static member "ann" with instance id "i"`, 1)
-	asBonus := strings.Replace(static, "@points:6", "@points:0 @bonus", 1)
+	optional := strings.Replace(static, "@points:6", "@points:0", 1)
 	req := group.Request{Op: group.Assign, Members: []group.Member{{ID: "c1", InstanceID: new("static")}}}
 
 	if !mustLoad(t, files{"2-range/a.feature": static}).Demands(req) {
 		t.Error("the course does not demand static members")
 	}
-	if mustLoad(t, files{"2-range/a.feature": ruleA, "4-order/a.feature": asBonus}).Demands(req) {
-		t.Error("the course demands its bonus")
+	if mustLoad(t, files{"2-range/a.feature": ruleA, "4-order/a.feature": optional}).Demands(req) {
+		t.Error("the course demands an optional rule")
 	}
 }
 
@@ -314,13 +314,13 @@ Feature: D
 
 func TestSelect(t *testing.T) {
 	fixtures := many(`each subscription in "golden/*.bin"`, decoded)
-	c := mustLoad(t, files{"2-range/a.feature": ruleA, "2-range/c.feature": bonusRule, "2-range/m.feature": fixtures})
+	c := mustLoad(t, files{"2-range/a.feature": ruleA, "2-range/c.feature": optionalRule, "2-range/m.feature": fixtures})
 	for selection, want := range map[course.Selection]string{
 		{Name: `2-range\a.feature:3`}: "range: A=6",
 		{Name: "ANN"}:                 "range: A=6 C=0",
 		{Name: "Many"}:                "range: M=3",
 		{Name: "m.feature"}:           "range: M=3",
-		{Tags: "@bonus"}:              "range: C=0",
+		{Tags: "@extra"}:              "range: C=0",
 	} {
 		picked, err := c.Select(selection)
 		if err != nil {

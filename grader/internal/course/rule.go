@@ -35,7 +35,6 @@ func (l *loader) addRule(level *Level, file string, text []byte) {
 		File:   file,
 		Points: points,
 		Counts: points > 0,
-		Bonus:  points == 0 && hasTag(feature, bonusTag),
 		Hidden: hasTag(feature, hiddenTag),
 		Hint:   l.hiddenHint(feature),
 

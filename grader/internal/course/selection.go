@@ -37,9 +37,7 @@ func (c *Course) Select(s Selection) (*Course, error) {
 	noneCounts := picked.Points() == 0
 	for rule := range picked.Tests() {
 		rule.Hidden = rule.Hidden && s.Tags != hiddenTag
-		if noneCounts {
-			rule.Counts, rule.Bonus = true, false
-		}
+		rule.Counts = rule.Counts || noneCounts
 	}
 	return picked, nil
 }

@@ -16,7 +16,6 @@ import (
 const (
 	pointsTag  = "@points"
 	hiddenTag  = "@hidden"
-	bonusTag   = "@bonus"
 	mistakeTag = "@mistake"
 )
 
@@ -30,7 +29,6 @@ type knownTag struct {
 var knownTags = []knownTag{
 	{name: pointsTag, example: ":5", wholeFile: true},
 	{name: hiddenTag, wholeFile: true},
-	{name: bonusTag, wholeFile: true},
 	{name: mistakeTag, example: ":arrival-order"},
 }
 

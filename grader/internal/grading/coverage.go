@@ -19,7 +19,7 @@ type Coverage struct {
 	// Uncaught lists the variants of mistakes that no scenario catches.
 	Uncaught []string `json:"uncaught"`
 
-	// Idle lists, as file:line, the scenarios that catch no mistake. It omits bonus rules.
+	// Idle lists, as file:line, the scenarios that catch no mistake.
 	Idle []string `json:"idle"`
 
 	// Untrue has a message for each @mistake tag whose scenario does not catch that mistake.
@@ -56,14 +56,14 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 	var scenarios []*course.Test
 	isTagged := map[string]bool{}
 	isTested := map[group.Op]bool{}
-	for rule, test := range c.Tests() {
+	for _, test := range c.Tests() {
 		isTested[test.Op] = true
 		for _, id := range test.Mistakes() {
 			isTagged[id] = true
 		}
 		if test.Kind == course.Scenario {
 			scenarios = append(scenarios, test)
-			coverage.add(rule, test)
+			coverage.add(test)
 		}
 	}
 
@@ -116,7 +116,7 @@ func (cov *Coverage) addLeftover(ctx context.Context, c *course.Course, m mistak
 
 // add records which mistakes a scenario catches, and any @mistake tag on it that names a mistake it
 // does not catch.
-func (cov *Coverage) add(rule *course.Rule, s *course.Test) {
+func (cov *Coverage) add(s *course.Test) {
 	place := text.Place{File: s.File, Line: s.Line}.String()
 
 	caught := []string{}
@@ -141,7 +141,7 @@ func (cov *Coverage) add(rule *course.Rule, s *course.Test) {
 			cov.Untrue = append(cov.Untrue, place+" does not catch "+id)
 		}
 	}
-	if len(caught) == 0 && !rule.Bonus {
+	if len(caught) == 0 {
 		cov.Idle = append(cov.Idle, place)
 	}
 }

@@ -125,10 +125,10 @@ func missedBy(mistakes []mistake.Mistake, examples ...*course.Test) []mistake.Mi
 	return missed
 }
 
-// runExamples runs the student's own examples as one rule, if there are any. The results leave out
-// the examples for functions that are not written yet.
+// runExamples runs the student's own examples as one rule, if the student has written any. The
+// results leave out the examples for functions that are not written yet.
 func runExamples(ctx context.Context, t explain.Target) ([]report.TestResult, error) {
-	if t.Built == nil || t.Built.Examples == nil {
+	if t.Built == nil || !t.Built.HasOwnExamples() {
 		return nil, nil
 	}
 	examples, diagnostics := scenario.ParseExamples(submission.ExamplesFile, t.Built.Examples)
@@ -165,6 +165,6 @@ func notRun(example *course.Test, reason string) report.TestResult {
 
 func (t *testResult) exampleTest() report.TestResult {
 	test := t.reportTest()
-	test.Bonus = true // The student's own examples do not count for the score.
+	test.Optional = true // The student's own examples do not count for the score.
 	return test
 }

@@ -10,6 +10,7 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
@@ -24,8 +25,14 @@ type help struct {
 	cases drawings
 }
 
-// drawings maps each failed test to its counterexample, laid out for display.
-type drawings map[*testResult]*explain.Drawing
+// drawings maps each failed test to its counterexample.
+type drawings map[*testResult]drawing
+
+// A drawing is a counterexample that is laid out for display, and the program's trace on it, if any.
+type drawing struct {
+	*explain.Drawing
+	trace *trace.Trace
+}
 
 // explain uses the results of the visible rules to work out what the student should do next.
 func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, err error) {
@@ -65,16 +72,20 @@ func visible(levels []*levelResult) iter.Seq2[*ruleResult, *levelResult] {
 // failingParts returns an explain.Part (the student's code for one op) for each op that fails a
 // visible rule. If a visible rule that counts has failed, only the rules that count are considered.
 // Otherwise failingParts considers only the first level that the student has begun but not
-// completed, and ignores its bonus rules.
+// completed. It leaves out the rules that need the strategy of an earlier level that is not begun.
 func (a *attempt) failingParts(results []*levelResult) []explain.Part {
 	if !passesVisibleRules(results) {
 		return a.partsOf(results, (*ruleResult).counts)
 	}
 
+	var unwritten []group.Op
+	isWritten := func(r *ruleResult) bool { return !slices.Contains(unwritten, r.Tests[0].Op) }
 	for i, level := range results {
-		parts := a.partsOf(results[i:i+1], func(r *ruleResult) bool { return !r.Bonus })
-		if level.isBegun() && parts != nil {
+		if parts := a.partsOf(results[i:i+1], isWritten); level.isBegun() && parts != nil {
 			return parts
+		}
+		if !level.isBegun() && level.Op().IsStrategy() {
+			unwritten = append(unwritten, level.Op())
 		}
 	}
 	return nil
@@ -220,10 +231,14 @@ func (a *attempt) drawFailures(ctx context.Context, results []*levelResult) draw
 
 			last := test.lastAnswer()
 			c := counterexample.New(last.request, last.Answer)
-			cases[test] = explain.NewDrawing(c)
-			if len(cases) <= maxPrinted {
-				cases[test].Printed = a.target.Printed(ctx, a.Limits, c.Request)
+			d := drawing{Drawing: explain.NewDrawing(c)}
+			if len(cases) < maxPrinted {
+				d.Printed = a.target.Printed(ctx, a.Limits, c.Request)
 			}
+			if len(cases) == 0 && a.Tracing == explain.TraceAll && a.target.Built != nil {
+				d.trace = trace.Run(ctx, a.target.Built, a.Limits, c)
+			}
+			cases[test] = d
 		}
 	}
 	return cases

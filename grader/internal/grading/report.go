@@ -27,13 +27,16 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 		for _, test := range level.reportTests(h) {
 			// Tests that do not count are listed in two cases: the user has selected which tests to
 			// run, or the program has all points and the test's level is shown.
-			if !test.Bonus || r.NotRun > 0 || r.Verdict == report.Pass && r.Levels[i].IsShown() {
+			if !test.Optional || r.NotRun > 0 || r.Verdict == report.Pass && r.Levels[i].IsShown() {
 				r.Tests = append(r.Tests, test)
 			}
 		}
 	}
 	if a.target.Start != nil {
-		r.Next, r.Lesson = a.nextStep(r)
+		r.Next, r.Lesson = nextStep(r)
+	}
+	if r.IsFinished() && a.Mode == Practice {
+		r.Optional, r.Lesson = a.nextStrategy(r.Levels)
 	}
 	return r
 }
@@ -106,7 +109,7 @@ func (l *levelResult) reportTests(h help) []report.TestResult {
 		for _, test := range rule.reportTests(h) {
 			test.Level = l.ID
 			test.Rule, _ = l.shownName(i)
-			test.Bonus = !rule.Counts
+			test.Optional = !rule.Counts
 			all = append(all, test)
 		}
 	}
@@ -131,8 +134,8 @@ func (r *ruleResult) reportTests(h help) []report.TestResult {
 	var tests []report.TestResult
 	for _, test := range r.tests {
 		result := test.reportTest()
-		if result.Case = h.cases[test]; result.Case != nil {
-			result.Source = test.Steps
+		if d, ok := h.cases[test]; ok {
+			result.Source, result.Case, result.Trace = test.Steps, d.Drawing, d.trace
 		}
 		if test.status == report.NotRun && r.cutShort {
 			result.Message = "not run, because this rule had already failed, and your program was slow"
@@ -171,7 +174,7 @@ func countRandomRequests(results []*levelResult) int {
 
 // nextStep returns a text that tells the student what to do next, and a link to the lesson to read.
 // The text quotes no output of the program.
-func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
+func nextStep(r *report.Report) (next, lesson string) {
 	failed := text.Count(r.Total-r.Passed, "test") + " did not pass."
 	switch {
 	case r.NotRun > 0 && r.Verdict == report.Pass:
@@ -181,7 +184,7 @@ func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 	case len(r.Problems) > 0:
 		return r.Announce(), r.Problems[0].Lesson
 	case r.Verdict == report.Pass:
-		return a.beyondTheScore(r.Levels)
+		return "Your program is correct.", ""
 	}
 
 	// There are failures but no problems to show, so the failed rules are hidden ones.
@@ -194,27 +197,13 @@ func (a *attempt) nextStep(r *report.Report) (next, lesson string) {
 	return failed + onlyHidden + "Which rule of the exercise have you not tested?", explain.Exercise
 }
 
-// beyondTheScore returns the next step for a program with full points. It suggests the first
-// strategy that the student has not begun, or else the first bonus rule that does not pass. In
-// Final mode it suggests nothing, since neither is worth a point.
-func (a *attempt) beyondTheScore(levels []report.Level) (next, lesson string) {
-	const correct = "Your program is correct: it passes every test that counts."
-	if a.Mode == Final {
-		return correct, ""
-	}
-
+// nextStrategy returns the task and the lesson of the first strategy that the student has not begun.
+// Both are "" if there is none.
+func (a *attempt) nextStrategy(levels []report.Level) (task, lesson string) {
 	for i, level := range a.course.Levels {
 		if levels[i].State == report.Untouched && level.Op().IsStrategy() {
-			return correct + " To go on beyond the lesson, " + a.task(level.Op()) + ".", level.Lesson
+			return a.task(level.Op()), level.Lesson
 		}
 	}
-
-	for i, level := range a.course.Levels {
-		for j, rule := range levels[i].Rules {
-			if !rule.IsFull() && !rule.Hidden {
-				return correct + " A bonus is left in " + rule.File + ".", level.Rules[j].Lesson
-			}
-		}
-	}
-	return correct, ""
+	return "", ""
 }

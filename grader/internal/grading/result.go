@@ -15,7 +15,8 @@ type levelResult struct {
 	*course.Level
 	rules []*ruleResult
 
-	// ignored is true if the level is about a strategy that the program does not implement.
+	// ignored is true if the program has no code for the level, although it answers the level's
+	// requests; see Implements and markIgnored.
 	ignored bool
 
 	// stoppedAt is the name of the rule whose timeout has ended the level, or "". Only Practice mode

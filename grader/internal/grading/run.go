@@ -117,8 +117,8 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 
 // stopsAt reports whether the result of a rule ends its level. In Practice mode a timeout does,
 // with two exceptions. One is a timeout in a hidden rule, which could not be shown to the student.
-// The other is a timeout in a bonus rule, if the level also has rules with points: those must still
-// run.
+// The other is a timeout in a rule without points, if the level also has rules with points: those
+// must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
 	return a.Mode == Practice && isShown && result.timedOut()

@@ -173,11 +173,11 @@ func TestTimeoutBeyondTheScore(t *testing.T) {
 	}
 }
 
-func TestTimeoutInABonusRuleKeepsTheScore(t *testing.T) {
+func TestTimeoutInAnOptionalRuleKeepsTheScore(t *testing.T) {
 	t.Parallel()
 	c := changedCourse(t, gradertest.Course(), func(dir string) error {
 		return os.Rename(filepath.Join(dir, "4-static", "1-static-members.feature"),
-			filepath.Join(dir, "2-range", "0-bonus.feature"))
+			filepath.Join(dir, "2-range", "0-optional.feature"))
 	})
 	a := newInProcess("ann", gradertest.LeaderFunc(func(req group.Request) group.Answer {
 		if len(req.Members) > 0 && req.Members[0].InstanceID != nil {

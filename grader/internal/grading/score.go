@@ -20,7 +20,7 @@ func score(levels []*levelResult) report.Scorecard {
 	for _, level := range levels {
 		scored := report.Level{ID: level.ID, Title: level.Title, StoppedAt: level.stoppedAt}
 		for i, rule := range level.rules {
-			row := report.Rule{Score: rule.score(), Bonus: !level.Requires(rule.Rule), Hidden: rule.Hidden}
+			row := report.Rule{Score: rule.score(), Hidden: rule.Hidden}
 			row.Name, row.File = level.shownName(i)
 			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
 			if !rule.Hidden {
@@ -28,9 +28,7 @@ func score(levels []*levelResult) report.Scorecard {
 			}
 			scored.Rules = append(scored.Rules, row)
 
-			if !row.Bonus {
-				scored.Score = sum(scored.Score, row.Score)
-			}
+			scored.Score = sum(scored.Score, row.Score)
 			if rule.Counts {
 				scorecard.Score = sum(scorecard.Score, row.Score)
 			}

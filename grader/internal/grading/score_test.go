@@ -27,7 +27,7 @@ func randomCourse(t *rapid.T, dir string) *course.Course {
 	const sticky = given + "When the leader assigns the partitions with strategy \"sticky\"\n" +
 		"Then the assignment keeps the rules\n"
 	featureTags := rapid.SampledFrom([]string{
-		"@points:0", "@points:1", "@points:7", "@points:5 @hidden", "@points:0 @bonus", "@points:2 @bonus",
+		"@points:0", "@points:1", "@points:7", "@points:5 @hidden",
 	})
 
 	files := fstest.MapFS{"1-first/1.feature": {Data: []byte("@points:1\nFeature: One\nScenario: One\n" + byRange)}}

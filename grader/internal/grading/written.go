@@ -12,8 +12,8 @@ import (
 // the distinction.
 
 // isBegun reports whether the student has written code for a level. A level is not begun if the
-// program ignores the level's strategy. Nor is it begun if the program has never returned a
-// subscription or an assignment, and has returned the starter's placeholder error at least once.
+// program ignores it. Nor is it begun if the program has never returned a subscription or an
+// assignment, and has returned the starter's placeholder error at least once.
 func (l *levelResult) isBegun() bool {
 	hasRun, hasPlaceholder := false, false
 	for _, rule := range l.rules {
@@ -28,6 +28,25 @@ func (l *levelResult) isBegun() bool {
 		}
 	}
 	return hasRun && !hasPlaceholder && !l.ignored
+}
+
+// markIgnored marks the optional levels that the student has not reached. A level such as the one
+// about static members has no function of its own, so every correct program answers its requests. The
+// student has reached it once the program passes one of its tests, or all earlier levels.
+func markIgnored(levels []*levelResult) {
+	isNext := true
+	for _, level := range levels {
+		passesAny, passesAll := false, true
+		for rule := range visible([]*levelResult{level}) {
+			passesAny = passesAny || rule.countPassed() > 0
+			passesAll = passesAll && rule.passed()
+		}
+
+		if !isNext && !passesAny && !level.Counts() && !level.Op().IsStrategy() {
+			level.ignored = true
+		}
+		isNext = isNext && passesAll
+	}
 }
 
 // isPlaceholder reports whether an answer is the error of a function that is not written yet. The

@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/student"
 )
 
 // ownFiles is the folder in Muster's source that holds the files used only in a handout.
@@ -28,12 +29,8 @@ const settingsFile = "programs.mk"
 // out, since a backup such as assign.go.bak may hold the instructor's solution.
 var starterTypes = []string{".go", ".md", ".feature", ".png", ".jpg", ".svg", ".pdf"}
 
-var (
-	// plainURL matches a URL without characters that are special to make or to a shell.
-	plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`)
-
-	goLine = regexp.MustCompile(`(?m)^go \S+`)
-)
+// plainURL matches a URL without characters that are special to make or to a shell.
+var plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`)
 
 // Handout is a handout to create or to update.
 type Handout struct {
@@ -135,7 +132,7 @@ func (h Handout) setting(name string) string {
 // readFiles returns the contents of the handout's files, keyed by their paths in the handout.
 func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	source := os.DirFS(h.Source)
-	origins := map[string]string{"LICENSE": "LICENSE", "go.mod": "go.mod", "lab.md": "grader/lab/README.md"}
+	origins := map[string]string{"LICENSE": "LICENSE", "lab.md": "grader/lab/README.md"}
 	for _, name := range publicFiles(c) {
 		origins[name] = name
 	}
@@ -162,7 +159,7 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 		}
 		files[name] = content
 	}
-	files["go.mod"] = fmt.Appendf(nil, "module exercise\n\n%s\n", goLine.Find(files["go.mod"]))
+	files["go.mod"] = []byte("module exercise\n\ngo " + student.OldestGo + "\n")
 	return files, nil
 }
 

@@ -86,6 +86,7 @@ func withoutMessages(tests []TestResult) []TestResult {
 		tests[i].FailsAt = text.Place{}
 		tests[i].Source = ""
 		tests[i].Case = nil
+		tests[i].Trace = nil
 	}
 	return tests
 }
@@ -131,13 +132,13 @@ func anonymous(tests []TestResult) []TestResult {
 			c.Status = Failed
 		}
 		numbered = append(numbered, TestResult{
-			Kind:   c.Kind,
-			Name:   fmt.Sprint("test ", i+1),
-			Rule:   c.Rule,
-			Level:  c.Level,
-			Tags:   []string{},
-			Status: c.Status,
-			Bonus:  c.Bonus,
+			Kind:     c.Kind,
+			Name:     fmt.Sprint("test ", i+1),
+			Rule:     c.Rule,
+			Level:    c.Level,
+			Tags:     []string{},
+			Status:   c.Status,
+			Optional: c.Optional,
 		})
 	}
 	return numbered

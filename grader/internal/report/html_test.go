@@ -30,7 +30,7 @@ func reportHTML(t *testing.T, r *Report) string {
 }
 
 // A rule that is worth nothing has no red sign.
-func TestBonusSign(t *testing.T) {
+func TestOptionalSign(t *testing.T) {
 	page := reportHTML(t, oneMistake())
 	for _, want := range []string{`"sign passed">1.1`,
 		`"sign failed">2.1`,

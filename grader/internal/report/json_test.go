@@ -21,7 +21,7 @@ func TestFixedFields(t *testing.T) {
 		"build":               "ok output own",
 		"levels":              "id state passed total points of",
 		"levels rules":        "name file passed total points of",
-		"tests":               "kind name rule tags status message bonus",
+		"tests":               "kind name rule tags status message optional",
 		"tests place":         "file line",
 		"mistakes":            "id",
 		"problems":            "level rule id title what hint lesson detail",

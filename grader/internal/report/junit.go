@@ -54,7 +54,7 @@ type (
 
 // WriteJUnit writes the report as JUnit XML, with a test suite for each rule and a test case for each
 // test. A wrong answer is a failure, and a missing answer is an error. A test that did not pass is
-// marked as skipped if it was not run, is a bonus, or belongs to a level that is not written yet. An
+// marked as skipped if it was not run, is optional, or belongs to a level that is not written yet. An
 // extra suite at the start carries the overall verdict, since a failed build would otherwise not
 // appear.
 func WriteJUnit(w io.Writer, r *Report) error {
@@ -122,8 +122,8 @@ func (r *Report) outcomeOf(c TestResult, rule ruleView) *junitOutcome {
 	switch {
 	case c.Status == Passed:
 		return nil
-	case c.Bonus:
-		outcome.Message = "did not pass, but bonus tests do not count"
+	case c.Optional:
+		outcome.Message = "did not pass, but optional tests do not count"
 	case !r.isWritten(rule):
 		outcome.Message = "not written yet"
 	case c.Status == Failed:

@@ -33,7 +33,7 @@ func junit(t *testing.T, r *Report) element {
 	return root
 }
 
-// A wrong answer is a failure and a missing one an error. A bonus check that does
+// A wrong answer is a failure and a missing one an error. An optional test that does
 // not pass is skipped.
 func TestJUnitOutcomes(t *testing.T) {
 	const message = "3, your answer is 4\nand more"
@@ -45,9 +45,9 @@ func TestJUnitOutcomes(t *testing.T) {
 		{check: readTest, status: Failed, want: "failure"},
 		{check: readTest, status: Unanswered, want: "error"},
 		{check: readTest, status: NotRun, want: "skipped"},
-		{check: bonusTest, status: Passed},
-		{check: bonusTest, status: Failed, want: "skipped"},
-		{check: bonusTest, status: Unanswered, want: "skipped"},
+		{check: optionalTest, status: Passed},
+		{check: optionalTest, status: Failed, want: "skipped"},
+		{check: optionalTest, status: Unanswered, want: "skipped"},
 	} {
 		r := correct()
 		r.fail(c.check, c.status, message)

@@ -92,7 +92,8 @@ func (s screen) printed(output string, maxLines int) {
 }
 
 // members shows the members in order of arrival. Consecutive members with the same description share
-// a line.
+// a line. The members that it leaves out are not counted, since a drawing has only the first members
+// of a large group.
 func (s screen) members(members []explain.Member, maxLines int) {
 	const maxIDs, maxAbout = 6, 2 * (text.Columns - labelWidth)
 
@@ -107,8 +108,8 @@ func (s screen) members(members []explain.Member, maxLines int) {
 			continue
 		}
 
-		if n := len(alike); n > maxIDs {
-			alike = append(alike[:maxIDs/2], fmt.Sprint(n-maxIDs/2, " more"))
+		if len(alike) > maxIDs {
+			alike = append(alike[:maxIDs/2], "others")
 		}
 		about := text.TruncateMiddle(m.About, maxAbout)
 		if len(alike) == 1 {
@@ -118,7 +119,13 @@ func (s screen) members(members []explain.Member, maxLines int) {
 		}
 		alike = nil
 	}
-	s.List(maxLines, len(lines), caseIndent, func(i int) { s.Wrap(caseIndent, lines[i]) })
+
+	if len(lines) > maxLines+1 {
+		lines = append(lines[:maxLines], "More members follow.")
+	}
+	for _, line := range lines {
+		s.Wrap(caseIndent, line)
+	}
 }
 
 // column is a partition or a field in a table. It has a cell for each row.

@@ -18,8 +18,6 @@ func (s screen) place(r *Report, mayDescribe bool) {
 
 	if names, latest := r.passedSoFar(); names != nil {
 		s.Wrap(s.Green(passed), someNames(names, latest, text.Columns-len(passed+"."))+".")
-	} else if tests := r.TestsPassedInWords(); tests != "" && r.NotRun == 0 {
-		s.Wrap(s.Green(passed), tests+".")
 	}
 
 	for _, rule := range r.RuleStates() {
@@ -39,9 +37,9 @@ func (s screen) place(r *Report, mayDescribe bool) {
 	}
 }
 
-// passedSoFar returns the names of the passing rules in the current level. If none passes and the
-// score is not yet full, it returns the names of the completed levels instead. latest is the index of
-// the name that comes just before the current rule.
+// passedSoFar returns the names of the passing rules in the current level. If none passes, it returns
+// the names of the completed levels instead. latest is the index of the name that comes just before the
+// current rule.
 func (r *Report) passedSoFar() (names []string, latest int) {
 	for _, rule := range r.RuleStates() {
 		if rule.IsFull() {
@@ -50,7 +48,7 @@ func (r *Report) passedSoFar() (names []string, latest int) {
 			latest = max(0, len(names)-1)
 		}
 	}
-	if names != nil || r.Verdict == Pass || len(r.Problems) == 0 {
+	if names != nil || len(r.Problems) == 0 {
 		return names, latest
 	}
 
@@ -101,13 +99,12 @@ func (s screen) status(r *Report) {
 	s.inOneLine("", "", []string{text.Pad(row, text.Columns-1-len(score)), s.Bold(score)})
 }
 
-// bar returns a progress bar such as [##>.#...], with one character for each rule that is not a
-// bonus: # if the rule passes, > for the current rule, and a dot otherwise.
+// bar returns a progress bar such as [##>.#...], with one character for each rule: # if the rule
+// passes, > for the current rule, and a dot otherwise.
 func (s screen) bar(r *Report, level Level) string {
 	bar := ""
 	for _, rule := range level.Rules {
 		switch {
-		case rule.Bonus:
 		case rule.IsFull():
 			bar += s.Green("#")
 		case r.isNow(level, rule):

@@ -9,13 +9,14 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/student"
 	"muster/grader/internal/text"
 )
 
 // Schema is the version of a Report's JSON. It is raised when a field is renamed or removed, and
 // not when one is added.
-const Schema = 2
+const Schema = 3
 
 // The verdicts on a submission.
 const (
@@ -61,8 +62,9 @@ type Report struct {
 	// Follow, if not nil, makes the HTML page reload itself when a newer report is saved.
 	Follow *Follow `json:"-"`
 
-	// PageCommand is the command that writes the page again with a trace, or "".
-	PageCommand string `json:"-"`
+	// Invocation lets the HTML page suggest commands. It is nil unless the page is for the student who
+	// has started the grader.
+	Invocation *text.Invocation `json:"-"`
 
 	// InClass is true if the report comes from the instructor's run over a class. The student's own
 	// runs may have shown a different score.
@@ -92,7 +94,11 @@ type Report struct {
 	Next   string `json:"next"`             // Next says what to do next, in a sentence or two.
 	Lesson string `json:"lesson,omitempty"` // Lesson links to the text to read for that step.
 
-	// Traceable is true if the trace command supports the program's language.
+	// Optional is a task beyond the score, such as "write AssignSticky in strategies.go", or "". Only a
+	// finished program in practice mode has one, and Lesson then belongs to it.
+	Optional string `json:"-"`
+
+	// Traceable is true if the grader can record a trace in the program's language.
 	Traceable bool `json:"traceable,omitempty"`
 
 	// UsesStarter is true if a starter's code reads the requests and writes the answers. The student
@@ -163,7 +169,7 @@ func (s Score) Percent() int {
 const (
 	Untouched = "untouched" // The level has no code yet, or the student has not reached it.
 	Begun     = "begun"
-	Done      = "done" // All tests passed, apart from bonus tests.
+	Done      = "done" // All tests passed.
 )
 
 // A Level is a program's result in one level of the course.
@@ -187,7 +193,6 @@ type Rule struct {
 	Name string `json:"name"`
 	File string `json:"file"`
 	Score
-	Bonus bool `json:"bonus"` // Bonus is true if the level can be completed without this rule.
 
 	// Hidden is true if the rule is kept secret from students. Name then contains only the rule's
 	// number, and File is empty.
@@ -221,7 +226,9 @@ type TestResult struct {
 	Tags    []string `json:"tags"`
 	Status  string   `json:"status"`
 	Message string   `json:"message"` // Message says what is wrong, with one difference on each line.
-	Bonus   bool     `json:"bonus"`   // Bonus is true if the test does not count.
+
+	// Optional is true if the test does not count.
+	Optional bool `json:"optional"`
 
 	// FailsAt is the line of the student's code that has crashed or has raised an error, if that is
 	// known. Its file is relative to the program's folder.
@@ -231,6 +238,9 @@ type TestResult struct {
 	// only for a failed test, and only if the user has selected some of the tests.
 	Source string           `json:"source,omitempty"`
 	Case   *explain.Drawing `json:"case,omitempty"`
+
+	// Trace shows what the program does for Case. Only the first such test can have one.
+	Trace *trace.Trace `json:"-"`
 }
 
 // MessageIn returns Message, followed by a line that gives FailsAt if it is known. folder is the
@@ -265,6 +275,10 @@ func AfterError(submission string) *Report {
 
 // HasRun reports whether the program was built and tested.
 func (r *Report) HasRun() bool { return r.Verdict == Pass || r.Verdict == Fail }
+
+// IsFinished reports whether the program passes the whole course, and has no problem in an optional
+// level that the student has begun.
+func (r *Report) IsFinished() bool { return r.Verdict == Pass && r.NotRun == 0 && len(r.Problems) == 0 }
 
 // ToFix returns the problems to fix, in order. A final result includes the parts that are not written
 // yet, since they cost points. Practice mode omits them, since they are just the student's next step.
@@ -305,7 +319,7 @@ func (r *Report) MistakeIDs() []string {
 func (r *Report) Failures() []TestResult {
 	var failures []TestResult
 	for _, c := range r.Tests {
-		if c.Status != Passed && !c.Bonus {
+		if c.Status != Passed && !c.Optional {
 			failures = append(failures, c)
 		}
 	}
@@ -358,13 +372,12 @@ type ruleState struct {
 	isNow bool
 }
 
-// RuleStates returns the rules of the current level, except for bonus rules. The current level is the
-// one that contains the first problem.
+// RuleStates returns the rules of the current level, which is the level of the first problem.
 func (r *Report) RuleStates() []ruleState {
 	var rules []ruleState
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
-			if r.isCurrent(level) && !rule.Bonus {
+			if r.isCurrent(level) {
 				rules = append(rules, ruleState{Rule: rule, State: r.stateOf(level, rule), isNow: r.isNow(level, rule)})
 			}
 		}
@@ -383,7 +396,7 @@ func (r *Report) stateOf(level Level, rule Rule) string {
 		return "fail"
 	case r.isNow(level, rule):
 		return "now"
-	case len(r.Problems) > 0 || level.State == Untouched || rule.Bonus:
+	case len(r.Problems) > 0 || level.State == Untouched:
 		return "later"
 	}
 	return "fail"

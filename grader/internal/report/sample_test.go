@@ -34,7 +34,7 @@ func samples() map[string]*Report {
 const (
 	readTest = iota
 	rangeTest
-	bonusTest
+	optionalTest
 )
 
 func correct() *Report {
@@ -54,7 +54,7 @@ func correct() *Report {
 
 	r.addLevel("Read a subscription", levelPoints, TestResult{Level: "read", Rule: "User data", Name: "Null"})
 	r.addLevel("Assign by range", levelPoints, TestResult{Level: "range", Rule: "The order", Name: "10 before 2"})
-	r.addLevel("Kafka's own order", 0, TestResult{Level: "order", Rule: "Static members", Name: "First", Bonus: true})
+	r.addLevel("Kafka's own order", 0, TestResult{Level: "order", Rule: "Static members", Name: "First", Optional: true})
 	return r
 }
 
@@ -81,7 +81,7 @@ func (r *Report) fail(check int, status, message string) {
 	level.Score = Score{Total: 1, Of: level.Of}
 	level.Rules[0].Score = level.Score
 
-	if !r.Tests[check].Bonus {
+	if !r.Tests[check].Optional {
 		r.Verdict = Fail
 		r.Passed--
 		r.Points -= level.Of
@@ -120,7 +120,7 @@ func numericOrder() explain.Problem {
 func oneMistake() *Report {
 	r := correct()
 	r.fail(rangeTest, Failed, "c10: missing 0\nc2: extra 0 7")
-	r.fail(bonusTest, Failed, "c1: missing 0")
+	r.fail(optionalTest, Failed, "c1: missing 0")
 	r.Problems = []explain.Problem{numericOrder()}
 	r.Next = r.Announce()
 	return r

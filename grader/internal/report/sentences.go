@@ -74,17 +74,13 @@ func (s Score) PointsInWords() string {
 	return fmt.Sprintf("%v of %v points", s.Points, s.Of)
 }
 
-// TestsPassedInWords counts the visible tests of a correct program by their kind, such as "160
-// scenarios and 3000 random requests". It returns "" for any other program.
+// TestsPassedInWords counts the visible tests of a correct program by their kind, such as "It passes
+// 160 scenarios and 3000 random requests." It returns "" if all tests that count are hidden.
 func (r *Report) TestsPassedInWords() string {
-	if r.Verdict != Pass {
-		return ""
-	}
-
 	passed := map[course.Kind]int{}
 	for _, rule := range r.rules() {
 		for _, test := range rule.Tests {
-			if !test.Bonus && !rule.Hidden {
+			if !test.Optional && !rule.Hidden {
 				passed[test.Kind]++
 			}
 		}
@@ -99,7 +95,10 @@ func (r *Report) TestsPassedInWords() string {
 	add(passed[course.Scenario], "scenario")
 	add(passed[course.Fixture], "real subscription")
 	add(r.RandomRequests, "random request")
-	return text.Enumerate(counts)
+	if counts == nil {
+		return ""
+	}
+	return "It passes " + text.Enumerate(counts) + "."
 }
 
 // Announce returns the text for Report.Next if the report has problems. The text names the first
@@ -150,11 +149,14 @@ func (r *Report) nextForStudentAtWork() string {
 	switch {
 	case !r.needsOnlyMoreCode():
 		return r.Next
-	case r.Passed == 0:
+	case r.isFirstScreen():
 		return "Welcome. First, " + r.Problems[0].Task + "."
 	}
 	return "Good start. Next, " + r.Problems[0].Task + "."
 }
+
+// isFirstScreen reports whether the student has written no code yet.
+func (r *Report) isFirstScreen() bool { return r.needsOnlyMoreCode() && r.Passed == 0 }
 
 // whereabouts returns a sentence that tells the student where to look when a problem's case is not
 // shown. It points to the line of a crash, or to the failed rule if the problem is only a symptom

@@ -19,7 +19,7 @@ type Style struct {
 	// All makes the report show every rule, the failed tests, and every problem in full.
 	All bool
 
-	// HasKeys is true if the user can press keys for the hint, the trace and the HTML page, as in
+	// HasKeys is true if the user can press keys for the hint and the HTML page, as in
 	// watch. The report then does not suggest commands for them.
 	HasKeys bool
 }
@@ -34,10 +34,8 @@ func newScreen(style text.Style) screen { return screen{text.NewScreen(style)} }
 // or the student's code if the first problem has no named cause.
 func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	mistakes := r.InWrittenCode()
-	return writeTerminal(w, r, style, mistakes != nil && mistakes[0].Symptom)
-}
+	withCode := mistakes != nil && mistakes[0].Symptom
 
-func writeTerminal(w io.Writer, r *Report, style Style, withCode bool) error {
 	s := newScreen(style.Style)
 	s.Wrap("note: ", r.Source)
 	s.Gap()

@@ -21,6 +21,11 @@ const verdictRows = 22
 // 80 by 24 terminal. If it is too tall, verdict drops empty lines and then the rule's description,
 // but never a problem. hasCode is true if the caller has already printed any available trace.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
+	if r.IsFinished() {
+		s.finished(r, style)
+		return
+	}
+
 	room := verdictRows
 	if style.HasKeys { // watch adds a third line if a save both wins and loses rules.
 		room--
@@ -28,9 +33,12 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 
 	draw := func(mayDescribe bool) string {
 		block := newScreen(style.Style)
+		if r.isFirstScreen() {
+			block.Wrap("", block.Bold(r.nextForStudentAtWork()))
+			block.Gap()
+		}
 		block.folder(r, style)
 		block.place(r, mayDescribe)
-		block.Gap()
 		block.advice(r, style, hasCode)
 
 		excess := max(0, strings.Count(block.String(), "\n")-room)
@@ -44,13 +52,41 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 	s.WriteString(block)
 }
 
+// finished shows the verdict on a correct program: its score, how to hand it in, and only then what
+// is optional.
+func (s screen) finished(r *Report, style Style) {
+	s.folder(r, style)
+	s.Gap()
+	s.status(r)
+	s.Gap()
+	s.Wrap("", s.Bold(r.Next)+" "+r.TestsPassedInWords())
+	s.Wrap("Your examples: ", r.ExamplesInWords())
+	s.Gap()
+	s.Indent("Next: ", style.Command("submit")+" (hand it in)")
+
+	label := "Optional: "
+	if r.Optional != "" {
+		s.Wrap(label, text.Capitalize(r.Optional)+".")
+		label = text.Pad("", len(label))
+		s.Wrap(label+"Read: ", r.Lesson)
+	}
+	if lab := style.LabPage(); lab != "" {
+		s.Indent(label, lab+" (let it lead real consumers)")
+	}
+}
+
 // advice shows the problems or the next task, and then the score and what to run.
 func (s screen) advice(r *Report, style Style, hasCode bool) {
-	if r.InWrittenCode() != nil && !style.All { // With --all, the problems have been printed already.
+	switch {
+	case r.isFirstScreen():
+		s.Wrap("Read: ", r.Lesson)
+	case r.InWrittenCode() != nil && !style.All: // With --all, the problems have been printed already.
+		s.Gap()
 		s.firstProblem(r.Problems[0], r.Folder, hasCode)
 		s.Gap()
 		s.furtherProblems(r.Problems[1:], r.Folder)
-	} else {
+	default:
+		s.Gap()
 		s.Wrap("", s.Bold(r.nextForStudentAtWork()))
 		s.Wrap("Read: ", r.Lesson)
 		s.Wrap("Your examples: ", r.ExamplesInWords())
@@ -99,41 +135,21 @@ func (s screen) furtherProblems(problems []explain.Problem, folder string) {
 	}
 }
 
-// nextSteps suggests the commands to run next.
+// nextSteps suggests the commands that say more about the first problem.
 func (s screen) nextSteps(r *Report, style Style, hasCode bool) {
-	var steps []string
-	add := func(name, gives string) {
-		steps = append(steps, style.Command(name)+" ("+gives+")")
-	}
-
-	if r.Verdict == Pass && r.ToFix() == nil {
-		add("submit", "hand it in")
-		if lab := style.LabPage(); lab != "" {
-			steps = append(steps, lab+" (let it lead real consumers)")
-		}
-		s.inOneLine("Next: ", ", ", steps)
-		return
-	}
-
 	if style.HasKeys {
 		return
 	}
 
-	if len(r.Problems) > 0 {
-		first := r.Problems[0]
-		if first.Case != nil && r.Traceable && !hasCode {
-			add("trace", "your code on this case")
+	var steps []string
+	if len(r.Problems) > 0 && r.Problems[0].Worked != nil {
+		gives := "the answer, worked out"
+		if r.Problems[0].Case != nil && r.Traceable && !hasCode {
+			gives = "your code on this case"
 		}
-		if first.Worked != nil {
-			add("hint", "the answer, worked out")
-		}
+		steps = append(steps, style.Command("hint")+" ("+gives+")")
 	}
-
-	const room = 2 // At most this many commands are suggested.
-	if len(steps) < room {
-		add("report", "in a browser")
-	}
-	s.inOneLine("More: ", ", ", steps)
+	s.inOneLine("More: ", ", ", append(steps, style.Command("report")+" (in a browser)"))
 }
 
 // inOneLine shows the items on one line if they fit, and otherwise each on a line of its own.

@@ -18,7 +18,7 @@ import (
 func TestSolution(t *testing.T) { checkCorrectProgram(t, "../../../solution") }
 
 // checkCorrectProgram checks that a program answers as the reference does, also to the
-// bonus requests.
+// requests of the optional levels.
 func checkCorrectProgram(t *testing.T, dir string) {
 	l := buildOnce(t, dir).Leader(testLimits(patient))
 	defer l.Close()

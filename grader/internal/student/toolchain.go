@@ -18,8 +18,9 @@ import (
 	"sync"
 )
 
-// oldestGo is the first version of Go that can download a newer toolchain by itself.
-const oldestGo = "1.21"
+// OldestGo is the oldest Go that the exercise promises to work with. It is the first version that can
+// download a newer toolchain by itself.
+const OldestGo = "1.21"
 
 // A toolchain is the Go installation that compiles submissions, as "go env" describes it.
 type toolchain struct{ GOROOT, GOCACHE, GOVERSION string }
@@ -84,8 +85,8 @@ func chooseToolchain(dir string) (toolchain, error) {
 	if err != nil || version.Compare(version.Lang(found.GOVERSION), version.Lang(runtime.Version())) >= 0 {
 		return found, err
 	}
-	if version.IsValid(found.GOVERSION) && version.Compare(found.GOVERSION, "go"+oldestGo) < 0 {
-		return found, &RuntimeError{Problem: found.name() + " is too old", Needed: "Go " + oldestGo}
+	if version.IsValid(found.GOVERSION) && version.Compare(found.GOVERSION, "go"+OldestGo) < 0 {
+		return found, &RuntimeError{Problem: found.name() + " is too old", Needed: "Go " + OldestGo}
 	}
 	if newer, err := readGoEnv(dir, "GOTOOLCHAIN="+runtime.Version()); err == nil {
 		return newer, nil
@@ -102,7 +103,7 @@ func readGoEnv(dir string, env ...string) (t toolchain, err error) {
 	if exit := new(exec.ExitError); errors.As(err, &exit) {
 		return t, fmt.Errorf("the go command fails: %s", bytes.TrimSpace(exit.Stderr))
 	} else if errors.Is(err, exec.ErrNotFound) {
-		return t, &RuntimeError{Problem: notInstalled("go").Error(), Needed: "Go " + oldestGo}
+		return t, &RuntimeError{Problem: notInstalled("go").Error(), Needed: "Go " + OldestGo}
 	} else if err != nil {
 		return t, fmt.Errorf("the go command does not run: %w", err)
 	}

@@ -37,7 +37,7 @@ Feature: The rule
     Background:
       Given topic "u" has 1 partition
 
-    @two @mistake:a @mistake:b @bonus
+    @two @mistake:a @mistake:b @extra
     Example: ruled
       Given member "m" sends
         """
@@ -75,7 +75,7 @@ func TestShapes(t *testing.T) {
 		"x.feature:22 row 3: 3 members, [{t 3}]",
 		"[@whole @rows] [{@rows 18}]",
 		"x.feature:30 ruled: 1 members, [{t 3} {u 1}]",
-		"[@whole @two @mistake:a @mistake:b @bonus] [{@two 29} {@mistake:a 29} {@mistake:b 29} {@bonus 29}]",
+		"[@whole @two @mistake:a @mistake:b @extra] [{@two 29} {@mistake:a 29} {@mistake:b 29} {@extra 29}]",
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Fatal(diff)

@@ -8,7 +8,7 @@ import (
 )
 
 // unusualNames are sets of names that a buggy program confuses with each other, or treats
-// specially. No set depends on the finer points of Kafka's member order, which are a bonus.
+// specially. No set depends on whether names are compared by bytes or by UTF-16 units.
 //
 // A name is included only if idiomatic code in every language handles it. That excludes
 // "constructor", which is a property of every JavaScript object, and "10", which a JavaScript

@@ -99,7 +99,7 @@ func TestAroundKeepsKafkasLimits(t *testing.T) {
 }
 
 // Sorting by bytes, as in Go, and by UTF-16 units, as in Java, must both be correct.
-func TestUnusualNamesNeedNoBonus(t *testing.T) {
+func TestUnusualNamesSortAlikeInEveryLanguage(t *testing.T) {
 	byUnits := func(a, b string) int { return slices.Compare(utf16.Encode([]rune(a)), utf16.Encode([]rune(b))) }
 	for _, names := range unusualNames {
 		sorted := slices.Sorted(slices.Values(names))

@@ -148,10 +148,10 @@ var clientBugCases = []groupCase{
 	{name: "a second instance that gets nothing", topics: "t:1", members: []string{"i1 [t] t=0", "i2 [t]"}},
 }
 
-// bonusCases are about Kafka's order of members beyond the lesson: static
+// orderCases are about Kafka's order of members beyond the lesson: static
 // members come first, sorted by instance id, and strings are compared by UTF-16
 // units. So U+1F600, which is D83D DE00, comes before U+FF5E.
-var bonusCases = []groupCase{
+var orderCases = []groupCase{
 	{
 		name:    "static members are sorted by instance id, not by member id",
 		topics:  "t0:3 t1:3",

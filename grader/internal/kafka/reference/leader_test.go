@@ -40,7 +40,7 @@ func lead(topics []group.Topic, members []group.Member) group.Assignment {
 // TestCases asks each case as Assign and as Lead, and with topics and members
 // in reverse order, which makes no difference.
 func TestCases(t *testing.T) {
-	for _, c := range slices.Concat(lessonCases, clientBugCases, bonusCases) {
+	for _, c := range slices.Concat(lessonCases, clientBugCases, orderCases) {
 		t.Run(c.name, func(t *testing.T) {
 			topics, members, want := c.parse(t)
 			for range 2 {

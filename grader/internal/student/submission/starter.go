@@ -84,6 +84,11 @@ func (s *Submission) UsesStarter() bool {
 	return s.Language.IsPlumbing(main, s.Files[path.Join(s.MainPackage, main)])
 }
 
+// HasOwnExamples reports whether the submission has an ExamplesFile that differs from the starter's.
+func (s *Submission) HasOwnExamples() bool {
+	return s.Examples != nil && !bytes.Equal(s.Examples, normalize(firstExample))
+}
+
 // HowToRefuse returns what the program has to do with invalid bytes, such as "raise ValueError; ...".
 func (s *Submission) HowToRefuse() string {
 	if !s.UsesStarter() {

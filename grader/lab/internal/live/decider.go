@@ -153,7 +153,7 @@ func (d *Decider) judge(ctx context.Context, req group.Request, a group.Answer, 
 
 // failsWithoutStatic repeats req with all members made non-static, and reports whether the program
 // then gives a wrong answer that the course counts. The course may treat the order of static
-// members as an optional bonus, but a static member in the group must not excuse other mistakes.
+// members as optional, but a static member in the group must not excuse other mistakes.
 func (d *Decider) failsWithoutStatic(ctx context.Context, req group.Request) bool {
 	req.Members = slices.Clone(req.Members)
 	for i := range req.Members {

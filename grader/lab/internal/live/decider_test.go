@@ -62,7 +62,7 @@ func (p lessonLeader) Send(_ context.Context, req group.Request) (group.Answer, 
 	return p.Answer(req), nil
 }
 
-func TestStaticMembersAsBonus(t *testing.T) {
+func TestOptionalStaticMembers(t *testing.T) {
 	req := group.Request{
 		Op:     group.RoundRobin,
 		Topics: []group.Topic{{Name: "t", Partitions: 12}},

@@ -1,4 +1,4 @@
-@points:0 @bonus
+@points:0
 Feature: Static members
 
   Scenario: A static member comes first

@@ -1,8 +1,7 @@
-@points:0 @bonus
-Feature: Kafka's own order, beyond the lesson
+@points:0
+Feature: Static members in range
   Static members come first, sorted by their instance id. The others follow, sorted by member id.
-  Strings are compared as in Java, by UTF-16 code units.
-  Read: starter/beyond.md#bonus-static-members-and-wide-characters
+  Read: starter/beyond.md#static-members-in-range
 
   Scenario: Static members are sorted by instance id
     A restart changes the member id, but not the instance id. So the member keeps its partitions.
@@ -55,25 +54,3 @@ Feature: Kafka's own order, beyond the lesson
       | z      |        | 0 1   |
       | a      | 0 1    |       |
       | b      | 2      | 2     |
-
-  Scenario: Member ids are compared by UTF-16 code units
-    The face is U+1F600, which is D83D DE00 in UTF-16. The wide tilde is U+FF5E, and D83D is less.
-
-    Given topic "orders" has 3 partitions
-    And member "～" subscribes to "orders"
-    And member "😀" subscribes to "orders"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | 😀     | 0 1    |
-      | ～     | 2      |
-
-  Scenario: Instance ids are compared by UTF-16 code units
-    Given topic "orders" has 3 partitions
-    And static member "a" with instance id "node-～" subscribes to "orders"
-    And static member "b" with instance id "node-😀" subscribes to "orders"
-    When the leader assigns the partitions
-    Then the assignment is
-      | member | orders |
-      | b      | 0 1    |
-      | a      | 2      |
