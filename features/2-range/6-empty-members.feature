@@ -93,6 +93,31 @@ Feature: Members with nothing
     Then every member is in the answer
     And member "c1" owns partition 0 of "orders"
 
+  # Two public assignors return early if there is no topic, and so lose the members.
+  Scenario: A member, but no topics
+    Given the cluster metadata holds no topics
+    And member "c1" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member |
+      | c1     |
+
+  Scenario: No member wants any topic
+    Given topic "orders" has 1 partition
+    And member "c1" subscribes to nothing
+    And member "c2" subscribes to nothing
+    When the leader assigns the partitions
+    Then the assignment is
+      | member |
+      | c1     |
+      | c2     |
+
+  Scenario: A topic, but no members
+    Given topic "orders" has 1 partition
+    And the group has no members
+    When the leader assigns the partitions
+    Then the assignment is empty
+
   Scenario: No members and no topics
     Given the cluster metadata holds no topics
     And the group has no members

@@ -70,3 +70,27 @@ Feature: Each member in turn
       | member | orders       |
       | ann    | 0 2 4 6 8 10 |
       | bob    | 1 3 5 7 9    |
+
+  Scenario: The members are sorted by id, as text
+    Given topic "orders" has 4 partitions
+    And member "c2" subscribes to "orders"
+    And member "c10" subscribes to "orders"
+    And member "b" subscribes to "orders"
+    And member "Z" subscribes to "orders"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | orders |
+      | Z      | 0      |
+      | b      | 1      |
+      | c10    | 2      |
+      | c2     | 3      |
+
+  Scenario: More members than partitions
+    Given topic "orders" has 1 partition
+    And member "ann" subscribes to "orders"
+    And member "bob" subscribes to "orders"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | orders |
+      | ann    | 0      |
+      | bob    |        |

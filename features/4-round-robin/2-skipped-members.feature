@@ -73,3 +73,37 @@ Feature: Members that are skipped
       | ann    |   | 1 |
       | bob    | 0 | 2 |
       | cat    |   | 0 |
+
+  Scenario: Two members in a row are skipped
+    Given topic "a" has 2 partitions
+    And member "ann" subscribes to nothing
+    And member "bob" subscribes to nothing
+    And member "cat" subscribes to "a"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | a   |
+      | ann    |     |
+      | bob    |     |
+      | cat    | 0 1 |
+
+  Scenario: A topic that nobody wants does not use up a turn
+    Given topic "a" has 1 partition
+    And topic "b" has 1 partition
+    And topic "c" has 1 partition
+    And member "ann" subscribes to "a", "c"
+    And member "bob" subscribes to "a", "c"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | a | c |
+      | ann    | 0 |   |
+      | bob    |   | 0 |
+
+  Scenario: A topic that is listed twice, and one without metadata
+    Given topic "a" has 4 partitions
+    And member "ann" subscribes to "a", "a"
+    And member "bob" subscribes to "ghosts", "a"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | a   |
+      | ann    | 0 2 |
+      | bob    | 1 3 |

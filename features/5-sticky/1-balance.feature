@@ -4,6 +4,8 @@ Feature: The balance comes first
   together. There can be several correct answers, so these tests look at the rules.
   Read: starter/beyond.md#the-balance-comes-first
 
+  # Any balanced answer must pass this rule, even one that ignores what the members had before.
+
   Scenario: A new group shares all partitions
     With the range rule, ann has 6 partitions and bob has 3. Here nobody has more than 5.
 
@@ -40,13 +42,13 @@ Feature: The balance comes first
 
   @mistake:unbalanced-members
   Scenario: Two members join
-    Given topic "orders" has 7 partitions
+    Given topic "orders" has 6 partitions
     And member "ann" subscribes to "orders"
     And member "bob" subscribes to "orders"
     And member "cat" subscribes to "orders"
     And the members had these partitions before
       | member | orders |
-      | ann    | 0-6    |
+      | ann    | 0-5    |
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
@@ -97,18 +99,6 @@ Feature: The balance comes first
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
-  Scenario: Only one member can keep a larger share
-    Given topic "a" has 4 partitions
-    And member "ann" subscribes to "a"
-    And member "bob" subscribes to "a"
-    And member "cat" subscribes to "a"
-    And the members had these partitions before
-      | member | a   |
-      | ann    | 0 1 |
-      | bob    | 2 3 |
-    When the leader assigns the partitions with strategy "sticky"
-    Then the assignment keeps the rules
-
   Scenario: A member has left a group with different topics
     Its partitions are free. Only ann can take those of "a".
 
@@ -120,5 +110,33 @@ Feature: The balance comes first
       | member | a | b |
       | ann    | 0 | 0 |
       | bob    |   | 1 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: A chain of shared topics
+    Given topic "a" has 2 partitions
+    And topic "b" has 2 partitions
+    And topic "c" has 2 partitions
+    And member "ann" subscribes to "a", "b"
+    And member "bob" subscribes to "b", "c"
+    And member "cat" subscribes to "c"
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: The last topic spoils the balance
+    Only ann can have "b". So she has to give up what she got of "a".
+
+    Given topic "a" has 4 partitions
+    And topic "b" has 4 partitions
+    And member "ann" subscribes to "a", "b"
+    And member "bob" subscribes to "a"
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: A topic that nobody wants, and one without metadata
+    Given topic "a" has 2 partitions
+    And topic "b" has 2 partitions
+    And member "ann" subscribes to "b", "ghosts"
+    And member "bob" subscribes to "b"
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules

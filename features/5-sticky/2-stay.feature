@@ -119,3 +119,53 @@ Feature: Partitions stay where they are
       | cat    |   | 0-3 |
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
+
+  Scenario: Only one member can keep a larger share
+    Given topic "a" has 4 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "a"
+    And the members had these partitions before
+      | member | a   |
+      | ann    | 0 1 |
+      | bob    | 2 3 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Two members join, and the larger share stays
+    Given topic "orders" has 7 partitions
+    And member "ann" subscribes to "orders"
+    And member "bob" subscribes to "orders"
+    And member "cat" subscribes to "orders"
+    And the members had these partitions before
+      | member | orders |
+      | bob    | 0-6    |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Two members have too much
+    Count again after each move: ann and bob must take turns in giving.
+
+    Given topic "a" has 10 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "a"
+    And the members had these partitions before
+      | member | a   |
+      | ann    | 0-4 |
+      | bob    | 5-9 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: Free partitions come before moves
+    bob gets the two free partitions, so ann keeps both of hers.
+
+    Given topic "a" has 2 partitions
+    And topic "b" has 2 partitions
+    And member "ann" subscribes to "a", "b"
+    And member "bob" subscribes to "a", "b"
+    And the members had these partitions before
+      | member | b   |
+      | ann    | 0 1 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules

@@ -68,3 +68,25 @@ Feature: What is not true any more
     And member "cat" had its partitions in generation 2
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
+
+  Scenario: Nobody wants a topic any more
+    Given topic "a" has 2 partitions
+    And topic "b" has 1 partition
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And the members had these partitions before
+      | member | b |
+      | ann    | 0 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
+  Scenario: What a member cannot keep does not count for the balance
+    Given topic "a" has 3 partitions
+    And member "ann" subscribes to "a"
+    And member "bob" subscribes to "a"
+    And the members had these partitions before
+      | member | a | gone |
+      | ann    |   | 0-2  |
+      | bob    | 0 |      |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules

@@ -21,6 +21,8 @@ func TestStepsInOtherLanguages(t *testing.T) {
 	}
 }
 
+func TestOptionalStepsInPython(t *testing.T) { checkOptionalSteps(t, "python-slices") }
+
 func TestSampleSubmissions(t *testing.T) {
 	t.Parallel()
 	otherSeed := must(shippedWith(100))

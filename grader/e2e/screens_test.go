@@ -99,7 +99,7 @@ var screens = map[string]edits{
 }
 
 // verdictBegins matches the first line of a verdict.
-var verdictBegins = regexp.MustCompile(`(?m)^Folder: `)
+var verdictBegins = regexp.MustCompile(`(?m)^(?:Welcome|Folder: )`)
 
 // checkVerdictFits checks that the verdict fits a terminal of 80 by 24, with make's error and a prompt.
 func checkVerdictFits(t *testing.T, screen string) {

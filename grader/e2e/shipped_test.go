@@ -15,6 +15,8 @@ import (
 
 func TestStepsInGo(t *testing.T) { checkSteps(t, "go") }
 
+func TestOptionalStepsInGo(t *testing.T) { checkOptionalSteps(t, "go") }
+
 // The golden files have the screen that students read in many situations. They are
 // for people to read, too: each sentence must be true, and lead to the next step.
 func TestScreens(t *testing.T) {

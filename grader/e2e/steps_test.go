@@ -33,8 +33,22 @@ var saves = []struct {
 	11: {100, ""},
 }
 
+// optionalSaves continues saves through the optional levels. The score stays the same, so each save
+// has the rule that it leads to, and the section to read next. A save that finishes a strategy has no
+// such rule: the program is then correct, and the next strategy is only offered.
+var optionalSaves = []struct{ rule, section string }{
+	{"Members that are skipped", "members-that-are-skipped"},
+	{"", "sticky"},
+	{"Partitions stay where they are", "partitions-stay-where-they-are"},
+	{"What is not true any more", "what-is-not-true-any-more"},
+	{"", "cooperative-sticky"},
+	{"Static members in range", "static-members-in-range"},
+	{"Static members in round-robin", "static-members-in-round-robin"},
+	{"", ""},
+}
+
 // firstSaves says in which save the student begins each function.
-var firstSaves = map[group.Op]int{group.Decode: 1, group.Assign: 6}
+var firstSaves = map[group.Op]int{group.Decode: 1, group.Assign: 6, group.RoundRobin: 12}
 
 // atSave returns a folder with one save of a program in testdata/steps. In those files, a line that
 // begins with "6-8 |" is there from save 6 to save 8, one with "9- |" from save 9 on, and one
@@ -61,7 +75,7 @@ func linesAt(source string, save int) string {
 	var kept strings.Builder
 	for line := range strings.Lines(source) {
 		span, code, _ := strings.Cut(line, "|")
-		first, last := 0, len(saves)
+		first, last := 0, save
 		fmt.Sscanf(span, "%d-%d", &first, &last) // A missing number keeps its value.
 		if first <= save && save <= last {
 			kept.WriteString(code)
@@ -80,7 +94,7 @@ func checkSteps(t *testing.T, style string) {
 
 			want := []string{"Folder: starter\n", fmt.Sprintf("Score: %d of 100", save.points)}
 			if save.next == "" {
-				want = append(want, "scenarios, 65 real subscriptions and", "Next: make submit")
+				want = append(want, "65 real subscriptions", "Next: make submit", "Read: starter/beyond.md#round-robin\n")
 			} else {
 				anchor := strings.ReplaceAll(strings.ToLower(save.next), " ", "-")
 				want = append(want, "Now: "+save.next+".", "Read: starter/README.md#"+anchor+"\n")
@@ -90,11 +104,53 @@ func checkSteps(t *testing.T, style string) {
 			passed, _, _ := strings.Cut(strings.TrimPrefix(screen, "Folder: starter\n"), "\n")
 			if i+1 == firstSaves[group.Assign] {
 				checkContains(t, passed, "Passed: level 1")
-			} else if i > 0 && save.next != "" {
+			} else if i == 0 {
+				checkContains(t, passed, "Welcome. First, ")
+			} else if save.next != "" {
 				checkContains(t, passed, "Passed: ", saves[i-1].next)
 			}
 		})
 	}
+}
+
+// checkOptionalSteps checks that each save of the optional levels passes more rules than the one before
+// it, and leads to the next section.
+func checkOptionalSteps(t *testing.T, style string) {
+	t.Parallel()
+	passed := 0
+	for i, save := range optionalSaves {
+		r := grade(t, atSave(t, style, len(saves)+i))
+		screen := screenOf(t, r)
+		t.Logf("save %d: %s, %s", len(saves)+i, r.PointsInWords(), r.Lesson)
+
+		want := []string{"Score: 100 of 100", "Now, beyond them: " + save.rule}
+		if save.rule == "" {
+			want[1] = "Your program is correct."
+		}
+		if save.section != "" {
+			want = append(want, "Read: starter/beyond.md#"+save.section+"\n")
+		} else if r.Lesson != "" {
+			t.Errorf("the last save leads to %s", r.Lesson)
+		}
+		checkContains(t, screen, want...)
+
+		before := passed
+		if passed = countPassedRules(r); passed <= before {
+			t.Errorf("save %d passes %d rules, after %d", len(saves)+i, passed, before)
+		}
+	}
+}
+
+func countPassedRules(r *report.Report) int {
+	n := 0
+	for _, level := range r.Levels {
+		for _, rule := range level.Rules {
+			if rule.IsFull() {
+				n++
+			}
+		}
+	}
+	return n
 }
 
 // screenOf returns what make grade prints for a report, and checks that the verdict fits.

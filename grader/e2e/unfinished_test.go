@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"errors"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -12,7 +13,8 @@ import (
 	"muster/grader/internal/report"
 )
 
-// unfinished are saves from testdata/steps with a change, and what make trace must and must not say.
+// unfinished are saves from testdata/steps with a change, and what make hint and make grade
+// must and must not say.
 var unfinished = map[string]struct {
 	style   string
 	save    int
@@ -85,7 +87,7 @@ var unfinished = map[string]struct {
 	"the end of a forEach": {
 		style: "javascript", save: 8, file: "assign.js",
 		changes: []string{"function ", "const [FIRST] =\n[1];\nfunction ", "splice(0", "splice(FIRST"},
-		says:    []string{"const [FIRST] =", "» topic=a\n"}, never: "then topics=",
+		says:    []string{"const [FIRST] =", `» topic={name: "a", partitions: 1}` + "\n"}, never: "then topics=",
 	},
 	"a renamed function in Python": {
 		style: "python-struct", save: 11, file: "assign.py",
@@ -136,7 +138,8 @@ func TestUnfinishedPrograms(t *testing.T) {
 			r := asStarter(gradeWith(t, dir, must(shipped()), how))
 
 			var screen strings.Builder
-			if err := report.WriteTrace(&screen, r, withMake); err != nil {
+			err := errors.Join(report.WriteHint(&screen, r, withMake), report.WriteTerminal(&screen, r, withMake))
+			if err != nil {
 				t.Fatal(err)
 			}
 			checkContains(t, screen.String(), test.says...)

@@ -234,14 +234,24 @@ func (d draft) problem(ctx context.Context) Problem {
 	if c.Got.Fault != nil {
 		p.describeFault(c.Got.Fault)
 	}
-	if built := d.part.target.Built; built != nil && c.Expected.Refusal != "" && d.Symptom {
+	if built := d.part.target.Built; built != nil && d.Symptom && d.part.mayNotKnowHowToRefuse(c) {
 		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 	}
 	p.Detail = cmp.Or(p.Detail, caseDetail(c, d.Mistake))
 	if d.Case == nil {
 		p.describeSize(c)
 	}
+	if d.ID == mistake.NoAnswer && c.IsTooSlow() {
+		p.describeSlowness(c, d.part.Cases)
+	}
 	return p
+}
+
+// mayNotKnowHowToRefuse reports whether c has invalid bytes, and the student may not know how to
+// report an error: the program crashes on them, or it has never refused any.
+func (p *Part) mayNotKnowHowToRefuse(c *counterexample.Case) bool {
+	refuses := func(c *counterexample.Case) bool { return c.Got.Refusal != "" }
+	return c.Expected.Refusal != "" && (c.Got.HasFault(group.Exited) || !slices.ContainsFunc(p.Cases, refuses))
 }
 
 // describeSymptom sets the title and the caption of a problem that matches no known mistake. says is
@@ -309,7 +319,8 @@ func isSameFault(a, b group.Answer) bool {
 func caseDetail(c *counterexample.Case, m mistake.Mistake) string {
 	req := c.Request
 	switch {
-	case m.AboutShares && len(req.Topics) == 1 && len(req.Members) > 1 && req.SubscribeAlike():
+	case m.AboutShares && !req.Op.IsStrategy() && len(req.Topics) == 1 && len(req.Members) > 1 &&
+		req.SubscribeAlike():
 		n, members := int(req.Topics[0].Partitions), len(req.Members)
 		return fmt.Sprintf("Here %d members share %s: each gets %d, and the remainder is %d.",
 			members, text.Count(n, "partition"), n/members, n%members)

@@ -149,6 +149,8 @@ func (d draft) addHelp(ctx context.Context, first *Problem, tracing Tracing) {
 		if rule := d.part.Rules[d.rule]; first.Task != "" && len(rule.Failed) > 0 {
 			first.addFirstExample(ctx, rule)
 		}
+	}
+	if !first.CanBeTraced() {
 		return
 	}
 

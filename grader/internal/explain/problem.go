@@ -70,6 +70,10 @@ func (p Problem) CrashedAt() text.Place {
 	return p.Case.Place
 }
 
+// CanBeTraced reports whether the problem has a case that is worth going through step by step. A
+// case that times out because of its size is not.
+func (p Problem) CanBeTraced() bool { return p.Case != nil && !p.Case.Origin.IsTooSlow() }
+
 // Exercise is the path of the first page of the exercise.
 const Exercise = "starter/README.md"
 

@@ -78,3 +78,13 @@ func (p *Problem) describeSize(c *counterexample.Case) {
 
 	p.Detail = strings.TrimSpace("This case has " + text.Enumerate(sizes) + ". " + p.Detail)
 }
+
+// describeSlowness explains a timeout on the large case c, if the program has passed every smaller
+// case among all. The student would otherwise look for an endless loop.
+func (p *Problem) describeSlowness(c *counterexample.Case, all counterexample.Cases) {
+	smaller := all.Filter(func(other *counterexample.Case) bool { return other.Size() < c.Size() })
+	if len(smaller) > 0 && smaller.Wrong() == nil {
+		p.What = "Your program has passed all smaller cases so far, so it may only be too slow."
+		p.Hint = "Look for work that a loop repeats, but that needs to be done only once."
+	}
+}

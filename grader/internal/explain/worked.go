@@ -196,6 +196,8 @@ func (w *working) assignSticky() {
 		loads = append(loads, fmt.Sprintf("%s from %d to %d", displayName(m.ID), before, after))
 	}
 	w.say("Count the partitions of all topics together. One balanced result takes %s.", strings.Join(loads, ", "))
+	w.say("Let each member keep what it can, and give each other partition to the subscriber with the fewest. " +
+		"Then move one at a time, from the member with the most to the one with the fewest that can take it.")
 
 	claims := w.Claims()
 	for _, t := range w.Topics {

@@ -128,10 +128,10 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 }
 
 // AddTrace adds an execution trace to the first problem of a report that Grade has returned. It does
-// nothing if that problem already has a trace or has no failing case. AddTrace builds the program
+// nothing if that problem already has a trace or cannot have one. AddTrace builds the program
 // again, so that the caller can show the verdict first and wait for the trace afterwards.
 func AddTrace(ctx context.Context, r *report.Report, limits student.Limits) error {
-	if !r.Traceable || len(r.Problems) == 0 || r.Problems[0].Case == nil || r.Problems[0].Trace != nil {
+	if !r.Traceable || len(r.Problems) == 0 || !r.Problems[0].CanBeTraced() || r.Problems[0].Trace != nil {
 		return nil
 	}
 

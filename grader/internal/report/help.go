@@ -16,8 +16,11 @@ import (
 func WriteHint(w io.Writer, r *Report, style Style) error {
 	p := r.hintProblem()
 	if p.Worked == nil {
-		return errors.Join(
-			text.WriteParagraphs(w, "There is no failing case to work out.", ""), WriteTerminal(w, r, style))
+		why := "There is no failing case to work out."
+		if p.Case != nil {
+			why = "The failing case is too large to work out."
+		}
+		return errors.Join(text.WriteParagraphs(w, why, ""), WriteTerminal(w, r, style))
 	}
 
 	s := newScreen(style.Style)

@@ -160,12 +160,20 @@ func (s screen) trace(p explain.Problem, folder, side string) {
 
 	s.Wrap("", "Your code, and after "+valuesSign+"what each line did in the case "+side+":")
 	column := s.valuesColumn(v)
+	file := ""
 	for _, block := range v.Blocks() {
 		s.Gap()
-		s.Indent("", s.Bold(text.EscapeLog(block.Place.In(folder).String())))
+		if block.Place.File != file {
+			file = block.Place.File
+			s.Indent("", s.Bold(text.EscapeLog(block.Place.In(folder).String())))
+		}
+
 		for _, line := range block.Lines {
 			if line.AfterGap {
 				s.Line(text.Pad("", codeColumn+levelWidth) + "...")
+			}
+			if line.Code == "" {
+				continue
 			}
 			for _, row := range s.withValues(s.code(v, line.Line), v.valuesOf(line.Line), column) {
 				s.Indent("", row)
@@ -220,8 +228,8 @@ func (v *listingView) valuesOf(line trace.Line) []string {
 	return parts
 }
 
-// withValues returns the terminal rows for a line of code and its values. Values that fit in one row
-// start at column, beside the code or below it. Longer values are wrapped below the code.
+// withValues returns the terminal rows for a line of code and its values. Values that fit beside the
+// code start as near to column as they can. Other values go below the code, wrapped if necessary.
 func (s screen) withValues(code string, values []string, column int) []string {
 	rows := breakRows(code, belowColumn, s.Width())
 	if values == nil {
@@ -230,7 +238,8 @@ func (s screen) withValues(code string, values []string, column int) []string {
 
 	all := s.Green(valuesSign + strings.Join(values, " "))
 	last := &rows[len(rows)-1]
-	if beside := text.Pad(*last+"  ", column) + all; text.Width(beside) <= s.Width() {
+	start := min(column, s.Width()-text.Width(all))
+	if beside := text.Pad(*last+"  ", start) + all; text.Width(beside) <= s.Width() {
 		*last = beside
 		return rows
 	}

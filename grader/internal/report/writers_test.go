@@ -31,7 +31,6 @@ var writers = []writer{
 	{name: "colour", write: with(WriteTerminal, inColour), isLog: true, isScreen: true},
 	{name: "all", write: with(WriteTerminal, Style{All: true}), isLog: true, isScreen: true},
 	{name: "hint", write: with(WriteHint, Style{}), isLog: true, isScreen: true},
-	{name: "trace", write: with(WriteTrace, Style{}), isLog: true, isScreen: true},
 	{name: "quiet", write: WriteQuiet, isLog: true},
 	{name: "github", write: WriteGitHub, isLog: true},
 	{name: "json", write: WriteJSON},

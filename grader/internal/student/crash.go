@@ -27,6 +27,11 @@ var (
 	// javaPreamble matches the text before the name of an uncaught Java exception.
 	javaPreamble = regexp.MustCompile(`^Exception in thread "main" (java\.[a-z.]+)?`)
 
+	// javaInitializer matches an exception in the static code of a class. It captures the name of the
+	// exception, and the line of that code.
+	javaInitializer = regexp.MustCompile(
+		`(?s)ExceptionInInitializerError.*?\nCaused by: (?:java\.[a-z.]+)?([\w.$]+).*?<clinit>\((\w+\.java:\d+)\)`)
+
 	// signalLine matches the line in which Go reports a signal, sometimes after an errorLine.
 	signalLine = regexp.MustCompile(`(?m)^SIG[A-Z]+: .*$`)
 
@@ -44,7 +49,8 @@ var (
 // These patterns match runtime errors that the grader explains in its own words.
 var (
 	outOfMemory   = regexp.MustCompile(`out of memory|MemoryError`)
-	missingModule = regexp.MustCompile(`No module named|Cannot find (?:module|package)`)
+	missingModule = regexp.MustCompile(`(?:No module named|Cannot find (?:module|package)) '([^']*)'`)
+	syntaxError   = regexp.MustCompile(`^(?:Syntax|Indentation|Tab)Error`)
 )
 
 // These patterns match one frame of a stack trace. The capture groups are the file and the line.
@@ -70,8 +76,18 @@ func withReportOnItsLine(stderr string) string {
 
 // A crash is what a program's standard error says about why the program ended.
 type crash struct {
-	message string     // message is escaped for display. It is "" if none was found.
-	place   text.Place // place is the line in the student's own code, if that is known.
+	message string // message is escaped for display. It is "" if none was found.
+
+	// stack has the lines of the student's own code in the stack trace, the innermost first.
+	stack []text.Place
+}
+
+// place returns the line of the student's own code at which the program crashed, or the zero Place.
+func (c crash) place() text.Place {
+	if len(c.stack) == 0 {
+		return text.Place{}
+	}
+	return c.stack[0]
 }
 
 // readCrash finds the line of a program's standard error that says why it crashed. If no line has
@@ -84,12 +100,14 @@ func (p *Program) readCrash(stderr string) crash {
 
 	var c crash
 	if start, end, found := findErrorLine(stderr); found {
-		c = crash{message: stderr[start:end], place: p.crashPlace(stderr[:start], stderr[end:])}
+		c = crash{message: stderr[start:end], stack: p.ownStack(stderr[:start], stderr[end:])}
 		if goOutOfMemory.MatchString(stderr[start:]) {
 			c.message = "out of memory"
+		} else if m := javaInitializer.FindStringSubmatch(stderr[start:]); m != nil {
+			c.message = m[1] + " from " + m[2] + ", which runs when its class is loaded"
 		}
 	} else {
-		c = crash{message: lastMessage(stderr), place: p.crashPlace(stderr, stderr)}
+		c = crash{message: lastMessage(stderr), stack: p.ownStack(stderr, stderr)}
 	}
 
 	c.message = javaPreamble.ReplaceAllString(c.message, "")
@@ -126,10 +144,10 @@ func lastMessage(stderr string) string {
 	return ""
 }
 
-// crashPlace returns the place of the innermost stack frame in the student's own code, or the zero
-// Place. before and after are the output around the error message: Python prints the stack trace
-// before the message, and the other runtimes print it afterwards.
-func (p *Program) crashPlace(before, after string) text.Place {
+// ownStack returns the places of the stack frames in the student's own code, the innermost first.
+// before and after are the output around the error message: Python prints the stack trace before the
+// message, and the other runtimes print it afterwards.
+func (p *Program) ownStack(before, after string) []text.Place {
 	frames := nodeHeading.FindAllStringSubmatch(before, -1)
 	for _, frame := range []*regexp.Regexp{goFrame, javaFrame, nodeFrame} {
 		frames = append(frames, frame.FindAllStringSubmatch(after, -1)...)
@@ -137,13 +155,14 @@ func (p *Program) crashPlace(before, after string) text.Place {
 	python := pythonFrame.FindAllStringSubmatch(before, -1)
 	slices.Reverse(python)
 
+	var stack []text.Place
 	for _, frame := range append(frames, python...) {
 		line, _ := strconv.Atoi(frame[2])
 		if place := p.ownPlace(frame[1], line); place.IsKnown() {
-			return place
+			stack = append(stack, place)
 		}
 	}
-	return text.Place{}
+	return stack
 }
 
 // ownPlace is like placeAt, but takes a path as it appears in a stack trace. It returns the zero

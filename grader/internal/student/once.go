@@ -7,8 +7,13 @@ import (
 	"fmt"
 	"io/fs"
 	"os/exec"
+	"path"
+	"regexp"
+	"slices"
 	"strings"
 	"syscall"
+
+	"github.com/agnivade/levenshtein"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/submission"
@@ -152,18 +157,58 @@ func (p *Program) startError(process *process) error {
 	}
 
 	crash := p.readCrash(stderr)
-	message := crash.message
-	if missingModule.MatchString(message) {
-		message += "\nOnly the standard library and your own files can be imported, even if more is installed."
-	}
+	message := strings.TrimSpace(crash.message + "\n" + p.startAdvice(crash))
 
 	reason := p.failsTo("start") + ": it " + process.howEnded() + " before it read a request"
 	broken := &Broken{Reason: reason, Output: message, Own: true}
-	if crash.place.IsKnown() { // Format the output like a compiler's, so that editors can jump to the line.
-		broken.Output = fmt.Sprintf("%v: %s", crash.place.In(text.EscapeLine(p.Dir)), message)
-		broken.Errors = []BuildError{{Place: crash.place, Message: message}}
+	if place := crash.place(); place.IsKnown() {
+		// Format the output like a compiler's, so that editors can jump to the line.
+		broken.Output = fmt.Sprintf("%v: %s", place.In(text.EscapeLine(p.Dir)), message)
+		broken.Errors = []BuildError{{Place: place, Message: message}}
 	}
 	return p.withRepair("start", broken)
+}
+
+// importLine matches a line of Python or JavaScript that loads another file.
+var importLine = regexp.MustCompile(`^\s*(?:import|from)\s|\brequire\(`)
+
+// startAdvice returns lines that say what to change after a crash at the start, or "". The line that
+// crashed may be correct code that a test call at the end of the file has called, so the advice names
+// the outermost line that is not an import.
+func (p *Program) startAdvice(c crash) string {
+	if m := missingModule.FindStringSubmatch(c.message); m != nil {
+		return p.importAdvice(m[1])
+	}
+	if !p.UsesStarter() || syntaxError.MatchString(c.message) {
+		return ""
+	}
+
+	for _, place := range slices.Backward(c.stack) {
+		lines := strings.Split(string(p.Files[place.File]), "\n")
+		if place.Line <= len(lines) && !importLine.MatchString(lines[place.Line-1]) {
+			return fmt.Sprintf("%v runs as soon as its file is loaded.\n"+
+				"If you wrote that line only to try your code, delete it.", place.In(text.EscapeLine(p.Dir)))
+		}
+	}
+	return ""
+}
+
+// importAdvice returns a sentence about a module that the runtime cannot find.
+func (p *Program) importAdvice(module string) string {
+	const typoEvery = 4 // A name is similar if at most one letter in so many differs.
+
+	wanted := strings.ToLower(strings.TrimSuffix(path.Base(module), ".js"))
+	for _, name := range p.Files.Names() {
+		stem := strings.TrimSuffix(path.Base(name), path.Ext(name))
+		if levenshtein.ComputeDistance(wanted, strings.ToLower(stem)) <= (len(stem)+2)/typoEvery {
+			return "You have a file " + text.EscapeLine(p.path(name)) + ". Check how the import spells it."
+		}
+	}
+
+	if strings.HasPrefix(module, ".") {
+		return "Your folder has no such file."
+	}
+	return "Only the standard library and your own files can be imported, even if more is installed."
 }
 
 // isBadFile reports whether a process could not be started because the submission's file

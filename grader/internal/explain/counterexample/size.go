@@ -60,6 +60,10 @@ func (c *Case) IsLarge() bool { return IsLarge(c.Request) }
 // IsHang reports whether the program timed out on a request so small that slowness alone cannot be
 // the reason.
 func (c *Case) IsHang() bool {
+	return c.isSmall() && c.Got.HasFault(group.TimedOut) && !c.Got.HasCause(group.Slow)
+}
+
+func (c *Case) isSmall() bool {
 	// A group of about a dozen members has a Size of smallSize.
 	const smallSize, fewPartitions = 1500, 100
 
@@ -67,9 +71,12 @@ func (c *Case) IsHang() bool {
 	for _, t := range c.Request.Topics {
 		partitions += int(t.Partitions)
 	}
-	isSmall := c.Size() <= smallSize && partitions <= fewPartitions
-	return isSmall && c.Got.HasFault(group.TimedOut) && !c.Got.HasCause(group.Slow)
+	return c.Size() <= smallSize && partitions <= fewPartitions
 }
+
+// IsTooSlow reports whether the program timed out on a request so large that slowness alone may be
+// the reason.
+func (c *Case) IsTooSlow() bool { return c.Got.HasFault(group.TimedOut) && !c.isSmall() }
 
 // WithoutLarge returns the cases that are not large.
 func (cases Cases) WithoutLarge() Cases {
@@ -101,7 +108,8 @@ func (cases Cases) Clearest() *Case {
 func oddities(req group.Request) int {
 	if req.Op == group.Decode {
 		s, _, isValid := splitSubscription(req.Metadata)
-		return rank(!isValid, len(s.Topics) == 0, slices.Contains(s.Topics, ""))
+		hasEmptyUserData := s.UserData != nil && len(s.UserData) == 0
+		return rank(!isValid, len(s.Topics) == 0, slices.Contains(s.Topics, ""), hasEmptyUserData)
 	}
 
 	isEmpty := func(t group.Topic) bool { return t.Partitions == 0 }

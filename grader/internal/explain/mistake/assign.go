@@ -85,7 +85,7 @@ var assignorMistakes = []Mistake{
 	},
 	{
 		ID:    "unsubscribed-topic",
-		Ops:   inAllAssignors,
+		Ops:   inRange,
 		Title: "You count members that did not ask for the topic",
 		What:  "A topic is shared only by the members that subscribe to it.",
 		Hint:  "For each topic, take only the members that list exactly its name.",
@@ -331,7 +331,7 @@ var assignorMistakes = []Mistake{
 		ID:    "one-topic-per-member",
 		Ops:   inOrdered,
 		Title: "You keep only one topic for each member",
-		What:  "A member gets a share of every topic that it wants.",
+		What:  "A member can get partitions of every topic that it wants.",
 		Hint:  "Add each topic to the member's entry, and keep what is there.",
 		Variants: []reference.Knobs{
 			{KeptTopics: reference.KeepLast, TopicsAsListed: true},

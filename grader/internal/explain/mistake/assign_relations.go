@@ -58,7 +58,7 @@ func assignorMetamorphicTests() []metamorphicTest {
 			{{base: two, changed: joined(sharing(1), "c1", "a", "x"), holds: gives("c1", "x")}},
 		}},
 		{id: "duplicate-subscription-counted", affects: repeatsTopic, relations: []relation{
-			{{base: two, changed: joined(sharing(6, "c1"), "c2", "a", "a"), holds: changes("a")}},
+			{{base: two, changed: joined(sharing(6, "c1"), "c2", "a", "a"), holds: shrinksFirstShare}},
 		}},
 		{id: "no-subscriber-crash", affects: Named("no-subscriber-crash").Needs, relations: []relation{
 			{{base: twoOfThree, changed: joined(sharing(1), "c1"), holds: beginsToCrash}},
@@ -294,6 +294,13 @@ func losesOnlyLastShare(base, changed *counterexample.Case) bool {
 	rest := shares(base, "a")
 	rest[len(rest)-1] = nil
 	return sameShares(rest, shares(changed, "a"))
+}
+
+// shrinksFirstShare reports whether the first member still gets a share of topic a, but a smaller one.
+// A program that only orders the members differently gives it a share of the same size.
+func shrinksFirstShare(base, changed *counterexample.Case) bool {
+	before, after := shares(base, "a")[0], shares(changed, "a")[0]
+	return len(after) > 0 && len(after) < len(before)
 }
 
 func beginsToCrash(base, changed *counterexample.Case) bool {

@@ -28,8 +28,6 @@ func checkBytes(c *counterexample.Case) checklist {
 		{"you return the wrong version", got.Version != want.Version},
 
 		{"you return no topics", n > 0 && len(got.Topics) == 0},
-		{"you return only the first topic", n > 1 && slices.Equal(got.Topics, want.Topics[:1])},
-		{"you return only the last topic", n > 1 && slices.Equal(got.Topics, want.Topics[n-1:])},
 		{"you return too few topics", len(got.Topics) < n},
 		{"you return too many topics", len(got.Topics) > n},
 		{"you return the topics in the wrong order", hasSameNames && !slices.Equal(got.Topics, want.Topics)},

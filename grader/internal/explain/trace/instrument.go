@@ -6,6 +6,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"maps"
 	"path"
 	"slices"
@@ -75,10 +76,15 @@ func (in *instrumenter) apply(source []byte) []byte {
 
 func (in *instrumenter) line(at token.Pos) int { return in.fset.PositionFor(at, false).Line }
 
+// place returns the file and the line of a position, as the fields of an event.
+func (in *instrumenter) place(at token.Pos) string {
+	return fmt.Sprintf("%s\t%d", in.name, in.line(at))
+}
+
 // announce records the first and last line of a function, a statement or a declaration, to be passed
 // to recorder.Announce. It returns the file and the first line as a Go string literal.
 func (in *instrumenter) announce(kind string, from, to token.Pos, names ...string) string {
-	place := fmt.Sprintf("%s\t%d", in.name, in.line(from))
+	place := in.place(from)
 	fields := append([]string{kind, place, strconv.Itoa(in.line(to))}, names...)
 	in.announced = append(in.announced, strconv.Quote(strings.Join(fields, "\t")))
 	return strconv.Quote(place)
@@ -113,6 +119,9 @@ func (in *instrumenter) visit(node ast.Node) bool {
 		}
 		place := in.announce(recorder.Function, n.Pos(), n.End())
 		in.insert(n.Body.Lbrace+1, "%s;", event(recorder.Entered, place, parameters(n.Type)))
+		in.returns(n.Type, n.Body)
+	case *ast.FuncLit:
+		in.returns(n.Type, n.Body)
 	case *ast.BlockStmt:
 		in.statements(n.List)
 	case *ast.CaseClause:
@@ -131,6 +140,42 @@ func (in *instrumenter) visit(node ast.Node) bool {
 		in.loop(n, n.Body, targets(n.Key, n.Value))
 	}
 	return true
+}
+
+// returns makes each return statement of a function record its results. "return a, b" becomes
+// "return wrap(place)(a, b)", where wrap(place) has the function's result types as its parameters, so
+// that nil and constants keep their meaning. wrap is declared first in the body, before a local
+// variable can hide the name of a type.
+func (in *instrumenter) returns(function *ast.FuncType, body *ast.BlockStmt) {
+	const (
+		wrap        = recorderName + "Results"
+		declaration = "%[1]s := func(%[1]sAt string) func(%[4]s) (%[4]s) { return func(%[3]s) (%[4]s) { " +
+			"%[2]s.Returned(%[1]sAt, %[5]s); return %[5]s } }; _ = %[1]s;"
+	)
+	if function.Results.NumFields() == 0 {
+		return
+	}
+
+	var names, resultTypes, parameters []string
+	for _, field := range function.Results.List {
+		for range max(1, len(field.Names)) {
+			name, resultType := fmt.Sprint(wrap, len(names)), types.ExprString(field.Type)
+			names = append(names, name)
+			resultTypes = append(resultTypes, resultType)
+			parameters = append(parameters, name+" "+resultType)
+		}
+	}
+	in.insert(body.Lbrace+1, declaration, wrap, recorderName,
+		strings.Join(parameters, ", "), strings.Join(resultTypes, ", "), strings.Join(names, ", "))
+
+	ast.Inspect(body, func(n ast.Node) bool {
+		if s, ok := n.(*ast.ReturnStmt); ok && len(s.Results) > 0 {
+			in.insert(s.Results[0].Pos(), " %s(%q)(", wrap, in.place(s.Pos()))
+			in.insert(s.End(), ")")
+		}
+		_, isFunction := n.(*ast.FuncLit)
+		return !isFunction
+	})
 }
 
 // loop inserts an event at the start of the body of a range loop or a loop without a condition.
@@ -159,8 +204,12 @@ func (in *instrumenter) statements(list []ast.Stmt) {
 			place := in.announce(recorder.Statement, s.Pos(), s.Pos())
 			in.insert(first.Pos(), "%s; ", event(recorder.Began, place, operands(s.X)))
 
+		case *ast.ReturnStmt:
+			place := in.announce(recorder.Statement, s.Pos(), s.End())
+			in.insert(s.Pos(), "%s; ", event(recorder.Began, place, without(operands(s), returnedAsIs(s))))
+
 		case *ast.AssignStmt, *ast.IncDecStmt, *ast.DeclStmt, *ast.ExprStmt, *ast.SendStmt,
-			*ast.ReturnStmt, *ast.BranchStmt, *ast.GoStmt, *ast.DeferStmt:
+			*ast.BranchStmt, *ast.GoStmt, *ast.DeferStmt:
 			place := in.announce(recorder.Statement, s.Pos(), s.End())
 			in.insert(s.Pos(), "%s; ", event(recorder.Began, place, operands(s)))
 			if shown := results(s); shown != nil {

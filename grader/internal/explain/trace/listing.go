@@ -196,9 +196,9 @@ func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
 	return lines
 }
 
-// summarize returns one text for each visit of a line. If there are many visits, it returns the first
-// few, a count of those omitted, and the last. If no visit has values, it returns only a text such as
-// "ran 3 times".
+// summarize returns one text for each visit of a line, or for each run of equal visits, such as "n=0
+// (3 times)". If there are many, it returns the first few, a count of the visits omitted, and the
+// last. If no visit has values, it returns only a text such as "ran 3 times".
 func summarize(visits []Visit) []string {
 	const first, ran = 4, "ran"
 
@@ -207,18 +207,31 @@ func summarize(visits []Visit) []string {
 		return []string{fmt.Sprintf("ran %d times", len(visits))}
 	}
 
-	left := len(visits) - first - 1
-	texts := []string{}
+	var runs [][]Visit
 	for i, visit := range visits {
+		if i == 0 || visit.Values != visits[i-1].Values {
+			runs = append(runs, nil)
+		}
+		runs[len(runs)-1] = append(runs[len(runs)-1], visit)
+	}
+	describe := func(values string, run []Visit) string {
+		if len(run) == 1 {
+			return cmp.Or(values, ran)
+		}
+		return fmt.Sprintf("%s (%d times)", cmp.Or(values, ran), len(run))
+	}
+
+	texts := []string{}
+	for i, run := range runs {
 		switch {
 		case i == 0:
-			texts = append(texts, cmp.Or(visit.Values, ran))
-		// A single surplus visit is shown, since a note that it is omitted would take as much room.
-		case i < first || left <= 1:
-			texts = append(texts, cmp.Or(visit.after(visits[i-1]), ran))
+			texts = append(texts, describe(run[0].Values, run))
+		// A single surplus run is shown, since a note that it is omitted would take as much room.
+		case i < first || len(runs) <= first+2:
+			texts = append(texts, describe(run[0].after(runs[i-1][0]), run))
 		default:
-			last := cmp.Or(visits[len(visits)-1].Values, ran)
-			return append(texts, fmt.Sprintf("%d more (not shown)", left), last)
+			omitted, last := slices.Concat(runs[i:len(runs)-1]...), runs[len(runs)-1]
+			return append(texts, fmt.Sprintf("%d more (not shown)", len(omitted)), describe(last[0].Values, last))
 		}
 	}
 	return texts
@@ -238,7 +251,7 @@ func (v Visit) after(before Visit) string {
 	name, value, _ := strings.Cut(v.values[0], "=")
 	switch {
 	case v.kind == recorder.Returns:
-		return v.values[0]
+		return strings.TrimPrefix(v.Values, "returns ")
 	case strings.HasPrefix(before.values[0], name+"="):
 		return value
 	}

@@ -73,6 +73,16 @@ func results(s ast.Stmt) []string {
 	return nil
 }
 
+// returnedAsIs returns the text of each result of a return statement. An operand that is among them
+// need not be shown beside the results: "return s, nil" needs none, but "return int(b[0])" needs b.
+func returnedAsIs(s *ast.ReturnStmt) []string {
+	var texts []string
+	for _, result := range s.Results {
+		texts = append(texts, types.ExprString(result))
+	}
+	return texts
+}
+
 // targets returns the variables or fields that an assignment to the expressions changes. For an
 // element such as m[k], it returns the whole map or slice m.
 func targets(left ...ast.Expr) []string {

@@ -2,6 +2,7 @@ package trace
 
 import (
 	"fmt"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -33,6 +34,9 @@ type Visit struct {
 	kind     string   // kind is the kind of the visit's last event.
 	operands []string // operands has the statement's operands, recorded just before it ran.
 	values   []string // values has the parts of Values, such as "i=1".
+
+	// sources has the operands of a Go return statement, which stand beside its results.
+	sources string
 }
 
 // A recording holds the information parsed from the events of one run.
@@ -243,6 +247,9 @@ func (r *recording) newVisit(request int, kind string, at text.Place, operands, 
 	for _, value := range r.abbreviateInput(values, v.isCondition()) {
 		v.values = append(v.values, text.EscapeLine(value))
 	}
+	if kind == recorder.Returns && path.Ext(at.File) == ".go" {
+		v.sources = text.EscapeLine(strings.Join(r.abbreviateInput(operands, false), " "))
+	}
 	v.Values = v.describe(v.values)
 	return v
 }
@@ -256,6 +263,8 @@ func (v Visit) describe(values []string) string {
 	switch {
 	case v.isCondition():
 		return strings.TrimSuffix(v.kind+": "+all, ": ")
+	case v.kind == recorder.Returns && v.sources != "":
+		return "returns " + all + " with " + v.sources
 	case v.kind == recorder.Returns:
 		return "returns " + all
 	case v.kind == afterCallbacks:

@@ -86,6 +86,15 @@ func Event(kind, place string, variables ...any) bool {
 	return true
 }
 
+// Returned records the results of a function.
+func Returned(place string, results ...any) {
+	shown := make([]string, len(results))
+	for i, result := range results {
+		shown[i] = Show(result)
+	}
+	Event(Returns, place+"\t"+strings.Join(shown, ", "))
+}
+
 // Tested records the result of a condition, and returns it.
 func Tested[B ~bool](place string, result B, variables ...any) bool {
 	return Event(fmt.Sprint(bool(result)), place, variables...) && bool(result)
@@ -216,10 +225,10 @@ func (p *printer) fields(v reflect.Value, depth int) {
 	case "errors.errorString", "fmt.wrapError":
 		p.WriteString("error " + scalar(v.Field(0)))
 		return
-	// Show only the id or name, since the failing case on the screen has the other fields.
-	case "main.Member", "main.Topic":
-		if v.NumField() > 0 && !v.Field(0).IsZero() {
-			p.WriteString(strings.Trim(scalar(v.Field(0)), `"`))
+	// Show only the id, since the failing case on the screen has the other fields.
+	case "main.Member":
+		if v.NumField() > 1 && v.Field(0).Kind() == reflect.String {
+			fmt.Fprintf(p, "{%s: %s, ...}", v.Type().Field(0).Name, scalar(v.Field(0)))
 			return
 		}
 	case "bytes.Reader", "bytes.Buffer":

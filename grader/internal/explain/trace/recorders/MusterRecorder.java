@@ -160,7 +160,8 @@ public class MusterRecorder {
         Map<String, Object> fields = fieldsOf(value);
         if (value.getClass().isHidden()) return "<lambda>";
         if (fields.isEmpty()) return "<" + type + ">";
-        if (type.equals("Member") || type.equals("Topic")) return String.valueOf(fields.values().iterator().next());
+        // The failing case shows the other fields of a member.
+        if (type.equals("Member")) return "{" + entry.apply(fields.entrySet().iterator().next()) + ", ...}";
         return sequence("{}", ", ", fields.entrySet(), entry);
     }
 

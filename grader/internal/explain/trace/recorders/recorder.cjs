@@ -11,6 +11,7 @@ const acorn = require("internal/deps/acorn/acorn/dist/acorn");
 
 const plumbing = process.argv.slice(2); // These files are not recorded.
 const [maxEvents, maxLength, maxElements, maxDepth] = [6000, 400, 40, 6];
+const { exit } = process; // The starter's main.js replaces process.exit.
 let events = 0;
 
 // Standard output is written at once, since the program may never return to the event loop.
@@ -32,7 +33,7 @@ function emit(...fields) {
 function record(kind, file, line, values) {
   if (++events > maxEvents) {
     emit("stopped", file, line);
-    process.exit(0);
+    exit(0);
   }
   emit(kind, file, line, ...values);
 }
@@ -70,8 +71,8 @@ function show(value, depth = 0) {
   if (value instanceof Promise) return "Promise";
 
   const keys = Object.keys(value);
-  if (keys.join() === "id,instanceId,topics") return String(value.id);
-  if (keys.join() === "name,partitions" && typeof value.partitions === "number") return String(value.name);
+  // The failing case shows the other fields of a member.
+  if (keys.join() === "id,instanceId,topics") return `{id: ${inner(field(value, "id")?.value)}, ...}`;
   if (keys.length === 0 && value.constructor && value.constructor !== Object) return `<${value.constructor.name}>`;
   return sequence("{}", keys.length, keys, (key) => `${key}: ${inner(field(value, key)?.value)}`);
 }

@@ -48,6 +48,9 @@ def show(value, depth=0):
         shown = separator.join(element(item) for _, item in zip(range(MAX_ELEMENTS), items))
         return brackets[0] + shown + (f" ... {len(items)} in all" if len(items) > MAX_ELEMENTS else "") + brackets[1]
 
+    def attribute(item):
+        return f"{item[0]}={show(item[1], depth + 1)}"
+
     fields = fields_of(value)
     if depth > MAX_DEPTH:
         return "..."
@@ -60,8 +63,10 @@ def show(value, depth=0):
     if isinstance(value, (bytes, bytearray, memoryview)):
         data = bytes(value[:MAX_LENGTH])
         return repr(data) if data.isalnum() or not data else sequence("[]", bytes(value), "{:02x}".format, " ")
-    if isinstance(value, tuple) and type(value).__name__ in ("Member", "Topic"):
-        return str(value[0])
+    if type(value).__name__ == "Member" and "id" in fields:  # The failing case shows the other fields.
+        return f"Member(id={show(fields['id'], depth + 1)}, ...)"
+    if isinstance(value, tuple) and fields:
+        return type(value).__name__ + sequence("()", fields.items(), attribute)
     if isinstance(value, dict):
         return sequence("{}", value.items(), lambda item: f"{show(item[0], depth + 1)}: {show(item[1], depth + 1)}")
     if isinstance(value, tuple) and len(value) == 1:
@@ -77,7 +82,7 @@ def show(value, depth=0):
     if isinstance(value, BaseException):
         return type(value).__name__ + sequence("()", value.args)
     if fields:
-        return sequence("{}", fields.items(), lambda item: f"{item[0]}: {show(item[1], depth + 1)}")
+        return type(value).__name__ + sequence("()", fields.items(), attribute)
     return f"<{type(value).__name__}>"
 
 
