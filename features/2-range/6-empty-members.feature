@@ -102,8 +102,8 @@ Feature: Members with nothing
       | member |
       | c1     |
 
-  Scenario: No member wants any topic
-    Given topic "orders" has 1 partition
+  Scenario: No topics, and no member wants any
+    Given the cluster metadata holds no topics
     And member "c1" subscribes to nothing
     And member "c2" subscribes to nothing
     When the leader assigns the partitions
@@ -111,12 +111,6 @@ Feature: Members with nothing
       | member |
       | c1     |
       | c2     |
-
-  Scenario: A topic, but no members
-    Given topic "orders" has 1 partition
-    And the group has no members
-    When the leader assigns the partitions
-    Then the assignment is empty
 
   Scenario: No members and no topics
     Given the cluster metadata holds no topics

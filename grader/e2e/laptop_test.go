@@ -88,7 +88,7 @@ func (l *laptop) doExercise(language string) {
 
 	checkContains(l.t, l.screen.String(), "The expected answer, step by step", "Your code, and after »",
 		"/my%20course/.bin/report.html", "It was graded with ", "http://127.0.0.1:", "Correct: your program led")
-	if !l.hasMake && regexp.MustCompile(`\bmake (grade|watch|hint|trace|submit|lab)`).MatchString(l.screen.String()) {
+	if !l.hasMake && regexp.MustCompile(`\bmake (grade|watch|hint|submit|lab)`).MatchString(l.screen.String()) {
 		l.t.Error("a student without make is told to use it")
 	}
 

@@ -37,7 +37,7 @@ func runMake(t *testing.T, args ...string) string {
 }
 
 func TestMakePassesAnyFolderName(t *testing.T) {
-	for _, target := range []string{"grade", "watch", "trace", "live", "class"} {
+	for _, target := range []string{"grade", "watch", "hint", "live", "class"} {
 		for _, folder := range []string{"it's mine", `a "b" c`, "Übung für Łukasz", "a;b&c", "`x`"} {
 			output := runMake(t, target, "SUBMISSION="+folder, "SUBMISSIONS="+folder)
 			if !strings.HasSuffix(output, "\n"+folder+"\n") {

@@ -115,6 +115,99 @@ var unfinished = map[string]struct {
 		changes: []string{"{ decodeSubscription }", "decodeSubscription"},
 		says:    []string{"does not export decodeSubscription", " module.exports = { decodeSubscription };\n"},
 	},
+	"a topic in place of its name in Python": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"if name in m.topics", "if topics[0] in m.topics"},
+		says:    []string{"Topic(name='a', partitions=1)", "Member(id='c1',"},
+	},
+	"a topic in place of its name in JavaScript": {
+		style: "javascript", save: 11, file: "assign.js",
+		changes: []string{"includes(name)", "includes(topic)"},
+		says:    []string{`topic={name: "a", partitions: 1}`, `{id: "c1", ...}`},
+	},
+	"a topic in place of its name in Java": {
+		style: "java", save: 11, file: "Assign.java",
+		changes: []string{"contains(name)", "contains(topics.get(0))"},
+		says:    []string{`t={name: "a", partitions: 1}`, `m={id: "c1", ...}`},
+	},
+	"a helper in Go": {
+		style: "go", save: 1, file: "decode.go",
+		changes: []string{"int16(binary.BigEndian.Uint16(b))", "short(b[:2])",
+			"func ", "func short(b []byte) int16 {\nreturn int16(binary.BigEndian.Uint16(b)) + 1\n}\nfunc "},
+		says: []string{"returns 1 with b=[00 00]"},
+	},
+	"input at the end of a file": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"    return result\n", "    return result\ninput('Press Enter')\n"},
+		says:    []string{"starter/assign.py:14 runs as soon as its file is loaded"},
+	},
+	"exit at the end of a file": {
+		style: "javascript", save: 11, file: "assign.js",
+		changes: []string{"{ assignRange };", "{ assignRange };\nprocess.exit(0);"},
+		says:    []string{"starter/assign.js:20 runs as soon as its file is loaded"},
+	},
+	"a test call in Python": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"    return result\n", "    return result\nassign_range([], [('c1', None, [])])\n"},
+		says:    []string{"assign.py:2: AttributeError", "starter/assign.py:14 runs as soon as"},
+	},
+	"a test call in Go": {
+		style: "go", save: 1, file: "decode.go",
+		changes: []string{"func ", "var _, _ = DecodeSubscription(nil)\nfunc "},
+		says:    []string{"decode.go:13: panic", "starter/decode.go:11 runs as soon as"},
+	},
+	"a test call in Java": {
+		style: "java", save: 11, file: "Assign.java",
+		changes: []string{"class Assign {", "class Assign {\nstatic { assignRange(null, null); }"},
+		says:    []string{"NullPointerException from Assign.java:4, which runs"},
+	},
+	"a question that waits for the keyboard": {
+		style: "javascript", save: 11, file: "assign.js",
+		changes: []string{"function ", "const keys = require('readline').createInterface(process.stdin);\n" +
+			"keys.question('Go on?', () => keys.close());\nfunction "},
+		says: []string{"100 of 100"},
+	},
+	"a mistyped import": {
+		style: "javascript", save: 11, file: "assign.js",
+		changes: []string{"function ", "require('./Decode');\nfunction "},
+		says:    []string{"assign.js:1", "You have a file starter/decode.js"}, never: "installed",
+	},
+	"an unsigned version in a decoder that can refuse": {
+		style: "java", save: 5, file: "Decode.java",
+		changes: []string{"= take(b, 2).getShort()", "= (short) (take(b, 2).getShort() & 0x7fff)"},
+		says:    []string{"1. You accept some invalid bytes"}, never: "any other exception",
+	},
+	"a check that overflows": {
+		style: "java", save: 11, file: "Decode.java",
+		changes: []string{"n > b.remaining()", "b.position() + n > b.limit()"},
+		says:    []string{"Now: Bad bytes", "crashes on invalid bytes"},
+	},
+	"an early return": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"    sizes =", "    if not topics:\n        return {}\n    sizes ="},
+		says:    []string{"Now: Members with nothing"},
+	},
+	"a loop that is slow only for many members": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"    sizes =", "    while len(members) > 200:\n        pass\n    sizes ="},
+		says:    []string{"Now: Large groups", "passed all smaller cases", "m-002 and others"}, never: "def assign_range",
+	},
+	"round-robin without skipping": {
+		style: "python-slices", save: 12, file: "strategies.py",
+		says: []string{"a member that does not subscribe to the topic gets"}, never: "README.md",
+	},
+	"static members before any strategy": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"ids.sort()", "ids.sort(key={m.id: m.instance_id or m.id for m in members}.get)"},
+		says:    []string{"Read: starter/beyond.md#static-members-in-range", "Static members come first, by instance id"},
+	},
+	"static members without round-robin": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"ids.sort()",
+			"ids.sort(key={m.id: (not m.instance_id, m.instance_id or m.id) for m in members}.get)"},
+		says:  []string{"Your program is correct.", "Also passed: Static members in range", "#round-robin"},
+		never: ".]",
+	},
 	"a crash as a further problem": {
 		style: "python-struct", save: 6, file: "assign.py",
 		changes: []string{"ids = [m.id for m in members]", "ids = [m.id for m in members]; assert n < 900",

@@ -58,9 +58,7 @@ func TestWatch(t *testing.T) {
 		t.Errorf("the page does not follow %s", stamp)
 	}
 	io.WriteString(keys, "h")
-	expect("Sort the members by id")
-	io.WriteString(keys, "t")
-	expect(`ids=["c2", "c1"]`)
+	checkContains(t, expect("Sort the members by id"), `ids=["c2", "c1"]`)
 
 	io.WriteString(keys, "b")
 	expect("/report.html\n")

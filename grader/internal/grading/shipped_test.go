@@ -50,6 +50,20 @@ func TestLessonMistakesCostTenToThirtyPoints(t *testing.T) {
 	}
 }
 
+// The first section of sticky does not mention what the members had before. So its rule must accept
+// every balanced answer, whichever members get the larger shares.
+func TestBalanceNeedsNoHistory(t *testing.T) {
+	t.Parallel()
+	for _, descending := range []bool{false, true} {
+		knobs := reference.Knobs{ForgetsOwned: true, DescendingOrder: descending}
+		for rule, test := range shipped().Tests() {
+			if rule.Name == "The balance comes first" && test.Catches(knobs) {
+				t.Errorf("%q needs the next section", test.Name)
+			}
+		}
+	}
+}
+
 // failedRules returns the names of the rules that a program fails in one level, from 0.
 func failedRules(t *testing.T, program gradertest.LeaderFunc, level int) string {
 	scorecard, err := Score(t.Context(), program, shipped())

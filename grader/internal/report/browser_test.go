@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
 )
 
 // Scripts that run in a page.
@@ -54,6 +56,36 @@ func TestBrowserPages(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// On a laptop, the advice and the wrong cell are visible without scrolling, and two topics stand side by side.
+func TestBrowserFirstScreen(t *testing.T) {
+	const width, height = 1280, 720
+	const box = "document.querySelectorAll(%q)[%d].getBoundingClientRect().bottom"
+
+	req := sharing(group.Topic{Name: "a", Partitions: 1}, "c1", "c2")
+	req.Topics = append(req.Topics, group.Topic{Name: "b", Partitions: 1})
+	for i := range req.Members {
+		req.Members[i].Topics = []string{"a", "b"}
+	}
+	r := oneMistake()
+	r.Levels[1].Rules = slices.Repeat(r.Levels[1].Rules, 8)
+	r.Problems[0].Case = drawn(req, group.Answer{Assignment: group.Assignment{"c1": {"a": {0}}, "c2": {"b": {0}}}})
+
+	ctx := gradertest.Browser(t)
+	open(t, ctx, reportHTML(t, r), width)
+	bottom := func(selector string, i int) float64 {
+		return gradertest.Evaluate[float64](t, ctx, fmt.Sprintf(box, selector, i))
+	}
+
+	for _, selector := range []string{".hint", ".differs"} {
+		if y := bottom(selector, 0); y > height {
+			t.Errorf("%s ends at %v pixels", selector, y)
+		}
+	}
+	if a, b := bottom(".strip caption", 0), bottom(".strip caption", 1); a != b {
+		t.Errorf("the topics are at %v and %v pixels", a, b)
 	}
 }
 

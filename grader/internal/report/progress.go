@@ -55,9 +55,11 @@ func (r *Report) passedSoFar() (names []string, latest int) {
 	for i, level := range r.Levels {
 		if level.State == Done {
 			names = append(names, fmt.Sprintf("level %d (%s)", i+1, level.Title))
+		} else if r.isCurrent(level) {
+			latest = max(0, len(names)-1)
 		}
 	}
-	return names, len(names) - 1
+	return names, latest
 }
 
 // someNames joins as many names as fit in width columns, and counts the rest, as in "a, b and 3
@@ -72,7 +74,7 @@ func someNames(names []string, keep, width int) string {
 }
 
 // status shows a progress bar for the current level, and the score. If there is no current level, it
-// shows a bar for each level that is worth points or has been started.
+// shows one for each level that has a bar.
 func (s screen) status(r *Report) {
 	if skipped := r.SkippedInWords(); skipped != "" {
 		s.Wrap("", skipped)
@@ -81,7 +83,7 @@ func (s screen) status(r *Report) {
 	var titles, bars []string
 	width := 0
 	for i, level := range r.Levels {
-		if r.isCurrent(level) || len(r.Problems) == 0 && level.IsShown() {
+		if r.isCurrent(level) || len(r.Problems) == 0 && r.HasBar(level) {
 			title := fmt.Sprintf("Level %d, %s  ", i+1, text.EscapeLine(level.Title))
 			titles = append(titles, title)
 			bars = append(bars, s.bar(r, level))
@@ -97,6 +99,28 @@ func (s screen) status(r *Report) {
 	}
 	score := "  Score: " + r.PointsInWords()
 	s.inOneLine("", "", []string{text.Pad(row, text.Columns-1-len(score)), s.Bold(score)})
+}
+
+// HasBar reports whether the progress of a level is drawn. For a finished program, an optional level
+// is drawn only if it is done, since it would otherwise look failed.
+func (r *Report) HasBar(l Level) bool {
+	if r.IsFinished() {
+		return l.Of > 0 || l.State == Done
+	}
+	return l.IsShown()
+}
+
+// AlsoPassed names the rules that pass in the levels without a bar, or returns "".
+func (r *Report) AlsoPassed() string {
+	var names []string
+	for _, level := range r.Levels {
+		for _, rule := range level.Rules {
+			if rule.IsFull() && !r.HasBar(level) {
+				names = append(names, rule.Name)
+			}
+		}
+	}
+	return text.EscapeLine(text.Enumerate(names))
 }
 
 // bar returns a progress bar such as [##>.#...], with one character for each rule: # if the rule

@@ -42,7 +42,7 @@ func correct() *Report {
 
 	r := New("path/to/submission")
 	r.Verdict = Pass
-	r.Next = "Your program is correct: it passes every test that counts."
+	r.Next = "Your program is correct."
 	r.Build.OK = true
 	r.Traceable = true
 	r.Sandbox = []string{"a scratch folder", "a clean environment"}
@@ -54,7 +54,7 @@ func correct() *Report {
 
 	r.addLevel("Read a subscription", levelPoints, TestResult{Level: "read", Rule: "User data", Name: "Null"})
 	r.addLevel("Assign by range", levelPoints, TestResult{Level: "range", Rule: "The order", Name: "10 before 2"})
-	r.addLevel("Kafka's own order", 0, TestResult{Level: "order", Rule: "Static members", Name: "First", Optional: true})
+	r.addLevel("Static members", 0, TestResult{Level: "order", Rule: "Static members", Name: "First", Optional: true})
 	return r
 }
 

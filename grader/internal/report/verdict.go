@@ -60,6 +60,7 @@ func (s screen) finished(r *Report, style Style) {
 	s.status(r)
 	s.Gap()
 	s.Wrap("", s.Bold(r.Next)+" "+r.TestsPassedInWords())
+	s.Wrap("Also passed: ", r.AlsoPassed())
 	s.Wrap("Your examples: ", r.ExamplesInWords())
 	s.Gap()
 	s.Indent("Next: ", style.Command("submit")+" (hand it in)")

@@ -206,8 +206,8 @@ func TestReadCrash(t *testing.T) {
 
 				crash := p.readCrash(stderr)
 				got := crash.message
-				if crash.place.IsKnown() {
-					got += " (" + crash.place.In(given).String() + ")"
+				if crash.place().IsKnown() {
+					got += " (" + crash.place().In(given).String() + ")"
 				}
 				if got != want {
 					t.Errorf("got  %s\nwant %s", got, want)

@@ -42,6 +42,18 @@ func TestRefusingALengthAtTheEndIsNotAboutNull(t *testing.T) {
 	}
 }
 
+func TestSortingByTheNumberOfTopicsCountsNobodyTwice(t *testing.T) {
+	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+		req.Members = reference.SortMembers(req.Members)
+		slices.SortStableFunc(req.Members, func(a, b group.Member) int { return len(b.Topics) - len(a.Topics) })
+		return reference.Leader{Knobs: reference.Knobs{ArrivalOrder: true}}.Answer(req)
+	})
+
+	if got := diagnose(t, program, group.Assign); got != nil {
+		t.Errorf("named %q", got)
+	}
+}
+
 func TestOneMapForAllMembers(t *testing.T) {
 	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
 		answer := correct(req)

@@ -138,7 +138,7 @@ if __name__ == "__main__":
 		"entered 8 data=[00~00~00~00~00~01];" +
 		"entered 10 i=1;true 12 i=1 STEP=2 data=[00~00~00~00~00~01];entered 10 i=2;false 12 i=2 STEP=2;" +
 		"entered 10 i=1;true 12 i=1 STEP=2;entered 10 i=1;true 12 i=1 STEP=2;" +
-		strings.Repeat("entered 10 i=7;", 5) + "entered 10 i=9"
+		strings.Repeat("entered 10 i=7;", 5) + "entered 10 i=3;entered 10 i=4;entered 10 i=4;entered 10 i=9"
 
 	printed := "muster-trace\tdeclaration\tlimits.py\t1\t1\tLIMIT\n"
 	for event := range strings.SplitSeq(events, ";") {
@@ -159,9 +159,9 @@ if __name__ == "__main__":
 	want := []string{
 		`3 0 STEP = limits.LIMIT [] false`,
 		`8 0 def f(data): ["data=(all 6 bytes)"] false`,
-		`10 1 for i in ids: ["i=1" "2" "1" "1" "5 more (not shown)" "i=9"] false`,
+		`10 1 for i in ids: ["i=1" "2" "1 (2 times)" "7 (5 times)" "3 more (not shown)" "i=9"] false`,
 		`11 0 # a comment [] false`,
-		`12 2 if i < STEP: ["true: i=1 STEP=2" "false: i=2" "true: i=1" "true"] false`,
+		`12 2 if i < STEP: ["true: i=1 STEP=2" "false: i=2" "true: i=1 (2 times)"] false`,
 		`13 0  [] false`,
 		`14 3 n = 1 [] true`,
 		`1 0 LIMIT = 2 [] false`,
