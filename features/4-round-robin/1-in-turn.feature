@@ -60,6 +60,17 @@ Feature: Each member in turn
       | ann    | 0     |       |
       | bob    |       | 0     |
 
+  Scenario: Upper case comes first in topic names too
+    Given topic "audit" has 1 partition
+    And topic "Sales" has 1 partition
+    And member "ann" subscribes to "audit", "Sales"
+    And member "bob" subscribes to "audit", "Sales"
+    When the leader assigns the partitions with strategy "roundrobin"
+    Then the assignment is
+      | member | Sales | audit |
+      | ann    | 0     |       |
+      | bob    |       | 0     |
+
   @mistake:partitions-as-text
   Scenario: Partition 10 comes after partition 9
     Given topic "orders" has 11 partitions

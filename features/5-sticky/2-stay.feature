@@ -169,3 +169,15 @@ Feature: Partitions stay where they are
       | ann    | 0 1 |
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
+
+  Scenario: Partition 10 of "t" is not partition 0 of "t1"
+    Joined into one key without a separator, both would be "t10".
+
+    Given topic "t" has 11 partitions
+    And topic "t1" has 1 partition
+    And member "ann" subscribes to "t", "t1"
+    And the members had these partitions before
+      | member | t    |
+      | ann    | 0-10 |
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules

@@ -54,3 +54,13 @@ Feature: Static members in range
       | z      |        | 0 1   |
       | a      | 0 1    |       |
       | b      | 2      | 2     |
+
+  Scenario: Upper case comes first in instance ids too
+    Given topic "orders" has 2 partitions
+    And static member "c1" with instance id "adam" subscribes to "orders"
+    And static member "c2" with instance id "Zoe" subscribes to "orders"
+    When the leader assigns the partitions
+    Then the assignment is
+      | member | orders |
+      | c2     | 0      |
+      | c1     | 1      |

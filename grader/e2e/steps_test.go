@@ -94,7 +94,7 @@ func checkSteps(t *testing.T, style string) {
 
 			want := []string{"Folder: starter\n", fmt.Sprintf("Score: %d of 100", save.points)}
 			if save.next == "" {
-				want = append(want, "65 real subscriptions", "Next: make submit", "Read: starter/beyond.md#round-robin\n")
+				want = append(want, "65 real subscriptions", "Next: make submit", "starter/beyond.md#round-robin\n")
 			} else {
 				anchor := strings.ReplaceAll(strings.ToLower(save.next), " ", "-")
 				want = append(want, "Now: "+save.next+".", "Read: starter/README.md#"+anchor+"\n")
@@ -133,6 +133,9 @@ func checkOptionalSteps(t *testing.T, style string) {
 			t.Errorf("the last save leads to %s", r.Lesson)
 		}
 		checkContains(t, screen, want...)
+		if strings.HasPrefix(save.rule, "Static") && r.Problems[0].ID != "" {
+			t.Errorf("save %d sorts by id, as it was taught, but is told: %s", len(saves)+i, r.Problems[0].Title)
+		}
 
 		before := passed
 		if passed = countPassedRules(r); passed <= before {

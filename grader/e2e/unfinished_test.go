@@ -172,6 +172,22 @@ var unfinished = map[string]struct {
 		changes: []string{"function ", "require('./Decode');\nfunction "},
 		says:    []string{"assign.js:1", "You have a file starter/decode.js"}, never: "installed",
 	},
+	"an import with its extension": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"def assign_range", "import Decode.py\ndef assign_range"},
+		says:    []string{"You have a file starter/decode.py"}, never: "installed",
+	},
+	"an unknown name in a definition": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"(topics, members)", "(topics: List[str], members)"},
+		says:    []string{"NameError"}, never: "delete it",
+	},
+	"a parameter that hides a type": {
+		style: "go", save: 11, file: "assign.go",
+		changes: []string{"func AssignRange(", "type id string\n\nfunc first(id string) (none []id) { return nil }\n\n" +
+			"func AssignRange(topics []Topic, _ []Member) (Assignment, error) {\n\tfirst(\"\")\n\tpanic(topics)\n}\n\nfunc old("},
+		says: []string{`id=""`, "crashes here"}, never: "could not record",
+	},
 	"an unsigned version in a decoder that can refuse": {
 		style: "java", save: 5, file: "Decode.java",
 		changes: []string{"= take(b, 2).getShort()", "= (short) (take(b, 2).getShort() & 0x7fff)"},
@@ -190,7 +206,8 @@ var unfinished = map[string]struct {
 	"a loop that is slow only for many members": {
 		style: "python-slices", save: 11, file: "assign.py",
 		changes: []string{"    sizes =", "    while len(members) > 200:\n        pass\n    sizes ="},
-		says:    []string{"Now: Large groups", "passed all smaller cases", "m-002 and others"}, never: "def assign_range",
+		says:    []string{"Now: Large groups", "passed all smaller cases", "m-002 and others"},
+		never:   "def assign_range",
 	},
 	"round-robin without skipping": {
 		style: "python-slices", save: 12, file: "strategies.py",
@@ -199,7 +216,7 @@ var unfinished = map[string]struct {
 	"static members before any strategy": {
 		style: "python-slices", save: 11, file: "assign.py",
 		changes: []string{"ids.sort()", "ids.sort(key={m.id: m.instance_id or m.id for m in members}.get)"},
-		says:    []string{"Read: starter/beyond.md#static-members-in-range", "Static members come first, by instance id"},
+		says:    []string{"beyond.md#static-members-in-range", "Static members come first, by instance id"},
 	},
 	"static members without round-robin": {
 		style: "python-slices", save: 11, file: "assign.py",

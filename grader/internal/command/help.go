@@ -14,7 +14,6 @@ import (
 
 func defineHint() cli.Command {
 	c := &helpCommand{write: report.WriteHint}
-	c.Tracing = explain.TraceAll
 	return cli.Command{
 		Name:  "hint",
 		Args:  cli.OwnFolder,
@@ -30,7 +29,6 @@ func defineHint() cli.Command {
 
 func defineReport() cli.Command {
 	c := &helpCommand{write: inBrowser("")}
-	c.Tracing = explain.TraceAll
 	return cli.Command{
 		Name:     "report",
 		Args:     cli.OwnFolder,
@@ -73,6 +71,7 @@ func (h *helpCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 		return err
 	}
 
+	h.Tracing = explain.TraceAll
 	r, err := h.grade(ctx, std, dir, course)
 	if r == nil {
 		return err

@@ -314,7 +314,9 @@ Feature: D
 
 func TestSelect(t *testing.T) {
 	fixtures := many(`each subscription in "golden/*.bin"`, decoded)
-	c := mustLoad(t, files{"2-range/a.feature": ruleA, "2-range/c.feature": optionalRule, "2-range/m.feature": fixtures})
+	c := mustLoad(t, files{
+		"2-range/a.feature": ruleA, "2-range/c.feature": optionalRule, "2-range/m.feature": fixtures,
+	})
 	for selection, want := range map[course.Selection]string{
 		{Name: `2-range\a.feature:3`}: "range: A=6",
 		{Name: "ANN"}:                 "range: A=6 C=0",

@@ -145,10 +145,8 @@ func (p *Part) gather(ctx context.Context) {
 
 // addHelp adds the worked answer and the trace to the first problem, whose draft is d.
 func (d draft) addHelp(ctx context.Context, first *Problem, tracing Tracing) {
-	if first.Case == nil {
-		if rule := d.part.Rules[d.rule]; first.Task != "" && len(rule.Failed) > 0 {
-			first.addFirstExample(ctx, rule)
-		}
+	if rule := d.part.Rules[d.rule]; first.Case == nil && first.Task != "" && len(rule.Failed) > 0 {
+		first.addFirstExample(ctx, rule)
 	}
 	if !first.CanBeTraced() {
 		return

@@ -167,8 +167,11 @@ func (w *working) assignRoundRobin() {
 	for _, t := range topics {
 		owners := w.correct.Assignment.Owners(t.Name)
 		if len(owners) == 0 {
-			w.say("Topic %s has no partitions or no subscribers, so the turn stays where it is.",
-				displayName(t.Name))
+			lacks := "subscribers"
+			if t.Partitions == 0 {
+				lacks = "partitions"
+			}
+			w.say("Topic %s has no %s, so the turn stays where it is.", displayName(t.Name), lacks)
 		}
 		for _, p := range slices.Sorted(maps.Keys(owners)) {
 			owner := owners[p][0]
@@ -196,8 +199,8 @@ func (w *working) assignSticky() {
 		loads = append(loads, fmt.Sprintf("%s from %d to %d", displayName(m.ID), before, after))
 	}
 	w.say("Count the partitions of all topics together. One balanced result takes %s.", strings.Join(loads, ", "))
-	w.say("Let each member keep what it can, and give each other partition to the subscriber with the fewest. " +
-		"Then move one at a time, from the member with the most to the one with the fewest that can take it.")
+	w.say("The way there: let each member keep what it can, and give each free partition to the subscriber " +
+		"with the fewest. Then move one at a time, from the most to the fewest. Here is one correct answer.")
 
 	claims := w.Claims()
 	for _, t := range w.Topics {

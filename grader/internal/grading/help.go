@@ -81,7 +81,8 @@ func (a *attempt) failingParts(results []*levelResult) []explain.Part {
 	var unwritten []group.Op
 	isWritten := func(r *ruleResult) bool { return !slices.Contains(unwritten, r.Tests[0].Op) }
 	for i, level := range results {
-		if parts := a.partsOf(results[i:i+1], isWritten); level.isBegun() && parts != nil {
+		matters := func(r *ruleResult) bool { return isWritten(r) && slices.Contains(level.rules, r) }
+		if parts := a.partsOf(results[:i+1], matters); level.isBegun() && parts != nil {
 			return parts
 		}
 		if !level.isBegun() && level.Op().IsStrategy() {
@@ -128,7 +129,8 @@ func blamedPart(parts []explain.Part, op group.Op) int {
 }
 
 // partOf collects the answers to one op in the visible rules for which matters is true. It returns
-// nil if none of these rules has a failed test of the op.
+// nil if none of these rules has a failed test of the op. It also collects the answers of the other
+// rules that pass, since a correct answer refutes a wrong diagnosis.
 func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*ruleResult) bool) *explain.Part {
 	fails := func(t *testResult) bool { return t.Op == op && t.failed() }
 
@@ -144,7 +146,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 
 	part := &explain.Part{Op: op, Course: a.course}
 	for rule, level := range visible(results) {
-		if !matters(rule) {
+		if !matters(rule) && !rule.passed() {
 			continue
 		}
 
@@ -235,7 +237,7 @@ func (a *attempt) drawFailures(ctx context.Context, results []*levelResult) draw
 			if len(cases) < maxPrinted {
 				d.Printed = a.target.Printed(ctx, a.Limits, c.Request)
 			}
-			if len(cases) == 0 && a.Tracing == explain.TraceAll && a.target.Built != nil {
+			if len(cases) == 0 && a.Tracing == explain.TraceAll && a.target.Built != nil && !c.IsTooSlow() {
 				d.trace = trace.Run(ctx, a.target.Built, a.Limits, c)
 			}
 			cases[test] = d

@@ -17,7 +17,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	p := r.hintProblem()
 	if p.Worked == nil {
 		why := "There is no failing case to work out."
-		if p.Case != nil {
+		if p.Case != nil && !p.CanBeTraced() {
 			why = "The failing case is too large to work out."
 		}
 		return errors.Join(text.WriteParagraphs(w, why, ""), WriteTerminal(w, r, style))
@@ -55,14 +55,14 @@ func (r *Report) hintProblem() explain.Problem {
 	}
 
 	for _, test := range r.Failures() {
-		if test.Case != nil {
-			return explain.Problem{
-				Title:  `Your program fails "` + test.Name + `"`,
-				Case:   test.Case,
-				Worked: explain.WorkedAnswer(test.Case.Origin.Request),
-				Trace:  test.Trace,
-			}
+		if test.Case == nil {
+			continue
 		}
+		p := explain.Problem{Title: `Your program fails "` + test.Name + `"`, Case: test.Case, Trace: test.Trace}
+		if p.CanBeTraced() {
+			p.Worked = explain.WorkedAnswer(test.Case.Origin.Request)
+		}
+		return p
 	}
 	return explain.Problem{}
 }

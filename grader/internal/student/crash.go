@@ -50,7 +50,7 @@ var (
 var (
 	outOfMemory   = regexp.MustCompile(`out of memory|MemoryError`)
 	missingModule = regexp.MustCompile(`(?:No module named|Cannot find (?:module|package)) '([^']*)'`)
-	syntaxError   = regexp.MustCompile(`^(?:Syntax|Indentation|Tab)Error`)
+	typingError   = regexp.MustCompile(`^(?:Syntax|Indentation|Tab|Name|Reference)Error`)
 )
 
 // These patterns match one frame of a stack trace. The capture groups are the file and the line.

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os/exec"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -179,7 +180,7 @@ func (p *Program) startAdvice(c crash) string {
 	if m := missingModule.FindStringSubmatch(c.message); m != nil {
 		return p.importAdvice(m[1])
 	}
-	if !p.UsesStarter() || syntaxError.MatchString(c.message) {
+	if !p.UsesStarter() || typingError.MatchString(c.message) {
 		return ""
 	}
 
@@ -193,19 +194,24 @@ func (p *Program) startAdvice(c crash) string {
 	return ""
 }
 
-// importAdvice returns a sentence about a module that the runtime cannot find.
+// importAdvice returns a sentence about a module that the runtime cannot find. The module is a path,
+// such as "./Helper.js", or a dotted name, such as "utils.helper".
 func (p *Program) importAdvice(module string) string {
 	const typoEvery = 4 // A name is similar if at most one letter in so many differs.
 
-	wanted := strings.ToLower(strings.TrimSuffix(path.Base(module), ".js"))
-	for _, name := range p.Files.Names() {
-		stem := strings.TrimSuffix(path.Base(name), path.Ext(name))
-		if levenshtein.ComputeDistance(wanted, strings.ToLower(stem)) <= (len(stem)+2)/typoEvery {
-			return "You have a file " + text.EscapeLine(p.path(name)) + ". Check how the import spells it."
+	wanted := strings.Split(strings.ToLower(path.Base(filepath.ToSlash(module))), ".")
+	isWanted := func(name string) bool {
+		return slices.ContainsFunc(wanted, func(part string) bool {
+			return levenshtein.ComputeDistance(part, strings.ToLower(name)) <= (len(name)+1)/typoEvery
+		})
+	}
+	for _, file := range p.Files.Names() {
+		if slices.ContainsFunc(strings.Split(strings.TrimSuffix(file, path.Ext(file)), "/"), isWanted) {
+			return "You have a file " + text.EscapeLine(p.path(file)) + ". Check how the import spells it."
 		}
 	}
 
-	if strings.HasPrefix(module, ".") {
+	if strings.HasPrefix(module, ".") || filepath.IsAbs(module) {
 		return "Your folder has no such file."
 	}
 	return "Only the standard library and your own files can be imported, even if more is installed."

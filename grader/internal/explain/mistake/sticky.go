@@ -44,7 +44,7 @@ var stickyMistakes = []Mistake{
 		ID:     "free-partition-held-back",
 		Ops:    inCooperative,
 		Title:  "You hold back a partition that nobody had",
-		What:   "A partition that no member had gets its owner in the first answer.",
+		What:   "Only a partition that a member still reads has to wait for the next answer.",
 		Breaks: reference.Unclaimed,
 	},
 	{

@@ -118,10 +118,14 @@ func (in *instrumenter) visit(node ast.Node) bool {
 			return false
 		}
 		place := in.announce(recorder.Function, n.Pos(), n.End())
-		in.insert(n.Body.Lbrace+1, "%s;", event(recorder.Entered, place, parameters(n.Type)))
-		in.returns(n.Type, n.Body)
+		in.insert(n.Body.Lbrace+1, "%s;", event(recorder.Entered, place, fieldNames(n.Type.Params)))
+		if canRepeatResults(n.Type, n.Recv) {
+			in.returns(n.Type, n.Body)
+		}
 	case *ast.FuncLit:
-		in.returns(n.Type, n.Body)
+		if canRepeatResults(n.Type, nil) {
+			in.returns(n.Type, n.Body)
+		}
 	case *ast.BlockStmt:
 		in.statements(n.List)
 	case *ast.CaseClause:
@@ -152,9 +156,6 @@ func (in *instrumenter) returns(function *ast.FuncType, body *ast.BlockStmt) {
 		declaration = "%[1]s := func(%[1]sAt string) func(%[4]s) (%[4]s) { return func(%[3]s) (%[4]s) { " +
 			"%[2]s.Returned(%[1]sAt, %[5]s); return %[5]s } }; _ = %[1]s;"
 	)
-	if function.Results.NumFields() == 0 {
-		return
-	}
 
 	var names, resultTypes, parameters []string
 	for _, field := range function.Results.List {
@@ -176,6 +177,28 @@ func (in *instrumenter) returns(function *ast.FuncType, body *ast.BlockStmt) {
 		_, isFunction := n.(*ast.FuncLit)
 		return !isFunction
 	})
+}
+
+// canRepeatResults reports whether a function has results whose types can be written again in its
+// body. They cannot if a variable of the signature hides one of them, as in "func(topic string) topic",
+// or if they have a struct tag. The receiver may be nil.
+func canRepeatResults(function *ast.FuncType, receiver *ast.FieldList) bool {
+	if function.Results.NumFields() == 0 {
+		return false
+	}
+
+	variables := fieldNames(receiver, function.Params, function.Results)
+	for _, result := range function.Results.List {
+		for node := range ast.Preorder(result.Type) {
+			if name, ok := node.(*ast.Ident); ok && slices.Contains(variables, name.Name) {
+				return false
+			}
+			if field, ok := node.(*ast.Field); ok && field.Tag != nil {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // loop inserts an event at the start of the body of a range loop or a loop without a condition.

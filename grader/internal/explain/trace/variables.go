@@ -16,11 +16,17 @@ func isVariable(name *ast.Ident) bool {
 	return name.Obj != nil && name.Obj.Kind == ast.Var
 }
 
-func parameters(function *ast.FuncType) []string {
+// fieldNames returns the names in lists of parameters or results. A list may be nil.
+func fieldNames(lists ...*ast.FieldList) []string {
 	var names []string
-	for _, field := range function.Params.List {
-		for _, name := range field.Names {
-			names = append(names, name.Name)
+	for _, list := range lists {
+		if list == nil {
+			continue
+		}
+		for _, field := range list.List {
+			for _, name := range field.Names {
+				names = append(names, name.Name)
+			}
 		}
 	}
 	return names
