@@ -5,6 +5,7 @@ package golden
 
 import (
 	"encoding/json"
+	"flag"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -18,6 +19,10 @@ import (
 )
 
 func TestMessages(t *testing.T) {
+	if flag.Lookup("clean").Value.String() == "true" {
+		t.Fatal("goldie's -clean or GOLDIE_CLEAN would delete the recorded bytes. Use make golden.")
+	}
+
 	files, _ := filepath.Glob("*.bin")       // A course may have no fixtures, and the pattern is valid.
 	inFolders, _ := filepath.Glob("*/*.bin") // such as those of hidden rules; the pattern is valid
 

@@ -18,7 +18,7 @@ func TestFullMemoryCostsTheRule(t *testing.T) {
 		gradertest.After("// Topic is a topic and the number of its partitions.\n", "var calls int; var kept [][]byte"),
 		gradertest.ImportInAssign("bytes"))
 
-	oneRule := must(must(shipped()).Select(course.Selection{Name: "2-range/1-ranges.feature"}))
+	oneRule := must(must(shipped()).Select(course.Selection{Names: []string{"2-range/1-ranges.feature"}}))
 	if r := gradeWith(t, dir, oneRule, final()); r.Passed > 0 {
 		t.Errorf("%d tests pass", r.Passed)
 	}

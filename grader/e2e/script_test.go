@@ -19,6 +19,8 @@ func TestCommands(t *testing.T) {
 	runScripts(t, "testdata/commands", gradertest.Course())
 }
 
+func TestStartRunsNothing(t *testing.T) { gradertest.CheckStartRunsNothing(t) }
+
 func runScripts(t *testing.T, dir, course string) { testscript.Run(t, scriptParams(t, dir, course)) }
 
 // scriptParams describes the transcripts in a folder. $ROOT is the repository, $COURSE is the course,

@@ -184,8 +184,10 @@ var unfinished = map[string]struct {
 	},
 	"a parameter that hides a type": {
 		style: "go", save: 11, file: "assign.go",
-		changes: []string{"func AssignRange(", "type id string\n\nfunc first(id string) (none []id) { return nil }\n\n" +
-			"func AssignRange(topics []Topic, _ []Member) (Assignment, error) {\n\tfirst(\"\")\n\tpanic(topics)\n}\n\nfunc old("},
+		changes: []string{"func AssignRange(", `type id string
+			func first(id string) []id { return nil }
+			func AssignRange([]Topic, []Member) (Assignment, error) { panic(first("")) }
+			func old(`},
 		says: []string{`id=""`, "crashes here"}, never: "could not record",
 	},
 	"an unsigned version in a decoder that can refuse": {

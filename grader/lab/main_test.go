@@ -30,6 +30,8 @@ func call(args ...string) (code int, stdout, stderr string) {
 	return code, out.String(), errs.String()
 }
 
+func TestStartRunsNothing(t *testing.T) { gradertest.CheckStartRunsNothing(t) }
+
 type scriptCommands = map[string]func(*testscript.TestScript, bool, []string)
 
 func TestTranscripts(t *testing.T) {

@@ -64,11 +64,9 @@ func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) 
 	}
 
 	s := &builtSubmission{named: named, assignors: assignors, limits: student.DefaultLimits()}
-	sources := course.Sources{Submission: named}
-	s.limits.RuntimeDir = sources.OwnDir()
 
 	var err error
-	s.course, err = grading.LoadCourse(sources)
+	s.course, err = grading.LoadCourse(course.Sources{})
 	if errors.Is(err, course.ErrNotFound) {
 		s.course = &course.Course{} // The lab needs the course only to know whether static members count.
 	} else if err != nil {

@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/big"
 	"os"
 	"os/signal"
+	"regexp"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -191,6 +193,7 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 	if c.Flags != nil {
 		c.Flags(f)
 	}
+	f.VisitAll(readAsDecimal)
 	f.BoolVar(&std.Invocation.Make, "make", false, "suggest make commands")
 	_ = f.MarkHidden("make") // Only the Makefile uses it.
 	f.Usage = func() {
@@ -228,4 +231,24 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 		return WithCommand(err, std.Invocation.LabCommand(advice.Command, advice.ID, advice.Flags...))
 	}
 	return err
+}
+
+var integerType = regexp.MustCompile(`^u?int\d*$`)
+
+// readAsDecimal makes a flag for an integer accept only decimal numbers. pflag follows the syntax of
+// Go, in which 010 is eight and 09 is an error.
+func readAsDecimal(flag *pflag.Flag) {
+	if integerType.MatchString(flag.Value.Type()) {
+		flag.Value = decimal{flag.Value}
+	}
+}
+
+type decimal struct{ pflag.Value }
+
+func (d decimal) Set(digits string) error {
+	n, ok := new(big.Int).SetString(digits, 10)
+	if !ok {
+		return errors.New("it must be a whole number")
+	}
+	return d.Value.Set(n.String())
 }

@@ -53,7 +53,7 @@ func (c *checkCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
-	loaded, err := c.prepare("")
+	loaded, err := c.prepare()
 	if err != nil {
 		return err
 	}
@@ -62,6 +62,9 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		return err
 	}
 
+	if report.IsStandardOutput(c.jsonFile) {
+		std.Out = std.Err
+	}
 	progress := cli.NewProgress(std.Err)
 	progress.Start("checking the course")
 	s := text.NewScreen(cli.StyleFor(std.Out))
@@ -186,8 +189,8 @@ func printRubric(s *text.Screen, c *course.Course) {
 	}
 
 	s.Title("", row("The rubric", "tests", "points"), "")
-	for i, level := range c.Levels {
-		s.Line(s.Bold(row(fmt.Sprint(i+1, " ", level.Title), "", level.Points())))
+	for _, level := range c.Levels {
+		s.Line(s.Bold(row(fmt.Sprint(level.Number, " ", level.Title), "", level.Points())))
 		for _, rule := range level.Rules {
 			line := row("    "+rule.Name, len(rule.Tests), rule.Points)
 			if rule.Hidden {

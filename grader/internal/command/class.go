@@ -83,9 +83,14 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	if err := cmp.Or(c.checkWholeCourse(), c.store.CheckShard(c.shard)); err != nil {
 		return err
 	}
-	loaded, err := c.prepare(args[0])
+	c.Limits.RuntimeDir = trustedRuntimeDir()
+	loaded, err := c.prepare()
 	if err != nil {
 		return err
+	}
+	if isWithin(loaded.Features, args[0]) {
+		return fmt.Errorf("the course %s is among the submissions. Go to the folder of your own course, "+
+			"or name it with --%s", loaded.Features, featuresFlag)
 	}
 	c.warnOfVisibleSeed(std.Err)
 
@@ -118,7 +123,10 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	}
 
 	progress.Update("grading the first submissions")
-	counter := classProgress{log: std.Err, line: progress, total: len(batch.Manifest.Uploads), began: time.Now()}
+	counter := classProgress{log: std.Err, line: progress, began: time.Now()}
+	for _, u := range batch.Manifest.Uploads {
+		counter.waiting = append(counter.waiting, u.Name)
+	}
 	batch.Done = counter.show
 	batch.Runtime = c.runtimes(ctx)
 	err = batch.Grade(ctx)
@@ -167,7 +175,7 @@ func (c *classCommand) hideSecrets(exportPath string, all export.Roster) ([]stri
 	}
 
 	c.Limits.Sandbox.Hide(secrets...)
-	return secrets, c.trust.secure(&c.Limits)
+	return secrets, c.trust.secure(c.Limits)
 }
 
 func (c *classCommand) newBatch(
@@ -313,9 +321,9 @@ func wordsOfCourse(c *course.Course) []string {
 
 // startJob is like start, but first applies the job that a class command has sent to this grade
 // command. job is nil if no class command has started this process.
-func (s *settings) startJob(job *class.Job, submission string) (grading.Loader, error) {
+func (s *settings) startJob(job *class.Job) (grading.Loader, error) {
 	if job == nil {
-		return s.start(submission)
+		return s.start()
 	}
 
 	s.sources.Seed = job.Seed
@@ -324,7 +332,7 @@ func (s *settings) startJob(job *class.Job, submission string) (grading.Loader, 
 		return nil, err
 	}
 
-	load, err := s.start(submission)
+	load, err := s.start()
 	if err == nil {
 		s.Limits.Sandbox.Hide(job.Secrets...)
 	}

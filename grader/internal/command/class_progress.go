@@ -3,6 +3,7 @@ package command
 import (
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"muster/grader/internal/class"
@@ -18,8 +19,9 @@ type classProgress struct {
 	line  *cli.Progress
 	began time.Time
 
-	total int
-	done  int
+	// waiting has the names of the submissions that are not done yet.
+	waiting []string
+	done    int
 
 	// graded counts how many of the done submissions were graded in this run. The rest were
 	// unchanged, and their records were reused.
@@ -29,23 +31,33 @@ type classProgress struct {
 func (p *classProgress) show(r class.Result) {
 	verdict := report.VerdictInSentence(r.Report.Verdict)
 	p.done++
+	p.waiting = slices.DeleteFunc(p.waiting, func(name string) bool { return name == r.Name })
 	if r.Old {
 		verdict += " (unchanged)"
 	} else {
 		p.graded++
 	}
 
+	// Names are limited to this many columns, to leave room for the rest of the line.
+	const maxName = 40
+
+	// Once so few submissions are left, a slow one can keep everybody waiting, so they are named.
+	const few = 3
+
+	left, total := len(p.waiting), p.done+len(p.waiting)
+	rest := ""
+	if left > 0 && left <= few {
+		rest = ", waiting for " + text.Truncate(text.EscapeLine(text.Enumerate(p.waiting)), maxName)
+	}
 	if !p.line.IsVisible() {
-		// The name is limited to this many columns, to leave room for the rest of the line.
-		const maxName = 40
-		text.WriteLine(p.log, fmt.Sprintf("%d/%d %s: %s", p.done, p.total, text.Truncate(r.Name, maxName), verdict))
+		name := text.Truncate(r.Name, maxName)
+		text.WriteLine(p.log, fmt.Sprintf("%d/%d %s: %s%s", p.done, total, name, verdict, rest))
 		return
 	}
 
-	status := fmt.Sprintf("%d of %d submissions done", p.done, p.total)
-	if left := p.total - p.done; left > 0 && p.graded > 0 {
+	if left > few && p.graded > 0 {
 		each := time.Since(p.began) / time.Duration(p.graded)
-		status += fmt.Sprintf(", about %v to go", (each * time.Duration(left)).Round(time.Second))
+		rest = fmt.Sprintf(", about %v to go", (each * time.Duration(left)).Round(time.Second))
 	}
-	p.line.Update(status)
+	p.line.Update(fmt.Sprintf("%d of %d submissions done%s", p.done, total, rest))
 }

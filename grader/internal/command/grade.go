@@ -91,13 +91,17 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 	if err != nil {
 		return nil, err
 	}
-	course, err := g.startJob(job, std.Invocation.Folder)
+	if g.untrusted {
+		g.sources.Untrusted = true
+		g.Limits.RuntimeDir = trustedRuntimeDir()
+	}
+	course, err := g.startJob(job)
 	if err != nil {
 		return nil, err
 	}
 
 	if g.untrusted {
-		if err := g.trust.secure(&g.Limits); err != nil {
+		if err := g.trust.secure(g.Limits); err != nil {
 			return nil, err
 		}
 		g.SourceOnly = !g.trust.allowsScripts
@@ -109,9 +113,10 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		return nil, err
 	}
 
-	// Update the report page, which the student may have open in a browser. The user has not asked
-	// for the page, so errors, such as a read-only folder, are ignored.
+	// Update the replay, and the report page, which the student may have open in a browser. The user
+	// has not asked for them, so errors, such as a read-only folder, are ignored.
 	if !g.untrusted && !g.quiet {
+		saveReplay(r.Disclosed(g.disclose))
 		_, _ = savePage("", r.Disclosed(g.disclose))
 	}
 

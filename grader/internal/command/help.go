@@ -66,7 +66,7 @@ func (h *helpCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 	if err != nil {
 		return err
 	}
-	course, err := h.start(std.Invocation.Folder)
+	course, err := h.start()
 	if err != nil {
 		return err
 	}

@@ -83,6 +83,9 @@ func (o *outputs) needsScore() bool {
 
 // write writes the result to every output. If one fails, the others are still written.
 func (o *outputs) write(std cli.Streams, r *report.Report) error {
+	if slices.ContainsFunc(formats, func(f format) bool { return report.IsStandardOutput(*o.files[f.flag]) }) {
+		std.Out = std.Err
+	}
 	style := styleFor(std)
 	style.All = o.all
 
@@ -124,9 +127,8 @@ func (o *outputs) show(w io.Writer, shown *report.Report, style report.Style) er
 	return showReport(w, shown, style)
 }
 
-// showReport prints a report for a person, and saves its failing case for the replay.
+// showReport prints a report for a person.
 func showReport(w io.Writer, shown *report.Report, style report.Style) error {
-	saveReplay(shown)
 	return report.Safely(shown, func(r *report.Report) error { return report.WriteTerminal(w, r, style) })
 }
 

@@ -56,10 +56,17 @@ func (s *settings) addTestFlags(f *pflag.FlagSet) {
 
 // addSelectionFlags adds the flags that leave out tests.
 func (s *settings) addSelectionFlags(f *pflag.FlagSet) {
-	f.StringVar(&s.only.Name, scenarioFlag, "",
-		"run only the tests whose name contains this `text`, or those in a file or at a file:line")
-	f.StringVar(&s.only.Tags, tagFlag, "",
-		"run only the tests with these `tags`: @a, ~@a (not), @a && @b (and), @a,@b (or)")
+	f.StringArrayVar(&s.only.Names, scenarioFlag, nil,
+		"run only the tests whose name contains this `text`, or those in a file or at a file:line; can be repeated")
+	f.Func(tagFlag, "run only the tests with these `tags`: @a, ~@a (not), @a && @b (and), @a,@b (or)", s.setTags)
+}
+
+func (s *settings) setTags(filter string) error {
+	if s.only.Tags != "" {
+		return errors.New(`give it only once, and join the tags with "&&" (and) or "," (or)`)
+	}
+	s.only.Tags = filter
+	return nil
 }
 
 const scenarioFlag, tagFlag = "scenario", "tag"
@@ -72,7 +79,7 @@ func hideSelection(f *pflag.FlagSet) {
 }
 
 func (s *settings) checkWholeCourse() error {
-	if s.only == (course.Selection{}) {
+	if s.only.IsAll() {
 		return nil
 	}
 	return errors.New("scores and pages come from the whole course, so this command takes no --tag or --scenario. " +
@@ -80,26 +87,22 @@ func (s *settings) checkWholeCourse() error {
 }
 
 // prepare is like start, but waits until the course is loaded.
-func (s *settings) prepare(submission string) (*course.Course, error) {
-	load, err := s.start(submission)
+func (s *settings) prepare() (*course.Course, error) {
+	load, err := s.start()
 	if err != nil {
 		return nil, err
 	}
 	return load()
 }
 
-// start checks the settings, finds the best sandbox, and begins to load the course. submission is
-// the path of the students' work, if the user has named it.
-func (s *settings) start(submission string) (grading.Loader, error) {
-	s.sources.Submission = submission
+// start checks the settings, finds the best sandbox, and begins to load the course.
+func (s *settings) start() (grading.Loader, error) {
 	if s.Limits.Request <= 0 || s.Limits.Rule <= 0 {
 		return nil, errors.New("--test-timeout and --rule-timeout must be more than 0")
 	}
 	if err := s.readSeed(); err != nil {
 		return nil, err
 	}
-
-	s.Limits.RuntimeDir = s.sources.OwnDir()
 
 	level, err := sandbox.ParseLevel(s.sandbox)
 	if err != nil {

@@ -59,7 +59,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	if err != nil {
 		return err
 	}
-	load, err := s.start(std.Invocation.Folder)
+	load, err := s.start()
 	if err != nil {
 		return err
 	}

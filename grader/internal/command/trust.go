@@ -2,11 +2,13 @@ package command
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strconv"
 
 	"github.com/spf13/pflag"
 
+	"muster/grader/internal/course"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 )
@@ -35,20 +37,41 @@ func (t trust) args() []string {
 	}
 }
 
-// secure adjusts limits for running untrusted work. It returns an error if limits.Sandbox is too
-// weak for that.
-func (t trust) secure(limits *student.Limits) error {
-	const readMore = "grader/internal/student/sandbox/README.md says what each level needs"
+// trustedRuntimeDir returns the Limits.RuntimeDir for untrusted work: the grader's own folder. Version
+// managers also read the folders above that one. So if Muster has been put inside the working
+// directory, as a CI job may do in a student's clone, the result is the root of the file system.
+func trustedRuntimeDir() string {
+	own := course.ProgramFolder()
+	isAtHome := filepath.Base(own) == ".bin" && isWithin(".", filepath.Dir(own))
+	if own == "" || isWithin(own, ".") && !isAtHome {
+		return string(filepath.Separator)
+	}
+	return own
+}
 
-	// Version managers choose the runtime according to files in RuntimeDir, such as
-	// .python-version. Use the root of the file system, where no submission can have put such a
-	// file.
-	limits.RuntimeDir = string(filepath.Separator)
+// isWithin reports whether name is the given folder, or is inside it, once symbolic links are followed.
+func isWithin(name, folder string) bool {
+	outer, _ := os.Stat(folder) // A folder that does not exist is the same as no other.
+	name, _ = filepath.Abs(name)
+	name, _ = filepath.EvalSymlinks(name)
+
+	for ; name != filepath.Dir(name); name = filepath.Dir(name) {
+		if info, err := os.Stat(name); err == nil && os.SameFile(info, outer) {
+			return true
+		}
+	}
+	return false
+}
+
+// secure prepares limits.Sandbox for running untrusted work. It returns an error if the sandbox is too
+// weak for that.
+func (t trust) secure(limits student.Limits) error {
+	const readMore = "grader/internal/student/sandbox/README.md says what each level needs"
 
 	box := limits.Sandbox
 
 	// Go's build cache holds the compiled solution, and other students' programs.
-	cache := student.GoCache(*limits)
+	cache := student.GoCache(limits)
 	box.Hide(cache)
 
 	if t.allowsScripts && box.Level != sandbox.Full {

@@ -51,7 +51,7 @@ func (w *watchCommand) addFlags(f *pflag.FlagSet) {
 // file changes while grading is in progress, grading starts again.
 func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	named := std.Invocation.Folder
-	course, err := w.prepare(named)
+	course, err := w.prepare()
 	if err != nil {
 		return err
 	}
@@ -108,6 +108,7 @@ func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error)
 	}
 
 	w.clear()
+	saveReplay(r)
 	showErr := showReport(w.std.Out, r, w.style())
 	if r.HasRun() {
 		if w.last != nil && w.last.Submission == r.Submission {

@@ -33,6 +33,7 @@ type Course struct {
 
 // Level is a folder of rules.
 type Level struct {
+	Number int    // Number is the position in the whole course, from 1.
 	ID     string // ID is the name of the folder without its number.
 	Title  string // Title is the first heading of level.md, or else the ID.
 	Lesson string // Lesson is a link such as "starter/README.md#the-range-rule", or "".
@@ -43,6 +44,7 @@ type Level struct {
 // Rule is a feature file: a group of tests, and a line of the rubric. It earns its
 // points if all its tests pass, and none otherwise.
 type Rule struct {
+	Number int    // Number is the position in the whole level, from 1.
 	Name   string // Name is unique within the level.
 	File   string
 	Points int

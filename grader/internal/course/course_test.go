@@ -317,13 +317,18 @@ func TestSelect(t *testing.T) {
 	c := mustLoad(t, files{
 		"2-range/a.feature": ruleA, "2-range/c.feature": optionalRule, "2-range/m.feature": fixtures,
 	})
-	for selection, want := range map[course.Selection]string{
-		{Name: `2-range\a.feature:3`}: "range: A=6",
-		{Name: "ANN"}:                 "range: A=6 C=0",
-		{Name: "Many"}:                "range: M=3",
-		{Name: "m.feature"}:           "range: M=3",
-		{Tags: "@extra"}:              "range: C=0",
+	for asked, want := range map[string]string{
+		`2-range\a.feature:3`: "range: A=6",
+		"ANN":                 "range: A=6 C=0",
+		"Many":                "range: M=3",
+		"m.feature":           "range: M=3",
+		"m.feature a.feature": "range: A=6 M=3",
+		"@extra":              "range: C=0",
 	} {
+		selection := course.Selection{Names: strings.Fields(asked)}
+		if asked[0] == '@' {
+			selection = course.Selection{Tags: asked}
+		}
 		picked, err := c.Select(selection)
 		if err != nil {
 			t.Fatal(err)
@@ -336,7 +341,7 @@ func TestSelect(t *testing.T) {
 	if c.Levels[0].Rules[1].Counts {
 		t.Error("selecting has changed the course")
 	}
-	if _, err := c.Select(course.Selection{Name: "nobody"}); err == nil {
+	if _, err := c.Select(course.Selection{Names: []string{"Many", "nobody"}}); err == nil {
 		t.Error("picking nothing is no error")
 	}
 }
@@ -346,7 +351,7 @@ func TestSelectAnOutlineOrOneRow(t *testing.T) {
 	c := mustLoad(t, files{"2-range/a.feature": outline})
 
 	for place, want := range map[string]int{"a.feature:3": 2, "a.feature:11": 1} {
-		picked, err := c.Select(course.Selection{Name: place})
+		picked, err := c.Select(course.Selection{Names: []string{place}})
 		if err != nil || len(picked.Levels[0].Rules[0].Tests) != want {
 			t.Errorf("%s does not pick %d tests (%v)", place, want, err)
 		}

@@ -3,7 +3,6 @@ package course
 import (
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"strings"
@@ -21,15 +20,13 @@ const exerciseFolder = "starter/"
 // An Exercise maps the file name of each Markdown page in the starter folder to the page's text.
 type Exercise map[string]string
 
-// readExercise reads the Markdown pages in the folder starter, which it looks for beside the features
-// folder and then in the working directory. The exercise is optional, so unreadable pages are
-// skipped.
-func readExercise(features tree) Exercise {
-	dir := filepath.Join(filepath.Dir(features.dir), exerciseFolder)
-	if !isFolder(dir) {
-		dir = exerciseFolder
+// readExercise reads the Markdown pages in the folder starter, which it looks for in the same places
+// as the golden folder. The exercise is optional, so unreadable pages are skipped.
+func (s Sources) readExercise(features tree) Exercise {
+	folder, err := s.find(exerciseFolder, "", filepath.Dir(features.dir))
+	if err != nil {
+		return nil
 	}
-	folder := os.DirFS(dir)
 	pages, _ := fs.Glob(folder, "*.md") // The pattern is valid.
 
 	exercise := Exercise{}

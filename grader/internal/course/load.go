@@ -25,9 +25,8 @@ type Sources struct {
 	// a folder golden beside Features, and then in the same places as for the features folder.
 	Golden string
 
-	// Submission is the path of the work to be graded, or "". The course is not loaded from inside
-	// it.
-	Submission string
+	// Untrusted keeps Load from looking in the working directory, which may be a student's.
+	Untrusted bool
 
 	// Seed becomes Course.Seed.
 	Seed uint64
@@ -40,7 +39,7 @@ type Sources struct {
 // Load reads a course and validates it. builtIn has the ids of the mistakes in Muster's catalogue. If
 // the files are invalid, the error is a *scenario.InvalidFiles with all their diagnostics.
 func Load(from Sources, builtIn []string) (*Course, error) {
-	features, err := from.find(featuresFolder, from.Features, ".")
+	features, err := from.find(featuresFolder, from.Features)
 	if err != nil {
 		return nil, err
 	}
@@ -70,13 +69,15 @@ func Load(from Sources, builtIn []string) (*Course, error) {
 
 	// Drop the levels that have no rules. filter does that even when it keeps every test.
 	c := l.course.filter(func(*Rule, *Test) bool { return true })
-	for _, level := range c.Levels {
-		for _, rule := range level.Rules {
+	for i, level := range c.Levels {
+		level.Number = i + 1
+		for j, rule := range level.Rules {
+			rule.Number = j + 1
 			rule.Lesson = cmp.Or(rule.Lesson, level.Lesson)
 		}
 	}
 	c.Sum = c.checksum()
-	c.Exercise = readExercise(features)
+	c.Exercise = from.readExercise(features)
 	return c, nil
 }
 

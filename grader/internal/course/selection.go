@@ -8,16 +8,23 @@ import (
 
 // Selection picks some of the tests. The zero Selection picks all.
 type Selection struct {
-	Name string // Name is part of a test's name, or the test's file, or file:line.
-	Tags string // Tags is a tag filter, such as "@a && ~@b".
+	// Names picks the tests that match any of them. Each is part of a test's name, or the test's file,
+	// or file:line.
+	Names []string
+
+	// Tags is a tag filter, such as "@a && ~@b".
+	Tags string
 }
+
+// IsAll reports whether s picks all tests.
+func (s Selection) IsAll() bool { return len(s.Names) == 0 && s.Tags == "" }
 
 // Select returns a course with only the tests that s picks. If none of the selected rules is worth
 // any points, Select marks them all as counting, so that the run can still fail. Hidden rules stay
-// hidden unless the filter is "@hidden". Select returns an error if the filter is invalid or
-// nothing is picked.
+// hidden unless the filter is "@hidden". Select returns an error if the filter is invalid, or
+// if it or one of the names picks nothing.
 func (c *Course) Select(s Selection) (*Course, error) {
-	if s == (Selection{}) {
+	if s.IsAll() {
 		return c, nil
 	}
 	hasTags, err := parseTagFilter(s.Tags)
@@ -25,12 +32,22 @@ func (c *Course) Select(s Selection) (*Course, error) {
 		return nil, err
 	}
 
-	picked := c.filter(func(rule *Rule, test *Test) bool {
-		return hasTags(test.Tags) && (isPlace(s.Name, rule.File) || test.isCalled(s.Name))
-	})
-	if picked.countTests() == 0 {
-		return nil, fmt.Errorf("no scenario matches %q", strings.TrimSpace(s.Name+" "+s.Tags))
+	pick := func(names ...string) *Course {
+		return c.filter(func(rule *Rule, test *Test) bool {
+			matches := func(name string) bool { return isPlace(name, rule.File) || test.isCalled(name) }
+			return hasTags(test.Tags) && slices.ContainsFunc(names, matches)
+		})
 	}
+	if len(s.Names) == 0 {
+		s.Names = []string{""} // Every name contains it.
+	}
+	for _, name := range s.Names {
+		if pick(name).countTests() == 0 {
+			return nil, fmt.Errorf("no scenario matches %q", strings.TrimSpace(name+" "+s.Tags))
+		}
+	}
+
+	picked := pick(s.Names...)
 	picked.NotRun = c.countTests() - picked.countTests()
 	picked.Sum = picked.checksum()
 

@@ -32,24 +32,39 @@ type draft struct {
 
 func findingOf(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
 
-// problemsOf turns drafts into problems. If several drafts are about the same known mistake, it keeps
-// only the first. failed has the failed rules of all parts.
+// problemsOf turns drafts into problems. If several drafts are about the same bug, it keeps only the
+// first. failed has the failed rules of all parts.
 func problemsOf(ctx context.Context, drafts []draft, failed []FailedRule) []Problem {
-	// One id can have several titles, such as one for each function that is not written.
-	type name struct{ id, title string }
-
 	var problems []Problem
-	seen := map[name]bool{}
+	seen := map[bug]bool{}
 	for _, d := range drafts {
-		if d.ID == mistake.Unknown || !seen[name{d.ID, d.Title}] {
+		if !seen[d.bug()] {
 			p := d.withDescription().problem(ctx)
 			p.Lesson = d.lesson(failed)
 			p.reword(d.part.Course)
 			problems = append(problems, p)
 		}
-		seen[name{d.ID, d.Title}] = true
+		seen[d.bug()] = true
 	}
 	return problems
+}
+
+// A bug identifies what a draft is about. One id can have several titles, such as one for each function
+// that is not written. A crash is told from another by its line, and any other symptom by its part.
+type bug struct {
+	id, title string
+	line      text.Place
+	part      group.Op
+}
+
+func (d draft) bug() bug {
+	b := bug{id: d.ID, title: d.Title}
+	if c := d.cases.Smallest(); d.ID == mistake.Crash && c != nil && c.Got.Place.IsKnown() {
+		b.line = c.Got.Place
+	} else if d.Symptom && !d.AboutIO {
+		b.part = d.part.Op
+	}
+	return b
 }
 
 // lesson returns the link for the draft: that of the first failed rule with the mistake's tag, or
@@ -103,7 +118,7 @@ func (p *Part) drafts(ctx context.Context) []draft {
 	var kept []draft
 	hasSymptom := false
 	for _, d := range drafts {
-		if !d.Symptom || !hasSymptom {
+		if isNamed := d.Ops != nil; !d.Symptom || !hasSymptom || isNamed && p.IsFinal {
 			kept = append(kept, d)
 		}
 		hasSymptom = hasSymptom || d.Symptom

@@ -41,6 +41,9 @@ type Part struct {
 	// failed.
 	IsSlow bool
 
+	// IsFinal is true if the score is recorded, so that the student cannot fix one problem to see the next.
+	IsFinal bool
+
 	// Placeholder is the source line that raises the starter's error "not written yet". It is set
 	// only if the student has written code and the part still answers with that error.
 	Placeholder text.Place
@@ -90,7 +93,8 @@ const (
 //     decoding and assigning, so the lead part is skipped if a decode or assign part precedes it.
 //  2. Within a part, wrong answers are matched to known mistakes where possible, including mistakes
 //     that the instructor has defined. The mistakes are sorted by the first rule that each causes
-//     to fail. One bug can have many symptoms, so only the first symptom is reported.
+//     to fail. One bug can have many symptoms, so only the first symptom is reported. A final
+//     result also has the later ones that the catalogue names, such as accepting invalid bytes.
 //  3. The first problem also includes the worked answer and, depending on tracing, a trace.
 //
 // If a panic occurs, Problems returns an error, but still returns at least one failing case.

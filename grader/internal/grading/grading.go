@@ -12,6 +12,7 @@
 package grading
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -105,8 +106,8 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 		}
 		return nil, err
 	}
-	if buildErr != nil {
-		return a.reportError(ctx, buildErr)
+	if err := cmp.Or(a.checkReplaced(), buildErr); err != nil {
+		return a.reportError(ctx, err)
 	}
 
 	a.target = newTarget(built, s.Limits)
@@ -121,10 +122,22 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 	}
 
 	a.work, a.source, a.folder = describeWork(source), source.Source, text.EscapeLine(source.Dir)
+	a.replaced = source.Replaced
 	if err := source.RefuseScripts(); err != nil && a.SourceOnly {
 		return nil, err
 	}
 	return a.build(ctx, source)
+}
+
+// checkReplaced returns an error if a stub would be graded in place of the student's own function, in
+// a rule that counts.
+func (a *attempt) checkReplaced() error {
+	for rule, test := range a.course.Tests() {
+		if err := a.replaced[test.Op]; err != nil && rule.Counts {
+			return err
+		}
+	}
+	return nil
 }
 
 // AddTrace adds an execution trace to the first problem of a report that Grade has returned. It does
@@ -174,6 +187,8 @@ type attempt struct {
 	work   *report.Work
 	source string
 	folder string
+
+	replaced map[group.Op]error // replaced is the submission's Replaced.
 }
 
 // grade runs the levels that count and, if they pass, the optional levels. Hidden rules run last,

@@ -144,7 +144,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 		return nil
 	}
 
-	part := &explain.Part{Op: op, Course: a.course}
+	part := &explain.Part{Op: op, Course: a.course, IsFinal: a.Mode == Final}
 	for rule, level := range visible(results) {
 		if !matters(rule) && !rule.passed() {
 			continue

@@ -34,6 +34,9 @@ type ruleResult struct {
 
 	// cutShort is true if the rule had already failed, and so runRule stopped waiting for a slow answer.
 	cutShort bool
+
+	// stoppedAt is report.Crash or report.Timeout if one of these has ended the rule, and otherwise "".
+	stoppedAt string
 }
 
 type testResult struct {
@@ -108,10 +111,13 @@ func (r *ruleResult) hasRun() bool { return r.tests[0].status != report.NotRun }
 // passed reports whether all tests of the rule have passed.
 func (r *ruleResult) passed() bool { return r.countPassed() == len(r.tests) }
 
-func (r *ruleResult) countPassed() int {
+func (r *ruleResult) countPassed() int { return r.count(report.Passed) }
+
+// count returns how many of the rule's tests have a status.
+func (r *ruleResult) count(status string) int {
 	n := 0
 	for _, test := range r.tests {
-		if test.passed() {
+		if test.status == status {
 			n++
 		}
 	}

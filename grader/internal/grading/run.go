@@ -48,6 +48,10 @@ func runRule(
 
 			result.record(test, request, answer)
 			if answer.IsLost() {
+				result.stoppedAt = report.Crash
+				if answer.HasFault(group.TimedOut) {
+					result.stoppedAt = report.Timeout
+				}
 				return result, nil
 			}
 			if test.status != report.Passed {

@@ -18,13 +18,14 @@ import (
 func score(levels []*levelResult) report.Scorecard {
 	scorecard := report.Scorecard{Verdict: report.Fail}
 	for _, level := range levels {
-		scored := report.Level{ID: level.ID, Title: level.Title, StoppedAt: level.stoppedAt}
+		scored := report.Level{Number: level.Number, ID: level.ID, Title: level.Title, StoppedAt: level.stoppedAt}
 		for i, rule := range level.rules {
-			row := report.Rule{Score: rule.score(), Hidden: rule.Hidden}
+			row := report.Rule{Number: rule.Number, Score: rule.score(), Hidden: rule.Hidden}
 			row.Name, row.File = level.shownName(i)
 			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
 			if !rule.Hidden {
 				row.Description = rule.Description
+				row.NotRun, row.StoppedAt = rule.count(report.NotRun), rule.stoppedAt
 			}
 			scored.Rules = append(scored.Rules, row)
 
@@ -79,10 +80,11 @@ func sum(a, b report.Score) report.Score {
 // shownName returns the name and the file of rule i as students see them. A hidden rule gets a
 // generic name and no file.
 func (l *levelResult) shownName(i int) (name, file string) {
-	if rule := l.rules[i]; !rule.Hidden {
+	rule := l.rules[i]
+	if !rule.Hidden {
 		return rule.Name, rule.File
 	}
-	return fmt.Sprintf("Hidden scenarios (rule %d)", i+1), ""
+	return fmt.Sprintf("Hidden scenarios (rule %d)", rule.Number), ""
 }
 
 // Score returns the score of an in-process leader, without explaining its failures. The leader must

@@ -55,7 +55,7 @@ func WriteGradescope(w io.Writer, r *Report) error {
 	}
 
 	for _, rule := range r.rules() {
-		output := fmt.Sprintf("%d of %d tests passed", rule.Passed, rule.Total)
+		output := rule.TestsInWords()
 		for _, c := range rule.WithResult(false) {
 			failure := fmt.Sprintf("%s: %s %s\n%s", c.Status, c.Name, c.Place, c.MessageIn(r.Folder))
 			output += "\n\n" + strings.TrimSpace(failure)

@@ -31,10 +31,13 @@ func TestNoteExplainsTheScore(t *testing.T) {
 		{kind: course.Random, file: "features/b.feature", disclose: Full, want: random},
 	} {
 		score := Score{Passed: 1, Total: 2, Points: 0, Of: 10}
-		rules := []Rule{{Name: "Ranges", File: test.file, Hidden: test.file == "", Score: score}, {Name: "Secret"}}
+		rules := []Rule{
+			{Number: 1, Name: "Ranges", File: test.file, Hidden: test.file == "", Score: score},
+			{Number: 2, Name: "Secret"},
+		}
 
 		r := New("ann_1001")
-		r.Scorecard = Scorecard{Verdict: Fail, Score: score, Levels: []Level{{State: test.state, Rules: rules}}}
+		r.Scorecard = Scorecard{Verdict: Fail, Score: score, Levels: []Level{{Number: 1, State: test.state, Rules: rules}}}
 		r.Tests = []TestResult{
 			{
 				Kind: test.kind, Rule: "Ranges", Name: "Seven partitions", Status: Failed,
@@ -48,7 +51,7 @@ func TestNoteExplainsTheScore(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		always := []string{"Graded the program in ann_1001.", "- 1.1 Ranges: 0 of 10 points (1 of 2 tests pass)"}
+		always := []string{"Graded the program in ann_1001.", "- 1.1 Ranges: 0 of 10 points (1 of 2 tests passed)"}
 		want := test.want + strings.Join(always, "")
 		for _, sentence := range append(always, hidden, random, added, named, "Secret") {
 			if strings.Contains(note.String(), sentence) != strings.Contains(want, sentence) {

@@ -52,9 +52,9 @@ func (r *Report) passedSoFar() (names []string, latest int) {
 		return names, latest
 	}
 
-	for i, level := range r.Levels {
+	for _, level := range r.Levels {
 		if level.State == Done {
-			names = append(names, fmt.Sprintf("level %d (%s)", i+1, level.Title))
+			names = append(names, fmt.Sprintf("level %d (%s)", level.Number, level.Title))
 		} else if r.isCurrent(level) {
 			latest = max(0, len(names)-1)
 		}
@@ -82,9 +82,9 @@ func (s screen) status(r *Report) {
 
 	var titles, bars []string
 	width := 0
-	for i, level := range r.Levels {
+	for _, level := range r.Levels {
 		if r.isCurrent(level) || len(r.Problems) == 0 && r.HasBar(level) {
-			title := fmt.Sprintf("Level %d, %s  ", i+1, text.EscapeLine(level.Title))
+			title := fmt.Sprintf("Level %d, %s  ", level.Number, text.EscapeLine(level.Title))
 			titles = append(titles, title)
 			bars = append(bars, s.bar(r, level))
 			width = max(width, text.Width(title))

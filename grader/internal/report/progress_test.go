@@ -12,9 +12,10 @@ import (
 // fails (.), or was not run after a timeout (?).
 func withRules(signs string) *Report {
 	r := New("starter")
-	r.Verdict, r.Levels = Fail, []Level{{}}
+	r.Verdict, r.Levels = Fail, []Level{{Number: 1}}
 	for i, sign := range signs {
 		rule := Rule{Name: string(rune('A' + i)), Score: Score{Total: 1, Of: 1}, Skipped: sign == '?'}
+		rule.Number = i + 1
 		if sign == '#' {
 			rule.Passed = 1
 		}

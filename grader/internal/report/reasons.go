@@ -32,8 +32,7 @@ func (r *Report) lostPoints() []string {
 	var lines []string
 	for _, rule := range r.rules() {
 		if rule.Points < rule.Of {
-			const line = "%s: %s (%d of %d tests pass)"
-			lines = append(lines, fmt.Sprintf(line, rule.Label, rule.PointsInWords(), rule.Passed, rule.Total))
+			lines = append(lines, fmt.Sprintf("%s: %s (%s)", rule.Label, rule.PointsInWords(), rule.TestsInWords()))
 			if hint := rule.Tests[0].Message; rule.Hidden && hint != "" {
 				lines[len(lines)-1] += ". Hint: " + hint
 			}

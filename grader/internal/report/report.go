@@ -174,6 +174,9 @@ const (
 
 // A Level is a program's result in one level of the course.
 type Level struct {
+	// Number is the level's position in the whole course, from 1, even if only some tests were run.
+	Number int `json:"number"`
+
 	ID    string `json:"id"`
 	Title string `json:"title"`
 	State string `json:"state"`
@@ -190,9 +193,17 @@ func (l Level) IsShown() bool { return l.Of > 0 || l.State != Untouched }
 
 // A Rule is a program's result in one rule of the course. It is a line of the rubric.
 type Rule struct {
+	// Number is the rule's position in its whole level, from 1.
+	Number int `json:"number"`
+
 	Name string `json:"name"`
 	File string `json:"file"`
 	Score
+
+	// StoppedAt is Crash or Timeout if one of these has ended the rule. NotRun counts the tests that
+	// were never reached. A hidden rule has neither.
+	StoppedAt string `json:"stoppedAt,omitempty"`
+	NotRun    int    `json:"notRun,omitempty"`
 
 	// Hidden is true if the rule is kept secret from students. Name then contains only the rule's
 	// number, and File is empty.
@@ -203,6 +214,26 @@ type Rule struct {
 
 	// Skipped says that the rule was not run, because a timeout had ended its level.
 	Skipped bool `json:"-"`
+}
+
+// These faults end a rule.
+const (
+	Crash   = "crash"
+	Timeout = "timeout"
+)
+
+// TestsInWords says how many of the rule's tests pass. It does not count a test that never ran as one
+// that fails.
+func (r Rule) TestsInWords() string {
+	if r.NotRun == 0 {
+		return fmt.Sprintf("%d of %d tests passed", r.Passed, r.Total)
+	}
+
+	counts := fmt.Sprintf("%d passed, %d failed, %d not run", r.Passed, r.Total-r.Passed-r.NotRun, r.NotRun)
+	if r.StoppedAt != "" {
+		return "stopped at a " + r.StoppedAt + ": " + counts
+	}
+	return counts
 }
 
 // The states of a test.
@@ -337,9 +368,9 @@ type ruleView struct {
 // rules returns a view of each rule that has at least one test in the report.
 func (r *Report) rules() []ruleView {
 	var views []ruleView
-	for i, level := range r.Levels {
-		for j, rule := range level.Rules {
-			view := ruleView{Rule: rule, Label: fmt.Sprintf("%d.%d %s", i+1, j+1, rule.Name)}
+	for _, level := range r.Levels {
+		for _, rule := range level.Rules {
+			view := ruleView{Rule: rule, Label: fmt.Sprintf("%d.%d %s", level.Number, rule.Number, rule.Name)}
 			view.State = r.stateOf(level, rule)
 			for _, c := range r.Tests {
 				if c.Level == level.ID && c.Rule == rule.Name {

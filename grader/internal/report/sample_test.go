@@ -68,7 +68,10 @@ func (r *Report) addLevel(title string, points int, c TestResult) {
 
 	score := Score{Passed: 1, Total: 1, Points: points, Of: points}
 	rule := Rule{Name: c.Rule, File: c.Place.File, Score: score}
-	r.Levels = append(r.Levels, Level{ID: c.Level, Title: title, State: Done, Score: score, Rules: []Rule{rule}})
+	rule.Number = 1
+	r.Levels = append(r.Levels, Level{
+		Number: len(r.Levels) + 1, ID: c.Level, Title: title, State: Done, Score: score, Rules: []Rule{rule},
+	})
 }
 
 // fail makes a test fail, and takes its points away.

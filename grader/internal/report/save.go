@@ -14,8 +14,8 @@ import (
 
 // Save calls write with v, and stores the output in the file name. The file is replaced atomically:
 // Save writes a new file in the same directory and renames it. If name is a symbolic link, Save
-// replaces its target. A device, a pipe and /dev/stdout are written to directly. The umask determines
-// the permissions.
+// replaces its target. A missing folder is created. A device, a pipe and the standard output are written
+// to directly. The umask determines the permissions.
 func Save[T any](name string, write func(io.Writer, T) error, v T) error {
 	var content bytes.Buffer
 	err := write(&content, v)
@@ -29,11 +29,19 @@ func Save[T any](name string, write func(io.Writer, T) error, v T) error {
 }
 
 func replaceFile(name string, content []byte) error {
+	if IsStandardOutput(name) {
+		_, err := os.Stdout.Write(content)
+		return err
+	}
 	if isStream(name) {
 		return writeStream(name, content)
 	}
 	if target, err := filepath.EvalSymlinks(name); err == nil {
 		name = target
+	}
+
+	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+		return err
 	}
 
 	// Avoid os.CreateTemp: only the owner can read its files, whatever the umask.
@@ -42,9 +50,17 @@ func replaceFile(name string, content []byte) error {
 	defer os.Remove(temporary) // After a successful rename this fails, which is harmless.
 
 	if err := os.WriteFile(temporary, content, 0o666); err != nil {
-		return err
+		return fmt.Errorf("%s: %w", name, errors.Unwrap(err)) // The error names the temporary file.
 	}
 	return os.Rename(temporary, name)
+}
+
+// IsStandardOutput reports whether writing to the named file would write to the standard output, as
+// with /dev/stdout. A command must then print everything else to the standard error.
+func IsStandardOutput(name string) bool {
+	named, _ := os.Stat(name) // A file that does not exist is the same as no other.
+	output, _ := os.Stdout.Stat()
+	return name == "/dev/stdout" || name != os.DevNull && os.SameFile(named, output)
 }
 
 // isStream reports whether name is a device, a pipe or the like, which must be written to in place.

@@ -44,7 +44,10 @@ func TestSaveFails(t *testing.T) {
 
 func TestSaveWithoutFolder(t *testing.T) {
 	dir := t.TempDir()
-	for _, name := range []string{dir, filepath.Join(dir, "no", "such", "folder.json")} {
+	if err := saveJSON(filepath.Join(dir, "new", "folder", "a.json"), correct()); err != nil {
+		t.Error(err)
+	}
+	for _, name := range []string{dir, filepath.Join(dir, "new", "folder", "a.json", "b.json")} {
 		if err := saveJSON(name, correct()); err == nil {
 			t.Errorf("%s: no error", name)
 		}

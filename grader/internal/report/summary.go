@@ -102,7 +102,7 @@ func (m *markdown) rules(r *Report) {
 
 	m.WriteString("| Rule | Tests | Points |\n| --- | ---: | ---: |\n")
 	for _, rule := range r.rules() {
-		fmt.Fprintf(m, "| %s | %d of %d | %s |\n", inline(rule.Label), rule.Passed, rule.Total, rule.PointsInWords())
+		fmt.Fprintf(m, "| %s | %s | %s |\n", inline(rule.Label), rule.TestsInWords(), rule.PointsInWords())
 	}
 	fmt.Fprintf(m, "| **Total** | **%d of %d** | **%s** |\n\n", r.Passed, r.Total, r.PointsInWords())
 }

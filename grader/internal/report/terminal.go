@@ -117,6 +117,9 @@ func (s screen) rules(r *Report) {
 		}
 		s.Line(fmt.Sprintf("%s %s %3d of %3d, %s",
 			sign, fit(rule.Label, nameWidth), rule.Passed, rule.Total, rule.PointsInWords()))
+		if rule.NotRun > 0 {
+			s.Line(text.Pad("", len("later ")) + rule.TestsInWords())
+		}
 	}
 }
 
@@ -127,7 +130,7 @@ const testNameWidth = 42
 func (s screen) failures(r *Report) {
 	const maxInFull, maxNamed, maxMessageLines = 3, 12, 4
 
-	failures := r.Failures()
+	failures := slices.DeleteFunc(r.Failures(), func(t TestResult) bool { return t.Status == NotRun })
 	inFull := min(maxInFull, len(failures))
 	for _, c := range failures[:inFull] {
 		s.Title(s.Red("fail "), c.Name, "")
@@ -145,6 +148,10 @@ func (s screen) failures(r *Report) {
 		s.Gap()
 		s.Line(fmt.Sprintf("%d more failed:", len(rest)))
 		s.List(maxNamed, len(rest), "  ", func(i int) { s.Line("  " + rest[i].nameAndPlace()) })
+	}
+	if n := len(r.Failures()) - len(failures); n > 0 {
+		s.Gap()
+		s.Line("Not run, after a crash or a slow answer: " + text.Count(n, "test") + ".")
 	}
 }
 

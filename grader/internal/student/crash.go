@@ -32,6 +32,10 @@ var (
 	javaInitializer = regexp.MustCompile(
 		`(?s)ExceptionInInitializerError.*?\nCaused by: (?:java\.[a-z.]+)?([\w.$]+).*?<clinit>\((\w+\.java:\d+)\)`)
 
+	// logLine matches a line from Go's package log, as the starter configures it. It captures the file,
+	// the line and the message.
+	logLine = regexp.MustCompile(`(\w+\.go):(\d+): (.*)`)
+
 	// signalLine matches the line in which Go reports a signal, sometimes after an errorLine.
 	signalLine = regexp.MustCompile(`(?m)^SIG[A-Z]+: .*$`)
 
@@ -108,6 +112,12 @@ func (p *Program) readCrash(stderr string) crash {
 		}
 	} else {
 		c = crash{message: lastMessage(stderr), stack: p.ownStack(stderr, stderr)}
+		if m := logLine.FindStringSubmatch(c.message); m != nil {
+			line, _ := strconv.Atoi(m[2])
+			if place := p.ownPlace(m[1], line); strings.Contains(p.sourceLine(place), ".Fatal") {
+				c = crash{message: m[3], stack: []text.Place{place}}
+			}
+		}
 	}
 
 	c.message = javaPreamble.ReplaceAllString(c.message, "")
@@ -182,6 +192,15 @@ func (p *Program) placeAt(name string, line int) text.Place {
 		return text.Place{}
 	}
 	return text.Place{File: text.EscapeLine(name), Line: line}
+}
+
+// sourceLine returns the code at a place in p.Files, or "".
+func (p *Program) sourceLine(place text.Place) string {
+	lines := strings.Split(string(p.Files[place.File]), "\n")
+	if place.Line < 1 || place.Line > len(lines) {
+		return ""
+	}
+	return lines[place.Line-1]
 }
 
 // countLines returns the number of lines in one of p.Files, or 0 if there is no such file.

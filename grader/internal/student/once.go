@@ -185,8 +185,7 @@ func (p *Program) startAdvice(c crash) string {
 	}
 
 	for _, place := range slices.Backward(c.stack) {
-		lines := strings.Split(string(p.Files[place.File]), "\n")
-		if place.Line <= len(lines) && !importLine.MatchString(lines[place.Line-1]) {
+		if !importLine.MatchString(p.sourceLine(place)) {
 			return fmt.Sprintf("%v runs as soon as its file is loaded.\n"+
 				"If you wrote that line only to try your code, delete it.", place.In(text.EscapeLine(p.Dir)))
 		}

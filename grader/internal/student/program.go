@@ -66,6 +66,9 @@ type Program struct {
 	// script.
 	runtime string
 
+	// passedOver says why an earlier runtime on the PATH was not used. It may be nil.
+	passedOver error
+
 	// module is the path of the Go module, which appears in stack traces.
 	module string
 
@@ -133,6 +136,9 @@ func BuildSubmission(ctx context.Context, s submission.Submission, limits Limits
 	p := newProgram(s, scratch)
 	if err := p.build(ctx, limits); err != nil {
 		p.Close()
+		if broken, ok := errors.AsType[*Broken](err); ok && p.passedOver != nil {
+			broken.Reason += ". An earlier choice on the PATH was passed over: " + p.passedOver.Error()
+		}
 		return nil, err
 	}
 	return p, nil

@@ -72,10 +72,13 @@ type RuntimeError struct {
 
 func (e *RuntimeError) Error() string { return e.Problem + ".\nInstall " + e.Needed + " or later." }
 
+// windowsPlaceholders is the folder in which every Windows has a python3 that does not work.
+const windowsPlaceholders = "WindowsApps"
+
 var versionNumber = regexp.MustCompile(`\d+(\.\d+){0,2}`)
 
-// findRuntime sets p.executable and p.runtime, or returns a *RuntimeError. It skips commands that
-// do not work, because Windows and macOS have placeholders that only print installation advice. If
+// findRuntime sets p.executable, p.runtime and p.passedOver, or returns a *RuntimeError. It skips commands
+// that do not work, because Windows and macOS have placeholders that only print installation advice. If
 // the first command that works is too old, findRuntime fails instead of trying the next, since that
 // command is the one that the student uses.
 func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
@@ -96,6 +99,9 @@ func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 			return &RuntimeError{Problem: tooOld, Needed: needed}
 		default:
 			p.runtime = fmt.Sprintf(r.format, version)
+			if !strings.Contains(fmt.Sprint(firstProblem), windowsPlaceholders) {
+				p.passedOver = firstProblem
+			}
 			return nil
 		}
 	}

@@ -170,7 +170,9 @@ func (c *Class) changedCells() []concern {
 	}
 
 	const (
-		aboutLowering  = "These would lose points, and keep their scores. To lower them all, add --lower."
+		aboutLowering = "These would lose points, and keep their scores. To lower them all, add --lower."
+		aboutKeeping  = "These cells are locked, get no new score, or have a value that Muster did not write, even " +
+			"a 0. To replace such values, add --overwrite."
 		aboutRefilling = "These cells are empty, but an earlier run has filled them. If you have withheld one of " +
 			"these scores, take its row and its page out of what you give back. If this gradebook is older " +
 			"than your last import, download it again and repeat the command."
@@ -185,7 +187,7 @@ func (c *Class) changedCells() []concern {
 		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: "You asked for this.", Who: o.Lowered, InFull: true},
 		{Title: "Replaced", Why: "You asked for this with --overwrite.", Who: o.Replaced, InFull: true},
-		{Title: "Kept", Why: "These are yours or locked, or there is no new score.", Who: o.Kept, InFull: true},
+		{Title: "Kept", Why: aboutKeeping, Who: o.Kept, InFull: true},
 	}
 	for i := range all {
 		all[i].NoPages = true

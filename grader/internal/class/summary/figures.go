@@ -54,6 +54,9 @@ type distribution struct {
 	Median float64
 	Of     float64
 
+	// inGradebook is true if the scores are the gradebook's cells, including those that were kept.
+	inGradebook bool
+
 	// Columns has a column for each tenth of the scale, and a last column for full points.
 	Columns [tenths + 1]column
 }
@@ -81,7 +84,7 @@ func (c *Class) scoreOf(e Entry) (score float64, ok bool) {
 
 // distribution returns the distribution of the scores, or nil if nobody has a score.
 func (c *Class) distribution() *distribution {
-	d := &distribution{Of: c.scale()}
+	d := &distribution{Of: c.scale(), inGradebook: c.Gradebook != nil}
 	var scores []float64
 	for _, e := range c.Submissions {
 		if score, ok := c.scoreOf(e); ok {
@@ -110,7 +113,11 @@ func (c *Class) distribution() *distribution {
 }
 
 func (d *distribution) String() string {
-	return fmt.Sprintf("The median of %s is %v of %v points.", text.Count(d.Graded, "score"), d.Median, d.Of)
+	what := text.Count(d.Graded, "graded submission")
+	if d.inGradebook {
+		what = text.Count(d.Graded, "submission") + " in the gradebook"
+	}
+	return fmt.Sprintf("The median score of %s is %v of %v points.", what, d.Median, d.Of)
 }
 
 func percent(part, whole int) int { return 100 * part / max(1, whole) }

@@ -44,11 +44,11 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 
 	s.Gap()
 	s.Paste("Open in a browser: " + filepath.Join(dir, PageFile))
-	if c.Gradebook != nil {
+	if c.Gradebook != nil && c.Gradebook.Filled > 0 {
 		s.Paste("Import into your platform: " + filepath.Join(dir, GradebookFile))
 	}
 	if c.Feedback != nil {
-		s.Paste("Then upload the students' pages: " + filepath.Join(dir, FeedbackFile))
+		s.Paste("Upload the students' pages: " + filepath.Join(dir, FeedbackFile))
 	} else {
 		s.Line("Give each student their page (.html) or note (.md), and no other file:")
 		s.Paste("  " + filepath.Join(dir, StudentsFolder))
@@ -139,6 +139,9 @@ func (s *screen) gradebook(c *Class) {
 func describeGradebook(o *gradebook.Outcome) string {
 	words := fmt.Sprintf(`%d filled in, %d kept, %d left empty, in the column "%s", which is worth %v points.`,
 		o.Filled, len(o.Kept)+len(o.NotLowered), len(o.LeftOut), o.Column, o.Maximum)
+	if o.Filled == 0 {
+		words += " No cell was filled, so there is nothing to import."
+	}
 	if o.Prefix != "" {
 		words += fmt.Sprintf(` The ids are what comes after "%s".`, o.Prefix)
 	}

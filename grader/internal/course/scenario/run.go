@@ -11,9 +11,12 @@ import (
 
 	"github.com/cucumber/godog"
 
+	"muster/grader/internal/course/scenario/nopath"
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/reference"
 )
+
+func init() { nopath.Restore() }
 
 // run lets godog call the function of each step. The functions only write to p.draft, and send no
 // requests.

@@ -76,7 +76,6 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 		inProgram := path.Join(dir, name)
 		switch {
 		case !s.Language.needs(inProgram) && inProgram != ExamplesFile:
-			s.unread = append(s.unread, inProgram)
 			continue
 		case len(s.Files) == maxFiles:
 			return NoProgramf("more than %d files: submit only the program", maxFiles)

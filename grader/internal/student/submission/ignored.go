@@ -17,17 +17,8 @@ import (
 func (r *reader) ignoredArchives(found *Submission) []string {
 	r.readsCopy = true // The program has been chosen, so the ZipFile need not be skipped any more.
 
-	// Collect the folders of the upload. If the program lies in an archive, collect that archive's
-	// folders too, since they are not linked into the upload's tree.
-	var folders []*folder
-	for f := found.folder; f != nil; f = f.parent {
-		if f.parent == nil || f.parent.nesting < f.nesting {
-			folders = append(folders, f.withAllBelow()...)
-		}
-	}
-
 	var ignored []string
-	for _, f := range folders {
+	for _, f := range found.uploadedFolders() {
 		for _, name := range f.fileNames() {
 			file := path.Join(f.path, name)
 			isArchive := archive.HasExtension(name) || isUnreadableArchive(name)
@@ -37,6 +28,18 @@ func (r *reader) ignoredArchives(found *Submission) []string {
 		}
 	}
 	return ignored
+}
+
+// uploadedFolders returns the student's own folders in the whole upload. If the program lies in an
+// archive, it includes that archive's folders, which are not linked into the upload's tree.
+func (s *Submission) uploadedFolders() []*folder {
+	var folders []*folder
+	for f := s.folder; f != nil; f = f.parent {
+		if f.parent == nil || f.parent.nesting < f.nesting {
+			folders = append(folders, f.withAllBelow()...)
+		}
+	}
+	return folders
 }
 
 // isUnreadableArchive reports whether a file has the extension of an unsupported archive format.

@@ -71,8 +71,8 @@ var languages = [...]struct {
 		replayFile: "replay.py",
 		refusal:    `raise ValueError; any other exception is a crash`,
 		extensions: []string{".py"},
-		keyword:    `def`,
-		mention:    `(?m)^(?:from|import) (\w+)`,
+		keyword:    `def\s+`,
+		mention:    `(?m)^\s*(?:from|import) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decode_subscription", file: "decode.py"},
 			group.Assign:      {name: "assign_range", file: "assign.py"},
@@ -88,7 +88,7 @@ var languages = [...]struct {
 		replayFile: "replay.js",
 		refusal:    `throw new Error("..."); a RangeError or a TypeError is a crash`,
 		extensions: []string{".js", ".mjs", ".cjs", ".json"},
-		keyword:    `function|const|let|var`,
+		keyword:    `(?:function|const|let|var)\s+|exports\.`,
 		mention:    `(?m)^[^/\n]*["']\./([\w-]+)(?:\.js)?["']`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "decode.js"},
@@ -105,7 +105,7 @@ var languages = [...]struct {
 		replayFile: "Replay.java",
 		refusal:    `throw a Refusal; any other exception is a crash`,
 		extensions: []string{".java"},
-		keyword:    `static .*`,
+		keyword:    `static .*\s`,
 		mention:    `(?m)^public (?:\w+ )*(?:class|record|interface|enum) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "Decode.java"},

@@ -30,7 +30,7 @@ func (s *Submission) MissingFunction(op group.Op) Repair {
 		Advice:  "In " + inFile + ", the function must begin like this:",
 		Code:    s.Language.signature(op),
 	}
-	isDefined := s.Language.defines(file, s.Files[file], function)
+	isDefined := s.Language.defines(s.Files[file], function)
 	exports := "module.exports = { " + strings.Join(s.Language.functionsIn(file), ", ") + " };"
 
 	switch {

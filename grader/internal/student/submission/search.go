@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/archive"
 )
 
@@ -69,10 +70,11 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	}
 
 	found.addStarterFiles()
-	if err := found.checkStubs(); err != nil {
+	found.Ignored = r.ignoredArchives(found)
+	r.findReplaced(found)
+	if err := cmp.Or(found.Replaced[group.Decode], found.Replaced[group.Assign]); err != nil {
 		return nil, err
 	}
-	found.Ignored = r.ignoredArchives(found)
 	found.Source = found.describe(top)
 	return found, nil
 }

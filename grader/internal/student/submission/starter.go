@@ -3,6 +3,7 @@ package submission
 import (
 	"bytes"
 	"embed"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -70,7 +71,7 @@ func (l Language) IsPlumbing(name string, content []byte) bool {
 	}
 
 	for _, f := range languages[l].functions {
-		if l.defines(name, content, f.name) {
+		if l.defines(content, f.name) {
 			return false
 		}
 	}
@@ -130,10 +131,10 @@ func (s *Submission) IsUntouched() bool {
 // The file's path is the one that the student knows, escaped for display. Placeholder returns the
 // zero Place if the student has removed that error, or did not hand in the file.
 func (s *Submission) Placeholder(op group.Op) text.Place {
-	function, file := s.Language.Function(op)
+	_, file := s.Language.Function(op)
 	content := s.Files[file]
 
-	at := bytes.LastIndex(content, []byte(function+" in "+file+" is not written yet"))
+	at := bytes.LastIndex(content, s.Language.placeholder(op))
 	if at < 0 || slices.Contains(s.Added, file) {
 		return text.Place{}
 	}
@@ -143,8 +144,7 @@ func (s *Submission) Placeholder(op group.Op) text.Place {
 // PlaceholderLeft is like Placeholder, but finds only an error that the student has left behind in
 // an edited file. It returns the zero Place if the file's code is still the starter's.
 func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
-	_, file := s.Language.Function(op)
-	if codeChecksum(file, s.Files[file]) == codeChecksum(file, s.Language.Starter()[file]) {
+	if s.isStub(op) {
 		return text.Place{}
 	}
 	return s.Placeholder(op)
@@ -188,48 +188,14 @@ func (s *Submission) addStarterFiles() {
 	}
 }
 
-// checkStubs returns an error if an unfinished starter file (a stub) would be graded in place of a
-// file that the student did hand in. That happens if the student's file is a link, or has a wrong
-// name such as assign.go.txt or Assign.js.
-func (s *Submission) checkStubs() error {
-	starter := s.Language.Starter()
-	for _, stub := range starter.Names() {
-		if s.Language.functionsIn(stub) == nil || !bytes.Equal(s.Files[stub], starter[stub]) {
-			continue
-		}
-		if slices.Contains(s.LeftOut, stub) {
-			return notRegular(path.Join(s.Dir, stub))
-		}
-
-		for _, name := range s.Files.Names() {
-			if languages[s.Language].loadsByName && name != stub && strings.EqualFold(name, stub) {
-				return misnamed(path.Join(s.Dir, name), stub)
-			}
-		}
-
-		// If the student handed in assign.go itself, then a name like assign.go~ is only an
-		// editor's backup, and only assign.go.txt counts as misnamed.
-		prefix := strings.ToLower(stub)
-		if !slices.Contains(s.Added, stub) {
-			prefix += ".txt"
-		}
-		for _, name := range s.unread {
-			if strings.HasPrefix(strings.ToLower(name), prefix) || name == "."+stub {
-				return misnamed(path.Join(s.Dir, name), stub)
-			}
-		}
-	}
-	return nil
-}
-
 // lacks reports whether a missing starter file has to be added for the starter's main file to work.
 // main is the content of that main file. The missing file is not needed if the student has defined
-// any of its functions elsewhere.
+// any of its functions elsewhere, and the main file can find them there.
 func (s *Submission) lacks(file string, main []byte) bool {
 	functions := s.Language.functionsIn(file)
 	isNeeded := functions == nil
 	for _, name := range functions {
-		if s.defines(name) {
+		if s.defines(name) && (s.Language != Java || s.hasClass(strings.TrimSuffix(file, ".java"))) {
 			return false
 		}
 		isNeeded = isNeeded || bytes.Contains(main, []byte(name))
@@ -237,18 +203,25 @@ func (s *Submission) lacks(file string, main []byte) bool {
 	return isNeeded
 }
 
+// hasClass reports whether a file of a Java program declares a class.
+func (s *Submission) hasClass(name string) bool {
+	declaration := regexp.MustCompile(`\b(?:class|interface|record|enum)\s+` + name + `\b`)
+	return slices.ContainsFunc(slices.Collect(maps.Values(s.Files)), declaration.Match)
+}
+
 // defines reports whether a file in the program's top folder defines the named function.
 func (s *Submission) defines(function string) bool {
 	for name, content := range s.Files {
-		if path.Dir(name) == "." && s.Language.defines(name, content, function) {
+		isBuilt := s.Language != Go || isCompiled(name, content)
+		if path.Dir(name) == "." && isBuilt && s.Language.defines(content, function) {
 			return true
 		}
 	}
 	return false
 }
 
-// defines reports whether a file of this language defines a function.
-func (l Language) defines(file string, content []byte, function string) bool {
+// defines reports whether source code in this language defines a function.
+func (l Language) defines(content []byte, function string) bool {
 	const (
 		notInComment = `^[^/#]*`
 
@@ -257,13 +230,18 @@ func (l Language) defines(file string, content []byte, function string) bool {
 		maxLine = 500
 	)
 
+	if !bytes.Contains(content, []byte(function)) {
+		return false
+	}
 	if l == Go {
-		return isCompiled(file, content) && hasGoFunction(content, function)
+		return hasGoFunction(content, function)
 	}
 
-	definition := regexp.MustCompile(notInComment + `(?:` + languages[l].keyword + `)\s+` + function + `\b`)
+	definition := regexp.MustCompile(notInComment + `(?:` + languages[l].keyword + `)` + function + `\b`)
 	for line := range bytes.Lines(content) {
-		if line = line[:min(len(line), maxLine)]; bytes.Contains(line, []byte(function)) && definition.Match(line) {
+		line = line[:min(len(line), maxLine)]
+		isImport := bytes.Contains(line, []byte("require("))
+		if bytes.Contains(line, []byte(function)) && !isImport && definition.Match(line) {
 			return true
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/archive"
 	"muster/grader/internal/text"
 )
@@ -77,8 +78,12 @@ type Submission struct {
 	// Go or Java program is laid out in packages, with the entry point in a subfolder.
 	MainPackage string
 
-	folder *folder  // folder is the folder at Dir.
-	unread []string // unread lists the files in and below Dir that the language does not need.
+	// Replaced has a *NoProgram for each op that a stub would answer, although the student has written
+	// its function in another file. Read returns that error for the decoder and the range assignor.
+	// Whether any other op counts depends on the course.
+	Replaced map[group.Op]error
+
+	folder *folder // folder is the folder at Dir.
 }
 
 // NoProgram means that a submission cannot be graded until the student fixes it: it contains no

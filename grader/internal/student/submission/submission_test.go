@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"io/fs"
@@ -367,8 +368,8 @@ func TestNoProgram(t *testing.T) {
 			files:  handout(texts{"solution/main.go": work, "grader/main.go": work}),
 			reason: "solution belongs to the course",
 		},
-		{name: "hidden file", files: handout(texts{"starter/.assign.go": assignor}), reason: "Call it assign.go"},
-		{name: "hidden half", files: texts{"decode.py": python, ".assign.py": python}, reason: "Call it assign.py"},
+		{name: "hidden file", files: handout(texts{"starter/.assign.go": assignor}), reason: ".assign.go defines"},
+		{name: "hidden half", files: texts{"decode.py": python, ".assign.py": python}, reason: "defines assign_range"},
 		{
 			name:   "huge Go",
 			files:  texts{"main.go": work + strings.Repeat("//\n", maxGoBytes)},
@@ -401,7 +402,7 @@ func TestNoProgram(t *testing.T) {
 		{
 			name:   "saved as text",
 			files:  texts{"decode.go": decoder, "Assign.go.txt": assignor},
-			reason: "Assign.go.txt is not read",
+			reason: "Assign.go.txt defines AssignRange",
 		},
 		{
 			name:   "starter and a script",
@@ -417,13 +418,13 @@ func TestNoProgram(t *testing.T) {
 		{
 			name:   "capital letter in JavaScript",
 			files:  texts{"decode.js": "", "Assign.js": "function assignRange() {}\n"},
-			reason: "Assign.js is not read",
+			reason: "Assign.js defines assignRange",
 		},
 		{name: "lone copy in Python", files: texts{"main.py": "x", "assign (1).py": python}, reason: "is not read"},
 		{
 			name:   "saved as text beside the stub",
 			files:  handout(texts{"starter/decode.go": decoder, "starter/assign.go.txt": assignor}),
-			reason: "assign.go.txt is not read",
+			reason: "assign.go.txt defines AssignRange",
 		},
 		{
 			name:   "a part and a zip of the whole, in Python",
@@ -522,6 +523,7 @@ func TestNormalize(t *testing.T) {
 // The embedded starter is a copy of starter/. go generate refreshes it.
 func TestGoStarter(t *testing.T) {
 	s := mustRead(t, "../../../../starter")
+	_ = flag.Set("clean", "false") // With it, goldie would delete the starters of the other languages.
 	copies := goldie.New(t, goldie.WithFixtureDir("starters"), goldie.WithNameSuffix(".txt"))
 	for name, content := range s.Files {
 		copies.Assert(t, "go/"+name, content)
