@@ -141,11 +141,14 @@ func (p *Program) buildErrors(output string) []BuildError {
 }
 
 // withRepair adds a diagnosis and a suggested fix to b if b.Output shows that the starter's main
-// file cannot call the student's code. verb is "compile" or "start".
+// file cannot call the student's code. Otherwise the cause may be the runtime's version, so it names any
+// runtime that was passed over. verb is "compile" or "start".
 func (p *Program) withRepair(verb string, b *Broken) *Broken {
 	if repair, ok := p.RepairFor(b.Output); ok {
 		b.Reason = p.failsTo(verb) + ": " + repair.Problem
 		b.Output += "\n\n" + repair.Advice + "\n" + repair.Code
+	} else if p.passedOver != nil {
+		b.Reason += ". An earlier choice on the PATH was passed over: " + p.passedOver.Error()
 	}
 	return b
 }

@@ -96,6 +96,29 @@ func TestUnusableRuntime(t *testing.T) {
 	}
 }
 
+func TestRuntimeThatWasPassedOver(t *testing.T) {
+	bin := t.TempDir()
+	err := errors.Join( // The program may run as another user.
+		os.WriteFile(filepath.Join(bin, "node"), []byte("#!/bin/sh\necho no such version >&2; exit 1\n"), 0o755),
+		os.WriteFile(filepath.Join(bin, "nodejs"),
+			[]byte("#!/bin/sh\ncase $1 in --print) echo $0;; --version) echo v20.0.0;; *) exit 1;; esac\n"), 0o755),
+		os.Chmod(filepath.Dir(bin), 0o755),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	t.Setenv("PATH", bin)
+	program, err := Build(t.Context(), scripts(t, map[string]string{"main.js": "x"}), DefaultLimits())
+	if err == nil {
+		defer program.Close()
+		err = program.CheckStart(t.Context(), DefaultLimits())
+	}
+	if got := message(err); !strings.Contains(got, "with Node 20") || !strings.Contains(got, "(no such version)") {
+		t.Errorf("got %v", err)
+	}
+}
+
 // The grader is root and has a runtime in its home, which is closed to others.
 func TestClosedRuntime(t *testing.T) {
 	dir, err := filepath.EvalSymlinks(t.TempDir())

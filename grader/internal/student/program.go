@@ -136,9 +136,6 @@ func BuildSubmission(ctx context.Context, s submission.Submission, limits Limits
 	p := newProgram(s, scratch)
 	if err := p.build(ctx, limits); err != nil {
 		p.Close()
-		if broken, ok := errors.AsType[*Broken](err); ok && p.passedOver != nil {
-			broken.Reason += ". An earlier choice on the PATH was passed over: " + p.passedOver.Error()
-		}
 		return nil, err
 	}
 	return p, nil
