@@ -1,7 +1,7 @@
 define HELP
 $(STUDENT_HELP)
 
-Instructors (grader/deploy/README.md)
+Instructors (grader/docs/instructors.md)
   make check      validate the course, and print its rubric
   make handout    create the students' repository: OUT=../handout
   make class      grade a class: SUBMISSIONS=export.zip
@@ -70,7 +70,7 @@ test: export GOGC = 400
 test: SUBMISSION = solution
 test:
 	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./grader/e2e/... ./grader/internal/... \
-		./grader/steps ./features ./golden ./solution ./starter
+		./grader/languages ./grader/steps ./features ./golden ./solution ./starter
 
 # Each package counts only what its own tests run. The end-to-end tests start the grader as a
 # program, so they would add nothing.

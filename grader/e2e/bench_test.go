@@ -87,32 +87,32 @@ func BenchmarkFeedback(b *testing.B) {
 		})
 	}
 
-	b.Run("python/correct", func(b *testing.B) {
-		benchmarkFeedback(b, grader, lessonIn(b, submission.Python, "python/decode.py", "python/assign.py"), inPython)
+	b.Run("correct", func(b *testing.B) {
+		benchmarkFeedback(b, grader, lessonIn(b, submission.Python, "decode.py", "assign.py"), inPython)
 	})
-	b.Run("python/crash", func(b *testing.B) {
-		dir := lessonIn(b, submission.Python, "python/decode.py")
+	b.Run("crash", func(b *testing.B) {
+		dir := lessonIn(b, submission.Python, "decode.py")
 		crashing := "def assign_range(topics, members):\n    return {}[members[0].id]\n"
 		gradertest.WriteFile(b, filepath.Join(dir, "assign.py"), crashing)
 		benchmarkFeedback(b, grader, dir, inPython)
 	})
-	b.Run("python/unfinished", func(b *testing.B) {
+	b.Run("unfinished", func(b *testing.B) {
 		const severalTopics = 3 // From this save on, the decoder hangs on some bad bytes.
 		benchmarkFeedback(b, grader, atSave(b, "python-slices", severalTopics), inPython)
 	})
-	b.Run("java/correct", func(b *testing.B) {
-		benchmarkFeedback(b, grader, lessonIn(b, submission.Java, "java/Decode.java", "java/Assign.java"), inJava)
+	b.Run("correct", func(b *testing.B) {
+		benchmarkFeedback(b, grader, lessonIn(b, submission.Java, "Decode.java", "Assign.java"), inJava)
 	})
 }
 
-// lessonIn returns the folder of a starter with some files of testdata/solutions.
+// lessonIn returns the folder of a starter with some files of its solution.
 func lessonIn(b *testing.B, l submission.Language, solved ...string) string {
 	files := gradertest.Tree{}
 	for name, content := range l.Starter() {
 		files[name] = string(content)
 	}
 	for _, name := range solved {
-		files[filepath.Base(name)] = gradertest.ReadFile(b, "testdata/solutions/"+name)
+		files[name] = gradertest.ReadFile(b, filepath.Join("../languages", strings.ToLower(l.String()), "solution", name))
 	}
 	return files.Write(b, b.TempDir())
 }

@@ -178,7 +178,7 @@ func TestCourseInReadme(t *testing.T) {
 // Every value in the reference's example of the JSON is that of the demo.
 func TestJSONInReference(t *testing.T) {
 	t.Parallel()
-	reference := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), "grader", "deploy", "reference.md"))
+	reference := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), "grader", "docs", "reference.md"))
 	_, block, _ := strings.Cut(reference, "```json")
 	block, _, _ = strings.Cut(block, "```")
 

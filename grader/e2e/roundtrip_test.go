@@ -29,7 +29,7 @@ func correctPrograms(t *testing.T) map[string]tree {
 		for name, content := range l.Starter() {
 			files["mine/"+name] = string(content)
 		}
-		maps.Copy(files, read("testdata/solutions/"+strings.ToLower(l.String())))
+		maps.Copy(files, read("../languages/"+strings.ToLower(l.String())+"/solution"))
 		for name, content := range more {
 			files[name] += content
 		}
@@ -71,7 +71,7 @@ func correctPrograms(t *testing.T) map[string]tree {
 	programs["java-log-file"]["mine/Assign.java"] = strings.Replace(
 		programs["java-log-file"]["mine/Assign.java"], "class Assign {", "class Assign {"+javaLogFile, 1)
 
-	programs["python-hidden-folder"] = below(".work", gradertest.ReadTree(t, "testdata/solutions/python"))
+	programs["python-hidden-folder"] = below(".work", gradertest.ReadTree(t, "../languages/python/solution"))
 
 	for _, s := range samples(t) {
 		if s.isCorrect() && !s.isClumsy() && s.compiler() != "rustc" { // which is mostly installed in a home

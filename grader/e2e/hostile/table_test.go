@@ -33,7 +33,7 @@ func checkLevels(t *testing.T, all []outcome) {
 
 // The README has the table of what each level stops.
 const (
-	readme     = "../../internal/student/sandbox/README.md"
+	readme     = "../../docs/sandbox.md"
 	tableTitle = "| a program tries to |"
 )
 

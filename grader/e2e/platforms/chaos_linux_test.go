@@ -83,7 +83,7 @@ func newMachine(t *testing.T) *machine {
 	dir := openTempDir(t)
 	m := &machine{t: t, dir: dir, temp: dir + "/temp", cache: dir + "/cache"}
 
-	python := gradertest.ReadTree(t, "../testdata/solutions/python")
+	python := gradertest.ReadTree(t, "../../languages/python/solution")
 	delete(python, "strategies.py")
 	python.Write(t, dir+"/class/correct-py")
 	gradertest.ReadTree(t, gradertest.Solution(t)).Write(t, dir+"/class/correct-go")

@@ -66,7 +66,7 @@ func isWithin(name, folder string) bool {
 // secure prepares limits.Sandbox for running untrusted work. It returns an error if the sandbox is too
 // weak for that.
 func (t trust) secure(limits student.Limits) error {
-	const readMore = "grader/internal/student/sandbox/README.md says what each level needs"
+	const readMore = "grader/docs/sandbox.md says what each level needs"
 
 	box := limits.Sandbox
 

@@ -132,7 +132,7 @@ func (h Handout) setting(name string) string {
 // readFiles returns the contents of the handout's files, keyed by their paths in the handout.
 func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	source := os.DirFS(h.Source)
-	origins := map[string]string{"LICENSE": "LICENSE", "lab.md": "grader/lab/README.md"}
+	origins := map[string]string{"LICENSE": "LICENSE", "lab.md": "grader/docs/lab.md"}
 	for _, name := range publicFiles(c) {
 		origins[name] = name
 	}

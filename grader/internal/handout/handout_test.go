@@ -18,7 +18,7 @@ import (
 var source = gradertest.Tree{
 	"LICENSE":                 "",
 	"go.mod":                  "module muster\n\ngo 1.26.0\n\nrequire example.com/library v1.0.0\n",
-	"grader/lab/README.md":    "",
+	"grader/docs/lab.md":      "",
 	ownFiles + "/.gitignore":  "",
 	"features/1/a.feature":    "",
 	"features/1/b.feature":    "",

@@ -7,7 +7,7 @@
 //
 // The trace is made by source instrumentation. Each language has a recorder, which inserts calls
 // around the statements of a copy of the program, and prints events. instrument.go does the
-// inserting for Go, and the files in recorders/ do it for the other languages. An event is a line
+// inserting for Go, and the recorders in grader/languages do it for the other languages. An event is a line
 // with tabs between its fields: "muster-trace", its kind, a file, a line number, and values such as
 // "ids=[1, 2]". Package recorder lists the kinds.
 //
@@ -18,7 +18,7 @@ package trace
 
 import (
 	"context"
-	"embed"
+	_ "embed"
 	"errors"
 	"fmt"
 	"path"
@@ -29,10 +29,11 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
+	"muster/grader/languages"
 )
 
-//go:embed recorder/recorder.go recorders
-var recorders embed.FS
+//go:embed recorder/recorder.go
+var goRecorder []byte
 
 // Trace is what a program did for one case. All its text is safe to print.
 type Trace struct {
@@ -178,20 +179,20 @@ func withRecorder(
 	plumbing := slices.DeleteFunc(p.Files.Names(), func(name string) bool { return slices.Contains(own, name) })
 
 	wrap := func(name string, args ...string) (*student.Program, error) {
-		source, _ := recorders.ReadFile(path.Join("recorders", name)) // Reading an embedded file cannot fail.
-		return p.Wrap(name, source, args...)
+		source, _ := languages.Files.ReadFile(name) // Reading an embedded file cannot fail.
+		return p.Wrap(path.Base(name), source, args...)
 	}
 	switch p.Language {
 	case submission.Go:
 		files := instrument(p.Files, own, path.Join(p.Module(), recorderName))
-		files[recorderName+"/recorder.go"], _ = recorders.ReadFile("recorder/recorder.go")
+		files[recorderName+"/recorder.go"] = goRecorder
 		return p.BuildFiles(ctx, files, limits)
 	case submission.Python:
-		return wrap("recorder.py", plumbing...)
+		return wrap("python/recorder.py", plumbing...)
 	case submission.JavaScript:
-		return wrap("recorder.cjs", plumbing...)
+		return wrap("javascript/recorder.cjs", plumbing...)
 	case submission.Java:
-		return wrap("MusterRecorder.java", own...)
+		return wrap("java/MusterRecorder.java", own...)
 	}
 	return nil, fmt.Errorf("there is no recorder for %v", p.Language)
 }

@@ -65,7 +65,7 @@ func Find(demanded Level) (*Sandbox, error) {
 		failed = append(failed, fmt.Sprintf("%v: %v", level, err))
 	}
 
-	const advice = "grader/internal/student/sandbox/README.md says what it needs"
+	const advice = "grader/docs/sandbox.md says what it needs"
 	reasons := strings.Join(failed, "; ")
 	return nil, fmt.Errorf("the sandbox level %v does not work on this machine (%s); %s", demanded, reasons, advice)
 }

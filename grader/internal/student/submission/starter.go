@@ -11,19 +11,20 @@ import (
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/text"
+	sources "muster/grader/languages"
 )
 
-// starters contains each language's starter, in a folder named after the language in lower case.
-// The file names end in .txt, so that no tool mistakes the files for the grader's own code. The Go
-// files are a copy of starter/, which cannot be embedded from here.
+// goStarter is a copy of the code in starter/, which cannot be embedded from here. The file names end
+// in .txt, so that no tool mistakes the files for the grader's own code. The other starters are in
+// package languages.
 //
 //go:generate go test -run TestGoStarter -update
-//go:embed starters
-var starters embed.FS
+//go:embed gostarter
+var goStarter embed.FS
 
-// firstExample is the ExamplesFile of every starter. It is a copy of the file in starter/.
+// firstExample is the ExamplesFile of every starter.
 //
-//go:embed starters/examples.feature.txt
+//go:embed gostarter/examples.feature.txt
 var firstExample []byte
 
 // nodeSettings is the file that tells Node to load the JavaScript starter as CommonJS. Without the
@@ -48,7 +49,10 @@ func (l Language) Starter() Files {
 
 // NewFolder returns all files of the starter.
 func (l Language) NewFolder() Files {
-	dir := path.Join("starters", strings.ToLower(l.String()))
+	starters, dir := sources.Files, path.Join(strings.ToLower(l.String()), "starter")
+	if l == Go {
+		starters, dir = goStarter, "gostarter"
+	}
 	entries, _ := starters.ReadDir(dir) // There are no entries if the language has no starter.
 
 	files := Files{ExamplesFile: normalize(firstExample)}

@@ -4,7 +4,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"io/fs"
@@ -523,12 +522,11 @@ func TestNormalize(t *testing.T) {
 // The embedded starter is a copy of starter/. go generate refreshes it.
 func TestGoStarter(t *testing.T) {
 	s := mustRead(t, "../../../../starter")
-	_ = flag.Set("clean", "false") // With it, goldie would delete the starters of the other languages.
-	copies := goldie.New(t, goldie.WithFixtureDir("starters"), goldie.WithNameSuffix(".txt"))
+	copies := goldie.New(t, goldie.WithFixtureDir("gostarter"), goldie.WithNameSuffix(".txt"))
 	for name, content := range s.Files {
-		copies.Assert(t, "go/"+name, content)
+		copies.Assert(t, name, content)
 	}
-	copies.Assert(t, "go/"+Go.ReplayFile(), []byte(gradertest.ReadFile(t, s.Dir+"/"+Go.ReplayFile())))
+	copies.Assert(t, Go.ReplayFile(), []byte(gradertest.ReadFile(t, s.Dir+"/"+Go.ReplayFile())))
 	copies.Assert(t, ExamplesFile, s.Examples)
 	checkNames(t, s.Added, "")
 
