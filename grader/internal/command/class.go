@@ -122,11 +122,11 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 		return err
 	}
 
-	progress.Update("grading the first submissions")
 	counter := classProgress{log: std.Err, line: progress, began: time.Now()}
 	for _, u := range batch.Manifest.Uploads {
 		counter.waiting = append(counter.waiting, u.Name)
 	}
+	counter.update()
 	batch.Done = counter.show
 	batch.Runtime = c.runtimes(ctx)
 	err = batch.Grade(ctx)

@@ -19,7 +19,7 @@ type classProgress struct {
 	line  *cli.Progress
 	began time.Time
 
-	// waiting has the names of the submissions that are not done yet.
+	// waiting has the names of the submissions that are not done yet, in the order in which they start.
 	waiting []string
 	done    int
 
@@ -27,6 +27,9 @@ type classProgress struct {
 	// unchanged, and their records were reused.
 	graded int
 }
+
+// maxProgressName limits the columns of a name, to leave room for the rest of the line.
+const maxProgressName = 28
 
 func (p *classProgress) show(r class.Result) {
 	verdict := report.VerdictInSentence(r.Report.Verdict)
@@ -38,26 +41,34 @@ func (p *classProgress) show(r class.Result) {
 		p.graded++
 	}
 
-	// Names are limited to this many columns, to leave room for the rest of the line.
-	const maxName = 40
-
-	// Once so few submissions are left, a slow one can keep everybody waiting, so they are named.
-	const few = 3
-
-	left, total := len(p.waiting), p.done+len(p.waiting)
-	rest := ""
-	if left > 0 && left <= few {
-		rest = ", waiting for " + text.Truncate(text.EscapeLine(text.Enumerate(p.waiting)), maxName)
-	}
-	if !p.line.IsVisible() {
-		name := text.Truncate(r.Name, maxName)
-		text.WriteLine(p.log, fmt.Sprintf("%d/%d %s: %s%s", p.done, total, name, verdict, rest))
+	if p.line.IsVisible() {
+		p.update()
 		return
 	}
 
-	if left > few && p.graded > 0 {
-		each := time.Since(p.began) / time.Duration(p.graded)
-		rest = fmt.Sprintf(", about %v to go", (each * time.Duration(left)).Round(time.Second))
+	total := p.done + len(p.waiting)
+	line := fmt.Sprintf("%d/%d %s: %s", p.done, total, text.Truncate(r.Name, maxProgressName), verdict)
+	if len(p.waiting) == 1 {
+		line += p.waitingFor()
 	}
-	p.line.Update(fmt.Sprintf("%d of %d submissions done%s", p.done, total, rest))
+	text.WriteLine(p.log, line)
+}
+
+// update shows the status line.
+func (p *classProgress) update() {
+	left := len(p.waiting)
+	status := fmt.Sprintf("%d of %d done", p.done, p.done+left)
+	if left > 1 && p.graded > 0 {
+		each := time.Since(p.began) / time.Duration(p.graded)
+		status += fmt.Sprintf(", about %v to go", (each * time.Duration(left)).Round(time.Second))
+	}
+	p.line.Update(status + p.waitingFor())
+}
+
+// waitingFor names the submission that has been running longest, if any is left.
+func (p *classProgress) waitingFor() string {
+	if len(p.waiting) == 0 {
+		return ""
+	}
+	return ", waiting for " + text.Truncate(text.EscapeLine(p.waiting[0]), maxProgressName)
 }

@@ -59,6 +59,9 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		std.Invocation.Flags = slices.DeleteFunc(std.Invocation.Flags, isSeed)
 	}
 
+	if g.takesStandardOutput() {
+		std.Out = std.Err
+	}
 	r, err := g.gradeJob(ctx, std)
 
 	// Write the output files even if there is no score, so that a platform does not pick up the

@@ -81,11 +81,13 @@ func (o *outputs) needsScore() bool {
 	return slices.ContainsFunc(formats, func(f format) bool { return f.forPlatform && *o.files[f.flag] != "" })
 }
 
+// takesStandardOutput reports whether one of the files is the standard output.
+func (o *outputs) takesStandardOutput() bool {
+	return slices.ContainsFunc(formats, func(f format) bool { return report.IsStandardOutput(*o.files[f.flag]) })
+}
+
 // write writes the result to every output. If one fails, the others are still written.
 func (o *outputs) write(std cli.Streams, r *report.Report) error {
-	if slices.ContainsFunc(formats, func(f format) bool { return report.IsStandardOutput(*o.files[f.flag]) }) {
-		std.Out = std.Err
-	}
 	style := styleFor(std)
 	style.All = o.all
 

@@ -41,7 +41,7 @@ func (s *settings) addFlags(f *pflag.FlagSet) {
 // these flags, so that hint, for example, can show the same failing case as grade did.
 func (s *settings) addTestFlags(f *pflag.FlagSet) {
 	f.StringVar(&s.sources.Features, featuresFlag, "",
-		"the `folder` of the course (default: features, here or beside the grader's folder .bin)")
+		"the `folder` of the course (default: features here, unless --untrusted; or beside .bin)")
 	f.StringVar(&s.sources.Golden, goldenFlag, "",
 		"the `folder` of real clients' messages (default: golden, beside the course)")
 	f.Uint64Var(&s.sources.Seed, seedFlag, 0,

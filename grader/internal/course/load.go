@@ -18,7 +18,7 @@ import (
 // Sources say what a course is made from.
 type Sources struct {
 	// Features is the folder of the feature files. If it is "", Load looks for a folder features in
-	// the working directory, and then beside the folder .bin that contains this executable.
+	// the working directory (unless Untrusted is set), and then beside the folder .bin that contains this executable.
 	Features string
 
 	// Golden is the folder of the messages recorded from real clients. If it is "", Load looks for

@@ -35,8 +35,8 @@ type ruleResult struct {
 	// cutShort is true if the rule had already failed, and so runRule stopped waiting for a slow answer.
 	cutShort bool
 
-	// stoppedAt is report.Crash or report.Timeout if one of these has ended the rule, and otherwise "".
-	stoppedAt string
+	// stoppedBy is report.Crash or report.Timeout if one of these has ended the rule, and otherwise "".
+	stoppedBy string
 }
 
 type testResult struct {

@@ -48,9 +48,9 @@ func runRule(
 
 			result.record(test, request, answer)
 			if answer.IsLost() {
-				result.stoppedAt = report.Crash
+				result.stoppedBy = report.Crash
 				if answer.HasFault(group.TimedOut) {
-					result.stoppedAt = report.Timeout
+					result.stoppedBy = report.Timeout
 				}
 				return result, nil
 			}

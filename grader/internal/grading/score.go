@@ -25,7 +25,7 @@ func score(levels []*levelResult) report.Scorecard {
 			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
 			if !rule.Hidden {
 				row.Description = rule.Description
-				row.NotRun, row.StoppedAt = rule.count(report.NotRun), rule.stoppedAt
+				row.NotRun, row.StoppedBy = rule.count(report.NotRun), rule.stoppedBy
 			}
 			scored.Rules = append(scored.Rules, row)
 

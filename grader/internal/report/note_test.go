@@ -37,7 +37,8 @@ func TestNoteExplainsTheScore(t *testing.T) {
 		}
 
 		r := New("ann_1001")
-		r.Scorecard = Scorecard{Verdict: Fail, Score: score, Levels: []Level{{Number: 1, State: test.state, Rules: rules}}}
+		levels := []Level{{Number: 1, State: test.state, Rules: rules}}
+		r.Scorecard = Scorecard{Verdict: Fail, Score: score, Levels: levels}
 		r.Tests = []TestResult{
 			{
 				Kind: test.kind, Rule: "Ranges", Name: "Seven partitions", Status: Failed,

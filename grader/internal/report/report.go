@@ -200,9 +200,9 @@ type Rule struct {
 	File string `json:"file"`
 	Score
 
-	// StoppedAt is Crash or Timeout if one of these has ended the rule. NotRun counts the tests that
+	// StoppedBy is Crash or Timeout if one of these has ended the rule. NotRun counts the tests that
 	// were never reached. A hidden rule has neither.
-	StoppedAt string `json:"stoppedAt,omitempty"`
+	StoppedBy string `json:"stoppedBy,omitempty"`
 	NotRun    int    `json:"notRun,omitempty"`
 
 	// Hidden is true if the rule is kept secret from students. Name then contains only the rule's
@@ -222,16 +222,19 @@ const (
 	Timeout = "timeout"
 )
 
+// IsCutShort reports whether the rule has stopped at a fault, or has tests that were not run.
+func (r Rule) IsCutShort() bool { return r.StoppedBy != "" || r.NotRun > 0 }
+
 // TestsInWords says how many of the rule's tests pass. It does not count a test that never ran as one
 // that fails.
 func (r Rule) TestsInWords() string {
-	if r.NotRun == 0 {
+	if !r.IsCutShort() {
 		return fmt.Sprintf("%d of %d tests passed", r.Passed, r.Total)
 	}
 
 	counts := fmt.Sprintf("%d passed, %d failed, %d not run", r.Passed, r.Total-r.Passed-r.NotRun, r.NotRun)
-	if r.StoppedAt != "" {
-		return "stopped at a " + r.StoppedAt + ": " + counts
+	if r.StoppedBy != "" {
+		return "stopped at a " + r.StoppedBy + ": " + counts
 	}
 	return counts
 }

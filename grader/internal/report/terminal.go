@@ -117,7 +117,7 @@ func (s screen) rules(r *Report) {
 		}
 		s.Line(fmt.Sprintf("%s %s %3d of %3d, %s",
 			sign, fit(rule.Label, nameWidth), rule.Passed, rule.Total, rule.PointsInWords()))
-		if rule.NotRun > 0 {
+		if rule.IsCutShort() {
 			s.Line(text.Pad("", len("later ")) + rule.TestsInWords())
 		}
 	}

@@ -140,7 +140,7 @@ func describeGradebook(o *gradebook.Outcome) string {
 	words := fmt.Sprintf(`%d filled in, %d kept, %d left empty, in the column "%s", which is worth %v points.`,
 		o.Filled, len(o.Kept)+len(o.NotLowered), len(o.LeftOut), o.Column, o.Maximum)
 	if o.Filled == 0 {
-		words += " No cell was filled, so there is nothing to import."
+		words += " No score was filled in."
 	}
 	if o.Prefix != "" {
 		words += fmt.Sprintf(` The ids are what comes after "%s".`, o.Prefix)

@@ -7,9 +7,9 @@
 //
 // The trace is made by source instrumentation. Each language has a recorder, which inserts calls
 // around the statements of a copy of the program, and prints events. instrument.go does the
-// inserting for Go, and the recorders in grader/languages do it for the other languages. An event is a line
-// with tabs between its fields: "muster-trace", its kind, a file, a line number, and values such as
-// "ids=[1, 2]". Package recorder lists the kinds.
+// inserting for Go, and the recorders in grader/languages do it for the other languages. An event
+// is a line with tabs between its fields: "muster-trace", its kind, a file, a line number, and values
+// such as "ids=[1, 2]". Package recorder lists the kinds.
 //
 // visits.go turns events into visits, each of which is one execution of a line. listing.go sets the
 // visits beside the source code. The listing shows every function that ran, whole or up to a crash,

@@ -19,8 +19,13 @@ import (
 // isStub reports whether the file that should have the function for op is a stub.
 func (s *Submission) isStub(op group.Op) bool {
 	_, file := s.Language.Function(op)
-	return bytes.Contains(s.Files[file], s.Language.placeholder(op)) &&
-		codeChecksum(file, s.Files[file]) == codeChecksum(file, s.Language.Starter()[file])
+	return s.Language.isStub(op, s.Files[file])
+}
+
+func (l Language) isStub(op group.Op, source []byte) bool {
+	_, file := l.Function(op)
+	return bytes.Contains(source, l.placeholder(op)) &&
+		codeChecksum(file, source) == codeChecksum(file, l.Starter()[file])
 }
 
 // placeholder returns the message of the starter's error in the function for op.
@@ -32,7 +37,7 @@ func (l Language) placeholder(op group.Op) []byte {
 // findReplaced sets s.Replaced.
 func (r *reader) findReplaced(s *Submission) {
 	stubs := slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool { return !s.isStub(op) })
-	if len(stubs) == 0 || !s.UsesStarter() {
+	if len(stubs) == 0 || !s.callsStubs() {
 		return
 	}
 
@@ -77,10 +82,22 @@ func mayBeSource(name string, size int64) bool {
 	return size <= maxSize && !IsJunk(name) && (isText || slices.ContainsFunc(workExtensions, isInName))
 }
 
-// hasWritten reports whether source code defines the function for op, without the starter's placeholder.
+// hasWritten reports whether source code defines the function for op, and is not a stub itself.
 func (l Language) hasWritten(op group.Op, source []byte) bool {
 	function, _ := l.Function(op)
-	return !isBinary(source) && !bytes.Contains(source, l.placeholder(op)) && l.defines(source, function)
+	return !isBinary(source) && l.defines(source, function) && !l.isStub(op, source)
+}
+
+// callsStubs reports whether the main file is the starter's. The student may have added lines to it,
+// even a function of the exercise, which it then does not call.
+func (s *Submission) callsStubs() bool {
+	main := s.Language.MainFile()
+	for line := range bytes.Lines(s.Language.Starter()[main]) {
+		if !bytes.Contains(s.Files[main], line) {
+			return s.UsesStarter()
+		}
+	}
+	return true
 }
 
 // mainUses reports whether the student has changed the starter's main file to use a file, or the

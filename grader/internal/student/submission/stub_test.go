@@ -55,8 +55,14 @@ func TestStubReplacesNobodysWork(t *testing.T) {
 		}
 	}
 
-	both := halfFinished(Python, texts{"decode.py": python})
-	checkNoProgram(t, writeFolder(t, both), "decode.py defines assign_range")
+	starter := Python.Starter()
+	for name, content := range (texts{
+		"decode.py": python,
+		"main.py":   string(starter["main.py"]) + python,
+		"mine.py":   strings.Replace(string(starter["assign.py"]), "raise", "return {} # raise", 1),
+	}) {
+		checkNoProgram(t, writeFolder(t, halfFinished(Python, texts{name: content})), name+" defines assign_range")
+	}
 }
 
 func TestDraftsCostNothing(t *testing.T) {
