@@ -103,7 +103,7 @@ type Test struct {
 	Published *Request
 
 	// Requests returns the test's requests in order. There is always at least one, and Published,
-	// if set, comes first.
+	// if set, comes first. Course.publish sets this field or, for a random test, loader.testsOf.
 	Requests func() []Request
 
 	// scenario is the name of the test's scenario. It differs from Name for a fixture.
@@ -118,7 +118,8 @@ type Test struct {
 type Request struct {
 	Request group.Request
 
-	// Judge returns a sentence for each thing that is wrong, or nil if the answer passes.
+	// Judge returns a sentence for each thing that is wrong, or nil if the answer passes. It calls
+	// scenario.Scenario.Judge for a scenario, and reference.Judge for a random test or a fixture.
 	Judge func(group.Answer) []string
 }
 

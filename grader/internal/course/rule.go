@@ -56,7 +56,7 @@ func (l *loader) testsOf(rule *Rule, s scenario.Scenario) []*Test {
 	switch {
 	case s.Source == nil:
 		test.Kind = Scenario
-		l.course.publish(&test, Request{Request: s.Request, Judge: s.Problems})
+		l.course.publish(&test, Request{Request: s.Request, Judge: s.Judge})
 	case s.Source.Fixtures != "":
 		return l.readFixtures(test, s.Source.Fixtures)
 	default:

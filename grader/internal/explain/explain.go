@@ -100,7 +100,7 @@ const (
 // If a panic occurs, Problems returns an error, but still returns at least one failing case.
 func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing) (problems []Problem, err error) {
 	err = panics.Try(func() error {
-		var drafts, unwritten []draft
+		var diagnoses, unwritten []diagnosis
 		var failed []FailedRule
 		for i, part := range parts {
 			part.target, part.session = target, target.newSession(part)
@@ -110,20 +110,20 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 			switch {
 			case part.Op == group.Lead && slices.ContainsFunc(parts[:i], Part.isHalfOfLead):
 			case part.isMissing():
-				drafts = append(drafts, part.missingDraft())
+				diagnoses = append(diagnoses, part.missingDiagnosis())
 			case part.Task != "":
-				unwritten = append(unwritten, part.unwrittenDraft())
+				unwritten = append(unwritten, part.unwrittenDiagnosis())
 			case part.Placeholder.IsKnown():
-				drafts = append(drafts, part.placeholderDraft())
+				diagnoses = append(diagnoses, part.placeholderDiagnosis())
 			default:
 				part.gather(ctx)
-				drafts = append(drafts, part.drafts(ctx)...)
+				diagnoses = append(diagnoses, part.diagnose(ctx)...)
 			}
 		}
-		drafts = append(drafts, unwritten...)
+		diagnoses = append(diagnoses, unwritten...)
 
-		if problems = problemsOf(ctx, drafts, failed); problems != nil {
-			drafts[0].addHelp(ctx, &problems[0], tracing)
+		if problems = problemsOf(ctx, diagnoses, failed); problems != nil {
+			diagnoses[0].addHelp(ctx, &problems[0], tracing)
 		}
 		return nil
 	})
@@ -147,8 +147,8 @@ func (p *Part) gather(ctx context.Context) {
 	}
 }
 
-// addHelp adds the worked answer and the trace to the first problem, whose draft is d.
-func (d draft) addHelp(ctx context.Context, first *Problem, tracing Tracing) {
+// addHelp adds the worked answer and the trace to the first problem, whose diagnosis is d.
+func (d diagnosis) addHelp(ctx context.Context, first *Problem, tracing Tracing) {
 	if rule := d.part.Rules[d.rule]; first.Case == nil && first.Task != "" && len(rule.Failed) > 0 {
 		first.addFirstExample(ctx, rule)
 	}

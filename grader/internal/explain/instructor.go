@@ -14,23 +14,25 @@ import (
 // This file brings the instructor's words into the problems: the mistakes that scenarios define by a
 // wrong answer, new words for built-in mistakes, and the descriptions of scenarios.
 
-// withStated adds a draft for each mistake that the program has shown by giving a stated wrong
-// answer. Such a draft takes the place of any symptom of that answer, and comes before any built-in
+// withStated adds a diagnosis for each mistake that the program has shown by giving a stated wrong
+// answer. Such a diagnosis takes the place of any symptom of that answer, and comes before any built-in
 // mistake that could also have caused it. The built-in mistake keeps its other cases. unexplained has
 // the wrong answers that no built-in mistake accounts for.
-func (p *Part) withStated(drafts []draft, stated []mistake.Finding, unexplained counterexample.Cases) []draft {
-	var own []draft
+func (p *Part) withStated(
+	diagnoses []diagnosis, stated []mistake.Finding, unexplained counterexample.Cases,
+) []diagnosis {
+	var own []diagnosis
 	for _, f := range stated {
 		f.Detail = describeScenario(f.Case.Test)
-		named := draft{Finding: f, part: p, rule: p.firstRuleWith(f.Shows)}
+		named := diagnosis{Finding: f, part: p, rule: p.firstRuleWith(f.Shows)}
 		if f.Case.Test.Op != p.Op { // A lead scenario is in none of this part's rules.
 			named.rule = p.firstRuleWith(unexplained.Contains)
 		}
 
-		var kept []draft
-		for _, d := range drafts {
+		var kept []diagnosis
+		for _, d := range diagnoses {
 			if d.Shows(f.Case) {
-				named.rule = min(named.rule, d.rule) // The drafts are sorted by this index.
+				named.rule = min(named.rule, d.rule) // The diagnoses are sorted by this index.
 				d.cases = d.cases.Without(d.cases.Filter(f.Shows))
 				if d.isSymptom() || len(d.cases) == 0 {
 					continue
@@ -38,9 +40,9 @@ func (p *Part) withStated(drafts []draft, stated []mistake.Finding, unexplained 
 			}
 			kept = append(kept, d)
 		}
-		own, drafts = append(own, named), kept
+		own, diagnoses = append(own, named), kept
 	}
-	return append(own, drafts...)
+	return append(own, diagnoses...)
 }
 
 // reword replaces the problem's title and advice by the course's, if it has any for the mistake.
@@ -62,7 +64,7 @@ func describeScenario(test *course.Test) string {
 
 // failures returns the tests that d causes to fail, in order, each represented by its first failing
 // case.
-func (d draft) failures() counterexample.Cases {
+func (d diagnosis) failures() counterexample.Cases {
 	var first counterexample.Cases
 	seen := map[*course.Test]bool{nil: true}
 	for _, rule := range d.part.Rules {
@@ -88,7 +90,7 @@ func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
 // fails and it has a description. Otherwise it returns nil: when several scenarios fail, the
 // description of one is unlikely to name the cause. It also returns nil if Muster already has an
 // explanation or a case for the mistake.
-func (d draft) describedCase() *counterexample.Case {
+func (d diagnosis) describedCase() *counterexample.Case {
 	scenarios := d.failures().Filter(isScenario)
 	hasOwnWords := d.ID != mistake.Unknown && (!d.Symptom || d.What != "")
 	if hasOwnWords || d.Case != nil || len(scenarios) != 1 {
@@ -102,9 +104,9 @@ func (d draft) describedCase() *counterexample.Case {
 	return nil
 }
 
-// withDescription adds a scenario's description to the draft, if describedCase finds a suitable
-// scenario. The draft then shows that scenario's case unshrunk, so that it matches the description.
-func (d draft) withDescription() draft {
+// withDescription adds a scenario's description to the diagnosis, if describedCase finds a suitable
+// scenario. The diagnosis then shows that scenario's case unshrunk, so that it matches the description.
+func (d diagnosis) withDescription() diagnosis {
 	if c := d.describedCase(); c != nil {
 		d.Case = c
 		d.Detail = strings.TrimSpace(caseDetail(c, d.Mistake) + " " + describeScenario(c.Test))

@@ -22,7 +22,7 @@ const exampleKind course.Kind = "example"
 func exampleTests(examples scenario.Feature) []*course.Test {
 	var tests []*course.Test
 	for _, s := range examples.Scenarios {
-		request := course.Request{Request: s.Request, Judge: s.Problems}
+		request := course.Request{Request: s.Request, Judge: s.Judge}
 		tests = append(tests, &course.Test{
 			Kind:      exampleKind,
 			Name:      s.Name,

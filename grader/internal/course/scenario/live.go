@@ -49,7 +49,7 @@ func (l Live) InitializeScenario(sc *godog.ScenarioContext) {
 			}
 			answer = &got
 		}
-		return ctx, asError(Scenario{checks: d.checks}.Problems(*answer))
+		return ctx, asError(Scenario{checks: d.checks}.Judge(*answer))
 	})
 }
 
@@ -79,9 +79,9 @@ func (l Live) judgeSource(ctx context.Context, s *Source, op group.Op) error {
 	return nil
 }
 
-func asError(problems []string) error {
-	if problems == nil {
+func asError(reasons []string) error {
+	if reasons == nil {
 		return nil
 	}
-	return errors.New(strings.Join(problems, "\n"))
+	return errors.New(strings.Join(reasons, "\n"))
 }

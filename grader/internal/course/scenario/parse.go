@@ -147,7 +147,7 @@ func (p *parser) checkExpectations(s Scenario) {
 	p.checkWrongAnswer(s, answer)
 
 	for _, c := range s.checks {
-		if len(c.problems(answer)) == 0 {
+		if len(c.reasons(answer)) == 0 {
 			continue
 		}
 

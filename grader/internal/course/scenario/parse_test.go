@@ -243,7 +243,7 @@ func FuzzParseExamples(f *testing.F) {
 		}
 		checkNoGoError(t, text, diagnostics)
 		for _, s := range feature.Scenarios {
-			s.Problems(reference.Leader{}.Answer(s.Request))
+			s.Judge(reference.Leader{}.Answer(s.Request))
 		}
 	})
 }

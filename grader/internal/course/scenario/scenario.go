@@ -69,32 +69,33 @@ type check struct {
 	// member is the id of the member that the step is about, or "" if it is not about one member.
 	member string
 
-	// problems returns one sentence for each thing that is wrong with an answer.
-	problems func(group.Answer) []string
+	// reasons returns one sentence for each thing that is wrong with an answer. Each Then step
+	// passes its own function to draft.expect; see then_assignment.go and then_subscription.go.
+	reasons func(group.Answer) []string
 }
 
-// maxProblems limits the length of the list that Problems returns, because an answer can be wrong
+// maxReasons limits the length of the list that Judge returns, because an answer can be wrong
 // in thousands of partitions.
-const maxProblems = 100
+const maxReasons = 100
 
-// Problems returns the problems of an answer, one sentence for each, or nil if
-// the answer passes every check.
-func (s Scenario) Problems(a group.Answer) []string {
+// Judge returns a sentence for each thing that is wrong with an answer, or nil if the answer passes
+// every check.
+func (s Scenario) Judge(a group.Answer) []string {
 	if a.Fault != nil {
 		return []string{a.Fault.Detail}
 	}
 
-	var problems []string
+	var reasons []string
 	for _, c := range s.checks {
-		for _, p := range c.problems(a) {
-			if slices.Contains(problems, p) {
+		for _, p := range c.reasons(a) {
+			if slices.Contains(reasons, p) {
 				continue
 			}
-			if len(problems) == maxProblems {
-				return append(problems, "and more")
+			if len(reasons) == maxReasons {
+				return append(reasons, "and more")
 			}
-			problems = append(problems, p)
+			reasons = append(reasons, p)
 		}
 	}
-	return problems
+	return reasons
 }

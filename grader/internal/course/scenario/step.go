@@ -188,7 +188,7 @@ func (d *draft) checkWhen() error {
 
 // expect adds a check of the answer. It returns an error if there is no When step, if the scenario
 // has a source, or if the request's op is not one of ops.
-func (d *draft) expect(ops []group.Op, problems func(group.Answer) []string) error {
+func (d *draft) expect(ops []group.Op, reasons func(group.Answer) []string) error {
 	if err := d.checkWhen(); err != nil {
 		return err
 	}
@@ -207,7 +207,7 @@ func (d *draft) expect(ops []group.Op, problems func(group.Answer) []string) err
 		return misuse("this Then step does not fit the When step, which asks for another kind of answer", advice)
 	}
 
-	if c := (check{line: d.line, problems: problems}); d.isWrong {
+	if c := (check{line: d.line, reasons: reasons}); d.isWrong {
 		d.wrongChecks = append(d.wrongChecks, c)
 	} else {
 		d.checks = append(d.checks, c)

@@ -60,14 +60,14 @@ func (d *draft) expectAssignment(want group.Assignment) error {
 	})
 }
 
-// expectPart adds a check of one aspect of an assignment. The check fails without calling problems if
+// expectPart adds a check of one aspect of an assignment. The check fails without calling reasons if
 // the answer is not an assignment.
-func (d *draft) expectPart(ops []group.Op, problems func(group.Answer) []string) error {
+func (d *draft) expectPart(ops []group.Op, reasons func(group.Answer) []string) error {
 	return d.expect(ops, func(a group.Answer) []string {
 		if a.Assignment == nil {
 			return group.Diff(group.Answer{Assignment: group.Assignment{}}, a)
 		}
-		return problems(a)
+		return reasons(a)
 	})
 }
 
@@ -133,11 +133,11 @@ func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
 }
 
 // expectOfMember adds a check of what one member owns.
-func (d *draft) expectOfMember(id string, problems func(group.Answer) []string) error {
+func (d *draft) expectOfMember(id string, reasons func(group.Answer) []string) error {
 	if _, ok := d.memberIndex[id]; !ok {
 		return unknownMember(id)
 	}
-	if err := d.expectPart(withOneAnswer, problems); err != nil || d.isWrong {
+	if err := d.expectPart(withOneAnswer, reasons); err != nil || d.isWrong {
 		return err
 	}
 
@@ -218,15 +218,15 @@ func ownerProblems(topic group.Topic, a group.Assignment) []string {
 		}
 	}
 
-	var problems []string
+	var reasons []string
 	add := func(what string, partitions []int32) {
 		if len(partitions) > 0 {
 			list := group.Partitions(partitions)
-			problems = append(problems, fmt.Sprintf("partitions of topic %q %s: %s", topic.Name, what, list))
+			reasons = append(reasons, fmt.Sprintf("partitions of topic %q %s: %s", topic.Name, what, list))
 		}
 	}
 	add("that you gave to more than one member", shared)
 	add("that you gave to no member", unowned)
 	add("that do not exist", unknown)
-	return problems
+	return reasons
 }

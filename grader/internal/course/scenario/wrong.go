@@ -29,7 +29,7 @@ type WrongAnswer struct {
 // Matches reports whether an answer satisfies every step of the wrong answer. A crash or a timeout
 // never does.
 func (w *WrongAnswer) Matches(a group.Answer) bool {
-	return Scenario{checks: w.checks}.Problems(a) == nil
+	return Scenario{checks: w.checks}.Judge(a) == nil
 }
 
 // wrongAnswerExample shows how a wrong answer is written.
@@ -91,7 +91,7 @@ func (s Scenario) adviceFrom(got group.Answer) string {
 	switch {
 	case got.Fault != nil:
 		return "the program that you are grading has no usable answer here, so there is none to state" + another
-	case s.Problems(got) == nil:
+	case s.Judge(got) == nil:
 		return "the program that you are grading passes this scenario" + another
 	}
 

@@ -28,8 +28,8 @@ func TestRenameKeepsVerdicts(t *testing.T) {
 	for seed, s := range smallScenarios(t) {
 		renamed, restore := generate.Rename(s.Request, uint64(seed))
 		for knobs, id := range variants {
-			plain := s.Problems(send(t, knobs, s.Request))
-			masked := s.Problems(restore(send(t, knobs, renamed)))
+			plain := s.Judge(send(t, knobs, s.Request))
+			masked := s.Judge(restore(send(t, knobs, renamed)))
 			if (plain == nil) != (masked == nil) {
 				t.Errorf("%s in %q: %q, but renamed %q", id, s.Name, plain, masked)
 			}

@@ -136,7 +136,7 @@ func checkScenarios(t *testing.T, kafkaDir string) {
 		renamed, restore := generate.Rename(s.Request, uint64(seed))
 		answers := gradertest.SendAll(t, kafka, s.Request, renamed)
 		for _, a := range []group.Answer{answers[0], restore(answers[1])} {
-			problems := s.Problems(a)
+			problems := s.Judge(a)
 			if wantRefusal && a.Refusal == "" || !wantRefusal && problems != nil {
 				t.Errorf("%s: Kafka answers %+v: %q", s.Name, a, problems)
 			}

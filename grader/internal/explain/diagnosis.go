@@ -14,9 +14,9 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A draft is a diagnosed mistake that has not been turned into a Problem yet: the failing case to
+// A diagnosis is a finding that has not been turned into a Problem yet: the failing case to
 // show still has to be chosen and shrunk.
-type draft struct {
+type diagnosis struct {
 	mistake.Finding
 	part *Part
 
@@ -32,12 +32,12 @@ type draft struct {
 
 func findingOf(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
 
-// problemsOf turns drafts into problems. If several drafts are about the same bug, it keeps only the
+// problemsOf turns diagnoses into problems. If several diagnoses are about the same bug, it keeps only the
 // first. failed has the failed rules of all parts.
-func problemsOf(ctx context.Context, drafts []draft, failed []FailedRule) []Problem {
+func problemsOf(ctx context.Context, diagnoses []diagnosis, failed []FailedRule) []Problem {
 	var problems []Problem
 	seen := map[bug]bool{}
-	for _, d := range drafts {
+	for _, d := range diagnoses {
 		if !seen[d.bug()] {
 			p := d.withDescription().problem(ctx)
 			p.Lesson = d.lesson(failed)
@@ -49,7 +49,7 @@ func problemsOf(ctx context.Context, drafts []draft, failed []FailedRule) []Prob
 	return problems
 }
 
-// A bug identifies what a draft is about. One id can have several titles, such as one for each function
+// A bug identifies what a diagnosis is about. One id can have several titles, such as one for each function
 // that is not written. A crash is told from another by its line, and any other symptom by its part.
 type bug struct {
 	id, title string
@@ -57,7 +57,7 @@ type bug struct {
 	part      group.Op
 }
 
-func (d draft) bug() bug {
+func (d diagnosis) bug() bug {
 	b := bug{id: d.ID, title: d.Title}
 	if c := d.cases.Smallest(); d.ID == mistake.Crash && c != nil && c.Got.Place.IsKnown() {
 		b.line = c.Got.Place
@@ -67,10 +67,10 @@ func (d draft) bug() bug {
 	return b
 }
 
-// lesson returns the link for the draft: that of the first failed rule with the mistake's tag, or
+// lesson returns the link for the diagnosis: that of the first failed rule with the mistake's tag, or
 // else that of the first rule that fails because of the mistake. A program with its own code for input
 // and output is sent to the contract for a mistake in that code.
-func (d draft) lesson(failed []FailedRule) string {
+func (d diagnosis) lesson(failed []FailedRule) string {
 	for _, rule := range failed {
 		if slices.Contains(rule.Mistakes, d.ID) {
 			return rule.Lesson
@@ -82,42 +82,42 @@ func (d draft) lesson(failed []FailedRule) string {
 	return d.part.Rules[d.rule].Lesson
 }
 
-// isSymptom reports whether the draft names an effect, and not its cause. A broken invariant is a
+// isSymptom reports whether the diagnosis names an effect, and not its cause. A broken invariant is a
 // symptom too.
-func (d draft) isSymptom() bool { return d.Symptom || d.Breaks != reference.NoInvariant }
+func (d diagnosis) isSymptom() bool { return d.Symptom || d.Breaks != reference.NoInvariant }
 
-// drafts diagnoses the wrong answers of a part, and returns a draft for each problem. The drafts are
+// diagnose examines the wrong answers of a part, and returns a diagnosis for each problem. The diagnoses are
 // sorted by the first rule that each one causes to fail.
-func (p *Part) drafts(ctx context.Context) []draft {
-	var drafts []draft
+func (p *Part) diagnose(ctx context.Context) []diagnosis {
+	var diagnoses []diagnosis
 	cases := p.worthExplaining()
 	wrong := cases.Wrong()
 	unexplained := wrong
 	stated := mistake.Stated(ctx, p.session, p.Stated)
 	findings := mistake.Diagnose(ctx, p.session, p.Op, cases)
 	for _, f := range findings {
-		d := draft{Finding: f, part: p, cases: wrong.Filter(f.Shows), rule: p.firstRuleWith(f.Shows)}
-		drafts = append(drafts, d)
+		d := diagnosis{Finding: f, part: p, cases: wrong.Filter(f.Shows), rule: p.firstRuleWith(f.Shows)}
+		diagnoses = append(diagnoses, d)
 		unexplained = unexplained.Without(d.cases)
 	}
 
-	// Collect the unexplained cases in a draft for an unknown mistake. Skip that draft if these cases
+	// Collect the unexplained cases in a diagnosis for an unknown mistake. Skip that diagnosis if these cases
 	// are all large and a mistake has already been found, since one mistake often makes large cases
 	// fail in other ways. Also skip it if the program gives a stated wrong answer. Muster cannot
 	// simulate that mistake, so it may well be the cause of all these cases.
-	isWorthADraft := len(unexplained.WithoutLarge()) > 0 || len(unexplained) > 0 && drafts == nil
-	if isWorthADraft && stated == nil {
-		d := draft{Finding: findingOf(mistake.Unknown), part: p, cases: unexplained}
+	isWorthADiagnosis := len(unexplained.WithoutLarge()) > 0 || len(unexplained) > 0 && diagnoses == nil
+	if isWorthADiagnosis && stated == nil {
+		d := diagnosis{Finding: findingOf(mistake.Unknown), part: p, cases: unexplained}
 		d.rule = p.firstRuleWith(unexplained.Contains)
 		d.Shows = showsNoneOf(findings)
-		drafts = append(drafts, d)
+		diagnoses = append(diagnoses, d)
 	}
-	drafts = p.withStated(drafts, stated, unexplained)
-	slices.SortStableFunc(drafts, func(a, b draft) int { return cmp.Compare(a.rule, b.rule) })
+	diagnoses = p.withStated(diagnoses, stated, unexplained)
+	slices.SortStableFunc(diagnoses, func(a, b diagnosis) int { return cmp.Compare(a.rule, b.rule) })
 
-	var kept []draft
+	var kept []diagnosis
 	hasSymptom := false
-	for _, d := range drafts {
+	for _, d := range diagnoses {
 		if isNamed := d.Ops != nil; !d.Symptom || !hasSymptom || isNamed && p.IsFinal {
 			kept = append(kept, d)
 		}
@@ -150,21 +150,21 @@ var partNames = map[group.Op]string{
 	group.Cooperative: "The cooperative assignor",
 }
 
-// unwrittenDraft returns the draft for a part that the student has not written yet (see Part.Task).
-func (p *Part) unwrittenDraft() draft {
-	return draft{part: p, Finding: mistake.Finding{Exact: true, Mistake: mistake.Mistake{
+// unwrittenDiagnosis returns the diagnosis for a part that the student has not written yet (see Part.Task).
+func (p *Part) unwrittenDiagnosis() diagnosis {
+	return diagnosis{part: p, Finding: mistake.Finding{Exact: true, Mistake: mistake.Mistake{
 		ID:    mistake.NotImplemented,
 		Title: partNames[p.Op] + " is not written yet",
 		Hint:  text.Capitalize(p.Task) + ".",
 	}}}
 }
 
-// placeholderDraft returns the draft for a part that has some code but still ends in the starter's
-// "not written yet" error. The draft includes a case from the first failed rule, so that the student
+// placeholderDiagnosis returns the diagnosis for a part that has some code but still ends in the starter's
+// "not written yet" error. The diagnosis includes a case from the first failed rule, so that the student
 // can see what the code written so far prints and computes.
-func (p *Part) placeholderDraft() draft {
+func (p *Part) placeholderDiagnosis() diagnosis {
 	function, _ := p.target.Built.Language.Function(p.Op)
-	return draft{part: p, Finding: mistake.Finding{
+	return diagnosis{part: p, Finding: mistake.Finding{
 		Mistake: mistake.Mistake{
 			ID:      mistake.NotImplemented,
 			Title:   fmt.Sprintf(`Your %s still answers "not written yet"`, function),
@@ -182,10 +182,10 @@ func (p *Part) isMissing() bool {
 	return p.Op != group.Lead && len(p.Cases) > 0 && !slices.ContainsFunc(p.Cases, wasFound)
 }
 
-// missingDraft returns the draft for a part whose function is missing. The draft has no case.
-func (p *Part) missingDraft() draft {
+// missingDiagnosis returns the diagnosis for a part whose function is missing. The diagnosis has no case.
+func (p *Part) missingDiagnosis() diagnosis {
 	repair := p.target.Built.MissingFunction(p.Op)
-	return draft{part: p, code: repair.Code, Finding: mistake.Finding{
+	return diagnosis{part: p, code: repair.Code, Finding: mistake.Finding{
 		Mistake: mistake.Mistake{
 			ID:    mistake.NotImplemented,
 			Title: text.Capitalize(repair.Problem),
@@ -216,8 +216,8 @@ func (p *Part) firstRuleWith(shows func(*counterexample.Case) bool) int {
 	return len(p.Rules) - 1
 }
 
-// problem turns the draft into a Problem: it picks a failing case, shrinks it and fills in the text.
-func (d draft) problem(ctx context.Context) Problem {
+// problem turns the diagnosis into a Problem: it picks a failing case, shrinks it and fills in the text.
+func (d diagnosis) problem(ctx context.Context) Problem {
 	rule := d.part.Rules[d.rule]
 	p := Problem{ID: d.ID, Title: d.Title, What: d.What, Hint: d.Hint}
 	p.Level = rule.Level
@@ -298,14 +298,14 @@ func (p *Problem) describeFault(fault *group.Fault) {
 	}
 }
 
-// simplestCase returns the case to show, or nil if the draft has none.
-func (d draft) simplestCase(ctx context.Context) *counterexample.Case {
+// simplestCase returns the case to show, or nil if the diagnosis has none.
+func (d diagnosis) simplestCase(ctx context.Context) *counterexample.Case {
 	if d.Case != nil || len(d.cases) == 0 {
 		return d.Case
 	}
 
 	// Prefer to start from a wrong answer, which is more informative than a crash or a timeout. For a
-	// symptom, start from a case of the draft's rule instead: a symptom can have several causes, and
+	// symptom, start from a case of the diagnosis's rule instead: a symptom can have several causes, and
 	// the student needs to see the one that fails this rule.
 	start := d.cases.Filter(isAnswered).Clearest()
 	if d.Symptom {

@@ -13,7 +13,7 @@ import (
 )
 
 func defineHint() cli.Command {
-	c := &helpCommand{write: report.WriteHint}
+	c := &hintCommand{write: report.WriteHint}
 	return cli.Command{
 		Name:  "hint",
 		Args:  cli.OwnFolder,
@@ -28,7 +28,7 @@ func defineHint() cli.Command {
 }
 
 func defineReport() cli.Command {
-	c := &helpCommand{write: inBrowser("")}
+	c := &hintCommand{write: inBrowser("")}
 	return cli.Command{
 		Name:     "report",
 		Args:     cli.OwnFolder,
@@ -53,15 +53,15 @@ func inBrowser(page string) view {
 	}
 }
 
-// helpCommand implements hint and report. It grades a submission, and shows more about the
+// hintCommand implements hint and report. It grades a submission, and shows more about the
 // first problem. Grading is deterministic, so this is the same problem that the grade command has
 // just shown.
-type helpCommand struct {
+type hintCommand struct {
 	settings
 	write view
 }
 
-func (h *helpCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+func (h *hintCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
 	dir, err := findFolder(std)
 	if err != nil {
 		return err
