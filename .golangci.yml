@@ -1,7 +1,7 @@
 version: "2"
 
 run:
-  build-tags: [browser, chaos, diagnosis, flakiness, hostile, interop, kafka, languages, mutation, pictures, rehearsal, roundtrip, sandbox, slow]
+  build-tags: [nightly, slow]
   allow-parallel-runners: true
 
 linters:

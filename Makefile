@@ -54,17 +54,11 @@ class: build
 
 # Contributors
 
-# Each of these targets runs the tests with the build tag of its name.
-TAGGED = slow hostile chaos roundtrip languages flakiness mutation diagnosis kafka interop browser rehearsal pictures
-
-# The packages in which goroutines share data.
-CONCURRENT = ./grader/internal/class ./grader/lab/...
-
-.PHONY: test cover lint build build-lab race sandbox $(TAGGED) windows fuzz bench
+.PHONY: test lint slow nightly bench build build-lab
 
 # Many tests wait for programs, so more of them run at a time than there are processors,
 # and those that wait longest begin. Vetting is a part of make lint. The lab is a part of
-# make race, since its Kafka libraries take as long to compile as the whole grader.
+# the suite race, since its Kafka libraries take as long to compile as the whole grader.
 # The tests collect garbage as rarely as the grader does.
 test: export GOGC = 400
 test: SUBMISSION = solution
@@ -72,40 +66,24 @@ test:
 	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./grader/e2e/... ./grader/internal/... \
 		./grader/languages ./grader/steps ./features ./golden ./solution ./starter
 
-# Each package counts only what its own tests run. The end-to-end tests start the grader as a
-# program, so they would add nothing.
-cover: build
-	go test -vet=off -coverprofile .bin/cover.out ./grader/internal/...
-	go tool cover -html .bin/cover.out -o .bin/cover.html
-	@echo Open in a browser: .bin/cover.html
-
 lint:
 	$(GOLANGCI_LINT) run
+
+slow:
+	.ci/suite slow
+
+# SUITE=hostile runs only that suite.
+nightly:
+	.ci/suite $(SUITE)
+
+bench:
+	$(GOTEST) -run '^$$' -bench . -benchtime 3x ./...
 
 build:
 	$(call compile,$(grader),./grader)
 
 build-lab:
 	$(call compile,$(lab),./grader/lab)
-
-race:
-	CGO_ENABLED=1 .ci/gotest -race $(CONCURRENT)
-
-sandbox:
-	.ci/gotest -tags sandbox ./grader/internal/student/sandbox
-	.ci/gotest -run TestClosedRuntime ./grader/internal/student
-
-$(TAGGED):
-	.ci/tagged $@
-
-windows:
-	.ci/windows
-
-fuzz:
-	.ci/fuzz
-
-bench:
-	$(GOTEST) -run '^$$' -bench . -benchtime 3x ./...
 
 # Where git cannot name the commit, it prints an error of several words or nothing. The go command
 # would fail instead, as in a folder that belongs to another user, so it does not ask git itself.

@@ -1,4 +1,4 @@
-//go:build flakiness
+//go:build nightly
 
 package e2e
 

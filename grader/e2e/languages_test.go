@@ -1,4 +1,4 @@
-//go:build languages
+//go:build nightly
 
 package e2e
 
@@ -35,7 +35,7 @@ func TestSampleSubmissions(t *testing.T) {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
 			c := must(shipped())
-			if s.isCorrect() { // it passes with any seed, and make flakiness tries the usual one
+			if s.isCorrect() { // it passes with any seed, and the suite flakiness tries the usual one
 				c = otherSeed
 			}
 			s.check(t, c, settings())

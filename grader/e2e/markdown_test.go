@@ -1,4 +1,4 @@
-//go:build slow || rehearsal
+//go:build slow || nightly
 
 package e2e
 

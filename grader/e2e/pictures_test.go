@@ -1,4 +1,4 @@
-//go:build pictures
+//go:build nightly
 
 package e2e
 

@@ -1,4 +1,4 @@
-//go:build rehearsal
+//go:build nightly
 
 package e2e
 

@@ -1,4 +1,4 @@
-//go:build roundtrip && linux
+//go:build nightly && linux
 
 package e2e
 

@@ -1,4 +1,4 @@
-//go:build languages || flakiness || roundtrip
+//go:build nightly
 
 package e2e
 
@@ -42,7 +42,7 @@ func samples(t *testing.T) []sample {
 func (s sample) isCorrect() bool { return len(s.mistakes) == 0 }
 
 // isClumsy reports whether the sample is correct, but written as a beginner would. Such samples are
-// about time, so only make flakiness grades them.
+// about time, so only the suite flakiness grades them.
 func (s sample) isClumsy() bool { return strings.Contains(s.name, "-clumsy-") }
 
 // compiler returns what the sample needs besides Go, or "".

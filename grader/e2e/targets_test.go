@@ -17,11 +17,11 @@ func TestEveryTargetIsExplained(t *testing.T) {
 	} {
 		explained += gradertest.ReadFile(t, guide)
 	}
-	targets := regexp.MustCompile(`(?m)^(?:([a-z][a-z -]*):|TAGGED = (.*))`)
+	targets := regexp.MustCompile(`(?m)^([a-z][a-z -]*):`)
 	rules := gradertest.ReadFile(t, "../../Makefile") + gradertest.ReadFile(t, "../deploy/handout/student.mk")
 
 	for _, match := range targets.FindAllStringSubmatch(rules, -1) {
-		for target := range strings.FieldsSeq(match[1] + match[2]) {
+		for target := range strings.FieldsSeq(match[1]) {
 			if !regexp.MustCompile(`make ` + target + `[^a-z-]`).MatchString(explained) {
 				t.Errorf("neither make help nor a guide has make %s", target)
 			}

@@ -1,4 +1,4 @@
-//go:build interop && unix
+//go:build nightly && unix
 
 package main
 

@@ -1,4 +1,4 @@
-//go:build hostile && linux && amd64
+//go:build nightly && linux && amd64
 
 package hostile
 

@@ -1,4 +1,4 @@
-//go:build mutation
+//go:build nightly
 
 package mutation
 

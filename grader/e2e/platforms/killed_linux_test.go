@@ -1,4 +1,4 @@
-//go:build slow || chaos
+//go:build slow || nightly
 
 package platforms
 

@@ -49,20 +49,26 @@ func problemsOf(ctx context.Context, diagnoses []diagnosis, failed []FailedRule)
 	return problems
 }
 
-// A bug identifies what a diagnosis is about. One id can have several titles, such as one for each function
-// that is not written. A crash is told from another by its line, and any other symptom by its part.
+// A bug identifies what a diagnosis is about. One id can have several titles, such as one for each
+// function that is not written. A crash is told from another by its line, or else by its message. Any
+// other symptom is told from another by its part.
 type bug struct {
 	id, title string
-	line      text.Place
+	crash     string
 	part      group.Op
 }
 
 func (d diagnosis) bug() bug {
 	b := bug{id: d.ID, title: d.Title}
-	if c := d.cases.Smallest(); d.ID == mistake.Crash && c != nil && c.Got.Place.IsKnown() {
-		b.line = c.Got.Place
-	} else if d.Symptom && !d.AboutIO {
-		b.part = d.part.Op
+	switch c := d.cases.Smallest(); {
+	case d.ID != mistake.Crash || c == nil || c.Got.Fault == nil:
+		if d.Symptom && !d.AboutIO {
+			b.part = d.part.Op
+		}
+	case c.Got.Place.IsKnown():
+		b.crash = c.Got.Place.String()
+	default:
+		b.crash = c.Got.Fault.Quote
 	}
 	return b
 }

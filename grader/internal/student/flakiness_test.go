@@ -1,4 +1,4 @@
-//go:build flakiness && linux
+//go:build nightly && linux
 
 package student
 

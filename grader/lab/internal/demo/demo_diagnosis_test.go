@@ -1,4 +1,4 @@
-//go:build diagnosis
+//go:build nightly
 
 package demo
 

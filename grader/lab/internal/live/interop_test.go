@@ -1,4 +1,4 @@
-//go:build interop
+//go:build nightly
 
 package live_test
 

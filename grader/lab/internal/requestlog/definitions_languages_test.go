@@ -1,4 +1,4 @@
-//go:build languages
+//go:build nightly
 
 package requestlog
 

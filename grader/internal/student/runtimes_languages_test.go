@@ -1,4 +1,4 @@
-//go:build languages && unix
+//go:build nightly && unix
 
 package student
 

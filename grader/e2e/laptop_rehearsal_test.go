@@ -1,4 +1,4 @@
-//go:build rehearsal && linux
+//go:build nightly && linux
 
 package e2e
 
