@@ -56,6 +56,7 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 		return printFirstStep(std, dir)
 	}
 
+	_ = os.MkdirAll(filepath.Dir(filepath.Clean(dir)), 0o755) // If this fails, so does Mkdir.
 	if err := os.Mkdir(dir, 0o755); errors.Is(err, fs.ErrExist) {
 		return fmt.Errorf("%s is already there, and stays as it is; go on working in it", dir)
 	} else if err != nil {

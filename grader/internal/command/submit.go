@@ -85,7 +85,11 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	s.Mode = grading.Final
-	r, err := s.grade(ctx, std, s.out, load)
+	graded := s.out
+	if len(work.Replaced) > 0 { // The student's function may be in a file that the zip does not have.
+		graded = dir
+	}
+	r, err := s.grade(ctx, std, graded, load)
 	if r == nil {
 		return fmt.Errorf("%s is written, but could not be tested: %w", s.out, err)
 	}
@@ -107,7 +111,7 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 		return nil, err
 	case work.Packed && slices.Contains(strings.Split(filepath.ToSlash(work.Dir), "/"), filepath.Base(s.out)):
 		return nil, submission.NoProgramf("that program is packed already. Name its folder instead")
-	case work.IsUntouched():
+	case !work.HasWork():
 		return nil, submission.NoProgramf("%s has no work of yours yet", dir)
 	case !s.allowsScripts:
 		return work, work.RefuseScripts()

@@ -106,7 +106,7 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 		}
 		return nil, err
 	}
-	if err := cmp.Or(a.checkReplaced(), buildErr); err != nil {
+	if err := cmp.Or(a.checkReplaced(ctx, built, buildErr), buildErr); err != nil {
 		return a.reportError(ctx, err)
 	}
 
@@ -122,22 +122,11 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 	}
 
 	a.work, a.source, a.folder = describeWork(source), source.Source, text.EscapeLine(source.Dir)
-	a.replaced = source.Replaced
+	a.submission = source
 	if err := source.RefuseScripts(); err != nil && a.SourceOnly {
 		return nil, err
 	}
 	return a.build(ctx, source)
-}
-
-// checkReplaced returns an error if a stub would be graded in place of the student's own function, in
-// a rule that counts.
-func (a *attempt) checkReplaced() error {
-	for rule, test := range a.course.Tests() {
-		if err := a.replaced[test.Op]; err != nil && rule.Counts {
-			return err
-		}
-	}
-	return nil
 }
 
 // AddTrace adds an execution trace to the first problem of a report that Grade has returned. It does
@@ -188,7 +177,7 @@ type attempt struct {
 	source string
 	folder string
 
-	replaced map[group.Op]error // replaced is the submission's Replaced.
+	submission *submission.Submission // submission is nil until a program is found.
 }
 
 // grade runs the levels that count and, if they pass, the optional levels. Hidden rules run last,

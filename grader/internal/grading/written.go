@@ -2,13 +2,15 @@ package grading
 
 import (
 	"context"
+	"errors"
 	"strings"
 
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student"
 )
 
-// This file distinguishes code that is not written yet from code that is wrong. No score depends on
+// This file distinguishes code that is not written yet from code that is wrong. No points depend on
 // the distinction.
 
 // isBegun reports whether the student has written code for a level. A level is not begun if the
@@ -47,6 +49,37 @@ func markIgnored(levels []*levelResult) {
 		}
 		isNext = isNext && passesAll
 	}
+}
+
+// checkReplaced returns an error if a stub would be graded in place of the student's own function, in
+// a rule that counts (see Submission.Replaced). The program may use the other file after all, so it is
+// tried. A starter that does not build cannot be tried; in Go, the second definition is the cause.
+func (a *attempt) checkReplaced(ctx context.Context, built *student.Program, buildErr error) error {
+	if _, isBroken := errors.AsType[*student.Broken](buildErr); buildErr != nil && !isBroken {
+		return nil
+	}
+
+	runsStub := func(op group.Op) bool {
+		if buildErr != nil {
+			return a.submission.UsesStarter()
+		}
+		program := built.Leader(a.Limits)
+		defer program.Close()
+
+		answer, _ := program.Send(ctx, generate.Draw(op, 1, 1)[0]) // Grading will meet the same error.
+		return isPlaceholder(answer) || answer.HasCause(group.Missing)
+	}
+
+	counts := map[group.Op]bool{}
+	for rule, test := range a.course.Tests() {
+		counts[test.Op] = counts[test.Op] || rule.Counts
+	}
+	for _, op := range group.Ops {
+		if err := a.submission.Replaced[op]; err != nil && counts[op] && runsStub(op) {
+			return err
+		}
+	}
+	return nil
 }
 
 // isPlaceholder reports whether an answer is the error of a function that is not written yet. The

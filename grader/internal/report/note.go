@@ -16,6 +16,7 @@ func WriteNote(w io.Writer, r *Report) error {
 	n := &note{report: r}
 	n.result()
 	n.firstProblem()
+	n.list("Also to fix:", n.otherProblems())
 	n.code(r.Build.Output)
 
 	for _, list := range r.scoreReasons() {
@@ -63,6 +64,16 @@ func (n *note) firstProblem() {
 	n.paragraph("", plain(problems[0].What), "")
 	n.paragraph("**Hint:** ", plain(problems[0].Hint), "")
 	n.paragraph("**Read:** ", plain(problems[0].Lesson), "")
+}
+
+func (n *note) otherProblems() []string {
+	var lines []string
+	for i, p := range n.report.ToFix() {
+		if i > 0 {
+			lines = append(lines, strings.TrimSpace(asSentence(p.Title)+" "+whereabouts(p, n.report.Folder)))
+		}
+	}
+	return lines
 }
 
 // list writes a title and its items, or nothing if there are none.

@@ -31,9 +31,9 @@ var languages = [...]struct {
 	// extensions are the extensions of the files that a program needs.
 	extensions []string
 
-	// keyword is a regular expression for the text before a function's name in its definition. Go
-	// has none, because Go source is tokenised instead.
-	keyword string
+	// definition is a regular expression for a line that defines the function %[1]s. Go has none,
+	// because Go source is tokenised instead.
+	definition string
 
 	// mention is a regular expression for code that requires a file, such as an import. Its capture
 	// group is the file's name without the extension.
@@ -71,7 +71,7 @@ var languages = [...]struct {
 		replayFile: "replay.py",
 		refusal:    `raise ValueError; any other exception is a crash`,
 		extensions: []string{".py"},
-		keyword:    `def\s+`,
+		definition: `\bdef\s+%[1]s\s*\(`,
 		mention:    `(?m)^\s*(?:from|import) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decode_subscription", file: "decode.py"},
@@ -88,7 +88,7 @@ var languages = [...]struct {
 		replayFile: "replay.js",
 		refusal:    `throw new Error("..."); a RangeError or a TypeError is a crash`,
 		extensions: []string{".js", ".mjs", ".cjs", ".json"},
-		keyword:    `(?:function|const|let|var)\s+|exports\.`,
+		definition: `\bfunction\s+%[1]s\s*\(|\b%[1]s\s*[=:]\s*(?:function|\(|\w+\s*=>)|(?:^|[{,])\s*%[1]s\(.*\)\s*\{`,
 		mention:    `(?m)^[^/\n]*["']\./([\w-]+)(?:\.js)?["']`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "decode.js"},
@@ -105,7 +105,7 @@ var languages = [...]struct {
 		replayFile: "Replay.java",
 		refusal:    `throw a Refusal; any other exception is a crash`,
 		extensions: []string{".java"},
-		keyword:    `static .*\s`,
+		definition: `\bstatic .*\s%[1]s\s*\(|^\s*%[1]s\(.*\)\s*\{`,
 		mention:    `(?m)^public (?:\w+ )*(?:class|record|interface|enum) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "Decode.java"},

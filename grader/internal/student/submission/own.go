@@ -99,7 +99,7 @@ func HasCode(dir string) bool {
 	if err != nil {
 		return !errors.Is(err, errNoWork)
 	}
-	return !s.IsUntouched()
+	return s.HasWork()
 }
 
 // createdAt estimates when a starter folder was created, by the modification time of its

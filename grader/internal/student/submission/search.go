@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/archive"
 )
 
@@ -70,11 +69,11 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	}
 
 	found.addStarterFiles()
-	found.Ignored = r.ignoredArchives(found)
-	r.findReplaced(found)
-	if err := cmp.Or(found.Replaced[group.Decode], found.Replaced[group.Assign]); err != nil {
+	if err := found.checkLinks(); err != nil {
 		return nil, err
 	}
+	found.Ignored = r.ignoredArchives(found)
+	r.findReplaced(found)
 	found.Source = found.describe(top)
 	return found, nil
 }

@@ -3,6 +3,7 @@ package submission
 import (
 	"bytes"
 	"embed"
+	"fmt"
 	"maps"
 	"path"
 	"regexp"
@@ -146,7 +147,7 @@ func (s *Submission) Placeholder(op group.Op) text.Place {
 }
 
 // PlaceholderLeft is like Placeholder, but finds only an error that the student has left behind in
-// an edited file. It returns the zero Place if the file's code is still the starter's.
+// an edited function. It returns the zero Place for a stub.
 func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	if s.isStub(op) {
 		return text.Place{}
@@ -227,7 +228,7 @@ func (s *Submission) defines(function string) bool {
 // defines reports whether source code in this language defines a function.
 func (l Language) defines(content []byte, function string) bool {
 	const (
-		notInComment = `^[^/#]*`
+		notInComment = `^[^/#*]*`
 
 		// Only the first maxLine bytes of a line are searched, because matching is slow and a line
 		// can have megabytes.
@@ -241,11 +242,9 @@ func (l Language) defines(content []byte, function string) bool {
 		return hasGoFunction(content, function)
 	}
 
-	definition := regexp.MustCompile(notInComment + `(?:` + languages[l].keyword + `)` + function + `\b`)
+	definition := regexp.MustCompile(notInComment + `(?:` + fmt.Sprintf(languages[l].definition, function) + `)`)
 	for line := range bytes.Lines(content) {
-		line = line[:min(len(line), maxLine)]
-		isImport := bytes.Contains(line, []byte("require("))
-		if bytes.Contains(line, []byte(function)) && !isImport && definition.Match(line) {
+		if line = line[:min(len(line), maxLine)]; bytes.Contains(line, []byte(function)) && definition.Match(line) {
 			return true
 		}
 	}

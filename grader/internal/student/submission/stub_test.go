@@ -3,6 +3,7 @@ package submission
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -34,6 +35,15 @@ func halfFinished(l Language, others texts) texts {
 	return files
 }
 
+// checkReplaced checks the reason why the range assignor cannot be graded. An empty one means that it can.
+func checkReplaced(t *testing.T, files texts, reason string) {
+	t.Helper()
+	err := mustRead(t, writeFolder(t, files)).Replaced[group.Assign]
+	if (err == nil) != (reason == "") || err != nil && !strings.Contains(err.Error(), reason) {
+		t.Errorf("%v: got %v, want %q", slices.Sorted(maps.Keys(files)), err, reason)
+	}
+}
+
 func TestStubReplacesNobodysWork(t *testing.T) {
 	for l := range Other {
 		_, stub := l.Function(group.Assign)
@@ -46,11 +56,11 @@ func TestStubReplacesNobodysWork(t *testing.T) {
 			"." + stub, stem + "_js." + extension, "more/mine." + extension + ".bak",
 		} {
 			files := halfFinished(l, texts{name: assignor})
-			checkNoProgram(t, writeFolder(t, files), name+" defines ")
+			checkReplaced(t, files, name+" defines ")
 
 			files = texts{decoder: files[decoder], name: assignor}
 			if name == "."+stub || l != Go || !strings.HasSuffix(name, ".go") { // Go finds it in any file.
-				checkNoProgram(t, writeArchive(t, zipped(files)), "unwritten "+stub)
+				checkReplaced(t, files, "in "+stub)
 			}
 		}
 	}
@@ -59,9 +69,13 @@ func TestStubReplacesNobodysWork(t *testing.T) {
 	for name, content := range (texts{
 		"decode.py": python,
 		"main.py":   string(starter["main.py"]) + python,
+		"both.py":   string(starter["assign.py"]) + python,
 		"mine.py":   strings.Replace(string(starter["assign.py"]), "raise", "return {} # raise", 1),
 	}) {
-		checkNoProgram(t, writeFolder(t, halfFinished(Python, texts{name: content})), name+" defines assign_range")
+		checkReplaced(t, halfFinished(Python, texts{name: content}), name+" defines assign_range")
+	}
+	for _, edited := range []string{"", "import math\n" + string(starter["assign.py"])} {
+		checkReplaced(t, halfFinished(Python, texts{"assign.py": edited, "mine.py": python}), "mine.py defines")
 	}
 }
 
@@ -77,9 +91,10 @@ func TestDraftsCostNothing(t *testing.T) {
 			{draft: code(l, group.Assign, "Draft"), stub: code(l, group.Assign, "Assign")},
 			{"notes.md": code(l, group.Assign, "Draft")},
 			{"try.js.txt": `const assignRange = require("./assign").assignRange;`},
+			{"notes.txt": "/*\n * To do: function assignRange(topics)\n */\nI did not get to def assign_range, sorry"},
 			{"solution/" + stub: code(l, group.Assign, "Assign"), "golden/a.bin": ""},
 		} {
-			mustRead(t, writeFolder(t, halfFinished(l, others)))
+			checkReplaced(t, halfFinished(l, others), "")
 		}
 
 		s := mustRead(t, writeFolder(t, halfFinished(l, texts{draft: code(l, group.Sticky, "Draft")})))
@@ -89,8 +104,7 @@ func TestDraftsCostNothing(t *testing.T) {
 	}
 }
 
-func TestMainMayUseAnotherFile(t *testing.T) {
-	files := halfFinished(Python, texts{"mine.py": code(Python, group.Assign, "")})
-	files["main.py"] = strings.Replace(files["main.py"], "import assign", "import mine as assign", 1)
-	mustRead(t, writeFolder(t, files))
+func TestCodeAboveThePlaceholderIsNoStub(t *testing.T) {
+	begun := strings.Replace(string(Python.Starter()["assign.py"]), "raise", "print(topics)\n    raise", 1)
+	checkReplaced(t, halfFinished(Python, texts{"assign.py": begun, "draft.py": python}), "")
 }

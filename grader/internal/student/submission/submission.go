@@ -78,9 +78,8 @@ type Submission struct {
 	// Go or Java program is laid out in packages, with the entry point in a subfolder.
 	MainPackage string
 
-	// Replaced has a *NoProgram for each op that a stub would answer, although the student has written
-	// its function in another file. Read returns that error for the decoder and the range assignor.
-	// Whether any other op counts depends on the course.
+	// Replaced has a *NoProgram for each op whose function is a stub, although another file defines
+	// it. Read does not return these errors: the op may not count, or the program may use that file.
 	Replaced map[group.Op]error
 
 	folder *folder // folder is the folder at Dir.

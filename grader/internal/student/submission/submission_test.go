@@ -367,8 +367,6 @@ func TestNoProgram(t *testing.T) {
 			files:  handout(texts{"solution/main.go": work, "grader/main.go": work}),
 			reason: "solution belongs to the course",
 		},
-		{name: "hidden file", files: handout(texts{"starter/.assign.go": assignor}), reason: ".assign.go defines"},
-		{name: "hidden half", files: texts{"decode.py": python, ".assign.py": python}, reason: "defines assign_range"},
 		{
 			name:   "huge Go",
 			files:  texts{"main.go": work + strings.Repeat("//\n", maxGoBytes)},
@@ -399,11 +397,6 @@ func TestNoProgram(t *testing.T) {
 			reason: several,
 		},
 		{
-			name:   "saved as text",
-			files:  texts{"decode.go": decoder, "Assign.go.txt": assignor},
-			reason: "Assign.go.txt defines AssignRange",
-		},
-		{
 			name:   "starter and a script",
 			files:  handout(texts{"starter/leader.py": "x"}),
 			reason: "leader.py" + notAProgram,
@@ -414,17 +407,7 @@ func TestNoProgram(t *testing.T) {
 			reason: "assign (1).go and assign.go look like two versions",
 		},
 		{name: "copy in Python", files: texts{"assign.py": "", "assign - Copy.py": python}, reason: "two versions"},
-		{
-			name:   "capital letter in JavaScript",
-			files:  texts{"decode.js": "", "Assign.js": "function assignRange() {}\n"},
-			reason: "Assign.js defines assignRange",
-		},
 		{name: "lone copy in Python", files: texts{"main.py": "x", "assign (1).py": python}, reason: "is not read"},
-		{
-			name:   "saved as text beside the stub",
-			files:  handout(texts{"starter/decode.go": decoder, "starter/assign.go.txt": assignor}),
-			reason: "assign.go.txt defines AssignRange",
-		},
 		{
 			name:   "a part and a zip of the whole, in Python",
 			files:  texts{"main.py": "x", "a.zip": zipped(texts{"assign.py": python})},
