@@ -29,7 +29,7 @@ import (
 // outcome is what one attack did at one level.
 type outcome struct {
 	Program string
-	Class   string // what the program tries to do, as in the sandbox's README; "" for no attack
+	Class   string // what the program tries to do, as in docs/sandbox.md; "" for no attack
 	User    string // whom the grader runs as: root or user
 	Level   string
 	Effects []string // what shows that the attack worked

@@ -31,9 +31,9 @@ func checkLevels(t *testing.T, all []outcome) {
 	}
 }
 
-// The README has the table of what each level stops.
+// The guide has the table of what each level stops.
 const (
-	readme     = "../../docs/sandbox.md"
+	guide     = "../../docs/sandbox.md"
 	tableTitle = "| a program tries to |"
 )
 
@@ -45,11 +45,11 @@ var columns = []struct{ title, level, user string }{
 	{title: "full", level: "full"},
 }
 
-// checkTable compares the table in the README with the outcomes. What the lower
+// checkTable compares the table in the guide with the outcomes. What the lower
 // levels let through depends on the machine, so only the last two columns must be
 // the same. MUSTER_UPDATE=1 writes the table.
 func checkTable(t *testing.T, all []outcome) {
-	text, err := os.ReadFile(readme)
+	text, err := os.ReadFile(guide)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +57,7 @@ func checkTable(t *testing.T, all []outcome) {
 	_, old, found := strings.Cut(string(text), tableTitle)
 	old, _, _ = strings.Cut(old, "\n\n")
 	if !found {
-		t.Fatalf("%s has no table that begins with %s", readme, tableTitle)
+		t.Fatalf("%s has no table that begins with %s", guide, tableTitle)
 	}
 
 	old = tableTitle + old + "\n"
@@ -65,13 +65,13 @@ func checkTable(t *testing.T, all []outcome) {
 	t.Logf("\n%s", now)
 	switch {
 	case os.Getenv("MUSTER_UPDATE") != "":
-		if err := os.WriteFile(readme, []byte(strings.Replace(string(text), old, now, 1)), 0o644); err != nil {
+		if err := os.WriteFile(guide, []byte(strings.Replace(string(text), old, now, 1)), 0o644); err != nil {
 			t.Error(err)
 		}
 	case os.Getenv("MUSTER_ONLY") != "" || strings.Contains(now, notTried):
-		t.Log("not compared with the README, since not everything was tried")
+		t.Log("not compared with the guide, since not everything was tried")
 	case lastColumns(old) != lastColumns(now):
-		t.Errorf("the table in %s is different (MUSTER_UPDATE=1 writes it)", readme)
+		t.Errorf("the table in %s is different (MUSTER_UPDATE=1 writes it)", guide)
 	}
 }
 

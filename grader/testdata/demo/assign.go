@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,42 +25,43 @@ func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 	// Mistake 1: Kafka sorts ids as text, so c10 comes before c2.
 	slices.SortFunc(members, byNumber)
 
+	// Mistake 2: this is one global assignment. It puts the topics that the same members want into
+	// one list, but each topic must be divided on its own.
+	lists := map[string][]partition{}
+	for _, topic := range topics {
+		who := fmt.Sprintf("%q", subscribers(topic.Name, members))
+		for number := range topic.Partitions {
+			lists[who] = append(lists[who], partition{topic.Name, number})
+		}
+	}
+
 	// Mistake 3: a member that gets nothing must be in the result too.
 	result := Assignment{}
 
-	// Mistake 2: the turn must begin again in each topic.
-	turn := 0
-
-	for _, topic := range topics {
-		ids := subscribers(topic, members)
-		if len(ids) == 0 {
-			continue
-		}
-
-		share := map[string]int{}
-		for range topic.Partitions {
-			share[ids[turn%len(ids)]]++
-			turn++
-		}
-
-		next := int32(0)
-		for _, id := range ids {
-			for range share[id] {
+	for _, list := range lists {
+		ids := subscribers(list[0].topic, members)
+		for i, id := range ids {
+			share, extra := len(list)/len(ids), len(list)%len(ids)
+			for _, p := range list[i*share+min(i, extra) : (i+1)*share+min(i+1, extra)] {
 				if result[id] == nil {
 					result[id] = map[string][]int32{}
 				}
-				result[id][topic.Name] = append(result[id][topic.Name], next)
-				next++
+				result[id][p.topic] = append(result[id][p.topic], p.number)
 			}
 		}
 	}
 	return result, nil
 }
 
-func subscribers(topic Topic, members []Member) []string {
+type partition struct {
+	topic  string
+	number int32
+}
+
+func subscribers(topic string, members []Member) []string {
 	var ids []string
 	for _, m := range members {
-		if slices.Contains(m.Topics, topic.Name) {
+		if slices.Contains(m.Topics, topic) {
 			ids = append(ids, m.ID)
 		}
 	}

@@ -1,5 +1,5 @@
 // Package sandbox runs the programs of submissions, so that they can do as little
-// harm as the machine allows. README.md describes the levels.
+// harm as the machine allows. grader/docs/sandbox.md describes the levels.
 //
 // On Linux, a program is not a direct child of the grader:
 //

@@ -242,11 +242,12 @@ func TestExplainOnSharedCluster(t *testing.T) {
 		`"metadata":{"version":3,`,
 		`"assignedPartitions":[{"topic":`,
 		`"errorCode":79`,
+		"# Error MEMBER_ID_REQUIRED (79): ",
 		`"errorCode":27`,
 		"# The member is alive. Nothing has changed.")
 
 	for _, e := range r.requests {
-		if says := e.Explain(); says == "" || len("  # "+says) > text.Columns {
+		if says := e.Explain(); says == "" || len("  # "+says) > 2*text.Columns {
 			t.Errorf("%s with error %d: %q", e.API(), e.ErrorCode(), says)
 		}
 	}

@@ -29,7 +29,7 @@ const (
 // Request is a request of a member, with its response.
 type Request struct {
 	requestlog.Entry
-	At float64 // At is when the response arrived, in seconds since the Lab began.
+	At float64 // At is when the response arrived, in seconds since the first action.
 }
 
 // journal records a Timeline. Its exported methods are safe for concurrent use. The caller of an
@@ -38,6 +38,7 @@ type journal struct {
 	clock func() time.Duration // clock returns the time since the lab began.
 
 	mu       sync.Mutex
+	idle     time.Duration // idle is how long the lab waited for its first action.
 	timeline Timeline
 	requests []Request
 
@@ -53,11 +54,16 @@ func newJournal(clock func() time.Duration) *journal {
 	return &journal{clock: clock, counts: map[string]int{}, routine: map[string][]string{}}
 }
 
-// now returns the seconds since the lab began. The result increases with every call, even if the
+// now returns the seconds since the first action. The result increases with every call, even if the
 // system's clock is coarse.
 func (j *journal) now() float64 {
 	const tick = 1e-6
-	j.timeline.End = max(j.clock().Seconds(), j.timeline.End+tick)
+
+	elapsed := j.clock()
+	if len(j.timeline.Outcomes) == 0 {
+		j.idle = elapsed
+	}
+	j.timeline.End = max((elapsed - j.idle).Seconds(), j.timeline.End+tick)
 	return j.timeline.End
 }
 

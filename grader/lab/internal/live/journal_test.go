@@ -19,6 +19,7 @@ func TestQuietGroup(t *testing.T) {
 	var now time.Duration
 	j := newJournal(func() time.Duration { return now })
 	j.AddPartitions(group.Topic{Name: "t", Partitions: 2}, "t")
+	j.AddOutcome(Action{Kind: Add, Member: "A"})
 	j.AddAction(Add, ConsumerConfig{Name: "A", ClientID: "a", Topics: []string{"t"}})
 
 	sizesAt := func(end time.Duration) map[string]int {

@@ -14,6 +14,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 
 	"muster/grader/lab/internal/cluster"
+	"muster/grader/lab/internal/requestlog"
 )
 
 const (
@@ -165,15 +166,16 @@ func (m *Member) reportFailure(err error) {
 }
 
 func explainFailure(err error) string {
+	refusal, _ := errors.AsType[*kerr.Error](err)
 	switch {
-	case errors.Is(err, kerr.InconsistentGroupProtocol):
-		return "cannot join (error 23): the others have another assignor. " +
+	case refusal == kerr.InconsistentGroupProtocol:
+		return "cannot join, with error " + requestlog.NameError(refusal) + ": the others have another assignor. " +
 			`The command "describe" shows it, and --assignor sets it`
-	case errors.Is(err, kerr.InvalidSessionTimeout):
-		return "cannot join (error 26): the broker refuses its session timeout. " +
-			"By default, Kafka accepts 6 seconds to 30 minutes"
-	case errors.Is(err, kerr.UnknownMemberID):
-		return "was removed from the group (error 25), and joins again"
+	case refusal == kerr.InvalidSessionTimeout:
+		return "cannot join, with error " + requestlog.NameError(refusal) + ". " +
+			"By default, Kafka accepts a session timeout of 6 seconds to 30 minutes"
+	case refusal == kerr.UnknownMemberID:
+		return "was removed from the group, with error " + requestlog.NameError(refusal) + ", and joins again"
 	case errors.Is(err, errNoAssignment):
 		return "got no assignment from your program, and rejoins"
 	}

@@ -6,7 +6,7 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// Timeline is what has happened in a Lab. All times are in seconds since it began.
+// Timeline is what has happened in a Lab. All times are in seconds since its first action.
 // It does not grow while the group is quiet.
 type Timeline struct {
 	End        float64         `json:"end"`

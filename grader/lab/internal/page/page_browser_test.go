@@ -90,12 +90,18 @@ func TestBrowserTime(t *testing.T) {
 	t.Parallel()
 	b := openTab(t, fakeLeader{})
 	b.await("h2, #program", `^range sorts .*;It leads with range`)
+	b.await("#words", `(?s)offset.*commit.*Lag.*heartbeat.*session.*lab\.md`)
+	time.Sleep(time.Second)
+	b.await(".slider .aside", `Live 0\.0 s$`) // The clock waits for the first action.
 	b.click("[name=guesses]")
 	for _, shares := range []string{"A has 6", "A has 3, B has 3", "A has 2, B has 2, C has 2"} {
 		b.click(".main")
 		b.await("#summary", "^Every partition is read. "+shares)
 	}
 	b.await(".readers, .leader .chip", "^A;A;B;B;C;C;A$")
+
+	b.click(".logs button:last-child")
+	b.await("#words", "offset")
 
 	b.click("[aria-label='Kill A']")
 	b.await("#summary", "^Nobody reads orders 0, 1. A stopped sending heartbeats")

@@ -26,21 +26,26 @@ func (e Entry) API() string { return apis[e.Key].name }
 // Took returns how long the client waited for the response.
 func (e Entry) Took() time.Duration { return e.Answered.Sub(e.Sent) }
 
-// ErrorCode returns the error code of the response, or 0. For a commit, it returns the code of the
-// first partition that was refused.
+// ErrorCode returns the first error code in the response, or 0. Some responses have a code for each
+// partition, group or member.
 func (e Entry) ErrorCode() int16 {
-	if commit, ok := e.Response.(*kmsg.OffsetCommitResponse); ok {
-		for _, t := range commit.Topics {
-			for _, p := range t.Partitions {
-				if p.ErrorCode != 0 {
-					return p.ErrorCode
-				}
-			}
-		}
+	return firstErrorCode(reflect.Indirect(reflect.ValueOf(e.Response)))
+}
+
+func firstErrorCode(message reflect.Value) int16 {
+	if code := message.FieldByName("ErrorCode"); code.IsValid() && code.Int() != 0 {
+		return int16(code.Int())
 	}
 
-	if f := reflect.ValueOf(e.Response).Elem().FieldByName("ErrorCode"); f.IsValid() {
-		return int16(f.Int())
+	for _, list := range message.Fields() {
+		if list.Kind() != reflect.Slice || list.Type().Elem().Kind() != reflect.Struct {
+			continue
+		}
+		for i := range list.Len() {
+			if code := firstErrorCode(list.Index(i)); code != 0 {
+				return code
+			}
+		}
 	}
 	return 0
 }

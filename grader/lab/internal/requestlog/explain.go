@@ -16,33 +16,36 @@ const longJoin = 250 * time.Millisecond
 // refusals explains the errors that a member can get during a group's normal operation.
 var refusals = map[string]map[*kerr.Error]string{
 	"JOIN_GROUP": {
-		kerr.MemberIDRequired: "Refused (79): a new member first gets an id, then joins again with it.",
-		kerr.UnknownMemberID:  "Refused (25): the coordinator does not know this member id any more.",
+		kerr.MemberIDRequired: "a new member first gets an id, then joins again with it",
+		kerr.UnknownMemberID:  "the coordinator does not know this member id any more",
 	},
 	"SYNC_GROUP": {
-		kerr.RebalanceInProgress: "Refused (27): another rebalance has begun, so it must join again.",
+		kerr.RebalanceInProgress: "another rebalance has begun, so it must join again",
 	},
 	"HEARTBEAT": {
-		kerr.RebalanceInProgress: "The member is alive. A rebalance has begun (27): it must join again.",
-		kerr.UnknownMemberID:     "It is not in the group any more (25): it has lost its partitions.",
-		kerr.IllegalGeneration:   "Its generation is over (22): it has lost its partitions.",
+		kerr.RebalanceInProgress: "the member is alive, but it must join again",
+		kerr.UnknownMemberID:     "it is not in the group any more, and has lost its partitions",
+		kerr.IllegalGeneration:   "its generation is over, and it has lost its partitions",
 	},
 	"OFFSET_COMMIT": {
-		kerr.UnknownMemberID:     "Refused (25): it is not in the group any more, so it cannot commit.",
-		kerr.IllegalGeneration:   "Refused (22): its generation is over, so it cannot commit.",
-		kerr.RebalanceInProgress: "Refused (27): it cannot commit until the rebalance is over.",
-		kerr.StaleMemberEpoch:    "Refused (113): it must first learn its new epoch from a heartbeat.",
+		kerr.UnknownMemberID:     "it is not in the group any more, so it cannot commit",
+		kerr.IllegalGeneration:   "its generation is over, so it cannot commit",
+		kerr.RebalanceInProgress: "it cannot commit until the rebalance is over",
+		kerr.StaleMemberEpoch:    "it must first learn its new epoch from a heartbeat",
 	},
 	"CONSUMER_GROUP_HEARTBEAT": {
-		kerr.UnknownMemberID: "It is not in the group any more (25): it has lost its partitions.",
+		kerr.UnknownMemberID: "it is not in the group any more, and has lost its partitions",
 	},
 }
 
-// Explain returns one line that says what the request is for and what the response means.
+// NameError returns the name and the code of one of Kafka's errors, such as "MEMBER_ID_REQUIRED (79)".
+func NameError(err *kerr.Error) string { return fmt.Sprintf("%s (%d)", err.Message, err.Code) }
+
+// Explain returns a short text that says what the request is for and what the response means.
 func (e Entry) Explain() string {
 	if code := e.ErrorCode(); code != 0 {
 		err := kerr.TypedErrorForCode(code)
-		return cmp.Or(refusals[e.API()][err], fmt.Sprintf("Refused (%d): %s.", code, err.Message))
+		return fmt.Sprintf("Error %s: %s.", NameError(err), cmp.Or(refusals[e.API()][err], "the request is refused"))
 	}
 
 	switch r := e.Response.(type) {

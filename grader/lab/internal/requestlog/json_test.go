@@ -34,7 +34,7 @@ func TestRefusedCommit(t *testing.T) {
 	response := &kmsg.OffsetCommitResponse{Topics: []kmsg.OffsetCommitResponseTopic{{Partitions: partitions}}}
 
 	e := Entry{Key: response.Key(), Response: response}
-	if e.IsRoutine() || !strings.HasPrefix(e.Explain(), "Refused (25)") {
+	if e.IsRoutine() || !strings.HasPrefix(e.Explain(), "Error UNKNOWN_MEMBER_ID (25)") {
 		t.Errorf("routine: %v; %s", e.IsRoutine(), e.Explain())
 	}
 }

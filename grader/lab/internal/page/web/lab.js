@@ -8,7 +8,7 @@ import { connect, page, update } from "./page.js";
 import * as lanes from "./picture.js";
 import { requests } from "./requests.js";
 import { activeMembers, decisions, isRunning, lastBefore, seconds } from "./timeline.js";
-import { nextIdea, RULES, assignorName, summary } from "./words.js";
+import { GLOSSARY, nextIdea, RULES, assignorName, summary } from "./words.js";
 
 const SECOND_TOPIC = { topic: "clicks", partitions: 6 };
 const NAMES = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
@@ -74,7 +74,7 @@ function showLog(changes) {
 
 function picture({ now, before, toPlay }, axis, time) {
   const { timeline, settings } = now;
-  const onPick = (place) => showLog({ time: timeAt(axis, place), showsRequests: true });
+  const onPick = (place) => showLog({ time: timeAt(axis, place), tab: "Requests" });
   const view = { axis, timeline, time, onPick };
   const cursor = page.time === null ? "" : `--at:${axis.x(time)}`;
 
@@ -162,15 +162,29 @@ function eventTable({ events }, time) {
   </table>`;
 }
 
-// logs shows either the members' events or their requests, up to the given time.
+function glossary() {
+  return html`<div id="words">
+    ${GLOSSARY.map(([term, rest]) => html`<p><strong>${term}</strong> ${rest}</p>`)}
+    <p class="soft">The guide has experiments: <code>lab.md</code> in a handout, or
+      <code>grader/docs/lab.md</code>.</p>
+  </div>`;
+}
+
+// logs shows the members' events or their requests, up to the given time. Until the first event, it
+// explains the page's words.
 function logs(timeline, time) {
-  const tab = (text, showsRequests) => html`<button class="quiet"
-    aria-pressed=${page.showsRequests === showsRequests}
-    @click=${() => showLog({ showsRequests })}>${text}</button>`;
+  const tabs = {
+    "Event log": () => eventTable(timeline, time),
+    Requests: () => requests(time),
+    Words: glossary,
+  };
+  const shown = page.tab ?? (timeline.events.length ? "Event log" : "Words");
+  const button = (tab) => html`<button class="quiet" aria-pressed=${tab === shown}
+    @click=${() => showLog({ tab })}>${tab}</button>`;
 
   return html`<section class="card logs" aria-label="Logs">
-    <div class="controls">${tab("Event log", false)}${tab("Requests", true)}</div>
-    <div class="log" tabindex="0">${page.showsRequests ? requests(time) : eventTable(timeline, time)}</div>
+    <div class="controls">${Object.keys(tabs).map(button)}</div>
+    <div class="log" tabindex="0">${tabs[shown]()}</div>
   </section>`;
 }
 

@@ -8,7 +8,7 @@ export const page = {
   asksFirst: true, // asksFirst is true if the page asks for a guess before an action.
   question: null,
   guess: null,
-  showsRequests: false,
+  tab: null, // tab is the chosen tab of the log. If it is null, lab.js chooses one.
   problem: "",
   draw() {}, // lab.js replaces draw with the function that renders the page.
 };

@@ -12,6 +12,17 @@ export const RULES = {
   consumer: "lets the coordinator assign, which tells each member only its own share.",
 };
 
+// GLOSSARY explains what the exercise has not taught. Each entry is a sentence, cut after its term.
+export const GLOSSARY = [
+  ["Each row", "shows one partition or one member over time. A partition's row shows who reads it."],
+  ["An offset", "is the number of a message, or record, in its partition."],
+  ["A commit", "saves the offset up to which a member has read, so that the next owner can go on from there."],
+  ["Lag", "is the number of records that are waiting to be read. It grows while nobody reads a partition."],
+  ["A heartbeat", "is a small request in which a member tells the coordinator that it is still alive."],
+  ["A session", "ends if no heartbeat comes within the session timeout. The group then goes on without that member."],
+  ["To revoke", "a partition is to give it up. A member does that before the partition gets a new owner."],
+];
+
 export function whyStopped(assignor) {
   return assignor === "cooperative-sticky" || assignor === "consumer"
     ? "Only the partitions that move stop."
