@@ -112,8 +112,9 @@ func lessonIn(b *testing.B, l submission.Language, solved ...string) string {
 	for name, content := range l.Starter() {
 		files[name] = string(content)
 	}
+	solution := filepath.Join("../languages", strings.ToLower(l.String()), "solution")
 	for _, name := range solved {
-		files[name] = gradertest.ReadFile(b, filepath.Join("../languages", strings.ToLower(l.String()), "solution", name))
+		files[name] = gradertest.ReadFile(b, filepath.Join(solution, name))
 	}
 	return files.Write(b, b.TempDir())
 }

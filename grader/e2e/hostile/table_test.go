@@ -33,7 +33,7 @@ func checkLevels(t *testing.T, all []outcome) {
 
 // The guide has the table of what each level stops.
 const (
-	guide     = "../../docs/sandbox.md"
+	guide      = "../../docs/sandbox.md"
 	tableTitle = "| a program tries to |"
 )
 

@@ -22,7 +22,7 @@ func TestMutants(t *testing.T) {
 	mutants := fromEnv(t, "MUTATIONS", 1)
 	only := fromEnv(t, "ONLY", 0)
 	if only == 0 {
-		fmt.Printf("To see a report and keep the program: make nightly SUITE=mutation SEED=%d MUTATIONS=%d ONLY=number\n",
+		fmt.Printf("To see and keep a program: make nightly SUITE=mutation SEED=%d MUTATIONS=%d ONLY=number\n",
 			seed, mutants)
 	}
 
