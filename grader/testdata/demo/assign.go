@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,11 +24,11 @@ func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 	// Mistake 1: Kafka sorts ids as text, so c10 comes before c2.
 	slices.SortFunc(members, byNumber)
 
-	// Mistake 2: this is one global assignment. It puts the topics that the same members want into
-	// one list, but each topic must be divided on its own.
+	// Mistake 2: this makes one global list of all that the same members
+	// want, but each topic must be divided on its own.
 	lists := map[string][]partition{}
 	for _, topic := range topics {
-		who := fmt.Sprintf("%q", subscribers(topic.Name, members))
+		who := strings.Join(subscribers(topic.Name, members), " and ")
 		for number := range topic.Partitions {
 			lists[who] = append(lists[who], partition{topic.Name, number})
 		}
