@@ -22,7 +22,7 @@ import (
 // awaitTimeout is how long a test waits for something that is bound to happen.
 const awaitTimeout = 3 * time.Minute
 
-// The other experiments take longer, and have the build tag interop.
+// The other experiments take longer, and are in the suite interop.
 func TestQuickExperiments(t *testing.T) {
 	t.Parallel()
 	runExperiments(t, "",

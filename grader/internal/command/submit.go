@@ -66,6 +66,12 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 
 	screen := text.NewScreen(cli.StyleFor(std.Out))
 	work, err := s.read(dir)
+	// The student's function may be in a file that the zip would not have. Only grading can tell.
+	if err == nil && len(work.Replaced) > 0 {
+		if r, _ := s.grade(ctx, std, dir, load); r != nil && r.Verdict == report.NotGraded {
+			work, err = nil, &submission.NoProgram{Reason: strings.TrimSuffix(r.Next, ".")}
+		}
+	}
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		screen.Wrap("", "Nothing to hand in: "+missing.Reason+".")
 		if _, err := os.Stat(s.out); err == nil {
@@ -85,11 +91,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	s.Mode = grading.Final
-	graded := s.out
-	if len(work.Replaced) > 0 { // The student's function may be in a file that the zip does not have.
-		graded = dir
-	}
-	r, err := s.grade(ctx, std, graded, load)
+	r, err := s.grade(ctx, std, s.out, load)
 	if r == nil {
 		return fmt.Errorf("%s is written, but could not be tested: %w", s.out, err)
 	}

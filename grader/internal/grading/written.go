@@ -66,8 +66,14 @@ func (a *attempt) checkReplaced(ctx context.Context, built *student.Program, bui
 		program := built.Leader(a.Limits)
 		defer program.Close()
 
-		answer, _ := program.Send(ctx, generate.Draw(op, 1, 1)[0]) // Grading will meet the same error.
-		return isPlaceholder(answer) || answer.HasCause(group.Missing)
+		// A stub neither crashes nor hangs, but the machine can make it seem so. Then try again.
+		const seed, tries = 1, 3
+		for _, req := range generate.Draw(op, seed, tries) {
+			if answer, err := program.Send(ctx, req); err == nil && !answer.IsLost() {
+				return isPlaceholder(answer) || answer.HasCause(group.Missing)
+			}
+		}
+		return false
 	}
 
 	counts := map[group.Op]bool{}

@@ -147,9 +147,10 @@ func (s *Submission) Placeholder(op group.Op) text.Place {
 }
 
 // PlaceholderLeft is like Placeholder, but finds only an error that the student has left behind in
-// an edited function. It returns the zero Place for a stub.
+// an edited file. It returns the zero Place if the file's code is still the starter's.
 func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
-	if s.isStub(op) {
+	_, file := s.Language.Function(op)
+	if codeChecksum(file, s.Files[file]) == codeChecksum(file, s.Language.Starter()[file]) {
 		return text.Place{}
 	}
 	return s.Placeholder(op)

@@ -84,6 +84,9 @@ func (r *reader) findReplaced(s *Submission) {
 
 func (s *Submission) replacedBy(op group.Op, file string) error {
 	function, stub := s.Language.Function(op)
+	if file == path.Join(s.Dir, stub) {
+		return NoProgramf("%s defines %s twice. Delete the one that is not written yet", file, function)
+	}
 	return NoProgramf("%s defines %s, but the unwritten one in %s would be graded instead. "+
 		"Put that code into %s, or delete it if it is only a draft", file, function, stub, path.Join(s.Dir, stub))
 }

@@ -69,6 +69,7 @@ func TestStubReplacesNobodysWork(t *testing.T) {
 	for name, content := range (texts{
 		"decode.py": python,
 		"main.py":   string(starter["main.py"]) + python,
+		"assign.py": python + string(starter["assign.py"]),
 		"both.py":   string(starter["assign.py"]) + python,
 		"mine.py":   strings.Replace(string(starter["assign.py"]), "raise", "return {} # raise", 1),
 	}) {

@@ -305,7 +305,7 @@ func nonsense(req group.Request) group.Answer {
 	return group.Answer{Assignment: a}
 }
 
-// More are tried with the build tag diagnosis.
+// More are tried in the suite diagnosis.
 func TestMistakes(t *testing.T) {
 	t.Parallel()
 	crash := &group.Fault{Kind: group.Exited, Detail: "your program crashed"}
