@@ -151,7 +151,15 @@ func (r rebalance) BalanceOrError(partitions map[string]int32) (kgo.IntoSyncAssi
 	if d.Sent == nil {
 		return nil, errNoAssignment
 	}
-	return syncAssignment(d.Sent), nil
+
+	// The coordinator ignores ids that are not in the group, and franz-go refuses to send a very long one.
+	shares := syncAssignment{}
+	for _, member := range r.members {
+		if share, ok := d.Sent[member.ID]; ok {
+			shares[member.ID] = share
+		}
+	}
+	return shares, nil
 }
 
 // syncAssignment is an assignment that franz-go can put into a SyncGroup request.

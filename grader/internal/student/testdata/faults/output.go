@@ -81,7 +81,7 @@ func init() {
 		for {
 		}
 	}
-	atStart["loud start"] = func() { os.Stdout.Write(bytes.Repeat([]byte("starting\n"), 3<<20)) }
+	atStart["loud start"] = func() { os.Stdout.Write(bytes.Repeat([]byte("the program is starting up\n"), 1<<20)) }
 	atRequest["CRLF"] = func(q request) { fmt.Printf("%s\r\n", q.right()) }
 	atRequest["BOM"] = func(q request) { fmt.Printf("\ufeff%s\n", q.right()) }
 	atRequest["loud"] = func(q request) {
