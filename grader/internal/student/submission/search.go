@@ -201,7 +201,9 @@ func (f *folder) isBorrowed(name string) bool {
 
 // isCourse reports whether f is a clone of the course's own repository.
 func (f *folder) isCourse() bool {
-	return f.folders["grader"] != nil || f.folders["golden"] != nil
+	solution := f.folders["solution"]
+	return f.folders["grader"] != nil || f.folders["golden"] != nil ||
+		solution != nil && solution.hasFile("solution_test.go") && f.folders["features"] != nil
 }
 
 // isPythonEnvironment reports whether f is a Python virtual environment without the student's own

@@ -368,6 +368,11 @@ func TestNoProgram(t *testing.T) {
 			reason: "solution belongs to the course",
 		},
 		{
+			name:   "repository without its large folders",
+			files:  handout(texts{"solution/main.go": work, "solution/solution_test.go": ""}),
+			reason: "solution belongs to the course",
+		},
+		{
 			name:   "huge Go",
 			files:  texts{"main.go": work + strings.Repeat("//\n", maxGoBytes)},
 			reason: "larger than 4 MiB",
