@@ -148,16 +148,18 @@ func (s *builtSubmission) rebuild(ctx context.Context) error {
 		return err
 	}
 
+	leader := program.Leader(s.limits)
+	defer leader.Close()
 	for _, assignor := range s.assignors {
-		s.statuses.Store(assignor, s.findStatus(ctx, assignor))
+		s.statuses.Store(assignor, findStatus(ctx, leader, assignor))
 	}
 	return context.Cause(ctx)
 }
 
 // findStatus runs the program to see whether it implements an assignor.
-func (s *builtSubmission) findStatus(ctx context.Context, assignor string) live.Status {
+func findStatus(ctx context.Context, program group.Leader, assignor string) live.Status {
 	for _, op := range neededOps(assignor) {
-		if !grading.Implements(ctx, s, op) {
+		if !grading.Implements(ctx, program, op) {
 			return live.Status{Text: "Your program cannot lead with " + assignor + " yet."}
 		}
 	}
