@@ -88,20 +88,20 @@ func BenchmarkFeedback(b *testing.B) {
 		})
 	}
 
-	b.Run("correct", func(b *testing.B) {
+	b.Run("python/correct", func(b *testing.B) {
 		benchmarkFeedback(b, grader, lessonIn(b, submission.Python, "decode.py", "assign.py"), inPython)
 	})
-	b.Run("crash", func(b *testing.B) {
+	b.Run("python/crash", func(b *testing.B) {
 		dir := lessonIn(b, submission.Python, "decode.py")
 		crashing := "def assign_range(topics, members):\n    return {}[members[0].id]\n"
 		gradertest.WriteFile(b, filepath.Join(dir, "assign.py"), crashing)
 		benchmarkFeedback(b, grader, dir, inPython)
 	})
-	b.Run("unfinished", func(b *testing.B) {
+	b.Run("python/unfinished", func(b *testing.B) {
 		const severalTopics = 3 // From this save on, the decoder hangs on some bad bytes.
 		benchmarkFeedback(b, grader, atSave(b, "python-slices", severalTopics), inPython)
 	})
-	b.Run("correct", func(b *testing.B) {
+	b.Run("java/correct", func(b *testing.B) {
 		benchmarkFeedback(b, grader, lessonIn(b, submission.Java, "Decode.java", "Assign.java"), inJava)
 	})
 }

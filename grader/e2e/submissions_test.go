@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/grading"
@@ -61,6 +62,8 @@ func (s sample) check(t *testing.T, c *course.Course, how grading.Settings) {
 	}
 
 	r := gradeWith(t, filepath.Join("testdata/submissions", s.name), c, how)
+	// A sample with all strategies is led on to static members, which its author was not asked for.
+	r.Problems = slices.DeleteFunc(r.Problems, func(p explain.Problem) bool { return p.Level == "static-members" })
 	got := namedIn(r)
 	if got == nil && len(r.Problems) > 0 {
 		got = []string{mistake.Unknown} // it is described, but has no name
