@@ -32,8 +32,8 @@ Feature: Static members in round-robin
 
   Scenario: Upper case comes first in instance ids too, in the circle
     Given topic "orders" has 2 partitions
-    And static member "c1" with instance id "adam" subscribes to "orders"
     And static member "c2" with instance id "Zoe" subscribes to "orders"
+    And static member "c1" with instance id "adam" subscribes to "orders"
     When the leader assigns the partitions with strategy "roundrobin"
     Then the assignment is
       | member | orders |

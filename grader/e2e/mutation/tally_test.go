@@ -29,14 +29,20 @@ func says(kinds ...string) func(graded) bool {
 
 func (s statement) isTrue() bool  { return s.wrong == "" }
 func (g graded) beginsTrue() bool { return len(g.said) > 0 && g.said[0].isTrue() }
-func (g graded) isCaught() bool   { return g.report.Verdict == report.Fail }
 func (g graded) isAccepted() bool { return g.report.Verdict == report.Pass && len(g.said) == 0 }
+
+// isCaught reports whether a program is told that it is wrong. A bug in the order of static members
+// costs no points, since that level is optional.
+func (g graded) isCaught() bool {
+	problems := g.report.Problems
+	return g.report.Verdict == report.Fail || len(problems) > 0 && problems[0].Level == "static-members"
+}
 
 // failsOnlyRandomTests reports whether a wrong program passes every scenario and fixture. If its bug
 // is one that students write, the rule that teaches the point lacks a scenario.
 func (g graded) failsOnlyRandomTests() bool {
 	isTaught := func(t report.TestResult) bool { return t.Kind != course.Random && t.Status != report.NotRun }
-	return g.isCaught() && !slices.ContainsFunc(g.report.Failures(), isTaught)
+	return g.report.Verdict == report.Fail && !slices.ContainsFunc(g.report.Failures(), isTaught)
 }
 
 // summarize prints a table, and fails the test if a target is missed.
@@ -105,10 +111,10 @@ func (g graded) print() {
 		}
 	}
 
-	switch passed := g.report.Verdict == report.Pass; {
-	case g.correct && !passed:
+	switch {
+	case g.correct && g.isCaught():
 		fmt.Println("  NOTHING IS WRONG, but the grader says so")
-	case !g.correct && passed:
+	case !g.correct && !g.isCaught():
 		fmt.Println("  NOT CAUGHT")
 	case !g.correct && len(g.said) == 0:
 		fmt.Println("  NOTHING IS SAID")
