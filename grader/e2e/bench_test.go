@@ -51,6 +51,13 @@ var (
 	}
 )
 
+// allocatesFirst makes the decoder allocate what a length claims, before it looks at the bytes.
+var allocatesFirst = edits{
+	gradertest.After("type input struct {\n", "buffer []byte"),
+	gradertest.After("func (in *input) bytes(n int, field string) []byte {\n",
+		"if n > 0 { in.buffer = make([]byte, n); copy(in.buffer, in.left) }"),
+}
+
 func inAssign(code string, imports ...string) edits {
 	changes := edits{gradertest.After(gradertest.AssignBegins, code)}
 	for _, name := range imports {
@@ -76,6 +83,7 @@ func BenchmarkFeedback(b *testing.B) {
 		{name: "named-mistake", changes: screens["wrong-shares"]},
 		{name: "listing", changes: edits{{Old: "start += count", New: "start += count + 1"}}},
 		{name: "correct"},
+		{name: "allocates-first", changes: allocatesFirst},
 		{name: "all-levels", changes: edits{gradertest.After("func init() {\n", "// with the strategies")}},
 		{name: "endless-loop", changes: inAssign("for len(members) == 3 {}")},
 		{name: "stuck-cursor", changes: edits{{Old: "in.left = in.left[n:]", New: ""}}},

@@ -24,13 +24,12 @@ func TestFullMemoryCostsTheRule(t *testing.T) {
 	}
 }
 
-// A decoder may allocate what a false length claims before it refuses the bytes.
+// A decoder may allocate what a false length claims before it refuses the bytes, even if garbage
+// has been collected before its first request.
 func TestGarbageOfFalseLengthsCostsNothing(t *testing.T) {
 	t.Parallel()
-	const allocates = "if n > 0 { in.buffer = make([]byte, n); copy(in.buffer, in.left) }"
-	dir := gradertest.Solution(t,
-		gradertest.After("type input struct {\n", "buffer []byte"),
-		gradertest.After("func (in *input) bytes(n int, field string) []byte {\n", allocates))
+	wasteful := gradertest.After(gradertest.MainBegins, `for s := ""; len(s) < 10_000; { s += "abcd" }`)
+	dir := gradertest.Solution(t, append(edits{wasteful}, allocatesFirst...)...)
 
 	if r := grade(t, dir); r.Points != 100 {
 		t.Errorf("%d points. %s", r.Points, r.Next)

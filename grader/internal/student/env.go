@@ -1,6 +1,7 @@
 package student
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -31,6 +32,10 @@ func (p *Program) command(limits Limits, r role, argv ...string) *sandbox.Cmd {
 		Static:  p.static,
 		Build:   r != running,
 		InPlace: r == compiling,
+	}
+
+	if limits.delaysGC { // The first collection comes when half of the memory is in use.
+		spec.Env = append(spec.Env, "GOGC=off", fmt.Sprint("GOMEMLIMIT=", limits.Memory/2))
 	}
 
 	resources := sandbox.DefaultLimits()

@@ -82,13 +82,26 @@ func TestExhaustion(t *testing.T) {
 	failures{request: patient, kind: group.Exited, details: details}.run(t)
 }
 
-// The garbage of many requests costs nothing.
-func TestGarbageOfEarlierRequests(t *testing.T) {
+// A program may allocate what a false length claims, however often and whatever came before.
+func TestUnusedMemoryCostsNothing(t *testing.T) {
 	t.Parallel()
 	requests, correct := twelve()
+	for _, i := range []int{1, 2, 7} {
+		requests[i].Op = group.Lead
+		requests[i].Members[0].Metadata = []byte{0, 0, 0, 0, 0, 0, 0x19, 0, 0, 0} // The length is 400 MiB.
+	}
 
-	reserving := withFaults(t, "unused memory@m1,m2")
+	reserving := withFaults(t, "unused memory@m1,m2,m7")
 	checkOutcome(t, sendAll(t, reserving, testLimits(patient), requests), correct, allCorrect)
+}
+
+// The garbage of many requests costs nothing.
+func TestGarbageOfEarlierRequests(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("memory is limited only on Linux")
+	}
+	t.Parallel()
+	requests, correct := twelve()
 
 	for i, got := range sendAll(t, withFaults(t, "garbage"), testLimits(patient), slices.Repeat(requests, 3)) {
 		if !group.Same(got, correct[i%len(correct)]) {

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/student/sandbox"
 )
 
@@ -33,22 +35,49 @@ func (l *Leader) Close() {
 	}
 }
 
+// manyCalls is the number of calls after which garbage may have filled the memory of a correct
+// program. With Go's limit of 256 MiB, that allows about 12 MiB per call. A process that is full
+// sooner has a bug, and repeating its requests would take thousands of processes.
+const manyCalls = 20
+
 // Send implements group.Leader.
 //
 // The memory limit is meant to apply to a single request, but the runtime may not yet have
-// collected the garbage from earlier requests. So if a process runs out of memory and garbage is a
-// plausible cause (see history), Send repeats the request in a new process. The answer's time is
-// the sum of both attempts.
+// collected the garbage from earlier requests. So if a process runs out of memory after manyCalls,
+// Send repeats the request in a new process. The answer's time is the sum of both attempts.
 func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	if l.program.static && claimsHugeData(req) {
+		return l.sendAlone(ctx, req)
+	}
+
 	used := l.process
 	first, err := l.sendOnce(ctx, req)
-	if used == nil || !first.HasCause(group.OutOfMemory) || !used.history.explainsGarbage() {
+	if used == nil || !first.HasCause(group.OutOfMemory) || used.calls <= manyCalls {
 		return first, err
 	}
 
 	second, err := l.sendOnce(ctx, req)
 	second.Took += first.Took
 	return second, err
+}
+
+// sendAlone sends a request to a Go process of its own, which puts off collecting garbage.
+//
+// A correct decoder may call make([]byte, size) with a false size of 2 GiB, and only then find that
+// the data is missing. That costs no memory if all pages of the slice are new. But if its first page
+// has been used before, Go clears the whole slice, which exceeds the limit. After a garbage
+// collection, chance decides which of the two happens.
+func (l *Leader) sendAlone(ctx context.Context, req group.Request) (group.Answer, error) {
+	alone := l.program.Leader(l.limits)
+	defer alone.Close()
+
+	alone.limits.delaysGC = true
+	return alone.sendOnce(ctx, req)
+}
+
+func claimsHugeData(req group.Request) bool {
+	claims := func(m group.Member) bool { return req.Op == group.Lead && wire.ClaimsHugeData(m.Metadata) }
+	return wire.ClaimsHugeData(req.Metadata) || slices.ContainsFunc(req.Members, claims)
 }
 
 // ErrSlow means that a short timeout (see Hurried) expired before the program answered. It is not a
@@ -89,7 +118,10 @@ func (l *Leader) sendOnce(ctx context.Context, req group.Request) (answer group.
 		}
 	}
 
-	l.process.history.add(req)
+	l.process.calls++
+	if req.Op == group.Lead {
+		l.process.calls += len(req.Members)
+	}
 
 	// Only on Linux can the grader see that a program has read its input. Elsewhere, the first
 	// request always gets all of Limits.Start on top of its timeout. The clock there runs

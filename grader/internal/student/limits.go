@@ -42,7 +42,8 @@ type Limits struct {
 	// Every run that counts for a score uses 0.
 	HashSeed int
 
-	isShort bool // isShort is set by WithShortTimeout.
+	isShort  bool // isShort is set by WithShortTimeout.
+	delaysGC bool // delaysGC is set by Leader.sendAlone.
 }
 
 // DefaultLimits returns limits that even a slow but correct program meets easily.

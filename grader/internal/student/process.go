@@ -41,7 +41,7 @@ type process struct {
 	printed atomic.Int64  // printed counts the bytes of standard output so far.
 	gone    chan struct{} // gone is closed when the process has ended.
 	answers int           // answers counts the requests that the process has answered.
-	history history
+	calls   int           // calls counts its requests, and the subscriptions in its lead requests.
 
 	// setupErr is a sandbox.ErrSetup if the program never ran. It is valid when gone is closed.
 	setupErr error
@@ -143,11 +143,15 @@ func (p *process) end() {
 
 // howEnded returns how the program ended, such as "ended with exit status 2".
 func (p *process) howEnded() string {
-	// Like a shell, the sandbox reports a signal as an exit status of 128 plus the signal's number.
+	// Like a shell, the supervisor on Linux reports a signal as an exit status of 128 plus its number.
 	const signaled, lastSignal = 128, 31
 
 	state := p.cmd.ProcessState
 	signal := state.ExitCode() - signaled
+	if status, ok := state.Sys().(syscall.WaitStatus); ok && status.Signaled() {
+		signal = int(status.Signal())
+	}
+
 	switch {
 	case p.cmd.OutOfMemory():
 		return "ran out of memory"

@@ -189,7 +189,7 @@ func (r random) subscription() []byte {
 			}
 		}
 
-		if Specified(b) {
+		if isWorthSending(b) {
 			return b
 		}
 	}

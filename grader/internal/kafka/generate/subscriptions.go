@@ -11,7 +11,7 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// decodeRequests returns a request for each subscription that is Specified, shortest
+// decodeRequests returns a request for each subscription that isWorthSending, shortest
 // first and without repeats.
 func decodeRequests(all [][]byte) []group.Request {
 	slices.SortFunc(all, func(a, b []byte) int {
@@ -20,12 +20,16 @@ func decodeRequests(all [][]byte) []group.Request {
 
 	var requests []group.Request
 	for _, b := range slices.CompactFunc(all, bytes.Equal) {
-		if Specified(b) {
+		if isWorthSending(b) {
 			requests = append(requests, group.Request{Op: group.Decode, Metadata: b})
 		}
 	}
 	return requests
 }
+
+// isWorthSending reports whether a generated subscription becomes a request. A huge false length is
+// left to the scenarios, since each one costs a Go program a new process.
+func isWorthSending(b []byte) bool { return Specified(b) && !wire.ClaimsHugeData(b) }
 
 // smallSubscriptions returns valid subscriptions, damaged copies of each, and subscriptions in the
 // wrong formats of misreadSubscriptions.
@@ -151,7 +155,7 @@ func corrupt(b []byte) [][]byte {
 		case f.Path == "topics.count":
 			replace(f, -1, -2, 1<<30, int(binary.BigEndian.Uint32(b[f.Offset:]))+1)
 		case f.Path == "userData.length":
-			replace(f, 1<<30, len(b))
+			replace(f, 1<<16, len(b))
 		case f.Length == 2:
 			replace(f, -1, -2, 0x7fff, len(b))
 		}

@@ -5,6 +5,7 @@ import (
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/kafka/wire"
 )
 
 func TestBytesAreInOrderOfLength(t *testing.T) {
@@ -50,6 +51,18 @@ func TestSpecified(t *testing.T) {
 	} {
 		if got := Specified(c.b); got != c.want {
 			t.Errorf("%s: got %v, want %v", c.name, got, c.want)
+		}
+	}
+}
+
+func TestNoHugeFalseLengths(t *testing.T) {
+	for _, op := range []group.Op{group.Decode, group.Lead} {
+		for _, req := range append(Sample(op), Draw(op, 1, 500)...) {
+			for _, m := range append(req.Members, group.Member{Metadata: req.Metadata}) {
+				if wire.ClaimsHugeData(m.Metadata) {
+					t.Errorf("%s: % x", op, m.Metadata)
+				}
+			}
 		}
 	}
 }

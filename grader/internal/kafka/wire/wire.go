@@ -9,6 +9,7 @@ package wire
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"math"
 
@@ -46,6 +47,16 @@ type Assignment struct {
 func ReadHead(b []byte) (group.Subscription, error) {
 	s, _, err := read(b, (*reader).head)
 	return s, err
+}
+
+// ClaimsHugeData reports whether a subscription promises at least 32 MiB of user data, and ends
+// before that data does. A decoder may allocate that much before it notices.
+func ClaimsHugeData(b []byte) bool {
+	const huge = 32 << 20
+
+	_, err := ReadHead(b)
+	invalid, ok := errors.AsType[*Error](err)
+	return ok && invalid.Field == "userData" && invalid.Claim >= huge
 }
 
 // ReadSubscription reads a whole subscription, and also returns its fields up to the
