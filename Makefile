@@ -64,7 +64,7 @@ test: export GOGC = 400
 test: SUBMISSION = solution
 test:
 	$(GOTEST) -vet=off -p 4 -parallel 4 -timeout 30m ./grader/e2e/... ./grader/internal/... \
-		./grader/languages ./grader/steps ./features ./golden ./solution ./starter
+		./grader/languages ./grader/steps ./features ./golden ./solution
 
 lint:
 	$(GOLANGCI_LINT) run

@@ -12,22 +12,6 @@ import (
 	"testing"
 )
 
-// TestMainIsUnchanged checks that the solution differs from the starter only in
-// the two functions of the exercise.
-func TestMainIsUnchanged(t *testing.T) {
-	solution, err := os.ReadFile("main.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	starter, err := os.ReadFile("../starter/main.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !bytes.Equal(solution, starter) {
-		t.Error("solution/main.go and starter/main.go differ")
-	}
-}
-
 // TestRequests sends the examples of the exercise as lines of input.
 func TestRequests(t *testing.T) {
 	for _, c := range []struct{ name, request, answer string }{

@@ -3,12 +3,15 @@
 #
 # Before    Build the image (see Containerfile), and push it to a private registry that the cluster can read.
 # Change    image; add a storageClassName if the default one cannot be mounted by several nodes.
+#           User 10001 must be able to write to the volume; on NFS, ask your administrator to allow that.
 # Run       The third command stores a secret seed, which every regrade uses again.
 #   kubectl create namespace lab-3
 #   kubectl config set-context --current --namespace lab-3
 #   kubectl create secret generic muster --from-literal seed="$(od -An -N8 -tu8 /dev/urandom | tr -d ' ')"
 #   kubectl apply -f kubernetes-volume.yml
 #   kubectl wait --for condition=Ready --timeout 10m pod/muster-files
+# After     The idle pod blocks kubectl drain, so run kubectl delete pod muster-files when you have the
+#           results, and the last two commands again before a regrade.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -224,10 +224,18 @@ func TestOwnMistakeInGuide(t *testing.T) {
 	}
 }
 
-// The demo is a student's program, so it has the main.go that students get.
-func TestDemoUsesTheStarter(t *testing.T) {
-	if gradertest.ReadFile(t, "../testdata/demo/main.go") != gradertest.ReadFile(t, "../../starter/main.go") {
-		t.Error("grader/testdata/demo/main.go and starter/main.go differ")
+// The demo and the solution have the main.go that students get, apart from comments.
+func TestProgramsUseTheStarter(t *testing.T) {
+	comment := regexp.MustCompile(`//.*|(?s:/\*.*?\*/)`)
+	code := func(dir string) []string {
+		source := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), dir, "main.go"))
+		return strings.Fields(comment.ReplaceAllString(source, ""))
+	}
+
+	for _, dir := range []string{"solution", "grader/testdata/demo"} {
+		if !slices.Equal(code(dir), code("starter")) {
+			t.Errorf("the code differs; to update it, run: cp starter/main.go %s", dir)
+		}
 	}
 }
 

@@ -8,19 +8,21 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
 // Package demo tests what is said. Here the leaders are real programs.
 func TestLive(t *testing.T) {
 	t.Parallel()
+	starter := gradertest.Tree{"main.go": string(submission.Go.Starter()["main.go"])}
 	tests := map[string]struct {
 		dir  string
 		code int
 		want string
 	}{
 		"solution": {dir: "../../solution", code: cli.ExitOK, want: "Correct: your program led the group"},
-		"starter":  {dir: "../../starter", code: cli.ExitWrong, want: "cannot lead with range yet"},
+		"starter":  {dir: starter.Write(t, t.TempDir()), code: cli.ExitWrong, want: "cannot lead with range yet"},
 		"mistake": {
 			dir:  gradertest.Mutant(t, reference.Knobs{RefuseFrom: 1}),
 			code: cli.ExitWrong,

@@ -69,10 +69,16 @@ func TestSubprocessHangs(t *testing.T) {
 func TestSubprocessIsStopped(t *testing.T) {
 	t.Parallel()
 	ctx, stop := context.WithCancel(t.Context())
-	time.AfterFunc(100*time.Millisecond, stop)
+	dir := tree{"run": "wait"}.Write(t, t.TempDir())
+	ended := make(chan error, 1)
+	go func() {
+		_, err := fakeSubprocess.Grade(ctx, dir)
+		ended <- err
+	}()
 
-	_, err := fakeSubprocess.Grade(ctx, tree{"run": "wait"}.Write(t, t.TempDir()))
-	wantError(t, err, "canceled")
+	waitForFile(t, filepath.Join(dir, "started"))
+	stop()
+	wantError(t, <-ended, "canceled")
 }
 
 func TestSubprocessEndsWithAKilledClass(t *testing.T) {

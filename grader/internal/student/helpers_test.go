@@ -3,12 +3,15 @@
 package student
 
 import (
-	"bytes"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
+	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -45,28 +48,49 @@ func sendAll(t testing.TB, p *Program, limits Limits, requests []group.Request) 
 	l := p.Leader(limits)
 	answers := gradertest.SendAll(t, l, requests...)
 	l.Close()
-	if left := processes(p.argv[0], t.Name()); len(left) > 0 {
-		t.Errorf("processes left: %v", left)
+
+	// Only Linux can end a child that has left the program's session. Elsewhere the test ends it.
+	leavesSession := func(fault string) bool { return strings.HasPrefix(fault, "own session") }
+	mayLeaveChild := runtime.GOOS != "linux" && slices.ContainsFunc(p.argv, leavesSession)
+
+	for began := time.Now(); ; time.Sleep(tick) {
+		left := processes(t, p.argv[0]+" "+t.Name()+" ")
+		switch {
+		case left == nil:
+			return answers
+		case mayLeaveChild:
+			syscall.Kill(left[0], syscall.SIGKILL)
+		case runtime.GOOS == "linux" || time.Since(began) > patient: // Only the supervisor waits for their end.
+			t.Fatalf("processes left: %v", left)
+		}
 	}
-	return answers
 }
 
-// processes returns the running processes that have all these arguments, if the
-// system has /proc.
-func processes(args ...string) []string {
-	var out []string
-	files, _ := filepath.Glob("/proc/[0-9]*/cmdline")
-next:
-	for _, file := range files {
-		line, _ := os.ReadFile(file)
-		for _, arg := range args {
-			if !bytes.Contains(append([]byte{0}, line...), []byte("\x00"+arg+"\x00")) {
-				continue next
-			}
+// processes returns the ids of the running processes whose command line contains some text.
+func processes(t testing.TB, text string) []int {
+	var lines []string           // Each line has an id and a command line.
+	if runtime.GOOS == "linux" { // A container may lack ps.
+		files, _ := filepath.Glob("/proc/[0-9]*/cmdline")
+		for _, file := range files {
+			command, _ := os.ReadFile(file)
+			lines = append(lines, filepath.Base(filepath.Dir(file))+" "+strings.ReplaceAll(string(command), "\x00", " "))
 		}
-		out = append(out, file)
+	} else {
+		listed, err := exec.Command("ps", "-A", "-ww", "-o", "pid=", "-o", "args=").Output()
+		if err != nil {
+			t.Fatal("listing the processes: ", err)
+		}
+		lines = strings.Split(string(listed), "\n")
 	}
-	return out
+
+	var ids []int
+	for _, line := range lines {
+		var id int
+		if _, err := fmt.Sscan(line, &id); err == nil && strings.Contains(line, text) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 const faultsDir = "testdata/faults"

@@ -19,7 +19,7 @@ import (
 // in .txt, so that no tool mistakes the files for the grader's own code. The other starters are in
 // package languages.
 //
-//go:generate go test -run TestGoStarter -update
+//go:generate go test -tags slow -run TestGoStarter -update
 //go:embed gostarter
 var goStarter embed.FS
 

@@ -15,10 +15,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/sebdah/goldie/v2"
 
-	"muster/grader/internal/gradertest"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/text"
 )
 
@@ -503,25 +500,6 @@ func TestNormalize(t *testing.T) {
 	} {
 		if got := string(normalize([]byte(given))); got != want {
 			t.Errorf("%q: got %q, want %q", given, got, want)
-		}
-	}
-}
-
-// The embedded starter is a copy of starter/. go generate refreshes it.
-func TestGoStarter(t *testing.T) {
-	s := mustRead(t, "../../../../starter")
-	copies := goldie.New(t, goldie.WithFixtureDir("gostarter"), goldie.WithNameSuffix(".txt"))
-	for name, content := range s.Files {
-		copies.Assert(t, name, content)
-	}
-	copies.Assert(t, Go.ReplayFile(), []byte(gradertest.ReadFile(t, s.Dir+"/"+Go.ReplayFile())))
-	copies.Assert(t, ExamplesFile, s.Examples)
-	checkNames(t, s.Added, "")
-
-	for _, op := range group.Ops {
-		name, file := Go.Function(op)
-		if op != group.Lead && !bytes.Contains(s.Files[file], []byte("func "+name+"(")) {
-			t.Errorf("%s: the starter has no %s in %s", op, name, file)
 		}
 	}
 }
