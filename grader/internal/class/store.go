@@ -17,6 +17,7 @@ import (
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/class/summary"
+	"muster/grader/internal/course"
 	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
@@ -334,6 +335,7 @@ func save[T any](name string, write func(io.Writer, T) error, v T) error {
 func (s Store) Summarize(p Manifest) (*summary.Class, error) {
 	class := summary.New()
 	class.Skipped = p.Skipped
+	class.Guide = s.guide()
 
 	grades := map[string]gradebook.Grade{}
 	for _, u := range p.Uploads {
@@ -361,6 +363,14 @@ func (s Store) Summarize(p Manifest) (*summary.Class, error) {
 		save(s.path(summaryFile), text.WriteJSON, class),
 		save(s.path(spreadsheetFile), summary.WriteCSV, class),
 		save(s.path(summary.PageFile), summary.WriteHTML, class))
+}
+
+// guide returns the way from the results to the guide beside the grader's folder, or "" if there is
+// none, as between two drives.
+func (s Store) guide() string {
+	dir, _ := filepath.Abs(s.Dir)
+	way, _ := filepath.Rel(dir, filepath.Join(course.ProgramFolder(), "..", summary.GuideFile))
+	return filepath.ToSlash(way)
 }
 
 // saveGradebook fills in the gradebook, if there is one, and notes the outcome in the summary.

@@ -275,7 +275,7 @@ func (p *Part) mayNotKnowHowToRefuse(c *counterexample.Case) bool {
 	return c.Expected.Refusal != "" && (c.Got.HasFault(group.Exited) || !slices.ContainsFunc(p.Cases, refuses))
 }
 
-// describeSymptom sets the title and the caption of a problem that matches no known mistake. says is
+// describeSymptom sets Title and Observed for a problem that matches no known mistake. says is
 // a clause from symptom.Describe, such as "you refuse valid bytes".
 func (p *Problem) describeSymptom(op group.Op, says string) {
 	input := "group"
@@ -285,7 +285,7 @@ func (p *Problem) describeSymptom(op group.Op, says string) {
 
 	p.ID = ""
 	p.Title = "For at least one " + input + ", " + says
-	p.Caption = "In this case, " + says
+	p.Observed = says
 }
 
 // describeFault replaces the problem's title with a more specific one if the program exited too early

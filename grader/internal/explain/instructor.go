@@ -49,7 +49,7 @@ func (p *Part) withStated(
 func (p *Problem) reword(c *course.Course) {
 	words := c.Mistakes[p.ID]
 	if words.Title != "" {
-		p.Title, p.Caption = text.EscapeLine(words.Title), ""
+		p.Title = text.EscapeLine(words.Title)
 	}
 	if words.Hint != "" {
 		p.What, p.Hint = "", text.EscapeLine(words.Hint)

@@ -32,9 +32,9 @@ type Problem struct {
 	// Lesson is a link for further reading: a file and usually the anchor of a heading.
 	Lesson string `json:"lesson"`
 
-	// Caption, if not empty, replaces Title when Case is shown directly below it, as in "In this
-	// case, you return no topics". Title, by contrast, must make sense without the case.
-	Caption string `json:"-"`
+	// Observed is a clause that says what is wrong with the answer in Case, such as "you return no
+	// topics". Only a problem without a name can have one.
+	Observed string `json:"observed,omitempty"`
 
 	// Task is set if the code is not written yet, such as "write AssignRange in assign.go".
 	Task string `json:"task,omitempty"`

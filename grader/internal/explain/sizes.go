@@ -72,7 +72,7 @@ func (p *Problem) describeSize(c *counterexample.Case) {
 
 	if p.ID == "" || p.ID == mistake.Unknown {
 		p.ID = mistake.Unknown
-		p.Title, p.Caption = "Your answer to a large case is wrong", ""
+		p.Title, p.Observed = "Your answer to a large case is wrong", ""
 		p.What = "The grader looked for a small case that fails in the same way, and found none."
 	}
 

@@ -16,6 +16,9 @@ type caseView struct {
 	ExpectedLabel string
 	GotLabel      string
 
+	// OnlyAnswer leaves out the request and the expected answer.
+	OnlyAnswer bool
+
 	// Input has the raw JSON requests. It is nil for students who use a starter's main.
 	Input []string
 
@@ -89,7 +92,7 @@ func (v *caseView) Rows(strip explain.Strip) []row {
 		}
 		add(label, false, func(c explain.Cell) []string { return c.Earlier[i] })
 	}
-	if v.ExpectedDrawn {
+	if v.ExpectedDrawn && !v.OnlyAnswer {
 		add(v.ExpectedLabel, false, func(c explain.Cell) []string { return c.Expected })
 	}
 	if v.GotDrawn {
@@ -153,7 +156,7 @@ var subscriptionParts = []string{"version", "topics", "userData"}
 // Fields returns the fields of the subscription, followed by any leftover bytes.
 func (v *caseView) Fields() []fieldView {
 	b := v.Bytes
-	if b == nil {
+	if b == nil || v.OnlyAnswer {
 		return nil
 	}
 
@@ -214,7 +217,7 @@ func (v *caseView) Answers() []answerView {
 	}
 
 	var answers []answerView
-	if !v.ExpectedDrawn {
+	if !v.ExpectedDrawn && !v.OnlyAnswer {
 		answers = append(answers, expected)
 	}
 	if !v.GotDrawn {

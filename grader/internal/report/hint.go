@@ -30,7 +30,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	heading := "A first example, step by step:"
 	if v := r.caseOf(p.Case); v != nil {
 		heading = "The expected answer, step by step:"
-		s.Wrap("", s.Bold(asSentence(cmp.Or(p.Caption, p.Title))))
+		s.Wrap("", s.Bold(caption(p)))
 		s.Wrap("", strings.TrimSpace(details(p, r.Folder)+" "+cmp.Or(p.What, p.Hint)))
 		s.Gap()
 		s.picture(v, inFull)

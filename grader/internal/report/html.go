@@ -47,11 +47,12 @@ func WriteHTML(w io.Writer, r *Report) error {
 	return writePage(w, "report", page)
 }
 
-// CaseHTML renders a failing case as an HTML fragment for another page that uses StyleSheet. It omits
-// the program's printed output, which is specific to one submission.
-func CaseHTML(c *explain.Drawing) (template.HTML, error) {
+// CaseHTML renders a failing case as an HTML fragment for another page that uses StyleSheet. label
+// stands beside the wrong answer. If onlyAnswer is true, the request and the expected answer are left
+// out, since they stand above.
+func CaseHTML(c *explain.Drawing, label string, onlyAnswer bool) (template.HTML, error) {
 	view := newCaseView(c, "")
-	view.Printed = ""
+	view.GotLabel, view.OnlyAnswer = label, onlyAnswer
 
 	var drawing bytes.Buffer
 	err := writePage(&drawing, "case", view)

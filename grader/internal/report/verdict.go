@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -102,9 +101,17 @@ func (s screen) advice(r *Report, style Style, hasCode bool) {
 
 func asSentence(title string) string { return strings.TrimSuffix(title, ".") + "." }
 
+// caption returns the sentence that stands directly above a problem's case.
+func caption(p explain.Problem) string {
+	if p.Observed != "" {
+		return "In this case, " + p.Observed + "."
+	}
+	return asSentence(p.Title)
+}
+
 // firstProblem shows a problem's title, its failing case and the advice on fixing it.
 func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
-	s.Wrap(s.Bold("1. "), s.Bold(asSentence(cmp.Or(p.Caption, p.Title))))
+	s.Wrap(s.Bold("1. "), s.Bold(caption(p)))
 
 	if c := p.Case; c != nil {
 		s.Gap()

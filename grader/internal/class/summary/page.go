@@ -10,12 +10,14 @@ import (
 	"slices"
 
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 //go:embed page.tmpl page.css page.js
 var pageFiles embed.FS
 
 var pageFunctions = template.FuncMap{
+	"count":             text.Count,
 	"describeGradebook": describeGradebook,
 	"drawCase":          report.CaseHTML,
 	"percent":           percent,

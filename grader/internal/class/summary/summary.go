@@ -4,16 +4,11 @@ package summary
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
-	"muster/grader/internal/explain"
-	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/report"
-	"muster/grader/internal/text"
 )
 
 // Class is the result of grading a class. It does not record when or how fast grading ran, so that
@@ -24,9 +19,12 @@ type Class struct {
 	// Submissions are in the order in which they were added.
 	Submissions []Entry `json:"submissions"`
 
-	// Mistakes is sorted with the most frequent first, except that the cards for unnamed mistakes
-	// come last.
+	// Mistakes is sorted with the most frequent first, except that the cards of other mistakes come
+	// last.
 	Mistakes []Card `json:"mistakes"`
+
+	// Guide is the path of GuideFile, relative to the class's page.
+	Guide string `json:"-"`
 
 	Levels []LevelCount `json:"levels"`
 
@@ -89,21 +87,6 @@ type Entry struct {
 
 	// Gained is the change in points since Before. It is 0 if there is a gradebook.
 	Gained float64 `json:"gained,omitempty"`
-}
-
-// A Card is one mistake to discuss in class, with the submissions that make it.
-type Card struct {
-	// ID is the id of the mistake, or "" for a card that collects unnamed mistakes.
-	ID string `json:"id"`
-
-	Title string `json:"title"`
-	What  string `json:"what"`
-
-	// By has the names of the submissions that make the mistake.
-	By []string `json:"by"`
-
-	// Case is the smallest failing case in the class, or nil.
-	Case *explain.Drawing `json:"case"`
 }
 
 // LevelCount says how many submissions have completed a level.
@@ -184,51 +167,6 @@ func emptyLevels(r *report.Report) []string {
 	return titles
 }
 
-// cardFor returns an empty card of the kind that a problem belongs on. All symptoms (problems
-// without a known cause) in one rule share a card. The title of a symptom describes one particular
-// failing case, so a card for each title would spread the same mistake over many cards.
-func cardFor(p explain.Problem) Card {
-	isNamed := p.ID != "" && p.ID != mistake.Unknown
-	switch {
-	case p.ID == mistake.Crash: // The card groups crashes with different causes, so it has no advice.
-		return Card{ID: p.ID, Title: p.Title}
-	case !isNamed && p.CrashedAt().IsKnown():
-		return Card{ID: mistake.Crash, Title: mistake.Named(mistake.Crash).Title}
-	case isNamed && p.What == "" && p.Task == "":
-		return Card{ID: p.ID, Title: p.Title, What: p.Hint} // An instructor's advice is all in the hint.
-	case isNamed:
-		return Card{ID: p.ID, Title: p.Title, What: p.What}
-	}
-	return Card{Title: fmt.Sprintf("Other mistakes in %q (%s)", p.Rule, p.Level)}
-}
-
-// key identifies a card. It includes the title, since one id can have several titles, such as one
-// for each function that is not written.
-func (c Card) key() string { return c.ID + " " + c.Title }
-
-// isMixed reports whether the card collects mistakes without a name, which may have nothing in common.
-func (c Card) isMixed() bool { return c.ID == "" }
-
-func (c *Class) addProblem(name string, p explain.Problem) {
-	card := findOrAdd(&c.Mistakes, cardFor(p), Card.key)
-	if len(card.By) == 0 || card.By[len(card.By)-1] != name {
-		card.By = append(card.By, name)
-	}
-
-	if p.Case != nil && (card.Case == nil || len(p.Case.Request) < len(card.Case.Request)) {
-		card.Case = new(*p.Case)
-
-		// The case is shown to the class, and a message or a path may have the student's name in it.
-		card.Case.Place = text.Place{}
-		switch p.Case.Outcome {
-		case explain.Crash:
-			card.Case.Got = "the program crashes"
-		case explain.Error:
-			card.Case.Got = "an error"
-		}
-	}
-}
-
 func (l LevelCount) key() string { return l.ID }
 func (r RuleCount) key() string  { return r.Name }
 
@@ -262,16 +200,7 @@ func findOrAdd[T any](list *[]T, v T, key func(T) string) *T {
 // Gradebook.
 func (c *Class) Finish(previous *Class) {
 	slices.SortFunc(c.Levels, func(a, b LevelCount) int { return a.position - b.position })
-	slices.SortFunc(c.Mistakes, func(a, b Card) int {
-		switch {
-		case a.isMixed() && !b.isMixed():
-			return 1
-		case b.isMixed() && !a.isMixed():
-			return -1
-		}
-		return cmp.Or(len(b.By)-len(a.By), strings.Compare(a.key(), b.key()))
-	})
-
+	c.rankCards()
 	c.findSame()
 	if previous != nil {
 		c.compare(previous)

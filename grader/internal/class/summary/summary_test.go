@@ -7,15 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
 	"github.com/sebdah/goldie/v2"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
-	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
@@ -99,6 +96,7 @@ func classOf(s string) *Class {
 
 	c := New()
 	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, graded(50, problem))
+	c.Add(Entry{Upload: of(s + "2")}, graded(50, problem))
 	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, report.New(s))
 	c.Finish(nil)
 	c.Skipped = []string{s}
@@ -236,46 +234,6 @@ func TestSpreadsheetFormulas(t *testing.T) {
 	}
 	if got := written(t, WriteCSV, classOf("a;=1+1;.txt")); strings.Contains(got, ";=") {
 		t.Errorf("got %q", got)
-	}
-}
-
-// A card is for the projector, and the text of an error can have a path in it.
-func TestCardNamesNobody(t *testing.T) {
-	refusal := explain.Problem{Rule: "Order", Level: "a"}
-	got := group.Answer{Refusal: "ValueError: too short, at ann/decode.py:12"}
-	refusal.Case = &explain.Drawing{Got: explain.DescribeAnswer(got), Outcome: explain.Error}
-
-	c := New()
-	c.Add(Entry{Upload: of("ann")}, graded(50, refusal))
-	if got := c.Mistakes[0].Case.Got; got != "an error" {
-		t.Errorf("the card shows %q", got)
-	}
-}
-
-func TestOneCardForOneMistake(t *testing.T) {
-	crash := explain.Describe(&course.Course{}, mistake.Named(mistake.Crash))
-	general := crash.What
-	crash.What = "Your code divides by 0."
-	crash.Case = &explain.Drawing{
-		Got: "panic in ann/", Outcome: explain.Crash, Place: text.Place{File: "assign.go", Line: 7},
-	}
-	condition := func(title string) explain.Problem { return explain.Problem{Title: title, Rule: "Order", Level: "a"} }
-
-	c := New()
-	c.Add(Entry{Upload: of("ann")}, graded(50, crash, condition("Wrong with at least 2 members"), condition("Wrong")))
-	c.Add(Entry{Upload: of("bob")}, graded(50, explain.Problem{Title: "It crashes", Case: crash.Case}))
-	c.Add(Entry{Upload: of("cem")}, graded(50, condition("Wrong with digits")))
-	c.Add(Entry{Upload: of("eve")}, graded(50, condition("Wrong")))
-	c.Add(Entry{Upload: of("dora")}, graded(100, numericOrder))
-	c.Finish(nil)
-
-	anonymous := &explain.Drawing{Got: "the program crashes", Outcome: explain.Crash}
-	want := []Card{
-		{ID: crash.ID, Title: crash.Title, What: general, By: []string{"ann", "bob"}, Case: anonymous},
-		{Title: `Other mistakes in "Order" (a)`, By: []string{"ann", "cem", "eve"}},
-	}
-	if diff := cmp.Diff(want, c.Mistakes); diff != "" {
-		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 

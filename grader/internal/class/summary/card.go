@@ -1,0 +1,126 @@
+package summary
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/mistake"
+)
+
+// GuideFile is the guide that says how to name a mistake. Its path is relative to Muster's root.
+const GuideFile = "features/README.md"
+
+// A Card is one thing to discuss in class, with the submissions that it is about.
+//
+// A named mistake has a card of its own. Problems without a name are grouped by their rule and their
+// smallest failing case, since one bug tends to shrink to one case, even in different languages. The
+// wrong answer is not a part of that key: of two programs that give every member a partition, one
+// invents partition 1, and the other hands out partition 0 twice. Different bugs can share a case
+// too, so a group claims no common cause. Problems that stand alone share one card for each rule.
+type Card struct {
+	// ID is the id of the mistake, or "" if the problems have no name.
+	ID string `json:"id"`
+
+	Title string `json:"title"`
+	What  string `json:"what"`
+
+	// By has the names of the submissions.
+	By []string `json:"by"`
+
+	// Case is the smallest failing case of a named mistake in the class, or nil.
+	Case *explain.Drawing `json:"case"`
+
+	// Answers has a group's different answers to its case, the most frequent first.
+	Answers []Answer `json:"answers,omitempty"`
+
+	// These fields are set only for a group. symptom is "" unless all of its problems have the same.
+	rule, request, symptom string
+}
+
+// An Answer is a failing case with one wrong answer, and the submissions that give that answer.
+type Answer struct {
+	Case *explain.Drawing `json:"case"`
+	By   []string         `json:"by"`
+}
+
+// key identifies a card. It includes the title, since one id can have several titles, such as one
+// for each function that is not written.
+func (c Card) key() string { return c.ID + " " + c.Title + " " + c.request }
+
+// key identifies an answer. Assignments are compared as they are drawn, since the order of the
+// partitions and empty lists do not matter.
+func (a Answer) key() string {
+	if a.Case.GotDrawn {
+		return fmt.Sprint(a.Case.Strips, a.Case.Facts)
+	}
+	return a.Case.Got
+}
+
+// cardFor returns an empty card of the kind that a problem belongs on.
+func cardFor(p explain.Problem) Card {
+	isNamed := p.ID != "" && p.ID != mistake.Unknown
+	switch {
+	case p.ID == mistake.Crash: // The card groups crashes with different causes, so it has no advice.
+		return Card{ID: p.ID, Title: p.Title}
+	case isNamed && p.What == "" && p.Task == "":
+		return Card{ID: p.ID, Title: p.Title, What: p.Hint} // An instructor's advice is all in the hint.
+	case isNamed:
+		return Card{ID: p.ID, Title: p.Title, What: p.What}
+	}
+
+	card := Card{Title: fmt.Sprintf(`Other mistakes in "%s" (%s)`, p.Rule, p.Level)}
+	if p.Case != nil {
+		card.rule, card.request, card.symptom = p.Rule, p.Case.Request, p.Observed
+	}
+	return card
+}
+
+func (c *Class) addProblem(name string, p explain.Problem) {
+	card := findOrAdd(&c.Mistakes, cardFor(p), Card.key)
+	if slices.Contains(card.By, name) {
+		return
+	}
+	card.By = append(card.By, name)
+
+	switch {
+	case p.Case == nil:
+	case card.ID == "":
+		answer := findOrAdd(&card.Answers, Answer{Case: p.Case.Anonymous()}, Answer.key)
+		answer.By = append(answer.By, name)
+		if p.Observed != card.symptom {
+			card.symptom = ""
+		}
+	case card.Case == nil || len(p.Case.Request) < len(card.Case.Request):
+		card.Case = p.Case.Anonymous()
+	}
+}
+
+// rankCards gives each group its title, joins the problems that stand alone, and sorts the cards.
+func (c *Class) rankCards() {
+	var others []Card
+	ranked := []Card{}
+	for _, card := range c.Mistakes {
+		switch {
+		case card.ID != "":
+			ranked = append(ranked, card)
+		case card.Answers != nil && len(card.By) > 1:
+			card.Title = fmt.Sprintf(`The same case fails in "%s"`, card.rule)
+			if card.symptom != "" {
+				card.Title += ": " + card.symptom
+			}
+			slices.SortStableFunc(card.Answers, func(a, b Answer) int { return len(b.By) - len(a.By) })
+			ranked = append(ranked, card)
+		default:
+			other := findOrAdd(&others, Card{Title: card.Title}, Card.key)
+			other.By = slices.Compact(append(other.By, card.By...))
+		}
+	}
+
+	bySize := func(a, b Card) int { return cmp.Or(len(b.By)-len(a.By), strings.Compare(a.key(), b.key())) }
+	slices.SortFunc(ranked, bySize)
+	slices.SortFunc(others, bySize)
+	c.Mistakes = append(ranked, others...)
+}
