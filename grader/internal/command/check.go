@@ -91,7 +91,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 		}
 	}
 
-	warnings := slices.Concat(leftoverWarnings(loaded, coverage), alikeWarnings(loaded, coverage))
+	warnings := slices.Concat(leftoverWarnings(loaded, coverage), alikeWarnings(coverage))
 	for _, warning := range warnings {
 		s.Gap()
 		s.Wrap("warning: ", warning)
@@ -253,16 +253,14 @@ func leftoverWarnings(c *course.Course, coverage grading.Coverage) []string {
 	return warnings
 }
 
-// alikeWarnings returns a warning for each mistake whose wrong answer a built-in mistake gives too.
-func alikeWarnings(c *course.Course, coverage grading.Coverage) []string {
-	const format = "%s:%d: a program with the mistake %s gives this wrong answer too, so it would get your " +
-		"words for %q. Change the case until the answers differ, or state a wrong answer in a second scenario."
+// alikeWarnings returns a warning for each stated wrong answer that a built-in mistake gives too.
+func alikeWarnings(coverage grading.Coverage) []string {
+	const format = "%s: a program with the mistake %s gives this wrong answer too, so it would get your " +
+		"words. Change the case until the answers differ."
 
 	var warnings []string
-	for _, id := range slices.Sorted(maps.Keys(coverage.Alike)) {
-		first := c.WrongAnswers()[id][0]
-		others := strings.Join(coverage.Alike[id], " or ")
-		warnings = append(warnings, fmt.Sprintf(format, first.File, first.Line, others, id))
+	for _, place := range slices.Sorted(maps.Keys(coverage.Alike)) {
+		warnings = append(warnings, fmt.Sprintf(format, place, strings.Join(coverage.Alike[place], " or ")))
 	}
 	return warnings
 }

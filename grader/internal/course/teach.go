@@ -144,17 +144,6 @@ func (l *loader) checkMistakeTags() {
 	}
 }
 
-// WrongAnswers maps the id of a mistake to the tests that state its wrong answer, in order.
-func (c *Course) WrongAnswers() map[string][]*Test {
-	tests := map[string][]*Test{}
-	for _, test := range c.Tests() {
-		if test.WrongAnswer != nil {
-			tests[test.Subject] = append(tests[test.Subject], test)
-		}
-	}
-	return tests
-}
-
 // Mistakes returns the ids in the @mistake tags of the rule's scenarios.
 func (r *Rule) Mistakes() []string {
 	var ids []string

@@ -15,9 +15,8 @@ import (
 // wrong answer, new words for built-in mistakes, and the descriptions of scenarios.
 
 // withStated adds a diagnosis for each mistake that the program has shown by giving a stated wrong
-// answer. Such a diagnosis takes the place of any symptom of that answer, and comes before any built-in
-// mistake that could also have caused it. The built-in mistake keeps its other cases. unexplained has
-// the wrong answers that no built-in mistake accounts for.
+// answer. One bug counts once, so such a diagnosis takes the place of any other that could have caused
+// that answer. unexplained has the wrong answers that no built-in mistake accounts for.
 func (p *Part) withStated(
 	diagnoses []diagnosis, stated []mistake.Finding, unexplained counterexample.Cases,
 ) []diagnosis {
@@ -33,12 +32,9 @@ func (p *Part) withStated(
 		for _, d := range diagnoses {
 			if d.Shows(f.Case) {
 				named.rule = min(named.rule, d.rule) // The diagnoses are sorted by this index.
-				d.cases = d.cases.Without(d.cases.Filter(f.Shows))
-				if d.isSymptom() || len(d.cases) == 0 {
-					continue
-				}
+			} else {
+				kept = append(kept, d)
 			}
-			kept = append(kept, d)
 		}
 		own, diagnoses = append(own, named), kept
 	}

@@ -25,8 +25,8 @@ type Coverage struct {
 	// Untrue has a message for each @mistake tag whose scenario does not catch that mistake.
 	Untrue []string `json:"untrue"`
 
-	// Alike maps the id of a mistake with a stated wrong answer to the built-in mistakes that give the
-	// same answer in all its scenarios.
+	// Alike maps the file:line of a scenario to the other built-in mistakes that give its stated wrong
+	// answer.
 	Alike map[string][]string `json:"alike"`
 
 	// By maps the id of each mistake to the names of the scenarios that catch it.
@@ -63,7 +63,7 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 		}
 		if test.Kind == course.Scenario {
 			scenarios = append(scenarios, test)
-			coverage.add(test)
+			coverage.add(ctx, test)
 		}
 	}
 
@@ -72,11 +72,6 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 			catches := func(s *course.Test) bool { return s.Catches(knobs) }
 			if isTested[m.Ops[0]] && !slices.ContainsFunc(scenarios, catches) {
 				coverage.Uncaught = append(coverage.Uncaught, fmt.Sprintf("%s (variant %d)", m.ID, i+1))
-			}
-		}
-		for id, tests := range c.WrongAnswers() {
-			if id != m.ID && m.GivesWrongAnswers(ctx, tests) {
-				coverage.Alike[id] = append(coverage.Alike[id], m.ID)
 			}
 		}
 
@@ -116,11 +111,14 @@ func (cov *Coverage) addLeftover(ctx context.Context, c *course.Course, m mistak
 
 // add records which mistakes a scenario catches, and any @mistake tag on it that names a mistake it
 // does not catch.
-func (cov *Coverage) add(s *course.Test) {
+func (cov *Coverage) add(ctx context.Context, s *course.Test) {
 	place := text.Place{File: s.File, Line: s.Line}.String()
 
 	caught := []string{}
 	for _, m := range mistake.Catalogue() {
+		if s.WrongAnswer != nil && s.Subject != m.ID && m.GivesWrongAnswer(ctx, s) {
+			cov.Alike[place] = append(cov.Alike[place], m.ID)
+		}
 		if !slices.ContainsFunc(m.Variants, s.Catches) {
 			continue
 		}

@@ -3,6 +3,7 @@ package grading
 import (
 	"errors"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -85,6 +86,7 @@ func TestWrongAnswerNamesTheMistake(t *testing.T) {
     But with the mistake member "az" owns nothing
 `
 	mistaken := sortingByLastCharacter(reference.Knobs{})
+	untitled := strings.NewReplacer("Mistake:", "#", "Hint:", "#").Replace(lastCharacter)
 	var requests atomic.Int32
 
 	for name, test := range map[string]struct {
@@ -102,12 +104,11 @@ func TestWrongAnswerNamesTheMistake(t *testing.T) {
 			order, stated, sortingByLastCharacter(reference.Knobs{OmittedMembers: reference.OmitIdle}),
 			"last-character empty-members-dropped",
 		},
-		"before a built-in name for the same answer": {
-			newRule, heading + lastCharacter + byArrival, making("arrival-order"), "last-character arrival-order",
+		"in place of a built-in name for the same answer": {
+			newRule, heading + lastCharacter + byArrival, making("arrival-order"), "last-character",
 		},
-		"in only one of two scenarios": {
-			order, stated + lastCharacter + byArrival, making("arrival-order"), "arrival-order",
-		},
+		"in the first of two forms":  {order, stated + untitled + byArrival, mistaken, "last-character"},
+		"in the second of two forms": {order, stated + untitled + byArrival, making("arrival-order"), "last-character"},
 		"only at first": {order, stated, func(req group.Request) group.Answer {
 			if len(req.Members) == 4 && req.Members[0].ID == "cz" && requests.Add(1) < 5 {
 				return mistaken(req)
@@ -142,7 +143,8 @@ func TestCheckFindsMistakesThatLookAlike(t *testing.T) {
 	t.Parallel()
 	for steps, want := range map[string][]string{byLastCharacter: nil, byArrival: {"arrival-order"}} {
 		coverage, err := Cover(t.Context(), withText(t, "2-range/1-ranges.feature", lastCharacter+steps))
-		if got := coverage.Alike["last-character"]; err != nil || !slices.Equal(got, want) {
+		got := slices.Concat(slices.Collect(maps.Values(coverage.Alike))...)
+		if err != nil || !slices.Equal(got, want) {
 			t.Errorf("got %q and error %v, want %q", got, err, want)
 		}
 	}
@@ -229,7 +231,7 @@ func TestCourseRewordsABuiltInMistake(t *testing.T) {
 		var out strings.Builder
 		err := write(&out, r)
 		has := func(words string) bool { return strings.Contains(out.String(), words) }
-		if err != nil || !has(title[1:]) || !has(hint) || has("wrong direction") || has("smallest id") {
+		if err != nil || !has(title) || !has(hint) || has("wrong direction") || has("smallest id") {
 			t.Errorf("%s, with error %v:\n%.2000s", name, err, &out)
 		}
 	}

@@ -30,6 +30,7 @@ var assignorMistakes = []Mistake{
 	{
 		ID:       "arrival-order",
 		Ops:      inOrdered,
+		Always:   true,
 		Title:    "Your members are in the order in which they joined",
 		What:     "Members join in any order, so Kafka sorts them by id before it hands out partitions.",
 		Hint:     "Your code does not sort them, or its sort has no effect here.",
@@ -51,6 +52,7 @@ var assignorMistakes = []Mistake{
 	{
 		ID:       "descending-order",
 		Ops:      inOrdered,
+		Always:   true,
 		Plain:    true,
 		Title:    "You sort the member ids in the wrong direction",
 		What:     "Kafka begins with the smallest id, and gives it partition 0.",
@@ -97,6 +99,7 @@ var assignorMistakes = []Mistake{
 	{
 		ID:      "divides-by-all-members",
 		Ops:     inRange,
+		Always:  true,
 		Title:   "You divide by all members, not by the subscribers",
 		What:    "A topic is shared only by the members that subscribe to it.",
 		Hint:    "Count only the subscribers of the topic, for each share and its start.",
@@ -107,11 +110,12 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:    "leader-topics-only",
-		Ops:   inOrdered,
-		Title: "You assign only the topics of one member",
-		What:  "The leader assigns every topic that any member wants.",
-		Hint:  "Go through the topics of all members.",
+		ID:     "leader-topics-only",
+		Ops:    inOrdered,
+		Always: true,
+		Title:  "You assign only the topics of one member",
+		What:   "The leader assigns every topic that any member wants.",
+		Hint:   "Go through the topics of all members.",
 		Variants: []reference.Knobs{
 			{TopicsOf: reference.FirstArrived},
 			{TopicsOf: reference.FirstSorted},
@@ -328,11 +332,12 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:    "one-topic-per-member",
-		Ops:   inOrdered,
-		Title: "You keep only one topic for each member",
-		What:  "A member can get partitions of every topic that it wants.",
-		Hint:  "Add each topic to the member's entry, and keep what is there.",
+		ID:     "one-topic-per-member",
+		Ops:    inOrdered,
+		Always: true,
+		Title:  "You keep only one topic for each member",
+		What:   "A member can get partitions of every topic that it wants.",
+		Hint:   "Add each topic to the member's entry, and keep what is there.",
 		Variants: []reference.Knobs{
 			{KeptTopics: reference.KeepLast, TopicsAsListed: true},
 			{KeptTopics: reference.KeepLast},

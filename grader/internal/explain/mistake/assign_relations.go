@@ -123,8 +123,15 @@ func letterCaseRelations() []relation {
 }
 
 // arrivalRelations returns relations that detect a missing sort. Each comparison reverses the order
-// in which two members join, and checks that the first to join still gets the same share.
+// in which two members join, and checks that the first to join still gets the same share. With two
+// members every wrong order looks alike, so the last comparison shuffles five.
 func arrivalRelations() []relation {
+	shuffled := comparison{
+		base:    sharing(10, "c1", "c2", "c3", "c4", "c5"),
+		changed: sharing(10, "dan", "bob", "eve", "cat", "ann"),
+		holds:   staysInPlace,
+	}
+
 	var relations []relation
 	for _, partitions := range []int32{2, 5} {
 		var r relation
@@ -136,7 +143,7 @@ func arrivalRelations() []relation {
 				holds:   keeps("a"),
 			})
 		}
-		relations = append(relations, r)
+		relations = append(relations, append(r, shuffled))
 	}
 	return relations
 }

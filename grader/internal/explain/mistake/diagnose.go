@@ -51,6 +51,9 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 	}
 
 	findings := nameMistakes(ctx, program, op, cases)
+	findings = slices.DeleteFunc(findings, func(f Finding) bool {
+		return f.Always && slices.ContainsFunc(cases, f.isRefutedBy)
+	})
 
 	// Name the remaining faults. If any small case is still unexplained, ignore the large cases: the
 	// same bug often makes their answers too long or too slow.

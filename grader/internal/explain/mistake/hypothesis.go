@@ -57,6 +57,18 @@ func (v variant) explains(c *counterexample.Case) bool {
 	return group.Same(predicted, c.Got) || v.Accepts != nil && v.Accepts(c, predicted)
 }
 
+// isRefutedBy reports whether the program answers correctly where every variant of the mistake would
+// not. For example, a program that sorts the members and then moves the first arrival to the front
+// keeps any two in their order of arrival. But it is correct for c1, c3 and c2.
+//
+// A topic with fewer partitions than members refutes nothing, since there a second bug, in the
+// remainder, can undo the first.
+func (m Mistake) isRefutedBy(c *counterexample.Case) bool {
+	isScarce := func(t group.Topic) bool { return int(t.Partitions) < len(c.Request.Members) }
+	predicts := func(knobs reference.Knobs) bool { return variant{knobs: knobs}.predicts(c) }
+	return !c.Wrong() && !slices.ContainsFunc(c.Request.Topics, isScarce) && !slices.ContainsFunc(m.Variants, predicts)
+}
+
 // hasExcessEntries reports whether an assignment has more members, or many more topics, than the
 // request. No known mistake does that, and comparing such an answer thousands of times would take
 // very long.

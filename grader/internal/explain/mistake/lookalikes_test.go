@@ -54,6 +54,39 @@ func TestSortingByTheNumberOfTopicsCountsNobodyTwice(t *testing.T) {
 	}
 }
 
+// Each of these programs treats two members, or two topics, as a known mistake does.
+func TestSmallGroupsProveNoGeneralClaim(t *testing.T) {
+	asListed := reference.Leader{Knobs: reference.Knobs{ArrivalOrder: true, TopicsAsListed: true}}
+	for name, test := range map[string]struct {
+		op     group.Op
+		change func(*group.Request)
+	}{
+		"first arrival in front": {group.Assign, func(req *group.Request) {
+			slices.SortFunc(req.Members[min(1, len(req.Members)):], counterexample.CompareIDs)
+		}},
+		"last arrival behind": {group.Assign, func(req *group.Request) {
+			slices.SortFunc(req.Members[:max(0, len(req.Members)-1)], counterexample.CompareIDs)
+		}},
+		"arrivals reversed": {group.Assign, func(req *group.Request) { slices.Reverse(req.Members) }},
+		"sorted by the first letter": {group.Assign, func(req *group.Request) {
+			slices.SortStableFunc(req.Members, func(a, b group.Member) int { return int(a.ID[0]) - int(b.ID[0]) })
+		}},
+		"topics reversed": {group.RoundRobin, func(req *group.Request) {
+			req.Members = reference.SortMembers(req.Members)
+			slices.Reverse(req.Topics)
+		}},
+	} {
+		program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+			req.Members, req.Topics = slices.Clone(req.Members), slices.Clone(req.Topics)
+			test.change(&req)
+			return asListed.Answer(req)
+		})
+		if got := diagnose(t, program, test.op); got != nil {
+			t.Errorf("%s: named %q", name, got)
+		}
+	}
+}
+
 func TestOneMapForAllMembers(t *testing.T) {
 	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
 		answer := correct(req)

@@ -69,6 +69,10 @@ type Mistake struct {
 	// plainMatch tests for these mistakes.
 	Plain bool
 
+	// Always marks a mistake whose title is a claim about every group, such as the order of all its
+	// members. A few small groups cannot prove that, so isRefutedBy looks at the other answers.
+	Always bool
+
 	// OnlyFails marks a mistake whose title says only when the program crashes or returns an error.
 	// Such a mistake can be diagnosed from crashes and errors alone. All other mistakes need at least
 	// one wrong result as evidence, because crashes and errors have many causes.

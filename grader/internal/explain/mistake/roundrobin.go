@@ -6,6 +6,7 @@ var roundRobinMistakes = []Mistake{
 	{
 		ID:       "turn-starts-over",
 		Ops:      inRoundRobin,
+		Always:   true,
 		Title:    "You start each topic with the first member again",
 		What:     "In round-robin, a topic goes on with the member after the one at which the last topic stopped.",
 		Hint:     "Keep whose turn it is from one topic to the next.",
@@ -23,6 +24,7 @@ var roundRobinMistakes = []Mistake{
 	{
 		ID:       "topic-arrival-order",
 		Ops:      inRoundRobin,
+		Always:   true,
 		Title:    "Your topics are in the order of the request",
 		What:     "In round-robin, Kafka takes the topics in the order of their names.",
 		Hint:     "Your code does not sort them by name, or its sort has no effect here.",

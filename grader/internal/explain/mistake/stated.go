@@ -2,7 +2,6 @@ package mistake
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"muster/grader/internal/course"
@@ -11,60 +10,46 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-// Stated returns a finding for each mistake whose wrong answer the program gives in every scenario
-// that states one. All of the scenarios must have a WrongAnswer. The Case of a finding is the first
-// scenario of its mistake, as it is written.
+// Stated returns a finding for each mistake of which the program gives any stated wrong answer. All
+// of the scenarios must have a WrongAnswer. The Case of a finding is the first scenario that matches,
+// as it is written.
 func Stated(ctx context.Context, program group.Leader, scenarios []*course.Test) []Finding {
-	bySubject := map[string][]*course.Test{}
-	for _, test := range scenarios {
-		bySubject[test.Subject] = append(bySubject[test.Subject], test)
-	}
-
 	var findings []Finding
-	for _, id := range slices.Sorted(maps.Keys(bySubject)) {
-		cases := reproduce(ctx, program, bySubject[id])
-		if cases == nil {
+	isFound := map[string]bool{}
+	for _, test := range scenarios {
+		if isFound[test.Subject] {
 			continue
 		}
-
-		m, _ := ByID(id) // A mistake of the course's own has no other field than its ID.
-		m.ID = id
-		shows := func(c *counterexample.Case) bool { return slices.Contains(bySubject[id], c.Test) }
-		findings = append(findings, Finding{Mistake: m, Shows: shows, Case: cases[0]})
+		if c := reproduce(ctx, program, test); c != nil {
+			m, _ := ByID(test.Subject) // A mistake of the course's own has no other field than its ID.
+			m.ID = test.Subject
+			shows := func(c *counterexample.Case) bool { return c.Test == test }
+			findings = append(findings, Finding{Mistake: m, Shows: shows, Case: c})
+			isFound[m.ID] = true
+		}
 	}
 	return findings
 }
 
-// reproduce returns a case for each test if the program gives the stated wrong answer in all of
-// them, and nil otherwise. It repeats the requests, since a program that answers at random could
-// give a wrong answer by chance.
-func reproduce(ctx context.Context, program group.Leader, tests []*course.Test) counterexample.Cases {
-	var cases counterexample.Cases
+// reproduce returns the test's case if the program gives the stated wrong answer, and nil otherwise.
+// It repeats the request, since a program that answers at random could give that answer by chance.
+func reproduce(ctx context.Context, program group.Leader, test *course.Test) *counterexample.Case {
+	var sent counterexample.Cases
 	for range beyondChance {
-		cases = nil
-		for _, test := range tests {
-			sent := counterexample.Send(ctx, program, []group.Request{test.Published.Request})
-			if len(sent) == 0 || !sent[0].Wrong() || !test.WrongAnswer.Matches(sent[0].Got) {
-				return nil
-			}
-			sent[0].Test, sent[0].IsPublished = test, true
-			cases = append(cases, sent[0])
+		sent = counterexample.Send(ctx, program, []group.Request{test.Published.Request})
+		if len(sent) == 0 || !sent[0].Wrong() || !test.WrongAnswer.Matches(sent[0].Got) {
+			return nil
 		}
 	}
-	return cases
+	sent[0].Test, sent[0].IsPublished = test, true
+	return sent[0]
 }
 
-// GivesWrongAnswers reports whether one variant of the mistake gives the stated wrong answer in all
-// of the tests for its ops. These tests then cannot tell it from the mistake that they are about.
-func (m Mistake) GivesWrongAnswers(ctx context.Context, tests []*course.Test) bool {
-	cannotShow := func(t *course.Test) bool { return !slices.Contains(m.Ops, t.Op) }
-	tests = slices.DeleteFunc(slices.Clone(tests), cannotShow)
-
-	for _, knobs := range m.Variants {
+// GivesWrongAnswer reports whether a variant of the mistake gives the wrong answer that a test states.
+// The test then cannot tell this mistake from the one that it is about.
+func (m Mistake) GivesWrongAnswer(ctx context.Context, test *course.Test) bool {
+	return slices.ContainsFunc(m.Variants, func(knobs reference.Knobs) bool {
 		mutant := reference.InRounds{Leader: reference.Leader{Knobs: knobs}}
-		if len(tests) > 0 && reproduce(ctx, mutant, tests) != nil {
-			return true
-		}
-	}
-	return false
+		return slices.Contains(m.Ops, test.Op) && reproduce(ctx, mutant, test) != nil
+	})
 }
