@@ -19,6 +19,7 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -110,6 +111,10 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	}
 	if !isSound {
 		return errors.New("the course is not sound; fix what is listed above")
+	}
+
+	if err := submission.CheckStarters(); err != nil {
+		return err
 	}
 
 	verdict := "The course is sound"

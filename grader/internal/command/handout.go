@@ -74,7 +74,7 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 	if err := checkUnsolved(ctx, s, whole); err != nil {
 		return err
 	}
-	if err := checkStarterKnown(); err != nil {
+	if err := cmp.Or(submission.CheckStarters(), checkStarterKnown()); err != nil {
 		return err
 	}
 

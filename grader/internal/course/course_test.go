@@ -121,6 +121,22 @@ func TestRubric(t *testing.T) {
 	}
 }
 
+func TestFilesAreSortedByTheirNumbers(t *testing.T) {
+	want := []string{"2-a", "2.5-a", "2b-a", "3_1", "4", "09-a", "10-a", "a"}
+	all := files{}
+	for _, name := range want {
+		all["1-a/"+name+".feature"] = "@points:1\nFeature: " + name + rangeScenario
+	}
+
+	var got []string
+	for _, rule := range mustLoad(t, all).Levels[0].Rules {
+		got = append(got, rule.Name)
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestTitleAndLesson(t *testing.T) {
 	c := mustLoad(t, files{
 		"1-a/level.md": "# The first\r\n\r\nRead: [this](../../starter/README.md#one)\r\n", "1-a/a.feature": ruleA,
@@ -184,7 +200,6 @@ func TestDiagnostics(t *testing.T) {
 		{file: b, text: "@points:7.5\n" + ruleB, want: `b.feature:1: "7.5" is not a number of points`},
 		{file: b, text: "@points:1\n@points:2\n" + ruleB, want: "b.feature:2: there is already a tag for the points"},
 		{file: b, text: "Feature: B\n@points:5" + rangeScenario, want: "b.feature:2: @points is about a whole file"},
-		{file: b, text: "Feature: B\n@hidden" + rangeScenario, want: "b.feature:2: @hidden is about a whole file"},
 		{file: b, text: "Feature: B\n@hidden" + rangeScenario, want: "b.feature:2: @hidden is about a whole file"},
 		{file: b, text: one + "@mistake:sloth\n" + ruleB, want: `b.feature:1: there is no mistake "sloth"`},
 		{file: b, text: one + "\nFeature: B\nMistake: You nap" + rangeScenario, want: "belongs to a scenario"},

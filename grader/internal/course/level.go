@@ -12,13 +12,14 @@ import (
 const levelFile = "level.md"
 
 var (
-	heading = regexp.MustCompile(`(?m)^\x{feff}?# +(\S.*)`)
-	link    = regexp.MustCompile(`\]\(([^)\s]+)\)`)
+	heading  = regexp.MustCompile(`(?m)^\x{feff}?# +(\S.*)`)
+	numbered = regexp.MustCompile(`^\d+[a-z]?-(.)`)
+	link     = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 )
 
 // addLevel adds a new, empty level for a folder.
 func (l *loader) addLevel(folder string) *Level {
-	_, id := splitNumber(folder)
+	id := numbered.ReplaceAllString(folder, "$1")
 	if slices.ContainsFunc(l.course.Levels, func(other *Level) bool { return other.ID == id }) {
 		l.reject(path.Join(l.features.name, folder), 0, "there is already a level called "+id,
 			"rename one of the folders")

@@ -9,7 +9,6 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"muster/grader/internal/course/scenario"
@@ -150,9 +149,7 @@ func listFiles(files fs.FS, dir string) ([]string, error) {
 		return nil, err
 	}
 	slices.SortStableFunc(entries, func(a, b fs.DirEntry) int {
-		first, _ := splitNumber(a.Name())
-		second, _ := splitNumber(b.Name())
-		return cmp.Compare(first, second)
+		return cmp.Compare(leadingNumber(a.Name()), leadingNumber(b.Name()))
 	})
 
 	var names []string
@@ -176,15 +173,12 @@ func listFiles(files fs.FS, dir string) ([]string, error) {
 
 var editorFile = regexp.MustCompile(`^[.#]|~$`)
 
-// splitNumber splits a name such as "2-range" into 2 and "range". For a name without a number it
+// leadingNumber returns 2 for a name such as "2-range" or "2b-idle". For a name without a number it
 // returns math.MaxInt, so that the name sorts last.
-func splitNumber(name string) (number int, rest string) {
-	digits, rest, _ := strings.Cut(name, "-")
-	number, err := strconv.Atoi(digits)
-	if err != nil || rest == "" {
-		return math.MaxInt, name
-	}
-	return number, rest
+func leadingNumber(name string) int {
+	number := math.MaxInt
+	_, _ = fmt.Sscanf(name, "%d", &number)
+	return number
 }
 
 // checksum returns the value for Course.Sum. It does not depend on the location of the files, on

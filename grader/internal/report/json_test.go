@@ -65,7 +65,7 @@ func TestReadBack(t *testing.T) {
 func TestJSONHasEachProblemOnce(t *testing.T) {
 	r := twoProblems()
 	for _, p := range r.Problems {
-		if n := strings.Count(written(t, WriteJSON, r), p.Title); n != 1 {
+		if n := strings.Count(written(t, WriteJSON, r), `"`+p.Title); n != 1 {
 			t.Errorf("%q is there %d times", p.Title, n)
 		}
 	}

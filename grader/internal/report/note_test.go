@@ -64,9 +64,9 @@ func TestNoteExplainsTheScore(t *testing.T) {
 
 // Half of a program is missing. A final result says so, and practice takes it for a later step.
 func TestUnwrittenPartIsAThingToFix(t *testing.T) {
-	const first = "Start here: you return empty user data instead of null. See the rule \"User data\"."
+	const first = "Start here: You return empty user data instead of null. See the rule \"User data\"."
 	r := halfDone()
-	if got := r.Comment(); got != first+" Also, the range assignor is not written yet." {
+	if got := r.Comment(); got != first+" The range assignor is not written yet." {
 		t.Errorf("the final comment is %q", got)
 	}
 

@@ -45,8 +45,8 @@ func TestCommentLocatesACrash(t *testing.T) {
 	r.Problems = []explain.Problem{{Rule: "A", Title: "It crashes", Symptom: true, Case: crashing}}
 
 	for level, want := range map[Disclosure]string{
-		Full:     "Start here: it crashes. See assign.py:7.",
-		Mistakes: `Start here: it crashes. See the rule "A".`,
+		Full:     "Start here: It crashes. See assign.py:7.",
+		Mistakes: `Start here: It crashes. See the rule "A".`,
 	} {
 		if got := r.Disclosed(level).Comment(); got != want {
 			t.Errorf("%s: got %q, want %q", level, got, want)

@@ -154,7 +154,7 @@ func twoProblems() *Report {
 
 	r := oneMistake()
 	r.fail(readTest, Failed, "userData: null, your answer is empty")
-	r.Next = "Start here: you return empty user data instead of null."
+	r.Next = "Start here: You return empty user data instead of null."
 	r.Problems = []explain.Problem{empty, numericOrder()}
 	return r
 }
@@ -166,7 +166,7 @@ func crash() *Report {
 
 	r := correct()
 	r.fail(rangeTest, Unanswered, fault.Detail)
-	r.Next = "Start here: your program crashes."
+	r.Next = "Start here: Your program crashes."
 	r.Examples = []TestResult{{Name: "Mine", Place: text.Place{Line: 4}, Status: Passed}}
 	r.Problems = []explain.Problem{{
 		Level:   "range",

@@ -130,13 +130,13 @@ func (r *Report) announce(where string) string {
 		opening = fmt.Sprintf("%d things to fix. Start with this one", len(toFix))
 	}
 	if r.Verdict == Pass {
-		opening = "You have all points. Beyond them, " + text.Clause(opening)
+		opening = "You have all points. Beyond them, " + strings.ToLower(opening[:1]) + opening[1:]
 	}
 
-	words := strings.TrimSpace(opening + ": " + text.Clause(toFix[0].Title) + ". " + where)
+	words := strings.TrimSpace(opening + ": " + asSentence(toFix[0].Title) + " " + where)
 	for _, p := range toFix[1:] {
 		if p.Task != "" {
-			words += " Also, " + text.Clause(p.Title) + "."
+			words += " " + asSentence(p.Title)
 		}
 	}
 	return words

@@ -11,17 +11,6 @@ func Capitalize(s string) string {
 	return strings.ToUpper(s[:size]) + s[size:]
 }
 
-// Clause adapts a title or a sentence for use after a colon: it lowers the initial capital and
-// removes the full stop. A leading name such as AssignRange keeps its case.
-func Clause(s string) string {
-	s = strings.TrimSuffix(s, ".")
-	word, _, _ := strings.Cut(s, " ")
-	if lower := strings.ToLower(word); Capitalize(lower) == word {
-		return lower + s[len(word):]
-	}
-	return s
-}
-
 // Enumerate joins words into an English list: "a", "a and b", or "a, b and c".
 func Enumerate(words []string) string {
 	if len(words) < 2 {

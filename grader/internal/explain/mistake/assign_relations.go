@@ -67,6 +67,8 @@ func assignorMetamorphicTests() []metamorphicTest {
 		{id: "turn-starts-over", affects: hasSeveralTopics, relations: []relation{{
 			{base: only("b", twoTopics(1, 2, "c1", "c2")), changed: twoTopics(1, 2, "c1", "c2"), holds: keeps("b")},
 			{base: twoTopics(1, 3, "c1", "c2", "c3"), changed: twoTopics(2, 3, "c1", "c2", "c3"), holds: keeps("b")},
+			// The last comparison rules out a program that only takes topic b first.
+			{base: twoTopics(2, 3, "c1", "c2"), changed: twoTopics(2, 4, "c1", "c2"), holds: keeps("a")},
 		}}},
 		{id: "topic-arrival-order", affects: hasSeveralTopics, relations: []relation{
 			{{base: twoTopics(1, 1, "c1", "c2"), changed: reversed(twoTopics(1, 1, "c1", "c2")), holds: changes("a")}},

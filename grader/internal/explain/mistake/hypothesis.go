@@ -61,12 +61,17 @@ func (v variant) explains(c *counterexample.Case) bool {
 // not. For example, a program that sorts the members and then moves the first arrival to the front
 // keeps any two in their order of arrival. But it is correct for c1, c3 and c2.
 //
-// A topic with fewer partitions than members refutes nothing, since there a second bug, in the
-// remainder, can undo the first.
+// A case refutes nothing if a common second bug could undo the first: a wrong remainder in a topic
+// with fewer partitions than members, or a numeric order of ids of different lengths.
 func (m Mistake) isRefutedBy(c *counterexample.Case) bool {
 	isScarce := func(t group.Topic) bool { return int(t.Partitions) < len(c.Request.Members) }
+	hasOtherLength := func(m group.Member) bool { return len(m.ID) != len(c.Request.Members[0].ID) }
+	if c.Wrong() || slices.ContainsFunc(c.Request.Topics, isScarce) || anyMember(c, hasOtherLength) {
+		return false
+	}
+
 	predicts := func(knobs reference.Knobs) bool { return variant{knobs: knobs}.predicts(c) }
-	return !c.Wrong() && !slices.ContainsFunc(c.Request.Topics, isScarce) && !slices.ContainsFunc(m.Variants, predicts)
+	return !slices.ContainsFunc(m.Variants, predicts)
 }
 
 // hasExcessEntries reports whether an assignment has more members, or many more topics, than the

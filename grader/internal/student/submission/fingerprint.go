@@ -47,13 +47,13 @@ func (f Files) Fingerprint() string {
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(sums, ""))))
 }
 
+// maxSource is the size in bytes above which a file was not typed by hand. Tokenising such a file
+// would take too much memory.
+const maxSource = 1 << 18
+
 // codeChecksum returns a checksum of a file's code. It ignores comments, formatting, the contents
 // of strings, and the consistent renaming of identifiers.
 func codeChecksum(name string, content []byte) string {
-	// A file larger than maxSource bytes is hashed as it is: it was not typed by hand, and
-	// tokenising it would take too much memory.
-	const maxSource = 1 << 18
-
 	sum := sha256.New()
 	switch {
 	case len(content) > maxSource:
@@ -97,8 +97,8 @@ func writeGoTokens(w io.Writer, source []byte) {
 	}
 }
 
-// These patterns match one token: a comment, a string, an identifier or anything else. The first
-// three kinds have a capture group each. Text in triple quotes counts as a comment. In Python, a
+// These patterns match one token: a comment, a string, an identifier or anything else. Each kind
+// has a capture group. Text in triple quotes counts as a comment. In Python, a
 // string can have a prefix such as f.
 var (
 	scriptToken = regexp.MustCompile(`(#.*|\pL{0,2}(?s:""".*?"""|'''.*?'''))|(\pL{0,2}(?:` + quoted + `))|` + codeToken)
@@ -107,7 +107,7 @@ var (
 
 const (
 	quoted    = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
-	codeToken = `([\pL_$][\pL\d_$]*)|\w+|[^\s;]`
+	codeToken = `([\pL_$][\pL\d_$]*)|(\w+|[^\s;])`
 )
 
 // keywords are the keywords and built-ins of Python, JavaScript and Java that decide what a program

@@ -3,6 +3,7 @@ package submission
 import (
 	"bytes"
 	"embed"
+	"errors"
 	"fmt"
 	"maps"
 	"path"
@@ -226,16 +227,8 @@ func (s *Submission) defines(function string) bool {
 	return false
 }
 
-// defines reports whether source code in this language defines a function.
+// defines reports whether source code in this language defines a function, outside of comments.
 func (l Language) defines(content []byte, function string) bool {
-	const (
-		notInComment = `^[^/#*]*`
-
-		// Only the first maxLine bytes of a line are searched, because matching is slow and a line
-		// can have megabytes.
-		maxLine = 500
-	)
-
 	if !bytes.Contains(content, []byte(function)) {
 		return false
 	}
@@ -243,11 +236,46 @@ func (l Language) defines(content []byte, function string) bool {
 		return hasGoFunction(content, function)
 	}
 
-	definition := regexp.MustCompile(notInComment + `(?:` + fmt.Sprintf(languages[l].definition, function) + `)`)
-	for line := range bytes.Lines(content) {
-		if line = line[:min(len(line), maxLine)]; bytes.Contains(line, []byte(function)) && definition.Match(line) {
-			return true
+	// Removing the comments is slow, and IsPlumbing asks for each frame of a stack trace.
+	definition := regexp.MustCompile("(?m)" + fmt.Sprintf(languages[l].definition, function))
+	return definition.Match(content[:min(len(content), maxSource)]) && definition.Match(l.withoutComments(content))
+}
+
+// withoutComments returns the first maxSource bytes of source code, without its comments. In Python,
+// text in triple quotes counts as a comment.
+func (l Language) withoutComments(source []byte) []byte {
+	tokens := cLikeToken
+	if l == Python {
+		tokens = scriptToken
+	}
+	return tokens.ReplaceAll(source[:min(len(source), maxSource)], []byte("$2$3$4"))
+}
+
+// CheckStarters returns an error if an instructor has reworded a sentence by which the grader
+// recognises a starter's code. It reads the Go starter from the working directory.
+func CheckStarters() error {
+	const format = "%s/%s must keep the words %q, by which the grader recognises %s. Add your own after them"
+
+	var errs []error
+	for l := range Other {
+		dir, files := "grader/languages/"+strings.ToLower(l.String())+"/starter", l.Starter()
+		if l == Go {
+			s, err := Read(starterFolder)
+			if err != nil {
+				return err
+			}
+			dir, files = starterFolder, s.Files
+		}
+
+		if name := l.MainFile(); !l.IsPlumbing(name, files[name]) {
+			errs = append(errs, fmt.Errorf(format, dir, name, plumbingMark, "the starter"))
+		}
+		for _, op := range group.Ops {
+			_, name := l.Function(op)
+			if source, ok := files[name]; ok && !bytes.Contains(l.withoutComments(source), l.placeholder(op)) {
+				errs = append(errs, fmt.Errorf(format, dir, name, l.placeholder(op), "an unwritten function"))
+			}
 		}
 	}
-	return false
+	return errors.Join(errs...)
 }
