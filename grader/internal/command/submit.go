@@ -66,12 +66,6 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 
 	screen := text.NewScreen(cli.StyleFor(std.Out))
 	work, err := s.read(dir)
-	// The student's function may be in a file that the zip would not have. Only grading can tell.
-	if err == nil && len(work.Replaced) > 0 {
-		if r, _ := s.grade(ctx, std, dir, load); r != nil && r.Verdict == report.NotGraded {
-			work, err = nil, &submission.NoProgram{Reason: strings.TrimSuffix(r.Next, ".")}
-		}
-	}
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		screen.Wrap("", "Nothing to hand in: "+missing.Reason+".")
 		if _, err := os.Stat(s.out); err == nil {
@@ -146,6 +140,9 @@ func (s *submitCommand) describe(
 	}
 
 	if r.Verdict != report.Pass {
+		_, note := work.Unused(r.Unwritten) // The zip file may lack the files that this names.
+		screen.Gap()
+		screen.Wrap("note: ", note)
 		screen.Gap()
 		screen.Wrap("", r.Next)
 		screen.Line("To see what to fix:")

@@ -12,7 +12,6 @@
 package grading
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,7 +25,6 @@ import (
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
-	"muster/grader/internal/text"
 )
 
 // A Mode says whether a submission is graded for practice or for a final score. Both modes have the
@@ -106,8 +104,8 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 		}
 		return nil, err
 	}
-	if err := cmp.Or(a.checkReplaced(ctx, built, buildErr), buildErr); err != nil {
-		return a.reportError(ctx, err)
+	if buildErr != nil {
+		return a.reportError(ctx, buildErr)
 	}
 
 	a.target = newTarget(built, s.Limits)
@@ -121,7 +119,6 @@ func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
 		return nil, err
 	}
 
-	a.work, a.source, a.folder = describeWork(source), source.Source, text.EscapeLine(source.Dir)
 	a.submission = source
 	if err := source.RefuseScripts(); err != nil && a.SourceOnly {
 		return nil, err
@@ -170,12 +167,6 @@ type attempt struct {
 	target explain.Target
 
 	newControl func() (control, error)
-
-	// work, source and folder are copied into the Report fields of the same names. They are zero
-	// until a program is found.
-	work   *report.Work
-	source string
-	folder string
 
 	submission *submission.Submission // submission is nil until a program is found.
 }

@@ -3,6 +3,7 @@ package grading
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/course"
@@ -17,6 +18,8 @@ import (
 // report returns the report of a run.
 func (a *attempt) report(results []*levelResult, h help) *report.Report {
 	r := a.newReport()
+	r.Unwritten = unwrittenOps(results)
+	a.describeWork(r)
 	r.NotRun = a.course.NotRun
 	r.Scorecard = score(results)
 	r.Problems = append(r.Problems, h.problems...)
@@ -47,7 +50,6 @@ func (a *attempt) newReport() *report.Report {
 	r.Course = a.course.Sum
 	r.Exercise = a.course.Exercise
 	r.IsPractice = a.Mode == Practice
-	r.Work, r.Source, r.Folder = a.work, a.source, a.folder
 	if a.Limits.Sandbox != nil {
 		r.Sandbox = a.Limits.Sandbox.Description()
 	}
@@ -60,18 +62,25 @@ func (a *attempt) newReport() *report.Report {
 	return r
 }
 
-// describeWork returns the facts about a submission that an instructor needs besides its score, such
-// as its language, size and fingerprint.
-func describeWork(s *submission.Submission) *report.Work {
+// describeWork adds the facts about the submission to r, such as its language, its size and the files
+// that were not graded. It does nothing if no program was found.
+func (a *attempt) describeWork(r *report.Report) {
+	s := a.submission
+	if s == nil {
+		return
+	}
+
+	unused, note := s.Unused(r.Unwritten)
+	r.Source, r.Folder = strings.TrimSpace(s.Source+" "+note), text.EscapeLine(s.Dir)
+
 	own := s.OwnFiles()
-	work := &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
+	r.Work = &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
 	for _, name := range s.Binaries() {
-		work.Binaries = append(work.Binaries, text.EscapeLine(name))
+		r.Work.Binaries = append(r.Work.Binaries, text.EscapeLine(name))
 	}
-	for _, name := range s.Ignored {
-		work.Ignored = append(work.Ignored, text.EscapeLine(name))
+	for _, name := range slices.Compact(append(unused, s.Ignored...)) {
+		r.Work.Ignored = append(r.Work.Ignored, text.EscapeLine(name))
 	}
-	return work
 }
 
 // reportError handles an error that has ended the grading early. If the student is at fault, as with
@@ -85,7 +94,8 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		r := report.New(a.path)
 		r.Course = a.course.Sum
-		r.Work = a.work
+		a.describeWork(r)
+		r.Source = "" // Nothing was graded.
 		r.Next = missing.Sentence
 		return r, nil
 	}

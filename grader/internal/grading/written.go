@@ -2,12 +2,11 @@ package grading
 
 import (
 	"context"
-	"errors"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/student"
 )
 
 // This file distinguishes code that is not written yet from code that is wrong. No points depend on
@@ -51,41 +50,22 @@ func markIgnored(levels []*levelResult) {
 	}
 }
 
-// checkReplaced returns an error if a stub would be graded in place of the student's own function, in
-// a rule that counts (see Submission.Replaced). The program may use the other file after all, so it is
-// tried. A starter that does not build cannot be tried; in Go, the second definition is the cause.
-func (a *attempt) checkReplaced(ctx context.Context, built *student.Program, buildErr error) error {
-	if _, isBroken := errors.AsType[*student.Broken](buildErr); buildErr != nil && !isBroken {
-		return nil
-	}
-
-	runsStub := func(op group.Op) bool {
-		if buildErr != nil {
-			return a.submission.UsesStarter()
-		}
-		program := built.Leader(a.Limits)
-		defer program.Close()
-
-		// A stub neither crashes nor hangs, but the machine can make it seem so. Then try again.
-		const seed, tries = 1, 3
-		for _, req := range generate.Draw(op, seed, tries) {
-			if answer, err := program.Send(ctx, req); err == nil && !answer.IsLost() {
-				return isPlaceholder(answer) || answer.HasCause(group.Missing)
+// unwrittenOps returns the ops whose function is not written, as the visible rules that count show:
+// the program has never returned a result, and has answered with the placeholder or lacks the function.
+func unwrittenOps(levels []*levelResult) []group.Op {
+	hasResult, saysUnwritten := map[group.Op]bool{}, map[group.Op]bool{}
+	for rule := range visible(levels) {
+		for _, test := range rule.tests {
+			for _, a := range test.answers {
+				if a.Subscription != nil || a.Assignment != nil {
+					hasResult[test.Op] = true
+				} else if rule.Counts && (isPlaceholder(a.Answer) || a.HasCause(group.Missing)) {
+					saysUnwritten[test.Op] = true
+				}
 			}
 		}
-		return false
 	}
-
-	counts := map[group.Op]bool{}
-	for rule, test := range a.course.Tests() {
-		counts[test.Op] = counts[test.Op] || rule.Counts
-	}
-	for _, op := range group.Ops {
-		if err := a.submission.Replaced[op]; err != nil && counts[op] && runsStub(op) {
-			return err
-		}
-	}
-	return nil
+	return slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool { return hasResult[op] || !saysUnwritten[op] })
 }
 
 // isPlaceholder reports whether an answer is the error of a function that is not written yet. The

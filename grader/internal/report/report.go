@@ -10,6 +10,7 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/trace"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/text"
 )
@@ -33,7 +34,7 @@ type Report struct {
 	// Submission is the path of the submission, as the user gave it.
 	Submission string `json:"submission"`
 
-	// Source says in a sentence what was graded, if that is not simply the folder Submission.
+	// Source says what was graded and what was not, if that is not simply the folder Submission.
 	Source string `json:"source,omitempty"`
 
 	// Course is the checksum of the course, from course.Course.Sum.
@@ -48,6 +49,9 @@ type Report struct {
 	// Folder is the program's folder, as a path from the working directory, or "" if there is no
 	// program. All places in the student's code are relative to it.
 	Folder string `json:"folder,omitempty"`
+
+	// Unwritten has the ops whose function the tests have found to be not written.
+	Unwritten []group.Op `json:"-"`
 
 	// IsPractice is true if the report is only feedback for a practising student, and its score is
 	// not recorded. Otherwise the report is a final result.
@@ -119,7 +123,7 @@ type Work struct {
 	// Binaries lists the program's files that are not text.
 	Binaries []string `json:"binaries,omitempty"`
 
-	// Ignored lists archives beside the program that were not graded, but may hold other work.
+	// Ignored lists the files beside the program that were not graded, but may hold other work.
 	Ignored []string `json:"ignored,omitempty"`
 }
 

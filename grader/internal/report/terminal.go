@@ -37,9 +37,9 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	withCode := mistakes != nil && mistakes[0].Symptom
 
 	s := newScreen(style.Style)
-	s.Wrap("note: ", r.Source)
-	s.Gap()
 	if !r.HasRun() {
+		s.notes(r)
+		s.Gap()
 		s.Indent("  ", r.Build.Output)
 		s.Gap()
 		s.folder(r, style)
@@ -72,11 +72,13 @@ func (s screen) folder(r *Report, style Style) {
 	}
 }
 
-// notes shows the remarks in Report.Notes.
+// notes shows Report.Source and Report.Notes.
 func (s screen) notes(r *Report) {
-	for _, note := range r.Notes {
-		s.Gap()
-		s.Wrap("note: ", note)
+	for _, note := range append([]string{r.Source}, r.Notes...) {
+		if note != "" {
+			s.Gap()
+			s.Wrap("note: ", note)
+		}
 	}
 }
 
@@ -166,7 +168,6 @@ func plainText(r *Report) string {
 	if r.Of > 0 {
 		s.Line(r.PointsInWords())
 	}
-	s.Wrap("note: ", r.Source)
 	s.Wrap("", r.Next)
 	s.Indent("  ", r.Build.Output)
 	s.problems(r)

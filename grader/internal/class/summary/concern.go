@@ -77,7 +77,7 @@ func (c *Class) concerns() []concern {
 // proves anything.
 func (c *Class) unusualWork() []concern {
 	var (
-		ignored   = concern{Title: "Archive not graded", Why: "Other files were graded. It may have newer work."}
+		ignored   = concern{Title: "File not graded", Why: "The score is without it, but it may have more work."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		binaries  = concern{Title: "Binary files", Why: "They are a part of the program, and nobody can read them."}
 		large     = concern{Title: "Far larger than the others", Why: "It may contain a library or a table of answers."}

@@ -31,8 +31,19 @@ func OriginalName(name string) string {
 	return name
 }
 
-// checkCopies returns an error if there are two versions of a starter file, such as assign.go and
-// assign-1.go, because only the student knows which one counts. It also returns an error if only
+// ignoreCopies moves each copy of a starter file from s.Files to s.Ignored, if the original is there.
+func (s *Submission) ignoreCopies() {
+	for _, name := range s.Files.Names() {
+		original := OriginalName(name)
+		if _, exists := s.Files[original]; exists && original != name && s.Language != Other {
+			delete(s.Files, name)
+			s.Ignored = append(s.Ignored, path.Join(s.Dir, name))
+		}
+	}
+}
+
+// checkCopies returns an error if there are two versions of a starter file, such as assign-1.go and
+// assign-2.go, because only the student knows which one counts. It also returns an error if only
 // the copy exists, such as assign-1.py, but the program needs the file under its original name.
 func (s *Submission) checkCopies() error {
 	byOriginal := map[string]string{}

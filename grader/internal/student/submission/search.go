@@ -64,6 +64,7 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 		return nil, errNoWork
 	}
 
+	found.ignoreCopies()
 	if err := cmp.Or(found.checkCopies(), found.checkRunScript()); err != nil {
 		return nil, err
 	}
@@ -72,8 +73,8 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	if err := found.checkLinks(); err != nil {
 		return nil, err
 	}
-	found.Ignored = r.ignoredArchives(found)
-	r.findReplaced(found)
+	found.Ignored = append(found.Ignored, r.ignoredArchives(found)...)
+	r.findElsewhere(found)
 	found.Source = found.describe(top)
 	return found, nil
 }
@@ -191,19 +192,12 @@ func (s *Submission) equal(other *Submission) bool {
 // grader and the solution in a clone of the course's own repository.
 func (f *folder) isBorrowed(name string) bool {
 	switch name {
-	case "vendor":
+	case "vendor", "grader":
 		return true
-	case "grader", "solution":
-		return f.isCourse()
+	case "solution":
+		return f.folders[name].hasFile("solution_test.go")
 	}
 	return f.folders[name].isPythonEnvironment()
-}
-
-// isCourse reports whether f is a clone of the course's own repository.
-func (f *folder) isCourse() bool {
-	solution := f.folders["solution"]
-	return f.folders["grader"] != nil || f.folders["golden"] != nil ||
-		solution != nil && solution.hasFile("solution_test.go") && f.folders["features"] != nil
 }
 
 // isPythonEnvironment reports whether f is a Python virtual environment without the student's own
@@ -266,7 +260,7 @@ func (r *reader) openArchive(f *folder, name string) (*folder, error) {
 // it is hidden, it is a link, or its language is not in present. The argument present lists the
 // languages of the programs found in f.
 func (s *search) noteUnusable(f *folder, present []Language) {
-	if solution := f.folders["solution"]; solution != nil && f.isCourse() && s.unusable == nil {
+	if solution := f.folders["solution"]; solution != nil && f.isBorrowed("solution") && s.unusable == nil {
 		s.unusable = NoProgramf("%s belongs to the course, and there is no other work. Put your program into %s",
 			solution.path, path.Join(f.path, starterFolder))
 	}

@@ -115,22 +115,32 @@ func (l Language) functionsIn(file string) []string {
 	return names
 }
 
+// isGiven reports whether content has the same code as the named file of the starter.
+func (l Language) isGiven(name string, content []byte) bool {
+	original, ok := l.Starter()[name]
+	return ok && codeChecksum(name, content) == codeChecksum(name, original)
+}
+
 // IsUntouched reports whether the program consists only of starter files whose code is unchanged,
 // as judged by codeChecksum. Files in subfolders are ignored, since a starter imports nothing from
 // subfolders.
 func (s *Submission) IsUntouched() bool {
-	starter := s.Language.Starter()
 	unchanged := 0
 	for name, content := range s.Files {
-		original, ok := starter[name]
 		switch {
-		case ok && codeChecksum(name, content) == codeChecksum(name, original):
+		case s.Language.isGiven(name, content):
 			unchanged++
 		case !isSettings(name) && path.Dir(name) == ".":
 			return false
 		}
 	}
 	return unchanged > 0
+}
+
+// placeholder returns the message of the starter's error in the function for op.
+func (l Language) placeholder(op group.Op) []byte {
+	function, file := l.Function(op)
+	return []byte(function + " in " + file + " is not written yet")
 }
 
 // Placeholder returns the place of the starter's "not written yet" error in the function for op.
@@ -151,7 +161,7 @@ func (s *Submission) Placeholder(op group.Op) text.Place {
 // an edited file. It returns the zero Place if the file's code is still the starter's.
 func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	_, file := s.Language.Function(op)
-	if codeChecksum(file, s.Files[file]) == codeChecksum(file, s.Language.Starter()[file]) {
+	if s.Language.isGiven(file, s.Files[file]) {
 		return text.Place{}
 	}
 	return s.Placeholder(op)
@@ -193,6 +203,16 @@ func (s *Submission) addStarterFiles() {
 			s.Added = append(s.Added, name)
 		}
 	}
+}
+
+// checkLinks returns an error if a file with an unwritten function has been added in place of a link.
+func (s *Submission) checkLinks() error {
+	for _, name := range s.Added {
+		if s.Language.functionsIn(name) != nil && slices.Contains(s.LeftOut, name) {
+			return notRegular(path.Join(s.Dir, name))
+		}
+	}
+	return nil
 }
 
 // lacks reports whether a missing starter file has to be added for the starter's main file to work.

@@ -58,7 +58,7 @@ type Submission struct {
 	// they belong to the program.
 	LeftOut []string
 
-	// Ignored lists the uploaded archives that were not graded but may hold a different program.
+	// Ignored lists the archives and the copies of files that were not graded, but may hold other work.
 	// Their paths have the same form as Dir.
 	Ignored []string
 
@@ -78,9 +78,9 @@ type Submission struct {
 	// Go or Java program is laid out in packages, with the entry point in a subfolder.
 	MainPackage string
 
-	// Replaced has a *NoProgram for each op whose function is a stub, although another file defines
-	// it. Read does not return these errors: the op may not count, or the program may use that file.
-	Replaced map[group.Op]error
+	// elsewhere lists the files that seem to define the function for an op, other than the file in
+	// which the starter has it. Their paths have the same form as Dir.
+	elsewhere map[group.Op][]string
 
 	folder *folder // folder is the folder at Dir.
 }
@@ -192,8 +192,7 @@ func (s *Submission) describe(top *folder) string {
 		sentence += ", with " + text.Enumerate(s.Added) + " from the starter"
 	}
 	if s.Ignored != nil {
-		const maxColumns = 200
-		sentence += ", and not " + text.Truncate(text.EscapeLine(text.Enumerate(s.Ignored)), maxColumns)
+		sentence += ", and not " + listFiles(s.Ignored)
 	}
 	return sentence + "."
 }

@@ -129,6 +129,7 @@ func TestShapes(t *testing.T) {
 		},
 		{name: "one file", files: texts{"decode.go": decoder}, language: Go, added: "assign.go main.go"},
 		{name: "handout", files: handout(texts{"starter/assign.go": assignor}), dir: "starter", language: Go},
+		{name: "own solution", files: handout(texts{"solution/main.go": work, "golden/a.bin": ""}), dir: "solution"},
 		{name: "untouched handout", files: handout(nil), dir: "starter", language: Go},
 		{
 			name:     "work beside the starter",
@@ -145,8 +146,11 @@ func TestShapes(t *testing.T) {
 		},
 		{name: "work in the starter", files: handout(texts{"starter/run": "x"}), dir: "starter", language: Other},
 		{
-			name:     "whole repository",
-			files:    handout(texts{"solution/main.go": work, "grader/main.go": work, "starter/assign.go": assignor}),
+			name: "whole repository",
+			files: handout(texts{
+				"solution/main.go": work, "solution/solution_test.go": "", "grader/main.go": work,
+				"starter/assign.go": assignor,
+			}),
 			dir:      "starter",
 			language: Go,
 		},
@@ -360,12 +364,7 @@ func TestNoProgram(t *testing.T) {
 		{name: "nothing", files: texts{"notes.txt": ""}, reason: "there is no program in"},
 		{name: "no package main", files: texts{"a.go": "package kafka"}, reason: "a.go" + notAProgram},
 		{
-			name:   "whole repository",
-			files:  handout(texts{"solution/main.go": work, "grader/main.go": work}),
-			reason: "solution belongs to the course",
-		},
-		{
-			name:   "repository without its large folders",
+			name:   "the course's solution",
 			files:  handout(texts{"solution/main.go": work, "solution/solution_test.go": ""}),
 			reason: "solution belongs to the course",
 		},
@@ -403,12 +402,6 @@ func TestNoProgram(t *testing.T) {
 			files:  handout(texts{"starter/leader.py": "x"}),
 			reason: "leader.py" + notAProgram,
 		},
-		{
-			name:   "downloaded twice",
-			files:  texts{"assign.go": assignor, "assign (1).go": assignor},
-			reason: "assign (1).go and assign.go look like two versions",
-		},
-		{name: "copy in Python", files: texts{"assign.py": "", "assign - Copy.py": python}, reason: "two versions"},
 		{name: "lone copy in Python", files: texts{"main.py": "x", "assign (1).py": python}, reason: "is not read"},
 		{
 			name:   "a part and a zip of the whole, in Python",

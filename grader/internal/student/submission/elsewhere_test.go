@@ -1,0 +1,99 @@
+package submission
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// written has a finished function in each language. The arguments are its name and its class.
+var written = map[Language]string{
+	Go:         "package main\n\nfunc %[1]s() { work() } // %[2]s\n",
+	Python:     "def %[1]s(x):\n    return x # %[2]s\n",
+	JavaScript: "exports.%[1]s = (x) => x; // %[2]s\n",
+	Java:       "class %[2]s {\n    static int %[1]s() { return 1; }\n}\n",
+}
+
+func code(l Language, op group.Op, class string) string {
+	function, _ := l.Function(op)
+	return fmt.Sprintf(written[l], function, class)
+}
+
+// halfFinished returns a starter with a decoder, and some other files.
+func halfFinished(l Language, others texts) texts {
+	files := texts{}
+	for name, content := range l.NewFolder() {
+		files[name] = string(content)
+	}
+	_, decoder := l.Function(group.Decode)
+	files[decoder] = code(l, group.Decode, "Decode")
+	maps.Copy(files, others)
+	return files
+}
+
+// checkUnused checks which file is named if the range assignor is not written. want may be "".
+func checkUnused(t *testing.T, files texts, want string) {
+	t.Helper()
+	s := mustRead(t, writeFolder(t, files))
+	unused, note := s.Unused([]group.Op{group.Assign})
+
+	got := strings.TrimPrefix(strings.Join(unused, " "), s.Dir+"/")
+	if got != want || !strings.Contains(note, want) || (note == "") != (want == "") {
+		t.Errorf("%v: got %q, want %q. %s", slices.Sorted(maps.Keys(files)), got, want, note)
+	}
+}
+
+func TestMisplacedWorkIsNamed(t *testing.T) {
+	for l := range Other {
+		_, stub := l.Function(group.Assign)
+		_, decoder := l.Function(group.Decode)
+		stem, extension, _ := strings.Cut(stub, ".")
+		assignor := code(l, group.Assign, "Mine")
+
+		for _, name := range []string{
+			stem + "_ann." + extension, stem + " (1)." + extension, stub + ".txt", stem + ".txt", stem, stub + "~",
+			"." + stub, "more/mine." + extension + ".bak", decoder,
+		} {
+			checkUnused(t, halfFinished(l, texts{name: assignor}), name)
+		}
+		checkUnused(t, halfFinished(l, texts{"both.txt": string(l.Starter()[stub]) + assignor}), "both.txt")
+	}
+
+	notebook := `{"source": ["# My work\n", "def assign_range(topics, members):\n"]}`
+	checkUnused(t, halfFinished(Python, texts{"work.ipynb": notebook}), "work.ipynb")
+}
+
+func TestWhatDefinesNothing(t *testing.T) {
+	for l := range Other {
+		_, stub := l.Function(group.Assign)
+		assignor := code(l, group.Assign, "Draft")
+		commented := "/*\n" + assignor + "*/\n"
+		if l == Python {
+			commented = `"""` + "\n" + assignor + `"""`
+		}
+
+		for _, others := range []texts{
+			{"draft.txt": code(l, group.Decode, "Draft")},
+			{"draft.txt": string(l.Starter()[stub])},
+			{"draft.txt": commented},
+			{stub: string(l.Starter()[stub]) + commented},
+			{"try.js.txt": `const assignRange = require("./assign").assignRange;`},
+			{"solution/" + stub: assignor, "solution/solution_test.go": ""},
+		} {
+			checkUnused(t, halfFinished(l, others), "")
+		}
+	}
+}
+
+// With the copy, a Go or Java program would not compile.
+func TestCopyIsLeftOutAndNamed(t *testing.T) {
+	const copied = "assign (1).go"
+	s := mustRead(t, writeFolder(t, texts{"assign.go": assignor, copied: assignor}))
+	if s.Files[copied] != nil || !strings.Contains(s.Source, "and not "+s.Dir+"/"+copied) {
+		t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
+	}
+}
