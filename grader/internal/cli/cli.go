@@ -220,18 +220,28 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 	if c.Args == OwnFolder {
 		std.Invocation.Folder = f.Arg(0)
 	}
+	var err error
 	f.Visit(func(flag *pflag.Flag) {
+		if value := flag.Value.String(); flagLike.MatchString(value) {
+			err = fmt.Errorf("--%s needs a value, but %s looks like a flag; for a file, write ./%[2]s", flag.Name, value)
+		}
 		if _, isKept := flag.Annotations[keptAnnotation]; isKept {
 			std.Invocation.Flags = append(std.Invocation.Flags, "--"+flag.Name+"="+flag.Value.String())
 		}
 	})
+	if err != nil {
+		return err
+	}
 
-	err := c.Run(ctx, std, f.Args())
+	err = c.Run(ctx, std, f.Args())
 	if advice, ok := errors.AsType[*LabAdvice](err); ok {
 		return WithCommand(err, std.Invocation.LabCommand(advice.Command, advice.ID, advice.Flags...))
 	}
 	return err
 }
+
+// flagLike matches a flag that pflag has taken for the value of the one before it, as in --json --quiet.
+var flagLike = regexp.MustCompile(`^-[-\pL]`)
 
 var integerType = regexp.MustCompile(`^u?int\d*$`)
 

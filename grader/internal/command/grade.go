@@ -59,6 +59,13 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		std.Invocation.Flags = slices.DeleteFunc(std.Invocation.Flags, isSeed)
 	}
 
+	if g.untrusted {
+		for _, file := range g.files {
+			if err := unlinkOutput(*file); err != nil {
+				return err
+			}
+		}
+	}
 	if g.takesStandardOutput() {
 		std.Out = std.Err
 	}

@@ -3,8 +3,11 @@ package command
 import (
 	"fmt"
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -61,6 +64,31 @@ func isWithin(name, folder string) bool {
 		}
 	}
 	return false
+}
+
+// unlinkOutput makes sure that no student's symbolic link decides where an output is written. It
+// removes the file if that is a link, and returns an error if a folder on the way to it is one. It
+// trusts devices, and the way to the working directory and to the temporary folders, which has links
+// on macOS.
+func unlinkOutput(name string) error {
+	here, _ := os.Getwd()
+	trusted := []string{here, os.TempDir(), "/tmp"}
+
+	way := ""
+	for element := range strings.SplitAfterSeq(filepath.ToSlash(name), "/") {
+		way += element
+		file, isFolder := strings.CutSuffix(way, "/")
+		leadsTo := func(dir string) bool { return strings.HasPrefix(filepath.ToSlash(dir)+"/", file+"/") }
+
+		switch _, err := os.Readlink(file); {
+		case err != nil, path.Dir(file) == "/dev", path.Dir(file) == "/dev/fd", slices.ContainsFunc(trusted, leadsTo):
+		case isFolder:
+			return fmt.Errorf("%s is a link, which --%s does not follow; write to a real folder", file, untrustedFlag)
+		default:
+			return os.Remove(file)
+		}
+	}
+	return nil
 }
 
 // secure prepares limits.Sandbox for running untrusted work. It returns an error if the sandbox is too

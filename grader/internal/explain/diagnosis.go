@@ -26,6 +26,9 @@ type diagnosis struct {
 	// cases holds the wrong answers that the mistake can explain.
 	cases counterexample.Cases
 
+	// crashAt is set only by otherCrashes.
+	crashAt text.Place
+
 	// code becomes Problem.Code.
 	code string
 }
@@ -38,7 +41,11 @@ func problemsOf(ctx context.Context, diagnoses []diagnosis, failed []FailedRule)
 	var problems []Problem
 	seen := map[bug]bool{}
 	for _, d := range diagnoses {
-		if !seen[d.bug()] {
+		isNew := !seen[d.bug()]
+		if d.crashAt.IsKnown() {
+			isNew = !slices.ContainsFunc(problems, func(p Problem) bool { return p.CrashedAt() == d.crashAt })
+		}
+		if isNew {
 			p := d.withDescription().problem(ctx)
 			p.Lesson = d.lesson(failed)
 			p.reword(d.part.Course)
@@ -129,7 +136,31 @@ func (p *Part) diagnose(ctx context.Context) []diagnosis {
 		}
 		hasSymptom = hasSymptom || d.Symptom
 	}
+	if p.IsFinal {
+		kept = append(kept, p.otherCrashes(diagnoses)...)
+	}
 	return kept
+}
+
+// otherCrashes returns a diagnosis for each line at which the part crashes on a valid request, unless
+// the cause is known. problemsOf leaves out the lines that another problem shows.
+func (p *Part) otherCrashes(diagnoses []diagnosis) []diagnosis {
+	const maxLines = 4 // Shrinking a crash takes many processes.
+
+	var crashes []diagnosis
+	seen := map[text.Place]bool{{}: true}
+	for _, d := range diagnoses {
+		for _, c := range d.cases.WithFault(group.Exited) {
+			at := c.Got.Place
+			if (d.ID == mistake.Crash || d.OnlyFails) && c.Expected.Refusal == "" && !seen[at] {
+				crash := diagnosis{Finding: findingOf(mistake.Crash), part: p, crashAt: at}
+				crash.Shows = func(other *counterexample.Case) bool { return isSameFault(other.Got, c.Got) }
+				crash.cases, crash.rule = d.cases.Filter(crash.Shows), p.firstRuleWith(crash.Shows)
+				crashes, seen[at] = append(crashes, crash), true
+			}
+		}
+	}
+	return crashes[:min(len(crashes), maxLines)]
 }
 
 // showsNoneOf returns the Finding.Shows function for an unknown mistake. The function accepts a case

@@ -94,7 +94,8 @@ const (
 //  2. Within a part, wrong answers are matched to known mistakes where possible, including mistakes
 //     that the instructor has defined. The mistakes are sorted by the first rule that each causes
 //     to fail. One bug can have many symptoms, so only the first symptom is reported. A final
-//     result also has the later ones that the catalogue names, such as accepting invalid bytes.
+//     result also has the later ones that the catalogue names, such as accepting invalid bytes,
+//     and each further line that crashes.
 //  3. The first problem also includes the worked answer and, depending on tracing, a trace.
 //
 // If a panic occurs, Problems returns an error, but still returns at least one failing case.

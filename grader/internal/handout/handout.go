@@ -159,7 +159,7 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 		}
 		files[name] = content
 	}
-	files["go.mod"] = []byte("module exercise\n\ngo " + student.OldestGo + "\n")
+	files["go.mod"] = []byte("module exercise\n\ngo " + student.GoLanguage + "\n")
 	return files, nil
 }
 

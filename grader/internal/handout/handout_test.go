@@ -80,7 +80,7 @@ func TestUpdate(t *testing.T) {
 	}
 
 	for file, end := range map[string]string{
-		"go.mod":     "go 1.21\n",
+		"go.mod":     "go 1.26.0\n",
 		settingsFile: "https://example.edu/kafka\nBUILD = ba7816bf\n",
 	} {
 		if content := gradertest.ReadFile(t, filepath.Join(h.Dir, file)); !strings.HasSuffix(content, end) {

@@ -56,11 +56,11 @@ func replaceFile(name string, content []byte) error {
 }
 
 // IsStandardOutput reports whether writing to the named file would write to the standard output, as
-// with /dev/stdout. A command must then print everything else to the standard error.
+// with "-" or /dev/stdout. A command must then print everything else to the standard error.
 func IsStandardOutput(name string) bool {
 	named, _ := os.Stat(name) // A file that does not exist is the same as no other.
 	output, _ := os.Stdout.Stat()
-	return name == "/dev/stdout" || name != os.DevNull && os.SameFile(named, output)
+	return name == "-" || name == "/dev/stdout" || name != os.DevNull && os.SameFile(named, output)
 }
 
 // isStream reports whether name is a device, a pipe or the like, which must be written to in place.

@@ -7,7 +7,6 @@ import (
 	"go/build"
 	"go/parser"
 	"go/token"
-	"go/version"
 	"os"
 	"path"
 	"path/filepath"
@@ -46,7 +45,7 @@ func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 	p.runtime = tools.name()
 	p.module = p.modulePath(tools)
 	err = p.writeFiles(submission.Files{
-		"go.mod": fmt.Appendf(nil, "module %s\n\ngo %s\n", p.module, p.goVersion(tools)),
+		"go.mod": fmt.Appendf(nil, "module %s\n\ngo %s\n", p.module, tools.language()),
 
 		path.Join(p.MainPackage, stackFile): fmt.Appendf(nil, stackSource, goStack),
 	})
@@ -184,14 +183,4 @@ func (p *Program) importedAs(tools toolchain) string {
 		}
 	}
 	return ""
-}
-
-// goVersion returns the Go version for the scratch module: the version in the submission's go.mod
-// or the toolchain's version, whichever is older.
-func (p *Program) goVersion(tools toolchain) string {
-	file, err := modfile.ParseLax("go.mod", p.Files["go.mod"], nil)
-	if err == nil && file.Go != nil && version.Compare("go"+file.Go.Version, "go"+tools.language()) < 0 {
-		return file.Go.Version
-	}
-	return tools.language()
 }

@@ -2,7 +2,6 @@ package student
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -21,6 +20,10 @@ import (
 // OldestGo is the oldest Go that the exercise promises to work with. It is the first version that can
 // download a newer toolchain by itself.
 const OldestGo = "1.21"
+
+// GoLanguage is the version of the language in which submissions are compiled. The handout's go.mod
+// names it too, so that editors and "go test" accept the same programs as the grader.
+const GoLanguage = "1.26.0"
 
 // A toolchain is the Go installation that compiles submissions, as "go env" describes it.
 type toolchain struct{ GOROOT, GOCACHE, GOVERSION string }
@@ -82,6 +85,9 @@ func findToolchain(dir string) (toolchain, error) {
 // GOTOOLCHAIN. The go command has normally downloaded that version already, to build the grader.
 func chooseToolchain(dir string) (toolchain, error) {
 	found, err := readGoEnv(dir)
+	if err != nil { // An older go command may be unable to download the version that a go.mod names.
+		found, err = readGoEnv(dir, "GOTOOLCHAIN=local")
+	}
 	if err != nil || version.Compare(version.Lang(found.GOVERSION), version.Lang(runtime.Version())) >= 0 {
 		return found, err
 	}
@@ -110,9 +116,14 @@ func readGoEnv(dir string, env ...string) (t toolchain, err error) {
 	return t, json.Unmarshal(output, &t)
 }
 
-// language returns the version for the go line of a go.mod, such as "1.26".
+// language returns the version for the go line of a submission: GoLanguage, unless the toolchain is
+// older. The submission's own go.mod has no say, since it may be in the upload but not in the folder
+// that was graded at home.
 func (t toolchain) language() string {
-	return strings.TrimPrefix(cmp.Or(version.Lang(t.GOVERSION), version.Lang(runtime.Version())), "go")
+	if own := version.Lang(t.GOVERSION); own != "" && version.Compare(own, "go"+GoLanguage) < 0 {
+		return strings.TrimPrefix(own, "go")
+	}
+	return GoLanguage
 }
 
 // env returns the variables with which the go command builds submissions.

@@ -23,6 +23,7 @@ func TestOldGoCommand(t *testing.T) {
 		"in the grader's folder": `[ "$1" = env ] && exec ` + newer + ` "$@"`,
 		"outside GOROOT, as in conda": `[ "$1" = env ] || exec ` + newer + ` "$@"
 echo '{"GOROOT": "/no/bin/here", "GOVERSION": "go1.99.0"}' && exit`,
+		"without network": `[ "$GOTOOLCHAIN" = local ] && exec ` + newer + ` "$@"`,
 		"elsewhere": `case "$GOTOOLCHAIN" in go1.*) GOTOOLCHAIN=local exec ` + newer + ` "$@" ;; esac
 [ "$1" = env ] && echo '{"GOROOT": "/old", "GOCACHE": "/old/cache", "GOVERSION": "go1.21.13"}' && exit`,
 	} {

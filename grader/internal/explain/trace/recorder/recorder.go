@@ -1,6 +1,3 @@
-// The build constraint enables Go 1.21 features here, even if the student's go.mod is older.
-//go:build go1.21
-
 // Package recorder is compiled into a student's program, and prints an event for each
 // statement that runs. It must stay one file that imports only the standard library.
 package recorder
