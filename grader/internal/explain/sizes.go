@@ -73,7 +73,7 @@ func (p *Problem) describeSize(c *counterexample.Case) {
 	if p.ID == "" || p.ID == mistake.Unknown {
 		p.ID = mistake.Unknown
 		p.Title, p.Observed = "Your answer to a large case is wrong", ""
-		p.What = "The grader looked for a small case that fails in the same way, and found none."
+		p.What = "The grader tried to make it smaller, but got no further."
 	}
 
 	p.Detail = strings.TrimSpace("This case has " + text.Enumerate(sizes) + ". " + p.Detail)

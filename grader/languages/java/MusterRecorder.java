@@ -161,7 +161,9 @@ public class MusterRecorder {
         if (value.getClass().isHidden()) return "<lambda>";
         if (fields.isEmpty()) return "<" + type + ">";
         // The failing case shows the other fields of a member.
-        if (type.equals("Member")) return "{" + entry.apply(fields.entrySet().iterator().next()) + ", ...}";
+        if (type.equals("Member")) {
+            return "{" + String.join(", ", fields.entrySet().stream().limit(2).map(entry).toList()) + ", ...}";
+        }
         return sequence("{}", ", ", fields.entrySet(), entry);
     }
 
@@ -368,7 +370,7 @@ public class MusterRecorder {
         @Override
         public Void visitIf(IfTree branch, Void none) {
             if (!condition(branch, branch.getCondition())) { // A statement on the same line may never run.
-                insert(start(branch), event("began", branch, List.of()) + ";");
+                insert(start(branch), event("reached", branch, List.of()) + ";");
             }
             body(branch.getThenStatement(), "");
             if (branch.getElseStatement() != null) {
@@ -428,6 +430,7 @@ public class MusterRecorder {
 
         void statements(List<? extends StatementTree> statements) {
             var initialised = new ArrayList<String>(); // "int a = 1, b = 2;" is two trees, which begin at one place.
+            Set<String> read = Set.of();
             long previous = -1;
             for (StatementTree statement : statements) {
                 boolean isNew = start(statement) != previous;
@@ -435,26 +438,28 @@ public class MusterRecorder {
 
                 Tree unlabeled = statement instanceof LabeledStatementTree labeled ? labeled.getStatement() : statement;
                 if (unlabeled instanceof EnhancedForLoopTree loop) {
-                    insert(start(statement), event("began", loop, readBy(loop.getExpression())) + ";");
+                    insert(start(statement), event("reached", loop, readBy(loop.getExpression())) + ";");
                 }
 
                 switch (statement.getKind()) {
                     case RETURN -> returnStatement((ReturnTree) statement);
-                    case THROW, BREAK, CONTINUE, YIELD -> began(statement);
+                    case THROW -> begin("began", statement);
+                    case BREAK, CONTINUE, YIELD -> begin("reached", statement);
                     case EXPRESSION_STATEMENT -> {
-                        began(statement);
-                        insert(end(statement), event("ended", statement, changedBy(statement)) + ";");
+                        begin("began", statement);
+                        finish(statement, changedBy(statement), readBy(statement));
                     }
                     case VARIABLE -> {
                         if (isNew) {
                             initialised.clear();
-                            began(statement);
+                            begin("began", statement);
+                            read = readBy(statement);
                         }
                         if (((VariableTree) statement).getInitializer() != null) {
                             initialised.add(((VariableTree) statement).getName().toString());
                         }
                         if (source.charAt((int) end(statement) - 1) == ';') {
-                            insert(end(statement), event("ended", statement, initialised) + ";");
+                            finish(statement, initialised, read);
                         }
                     }
                     default -> scan(statement, null);
@@ -462,16 +467,23 @@ public class MusterRecorder {
             }
         }
 
-        void began(StatementTree statement) {
+        void begin(String kind, StatementTree statement) {
             announce("statement", statement, statement);
-            insert(start(statement), event("began", statement, readBy(statement)) + ";");
+            insert(start(statement), event(kind, statement, readBy(statement)) + ";");
             scan(statement, null);
         }
 
+        /** Records what a statement has assigned to, and what it has read, since a call may change that. */
+        void finish(StatementTree statement, Collection<String> assigned, Collection<String> read) {
+            var paths = new LinkedHashSet<>(assigned);
+            paths.addAll(read);
+            insert(end(statement), event("ended", statement, paths) + ";");
+        }
+
         void returnStatement(ReturnTree statement) {
-            began(statement);
-            ExpressionTree value = statement.getExpression();
-            if (value != null && returnType != null) {
+            boolean hasResult = statement.getExpression() != null && returnType != null;
+            begin(hasResult ? "began" : "reached", statement);
+            if (hasResult) {
                 // The comment takes the place of the word return.
                 insert(start(statement), "{" + returnType + " muster$=/*");
                 insert(start(statement) + "return".length(), "*/");

@@ -71,10 +71,11 @@ function show(value, depth = 0) {
   if (value instanceof Promise) return "Promise";
 
   const keys = Object.keys(value);
+  const property = (key) => `${key}: ${inner(field(value, key)?.value)}`;
   // The failing case shows the other fields of a member.
-  if (keys.join() === "id,instanceId,topics") return `{id: ${inner(field(value, "id")?.value)}, ...}`;
+  if (keys.join() === "id,instanceId,topics") return `{${property("id")}, ${property("instanceId")}, ...}`;
   if (keys.length === 0 && value.constructor && value.constructor !== Object) return `<${value.constructor.name}>`;
-  return sequence("{}", keys.length, keys, (key) => `${key}: ${inner(field(value, key)?.value)}`);
+  return sequence("{}", keys.length, keys, property);
 }
 
 const cut = (text) => (text.length <= maxLength ? text : text.slice(0, maxLength) + "...");
@@ -124,6 +125,13 @@ function children(node) {
   const isKey = (name) => (name === "key" || name === "property") && !node.computed;
   const parts = Object.entries(node).flatMap(([name, part]) => (isKey(name) || name === "label" ? [] : part));
   return parts.filter((part) => typeof part?.type === "string");
+}
+
+// mayLeave reports whether a statement can be left without a result, and without throwing.
+function mayLeave(node) {
+  const isBareReturn = node.type === "ReturnStatement" && !node.argument;
+  const leaves = isBareReturn || /^(Break|Continue|Debugger|Yield|Await)/.test(node.type);
+  return leaves || (!isFunction(node) && children(node).some(mayLeave));
 }
 
 // pathsIn returns the variables that some code mentions, each with the properties that follow it.
@@ -236,7 +244,7 @@ function rewrite(source, file) {
       case "ForInStatement":
       case "ForOfStatement":
         emit("statement", file, node.loc.start.line, node.right.loc.end.line);
-        insert(node.right.start, `(${event("began", node, pathsIn(node.right))},`);
+        insert(node.right.start, `(${event("reached", node, pathsIn(node.right))},`);
         insert(node.right.end, ")");
         return body(node.body, event("entered", node, changedBy(node.left)));
       case "TryStatement":
@@ -256,7 +264,7 @@ function rewrite(source, file) {
 
     emit("statement", file, node.loc.start.line, node.loc.end.line);
     const read = node.declarations?.flatMap((declaration) => pathsIn(declaration.init)) ?? pathsIn(node);
-    insert(node.start, `;${event("began", node, read)};`);
+    insert(node.start, `;${event(mayLeave(node) ? "reached" : "began", node, read)};`);
     if (node.type === "ReturnStatement" && node.argument) {
       insert(node.argument.start, ` muster$.returns(${place(node)},(`);
       functions(node, true);
@@ -266,7 +274,7 @@ function rewrite(source, file) {
 
     functions(node, true);
     if (node.type === "ExpressionStatement" || node.type === "VariableDeclaration") {
-      insert(node.end, `;${event("ended", node, changedBy(node))};`);
+      insert(node.end, `;${event("ended", node, [...changedBy(node), ...read])};`);
     }
   }
 

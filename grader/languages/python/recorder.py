@@ -64,7 +64,8 @@ def show(value, depth=0):
         data = bytes(value[:MAX_LENGTH])
         return repr(data) if data.isalnum() or not data else sequence("[]", bytes(value), "{:02x}".format, " ")
     if type(value).__name__ == "Member" and "id" in fields:  # The failing case shows the other fields.
-        return f"Member(id={show(fields['id'], depth + 1)}, ...)"
+        ids = [attribute(item) for item in fields.items() if item[0] in ("id", "instance_id")]
+        return f"Member({', '.join(ids)}, ...)"
     if isinstance(value, tuple) and fields:
         return type(value).__name__ + sequence("()", fields.items(), attribute)
     if isinstance(value, dict):
@@ -227,9 +228,11 @@ class Rewriter:
             return [node]
         if is_compound:
             node.body.insert(0, self.event("entered", node, changed_by(node.target)))
-            return [self.event("began", node, paths_in(header)), node]
+            return [self.event("reached", node, paths_in(header)), node]
 
-        began = self.event("began", node, paths_in(getattr(node, "value", None), node))
+        leaving = (ast.Break, ast.Continue, ast.Yield, ast.YieldFrom)
+        kind = "reached" if any(isinstance(part, leaving) for part in ast.walk(node)) else "began"
+        began = self.event(kind, node, paths_in(getattr(node, "value", None), node))
         if isinstance(node, ast.Return):
             value = node.value or ast.copy_location(ast.Constant(None), node)
             node.value = self.call("returns", node, self.file, node.lineno, last=value)
@@ -238,7 +241,7 @@ class Rewriter:
 
         targets = getattr(node, "targets", None) or [getattr(node, "target", None)]
         changed = [path for target in filter(None, targets) for path in changed_by(target)]
-        return [began, node, self.event("ended", node, changed or paths_in(node))]
+        return [began, node, self.event("ended", node, changed + paths_in(node))]
 
 
 def compile_file(source, path):

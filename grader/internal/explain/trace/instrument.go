@@ -49,7 +49,8 @@ type instrumenter struct {
 	fset       *token.FileSet
 	name       string
 	insertions []insertion
-	announced  []string // announced has the arguments for recorder.Announce.
+	announced  []string          // announced has the arguments for recorder.Announce.
+	wrapped    []*ast.ReturnStmt // wrapped has the statements that record their results.
 }
 
 type insertion struct {
@@ -173,6 +174,7 @@ func (in *instrumenter) returns(function *ast.FuncType, body *ast.BlockStmt) {
 		if s, ok := n.(*ast.ReturnStmt); ok && len(s.Results) > 0 {
 			in.insert(s.Results[0].Pos(), " %s(%q)(", wrap, in.place(s.Pos()))
 			in.insert(s.End(), ")")
+			in.wrapped = append(in.wrapped, s)
 		}
 		_, isFunction := n.(*ast.FuncLit)
 		return !isFunction
@@ -225,19 +227,27 @@ func (in *instrumenter) statements(list []ast.Stmt) {
 		switch s := s.(type) {
 		case *ast.RangeStmt:
 			place := in.announce(recorder.Statement, s.Pos(), s.Pos())
-			in.insert(first.Pos(), "%s; ", event(recorder.Began, place, operands(s.X)))
+			in.insert(first.Pos(), "%s; ", event(recorder.Reached, place, operands(s.X)))
 
 		case *ast.ReturnStmt:
 			place := in.announce(recorder.Statement, s.Pos(), s.End())
-			in.insert(s.Pos(), "%s; ", event(recorder.Began, place, without(operands(s), returnedAsIs(s))))
+			kind := recorder.Reached
+			if slices.Contains(in.wrapped, s) {
+				kind = recorder.Began
+			}
+			in.insert(s.Pos(), "%s; ", event(kind, place, without(operands(s), returnedAsIs(s))))
 
 		case *ast.AssignStmt, *ast.IncDecStmt, *ast.DeclStmt, *ast.ExprStmt, *ast.SendStmt,
 			*ast.BranchStmt, *ast.GoStmt, *ast.DeferStmt:
 			place := in.announce(recorder.Statement, s.Pos(), s.End())
-			in.insert(s.Pos(), "%s; ", event(recorder.Began, place, operands(s)))
-			if shown := results(s); shown != nil {
-				in.insert(s.End(), "; %s", event(recorder.Ended, place, shown))
+			kind := recorder.Began
+			switch _, isJump := s.(*ast.BranchStmt); {
+			case isJump:
+				kind = recorder.Reached
+			case !isPanic(s): // An event after a panic could cause the compile error "missing return".
+				in.insert(s.End(), "; %s", event(recorder.Ended, place, append(results(s), operands(s)...)))
 			}
+			in.insert(s.Pos(), "%s; ", event(kind, place, operands(s)))
 		}
 	}
 }

@@ -66,19 +66,19 @@ func TestOtherLanguages(t *testing.T) {
 		"decode.py": {pythonDecoder, []string{
 			"3 b=[00 00]; 6 v=0; 7 names=<list_iterator> | ran; 8 calls=2; 9 false: v=0; 10 never; 11 false: v=0; " +
 				"12 never; 13 last",
-			"10 last",
+			"10 raises (began with b=[00 01] v=1)",
 			"stopped",
 		}},
 		"decode.js": {javaScriptDecoder, []string{
 			"3 b=[00 00]; 5 v=0; 6 ran; 7 calls=2; 8 false: v=0; 9 never; " +
 				"10 false: v=0; 11 never; 13 last",
-			"9 last",
+			"9 throws (began with v=1 b=[00 01])",
 			"stopped",
 		}},
 		"Decode.java": {javaDecoder, []string{
 			"4 b=[00 00]; 5 v=0; 6 b=[00 00]; 7 calls=2; 8 false: v=0; 9 never; 10 false: v=0; 11 never; " +
 				"13 last",
-			"9 last",
+			"9 throws (began with v=1 b=[00 01])",
 			"stopped",
 		}},
 	} {

@@ -134,7 +134,7 @@ func (r *recording) untilCrash(b block, visits map[text.Place][]Visit) block {
 	isInterrupted := false
 	for _, visit := range r.visits {
 		if b.contains(visit.place) {
-			isInterrupted = visit.kind == recorder.Began
+			isInterrupted = visit.isOpen()
 		}
 	}
 
@@ -197,8 +197,8 @@ func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
 }
 
 // summarize returns one text for each visit of a line, or for each run of equal visits, such as "n=0
-// (3 times)". If there are many, it returns the first few, a count of the visits omitted, and the
-// last. If no visit has values, it returns only a text such as "ran 3 times".
+// (3 times)". If there are many, it returns the first few, the last, and the first of each kind, such
+// as the only time that a condition was true. It counts the others. If no visit has values, it returns only a text such as "ran 3 times".
 func summarize(visits []Visit) []string {
 	const first, ran = 4, "ran"
 
@@ -222,17 +222,21 @@ func summarize(visits []Visit) []string {
 	}
 
 	texts := []string{}
+	omitted, isShown := 0, map[string]bool{}
 	for i, run := range runs {
+		values := run[0].Values
 		switch {
-		case i == 0:
-			texts = append(texts, describe(run[0].Values, run))
 		// A single surplus run is shown, since a note that it is omitted would take as much room.
-		case i < first || len(runs) <= first+2:
-			texts = append(texts, describe(run[0].after(runs[i-1][0]), run))
-		default:
-			omitted, last := slices.Concat(runs[i:len(runs)-1]...), runs[len(runs)-1]
-			return append(texts, fmt.Sprintf("%d more (not shown)", len(omitted)), describe(last[0].Values, last))
+		case first <= i && i < len(runs)-1 && len(runs) > first+2 && isShown[run[0].kind]:
+			omitted += len(run)
+			continue
+		case omitted > 0:
+			texts = append(texts, fmt.Sprintf("%d more (not shown)", omitted))
+		case i > 0:
+			values = run[0].after(runs[i-1][0])
 		}
+		texts = append(texts, describe(values, run))
+		omitted, isShown[run[0].kind] = 0, true
 	}
 	return texts
 }
@@ -244,7 +248,7 @@ func (v Visit) after(before Visit) string {
 	if v.isCondition() && before.isCondition() {
 		return v.describe(without(v.values, before.values))
 	}
-	if len(v.values) != 1 || len(before.values) != 1 || v.kind != before.kind {
+	if len(v.values) != 1 || len(before.values) != 1 || v.kind != before.kind || v.isOpen() {
 		return v.Values
 	}
 

@@ -103,6 +103,7 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 			return nil, err
 		}
 
+		hideInstanceIDs(program.Language, own, outputs)
 		r := newRecording(own, c.Request, outputs)
 		if len(r.functions) == 0 {
 			return nil, errors.New("the recorder has not started")
@@ -114,11 +115,38 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		if !r.stopped && c.Got.HasFault(group.Exited) {
 			r.crash = &c.Got
 		}
+		switch {
+		case r.stopped:
+		case program.Language == submission.Go, r.crash != nil && !r.crash.Place.IsKnown():
+			r.markInterrupted("is cut short") // The cause may be an exit as well as a panic.
+		case program.Language == submission.Python:
+			r.markInterrupted("raises")
+		default:
+			r.markInterrupted("throws")
+		}
 		if r.stopped || endsAlike(answer, c.Got) {
 			return &Trace{Visits: r.shortVisits(), Stopped: r.stopped, Listing: r.listing()}, nil
 		}
 	}
 	return nil, errOtherAnswer
+}
+
+var (
+	readsInstanceID = regexp.MustCompile(`(?i)(\.|::|[{,] ?)instance_?id`)
+	noInstanceID    = regexp.MustCompile(`, (InstanceID: nil|instance_id=None|instanceId: null), \.\.\.`)
+)
+
+// hideInstanceIDs removes the null instance id from each member in the events, unless the student's
+// code reads that field. Only the last level needs it.
+func hideInstanceIDs(l submission.Language, own submission.Files, outputs []student.Output) {
+	for _, source := range own {
+		if readsInstanceID.Match(l.WithoutComments(source)) {
+			return
+		}
+	}
+	for i, output := range outputs {
+		outputs[i].Printed = noInstanceID.ReplaceAllString(output.Printed, ", ...")
+	}
 }
 
 // endsAlike reports whether the traced run gave the same answer as the original run, got. recorded is

@@ -72,6 +72,8 @@ func listings(t *testing.T, file, source string) []string {
 				text += fmt.Sprintf("%d never; ", line.Number)
 			case line.IsLast && trace.Stopped:
 				text += "stopped; "
+			case line.IsLast && version == 1:
+				text += fmt.Sprintf("%d %s; ", line.Number, line.Visits[0])
 			case line.IsLast:
 				text += fmt.Sprintf("%d last; ", line.Number)
 			case version == 0 && len(line.Visits) > 0:
@@ -87,7 +89,7 @@ func TestGo(t *testing.T) {
 	want := []string{
 		"9 b=[00 00]; 10 v=0; 11 r=(at byte 0 of 2); 12 r=(at byte 2 of 2); 13 ran; 14 calls=2; " +
 			"15 false: v=0; 16 never; 18 false: v=0; 19 never; 21 last",
-		"16 last",
+		"16 is cut short (began with v=1 b=[00 01])",
 		"stopped",
 	}
 	if diff := cmp.Diff(want, listings(t, "decode.go", goDecoder)); diff != "" {
@@ -168,6 +170,22 @@ if __name__ == "__main__":
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
+	}
+}
+
+func TestTheOnlyOtherOutcomeIsShown(t *testing.T) {
+	var printed strings.Builder
+	for i := range 400 {
+		fmt.Fprintf(&printed, "muster-trace\t%t\ta.py\t1\ti=%d\n", i == 300, i)
+	}
+	r := newRecording(submission.Files{"a.py": nil}, group.Request{}, []student.Output{{Printed: printed.String()}})
+
+	want := []string{"false: i=3", "296 more (not shown)", "true: i=300", "98 more (not shown)", "false: i=399"}
+	if diff := cmp.Diff(want, summarize(r.visits)[3:]); diff != "" {
+		t.Error(diff)
+	}
+	if !slices.ContainsFunc(r.shortVisits(), func(v Visit) bool { return v.Values == "true: i=300" }) {
+		t.Error("the page leaves it out")
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"strings"
 )
 
 // The functions in this file choose the variables whose values are shown beside a line. They return
@@ -58,7 +59,7 @@ func firstName(n ast.Node) *ast.Ident {
 	return name
 }
 
-// results returns the variables that a statement may change. s may be nil.
+// results returns the variables that a statement assigns to. s may be nil.
 func results(s ast.Stmt) []string {
 	switch s := s.(type) {
 	case *ast.AssignStmt:
@@ -69,14 +70,13 @@ func results(s ast.Stmt) []string {
 		if d := s.Decl.(*ast.GenDecl); d.Tok == token.VAR {
 			return declared(d)
 		}
-	case *ast.ExprStmt:
-		// A call such as sort.Strings(ids) may change its arguments. Calls of panic are skipped: an
-		// event inserted after one could cause the compile error "missing return".
-		if call, ok := ast.Unparen(s.X).(*ast.CallExpr); ok && types.ExprString(call.Fun) != "panic" {
-			return operands(s)
-		}
 	}
 	return nil
+}
+
+func isPanic(s ast.Stmt) bool {
+	call, ok := s.(*ast.ExprStmt)
+	return ok && strings.HasPrefix(types.ExprString(ast.Unparen(call.X)), "panic(")
 }
 
 // returnedAsIs returns the text of each result of a return statement. An operand that is among them

@@ -169,7 +169,7 @@ func (r *recording) add(request int, kind string, at text.Place, values []string
 		r.extend(r.declarations, at, values[:1])
 		r.declared[at] = append(r.declared[at], values[1:]...)
 
-	case kind == recorder.Began:
+	case kind == recorder.Began, kind == recorder.Reached:
 		r.visits = append(r.visits, r.newVisit(request, kind, at, values, values))
 
 	default:
@@ -207,13 +207,13 @@ func (r *recording) extend(extents map[text.Place]int, at text.Place, values []s
 	extents[at] = min(max(extents[at], at.Line, last), len(r.source[at.File]))
 }
 
-// takeOpenVisit removes the unfinished (Began) visit at a place, and returns its operands. The caller
+// takeOpenVisit removes the unfinished visit at a place, and returns its operands. The caller
 // then appends the finished visit, so that a statement appears only once, after the visits of the
 // functions that it calls. For an Entered event, only the most recent visit is considered, because a
 // loop or a callback is entered many times.
 func (r *recording) takeOpenVisit(kind string, at text.Place) (operands []string, found bool) {
 	for i, visit := range slices.Backward(r.visits) {
-		if visit.place == at && visit.kind == recorder.Began {
+		if visit.place == at && visit.isOpen() {
 			r.visits = slices.Delete(r.visits, i, i+1)
 			return visit.operands, true
 		}
@@ -254,6 +254,8 @@ func (r *recording) newVisit(request int, kind string, at text.Place, operands, 
 	return v
 }
 
+func (v Visit) isOpen() bool { return v.kind == recorder.Began || v.kind == recorder.Reached }
+
 func (v Visit) isCondition() bool { return v.kind == recorder.True || v.kind == recorder.False }
 
 // describe formats the given values according to the visit's kind, such as "true: i=0" or "returns
@@ -263,16 +265,31 @@ func (v Visit) describe(values []string) string {
 	switch {
 	case v.isCondition():
 		return strings.TrimSuffix(v.kind+": "+all, ": ")
-	case v.kind == recorder.Returns && v.sources != "":
-		return "returns " + all + " with " + v.sources
 	case v.kind == recorder.Returns:
-		return "returns " + all
+		return "returns " + all + earlier(v.sources)
 	case v.kind == afterCallbacks:
 		return "ends with " + all
-	case v.kind == recorder.Began && all != "": // The statement has no recorded result, so show its operands.
-		return "with " + all
+	case v.isOpen() && all != "": // The statement has no recorded result, so show its operands.
+		return "begins with " + all
 	}
 	return all
+}
+
+// earlier labels values from before a statement, which a call in it may have changed since.
+func earlier(values string) string {
+	if values == "" {
+		return ""
+	}
+	return " (began with " + values + ")"
+}
+
+// markInterrupted describes each statement that began but never ended with a verb such as "throws".
+func (r *recording) markInterrupted(verb string) {
+	for i, v := range r.visits {
+		if v.kind == recorder.Began {
+			r.visits[i].Values = verb + earlier(strings.Join(v.values, " "))
+		}
+	}
 }
 
 // changed returns the values that a statement has changed. If none has changed, it returns the first
@@ -305,18 +322,23 @@ func withOldValues(before, after []string) []string {
 }
 
 // shortVisits returns the visits of the run. For a long run it returns only the first and the last
-// visits, and sets Skipped after the gap.
+// visits, and the first of each kind on each line. It sets Skipped after each gap.
 func (r *recording) shortVisits() []Visit {
 	first, last := 200, 50
 	if r.stopped { // An endless loop looks the same after a few iterations.
 		first, last = 50, 8
 	}
 
-	skipped := len(r.visits) - first - last
-	if skipped <= 0 {
-		return r.visits
+	var visits []Visit
+	skipped, isShown := 0, map[string]bool{}
+	for i, visit := range r.visits {
+		outcome := visit.place.String() + visit.kind
+		if first <= i && i < len(r.visits)-last && isShown[outcome] {
+			skipped++
+			continue
+		}
+		visit.Skipped, skipped = skipped, 0
+		visits, isShown[outcome] = append(visits, visit), true
 	}
-	visits := slices.Concat(r.visits[:first], r.visits[first+skipped:])
-	visits[first].Skipped = skipped
 	return visits
 }

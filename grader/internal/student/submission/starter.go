@@ -258,12 +258,12 @@ func (l Language) defines(content []byte, function string) bool {
 
 	// Removing the comments is slow, and IsPlumbing asks for each frame of a stack trace.
 	definition := regexp.MustCompile("(?m)" + fmt.Sprintf(languages[l].definition, function))
-	return definition.Match(content[:min(len(content), maxSource)]) && definition.Match(l.withoutComments(content))
+	return definition.Match(content[:min(len(content), maxSource)]) && definition.Match(l.WithoutComments(content))
 }
 
-// withoutComments returns the first maxSource bytes of source code, without its comments. In Python,
+// WithoutComments returns the first maxSource bytes of source code, without its comments. In Python,
 // text in triple quotes counts as a comment.
-func (l Language) withoutComments(source []byte) []byte {
+func (l Language) WithoutComments(source []byte) []byte {
 	tokens := cLikeToken
 	if l == Python {
 		tokens = scriptToken
@@ -292,7 +292,7 @@ func CheckStarters() error {
 		}
 		for _, op := range group.Ops {
 			_, name := l.Function(op)
-			if source, ok := files[name]; ok && !bytes.Contains(l.withoutComments(source), l.placeholder(op)) {
+			if source, ok := files[name]; ok && !bytes.Contains(l.WithoutComments(source), l.placeholder(op)) {
 				errs = append(errs, fmt.Errorf(format, dir, name, l.placeholder(op), "an unwritten function"))
 			}
 		}

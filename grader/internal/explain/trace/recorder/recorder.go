@@ -27,7 +27,12 @@ const (
 	// declares or changes.
 	Declaration = "declaration"
 
-	Began   = "began"   // A statement is about to run. The values are its operands.
+	// Began and Reached say that a statement is about to run. The values are its operands. After
+	// Began, another event follows unless the statement throws. After Reached, none need follow, as for
+	// a break or an empty loop.
+	Began   = "began"
+	Reached = "reached"
+
 	Ended   = "ended"   // A statement has run. The values are the variables it may have changed.
 	True    = "true"    // A condition is true. The values are its operands.
 	False   = "false"   // A condition is false. The values are its operands.
@@ -222,10 +227,15 @@ func (p *printer) fields(v reflect.Value, depth int) {
 	case "errors.errorString", "fmt.wrapError":
 		p.WriteString("error " + scalar(v.Field(0)))
 		return
-	// Show only the id, since the failing case on the screen has the other fields.
+	// Show only the ids, since the failing case on the screen has the other fields.
 	case "main.Member":
 		if v.NumField() > 1 && v.Field(0).Kind() == reflect.String {
-			fmt.Fprintf(p, "{%s: %s, ...}", v.Type().Field(0).Name, scalar(v.Field(0)))
+			fmt.Fprintf(p, "{%s: %s", v.Type().Field(0).Name, scalar(v.Field(0)))
+			if instance := v.FieldByName("InstanceID"); instance.IsValid() {
+				p.WriteString(", InstanceID: ")
+				p.value(instance, depth)
+			}
+			p.WriteString(", ...}")
 			return
 		}
 	case "bytes.Reader", "bytes.Buffer":
