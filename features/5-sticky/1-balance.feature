@@ -133,6 +133,18 @@ Feature: The balance comes first
     When the leader assigns the partitions with strategy "sticky"
     Then the assignment keeps the rules
 
+  Scenario: The member with the most is not the one that has to give
+    cat has to keep all seven. Only ann can have "b", so all of "a" has to go to bob.
+
+    Given topic "a" has 4 partitions
+    And topic "b" has 4 partitions
+    And topic "c" has 7 partitions
+    And member "ann" subscribes to "a", "b"
+    And member "bob" subscribes to "a"
+    And member "cat" subscribes to "c"
+    When the leader assigns the partitions with strategy "sticky"
+    Then the assignment keeps the rules
+
   Scenario: A topic that nobody wants, and one without metadata
     Given topic "a" has 2 partitions
     And topic "b" has 2 partitions

@@ -188,7 +188,9 @@ func (w *working) assignRoundRobin() {
 }
 
 func (w *working) assignSticky() {
-	goal := reference.Leader{}.Answer(group.Request{Op: group.Sticky, Topics: w.Topics, Members: w.Members}).Assignment
+	sticky := group.Request{Op: group.Sticky, Topics: w.Topics, Members: w.Members}
+	goal := reference.Leader{}.Answer(sticky).Assignment
+	unmoved := reference.Leader{Knobs: reference.Knobs{NeverTakesAway: true}}.Answer(sticky).Assignment
 	if slices.ContainsFunc(w.Members, func(m group.Member) bool { return m.Generation != 0 }) {
 		w.say("If two members claim a partition, only the one with the higher generation had it.")
 	}
@@ -205,9 +207,13 @@ func (w *working) assignSticky() {
 	claims := w.Claims()
 	for _, t := range w.Topics {
 		owners, now := goal.Owners(t.Name), w.correct.Assignment.Owners(t.Name)
+		first := unmoved.Owners(t.Name)
 		for _, p := range slices.Sorted(maps.Keys(owners)) {
 			partition := fmt.Sprintf("Partition %d of %s", p, displayName(t.Name))
 			switch owner, old := owners[p][0], claims[group.Partition{Topic: t.Name, Number: p}]; {
+			case old == nil && first[p][0] != owner:
+				const moves = "%s goes to %s at first. When all are handed out, it moves to %s, for the balance."
+				w.say(moves, partition, displayName(first[p][0]), displayName(owner))
 			case old == nil:
 				w.say("%s had no owner, and goes to %s.", partition, displayName(owner))
 			case old[0].ID == owner:

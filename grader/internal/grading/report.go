@@ -169,12 +169,13 @@ func (t *testResult) reportTest() report.TestResult {
 	}
 }
 
-// countRandomRequests counts the requests that random tests have sent, in the visible rules that count.
+// countRandomRequests counts the requests that random tests have sent, in the visible rules that count
+// or pass.
 func countRandomRequests(results []*levelResult) int {
 	n := 0
 	for rule := range visible(results) {
 		for _, test := range rule.tests {
-			if test.Kind == course.Random && rule.Counts {
+			if test.Kind == course.Random && (rule.Counts || rule.passed()) {
 				n += test.sent
 			}
 		}

@@ -74,13 +74,13 @@ func (s Score) PointsInWords() string {
 	return fmt.Sprintf("%v of %v points", s.Points, s.Of)
 }
 
-// TestsPassedInWords counts the visible tests of a correct program by their kind, such as "It passes
+// TestsPassedInWords counts the tests of the visible rules that pass by their kind, such as "It passes
 // 160 scenarios and 3000 random requests." It returns "" if all tests that count are hidden.
 func (r *Report) TestsPassedInWords() string {
 	passed := map[course.Kind]int{}
 	for _, rule := range r.rules() {
 		for _, test := range rule.Tests {
-			if !test.Optional && !rule.Hidden {
+			if rule.IsFull() && !rule.Hidden {
 				passed[test.Kind]++
 			}
 		}

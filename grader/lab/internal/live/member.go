@@ -203,7 +203,7 @@ func (m *Member) Leave() {
 	if err := m.client.LeaveGroupContext(ctx); m.config.InstanceID != "" {
 		says = "has ended. It is static, so the group keeps its place until its session timeout is over"
 	} else if err != nil {
-		says = "has ended, but its LeaveGroup request failed"
+		says = "has ended, but its request to leave failed"
 	}
 	m.report(Event{Kind: Ended, Text: says})
 	m.Kill()

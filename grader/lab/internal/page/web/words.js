@@ -12,9 +12,18 @@ export const RULES = {
   consumer: "lets the coordinator assign, which tells each member only its own share.",
 };
 
-// GLOSSARY explains what the exercise has not taught. Each entry is a sentence, cut after its term.
+// GLOSSARY explains the words of the page. Each entry is a sentence, cut after its term.
 export const GLOSSARY = [
   ["Each row", "shows one partition or one member over time. A partition's row shows who reads it."],
+  ["A partition", "is one part of a topic, such as orders. The members of the group share the partitions."],
+  ["A rebalance", "decides again who reads which partition, as when a member joins. Afterwards the group is Stable."],
+  ["The assignor", "is the rule for that decision. One member, the leader, applies it."],
+  ["The coordinator", "is the Kafka server that keeps the list of members."],
+  ["JoinGroup", "is the request with which each member enters a rebalance. The group is then in PreparingRebalance."],
+  ["SyncGroup", "follows, in CompletingRebalance: the leader sends its decision, and each member receives its share."],
+  ["A generation", "is the number of a rebalance. KIP-848 counts epochs instead."],
+  ["KIP-848", "is the newer protocol. It has no leader, JoinGroup or SyncGroup: the coordinator decides, and uses heartbeats."],
+  ["A static member", "has a fixed name, so it can restart within its session and keep its partitions."],
   ["An offset", "is the number of a message, or record, in its partition."],
   ["A commit", "saves the offset up to which a member has read, so that the next owner can go on from there."],
   ["Lag", "is the number of records that are waiting to be read. It grows while nobody reads a partition."],
@@ -87,12 +96,13 @@ function whyUnread(run, unread, time) {
 export function nextIdea({ now, before }) {
   const actions = now.timeline.outcomes.map((outcome) => outcome.action);
   const count = (kind) => actions.filter((action) => action.kind === kind).length;
+  const leaving = now.settings.assignor === "consumer" ? "a last heartbeat, with epoch -1" : "LeaveGroup";
 
   if (count("add") < 1) return "Add a member. Which partitions does it get?";
   if (count("add") < 2) return "Add a second member. Who revokes partitions, and for how long does nobody read?";
   if (count("add") < 3) return "Add a third member.";
-  if (!count("stop")) return "Stop a member. It sends LeaveGroup. How long do its partitions wait?";
-  if (!count("kill")) return "Kill a member. It sends no LeaveGroup. How long do its partitions wait now?";
+  if (!count("stop")) return `Stop a member. Unless it is static, it sends ${leaving}. How long do its partitions wait?`;
+  if (!count("kill")) return "Kill a member. It sends nothing more. How long do its partitions wait now?";
   if (!before) return "Choose another assignor, and your actions are replayed. Which one stops fewer partitions?";
   if (!count("partitions")) return "Add a topic, and have four members. Are their shares equal? With range too?";
   if (!actions.some((action) => action.static)) return "Add a static member, and restart it. Who stops?";
