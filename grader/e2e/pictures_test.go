@@ -52,7 +52,7 @@ func takePicture(t *testing.T, browser context.Context, name string) {
 	}
 }
 
-func TestPictureOfTheTrace(t *testing.T) {
+func TestPictureOfTheStudent(t *testing.T) {
 	withTrace := settings()
 	withTrace.Tracing = explain.TraceAll
 	r := asStarter(gradeWith(t, "../testdata/demo", must(shipped()), withTrace))
@@ -62,15 +62,18 @@ func TestPictureOfTheTrace(t *testing.T) {
 	}
 
 	browser := showHTML(t, page.String())
-	crop(t, browser, `document.querySelector(".listing")`, 470)
-	takePicture(t, browser, "trace.png")
+	crop(t, browser, `document.querySelector("header")`, 528)
+	takePicture(t, browser, "student.png")
 }
 
 func TestPictureOfTheClass(t *testing.T) {
 	class, results := t.TempDir(), t.TempDir()
+	atLeastOne := gradertest.Edit{Old: gradertest.InnerLoop, New: "count = max(count, 1)\n" + gradertest.InnerLoop}
+	wrapsAround := gradertest.After(gradertest.InnerLoop, "p := p % max(1, topic.Partitions)")
 	for name, changes := range map[string]edits{
-		"ann": {}, "bob": {sortsByLength}, "cat": {sortsByLength, topicCountedTwice}, "dan": screens["crash"],
-		"eve": screens["four-mistakes"], "finn": screens["does-not-compile"], "gus": assignNotWritten,
+		"jo": {atLeastOne}, "kim": {atLeastOne}, "lee": {atLeastOne, wrapsAround},
+		"ann": {}, "bob": {sortsByLength}, "cat": {sortsByLength}, "dan": {sortsByLength},
+		"finn": screens["does-not-compile"], "gus": assignNotWritten,
 		"hana": screens["sticky-forgets"], "ivo": {sortsByLength, noEntryAtFirst, entryOnDemand},
 	} {
 		if err := os.Rename(gradertest.Solution(t, changes...), filepath.Join(class, name)); err != nil {
@@ -80,7 +83,8 @@ func TestPictureOfTheClass(t *testing.T) {
 
 	must(exec.Command(gradertest.Install(t, gradertest.Shipped()), "class", "--out", results, class).Output())
 	browser := show(t, "file://"+filepath.Join(results, "class.html"))
-	crop(t, browser, `[...document.querySelectorAll("h2")].find((h) => h.textContent == "What to teach next")`, 258)
+	gradertest.Evaluate[any](t, browser, `document.querySelector(".lesson:has(.who)").open = true`)
+	crop(t, browser, `[...document.querySelectorAll("h2")].find((h) => h.textContent == "What to teach next")`, 892)
 	takePicture(t, browser, "class.png")
 }
 
@@ -103,20 +107,12 @@ func TestPictureOfTheLab(t *testing.T) {
 		{click: "[name=guesses]"},
 		{click: ".main", seconds: 6},
 		{click: ".main", seconds: 5},
-		{click: ".main", seconds: 5},
-		{click: "[aria-label='Kill A']", seconds: 12},
 	} {
 		gradertest.Do(t, browser, chromedp.WaitVisible(chromedp.CSS(step.click)))
 		gradertest.Evaluate[any](t, browser, fmt.Sprintf("document.querySelector(%q).click()", step.click))
 		time.Sleep(step.seconds * time.Second)
 	}
 
-	// The page replays these actions with the other protocol, and compares the two runs.
-	gradertest.Evaluate[any](t, browser, `{
-		const choice = document.querySelector("select")
-		choice.value = Array.from(choice.options).find((option) => option.text.includes("KIP-848")).value
-		choice.dispatchEvent(new Event("change", { bubbles: true }))
-	}`)
-	time.Sleep(35 * time.Second)
+	gradertest.Evaluate[any](t, browser, `[...document.querySelectorAll("button")].find((b) => b.innerText == "Words").click()`)
 	takePicture(t, browser, "lab.png")
 }

@@ -54,6 +54,26 @@ var unfinished = map[string]struct {
 		changes: []string{"sort()", "sort((a, b) => {\nreturn a < b ? 1 : -1;\n})"},
 		says:    []string{`then ends with ids=["c2", "c1"]`},
 	},
+	"three values in a list": {
+		style: "python-slices", file: "decode.py",
+		changes: []string{"    raise Not", "    return [int.from_bytes(metadata[:2], 'big'), [], None] # "},
+		says:    []string{"Passed: The version"},
+	},
+	"three values in a dict": {
+		style: "python-slices", file: "decode.py",
+		changes: []string{"    raise Not", "    return {} # "},
+		says:    []string{"returned {}; end it with: return"},
+	},
+	"an assignor's Promise": {
+		style: "javascript", save: 7, file: "assign.js",
+		changes: []string{"function assignRange", "async function assignRange"},
+		says:    []string{"assignRange returned a Promise; remove async"},
+	},
+	"a null instance id": {
+		style: "javascript", save: 7, file: "assign.js",
+		changes: []string{"sort()", "sort(() => members[0].instanceId.length)"},
+		says:    []string{"instanceId: null", "throws (began with"},
+	},
 	"names as bytes": {
 		style: "python-slices", save: 3, file: "decode.py",
 		changes: []string{".decode()", "", "pos += 2 + n", ""},

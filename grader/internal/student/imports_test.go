@@ -121,7 +121,7 @@ func TestAllowed(t *testing.T) {
 	command := map[string]string{
 		"go.mod":             "module m\n\ngo 1.13\n",
 		"main.go":            "package m\n",
-		"cmd/leader/main.go": "package main\n\nimport _ \"m\"\n\nfunc main() {}\n",
+		"cmd/leader/main.go": "package main\n\nimport _ \"m\"\n\nfunc main() { for range 3 {} }\n",
 	}
 	runBuilds(t, []buildCase{
 		{name: "odd files", files: files},
