@@ -17,7 +17,7 @@ import (
 // The student's name is always in lower case, and never contains a number between underscores.
 const (
 	canvasName = `[^_\s\p{Lu}]*(?:_+\d*[^_\d\s\p{Lu}][^_\s\p{Lu}]*)*?_*?`
-	canvasFile = `(?:\d+_((?s).+)|(?:text|link)\.html)$`
+	canvasFile = `(?:\d+_((?s).*)|(?:text|link)\.html)$`
 )
 
 var (
@@ -57,7 +57,7 @@ func parseCanvas(it item) (piece, bool) {
 
 // restoreNames renames assign-1.go back to assign.go, and likewise the starter's other files.
 // Canvas adds such a suffix when a student uploads a file with the same name again. If there are
-// two versions of one file, both keep their names, and package submission rejects the upload.
+// two versions of one file, both keep their names, and package submission reports that.
 func restoreNames(files []piece) {
 	byOriginal := map[string][]*piece{}
 	for i, p := range files {

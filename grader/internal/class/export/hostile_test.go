@@ -47,6 +47,7 @@ func FuzzOneStudent(f *testing.F) {
 	f.Add("x_1_assignsubmission_file/assign.go", "")
 	f.Add("../submission_metadata.yml", "[")
 	f.Add("..", "")
+	f.Add("/a", "") // Windows makes this of "../a", since it drops the dots at the end of a name.
 
 	f.Fuzz(func(t *testing.T, name, content string) {
 		for ann, eve := range map[string]string{
