@@ -58,28 +58,6 @@ func describeScenario(test *course.Test) string {
 	return text.EscapeLine(strings.TrimSpace(described))
 }
 
-// failures returns the tests that d causes to fail, in order, each represented by its first failing
-// case.
-func (d diagnosis) failures() counterexample.Cases {
-	var first counterexample.Cases
-	seen := map[*course.Test]bool{nil: true}
-	for _, rule := range d.part.Rules {
-		for _, c := range rule.Failed {
-			if !seen[c.Test] && d.cases.Contains(c) {
-				seen[c.Test] = true
-				first = append(first, c)
-			}
-		}
-	}
-	return first
-}
-
-func isScenario(c *counterexample.Case) bool { return c.Test.Kind == course.Scenario }
-
-// isAsWritten reports whether a case has the request exactly as a scenario states it, as opposed to a
-// renamed copy.
-func isAsWritten(c *counterexample.Case) bool { return isScenario(c) && c.IsPublished }
-
 func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
 
 // describedCase returns the case of the scenario that fails because of d, if exactly one scenario
@@ -87,14 +65,19 @@ func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
 // description of one is unlikely to name the cause. It also returns nil if Muster already has an
 // explanation or a case for the mistake.
 func (d diagnosis) describedCase() *counterexample.Case {
-	scenarios := d.failures().Filter(isScenario)
+	isScenario := func(c *counterexample.Case) bool { return c.Test != nil && c.Test.Kind == course.Scenario }
+	var scenarios counterexample.Cases // A scenario ends at its first failure, so each is here once.
+	for _, rule := range d.part.Rules {
+		scenarios = append(scenarios, rule.Failed.Filter(isScenario).Filter(d.cases.Contains)...)
+	}
+
 	hasOwnWords := d.ID != mistake.Unknown && (!d.Symptom || d.What != "")
 	if hasOwnWords || d.Case != nil || len(scenarios) != 1 {
 		return nil
 	}
 
 	// A timeout can end its level, and then it is not known which other scenarios fail.
-	if c := scenarios[0]; isAsWritten(c) && c.Test.Description != "" && !c.Got.HasFault(group.TimedOut) {
+	if c := scenarios[0]; c.IsPublished && c.Test.Description != "" && !c.Got.HasFault(group.TimedOut) {
 		return c
 	}
 	return nil

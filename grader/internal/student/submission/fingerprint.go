@@ -3,9 +3,6 @@ package submission
 import (
 	"crypto/sha256"
 	"fmt"
-	"go/scanner"
-	"go/token"
-	"go/types"
 	"io"
 	"path"
 	"regexp"
@@ -58,43 +55,12 @@ func codeChecksum(name string, content []byte) string {
 	switch {
 	case len(content) > maxSource:
 		sum.Write(content)
-	case path.Ext(name) == ".go":
-		writeGoTokens(sum, content)
 	case slices.Contains([]string{".py", ".sh", ""}, path.Ext(name)):
 		writeTokens(sum, scriptToken, content)
 	default:
 		writeTokens(sum, cLikeToken, content)
 	}
 	return string(sum.Sum(nil))
-}
-
-// writeGoTokens writes the tokens of a Go file, with each identifier replaced by a number, so that
-// renaming does not change the result. Identifiers after a dot are kept, because most are library
-// names that affect behaviour, such as binary.LittleEndian and binary.BigEndian.
-func writeGoTokens(w io.Writer, source []byte) {
-	var s scanner.Scanner
-	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
-
-	numbers := map[string]int{}
-	previous := token.ILLEGAL
-	for {
-		_, kind, literal := s.Scan()
-		switch {
-		case kind == token.EOF:
-			return
-		case kind == token.SEMICOLON: // Semicolons are ignored, since the scanner inserts them at line ends.
-		case kind == token.STRING:
-			fmt.Fprintln(w, kind)
-		case kind == token.IDENT && previous != token.PERIOD && types.Universe.Lookup(literal) == nil:
-			if _, ok := numbers[literal]; !ok {
-				numbers[literal] = len(numbers)
-			}
-			fmt.Fprintln(w, kind, numbers[literal])
-		default:
-			fmt.Fprintln(w, kind, literal)
-		}
-		previous = kind
-	}
 }
 
 // These patterns match one token: a comment, a string, an identifier or anything else. Each kind
@@ -110,13 +76,15 @@ const (
 	codeToken = `([\pL_$][\pL\d_$]*)|(\w+|[^\s;])`
 )
 
-// keywords are the keywords and built-ins of Python, JavaScript and Java that decide what a program
+// keywords are the keywords and built-ins of the four languages that decide what a program
 // does. writeTokens keeps them, and replaces other identifiers by numbers.
 var keywords = strings.Fields(`if elif else for while in of return break continue and or not is raise throw
-	try None null True true False false min max sorted reversed len range byte short int long`)
+	try None null True true False false min max sorted reversed len range byte short int long
+	func switch case nil append make int16 int32 uint16 uint32`)
 
-// writeTokens is like writeGoTokens, but for other languages. It splits the source into tokens with
-// the given regular expression.
+// writeTokens writes the tokens that a pattern finds in source, with each identifier replaced by a
+// number, so that renaming does not change the result. Identifiers after a dot are kept, because most
+// are library names that affect behaviour, such as binary.LittleEndian and binary.BigEndian.
 func writeTokens(w io.Writer, token *regexp.Regexp, source []byte) {
 	numbers := map[string]int{}
 	previous := ""
