@@ -151,23 +151,21 @@ func sampleGroups() []group.Request {
 // inOrderOfSize returns the groups sorted by their number of members, then of topics, then of
 // partitions. It leaves out duplicates.
 func inOrderOfSize(groups []group.Request) []group.Request {
-	bySize := map[[3]int][]*group.Request{}
-	for i, req := range groups {
+	bySize := map[[3]int][]group.Request{}
+	for _, req := range groups {
 		size := [3]int{len(req.Members), len(req.Topics), partitionCount(req)}
-		isSame := func(other *group.Request) bool {
+		isSame := func(other group.Request) bool {
 			return slices.Equal(req.Topics, other.Topics) && slices.EqualFunc(req.Members, other.Members, sameMember)
 		}
 		if !slices.ContainsFunc(bySize[size], isSame) {
-			bySize[size] = append(bySize[size], &groups[i])
+			bySize[size] = append(bySize[size], req)
 		}
 	}
 
 	sizes := slices.SortedFunc(maps.Keys(bySize), func(a, b [3]int) int { return slices.Compare(a[:], b[:]) })
 	sorted := make([]group.Request, 0, len(groups))
 	for _, size := range sizes {
-		for _, req := range bySize[size] {
-			sorted = append(sorted, *req)
-		}
+		sorted = append(sorted, bySize[size]...)
 	}
 	return sorted
 }

@@ -140,11 +140,7 @@ func (r random) mixedGroups() []group.Request {
 
 	all := make([]group.Request, count)
 	for i := range all {
-		partitions := make([]int, r.between(2, 3))
-		for j := range partitions {
-			partitions[j] = r.between(1, maxPartitions)
-		}
-
+		partitions := r.partitionCounts(r.between(2, 3))
 		req := alikeGroup(numbered("c", r.between(2, 4)), partitions...)
 		for j, m := range req.Members {
 			first := r.IntN(len(m.Topics))

@@ -2,6 +2,7 @@ package generate
 
 import (
 	"bytes"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -35,8 +36,7 @@ func numbered(prefix string, n int) []string {
 	width := len(strconv.Itoa(n))
 	names := make([]string, n)
 	for i := range names {
-		number := strconv.Itoa(i + 1)
-		names[i] = prefix + strings.Repeat("0", width-len(number)) + number
+		names[i] = fmt.Sprintf("%s%0*d", prefix, width, i+1)
 	}
 	return names
 }
@@ -58,10 +58,7 @@ func (r random) middleGroups() []group.Request {
 	}
 
 	for n := maxTopics + 1; n <= middleTopics; n++ {
-		partitions := make([]int, n)
-		for i := range partitions {
-			partitions[i] = r.between(1, maxPartitions)
-		}
+		partitions := r.partitionCounts(n)
 		all = append(all, alikeGroup(numbered("c", r.between(2, 4)), partitions...))
 	}
 
@@ -112,4 +109,13 @@ func (r random) leadsOfAllLengths() []group.Request {
 		})
 	}
 	return all
+}
+
+// partitionCounts returns a small number of partitions for each of n topics.
+func (r random) partitionCounts(n int) []int {
+	counts := make([]int, n)
+	for i := range counts {
+		counts[i] = r.between(1, maxPartitions)
+	}
+	return counts
 }

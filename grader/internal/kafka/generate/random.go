@@ -33,6 +33,15 @@ func (r random) letters(n int) string {
 	return string(b)
 }
 
+// bytes returns n random bytes.
+func (r random) bytes(n int) []byte {
+	b := make([]byte, n)
+	for i := range b {
+		b[i] = byte(r.Uint32())
+	}
+	return b
+}
+
 func (r random) word() string { return r.letters(r.between(2, 7)) }
 
 // names returns n different names that follow one pattern.
@@ -122,7 +131,7 @@ func (r random) subset(topics []string, all bool) []string {
 			subset = append(subset, topic)
 		}
 	}
-	r.Shuffle(len(subset), func(i, j int) { subset[i], subset[j] = subset[j], subset[i] })
+	shuffle(r, subset)
 	return subset
 }
 
@@ -135,28 +144,14 @@ func (r random) validSubscription(topics []string) []byte {
 	case 0:
 		s.UserData = []byte{}
 	case 1:
-		s.UserData = make([]byte, 1+r.IntN(9))
-		for i := range s.UserData {
-			s.UserData[i] = byte(r.Uint32())
-		}
+		s.UserData = r.bytes(1 + r.IntN(9))
 	}
 
-	b := wire.AppendHead(nil, s)
 	if r.oneIn(4) {
-		return b
+		return wire.AppendHead(nil, s)
 	}
 
-	owned := r.ownedPartitions(topics)
-	if s.Version >= 1 {
-		b = append(b, owned...)
-	}
-	if s.Version >= 2 {
-		b = append(b, 0xff, 0xff, 0xff, 0xff) // The generation is -1.
-	}
-	if s.Version >= 3 {
-		b = append(b, 0xff, 0xff) // The rack is null.
-	}
-	return b
+	return completed(s, r.ownedPartitions(topics))
 }
 
 // ownedPartitions returns the bytes of a subscription's ownedPartitions field. It lists one

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
 )
 
@@ -96,7 +95,7 @@ func (r random) sending(op group.Op, subscriptions [][]byte) []group.Request {
 		}
 
 		topic := "a"
-		if s := (reference.Leader{}).Answer(group.Request{Op: group.Decode, Metadata: b}).Subscription; s != nil {
+		if s, err := wire.ReadHead(b); err == nil {
 			topic = s.Topics[len(s.Topics)-1]
 		}
 		other := wire.AppendHead(nil, group.Subscription{Topics: []string{topic}})
@@ -173,15 +172,15 @@ func withCut(s group.Subscription) [][]byte {
 
 func (r random) withVersion(n int) [][]byte {
 	s := group.Subscription{Version: int16(n), Topics: []string{"b", "a"}, UserData: []byte{1}}
-	return [][]byte{completed(s)}
+	return [][]byte{completed(s, r.ownedPartitions(nil))}
 }
 
-// completed encodes s in full. The fields that its version requires after the user data are filled
-// with empty values.
-func completed(s group.Subscription) []byte {
-	const noPartitions, noGeneration, noRack = "\x00\x00\x00\x00", "\xff\xff\xff\xff", "\xff\xff"
+// completed encodes s in full. After the user data come the fields that its version requires: the
+// encoded partitions in owned, and empty values for the others.
+func completed(s group.Subscription, owned []byte) []byte {
+	const noGeneration, noRack = "\xff\xff\xff\xff", "\xff\xff"
 
-	later := []string{noPartitions, noGeneration, noRack}
+	later := []string{string(owned), noGeneration, noRack}
 	return append(wire.AppendHead(nil, s), strings.Join(later[:min(int(s.Version), len(later))], "")...)
 }
 
@@ -209,18 +208,14 @@ func (r random) withName(n int) [][]byte {
 }
 
 func (r random) withUserData(n int) [][]byte {
-	data := make([]byte, n)
-	for i := range data {
-		data[i] = byte(r.Uint32())
-	}
-	return withCut(group.Subscription{Topics: []string{"a"}, UserData: data})
+	return withCut(group.Subscription{Topics: []string{"a"}, UserData: r.bytes(n)})
 }
 
 // withTail returns a subscription of a future version, with n extra bytes after the known fields.
 func (r random) withTail(n int) [][]byte {
 	const futureVersion = 4
 
-	b := completed(group.Subscription{Version: futureVersion, Topics: []string{"a"}})
+	b := completed(group.Subscription{Version: futureVersion, Topics: []string{"a"}}, r.ownedPartitions(nil))
 	b = binary.BigEndian.AppendUint16(b, 1)
 	return [][]byte{append(b, bytes.Repeat([]byte{'x'}, n-2)...)}
 }
