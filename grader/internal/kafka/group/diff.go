@@ -62,9 +62,11 @@ func diffSubscription(want, got Subscription) []string {
 }
 
 func diffAssignment(want, got Assignment) []string {
-	var out []string
+	var out, ofMembers []string
 	for _, id := range slices.Sorted(maps.Keys(want)) {
-		if _, ok := got[id]; !ok {
+		if owned, ok := got[id]; ok {
+			ofMembers = append(ofMembers, diffMember(id, want[id], owned)...)
+		} else {
 			out = append(out, fmt.Sprintf("member %s is missing from your answer", quote(id)))
 		}
 	}
@@ -75,13 +77,7 @@ func diffAssignment(want, got Assignment) []string {
 		}
 	}
 
-	out = append(out, sharedPartitions(got)...)
-	for _, id := range slices.Sorted(maps.Keys(want)) {
-		if owned, ok := got[id]; ok {
-			out = append(out, diffMember(id, want[id], owned)...)
-		}
-	}
-	return out
+	return slices.Concat(out, sharedPartitions(got), ofMembers)
 }
 
 // sharedPartitions returns a sentence for each partition that is assigned more than once, whether
@@ -114,7 +110,7 @@ func comparePartitions(a, b Partition) int {
 }
 
 func diffMember(id string, want, got map[string][]int32) []string {
-	topics := slices.Concat(slices.Collect(maps.Keys(want)), slices.Collect(maps.Keys(got)))
+	topics := slices.AppendSeq(slices.Collect(maps.Keys(want)), maps.Keys(got))
 	slices.Sort(topics)
 	var out []string
 	for _, topic := range slices.Compact(topics) {
@@ -158,11 +154,8 @@ func diffPartitions(want, got []int32) string {
 func without(a, b []int32) []int32 {
 	b = sorted(b)
 
-	var rest []int32
-	for _, p := range a {
-		if _, found := slices.BinarySearch(b, p); !found {
-			rest = append(rest, p)
-		}
-	}
-	return rest
+	return slices.DeleteFunc(slices.Clone(a), func(p int32) bool {
+		_, found := slices.BinarySearch(b, p)
+		return found
+	})
 }
