@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/hex"
 	"fmt"
 	"slices"
@@ -27,7 +28,7 @@ func numberedNames(count, first, last string, room quota) ([]string, error) {
 	from, err1 := strconv.Atoi(first[len(prefix):])
 	to, err2 := strconv.Atoi(strings.TrimPrefix(last, prefix))
 	n, err3 := strconv.Atoi(count)
-	if err1 != nil || err2 != nil || err3 != nil || to < from || to-from != n-1 {
+	if cmp.Or(err1, err2, err3) != nil || to < from || to-from != n-1 {
 		return nil, misuse(fmt.Sprintf("%q to %q are not %s names", first, last, count),
 			"number the names without gaps, such as 3 names from m-08 to m-10")
 	}

@@ -50,6 +50,7 @@ func (p *parser) defineSteps(sc *godog.ScenarioContext) {
 		sc.Step(s.pattern, s.function)
 	}
 	sc.StepContext().Before(func(ctx context.Context, step *godog.Step) (context.Context, error) {
+		p.draft.line = p.lines[step.AstNodeIds[0]]
 		p.draft.isWrong = statesWrongAnswer(step.Text)
 		return ctx, nil
 	})
@@ -58,7 +59,6 @@ func (p *parser) defineSteps(sc *godog.ScenarioContext) {
 func (p *parser) startScenario(sc *godog.ScenarioContext) {
 	p.defineSteps(sc)
 	sc.Before(p.beforeScenario)
-	sc.StepContext().Before(p.beforeStep)
 	sc.StepContext().After(p.afterStep)
 	sc.After(p.afterScenario)
 }
@@ -69,11 +69,6 @@ func (p *parser) beforeScenario(ctx context.Context, sc *godog.Scenario) (contex
 		Line:        int(sc.Location.Line), // A row of an outline has its own line.
 		DescribedAt: p.lines[sc.AstNodeIds[0]],
 	}
-	return ctx, nil
-}
-
-func (p *parser) beforeStep(ctx context.Context, step *godog.Step) (context.Context, error) {
-	p.draft.line = p.lines[step.AstNodeIds[0]]
 	return ctx, nil
 }
 
@@ -186,7 +181,7 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 
 func (p *parser) addScenario(sc *godog.Scenario) {
 	s := p.draft.scenario
-	s.Feature, s.File = p.feature.Name, p.feature.File
+	s.File = p.feature.File
 	s.Description = p.descriptions[sc.AstNodeIds[0]]
 	s.language = p.language
 	s.Request, s.Source, s.checks = p.draft.request, p.draft.source, p.draft.checks

@@ -27,10 +27,9 @@ type Tag struct {
 
 // Scenario is one scenario, or one row of a scenario outline.
 type Scenario struct {
-	Feature string // Feature is the name of the scenario's feature.
-	Name    string // Name ends in a number, such as (2), if the file repeats the name.
-	File    string // File is the name of the feature file.
-	Line    int
+	Name string // Name ends in a number, such as (2), if the file repeats the name.
+	File string // File is the name of the feature file.
+	Line int
 
 	// Tags has all tags, each with its @, including those inherited from the feature.
 	Tags []string

@@ -81,11 +81,12 @@ func (d *draft) steps() []Step {
 }
 
 func findStep(steps []Step, sentence string) (Step, bool) {
-	i := slices.IndexFunc(steps, func(s Step) bool { return s.pattern.MatchString(sentence) })
-	if i < 0 {
-		return Step{}, false
+	for _, s := range steps {
+		if s.pattern.MatchString(sentence) {
+			return s, true
+		}
 	}
-	return steps[i], true
+	return Step{}, false
 }
 
 // An argumentKind is the kind of argument below a step. Its value is worded for error messages.

@@ -76,10 +76,7 @@ func (d *draft) expectPart(ops []group.Op, reasons func(group.Answer) []string) 
 func (d *draft) keepsRules() error {
 	req := d.request
 	return d.expectPart([]group.Op{group.Sticky, group.Cooperative}, func(a group.Answer) []string {
-		if _, says := reference.BrokenInvariant(req, a); says != "" {
-			return []string{says}
-		}
-		return nil
+		return reference.Judge(req, a)
 	})
 }
 
@@ -100,15 +97,16 @@ func (d *draft) assignmentIs(table *godog.Table) error {
 // readAssignment reads a table with a row for each member and a column for each
 // topic.
 func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
-	if len(table.Rows) < 2 || len(table.Rows[0].Cells) == 0 || table.Rows[0].Cells[0].Value != "member" {
+	rows := cells(table)
+	if len(rows) < 2 || len(rows[0]) == 0 || rows[0][0] != "member" {
 		const advice = "write the column member, a column for each topic, and a row for each member"
 		return nil, misuse("the table has no column member, or no rows", advice)
 	}
 
-	topics := table.Rows[0].Cells[1:]
+	topics := rows[0][1:]
 	want := group.Assignment{}
-	for _, row := range table.Rows[1:] {
-		id := row.Cells[0].Value
+	for _, row := range rows[1:] {
+		id := row[0]
 		if _, ok := d.memberIndex[id]; !ok {
 			return nil, unknownMember(id)
 		}
@@ -117,12 +115,12 @@ func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
 		}
 
 		want[id] = map[string][]int32{}
-		for i, cell := range row.Cells[1:] {
-			topic := topics[i].Value
+		for i, cell := range row[1:] {
+			topic := topics[i]
 			if _, ok := want[id][topic]; ok {
 				return nil, misuse(fmt.Sprintf("topic %q has two columns", topic), "delete one of them")
 			}
-			partitions, err := readPartitions(cell.Value, &d.room)
+			partitions, err := readPartitions(cell, &d.room)
 			if err != nil {
 				return nil, err
 			}
