@@ -119,26 +119,24 @@ func (cov *Coverage) add(ctx context.Context, s *course.Test) {
 		if s.WrongAnswer != nil && s.Subject != m.ID && m.GivesWrongAnswer(ctx, s) {
 			cov.Alike[place] = append(cov.Alike[place], m.ID)
 		}
-		if !slices.ContainsFunc(m.Variants, s.Catches) {
-			continue
+		if slices.ContainsFunc(m.Variants, s.Catches) {
+			caught = append(caught, m.ID)
 		}
-		caught = append(caught, m.ID)
-		cov.By[m.ID] = append(cov.By[m.ID], s.Name)
 	}
 	for _, id := range s.Mistakes() {
 		// The grader trusts the tag of a mistake that it cannot simulate, such as the instructor's own.
 		if m, _ := mistake.ByID(id); len(m.Variants) == 0 {
 			caught = append(caught, id)
-			cov.By[id] = append(cov.By[id], s.Name)
-		}
-	}
-	cov.Scenarios = append(cov.Scenarios, CoveredBy{Name: s.Name, File: s.File, Line: s.Line, Mistakes: caught})
-
-	for _, id := range s.Mistakes() {
-		if !slices.Contains(caught, id) {
+		} else if !slices.Contains(caught, id) {
 			cov.Untrue = append(cov.Untrue, place+" does not catch "+id)
 		}
 	}
+
+	for _, id := range caught {
+		cov.By[id] = append(cov.By[id], s.Name)
+	}
+	cov.Scenarios = append(cov.Scenarios, CoveredBy{Name: s.Name, File: s.File, Line: s.Line, Mistakes: caught})
+
 	if len(caught) == 0 {
 		cov.Idle = append(cov.Idle, place)
 	}

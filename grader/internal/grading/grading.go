@@ -226,11 +226,9 @@ func (a *attempt) runOptional(ctx context.Context, levels []*levelResult, rules 
 
 // passesVisibleRules reports whether every visible rule that counts has passed.
 func passesVisibleRules(levels []*levelResult) bool {
-	for _, level := range levels {
-		for _, rule := range level.rules {
-			if rule.Counts && !rule.Hidden && !rule.passed() {
-				return false
-			}
+	for rule := range visible(levels) {
+		if rule.Counts && !rule.passed() {
+			return false
 		}
 	}
 	return true

@@ -115,10 +115,10 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 
 func (l *levelResult) reportTests(h help) []report.TestResult {
 	var all []report.TestResult
-	for i, rule := range l.rules {
+	for _, rule := range l.rules {
 		for _, test := range rule.reportTests(h) {
 			test.Level = l.ID
-			test.Rule, _ = l.shownName(i)
+			test.Rule, _ = rule.shownName()
 			test.Optional = !rule.Counts
 			all = append(all, test)
 		}

@@ -74,17 +74,13 @@ type answer struct {
 func newResults(c *course.Course) []*levelResult {
 	var levels []*levelResult
 	for _, level := range c.Levels {
-		levels = append(levels, newLevelResult(level))
+		result := &levelResult{Level: level}
+		for _, rule := range level.Rules {
+			result.rules = append(result.rules, newRuleResult(rule))
+		}
+		levels = append(levels, result)
 	}
 	return levels
-}
-
-func newLevelResult(level *course.Level) *levelResult {
-	result := &levelResult{Level: level}
-	for _, rule := range level.Rules {
-		result.rules = append(result.rules, newRuleResult(rule))
-	}
-	return result
 }
 
 func newRuleResult(rule *course.Rule) *ruleResult {
@@ -109,9 +105,7 @@ func (r *ruleResult) counts() bool { return r.Counts }
 func (r *ruleResult) hasRun() bool { return r.tests[0].status != report.NotRun }
 
 // passed reports whether all tests of the rule have passed.
-func (r *ruleResult) passed() bool { return r.countPassed() == len(r.tests) }
-
-func (r *ruleResult) countPassed() int { return r.count(report.Passed) }
+func (r *ruleResult) passed() bool { return r.count(report.Passed) == len(r.tests) }
 
 // count returns how many of the rule's tests have a status.
 func (r *ruleResult) count(status string) int {
@@ -141,13 +135,6 @@ func (r *ruleResult) doubtful() *answer {
 		found = last
 	}
 	return found
-}
-
-// timedOut reports whether a timeout has ended the rule.
-func (r *ruleResult) timedOut() bool {
-	return slices.ContainsFunc(r.tests, func(t *testResult) bool {
-		return t.failed() && t.lastAnswer().HasFault(group.TimedOut)
-	})
 }
 
 // record judges the answer to the next request of a test, and updates the test's status.

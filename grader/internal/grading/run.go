@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -125,7 +124,7 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 // must still run.
 func (a *attempt) stopsAt(level *levelResult, result *ruleResult) bool {
 	isShown := !result.Hidden && result.Counts == level.Counts()
-	return a.Mode == Practice && isShown && result.timedOut()
+	return a.Mode == Practice && isShown && result.stoppedBy == report.Timeout
 }
 
 // runLevels runs levels concurrently, each with its own process. The first error ends them all.
@@ -141,7 +140,12 @@ func (a *attempt) runLevels(ctx context.Context, levels []*levelResult, rules ru
 
 // splitLevels divides the levels into those with at least one rule that counts, and the rest.
 func splitLevels(levels []*levelResult) (counted, optional []*levelResult) {
-	counted = slices.DeleteFunc(slices.Clone(levels), func(l *levelResult) bool { return !l.Counts() })
-	optional = slices.DeleteFunc(slices.Clone(levels), (*levelResult).Counts)
+	for _, level := range levels {
+		if level.Counts() {
+			counted = append(counted, level)
+		} else {
+			optional = append(optional, level)
+		}
+	}
 	return counted, optional
 }

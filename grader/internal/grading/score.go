@@ -19,9 +19,9 @@ func score(levels []*levelResult) report.Scorecard {
 	scorecard := report.Scorecard{Verdict: report.Fail}
 	for _, level := range levels {
 		scored := report.Level{Number: level.Number, ID: level.ID, Title: level.Title, StoppedAt: level.stoppedAt}
-		for i, rule := range level.rules {
+		for _, rule := range level.rules {
 			row := report.Rule{Number: rule.Number, Score: rule.score(), Hidden: rule.Hidden}
-			row.Name, row.File = level.shownName(i)
+			row.Name, row.File = rule.shownName()
 			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
 			if !rule.Hidden {
 				row.Description = rule.Description
@@ -63,7 +63,7 @@ func (r *ruleResult) score() report.Score {
 	if r.passed() {
 		s.Passed, s.Points = s.Total, r.Points
 	} else if !r.Hidden {
-		s.Passed = r.countPassed()
+		s.Passed = r.count(report.Passed)
 	}
 	return s
 }
@@ -77,14 +77,13 @@ func sum(a, b report.Score) report.Score {
 	}
 }
 
-// shownName returns the name and the file of rule i as students see them. A hidden rule gets a
+// shownName returns the name and the file of a rule as students see them. A hidden rule gets a
 // generic name and no file.
-func (l *levelResult) shownName(i int) (name, file string) {
-	rule := l.rules[i]
-	if !rule.Hidden {
-		return rule.Name, rule.File
+func (r *ruleResult) shownName() (name, file string) {
+	if !r.Hidden {
+		return r.Name, r.File
 	}
-	return fmt.Sprintf("Hidden scenarios (rule %d)", rule.Number), ""
+	return fmt.Sprintf("Hidden scenarios (rule %d)", r.Number), ""
 }
 
 // Score returns the score of an in-process leader, without explaining its failures. The leader must

@@ -7,6 +7,7 @@ import (
 
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/report"
 )
 
 // This file distinguishes code that is not written yet from code that is wrong. No points depend on
@@ -39,7 +40,7 @@ func markIgnored(levels []*levelResult) {
 	for _, level := range levels {
 		passesAny, passesAll := false, true
 		for rule := range visible([]*levelResult{level}) {
-			passesAny = passesAny || rule.countPassed() > 0
+			passesAny = passesAny || rule.count(report.Passed) > 0
 			passesAll = passesAll && rule.passed()
 		}
 
