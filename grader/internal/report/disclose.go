@@ -60,7 +60,9 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 		out.Tests = withoutMessages(r.Tests)
 		out.Problems = withoutCases(r.Problems)
 	} else {
-		out.Tests = withoutNames(r.rules())
+		for _, rule := range r.rules() {
+			out.Tests = append(out.Tests, anonymous(rule)...)
+		}
 		note = "Only numbers are shown here."
 	}
 	if r.Verdict != Pass {
@@ -113,19 +115,9 @@ func withoutCases(problems []explain.Problem) []explain.Problem {
 	return kept
 }
 
-func withoutNames(rules []ruleView) []TestResult {
-	tests := []TestResult{}
-	for _, rule := range rules {
-		tests = append(tests, anonymous(rule.Tests)...)
-	}
-	return tests
-}
-
 // anonymous returns the tests of one rule with their names replaced by "test 1", "test 2" and so on.
 // Passed tests come first, so that the order does not reveal which tests failed.
-func anonymous(tests []TestResult) []TestResult {
-	rule := ruleView{Tests: tests}
-
+func anonymous(rule ruleView) []TestResult {
 	var numbered []TestResult
 	for i, c := range slices.Concat(rule.WithResult(true), rule.WithResult(false)) {
 		if c.Status != Passed {

@@ -44,7 +44,7 @@ func WriteHTML(w io.Writer, r *Report) error {
 	if page.Cards == nil {
 		page.Reading = findLesson(page.Sections, r.Lesson)
 	}
-	return writePage(w, "report", page)
+	return templates.ExecuteTemplate(w, "report", page)
 }
 
 // CaseHTML renders a failing case as an HTML fragment for another page that uses StyleSheet. label
@@ -55,18 +55,8 @@ func CaseHTML(c *explain.Drawing, label string, onlyAnswer bool) (template.HTML,
 	view.GotLabel, view.OnlyAnswer = label, onlyAnswer
 
 	var drawing bytes.Buffer
-	err := writePage(&drawing, "case", view)
+	err := templates.ExecuteTemplate(&drawing, "case", view)
 	return template.HTML(drawing.String()), err
-}
-
-// writePage executes a template. If that fails, it writes nothing.
-func writePage(w io.Writer, name string, data any) error {
-	var page bytes.Buffer
-	if err := templates.ExecuteTemplate(&page, name, data); err != nil {
-		return err
-	}
-	_, err := page.WriteTo(w)
-	return err
 }
 
 // reportPage is the data passed to the "report" template.

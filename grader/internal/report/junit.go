@@ -124,7 +124,7 @@ func (r *Report) outcomeOf(c TestResult, rule ruleView) *junitOutcome {
 		return nil
 	case c.Optional:
 		outcome.Message = "did not pass, but optional tests do not count"
-	case !r.isWritten(rule):
+	case !rule.isWritten:
 		outcome.Message = "not written yet"
 	case c.Status == Failed:
 		outcome.XMLName = junitFailure

@@ -97,7 +97,7 @@ func (n *note) failingTests() []string {
 	for _, rule := range n.report.rules() {
 		var failing []string
 		for _, test := range rule.WithResult(false) {
-			if !rule.Hidden && !test.Optional && test.Status != NotRun && n.report.isWritten(rule) {
+			if !rule.Hidden && !test.Optional && test.Status != NotRun && rule.isWritten {
 				failing = append(failing, fmt.Sprintf("%s (%s)", test.Name, test.Place))
 			}
 		}

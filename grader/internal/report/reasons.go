@@ -61,7 +61,7 @@ func (r *Report) differences() []string {
 		case rule.Hidden:
 			hiddenWorth += rule.Of
 			hidden += rule.Of - rule.Points
-		case rule.Points < rule.Of && r.isWritten(rule):
+		case rule.Points < rule.Of && rule.isWritten:
 			kinds = append(kinds, kind)
 		}
 	}
@@ -86,12 +86,4 @@ func (r *Report) differences() []string {
 		lines = append(lines, otherMachine)
 	}
 	return lines
-}
-
-// isWritten reports whether the program has code for the level of a rule. Without such code, the rule
-// fails regardless of its requests.
-func (r *Report) isWritten(rule ruleView) bool {
-	return slices.ContainsFunc(r.Levels, func(l Level) bool {
-		return l.ID == rule.Tests[0].Level && l.State != Untouched
-	})
 }

@@ -370,6 +370,10 @@ type ruleView struct {
 	Label string // Label is the numbered name, such as "2.1 Name", since names can repeat across levels.
 	State string // State is the result of stateOf.
 	Tests []TestResult
+
+	// isWritten is true if the program has code for the rule's level. Without such code, the rule
+	// fails regardless of its requests.
+	isWritten bool
 }
 
 // rules returns a view of each rule that has at least one test in the report.
@@ -379,6 +383,7 @@ func (r *Report) rules() []ruleView {
 		for _, rule := range level.Rules {
 			view := ruleView{Rule: rule, Label: fmt.Sprintf("%d.%d %s", level.Number, rule.Number, rule.Name)}
 			view.State = r.stateOf(level, rule)
+			view.isWritten = level.State != Untouched
 			for _, c := range r.Tests {
 				if c.Level == level.ID && c.Rule == rule.Name {
 					view.Tests = append(view.Tests, c)

@@ -162,7 +162,7 @@ func (s screen) nextSteps(r *Report, style Style, hasCode bool) {
 
 // inOneLine shows the items on one line if they fit, and otherwise each on a line of its own.
 func (s screen) inOneLine(label, separator string, items []string) {
-	if all := strings.Join(items, separator); len(items) > 0 && text.Width(label+all) <= text.Columns {
+	if all := strings.Join(items, separator); text.Width(label+all) <= text.Columns {
 		items = []string{all}
 	}
 
