@@ -27,6 +27,12 @@ func (p *Program) build(ctx context.Context, limits Limits) error {
 		return err
 	}
 
+	if _, needsRuntime := runtimes[p.Language]; needsRuntime {
+		if err := p.findRuntime(ctx, limits); err != nil {
+			return err
+		}
+	}
+
 	switch p.Language {
 	case submission.Go:
 		return p.buildGo(ctx, limits)
@@ -92,7 +98,7 @@ func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Dur
 	if message == "" {
 		return exit.String(), nil
 	}
-	return text.Escape(p.clean(message)), nil
+	return p.readable(message), nil
 }
 
 // compileError returns the *Broken for a program that does not compile, given the compiler's

@@ -21,9 +21,6 @@ import (
 
 // buildPython checks the syntax of a Python program.
 func (p *Program) buildPython(ctx context.Context, limits Limits) error {
-	if err := p.findRuntime(ctx, limits); err != nil {
-		return err
-	}
 	python := p.executable
 
 	const unbuffered, noCacheFiles, noPackages = "-u", "-B", "-S"
@@ -50,9 +47,6 @@ const nodeNoPackages = "--no-global-search-paths"
 
 // buildJavaScript checks the syntax of a JavaScript program.
 func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
-	if err := p.findRuntime(ctx, limits); err != nil {
-		return err
-	}
 	node := p.executable
 
 	if err := p.writeFiles(submission.Files{nodePreload: []byte(nodePreloadSource)}); err != nil {
@@ -119,9 +113,6 @@ const classFolder = ".classes"
 
 // buildJava compiles a Java program.
 func (p *Program) buildJava(ctx context.Context, limits Limits) error {
-	if err := p.findRuntime(ctx, limits); err != nil {
-		return err
-	}
 	javac := p.executable
 	sameVersion := filepath.Join(filepath.Dir(javac), "java")
 	java, err := exec.LookPath(sameVersion)

@@ -121,7 +121,7 @@ func (p *Program) readCrash(stderr string) crash {
 	}
 
 	c.message = javaPreamble.ReplaceAllString(c.message, "")
-	c.message = text.Truncate(text.Escape(p.clean(strings.TrimSpace(c.message))), maxColumns)
+	c.message = text.Truncate(p.readable(strings.TrimSpace(c.message)), maxColumns)
 	return c
 }
 

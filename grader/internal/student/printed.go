@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/text"
 )
 
 // maxPrinted is how many bytes of a program's debug output are kept. That is enough for a few
@@ -65,7 +64,3 @@ func (h *head) Write(b []byte) (int, error) {
 	*h = append(*h, b[:min(len(b), maxPrinted-len(*h))]...)
 	return len(b), nil
 }
-
-// readable returns output escaped for display, with the grader's scratch paths replaced by the
-// student's paths.
-func (p *Program) readable(output string) string { return text.Escape(p.clean(output)) }

@@ -166,11 +166,6 @@ func (p *Program) Runtime() string { return p.runtime }
 // paths.
 func (p *Program) Module() string { return p.module }
 
-// clean returns output with the grader's scratch paths replaced by the student's paths.
-func (p *Program) clean(output string) string {
-	return p.paths.Replace(sandbox.WithoutWorkspace(output))
-}
-
 // Close removes what Build made. The program must not be running.
 func (p *Program) Close() error {
 	if p.wrapped != "" {
@@ -210,4 +205,10 @@ func (p *Program) writeFiles(files submission.Files) error {
 	return filepath.WalkDir(p.dir, func(name string, _ fs.DirEntry, err error) error {
 		return errors.Join(err, os.Chmod(name, copyMode))
 	})
+}
+
+// readable prepares the output of a command for the student. It replaces the paths of the grader's
+// copy with the student's own, and escapes the text.
+func (p *Program) readable(output string) string {
+	return text.Escape(p.paths.Replace(sandbox.WithoutWorkspace(output)))
 }

@@ -53,13 +53,14 @@ type Entry struct {
 	// Size is the unpacked size in bytes. Reading the entry never returns more.
 	Size int64
 
-	open func() (io.ReadCloser, error)
+	// Open is like Read, for a file that may be too large for memory.
+	Open func() (io.ReadCloser, error)
 }
 
 // Read returns the content of a regular file. It can be called only once, and only before the loop
 // over Entries moves on to the next entry.
 func (e Entry) Read() ([]byte, error) {
-	r, err := e.open()
+	r, err := e.Open()
 	if err != nil {
 		return nil, err
 	}
@@ -71,9 +72,6 @@ func (e Entry) Read() ([]byte, error) {
 	}
 	return content, nil
 }
-
-// Open is like Read, for a file that may be too large for memory.
-func (e Entry) Open() (io.ReadCloser, error) { return e.open() }
 
 var extension = regexp.MustCompile(`(?i)\.(zip|tar|tgz|gz)$`)
 
@@ -143,7 +141,7 @@ func (w walker) walkZip(r *io.SectionReader) error {
 		entry := Entry{
 			Name: file.Name,
 			Size: int64(min(file.UncompressedSize64, math.MaxInt64)),
-			open: func() (io.ReadCloser, error) { return openZipped(file) },
+			Open: func() (io.ReadCloser, error) { return openZipped(file) },
 		}
 		switch {
 		case file.Mode().IsDir() || strings.HasSuffix(file.Name, `\`):
@@ -212,7 +210,7 @@ func (w walker) walkTar(r io.Reader) error {
 			return nil
 		}
 
-		entry := Entry{Name: header.Name, Type: fs.ModeIrregular, open: open}
+		entry := Entry{Name: header.Name, Type: fs.ModeIrregular, Open: open}
 		switch header.Typeflag {
 		case tar.TypeXGlobalHeader: // "git archive" stores the commit id in this header, which is not a file.
 			continue
