@@ -47,9 +47,7 @@ func Open(t *testing.T, ctx context.Context, url string, width int64) {
 
 	Evaluate[any](t, ctx, fmt.Sprintf("console.info(%q)", last))
 	for m, err := range messages {
-		if err != nil {
-			t.Fatal(err)
-		}
+		check(t, err)
 		if m.Text == last {
 			return
 		}
@@ -60,9 +58,7 @@ func Open(t *testing.T, ctx context.Context, url string, width int64) {
 // Do runs actions in the browser, and ends the test if one of them fails.
 func Do(t *testing.T, ctx context.Context, steps ...chromedp.Action[chromedp.Void]) {
 	t.Helper()
-	if err := chromedp.Do(ctx, steps...); err != nil {
-		t.Fatal(err)
-	}
+	check(t, chromedp.Do(ctx, steps...))
 }
 
 // Evaluate runs JavaScript in the open page, and returns its value.

@@ -12,18 +12,14 @@ import (
 // WriteFile writes an executable file.
 func WriteFile(t testing.TB, name, text string) {
 	t.Helper()
-	if err := os.WriteFile(name, []byte(text), 0o755); err != nil {
-		t.Fatal(err)
-	}
+	check(t, os.WriteFile(name, []byte(text), 0o755))
 }
 
 // ReadFile returns the text of a file.
 func ReadFile(t testing.TB, name string) string {
 	t.Helper()
 	text, err := os.ReadFile(name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	check(t, err)
 	return string(text)
 }
 
@@ -66,9 +62,7 @@ func Install(t testing.TB, course string) string {
 		os.Mkdir(filepath.Dir(program), 0o755),
 		os.CopyFS(filepath.Join(dir, "features"), os.DirFS(Features(course))),
 		os.CopyFS(filepath.Join(dir, "golden"), os.DirFS(filepath.Join(course, "golden"))))
-	if err != nil {
-		t.Fatal(err)
-	}
+	check(t, err)
 
 	// Block forks during the write. A process forked meanwhile would inherit the file while it is
 	// open for writing, and such a file cannot be executed ("text file busy").
@@ -81,3 +75,11 @@ func Install(t testing.TB, course string) string {
 // packageDir is the working directory at the start of the tests. It is saved because some tests
 // change the directory.
 var packageDir, _ = os.Getwd()
+
+// check ends the test if err is not nil.
+func check(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

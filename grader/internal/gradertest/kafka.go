@@ -19,9 +19,7 @@ func Kafka(t testing.TB) string {
 
 	source := filepath.Join(Root(), "grader/internal/kafka/reference/testdata/kafka")
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS(source)); err != nil {
-		t.Fatal(err)
-	}
+	check(t, os.CopyFS(dir, os.DirFS(source)))
 
 	download := exec.Command("mvn", "--batch-mode", "--quiet", "-Dstyle.color=never",
 		"dependency:copy-dependencies", "-DoutputDirectory="+filepath.Join(dir, "lib"))

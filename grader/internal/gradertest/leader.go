@@ -25,10 +25,9 @@ func SendAll(t testing.TB, leader group.Leader, requests ...group.Request) []gro
 	t.Helper()
 	answers := make([]group.Answer, len(requests))
 	for i, req := range requests {
-		var err error
-		if answers[i], err = leader.Send(t.Context(), req); err != nil {
-			t.Fatal(err)
-		}
+		answer, err := leader.Send(t.Context(), req)
+		check(t, err)
+		answers[i] = answer
 	}
 	return answers
 }

@@ -57,13 +57,9 @@ func Mutant(t testing.TB, knobs reference.Knobs, strategies ...group.Op) string 
 	}
 
 	self, err := os.Executable()
-	if err != nil {
-		t.Fatal(err)
-	}
+	check(t, err)
 	argument, err := json.Marshal(mutation{Knobs: knobs, Strategies: strategies})
-	if err != nil {
-		t.Fatal(err)
-	}
+	check(t, err)
 
 	// The script clears PATH, since a package in this binary runs the go command if it finds one.
 	run := fmt.Sprintf("#!/bin/sh\nPATH= exec ./leader %s %s\n", mutantFlag, text.QuoteShell(string(argument)))

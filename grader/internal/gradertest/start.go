@@ -16,13 +16,9 @@ func CheckStartRunsNothing(t *testing.T) {
 	}
 
 	bin := t.TempDir()
-	if err := os.WriteFile(filepath.Join(bin, "go"), []byte("#!/bin/sh\n: > ran\n"), 0o755); err != nil {
-		t.Fatal(err)
-	}
+	WriteFile(t, filepath.Join(bin, "go"), "#!/bin/sh\n: > ran\n")
 	self, err := os.Executable()
-	if err != nil {
-		t.Fatal(err)
-	}
+	check(t, err)
 
 	cmd := exec.Command(self, "help")
 	cmd.Dir = bin

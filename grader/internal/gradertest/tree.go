@@ -25,9 +25,7 @@ func ReadTree(t testing.TB, dir string) Tree {
 		}
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	check(t, err)
 	return tree
 }
 
@@ -36,9 +34,7 @@ func (tree Tree) Write(t testing.TB, dir string) string {
 	t.Helper()
 	for name, content := range tree {
 		file := filepath.Join(dir, name)
-		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
-			t.Fatal(err)
-		}
+		check(t, os.MkdirAll(filepath.Dir(file), 0o755))
 		WriteFile(t, file, content)
 	}
 	return dir
@@ -52,14 +48,10 @@ func (tree Tree) Zip(t testing.TB) string {
 	w := zip.NewWriter(&content)
 	for _, name := range slices.Sorted(maps.Keys(tree)) {
 		file, err := w.Create(name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		check(t, err)
 		io.WriteString(file, tree[name]) // Writing fails only for a folder's entry.
 	}
 
-	if err := w.Close(); err != nil {
-		t.Fatal(err)
-	}
+	check(t, w.Close())
 	return content.String()
 }
