@@ -24,9 +24,21 @@ type Manifests []storedManifest
 // running grader. ReadManifests returns an error if a shard is missing, repeated or unfinished, or
 // was graded by another build or on other terms.
 func ReadManifests(dirs []string, build string) (Manifests, error) {
-	manifests, err := readManifests(dirs)
-	if err != nil {
-		return nil, err
+	var manifests Manifests
+	for _, dir := range dirs {
+		store := Store{Dir: dir}
+		names := store.manifestFiles()
+		if len(names) == 0 {
+			return nil, fmt.Errorf("%s has no results of grader class: name the --out folder of each shard", dir)
+		}
+
+		for _, name := range names {
+			m := storedManifest{store: store}
+			if err := readJSON(store.path(name), &m.Manifest); err != nil || !m.Shard.isValid() {
+				return nil, fmt.Errorf("%s cannot be read: grade that shard again", store.path(name))
+			}
+			manifests = append(manifests, m)
+		}
 	}
 
 	for _, m := range manifests {
@@ -49,26 +61,6 @@ func (manifests Manifests) Whole() Manifest {
 	}
 	whole.Sort()
 	return whole
-}
-
-func readManifests(dirs []string) ([]storedManifest, error) {
-	var manifests []storedManifest
-	for _, dir := range dirs {
-		store := Store{Dir: dir}
-		names := store.manifestFiles()
-		if len(names) == 0 {
-			return nil, fmt.Errorf("%s has no results of grader class: name the --out folder of each shard", dir)
-		}
-
-		for _, name := range names {
-			m := storedManifest{store: store}
-			if err := readJSON(store.path(name), &m.Manifest); err != nil || !m.Shard.isValid() {
-				return nil, fmt.Errorf("%s cannot be read: grade that shard again", store.path(name))
-			}
-			manifests = append(manifests, m)
-		}
-	}
-	return manifests, nil
 }
 
 func checkManifests(manifests []storedManifest) error {

@@ -180,24 +180,24 @@ func (c *classCommand) hideSecrets(exportPath string, all export.Roster) ([]stri
 
 func (c *classCommand) newBatch(
 	all export.Roster, book *gradebook.Book, loaded *course.Course, path string,
-) (class.Batch, error) {
+) (*class.Batch, error) {
 	secrets, err := c.hideSecrets(path, all)
 	if err != nil {
-		return class.Batch{}, err
+		return nil, err
 	}
 	seed, err := c.seed()
 	if err != nil {
-		return class.Batch{}, err
+		return nil, err
 	}
 	self, selfErr := os.Executable()
 	build, buildErr := cli.Build()
 	if err := cmp.Or(selfErr, buildErr); err != nil {
-		return class.Batch{}, fmt.Errorf("finding the grader itself: %w", err)
+		return nil, fmt.Errorf("finding the grader itself: %w", err)
 	}
 
 	grade := class.Subprocess{
 		Program: self,
-		Args:    slices.Concat(c.gradeArgs(), folderArgs(loaded)),
+		Args:    append(c.gradeArgs(), "--"+featuresFlag+"="+loaded.Features, "--"+goldenFlag+"="+loaded.Golden),
 		Seed:    seed,
 		Secrets: slices.Concat(secrets, c.sources.Paths()),
 		Course:  loaded.Sum,
@@ -212,11 +212,16 @@ func (c *classCommand) newBatch(
 
 	manifest := class.NewManifest(all, c.shard, terms, fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded)))
 	manifest.SetCourse(loaded)
-	if err := c.admit(manifest, book); err != nil {
-		return class.Batch{}, err
+	if err := c.store.Admit(manifest, book); err != nil {
+		return nil, err
+	}
+	if c.store.HasOtherSeed(manifest) && !c.fresh {
+		return nil, fmt.Errorf("%s has results of another seed. To go on with it, give the same one, or leave out "+
+			"--seed and %s. To replace that seed and all results, add --fresh; or choose another folder with --out",
+			c.store.Dir, class.SeedVariable)
 	}
 
-	batch := class.Batch{
+	batch := &class.Batch{
 		Manifest: manifest,
 		Store:    c.store,
 		GradeOne: grade.Grade,
@@ -224,20 +229,6 @@ func (c *classCommand) newBatch(
 		Fresh:    c.fresh,
 	}
 	return batch, c.store.KeepSeed(seed)
-}
-
-// admit returns an error if the results folder belongs to another class, or if its results were
-// graded with a different seed and --fresh is not set.
-func (c *classCommand) admit(manifest class.Manifest, book *gradebook.Book) error {
-	if err := c.store.Admit(manifest, book); err != nil {
-		return err
-	}
-	if c.store.HasOtherSeed(manifest) && !c.fresh {
-		return fmt.Errorf("%s has results of another seed. To go on with it, give the same one, or leave out --seed "+
-			"and %s. To replace that seed and all results, add --fresh; or choose another folder with --out",
-			c.store.Dir, class.SeedVariable)
-	}
-	return nil
 }
 
 // runtimes returns a function for Batch.Runtime. That function looks up the version of each runtime
@@ -268,12 +259,6 @@ func (c *classCommand) gradeArgs() []string {
 		}
 	})
 	return append(args, c.trust.args()...)
-}
-
-// folderArgs returns the arguments with which a grade command reads the same course folders as the
-// class command.
-func folderArgs(c *course.Course) []string {
-	return []string{"--" + featuresFlag + "=" + c.Features, "--" + goldenFlag + "=" + c.Golden}
 }
 
 // timeout returns the time after which a grade command counts as hung. The command enforces limits
