@@ -65,10 +65,11 @@ func (c *Cluster) CheckProtocol(ctx context.Context, group string, classic bool)
 	return err
 }
 
-// before registers f to be called with each request of an API, before kfake handles the request.
-func (e *embedded) before(api kmsg.Key, f func(kmsg.Request)) {
-	e.ControlKey(api.Int16(), func(r kmsg.Request) (kmsg.Response, error, bool) {
-		f(r)
+// before registers f to be called with each request of type R, before kfake handles the request.
+func before[R kmsg.Request](e *embedded, f func(R)) {
+	var kind R // The method Key does not use its receiver.
+	e.ControlKey(kind.Key(), func(r kmsg.Request) (kmsg.Response, error, bool) {
+		f(r.(R))
 		return nil, nil, false
 	})
 }
@@ -150,8 +151,8 @@ func (e *embedded) fillReplicaLists() {
 // ignoreCaseOfTypes corrects ListGroups. kafka-consumer-groups asks for the types "Classic" and
 // "Consumer", but kfake recognises these names only in lower case.
 func (e *embedded) ignoreCaseOfTypes() {
-	e.before(kmsg.ListGroups, func(r kmsg.Request) {
-		types := r.(*kmsg.ListGroupsRequest).TypesFilter
+	before(e, func(r *kmsg.ListGroupsRequest) {
+		types := r.TypesFilter
 		for i, name := range types {
 			types[i] = strings.ToLower(name)
 		}
@@ -165,8 +166,7 @@ func (e *embedded) keepStaticMembers() {
 	type instance struct{ group, id string }
 	last := map[instance][]kmsg.JoinGroupRequestProtocol{}
 
-	e.before(kmsg.JoinGroup, func(r kmsg.Request) {
-		join := r.(*kmsg.JoinGroupRequest)
+	before(e, func(join *kmsg.JoinGroupRequest) {
 		if join.InstanceID == nil {
 			return
 		}
@@ -200,8 +200,8 @@ func (e *embedded) isInStableGroup(group, instanceID string) bool {
 func (e *embedded) expireStaticMembers() {
 	sessions := map[string]*time.Timer{} // sessions holds the expiry timers, by member id.
 
-	e.before(kmsg.ConsumerGroupHeartbeat, func(r kmsg.Request) {
-		heartbeat := *r.(*kmsg.ConsumerGroupHeartbeatRequest)
+	before(e, func(r *kmsg.ConsumerGroupHeartbeatRequest) {
+		heartbeat := *r
 		if session := sessions[heartbeat.MemberID]; session != nil {
 			session.Stop()
 			delete(sessions, heartbeat.MemberID)
@@ -221,8 +221,7 @@ func (e *embedded) expireStaticMembers() {
 // keepWaitingMembers sends heartbeats on behalf of members that wait for a JoinGroup or SyncGroup
 // response. Without them, kfake would expire these members' sessions, and never answer them.
 func (e *embedded) keepWaitingMembers() {
-	e.before(kmsg.JoinGroup, func(r kmsg.Request) {
-		join := r.(*kmsg.JoinGroupRequest)
+	before(e, func(join *kmsg.JoinGroupRequest) {
 		// A member that repeats JoinGroup while the rebalance completes is answered at once, so it
 		// needs no heartbeats.
 		if state, generation := e.phase(join.Group); state != Completing && join.MemberID != "" {
@@ -230,8 +229,7 @@ func (e *embedded) keepWaitingMembers() {
 			go e.repeatDuring(Preparing, heartbeat)
 		}
 	})
-	e.before(kmsg.SyncGroup, func(r kmsg.Request) {
-		sync := r.(*kmsg.SyncGroupRequest)
+	before(e, func(sync *kmsg.SyncGroupRequest) {
 		heartbeat := kmsg.HeartbeatRequest{Group: sync.Group, MemberID: sync.MemberID, Generation: sync.Generation}
 		go e.repeatDuring(Completing, heartbeat)
 	})
@@ -255,9 +253,8 @@ func (e *embedded) repeatDuring(state string, heartbeat kmsg.HeartbeatRequest) {
 func (e *embedded) delayNewGroups() {
 	var delayEnds sync.Map // delayEnds maps a group's name to the time.Time at which its delay ends.
 
-	e.before(kmsg.JoinGroup, func(r kmsg.Request) {
+	before(e, func(join *kmsg.JoinGroupRequest) {
 		const memberIDRequiredSince = 4
-		join := r.(*kmsg.JoinGroupRequest)
 		onlyWantsID := join.Version >= memberIDRequiredSince && join.MemberID == "" && join.InstanceID == nil
 		if state, _ := e.phase(join.Group); onlyWantsID || state != Dead && state != Empty {
 			return
