@@ -100,12 +100,10 @@ func (dm *demo) describe(settled bool) error {
 			}
 		}
 	}
-	if !settled {
-		return screen.Print(dm.Out)
+	if settled {
+		last := t.Outcomes[len(t.Outcomes)-1]
+		screen.Wrap("  partitions: ", fmt.Sprintf("%d stopped, %d moved", last.Stopped, last.Moved))
 	}
-
-	last := t.Outcomes[len(t.Outcomes)-1]
-	screen.Wrap("  partitions: ", fmt.Sprintf("%d stopped, %d moved", last.Stopped, last.Moved))
 	return screen.Print(dm.Out)
 }
 
