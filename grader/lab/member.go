@@ -230,7 +230,7 @@ func (p *memberPrinter) line(says string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
-	screen := text.NewScreen(cli.StyleFor(p.std.Out))
+	screen := cli.ScreenFor(p.std.Out)
 	screen.Wrap(time.Now().Format("15:04:05.000 "), text.Escape(says))
 	screen.Print(p.std.Out)
 }

@@ -216,7 +216,7 @@ func (s *builtSubmission) Demands(req group.Request) bool { return s.course.Dema
 
 // writeStatus writes the text of a status, and below it the compiler's output without rewrapping.
 func writeStatus(out io.Writer, status live.Status) error {
-	screen := text.NewScreen(cli.StyleFor(out))
+	screen := cli.ScreenFor(out)
 	screen.Wrap("", status.Text)
 	screen.Indent("  ", status.Output)
 	return screen.Print(out)

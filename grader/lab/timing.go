@@ -99,7 +99,7 @@ func (t *timingCommand) consumer() (*timing.Consumer, error) {
 }
 
 func (t *timingCommand) write(w io.Writer, c *timing.Consumer, problems []timing.Problem) error {
-	screen := text.NewScreen(cli.StyleFor(w))
+	screen := cli.ScreenFor(w)
 	t.writeSettings(screen, c)
 
 	screen.Gap()

@@ -117,3 +117,6 @@ func StyleFor(w io.Writer) text.Style {
 	columns, _, _ := term.GetSize(int(w.(*os.File).Fd())) // columns is 0 if the size is not known.
 	return text.Style{Colour: os.Getenv("NO_COLOR") == "" && CanErase(w), Width: columns}
 }
+
+// ScreenFor returns an empty screen in the style that suits w.
+func ScreenFor(w io.Writer) *text.Screen { return text.NewScreen(StyleFor(w)) }

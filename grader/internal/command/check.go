@@ -68,7 +68,7 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	}
 	progress := cli.NewProgress(std.Err)
 	progress.Start("checking the course")
-	s := text.NewScreen(cli.StyleFor(std.Out))
+	s := cli.ScreenFor(std.Out)
 	err = c.check(ctx, s, loaded)
 	progress.Done()
 	return errors.Join(s.Print(std.Out), err)

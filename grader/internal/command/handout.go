@@ -59,7 +59,7 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 	}
 
 	progress := cli.NewProgress(std.Err)
-	s := text.NewScreen(cli.StyleFor(std.Out))
+	s := cli.ScreenFor(std.Out)
 	err := h.writeRepository(ctx, s, progress)
 	progress.Done()
 	return errors.Join(s.Print(std.Out), err)

@@ -12,7 +12,6 @@ import (
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
-	"muster/grader/internal/text"
 )
 
 func defineMistakes() cli.Command {
@@ -41,7 +40,7 @@ func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 
 	all := mistake.InCourse(loaded)
 	if len(ids) == 0 {
-		s := text.NewScreen(cli.StyleFor(std.Out))
+		s := cli.ScreenFor(std.Out)
 		for _, m := range all {
 			s.Wrap(fmt.Sprintf("%-31s ", m.ID), explain.Describe(loaded, m).Title)
 		}

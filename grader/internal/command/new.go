@@ -17,7 +17,6 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/student/submission"
-	"muster/grader/internal/text"
 )
 
 func defineNew() cli.Command {
@@ -74,7 +73,7 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 // printFirstStep says how to begin in a new folder. It names no function, since the course decides
 // which one comes first.
 func printFirstStep(std cli.Streams, dir string) error {
-	s := text.NewScreen(cli.StyleFor(std.Out))
+	s := cli.ScreenFor(std.Out)
 	s.Wrap("", fmt.Sprintf("%s is ready. Read %s.", dir, explain.Exercise))
 	s.Gap()
 

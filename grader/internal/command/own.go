@@ -34,7 +34,7 @@ func findFolder(std cli.Streams) (string, error) {
 // printChoice prints a report from severalFoldersReport: first the explanation, and then the
 // commands that choose a folder.
 func printChoice(std cli.Streams, r *report.Report) error {
-	s := text.NewScreen(cli.StyleFor(std.Out))
+	s := cli.ScreenFor(std.Out)
 	s.Wrap("", s.Bold(r.Next))
 	s.Indent("", r.Build.Output)
 	return s.Print(std.Out)

@@ -64,7 +64,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 		return err
 	}
 
-	screen := text.NewScreen(cli.StyleFor(std.Out))
+	screen := cli.ScreenFor(std.Out)
 	work, err := s.read(dir)
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		screen.Wrap("", "Nothing to hand in: "+missing.Reason+".")
