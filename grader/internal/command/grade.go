@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -61,7 +62,7 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 
 	if g.untrusted {
 		for _, file := range g.files {
-			if err := unlinkOutput(*file); err != nil {
+			if err := cmp.Or(unlinkOutput(*file), unlinkOutput(filepath.Dir(*file)+"/")); err != nil {
 				return err
 			}
 		}

@@ -124,6 +124,9 @@ func (s *submitCommand) describe(
 	names := text.Truncate(text.EscapeLine(strings.Join(work.Files.Names(), ", ")), maxNames)
 	screen.Wrap("", fmt.Sprintf("%s has your program in %v, from %s: %s.",
 		s.out, work.Language, text.EscapeLine(work.Dir), names))
+	if work.Ignored != nil {
+		screen.Wrap("note: ", work.Source)
+	}
 	screen.Gap()
 
 	if r.Verdict == report.NotGraded {

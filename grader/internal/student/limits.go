@@ -84,7 +84,7 @@ func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits 
 // but small enough that an endless recursion overflows it in a moment.
 const goStack = 8 << 20
 
-// goUnused is how many bytes a Go program may allocate without touching them: enough for a byte
-// slice of any int32 length. With a lower limit, such an allocation would succeed, but Linux would
-// refuse the runtime's next one. Whether the program crashed would then be a matter of chance.
-const goUnused = 3 << 30
+// goUnused is how many bytes a Go program may allocate without touching them: enough for two
+// byte slices of any int32 length, since binary.Read makes a second one, and for what the runtime
+// allocates after them.
+const goUnused = 5 << 30

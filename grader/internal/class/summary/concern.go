@@ -38,7 +38,7 @@ func (c *Class) concerns() []concern {
 		skipped   = concern{Title: "Skipped files", Why: "These belong to no submission.", NoPages: true}
 		troubled  = concern{Title: "Feedback incomplete", Why: "The score stands, but the grader had trouble."}
 		broken    = concern{Title: "Does not run", Why: "The program does not build or start, and has 0 points."}
-		untouched = concern{Title: "Not started", Why: "Nothing is written yet."}
+		untouched = concern{Title: "Not started", Why: "The graded functions are not written yet."}
 		noPoints  = concern{Title: "No points in a level", Why: "One slip can cost a whole level. Read these programs."}
 		stuck     = concern{Title: "Stuck", Why: "The program has changed, but the first thing to fix is the same."}
 	)
@@ -77,7 +77,7 @@ func (c *Class) concerns() []concern {
 // proves anything.
 func (c *Class) unusualWork() []concern {
 	var (
-		ignored   = concern{Title: "File not graded", Why: "The score is without it, but it may have more work."}
+		ignored   = concern{Title: "File not graded", Why: "It may have work that the score does not include."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		binaries  = concern{Title: "Binary files", Why: "They are a part of the program, and nobody can read them."}
 		large     = concern{Title: "Far larger than the others", Why: "It may contain a library or a table of answers."}

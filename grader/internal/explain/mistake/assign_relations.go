@@ -130,7 +130,7 @@ func letterCaseRelations() []relation {
 func arrivalRelations() []relation {
 	shuffled := comparison{
 		base:    sharing(10, "c1", "c2", "c3", "c4", "c5"),
-		changed: sharing(10, "dan", "bob", "eve", "cat", "ann"),
+		changed: sharing(10, "dora", "bo", "eve", "carla", "ann"),
 		holds:   staysInPlace,
 	}
 

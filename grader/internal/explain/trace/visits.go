@@ -213,7 +213,7 @@ func (r *recording) extend(extents map[text.Place]int, at text.Place, values []s
 // loop or a callback is entered many times.
 func (r *recording) takeOpenVisit(kind string, at text.Place) (operands []string, found bool) {
 	for i, visit := range slices.Backward(r.visits) {
-		if visit.place == at && visit.isOpen() {
+		if visit.place == at && (visit.kind == recorder.Began || visit.isOpen() && kind == recorder.Entered) {
 			r.visits = slices.Delete(r.visits, i, i+1)
 			return visit.operands, true
 		}

@@ -31,11 +31,15 @@ func OriginalName(name string) string {
 	return name
 }
 
-// ignoreCopies moves each copy of a starter file from s.Files to s.Ignored, if the original is there.
+// ignoreCopies moves each copy of a starter file from s.Files to s.Ignored, if it defines a function of
+// the exercise that the original defines too. The program may need any other file with such a name.
 func (s *Submission) ignoreCopies() {
 	for _, name := range s.Files.Names() {
 		original := OriginalName(name)
-		if _, exists := s.Files[original]; exists && original != name && s.Language != Other {
+		isInBoth := func(function string) bool {
+			return s.Language.defines(s.Files[name], function) && s.Language.defines(s.Files[original], function)
+		}
+		if original != name && slices.ContainsFunc(s.Language.functionsIn(original), isInBoth) {
 			delete(s.Files, name)
 			s.Ignored = append(s.Ignored, path.Join(s.Dir, name))
 		}

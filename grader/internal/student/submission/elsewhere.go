@@ -40,8 +40,8 @@ func (r *reader) findElsewhere(s *Submission) {
 // found to be unwritten, and a note about them for the student. The note is safe to print, and is ""
 // if there are no such files.
 func (s *Submission) Unused(unwritten []group.Op) (files []string, note string) {
-	const format = "%s in %s is not written, but there seems to be one in %s, which was not graded. " +
-		"If that is your work, move it to %[2]s. "
+	const format = "%s in %s is not written, but there seems to be one in %s. That one was not graded. " +
+		"If it is your work, move it to %[2]s. "
 
 	for _, op := range unwritten {
 		if others := s.elsewhere[op]; others != nil {

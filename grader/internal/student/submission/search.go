@@ -261,7 +261,8 @@ func (r *reader) openArchive(f *folder, name string) (*folder, error) {
 // languages of the programs found in f.
 func (s *search) noteUnusable(f *folder, present []Language) {
 	if solution := f.folders["solution"]; solution != nil && f.isBorrowed("solution") && s.unusable == nil {
-		s.unusable = NoProgramf("%s belongs to the course, and there is no other work. Put your program into %s",
+		s.unusable = NoProgramf("%s has solution_test.go, so it is taken for the course's own solution. "+
+			"There is no other work. Put your program into %s",
 			solution.path, path.Join(f.path, starterFolder))
 	}
 
