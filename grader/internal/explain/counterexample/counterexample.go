@@ -7,6 +7,7 @@ import (
 	"context"
 	"iter"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -116,52 +117,46 @@ const (
 // maxCrashes crashes, once the answers have taken more than maxTook in total, when the program runs
 // out of time or memory, or when a request cannot be sent.
 func Send(ctx context.Context, program group.Leader, requests []group.Request) Cases {
-	return slices.Collect(answers(ctx, program, slices.Values(requests)))
+	return sendUntil(ctx, program, slices.Values(requests), math.MaxInt)
 }
 
 // Gather is like Send, but also stops when there are enough wrong answers for an explanation.
 func Gather(ctx context.Context, program group.Leader, requests iter.Seq[group.Request]) Cases {
 	const enoughWrong = 120
+	return sendUntil(ctx, program, requests, enoughWrong)
+}
 
+func sendUntil(ctx context.Context, program group.Leader, requests iter.Seq[group.Request], maxWrong int) Cases {
 	var cases Cases
-	wrong := 0
-	for c := range answers(ctx, program, requests) {
+	var wrong, crashes int
+	var took time.Duration
+
+	// The time of a process's first answer is not counted, since its runtime may still be loading code.
+	isWarm := false
+	for req := range requests {
+		answer, err := program.Send(ctx, req)
+		if err != nil {
+			break
+		}
+		c := New(req, answer)
 		cases = append(cases, c)
+
 		if c.Wrong() {
 			wrong++
 		}
-		if wrong == enoughWrong {
+		if answer.HasFault(group.Exited) {
+			crashes++
+		}
+		if isWarm {
+			took += answer.Took
+		}
+		isWarm = !answer.IsLost()
+
+		if wrong == maxWrong || crashes == maxCrashes || took > maxTook || c.IsSlowFailure() {
 			break
 		}
 	}
 	return cases
-}
-
-func answers(ctx context.Context, program group.Leader, requests iter.Seq[group.Request]) iter.Seq[*Case] {
-	return func(yield func(*Case) bool) {
-		crashes, took := 0, time.Duration(0)
-		// The time of a process's first answer is not counted, since its runtime may still be loading
-		// code.
-		isWarm := false
-		for req := range requests {
-			answer, err := program.Send(ctx, req)
-			if err != nil {
-				return
-			}
-			if answer.HasFault(group.Exited) {
-				crashes++
-			}
-			if isWarm {
-				took += answer.Took
-			}
-			isWarm = !answer.IsLost()
-
-			c := New(req, answer)
-			if !yield(c) || crashes == maxCrashes || took > maxTook || c.IsSlowFailure() {
-				return
-			}
-		}
-	}
 }
 
 // IsSlowFailure reports whether the program has used up its time or its memory.
