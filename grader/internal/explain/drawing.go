@@ -192,8 +192,11 @@ func (x *Drawing) drawGroup(c *counterexample.Case) {
 	}
 
 	x.drawTopics(c, marks)
-	if x.GotDrawn {
-		x.compareMembers(c, marks)
+	if missing := c.MissingMembers(); missing != nil && x.GotDrawn && x.ExpectedDrawn {
+		x.addFact("Missing from your answer: %s. Every member needs an entry.", group.Names(missing))
+	}
+	if strangers := c.Strangers(); strangers != nil {
+		x.addFact("In your answer, but not in the group (%s): %s.", strangerMark, group.Names(strangers))
 	}
 	if x.GotDrawn && !x.ExpectedDrawn {
 		x.addFact("Your program answers with an assignment.")
@@ -308,12 +311,7 @@ func (x *Drawing) drawTopics(c *counterexample.Case, marks map[string]string) {
 // unlistedTopics returns, sorted, the topics that are missing from Request.Topics but appear in a
 // subscription, in an earlier assignment or in the program's answer.
 func unlistedTopics(c *counterexample.Case) []string {
-	unlisted := map[string]bool{}
-	for _, m := range c.Request.Members {
-		for _, topic := range counterexample.Subscribed(m) {
-			unlisted[topic] = true
-		}
-	}
+	unlisted := counterexample.SubscribedTopics(c.Request)
 	for _, assignment := range append(c.Request.Before(), c.Got.Assignment) {
 		for _, owned := range assignment {
 			for topic := range owned {
@@ -386,27 +384,4 @@ func (s Strip) hasWrongCell() bool { return slices.ContainsFunc(s.Cells, Cell.is
 func aroundFirst[T any](all []T, n int, isWanted func(T) bool) []T {
 	start := min(max(0, slices.IndexFunc(all, isWanted)-n/2), len(all)-n)
 	return slices.Clone(all[start : start+n])
-}
-
-// compareMembers adds facts that name the members missing from the program's answer, and the ids in
-// the answer that are not in the group.
-func (x *Drawing) compareMembers(c *counterexample.Case, marks map[string]string) {
-	var missing, strangers []string
-	for _, m := range c.Request.Members {
-		if _, isThere := c.Got.Assignment[m.ID]; !isThere {
-			missing = append(missing, m.ID)
-		}
-	}
-	for _, id := range slices.Sorted(maps.Keys(c.Got.Assignment)) {
-		if marks[id] == "" {
-			strangers = append(strangers, id)
-		}
-	}
-
-	if missing != nil && x.ExpectedDrawn {
-		x.addFact("Missing from your answer: %s. Every member needs an entry.", group.Names(missing))
-	}
-	if strangers != nil {
-		x.addFact("In your answer, but not in the group (%s): %s.", strangerMark, group.Names(strangers))
-	}
 }

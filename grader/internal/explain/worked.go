@@ -159,8 +159,7 @@ func (w *working) assignRange() {
 
 func (w *working) assignRoundRobin() {
 	w.sortMembers()
-	byName := func(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) }
-	topics := slices.SortedFunc(slices.Values(w.Topics), byName)
+	topics := slices.SortedFunc(slices.Values(w.Topics), counterexample.CompareNames)
 	w.say("Take the topics in the order of their names. The turn goes on from one topic to the next.")
 
 	turn := 0

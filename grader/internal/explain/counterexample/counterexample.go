@@ -81,14 +81,24 @@ func (c *Case) BrokenInvariant() reference.Invariant {
 	return invariant
 }
 
-// HasStranger reports whether the answer has a member that is not in the group.
-func (c *Case) HasStranger() bool {
-	for id := range c.Got.Assignment {
-		if !slices.ContainsFunc(c.Request.Members, func(m group.Member) bool { return m.ID == id }) {
-			return true
+// Strangers returns the ids in the program's answer that are not in the group, sorted.
+func (c *Case) Strangers() []string {
+	others := maps.Clone(c.Got.Assignment)
+	for _, m := range c.Request.Members {
+		delete(others, m.ID)
+	}
+	return slices.Sorted(maps.Keys(others))
+}
+
+// MissingMembers returns the ids of the members that have no entry in the program's answer.
+func (c *Case) MissingMembers() []string {
+	var ids []string
+	for _, m := range c.Request.Members {
+		if _, isThere := c.Got.Assignment[m.ID]; !isThere {
+			ids = append(ids, m.ID)
 		}
 	}
-	return false
+	return ids
 }
 
 // HasExpectedOwnerCounts reports whether each partition has as many owners as it should have,

@@ -19,6 +19,17 @@ func Subscribed(m group.Member) []string {
 	return m.Topics
 }
 
+// SubscribedTopics returns the set of topics that some member subscribes to.
+func SubscribedTopics(req group.Request) map[string]bool {
+	topics := map[string]bool{}
+	for _, m := range req.Members {
+		for _, topic := range Subscribed(m) {
+			topics[topic] = true
+		}
+	}
+	return topics
+}
+
 // HasNonSubscriber reports whether some member does not subscribe to some topic of the request.
 func HasNonSubscriber(req group.Request) bool {
 	for _, m := range req.Members {

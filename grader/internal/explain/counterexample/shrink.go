@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
@@ -174,7 +173,7 @@ func inOrder(req group.Request) []group.Request {
 	slices.SortFunc(byID.Members, CompareIDs)
 
 	byName := clone(req)
-	slices.SortFunc(byName.Topics, func(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(byName.Topics, CompareNames)
 
 	return differentFrom(req, byID, byName)
 }

@@ -41,6 +41,9 @@ func sizeOf(req group.Request) int {
 // CompareIDs orders members by their ids alone, as strings of bytes.
 func CompareIDs(a, b group.Member) int { return strings.Compare(a.ID, b.ID) }
 
+// CompareNames orders topics by their names.
+func CompareNames(a, b group.Topic) int { return strings.Compare(a.Name, b.Name) }
+
 // IsLarge reports whether a request is so large that answering it takes as long as answering hundreds
 // of ordinary requests.
 func IsLarge(req group.Request) bool {

@@ -233,11 +233,7 @@ func reversed(req group.Request) group.Request {
 
 // shares returns what each member gets of a topic, in the order of arrival.
 func shares(c *counterexample.Case, topic string) [][]int32 {
-	var all [][]int32
-	for _, m := range c.Request.Members {
-		all = append(all, slices.Sorted(slices.Values(c.Got.Assignment[m.ID][topic])))
-	}
-	return all
+	return c.Got.Assignment.Shares(topic, c.Request.Members)
 }
 
 func sameShares(a, b [][]int32) bool { return slices.EqualFunc(a, b, slices.Equal) }
@@ -356,14 +352,11 @@ func repeatsTopic(c *counterexample.Case) bool { return anyMember(c, counterexam
 func hasEqualEntries(c *counterexample.Case) bool {
 	got, members := c.Got.Assignment, c.Request.Members
 	differs := func(m group.Member) bool { return !maps.EqualFunc(got[m.ID], got[members[0].ID], slices.Equal) }
-	return got != nil && len(members) > 1 && !anyMember(c, differs) && !c.HasStranger()
+	return got != nil && len(members) > 1 && !anyMember(c, differs) && c.Strangers() == nil
 }
 
 func lacksMembers(c *counterexample.Case) bool {
-	return anyMember(c, func(m group.Member) bool {
-		_, isThere := c.Got.Assignment[m.ID]
-		return !isThere
-	})
+	return c.Got.Assignment != nil && c.MissingMembers() != nil
 }
 
 func lacksOnlyMembers(c *counterexample.Case) bool {

@@ -37,20 +37,9 @@ func hasContent(a group.Answer) bool {
 	return false
 }
 
-// subscribedTopics returns the topics that some member subscribes to.
-func subscribedTopics(req group.Request) map[string]bool {
-	topics := map[string]bool{}
-	for _, m := range req.Members {
-		for _, topic := range counterexample.Subscribed(m) {
-			topics[topic] = true
-		}
-	}
-	return topics
-}
-
 // unknownTopics returns the topics that have subscribers, but no metadata.
 func unknownTopics(req group.Request) map[string]bool {
-	unknown := subscribedTopics(req)
+	unknown := counterexample.SubscribedTopics(req)
 	for _, t := range req.Topics {
 		delete(unknown, t.Name)
 	}
@@ -59,7 +48,7 @@ func unknownTopics(req group.Request) map[string]bool {
 
 // lacksSubscribers reports whether a group has no members, or has a topic without subscribers.
 func lacksSubscribers(req group.Request) bool {
-	subscribed := subscribedTopics(req)
+	subscribed := counterexample.SubscribedTopics(req)
 	isUnwanted := func(t group.Topic) bool { return !subscribed[t.Name] }
 	return len(req.Members) == 0 || slices.ContainsFunc(req.Topics, isUnwanted)
 }

@@ -24,11 +24,10 @@ func checkGroup(c *counterexample.Case) []checklist {
 			{"a partition moves without need", rule == reference.Unmoved},
 			{"your answer breaks a rule", true},
 		}}
-	case c.Got.Assignment == nil || c.HasStranger():
-		return []checklist{{
-			{"your answer has a member that is not in the group", c.HasStranger()},
-			{"you do not return an assignment", true},
-		}}
+	case c.Got.Assignment == nil:
+		return []checklist{{{"you do not return an assignment", true}}}
+	case c.Strangers() != nil:
+		return []checklist{{{"your answer has a member that is not in the group", true}}}
 	}
 
 	members := slices.SortedFunc(slices.Values(c.Request.Members), counterexample.CompareIDs)

@@ -35,18 +35,9 @@ func topicsOf(listed []group.Topic, members []group.Member) []topic {
 	return topics
 }
 
-// shares returns the partitions of each subscriber, in ascending order.
-func (t topic) shares(a group.Assignment) [][]int32 {
-	var shares [][]int32
-	for _, m := range t.subscribers {
-		shares = append(shares, slices.Sorted(slices.Values(a[m.ID][t.Name])))
-	}
-	return shares
-}
-
 // checkTopic examines how an answer divides a topic. It returns nil if the division is correct.
 func checkTopic(c *counterexample.Case, t topic) checklist {
-	got, correct := t.division(c.Got.Assignment), t.shares(c.Expected.Assignment)
+	got, correct := t.division(c.Got.Assignment), c.Expected.Assignment.Shares(t.Name, t.subscribers)
 	if got.toOthers == 0 && slices.EqualFunc(got.shares, correct, slices.Equal) {
 		return nil
 	}
@@ -94,7 +85,7 @@ type division struct {
 }
 
 func (t topic) division(a group.Assignment) division {
-	d := division{shares: t.shares(a)}
+	d := division{shares: a.Shares(t.Name, t.subscribers)}
 	for p, ids := range a.Owners(t.Name) {
 		d.handedOut += len(ids)
 		d.hasTwoOwners = d.hasTwoOwners || slices.Min(ids) != slices.Max(ids)

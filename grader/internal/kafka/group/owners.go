@@ -17,6 +17,15 @@ func (a Assignment) Owners(topic string) map[int32][]string {
 	return owners
 }
 
+// Shares returns the partitions of a topic that each of the members has, in ascending order.
+func (a Assignment) Shares(topic string, members []Member) [][]int32 {
+	var shares [][]int32
+	for _, m := range members {
+		shares = append(shares, sorted(a[m.ID][topic]))
+	}
+	return shares
+}
+
 // Before returns what the members owned before each round, up to and including the round of this
 // request. It returns nil unless the op is Sticky or Cooperative.
 func (req Request) Before() []Assignment {
