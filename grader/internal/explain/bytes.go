@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
@@ -37,13 +38,10 @@ type Bytes struct {
 func drawBytes(c *counterexample.Case) *Bytes {
 	metadata := c.Request.Metadata
 	b := &Bytes{
-		Hex:      []string{},
+		Hex:      strings.Fields(fmt.Sprintf("% x", metadata)),
 		Fields:   append([]wire.Field{}, wire.Fields(metadata)...),
 		Expected: describeFields(c.Expected),
 		Got:      describeFields(c.Got),
-	}
-	for _, value := range metadata {
-		b.Hex = append(b.Hex, fmt.Sprintf("%02x", value))
 	}
 
 	want, err := wire.ReadHead(metadata)

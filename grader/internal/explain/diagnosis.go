@@ -95,10 +95,6 @@ func (d diagnosis) lesson(failed []FailedRule) string {
 	return d.part.Rules[d.rule].Lesson
 }
 
-// isSymptom reports whether the diagnosis names an effect, and not its cause. A broken invariant is a
-// symptom too.
-func (d diagnosis) isSymptom() bool { return d.Symptom || d.Breaks != reference.NoInvariant }
-
 // diagnose examines the wrong answers of a part, and returns a diagnosis for each problem. The diagnoses are
 // sorted by the first rule that each one causes to fail.
 func (p *Part) diagnose(ctx context.Context) []diagnosis {
@@ -256,14 +252,19 @@ func (p *Part) firstRuleWith(shows func(*counterexample.Case) bool) int {
 // problem turns the diagnosis into a Problem: it picks a failing case, shrinks it and fills in the text.
 func (d diagnosis) problem(ctx context.Context) Problem {
 	rule := d.part.Rules[d.rule]
-	p := Problem{ID: d.ID, Title: d.Title, What: d.What, Hint: d.Hint}
-	p.Level = rule.Level
-	p.Rule = rule.Rule
-	p.Task = d.part.Task
-	p.Detail = d.Detail
-	p.Code = d.code
-	p.Symptom = d.isSymptom()
-	p.Distinct = d.Exact
+	p := Problem{
+		Level:    rule.Level,
+		Rule:     rule.Rule,
+		ID:       d.ID,
+		Title:    d.Title,
+		What:     d.What,
+		Hint:     d.Hint,
+		Task:     d.part.Task,
+		Detail:   d.Detail,
+		Code:     d.code,
+		Symptom:  d.Symptom || d.Breaks != reference.NoInvariant, // A broken invariant names no cause.
+		Distinct: d.Exact,
+	}
 
 	c := d.simplestCase(ctx)
 	if c == nil {

@@ -248,16 +248,12 @@ func displayName(s string) string {
 }
 
 func describeMember(op group.Op, m group.Member) string {
-	var topics []string
-	for _, topic := range counterexample.Subscribed(m) {
-		topics = append(topics, displayName(topic))
-	}
-
+	topics := counterexample.Subscribed(m)
 	about := "subscribes to nothing"
 	if len(topics) == 1 {
-		about = "subscribes to topic " + topics[0]
+		about = "subscribes to topic " + displayNames(topics)
 	} else if len(topics) > 1 {
-		about = "subscribes to topics " + strings.Join(topics, ", ")
+		about = "subscribes to topics " + displayNames(topics)
 	}
 
 	if op == group.Lead {

@@ -152,7 +152,12 @@ func (w *working) assignRange() {
 		if n%m > 0 {
 			w.say("That leaves %d. The first members get one more each: %s.", n%m, displayNames(ids[:n%m]))
 		}
-		w.say("Hand them out in this order, from partition 0: %s.", w.shares(t.Name))
+
+		var shares []string
+		for _, id := range ids {
+			shares = append(shares, displayName(id)+" gets "+group.Partitions(w.correct.Assignment[id][t.Name]))
+		}
+		w.say("Hand them out in this order, from partition 0: %s.", strings.Join(shares, "; "))
 	}
 	w.finish()
 }
@@ -253,14 +258,6 @@ func (w *working) subscribers(topic string) []string {
 		}
 	}
 	return ids
-}
-
-func (w *working) shares(topic string) string {
-	var shares []string
-	for _, id := range w.subscribers(topic) {
-		shares = append(shares, displayName(id)+" gets "+group.Partitions(w.correct.Assignment[id][topic]))
-	}
-	return strings.Join(shares, "; ")
 }
 
 // finish adds the closing steps, which are the same for all assignors.
