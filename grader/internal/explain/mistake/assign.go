@@ -146,7 +146,7 @@ var assignorMistakes = []Mistake{
 		// Programs invent different partitions for an unknown topic, so accept any answer that is
 		// correct apart from such topics.
 		Accepts: func(c *counterexample.Case, _ group.Answer) bool {
-			return c.Got.Assignment != nil && !withoutUnknownTopics(c).Wrong()
+			return hasAssignment(c) && !withoutUnknownTopics(c).Wrong()
 		},
 	},
 	{

@@ -316,7 +316,7 @@ func beginsToCrash(base, changed *counterexample.Case) bool {
 
 // anyMember reports whether the answer is an assignment and some member satisfies the predicate has.
 func anyMember(c *counterexample.Case, has func(group.Member) bool) bool {
-	return c.Got.Assignment != nil && slices.ContainsFunc(c.Request.Members, has)
+	return hasAssignment(c) && slices.ContainsFunc(c.Request.Members, has)
 }
 
 // hasUnlikeIDs reports whether a wrong way of sorting could reorder the members. It is false for ids
@@ -330,19 +330,19 @@ func hasUnlikeIDs(c *counterexample.Case) bool {
 }
 
 func arrivesUnsorted(c *counterexample.Case) bool {
-	return c.Got.Assignment != nil && !slices.IsSortedFunc(c.Request.Members, counterexample.CompareIDs)
+	return hasAssignment(c) && !slices.IsSortedFunc(c.Request.Members, counterexample.CompareIDs)
 }
 
 func hasSeveralTopics(c *counterexample.Case) bool {
-	return c.Got.Assignment != nil && len(c.Request.Topics)+len(unknownTopics(c.Request)) > 1
+	return hasAssignment(c) && len(c.Request.Topics)+len(unknownTopics(c.Request)) > 1
 }
 
 func hasUnknownTopic(c *counterexample.Case) bool {
-	return c.Got.Assignment != nil && len(unknownTopics(c.Request)) > 0
+	return hasAssignment(c) && len(unknownTopics(c.Request)) > 0
 }
 
 func hasNonSubscriber(c *counterexample.Case) bool {
-	return c.Got.Assignment != nil && counterexample.HasNonSubscriber(c.Request)
+	return hasAssignment(c) && counterexample.HasNonSubscriber(c.Request)
 }
 
 func repeatsTopic(c *counterexample.Case) bool { return anyMember(c, counterexample.RepeatsTopic) }
@@ -356,7 +356,7 @@ func hasEqualEntries(c *counterexample.Case) bool {
 }
 
 func lacksMembers(c *counterexample.Case) bool {
-	return c.Got.Assignment != nil && c.MissingMembers() != nil
+	return hasAssignment(c) && c.MissingMembers() != nil
 }
 
 func lacksOnlyMembers(c *counterexample.Case) bool {

@@ -12,6 +12,11 @@ func not(p predicate) predicate { return func(c *counterexample.Case) bool { ret
 
 func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
 
+// canBeNamed reports whether a known mistake could predict the answer. None predicts a timeout.
+func canBeNamed(c *counterexample.Case) bool { return isAnswered(c) || crashes(c) }
+
+func hasAssignment(c *counterexample.Case) bool { return c.Got.Assignment != nil }
+
 func isInvalid(c *counterexample.Case) bool { return c.Expected.Refusal != "" }
 
 func crashes(c *counterexample.Case) bool { return c.Got.HasFault(group.Exited) }

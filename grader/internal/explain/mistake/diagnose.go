@@ -104,7 +104,6 @@ func nameOfFault(f *group.Fault) string {
 //   - memorised answers;
 //   - a hypothesis that reproduces the answers for plain groups (see plainMatch).
 func nameMistakes(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
-	canBeNamed := func(c *counterexample.Case) bool { return isAnswered(c) || crashes(c) }
 	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !slices.ContainsFunc(cases, isAnswered) {
 		return nil
 	}
@@ -115,20 +114,20 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 		if f := findInstability(ctx, program, cases); f != nil && f.ID == OldValues {
 			return []Finding{*f}
 		}
-		findings := runMetamorphicTests(ctx, program, op, cases, cases.Wrong())
+		findings := runMetamorphicTests(ctx, program, op, cases)
 		return append(findings, brokenInvariants(op, unexplained(cases, findings))...)
 	}
 
 	if f := match(variantsIn(op), cases); f != nil {
-		more := runMetamorphicTests(ctx, program, op, cases, unexplained(cases, []Finding{*f}))
+		more := runMetamorphicTests(ctx, program, op, cases, *f)
 		return append([]Finding{*f}, slices.DeleteFunc(more, func(other Finding) bool { return f.is(other.ID) })...)
 	}
 
 	if f := findHashOrder(ctx, program, cases); f != nil {
-		return append(runMetamorphicTests(ctx, program, op, cases, unexplained(cases, []Finding{*f})), *f)
+		return append(runMetamorphicTests(ctx, program, op, cases, *f), *f)
 	}
 
-	findings := runMetamorphicTests(ctx, program, op, cases, cases.Wrong())
+	findings := runMetamorphicTests(ctx, program, op, cases)
 	if f := findInstability(ctx, program, cases); f != nil {
 		return append(findings, *f)
 	}
@@ -176,7 +175,7 @@ func isMemorised(cases counterexample.Cases) bool {
 func brokenInvariants(op group.Op, wrong counterexample.Cases) []Finding {
 	var findings []Finding
 	for _, m := range stickyMistakes {
-		shows := func(c *counterexample.Case) bool { return c.Got.Assignment != nil && c.BrokenInvariant() == m.Breaks }
+		shows := func(c *counterexample.Case) bool { return hasAssignment(c) && c.BrokenInvariant() == m.Breaks }
 		if slices.Contains(m.Ops, op) && slices.ContainsFunc(wrong, shows) {
 			findings = append(findings, Finding{Mistake: m, Shows: shows})
 		}
@@ -247,7 +246,6 @@ func findHashOrder(ctx context.Context, program Session, cases counterexample.Ca
 	}
 	defer other.Close()
 
-	hasAssignment := func(c *counterexample.Case) bool { return c.Got.Assignment != nil }
 	suspects := toResend(cases.Wrong().Filter(hasAssignment).Filter(isShuffled))
 	var changed counterexample.Cases
 	for i, again := range counterexample.Send(ctx, other, suspects.Requests()) {

@@ -14,7 +14,7 @@ import (
 // students usually write the checks for invalid bytes last. So match then tries without the crashes,
 // without the invalid bytes, and without both.
 func match(variants []variant, cases counterexample.Cases) *Finding {
-	cases = cases.Filter(func(c *counterexample.Case) bool { return isAnswered(c) || crashes(c) })
+	cases = cases.Filter(canBeNamed)
 	valid := cases.Filter(not(isInvalid))
 
 	subsets := []counterexample.Cases{cases, cases.Filter(isAnswered), valid, valid.Filter(isAnswered)}
@@ -122,7 +122,7 @@ func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross
 	f.Exact = false
 	f.Case = cases.Filter(func(c *counterexample.Case) bool { return withAllMembers(c).Wrong() }).Clearest()
 	f.Shows = func(c *counterexample.Case) bool {
-		return c.Got.Assignment != nil && !group.Same(v.predict(c.Request), c.Expected)
+		return hasAssignment(c) && !group.Same(v.predict(c.Request), c.Expected)
 	}
 	return f
 }

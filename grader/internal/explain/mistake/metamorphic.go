@@ -52,13 +52,16 @@ func metamorphicTestsFor(op group.Op) []metamorphicTest {
 }
 
 // runMetamorphicTests returns a finding for each metamorphic test that detects its mistake. It runs
-// only the tests whose mistake could explain one of the wrong answers.
+// only the tests whose mistake could explain a wrong answer that no known finding explains.
 func runMetamorphicTests(
 	ctx context.Context,
 	program group.Leader,
 	op group.Op,
-	all, wrong counterexample.Cases,
+	all counterexample.Cases,
+	known ...Finding,
 ) []Finding {
+	wrong := unexplained(all, known)
+
 	var findings []Finding
 	for _, test := range metamorphicTestsFor(op) {
 		if !slices.ContainsFunc(wrong, test.affects) {
@@ -70,8 +73,8 @@ func runMetamorphicTests(
 		}
 	}
 
-	if op == group.Decode {
-		findings = append(findings, invalidBytesFindings(all, unexplained(wrong, findings))...)
+	if op == group.Decode { // All metamorphic tests are about assignors.
+		findings = invalidBytesFindings(all, wrong)
 	}
 
 	// A finding that only says when the program fails is a symptom: one bug can cause several such
