@@ -32,11 +32,11 @@ type Line struct {
 
 // listing returns the lines of Trace.Listing.
 func (r *recording) listing() []Line {
-	visits := map[text.Place][]Visit{}
+	r.byLine = map[text.Place][]Visit{}
 	var files []string
 	for _, visit := range r.visits {
 		if visit.Request == r.requests-1 {
-			visits[visit.place] = append(visits[visit.place], visit)
+			r.byLine[visit.place] = append(r.byLine[visit.place], visit)
 			if !slices.Contains(files, visit.place.File) {
 				files = append(files, visit.place.File)
 			}
@@ -46,14 +46,14 @@ func (r *recording) listing() []Line {
 	others := without(slices.Sorted(maps.Keys(r.source)), files)
 	var blocks []block
 	for _, file := range slices.Concat(files, others) {
-		blocks = append(blocks, r.blocks(file, visits)...)
+		blocks = append(blocks, r.blocks(file)...)
 	}
 	r.showMentioned(blocks)
 
 	var lines []Line
 	for _, b := range blocks {
 		if b.isShown {
-			lines = append(lines, r.lines(r.untilCrash(b, visits), visits)...)
+			lines = append(lines, r.lines(r.untilCrash(b))...)
 		}
 	}
 	return lines
@@ -69,15 +69,15 @@ type block struct {
 
 // blocks returns a file's declarations, and those of its outermost functions that ran, in source
 // order. A block is marked as shown if any of its lines ran.
-func (r *recording) blocks(file string, visits map[text.Place][]Visit) []block {
+func (r *recording) blocks(file string) []block {
 	var blocks []block
 	for at := (text.Place{File: file, Line: 1}); at.Line <= len(r.source[file]); at.Line++ {
 		b := block{first: at, last: r.declarations[at], names: r.declared[at]}
-		if visits[at] != nil {
+		if r.byLine[at] != nil {
 			b.last = max(b.last, r.functions[at])
 		}
 		if b.last > 0 {
-			b.isShown = b.lastVisited(visits) > 0
+			b.isShown = r.lastVisited(b) > 0
 			blocks = append(blocks, b)
 			at.Line = b.last
 		}
@@ -90,9 +90,9 @@ func (b block) contains(at text.Place) bool {
 }
 
 // lastVisited returns the highest line of a block that has a visit, or 0.
-func (b block) lastVisited(visits map[text.Place][]Visit) int {
+func (r *recording) lastVisited(b block) int {
 	for at := (text.Place{File: b.first.File, Line: b.last}); b.contains(at); at.Line-- {
-		if visits[at] != nil {
+		if r.byLine[at] != nil {
 			return at.Line
 		}
 	}
@@ -124,8 +124,8 @@ func (r *recording) showMentioned(blocks []block) {
 
 // untilCrash cuts off a function after the last line that ran, if the program crashed in that
 // function or in one that it called. The remaining lines would push the crash off the screen.
-func (r *recording) untilCrash(b block, visits map[text.Place][]Visit) block {
-	end := text.Place{File: b.first.File, Line: b.lastVisited(visits)}
+func (r *recording) untilCrash(b block) block {
+	end := text.Place{File: b.first.File, Line: r.lastVisited(b)}
 	if r.crash == nil || end.Line == 0 {
 		return b
 	}
@@ -162,13 +162,13 @@ func (r *recording) code(at text.Place) (code string, indent int) {
 }
 
 // lines returns the lines of a block. It omits docstrings, which mostly come from the starter.
-func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
+func (r *recording) lines(b block) []Line {
 	const maxCode = 1000 // bytes
 
 	var lines []Line
 	var indents []int
 	for at := b.first; at.Line <= b.last; at.Line++ {
-		if last, isDocstring := r.docstrings[at]; isDocstring && visits[at] == nil {
+		if last, isDocstring := r.docstrings[at]; isDocstring && r.byLine[at] == nil {
 			at.Line = last
 			continue
 		}
@@ -183,8 +183,8 @@ func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
 			File:     text.EscapeLine(at.File),
 			Number:   at.Line,
 			Code:     text.EscapeLine(text.TruncateBytes(code, maxCode)),
-			Visits:   summarize(visits[at]),
-			NeverRan: isStatement && visits[at] == nil && !r.stopped,
+			Visits:   summarize(r.byLine[at]),
+			NeverRan: isStatement && r.byLine[at] == nil && !r.stopped,
 			IsLast:   at == r.visits[len(r.visits)-1].place,
 		})
 	}
@@ -198,9 +198,10 @@ func (r *recording) lines(b block, visits map[text.Place][]Visit) []Line {
 
 // summarize returns one text for each visit of a line, or for each run of equal visits, such as "n=0
 // (3 times)". If there are many, it returns the first few, the last, and the first of each kind, such
-// as the only time that a condition was true. It counts the others. If no visit has values, it returns only a text such as "ran 3 times".
+// as the only time that a condition was true. It counts the others. If no visit has values, it
+// returns only a text such as "ran 3 times".
 func summarize(visits []Visit) []string {
-	const first, ran = 4, "ran"
+	const first = 4
 
 	hasValues := func(v Visit) bool { return v.Values != "" }
 	if len(visits) > 1 && !slices.ContainsFunc(visits, hasValues) {
@@ -213,12 +214,6 @@ func summarize(visits []Visit) []string {
 			runs = append(runs, nil)
 		}
 		runs[len(runs)-1] = append(runs[len(runs)-1], visit)
-	}
-	describe := func(values string, run []Visit) string {
-		if len(run) == 1 {
-			return cmp.Or(values, ran)
-		}
-		return fmt.Sprintf("%s (%d times)", cmp.Or(values, ran), len(run))
 	}
 
 	texts := []string{}
@@ -235,7 +230,12 @@ func summarize(visits []Visit) []string {
 		case i > 0:
 			values = run[0].after(runs[i-1][0])
 		}
-		texts = append(texts, describe(values, run))
+
+		values = cmp.Or(values, "ran")
+		if len(run) > 1 {
+			values += fmt.Sprintf(" (%d times)", len(run))
+		}
+		texts = append(texts, values)
 		omitted, isShown[run[0].kind] = 0, true
 	}
 	return texts

@@ -23,7 +23,6 @@ import (
 	"fmt"
 	"path"
 	"regexp"
-	"slices"
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
@@ -204,7 +203,7 @@ func ownFiles(p *student.Program) submission.Files {
 func withRecorder(
 	ctx context.Context, p *student.Program, own []string, limits student.Limits,
 ) (*student.Program, error) {
-	plumbing := slices.DeleteFunc(p.Files.Names(), func(name string) bool { return slices.Contains(own, name) })
+	plumbing := without(p.Files.Names(), own)
 
 	wrap := func(name string, args ...string) (*student.Program, error) {
 		source, _ := languages.Files.ReadFile(name) // Reading an embedded file cannot fail.

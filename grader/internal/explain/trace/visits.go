@@ -63,6 +63,9 @@ type recording struct {
 	// crash is nil unless the run ended in a crash.
 	crash *group.Answer
 
+	// byLine has the visits of each line during the last request. The method listing sets it.
+	byLine map[text.Place][]Visit
+
 	visits   []Visit
 	requests int
 	stopped  bool
