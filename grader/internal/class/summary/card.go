@@ -79,7 +79,7 @@ func cardFor(p explain.Problem) Card {
 }
 
 func (c *Class) addProblem(name string, p explain.Problem) {
-	card := findOrAdd(&c.Mistakes, cardFor(p), Card.key)
+	card := findOrAdd(&c.Mistakes, cardFor(p))
 	if slices.Contains(card.By, name) {
 		return
 	}
@@ -88,7 +88,7 @@ func (c *Class) addProblem(name string, p explain.Problem) {
 	switch {
 	case p.Case == nil:
 	case card.ID == "":
-		answer := findOrAdd(&card.Answers, Answer{Case: p.Case.Anonymous()}, Answer.key)
+		answer := findOrAdd(&card.Answers, Answer{Case: p.Case.Anonymous()})
 		answer.By = append(answer.By, name)
 		if p.Observed != card.symptom {
 			card.symptom = ""
@@ -114,7 +114,7 @@ func (c *Class) rankCards() {
 			slices.SortStableFunc(card.Answers, func(a, b Answer) int { return len(b.By) - len(a.By) })
 			ranked = append(ranked, card)
 		default:
-			other := findOrAdd(&others, Card{Title: card.Title}, Card.key)
+			other := findOrAdd(&others, Card{Title: card.Title})
 			other.By = slices.Compact(append(other.By, card.By...))
 		}
 	}

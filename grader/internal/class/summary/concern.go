@@ -29,9 +29,9 @@ func (c *concern) add(name, detail string) {
 	c.Who = append(c.Who, gradebook.Remark{Name: name, Detail: detail})
 }
 
-// concerns returns the concerns that apply to at least one student or file. Students without a score
+// Concerns returns the concerns that apply to at least one student or file. Students without a score
 // come first.
-func (c *Class) concerns() []concern {
+func (c *Class) Concerns() []concern {
 	var (
 		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}
 		untimely  = concern{Title: "Late or not submitted", Why: "They are graded like the others. You decide."}
@@ -161,9 +161,9 @@ func (c *Class) platformConcerns() []concern {
 	return all
 }
 
-// changedCells lists the gradebook cells that were not simply filled in for the first time. It
+// ChangedCells lists the gradebook cells that were not simply filled in for the first time. It
 // groups them by what this run did with them: raised, lowered, kept and so on.
-func (c *Class) changedCells() []concern {
+func (c *Class) ChangedCells() []concern {
 	o := c.Gradebook
 	if o == nil {
 		return nil

@@ -18,9 +18,9 @@ type verdictCount struct {
 	Count   int
 }
 
-// verdicts counts the submissions by verdict. It omits the verdicts that do not occur, except for
+// Verdicts counts the submissions by verdict. It omits the verdicts that do not occur, except for
 // report.Pass.
-func (c *Class) verdicts() []verdictCount {
+func (c *Class) Verdicts() []verdictCount {
 	byVerdict := map[string]int{}
 	for _, e := range c.Submissions {
 		byVerdict[e.Verdict]++
@@ -38,7 +38,7 @@ func (c *Class) verdicts() []verdictCount {
 // headline returns a sentence that gives the number of submissions with each verdict.
 func (c *Class) headline() string {
 	var counts []string
-	for _, v := range c.verdicts() {
+	for _, v := range c.Verdicts() {
 		counts = append(counts, fmt.Sprintf("%d %s", v.Count, v.Words))
 	}
 	return fmt.Sprintf("%s: %s.", text.Count(len(c.Submissions), "submission"), strings.Join(counts, ", "))
@@ -82,8 +82,8 @@ func (c *Class) scoreOf(e Entry) (score float64, ok bool) {
 	return 0, false
 }
 
-// distribution returns the distribution of the scores, or nil if nobody has a score.
-func (c *Class) distribution() *distribution {
+// Distribution returns the distribution of the scores, or nil if nobody has a score.
+func (c *Class) Distribution() *distribution {
 	d := &distribution{Of: c.scale(), inGradebook: c.Gradebook != nil}
 	var scores []float64
 	for _, e := range c.Submissions {

@@ -3,7 +3,6 @@ package summary
 import (
 	"cmp"
 	"embed"
-	"fmt"
 	"html/template"
 	"io"
 	"net/url"
@@ -21,7 +20,6 @@ var pageFunctions = template.FuncMap{
 	"describeGradebook": describeGradebook,
 	"drawCase":          report.CaseHTML,
 	"percent":           percent,
-	"signed":            signed,
 	"size":              size,
 	"studentPage":       studentPage,
 }
@@ -29,27 +27,16 @@ var pageFunctions = template.FuncMap{
 // page is what the template shows.
 type page struct {
 	*Class
-	StyleSheet   template.CSS
-	Verdicts     []verdictCount
-	Concerns     []concern
-	OldGrades    []concern
-	Distribution *distribution
-	Graded       int
-	LargestCard  int     // LargestCard counts the submissions that make the commonest mistake.
-	Students     []Entry // Students is sorted by Rank.
+	StyleSheet  template.CSS
+	Graded      int
+	LargestCard int     // LargestCard counts the submissions that make the commonest mistake.
+	Students    []Entry // Students is sorted by Rank.
 }
 
 // WriteHTML writes a class as one page, which links to the pages of the students and needs
 // no other file.
 func WriteHTML(w io.Writer, c *Class) error {
-	p := page{
-		Class:        c,
-		StyleSheet:   template.CSS(report.StyleSheet),
-		Verdicts:     c.verdicts(),
-		Concerns:     c.concerns(),
-		OldGrades:    c.changedCells(),
-		Distribution: c.distribution(),
-	}
+	p := page{Class: c, StyleSheet: template.CSS(report.StyleSheet)}
 	byRank := func(a, b Entry) int { return cmp.Compare(p.Rank(a), p.Rank(b)) }
 	p.Students = slices.SortedStableFunc(slices.Values(c.Submissions), byRank)
 	for _, e := range c.Submissions {
@@ -67,8 +54,6 @@ func WriteHTML(w io.Writer, c *Class) error {
 	}
 	return templates.ExecuteTemplate(w, "class", p)
 }
-
-func signed(points float64) string { return fmt.Sprintf("%+g", points) }
 
 // Rank returns the sort key of a submission: its score, or -1 if it has none, so that submissions
 // without a score come first.

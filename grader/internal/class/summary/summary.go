@@ -171,13 +171,13 @@ func (l LevelCount) key() string { return l.ID }
 func (r RuleCount) key() string  { return r.Name }
 
 func (c *Class) addLevel(position int, l report.Level) {
-	level := findOrAdd(&c.Levels, LevelCount{ID: l.ID, Title: l.Title, position: position}, LevelCount.key)
+	level := findOrAdd(&c.Levels, LevelCount{ID: l.ID, Title: l.Title, position: position})
 	if l.State == report.Done {
 		level.Done++
 	}
 
 	for _, rule := range l.Rules {
-		count := findOrAdd(&level.Rules, RuleCount{Name: rule.Name}, RuleCount.key)
+		count := findOrAdd(&level.Rules, RuleCount{Name: rule.Name})
 		if rule.IsFull() {
 			count.Passed++
 		}
@@ -185,9 +185,9 @@ func (c *Class) addLevel(position int, l report.Level) {
 }
 
 // findOrAdd returns the element of a list with the key of v. If there is none, it adds v.
-func findOrAdd[T any](list *[]T, v T, key func(T) string) *T {
+func findOrAdd[T interface{ key() string }](list *[]T, v T) *T {
 	for i, other := range *list {
-		if key(other) == key(v) {
+		if other.key() == v.key() {
 			return &(*list)[i]
 		}
 	}

@@ -139,7 +139,7 @@ func TestNoPointsInALevel(t *testing.T) {
 		c.Add(Entry{Upload: of("ada")}, r)
 
 		got := ""
-		for _, concern := range c.concerns() {
+		for _, concern := range c.Concerns() {
 			if concern.Title == "No points in a level" {
 				got = concern.Who[0].Detail
 			}
@@ -166,7 +166,7 @@ func TestUnusualWork(t *testing.T) {
 	}
 
 	var got []string
-	for _, concern := range c.concerns() {
+	for _, concern := range c.Concerns() {
 		got = append(got, fmt.Sprint(concern.Title, concern.Who))
 	}
 	want := []string{

@@ -28,11 +28,11 @@ type screen struct{ text.Screen }
 func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	s := &screen{}
 	s.Wrap("", c.headline())
-	if d := c.distribution(); d != nil {
+	if d := c.Distribution(); d != nil {
 		s.Wrap("", d.String())
 	}
 
-	s.concerns(c.concerns())
+	s.concerns(c.Concerns())
 	s.changes(c)
 	s.table("Most frequent mistakes:", len(c.Mistakes), func(i int) (any, string) {
 		return len(c.Mistakes[i].By), c.Mistakes[i].Title
@@ -61,7 +61,7 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 func WriteShard(w io.Writer, c *Class, dir string) error {
 	s := &screen{}
 	s.Wrap("", c.headline())
-	s.concerns(c.concerns())
+	s.concerns(c.Concerns())
 
 	s.Gap()
 	s.Line("When all shards are graded, give their folders to grader merge. This one is:")
@@ -131,7 +131,7 @@ func (s *screen) gradebook(c *Class) {
 
 	s.Gap()
 	s.Wrap("", "Gradebook: "+describeGradebook(c.Gradebook))
-	for _, cells := range c.changedCells() {
+	for _, cells := range c.ChangedCells() {
 		s.concern(cells)
 	}
 }
