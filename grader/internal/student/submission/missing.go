@@ -50,8 +50,9 @@ func (s *Submission) MissingFunction(op group.Op) Repair {
 		r.Problem += " at its top level"
 		r.Advice = "In " + inFile + ", the function must begin like this, without indentation:"
 	case s.Language == Java:
-		r.Problem = "Main.java cannot call " + strings.TrimSuffix(file, ".java") + "." + function
-		r.Advice = fmt.Sprintf("In %s, class %s needs this method:", inFile, strings.TrimSuffix(file, ".java"))
+		class := strings.TrimSuffix(file, ".java")
+		r.Problem = "Main.java cannot call " + class + "." + function
+		r.Advice = fmt.Sprintf("In %s, class %s needs this method:", inFile, class)
 	case s.Language == Go && s.defines(function):
 		r.Problem = "main.go cannot call " + function
 	}

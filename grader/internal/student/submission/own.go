@@ -161,12 +161,11 @@ func putAside(dir string) []string {
 		aside += "-old"
 	}
 
-	move := func(quoted string) string {
-		if text.HasUnixShell() {
-			return "mv " + quoted + " " + text.ShellPath(aside)
-		}
-		return "move " + quoted + " " + text.ShellPath(aside)
+	verb := "move "
+	if text.HasUnixShell() {
+		verb = "mv "
 	}
+	move := func(quoted string) string { return verb + quoted + " " + text.ShellPath(aside) }
 	if path.Base(dir) != starterFolder {
 		return []string{move(text.ShellPath(dir))}
 	}

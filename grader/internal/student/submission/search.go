@@ -218,7 +218,7 @@ func (s *search) languagesIn(f *folder) []Language {
 		present = append(present, Go)
 	}
 	for _, language := range []Language{Python, JavaScript, Java} {
-		if f.hasFile(language.MainFile()) || slices.ContainsFunc(language.Starter().Names(), f.hasFile) {
+		if slices.ContainsFunc(language.Starter().Names(), f.hasFile) {
 			present = append(present, language)
 		}
 	}

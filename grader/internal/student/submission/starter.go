@@ -186,9 +186,7 @@ func (s *Submission) addStarterFiles() {
 	mainFile := s.Language.MainFile()
 
 	main, hasMain := s.Files[mainFile]
-	if s.MainPackage != "." || s.Language == Go && s.defines("main") {
-		hasMain = true
-	}
+	hasMain = hasMain || s.MainPackage != "." || s.Language == Go && s.defines("main")
 	if hasMain && !s.Language.IsPlumbing(mainFile, main) {
 		return
 	}

@@ -72,7 +72,7 @@ func (w Watcher) list(out io.Writer, root string) {
 		if err != nil { // The file has just been deleted.
 			return nil
 		}
-		if path != "." && strings.HasPrefix(entry.Name(), ".") {
+		if path != "." && isHidden(entry.Name()) {
 			if entry.IsDir() {
 				return fs.SkipDir
 			}
