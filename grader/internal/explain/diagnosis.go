@@ -26,7 +26,7 @@ type diagnosis struct {
 	// cases holds the wrong answers that the mistake can explain.
 	cases counterexample.Cases
 
-	// crashAt is set only by otherCrashes.
+	// crashAt is the line of a further crash in a final result. Only otherCrashes sets it.
 	crashAt text.Place
 
 	// code becomes Problem.Code.
@@ -124,6 +124,7 @@ func (p *Part) diagnose(ctx context.Context) []diagnosis {
 	diagnoses = p.withStated(diagnoses, stated, unexplained)
 	slices.SortStableFunc(diagnoses, func(a, b diagnosis) int { return cmp.Compare(a.rule, b.rule) })
 
+	// One bug can have many symptoms, so keep only the first. A final result also keeps the named ones.
 	var kept []diagnosis
 	hasSymptom := false
 	for _, d := range diagnoses {

@@ -95,7 +95,7 @@ const (
 //     that the instructor has defined. The mistakes are sorted by the first rule that each causes
 //     to fail. One bug can have many symptoms, so only the first symptom is reported. A final
 //     result also has the later ones that the catalogue names, such as accepting invalid bytes,
-//     and each further line that crashes.
+//     and a few further lines that crash (see otherCrashes).
 //  3. The first problem also includes the worked answer and, depending on tracing, a trace.
 //
 // If a panic occurs, Problems returns an error, but still returns at least one failing case.

@@ -36,7 +36,7 @@ type Card struct {
 	// Answers has a group's different answers to its case, the most frequent first.
 	Answers []Answer `json:"answers,omitempty"`
 
-	// These fields are set only for a group. symptom is "" unless all of its problems have the same.
+	// These fields are set only for problems without a name. symptom is "" unless they all share it.
 	rule, request, symptom string
 }
 

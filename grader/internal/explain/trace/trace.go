@@ -136,7 +136,7 @@ var (
 )
 
 // hideInstanceIDs removes the null instance id from each member in the events, unless the student's
-// code reads that field. Only the last level needs it.
+// code reads that field. Only static members need it.
 func hideInstanceIDs(l submission.Language, own submission.Files, outputs []student.Output) {
 	for _, source := range own {
 		if readsInstanceID.Match(l.WithoutComments(source)) {

@@ -184,8 +184,8 @@ func (r *recording) add(request int, kind string, at text.Place, values []string
 // finishes. It distinguishes that visit from the callback's own visits on the same line.
 const afterCallbacks = "after callbacks"
 
-// addResult adds the visit for an event such as Ended or True, which may complete an earlier Began
-// event. When a statement with a callback ends, it gets a visit only if it has changed a value.
+// addResult adds the visit for an event such as Ended or True, which may complete an open
+// visit. When a statement with a callback ends, it gets a visit only if it has changed a value.
 // Otherwise the visit would look like one more call of the callback.
 func (r *recording) addResult(request int, kind string, at text.Place, values []string) {
 	operands, wasOpen := r.takeOpenVisit(kind, at)
