@@ -83,10 +83,9 @@ func withAllMembers(c *counterexample.Case) *counterexample.Case {
 	}
 
 	complete := *c
-	complete.Got.Assignment = group.Assignment{}
-	for _, m := range c.Request.Members {
-		complete.Got.Assignment[m.ID] = nil
+	complete.Got.Assignment = maps.Clone(c.Got.Assignment)
+	for _, id := range c.MissingMembers() {
+		complete.Got.Assignment[id] = nil
 	}
-	maps.Copy(complete.Got.Assignment, c.Got.Assignment)
 	return &complete
 }

@@ -51,23 +51,24 @@ func checkTopic(c *counterexample.Case, t topic) checklist {
 	// one of them, and that no range has a gap.
 	isDivided := n > 0 && m > 1 && got.existing == n && got.handedOut == n && got.toOthers == 0 && !hasGaps
 	inRanges := isDivided && isRange
-	hasCorrectSizes := slices.Equal(sorted(sizes(got.shares)), sorted(sizes(correct)))
+	gotSizes := sizes(got.shares)
+	hasCorrectSizes := slices.Equal(sorted(gotSizes), sorted(sizes(correct)))
 	hasCorrectRanges := slices.EqualFunc(inOrder(got.shares), inOrder(correct), slices.Equal)
 
 	return checklist{
 		{"you assign a topic that is not in the list of topics", !t.isListed},
 		{"a member that does not subscribe to the topic gets partitions", got.toOthers > 0},
 		{"nobody gets any partition of a topic", isShared && got.handedOut == 0},
-		{"the first subscriber gets the whole topic", isDivided && n > 1 && len(got.shares[0]) == n},
-		{"the last subscriber gets the whole topic", isDivided && n > 1 && len(got.shares[m-1]) == n},
-		{"no subscriber gets more than one partition of a topic", isShared && m < n && got.largest <= 1},
+		{"the first subscriber gets the whole topic", isDivided && n > 1 && gotSizes[0] == n},
+		{"the last subscriber gets the whole topic", isDivided && n > 1 && gotSizes[m-1] == n},
+		{"no subscriber gets more than one partition of a topic", isShared && m < n && slices.Max(gotSizes) <= 1},
 		{"you hand out partitions that do not exist", got.invented > 0},
 		{"a partition has two owners", got.hasTwoOwners},
 		{"a partition has no owner", isShared && got.existing < n},
 		{"a member gets partitions that are not in a row", isShared && hasGaps},
 		{"the sizes of the ranges are wrong", inRanges && !hasCorrectSizes},
 		{"the correct ranges go to the wrong members", inRanges && hasCorrectRanges},
-		{"the extra partitions go to the wrong members", inRanges && !slices.Equal(sizes(got.shares), sizes(correct))},
+		{"the extra partitions go to the wrong members", inRanges && !slices.Equal(gotSizes, sizes(correct))},
 		{"the partitions go to the wrong members", isDivided},
 		{"you divide the partitions wrongly", true},
 	}
@@ -76,7 +77,6 @@ func checkTopic(c *counterexample.Case, t topic) checklist {
 // A division summarises how an answer distributes the partitions of one topic.
 type division struct {
 	shares       [][]int32 // shares has the sorted partitions of each subscriber.
-	largest      int       // largest is the size of the largest share.
 	handedOut    int       // handedOut counts each partition once for each of its owners.
 	toOthers     int       // toOthers is the part of handedOut that goes to non-subscribers.
 	existing     int       // existing counts the assigned partitions that the topic has.
@@ -99,7 +99,6 @@ func (t topic) division(a group.Assignment) division {
 	d.toOthers = d.handedOut
 	for _, share := range d.shares {
 		d.toOthers -= len(share)
-		d.largest = max(d.largest, len(share))
 	}
 	return d
 }
