@@ -148,14 +148,16 @@ Feature: Order of the members
 
   # librdkafka creates such ids.
   Scenario: Digits come before letters
-    Given topic "orders" has 2 partitions
+    Given topic "orders" has 3 partitions
     And member "rdkafka-a44a06d5-640d-4553-ab25-2084e03fa716" subscribes to "orders"
     And member "rdkafka-988a4c09-c889-4781-b647-f77f73dfe33e" subscribes to "orders"
+    And member "7th-reader" subscribes to "orders"
     When the leader assigns the partitions
     Then the assignment is
       | member                                       | orders |
-      | rdkafka-988a4c09-c889-4781-b647-f77f73dfe33e | 0      |
-      | rdkafka-a44a06d5-640d-4553-ab25-2084e03fa716 | 1      |
+      | 7th-reader                                   | 0      |
+      | rdkafka-988a4c09-c889-4781-b647-f77f73dfe33e | 1      |
+      | rdkafka-a44a06d5-640d-4553-ab25-2084e03fa716 | 2      |
 
   Scenario: Letters with accents come last
     Given topic "orders" has 3 partitions

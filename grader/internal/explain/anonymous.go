@@ -18,10 +18,11 @@ var outcomeWords = map[Outcome]string{
 }
 
 // commonWords get into an answer from Muster or from a language's runtime, and not from a student.
-const commonWords = "version topics userData null empty bytes and more in all undefined None [object Object]"
+const commonWords = "version topics userData null none empty bytes and more in all undefined None [object Object]"
 
-// wordOrEscape matches three or more letters, or an escape such as \xff, whose letters are no word.
-var wordOrEscape = regexp.MustCompile(`\\(?:x..|u....|.)|\pL{3,}`)
+// wordOrEscape matches what could be a name or a student number, but not a byte in hex. It also
+// matches an escape such as \xff, whose letters are no word.
+var wordOrEscape = regexp.MustCompile(`\\(?:x..|u....|.)|\pL{3,}|[\p{Lu}\p{Lo}]\pL|\d{6,}`)
 
 // Anonymous returns a copy of the drawing that can be shown to a class. A student's name can be in a
 // message, a path or the program's output, so the copy has none of these. In a result, it replaces
@@ -63,7 +64,10 @@ func (x *Drawing) Anonymous() *Drawing {
 	}
 	if x.Bytes != nil {
 		a.Bytes = new(*x.Bytes)
-		a.Bytes.Wrong, a.Bytes.Got = mask(x.Bytes.Wrong), maskAll(x.Bytes.Got)
+		a.Bytes.Got = maskAll(x.Bytes.Got)
+		if x.Bytes.Expected != nil && !x.Bytes.Misread {
+			a.Bytes.Wrong = "" // This sentence quotes one answer, and may stand above several.
+		}
 	}
 	return &a
 }

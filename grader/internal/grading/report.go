@@ -78,7 +78,9 @@ func (a *attempt) describeWork(r *report.Report) {
 	for _, name := range s.Binaries() {
 		r.Work.Binaries = append(r.Work.Binaries, text.EscapeLine(name))
 	}
-	for _, name := range slices.Compact(append(unused, s.Ignored...)) {
+	unused = append(unused, s.Ignored...)
+	slices.Sort(unused)
+	for _, name := range slices.Compact(unused) {
 		r.Work.Ignored = append(r.Work.Ignored, text.EscapeLine(name))
 	}
 }

@@ -119,7 +119,10 @@ func (c *Class) rankCards() {
 		}
 	}
 
-	bySize := func(a, b Card) int { return cmp.Or(len(b.By)-len(a.By), strings.Compare(a.key(), b.key())) }
+	// Of two groups of one size, that with fewer answers is more likely to share a mistake.
+	bySize := func(a, b Card) int {
+		return cmp.Or(len(b.By)-len(a.By), len(a.Answers)-len(b.Answers), strings.Compare(a.key(), b.key()))
+	}
 	slices.SortFunc(ranked, bySize)
 	slices.SortFunc(others, bySize)
 	c.Mistakes = append(ranked, others...)

@@ -50,7 +50,7 @@ func (s *Submission) Unused(unwritten []group.Op) (files []string, note string) 
 			note += fmt.Sprintf(format, function, file, listFiles(others))
 		}
 	}
-	return slices.Compact(files), strings.TrimSpace(note)
+	return files, strings.TrimSpace(note)
 }
 
 // listFiles returns paths as a list of limited length that is safe to print.
