@@ -113,6 +113,7 @@ func TestPictureOfTheLab(t *testing.T) {
 		time.Sleep(step.seconds * time.Second)
 	}
 
-	gradertest.Evaluate[any](t, browser, `[...document.querySelectorAll("button")].find((b) => b.innerText == "Words").click()`)
+	gradertest.Evaluate[any](t, browser,
+		`[...document.querySelectorAll("button")].find((b) => b.innerText == "Words").click()`)
 	takePicture(t, browser, "lab.png")
 }

@@ -223,7 +223,8 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 	var err error
 	f.Visit(func(flag *pflag.Flag) {
 		if value := flag.Value.String(); flagLike.MatchString(value) {
-			err = fmt.Errorf("--%s needs a value, but %s looks like a flag; for a file, write ./%[2]s", flag.Name, value)
+			err = fmt.Errorf("--%s needs a value, but %s looks like a flag; for a file, write ./%[2]s",
+				flag.Name, value)
 		}
 		if _, isKept := flag.Annotations[keptAnnotation]; isKept {
 			std.Invocation.Flags = append(std.Invocation.Flags, "--"+flag.Name+"="+flag.Value.String())

@@ -66,7 +66,9 @@ func unwrittenOps(levels []*levelResult) []group.Op {
 			}
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool { return hasResult[op] || !saysUnwritten[op] })
+	return slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool {
+		return hasResult[op] || !saysUnwritten[op]
+	})
 }
 
 // isPlaceholder reports whether an answer is the error of a function that is not written yet. The

@@ -73,7 +73,8 @@ func processes(t testing.TB, text string) []int {
 		files, _ := filepath.Glob("/proc/[0-9]*/cmdline")
 		for _, file := range files {
 			command, _ := os.ReadFile(file)
-			lines = append(lines, filepath.Base(filepath.Dir(file))+" "+strings.ReplaceAll(string(command), "\x00", " "))
+			id := filepath.Base(filepath.Dir(file))
+			lines = append(lines, id+" "+strings.ReplaceAll(string(command), "\x00", " "))
 		}
 	} else {
 		listed, err := exec.Command("ps", "-A", "-ww", "-o", "pid=", "-o", "args=").Output()

@@ -105,7 +105,8 @@ func TestCardNamesNobody(t *testing.T) {
 		drawing.Printed, drawing.Place = name, text.Place{File: name, Line: 1}
 
 		c := New()
-		c.Add(Entry{Upload: of("1")}, graded(50, explain.Problem{ID: "named", Case: drawing}, explain.Problem{Case: drawing}))
+		named, unnamed := explain.Problem{ID: "named", Case: drawing}, explain.Problem{Case: drawing}
+		c.Add(Entry{Upload: of("1")}, graded(50, named, unnamed))
 		cards, _ := json.Marshal(c.Mistakes)
 		if strings.Contains(string(cards), name) || !strings.Contains(c.Mistakes[0].Case.Got, want) {
 			t.Errorf("want %s and no name: %s", want, cards)

@@ -28,7 +28,8 @@ func (r *reader) findElsewhere(s *Submission) {
 			content = normalize(content)
 			for op, wanted := range languages[s.Language].functions {
 				isElsewhere := file != path.Join(s.Dir, s.MainPackage, wanted.file) && !isBinary(content)
-				if isElsewhere && s.Language.defines(content, wanted.name) && !s.Language.isGiven(wanted.file, content) {
+				if isElsewhere && s.Language.defines(content, wanted.name) &&
+					!s.Language.isGiven(wanted.file, content) {
 					s.elsewhere[op] = append(s.elsewhere[op], file)
 				}
 			}
