@@ -154,7 +154,7 @@ var unfinished = map[string]struct {
 		style: "go", save: 1, file: "decode.go",
 		changes: []string{"int16(binary.BigEndian.Uint16(b))", "short(b[:2])",
 			"func ", "func short(b []byte) int16 {\nreturn int16(binary.BigEndian.Uint16(b)) + 1\n}\nfunc "},
-		says: []string{"returns 1 with b=[00 00]"},
+		says: []string{"returns 1 (began with b=[00 00])"},
 	},
 	"input at the end of a file": {
 		style: "python-slices", save: 11, file: "assign.py",

@@ -17,6 +17,7 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 // goDecoder, like those in the other languages, returns for version 0, crashes for version 1 and
@@ -58,7 +59,7 @@ func listings(t *testing.T, file, source string) []string {
 	var all []string
 	for version, answer := range []group.Answer{
 		{Subscription: &group.Subscription{}},
-		{Fault: &group.Fault{Kind: group.Exited}},
+		{Fault: &group.Fault{Kind: group.Exited}, Place: text.Place{File: file, Line: 1}},
 		{Fault: &group.Fault{Kind: group.TimedOut}},
 	} {
 		c := counterexample.New(group.Request{Op: group.Decode, Metadata: []byte{0, byte(version)}}, answer)
