@@ -46,7 +46,7 @@ func (s *Submission) ignoreCopies() {
 	}
 }
 
-// checkCopies returns an error if a missing starter file has two copies, such as assign-1.go and
+// checkCopies returns an error if two versions of a starter file remain, such as assign-1.go and
 // assign-2.go, because only the student knows which one counts. It also returns an error if only
 // the copy exists, such as assign-1.py, but the program needs the file under its original name.
 func (s *Submission) checkCopies() error {

@@ -97,3 +97,19 @@ func TestCopyIsLeftOutAndNamed(t *testing.T) {
 		t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
 	}
 }
+
+// The answer decides which starter files are added, so a wrong one breaks the build.
+func TestGoDefinitionsAreFoundExactly(t *testing.T) {
+	for name, test := range map[string]struct {
+		source string
+		want   bool
+	}{
+		"in a raw string":     {source: "const draft = `\nfunc AssignRange() {}\n`"},
+		"late in a long file": {source: strings.Repeat("\n", maxSource) + "func AssignRange() {}", want: true},
+		"after a comment":     {source: "/* Task 2 */ func AssignRange() {}", want: true},
+	} {
+		if got := Go.defines([]byte(test.source), "AssignRange"); got != test.want {
+			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}

@@ -31,7 +31,8 @@ var languages = [...]struct {
 	// extensions are the extensions of the files that a program needs.
 	extensions []string
 
-	// definition is a regular expression for a line that defines the function %[1]s.
+	// definition is a regular expression for a line that defines the function %[1]s. Go has none,
+	// because Go source is tokenised instead.
 	definition string
 
 	// mention is a regular expression for code that requires a file, such as an import. Its capture
@@ -56,7 +57,6 @@ var languages = [...]struct {
 		replayFile: "replay_test.go",
 		refusal:    `return an error; a panic or an exit is a crash`,
 		extensions: []string{".go"},
-		definition: `(?:^|;)\s*func\s+%[1]s\b`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "DecodeSubscription", file: "decode.go"},
 			group.Assign:      {name: "AssignRange", file: "assign.go"},

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"go/build"
 	"go/parser"
+	"go/scanner"
 	"go/token"
 	"io"
 	"path"
@@ -47,6 +48,22 @@ func isCompiled(name string, content []byte) bool {
 
 	matches, err := platform.MatchFile(".", name)
 	return matches || err != nil
+}
+
+// hasGoFunction reports whether Go source defines a function, outside of comments and
+// strings. The source need not be free of syntax errors.
+func hasGoFunction(source []byte, function string) bool {
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile("", -1, len(source)), source, nil, 0)
+
+	for previous := token.ILLEGAL; previous != token.EOF; {
+		_, current, literal := s.Scan()
+		if previous == token.FUNC && literal == function {
+			return true
+		}
+		previous = current
+	}
+	return false
 }
 
 // GoImports returns the paths that the Go files of a submission import, sorted.

@@ -250,6 +250,9 @@ func (l Language) defines(content []byte, function string) bool {
 	if !bytes.Contains(content, []byte(function)) {
 		return false
 	}
+	if l == Go {
+		return hasGoFunction(content, function)
+	}
 
 	// Removing the comments is slow, and IsPlumbing asks for each frame of a stack trace.
 	definition := regexp.MustCompile("(?m)" + fmt.Sprintf(languages[l].definition, function))
