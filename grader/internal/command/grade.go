@@ -62,6 +62,7 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 
 	if g.untrusted {
 		for _, file := range g.files {
+			// report.Save also uses the cleaned folder, which differs if the name has "..".
 			if err := cmp.Or(unlinkOutput(*file), unlinkOutput(filepath.Dir(*file)+"/")); err != nil {
 				return err
 			}

@@ -38,7 +38,7 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 
 	s := newScreen(style.Style)
 	if !r.HasRun() {
-		s.notes(r)
+		s.Wrap("note: ", r.Source)
 		s.Gap()
 		s.Indent("  ", r.Build.Output)
 		s.Gap()
