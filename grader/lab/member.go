@@ -198,8 +198,8 @@ func (p *memberPrinter) decision(d *live.Decision) {
 	case d.Verdict == live.Wrong:
 		p.line("WRONG " + problems)
 		p.suggestGrading()
-	case d.Verdict == live.NotCounted:
-		p.line("your program's answer is not Kafka's, in a case that your course does not count: " + problems)
+	case d.Verdict == live.IgnoresStatic:
+		p.line("your program's answer is correct, except that Kafka puts static members first: " + problems)
 	}
 }
 

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
@@ -33,7 +32,6 @@ type builtSubmission struct {
 	// assignors are the assignors with which the program may be asked to lead.
 	assignors []string
 
-	course *course.Course
 	limits student.Limits
 
 	// snapshot records the state of the source files just before the last build, to detect changes.
@@ -66,12 +64,6 @@ func buildSubmission(ctx context.Context, std cli.Streams, assignors ...string) 
 	s := &builtSubmission{named: named, assignors: assignors, limits: student.DefaultLimits()}
 
 	var err error
-	s.course, err = grading.LoadCourse(course.Sources{})
-	if errors.Is(err, course.ErrNotFound) {
-		s.course = &course.Course{} // The lab needs the course only to know whether static members count.
-	} else if err != nil {
-		return nil, err
-	}
 	if s.limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
 		return nil, err
 	}
@@ -211,8 +203,6 @@ func (s *builtSubmission) Send(ctx context.Context, req group.Request) (group.An
 	defer leader.Close()
 	return leader.Send(ctx, req)
 }
-
-func (s *builtSubmission) Demands(req group.Request) bool { return s.course.Demands(req) }
 
 // writeStatus writes the text of a status, and below it the compiler's output without rewrapping.
 func writeStatus(out io.Writer, status live.Status) error {

@@ -176,25 +176,3 @@ func (c *Course) Tests() iter.Seq2[*Rule, *Test] {
 func (t *Test) Catches(knobs reference.Knobs) bool {
 	return t.Published != nil && t.Published.Judge(reference.Leader{Knobs: knobs}.Answer(t.Published.Request)) != nil
 }
-
-// Demands reports whether the course requires Kafka's answer to req. That is always so, unless the
-// answer depends on the order of static members, and no rule that counts tests that order.
-func (c *Course) Demands(req group.Request) bool {
-	if !ordersStaticMembers(req) {
-		return true
-	}
-
-	for rule, test := range c.Tests() {
-		if rule.Counts && test.Published != nil && ordersStaticMembers(test.Published.Request) {
-			return true
-		}
-	}
-	return false
-}
-
-// ordersStaticMembers reports whether sorting the members by id may not be enough, because Kafka puts
-// static members first.
-func ordersStaticMembers(req group.Request) bool {
-	isStatic := func(m group.Member) bool { return m.InstanceID != nil }
-	return !req.Op.HasManyAnswers() && slices.ContainsFunc(req.Members, isStatic)
-}

@@ -298,19 +298,6 @@ func TestSumFollowsOnlyWhatCounts(t *testing.T) {
 	}
 }
 
-func TestDemands(t *testing.T) {
-	static := strings.Replace(ruleA, `And member "ann"`, `And static member "ann" with instance id "i"`, 1)
-	optional := strings.Replace(static, "@points:6", "@points:0", 1)
-	req := group.Request{Op: group.Assign, Members: []group.Member{{ID: "c1", InstanceID: new("static")}}}
-
-	if !mustLoad(t, files{"2-range/a.feature": static}).Demands(req) {
-		t.Error("the course does not demand static members")
-	}
-	if mustLoad(t, files{"2-range/a.feature": ruleA, "4-order/a.feature": optional}).Demands(req) {
-		t.Error("the course demands an optional rule")
-	}
-}
-
 func TestRefusingEverythingPassesNoTest(t *testing.T) {
 	const badBytes = `@points:1
 Feature: D

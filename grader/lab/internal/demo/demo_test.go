@@ -31,8 +31,7 @@ type fakeLeader struct {
 	err    error
 }
 
-func (p fakeLeader) Status(string) live.Status  { return live.Status{Leads: true} }
-func (p fakeLeader) Demands(group.Request) bool { return true }
+func (p fakeLeader) Status(string) live.Status { return live.Status{Leads: true} }
 
 func (p fakeLeader) Send(_ context.Context, req group.Request) (group.Answer, error) {
 	return p.answer(req), p.err

@@ -203,9 +203,6 @@ func (dm *demo) conclude(stopped error) (correct bool, err error) {
 		says = fmt.Sprintf("In %d of %d rebalances, your program's answer was not that of Kafka's range "+
 			"assignor. The lines with WRONG show the difference, and what it did to the group.",
 			verdicts[live.Wrong], rebalances)
-	case verdicts[live.NotCounted] > 0:
-		says = fmt.Sprintf("Your program led the group through %d rebalances. In %d of them its answer was "+
-			"not Kafka's, in cases that your course does not count.", rebalances, verdicts[live.NotCounted])
 	default:
 		says = fmt.Sprintf("Correct: your program led the group through %d rebalances, each time with the answer "+
 			"of Kafka's range assignor. These were only a few cases; the grader tests many more.", rebalances)

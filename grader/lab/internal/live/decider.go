@@ -22,9 +22,6 @@ type StudentLeader interface {
 
 	// Status says whether the program can currently lead with an assignor.
 	Status(assignor string) Status
-
-	// Demands reports whether the course requires the program to answer req as Kafka does.
-	Demands(req group.Request) bool
 }
 
 // Status is the state of a StudentLeader. Its texts are safe to print.
@@ -44,10 +41,14 @@ type Verdict string
 
 // The verdicts.
 const (
-	NotAsked   Verdict = "not asked" // The reference has answered instead of the program.
-	Correct    Verdict = "correct"
-	Wrong      Verdict = "wrong"
-	NotCounted Verdict = "not counted" // The answer differs from Kafka's, but the course allows that.
+	NotAsked Verdict = "not asked" // The reference has answered instead of the program.
+	Correct  Verdict = "correct"
+	Wrong    Verdict = "wrong"
+
+	// IgnoresStatic means that the answer would be correct if no member were static, as that of a
+	// student who has not reached the level about them. Only "lab member" can give this verdict: on
+	// the page and in the demo, the static members also come first by id.
+	IgnoresStatic Verdict = "ignores static members"
 )
 
 // Decision is the leader's answer in one rebalance, with the verdict on it.
@@ -115,7 +116,7 @@ func (d *Decider) decide(ctx context.Context, assignor string, req group.Request
 		decision.Err = err
 		if err == nil {
 			answer = got
-			decision.Verdict, decision.Problems = d.judge(ctx, req, answer, names)
+			decision.Verdict, decision.Problems = judge(req, answer, names)
 		}
 	}
 
@@ -132,7 +133,7 @@ func (d *Decider) decide(ctx context.Context, assignor string, req group.Request
 	return &decision
 }
 
-func (d *Decider) judge(ctx context.Context, req group.Request, a group.Answer, names memberNames) (Verdict, []string) {
+func judge(req group.Request, a group.Answer, names memberNames) (Verdict, []string) {
 	problems := reference.Judge(req, a)
 	if len(problems) == 0 {
 		return Correct, nil
@@ -145,26 +146,14 @@ func (d *Decider) judge(ctx context.Context, req group.Request, a group.Answer, 
 		problems = append(problems[:maxProblems], fmt.Sprintf("and %d more differences", more))
 	}
 
-	if !d.Program.Demands(req) && !d.failsWithoutStatic(ctx, req) {
-		return NotCounted, problems
-	}
-	return Wrong, problems
-}
-
-// failsWithoutStatic repeats req with all members made non-static, and reports whether the program
-// then gives a wrong answer that the course counts. The course may treat the order of static
-// members as optional, but a static member in the group must not excuse other mistakes.
-func (d *Decider) failsWithoutStatic(ctx context.Context, req group.Request) bool {
 	req.Members = slices.Clone(req.Members)
 	for i := range req.Members {
 		req.Members[i].InstanceID = nil
 	}
-	if !d.Program.Demands(req) {
-		return false
+	if len(reference.Judge(req, a)) == 0 {
+		return IgnoresStatic, problems
 	}
-
-	answer, err := d.Program.Send(ctx, req)
-	return err == nil && len(reference.Judge(req, answer)) > 0
+	return Wrong, problems
 }
 
 // sortByArrival restores the order of arrival: new members come after those of the last request.

@@ -14,11 +14,10 @@ import (
 // fakeLeader is the reference as a StudentLeader.
 type fakeLeader struct {
 	reference.Leader
-	notWritten, notDemanded bool
+	notWritten bool
 }
 
-func (p fakeLeader) Status(string) Status       { return Status{Leads: !p.notWritten} }
-func (p fakeLeader) Demands(group.Request) bool { return !p.notDemanded }
+func (p fakeLeader) Status(string) Status { return Status{Leads: !p.notWritten} }
 
 func TestVerdicts(t *testing.T) {
 	const random = "-0f8fad5b-d9cb-469f-a165-70867728950e"
@@ -33,14 +32,13 @@ func TestVerdicts(t *testing.T) {
 	hasty := reference.Leader{Knobs: reference.Knobs{MovesAtOnce: true}}
 
 	tests := map[Verdict]fakeLeader{
-		Correct:    {},
-		Wrong:      {Leader: hasty},
-		NotCounted: {Leader: hasty, notDemanded: true},
-		NotAsked:   {Leader: hasty, notWritten: true},
+		Correct:  {},
+		Wrong:    {Leader: hasty},
+		NotAsked: {Leader: hasty, notWritten: true},
 	}
 	for want, p := range tests {
 		d := (&Decider{Program: p}).decide(t.Context(), CooperativeSticky, req)
-		differs := want == Wrong || want == NotCounted
+		differs := want == Wrong
 
 		if d.Verdict != want || strings.Contains(fmt.Sprint(d.Problems), `"old"`) != differs {
 			t.Errorf("got %s, %q; want %s", d.Verdict, d.Problems, want)
@@ -51,10 +49,8 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// lessonLeader ignores that members are static, in a course that allows that.
+// lessonLeader ignores that members are static.
 type lessonLeader struct{ fakeLeader }
-
-func (lessonLeader) Demands(req group.Request) bool { return req.Members[1].InstanceID == nil }
 
 func (p lessonLeader) Send(_ context.Context, req group.Request) (group.Answer, error) {
 	req.Members = slices.Clone(req.Members)
@@ -73,7 +69,7 @@ func TestOptionalStaticMembers(t *testing.T) {
 		},
 	}
 
-	for want, knobs := range map[Verdict]reference.Knobs{NotCounted: {}, Wrong: {ArrivalOrder: true}} {
+	for want, knobs := range map[Verdict]reference.Knobs{IgnoresStatic: {}, Wrong: {ArrivalOrder: true}} {
 		var p lessonLeader
 		p.Knobs = knobs
 		if d := (&Decider{Program: p}).decide(t.Context(), RoundRobin, req); d.Verdict != want {

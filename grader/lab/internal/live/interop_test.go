@@ -110,8 +110,7 @@ func testClients(t *testing.T, c *cluster.Cluster, programs map[string][]string)
 // solution is a live.StudentLeader.
 type solution struct{ group.Leader }
 
-func (solution) Status(string) live.Status  { return live.Status{Leads: true} }
-func (solution) Demands(group.Request) bool { return true }
+func (solution) Status(string) live.Status { return live.Status{Leads: true} }
 
 func startSolution(t *testing.T) solution {
 	t.Helper()

@@ -32,8 +32,6 @@ const (
 // fakeLeader is the reference as a live.StudentLeader.
 type fakeLeader struct{ reference.Leader }
 
-func (fakeLeader) Demands(group.Request) bool { return true }
-
 func (fakeLeader) Status(assignor string) live.Status {
 	return live.Status{Leads: true, Text: "It leads with " + assignor + "."}
 }

@@ -109,17 +109,15 @@ function mistakes({ now: { timeline }, gradeCommand }, time) {
   const event = recent.findLast(({ answer }) => answer.problems.length);
   if (!event) return nothing;
 
-  const answer = `Your program's answer at ${seconds(event.at)}`;
-  const heading = event.answer.verdict === "wrong"
-    ? html`<p class="wrong">${answer} is wrong. <code>${gradeCommand}</code> helps you to find out why.</p>`
-    : html`<p>${answer} is not Kafka's, in a case that your course does not count.</p>`;
   const last = past.at(-1);
   const outlook = outcome?.settled && last.answer.verdict === "correct"
     ? html`<strong>Its latest answer, at ${seconds(last.at)}, is correct.</strong>`
     : "When you have saved a change, the next rebalance uses it.";
 
   return html`<div id="mistakes">
-    ${heading}<ul>${event.answer.problems.map((problem) => html`<li>${problem}</li>`)}</ul>
+    <p class="wrong">Your program's answer at ${seconds(event.at)} is wrong.
+      <code>${gradeCommand}</code> helps you to find out why.</p>
+    <ul>${event.answer.problems.map((problem) => html`<li>${problem}</li>`)}</ul>
     <p>${outlook}</p>
   </div>`;
 }

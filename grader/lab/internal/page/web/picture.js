@@ -130,7 +130,7 @@ export function groupLane(view, counter) {
   });
 }
 
-const SIGNS = { correct: "✓", wrong: "✗", "not counted": "~" };
+const SIGNS = { correct: "✓", wrong: "✗" };
 
 export function programLane(view) {
   const answered = decisions(view.timeline).filter(({ answer }) => SIGNS[answer.verdict]);
