@@ -153,29 +153,12 @@ func (r rebalance) BalanceOrError(partitions map[string]int32) (kgo.IntoSyncAssi
 	}
 
 	// The coordinator ignores ids that are not in the group, and franz-go refuses to send a very long one.
-	shares := syncAssignment{}
+	plan := new(kgo.ConsumerBalancer).NewPlan()
+	shares := plan.AsMemberIDMap()
 	for _, member := range r.members {
 		if share, ok := d.Sent[member.ID]; ok {
 			shares[member.ID] = share
 		}
 	}
-	return shares, nil
-}
-
-// syncAssignment is an assignment that franz-go can put into a SyncGroup request.
-type syncAssignment group.Assignment
-
-func (a syncAssignment) IntoSyncAssignment() []kmsg.SyncGroupRequestGroupAssignment {
-	var all []kmsg.SyncGroupRequestGroupAssignment
-	for _, id := range slices.Sorted(maps.Keys(a)) {
-		share := kmsg.NewConsumerMemberAssignment()
-		for _, topic := range slices.Sorted(maps.Keys(a[id])) {
-			share.Topics = append(share.Topics, kmsg.ConsumerMemberAssignmentTopic{
-				Topic:      topic,
-				Partitions: slices.Sorted(slices.Values(a[id][topic])),
-			})
-		}
-		all = append(all, kmsg.SyncGroupRequestGroupAssignment{MemberID: id, MemberAssignment: share.AppendTo(nil)})
-	}
-	return all
+	return plan, nil
 }
