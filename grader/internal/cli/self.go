@@ -8,7 +8,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
-	"runtime/debug"
 	"strings"
 
 	"muster/grader/internal/text"
@@ -20,18 +19,6 @@ const Version = "5.1.0"
 // commit is the Git commit of the source, which the Makefile sets through the linker. It is empty in
 // other builds.
 var commit string
-
-// knownCommit returns the commit that the Makefile or the go command has recorded, or "".
-func knownCommit() string {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		for _, setting := range info.Settings {
-			if setting.Key == "vcs.revision" {
-				return setting.Value
-			}
-		}
-	}
-	return commit
-}
 
 // Build returns the SHA-256 of the running executable, in hexadecimal.
 func Build() (string, error) {
@@ -51,7 +38,7 @@ func (p App) printVersion(w io.Writer) error {
 		return err
 	}
 	version := Version
-	if commit := knownCommit(); commit != "" {
+	if commit != "" {
 		version += fmt.Sprintf(", commit %.12s", commit)
 	}
 	fmt.Fprintf(w, "%s %s, build %.12s (%s %s/%s)\n",

@@ -192,7 +192,7 @@ func TestDiagnostics(t *testing.T) {
 		{file: b, text: ruleB, want: "b.feature:1: this rule does not say what it is worth"},
 		{file: b, text: "@points=30\n" + ruleB, want: "b.feature:1: there is no tag @points=30; it looks like @points"},
 		{file: b, text: "@point:30\n" + ruleB, want: "b.feature:1: there is no tag @point:30"},
-		{file: b, text: "@level-points:30\n" + ruleB, want: "b.feature:1: a level has no points of its own"},
+		{file: b, text: "@level-points:30\n" + ruleB, want: "b.feature:1: there is no tag @level-points:30"},
 		{file: b, text: "@pts:3\n" + ruleB, want: "b.feature:1: @pts:3 has a number, but gives no points"},
 		{file: b, text: one + "@Hiden\n" + ruleB, want: "b.feature:1: there is no tag @Hiden; it looks like @hidden"},
 		{file: b, text: one + "@hidden-exam\n" + ruleB, want: "there is no tag @hidden-exam; it looks like @hidden"},

@@ -77,9 +77,6 @@ func (l *loader) checkTag(file string, tag scenario.Tag, aboveFeature bool) {
 		l.reject(file, tag.Line, tag.Name+" has a number, but gives no points",
 			fmt.Sprintf("write %s:%s for points, or %s-%[2]s for a tag of your own", pointsTag, value, name))
 	case !isKnown: // The tag is one of the instructor's own.
-	case name == "@level-points":
-		l.reject(file, tag.Line, "a level has no points of its own: it is worth the sum of its rules",
-			"delete this tag, and write @points:N above the Feature of each file")
 	case name != known.name || hasValue != (known.example != ""):
 		l.reject(file, tag.Line, fmt.Sprintf("there is no tag %s; it looks like %s", tag.Name, known.name),
 			"write it like "+known.name+known.example+", or choose a name that is less similar")

@@ -5,7 +5,6 @@ import (
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/kafka/reference"
 )
 
 // checkGroup examines a wrong answer for a valid group. It returns one checklist if the answer is
@@ -17,13 +16,7 @@ func checkGroup(c *counterexample.Case) []checklist {
 	case c.Got.Refusal != "":
 		return []checklist{{{"you return an error for a valid group", true}}}
 	case c.Request.Op.HasManyAnswers():
-		rule := c.BrokenInvariant()
-		return []checklist{{
-			{"your assignment is not valid", rule == reference.Valid},
-			{"the members do not get equal shares", rule == reference.Balanced},
-			{"a partition moves without need", rule == reference.Unmoved},
-			{"your answer breaks a rule", true},
-		}}
+		return nil // Package mistake names the invariant that the answer breaks.
 	case c.Got.Assignment == nil:
 		return []checklist{{{"you do not return an assignment", true}}}
 	case c.Strangers() != nil:

@@ -56,23 +56,16 @@ func BrokenInvariant(req group.Request, a group.Answer) (Invariant, string) {
 	return v.invariant, v.sentence
 }
 
-// Offending returns the partitions that make an assignment wrong, by topic and in ascending order.
-// For the sticky strategies, these are the partitions that break the invariant that BrokenInvariant
-// returns. For the other strategies, they are the partitions whose owners differ from Kafka's. The
-// result is empty if no partition is to blame, as when only an idle member is missing.
+// Offending returns the partitions that break the invariant that BrokenInvariant returns, by topic and
+// in ascending order. The result is empty if no partition is to blame, as when only an idle member is
+// missing.
 func Offending(req group.Request, a group.Answer) map[string][]int32 {
-	var partitions []group.Partition
-	switch {
-	case a.Assignment == nil:
-	case req.Op.HasManyAnswers():
-		partitions = newInvariantChecker(req, a).check().partitions
-	default:
-		want := Leader{}.Answer(req).Assignment
-		partitions = append(surplus(want, a.Assignment), surplus(a.Assignment, want)...)
+	if a.Assignment == nil {
+		return nil
 	}
 
 	byTopic := map[string][]int32{}
-	for _, p := range partitions {
+	for _, p := range newInvariantChecker(req, a).check().partitions {
 		byTopic[p.Topic] = append(byTopic[p.Topic], p.Number)
 	}
 	for topic, numbers := range byTopic {
@@ -80,26 +73,6 @@ func Offending(req group.Request, a group.Answer) map[string][]int32 {
 		byTopic[topic] = slices.Compact(numbers)
 	}
 	return byTopic
-}
-
-// surplus returns each partition that assignment a gives to a member more often than b does.
-func surplus(a, b group.Assignment) []group.Partition {
-	var partitions []group.Partition
-	for id, owned := range a {
-		for topic, numbers := range owned {
-			unmatched := map[int32]int{}
-			for _, number := range b[id][topic] {
-				unmatched[number]++
-			}
-			for _, number := range numbers {
-				unmatched[number]--
-				if unmatched[number] < 0 {
-					partitions = append(partitions, group.Partition{Topic: topic, Number: number})
-				}
-			}
-		}
-	}
-	return partitions
 }
 
 // NextRound returns the request for the round that follows an answer to group.Cooperative. In that

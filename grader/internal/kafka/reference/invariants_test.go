@@ -127,16 +127,6 @@ func TestBrokenInvariant(t *testing.T) {
 	}
 }
 
-func TestOffendingInRange(t *testing.T) {
-	topics, members, _ := groupCase{topics: "t:4", members: []string{"A [t]", "B [t]", "C [t]"}}.parse(t)
-	req := group.Request{Op: group.Assign, Topics: topics, Members: members}
-
-	got := reference.Offending(req, group.Answer{Assignment: spelled("ABB-C")})
-	if diff := cmp.Diff(map[string][]int32{"t": {1, 3, 4}}, got); diff != "" {
-		t.Error(diff)
-	}
-}
-
 // TestInvariantsByBruteForce judges every valid assignment of small groups twice: with BrokenInvariant,
 // and by comparing it with all others, in the words of the exercise.
 func TestInvariantsByBruteForce(t *testing.T) {
