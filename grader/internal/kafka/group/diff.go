@@ -1,7 +1,6 @@
 package group
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -77,36 +76,7 @@ func diffAssignment(want, got Assignment) []string {
 		}
 	}
 
-	return slices.Concat(out, sharedPartitions(got), ofMembers)
-}
-
-// sharedPartitions returns a sentence for each partition that is assigned more than once, whether
-// to several members or repeatedly to one member.
-func sharedPartitions(a Assignment) []string {
-	owners := map[Partition][]string{}
-	var shared []Partition
-	for _, id := range slices.Sorted(maps.Keys(a)) {
-		for topic, numbers := range a[id] {
-			for _, number := range numbers {
-				p := Partition{Topic: topic, Number: number}
-				owners[p] = append(owners[p], id)
-				if len(owners[p]) == 2 {
-					shared = append(shared, p)
-				}
-			}
-		}
-	}
-	slices.SortFunc(shared, comparePartitions)
-
-	var out []string
-	for _, p := range shared {
-		out = append(out, fmt.Sprintf("your answer has %s %d times: for %s", p, len(owners[p]), Names(owners[p])))
-	}
-	return out
-}
-
-func comparePartitions(a, b Partition) int {
-	return cmp.Or(strings.Compare(a.Topic, b.Topic), cmp.Compare(a.Number, b.Number))
+	return append(out, ofMembers...)
 }
 
 func diffMember(id string, want, got map[string][]int32) []string {

@@ -122,7 +122,6 @@ func TestDiff(t *testing.T) {
 			want: correct,
 			got:  assigned(Assignment{"c1": {"t": {0, 1}}, "c2": {"t": {1, 2}}}),
 			lines: []string{
-				`your answer has partition 1 of topic "t" 2 times: for "c1", "c2"`,
 				`member "c2" should get partition 2 of topic "t", but your answer has partitions 1 2 (extra 1)`},
 		},
 		{
@@ -142,7 +141,6 @@ func TestDiff(t *testing.T) {
 			want: correct,
 			got:  assigned(Assignment{"c1": {"t": {0, 1, 1}}, "c2": {"t": {2}}}),
 			lines: []string{
-				`your answer has partition 1 of topic "t" 2 times: for "c1", "c1"`,
 				`member "c1" should get partitions 0 1 of topic "t", but your answer has partitions 0 1 1 ` +
 					`(the same partition more than once)`},
 		},
