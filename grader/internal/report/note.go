@@ -89,7 +89,8 @@ func (n *note) list(title string, items []string) {
 	n.WriteString("\n")
 }
 
-// failingTests names the first failing tests of each rule that is not hidden.
+// failingTests names the first failing tests of each rule, with their places. It leaves out a test whose
+// place is withheld, as in a hidden rule or with the disclosure Counts.
 func (n *note) failingTests() []string {
 	const maxPerRule = 5 // This keeps the note short enough for a comment.
 
@@ -97,7 +98,7 @@ func (n *note) failingTests() []string {
 	for _, rule := range n.report.rules() {
 		var failing []string
 		for _, test := range rule.WithResult(false) {
-			if !rule.Hidden && !test.Optional && test.Status != NotRun && rule.isWritten {
+			if test.Place.File != "" && !test.Optional && test.Status != NotRun && rule.isWritten {
 				failing = append(failing, fmt.Sprintf("%s (%s)", test.Name, test.Place))
 			}
 		}

@@ -54,7 +54,7 @@ func TestNoteExplainsTheScore(t *testing.T) {
 
 		always := []string{"Graded the program in ann_1001.", "- 1.1 Ranges: 0 of 10 points (1 of 2 tests passed)"}
 		want := test.want + strings.Join(always, "")
-		for _, sentence := range append(always, hidden, random, added, named, "Secret") {
+		for _, sentence := range append(always, hidden, random, added, named, "Secret", "test 1") {
 			if strings.Contains(note.String(), sentence) != strings.Contains(want, sentence) {
 				t.Errorf("%+v is wrong about %q:\n%s", test, sentence, &note)
 			}
