@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"muster/grader/internal/course/scenario"
+	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )
@@ -94,6 +95,12 @@ func (l *loader) readFixture(name string) (group.Request, bool) {
 	if len(metadata) > 0 && utf8.Valid(metadata) && !slices.Contains(metadata, 0) {
 		l.reject(file, 0, "this file contains text, such as hex or base64, and not the bytes themselves",
 			"convert hex with xxd -r -p, or base64 with base64 -d; features/README.md shows how")
+		return req, false
+	}
+
+	if !generate.Fair(req) {
+		l.reject(file, 0, "the exercise does not say what is correct for these bytes",
+			"delete this file: a test needs names in UTF-8, and no length of user data below -1")
 		return req, false
 	}
 
