@@ -157,7 +157,10 @@ func (r rebalance) BalanceOrError(partitions map[string]int32) (kgo.IntoSyncAssi
 	shares := plan.AsMemberIDMap()
 	for _, member := range r.members {
 		if share, ok := d.Sent[member.ID]; ok {
-			shares[member.ID] = share
+			shares[member.ID] = Partitions{}
+			for topic, numbers := range share {
+				shares[member.ID][topic] = slices.Clone(numbers) // franz-go sorts them in place.
+			}
 		}
 	}
 	return plan, nil

@@ -17,7 +17,6 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"muster/grader/internal/gradertest"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/lab/internal/live"
 	"muster/grader/lab/internal/wait"
