@@ -100,7 +100,7 @@ func (l *loader) readFixture(name string) (group.Request, bool) {
 
 	if !generate.Fair(req) {
 		l.reject(file, 0, "the exercise does not say what is correct for these bytes",
-			"delete this file: a test needs names in UTF-8, and no length of user data below -1")
+			"delete it and its .golden file: a test needs names in UTF-8, and no length of user data below -1")
 		return req, false
 	}
 

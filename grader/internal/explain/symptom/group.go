@@ -7,8 +7,8 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// checkGroup examines a wrong answer for a valid group. It returns one checklist if the answer is
-// judged as a whole, and otherwise a checklist for each topic and each member.
+// checkGroup examines a wrong answer for a valid group. It returns at most one checklist if the
+// answer is judged as a whole, and otherwise a checklist for each topic and each member.
 func checkGroup(c *counterexample.Case) []checklist {
 	switch {
 	case c.Expected.Assignment == nil:

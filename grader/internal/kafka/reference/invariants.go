@@ -57,8 +57,8 @@ func BrokenInvariant(req group.Request, a group.Answer) (Invariant, string) {
 }
 
 // Offending returns the partitions that break the invariant that BrokenInvariant returns, by topic and
-// in ascending order. The result is empty if no partition is to blame, as when only an idle member is
-// missing.
+// in ascending order. The request must be for a sticky strategy. The result is empty if no partition is
+// to blame, as when only an idle member is missing.
 func Offending(req group.Request, a group.Answer) map[string][]int32 {
 	if a.Assignment == nil {
 		return nil
