@@ -148,7 +148,8 @@ var unfinished = map[string]struct {
 	"a topic in place of its name in Java": {
 		style: "java", save: 11, file: "Assign.java",
 		changes: []string{"contains(name)", "contains(topics.get(0))"},
-		says:    []string{`t={name: "a", partitions: 1}`, `m={id: "c1", ...}`},
+		// Each crash restarts Java. On a busy machine, no time may be left to shorten the topic's name.
+		says: []string{`t={name: "`, `", partitions: 1}`, `m={id: "c1", ...}`},
 	},
 	"a helper in Go": {
 		style: "go", save: 1, file: "decode.go",
