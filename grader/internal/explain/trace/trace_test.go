@@ -188,6 +188,14 @@ func TestTheOnlyOtherOutcomeIsShown(t *testing.T) {
 	if !slices.ContainsFunc(r.shortVisits(), func(v Visit) bool { return v.Values == "true: i=300" }) {
 		t.Error("the page leaves it out")
 	}
+
+	// The page shows only the last request, so it does not count that an earlier one had this outcome.
+	twice := []student.Output{{Printed: printed.String()}, {Printed: printed.String()}}
+	r = newRecording(submission.Files{"a.py": nil}, group.Request{}, twice)
+	isOfLast := func(v Visit) bool { return v.Request == 1 && v.Values == "true: i=300" }
+	if !slices.ContainsFunc(r.shortVisits(), isOfLast) {
+		t.Error("the page leaves it out of a second request")
+	}
 }
 
 // Whatever a program prints, and however often, the trace is safe to print and of a bounded size.

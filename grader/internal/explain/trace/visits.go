@@ -325,7 +325,7 @@ func withOldValues(before, after []string) []string {
 }
 
 // shortVisits returns the visits of the run. For a long run it returns only the first and the last
-// visits, and the first of each kind on each line. It sets Skipped after each gap.
+// visits, and for each request the first of each kind on each line. It sets Skipped after each gap.
 func (r *recording) shortVisits() []Visit {
 	first, last := 200, 50
 	if r.stopped { // An endless loop looks the same after a few iterations.
@@ -335,7 +335,7 @@ func (r *recording) shortVisits() []Visit {
 	var visits []Visit
 	skipped, isShown := 0, map[string]bool{}
 	for i, visit := range r.visits {
-		outcome := visit.place.String() + visit.kind
+		outcome := fmt.Sprint(visit.Request, visit.place, visit.kind)
 		if first <= i && i < len(r.visits)-last && isShown[outcome] {
 			skipped++
 			continue
