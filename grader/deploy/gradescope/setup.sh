@@ -14,8 +14,8 @@ set -euo pipefail
 AUTOGRADER=${AUTOGRADER:-/autograder}
 RUNTIMES=${RUNTIMES:-/opt/runtimes}
 
-GO_VERSION=1.26.8
-GO_SHA256=d0f743b33e8d8945e6b1f432edd15785c70507121d6e2a723b21285eddf8b57b # See linux-amd64 at go.dev/dl.
+GO_VERSION=1.26.10
+GO_SHA256=ccfe7ae822d2c2f41f4fe7c956199967a4dac22d0ee0d2b2bfdb440aab3b20c5 # See linux-amd64 at go.dev/dl.
 
 if ! hash bwrap curl; then
 	apt-get update -q
