@@ -31,28 +31,41 @@ func OriginalName(name string) string {
 	return name
 }
 
-// ignoreCopies moves each copy of a starter file from s.Files to s.Ignored, if it defines a function of
-// the exercise that the original defines too. The program may need any other file with such a name.
+// ignoreCopies moves each copy of a starter file from s.Files to s.Ignored, if the original is there
+// too. A file with such a name stays if the program may need it.
 func (s *Submission) ignoreCopies() {
+	needed := s.neededFiles()
 	for _, name := range s.Files.Names() {
 		original := OriginalName(name)
-		isInBoth := func(function string) bool {
-			return s.Language.defines(s.Files[name], function) && s.Language.defines(s.Files[original], function)
+		if _, exists := s.Files[original]; !exists || original == name || s.Language == Other {
+			continue
 		}
-		if original != name && slices.ContainsFunc(s.Language.functionsIn(original), isInBoth) {
+
+		// No Go file mentions another, so each may be needed unless it repeats a function.
+		isInBoth := func(function string) bool {
+			return Go.defines(s.Files[name], function) && Go.defines(s.Files[original], function)
+		}
+		if s.Language == Go {
+			needed[name] = !isInBoth("main") && !slices.ContainsFunc(Go.functionsIn(original), isInBoth)
+		}
+
+		if !needed[name] {
 			delete(s.Files, name)
 			s.Ignored = append(s.Ignored, path.Join(s.Dir, name))
 		}
 	}
 }
 
-// checkCopies returns an error if two versions of a starter file remain, such as assign-1.go and
-// assign-2.go, because only the student knows which one counts. It also returns an error if only
-// the copy exists, such as assign-1.py, but the program needs the file under its original name.
+// checkCopies returns an error if a starter file is there only as several copies, such as assign-1.go
+// and assign-2.go, because only the student knows which one counts. It also returns an error for a
+// single copy, such as assign-1.py, if the program needs the file under its original name.
 func (s *Submission) checkCopies() error {
 	byOriginal := map[string]string{}
 	for _, name := range s.Files.Names() {
 		original := withoutSuffixes(name)
+		if _, exists := s.Files[original]; exists {
+			continue
+		}
 		if other, ok := byOriginal[original]; ok && isInStarter(original) {
 			return NoProgramf("%s and %s look like two versions of one file. Keep only one, and call it %s",
 				path.Join(s.Dir, other), name, original)
@@ -60,22 +73,23 @@ func (s *Submission) checkCopies() error {
 		byOriginal[original] = name
 	}
 
-	if s.Language == Go || s.Language == Other { // The grader does not load their files by name.
-		return nil
-	}
 	needed := s.neededFiles()
 	for _, original := range slices.Sorted(maps.Keys(byOriginal)) {
-		if _, exists := s.Files[original]; !exists && needed[original] {
+		if needed[original] {
 			return misnamed(path.Join(s.Dir, byOriginal[original]), original)
 		}
 	}
 	return nil
 }
 
-// neededFiles returns the names of the files that the program requires: the starter's files, and
-// the files that its source code refers to, for example in an import.
+// neededFiles returns the names of the files that the program requires by name: the starter's files,
+// and the files that its source code refers to, for example in an import.
 func (s *Submission) neededFiles() map[string]bool {
 	needed := map[string]bool{}
+	if s.Language == Go || s.Language == Other { // The grader does not load their files by name.
+		return needed
+	}
+
 	for name := range s.Language.Starter() {
 		needed[name] = true
 	}

@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"bytes"
 	"fmt"
 	"path"
 	"slices"
@@ -28,7 +29,13 @@ func (r *reader) findElsewhere(s *Submission) {
 			content = normalize(content)
 			for op, wanted := range languages[s.Language].functions {
 				isElsewhere := file != path.Join(s.Dir, s.MainPackage, wanted.file) && !isBinary(content)
-				if isElsewhere && s.Language.defines(content, wanted.name) &&
+
+				// If the student has moved the unwritten function here, this is the one that runs.
+				stub := []byte("not written yet")
+				isMoved := f.path == s.Dir && bytes.Contains(s.Files[name], stub) &&
+					!bytes.Contains(s.Files[wanted.file], stub)
+
+				if isElsewhere && !isMoved && s.Language.defines(content, wanted.name) &&
 					!s.Language.isGiven(wanted.file, content) {
 					s.elsewhere[op] = append(s.elsewhere[op], file)
 				}

@@ -63,6 +63,11 @@ func TestMisplacedWorkIsNamed(t *testing.T) {
 		checkUnused(t, halfFinished(l, texts{"both.txt": string(l.Starter()[stub]) + assignor}), "both.txt")
 	}
 
+	method := "class Mine {\n    public Map<String, Object> assignRange(List<Topic> topics) {}\n}"
+	checkUnused(t, halfFinished(Java, texts{"Mine.java": method}), "Mine.java")
+	checkUnused(t, halfFinished(JavaScript, texts{"mine.js": "const assignRange = async () => {}"}), "mine.js")
+	checkUnused(t, texts{"assign.py": "", "assign-2.py": code(Python, group.Assign, "")}, "assign-2.py")
+
 	notebook := `{"source": ["# My work\n", "def assign_range(topics, members):\n"]}`
 	checkUnused(t, halfFinished(Python, texts{"work.ipynb": notebook}), "work.ipynb")
 }
@@ -89,12 +94,42 @@ func TestWhatDefinesNothing(t *testing.T) {
 	}
 }
 
+// A student may move the starter's function. Then the program runs it, so that file is graded.
+func TestMovedStubIsNotCalledUnused(t *testing.T) {
+	begun := func(l Language, file string) string { return string(l.Starter()[file]) + "\nmore\n" }
+
+	renamed := halfFinished(Go, texts{"range.go": begun(Go, "assign.go")})
+	delete(renamed, "assign.go")
+	checkUnused(t, renamed, "")
+
+	imported := halfFinished(Python, texts{"ranges.py": begun(Python, "assign.py")})
+	checkUnused(t, imported, "ranges.py")
+	imported["assign.py"] = "from ranges import assign_range\n"
+	checkUnused(t, imported, "")
+}
+
 // With the copy, a Go or Java program would not compile.
 func TestCopyIsLeftOutAndNamed(t *testing.T) {
-	const copied = "assign (1).go"
-	s := mustRead(t, writeFolder(t, texts{"assign.go": assignor, copied: assignor}))
-	if s.Files[copied] != nil || !strings.Contains(s.Source, "and not "+s.Dir+"/"+copied) {
-		t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
+	for l := range Other {
+		for original, content := range l.Starter() {
+			copied := strings.Replace(original, ".", " (1).", 1)
+			s := mustRead(t, writeFolder(t, halfFinished(l, texts{copied: string(content)})))
+			if s.Files[copied] != nil || !strings.Contains(s.Source, "and not "+s.Dir+"/"+copied) {
+				t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
+			}
+		}
+	}
+}
+
+func TestHelperWithTheNameOfACopyStays(t *testing.T) {
+	for helper, files := range map[string]texts{
+		"assign-2.go": {"assign.go": assignor, "assign-2.go": "package main\n\nfunc share() {}"},
+		"assign-2.js": {"assign.js": `exports.assignRange = require("./assign-2");`, "assign-2.js": "share"},
+		"main-2.py":   {"run": "python3 main-2.py", "main.py": "x", "main-2.py": "y"},
+	} {
+		if s := mustRead(t, writeFolder(t, files)); s.Files[helper] == nil || s.Ignored != nil {
+			t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
+		}
 	}
 }
 

@@ -88,7 +88,7 @@ var languages = [...]struct {
 		replayFile: "replay.js",
 		refusal:    `throw new Error("..."); a RangeError or a TypeError is a crash`,
 		extensions: []string{".js", ".mjs", ".cjs", ".json"},
-		definition: `\bfunction\s+%[1]s\s*\(|\b%[1]s\s*[=:]\s*(?:function|\(|\w+\s*=>)|(?:^|[{,])\s*%[1]s\(.*\)\s*\{`,
+		definition: `\bfunction\s+%[1]s\s*\(|\b%[1]s\s*[=:]\s*(?:async\b|function|\(|\w+\s*=>)|(?:^|[{,])\s*%[1]s\(.*\)\s*\{`,
 		mention:    `(?m)^[^/\n]*["']\./([\w-]+)(?:\.js)?["']`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "decode.js"},
@@ -105,7 +105,7 @@ var languages = [...]struct {
 		replayFile: "Replay.java",
 		refusal:    `throw a Refusal; any other exception is a crash`,
 		extensions: []string{".java"},
-		definition: `\bstatic .*\s%[1]s\s*\(|^\s*%[1]s\(.*\)\s*\{`,
+		definition: `\b(?:static|public) .*\s%[1]s\s*\(|^\s*%[1]s\(.*\)\s*\{`,
 		mention:    `(?m)^public (?:\w+ )*(?:class|record|interface|enum) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "Decode.java"},

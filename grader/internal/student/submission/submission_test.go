@@ -408,7 +408,6 @@ func TestNoProgram(t *testing.T) {
 			files:  texts{"main.py": "x", "a.zip": zipped(texts{"assign.py": python})},
 			reason: several,
 		},
-		{name: "copy that may be needed", files: texts{"assign.py": "", "assign-2.py": python}, reason: "two versions"},
 		{name: "two copies", files: texts{"main-1.go": work, "main copy 2.go": work}, reason: "two versions"},
 		{name: "go run", files: texts{"main.go": work, "run": "#!/bin/sh\nexec go run *.go"}, reason: "go command"},
 		{name: "go build", files: texts{"a/main.go": work, "run": "cd a && go build && ./a"}, reason: "go command"},
