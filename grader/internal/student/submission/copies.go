@@ -1,10 +1,12 @@
 package submission
 
 import (
+	"bytes"
 	"maps"
 	"path"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // These patterns match the suffixes that course platforms, browsers and file managers add to a file
@@ -32,28 +34,36 @@ func OriginalName(name string) string {
 }
 
 // ignoreCopies moves each copy of a starter file from s.Files to s.Ignored, if the original is there
-// too. A file with such a name stays if the program may need it.
+// too, and the program cannot need the copy.
 func (s *Submission) ignoreCopies() {
-	needed := s.neededFiles()
 	for _, name := range s.Files.Names() {
 		original := OriginalName(name)
-		if _, exists := s.Files[original]; !exists || original == name || s.Language == Other {
-			continue
-		}
-
-		// No Go file mentions another, so each may be needed unless it repeats a function.
-		isInBoth := func(function string) bool {
-			return Go.defines(s.Files[name], function) && Go.defines(s.Files[original], function)
-		}
-		if s.Language == Go {
-			needed[name] = !isInBoth("main") && !slices.ContainsFunc(Go.functionsIn(original), isInBoth)
-		}
-
-		if !needed[name] {
+		if _, exists := s.Files[original]; exists && original != name && !s.mayNeed(name, original) {
 			delete(s.Files, name)
 			s.Ignored = append(s.Ignored, path.Join(s.Dir, name))
 		}
 	}
+}
+
+// mayNeed reports whether a file with the name of a copy may be a part of the program.
+func (s *Submission) mayNeed(name, original string) bool {
+	switch s.Language {
+	case Python, JavaScript: // Some file would have to name it.
+		stem := []byte(strings.TrimSuffix(name, path.Ext(name)))
+		namesIt := func(source []byte) bool { return bytes.Contains(source, stem) }
+		return slices.ContainsFunc(slices.Collect(maps.Values(s.Files)), namesIt)
+
+	case Go: // All files are compiled together, so it would have code that the original lacks.
+		isInBoth := func(function string) bool {
+			return Go.defines(s.Files[name], function) && Go.defines(s.Files[original], function)
+		}
+		hasCode := len(bytes.TrimSpace(Go.WithoutComments(s.Files[name]))) > 0
+		return hasCode && !slices.ContainsFunc(append(Go.functionsIn(original), "main"), isInBoth)
+
+	case Java: // A file is named after its class, and no class can have such a name.
+		return false
+	}
+	return true
 }
 
 // checkCopies returns an error if a starter file is there only as several copies, such as assign-1.go
@@ -73,6 +83,9 @@ func (s *Submission) checkCopies() error {
 		byOriginal[original] = name
 	}
 
+	if s.Language == Go || s.Language == Other { // The grader does not load their files by name.
+		return nil
+	}
 	needed := s.neededFiles()
 	for _, original := range slices.Sorted(maps.Keys(byOriginal)) {
 		if needed[original] {
@@ -82,14 +95,10 @@ func (s *Submission) checkCopies() error {
 	return nil
 }
 
-// neededFiles returns the names of the files that the program requires by name: the starter's files,
-// and the files that its source code refers to, for example in an import.
+// neededFiles returns the names of the files that the program requires: the starter's files, and
+// the files that its source code refers to, for example in an import.
 func (s *Submission) neededFiles() map[string]bool {
 	needed := map[string]bool{}
-	if s.Language == Go || s.Language == Other { // The grader does not load their files by name.
-		return needed
-	}
-
 	for name := range s.Language.Starter() {
 		needed[name] = true
 	}

@@ -31,7 +31,7 @@ func (r *reader) findElsewhere(s *Submission) {
 				isElsewhere := file != path.Join(s.Dir, s.MainPackage, wanted.file) && !isBinary(content)
 
 				// If the student has moved the unwritten function here, this is the one that runs.
-				stub := []byte("not written yet")
+				stub := s.Language.placeholder(op)
 				isMoved := f.path == s.Dir && bytes.Contains(s.Files[name], stub) &&
 					!bytes.Contains(s.Files[wanted.file], stub)
 

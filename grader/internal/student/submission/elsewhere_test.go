@@ -106,6 +106,10 @@ func TestMovedStubIsNotCalledUnused(t *testing.T) {
 	checkUnused(t, imported, "ranges.py")
 	imported["assign.py"] = "from ranges import assign_range\n"
 	checkUnused(t, imported, "")
+
+	// The placeholders of other functions do not hide the work.
+	mine := begun(Python, "strategies.py") + code(Python, group.Assign, "")
+	checkUnused(t, halfFinished(Python, texts{"assign.py": "", "mine.py": mine}), "mine.py")
 }
 
 // With the copy, a Go or Java program would not compile.
@@ -113,9 +117,11 @@ func TestCopyIsLeftOutAndNamed(t *testing.T) {
 	for l := range Other {
 		for original, content := range l.Starter() {
 			copied := strings.Replace(original, ".", " (1).", 1)
-			s := mustRead(t, writeFolder(t, halfFinished(l, texts{copied: string(content)})))
-			if s.Files[copied] != nil || !strings.Contains(s.Source, "and not "+s.Dir+"/"+copied) {
-				t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
+			for _, content := range []string{string(content), ""} {
+				s := mustRead(t, writeFolder(t, halfFinished(l, texts{copied: content})))
+				if s.Files[copied] != nil || !strings.Contains(s.Source, "and not "+s.Dir+"/"+copied) {
+					t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
+				}
 			}
 		}
 	}
@@ -123,9 +129,9 @@ func TestCopyIsLeftOutAndNamed(t *testing.T) {
 
 func TestHelperWithTheNameOfACopyStays(t *testing.T) {
 	for helper, files := range map[string]texts{
-		"assign-2.go": {"assign.go": assignor, "assign-2.go": "package main\n\nfunc share() {}"},
-		"assign-2.js": {"assign.js": `exports.assignRange = require("./assign-2");`, "assign-2.js": "share"},
-		"main-2.py":   {"run": "python3 main-2.py", "main.py": "x", "main-2.py": "y"},
+		"assign-2.go":   {"assign.go": assignor, "assign-2.go": "package main\n\nfunc share() {}"},
+		"assign (1).js": {"assign.js": `module.exports = require("./assign (1)");`, "assign (1).js": "share"},
+		"main-2.py":     {"run": "python3 *-2.py", "main.py": "x", "main-2.py": "y"},
 	} {
 		if s := mustRead(t, writeFolder(t, files)); s.Files[helper] == nil || s.Ignored != nil {
 			t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
