@@ -88,8 +88,9 @@ var languages = [...]struct {
 		replayFile: "replay.js",
 		refusal:    `throw new Error("..."); a RangeError or a TypeError is a crash`,
 		extensions: []string{".js", ".mjs", ".cjs", ".json"},
-		definition: `\bfunction\s+%[1]s\s*\(|\b%[1]s\s*[=:]\s*(?:async\b|function|\(|\w+\s*=>)|(?:^|[{,])\s*%[1]s\(.*\)\s*\{`,
-		mention:    `(?m)^[^/\n]*["']\./([\w-]+)(?:\.js)?["']`,
+		definition: `\bfunction\s+%[1]s\s*\(|\b%[1]s\s*[=:]\s*(?:async\b|function|\(|\w+\s*=>)|` +
+			`(?:^|[{,])\s*%[1]s\(.*\)\s*\{`,
+		mention: `(?m)^[^/\n]*["']\./([\w-]+)(?:\.js)?["']`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "decode.js"},
 			group.Assign:      {name: "assignRange", file: "assign.js"},
