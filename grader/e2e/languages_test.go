@@ -3,6 +3,9 @@
 package e2e
 
 import (
+	"path/filepath"
+	"runtime"
+	"strings"
 	"testing"
 
 	"muster/grader/internal/gradertest"
@@ -39,6 +42,30 @@ func TestSampleSubmissions(t *testing.T) {
 				c = otherSeed
 			}
 			s.check(t, c, settings())
+		})
+	}
+}
+
+func TestAllocatingAFalseLength(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("memory is limited on Linux only")
+	}
+
+	for _, c := range []struct{ file, before, allocation string }{
+		{file: "solution/decode.go", before: "if n < 0 {", allocation: "clear(make([]byte, max(n, 0))); "},
+		{file: "grader/languages/python/solution/decode.py", before: "data = ", allocation: "bytearray(max(n, 0)); "},
+		{file: "grader/languages/javascript/solution/decode.js", before: "if (n", allocation: "if (n > 0) Buffer.alloc(n);"},
+		{file: "grader/languages/java/solution/Decode.java", before: "if (n", allocation: "var b = new byte[n < 0 ? 0 : n];"},
+	} {
+		name := filepath.Base(c.file)
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			source := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), c.file))
+			files := gradertest.Tree{name: strings.Replace(source, c.before, c.allocation+c.before, 1)}
+
+			if p := grade(t, files.Write(t, t.TempDir())).Problems[0]; !strings.Contains(p.Hint, "before you allocate") {
+				t.Errorf("%s. %s", p.Title, p.Hint)
+			}
 		})
 	}
 }

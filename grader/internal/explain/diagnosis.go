@@ -291,6 +291,10 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 	if built := d.part.target.Built; built != nil && d.Symptom && d.part.mayNotKnowHowToRefuse(c) {
 		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 	}
+	// A program that fills a huge list may reach the timeout before the memory limit.
+	if (d.ID == mistake.NoAnswer || c.Got.HasCause(group.OutOfMemory)) && c.Expected.Refusal != "" {
+		p.Hint = "Check that each length or count fits the bytes that are left, before you allocate or loop."
+	}
 	p.Detail = cmp.Or(p.Detail, caseDetail(c, d.Mistake))
 	if d.Case == nil {
 		p.describeSize(c)

@@ -52,7 +52,7 @@ var (
 
 // These patterns match runtime errors that the grader explains in its own words.
 var (
-	outOfMemory   = regexp.MustCompile(`out of memory|MemoryError`)
+	outOfMemory   = regexp.MustCompile(`out of memory|MemoryError|Array buffer allocation failed`)
 	missingModule = regexp.MustCompile(`(?:No module named|Cannot find (?:module|package)) '([^']*)'`)
 	typingError   = regexp.MustCompile(`^(?:Syntax|Indentation|Tab|Name|Reference)Error`)
 )
