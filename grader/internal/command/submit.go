@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
@@ -90,7 +91,8 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 		return fmt.Errorf("%s is written, but could not be tested: %w", s.out, err)
 	}
 
-	s.describe(screen, work, r, std.Invocation)
+	c, _ := load() // There would be no report if this had failed.
+	s.describe(screen, work, r, otherVersions(work, c), std.Invocation)
 	if err := errors.Join(err, screen.Print(std.Out)); err != nil || r.Verdict == report.Pass {
 		return err
 	}
@@ -107,7 +109,7 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 		return nil, err
 	case work.Packed && slices.Contains(strings.Split(filepath.ToSlash(work.Dir), "/"), filepath.Base(s.out)):
 		return nil, submission.NoProgramf("that program is packed already. Name its folder instead")
-	case !work.HasWork():
+	case !work.HasCode():
 		return nil, submission.NoProgramf("%s has no work of yours yet", dir)
 	case !s.allowsScripts:
 		return work, work.RefuseScripts()
@@ -115,9 +117,23 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	return work, nil
 }
 
-// describe says what is in the zip file, what it scores, and what to do.
+// otherVersions returns the note on other versions of the graded functions, which the zip file may lack.
+// For a starter folder, it includes those that lie elsewhere in the handout.
+func otherVersions(work *submission.Submission, c *course.Course) string {
+	if slices.Contains(submission.StarterFolders(), work.Dir) {
+		if whole, err := submission.Read(filepath.Dir(work.Dir)); err == nil && whole.Dir == work.Dir {
+			work = whole
+		}
+	}
+
+	_, note := work.OtherVersions(c.GradedOps())
+	return note
+}
+
+// describe says what is in the zip file, what it scores, and what to do. It adds the note if points
+// are missing.
 func (s *submitCommand) describe(
-	screen *text.Screen, work *submission.Submission, r *report.Report, in text.Invocation,
+	screen *text.Screen, work *submission.Submission, r *report.Report, note string, in text.Invocation,
 ) {
 	const maxNames = 3 * text.Columns
 
@@ -143,7 +159,6 @@ func (s *submitCommand) describe(
 	}
 
 	if r.Verdict != report.Pass {
-		_, note := work.Unused(r.Unwritten) // The zip file may lack the files that this names.
 		screen.Gap()
 		screen.Wrap("note: ", note)
 		screen.Gap()

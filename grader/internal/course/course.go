@@ -176,3 +176,18 @@ func (c *Course) Tests() iter.Seq2[*Rule, *Test] {
 func (t *Test) Catches(knobs reference.Knobs) bool {
 	return t.Published != nil && t.Published.Judge(reference.Leader{Knobs: knobs}.Answer(t.Published.Request)) != nil
 }
+
+// GradedOps returns the ops that the rules which count depend on, in the order of group.Ops. A lead
+// request also needs the decoder and the range assignor.
+func (c *Course) GradedOps() []group.Op {
+	isGraded := map[group.Op]bool{}
+	for rule, test := range c.Tests() {
+		if rule.Counts {
+			isGraded[test.Op] = true
+		}
+	}
+	if isGraded[group.Lead] {
+		isGraded[group.Decode], isGraded[group.Assign] = true, true
+	}
+	return slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool { return !isGraded[op] })
+}

@@ -7,7 +7,6 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
-	"muster/grader/internal/text"
 )
 
 // confirm decides who is at fault for a failure that the machine could have caused: a failed build,
@@ -68,8 +67,6 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 // contain a folder named assign.py), and the result is a *submission.NoProgram. Otherwise
 // assignBlame returns cause.
 func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission, cause error) error {
-	const maxColumns = 200
-
 	recurs := false
 	err := confirm(false, a.buildControl(ctx, source), func() (bool, error) {
 		program, err := buildAndStart(ctx, source, a.Limits)
@@ -84,8 +81,7 @@ func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission
 		return cause
 	}
 
-	return submission.NoProgramf("no program can be built from the files in %s (%s). Check their names, "+
-		"and hand in only the program", source.Dir, text.Truncate(cause.Error(), maxColumns))
+	return submission.CannotBuild(source, cause)
 }
 
 // buildControl returns a control function for confirm. Each call builds the starter anew and sends

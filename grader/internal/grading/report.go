@@ -18,10 +18,9 @@ import (
 // report returns the report of a run.
 func (a *attempt) report(results []*levelResult, h help) *report.Report {
 	r := a.newReport()
-	r.Unwritten = unwrittenOps(results)
-	a.describeWork(r)
 	r.NotRun = a.course.NotRun
 	r.Scorecard = score(results)
+	a.describeWork(r)
 	r.Problems = append(r.Problems, h.problems...)
 	r.Examples = h.examples
 	r.RandomRequests = countRandomRequests(results)
@@ -63,14 +62,18 @@ func (a *attempt) newReport() *report.Report {
 }
 
 // describeWork adds the facts about the submission to r, such as its language, its size and the files
-// that were not graded. It does nothing if no program was found.
+// that may hold other work. r must have its verdict. describeWork does nothing if no program was found.
 func (a *attempt) describeWork(r *report.Report) {
 	s := a.submission
 	if s == nil {
 		return
 	}
 
-	unused, note := s.Unused(r.Unwritten)
+	var others []string
+	var note string
+	if r.Verdict != report.Pass {
+		others, note = s.OtherVersions(a.course.GradedOps())
+	}
 	r.Source, r.Folder = strings.TrimSpace(s.Source+" "+note), text.EscapeLine(s.Dir)
 
 	own := s.OwnFiles()
@@ -78,9 +81,9 @@ func (a *attempt) describeWork(r *report.Report) {
 	for _, name := range s.Binaries() {
 		r.Work.Binaries = append(r.Work.Binaries, text.EscapeLine(name))
 	}
-	unused = append(unused, s.Ignored...)
-	slices.Sort(unused)
-	for _, name := range slices.Compact(unused) {
+	others = append(others, s.Ignored...)
+	slices.Sort(others)
+	for _, name := range slices.Compact(others) {
 		r.Work.Ignored = append(r.Work.Ignored, text.EscapeLine(name))
 	}
 }
@@ -99,6 +102,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 		a.describeWork(r)
 		r.Source = "" // Nothing was graded.
 		r.Next = missing.Sentence
+		r.Machine = missing.Machine
 		return r, nil
 	}
 
@@ -111,6 +115,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	r.Build.Output = broken.Output
 	r.Build.Errors = broken.Errors
 	r.Build.Own = broken.Own
+	r.Machine = broken.Machine
 	r.Next = text.Capitalize(broken.Reason) + "."
 	return r, nil
 }

@@ -2,7 +2,6 @@ package grading
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"muster/grader/internal/kafka/generate"
@@ -49,26 +48,6 @@ func markIgnored(levels []*levelResult) {
 		}
 		isNext = isNext && passesAll
 	}
-}
-
-// unwrittenOps returns the ops whose function is not written, as the visible rules that count show:
-// the program has never returned a result, and has answered with the placeholder or lacks the function.
-func unwrittenOps(levels []*levelResult) []group.Op {
-	hasResult, saysUnwritten := map[group.Op]bool{}, map[group.Op]bool{}
-	for rule := range visible(levels) {
-		for _, test := range rule.tests {
-			for _, a := range test.answers {
-				if a.Subscription != nil || a.Assignment != nil {
-					hasResult[test.Op] = true
-				} else if rule.Counts && (isPlaceholder(a.Answer) || a.HasCause(group.Missing)) {
-					saysUnwritten[test.Op] = true
-				}
-			}
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool {
-		return hasResult[op] || !saysUnwritten[op]
-	})
 }
 
 // isPlaceholder reports whether an answer is the error of a function that is not written yet. The

@@ -10,7 +10,6 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/trace"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/text"
 )
@@ -50,8 +49,10 @@ type Report struct {
 	// program. All places in the student's code are relative to it.
 	Folder string `json:"folder,omitempty"`
 
-	// Unwritten has the ops whose function the tests have found to be not written.
-	Unwritten []group.Op `json:"-"`
+	// Machine is a sentence about the grading machine that may explain why the program does not run, or
+	// "". It can contain that machine's paths, so it is only for whoever runs the grader: it is shown in
+	// the terminal and to the instructor, and never in a student's page or note.
+	Machine string `json:"machine,omitempty"`
 
 	// IsPractice is true if the report is only feedback for a practising student, and its score is
 	// not recorded. Otherwise the report is a final result.
@@ -123,7 +124,7 @@ type Work struct {
 	// Binaries lists the program's files that are not text.
 	Binaries []string `json:"binaries,omitempty"`
 
-	// Ignored lists the files beside the program that were not graded, but may hold other work.
+	// Ignored lists the files that may hold work which the score does not include.
 	Ignored []string `json:"ignored,omitempty"`
 }
 

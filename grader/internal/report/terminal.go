@@ -39,6 +39,7 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	s := newScreen(style.Style)
 	if !r.HasRun() {
 		s.Wrap("note: ", r.Source)
+		s.Wrap("note: ", r.Machine)
 		s.Gap()
 		s.Indent("  ", r.Build.Output)
 		s.Gap()

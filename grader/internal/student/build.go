@@ -154,7 +154,7 @@ func (p *Program) withRepair(verb string, b *Broken) *Broken {
 		b.Reason = p.failsTo(verb) + ": " + repair.Problem
 		b.Output += "\n\n" + repair.Advice + "\n" + repair.Code
 	} else if p.passedOver != nil {
-		b.Reason += ". An earlier choice on the PATH was passed over: " + p.passedOver.Error()
+		b.Machine = "An earlier choice on the PATH was passed over: " + p.passedOver.Error() + "."
 	}
 	return b
 }

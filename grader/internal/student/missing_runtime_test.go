@@ -114,8 +114,9 @@ func TestRuntimeThatWasPassedOver(t *testing.T) {
 		defer program.Close()
 		err = program.CheckStart(t.Context(), DefaultLimits())
 	}
-	if got := message(err); !strings.Contains(got, "with Node 20") || !strings.Contains(got, "(no such version)") {
-		t.Errorf("got %v", err)
+	broken, ok := errors.AsType[*Broken](err)
+	if !ok || !strings.HasSuffix(broken.Reason, "Node 20.0.0") || !strings.Contains(broken.Machine, "(no such version)") {
+		t.Errorf("got %#v", err)
 	}
 }
 

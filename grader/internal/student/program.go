@@ -30,6 +30,10 @@ type Broken struct {
 	// may be empty.
 	Output string
 
+	// Machine is a sentence about a possible cause on the grading machine, or "". Unlike the other
+	// texts, it may contain that machine's paths.
+	Machine string
+
 	// Own is set if Output comes from running the submission's own code, and not from a compiler.
 	Own bool
 

@@ -150,7 +150,7 @@ func TestCanvasRestoresOnlyTheStartersNames(t *testing.T) {
 }
 
 func TestCanvasKeepsBothVersions(t *testing.T) {
-	files := tree{"ann_1_57_assign-1.go": code, "ann_1_58_assign-2.go": code}
+	files := tree{"ann_1_57_assign-1.go": code, "ann_1_58_assign-2.go": code + "// newer"}
 	wantNotGraded(t, open(t, zipFile(t, files.Zip(t))).Uploads[0], "two versions")
 }
 

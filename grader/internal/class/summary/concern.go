@@ -9,6 +9,7 @@ import (
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -59,7 +60,7 @@ func (c *Class) Concerns() []concern {
 			notGraded.add(e.Name, cmp.Or(e.GraderError, e.Next))
 		case e.Verdict == report.Broken:
 			broken.add(e.Name, e.Next)
-		case !e.Started:
+		case !e.Started && (e.Work == nil || e.Work.Ignored == nil): // Otherwise the work may be misplaced.
 			untouched.add(e.Name, "")
 		case e.EmptyLevels != nil:
 			noPoints.add(e.Name, strings.Join(e.EmptyLevels, "; "))
@@ -77,7 +78,7 @@ func (c *Class) Concerns() []concern {
 // proves anything.
 func (c *Class) unusualWork() []concern {
 	var (
-		ignored   = concern{Title: "File not graded", Why: "It may have work that the score does not include."}
+		ignored   = concern{Title: "Other versions", Why: "These files may have work that the score does not include."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		binaries  = concern{Title: "Binary files", Why: "They are a part of the program, and nobody can read them."}
 		large     = concern{Title: "Far larger than the others", Why: "It may contain a library or a table of answers."}
@@ -93,7 +94,7 @@ func (c *Class) unusualWork() []concern {
 		}
 
 		if names := e.Work.Ignored; names != nil {
-			ignored.add(e.Name, text.Truncate(strings.Join(names, ", "), text.Columns))
+			ignored.add(e.Name, submission.ListFiles(names))
 		}
 		if names := e.Work.Binaries; names != nil {
 			binaries.add(e.Name, text.Truncate(strings.Join(names, ", "), text.Columns))

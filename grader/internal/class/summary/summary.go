@@ -5,6 +5,7 @@ package summary
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
@@ -122,7 +123,7 @@ func New() *Class {
 func (c *Class) Add(e Entry, r *report.Report) {
 	e.Work = r.Work
 	e.Verdict = r.Verdict
-	e.Next = r.Next
+	e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
 	if r.Verdict != report.NotGraded {
 		e.Score = new(r.Score)
 	}

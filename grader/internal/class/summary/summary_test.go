@@ -170,7 +170,7 @@ func TestUnusualWork(t *testing.T) {
 		got = append(got, fmt.Sprint(concern.Title, concern.Who))
 	}
 	want := []string{
-		"File not graded[{early early/submission.zip}]",
+		"Other versions[{early early/submission.zip}]",
 		"Binary files[{binary run}]",
 		"Far larger than the others[{library 900.0 kB}]",
 	}

@@ -2,12 +2,125 @@ package submission
 
 import (
 	"bytes"
+	"cmp"
 	"maps"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
 )
+
+// dropIdenticalCopies keeps only one of several identical files where the compiler would read them all,
+// and complain that everything is declared twice. Python and JavaScript need no such help, since they
+// read only the files that the program imports.
+func (s *Submission) dropIdenticalCopies() {
+	if s.Language != Go && s.Language != Java {
+		return
+	}
+
+	byContent := map[string][]string{}
+	for _, name := range s.Files.Names() {
+		if s.Language.hasExtension(name) {
+			content := string(s.Files[name])
+			byContent[content] = append(byContent[content], name)
+		}
+	}
+
+	for _, names := range byContent {
+		if len(names) == 1 {
+			continue
+		}
+
+		s.sortOriginalFirst(names)
+		isKeptIn := map[string]bool{path.Dir(names[0]): true}
+		for _, name := range names[1:] {
+			// In Go, each folder is a package of its own, and two packages may need the same file.
+			if dir := path.Dir(name); s.Language == Go && s.fitsFolder(name) && !isKeptIn[dir] {
+				isKeptIn[dir] = true
+			} else {
+				delete(s.Files, name)
+			}
+		}
+	}
+}
+
+// sortOriginalFirst sorts the names of identical files by how likely each is to be the original.
+func (s *Submission) sortOriginalFirst(names []string) {
+	// Each sign outweighs all that follow it. If they do not decide, a copy has the longer name.
+	const fittingName, fittingFolder, starterName = 4, 2, 1
+
+	starter := s.Language.Starter()
+	weight := map[string]int{}
+	for _, name := range names {
+		if s.fitsName(name) {
+			weight[name] += fittingName
+		}
+		if s.fitsFolder(name) {
+			weight[name] += fittingFolder
+		}
+		if starter[path.Base(name)] != nil {
+			weight[name] += starterName
+		}
+	}
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Or(weight[b]-weight[a], len(a)-len(b)) })
+}
+
+// fitsName reports whether a Go or Java file has a name that suits the compiler. For example, Go skips
+// assign_arm.go on most machines, and Java looks for a class in the file of its name.
+func (s *Submission) fitsName(name string) bool {
+	if s.Language == Go {
+		return isCompiled(path.Base(name), s.Files[name])
+	}
+	return classDeclaration(strings.TrimSuffix(path.Base(name), ".java")).Match(s.Files[name])
+}
+
+// fitsFolder reports whether a Go or Java file lies in a folder that suits the package that it declares.
+func (s *Submission) fitsFolder(name string) bool {
+	dir := path.Dir(name)
+	if s.Language == Go {
+		return isInPackageMain(s.Files[name]) == (dir == s.MainPackage)
+	}
+
+	packageDir := strings.ReplaceAll(JavaPackage(s.Files[name]), ".", "/")
+	return dir == s.MainPackage || strings.HasSuffix("/"+dir, "/"+packageDir)
+}
+
+// isCopyOf reports whether s has nothing but identical copies of some or all files of other.
+func (s *Submission) isCopyOf(other *Submission) bool {
+	if s.Language != other.Language {
+		return false
+	}
+
+	contents := map[string]bool{}
+	for name, content := range other.Files {
+		if !other.sharesFile(name, s) {
+			contents[string(content)] = true
+		}
+	}
+
+	for name, content := range s.Files {
+		if s.sharesFile(name, other) {
+			continue
+		}
+
+		// If both have a file in one place, these two must agree, since they are the ones that run.
+		if path.Dir(name) == s.MainPackage {
+			name = path.Join(other.MainPackage, path.Base(name))
+		}
+		namesake, exists := other.Files[name]
+		if !contents[string(content)] || exists && !bytes.Equal(namesake, content) {
+			return false
+		}
+	}
+	return true
+}
+
+// sharesFile reports whether a file of s really belongs to inner, a program in another of its folders.
+func (s *Submission) sharesFile(name string, inner *Submission) bool {
+	innerDir := path.Join(inner.Dir, inner.MainPackage)
+	isInInner := isBelow(path.Join(s.Dir, name), innerDir)
+	return isInInner && !isBelow(path.Join(s.Dir, s.MainPackage), innerDir)
+}
 
 // These patterns match the suffixes that course platforms, browsers and file managers add to a file
 // name that is already taken.
@@ -33,37 +146,30 @@ func OriginalName(name string) string {
 	return name
 }
 
-// ignoreCopies moves each copy of a starter file from s.Files to s.Ignored, if the original is there
-// too, and the program cannot need the copy.
-func (s *Submission) ignoreCopies() {
+// ignoreClashingCopies moves an edited copy of a starter file, such as "assign (1).go", from s.Files to
+// s.Ignored, if it could not be compiled together with its original.
+func (s *Submission) ignoreClashingCopies() {
 	for _, name := range s.Files.Names() {
 		original := OriginalName(name)
-		if _, exists := s.Files[original]; exists && original != name && !s.mayNeed(name, original) {
+		if _, exists := s.Files[original]; exists && original != name && s.clashes(name, original) {
 			delete(s.Files, name)
 			s.Ignored = append(s.Ignored, path.Join(s.Dir, name))
 		}
 	}
 }
 
-// mayNeed reports whether a file with the name of a copy may be a part of the program.
-func (s *Submission) mayNeed(name, original string) bool {
-	switch s.Language {
-	case Python, JavaScript: // Some file would have to name it.
-		stem := []byte(strings.TrimSuffix(name, path.Ext(name)))
-		namesIt := func(source []byte) bool { return bytes.Contains(source, stem) }
-		return slices.ContainsFunc(slices.Collect(maps.Values(s.Files)), namesIt)
-
-	case Go: // All files are compiled together, so it would have code that the original lacks.
-		isInBoth := func(function string) bool {
-			return Go.defines(s.Files[name], function) && Go.defines(s.Files[original], function)
-		}
-		hasCode := len(bytes.TrimSpace(Go.WithoutComments(s.Files[name]))) > 0
-		return hasCode && !slices.ContainsFunc(append(Go.functionsIn(original), "main"), isInBoth)
-
-	case Java: // A file is named after its class, and no class can have such a name.
-		return false
+// clashes reports whether a file with the name of a copy would break the build. In Java, no class can
+// have such a name. In Go the file may be a helper, unless it is empty or repeats a function.
+func (s *Submission) clashes(name, original string) bool {
+	if s.Language != Go {
+		return s.Language == Java
 	}
-	return true
+
+	isInBoth := func(function string) bool {
+		return Go.defines(s.Files[name], function) && Go.defines(s.Files[original], function)
+	}
+	isEmpty := len(bytes.TrimSpace(Go.WithoutComments(s.Files[name]))) == 0
+	return isEmpty || slices.ContainsFunc(append(Go.functionsIn(original), "main"), isInBoth)
 }
 
 // checkCopies returns an error if a starter file is there only as several copies, such as assign-1.go

@@ -46,6 +46,7 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 	if language == Java {
 		s.findJavaMain()
 	}
+	s.dropIdenticalCopies()
 	return s, nil
 }
 
@@ -96,7 +97,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 	for _, name := range f.folderNames() {
 		if s.Language == Other {
 			s.Folders = append(s.Folders, path.Join(dir, name))
-		} else if f.folders[name].isPythonEnvironment() {
+		} else if isPythonEnvironment(f.folders[name].names()) {
 			continue
 		}
 		if err := r.addFiles(s, f.folders[name], path.Join(dir, name)); err != nil {

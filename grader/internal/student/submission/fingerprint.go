@@ -41,6 +41,7 @@ func (f Files) Fingerprint() string {
 		sums = append(sums, codeChecksum(name, content))
 	}
 	slices.Sort(sums)
+	sums = slices.Compact(sums) // A second copy of a file makes no other program.
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(sums, ""))))
 }
 

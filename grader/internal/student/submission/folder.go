@@ -61,6 +61,23 @@ func (f *folder) hasFile(name string) bool {
 func (f *folder) fileNames() []string   { return slices.Sorted(maps.Keys(f.files)) }
 func (f *folder) folderNames() []string { return slices.Sorted(maps.Keys(f.folders)) }
 
+// names returns the names of the regular files and of the folders in f.
+func (f *folder) names() []string { return append(f.fileNames(), f.folderNames()...) }
+
+// isRoot reports whether f is the upload itself, or an archive in it.
+func (f *folder) isRoot() bool { return f.parent == nil || f.isArchive() }
+
+// isArchive reports whether f stands for a whole archive.
+func (f *folder) isArchive() bool {
+	if f.parent == nil {
+		return f.nesting > 0
+	}
+	return f.nesting > f.parent.nesting
+}
+
+// isStarter reports whether f is a folder named starter or starter-*.
+func (f *folder) isStarter() bool { return isStarterFolder(path.Base(f.path)) && !f.isArchive() }
+
 // junk matches the names of tool-generated files and folders, installed libraries, and the
 // handout's own archives.
 var junk = regexp.MustCompile(`^(\.(git|hg|svn|gradle|venv|cache|bin|DS_Store)|\.[_#].*|` +

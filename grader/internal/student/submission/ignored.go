@@ -35,7 +35,7 @@ func (r *reader) ignoredArchives(found *Submission) []string {
 func (s *Submission) uploadedFolders() []*folder {
 	var folders []*folder
 	for f := s.folder; f != nil; f = f.parent {
-		if f.parent == nil || f.parent.nesting < f.nesting {
+		if f.isRoot() {
 			folders = append(folders, f.withAllBelow()...)
 		}
 	}
@@ -50,10 +50,8 @@ func isUnreadableArchive(name string) bool {
 // withAllBelow returns f and all folders below it that are the student's own.
 func (f *folder) withAllBelow() []*folder {
 	all := []*folder{f}
-	for _, name := range f.folderNames() {
-		if !f.isBorrowed(name) {
-			all = append(all, f.folders[name].withAllBelow()...)
-		}
+	for _, inner := range f.ownFolders() {
+		all = append(all, inner.withAllBelow()...)
 	}
 	return all
 }
@@ -67,11 +65,11 @@ func (r *reader) differs(f *folder, name string, found *Submission) bool {
 		return true
 	}
 
-	for _, program := range s.programs {
-		program.addStarterFiles()
-		if !program.equal(found) {
+	programs := slices.Concat(s.inStarters, s.programs)
+	for _, program := range programs {
+		if !program.isCopyOf(found) {
 			return true
 		}
 	}
-	return s.unusable != nil && s.programs == nil
+	return s.unusable != nil && len(programs) == 0
 }

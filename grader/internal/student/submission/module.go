@@ -24,17 +24,17 @@ func (r *reader) hasMainPackage(f *folder) bool {
 			continue
 		}
 
-		content, err := r.read(f, name)
-		if err != nil {
-			return true
-		}
-		source := string(normalize(content))
-		file, err := parser.ParseFile(token.NewFileSet(), name, source, parser.PackageClauseOnly)
-		if err != nil || file.Name.Name == "main" {
+		if content, err := r.read(f, name); err != nil || isInPackageMain(normalize(content)) {
 			return true
 		}
 	}
 	return false
+}
+
+// isInPackageMain reports whether Go source declares package main, or has no valid package clause.
+func isInPackageMain(source []byte) bool {
+	file, err := parser.ParseFile(token.NewFileSet(), "", string(source), parser.PackageClauseOnly)
+	return err != nil || file.Name.Name == "main"
 }
 
 // isCompiled reports whether the go command would compile a file. For example, it skips a file with

@@ -58,8 +58,9 @@ var ErrNoFolder = errors.New("there is no folder starter here. Go to the folder 
 	"or name the folder of your program")
 
 // FindFolder returns the folder to grade. If named is not "", FindFolder returns it. Otherwise it
-// picks the starter folder (see StarterFolders) in which the student has written code or, if none
-// has code yet, the most recently created one. The error is ErrNoFolder or a *SeveralFolders.
+// picks the starter folder (see StarterFolders) in which the student has begun a function, as Read does
+// in an upload. Until there is one, it picks the most recently created folder, and prefers those with
+// other code, such as a file with a wrong name. The error is ErrNoFolder or a *SeveralFolders.
 func FindFolder(named string) (string, error) {
 	if named != "" {
 		return named, nil
@@ -69,37 +70,78 @@ func FindFolder(named string) (string, error) {
 		return "", ErrNoFolder
 	}
 
-	var withCode []string
-	newest := dirs[0]
-	for _, dir := range dirs {
-		if HasCode(dir) {
-			withCode = append(withCode, dir)
-		}
-
-		// The folder named starter always counts as the oldest, even if an update of the handout
-		// has rewritten its files.
-		if path.Base(newest) == starterFolder || createdAt(dir).After(createdAt(newest)) {
-			newest = dir
-		}
+	switch begun := withWork(dirs); {
+	case len(begun) > 1:
+		return "", &SeveralFolders{Dirs: begun}
+	case len(begun) == 1:
+		return begun[0], nil
 	}
 
-	switch len(withCode) {
-	case 0:
-		return newest, nil
-	case 1:
-		return withCode[0], nil
+	if slices.ContainsFunc(dirs, HasCode) {
+		dirs = slices.DeleteFunc(dirs, func(dir string) bool { return !HasCode(dir) })
 	}
-	return "", &SeveralFolders{Dirs: withCode}
+	return newest(dirs), nil
 }
 
-// HasCode reports whether a folder contains any work beyond an untouched starter. Work that cannot
-// be graded as it is, such as a file with a wrong name, counts too.
+// withWork returns the starter folders in which the student has begun a function. It leaves out one
+// that is only a copy of another.
+func withWork(dirs []string) []string {
+	var all candidates
+	foundIn := map[*Submission]string{}
+	for _, dir := range dirs {
+		for _, program := range workOnDisk(dir) {
+			all.add(program)
+			foundIn[program] = dir
+		}
+	}
+
+	var begun []string
+	for _, program := range all {
+		begun = append(begun, foundIn[program])
+	}
+	return slices.Compact(begun)
+}
+
+// workOnDisk is workInStarters for the starter folder at dir. One that cannot be read has no work.
+func workOnDisk(dir string) candidates {
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return nil
+	}
+	defer root.Close()
+
+	r, top := newReader(scope{}), newFolder(nil, dir)
+	if err := r.list(top, root, "."); err != nil {
+		return nil
+	}
+	return r.workInStarters(top)
+}
+
+// HasCode reports whether a folder contains any code of the student's. Work that cannot be graded as
+// it is, such as a file with a wrong name, counts too.
 func HasCode(dir string) bool {
 	s, err := newReader(scope{}).readPath(dir)
 	if err != nil {
 		return !errors.Is(err, errNoWork)
 	}
-	return s.HasWork()
+	return s.HasCode()
+}
+
+// HasCode reports whether the upload has any code of the student's, even if it is not in the program.
+func (s *Submission) HasCode() bool {
+	return s.versions != nil || s.isBegun() || !s.IsUntouched() && len(s.OwnFiles()) > 0
+}
+
+// newest returns the starter folder that was created last. dirs is sorted by name. The folder named
+// starter always counts as the oldest, even if an update of the handout has rewritten its files.
+func newest(dirs []string) string {
+	last := dirs[0]
+	for _, dir := range dirs {
+		if path.Base(last) == starterFolder || createdAt(dir).After(createdAt(last)) {
+			last = dir
+		}
+	}
+	return last
 }
 
 // createdAt estimates when a starter folder was created, by the modification time of its

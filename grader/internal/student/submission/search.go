@@ -3,7 +3,6 @@ package submission
 import (
 	"bytes"
 	"cmp"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -26,23 +25,52 @@ var workExtensions = []string{
 const whatToHandIn = "Hand in a folder, zip or tar.gz with Go files of package main, " +
 	"or with main.py, main.js or Main.java"
 
-// A search walks an upload, and collects the candidates for the student's program.
+// A search walks an upload, and collects the candidates for the student's program. The fields are in
+// the order of precedence: each counts only if all before it are empty.
 type search struct {
 	*reader
 
-	// programs holds the distinct programs found so far, except for untouched starters.
-	programs []*Submission
+	// inStarters holds the programs that the student has begun in starter folders.
+	inStarters candidates
+
+	// programs holds all other programs, except for starters that are not begun.
+	programs candidates
+
+	// changed is the last starter found that is not begun, but differs from the grader's copy.
+	changed *Submission
+
+	// unusable describes the first file that looks like the student's work but cannot be graded.
+	unusable error
 
 	// starter is the last untouched starter found. Folders are visited in name order, so one named
 	// "starter-python" takes precedence over one named "starter".
 	starter *Submission
-
-	// unusable describes the first file that looks like the student's work but cannot be graded.
-	unusable error
 }
 
-// choose returns the only program in or below top, and an error if there is none or more than one.
-// It chooses an untouched starter, which earns 0 points, only if there is no sign of other work.
+// candidates is a list of programs, none of which is a copy of another.
+type candidates []*Submission
+
+// add adds the programs that are new. Each replaces the candidates that are copies of a part of it.
+func (c *candidates) add(programs ...*Submission) {
+	const maxCandidates = 8 // Two are too many already, and comparing thousands would take very long.
+
+	for _, program := range programs {
+		if len(*c) < maxCandidates && !slices.ContainsFunc(*c, program.isCopyOf) {
+			isReplaced := func(old *Submission) bool { return old.isCopyOf(program) }
+			*c = append(slices.DeleteFunc(*c, isReplaced), program)
+		}
+	}
+}
+
+// best returns the programs with the highest precedence, or nil if there are only unused starters.
+func (s *search) best() candidates {
+	if s.inStarters != nil {
+		return s.inStarters
+	}
+	return s.programs
+}
+
+// choose returns the student's program in or below top, and an error if there is none or more than one.
 func (r *reader) choose(top *folder) (*Submission, error) {
 	s := search{reader: r}
 	if err := s.visit(top); err != nil {
@@ -50,21 +78,23 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	}
 
 	found := s.starter
-	switch {
-	case len(s.programs) > 1:
-		a, b := s.programs[0], s.programs[1]
+	switch programs := s.best(); {
+	case len(programs) > 1:
+		a, b := programs[0], programs[1]
 		return nil, NoProgramf("there is more than one program: in %s (%v) and in %s (%v). "+
 			"Hand in only one: remove the source files of the other",
 			a.Dir, a.Language, b.Dir, b.Language)
-	case len(s.programs) == 1:
-		found = s.programs[0]
+	case len(programs) == 1:
+		found = programs[0]
+	case s.changed != nil:
+		found = s.changed
 	case s.unusable != nil:
 		return nil, s.unusable
 	case found == nil:
 		return nil, errNoWork
 	}
 
-	found.ignoreCopies()
+	found.ignoreClashingCopies()
 	if err := cmp.Or(found.checkCopies(), found.checkRunScript()); err != nil {
 		return nil, err
 	}
@@ -73,8 +103,8 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 	if err := found.checkLinks(); err != nil {
 		return nil, err
 	}
+	r.findVersions(found)
 	found.Ignored = append(found.Ignored, r.ignoredArchives(found)...)
-	r.findElsewhere(found)
 	found.Source = found.describe(top)
 	return found, nil
 }
@@ -93,8 +123,65 @@ func (s *Submission) checkRunScript() error {
 		path.Join(s.Dir, Other.MainFile()))
 }
 
-// visit looks for programs in f and below it.
+// workInStarters returns the programs that the student has begun in starter folders, in or below f.
+// It makes the choice both at home (see FindFolder) and in class.
+//
+// The student works in the outermost starter folders, so those further down, such as
+// backup/starter-python, count only if the outer ones have no work.
+func (r *reader) workInStarters(f *folder) candidates {
+	var own candidates
+	if f.isStarter() {
+		own = r.begunIn(f)
+	}
+
+	// Without a main file, f may be a whole handout that only has a name such as starter-code-ann.
+	hasMainFile := func(program *Submission) bool { return f.hasFile(program.Language.MainFile()) }
+	if slices.ContainsFunc(own, hasMainFile) {
+		return own
+	}
+
+	for _, isStarter := range []bool{true, false} {
+		var below candidates
+		for _, inner := range f.ownFolders() {
+			if inner.isStarter() == isStarter {
+				below.add(r.workInStarters(inner)...)
+			}
+		}
+		if below != nil {
+			return below
+		}
+	}
+	return own
+}
+
+// begunIn returns the programs in and below f that the student has begun.
+func (r *reader) begunIn(f *folder) candidates {
+	s := search{reader: r}
+	_ = s.visitFolder(f) // If no starter folder has work, the search of the whole upload reports this error.
+
+	var begun candidates
+	for _, program := range s.best() {
+		if program.isBegun() {
+			begun.add(program)
+		}
+	}
+	return begun
+}
+
+// visit looks for programs in f and below it. In the upload, and in each archive, it first looks for
+// starter folders with work. If there is one, nothing else there matters.
 func (s *search) visit(f *folder) error {
+	if f.isRoot() {
+		if work := s.workInStarters(f); work != nil {
+			s.inStarters.add(work...)
+			return nil
+		}
+	}
+	return s.visitFolder(f)
+}
+
+// visitFolder looks for programs among the files of f, and then visits its folders and archives.
+func (s *search) visitFolder(f *folder) error {
 	if len(s.programs) > 1 {
 		return nil
 	}
@@ -107,16 +194,20 @@ func (s *search) visit(f *folder) error {
 			return err
 		}
 
-		if program.IsUntouched() {
+		switch {
+		case program.IsUntouched():
 			s.starter = program
-		} else {
+		case program.isUnusedStarter():
+			s.changed = program
+		default:
 			work = program
-			s.add(program)
+			s.programs.add(program)
 		}
 	}
 
 	if work != nil {
-		return s.visitBelow(f, work)
+		s.visitBelow(f, work)
+		return nil
 	}
 
 	below := s.foldersIn(f)
@@ -129,41 +220,27 @@ func (s *search) visit(f *folder) error {
 	return nil
 }
 
-func (s *search) add(program *Submission) {
-	if !slices.ContainsFunc(s.programs, program.equal) {
-		s.programs = append(s.programs, program)
-	}
-}
-
 // visitBelow looks for a second program in the subfolders and archives of f, where the program
-// first was found. Their files normally count as part of first, with two exceptions. The handout's
-// starter folder is always searched. And if first lacks the decoder or the range assignor, a
-// program that supplies the missing functions counts as a second program. For example, f may hold
-// only a scratch file while the real work is in a subfolder, or f may hold half of the work while
-// the other half is in a zip file.
-func (s *search) visitBelow(f *folder, first *Submission) error {
-	if starter := f.folders[starterFolder]; starter != nil {
-		if err := s.visit(starter); err != nil {
-			return err
-		}
-	}
+// first was found. Their files normally count as part of first. But if first lacks the decoder or the
+// range assignor, a program that supplies the missing functions counts as a second program. For
+// example, f may hold only a scratch file while the real work is in a subfolder, or f may hold half of
+// the work while the other half is in a zip file.
+func (s *search) visitBelow(f *folder, first *Submission) {
 	if first.Language == Other || isComplete(first) {
-		return nil
+		return
 	}
 
 	below := search{reader: s.reader}
 	for _, inner := range below.foldersIn(f) {
-		if inner != f.folders[starterFolder] {
-			_ = below.visit(inner) // An unreadable file there must not keep the first program from being graded.
-		}
+		_ = below.visit(inner) // An unreadable file there must not keep the first program from being graded.
 	}
 
+	s.inStarters.add(below.inStarters...)
 	for _, program := range below.programs {
-		if isComplete(first, program) && !first.canImport(program) {
-			s.add(program)
+		if first.isCopyOf(program) || isComplete(first, program) && !first.canImport(program) {
+			s.programs.add(program)
 		}
 	}
-	return nil
 }
 
 // canImport reports whether other, a program found in a folder below s, may simply be a package
@@ -174,37 +251,7 @@ func (s *Submission) canImport(other *Submission) bool {
 }
 
 // foldersIn returns the folders and archives in f that may contain the student's program.
-func (s *search) foldersIn(f *folder) []*folder {
-	var folders []*folder
-	for _, name := range f.folderNames() {
-		if name == starterFolder || !f.isBorrowed(name) {
-			folders = append(folders, f.folders[name])
-		}
-	}
-	return append(folders, s.archivesIn(f)...)
-}
-
-func (s *Submission) equal(other *Submission) bool {
-	return s.MainPackage == other.MainPackage && maps.EqualFunc(s.Files, other.Files, bytes.Equal)
-}
-
-// isBorrowed reports whether a folder in f holds other people's programs: libraries, or the
-// grader and the solution in a clone of the course's own repository.
-func (f *folder) isBorrowed(name string) bool {
-	switch name {
-	case "vendor", "grader":
-		return true
-	case "solution":
-		return f.folders[name].hasFile("solution_test.go")
-	}
-	return f.folders[name].isPythonEnvironment()
-}
-
-// isPythonEnvironment reports whether f is a Python virtual environment without the student's own
-// files in it.
-func (f *folder) isPythonEnvironment() bool {
-	return f.hasFile("pyvenv.cfg") && !slices.ContainsFunc([]string{"decode.py", "assign.py"}, f.hasFile)
-}
+func (s *search) foldersIn(f *folder) []*folder { return append(f.ownFolders(), s.archivesIn(f)...) }
 
 // languagesIn returns the languages of the programs in f. If f contains a file named run, the only
 // language is Other.
@@ -260,8 +307,8 @@ func (r *reader) openArchive(f *folder, name string) (*folder, error) {
 // it is hidden, it is a link, or its language is not in present. The argument present lists the
 // languages of the programs found in f.
 func (s *search) noteUnusable(f *folder, present []Language) {
-	if solution := f.folders["solution"]; solution != nil && f.isBorrowed("solution") && s.unusable == nil {
-		s.unusable = NoProgramf("%s has solution_test.go, so it is taken for the course's own solution. "+
+	if solution := f.folders["solution"]; solution != nil && solution.isCourseSolution() && s.unusable == nil {
+		s.unusable = NoProgramf("%s is taken for the course's own solution. "+
 			"There is no other work. Put your program into %s",
 			solution.path, path.Join(f.path, starterFolder))
 	}

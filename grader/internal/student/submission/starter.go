@@ -179,14 +179,20 @@ func isComplete(programs ...*Submission) bool {
 	return has(group.Decode) && has(group.Assign)
 }
 
+// hasMain reports whether the program has an entry point, either the starter's or its own.
+func (s *Submission) hasMain() bool {
+	_, hasFile := s.Files[s.Language.MainFile()]
+	return hasFile || s.MainPackage != "." || s.Language == Go && s.defines("main")
+}
+
 // addStarterFiles adds the missing files of the starter that the program needs. A program
 // with a main function of its own gets none.
 func (s *Submission) addStarterFiles() {
 	starter := s.Language.Starter()
 	mainFile := s.Language.MainFile()
 
-	main, hasMain := s.Files[mainFile]
-	hasMain = hasMain || s.MainPackage != "." || s.Language == Go && s.defines("main")
+	main := s.Files[mainFile]
+	hasMain := s.hasMain()
 	if hasMain && !s.Language.IsPlumbing(mainFile, main) {
 		return
 	}
@@ -230,8 +236,13 @@ func (s *Submission) lacks(file string, main []byte) bool {
 
 // hasClass reports whether a file of a Java program declares a class.
 func (s *Submission) hasClass(name string) bool {
-	declaration := regexp.MustCompile(`\b(?:class|interface|record|enum)\s+` + name + `\b`)
-	return slices.ContainsFunc(slices.Collect(maps.Values(s.Files)), declaration.Match)
+	return slices.ContainsFunc(slices.Collect(maps.Values(s.Files)), classDeclaration(name).Match)
+}
+
+// classDeclaration returns a pattern for the declaration of a Java class.
+func classDeclaration(name string) *regexp.Regexp {
+	name = regexp.QuoteMeta(strings.ToValidUTF8(name, "?"))
+	return regexp.MustCompile(`\b(?:class|interface|record|enum)\s+` + name + `\b`)
 }
 
 // defines reports whether a file in the program's top folder defines the named function.

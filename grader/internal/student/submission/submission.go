@@ -2,7 +2,12 @@
 //
 // The upload can be a folder, a zip or a tar.gz. The program may lie at any depth, even in a nested
 // archive. Executable bits, line ends and byte order marks do not matter, and missing starter files
-// are added. An upload with two different programs is an error.
+// are added. Three rules decide what is graded:
+//
+//  1. A starter folder with the student's work is the program (search.go, begun.go). Without one, any
+//     folder can be. Two different programs are an error.
+//  2. An identical copy changes nothing (copies.go).
+//  3. Other versions of a function change no score, but are named (versions.go).
 //
 // The search writes and executes nothing, and follows no symbolic link.
 package submission
@@ -16,7 +21,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/archive"
 	"muster/grader/internal/text"
 )
@@ -78,9 +82,8 @@ type Submission struct {
 	// Go or Java program is laid out in packages, with the entry point in a subfolder.
 	MainPackage string
 
-	// elsewhere lists the files that seem to define the function for an op, other than the file in
-	// which the starter has it. Their paths have the same form as Dir.
-	elsewhere map[group.Op][]string
+	// versions lists the upload's other versions of the exercise's functions.
+	versions []version
 
 	folder *folder // folder is the folder at Dir.
 }
@@ -92,6 +95,10 @@ type NoProgram struct {
 	// same text with a capital letter and a full stop, except that a leading path keeps its case.
 	// Both are safe to print.
 	Reason, Sentence string
+
+	// Machine is an error message of the grading machine, which may contain its paths. It is safe to
+	// print, and usually "".
+	Machine string
 }
 
 func (e *NoProgram) Error() string { return e.Reason }
@@ -101,6 +108,20 @@ func NoProgramf(format string, args ...any) error {
 	return &NoProgram{
 		Reason:   text.EscapeLine(fmt.Sprintf(format, args...)),
 		Sentence: text.EscapeLine(fmt.Sprintf(text.Capitalize(format), args...)) + ".",
+	}
+}
+
+// CannotBuild returns the *NoProgram for a submission whose files keep the grader from even starting a
+// build. cause is the grader's error.
+func CannotBuild(s *Submission, cause error) error {
+	const maxColumns = 200
+
+	reason := "no program can be built from the files in " + text.EscapeLine(s.Dir) +
+		". Check their names, and hand in only the program"
+	return &NoProgram{
+		Reason:   reason,
+		Sentence: text.Capitalize(reason) + ".",
+		Machine:  "The error is: " + text.Truncate(text.EscapeLine(cause.Error()), maxColumns) + ".",
 	}
 }
 
@@ -115,7 +136,7 @@ func Read(path string) (*Submission, error) {
 	var err error
 	for _, where := range []scope{{}, {showsHidden: true}, {showsHidden: true, readsCopy: true}} {
 		s, err = newReader(where).readPath(path)
-		if foundNoWork := errors.Is(err, errNoWork) || err == nil && s.IsUntouched(); !foundNoWork {
+		if foundNoWork := errors.Is(err, errNoWork) || err == nil && s.isUnusedStarter(); !foundNoWork {
 			break
 		}
 	}
@@ -192,7 +213,7 @@ func (s *Submission) describe(top *folder) string {
 		sentence += ", with " + text.Enumerate(s.Added) + " from the starter"
 	}
 	if s.Ignored != nil {
-		sentence += ", and not " + listFiles(s.Ignored)
+		sentence += ", and not " + ListFiles(s.Ignored)
 	}
 	return sentence + "."
 }

@@ -130,6 +130,7 @@ func TestShapes(t *testing.T) {
 		{name: "one file", files: texts{"decode.go": decoder}, language: Go, added: "assign.go main.go"},
 		{name: "handout", files: handout(texts{"starter/assign.go": assignor}), dir: "starter", language: Go},
 		{name: "own solution", files: handout(texts{"solution/main.go": work, "golden/a.bin": ""}), dir: "solution"},
+		{name: "own test", files: texts{"solution/main.go": work, "solution/solution_test.go": work}, dir: "solution"},
 		{name: "untouched handout", files: handout(nil), dir: "starter", language: Go},
 		{
 			name:     "work beside the starter",
@@ -320,6 +321,7 @@ func TestWriteZip(t *testing.T) {
 		{"decode.go": decoder, "wire/w.go": "package wire", ExamplesFile: "Feature: x", "notes.txt": ""},
 		{"go.mod": "module m", "cmd/a/main.go": `package main; import "m/b"`, "b/b.go": "package b"},
 		{"src/edu/app/Main.java": "package edu.app;", "src/edu/api/Util.java": "package edu.api;"},
+		in("starter", merged(finished(Python), in("starter-old", halfFinished(Python, nil)))),
 		{"run": "x", "data/table.bin": "\x00\r\n"},
 	} {
 		original := mustRead(t, writeFolder(t, files))
@@ -329,7 +331,8 @@ func TestWriteZip(t *testing.T) {
 		}
 
 		got := mustRead(t, writeArchive(t, packed.String()))
-		if !got.equal(original) || !bytes.Equal(got.Examples, original.Examples) {
+		if got.MainPackage != original.MainPackage || !cmp.Equal(got.Files, original.Files) ||
+			!bytes.Equal(got.Examples, original.Examples) {
 			t.Errorf("%q came back as %q", original.Files.Names(), got.Files.Names())
 		}
 	}
@@ -351,6 +354,11 @@ func TestSource(t *testing.T) {
 func TestNoProgram(t *testing.T) {
 	const several, notAProgram = "more than one program", " is not a program that can be started"
 	packed := zipped(texts{"main.go": work})
+	courseTests, err := os.ReadFile("../../../../solution/solution_test.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+
 	many := texts{}
 	for i := range maxFiles + 1 {
 		many[fmt.Sprint(i, ".go")] = ""
@@ -365,8 +373,8 @@ func TestNoProgram(t *testing.T) {
 		{name: "no package main", files: texts{"a.go": "package kafka"}, reason: "a.go" + notAProgram},
 		{
 			name:   "the course's solution",
-			files:  handout(texts{"solution/main.go": work, "solution/solution_test.go": ""}),
-			reason: "solution has solution_test.go",
+			files:  handout(texts{"solution/main.go": work, "solution/solution_test.go": string(courseTests)}),
+			reason: "solution is taken for the course's own",
 		},
 		{
 			name:   "huge Go",
@@ -377,19 +385,16 @@ func TestNoProgram(t *testing.T) {
 		{name: "two languages", files: texts{"main.go": work, "main.py": "x"}, reason: several},
 		{name: "folder and zip", files: texts{"a/main.go": otherWork, "a.zip": packed}, reason: several},
 		{
-			name:   "draft above the work",
-			files:  handout(texts{"try.go": work, "starter/assign.go": assignor}),
-			reason: several,
-		},
-		{
 			name:   "draft above another folder",
 			files:  texts{"try.go": work, "a/assign.go": assignor, "a/decode.go": decoder},
 			reason: several,
 		},
 		{name: "draft above Python", files: texts{"try.go": work, "a/main.py": python}, reason: several},
 		{
-			name:   "a part and a zip of the whole",
-			files:  texts{"decode.go": decoder, "a.zip": zipped(texts{"assign.go": assignor, "decode.go": decoder})},
+			name: "a part and a zip of the whole",
+			files: texts{
+				"decode.go": decoder + "// newer", "a.zip": zipped(texts{"assign.go": assignor, "decode.go": decoder}),
+			},
 			reason: several,
 		},
 		{
@@ -408,7 +413,7 @@ func TestNoProgram(t *testing.T) {
 			files:  texts{"main.py": "x", "a.zip": zipped(texts{"assign.py": python})},
 			reason: several,
 		},
-		{name: "two copies", files: texts{"main-1.go": work, "main copy 2.go": work}, reason: "two versions"},
+		{name: "two copies", files: texts{"main-1.go": work, "main copy 2.go": otherWork}, reason: "two versions"},
 		{name: "go run", files: texts{"main.go": work, "run": "#!/bin/sh\nexec go run *.go"}, reason: "go command"},
 		{name: "go build", files: texts{"a/main.go": work, "run": "cd a && go build && ./a"}, reason: "go command"},
 		{name: "starter and a rar", files: handout(texts{"work.rar": "x"}), reason: "work.rar" + notAProgram},

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -16,7 +15,7 @@ const pollInterval = 100 * time.Millisecond
 
 // A Watcher notices when a student saves a file. It polls, because many network drives and
 // containers do not report changes. It ignores hidden files and folders, which editors use for
-// their own data.
+// their own data, and Python environments, which have thousands of files.
 type Watcher struct {
 	// Named is the folder or archive that the user has named. If it is "", all starter folders are
 	// watched, including those that the student creates later.
@@ -68,19 +67,25 @@ func (w Watcher) list(out io.Writer, root string) {
 		return
 	}
 
-	_ = fs.WalkDir(os.DirFS(root), ".", func(path string, entry fs.DirEntry, err error) error {
-		if err != nil { // The file has just been deleted.
-			return nil
+	entries, _ := os.ReadDir(root) // The folder may just have been deleted.
+	var names []string
+	for _, entry := range entries {
+		names = append(names, entry.Name())
+	}
+	if isPythonEnvironment(names) {
+		return
+	}
+
+	for _, entry := range entries {
+		if isHidden(entry.Name()) || entry.Name() == filepath.Base(w.Ignored) {
+			continue
 		}
-		if path != "." && isHidden(entry.Name()) {
-			if entry.IsDir() {
-				return fs.SkipDir
-			}
-			return nil
+
+		path := filepath.Join(root, entry.Name())
+		if entry.IsDir() {
+			w.list(out, path)
+		} else if info, err := entry.Info(); err == nil {
+			fmt.Fprintln(out, path, info.Size(), info.ModTime())
 		}
-		if info, err := entry.Info(); err == nil && !entry.IsDir() && entry.Name() != filepath.Base(w.Ignored) {
-			fmt.Fprintln(out, root, path, info.Size(), info.ModTime())
-		}
-		return nil
-	})
+	}
 }

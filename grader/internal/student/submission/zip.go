@@ -5,13 +5,19 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"slices"
 )
 
 // WriteZip writes s as a zip file, from which Read recovers the same program. The zip file contains
 // only the program's files and the student's examples. The same input always produces the same
 // bytes.
 func WriteZip(w io.Writer, s *Submission) error {
-	const folder = "program/" // With a top folder, unpacking the zip by hand scatters no files.
+	// With a top folder, unpacking the zip by hand scatters no files. If the program contains a starter
+	// folder, such as a backup, the top folder has to be one too, or Read would choose the backup.
+	folder := "program/"
+	if slices.ContainsFunc(s.Files.Names(), isInStarterFolder) {
+		folder = starterFolder + "-" + folder
+	}
 
 	files := maps.Clone(s.Files)
 	if s.Examples != nil {

@@ -35,13 +35,13 @@ func halfFinished(l Language, others texts) texts {
 	return files
 }
 
-// checkUnused checks which file is named if the range assignor is not written. want may be "".
-func checkUnused(t *testing.T, files texts, want string) {
+// checkNamed checks which file is named as another version of the range assignor. want may be "".
+func checkNamed(t *testing.T, files texts, want string) {
 	t.Helper()
 	s := mustRead(t, writeFolder(t, files))
-	unused, note := s.Unused([]group.Op{group.Assign})
+	others, note := s.OtherVersions([]group.Op{group.Assign})
 
-	got := strings.TrimPrefix(strings.Join(unused, " "), s.Dir+"/")
+	got := strings.TrimPrefix(strings.Join(others, " "), s.Dir+"/")
 	if got != want || !strings.Contains(note, want) || (note == "") != (want == "") {
 		t.Errorf("%v: got %q, want %q. %s", slices.Sorted(maps.Keys(files)), got, want, note)
 	}
@@ -58,18 +58,18 @@ func TestMisplacedWorkIsNamed(t *testing.T) {
 			stem + "_ann." + extension, stem + " (1)." + extension, stub + ".txt", stem + ".txt", stem, stub + "~",
 			"." + stub, "more/mine." + extension + ".bak", decoder,
 		} {
-			checkUnused(t, halfFinished(l, texts{name: assignor}), name)
+			checkNamed(t, halfFinished(l, texts{name: assignor}), name)
 		}
-		checkUnused(t, halfFinished(l, texts{"both.txt": string(l.Starter()[stub]) + assignor}), "both.txt")
+		checkNamed(t, halfFinished(l, texts{"both.txt": string(l.Starter()[stub]) + assignor}), "both.txt")
 	}
 
 	method := "class Mine {\n    public Map<String, Object> assignRange(List<Topic> topics) {}\n}"
-	checkUnused(t, halfFinished(Java, texts{"Mine.java": method}), "Mine.java")
-	checkUnused(t, halfFinished(JavaScript, texts{"mine.js": "const assignRange = async () => {}"}), "mine.js")
-	checkUnused(t, texts{"assign.py": "", "assign-2.py": code(Python, group.Assign, "")}, "assign-2.py")
+	checkNamed(t, halfFinished(Java, texts{"Mine.java": method}), "Mine.java")
+	checkNamed(t, halfFinished(JavaScript, texts{"mine.js": "const assignRange = async () => {}"}), "mine.js")
+	checkNamed(t, texts{"assign.py": "", "assign-2.py": code(Python, group.Assign, "")}, "assign-2.py")
 
 	notebook := `{"source": ["# My work\n", "def assign_range(topics, members):\n"]}`
-	checkUnused(t, halfFinished(Python, texts{"work.ipynb": notebook}), "work.ipynb")
+	checkNamed(t, halfFinished(Python, texts{"work.ipynb": notebook}), "work.ipynb")
 }
 
 func TestWhatDefinesNothing(t *testing.T) {
@@ -84,58 +84,49 @@ func TestWhatDefinesNothing(t *testing.T) {
 		for _, others := range []texts{
 			{"draft.txt": code(l, group.Decode, "Draft")},
 			{"draft.txt": string(l.Starter()[stub])},
+			{"draft.txt": reformatted(l)[stub]},
 			{"draft.txt": commented},
 			{stub: string(l.Starter()[stub]) + commented},
 			{"try.js.txt": `const assignRange = require("./assign").assignRange;`},
-			{"solution/" + stub: assignor, "solution/solution_test.go": ""},
+			{"solution/" + stub: assignor, "solution/solution_test.go": "", "grader/main.go": work},
 		} {
-			checkUnused(t, halfFinished(l, others), "")
+			checkNamed(t, halfFinished(l, others), "")
 		}
 	}
 }
 
 // A student may move the starter's function. Then the program runs it, so that file is graded.
-func TestMovedStubIsNotCalledUnused(t *testing.T) {
-	begun := func(l Language, file string) string { return string(l.Starter()[file]) + "\nmore\n" }
-
-	renamed := halfFinished(Go, texts{"range.go": begun(Go, "assign.go")})
+func TestMovedFunctionIsNoOtherVersion(t *testing.T) {
+	renamed := halfFinished(Go, texts{"range.go": assignor})
 	delete(renamed, "assign.go")
-	checkUnused(t, renamed, "")
+	checkNamed(t, renamed, "")
 
-	imported := halfFinished(Python, texts{"ranges.py": begun(Python, "assign.py")})
-	checkUnused(t, imported, "ranges.py")
+	imported := halfFinished(Python, texts{"ranges.py": code(Python, group.Assign, "")})
+	checkNamed(t, imported, "ranges.py")
 	imported["assign.py"] = "from ranges import assign_range\n"
-	checkUnused(t, imported, "")
+	checkNamed(t, imported, "")
 
 	// The placeholders of other functions do not hide the work.
-	mine := begun(Python, "strategies.py") + code(Python, group.Assign, "")
-	checkUnused(t, halfFinished(Python, texts{"assign.py": "", "mine.py": mine}), "mine.py")
+	mine := string(Python.Starter()["strategies.py"]) + code(Python, group.Assign, "")
+	checkNamed(t, halfFinished(Python, texts{"assign.py": "", "mine.py": mine}), "mine.py")
 }
 
-// With the copy, a Go or Java program would not compile.
-func TestCopyIsLeftOutAndNamed(t *testing.T) {
+func TestVersionBesideAWrittenFunctionIsNamed(t *testing.T) {
 	for l := range Other {
-		for original, content := range l.Starter() {
-			copied := strings.Replace(original, ".", " (1).", 1)
-			for _, content := range []string{string(content), ""} {
-				s := mustRead(t, writeFolder(t, halfFinished(l, texts{copied: content})))
-				if s.Files[copied] != nil || !strings.Contains(s.Source, "and not "+s.Dir+"/"+copied) {
-					t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
-				}
-			}
-		}
+		_, file := l.Function(group.Assign)
+		checkNamed(t, merged(finished(l), texts{"final_" + file: code(l, group.Assign, "Final")}), "final_"+file)
 	}
 }
 
-func TestHelperWithTheNameOfACopyStays(t *testing.T) {
-	for helper, files := range map[string]texts{
-		"assign-2.go":   {"assign.go": assignor, "assign-2.go": "package main\n\nfunc share() {}"},
-		"assign (1).js": {"assign.js": `module.exports = require("./assign (1)");`, "assign (1).js": "share"},
-		"main-2.py":     {"run": "python3 *-2.py", "main.py": "x", "main-2.py": "y"},
-	} {
-		if s := mustRead(t, writeFolder(t, files)); s.Files[helper] == nil || s.Ignored != nil {
-			t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
-		}
+func TestWorkOutsideTheStarterIsNamed(t *testing.T) {
+	t.Chdir(writeFolder(t, merged(
+		in("starter", halfFinished(Go, nil)), texts{"assign.go": assignor, "mine/assign.py": python})))
+
+	const want = "There seems to be a version of AssignRange in assign.go; the place for this function is " +
+		"starter/assign.go. There seems to be a version of assign_range in mine/assign.py. " +
+		"Check that your program uses the version that you want."
+	if _, got := mustRead(t, ".").OtherVersions([]group.Op{group.Assign}); got != want {
+		t.Errorf("got %q", got)
 	}
 }
 

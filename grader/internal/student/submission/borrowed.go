@@ -1,0 +1,56 @@
+package submission
+
+import (
+	"bytes"
+	"path"
+	"slices"
+)
+
+// ownFolders returns the folders in f that may hold the student's work, sorted by name.
+func (f *folder) ownFolders() []*folder {
+	var own []*folder
+	for _, name := range f.folderNames() {
+		if inner := f.folders[name]; !inner.isBorrowed() {
+			own = append(own, inner)
+		}
+	}
+	return own
+}
+
+// isBorrowed reports whether f holds other people's programs: libraries, or the grader and the
+// solution in a clone of the course's own repository.
+func (f *folder) isBorrowed() bool {
+	switch path.Base(f.path) {
+	case "vendor", "grader":
+		return !slices.ContainsFunc(f.folderNames(), isStarterFolder) // A student may call the handout so.
+	case "solution":
+		return f.isCourseSolution()
+	}
+	return !f.isStarter() && isPythonEnvironment(f.names())
+}
+
+// isCourseSolution reports whether f, a folder named solution, comes from the course's repository. A
+// student may write a solution_test.go too. But the course's lies beside the grader's source, and reads
+// the grader's test data. One sign is enough, since the clone may be incomplete or edited.
+func (f *folder) isCourseSolution() bool {
+	tests, ok := f.files["solution_test.go"]
+	if !ok || tests.size > maxSource {
+		return false
+	}
+	if grader := f.parent.folders["grader"]; grader != nil && grader.hasFile(Go.MainFile()) {
+		return true
+	}
+
+	content, _ := tests.read() // A file that cannot be read is no sign.
+	return bytes.Contains(content, []byte("../grader/testdata/"))
+}
+
+// isPythonEnvironment reports whether a folder with entries of these names is an environment of venv or
+// conda, without the student's own work in it.
+func isPythonEnvironment(names []string) bool {
+	isWork := func(name string) bool {
+		return slices.Contains([]string{"main.py", "decode.py", "assign.py"}, name) || isStarterFolder(name)
+	}
+	isEnvironment := slices.Contains(names, "pyvenv.cfg") || slices.Contains(names, "conda-meta")
+	return isEnvironment && !slices.ContainsFunc(names, isWork)
+}

@@ -1,0 +1,159 @@
+package submission
+
+import (
+	"bytes"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
+)
+
+// A version is a file that seems to define one of the exercise's functions, and differs from the file
+// in which the program has it.
+//
+// Students hand in assign_final.py or assign.py.txt beside an older assign.py, or finish their work
+// outside the starter folder. But such a file may as well be a draft, a helper that the program calls,
+// or notes that quote one line. So it changes no score, and reports only name it.
+type version struct {
+	op       group.Op
+	language Language
+	file     string // file is a path of the same form as Submission.Dir.
+}
+
+// findVersions sets s.versions.
+func (r *reader) findVersions(s *Submission) {
+	graded := map[group.Op][]byte{}
+	for _, op := range group.Ops {
+		graded[op] = s.Files[s.gradedFile(op)]
+	}
+
+	for _, f := range s.uploadedFolders() {
+		for _, name := range f.fileNames() {
+			if !mayBeSource(name, f.files[name].size) {
+				continue
+			}
+
+			content, _ := r.read(f, name) // A file that cannot be read defines nothing.
+			content = toUTF8(normalize(content))
+			for _, op := range group.Ops {
+				if isBinary(content) || bytes.Equal(content, graded[op]) {
+					continue
+				}
+				if language, ok := s.languageThatBegins(content, op); ok {
+					s.versions = append(s.versions, version{op: op, language: language, file: path.Join(f.path, name)})
+				}
+			}
+		}
+	}
+}
+
+// languageThatBegins returns a language in which content has more than the stub of the function for op.
+// It prefers the program's own language.
+func (s *Submission) languageThatBegins(content []byte, op group.Op) (l Language, ok bool) {
+	for _, l := range []Language{s.Language, Go, Python, Java, JavaScript} {
+		if l.begins(content, op) {
+			return l, true
+		}
+	}
+	return Other, false
+}
+
+// gradedFile returns the name of the file in which the program has the function for op: its main file,
+// the starter's file for that function, or else the only one that is compiled or imported. It returns ""
+// if it cannot tell.
+func (s *Submission) gradedFile(op group.Op) string {
+	function, file := s.Language.Function(op)
+	if function == "" {
+		return ""
+	}
+
+	for _, name := range []string{s.Language.MainFile(), file} {
+		if name = path.Join(s.MainPackage, name); s.Language.defines(s.Files[name], function) {
+			return name
+		}
+	}
+
+	var others []string
+	for name, content := range s.Files {
+		if path.Dir(name) == s.MainPackage && s.Language.defines(content, function) {
+			others = append(others, name)
+		}
+	}
+	if len(others) == 1 && s.uses(others[0]) {
+		return others[0]
+	}
+	return ""
+}
+
+// uses reports whether a file beside the main file seems to be a part of what runs.
+func (s *Submission) uses(name string) bool {
+	switch s.Language {
+	case Go:
+		return isCompiled(path.Base(name), s.Files[name])
+	case Java:
+		return !s.UsesStarter() // The starter's Main.java calls only the starter's classes.
+	}
+	return s.neededFiles()[name]
+}
+
+// OtherVersions returns the files of the upload that seem to have another version of the function for one
+// of the ops, and a note about them for the student. The note is safe to print, and is "" if there are no
+// such files. It does not say that they were not graded, since the program may call them.
+func (s *Submission) OtherVersions(ops []group.Op) (files []string, note string) {
+	var sentences []string
+	for _, op := range ops {
+		for l := range Other {
+			var others []string
+			for _, v := range s.versions {
+				if v.op == op && v.language == l {
+					others = append(others, v.file)
+				}
+			}
+
+			if others != nil {
+				files = append(files, others...)
+				sentences = append(sentences, s.describeVersions(op, l, others))
+			}
+		}
+	}
+
+	if files == nil {
+		return nil, ""
+	}
+	return files, strings.Join(sentences, " ") + " Check that your program uses the version that you want."
+}
+
+// describeVersions says that files have the function for op in a language, and where it belongs.
+func (s *Submission) describeVersions(op group.Op, l Language, files []string) string {
+	function, file := l.Function(op)
+	found := fmt.Sprintf("There seems to be a version of %s in %s", function, ListFiles(files))
+	if l != s.Language || !s.UsesStarter() {
+		return found + "."
+	}
+	return found + "; the place for this function is " + s.pathOf(file) + "."
+}
+
+// ListFiles returns paths as a list of limited length that is safe to print.
+func ListFiles(paths []string) string {
+	const maxFiles, maxColumns = 12, 200
+
+	var names []string
+	for _, file := range paths[:min(len(paths), maxFiles)] {
+		names = append(names, text.Truncate(text.EscapeLine(file), maxColumns))
+	}
+	if more := len(paths) - len(names); more > 0 {
+		names = append(names, text.Count(more, "more file"))
+	}
+	return text.Enumerate(names)
+}
+
+// mayBeSource reports whether a file may be source code, even under a wrong name such as assign.go.txt.
+func mayBeSource(name string, size int64) bool {
+	name = strings.ToLower(name)
+	isInName := func(extension string) bool { return strings.Contains(name, extension) }
+	isText := path.Ext(name) == "" || path.Ext(name) == ".txt"
+	return size <= maxSource && !IsJunk(name) && (isText || slices.ContainsFunc(workExtensions, isInName))
+}
