@@ -198,6 +198,16 @@ func TestTheOnlyOtherOutcomeIsShown(t *testing.T) {
 	}
 }
 
+func TestYieldThatRunsTwiceHasTwoVisits(t *testing.T) {
+	const printed = "muster-trace\treached\ta.py\t1\ti=0\n" + "muster-trace\tended\ta.py\t1\ti=0\n" +
+		"muster-trace\treached\ta.py\t1\ti=1\n"
+	r := newRecording(submission.Files{"a.py": nil}, group.Request{}, []student.Output{{Printed: printed}})
+
+	if diff := cmp.Diff([]string{"begins with i=0", "begins with i=1"}, summarize(r.visits)); diff != "" {
+		t.Error(diff)
+	}
+}
+
 // Whatever a program prints, and however often, the trace is safe to print and of a bounded size.
 func FuzzEvents(f *testing.F) {
 	const event = "\nmuster-trace\t"

@@ -188,9 +188,17 @@ const afterCallbacks = "after callbacks"
 // visit. When a statement with a callback ends, it gets a visit only if it has changed a value.
 // Otherwise the visit would look like one more call of the callback.
 func (r *recording) addResult(request int, kind string, at text.Place, values []string) {
-	operands, wasOpen := r.takeOpenVisit(kind, at)
 	before, isCaller := r.callers[at]
 
+	// A yield is only Reached, since it may never be resumed. If it is, that is still the same visit.
+	if last := r.lastVisit(at); kind == recorder.Ended && !isCaller && last != nil && last.kind == recorder.Reached {
+		if len(without(values, last.operands)) > 0 {
+			*last = r.newVisit(request, kind, at, last.operands, values)
+		}
+		return
+	}
+
+	operands, wasOpen := r.takeOpenVisit(kind, at)
 	switch {
 	case kind == recorder.Entered && wasOpen:
 		r.callers[at] = operands
@@ -201,6 +209,16 @@ func (r *recording) addResult(request int, kind string, at text.Place, values []
 		}
 	}
 	r.visits = append(r.visits, r.newVisit(request, kind, at, operands, values))
+}
+
+// lastVisit returns the most recent visit at a place, or nil.
+func (r *recording) lastVisit(at text.Place) *Visit {
+	for i := len(r.visits) - 1; i >= 0; i-- {
+		if r.visits[i].place == at {
+			return &r.visits[i]
+		}
+	}
+	return nil
 }
 
 // extend records where the construct that begins on the line at ends. values holds the number of its
