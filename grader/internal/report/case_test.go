@@ -7,7 +7,10 @@ import (
 	"testing"
 
 	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
+	"muster/grader/internal/text"
 )
 
 // Every byte is in one field, in order, and one field has what is wrong.
@@ -88,5 +91,22 @@ func TestStripsShowEveryCell(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("%s shows %q, want %q", r.Submission, got, want)
 		}
+	}
+}
+
+// If this table were cut after eight partitions, the member with the most would seem to have the fewest.
+func TestWideTableShowsWholeRanges(t *testing.T) {
+	req := group.Request{Op: group.Assign, Topics: []group.Topic{{Name: "orders", Partitions: 11}}}
+	for _, id := range []string{"c1", "c2", "c3"} {
+		req.Members = append(req.Members, group.Member{ID: id, Topics: []string{"orders"}})
+	}
+	got := group.Assignment{"c1": {"orders": {0, 1, 2}}, "c2": {"orders": {3, 4, 5}}, "c3": {"orders": {6, 7, 8, 9, 10}}}
+
+	s := newScreen(text.Style{})
+	s.picture(newCaseView(explain.NewDrawing(counterexample.New(req, group.Answer{Assignment: got})), ""), brief)
+
+	const want = "partition 0-2 3 4-5 6-7 8-10 expected c1 c1 c2 c2 c3 yours c1 c2 c2 c3 c3"
+	if !strings.Contains(strings.Join(strings.Fields(s.String()), " "), want) {
+		t.Errorf("got:\n%s", s.String())
 	}
 }

@@ -135,10 +135,24 @@ type column struct {
 }
 
 // table shows columns beside their row labels. A table that is wider than the terminal is split into
-// parts. At most limit parts are shown, chosen to include the first wrong column.
-func (s screen) table(labels []string, columns []column, limit int) {
-	var parts [][]string
-	first := -1
+// parts. At most limit parts are shown, chosen to include the first wrong column. If that leaves some
+// out, the line ifCut follows.
+func (s screen) table(labels []string, columns []column, limit int, ifCut string) {
+	parts, first := s.split(labels, columns)
+	first = max(0, min(first, len(parts)-limit))
+	shown := parts[first:min(first+limit, len(parts))]
+	for _, row := range slices.Concat(shown...) {
+		s.Line(strings.TrimRight(row, " "))
+	}
+	if len(shown) < len(parts) {
+		s.Line(caseIndent + ifCut)
+	}
+}
+
+// split lays out a table in parts that fit the terminal. It returns the rows of each part, and the index
+// of the first part with a wrong column, or -1.
+func (s screen) split(labels []string, columns []column) (parts [][]string, first int) {
+	first = -1
 	for _, c := range columns {
 		width := text.Width(slices.MaxFunc(c.cells, func(a, b string) int { return text.Width(a) - text.Width(b) }))
 		if len(parts) == 0 || text.Width(parts[len(parts)-1][0])+width > text.Columns {
@@ -159,15 +173,7 @@ func (s screen) table(labels []string, columns []column, limit int) {
 			parts[len(parts)-1][i] += text.Pad(cell, width+2)
 		}
 	}
-
-	first = max(0, min(first, len(parts)-limit))
-	shown := parts[first:min(first+limit, len(parts))]
-	for _, row := range slices.Concat(shown...) {
-		s.Line(strings.TrimRight(row, " "))
-	}
-	if len(shown) < len(parts) {
-		s.Line(caseIndent + "(only a part of the table)")
-	}
+	return parts, first
 }
 
 // partitions shows who owns the partitions of all topics.
@@ -175,7 +181,7 @@ func (s screen) partitions(v *caseView, limit int) {
 	const maxName = 24 // columns
 
 	labels := []string{"topic", "partition"}
-	var columns []column
+	var columns, runs []column
 	for _, strip := range v.Strips {
 		topic := text.Truncate(strip.Topic, maxName)
 		if len(strip.Cells) == 0 || v.HasCorrectOwners() {
@@ -188,6 +194,7 @@ func (s screen) partitions(v *caseView, limit int) {
 		for _, r := range rows {
 			labels = append(labels, r.Label)
 		}
+		begin := len(columns)
 		for i, cell := range strip.Cells {
 			c := column{cells: []string{topic, fmt.Sprint(cell.Partition)}, isWrong: cell.Wrong && v.GotDrawn}
 			for _, r := range rows {
@@ -195,18 +202,47 @@ func (s screen) partitions(v *caseView, limit int) {
 			}
 			columns = append(columns, c)
 		}
+		runs = append(runs, joinRuns(strip.Cells, columns[begin:])...)
 	}
 
-	// If there is only one topic and it has few partitions, merge the two heading rows into one.
+	// In a table that is cut, the longest range can look like the shortest, so try to make it fit. If
+	// there is only one topic and it has few partitions, merge the two heading rows into one.
 	const few, shortName = 5, labelWidth - len(caseIndent+"topic ")
-	if len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < shortName {
+	if parts, _ := s.split(labels, columns); len(parts) > limit {
+		columns = runs
+	} else if len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < shortName {
 		labels = append([]string{"topic " + v.Strips[0].Topic}, labels[2:]...)
 		for i, c := range columns {
 			columns[i].cells = append([]string{"partition " + c.cells[1]}, c.cells[2:]...)
 		}
 	}
 	labels = underline(labels, columns)
-	s.table(labels, columns, limit)
+	s.table(labels, columns, limit, "(only a part of the table: each member may own more than it shows)")
+}
+
+// joinRuns returns one column, with a heading such as "6-10", for each run of consecutive partitions that
+// have the same owners. columns has a column for each of the cells of one topic.
+func joinRuns(cells []explain.Cell, columns []column) []column {
+	const partitionRow, firstOwnerRow = 1, 2
+
+	continuesRun := func(i int) bool {
+		if i == 0 || cells[i].Partition != cells[i-1].Partition+1 || columns[i].isWrong != columns[i-1].isWrong {
+			return false
+		}
+		return slices.Equal(columns[i].cells[firstOwnerRow:], columns[i-1].cells[firstOwnerRow:])
+	}
+
+	var runs []column
+	var start int32
+	for i, c := range columns {
+		if continuesRun(i) {
+			runs[len(runs)-1].cells[partitionRow] = fmt.Sprintf("%d-%d", start, cells[i].Partition)
+		} else {
+			runs = append(runs, column{cells: slices.Clone(c.cells), isWrong: c.isWrong})
+			start = cells[i].Partition
+		}
+	}
+	return runs
 }
 
 // underline adds a row of ^ signs below the wrong columns, unless all or none are wrong. It returns
@@ -259,5 +295,5 @@ func (s screen) fields(v *caseView, limit int) {
 		s.Line(text.Pad(caseIndent+"bytes", labelWidth) + "none at all")
 		return
 	}
-	s.table([]string{"position", "bytes", "meaning"}, columns, limit)
+	s.table([]string{"position", "bytes", "meaning"}, columns, limit, "(only a part of the table)")
 }
