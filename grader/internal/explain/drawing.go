@@ -24,6 +24,9 @@ type Drawing struct {
 	// Request is the request as a line of JSON for the program's standard input.
 	Request string `json:"request"`
 
+	// Summary describes the request in a few words, such as "3 partitions for 2 members".
+	Summary string `json:"summary,omitempty"`
+
 	// Earlier, if not empty, is a line that must be sent before Request to get the wrong answer.
 	Earlier string `json:"earlier,omitempty"`
 
@@ -127,6 +130,7 @@ const strangerMark = "?"
 // NewDrawing lays out a case for display.
 func NewDrawing(c *counterexample.Case) *Drawing {
 	x := plainDrawing(c)
+	x.Summary = summarize(c.Request)
 	if c.Request.Op == group.Decode {
 		x.Bytes = drawBytes(c)
 	} else {
@@ -293,7 +297,8 @@ func (x *Drawing) drawTopics(c *counterexample.Case, marks map[string]string) {
 	for i, strip := range x.Strips {
 		if n := len(strip.Cells); n > maxCells {
 			x.Strips[i].Cells = aroundFirst(strip.Cells, maxCells/4, Cell.isWrong)
-			x.addFact("Topic %s goes on to %d; only a part is shown.", strip.Topic, strip.Cells[n-1].Partition)
+			x.addFact("Topic %s goes on to %d; only a part is shown, so each member may own more.",
+				strip.Topic, strip.Cells[n-1].Partition)
 		}
 	}
 

@@ -8,6 +8,7 @@ import (
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/text"
 )
 
 // GuideFile is the guide that says how to name a mistake. Its path is relative to Muster's root.
@@ -33,17 +34,23 @@ type Card struct {
 	// Case is the smallest failing case of a named mistake in the class, or nil.
 	Case *explain.Drawing `json:"case"`
 
+	// CasesDiffer is true if some submissions have another failing case, and so may pass Case.
+	CasesDiffer bool `json:"casesDiffer,omitempty"`
+
 	// Answers has a group's different answers to its case, the most frequent first.
 	Answers []Answer `json:"answers,omitempty"`
 
-	// These fields are set only for problems without a name. symptom is "" unless they all share it.
-	rule, request, symptom string
+	// These fields are set only for problems without a name.
+	rule, request string
 }
 
 // An Answer is a failing case with one wrong answer, and the submissions that give that answer.
 type Answer struct {
 	Case *explain.Drawing `json:"case"`
 	By   []string         `json:"by"`
+
+	// Symptom is a clause that says what is wrong with the answer, as the students read it. It may be "".
+	Symptom string `json:"symptom,omitempty"`
 }
 
 // key identifies a card. It includes the title, since one id can have several titles, such as one
@@ -73,7 +80,7 @@ func cardFor(p explain.Problem) Card {
 
 	card := Card{Title: fmt.Sprintf(`Other mistakes in "%s" (%s)`, p.Rule, p.Level)}
 	if p.Case != nil {
-		card.rule, card.request, card.symptom = p.Rule, p.Case.Request, p.Observed
+		card.rule, card.request = p.Rule, p.Case.Request
 	}
 	return card
 }
@@ -88,14 +95,28 @@ func (c *Class) addProblem(name string, p explain.Problem) {
 	switch {
 	case p.Case == nil:
 	case card.ID == "":
-		answer := findOrAdd(&card.Answers, Answer{Case: p.Case.Anonymous()})
+		answer := findOrAdd(&card.Answers, Answer{Case: p.Case.Anonymous(), Symptom: p.Observed})
 		answer.By = append(answer.By, name)
-		if p.Observed != card.symptom {
-			card.symptom = ""
-		}
-	case card.Case == nil || len(p.Case.Request) < len(card.Case.Request):
+	case card.Case == nil:
 		card.Case = p.Case.Anonymous()
+	case p.Case.Request != card.Case.Request:
+		card.CasesDiffer = true
+		if len(p.Case.Request) < len(card.Case.Request) {
+			card.Case = p.Case.Anonymous()
+		}
 	}
+}
+
+// groupTitle returns the title of a group's card: its case, its rule and, if all share one, its symptom.
+func (c Card) groupTitle() string {
+	first := c.Answers[0]
+	title := fmt.Sprintf(`%s, in "%s"`, text.Capitalize(first.Case.Summary), c.rule)
+
+	differs := func(a Answer) bool { return a.Symptom != first.Symptom }
+	if first.Symptom != "" && !slices.ContainsFunc(c.Answers, differs) {
+		title += ": " + first.Symptom
+	}
+	return title
 }
 
 // rankCards gives each group its title, joins the problems that stand alone, and sorts the cards.
@@ -107,10 +128,7 @@ func (c *Class) rankCards() {
 		case card.ID != "":
 			ranked = append(ranked, card)
 		case card.Answers != nil && len(card.By) > 1:
-			card.Title = fmt.Sprintf(`The same case fails in "%s"`, card.rule)
-			if card.symptom != "" {
-				card.Title += ": " + card.symptom
-			}
+			card.Title = card.groupTitle()
 			slices.SortStableFunc(card.Answers, func(a, b Answer) int { return len(b.By) - len(a.By) })
 			ranked = append(ranked, card)
 		default:
@@ -125,5 +143,14 @@ func (c *Class) rankCards() {
 	}
 	slices.SortFunc(ranked, bySize)
 	slices.SortFunc(others, bySize)
+
+	// Two cases may differ only in what a title does not say, such as the ids.
+	seen := map[string]int{}
+	for i, card := range ranked {
+		seen[card.Title]++
+		if n := seen[card.Title]; n > 1 && card.ID == "" {
+			ranked[i].Title += fmt.Sprintf(" (case %d)", n)
+		}
+	}
 	c.Mistakes = append(ranked, others...)
 }

@@ -11,6 +11,7 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
 
@@ -61,8 +62,8 @@ func TestProblemsWithOneCaseStandTogether(t *testing.T) {
 		got = append(got, line)
 	}
 	want := []string{
-		`[0 1 2] The same case fails in "Idle" [1 2] [0]`,
-		`[3 4] The same case fails in "Idle": wrong sizes [3 4]`,
+		`[0 1 2] 1 partition for 2 members, in "Idle" [1 2] [0]`,
+		`[3 4] 3 partitions for 2 members, in "Idle": wrong sizes [3 4]`,
 		`[8] You sort member ids as numbers, with a case`,
 		`[5 6] Other mistakes in "Idle" (range)`,
 		`[7] Other mistakes in "Order" (range)`,
@@ -73,13 +74,46 @@ func TestProblemsWithOneCaseStandTogether(t *testing.T) {
 
 	rest := written(t, WriteHTML, c)
 	for _, want := range []string{
-		"The same case fails", "expected", "2 students", "submissions/1.html", "1 student<", "submissions/0.html",
+		"1 partition for 2 members", "expected", "2 students", "invented", "submissions/1.html",
+		"1 student<", "two owners", "submissions/0.html",
 		`href="../features/README.md#your-own-mistakes"`,
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {
 			t.Fatalf("%q is missing or out of order", want)
 		}
+	}
+}
+
+func TestNamedCardSaysIfItsCaseIsOneStudents(t *testing.T) {
+	c := New()
+	for i, partitions := range []int32{3, 3, 5} {
+		drawing := explain.NewDrawing(counterexample.New(sharing(partitions), group.Answer{Refusal: "no"}))
+		c.Add(Entry{Upload: of(fmt.Sprint(i))}, graded(50, explain.Problem{ID: "named", Case: drawing}))
+
+		if says := strings.Contains(written(t, WriteHTML, c), "one student's case"); says != (partitions == 5) {
+			t.Errorf("after %d students: %v", i+1, says)
+		}
+	}
+}
+
+func TestEachProgramFailsOneRuleFirst(t *testing.T) {
+	c := New()
+	for _, passed := range [][3]int{{0, 0, 0}, {0, 1, 0}, {1, 1, 0}, {1, 1, 1}} {
+		r := graded(50)
+		r.Levels = []report.Level{{ID: "range", State: report.Begun}}
+		for i, n := range passed {
+			rule := report.Rule{Name: fmt.Sprint(i), Score: report.Score{Passed: n, Total: 1}}
+			r.Levels[0].Rules = append(r.Levels[0].Rules, rule)
+		}
+		c.Add(Entry{Upload: of(fmt.Sprint(passed))}, r)
+	}
+
+	want := []RuleCount{
+		{Name: "0", Passed: 2, FailedFirst: 2}, {Name: "1", Passed: 3}, {Name: "2", Passed: 1, FailedFirst: 1},
+	}
+	if diff := cmp.Diff(want, c.Levels[0].Rules); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 

@@ -105,6 +105,9 @@ type LevelCount struct {
 type RuleCount struct {
 	Name   string `json:"name"`
 	Passed int    `json:"passed"`
+
+	// FailedFirst counts the programs that run, fail this rule, and pass all earlier rules of its level.
+	FailedFirst int `json:"failedFirst"`
 }
 
 // New returns an empty class. Its lists are not nil, so that they are never null in JSON.
@@ -143,7 +146,7 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	for i, level := range r.Levels {
 		e.Started = e.Started || level.State != report.Untouched
 		if level.IsShown() {
-			c.addLevel(i, level)
+			c.addLevel(i, level, r.HasRun())
 		}
 	}
 	c.Submissions = append(c.Submissions, e)
@@ -171,16 +174,20 @@ func emptyLevels(r *report.Report) []string {
 func (l LevelCount) key() string { return l.ID }
 func (r RuleCount) key() string  { return r.Name }
 
-func (c *Class) addLevel(position int, l report.Level) {
+func (c *Class) addLevel(position int, l report.Level, hasRun bool) {
 	level := findOrAdd(&c.Levels, LevelCount{ID: l.ID, Title: l.Title, position: position})
 	if l.State == report.Done {
 		level.Done++
 	}
 
+	passesSoFar := hasRun
 	for _, rule := range l.Rules {
 		count := findOrAdd(&level.Rules, RuleCount{Name: rule.Name})
 		if rule.IsFull() {
 			count.Passed++
+		} else if passesSoFar {
+			count.FailedFirst++
+			passesSoFar = false
 		}
 	}
 }
