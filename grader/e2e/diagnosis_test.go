@@ -32,6 +32,8 @@ func TestEveryMistakeIsNamed(t *testing.T) {
 
 			if c := r.Problems[0].Case; len(c.Members) > maxMembers {
 				t.Errorf("the case is too large: %s", c.Request)
+			} else if !m.IsIllustratedBy(c.Origin) {
+				t.Errorf("the case does not show the title: %s", c.Request)
 			}
 		})
 	}

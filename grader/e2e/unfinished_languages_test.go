@@ -248,6 +248,12 @@ var unfinished = map[string]struct {
 		says:  []string{"Your program is correct.", "Also passed: Static members in range", "#round-robin"},
 		never: ".]",
 	},
+	"a numeric key that crashes": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"ids.sort()", "ids.sort(key=lambda id: int(id.split('-')[-1]))"},
+		says:    []string{"1. You sort member ids as numbers", "crash at assign.py:", "#order-of-the-members"},
+		never:   "\n2. Your program crashes",
+	},
 	"a crash as a further problem": {
 		style: "python-struct", save: 6, file: "assign.py",
 		changes: []string{"ids = [m.id for m in members]", "ids = [m.id for m in members]; assert n < 900",

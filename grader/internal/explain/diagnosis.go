@@ -350,7 +350,7 @@ func (d diagnosis) simplestCase(ctx context.Context) *counterexample.Case {
 	// Prefer to start from a wrong answer, which is more informative than a crash or a timeout. For a
 	// symptom, start from a case of the diagnosis's rule instead: a symptom can have several causes, and
 	// the student needs to see the one that fails this rule.
-	start := d.cases.Filter(isAnswered).Clearest()
+	start := d.Illustration(d.cases.Filter(isAnswered))
 	if d.Symptom {
 		start = d.part.Rules[d.rule].Failed.Filter(d.cases.Contains).Clearest()
 	}
@@ -361,7 +361,8 @@ func (d diagnosis) simplestCase(ctx context.Context) *counterexample.Case {
 	return counterexample.Shrink(ctx, d.part.session, start, func(c *counterexample.Case) bool {
 		isSame := d.Shows(c) && isSameFault(c.Got, start.Got)
 		isAlike := (c.Got.Refusal == "") == (start.Got.Refusal == "") && symptom.FailsAsEarly(c, start)
-		return isSame && (d.ID != mistake.Unknown || isAlike)
+		keepsTitle := d.IsIllustratedBy(c) || !d.IsIllustratedBy(start)
+		return isSame && keepsTitle && (d.ID != mistake.Unknown || isAlike)
 	})
 }
 

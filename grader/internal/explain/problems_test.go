@@ -27,7 +27,17 @@ func problemsOf200(
 	op group.Op,
 	isInStep func(*counterexample.Case) bool,
 ) []Problem {
-	cases := counterexample.Send(t.Context(), f, generate.Draw(op, 1, 200))
+	return problemsOn(t, f, generate.Draw(op, 1, 200), isInStep)
+}
+
+func problemsOn(
+	t *testing.T,
+	f gradertest.LeaderFunc,
+	requests []group.Request,
+	isInStep func(*counterexample.Case) bool,
+) []Problem {
+	op := requests[0].Op
+	cases := counterexample.Send(t.Context(), f, requests)
 	part := Part{Course: &course.Course{}, Op: op, Cases: cases, Rules: []FailedRule{{Failed: cases.Filter(isInStep)}}}
 	program := Target{Start: func(student.Limits) Session { return inProcess{f} }, Limits: student.DefaultLimits()}
 

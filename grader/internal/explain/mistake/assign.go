@@ -9,18 +9,27 @@ import (
 // These ids have constants because the diagnosis code refers to them.
 const (
 	topicsNotIndependent = "topics-not-independent" // This family groups the mistakes that span topics.
+	numericOrder         = "numeric-member-order"
 	sameEntryForAll      = "same-entry-for-all"
+)
+
+// remainderRule and startRule are the advice on remainders. It speaks of longer ranges, since a student
+// who is told to hand out what is left over appends the last partitions to the first ranges.
+const (
+	remainderRule = "If the remainder is r, the first r ranges are one partition longer."
+	startRule     = "Work out each length first, and start each range right after the one before it."
 )
 
 var assignorMistakes = []Mistake{
 	{
-		ID:    "numeric-member-order",
+		ID:    numericOrder,
 		Ops:   inOrdered,
 		Title: "You sort member ids as numbers, or by length",
 		What: "A member id is text, even with a number in it. Kafka compares ids from left to right, " +
 			"one character at a time.",
-		Hint:    "Sort the ids as they are, without looking at numbers or lengths.",
-		Example: "Which member comes first, consumer-2 or consumer-10?",
+		Hint:       "Sort the ids as they are, without looking at numbers or lengths.",
+		Example:    "Which member comes first, consumer-2 or consumer-10?",
+		ShowsTitle: allIDsHaveNumbers,
 		Variants: []reference.Knobs{
 			{SortKey: reference.AllDigits},
 			{SortKey: reference.Length},
@@ -38,11 +47,12 @@ var assignorMistakes = []Mistake{
 		Variants: []reference.Knobs{{ArrivalOrder: true}},
 	},
 	{
-		ID:    "case-insensitive-order",
-		Ops:   inOrdered,
-		Title: "You do not sort capital letters before small ones",
-		What:  "Kafka compares ids by their character codes, not as a dictionary does.",
-		Hint:  "Compare the ids as they are, without the rules of a language.",
+		ID:         "case-insensitive-order",
+		Ops:        inOrdered,
+		Title:      "You do not sort capital letters before small ones",
+		What:       "Kafka compares ids by their character codes, not as a dictionary does.",
+		Hint:       "Compare the ids as they are, without the rules of a language.",
+		ShowsTitle: hasCapitalInID,
 		Variants: []reference.Knobs{
 			{SortKey: reference.LowerCase, TiesByArrival: true},
 			{SortKey: reference.UpperCase, TiesByArrival: true},
@@ -50,14 +60,15 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:       "descending-order",
-		Ops:      inOrdered,
-		Always:   true,
-		Plain:    true,
-		Title:    "You sort the member ids in the wrong direction",
-		What:     "Kafka begins with the smallest id, and gives it partition 0.",
-		Hint:     "Sort the ids from the smallest to the largest.",
-		Variants: []reference.Knobs{{DescendingOrder: true}},
+		ID:         "descending-order",
+		Ops:        inOrdered,
+		Always:     true,
+		Plain:      true,
+		Title:      "You sort the member ids in the wrong direction",
+		What:       "Kafka begins with the smallest id, and gives it partition 0.",
+		Hint:       "Sort the ids from the smallest to the largest.",
+		ShowsTitle: atLeast(1, 0),
+		Variants:   []reference.Knobs{{DescendingOrder: true}},
 	},
 	{
 		ID:      topicsNotIndependent,
@@ -90,7 +101,7 @@ var assignorMistakes = []Mistake{
 		Ops:   inRange,
 		Title: "You count members that did not ask for the topic",
 		What:  "A topic is shared only by the members that subscribe to it.",
-		Hint:  "For each topic, take only the members that list exactly its name.",
+		Hint:  "For each topic, take only the members that list exactly its name. If there are none, skip it.",
 		Variants: []reference.Knobs{
 			{SharedWith: reference.WantedTopics},
 			{SharedWith: reference.EveryTopic},
@@ -102,7 +113,7 @@ var assignorMistakes = []Mistake{
 		Always:  true,
 		Title:   "You divide by all members, not by the subscribers",
 		What:    "A topic is shared only by the members that subscribe to it.",
-		Hint:    "Count only the subscribers of the topic, for each share and its start.",
+		Hint:    "Count only the subscribers of the topic, for each share and its start. If there are none, skip it.",
 		Example: "What happens if one of three members does not want the topic?",
 		Variants: []reference.Knobs{
 			{SharedWith: reference.CountedAll},
@@ -110,12 +121,13 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:     "leader-topics-only",
-		Ops:    inOrdered,
-		Always: true,
-		Title:  "You assign only the topics of one member",
-		What:   "The leader assigns every topic that any member wants.",
-		Hint:   "Go through the topics of all members.",
+		ID:         "leader-topics-only",
+		Ops:        inOrdered,
+		Always:     true,
+		Title:      "You assign only the topics of one member",
+		What:       "The leader assigns every topic that any member wants.",
+		Hint:       "Go through the list of topics that you receive, and skip those that nobody wants.",
+		ShowsTitle: assignsSomething,
 		Variants: []reference.Knobs{
 			{TopicsOf: reference.FirstArrived},
 			{TopicsOf: reference.FirstSorted},
@@ -127,7 +139,7 @@ var assignorMistakes = []Mistake{
 		Ops:     inAllAssignors,
 		Title:   "Some members are missing from your answer",
 		What:    "A member that gets nothing still waits for an answer, so it needs an empty entry.",
-		Hint:    "Give every member an entry before you hand out partitions.",
+		Hint:    "First give every member an entry of its own, and remove none.",
 		Example: "What does the answer say about a member that gets nothing?",
 		Variants: []reference.Knobs{
 			{OmittedMembers: reference.OmitIdle},
@@ -155,9 +167,10 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "You give the extra partitions to the last members",
-		What:        "The partitions that are left over go to the first members, one each.",
-		Hint:        "Give one more to the first members, not to the last.",
+		What:        remainderRule,
+		Hint:        startRule,
 		Example:     "Who gets more if two members share three partitions?",
+		ShowsTitle:  atLeast(1, 1),
 		Variants:    []reference.Knobs{{RangeLength: reference.LastGetMore}},
 	},
 	{
@@ -166,7 +179,9 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "You give all extra partitions to one member",
-		What:        "The partitions that are left over go to the first members, one each.",
+		What:        remainderRule,
+		Hint:        startRule,
+		ShowsTitle:  atLeast(1, 2),
 		Variants: []reference.Knobs{
 			{RangeLength: reference.LastGetsAll},
 			{RangeLength: reference.FirstGetsAll},
@@ -178,9 +193,21 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "Some partitions get no owner",
-		What:        "The partitions that are left over go to the first members, one each.",
-		Hint:        "Hand out the remainder of the division, too.",
+		What:        remainderRule,
+		Hint:        startRule,
+		ShowsTitle:  atLeast(1, 1),
 		Variants:    []reference.Knobs{{RangeLength: reference.NobodyGets}},
+	},
+	{
+		ID:          "leftovers-dealt-out",
+		Ops:         inRange,
+		Plain:       true,
+		AboutShares: true,
+		Title:       "You cut equal ranges, and deal out the leftovers afterwards",
+		What:        "A member's partitions are in a row. " + remainderRule,
+		Hint:        startRule,
+		ShowsTitle:  atLeast(2, 1),
+		Variants:    []reference.Knobs{{RangeLength: reference.LeftoversDealt}},
 	},
 	{
 		ID:          "ceil-chunks",
@@ -188,9 +215,13 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "You round the size of each share up",
-		What:        "Kafka rounds the share down. What is left over goes to the first members, one each.",
-		Hint:        "Round down, and hand out the remainder.",
-		Variants:    []reference.Knobs{{RangeLength: reference.RoundedUp}},
+		What:        "Kafka rounds the share down. " + remainderRule,
+		Hint:        startRule,
+		ShowsTitle:  atLeast(1, 1),
+		Variants: []reference.Knobs{
+			{RangeLength: reference.RoundedUp},
+			{RangeLength: reference.RoundedUpPastEnd},
+		},
 	},
 	{
 		ID:          "fractional-ranges",
@@ -198,8 +229,9 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "You cut the topic in proportion, which spreads the remainder",
-		What:        "What is left over goes to the first members, one each.",
-		Hint:        "Divide the partitions by the members first, and use the remainder.",
+		What:        "Kafka divides whole numbers. " + remainderRule,
+		Hint:        startRule,
+		ShowsTitle:  canSpreadRemainder,
 		Variants: []reference.Knobs{
 			{RangeLength: reference.RoundSteps},
 			{RangeLength: reference.FloorSteps},
@@ -211,9 +243,9 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "Some of your ranges start too early",
-		What: "Each range starts where the one before it ends, and the first ranges may have one " +
-			"partition more.",
-		Hint: "Add the extra partitions of the earlier members to each start.",
+		What:        "The first ranges may have one partition more, which moves all later ones.",
+		Hint:        "Start the first range at 0, and each other range right after the one before it.",
+		ShowsTitle:  atLeast(1, 1),
 		Variants: []reference.Knobs{
 			{RangeStart: reference.IndexTimesQuotient},
 			{RangeStart: reference.IndexTimesLength},
@@ -226,7 +258,8 @@ var assignorMistakes = []Mistake{
 		AboutShares: true,
 		Title:       "You give members one partition too many",
 		What:        "A range ends before the partition at which the next one starts.",
-		Hint:        "Stop each range one partition earlier.",
+		Hint:        "The last partition of a range is its start, plus its length, minus 1.",
+		ShowsTitle:  atLeast(1, 0),
 		Variants: []reference.Knobs{
 			{RangeEnd: reference.Closed},
 			{RangeEnd: reference.ClosedInside},
@@ -251,6 +284,7 @@ var assignorMistakes = []Mistake{
 		Title:       "You hand out partitions one by one, like cards",
 		What:        "Range gives each member a row of partitions without gaps.",
 		Hint:        "Work out where each member's range starts, and how long it is.",
+		ShowsTitle:  atLeast(2, 0),
 		Variants:    []reference.Knobs{{RangeLength: reference.DealtWithinTopic}},
 	},
 	{
@@ -260,7 +294,8 @@ var assignorMistakes = []Mistake{
 		Title:  "You hand out the partitions of all topics in turn",
 		What: "That is round-robin. Range takes one topic at a time, and gives each member a row of " +
 			"partitions without gaps.",
-		Hint: "Divide each topic on its own, beginning with the first member.",
+		Hint:       "Cut each topic into ranges, beginning with the first member.",
+		ShowsTitle: dealsSeveralTopics,
 		Variants: []reference.Knobs{
 			{AcrossTopics: reference.Dealt},
 			{AcrossTopics: reference.Dealt, TopicsAsListed: true},
@@ -285,6 +320,7 @@ var assignorMistakes = []Mistake{
 		Title:       "You give every subscriber all partitions",
 		What:        "Each partition has exactly one owner.",
 		Hint:        "Cut the topic into one range for each subscriber.",
+		ShowsTitle:  atLeast(1, 0),
 		Variants:    []reference.Knobs{{RangeLength: reference.EachTakesAll}},
 	},
 	{
@@ -302,6 +338,7 @@ var assignorMistakes = []Mistake{
 		AboutShares: true,
 		Title:       "You give a whole topic to one member",
 		What:        "All members that subscribe to a topic share it.",
+		ShowsTitle:  atLeast(1, 0),
 		Variants: []reference.Knobs{
 			{RangeLength: reference.LastTakesAll},
 			{RangeLength: reference.FirstTakesAll},
@@ -352,7 +389,7 @@ var assignorMistakes = []Mistake{
 		Title:     "Your program crashes when there are no subscribers",
 		What: "A topic that nobody wants is normal, and so is a group without members. Nothing is " +
 			"assigned then.",
-		Hint: "Skip a topic without subscribers.",
+		Hint: "Skip a topic without subscribers, and do not rely on a first member.",
 		Variants: []reference.Knobs{
 			{CrashesOn: reference.CrashesOnUnsubscribedTopic},
 			{CrashesOn: reference.CrashesOnEmptyGroup},

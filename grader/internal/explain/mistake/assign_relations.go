@@ -18,7 +18,7 @@ func assignorMetamorphicTests() []metamorphicTest {
 	twoOfThree := joined(two, "c3") // c3 subscribes to nothing.
 
 	return []metamorphicTest{
-		{id: "numeric-member-order", relations: numericRelations(), affects: hasUnlikeIDs},
+		{id: numericOrder, relations: numericRelations(), affects: hasUnlikeIDs},
 		{id: "case-insensitive-order", relations: letterCaseRelations(), affects: hasUnlikeIDs},
 		{id: "arrival-order", relations: arrivalRelations(), affects: arrivesUnsorted},
 		{

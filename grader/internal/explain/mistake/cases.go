@@ -21,6 +21,14 @@ func isInvalid(c *counterexample.Case) bool { return c.Expected.Refusal != "" }
 
 func crashes(c *counterexample.Case) bool { return c.Got.HasFault(group.Exited) }
 
+func hasSubscription(c *counterexample.Case) bool { return c.Got.Subscription != nil }
+
+func isCorrect(c *counterexample.Case) bool { return !c.Wrong() }
+
+func refusesValid(c *counterexample.Case) bool { return !isInvalid(c) && c.Got.Refusal != "" }
+
+func failsOnValid(c *counterexample.Case) bool { return refusesValid(c) || !isInvalid(c) && crashes(c) }
+
 func isLost(c *counterexample.Case) bool { return crashes(c) || c.IsHang() }
 
 // hasWrongResult reports whether the answer is a wrong, non-empty subscription or assignment. Such an

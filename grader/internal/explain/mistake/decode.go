@@ -13,14 +13,15 @@ const countNamesUser = reference.CountPart | reference.NamePart | reference.User
 
 var decoderMistakes = []Mistake{
 	{
-		ID:       "metadata-as-text",
-		Ops:      inDecode,
-		Title:    "You read the bytes as text",
-		What:     "A subscription is a row of fields. Before each name, a number says how many bytes it has.",
-		Hint:     "Read each length, and then that many bytes.",
-		Variants: []reference.Knobs{{ReadsText: true}},
-		Accepts:  acceptsAsText,
-		Needs:    hasWrongNames,
+		ID:         "metadata-as-text",
+		Ops:        inDecode,
+		Title:      "You read the bytes as text",
+		What:       "A subscription is a row of fields. Before each name, a number says how many bytes it has.",
+		Hint:       "Read each length, and then that many bytes.",
+		ShowsTitle: hasWrongNames,
+		Variants:   []reference.Knobs{{ReadsText: true}},
+		Accepts:    acceptsAsText,
+		Needs:      hasWrongNames,
 	},
 	{
 		ID:    "little-endian-lengths",
@@ -46,7 +47,7 @@ var decoderMistakes = []Mistake{
 		Ops:   inDecode,
 		Title: "You read a negative length as a huge number",
 		What:  "All numbers are signed: ff ff ff ff is -1, and that length means null.",
-		Hint:  "Read the length of the user data as a signed int32.",
+		Hint:  "Read the length of the user data as a signed int32, and return null for -1.",
 		Variants: []reference.Knobs{
 			{Unsigned: reference.UnsignedToRest},
 			{Unsigned: reference.UnsignedError},
@@ -63,7 +64,7 @@ var decoderMistakes = []Mistake{
 		What:      "The length ff ff ff ff is -1. It is valid, and means that the user data is null.",
 		Hint:      "Read this length with its sign, and return null for -1.",
 		Variants:  []reference.Knobs{{Unsigned: reference.UnsignedError}},
-		Needs:     func(c *counterexample.Case) bool { return hasNullUserData(c) && c.Got.Refusal != "" },
+		Needs:     refusesNull,
 	},
 	{
 		ID:    "wrong-length-width",
@@ -93,7 +94,7 @@ var decoderMistakes = []Mistake{
 		Ops:      inDecode,
 		Title:    "You start to read the topics too early",
 		What:     "Bytes 0 and 1 are the version.",
-		Hint:     "Read the number of topics from byte 2 on.",
+		Hint:     "Read the version first, and then the number of topics from byte 2 on.",
 		Variants: []reference.Knobs{{SkipsVersion: true}},
 	},
 	{
@@ -147,11 +148,12 @@ var decoderMistakes = []Mistake{
 		Variants: []reference.Knobs{{EmptyAsNull: true}},
 	},
 	{
-		ID:    "user-data-ignored",
-		Ops:   inDecode,
-		Title: "You never return the user data",
-		What:  "After the topics come the length of the user data, in 4 bytes, and that many bytes.",
-		Hint:  "Return those bytes, or null if the length is -1.",
+		ID:         "user-data-ignored",
+		Ops:        inDecode,
+		Title:      "You never return the user data",
+		What:       "After the topics come the length of the user data, in 4 bytes, and that many bytes.",
+		Hint:       "Return those bytes, or null if the length is -1.",
+		ShowsTitle: hasUserData,
 		Variants: []reference.Knobs{
 			{NoUserData: reference.StopsBefore},
 			{NoUserData: reference.ReadButDropped},
@@ -160,12 +162,13 @@ var decoderMistakes = []Mistake{
 		},
 	},
 	{
-		ID:      "first-topic-only",
-		Ops:     inDecode,
-		Title:   "You read only one topic",
-		What:    "The number after the version says how many names follow.",
-		Hint:    "Read that many names, and return them all.",
-		Example: "What do the bytes of a subscription to two topics look like?",
+		ID:         "first-topic-only",
+		Ops:        inDecode,
+		Title:      "You read only one topic",
+		What:       "The number after the version says how many names follow.",
+		Hint:       "Read that many names, and return them all.",
+		Example:    "What do the bytes of a subscription to two topics look like?",
+		ShowsTitle: listsSeveralTopics,
 		Variants: []reference.Knobs{
 			{FirstTopic: reference.OneThenOn},
 			{FirstTopic: reference.OneAlways},

@@ -54,6 +54,7 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 	findings = slices.DeleteFunc(findings, func(f Finding) bool {
 		return f.Always && slices.ContainsFunc(cases, f.isRefutedBy)
 	})
+	findings = blameIDs(ctx, program, op, cases, findings)
 
 	// Name the remaining faults. If any small case is still unexplained, ignore the large cases: the
 	// same bug often makes their answers too long or too slow.
@@ -137,7 +138,11 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 	if isMemorised(cases) {
 		return []Finding{{Mistake: Named(HardCoded), Shows: (*counterexample.Case).Wrong}}
 	}
+	return withPlainMatches(ctx, program, op, findings)
+}
 
+// withPlainMatches returns the findings of the metamorphic tests, with what plainMatch adds to them.
+func withPlainMatches(ctx context.Context, program group.Leader, op group.Op, findings []Finding) []Finding {
 	for i, f := range findings {
 		switch f.ID {
 		// If all members share one entry, the answers do not reveal how the program divides a topic.

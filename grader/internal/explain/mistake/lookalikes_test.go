@@ -223,11 +223,6 @@ func TestTopicsAsKeysAreNoSharedEntry(t *testing.T) {
 	}
 }
 
-func subscription(version int16, userData []byte, tail string, topics ...string) group.Request {
-	head := wire.AppendHead(nil, group.Subscription{Version: version, Topics: topics, UserData: userData})
-	return group.Request{Op: group.Decode, Metadata: append(head, tail...)}
-}
-
 // tail returns the bytes after the user data of a valid subscription.
 func tail(c *counterexample.Case) []byte {
 	return c.Request.Metadata[len(wire.AppendHead(nil, *c.Expected.Subscription)):]

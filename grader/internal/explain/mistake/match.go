@@ -84,9 +84,6 @@ func consistentVariants(variants []variant, cases counterexample.Cases) []varian
 // If isAcross is set, the groups have two topics, and plainMatch tests the mistakes that span topics.
 // Otherwise the groups have one topic, and it tests the mistakes marked Plain.
 func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross bool) *Finding {
-	const maxPartitions = 11
-	ids := []string{"c1", "c2", "c3", "c4"}
-
 	variants := slices.DeleteFunc(variantsIn(op), func(v variant) bool {
 		return isAcross && v.Family != topicsNotIndependent || !isAcross && !v.Plain
 	})
@@ -94,23 +91,65 @@ func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross
 		return nil
 	}
 
-	var plain []group.Request
-	for i := range ids {
-		for n := range int32(maxPartitions) {
-			req := sharing(n+1, ids[:i+1]...)
-			if isAcross {
-				req = twoTopics(n+1, n%3+1, ids[:i+1]...)
-			}
-			plain = append(plain, asOp(op, req))
-		}
-	}
+	plain := plainGroups(op, isAcross)
 	cases := counterexample.Send(ctx, program, plain)
-	if len(cases.Filter(isAnswered)) < len(plain) {
+	if len(cases) < len(plain) {
 		return nil
 	}
 
+	f := matchShares(variants, cases)
+	if f == nil && !isAcross {
+		// Whoever rounds up finds that the last range can be empty, and may add a special case for that.
+		f = matchShares(variants, cases.Filter(not(runsOutIfRoundedUp)))
+	}
+	return f
+}
+
+// plainGroups returns the requests of plainMatch. A single topic has several members, and more
+// partitions than members, because people write special cases for the other groups, such as
+// max(1, n/m).
+func plainGroups(op group.Op, isAcross bool) []group.Request {
+	// With fewer partitions in a single topic, one long range too many could pass for rounding up.
+	const maxInSingle, maxInFirstOfTwo = 15, 11
+	ids := []string{"c1", "c2", "c3", "c4"}
+
+	var plain []group.Request
+	for m := 1; m <= len(ids); m++ {
+		if isAcross {
+			for n := range int32(maxInFirstOfTwo) {
+				plain = append(plain, asOp(op, twoTopics(n+1, n%3+1, ids[:m]...)))
+			}
+			continue
+		}
+
+		for n := 1; n <= maxInSingle; n++ {
+			if d := (division{partitions: n, members: m}); d.isOrdinary() {
+				plain = append(plain, asOp(op, sharing(int32(n), ids[:m]...)))
+			}
+		}
+	}
+	return plain
+}
+
+// isOrdinary reports whether several members share more partitions than there are members.
+func (d division) isOrdinary() bool { return 1 < d.members && d.members < d.partitions }
+
+// runsOutIfRoundedUp reports whether shares that are rounded up leave nothing for the last member of a
+// plain group with one topic.
+func runsOutIfRoundedUp(c *counterexample.Case) bool {
+	n, m := int(c.Request.Topics[0].Partitions), len(c.Request.Members)
+	share := (n + m - 1) / m
+	return share*(m-1) >= n
+}
+
+// matchShares is like match for the answers to plain groups, but ignores members that are missing from
+// an answer. It returns nil if one of the groups has no answer.
+func matchShares(variants []variant, cases counterexample.Cases) *Finding {
 	var complete counterexample.Cases
 	for _, c := range cases {
+		if !isAnswered(c) {
+			return nil
+		}
 		complete = append(complete, withAllMembers(c))
 	}
 	f := match(variants, complete)
@@ -120,9 +159,13 @@ func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross
 
 	v := consistentVariants(variants, complete)[0]
 	f.Exact = false
-	f.Case = cases.Filter(func(c *counterexample.Case) bool { return withAllMembers(c).Wrong() }).Clearest()
+	f.Case = f.Illustration(cases.Filter(func(c *counterexample.Case) bool { return withAllMembers(c).Wrong() }))
 	f.Shows = func(c *counterexample.Case) bool {
-		return hasAssignment(c) && !group.Same(v.predict(c.Request), c.Expected)
+		if !hasAssignment(c) || group.Same(v.predict(c.Request), c.Expected) {
+			return false
+		}
+		// Any other wrong answer for a kind of topic that was not tested is a problem of its own.
+		return v.predicts(withAllMembers(c)) || anyWrongDivision(c, division.isOrdinary)
 	}
 	return f
 }

@@ -46,6 +46,9 @@ type outcome func(base, changed *counterexample.Case) bool
 
 // metamorphicTestsFor returns the metamorphic tests that make sense for an op.
 func metamorphicTestsFor(op group.Op) []metamorphicTest {
+	if op == group.Decode {
+		return decoderMetamorphicTests()
+	}
 	return slices.DeleteFunc(assignorMetamorphicTests(), func(test metamorphicTest) bool {
 		return !slices.Contains(Named(test.id).Ops, op)
 	})
@@ -73,12 +76,12 @@ func runMetamorphicTests(
 		}
 	}
 
-	if op == group.Decode { // All metamorphic tests are about assignors.
-		findings = invalidBytesFindings(all, wrong)
+	if op == group.Decode {
+		return append(findings, invalidBytesFindings(all, wrong)...)
 	}
 
-	// A finding that only says when the program fails is a symptom: one bug can cause several such
-	// failures.
+	// A finding that only says when an assignor fails is a symptom: one bug can cause several such
+	// failures. The decoder's tests have comparisons that rule out the other causes.
 	for i, f := range findings {
 		findings[i].Symptom = f.Symptom || f.OnlyFails
 	}

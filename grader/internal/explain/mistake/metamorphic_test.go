@@ -235,6 +235,54 @@ func TestManyMistakesAtOnce(t *testing.T) {
 	}
 }
 
+func TestAnyTwoMistakesOfADecoderAreNamed(t *testing.T) {
+	// The reference cannot combine all mistakes of one row.
+	rows := [][]string{
+		{"null-user-data-refused", "null-user-data-as-empty", "empty-user-data-as-null"},
+		{"trailing-bytes-refused", "missing-tail-refused"},
+		{"newer-version-refused"},
+	}
+
+	for i, row := range rows {
+		for _, first := range row {
+			for _, second := range slices.Concat(rows[i+1:]...) {
+				variants := Named(second).Variants
+				program := mutant(merged(Named(first).Variants[0], variants[len(variants)-1]))
+				if got := diagnose(t, program, group.Decode); !slices.Equal(got, []string{first, second}) {
+					t.Errorf("named %q, want %s and %s", got, first, second)
+				}
+			}
+		}
+	}
+}
+
+func TestCrashBelongsToNumericOrderOnlyIfTheIDsCauseIt(t *testing.T) {
+	lacksNumber := func(m group.Member) bool {
+		_, err := strconv.Atoi(m.ID[strings.LastIndex(m.ID, "-")+1:])
+		return err != nil
+	}
+	numeric := draft{key: byMatch(`-(\d+)$`), drops: func(idleMember) bool { return true }}
+
+	for want, crashesOn := range map[string]func(group.Request) bool{
+		"numeric-member-order empty-members-dropped": func(req group.Request) bool {
+			return slices.ContainsFunc(req.Members, lacksNumber)
+		},
+		"numeric-member-order empty-members-dropped crash": func(req group.Request) bool {
+			return len(req.Members) == 4
+		},
+	} {
+		program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+			if crashesOn(req) {
+				return group.Answer{Fault: &group.Fault{Kind: group.Exited}}
+			}
+			return numeric.answer(req)
+		})
+		if got := strings.Join(diagnose(t, program, group.Assign), " "); got != want {
+			t.Errorf("named %q, want %q", got, want)
+		}
+	}
+}
+
 // Beside other mistakes, one assignment across topics is known only by its family.
 func TestMistakesOfTheLessonAtOnce(t *testing.T) {
 	var knobs reference.Knobs
@@ -253,6 +301,7 @@ func TestMetamorphicTestsAccuseOfNothingElse(t *testing.T) {
 	// These are true descriptions of what the mistake leads to.
 	effects := map[string][]string{
 		"global-assignment":    {"unsubscribed-topic"},
+		"unsigned-lengths":     {"null-user-data-refused"},
 		"one-topic-per-member": {topicsNotIndependent},
 	}
 

@@ -5,7 +5,7 @@
 // answers, correct and wrong, then the student has made the mistake (hypothesis.go and match.go).
 //
 // No catalogue covers every variant that students write, and students make several mistakes at once.
-// So the second technique, metamorphic testing, sends two groups that differ in one respect, and
+// So the second technique, metamorphic testing, sends two requests that differ in one respect, and
 // compares the program's two answers. Other bugs do not disturb the comparison (metamorphic.go).
 //
 // Diagnose combines the two. A course can add mistakes by stating their wrong answers (stated.go).
@@ -49,6 +49,9 @@ type Mistake struct {
 	// Example is a question that prompts the student to write an example that catches the mistake.
 	// Only frequent mistakes have one.
 	Example string
+
+	// ShowsTitle, if not nil, selects the failing cases in which a student can see what Title says.
+	ShowsTitle predicate
 
 	// Variants lists the knob settings that make the reference leader commit the mistake, the most
 	// common first.
@@ -162,7 +165,7 @@ func (m Mistake) SmallCase() *counterexample.Case {
 	for _, req := range generate.Sample(m.Ops[0]) {
 		cases = append(cases, counterexample.New(req, mutant.Answer(req)))
 	}
-	return cases.Wrong().Clearest()
+	return m.Illustration(cases.Wrong())
 }
 
 // is reports whether id names this mistake or its family.

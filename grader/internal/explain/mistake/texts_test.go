@@ -21,3 +21,11 @@ func TestTextsFit(t *testing.T) {
 		}
 	}
 }
+
+func TestCatalogueShowsEachTitle(t *testing.T) {
+	for _, m := range Catalogue() {
+		if c := m.SmallCase(); c != nil && !m.IsIllustratedBy(c) {
+			t.Errorf("%s is shown with %+v", m.ID, c.Request)
+		}
+	}
+}

@@ -11,6 +11,8 @@ const (
 	LastGetsAll                         // The last member gets the whole remainder, n mod m.
 	NobodyGets                          // The remaining n mod m partitions get no owner.
 	RoundedUp                           // Each member gets n / m rounded up, until the partitions run out.
+	RoundedUpPastEnd                    // Each member gets n / m rounded up, even if those do not exist.
+	LeftoversDealt                      // The last n mod m partitions go to the first members, one each.
 	DealtWithinTopic                    // There are no ranges: partition p goes to member p mod m.
 	FloorSteps                          // Range i ends at n*(i+1)/m, rounded down.
 	RoundSteps                          // Range i ends at n*(i+1)/m, rounded to the nearest integer.
@@ -71,6 +73,9 @@ func (k *Knobs) ranges(n, m, extra int) [][]int32 {
 		for p := start; p < k.end(start, length, n); p++ {
 			out[i] = append(out[i], int32(p))
 		}
+		if leftover := n - n%m + i; k.RangeLength == LeftoversDealt && leftover < n {
+			out[i] = append(out[i], int32(leftover))
+		}
 	}
 	return out
 }
@@ -98,6 +103,8 @@ func (k *Knobs) length(n, m, i, extra int) int {
 	case k.RangeLength == RoundedUp:
 		up := (n + m - 1) / m
 		return max(0, min(up, n-up*i))
+	case k.RangeLength == RoundedUpPastEnd:
+		return (n + m - 1) / m
 
 	case k.RangeLength == FloorSteps:
 		return n*(i+1)/m - n*i/m
