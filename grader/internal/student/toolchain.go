@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"go/build"
 	"go/version"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -75,27 +75,35 @@ var toolchains sync.Map
 
 // findToolchain is like chooseToolchain, but caches the result for each folder.
 func findToolchain(dir string) (toolchain, error) {
-	choose := sync.OnceValues(func() (toolchain, error) { return chooseToolchain(dir) })
+	choose := sync.OnceValues(func() (toolchain, error) { return chooseToolchain(dir, os.Stderr) })
 	stored, _ := toolchains.LoadOrStore(dir, choose)
 	return stored.(func() (toolchain, error))()
 }
 
-// chooseToolchain returns the toolchain of the go command on the PATH. If that toolchain is older
-// than the one that built the grader, chooseToolchain tries to select the grader's version with
-// GOTOOLCHAIN. The go command has normally downloaded that version already, to build the grader.
-func chooseToolchain(dir string) (toolchain, error) {
-	found, err := readGoEnv(dir)
-	if err != nil { // An older go command may be unable to download the version that a go.mod names.
+// chooseToolchain returns the toolchain of the go command on the PATH, if that can compile GoLanguage.
+// Otherwise it tries to select Go of that version with GOTOOLCHAIN. If the go command has to download it
+// first, chooseToolchain says so on notices. If the download fails, the older Go has to do.
+func chooseToolchain(dir string, notices io.Writer) (toolchain, error) {
+	const needed, noDownload = "go" + GoLanguage, "GOPROXY=off"
+
+	found, err := readGoEnv(dir, noDownload)
+	if err != nil { // A go.mod may name a version that is not there yet.
 		found, err = readGoEnv(dir, "GOTOOLCHAIN=local")
 	}
-	if err != nil || version.Compare(version.Lang(found.GOVERSION), version.Lang(runtime.Version())) >= 0 {
+	if err != nil || version.Compare(version.Lang(found.GOVERSION), version.Lang(needed)) >= 0 {
 		return found, err
 	}
 	if version.IsValid(found.GOVERSION) && version.Compare(found.GOVERSION, "go"+OldestGo) < 0 {
 		return found, &RuntimeError{Problem: found.name() + " is too old", Needed: "Go " + OldestGo}
 	}
-	if newer, err := readGoEnv(dir, "GOTOOLCHAIN="+runtime.Version()); err == nil {
-		return newer, nil
+	if downloaded, err := readGoEnv(dir, "GOTOOLCHAIN="+needed, noDownload); err == nil {
+		return downloaded, nil
+	}
+
+	fmt.Fprintf(notices, "The exercise is written for Go %s, and you have %s.\n"+
+		"Trying to download Go %[1]s. If you wait here each time, install a newer Go.\n", GoLanguage, found.name())
+	if downloaded, err := readGoEnv(dir, "GOTOOLCHAIN="+needed); err == nil {
+		return downloaded, nil
 	}
 	return found, nil
 }

@@ -3,6 +3,7 @@
 package student
 
 import (
+	"io"
 	"os"
 	"os/exec"
 	"strings"
@@ -34,13 +35,50 @@ echo '{"GOROOT": "/no/bin/here", "GOVERSION": "go1.99.0"}' && exit`,
 		}
 
 		t.Setenv("PATH", bin+":"+path)
-		tools, err := chooseToolchain("")
+		tools, err := chooseToolchain("", io.Discard)
 		if err != nil {
 			t.Fatal(err)
 		}
 		output, err := exec.Command(tools.command(), "version").CombinedOutput()
 		if err != nil || strings.Contains(string(output), "go1.21") {
 			t.Errorf("%s: %s: %v: %s", place, tools.command(), err, output)
+		}
+	}
+}
+
+// Whichever Go has built the grader, only a Go that is too old for the exercise downloads another.
+func TestDownloadIsRareAndExplained(t *testing.T) {
+	const script = `#!/bin/sh
+version=$INSTALLED
+case "$GOTOOLCHAIN" in go1.*)
+	[ "$GOPROXY" != off ] || [ "$GOTOOLCHAIN" = "$CACHED" ] || exit 1
+	version=$GOTOOLCHAIN
+esac
+echo "{\"GOVERSION\": \"$version\"}"
+`
+	bin := t.TempDir()
+	if err := os.WriteFile(bin+"/go", []byte(script), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", bin)
+	t.Setenv("GOTOOLCHAIN", "auto")
+	t.Setenv("GOPROXY", "")
+
+	for _, c := range []struct {
+		installed, cached, want string
+		isTold                  bool
+	}{
+		{installed: "go1.26.1", want: "go1.26.1"},
+		{installed: "go1.22.0", cached: "go1.26.0", want: "go1.26.0"},
+		{installed: "go1.22.0", want: "go1.26.0", isTold: true},
+	} {
+		t.Setenv("INSTALLED", c.installed)
+		t.Setenv("CACHED", c.cached)
+
+		var notices strings.Builder
+		got, err := chooseToolchain("", &notices)
+		if got.GOVERSION != c.want || strings.Contains(notices.String(), "download Go 1.26.0") != c.isTold {
+			t.Errorf("%+v: got %s, %v, %q", c, got.GOVERSION, err, &notices)
 		}
 	}
 }
