@@ -152,8 +152,11 @@ func (p *Part) otherCrashes(diagnoses []diagnosis) []diagnosis {
 			if (d.ID == mistake.Crash || d.OnlyFails) && c.Expected.Refusal == "" && !seen[at] {
 				crash := diagnosis{Finding: findingOf(mistake.Crash), part: p, crashAt: at}
 				crash.Shows = func(other *counterexample.Case) bool { return isSameFault(other.Got, c.Got) }
-				crash.cases, crash.rule = d.cases.Filter(crash.Shows), p.firstRuleWith(crash.Shows)
-				crashes, seen[at] = append(crashes, crash), true
+				crash.cases = d.cases.Filter(crash.Shows)
+				crash.rule = p.firstRuleWith(crash.Shows)
+
+				crashes = append(crashes, crash)
+				seen[at] = true
 			}
 		}
 	}

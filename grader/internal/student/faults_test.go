@@ -95,6 +95,25 @@ func TestUnusedMemoryCostsNothing(t *testing.T) {
 	checkOutcome(t, sendAll(t, reserving, testLimits(patient), requests), correct, allCorrect)
 }
 
+// A lead request calls the decoder for each member, so a few such requests can leave much garbage.
+func TestGarbageOfManyMembers(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("memory is limited only on Linux")
+	}
+	t.Parallel()
+
+	for members, isRepeated := range map[int]bool{3: false, 30: true} {
+		requests, _ := twelve()
+		requests[0].Op = group.Lead
+		requests[0].Members = slices.Repeat(requests[0].Members[:1], members)
+
+		got := sendAll(t, withFaults(t, "second is too much"), testLimits(patient), requests[:2])[1]
+		if got.HasCause(group.OutOfMemory) == isRepeated {
+			t.Errorf("after %d members: %+v", members, got.Fault)
+		}
+	}
+}
+
 // The garbage of many requests costs nothing.
 func TestGarbageOfEarlierRequests(t *testing.T) {
 	if runtime.GOOS != "linux" {

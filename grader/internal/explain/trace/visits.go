@@ -358,8 +358,11 @@ func (r *recording) shortVisits() []Visit {
 			skipped++
 			continue
 		}
-		visit.Skipped, skipped = skipped, 0
-		visits, isShown[outcome] = append(visits, visit), true
+
+		visit.Skipped = skipped
+		visits = append(visits, visit)
+		isShown[outcome] = true
+		skipped = 0
 	}
 	return visits
 }

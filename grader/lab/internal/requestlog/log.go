@@ -15,21 +15,26 @@ import (
 type Log struct {
 	mu          sync.Mutex
 	subscribers []func(Entry)
-
-	corrections sync.Map // corrections maps a kmsg.Key to a func(*Entry).
+	corrections map[kmsg.Key]func(*Entry)
 }
 
 // Correct registers f to change each response of an API before the client gets it. This works only
 // on connections from Listen, and only if the broker sends each response in a single Write.
 func (l *Log) Correct(api kmsg.Key, f func(*Entry)) {
-	l.corrections.Store(api, f)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	if l.corrections == nil {
+		l.corrections = map[kmsg.Key]func(*Entry){}
+	}
+	l.corrections[api] = f
 }
 
 // correction returns the function that Correct has registered for an API, or nil.
 func (l *Log) correction(key int16) func(*Entry) {
-	stored, _ := l.corrections.Load(kmsg.Key(key))
-	f, _ := stored.(func(*Entry))
-	return f
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.corrections[kmsg.Key(key)]
 }
 
 // Subscribe registers f to be called with every new entry, one at a time. If the log is on the

@@ -21,6 +21,14 @@ func init() {
 		fmt.Fprintln(out, q.right())
 	}
 
+	atRequest["second is too much"] = func(q request) {
+		if garbage != nil {
+			atRequest["endless memory"](q)
+		}
+		garbage = [][]byte{}
+		fmt.Fprintln(out, q.right())
+	}
+
 	atRequest["unused memory"] = func(q request) {
 		for range 100 { // This is enough to start the collector, unless it is put off.
 			garbage = [][]byte{make([]byte, 100<<10)}
