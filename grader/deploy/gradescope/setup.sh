@@ -14,8 +14,8 @@ set -euo pipefail
 AUTOGRADER=${AUTOGRADER:-/autograder}
 RUNTIMES=${RUNTIMES:-/opt/runtimes}
 
-GO_VERSION=1.26.10
-GO_SHA256=ccfe7ae822d2c2f41f4fe7c956199967a4dac22d0ee0d2b2bfdb440aab3b20c5 # See linux-amd64 at go.dev/dl.
+GO_VERSION=1.27.3
+GO_SHA256=65efbc80fdc1fa2cd2631cad5b481777a68e8725f34e89f50fc6ac714e379b40 # See linux-amd64 at go.dev/dl.
 
 if ! hash bwrap curl; then
 	apt-get update -q

@@ -14,7 +14,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0
         with:
-          go-version: 1.26.10
+          go-version: 1.27.3
           cache: false
       - name: Install Python, Node and a JDK
         run: |
