@@ -92,7 +92,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	c, _ := load() // There would be no report if this had failed.
-	s.describe(screen, work, r, otherVersions(work, c), std.Invocation)
+	s.describe(screen, withSurroundings(work), r, c, std.Invocation)
 	if err := errors.Join(err, screen.Print(std.Out)); err != nil || r.Verdict == report.Pass {
 		return err
 	}
@@ -117,23 +117,20 @@ func (s *submitCommand) read(dir string) (*submission.Submission, error) {
 	return work, nil
 }
 
-// otherVersions returns the note on other versions of the graded functions, which the zip file may lack.
-// For a starter folder, it includes those that lie elsewhere in the handout.
-func otherVersions(work *submission.Submission, c *course.Course) string {
+// withSurroundings returns the program in a starter folder as it is found in the whole handout, so that
+// other versions and archives beside that folder are named too. It returns any other program unchanged.
+func withSurroundings(work *submission.Submission) *submission.Submission {
 	if slices.Contains(submission.StarterFolders(), work.Dir) {
 		if whole, err := submission.Read(filepath.Dir(work.Dir)); err == nil && whole.Dir == work.Dir {
-			work = whole
+			return whole
 		}
 	}
-
-	_, note := work.OtherVersions(c.GradedOps())
-	return note
+	return work
 }
 
-// describe says what is in the zip file, what it scores, and what to do. It adds the note if points
-// are missing.
+// describe says what is in the zip file, what it scores, and what to do.
 func (s *submitCommand) describe(
-	screen *text.Screen, work *submission.Submission, r *report.Report, note string, in text.Invocation,
+	screen *text.Screen, work *submission.Submission, r *report.Report, c *course.Course, in text.Invocation,
 ) {
 	const maxNames = 3 * text.Columns
 
@@ -159,6 +156,7 @@ func (s *submitCommand) describe(
 	}
 
 	if r.Verdict != report.Pass {
+		_, note := work.OtherVersions(c.GradedOps()) // The zip file may lack the files that this names.
 		screen.Gap()
 		screen.Wrap("note: ", note)
 		screen.Gap()

@@ -47,29 +47,35 @@ func (s *Submission) isBegun() bool {
 	if s.Language == Other {
 		return true
 	}
+	if s.IsUntouched() {
+		return false
+	}
 
-	runsStubs := s.runsStubs()
-	for name, content := range s.Files {
-		// A starter imports nothing from other folders, and no program needs another starter.
-		if path.Dir(name) != s.MainPackage && (runsStubs || isInStarterFolder(name)) {
-			continue
-		}
+	// A starter folder further down is judged on its own.
+	names := slices.DeleteFunc(s.Files.Names(), func(name string) bool {
+		return path.Dir(name) != s.MainPackage && isInStarterFolder(name)
+	})
 
-		hasStub := false
+	for _, name := range names {
 		for _, op := range lessonOps {
-			if s.Language.begins(content, op) {
+			if s.Language.begins(s.Files[name], op) {
 				return true
 			}
-			hasStub = hasStub || s.Language.hasStub(content, op)
-		}
-
-		// A program with its own main function may call the two functions anything. But unlike an
-		// editor's sample, it has to know this field of the requests.
-		if !runsStubs && !hasStub && bytes.Contains(bytes.ToLower(content), []byte("topics")) {
-			return true
 		}
 	}
-	return false
+
+	// A student may have renamed the functions, or written a main function that needs neither.
+	return !s.runsStubs() && slices.ContainsFunc(names, s.handlesRequests)
+}
+
+// handlesRequests reports whether a file without stubs mentions a field that the requests have. Every
+// program for the exercise has such a file, and an editor's sample does not.
+func (s *Submission) handlesRequests(name string) bool {
+	const field = "topics"
+
+	content := s.Files[name]
+	hasStub := func(op group.Op) bool { return s.Language.hasStub(content, op) }
+	return bytes.Contains(bytes.ToLower(content), []byte(field)) && !slices.ContainsFunc(lessonOps, hasStub)
 }
 
 // runsStubs reports whether the starter's main file calls both functions of the lesson, and finds

@@ -44,6 +44,22 @@ func (s *Submission) dropIdenticalCopies() {
 	}
 }
 
+// dropCopiesOfReplay removes the identical copies of the ReplayFile, which itself is not in s.Files.
+func (r *reader) dropCopiesOfReplay(s *Submission) {
+	name := s.Language.ReplayFile()
+	if !s.folder.hasFile(name) {
+		return
+	}
+
+	content, _ := r.read(s.folder, name) // A file that cannot be read has no copies.
+	replay := toUTF8(normalize(content))
+
+	// If the student has put other code into the ReplayFile, then that file may be the copy.
+	if hasSameCode(name, replay, s.Language.NewFolder()[name]) {
+		maps.DeleteFunc(s.Files, func(_ string, other []byte) bool { return bytes.Equal(other, replay) })
+	}
+}
+
 // sortOriginalFirst sorts the names of identical files by how likely each is to be the original.
 func (s *Submission) sortOriginalFirst(names []string) {
 	// Each sign outweighs all that follow it. If they do not decide, a copy has the longer name.

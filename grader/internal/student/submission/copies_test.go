@@ -30,6 +30,7 @@ func TestIdenticalCopyIsNotCompiled(t *testing.T) {
 		{files: inGo, original: "wire/wire.go", copied: "wire/wire_old.go"},
 		{files: inGo, original: "wire/wire.go", copied: "wire.go"},
 		{files: finished(Java), original: "Assign.java", copied: "Assign-LAPTOP-4K2J9QF.java"},
+		{files: finished(Java), original: "Replay.java", copied: "Replay (1).java"},
 		{files: inJava, original: "src/util/Helper.java", copied: "src/util/A.java"},
 		{files: inJava, original: "src/util/Helper.java", copied: "src/Helper.java"},
 		{files: inJava, original: "src/app/Assign.java", copied: "src/app copy/Assign.java"},

@@ -46,6 +46,7 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 	if language == Java {
 		s.findJavaMain()
 	}
+	r.dropCopiesOfReplay(s)
 	s.dropIdenticalCopies()
 	return s, nil
 }

@@ -62,14 +62,6 @@ func (c *candidates) add(programs ...*Submission) {
 	}
 }
 
-// best returns the programs with the highest precedence, or nil if there are only unused starters.
-func (s *search) best() candidates {
-	if s.inStarters != nil {
-		return s.inStarters
-	}
-	return s.programs
-}
-
 // choose returns the student's program in or below top, and an error if there is none or more than one.
 func (r *reader) choose(top *folder) (*Submission, error) {
 	s := search{reader: r}
@@ -77,8 +69,13 @@ func (r *reader) choose(top *folder) (*Submission, error) {
 		return nil, err
 	}
 
+	programs := s.inStarters
+	if programs == nil {
+		programs = s.programs
+	}
+
 	found := s.starter
-	switch programs := s.best(); {
+	switch {
 	case len(programs) > 1:
 		a, b := programs[0], programs[1]
 		return nil, NoProgramf("there is more than one program: in %s (%v) and in %s (%v). "+
@@ -140,30 +137,47 @@ func (r *reader) workInStarters(f *folder) candidates {
 		return own
 	}
 
-	for _, isStarter := range []bool{true, false} {
-		var below candidates
-		for _, inner := range f.ownFolders() {
-			if inner.isStarter() == isStarter {
-				below.add(r.workInStarters(inner)...)
-			}
-		}
-		if below != nil {
-			return below
+	var starters, others []*folder
+	for _, inner := range f.ownFolders() {
+		if inner.isStarter() {
+			starters = append(starters, inner)
+		} else {
+			others = append(others, inner)
 		}
 	}
-	return own
+
+	if work := r.workInAll(starters); work != nil {
+		return work
+	}
+	if own != nil {
+		return own
+	}
+	return r.workInAll(others)
 }
 
-// begunIn returns the programs in and below f that the student has begun.
+// workInAll joins the results of workInStarters for several folders.
+func (r *reader) workInAll(folders []*folder) candidates {
+	var work candidates
+	for _, f := range folders {
+		work.add(r.workInStarters(f)...)
+	}
+	return work
+}
+
+// begunIn returns the programs that the student has begun in and below f, which is a starter folder.
+// Starter folders in its archives count only if there is no other.
 func (r *reader) begunIn(f *folder) candidates {
 	s := search{reader: r}
 	_ = s.visitFolder(f) // If no starter folder has work, the search of the whole upload reports this error.
 
 	var begun candidates
-	for _, program := range s.best() {
+	for _, program := range s.programs {
 		if program.isBegun() {
 			begun.add(program)
 		}
+	}
+	if begun == nil {
+		return s.inStarters
 	}
 	return begun
 }
@@ -235,7 +249,11 @@ func (s *search) visitBelow(f *folder, first *Submission) {
 		_ = below.visit(inner) // An unreadable file there must not keep the first program from being graded.
 	}
 
-	s.inStarters.add(below.inStarters...)
+	for _, program := range below.inStarters {
+		if isComplete(first, program) || !first.isBegun() {
+			s.inStarters.add(program)
+		}
+	}
 	for _, program := range below.programs {
 		if first.isCopyOf(program) || isComplete(first, program) && !first.canImport(program) {
 			s.programs.add(program)

@@ -89,6 +89,19 @@ func TestStarterFolderWithWorkIsTheProgram(t *testing.T) {
 	}
 }
 
+func TestNothingInsideAStarterReplacesIt(t *testing.T) {
+	older := in("starter-python", finished(Python))
+	importing := strings.ReplaceAll(string(Python.Starter()["main.py"]), "import assign", "from k import assign")
+
+	for name, files := range map[string]texts{
+		"a package beside the stubs": merged(reformatted(Python), texts{"main.py": importing, "k/assign.py": python}),
+		"a backup, and no main file": merged(texts{"assign.py": python}, in("backup", older)),
+		"an archive":                 halfFinished(Python, texts{"assign.py": "from k import *", "old.zip": zipped(older)}),
+	} {
+		t.Run(name, func(t *testing.T) { checkChosen(t, in("starter-python", files), "starter-python") })
+	}
+}
+
 func TestWhatIsBegun(t *testing.T) {
 	stub := string(Python.Starter()["decode.py"])
 	for name, changes := range map[string]texts{

@@ -118,7 +118,12 @@ func (l Language) functionsIn(file string) []string {
 // isGiven reports whether content has the same code as the named file of the starter.
 func (l Language) isGiven(name string, content []byte) bool {
 	original, ok := l.Starter()[name]
-	return ok && codeChecksum(name, content) == codeChecksum(name, original)
+	return ok && hasSameCode(name, content, original)
+}
+
+// hasSameCode reports whether two versions of the named file have the same codeChecksum.
+func hasSameCode(name string, a, b []byte) bool {
+	return bytes.Equal(a, b) || codeChecksum(name, a) == codeChecksum(name, b)
 }
 
 // IsUntouched reports whether the program consists only of starter files whose code is unchanged,

@@ -136,7 +136,7 @@ func Read(path string) (*Submission, error) {
 	var err error
 	for _, where := range []scope{{}, {showsHidden: true}, {showsHidden: true, readsCopy: true}} {
 		s, err = newReader(where).readPath(path)
-		if foundNoWork := errors.Is(err, errNoWork) || err == nil && s.isUnusedStarter(); !foundNoWork {
+		if foundNoWork := errors.Is(err, errNoWork) || err == nil && s.IsUntouched(); !foundNoWork {
 			break
 		}
 	}

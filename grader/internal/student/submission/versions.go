@@ -30,16 +30,26 @@ func (r *reader) findVersions(s *Submission) {
 		graded[op] = s.Files[s.gradedFile(op)]
 	}
 
+	// Looking for definitions is slow, so an upload must not have any amount of text searched.
+	const maxSearched = 1 << 20 // This is about a hundred programs.
+
+	starter := s.Language.NewFolder()
+	searched := 0
 	for _, f := range s.uploadedFolders() {
 		for _, name := range f.fileNames() {
-			if !mayBeSource(name, f.files[name].size) {
+			if searched > maxSearched || !mayBeSource(name, f.files[name].size) {
 				continue
 			}
 
 			content, _ := r.read(f, name) // A file that cannot be read defines nothing.
 			content = toUTF8(normalize(content))
+			if isBinary(content) || bytes.Equal(content, starter[name]) || !mentionsFunction(content) {
+				continue
+			}
+
+			searched += len(content)
 			for _, op := range group.Ops {
-				if isBinary(content) || bytes.Equal(content, graded[op]) {
+				if bytes.Equal(content, graded[op]) {
 					continue
 				}
 				if language, ok := s.languageThatBegins(content, op); ok {
@@ -48,6 +58,18 @@ func (r *reader) findVersions(s *Submission) {
 			}
 		}
 	}
+}
+
+// mentionsFunction reports whether content has the name of one of the exercise's functions.
+func mentionsFunction(content []byte) bool {
+	for _, language := range languages {
+		for _, f := range language.functions {
+			if bytes.Contains(content, []byte(f.name)) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // languageThatBegins returns a language in which content has more than the stub of the function for op.
@@ -70,8 +92,13 @@ func (s *Submission) gradedFile(op group.Op) string {
 		return ""
 	}
 
-	for _, name := range []string{s.Language.MainFile(), file} {
-		if name = path.Join(s.MainPackage, name); s.Language.defines(s.Files[name], function) {
+	main := path.Join(s.MainPackage, s.Language.MainFile())
+	usual := []string{main, path.Join(s.MainPackage, file)}
+	if bytes.Contains(s.Files[main], []byte(plumbingMark)) { // The starter's main file calls the other one.
+		slices.Reverse(usual)
+	}
+	for _, name := range usual {
+		if s.Language.defines(s.Files[name], function) {
 			return name
 		}
 	}
@@ -150,10 +177,11 @@ func ListFiles(paths []string) string {
 	return text.Enumerate(names)
 }
 
-// mayBeSource reports whether a file may be source code, even under a wrong name such as assign.go.txt.
+// mayBeSource reports whether a file may be source code, even under a wrong name such as assign.go.txt
+// or assign.bak.
 func mayBeSource(name string, size int64) bool {
 	name = strings.ToLower(name)
-	isInName := func(extension string) bool { return strings.Contains(name, extension) }
-	isText := path.Ext(name) == "" || path.Ext(name) == ".txt"
+	isInName := func(part string) bool { return strings.Contains(name, part) }
+	isText := path.Ext(name) == "" || path.Ext(name) == ".txt" || isInName("assign.") || isInName("decode.")
 	return size <= maxSource && !IsJunk(name) && (isText || slices.ContainsFunc(workExtensions, isInName))
 }

@@ -56,7 +56,7 @@ func TestMisplacedWorkIsNamed(t *testing.T) {
 
 		for _, name := range []string{
 			stem + "_ann." + extension, stem + " (1)." + extension, stub + ".txt", stem + ".txt", stem, stub + "~",
-			"." + stub, "more/mine." + extension + ".bak", decoder,
+			stem + ".bak", "." + stub, "more/mine." + extension + ".bak", decoder,
 		} {
 			checkNamed(t, halfFinished(l, texts{name: assignor}), name)
 		}
