@@ -51,19 +51,20 @@ func TestAllocatingAFalseLength(t *testing.T) {
 		t.Skip("memory is limited on Linux only")
 	}
 
-	for _, c := range []struct{ file, before, allocation string }{
-		{file: "solution/decode.go", before: "if n < 0 {", allocation: "clear(make([]byte, max(n, 0))); "},
-		{file: "grader/languages/python/solution/decode.py", before: "data = ", allocation: "bytearray(max(n, 0)); "},
-		{file: "grader/languages/javascript/solution/decode.js", before: "if (n", allocation: "if (n > 0) Buffer.alloc(n);"},
-		{file: "grader/languages/java/solution/Decode.java", before: "if (n", allocation: "var b = new byte[n < 0 ? 0 : n];"},
+	for _, c := range []struct{ file, before, code string }{
+		{file: "../../solution/decode.go", before: "if n < 0 {", code: "clear(make([]byte, max(n, 0))); "},
+		{file: "../languages/python/solution/decode.py", before: "data = ", code: "bytearray(max(n, 0)); "},
+		{file: "../languages/javascript/solution/decode.js", before: "if (n", code: "if (n > 0) Buffer.alloc(n);"},
+		{file: "../languages/java/solution/Decode.java", before: "if (n", code: "var b = new byte[n < 0 ? 0 : n];"},
 	} {
 		name := filepath.Base(c.file)
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			source := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), c.file))
-			files := gradertest.Tree{name: strings.Replace(source, c.before, c.allocation+c.before, 1)}
+			source := gradertest.ReadFile(t, c.file)
+			files := gradertest.Tree{name: strings.Replace(source, c.before, c.code+c.before, 1)}
 
-			if p := grade(t, files.Write(t, t.TempDir())).Problems[0]; !strings.Contains(p.Hint, "before you allocate") {
+			p := grade(t, files.Write(t, t.TempDir())).Problems[0]
+			if !strings.Contains(p.Hint, "before you allocate") {
 				t.Errorf("%s. %s", p.Title, p.Hint)
 			}
 		})

@@ -72,7 +72,8 @@ func TestPictureOfTheClass(t *testing.T) {
 	wrapsAround := gradertest.After(gradertest.InnerLoop, "p := p % max(1, topic.Partitions)")
 	for name, changes := range map[string]edits{
 		"jo": {atLeastOne}, "kim": {atLeastOne}, "lee": {atLeastOne, wrapsAround},
-		"ann": {}, "bob": {sortsByLength}, "cat": {sortsByLength}, "dan": {sortsByLength},
+		"ann": {}, "mia": {atLeastOne}, "noor": {atLeastOne, wrapsAround},
+		"bob": {sortsByLength}, "cat": {sortsByLength}, "dan": {sortsByLength},
 		"finn": screens["does-not-compile"], "gus": assignNotWritten,
 		"hana": screens["sticky-forgets"], "ivo": {sortsByLength, noEntryAtFirst, entryOnDemand},
 	} {
@@ -84,7 +85,7 @@ func TestPictureOfTheClass(t *testing.T) {
 	must(exec.Command(gradertest.Install(t, gradertest.Shipped()), "class", "--out", results, class).Output())
 	browser := show(t, "file://"+filepath.Join(results, "class.html"))
 	gradertest.Evaluate[any](t, browser, `document.querySelector(".lesson:has(.who)").open = true`)
-	crop(t, browser, `[...document.querySelectorAll("h2")].find((h) => h.textContent == "What to teach next")`, 892)
+	crop(t, browser, `[...document.querySelectorAll("h2")].find((h) => h.textContent == "What to teach next")`, 1030)
 	takePicture(t, browser, "class.png")
 }
 

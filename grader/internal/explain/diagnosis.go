@@ -294,8 +294,7 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 	if built := d.part.target.Built; built != nil && d.Symptom && d.part.mayNotKnowHowToRefuse(c) {
 		p.Hint = "For invalid bytes, " + built.HowToRefuse() + "."
 	}
-	// A program that fills a huge list may reach the timeout before the memory limit.
-	if (d.ID == mistake.NoAnswer || c.Got.HasCause(group.OutOfMemory)) && c.Expected.Refusal != "" {
+	if d.Symptom && d.part.mayTrustFalseLength(c) {
 		p.Hint = "Check that each length or count fits the bytes that are left, before you allocate or loop."
 	}
 	p.Detail = cmp.Or(p.Detail, caseDetail(c, d.Mistake))
@@ -313,6 +312,16 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 func (p *Part) mayNotKnowHowToRefuse(c *counterexample.Case) bool {
 	refuses := func(c *counterexample.Case) bool { return c.Got.Refusal != "" }
 	return c.Expected.Refusal != "" && (c.Got.HasFault(group.Exited) || !slices.ContainsFunc(p.Cases, refuses))
+}
+
+// mayTrustFalseLength reports whether the program runs out of memory on the invalid bytes of c. Filling
+// a huge list can also end in a timeout. But with a main function of its own, a program that times out
+// may simply not answer.
+func (p *Part) mayTrustFalseLength(c *counterexample.Case) bool {
+	if c.Expected.Refusal == "" || !c.IsSlowFailure() {
+		return false
+	}
+	return c.Got.HasCause(group.OutOfMemory) || p.target.Built != nil && p.target.Built.UsesStarter()
 }
 
 // describeSymptom sets Title and Observed for a problem that matches no known mistake. says is

@@ -100,7 +100,9 @@ func TestWideTableShowsWholeRanges(t *testing.T) {
 	for _, id := range []string{"c1", "c2", "c3"} {
 		req.Members = append(req.Members, group.Member{ID: id, Topics: []string{"orders"}})
 	}
-	got := group.Assignment{"c1": {"orders": {0, 1, 2}}, "c2": {"orders": {3, 4, 5}}, "c3": {"orders": {6, 7, 8, 9, 10}}}
+	got := group.Assignment{
+		"c1": {"orders": {0, 1, 2}}, "c2": {"orders": {3, 4, 5}}, "c3": {"orders": {6, 7, 8, 9, 10}},
+	}
 
 	s := newScreen(text.Style{})
 	s.picture(newCaseView(explain.NewDrawing(counterexample.New(req, group.Answer{Assignment: got})), ""), brief)

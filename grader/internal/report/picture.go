@@ -205,12 +205,16 @@ func (s screen) partitions(v *caseView, limit int) {
 		runs = append(runs, joinRuns(strip.Cells, columns[begin:])...)
 	}
 
-	// In a table that is cut, the longest range can look like the shortest, so try to make it fit. If
-	// there is only one topic and it has few partitions, merge the two heading rows into one.
-	const few, shortName = 5, labelWidth - len(caseIndent+"topic ")
-	if parts, _ := s.split(labels, columns); len(parts) > limit {
+	// In a table that is cut, the longest range can look like the shortest, so try to make it fit.
+	parts, _ := s.split(labels, columns)
+	fits := len(parts) <= limit
+	if !fits {
 		columns = runs
-	} else if len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < shortName {
+	}
+
+	// If there is only one topic and it has few partitions, merge the two heading rows into one.
+	const few, shortName = 5, labelWidth - len(caseIndent+"topic ")
+	if fits && len(v.Strips) == 1 && len(columns) <= few && text.Width(v.Strips[0].Topic) < shortName {
 		labels = append([]string{"topic " + v.Strips[0].Topic}, labels[2:]...)
 		for i, c := range columns {
 			columns[i].cells = append([]string{"partition " + c.cells[1]}, c.cells[2:]...)

@@ -115,7 +115,8 @@ func TestRuntimeThatWasPassedOver(t *testing.T) {
 		err = program.CheckStart(t.Context(), DefaultLimits())
 	}
 	broken, ok := errors.AsType[*Broken](err)
-	if !ok || !strings.HasSuffix(broken.Reason, "Node 20.0.0") || !strings.Contains(broken.Machine, "(no such version)") {
+	if !ok || !strings.HasSuffix(broken.Reason, "Node 20.0.0") ||
+		!strings.Contains(broken.Machine, "(no such version)") {
 		t.Errorf("got %#v", err)
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
-	"muster/grader/internal/text"
 )
 
 // GuideFile is the guide that says how to name a mistake. Its path is relative to Muster's root.
@@ -110,7 +109,7 @@ func (c *Class) addProblem(name string, p explain.Problem) {
 // groupTitle returns the title of a group's card: its case, its rule and, if all share one, its symptom.
 func (c Card) groupTitle() string {
 	first := c.Answers[0]
-	title := fmt.Sprintf(`%s, in "%s"`, text.Capitalize(first.Case.Summary), c.rule)
+	title := fmt.Sprintf(`Wrong on %s, in "%s"`, first.Case.Summary, c.rule)
 
 	differs := func(a Answer) bool { return a.Symptom != first.Symptom }
 	if first.Symptom != "" && !slices.ContainsFunc(c.Answers, differs) {

@@ -62,8 +62,8 @@ func TestProblemsWithOneCaseStandTogether(t *testing.T) {
 		got = append(got, line)
 	}
 	want := []string{
-		`[0 1 2] 1 partition for 2 members, in "Idle" [1 2] [0]`,
-		`[3 4] 3 partitions for 2 members, in "Idle": wrong sizes [3 4]`,
+		`[0 1 2] Wrong on 1 partition for 2 members, in "Idle" [1 2] [0]`,
+		`[3 4] Wrong on 3 partitions for 2 members, in "Idle": wrong sizes [3 4]`,
 		`[8] You sort member ids as numbers, with a case`,
 		`[5 6] Other mistakes in "Idle" (range)`,
 		`[7] Other mistakes in "Order" (range)`,

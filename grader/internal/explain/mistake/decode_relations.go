@@ -84,7 +84,8 @@ func nullAsEmptyRelations() []relation {
 	returnsNoBytes := func(c *counterexample.Case) bool {
 		return !hasSubscription(c) || len(c.Got.Subscription.UserData) == 0
 	}
-	control := fromCorrect(subscription(0, someData, "", "a"), subscription(0, nil, allLaterFields, "a"), returnsNoBytes)
+	base := subscription(0, someData, "", "a")
+	control := fromCorrect(base, subscription(0, nil, allLaterFields, "a"), returnsNoBytes)
 
 	return []relation{
 		{withUserData(0, nil, readsNullAsEmpty), control},
@@ -137,7 +138,7 @@ func newerVersionTest(last int16) metamorphicTest {
 	refusesNewer := func(c *counterexample.Case) bool {
 		return refusesValid(c) && c.Expected.Subscription.Version > last
 	}
-	manyFields := strings.Repeat(noOwnedPartitions, futureVersion)
+	manyFields := strings.Repeat("\x00", 3*len(allLaterFields)) // Zeros are a valid value of every field.
 
 	test := metamorphicTest{id: "newer-version-refused", affects: refusesNewer}
 	for _, data := range [][]byte{someData, nil} {

@@ -50,10 +50,7 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 		}
 	}
 
-	findings := nameMistakes(ctx, program, op, cases)
-	findings = slices.DeleteFunc(findings, func(f Finding) bool {
-		return f.Always && slices.ContainsFunc(cases, f.isRefutedBy)
-	})
+	findings := withoutRefuted(nameMistakes(ctx, program, op, cases), cases)
 	findings = blameIDs(ctx, program, op, cases, findings)
 
 	// Name the remaining faults. If any small case is still unexplained, ignore the large cases: the
@@ -69,6 +66,13 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 		}
 	}
 	return findings
+}
+
+// withoutRefuted removes the findings whose claim about every group one of the cases refutes.
+func withoutRefuted(findings []Finding, cases counterexample.Cases) []Finding {
+	return slices.DeleteFunc(findings, func(f Finding) bool {
+		return f.Always && slices.ContainsFunc(cases, f.isRefutedBy)
+	})
 }
 
 // unexplained returns the wrong answers that none of the findings accounts for.

@@ -45,7 +45,7 @@ func blameIDs(
 	showsOrder := findings[i].Shows
 	findings[i].Shows = func(c *counterexample.Case) bool { return showsOrder(c) || caused.Contains(c) }
 	findings[i].Detail = describeFailingIDs(caused.Smallest())
-	if readable.style == idStyles[0] {
+	if readable.style == idStyles[0] { // The other tests have used these ids already.
 		return findings
 	}
 	return append(findings, readable.otherMistakes(ctx, op)...)
@@ -122,12 +122,13 @@ func (l renamingLeader) Send(ctx context.Context, req group.Request) (group.Answ
 // that the program has really received.
 func (l renamingLeader) otherMistakes(ctx context.Context, op group.Op) []Finding {
 	cases := counterexample.Send(ctx, l, generate.Sample(op))
+	suspected := withPlainMatches(ctx, l, op, runMetamorphicTests(ctx, l, op, cases))
 
 	var findings []Finding
-	for _, f := range withPlainMatches(ctx, l, op, runMetamorphicTests(ctx, l, op, cases)) {
-		real := counterexample.Send(ctx, l.program, []group.Request{l.rename(f.Case.First)}).Wrong()
-		if real != nil && !(f.Always && slices.ContainsFunc(cases, f.isRefutedBy)) {
-			f.Case, f.Detail = real[0], ""
+	for _, f := range withoutRefuted(suspected, cases) {
+		actual := counterexample.Send(ctx, l.program, []group.Request{l.rename(f.Case.First)}).Wrong()
+		if actual != nil {
+			f.Case, f.Detail = actual[0], ""
 			findings = append(findings, f)
 		}
 	}

@@ -97,10 +97,14 @@ func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross
 		return nil
 	}
 
-	f := matchShares(variants, cases)
+	f := matchShares(variants, cases, division.isOrdinary)
 	if f == nil && !isAcross {
 		// Whoever rounds up finds that the last range can be empty, and may add a special case for that.
-		f = matchShares(variants, cases.Filter(not(runsOutIfRoundedUp)))
+		isTested := func(d division) bool { return d.isOrdinary() && !d.runsOutIfRoundedUp() }
+		cases = cases.Filter(func(c *counterexample.Case) bool {
+			return isTested(divisionOf(c.Request, c.Request.Topics[0]))
+		})
+		f = matchShares(variants, cases, isTested)
 	}
 	return f
 }
@@ -134,17 +138,16 @@ func plainGroups(op group.Op, isAcross bool) []group.Request {
 // isOrdinary reports whether several members share more partitions than there are members.
 func (d division) isOrdinary() bool { return 1 < d.members && d.members < d.partitions }
 
-// runsOutIfRoundedUp reports whether shares that are rounded up leave nothing for the last member of a
-// plain group with one topic.
-func runsOutIfRoundedUp(c *counterexample.Case) bool {
-	n, m := int(c.Request.Topics[0].Partitions), len(c.Request.Members)
-	share := (n + m - 1) / m
-	return share*(m-1) >= n
+// runsOutIfRoundedUp reports whether shares that are rounded up leave nothing for the last member.
+func (d division) runsOutIfRoundedUp() bool {
+	share := (d.partitions + d.members - 1) / d.members
+	return share*(d.members-1) >= d.partitions
 }
 
 // matchShares is like match for the answers to plain groups, but ignores members that are missing from
-// an answer. It returns nil if one of the groups has no answer.
-func matchShares(variants []variant, cases counterexample.Cases) *Finding {
+// an answer. isTested says which kinds of topics the groups stand for. matchShares returns nil if one of
+// the groups has no answer.
+func matchShares(variants []variant, cases counterexample.Cases, isTested func(division) bool) *Finding {
 	var complete counterexample.Cases
 	for _, c := range cases {
 		if !isAnswered(c) {
@@ -165,7 +168,7 @@ func matchShares(variants []variant, cases counterexample.Cases) *Finding {
 			return false
 		}
 		// Any other wrong answer for a kind of topic that was not tested is a problem of its own.
-		return v.predicts(withAllMembers(c)) || anyWrongDivision(c, division.isOrdinary)
+		return v.predicts(withAllMembers(c)) || anyWrongDivision(c, isTested)
 	}
 	return f
 }

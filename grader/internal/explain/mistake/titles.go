@@ -29,16 +29,20 @@ func (m Mistake) Illustration(wrong counterexample.Cases) *counterexample.Case {
 // A division is the number of a topic's partitions, and of the members that share them.
 type division struct{ partitions, members int }
 
+func divisionOf(req group.Request, t group.Topic) division {
+	d := division{partitions: int(t.Partitions)}
+	for _, m := range req.Members {
+		if slices.Contains(counterexample.Subscribed(m), t.Name) {
+			d.members++
+		}
+	}
+	return d
+}
+
 // anyWrongDivision reports whether a topic whose division satisfies a condition has wrong owners.
 func anyWrongDivision(c *counterexample.Case, satisfies func(division) bool) bool {
 	for _, t := range c.Request.Topics {
-		d := division{partitions: int(t.Partitions)}
-		for _, m := range c.Request.Members {
-			if slices.Contains(counterexample.Subscribed(m), t.Name) {
-				d.members++
-			}
-		}
-
+		d := divisionOf(c.Request, t)
 		if d.members > 0 && satisfies(d) &&
 			!maps.EqualFunc(c.Got.Assignment.Owners(t.Name), c.Expected.Assignment.Owners(t.Name), slices.Equal) {
 			return true

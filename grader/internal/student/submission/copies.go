@@ -54,7 +54,7 @@ func (r *reader) dropCopiesOfReplay(s *Submission) {
 	content, _ := r.read(s.folder, name) // A file that cannot be read has no copies.
 	replay := toUTF8(normalize(content))
 
-	// If the student has put other code into the ReplayFile, then that file may be the copy.
+	// Only the starter's own replay code is sure not to be needed.
 	if hasSameCode(name, replay, s.Language.NewFolder()[name]) {
 		maps.DeleteFunc(s.Files, func(_ string, other []byte) bool { return bytes.Equal(other, replay) })
 	}

@@ -10,7 +10,9 @@ import (
 
 func TestIdenticalCopyIsNotCompiled(t *testing.T) {
 	inGo := merged(finished(Go), texts{
-		"helpers.go": "package main\n\nfunc share() {}", "wire/wire.go": "package wire", "v2/wire/wire.go": "package wire",
+		"helpers.go":      "package main\n\nfunc share() {}",
+		"wire/wire.go":    "package wire",
+		"v2/wire/wire.go": "package wire",
 	})
 	inJava := texts{
 		"src/app/Main.java":    "package app;\nclass Main {}",

@@ -168,7 +168,7 @@ func (r *reader) workInAll(folders []*folder) candidates {
 // Starter folders in its archives count only if there is no other.
 func (r *reader) begunIn(f *folder) candidates {
 	s := search{reader: r}
-	_ = s.visitFolder(f) // If no starter folder has work, the search of the whole upload reports this error.
+	_ = s.visitFolder(f) // A folder that cannot be loaded must not keep another from being graded.
 
 	var begun candidates
 	for _, program := range s.programs {
@@ -249,11 +249,14 @@ func (s *search) visitBelow(f *folder, first *Submission) {
 		_ = below.visit(inner) // An unreadable file there must not keep the first program from being graded.
 	}
 
+	// These lie in archives. Loose work that only has other names for its functions goes before them.
 	for _, program := range below.inStarters {
 		if isComplete(first, program) || !first.isBegun() {
 			s.inStarters.add(program)
 		}
 	}
+
+	// If first is only a copy of a part of a program, add replaces it by the whole.
 	for _, program := range below.programs {
 		if first.isCopyOf(program) || isComplete(first, program) && !first.canImport(program) {
 			s.programs.add(program)

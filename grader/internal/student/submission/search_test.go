@@ -94,9 +94,9 @@ func TestNothingInsideAStarterReplacesIt(t *testing.T) {
 	importing := strings.ReplaceAll(string(Python.Starter()["main.py"]), "import assign", "from k import assign")
 
 	for name, files := range map[string]texts{
-		"a package beside the stubs": merged(reformatted(Python), texts{"main.py": importing, "k/assign.py": python}),
-		"a backup, and no main file": merged(texts{"assign.py": python}, in("backup", older)),
-		"an archive":                 halfFinished(Python, texts{"assign.py": "from k import *", "old.zip": zipped(older)}),
+		"a package":  merged(reformatted(Python), texts{"main.py": importing, "k/assign.py": python}),
+		"a backup":   merged(texts{"assign.py": python}, in("backup", older)),
+		"an archive": halfFinished(Python, texts{"assign.py": "from k import *", "old.zip": zipped(older)}),
 	} {
 		t.Run(name, func(t *testing.T) { checkChosen(t, in("starter-python", files), "starter-python") })
 	}
@@ -105,7 +105,7 @@ func TestNothingInsideAStarterReplacesIt(t *testing.T) {
 func TestWhatIsBegun(t *testing.T) {
 	stub := string(Python.Starter()["decode.py"])
 	for name, changes := range map[string]texts{
-		"code above the placeholder": {"decode.py": strings.Replace(stub, "raise NotImpl", "f()\n    raise NotImpl", 1)},
+		"code above the placeholder": {"decode.py": strings.Replace(stub, "raise Not", "f()\n    raise Not", 1)},
 		"code below the placeholder": {"decode.py": stub + "    return 0, [], None\n"},
 		"a second definition":        {"decode.py": stub + python},
 		"a renamed function":         {"decode.py": "def decode(b): return 0"},

@@ -136,7 +136,8 @@ func Read(path string) (*Submission, error) {
 	var err error
 	for _, where := range []scope{{}, {showsHidden: true}, {showsHidden: true, readsCopy: true}} {
 		s, err = newReader(where).readPath(path)
-		if foundNoWork := errors.Is(err, errNoWork) || err == nil && s.IsUntouched(); !foundNoWork {
+		isOnlyStarter := err == nil && (s.IsUntouched() || !s.HasCode())
+		if !isOnlyStarter && !errors.Is(err, errNoWork) {
 			break
 		}
 	}

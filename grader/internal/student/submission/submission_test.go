@@ -197,6 +197,11 @@ func TestShapes(t *testing.T) {
 			}),
 			dir: ".w",
 		},
+		{
+			name:  "older starter and the zip of the work",
+			files: handout(texts{"starter/main.go": reformatted(Go)["main.go"], ZipFile: packed}),
+			dir:   ZipFile,
+		},
 		{name: "hidden zip", files: handout(texts{".work.zip": packed}), dir: ".work.zip"},
 		{name: "hidden backup", files: texts{"a/main.go": work, ".history/main.go": otherWork}, dir: "a"},
 		{

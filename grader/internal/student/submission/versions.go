@@ -83,9 +83,9 @@ func (s *Submission) languageThatBegins(content []byte, op group.Op) (l Language
 	return Other, false
 }
 
-// gradedFile returns the name of the file in which the program has the function for op: its main file,
-// the starter's file for that function, or else the only one that is compiled or imported. It returns ""
-// if it cannot tell.
+// gradedFile returns the name of the file in which the program has the function for op. That is the
+// starter's file for that function or the main file, or else the only one that is compiled or imported.
+// gradedFile returns "" if it cannot tell.
 func (s *Submission) gradedFile(op group.Op) string {
 	function, file := s.Language.Function(op)
 	if function == "" {
