@@ -37,6 +37,7 @@ var someData = []byte{0x0a, 0x14}
 func decoderMetamorphicTests() []metamorphicTest {
 	tests := []metamorphicTest{
 		{id: "last-topic-only", relations: lastTopicRelations(), affects: keepsLastTopic},
+		{id: "first-topic-only", relations: firstTopicRelations(), affects: keepsFirstTopic},
 		{id: "null-user-data-refused", relations: nullRefusedRelations(), affects: refusesNull},
 		{id: "null-user-data-as-empty", relations: nullAsEmptyRelations(), affects: readsNullAsEmpty},
 		{id: "empty-user-data-as-null", relations: emptyAsNullRelations(), affects: readsEmptyAsNull},
@@ -62,6 +63,16 @@ func lastTopicRelations() []relation {
 	return relations
 }
 
+// firstTopicRelations returns a relation that detects a missing loop over the names. Its base has user
+// data, which a student who has not reached that loop does not read yet.
+func firstTopicRelations() []relation {
+	base := subscription(0, someData, "", "a")
+	return []relation{{
+		fromCorrect(base, subscription(0, someData, "", "a", "b"), keepsFirstTopic),
+		fromCorrect(base, subscription(0, someData, "", "b", "c", "a"), keepsFirstTopic),
+	}}
+}
+
 // nullRefusedRelations returns relations that detect an error for null user data.
 func nullRefusedRelations() []relation {
 	// A program that treats all bytes as UTF-8 refuses ff wherever it stands.
@@ -81,11 +92,8 @@ func nullRefusedRelations() []relation {
 // nullAsEmptyRelations returns relations that detect null user data being returned as empty.
 func nullAsEmptyRelations() []relation {
 	// A program that takes -1 to mean all the rest also returns empty data, but only if nothing follows.
-	returnsNoBytes := func(c *counterexample.Case) bool {
-		return !hasSubscription(c) || len(c.Got.Subscription.UserData) == 0
-	}
 	base := subscription(0, someData, "", "a")
-	control := fromCorrect(base, subscription(0, nil, allLaterFields, "a"), returnsNoBytes)
+	control := fromCorrect(base, subscription(0, nil, allLaterFields, "a"), not(returnsUserData))
 
 	return []relation{
 		{withUserData(0, nil, readsNullAsEmpty), control},
@@ -138,9 +146,12 @@ func newerVersionTest(last int16) metamorphicTest {
 	refusesNewer := func(c *counterexample.Case) bool {
 		return refusesValid(c) && c.Expected.Subscription.Version > last
 	}
+	acceptsNewer := func(c *counterexample.Case) bool {
+		return !isInvalid(c) && hasSubscription(c) && c.Expected.Subscription.Version > last
+	}
 	manyFields := strings.Repeat("\x00", 3*len(allLaterFields)) // Zeros are a valid value of every field.
 
-	test := metamorphicTest{id: "newer-version-refused", affects: refusesNewer}
+	test := metamorphicTest{id: "newer-version-refused", affects: refusesNewer, refutes: acceptsNewer}
 	for _, data := range [][]byte{someData, nil} {
 		for _, tail := range slices.Compact([]string{"", laterFields(last)}) {
 			base := subscription(last, data, tail, "a")
@@ -180,6 +191,15 @@ func withUserData(version int16, data []byte, satisfies predicate) comparison {
 func keepsLastTopic(c *counterexample.Case) bool {
 	want, got := c.Expected.Subscription, c.Got.Subscription
 	return listsSeveralTopics(c) && got != nil && slices.Equal(got.Topics, want.Topics[len(want.Topics)-1:])
+}
+
+func keepsFirstTopic(c *counterexample.Case) bool {
+	want, got := c.Expected.Subscription, c.Got.Subscription
+	return listsSeveralTopics(c) && got != nil && slices.Equal(got.Topics, want.Topics[:1])
+}
+
+func returnsUserData(c *counterexample.Case) bool {
+	return hasSubscription(c) && len(c.Got.Subscription.UserData) > 0
 }
 
 func readsNullAsEmpty(c *counterexample.Case) bool {

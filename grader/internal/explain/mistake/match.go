@@ -164,11 +164,16 @@ func matchShares(variants []variant, cases counterexample.Cases, isTested func(d
 	f.Exact = false
 	f.Case = f.Illustration(cases.Filter(func(c *counterexample.Case) bool { return withAllMembers(c).Wrong() }))
 	f.Shows = func(c *counterexample.Case) bool {
-		if !hasAssignment(c) || group.Same(v.predict(c.Request), c.Expected) {
+		predicted := v.predict(c.Request)
+		if !hasAssignment(c) || group.Same(predicted, c.Expected) {
 			return false
 		}
-		// Any other wrong answer for a kind of topic that was not tested is a problem of its own.
-		return v.predicts(withAllMembers(c)) || anyWrongDivision(c, isTested)
+
+		// For a kind of topic that was not tested, any other wrong answer is a problem of its own.
+		isWrongAsPredicted := func(t group.Topic) bool {
+			return sameOwners(t, c.Got, predicted) && !sameOwners(t, c.Got, c.Expected)
+		}
+		return anyWrongDivision(c, isTested) || slices.ContainsFunc(c.Request.Topics, isWrongAsPredicted)
 	}
 	return f
 }

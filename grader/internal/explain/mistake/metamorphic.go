@@ -27,6 +27,9 @@ type metamorphicTest struct {
 	// that no detected mistake affects are left to other techniques.
 	affects predicate
 
+	// refutes reports whether an answer proves that the program does not make the mistake. It may be nil.
+	refutes predicate
+
 	// describe returns a sentence for the student that contrasts the two answers. It may be nil.
 	describe func(base, changed *counterexample.Case) string
 }
@@ -68,6 +71,9 @@ func runMetamorphicTests(
 	var findings []Finding
 	for _, test := range metamorphicTestsFor(op) {
 		if !slices.ContainsFunc(wrong, test.affects) {
+			continue
+		}
+		if test.refutes != nil && slices.ContainsFunc(all, test.refutes) {
 			continue
 		}
 		if shown, detail := test.run(ctx, program, op); shown != nil {

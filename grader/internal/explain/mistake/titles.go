@@ -43,12 +43,15 @@ func divisionOf(req group.Request, t group.Topic) division {
 func anyWrongDivision(c *counterexample.Case, satisfies func(division) bool) bool {
 	for _, t := range c.Request.Topics {
 		d := divisionOf(c.Request, t)
-		if d.members > 0 && satisfies(d) &&
-			!maps.EqualFunc(c.Got.Assignment.Owners(t.Name), c.Expected.Assignment.Owners(t.Name), slices.Equal) {
+		if d.members > 0 && satisfies(d) && !sameOwners(t, c.Got, c.Expected) {
 			return true
 		}
 	}
 	return false
+}
+
+func sameOwners(t group.Topic, a, b group.Answer) bool {
+	return maps.EqualFunc(a.Assignment.Owners(t.Name), b.Assignment.Owners(t.Name), slices.Equal)
 }
 
 // The following functions are the values of Mistake.ShowsTitle.
