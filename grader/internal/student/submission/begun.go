@@ -68,15 +68,12 @@ func (s *Submission) isBegun() bool {
 	return !s.runsStubs() && slices.ContainsFunc(names, s.handlesRequests)
 }
 
-// handlesRequests reports whether a file without stubs mentions a field that the requests have. Every
-// program for the exercise has such a file, and an editor's sample does not.
-func (s *Submission) handlesRequests(name string) bool {
-	const field = "topics"
+// opField matches the name of the field that says what a request asks for.
+var opField = regexp.MustCompile(`(?i)\bop\b`)
 
-	content := s.Files[name]
-	hasStub := func(op group.Op) bool { return s.Language.hasStub(content, op) }
-	return bytes.Contains(bytes.ToLower(content), []byte(field)) && !slices.ContainsFunc(lessonOps, hasStub)
-}
+// handlesRequests reports whether a file mentions the opField. A program for the exercise has such a
+// file, and an editor's sample does not.
+func (s *Submission) handlesRequests(name string) bool { return opField.Match(s.Files[name]) }
 
 // runsStubs reports whether the starter's main file calls both functions of the lesson, and finds
 // their stubs. A missing file counts as the starter's, since addStarterFiles supplies it.

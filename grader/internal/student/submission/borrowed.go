@@ -22,7 +22,9 @@ func (f *folder) ownFolders() []*folder {
 func (f *folder) isBorrowed() bool {
 	switch path.Base(f.path) {
 	case "vendor", "grader":
-		return !slices.ContainsFunc(f.folderNames(), isStarterFolder) // A student may call the handout so.
+		// A student may give the handout such a name. Unlike the grader's source, it has no folder internal.
+		isHandout := slices.ContainsFunc(f.folderNames(), isStarterFolder) && f.folders["internal"] == nil
+		return !isHandout
 	case "solution":
 		return f.isCourseSolution()
 	}
@@ -30,8 +32,8 @@ func (f *folder) isBorrowed() bool {
 }
 
 // isCourseSolution reports whether f, a folder named solution, comes from the course's repository. A
-// student may write a solution_test.go too. But the course's lies beside the grader's source, and reads
-// the grader's test data. One sign is enough, since the clone may be incomplete or edited.
+// student may write a solution_test.go too. But the course's lies beside the grader's source, and has
+// a helper of a known name. One sign is enough, since the clone may be incomplete or edited.
 func (f *folder) isCourseSolution() bool {
 	tests, ok := f.files["solution_test.go"]
 	if !ok || tests.size > maxSource {
@@ -42,7 +44,7 @@ func (f *folder) isCourseSolution() bool {
 	}
 
 	content, _ := tests.read() // A file that cannot be read is no sign.
-	return bytes.Contains(content, []byte("../grader/testdata/"))
+	return bytes.Contains(content, []byte("func clientSubscriptions("))
 }
 
 // isPythonEnvironment reports whether a folder with entries of these names is an environment of venv or

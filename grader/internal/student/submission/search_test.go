@@ -110,7 +110,7 @@ func TestWhatIsBegun(t *testing.T) {
 		"a second definition":        {"decode.py": stub + python},
 		"a renamed function":         {"decode.py": "def decode(b): return 0"},
 		"a file with another name":   {"mine.py": python},
-		"a main file of its own":     {"main.py": `print(request["topics"])`},
+		"a main file of its own":     {"main.py": `print(request["op"])`},
 		"a run script":               {"run": "x"},
 	} {
 		t.Run(name, func(t *testing.T) {
