@@ -23,6 +23,12 @@ func crashes(c *counterexample.Case) bool { return c.Got.HasFault(group.Exited) 
 
 func hasSubscription(c *counterexample.Case) bool { return c.Got.Subscription != nil }
 
+// readsNames reports whether the program decodes a subscription with topics to the correct names.
+func readsNames(c *counterexample.Case) bool {
+	want, got := c.Expected.Subscription, c.Got.Subscription
+	return want != nil && got != nil && len(got.Topics) > 0 && slices.Equal(got.Topics, want.Topics)
+}
+
 func isCorrect(c *counterexample.Case) bool { return !c.Wrong() }
 
 func refusesValid(c *counterexample.Case) bool { return !isInvalid(c) && c.Got.Refusal != "" }

@@ -179,17 +179,7 @@ func matchShares(variants []variant, cases counterexample.Cases, isTested func(d
 }
 
 // invalidBytesFindings returns findings for a decoder that accepts invalid bytes or crashes on them.
-// It returns nil unless the decoder has read the topic names of at least one valid subscription
-// correctly.
-func invalidBytesFindings(all, wrong counterexample.Cases) []Finding {
-	readsName := func(c *counterexample.Case) bool {
-		want, got := c.Expected.Subscription, c.Got.Subscription
-		return want != nil && got != nil && len(got.Topics) > 0 && slices.Equal(got.Topics, want.Topics)
-	}
-	if !slices.ContainsFunc(all, readsName) {
-		return nil
-	}
-
+func invalidBytesFindings(wrong counterexample.Cases) []Finding {
 	accepts := func(c *counterexample.Case) bool { return isInvalid(c) && c.Got.Subscription != nil }
 	accepted, crash := Named("bad-bytes-accepted"), Named("bad-bytes-crash")
 	findings := []Finding{{Mistake: accepted, Shows: accepts}, {Mistake: crash, Shows: crash.Needs}}

@@ -66,6 +66,11 @@ func runMetamorphicTests(
 	all counterexample.Cases,
 	known ...Finding,
 ) []Finding {
+	// A decoder that has never read a name has no correct answer to begin a comparison with. It is also
+	// too early to speak of invalid bytes.
+	if op == group.Decode && !slices.ContainsFunc(all, readsNames) {
+		return nil
+	}
 	wrong := unexplained(all, known)
 
 	var findings []Finding
@@ -83,7 +88,7 @@ func runMetamorphicTests(
 	}
 
 	if op == group.Decode {
-		return append(findings, invalidBytesFindings(all, wrong)...)
+		return append(findings, invalidBytesFindings(wrong)...)
 	}
 
 	// A finding that only says when an assignor fails is a symptom: one bug can cause several such

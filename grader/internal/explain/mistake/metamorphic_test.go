@@ -256,6 +256,21 @@ func TestAnyTwoMistakesOfADecoderAreNamed(t *testing.T) {
 	}
 }
 
+// A decoder that has lost its place in the bytes can take long for each request.
+func TestDecoderThatReadsNoNameGetsNoMetamorphicTests(t *testing.T) {
+	requests := 0
+	program := gradertest.LeaderFunc(func(group.Request) group.Answer {
+		requests++
+		return group.Answer{Refusal: "65536 bytes expected"}
+	})
+	cases := sample(t, program, group.Decode)
+
+	requests = 0
+	if found := runMetamorphicTests(t.Context(), program, group.Decode, cases); found != nil || requests > 0 {
+		t.Errorf("named %q after %d requests", ids(found), requests)
+	}
+}
+
 func TestCrashBelongsToNumericOrderOnlyIfTheIDsCauseIt(t *testing.T) {
 	lacksNumber := func(m group.Member) bool {
 		_, err := strconv.Atoi(m.ID[strings.LastIndex(m.ID, "-")+1:])
