@@ -100,6 +100,39 @@ func TestCutIsNamedWhateverHappensWithFewPartitions(t *testing.T) {
 	}
 }
 
+func TestLeftoversAreNamedFromEitherEnd(t *testing.T) {
+	got := namesAndCases(t, func(n, m, i int) []int32 {
+		share := between(n/m*i, n/m*(i+1))
+		if i < n%m {
+			share = append(share, int32(n-1-i))
+		}
+		return share
+	})
+	if want := "leftovers-dealt-out: 5 partitions for 2 members"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestCutIsNamedBesideAWrongRemainder(t *testing.T) {
+	for want, dropsRemainder := range map[string]cut{
+		"one-based-partitions": func(n, m, i int) []int32 { return between(n/m*i+1, n/m*(i+1)+1) },
+		"overlapping-ranges":   func(n, m, i int) []int32 { return between(n/m*i, n/m*(i+1)+1) },
+		"descending-order":     func(n, m, i int) []int32 { return between(n/m*(m-1-i), n/m*(m-i)) },
+		"round-robin-within-topic": func(n, m, i int) (share []int32) {
+			for round := range n / m {
+				share = append(share, int32(round*m+i))
+			}
+			return share
+		},
+	} {
+		// The remainder is a second problem, which has no name until the first is repaired.
+		got := namesAndCases(t, dropsRemainder)
+		if !strings.Contains(got, want+": 4 partitions for 2 members") || strings.Count(got, "; ") != 1 {
+			t.Errorf("got %q, want %s and one more problem", got, want)
+		}
+	}
+}
+
 // In many small groups, one long range too many looks like rounding up.
 func TestOneLongRangeTooManyIsNotRoundingUp(t *testing.T) {
 	got := namesAndCases(t, func(n, m, i int) []int32 {

@@ -207,7 +207,10 @@ var assignorMistakes = []Mistake{
 		What:        "A member's partitions are in a row. " + remainderRule,
 		Hint:        startRule,
 		ShowsTitle:  atLeast(2, 1),
-		Variants:    []reference.Knobs{{RangeLength: reference.LeftoversDealt}},
+		Variants: []reference.Knobs{
+			{RangeLength: reference.LeftoversDealt},
+			{RangeLength: reference.LeftoversPopped},
+		},
 	},
 	{
 		ID:          "ceil-chunks",

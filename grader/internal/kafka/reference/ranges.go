@@ -13,6 +13,7 @@ const (
 	RoundedUp                           // Each member gets n / m rounded up, until the partitions run out.
 	RoundedUpPastEnd                    // Each member gets n / m rounded up, even if those do not exist.
 	LeftoversDealt                      // The last n mod m partitions go to the first members, one each.
+	LeftoversPopped                     // LeftoversPopped is like LeftoversDealt, but deals the last partition first.
 	DealtWithinTopic                    // There are no ranges: partition p goes to member p mod m.
 	FloorSteps                          // Range i ends at n*(i+1)/m, rounded down.
 	RoundSteps                          // Range i ends at n*(i+1)/m, rounded to the nearest integer.
@@ -73,8 +74,14 @@ func (k *Knobs) ranges(n, m, extra int) [][]int32 {
 		for p := start; p < k.end(start, length, n); p++ {
 			out[i] = append(out[i], int32(p))
 		}
-		if leftover := n - n%m + i; k.RangeLength == LeftoversDealt && leftover < n {
-			out[i] = append(out[i], int32(leftover))
+	}
+
+	for i := range n % m {
+		switch k.RangeLength {
+		case LeftoversDealt:
+			out[i] = append(out[i], int32(n-n%m+i))
+		case LeftoversPopped:
+			out[i] = append(out[i], int32(n-1-i))
 		}
 	}
 	return out
