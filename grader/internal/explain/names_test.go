@@ -113,22 +113,23 @@ func TestLeftoversAreNamedFromEitherEnd(t *testing.T) {
 	}
 }
 
-func TestCutIsNamedBesideAWrongRemainder(t *testing.T) {
-	for want, dropsRemainder := range map[string]cut{
-		"one-based-partitions": func(n, m, i int) []int32 { return between(n/m*i+1, n/m*(i+1)+1) },
-		"overlapping-ranges":   func(n, m, i int) []int32 { return between(n/m*i, n/m*(i+1)+1) },
-		"descending-order":     func(n, m, i int) []int32 { return between(n/m*(m-1-i), n/m*(m-i)) },
-		"round-robin-within-topic": func(n, m, i int) (share []int32) {
-			for round := range n / m {
-				share = append(share, int32(round*m+i))
+// On topics without a remainder, these programs answer as if they sorted in the wrong direction, or
+// included the end of a range. So such topics alone must not decide on a name.
+func TestEvenDivisionsProveNoName(t *testing.T) {
+	for name, share := range map[string]cut{
+		"takes partitions from the end": func(n, m, i int) []int32 {
+			return between(n-n/m*(i+1)-min(i+1, n%m), n-n/m*i-min(i, n%m))
+		},
+		"lengthens the wrong ranges": func(n, m, i int) []int32 {
+			start := n/m*i + min(i, n%m)
+			if i < n%m {
+				return between(start, start+n/m)
 			}
-			return share
+			return between(start, start+n/m+1)
 		},
 	} {
-		// The remainder is a second problem, which has no name until the first is repaired.
-		got := namesAndCases(t, dropsRemainder)
-		if !strings.Contains(got, want+": 4 partitions for 2 members") || strings.Count(got, "; ") != 1 {
-			t.Errorf("got %q, want %s and one more problem", got, want)
+		if got := namesAndCases(t, share); !strings.HasPrefix(got, ": ") {
+			t.Errorf("%s: got %q", name, got)
 		}
 	}
 }

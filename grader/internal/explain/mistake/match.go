@@ -97,31 +97,16 @@ func plainMatch(ctx context.Context, program group.Leader, op group.Op, isAcross
 		return nil
 	}
 
-	if isAcross {
-		return matchShares(variants, cases, division.isOrdinary)
-	}
-
-	for _, isTested := range kindsOfTopics {
-		tested := cases.Filter(func(c *counterexample.Case) bool {
+	f := matchShares(variants, cases, division.isOrdinary)
+	if f == nil && !isAcross {
+		// Whoever rounds up finds that the last range can be empty, and may add a special case for that.
+		isTested := func(d division) bool { return d.isOrdinary() && !d.runsOutIfRoundedUp() }
+		cases = cases.Filter(func(c *counterexample.Case) bool {
 			return isTested(divisionOf(c.Request, c.Request.Topics[0]))
 		})
-		if f := matchShares(variants, tested, isTested); f != nil {
-			return f
-		}
+		f = matchShares(variants, cases, isTested)
 	}
-	return nil
-}
-
-// kindsOfTopics are the topics on which plainMatch looks for a mistake, from the most to the fewest. Each
-// later kind leaves out topics on which a special case or a second bug could hide the mistake.
-var kindsOfTopics = []func(division) bool{
-	division.isOrdinary,
-
-	// Whoever rounds up finds that the last range can be empty, and may add a special case for that.
-	func(d division) bool { return d.isOrdinary() && !d.runsOutIfRoundedUp() },
-
-	// Without a remainder, it does not matter what the program would do with one.
-	func(d division) bool { return d.isOrdinary() && d.partitions%d.members == 0 },
+	return f
 }
 
 // plainGroups returns the requests of plainMatch. A single topic has several members, and more
