@@ -393,8 +393,8 @@ func caseDetail(c *counterexample.Case, m mistake.Mistake) string {
 	case m.AboutShares && !req.Op.IsStrategy() && len(req.Topics) == 1 && len(req.Members) > 1 &&
 		req.SubscribeAlike():
 		n, members := int(req.Topics[0].Partitions), len(req.Members)
-		return fmt.Sprintf("Here %s divided by %d members is %d, with a remainder of %d.",
-			text.Count(n, "partition"), members, n/members, n%members)
+		return fmt.Sprintf("Here %d members share %s: the quotient is %d, and the remainder %d.",
+			members, text.Count(n, "partition"), n/members, n%members)
 	case req.Op.HasManyAnswers() && c.Got.Assignment != nil:
 		_, how := reference.BrokenInvariant(req, c.Got)
 		return text.Capitalize(how) + "."

@@ -295,8 +295,8 @@ var assignorMistakes = []Mistake{
 		Ops:        inRange,
 		Family:     topicsNotIndependent,
 		Title:      "You hand out the partitions of all topics in turn",
-		What:       "That is round-robin. Range cuts each topic into rows without gaps. " + remainderRule,
-		Hint:       "Divide each topic on its own, and begin again with its first subscriber.",
+		What:       "That is round-robin. Divide each topic's partitions by its subscribers. " + remainderRule,
+		Hint:       "Cut each topic into such ranges without gaps, beginning with the first member.",
 		ShowsTitle: dealsSeveralTopics,
 		Variants: []reference.Knobs{
 			{AcrossTopics: reference.Dealt},
@@ -320,7 +320,7 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "You give every subscriber all partitions",
-		What:        "A partition has only one owner, so divide them by the members. " + remainderRule,
+		What:        "Each partition has one owner. Divide the partitions by the members. " + remainderRule,
 		Hint:        startRule,
 		ShowsTitle:  atLeast(1, 0),
 		Variants:    []reference.Knobs{{RangeLength: reference.EachTakesAll}},
@@ -339,7 +339,7 @@ var assignorMistakes = []Mistake{
 		Plain:       true,
 		AboutShares: true,
 		Title:       "You give a whole topic to one member",
-		What:        "All subscribers share a topic, so divide its partitions by them. " + remainderRule,
+		What:        "Each subscriber has a share. Divide the partitions by the members. " + remainderRule,
 		Hint:        startRule,
 		ShowsTitle:  atLeast(1, 0),
 		Variants: []reference.Knobs{
