@@ -3,12 +3,12 @@ package explain
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/explain/misread"
+	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/text"
 )
@@ -24,8 +24,9 @@ type Bytes struct {
 	// Wrong describes the error at offset Mark. It is empty if the error could not be located.
 	Wrong string `json:"wrong"`
 
-	// Misread is true if Wrong describes how the program misreads a number, such as a length.
-	Misread bool `json:"misread,omitempty"`
+	// Misread is true if Wrong says which bytes the program takes for a field. Taken then has those bytes.
+	Misread bool         `json:"misread,omitempty"`
+	Taken   misread.Span `json:"taken,omitzero"`
 
 	// Expected and Got describe the correct answer and the program's answer. Each has three strings:
 	// the version, the topics and the user data. Each is nil if its answer is not a subscription.
@@ -99,34 +100,8 @@ func (b *Bytes) markField(path, format string, args ...any) {
 	}
 }
 
-var numberNames = map[reference.Parts]string{
-	reference.VersionPart: "the version",
-	reference.CountPart:   "the number of topics",
-	reference.NamePart:    "the length of a name",
-	reference.UserPart:    "the length of the user data",
-}
-
-// markMisreading simulates a decoder with the bugs that knobs selects, and marks the first number
-// that this decoder reads differently from Kafka. If there is no such number, b is unchanged.
-func (b *Bytes) markMisreading(knobs reference.Knobs, metadata []byte) {
-	// Pad the bytes with zeros, so that a number that is cut off at the end can still be read.
-	padded := append(slices.Clone(metadata), 0, 0, 0, 0)
-	kafka := reference.Knobs{}.Numbers(padded)
-	yours := knobs.Numbers(metadata)
-
-	for i := range min(len(kafka), len(yours)) {
-		want, got := kafka[i], yours[i]
-		switch number := numberNames[want.Part]; {
-		case want == got:
-			continue
-		case want.Part != got.Part:
-			b.Wrong = fmt.Sprintf("here is %s, but you read %s", number, numberNames[got.Part])
-		case want.Width != got.Width:
-			b.Wrong = fmt.Sprintf("%s has %d bytes, but you read %d", number, want.Width, got.Width)
-		default:
-			b.Wrong = fmt.Sprintf("%s is %d, but you read %d", number, want.Value, got.Value)
-		}
-		b.Mark, b.Misread = want.Offset, true
-		return
-	}
+// markTaken marks the bytes that a decoder takes for a field, and the field that it should take.
+func (b *Bytes) markTaken(m *misread.Misreading) {
+	b.Mark, b.Wrong = m.Correct.Start, mistake.DescribeMisreading(m)
+	b.Misread, b.Taken = true, m.Taken
 }

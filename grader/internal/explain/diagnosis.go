@@ -82,8 +82,13 @@ func (d diagnosis) bug() bug {
 
 // lesson returns the link for the diagnosis: that of the first failed rule with the mistake's tag, or
 // else that of the first rule that fails because of the mistake. A program with its own code for input
-// and output is sent to the contract for a mistake in that code.
+// and output is sent to the contract for a mistake in that code. A misread field links to the rule
+// about that field.
 func (d diagnosis) lesson(failed []FailedRule) string {
+	if d.Misreading != nil {
+		return cmp.Or(lessonOn(d.Misreading.Field, d.part.Course), d.part.Rules[d.rule].Lesson)
+	}
+
 	for _, rule := range failed {
 		if slices.Contains(rule.Mistakes, d.ID) {
 			return rule.Lesson
@@ -125,13 +130,14 @@ func (p *Part) diagnose(ctx context.Context) []diagnosis {
 	slices.SortStableFunc(diagnoses, func(a, b diagnosis) int { return cmp.Compare(a.rule, b.rule) })
 
 	// One bug can have many symptoms, so keep only the first. A final result also keeps the named ones.
+	// A misread field shifts all later fields, so the symptoms after it are likely to be its own.
 	var kept []diagnosis
 	hasSymptom := false
 	for _, d := range diagnoses {
 		if isNamed := d.Ops != nil; !d.Symptom || !hasSymptom || isNamed && p.IsFinal {
 			kept = append(kept, d)
 		}
-		hasSymptom = hasSymptom || d.Symptom
+		hasSymptom = hasSymptom || d.Symptom || d.Misreading != nil
 	}
 	if p.IsFinal {
 		kept = append(kept, p.otherCrashes(diagnoses)...)
@@ -279,8 +285,8 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 	if c.Got.Fault == nil || c.Got.Fault.Quote != printed {
 		p.Case.Printed = printed
 	}
-	if d.Knobs != nil && p.Case.Bytes != nil {
-		p.Case.Bytes.markMisreading(*d.Knobs, c.Request.Metadata)
+	if d.Misreading != nil {
+		p.Case.Bytes.markTaken(d.Misreading)
 	}
 
 	if d.ID == mistake.Unknown {
@@ -288,7 +294,7 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 			p.describeSymptom(c.Request.Op, says)
 		}
 	}
-	if c.Got.Fault != nil {
+	if c.Got.Fault != nil && d.Misreading == nil {
 		p.describeFault(c.Got.Fault)
 	}
 	if built := d.part.target.Built; built != nil && d.Symptom && d.part.mayNotKnowHowToRefuse(c) {

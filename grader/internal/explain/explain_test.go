@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -70,21 +69,6 @@ func TestProgramFailsOnTheCaseAsItIsDrawn(t *testing.T) {
 			if !slices.ContainsFunc(x.Strips, Strip.hasWrongCell) {
 				t.Errorf("nothing is marked in the picture of %s", x.Request)
 			}
-		}
-	}
-}
-
-func TestMisreadNumberIsMarked(t *testing.T) {
-	req := group.Request{Op: group.Decode, Metadata: []byte("\x00\x00\x00\x00\x00\x01\x00\x01a\xff\xff\xff\xff")}
-	for knobs, want := range map[reference.Knobs]string{
-		{LittleEndian: reference.NamePart}: "6: the length of a name is 1, but you read 256",
-		{CountWidth: 2}:                    "2: the number of topics has 4 bytes, but you read 2",
-		{SkipsVersion: true}:               "0: here is the version, but you read the number of topics",
-	} {
-		b := drawBytes(counterexample.New(req, reference.Leader{Knobs: knobs}.Answer(req)))
-		b.markMisreading(knobs, req.Metadata)
-		if got := fmt.Sprint(b.Mark, ": ", b.Wrong); got != want {
-			t.Errorf("got %s, want %s", got, want)
 		}
 	}
 }

@@ -47,6 +47,7 @@ type explainSession struct {
 	limits  student.Limits
 	isShort bool          // isShort is true if the timeout is shorter than in the tests.
 	hangs   bool          // hangs is true if a small request has timed out in the tests.
+	slowest time.Duration // slowest is the longest time that a small request has taken in the tests.
 	left    time.Duration // left is what remains of explainingTime.
 }
 
@@ -58,22 +59,29 @@ type explainSession struct {
 func (t Target) newSession(part Part) *explainSession {
 	e := &explainSession{target: t, limits: t.Limits, left: explainingTime}
 	e.hangs = slices.ContainsFunc(part.Cases, (*counterexample.Case).IsHang)
-	if e.isShort = e.hangs || part.IsSlow; e.isShort {
-		var slowest time.Duration
-		e.left = 0
-		for _, c := range part.Cases.WithoutLarge() {
-			if !c.Got.IsLost() {
-				slowest = max(slowest, c.Got.Took)
-				e.left = explainingTime
-			}
+
+	hasAnswered := false
+	for _, c := range part.Cases.WithoutLarge() {
+		if !c.Got.IsLost() {
+			e.slowest, hasAnswered = max(e.slowest, c.Got.Took), true
 		}
-		if t.Built != nil {
-			e.limits = t.Built.WithShortTimeout(t.Limits, slowest)
+	}
+	if e.hangs || part.IsSlow {
+		e.shortenTimeout()
+		if !hasAnswered {
+			e.left = 0
 		}
 	}
 
 	e.Session = t.Start(e.limits)
 	return e
+}
+
+func (e *explainSession) shortenTimeout() {
+	e.isShort = true
+	if built := e.target.Built; built != nil {
+		e.limits = built.WithShortTimeout(e.target.Limits, e.slowest)
+	}
 }
 
 var errNoTimeLeft = errors.New("the program has no time left for explanations")
@@ -104,6 +112,15 @@ func (e *explainSession) Rehashed() Session {
 
 	other := *e
 	other.limits.HashSeed++
+	other.Session = e.target.Start(other.limits)
+	return &other
+}
+
+// Hurried implements mistake.Hurrier.
+func (e *explainSession) Hurried() Session {
+	other := *e
+	other.shortenTimeout()
+	other.left = explainingTime
 	other.Session = e.target.Start(other.limits)
 	return &other
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -93,8 +94,9 @@ func TestRulesThatNeedSubscribers(t *testing.T) {
 func TestDecoderBugsCostTheirOwnRules(t *testing.T) {
 	t.Parallel()
 	misreadsHighBytes := func(req group.Request) group.Answer {
-		for _, number := range (reference.Knobs{}).Numbers(req.Metadata) {
-			if number.Value > 0 && byte(number.Value) > 127 {
+		for _, field := range wire.Fields(req.Metadata) {
+			number, _ := strconv.Atoi(field.Value)
+			if field.Path != "userData" && number > 0 && byte(number) > 127 {
 				return refusal
 			}
 		}

@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain"
+	"muster/grader/internal/explain/misread"
 	"muster/grader/internal/kafka/wire"
+	"muster/grader/internal/text"
 )
 
 // A caseView arranges an explain.Drawing in rows and fields. Both the terminal and the HTML page draw
@@ -132,6 +134,21 @@ type fieldView struct {
 	Path   string
 	Text   string
 	Wrong  bool
+
+	// Before, Taken and After are the three pieces of Hex, if the program takes some of its bytes for a
+	// misread field. Otherwise they are empty.
+	Before, Taken, After string
+}
+
+// splitAround sets Before, Taken and After.
+func (f *fieldView) splitAround(taken misread.Span) {
+	const perByte = len("00 ")
+
+	start := max(0, perByte*(taken.Start-f.Offset))
+	end := min(len(f.Hex), perByte*(taken.End-f.Offset)-len(" "))
+	if start < end {
+		f.Before, f.Taken, f.After = f.Hex[:start], f.Hex[start:end], f.Hex[end:]
+	}
 }
 
 // Label returns the name and the value of a field in a few words.
@@ -182,8 +199,17 @@ func (v *caseView) Fields() []fieldView {
 			Text:   f.Value,
 			Wrong:  b.Wrong != "" && f.Offset == b.Mark && !isEmptyName,
 		})
+		views[i].splitAround(b.Taken)
 	}
 	return views
+}
+
+// Misreading returns the sentence that says which bytes the program takes for a field, or "".
+func (v *caseView) Misreading() string {
+	if v.Bytes == nil || !v.Bytes.Misread {
+		return ""
+	}
+	return text.Capitalize(v.Bytes.Wrong) + "."
 }
 
 // An answerView is an answer that is shown as text, because the table of partitions cannot show it.

@@ -70,7 +70,9 @@ func (s screen) picture(v *caseView, limits room) {
 
 	// Point out the wrong byte only if that adds information. If both answers are subscriptions, they
 	// already show which field differs.
-	if b := v.Bytes; b != nil && b.Wrong != "" && (b.Expected == nil || b.Got == nil || b.Misread) {
+	if sentence := v.Misreading(); sentence != "" {
+		s.Wrap(caseIndent, sentence)
+	} else if b := v.Bytes; b != nil && b.Wrong != "" && (b.Expected == nil || b.Got == nil) {
 		s.Wrap(caseIndent, fmt.Sprintf("At byte %d: %s.", b.Mark, b.Wrong))
 	}
 	s.Wrap(caseIndent, strings.Join(v.Facts, " "))
@@ -142,7 +144,9 @@ func (s screen) table(labels []string, columns []column, limit int, ifCut string
 	first = max(0, min(first, len(parts)-limit))
 	shown := parts[first:min(first+limit, len(parts))]
 	for _, row := range slices.Concat(shown...) {
-		s.Line(strings.TrimRight(row, " "))
+		if row = strings.TrimRight(row, " "); row != caseIndent+takenLabel {
+			s.Line(row)
+		}
 	}
 	if len(shown) < len(parts) {
 		s.Line(caseIndent + ifCut)
@@ -283,6 +287,10 @@ func (c rowCell) String() string {
 	return text.Truncate(strings.Join(c.Owners, "+"), max(usualWidth, text.Width(firstTwo)))
 }
 
+// takenLabel is the label of the row that marks the bytes of a misread field. The row is left out of each
+// part of a table in which it has no marks.
+const takenLabel = "you take"
+
 // fields shows the bytes of a subscription with their positions, and what they mean.
 func (s screen) fields(v *caseView, limit int) {
 	const maxWidth = 26 // columns
@@ -292,12 +300,18 @@ func (s screen) fields(v *caseView, limit int) {
 		if f.Hex == "" && f.Path == "userData" {
 			continue
 		}
-		cells := []string{fmt.Sprint(f.Offset), text.Truncate(f.Hex, maxWidth), text.Truncate(f.Label(), maxWidth)}
+		marks := strings.Repeat(" ", len(f.Before)) + strings.Repeat("^", len(f.Taken))
+		cells := []string{
+			fmt.Sprint(f.Offset),
+			text.Truncate(f.Hex, maxWidth),
+			marks[:min(len(marks), maxWidth)],
+			text.Truncate(f.Label(), maxWidth),
+		}
 		columns = append(columns, column{cells: cells, isWrong: f.Wrong})
 	}
 	if v.Bytes != nil && len(v.Bytes.Hex) == 0 {
 		s.Line(text.Pad(caseIndent+"bytes", labelWidth) + "none at all")
 		return
 	}
-	s.table([]string{"position", "bytes", "meaning"}, columns, limit, "(only a part of the table)")
+	s.table([]string{"position", "bytes", takenLabel, "meaning"}, columns, limit, "(only a part of the table)")
 }

@@ -9,8 +9,6 @@ import (
 	"muster/grader/internal/kafka/reference"
 )
 
-const countNamesUser = reference.CountPart | reference.NamePart | reference.UserPart
-
 var decoderMistakes = []Mistake{
 	{
 		ID:         "metadata-as-text",
@@ -24,23 +22,12 @@ var decoderMistakes = []Mistake{
 		Needs:      hasWrongNames,
 	},
 	{
-		ID:    "little-endian-lengths",
-		Ops:   inDecode,
-		Title: "You read the bytes of a number in the wrong order",
-		What:  "All numbers are big-endian: the first byte counts most.",
-		Hint:  "Read every number as big-endian.",
-		Variants: []reference.Knobs{
-			{LittleEndian: countNamesUser},
-			{LittleEndian: countNamesUser | reference.VersionPart},
-			{LittleEndian: reference.CountPart | reference.UserPart},
-			{LittleEndian: reference.NamePart},
-			{LittleEndian: reference.CountPart},
-			{LittleEndian: reference.CountPart | reference.NamePart},
-			{LittleEndian: reference.UserPart},
-			{LittleEndian: reference.VersionPart},
-			{LittleEndian: reference.NamePart | reference.UserPart},
-			{LittleEndian: reference.NamePart | reference.VersionPart},
-		},
+		ID:       "little-endian-lengths",
+		Ops:      inDecode,
+		Title:    "You read the bytes of a number in the wrong order",
+		What:     "All numbers are big-endian: the first byte counts most.",
+		Hint:     "Read every number as big-endian.",
+		Variants: []reference.Knobs{{LittleEndian: true}},
 	},
 	{
 		ID:    "unsigned-lengths",
@@ -72,19 +59,8 @@ var decoderMistakes = []Mistake{
 		Title: "You read a number with the wrong size",
 		What: "The version has 2 bytes, the number of topics 4, the length of a name 2, and the length " +
 			"of the user data 4.",
-		Variants: []reference.Knobs{
-			{CountWidth: 2},
-			{NameLengthWidth: 4},
-			{UserDataLengthWidth: 2},
-			{CountWidth: 2, UserDataLengthWidth: 2},
-			{CountWidth: 1},
-			{NameLengthWidth: 1},
-			{UserDataLengthWidth: 1},
-			{VersionWidth: 4},
-			{VersionWidth: 1},
-			{CountWidth: 2, NameLengthWidth: 4},
-			{NameLengthWidth: 4, UserDataLengthWidth: 2},
-		},
+		Hint:     "Read that many bytes, and move on by as many.",
+		Variants: []reference.Knobs{{ShortCount: true}},
 		// Require a wrong answer to valid bytes. For invalid bytes, a program that merely ignores an
 		// error can give the same answers as this mistake.
 		Needs: func(c *counterexample.Case) bool { return c.Expected.Subscription != nil && c.Wrong() },
@@ -96,6 +72,14 @@ var decoderMistakes = []Mistake{
 		What:     "Bytes 0 and 1 are the version.",
 		Hint:     "Read the version first, and then the number of topics from byte 2 on.",
 		Variants: []reference.Knobs{{SkipsVersion: true}},
+	},
+	{
+		// A report has more exact words, which name the field: see nameMisreading.
+		ID:    "misread-field",
+		Ops:   inDecode,
+		Title: "You take a field from the wrong bytes",
+		What:  "Each field starts right after the one before it, and a length says how many bytes follow.",
+		Hint:  "After each field, move on by exactly its size.",
 	},
 	{
 		ID:        "newer-version-refused",

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/explain/misread"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/kafka/reference"
 )
 
 // A Session is a series of requests to a program. It starts a process at its first request.
@@ -34,8 +34,8 @@ type Finding struct {
 	// Detail says in a sentence or two what Case shows. It may be empty.
 	Detail string
 
-	// Knobs, if not nil, make the reference leader answer as the program does.
-	Knobs *reference.Knobs
+	// Misreading, if not nil, says which bytes of Case the decoder takes for a field.
+	Misreading *misread.Misreading
 }
 
 // Diagnose returns the mistakes that a program makes in one op. It starts from cases, the program's
@@ -52,6 +52,9 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 
 	findings := withoutRefuted(nameMistakes(ctx, program, op, cases), cases)
 	findings = blameIDs(ctx, program, op, cases, findings)
+	if op == group.Decode {
+		findings = withMisreading(ctx, program, cases, findings)
+	}
 
 	// Name the remaining faults. If any small case is still unexplained, ignore the large cases: the
 	// same bug often makes their answers too long or too slow.

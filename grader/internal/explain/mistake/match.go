@@ -34,9 +34,6 @@ func match(variants []variant, cases counterexample.Cases) *Finding {
 		// crash.
 		f := &Finding{Mistake: *v.Mistake, Shows: v.explains}
 		f.Exact = len(considered) == len(cases) && !slices.ContainsFunc(cases, crashes)
-		if len(found) == 1 {
-			f.Knobs = &v.knobs
-		}
 		return f
 	}
 	return nil

@@ -8,7 +8,8 @@
 // So the second technique, metamorphic testing, sends two requests that differ in one respect, and
 // compares the program's two answers. Other bugs do not disturb the comparison (metamorphic.go).
 //
-// Diagnose combines the two. A course can add mistakes by stating their wrong answers (stated.go).
+// Diagnose combines the two, and names the field that package misread finds in a decoder
+// (misreading.go). A course can add mistakes by stating their wrong answers (stated.go).
 // The catalogue is in decode.go, assign.go, roundrobin.go, sticky.go and program.go.
 package mistake
 

@@ -40,8 +40,7 @@ func TestRenameKeepsVerdicts(t *testing.T) {
 // dependsOnLetters reports whether a program takes letters for numbers or the reverse, because
 // it reads in the wrong place, or whether it sorts é beside e.
 func dependsOnLetters(k reference.Knobs) bool {
-	misplaced := k.SkipsVersion || k.VersionWidth != 0 || k.CountWidth != 0 || k.NameLengthWidth != 0
-	return misplaced || k.ReadsText || k.SortKey == reference.Dictionary
+	return k.SkipsVersion || k.ShortCount || k.ReadsText || k.SortKey == reference.Dictionary
 }
 
 // smallScenarios returns the scenarios of the course, without those that are only large.

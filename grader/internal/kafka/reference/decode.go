@@ -2,7 +2,6 @@ package reference
 
 import (
 	"bytes"
-	"cmp"
 	"strings"
 
 	"muster/grader/internal/kafka/group"
@@ -72,11 +71,10 @@ func NamesIn(text string) []string {
 }
 
 func (d *decoder) version() int16 {
-	version := d.number(cmp.Or(d.VersionWidth, int16Width), VersionPart)
+	version := d.number(int16Width)
 	if d.SkipsVersion {
 		d.offset = 0
 		version = 0
-		d.numbers = d.numbers[:0]
 	}
 	if version < 0 {
 		d.fail()
@@ -87,8 +85,13 @@ func (d *decoder) version() int16 {
 }
 
 func (d *decoder) topics() []string {
+	width := int32Width
+	if d.ShortCount {
+		width = int16Width
+	}
+
 	topics := []string{}
-	count := d.number(cmp.Or(d.CountWidth, int32Width), CountPart)
+	count := d.number(width)
 	if count < 0 {
 		d.fail()
 		return topics
@@ -124,7 +127,7 @@ func (d *decoder) userData() []byte {
 		return []byte{}
 	}
 
-	length := d.number(cmp.Or(d.UserDataLengthWidth, int32Width), UserPart)
+	length := d.number(int32Width)
 	isNull := length == -1 && d.Unsigned == Signed
 	switch {
 	case isNull:

@@ -2,17 +2,6 @@ package reference
 
 import "slices"
 
-// Parts is a bit set that selects numeric fields of a subscription.
-type Parts int
-
-// The numeric fields of a subscription.
-const (
-	VersionPart Parts = 1 << iota
-	CountPart         // CountPart is the number of topics.
-	NamePart          // NamePart is the length of each topic name.
-	UserPart          // UserPart is the length of the user data.
-)
-
 // The widths of Kafka's numbers, in bytes.
 const (
 	int16Width = 2
@@ -39,26 +28,6 @@ type decoder struct {
 
 	// invalid records that the bytes are invalid, even if InvalidClamped lets the decoder continue.
 	invalid bool
-
-	// numbers collects the numbers read so far. If it is nil, they are not collected.
-	numbers []Number
-}
-
-// Number is a numeric field of a subscription as a program reads it, correctly or not. Offset and
-// Width are in bytes.
-type Number struct {
-	Part                 Parts
-	Offset, Width, Value int
-}
-
-// Numbers returns the numeric fields that a program with the mistakes in k reads from an encoded
-// subscription, in order.
-func (k Knobs) Numbers(metadata []byte) []Number {
-	d := &decoder{Knobs: &k, bytes: metadata, numbers: []Number{}}
-	d.version()
-	d.topics()
-	d.userData()
-	return d.numbers
 }
 
 // fail records that the bytes are invalid. It stops the decoder, except with InvalidClamped.
@@ -81,9 +50,9 @@ func (d *decoder) next(n int) []byte {
 	return d.bytes[d.offset-n : d.offset]
 }
 
-// number reads a signed number of 2 or 4 bytes, or an unsigned number of 1 byte. The byte order is
-// big-endian, unless the knob LittleEndian includes part.
-func (d *decoder) number(width int, part Parts) int {
+// number reads a signed number of 2 or 4 bytes. The byte order is big-endian, unless the knob
+// LittleEndian is set.
+func (d *decoder) number(width int) int {
 	if !d.stopped && width > len(d.bytes)-d.offset {
 		d.invalid = true
 		d.stopped = true
@@ -93,7 +62,7 @@ func (d *decoder) number(width int, part Parts) int {
 	if d.stopped {
 		return 0
 	}
-	if d.LittleEndian&part != 0 {
+	if d.LittleEndian {
 		b = slices.Clone(b)
 		slices.Reverse(b)
 	}
@@ -103,11 +72,8 @@ func (d *decoder) number(width int, part Parts) int {
 		value = value<<8 | int(digit)
 	}
 
-	if width > 1 && b[0] >= 0x80 {
+	if b[0] >= 0x80 {
 		value -= 1 << (8 * width)
-	}
-	if d.numbers != nil {
-		d.numbers = append(d.numbers, Number{Part: part, Offset: d.offset - width, Width: width, Value: value})
 	}
 	return value
 }

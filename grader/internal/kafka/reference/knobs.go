@@ -28,15 +28,11 @@ type Knobs struct {
 	AfterUserData AfterUserData
 	InvalidBytes  InvalidBytes
 
-	// LittleEndian selects the numbers that are read as little-endian.
-	LittleEndian Parts
+	// LittleEndian reads every number with its lowest byte first.
+	LittleEndian bool
 
-	// These knobs set the width of each number, in bytes: 1, 2 or 4. The value 0 selects the
-	// correct width, which is 2 for the version and a name's length, and 4 for the others.
-	VersionWidth        int
-	CountWidth          int
-	NameLengthWidth     int
-	UserDataLengthWidth int
+	// ShortCount reads the number of topics as an int16.
+	ShortCount bool
 
 	// These knobs change how the members are sorted.
 

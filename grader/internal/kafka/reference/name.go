@@ -1,9 +1,6 @@
 package reference
 
-import (
-	"cmp"
-	"unicode/utf8"
-)
+import "unicode/utf8"
 
 // NameLength specifies what the length of a topic name counts.
 type NameLength int
@@ -24,7 +21,7 @@ const (
 )
 
 func (d *decoder) topicName() string {
-	length := d.number(cmp.Or(d.NameLengthWidth, int16Width), NamePart)
+	length := d.number(int16Width)
 	if length < 0 || d.NameLength == ByteLength {
 		return toText(d.next(length))
 	}

@@ -34,22 +34,20 @@ func (d *decoder) checkRest(version int16) {
 // skipFields reads past the fields that follow the user data: the owned partitions (since version
 // 1), the generation (since version 2) and the rack (since version 3).
 func (d *decoder) skipFields(version int16) {
-	const bigEndian Parts = 0 // The knob LittleEndian does not affect these numbers.
-
 	if version >= 1 {
-		topics := d.number(int32Width, bigEndian)
+		topics := d.number(int32Width)
 		d.stopped = d.stopped || topics < 0
 		for i := 0; i < topics && !d.stopped; i++ {
-			nameLength := d.number(int16Width, bigEndian)
+			nameLength := d.number(int16Width)
 			d.next(nameLength)
-			partitions := d.number(int32Width, bigEndian)
+			partitions := d.number(int32Width)
 			d.next(partitions * int32Width)
 		}
 	}
 	if version >= 2 {
-		d.number(int32Width, bigEndian)
+		d.number(int32Width)
 	}
 	if version >= 3 {
-		d.next(max(0, d.number(int16Width, bigEndian)))
+		d.next(max(0, d.number(int16Width)))
 	}
 }

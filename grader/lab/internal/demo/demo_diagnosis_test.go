@@ -66,7 +66,7 @@ func TestCommonMistakes(t *testing.T) {
 			want:    []string{": read by "},
 		},
 		"little-endian": {
-			program: withKnobs(reference.Knobs{LittleEndian: reference.NamePart}),
+			program: withKnobs(reference.Knobs{LittleEndian: true}),
 			want:    []string{"the run stops here: your answer is an error"},
 		},
 	})
