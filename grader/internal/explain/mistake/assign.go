@@ -22,9 +22,10 @@ const (
 
 var assignorMistakes = []Mistake{
 	{
-		ID:    numericOrder,
-		Ops:   inOrdered,
-		Title: "You sort member ids as numbers, or by length",
+		ID:         numericOrder,
+		Ops:        inOrdered,
+		AboutOrder: true,
+		Title:      "You sort member ids as numbers, or by length",
 		What: "A member id is text, even with a number in it. Kafka compares ids from left to right, " +
 			"one character at a time.",
 		Hint:       "Sort the ids as they are, without looking at numbers or lengths.",
@@ -37,18 +38,20 @@ var assignorMistakes = []Mistake{
 		},
 	},
 	{
-		ID:       "arrival-order",
-		Ops:      inOrdered,
-		Always:   true,
-		Title:    "Your members are in the order in which they joined",
-		What:     "Members join in any order, so Kafka sorts them by id before it hands out partitions.",
-		Hint:     "Your code does not sort them, or its sort has no effect here.",
-		Example:  "What changes if the members join in another order?",
-		Variants: []reference.Knobs{{ArrivalOrder: true}},
+		ID:         "arrival-order",
+		Ops:        inOrdered,
+		AboutOrder: true,
+		Always:     true,
+		Title:      "Your members are in the order in which they joined",
+		What:       "Members join in any order, so Kafka sorts them by id before it hands out partitions.",
+		Hint:       "Your code does not sort them, or its sort has no effect here.",
+		Example:    "What changes if the members join in another order?",
+		Variants:   []reference.Knobs{{ArrivalOrder: true}},
 	},
 	{
 		ID:         "case-insensitive-order",
 		Ops:        inOrdered,
+		AboutOrder: true,
 		Title:      "You do not sort capital letters before small ones",
 		What:       "Kafka compares ids by their character codes, not as a dictionary does.",
 		Hint:       "Compare the ids as they are, without the rules of a language.",
@@ -62,6 +65,7 @@ var assignorMistakes = []Mistake{
 	{
 		ID:         "descending-order",
 		Ops:        inOrdered,
+		AboutOrder: true,
 		Always:     true,
 		Plain:      true,
 		Title:      "You sort the member ids in the wrong direction",

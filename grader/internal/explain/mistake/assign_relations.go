@@ -78,7 +78,9 @@ func assignorMetamorphicTests() []metamorphicTest {
 
 // idStyles are formats of member ids. A program that sorts ids by their numbers may recognise the
 // number in only one of these formats.
-var idStyles = []string{"c%d", "consumer-%d", "consumer-%d-fa", "consumer-app-%d"}
+var idStyles = []string{
+	"c%d", "consumer-%d", "consumer-%d-fa", "consumer-app-%d", "C%d", "m%d", "m-%d", "host-%d-consumer-1",
+}
 
 // numericRelations returns relations that detect ids being sorted as numbers. Each comparison starts
 // from ids such as c1 and c2, and renames them without changing their order as text, for example to

@@ -50,7 +50,8 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 		}
 	}
 
-	findings := withoutRefuted(nameMistakes(ctx, program, op, cases), cases)
+	findings := nameMistakes(ctx, program, op, cases)
+	findings = withoutRefuted(ctx, program, op, cases, findings)
 	findings = blameIDs(ctx, program, op, cases, findings)
 	if op == group.Decode {
 		findings = withMisreading(ctx, program, cases, findings)
@@ -71,8 +72,14 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 	return findings
 }
 
-// withoutRefuted removes the findings whose claim about every group one of the cases refutes.
-func withoutRefuted(findings []Finding, cases counterexample.Cases) []Finding {
+// withoutRefuted removes the findings whose claim about every group one of the cases refutes. For a claim
+// about the order of the members, it sends further requests.
+func withoutRefuted(
+	ctx context.Context, program group.Leader, op group.Op, cases counterexample.Cases, findings []Finding,
+) []Finding {
+	if slices.ContainsFunc(findings, func(f Finding) bool { return f.Always && f.AboutOrder }) {
+		cases = withOtherOrders(ctx, program, op, cases)
+	}
 	return slices.DeleteFunc(findings, func(f Finding) bool {
 		return f.Always && slices.ContainsFunc(cases, f.isRefutedBy)
 	})
@@ -126,7 +133,7 @@ func nameMistakes(ctx context.Context, program Session, op group.Op, cases count
 		return append(findings, brokenInvariants(op, unexplained(cases, findings))...)
 	}
 
-	if f := match(variantsIn(op), cases); f != nil {
+	if f := matchAndChallenge(ctx, program, op, cases); f != nil {
 		more := runMetamorphicTests(ctx, program, op, cases, *f)
 		return append([]Finding{*f}, slices.DeleteFunc(more, func(other Finding) bool { return f.is(other.ID) })...)
 	}
@@ -223,7 +230,7 @@ func findInstability(ctx context.Context, program Session, history counterexampl
 	}
 
 	if isRandom(ctx, program, append(cases, slices.Repeat(counterexample.Cases{shown}, beyondChance)...)) {
-		return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
+		return changingOrder(shown)
 	}
 
 	if f := findOldValues(ctx, program, changed, slices.Concat(history[:1], cases)); f != nil {
@@ -277,7 +284,7 @@ func findHashOrder(ctx context.Context, program Session, cases counterexample.Ca
 		return nil
 	}
 	shown.Again = &again.Got
-	return &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
+	return changingOrder(shown)
 }
 
 // toResend returns the small, answered cases in a shuffled but reproducible order. The smallest wrong

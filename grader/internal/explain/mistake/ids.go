@@ -125,7 +125,7 @@ func (l renamingLeader) otherMistakes(ctx context.Context, op group.Op) []Findin
 	suspected := withPlainMatches(ctx, l, op, runMetamorphicTests(ctx, l, op, cases))
 
 	var findings []Finding
-	for _, f := range withoutRefuted(suspected, cases) {
+	for _, f := range withoutRefuted(ctx, l, op, cases, suspected) {
 		actual := counterexample.Send(ctx, l.program, []group.Request{l.rename(f.Case.First)}).Wrong()
 		if actual != nil {
 			f.Case, f.Detail = actual[0], ""

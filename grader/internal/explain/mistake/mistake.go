@@ -65,6 +65,10 @@ type Mistake struct {
 	// works out the correct shares.
 	AboutShares bool
 
+	// AboutOrder says that the mistake is in the order of the members. Before it is named, the program
+	// gets the requests of withOtherOrders.
+	AboutOrder bool
+
 	// AboutIO is true if the mistake is in reading requests or writing responses. The report then links
 	// to the contract, unless the starter's code does that for the student.
 	AboutIO bool

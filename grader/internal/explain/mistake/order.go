@@ -1,0 +1,67 @@
+package mistake
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"muster/grader/internal/explain/counterexample"
+	"muster/grader/internal/kafka/group"
+)
+
+// matchAndChallenge is match for all mistakes of an op. A mistake in the order of the members must also
+// reproduce the answers of withOtherOrders.
+func matchAndChallenge(ctx context.Context, program group.Leader, op group.Op, cases counterexample.Cases) *Finding {
+	f := match(variantsIn(op), cases)
+	if f != nil && f.AboutOrder {
+		return match(variantsIn(op), withOtherOrders(ctx, program, op, cases))
+	}
+	return f
+}
+
+// withOtherOrders returns cases, followed by the answers to requests that could refute a mistake in the
+// order of the members.
+//
+// The tests alone do not tell such mistakes apart. A sort key may find a number only in ids such as
+// consumer-2, and be 0 for all others. If the course's consumers always join in numeric order, that
+// program answers every test as one that does not sort. So for each style of ids, the members now join
+// in an order that no sort gives. The course may have further styles, so the members of its failed
+// scenarios also join in reverse.
+func withOtherOrders(
+	ctx context.Context, program group.Leader, op group.Op, cases counterexample.Cases,
+) counterexample.Cases {
+	var requests []group.Request
+	for _, c := range cases.WithoutLarge().Wrong() {
+		if c.IsPublished && hasAssignment(c) {
+			req := c.First
+			req.Members = slices.Clone(req.Members)
+			slices.Reverse(req.Members)
+			requests = append(requests, req)
+		}
+	}
+
+	for _, style := range idStyles {
+		for _, numbers := range [][]int{{2, 3, 1}, {9, 10, 2}} {
+			var ids []string
+			for _, n := range numbers {
+				ids = append(ids, fmt.Sprintf(style, n))
+			}
+			requests = append(requests, asOp(op, sharing(int32(len(ids)), ids...)))
+		}
+	}
+	return slices.Concat(cases, counterexample.Send(ctx, program, requests).Filter(hasAssignment))
+}
+
+// changingOrder returns the finding for an answer that changes by chance. If the order in which the
+// members or the topics are taken could explain it, the advice is to sort them.
+func changingOrder(shown *counterexample.Case) *Finding {
+	f := &Finding{Mistake: Named(Nondeterministic), Shows: isShuffled, Case: shown}
+	switch {
+	case !hasAssignment(shown):
+	case len(shown.Request.Topics) > 1 && shown.Request.Op == group.RoundRobin:
+		f.Hint = "If the member ids or the topics come out of one, sort them afterwards."
+	case len(shown.Request.Members) > 1:
+		f.Hint = "If the member ids come out of one, sort them afterwards."
+	}
+	return f
+}
