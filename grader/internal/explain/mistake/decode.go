@@ -19,7 +19,7 @@ var decoderMistakes = []Mistake{
 		ShowsTitle: hasWrongNames,
 		Variants:   []reference.Knobs{{ReadsText: true}},
 		Accepts:    acceptsAsText,
-		Needs:      hasWrongNames,
+		Needs:      hasWrongNamesWithLetters,
 	},
 	{
 		ID:       "little-endian-lengths",
@@ -188,7 +188,7 @@ var decoderMistakes = []Mistake{
 		Example:  "What happens if the bytes end in the middle of a name?",
 		Variants: []reference.Knobs{{InvalidBytes: reference.InvalidClamped}},
 		Accepts: func(c *counterexample.Case, _ group.Answer) bool {
-			return isInvalid(c) && !crashes(c)
+			return isInvalid(c) && !c.Got.IsLost()
 		},
 		Needs: func(c *counterexample.Case) bool { return isInvalid(c) && hasWrongResult(c) },
 	},
@@ -220,15 +220,23 @@ func hasWrongNames(c *counterexample.Case) bool {
 	return want != nil && got != nil && len(got.Topics) > 0 && !slices.Equal(got.Topics, want.Topics)
 }
 
+// hasWrongNamesWithLetters is the evidence for reading text. A program that only ever answers if the bytes
+// have no letters would agree with that mistake too.
+func hasWrongNamesWithLetters(c *counterexample.Case) bool {
+	return hasWrongNames(c) && letters(c.Got.Subscription) != ""
+}
+
+// letters returns the characters of all topics that Kafka allows in a name.
+func letters(s *group.Subscription) string {
+	return strings.Join(reference.NamesIn(strings.Join(s.Topics, "")), "")
+}
+
 // acceptsAsText is the Accepts function for a program that reads the bytes as text. The result of
 // doing so depends on the language, so it accepts any version, any user data, any split of the text
 // into names, and any answer to invalid bytes. It also accepts a malformed answer, since the version
 // may come out as a string or a huge number.
 func acceptsAsText(c *counterexample.Case, predicted group.Answer) bool {
 	if predicted.Subscription != nil && c.Got.Subscription != nil {
-		letters := func(s *group.Subscription) string {
-			return strings.Join(reference.NamesIn(strings.Join(s.Topics, "")), "")
-		}
 		return letters(predicted.Subscription) == letters(c.Got.Subscription)
 	}
 	return isInvalid(c) && c.Got.Fault == nil || c.Got.HasFault(group.Malformed)
