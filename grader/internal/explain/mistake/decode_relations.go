@@ -1,7 +1,10 @@
 package mistake
 
 import (
+	"math"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"muster/grader/internal/explain/counterexample"
@@ -39,6 +42,7 @@ func decoderMetamorphicTests() []metamorphicTest {
 		{id: "last-topic-only", relations: lastTopicRelations(), affects: keepsLastTopic},
 		{id: "first-topic-only", relations: firstTopicRelations(), affects: keepsFirstTopic},
 		{id: "null-user-data-refused", relations: nullRefusedRelations(), affects: refusesNull},
+		{id: "unsigned-lengths", relations: unsignedRelations(), affects: crashesOnHugeLength},
 		{id: "null-user-data-as-empty", relations: nullAsEmptyRelations(), affects: readsNullAsEmpty},
 		{id: "empty-user-data-as-null", relations: emptyAsNullRelations(), affects: readsEmptyAsNull},
 		{id: "trailing-bytes-refused", relations: trailingBytesRelations(), affects: refusesTail},
@@ -87,6 +91,11 @@ func nullRefusedRelations() []relation {
 		append(refusesOnlyNull(0), withUserData(1, nil, refusesNull)),
 		refusesOnlyNull(newestVersion),
 	}
+}
+
+// unsignedRelations returns a relation that detects a crash on the length -1, read without its sign.
+func unsignedRelations() []relation {
+	return []relation{{withUserData(0, nil, crashesOnHugeLength)}}
 }
 
 // nullAsEmptyRelations returns relations that detect null user data being returned as empty.
@@ -211,6 +220,24 @@ func readsEmptyAsNull(c *counterexample.Case) bool {
 }
 
 func refusesNull(c *counterexample.Case) bool { return refusesValid(c) && hasNullUserData(c) }
+
+var digits = regexp.MustCompile(`\d+`)
+
+// crashesOnHugeLength reports whether the program crashes on null user data, and its runtime reports
+// 4294967295, or that plus a position. Only this number tells an unsigned length from a missing test for
+// -1, since both crash on the same requests.
+func crashesOnHugeLength(c *counterexample.Case) bool {
+	if !hasNullUserData(c) || !crashes(c) {
+		return false
+	}
+	for _, number := range digits.FindAllString(c.Got.Fault.Quote, -1) {
+		n, _ := strconv.ParseInt(number, 10, 64)
+		if position := n - math.MaxUint32; 0 <= position && position <= int64(len(c.Request.Metadata)) {
+			return true
+		}
+	}
+	return false
+}
 
 func refusesTail(c *counterexample.Case) bool {
 	return refusesValid(c) && variant{knobs: reference.Knobs{AfterUserData: reference.TailRefused}}.predicts(c)
