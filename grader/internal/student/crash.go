@@ -137,10 +137,13 @@ func findErrorLine(stderr string) (start, end int, found bool) {
 	return 0, 0, false
 }
 
-// cause returns group.OutOfMemory if the crash message reports a lack of memory, and otherwise "".
+// cause returns the cause that the runtime's message reports, or "".
 func (c crash) cause() group.Cause {
-	if outOfMemory.MatchString(c.message) {
+	switch {
+	case outOfMemory.MatchString(c.message):
 		return group.OutOfMemory
+	case strings.HasPrefix(c.message, "panic: "):
+		return group.Panicked
 	}
 	return ""
 }

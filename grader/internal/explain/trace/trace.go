@@ -116,8 +116,10 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		}
 		switch {
 		case r.stopped:
+		case program.Language == submission.Go && (answer != nil || c.Got.HasCause(group.Panicked)):
+			r.markInterrupted("panics") // A program that still answers has recovered.
 		case program.Language == submission.Go, r.crash != nil && !r.crash.Place.IsKnown():
-			r.markInterrupted("is cut short") // The cause may be an exit as well as a panic.
+			r.markInterrupted("does not finish") // The program exits, or runs out of memory or stack.
 		case program.Language == submission.Python:
 			r.markInterrupted("raises")
 		default:

@@ -90,7 +90,7 @@ func TestGo(t *testing.T) {
 	want := []string{
 		"9 b=[00 00]; 10 v=0; 11 r=(at byte 0 of 2); 12 r=(at byte 2 of 2); 13 ran; 14 calls=2; " +
 			"15 false: v=0; 16 never; 18 false: v=0; 19 never; 21 last",
-		"16 is cut short (began with v=1 b=[00 01])",
+		"16 panics (began with v=1 b=[00 01])",
 		"stopped",
 	}
 	if diff := cmp.Diff(want, listings(t, "decode.go", goDecoder)); diff != "" {

@@ -165,6 +165,7 @@ type Cause string
 // The known causes of faults.
 const (
 	OutOfMemory Cause = "out of memory"
+	Panicked    Cause = "panicked" // A Go program ended with a panic.
 	Finished    Cause = "finished" // The program ended with exit status 0.
 
 	Flood      Cause = "flood"      // The program timed out while printing a lot of output.
