@@ -109,6 +109,10 @@ func BenchmarkFeedback(b *testing.B) {
 		const severalTopics = 3 // From this save on, the decoder hangs on some bad bytes.
 		benchmarkFeedback(b, grader, atSave(b, "python-slices", severalTopics), inPython)
 	})
+	b.Run("java/unfinished", func(b *testing.B) {
+		const oneTopic = 2 // The grader looks for the user data in every byte, and finds it in none.
+		benchmarkFeedback(b, grader, atSave(b, "java", oneTopic), inJava)
+	})
 	b.Run("java/correct", func(b *testing.B) {
 		benchmarkFeedback(b, grader, lessonIn(b, submission.Java, "Decode.java", "Assign.java"), inJava)
 	})

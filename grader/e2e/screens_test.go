@@ -49,6 +49,9 @@ var screens = map[string]edits{
 	"wrong-order":        {gradertest.Descending},
 	"wrong-shares":       {{Old: "int32(i) < remainder", New: "int32(i) >= int32(len(ids))-remainder"}},
 	"wrong-bytes":        {{Old: "binary.BigEndian.Uint16(b)", New: "binary.LittleEndian.Uint16(b)"}},
+	"step-too-long": append(edits{
+		{Old: "int(length), field)))", New: "int(length), field))); in.bytes(1, field)"},
+	}, assignNotWritten...),
 	"three-mistakes": {
 		sortsByLength, gradertest.After(gradertest.AssignBegins, "turn := 0"), carriesPosition,
 		noEntryAtFirst, entryOnDemand,

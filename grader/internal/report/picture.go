@@ -60,7 +60,7 @@ func (s screen) input(v *caseView) {
 func (s screen) picture(v *caseView, limits room) {
 	s.members(v.Members, limits.members)
 	s.partitions(v, limits.tables)
-	s.fields(v, 2*limits.tables) // A table of bytes has fewer rows, so twice as many parts fit.
+	s.fields(v, limits)
 	for _, answer := range v.Answers() {
 		s.Wrap(text.Pad(caseIndent+answer.Label, labelWidth), text.Truncate(answer.Text, limits.answer)+answer.Raised)
 	}
@@ -134,6 +134,7 @@ func (s screen) members(members []explain.Member, maxLines int) {
 type column struct {
 	cells   []string
 	isWrong bool // isWrong makes the last cell red.
+	isTaken bool // isTaken is true if the program takes bytes of this field for a misread one.
 }
 
 // table shows columns beside their row labels. A table that is wider than the terminal is split into
@@ -292,7 +293,7 @@ func (c rowCell) String() string {
 const takenLabel = "you take"
 
 // fields shows the bytes of a subscription with their positions, and what they mean.
-func (s screen) fields(v *caseView, limit int) {
+func (s screen) fields(v *caseView, limits room) {
 	const maxWidth = 26 // columns
 
 	var columns []column
@@ -307,11 +308,40 @@ func (s screen) fields(v *caseView, limit int) {
 			marks[:min(len(marks), maxWidth)],
 			text.Truncate(f.Label(), maxWidth),
 		}
-		columns = append(columns, column{cells: cells, isWrong: f.Wrong})
+		columns = append(columns, column{cells: cells, isWrong: f.Wrong, isTaken: f.Taken != ""})
 	}
 	if v.Bytes != nil && len(v.Bytes.Hex) == 0 {
 		s.Line(text.Pad(caseIndent+"bytes", labelWidth) + "none at all")
 		return
 	}
-	s.table([]string{"position", "bytes", takenLabel, "meaning"}, columns, limit, "(only a part of the table)")
+
+	labels := []string{"position", "bytes", takenLabel, "meaning"}
+	if v.Misreading() != "" && limits == brief {
+		columns = s.aroundMisreading(labels, columns)
+	}
+	// A table of bytes has fewer rows than one of partitions, so twice as many parts fit.
+	s.table(labels, columns, 2*limits.tables, "(only a part of the table)")
+}
+
+// aroundMisreading replaces the last fields by "...", and then the first, until the table needs no second
+// part. It keeps the misread field, and those from which the program takes it.
+func (s screen) aroundMisreading(labels []string, columns []column) []column {
+	dots := []column{{cells: []string{"", "...", "", ""}}}
+
+	var before, after []column
+	for {
+		shown := slices.Concat(before, columns, after)
+		parts, _ := s.split(labels, shown)
+
+		switch first, last := columns[0], columns[len(columns)-1]; {
+		case len(parts) == 1:
+			return shown
+		case !last.isWrong && !last.isTaken:
+			columns, after = columns[:len(columns)-1], dots
+		case !first.isWrong && !first.isTaken:
+			columns, before = columns[1:], dots
+		default:
+			return shown
+		}
+	}
 }

@@ -114,12 +114,16 @@ var examples = []example{
 	{field: UserData, version: 1, topics: twoTopics, userData: []byte("eu-1"), tail: make([]byte, 4)},
 
 	// A step that counts characters is correct after the names above.
-	{field: SecondName, topics: []string{"café", "log"}, userData: oneByte},
+	{field: SecondName, topics: []string{"über", "log"}, userData: oneByte},
 
 	// Taking only the last byte of a number is correct up to 255.
 	{field: FirstName, topics: []string{strings.Repeat("z", twoByteNumber)}, userData: twoBytes},
 	{field: UserData, topics: oneTopic, userData: bytes.Repeat(oneByte, twoByteNumber)},
 	{field: Version, version: twoByteNumber, topics: oneTopic, userData: twoBytes},
+}
+
+func examplesOf(fields ...Field) []example {
+	return slices.DeleteFunc(slices.Clone(examples), func(x example) bool { return !slices.Contains(fields, x.field) })
 }
 
 func (x example) subscription() *group.Subscription {

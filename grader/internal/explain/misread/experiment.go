@@ -86,14 +86,7 @@ func (e *experiment) run(ctx context.Context) (m *Misreading, isRead bool) {
 
 // measureLengthAndContent is run for a name or the user data.
 func (e *experiment) measureLengthAndContent(ctx context.Context) (m *Misreading, isRead bool) {
-	s := e.decode(ctx, e.withNumber(e.value), usualSize).Subscription
-	if s == nil {
-		// The program may take a small number of the example for a higher byte of a length.
-		if s = e.decode(ctx, e.withNumber(e.value), largeSize).Subscription; s != nil {
-			e.size = largeSize
-		}
-	}
-
+	s := e.chooseSize(ctx)
 	length, hasField := e.field.Number(s)
 	switch {
 	case s != nil && !hasField:
@@ -116,6 +109,28 @@ func (e *experiment) measureLengthAndContent(ctx context.Context) (m *Misreading
 		return e.findContentWithoutLength(ctx, length)
 	}
 	return nil, false
+}
+
+// chooseSize sets e.size, and returns what the program decodes from the example's length, or nil.
+//
+// A program that takes a small number of the example for a higher byte of some length runs out of
+// zeros. Depending on its language, it then fails or returns all that are left.
+func (e *experiment) chooseSize(ctx context.Context) *group.Subscription {
+	runsOut := func(s *group.Subscription, size int) bool {
+		return s == nil || len(e.field.content(s)) > size-longLength
+	}
+
+	usual := e.decode(ctx, e.withNumber(e.value), usualSize).Subscription
+	if !runsOut(usual, usualSize) {
+		return usual
+	}
+	large := e.decode(ctx, e.withNumber(e.value), largeSize).Subscription
+	if runsOut(large, largeSize) {
+		return usual
+	}
+
+	e.size = largeSize
+	return large
 }
 
 // confirm sends the example itself, and stores its case in m. It reports whether the program fails, or

@@ -65,13 +65,10 @@ type Misreading struct {
 // none, or if the answers do not show one.
 func Find(ctx context.Context, program group.Leader) *Misreading {
 	d := &decoder{program: program}
-	background, ok := d.findBackground(ctx)
-	if !ok {
-		return nil
-	}
+	background, worthMeasuring := d.prepare(ctx)
 
 	var unread []Field
-	for _, x := range examples {
+	for _, x := range worthMeasuring {
 		if slices.ContainsFunc(unread, x.dependsOn) {
 			continue
 		}
@@ -122,18 +119,30 @@ func (d *decoder) decode(ctx context.Context, head []byte, size int) group.Answe
 // oneName begins a subscription for the decoders that fail without a topic, or on an empty name.
 var oneName = []byte{0, 0, 0, 0, 0, 1, 0, longLength}
 
-// findBackground returns the bytes that must come before the zeros for the program to decode them. ok
-// is false if the program breaks down whatever the bytes are. One that only refuses them may be looking
-// for a topic in the wrong place, and costs no processes, so it is still measured.
-func (d *decoder) findBackground(ctx context.Context) (background []byte, ok bool) {
+// prepare returns the bytes that must come before the zeros for the program to decode them, and the
+// examples that can be measured. There are none if the program breaks down whatever the bytes are.
+func (d *decoder) prepare(ctx context.Context) (background []byte, worthMeasuring []example) {
+	refuses := false
 	for _, head := range [][]byte{nil, oneName} {
 		answer := d.decode(ctx, head, usualSize)
 		if answer.Subscription != nil {
-			return head, true
+			return head, examples
 		}
-		ok = ok || answer.Refusal != ""
+		refuses = refuses || answer.Refusal != ""
 	}
-	return nil, ok
+
+	// The zeros end in empty user data, on which a program fails if it subtracts from that length.
+	withData := example{topics: oneTopic, userData: make([]byte, longLength)}
+	if s := d.decode(ctx, withData.encode(), usualSize).Subscription; s != nil && slices.Equal(s.Topics, oneTopic) {
+		return nil, examplesOf(UserData)
+	}
+
+	// A program that refuses may insist on a topic, and look for it in the wrong place. Finding that out
+	// starts no process.
+	if refuses {
+		return nil, examplesOf(Count, FirstName)
+	}
+	return nil, nil
 }
 
 // padded returns a copy of b that is filled with zeros to at least size bytes.

@@ -87,7 +87,8 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 	isWholeNumber := !m.InContent && !m.IsPartial
 	withoutVersion := misread.Span{Start: m.Correct.Start - versionWidth, End: m.Correct.End - versionWidth}
 	returnsVersion := func(c *counterexample.Case) bool { return hasSubscription(c) && c.Got.Subscription.Version != 0 }
-	beginsTopics := m.Field == misread.Count || m.Field == misread.FirstName && !slices.ContainsFunc(cases, returnsVersion)
+	beginsTopics := m.Field == misread.Count ||
+		m.Field == misread.FirstName && !slices.ContainsFunc(cases, returnsVersion)
 
 	switch {
 	case m.IsLittleEndian:
@@ -156,8 +157,10 @@ func subject(m *misread.Misreading) string {
 func DescribeMisreading(m *misread.Misreading) string {
 	yours := "yours comes from " + describeSpan(m.Taken)
 	switch {
+	case m.IsLittleEndian && m.Taken == m.Correct:
+		yours = "you read them from right to left"
 	case m.IsLittleEndian:
-		yours = fmt.Sprintf("in your number byte %d counts least, not byte %d", m.Taken.Start, m.Correct.End-1)
+		yours = fmt.Sprintf("you read a number from right to left, down to byte %d", m.Taken.Start)
 	case m.IsPartial && m.Taken.Len() == 1:
 		yours = "you look for it at " + describeSpan(m.Taken)
 	case m.IsPartial:

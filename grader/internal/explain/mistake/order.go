@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
@@ -25,22 +26,12 @@ func matchAndChallenge(ctx context.Context, program group.Leader, op group.Op, c
 // The tests alone do not tell such mistakes apart. A sort key may find a number only in ids such as
 // consumer-2, and be 0 for all others. If the course's consumers always join in numeric order, that
 // program answers every test as one that does not sort. So for each style of ids, the members now join
-// in an order that no sort gives. The course may have further styles, so the members of its failed
-// scenarios also join in reverse.
+// in an order that no sort gives.
 func withOtherOrders(
 	ctx context.Context, program group.Leader, op group.Op, cases counterexample.Cases,
 ) counterexample.Cases {
 	var requests []group.Request
-	for _, c := range cases.WithoutLarge().Wrong() {
-		if c.IsPublished && hasAssignment(c) {
-			req := c.First
-			req.Members = slices.Clone(req.Members)
-			slices.Reverse(req.Members)
-			requests = append(requests, req)
-		}
-	}
-
-	for _, style := range idStyles {
+	for _, style := range stylesIn(cases) {
 		for _, numbers := range [][]int{{2, 3, 1}, {9, 10, 2}} {
 			var ids []string
 			for _, n := range numbers {
@@ -50,6 +41,22 @@ func withOtherOrders(
 		}
 	}
 	return slices.Concat(cases, counterexample.Send(ctx, program, requests).Filter(hasAssignment))
+}
+
+// stylesIn returns idStyles, followed by the other styles of numbered ids in the failed scenarios.
+func stylesIn(cases counterexample.Cases) []string {
+	styles := slices.Clone(idStyles)
+	for _, c := range cases.Wrong() {
+		if !c.IsPublished || !hasAssignment(c) || len(c.Request.Members) == 0 {
+			continue
+		}
+
+		id := strings.ReplaceAll(c.Request.Members[0].ID, "%", "%%")
+		if style := strings.Join(digits.Split(id, 2), "%d"); style != id && !slices.Contains(styles, style) {
+			styles = append(styles, style)
+		}
+	}
+	return styles
 }
 
 // changingOrder returns the finding for an answer that changes by chance. If the order in which the

@@ -59,7 +59,7 @@ func listings(t *testing.T, file, source string) []string {
 	var all []string
 	for version, answer := range []group.Answer{
 		{Subscription: &group.Subscription{}},
-		{Fault: &group.Fault{Kind: group.Exited}, Place: text.Place{File: file, Line: 1}},
+		{Fault: &group.Fault{Kind: group.Exited, Cause: group.Panicked}, Place: text.Place{File: file, Line: 1}},
 		{Fault: &group.Fault{Kind: group.TimedOut}},
 	} {
 		c := counterexample.New(group.Request{Op: group.Decode, Metadata: []byte{0, byte(version)}}, answer)

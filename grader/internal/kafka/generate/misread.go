@@ -18,9 +18,8 @@ const (
 var kafkaFormat = format{2, 4, 2, 4}
 
 // misreadSubscriptions returns subscriptions encoded in the formats that wrong decoders expect.
-// Most are invalid in Kafka's format. If a program decodes one of them successfully, that reveals
-// which format it expects. A valid subscription would only make such a program return an error,
-// which does not identify the format.
+// Most are invalid in Kafka's format. They are a part of the random tests, so a change to them can
+// change a score.
 func misreadSubscriptions() [][]byte {
 	var formats []format
 	// Try every combination of byte orders: bit i of littleEndian makes field i little-endian.

@@ -1,0 +1,238 @@
+package mistake
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/explain/misread"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+)
+
+// A decoderDraft is a learner's decoder, which shares no code with the reference. A panic is a crash.
+type decoderDraft func(b []byte) group.Subscription
+
+func (d decoderDraft) program() gradertest.LeaderFunc {
+	return func(req group.Request) (answer group.Answer) {
+		defer func() {
+			if cause := recover(); cause != nil {
+				answer.Fault = &group.Fault{Kind: group.Exited, Quote: fmt.Sprint(cause)}
+			}
+		}()
+		return group.Answer{Subscription: new(d(slices.Clip(req.Metadata)))}
+	}
+}
+
+// unsigned returns the big-endian number in b.
+func unsigned(b ...byte) (n int) {
+	for _, digit := range b {
+		n = n*256 + int(digit)
+	}
+	return n
+}
+
+// versionDraft, nameDraft, loopDraft and dataDraft return a decoder at one step of the exercise. Their
+// argument is the code of that step.
+
+func versionDraft(version func(b []byte) int) decoderDraft {
+	return func(b []byte) group.Subscription { return group.Subscription{Version: int16(version(b))} }
+}
+
+func nameDraft(name func(b []byte) []byte) decoderDraft {
+	return func(b []byte) group.Subscription {
+		return group.Subscription{Version: int16(unsigned(b[:2]...)), Topics: []string{string(name(b))}}
+	}
+}
+
+func loopDraft(start int, next func(at int, name string) int) decoderDraft {
+	return func(b []byte) group.Subscription {
+		s, at := group.Subscription{Version: int16(unsigned(b[:2]...))}, start
+		_ = b[:unsigned(b[2:6]...)] // A false count must not fill the memory of the test.
+		for range unsigned(b[2:6]...) {
+			name := string(b[at+2:][:unsigned(b[at:at+2]...)])
+			s.Topics, at = append(s.Topics, name), next(at, name)
+		}
+		return s
+	}
+}
+
+func afterName(at int, name string) int { return at + 2 + len(name) }
+
+func dataDraft(data func(b []byte, start, length int) []byte) decoderDraft {
+	return func(b []byte) group.Subscription {
+		s := loopDraft(6, afterName)(b)
+		at := 6 + 2*len(s.Topics) + len(strings.Join(s.Topics, ""))
+		if length := int(int32(unsigned(b[at : at+4]...))); length != -1 {
+			s.UserData = data(b, at+4, length)
+		}
+		return s
+	}
+}
+
+// withTopics returns a decoder that reads the topics correctly, and then changes them.
+func withTopics(change func([]string) []string) decoderDraft {
+	return func(b []byte) group.Subscription {
+		s := loopDraft(6, afterName)(b)
+		s.Topics = change(s.Topics)
+		return s
+	}
+}
+
+func TestMisreadFieldIsFound(t *testing.T) {
+	const firstLength = "the length of the first name is in bytes 6 to 7, but "
+	const firstName = "the first name is in bytes 8 to 10, but yours "
+
+	for _, test := range []struct {
+		decoder  decoderDraft
+		id, says string
+	}{
+		{
+			versionDraft(func(b []byte) int { return unsigned(b[1], b[0]) }),
+			"little-endian-lengths", "the version is in bytes 0 to 1, but you read them from right to left",
+		},
+		{
+			versionDraft(func(b []byte) int { return unsigned(b[1:3]...) }),
+			"misread-field", "the version is in bytes 0 to 1, but yours comes from bytes 1 to 2",
+		},
+		{
+			func(b []byte) group.Subscription { return group.Subscription{Topics: make([]string, b[4])} },
+			"wrong-length-width", "the number of topics is in bytes 2 to 5, but yours comes from byte 4",
+		},
+		{
+			nameDraft(func(b []byte) []byte { return b[4:][:unsigned(b[2:4]...)] }),
+			"misread-field", firstLength + "yours comes from bytes 2 to 3",
+		},
+		{
+			nameDraft(func(b []byte) []byte { return b[10:][:unsigned(b[6:10]...)] }),
+			"wrong-length-width", firstLength + "yours comes from bytes 6 to 9",
+		},
+		{
+			nameDraft(func(b []byte) []byte { return b[8:min(len(b), 8+unsigned(b[4:8]...))] }),
+			"wrong-length-width", firstLength + "yours comes from bytes 4 to 7",
+		},
+		{
+			nameDraft(func(b []byte) []byte { return b[8:][:b[7]] }),
+			"wrong-length-width", firstLength + "yours comes from byte 7",
+		},
+		{loopDraft(5, afterName), "misread-field", firstLength + "yours comes from bytes 5 to 6"},
+		{loopDraft(2, afterName), "misread-field", firstLength + "you look for it at byte 3"},
+		{
+			nameDraft(func(b []byte) []byte { return b[9:][:unsigned(b[6:8]...)] }),
+			"misread-field", firstName + "comes from bytes 9 to 11",
+		},
+		{
+			nameDraft(func(b []byte) []byte { return b[8:][:unsigned(b[6:8]...)-1] }),
+			"misread-field", firstName + "comes from bytes 8 to 9",
+		},
+		{
+			nameDraft(func(b []byte) []byte { return b[8:unsigned(b[6:8]...)] }),
+			"misread-field", firstName + "starts at position 8 and ends at position 3",
+		},
+		{nameDraft(func(b []byte) []byte { return b[8:9] }), "misread-field", firstName + "comes from byte 8"},
+		{nameDraft(func(b []byte) []byte { return b[8:] }), "misread-field", firstName + "comes from bytes 8 to 16"},
+		{
+			loopDraft(6, func(at int, name string) int { return at + len(name) }),
+			"misread-field", "the length of the second name is in bytes 11 to 12, but yours comes from bytes 9 to 10",
+		},
+		{
+			loopDraft(6, func(_ int, name string) int { return 8 + len(name) }),
+			"misread-field", "the length of the third name is in bytes 17 to 18, but yours comes from bytes 13 to 14",
+		},
+		{
+			loopDraft(6, func(at int, name string) int { return at + 2 + len([]rune(name)) }),
+			"length-in-characters",
+			"the length of the second name is in bytes 13 to 14, but yours comes from bytes 12 to 13",
+		},
+		{
+			dataDraft(func(b []byte, start, length int) []byte { return b[start-4:][:length] }),
+			"misread-field", "the user data is in bytes 15 to 16, but yours comes from bytes 11 to 12",
+		},
+		{
+			dataDraft(func(b []byte, start, length int) []byte { return b[start:][:length-1] }),
+			"misread-field", "the user data is in bytes 15 to 16, but yours comes from byte 15",
+		},
+		{
+			dataDraft(func(b []byte, start, _ int) []byte { return b[start:] }),
+			"misread-field", "the user data is in bytes 22 to 25, but yours comes from bytes 22 to 29",
+		},
+	} {
+		t.Run(test.says, func(t *testing.T) {
+			program := test.decoder.program()
+			findings := Diagnose(t.Context(), program, group.Decode, sample(t, program, group.Decode))
+			if len(findings) == 0 || findings[0].Misreading == nil {
+				t.Fatalf("named %q", ids(findings))
+			}
+
+			first := findings[0]
+			if got := DescribeMisreading(first.Misreading); first.ID != test.id || got != test.says {
+				t.Errorf("got %s: %s", first.ID, got)
+			}
+			if req := first.Case.Request; group.Same(program(req), correct(req)) || !first.Shows(first.Case) {
+				t.Errorf("the case does not show the mistake: % x", req.Metadata)
+			}
+		})
+	}
+}
+
+func TestOtherDecodersMisreadNothing(t *testing.T) {
+	for name, decoder := range map[string]decoderDraft{
+		"a constant":      versionDraft(func([]byte) int { return 1 }),
+		"the version":     versionDraft(func(b []byte) int { return unsigned(b[:2]...) }),
+		"a constant name": nameDraft(func([]byte) []byte { return []byte("x") }),
+		"one topic":       nameDraft(func(b []byte) []byte { return b[8:][:unsigned(b[6:8]...)] }),
+		"several topics":  loopDraft(6, afterName),
+		"no checks":       dataDraft(func(b []byte, start, length int) []byte { return b[start:][:length] }),
+		"data not copied": dataDraft(func(b []byte, _, length int) []byte { return make([]byte, len(b[:length])) }),
+		"sorted":          withTopics(func(names []string) []string { slices.Sort(names); return names }),
+		"reversed":        withTopics(func(names []string) []string { slices.Reverse(names); return names }),
+		"joined":          withTopics(func(names []string) []string { return []string{strings.Join(names, "")} }),
+		"letters":         withTopics(func(names []string) []string { return strings.Split(names[0], "") }),
+		"first left out":  withTopics(func(names []string) []string { return names[1:] }),
+	} {
+		if m := misread.Find(t.Context(), decoder.program()); m != nil {
+			t.Errorf("%s: %s", name, DescribeMisreading(m))
+		}
+	}
+}
+
+func TestDecoderThatAlwaysCrashesIsNotMeasured(t *testing.T) {
+	crashes := 0
+	decoder := versionDraft(func([]byte) int {
+		crashes++
+		panic("always")
+	})
+	if m := misread.Find(t.Context(), decoder.program()); m != nil || crashes > 3 {
+		t.Errorf("got %+v after %d crashes", m, crashes)
+	}
+}
+
+func TestNamesWithoutLettersAreNoText(t *testing.T) {
+	decoder := nameDraft(func(b []byte) []byte {
+		if letters(&group.Subscription{Topics: []string{string(b)}}) != "" {
+			panic("a letter is taken for a length")
+		}
+		return nil
+	})
+	if got := diagnose(t, decoder.program(), group.Decode); slices.Contains(got, "metadata-as-text") {
+		t.Errorf("named %q", got)
+	}
+}
+
+func TestCrashOnNullIsUnsignedOnlyIfTheLengthIsHuge(t *testing.T) {
+	for want, convert := range map[bool]func(int) int{
+		true:  func(n int) int { return n },
+		false: func(n int) int { return int(int32(n)) },
+	} {
+		decoder := decoderDraft(func(b []byte) group.Subscription {
+			s := loopDraft(6, afterName)(b)
+			rest := b[6+2*len(s.Topics)+len(strings.Join(s.Topics, "")):]
+			s.UserData = rest[4 : 4+convert(unsigned(rest[:4]...))]
+			return s
+		})
+		if got := diagnose(t, decoder.program(), group.Decode); slices.Contains(got, "unsigned-lengths") != want {
+			t.Errorf("unsigned is %v, but named %q", want, got)
+		}
+	}
+}
