@@ -11,6 +11,7 @@ import (
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
 )
 
 // The kinds of statements.
@@ -32,7 +33,11 @@ func (g graded) statements() []statement {
 	var all []statement
 	for _, p := range g.report.Problems {
 		if p.ID != "" && p.ID != mistake.Unknown {
-			all = append(all, statement{kind: byName, text: p.Title + " (" + p.ID + ")", wrong: g.falseName(p)})
+			text := p.Title + " (" + p.ID + ")"
+			if isMisreading(p) {
+				text += ": " + p.Case.Bytes.Wrong
+			}
+			all = append(all, statement{kind: byName, text: text, wrong: g.falseName(p)})
 		}
 		if p.ID == "" {
 			all = append(all, statement{kind: bySymptom, text: p.Title})
@@ -95,12 +100,46 @@ func (g graded) falseName(p explain.Problem) string {
 	switch {
 	case slices.ContainsFunc(faultsOf[p.ID], hasFault), isAboutChange(p) && g.changes:
 		return ""
+	case isMisreading(p):
+		return falseMisreading(p.Case)
 	case len(variantsOf(p.ID)) == 0:
 		return "it does not behave like that"
 	case slices.Contains(misreading, p.ID) && !slices.ContainsFunc(g.mutants, changedLine.isAboutNumbers):
 		return "the program reads all numbers as it should"
 	}
 	return g.misfit(p, answers.WithoutLarge())
+}
+
+func isMisreading(p explain.Problem) bool {
+	return p.Case != nil && p.Case.Bytes != nil && p.Case.Bytes.Misread
+}
+
+// falseMisreading demands that the case is valid and fails. If the answer is a subscription, it must be
+// wrong in the marked field, and any content there must begin with the bytes that are said to be taken.
+func falseMisreading(x *explain.Drawing) string {
+	c, b := x.Origin, x.Bytes
+	if c.Expected.Subscription == nil || !c.Wrong() {
+		return "the case is invalid, or passes"
+	}
+	if c.Got.Subscription == nil {
+		return ""
+	}
+
+	marked := b.Fields[slices.IndexFunc(b.Fields, func(f wire.Field) bool { return f.Offset == b.Mark })]
+	answer := wire.AppendHead(nil, *c.Got.Subscription)
+	for _, f := range wire.Fields(answer) {
+		isContent := f.Path == "userData" || strings.HasSuffix(f.Path, "]")
+		switch {
+		case f.Path != marked.Path:
+		case f.Value == marked.Value:
+			return "the answer has the correct " + f.Path
+		case isContent && f.Length > 0 && b.Taken.Start < len(b.Hex):
+			if answer[f.Offset] != c.Request.Metadata[b.Taken.Start] {
+				return f.Path + " begins with another byte"
+			}
+		}
+	}
+	return ""
 }
 
 // misfit compares the program with the reference that makes all mistakes named in its op.
@@ -113,7 +152,7 @@ func (g graded) misfit(p explain.Problem, answers counterexample.Cases) string {
 		if opOf(other) != opOf(p) {
 			continue
 		}
-		if len(variantsOf(other.ID)) > 0 {
+		if len(variantsOf(other.ID)) > 0 && !isMisreading(other) {
 			ids = append(ids, other.ID)
 		}
 		isWholeTruth = isWholeTruth && other.Distinct

@@ -341,6 +341,11 @@ func (p *Problem) describeSymptom(op group.Op, says string) {
 	p.ID = ""
 	p.Title = "For at least one " + input + ", " + says
 	p.Observed = says
+
+	// The order of Java's HashMap never changes, so such a program shows only this symptom.
+	if says == symptom.WrongOrder {
+		p.Hint = "If the member ids come out of a map or a set, sort them afterwards."
+	}
 }
 
 // describeFault replaces the problem's title with a more specific one if the program exited too early

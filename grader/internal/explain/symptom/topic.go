@@ -35,6 +35,9 @@ func topicsOf(listed []group.Topic, members []group.Member) []topic {
 	return topics
 }
 
+// WrongOrder is the symptom of an answer that would be correct for another order of the members.
+const WrongOrder = "the correct ranges go to the wrong members"
+
 // checkTopic examines how an answer divides a topic. It returns nil if the division is correct.
 func checkTopic(c *counterexample.Case, t topic) checklist {
 	got, correct := t.division(c.Got.Assignment), c.Expected.Assignment.Shares(t.Name, t.subscribers)
@@ -67,7 +70,7 @@ func checkTopic(c *counterexample.Case, t topic) checklist {
 		{"a partition has no owner", isShared && got.existing < n},
 		{"a member gets partitions that are not in a row", isShared && hasGaps},
 		{"the sizes of the ranges are wrong", inRanges && !hasCorrectSizes},
-		{"the correct ranges go to the wrong members", inRanges && hasCorrectRanges},
+		{WrongOrder, inRanges && hasCorrectRanges},
 		{"the extra partitions go to the wrong members", inRanges && !slices.Equal(gotSizes, sizes(correct))},
 		{"the partitions go to the wrong members", isDivided},
 		{"you divide the partitions wrongly", true},
