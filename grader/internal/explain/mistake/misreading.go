@@ -106,7 +106,10 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 	named.What, named.Hint = fieldWords[m.Field].place, fieldWords[m.Field].hint
 	if m.InContent {
 		named.What = text.Capitalize(subject(m)) + " starts right after its length."
-		named.Hint = "Take exactly that many bytes from there: the end is the start plus the length."
+		named.Hint = "Read the length, and take that many bytes: the end is the start plus the length."
+		if m.Taken.Len() == m.Correct.Len() {
+			named.Hint = "Your size is correct. Start at the position at which the length ends."
+		}
 	}
 	return named
 }
@@ -132,7 +135,7 @@ var fieldWords = map[misread.Field]struct{ name, place, hint string }{
 	misread.FirstName: {
 		name:  "the first name",
 		place: "This length comes after the version (2 bytes) and the number of topics (4).",
-		hint:  "Read it as an int16 (2 bytes) at position 6, and the name right after it.",
+		hint:  "Move past each of them once, then read an int16 (2 bytes), and then the name.",
 	},
 	misread.SecondName: {name: "the second name", place: nextLengthPlace, hint: nextLengthHint},
 	misread.ThirdName:  {name: "the third name", place: nextLengthPlace, hint: nextLengthHint},
@@ -162,7 +165,7 @@ func DescribeMisreading(m *misread.Misreading) string {
 	case m.IsLittleEndian:
 		yours = fmt.Sprintf("you read a number from right to left, down to byte %d", m.Taken.Start)
 	case m.IsPartial && m.Taken.Len() == 1:
-		yours = "you look for it at " + describeSpan(m.Taken)
+		yours = "you read a number that includes " + describeSpan(m.Taken)
 	case m.IsPartial:
 		yours = fmt.Sprintf("you read a number that ends at byte %d", m.Taken.End-1)
 	case m.Taken.Len() <= 0:

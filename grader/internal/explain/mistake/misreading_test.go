@@ -117,7 +117,7 @@ func TestMisreadFieldIsFound(t *testing.T) {
 			"wrong-length-width", firstLength + "yours comes from byte 7",
 		},
 		{loopDraft(5, afterName), "misread-field", firstLength + "yours comes from bytes 5 to 6"},
-		{loopDraft(2, afterName), "misread-field", firstLength + "you look for it at byte 3"},
+		{loopDraft(2, afterName), "misread-field", firstLength + "you read a number that includes byte 3"},
 		{
 			nameDraft(func(b []byte) []byte { return b[9:][:unsigned(b[6:8]...)] }),
 			"misread-field", firstName + "comes from bytes 9 to 11",
