@@ -6,6 +6,7 @@ package golden
 import (
 	"encoding/json"
 	"flag"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -23,10 +24,18 @@ func TestMessages(t *testing.T) {
 		t.Fatal("goldie's -clean or GOLDIE_CLEAN would delete the recorded bytes. Use make golden.")
 	}
 
-	files, _ := filepath.Glob("*.bin")       // A course may have no fixtures, and the pattern is valid.
-	inFolders, _ := filepath.Glob("*/*.bin") // such as those of hidden rules; the pattern is valid
+	var files []string
+	err := filepath.WalkDir(".", func(file string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() && filepath.Ext(file) == ".bin" {
+			files = append(files, file)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 
-	for _, file := range append(files, inFolders...) {
+	for _, file := range files {
 		name := strings.TrimSuffix(file, ".bin")
 		t.Run(name, func(t *testing.T) {
 			content, err := os.ReadFile(file)
