@@ -65,13 +65,9 @@ func (l *laptop) doExercise(language string) {
 	}
 	l.follow(grade, "Folder: "+folder, "Welcome. First, write")
 
-	// The student has also tried a line of Go, and is told how to go on.
+	// The student has also tried a line of Go, which changes nothing.
 	l.save(language, 6)
 	gradertest.WriteFile(l.t, filepath.Join(l.dir, "starter/try.go"), "package main\n\nvar x = 1\n")
-	_, commands, _ := strings.Cut(l.run(grade), "To go on in "+folder+":\n")
-	for _, match := range regexp.MustCompile(`(?m)^  (.*)`).FindAllStringSubmatch(commands, -1) {
-		l.run(match[1])
-	}
 	l.follow(grade, "Folder: "+folder, "Score: 57 of 100")
 
 	l.save(language, 11)

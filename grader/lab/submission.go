@@ -103,7 +103,7 @@ func (s *builtSubmission) watcher() submission.Watcher { return submission.Watch
 // read returns the program's source. It searches for the folder each time, since the student may
 // have created it after the lab started.
 func (s *builtSubmission) read() (*submission.Submission, error) {
-	dir, err := submission.FindFolder(s.named)
+	dir, _, err := submission.FindFolder(s.named)
 	if err != nil {
 		return nil, err
 	}
@@ -129,10 +129,6 @@ func (s *builtSubmission) rebuild(ctx context.Context) error {
 	}
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		s.setStatus(live.Status{Text: "The lab finds no program that it can run.", Output: missing.Reason})
-		return nil
-	}
-	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
-		s.setStatus(live.Status{Text: text.Capitalize(several.Error()) + ".", Output: several.Advice()})
 		return nil
 	}
 	if err != nil {

@@ -9,8 +9,8 @@ grade:
     - sh .install-runtimes.sh "$RUNTIMES"
     - export PATH="$RUNTIMES/bin:$PATH"
   script:
-    # This grades the whole repository, as your instructor does if you hand that in.
-    - make grade SUBMISSION=. ARGS="--junit junit.xml"
+    # This grades the best starter folder. For a program with files elsewhere, add SUBMISSION=.
+    - make grade ARGS="--best --junit junit.xml"
   artifacts:
     when: always
     reports:

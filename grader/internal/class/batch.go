@@ -115,7 +115,19 @@ func (b Batch) isCurrent(u export.Upload, r record) bool {
 	if b.Fresh || b.Manifest.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
 		return false
 	}
-	return r.Work == nil || r.Runtime == b.Runtime(r.Work.Language)
+	return r.Work == nil || r.Runtime == b.runtimesOf(r.Work)
+}
+
+// runtimesOf returns the versions of all runtimes that the score of an upload depends on. With another
+// version, a program that has lost its trial may be the best.
+func (b Batch) runtimesOf(w *report.Work) string {
+	versions := []string{b.Runtime(w.Language)}
+	for _, trial := range w.Programs {
+		if trial.Language != "" && trial.Language != w.Language {
+			versions = append(versions, b.Runtime(trial.Language))
+		}
+	}
+	return strings.Join(versions, ", ")
 }
 
 func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
@@ -132,7 +144,7 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 
 	r := record{Document: graded.Document()}
 	if graded.Work != nil {
-		r.Runtime = b.Runtime(graded.Work.Language)
+		r.Runtime = b.runtimesOf(graded.Work)
 	}
 	if err != nil {
 		r.GraderError = text.Escape(err.Error())

@@ -281,7 +281,8 @@ func (c *classCommand) timeout(loaded *course.Course) time.Duration {
 	for _, level := range loaded.Levels {
 		sessions += runsOfARule * len(level.Rules)
 	}
-	return busyMachine * (builds*c.Limits.Build + c.Limits.Rule*time.Duration(sessions))
+	oneProgram := builds*c.Limits.Build + c.Limits.Rule*time.Duration(sessions)
+	return busyMachine * submission.MaxPrograms * oneProgram
 }
 
 // wordsOfCourse returns the texts of a course that appear in reports but affect no score, such as

@@ -31,7 +31,7 @@ func defineExample() cli.Command {
 // runExample tells a student whether the examples in a file expect the correct
 // answers, and which example to write next.
 func runExample(_ context.Context, std cli.Streams, _ []string) error {
-	file, err := findFolder(std)
+	file, _, err := submission.FindFolder(std.Invocation.Folder)
 	if err != nil {
 		return err
 	}

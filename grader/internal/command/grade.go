@@ -40,6 +40,7 @@ func defineGrade() cli.Command {
 type gradeCommand struct {
 	settings
 	outputs
+	best      bool
 	untrusted bool
 	trust     trust
 }
@@ -47,6 +48,7 @@ type gradeCommand struct {
 func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.settings.addFlags(f)
 	g.outputs.addFlags(f)
+	f.BoolVar(&g.best, "best", false, "try all starter folders as a class does, instead of taking the one saved last")
 	f.BoolVar(&g.untrusted, untrustedFlag, false,
 		"grade only source code, and only in a sandbox that hides the course, as class does")
 	g.trust.addFlags(f)
@@ -75,9 +77,6 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 
 	// Write the output files even if there is no score, so that a platform does not pick up the
 	// result of an earlier run.
-	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
-		return cmp.Or(g.save(severalFoldersReport(several)), err)
-	}
 	switch {
 	case r == nil:
 		return errors.Join(err, g.save(report.AfterError(cmp.Or(std.Invocation.Folder, "."))))
@@ -95,7 +94,7 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		return nil, fmt.Errorf("--%s needs the folder or archive to grade", untrustedFlag)
 	}
 
-	path, err := findFolder(std)
+	picked, err := findFolder(std)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +119,13 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 	}
 
 	g.chooseMode()
-	r, err := g.grade(ctx, std, path, course)
+	if g.best && std.Invocation.Folder == "" && len(submission.StartersWithWork()) > 1 {
+		if picked, err = g.bestStarter(ctx, std, course); err != nil {
+			return nil, err
+		}
+	}
+
+	r, err := g.grade(ctx, std, picked, course)
 	if r == nil {
 		return nil, err
 	}

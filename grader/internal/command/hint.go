@@ -62,7 +62,7 @@ type hintCommand struct {
 }
 
 func (h *hintCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
-	dir, err := findFolder(std)
+	picked, err := findFolder(std)
 	if err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func (h *hintCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 	}
 
 	h.Tracing = explain.TraceAll
-	r, err := h.grade(ctx, std, dir, course)
+	r, err := h.grade(ctx, std, picked, course)
 	if r == nil {
 		return err
 	}

@@ -51,7 +51,7 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 	dir := path.Clean(filepath.ToSlash(cmp.Or(n.out, submission.BesideStarters(language.StarterFolder()))))
 	// If the language's untouched starter already exists, the student is switching back to it. Mark
 	// it as the newest starter instead of creating it.
-	if n.out == "" && !submission.HasCode(dir) && submission.MarkNewest(dir) == nil {
+	if n.out == "" && !slices.Contains(submission.StartersWithWork(), dir) && submission.MarkNewest(dir) == nil {
 		return printFirstStep(std, dir)
 	}
 
@@ -79,10 +79,10 @@ func printFirstStep(std cli.Streams, dir string) error {
 
 	if !slices.Contains(submission.StarterFolders(), dir) {
 		std.Invocation.Folder = dir
-	} else if commands := submission.HowToChoose(dir); commands != "" {
-		s.Wrap("", "You have already written code in another folder, but only one can count. "+
-			"Move that code to a hidden folder, from which you can move it back.")
-		s.Indent("", commands)
+	} else if others := submission.StartersWithWork(); others != nil {
+		std.Invocation.Folder = dir
+		s.Wrap("", "Your work in "+submission.ListFiles(others)+" can stay. Once you have written code here, "+
+			"the grader takes the folder that you saved last, and you hand in the best.")
 		s.Gap()
 	}
 

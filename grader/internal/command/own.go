@@ -1,14 +1,16 @@
 package command
 
 import (
-	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
@@ -18,47 +20,85 @@ import (
 // This file provides the defaults that let a student run commands without arguments: which folder
 // to grade, and where to write the report page.
 
-// findFolder returns the submission that the user has named, or else the student's own folder. If
-// several folders qualify, findFolder prints how to choose between them, and returns an error that
-// wraps cli.ErrWrong.
-func findFolder(std cli.Streams) (string, error) {
-	dir, err := submission.FindFolder(std.Invocation.Folder)
-	several, ok := errors.AsType[*submission.SeveralFolders](err)
-	if !ok {
-		return dir, err
+// A pick is the folder or archive that a command grades.
+type pick struct {
+	dir  string
+	note string // note says why it was taken. It is "" if there was no other to take.
+}
+
+// findFolder picks the submission that the user has named, or else the starter folder that was saved last.
+func findFolder(std cli.Streams) (pick, error) {
+	dir, others, err := submission.FindFolder(std.Invocation.Folder)
+	if len(others) == 0 {
+		return pick{dir: dir}, err
 	}
 
-	return "", cmp.Or(printChoice(std, severalFoldersReport(several)), errors.Join(err, cli.ErrWrong))
+	note := fmt.Sprintf("Took %s, since you saved it last. There is also work in %s.",
+		text.EscapeLine(dir), submission.ListFiles(others))
+	return pick{dir: dir, note: note}, nil
 }
 
-// printChoice prints a report from severalFoldersReport: first the explanation, and then the
-// commands that choose a folder.
-func printChoice(std cli.Streams, r *report.Report) error {
-	s := cli.ScreenFor(std.Out)
-	s.Wrap("", s.Bold(r.Next))
-	s.Indent("", r.Build.Output)
-	return s.Print(std.Out)
+// openAll opens the submission that the user has named, or else all starter folders with work.
+func openAll(in text.Invocation) (*submission.Upload, error) {
+	dir, others, err := submission.FindFolder(in.Folder)
+	if err != nil {
+		return nil, err
+	}
+
+	dirs := append(others, dir)
+	slices.Sort(dirs) // A tie must end as it does in class.
+	return submission.Open(dirs...)
 }
 
-// severalFoldersReport returns a report, without a score, that asks the student to choose one of
-// several folders.
-func severalFoldersReport(several *submission.SeveralFolders) *report.Report {
-	r := report.New(strings.Join(several.Dirs, ", "))
-	r.Next = text.Capitalize(several.Error()) + "."
-	r.Build.Output = several.Advice()
-	return r
+// choose calls grading.Choose if an upload has several programs, and shows its progress on the terminal.
+func (s *settings) choose(
+	ctx context.Context, std cli.Streams, upload *submission.Upload, load grading.Loader,
+) (*grading.Choice, error) {
+	if len(upload.Programs) == 1 {
+		return &grading.Choice{Best: upload.Programs[0]}, nil
+	}
+
+	c, err := load()
+	if err != nil {
+		return nil, err
+	}
+	progress := cli.NewProgress(std.Err)
+	defer progress.Done()
+	s.Progress = progress.Start
+	return grading.Choose(ctx, upload, c, s.Settings)
+}
+
+// bestStarter picks the starter folder with the best program.
+func (s *settings) bestStarter(ctx context.Context, std cli.Streams, load grading.Loader) (pick, error) {
+	upload, err := openAll(std.Invocation)
+	if err != nil {
+		return pick{}, err
+	}
+	choice, err := s.choose(ctx, std, upload, load)
+	if err != nil {
+		return pick{}, err
+	}
+	return pick{dir: choice.Best.Top(), note: choice.Trials.InWords()}, nil
+}
+
+// workBeside returns the folders with work beside the starter folders, unless the user has named a folder.
+func workBeside(in text.Invocation) []string {
+	if in.Folder != "" {
+		return nil
+	}
+	return submission.WorkBesideStarters()
 }
 
 // offerLanguages extends an error about a missing runtime, if the student has not written any code
 // yet: it adds the commands that create a starter in each other language. The handout's default
 // starter is in Go, which many students have not installed.
 func offerLanguages(err error, dir string, in text.Invocation) error {
-	if _, ok := errors.AsType[*student.RuntimeError](err); !ok || in.Folder != "" || submission.HasCode(dir) {
+	if _, ok := errors.AsType[*student.RuntimeError](err); !ok || in.Folder != "" {
 		return err
 	}
 
 	current, readErr := submission.Read(dir)
-	if readErr != nil {
+	if readErr != nil || current.IsBegun {
 		return err
 	}
 	advice := fmt.Sprintf("The folder %s is for %v. To choose another language:",

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 	"sync"
 
 	"github.com/spf13/pflag"
@@ -123,16 +124,20 @@ func (s *settings) start() (grading.Loader, error) {
 
 // grade calls grading.Grade, and shows its progress on the terminal. The report is nil only if
 // there is an error.
-func (s *settings) grade(ctx context.Context, std cli.Streams, path string, c grading.Loader) (*report.Report, error) {
+func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading.Loader) (*report.Report, error) {
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()
 
 	s.Progress = progress.Start
-	r, err := grading.Grade(ctx, path, c, s.Settings)
+	r, err := grading.Grade(ctx, p.dir, c, s.Settings)
+	if r != nil {
+		r.Source = strings.TrimSpace(p.note + " " + r.Source)
+		r.Beside = workBeside(std.Invocation)
+	}
 	if r != nil && r.IsPractice {
 		r.Invocation = &std.Invocation
 	}
-	return r, offerLanguages(err, path, std.Invocation)
+	return r, offerLanguages(err, p.dir, std.Invocation)
 }
 
 func (s *settings) loadCourse() (*course.Course, error) {

@@ -16,6 +16,7 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
@@ -53,11 +54,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 		return err
 	}
 	s.out = cmp.Or(s.out, submission.BesideStarters(submission.ZipFile))
-	dir, err := findFolder(std)
-	if errors.Is(err, cli.ErrWrong) {
-		text.WriteParagraphs(std.Out, "", "No new "+s.out+" was written. Choose a folder, and then submit again.")
-	}
-	if err != nil {
+	if _, err := findFolder(std); err != nil {
 		return err
 	}
 	load, err := s.start()
@@ -66,80 +63,115 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	screen := cli.ScreenFor(std.Out)
-	work, err := s.read(dir)
+	upload, choice, err := s.findWork(ctx, std, load)
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		screen.Wrap("", "Nothing to hand in: "+missing.Reason+".")
 		if _, err := os.Stat(s.out); err == nil {
 			screen.Wrap("", s.out+" is from an earlier run, and has not changed.")
 		}
-		if work != nil {
+		report.NameWorkBeside(screen, workBeside(std.Invocation), std.Invocation)
+		if choice != nil && s.lacksOnlyPermission(choice.Best) {
 			screen.Gap()
 			screen.Line("Remove run if you do not need it. If your instructor allows run scripts, use:")
 			screen.Paste("  " + std.Invocation.Command("submit", "--"+scriptsFlag))
 		}
 		return cmp.Or(screen.Print(std.Out), cli.ErrWrong)
 	} else if err != nil {
-		return err
+		return offerEachStarter(err, std.Invocation)
 	}
-	if err := report.Save(s.out, submission.WriteZip, work); err != nil {
+	if err := report.Save(s.out, submission.WriteZip, choice.Best); err != nil {
 		return err
 	}
 
 	s.Mode = grading.Final
-	r, err := s.grade(ctx, std, s.out, load)
+	r, err := s.grade(ctx, std, pick{dir: s.out}, load)
 	if r == nil {
 		return fmt.Errorf("%s is written, but could not be tested: %w", s.out, err)
 	}
 
 	c, _ := load() // There would be no report if this had failed.
-	s.describe(screen, withSurroundings(work), r, c, std.Invocation)
+	s.describe(screen, upload, choice, r, c, std.Invocation)
 	if err := errors.Join(err, screen.Print(std.Out)); err != nil || r.Verdict == report.Pass {
 		return err
 	}
 	return cli.ErrWrong
 }
 
-// read returns the program to pack. It rejects an untouched starter, and the zip file that an
-// earlier submit wrote. If the only objection is a run script, read returns both the program and
-// the error.
-func (s *submitCommand) read(dir string) (*submission.Submission, error) {
-	work, err := submission.Read(dir)
-	switch {
-	case err != nil:
-		return nil, err
-	case work.Packed && slices.Contains(strings.Split(filepath.ToSlash(work.Dir), "/"), filepath.Base(s.out)):
-		return nil, submission.NoProgramf("that program is packed already. Name its folder instead")
-	case !work.HasCode():
-		return nil, submission.NoProgramf("%s has no work of yours yet", dir)
-	case !s.allowsScripts:
-		return work, work.RefuseScripts()
+// findWork returns the student's work and its best program. If that program must not be packed, findWork
+// returns it together with the error.
+func (s *submitCommand) findWork(
+	ctx context.Context, std cli.Streams, load grading.Loader,
+) (*submission.Upload, *grading.Choice, error) {
+	upload, err := openAll(std.Invocation)
+	if err != nil {
+		return nil, nil, err
 	}
-	return work, nil
+	if upload.Programs = slices.DeleteFunc(upload.Programs, s.isEarlierZip); len(upload.Programs) == 0 {
+		return nil, nil, submission.NoProgramf("that program is packed already. Name its folder instead")
+	}
+
+	s.SourceOnly = !s.allowsScripts
+	choice, err := s.choose(ctx, std, upload, load)
+	if err != nil {
+		return nil, nil, err
+	}
+	return upload, choice, s.check(choice.Best)
 }
 
-// withSurroundings returns the program in a starter folder as it is found in the whole handout, so that
-// other versions and archives beside that folder are named too. It returns any other program unchanged.
-func withSurroundings(work *submission.Submission) *submission.Submission {
-	if slices.Contains(submission.StarterFolders(), work.Dir) {
-		if whole, err := submission.Read(filepath.Dir(work.Dir)); err == nil && whole.Dir == work.Dir {
-			return whole
-		}
+// check returns a *submission.NoProgram if a program must not be packed, such as an untouched starter.
+func (s *submitCommand) check(work *submission.Submission) error {
+	switch {
+	case work.Err != nil:
+		return work.Err
+	case s.lacksOnlyPermission(work):
+		return work.RefuseScripts()
+	case !work.IsBegun && len(work.OwnFiles()) == 0:
+		return submission.NoProgramf("%s has no work of yours yet", work.Top())
 	}
-	return work
+	return nil
+}
+
+// lacksOnlyPermission reports whether a program has a run script, which the user has not allowed.
+func (s *submitCommand) lacksOnlyPermission(work *submission.Submission) bool {
+	return work.Err == nil && work.Language == submission.Other && !s.allowsScripts
+}
+
+// isEarlierZip reports whether a program lies in the zip file that submit is about to write.
+func (s *submitCommand) isEarlierZip(work *submission.Submission) bool {
+	return work.Packed && slices.Contains(strings.Split(work.Dir, "/"), filepath.Base(s.out))
+}
+
+// offerEachStarter extends an error about a missing runtime, which one of several starter folders needs: it
+// adds the commands that hand in one folder without trying the others.
+func offerEachStarter(err error, in text.Invocation) error {
+	if _, ok := errors.AsType[*student.RuntimeError](err); !ok || in.Folder != "" {
+		return err
+	}
+
+	err = fmt.Errorf("%w\n\n%s", err, "Nothing was written. To hand in one folder without trying the others:")
+	for _, dir := range submission.StartersWithWork() {
+		in.Folder = dir
+		err = cli.WithCommand(err, in.Command("submit"))
+	}
+	return err
 }
 
 // describe says what is in the zip file, what it scores, and what to do.
 func (s *submitCommand) describe(
-	screen *text.Screen, work *submission.Submission, r *report.Report, c *course.Course, in text.Invocation,
+	screen *text.Screen, upload *submission.Upload, choice *grading.Choice,
+	r *report.Report, c *course.Course, in text.Invocation,
 ) {
 	const maxNames = 3 * text.Columns
 
+	work := choice.Best
 	names := text.Truncate(text.EscapeLine(strings.Join(work.Files.Names(), ", ")), maxNames)
 	screen.Wrap("", fmt.Sprintf("%s has your program in %v, from %s: %s.",
 		s.out, work.Language, text.EscapeLine(work.Dir), names))
-	if work.Ignored != nil {
-		screen.Wrap("note: ", work.Source)
+	if work.Ignored != nil || upload.Unreadable != nil {
+		screen.Wrap("note: ", upload.Describe(work))
 	}
+	screen.Wrap("note: ", choice.Trials.InWords())
+	report.NameWorkBeside(screen, r.Beside, in)
 	screen.Gap()
 
 	if r.Verdict == report.NotGraded {
@@ -156,7 +188,13 @@ func (s *submitCommand) describe(
 	}
 
 	if r.Verdict != report.Pass {
-		_, note := work.OtherVersions(c.GradedOps()) // The zip file may lack the files that this names.
+		if slices.Contains(submission.StarterFolders(), work.Top()) {
+			upload = cmp.Or(submission.OpenHandout(), upload) // A single file may lie beside the folder.
+		}
+		if choice.Trials != nil {
+			in.Folder = work.Top() // Without a name, grade may take another folder.
+		}
+		_, note := upload.OtherVersions(work, c.GradedOps()) // The zip file may lack the files that this names.
 		screen.Gap()
 		screen.Wrap("note: ", note)
 		screen.Gap()

@@ -92,17 +92,12 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 // gradeAndShow grades the submission, and prints the report. Then it traces the program and writes
 // the page, so the page includes the trace even if the terminal does not show it.
 func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error) {
-	dir, err := submission.FindFolder(w.std.Invocation.Folder)
-	if several, ok := errors.AsType[*submission.SeveralFolders](err); ok {
-		w.clear()
-		choice := severalFoldersReport(several)
-		_, saveErr := savePage(w.page, choice)
-		return nil, errors.Join(printChoice(w.std, choice), saveErr)
-	} else if err != nil {
+	picked, err := findFolder(w.std)
+	if err != nil {
 		return nil, err
 	}
 
-	r, gradeErr := w.grade(ctx, w.std, dir, w.loadCourse)
+	r, gradeErr := w.grade(ctx, w.std, picked, w.loadCourse)
 	if r == nil {
 		return nil, gradeErr
 	}
@@ -119,7 +114,7 @@ func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error)
 
 	progress := cli.NewProgress(w.std.Err)
 	defer progress.Done()
-	progress.Start("tracing " + dir)
+	progress.Start("tracing " + picked.dir)
 	traceErr := grading.AddTrace(ctx, r, w.Limits)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()

@@ -29,6 +29,8 @@ type Course struct {
 	// Features and Golden are the absolute paths of the folders that were read. Golden is ""
 	// if no scenario uses it.
 	Features, Golden string
+
+	whole *Course // whole is the course from which Select has made this one, or nil.
 }
 
 // Level is a folder of rules.

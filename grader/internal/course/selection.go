@@ -48,6 +48,7 @@ func (c *Course) Select(s Selection) (*Course, error) {
 	}
 
 	picked := pick(s.Names...)
+	picked.whole = c
 	picked.NotRun = c.countTests() - picked.countTests()
 	picked.Sum = picked.checksum()
 
@@ -98,4 +99,12 @@ func (t *Test) isCalled(name string) bool {
 // place.
 func isPlace(typed, place string) bool {
 	return strings.HasSuffix("/"+place, "/"+strings.TrimPrefix(strings.ReplaceAll(typed, `\`, "/"), "./"))
+}
+
+// Whole returns the course with the tests that Select has left out.
+func (c *Course) Whole() *Course {
+	if c.whole != nil {
+		return c.whole
+	}
+	return c
 }

@@ -3,7 +3,8 @@
 //	upload -> submission -> program -> results of the rules -> score ----> Report
 //	                                              \----------> problems --/
 //
-// Package student finds the submission and builds the program. Then run.go runs the rules,
+// Package student finds the submission and builds the program. If the upload has several programs,
+// choose.go tries them first. Then run.go runs the rules,
 // confirm.go repeats the failures that the machine could have caused, score.go adds up the points,
 // and help.go passes the wrong answers to package explain, which finds the problems.
 //
@@ -83,13 +84,13 @@ type Loader = func() (*course.Course, error)
 // Loaded returns the Loader of a course that is already loaded.
 func Loaded(c *course.Course) Loader { return func() (*course.Course, error) { return c, nil } }
 
-// Grade builds the submission at path and grades it. If something fails that does not affect the
+// Grade grades the best program of the upload at path. If something fails that does not affect the
 // score, such as explaining the wrong answers, Grade returns both the Report and the error.
 func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.Report, error) {
 	a := &attempt{Settings: s, path: path}
 
 	a.progress("building")
-	built, buildErr := a.readAndBuild(ctx)
+	built, buildErr := a.findAndBuild(ctx, load)
 	if buildErr == nil {
 		defer built.Close()
 	}
@@ -107,23 +108,33 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 	if buildErr != nil {
 		return a.reportError(ctx, buildErr)
 	}
-
-	a.target = newTarget(built, s.Limits)
-	a.newControl = func() (control, error) { return student.NewControl(ctx, &built.Submission, s.Limits) }
 	return a.grade(ctx)
 }
 
-func (a *attempt) readAndBuild(ctx context.Context) (*student.Program, error) {
-	source, err := submission.Read(a.path)
+func (a *attempt) findAndBuild(ctx context.Context, load Loader) (*student.Program, error) {
+	if err := a.findProgram(ctx, load); err != nil {
+		return nil, err
+	}
+	return a.buildTarget(ctx)
+}
+
+// buildTarget builds the attempt's submission, and makes it the program under test. The caller must
+// close the program.
+func (a *attempt) buildTarget(ctx context.Context) (*student.Program, error) {
+	if err := a.submission.Err; err != nil {
+		return nil, err
+	}
+	if err := a.submission.RefuseScripts(); err != nil && a.SourceOnly {
+		return nil, err
+	}
+	built, err := a.build(ctx, a.submission)
 	if err != nil {
 		return nil, err
 	}
 
-	a.submission = source
-	if err := source.RefuseScripts(); err != nil && a.SourceOnly {
-		return nil, err
-	}
-	return a.build(ctx, source)
+	a.target = newTarget(built, a.Limits)
+	a.newControl = func() (control, error) { return student.NewControl(ctx, &built.Submission, a.Limits) }
+	return built, nil
 }
 
 // AddTrace adds an execution trace to the first problem of a report that Grade has returned. It does
@@ -134,7 +145,7 @@ func AddTrace(ctx context.Context, r *report.Report, limits student.Limits) erro
 		return nil
 	}
 
-	built, err := student.Build(ctx, r.Submission, limits)
+	built, err := student.BuildSubmission(ctx, *r.Graded, limits)
 	if err != nil {
 		return err
 	}
@@ -168,7 +179,14 @@ type attempt struct {
 
 	newControl func() (control, error)
 
-	submission *submission.Submission // submission is nil until a program is found.
+	// submission is the program of the upload that is graded. Both are nil until a program is found.
+	upload     *submission.Upload
+	submission *submission.Submission
+
+	// trials is nil unless the upload has several programs. tried then has the results of the best one's
+	// trial, if they are for the same course. They stand, so that the score agrees with the choice.
+	trials report.Trials
+	tried  []*levelResult
 }
 
 // grade runs the levels that count and, if they pass, the optional levels. Hidden rules run last,
@@ -176,12 +194,11 @@ type attempt struct {
 // a hidden request, and print it in an answer that is shown.
 func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	a.progress("testing")
-	results := newResults(a.course)
-	counted, optional := splitLevels(results)
-
-	if err := a.runCounted(ctx, counted, visibleRules); err != nil {
+	results, err := a.visibleResults(ctx)
+	if err != nil {
 		return a.reportError(ctx, err)
 	}
+	counted, optional := splitLevels(results)
 
 	var optionalErr error
 	if passesVisibleRules(counted) {
@@ -205,6 +222,17 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 		return nil, ErrInterrupted
 	}
 	return a.report(results, h), errors.Join(optionalErr, helpErr)
+}
+
+// visibleResults returns results for all levels, in which the visible rules of those that count have run.
+func (a *attempt) visibleResults(ctx context.Context) ([]*levelResult, error) {
+	if a.tried != nil {
+		return a.tried, nil
+	}
+
+	results := newResults(a.course)
+	counted, _ := splitLevels(results)
+	return results, a.runCounted(ctx, counted, visibleRules)
 }
 
 // runCounted runs the levels that make up the score. For a final score it also confirms the

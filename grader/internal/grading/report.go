@@ -65,23 +65,26 @@ func (a *attempt) newReport() *report.Report {
 // that may hold other work. r must have its verdict. describeWork does nothing if no program was found.
 func (a *attempt) describeWork(r *report.Report) {
 	s := a.submission
-	if s == nil {
+	if s == nil || s.Err != nil {
 		return
 	}
 
 	var others []string
 	var note string
 	if r.Verdict != report.Pass {
-		others, note = s.OtherVersions(a.course.GradedOps())
+		others, note = a.upload.OtherVersions(s, a.course.GradedOps())
 	}
-	r.Source, r.Folder = strings.TrimSpace(s.Source+" "+note), text.EscapeLine(s.Dir)
+	note = strings.TrimSpace(a.trials.InWords() + " " + note)
+	r.Source = strings.TrimSpace(a.upload.Describe(s) + " " + note)
+	r.Graded, r.Folder = s, text.EscapeLine(s.Dir)
 
 	own := s.OwnFiles()
 	r.Work = &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
+	r.Work.Programs = a.trials
 	for _, name := range s.Binaries() {
 		r.Work.Binaries = append(r.Work.Binaries, text.EscapeLine(name))
 	}
-	others = append(others, s.Ignored...)
+	others = slices.Concat(others, s.Ignored, a.upload.Unreadable)
 	slices.Sort(others)
 	for _, name := range slices.Compact(others) {
 		r.Work.Ignored = append(r.Work.Ignored, text.EscapeLine(name))

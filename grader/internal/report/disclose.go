@@ -48,6 +48,7 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.Source = r.Source
 	out.Course = r.Course
 	out.Folder = r.Folder
+	out.Beside = r.Beside
 	out.Exercise = r.Exercise
 	out.IsPractice = r.IsPractice
 	out.Scorecard = r.Scorecard

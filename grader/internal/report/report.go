@@ -11,6 +11,7 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -48,6 +49,12 @@ type Report struct {
 	// Folder is the program's folder, as a path from the working directory, or "" if there is no
 	// program. All places in the student's code are relative to it.
 	Folder string `json:"folder,omitempty"`
+
+	// Graded is the source of the program in Folder. It is nil in a report that was read from a file.
+	Graded *submission.Submission `json:"-"`
+
+	// Beside lists the folders with work that lie beside a student's starter folders, and were not run.
+	Beside []string `json:"-"`
 
 	// Machine is a sentence about the grading machine that may explain why the program does not run, or
 	// "". It can contain that machine's paths, so it is only for whoever runs the grader: it is shown in
@@ -126,6 +133,9 @@ type Work struct {
 
 	// Ignored lists the files that may hold work which the score does not include.
 	Ignored []string `json:"ignored,omitempty"`
+
+	// Programs lists all programs of the upload, if it has several.
+	Programs Trials `json:"programs,omitempty"`
 }
 
 // Build is the result of building the program.

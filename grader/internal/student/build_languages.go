@@ -133,8 +133,8 @@ func (p *Program) buildJava(ctx context.Context, limits Limits) error {
 
 // javaSources returns the files to compile, and the folders in which the compiler may look for more
 // (its source path). A file that declares Main's package but lies in another folder may be an old
-// version, so it is compiled only if other code needs it. JUnit tests are left out, since they need
-// libraries.
+// version, so it is compiled only if other code needs it. The same goes for another program in a folder
+// of this one. JUnit tests are left out, since they need libraries.
 func (p *Program) javaSources() (sources, folders []string) {
 	folders = []string{"."}
 	mainPackage := submission.JavaPackage(p.javaMain())
@@ -143,7 +143,7 @@ func (p *Program) javaSources() (sources, folders []string) {
 		dir := path.Dir(name)
 		switch {
 		case bytes.Contains(p.Files[name], []byte("org.junit.")):
-		case dir == p.MainPackage || submission.JavaPackage(p.Files[name]) != mainPackage:
+		case dir == p.MainPackage || submission.JavaPackage(p.Files[name]) != mainPackage && !p.IsInInnerProgram(name):
 			sources = append(sources, name)
 		case !slices.Contains(folders, "./"+dir):
 			folders = append(folders, "./"+dir)

@@ -78,6 +78,7 @@ func (c *Class) Concerns() []concern {
 // proves anything.
 func (c *Class) unusualWork() []concern {
 	var (
+		several   = concern{Title: "Several programs", Why: "The best on the visible rules was graded."}
 		ignored   = concern{Title: "Other versions", Why: "These files may have work that the score does not include."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		binaries  = concern{Title: "Binary files", Why: "They are a part of the program, and nobody can read them."}
@@ -93,6 +94,9 @@ func (c *Class) unusualWork() []concern {
 			continue
 		}
 
+		if programs := e.severalPrograms(); programs != "" {
+			several.add(e.Name, programs)
+		}
 		if names := e.Work.Ignored; names != nil {
 			ignored.add(e.Name, submission.ListFiles(names))
 		}
@@ -103,7 +107,16 @@ func (c *Class) unusualWork() []concern {
 			large.add(e.Name, size(e.Work.Bytes))
 		}
 	}
-	return []concern{ignored, hardCoded, binaries, large}
+	return []concern{several, ignored, hardCoded, binaries, large}
+}
+
+// severalPrograms says what each program of an upload has earned. It returns "" if there is only one, or
+// if the upload has full points.
+func (e Entry) severalPrograms() string {
+	if e.Work == nil || e.Verdict == report.Pass {
+		return ""
+	}
+	return e.Work.Programs.List()
 }
 
 // farLarger is the threshold for listing a program as too large, as a multiple of the usual size.

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"muster/grader/internal/student/submission"
 )
 
 // WriteCSV writes a row for each submission:
@@ -21,10 +23,11 @@ import (
 //	submitted, exported         when it was handed in, and its name in the export
 //	checksum                    changes with any byte of the work
 //	cell, maximum               the score in the gradebook and its maximum; empty without a gradebook
+//	others                      the upload's several programs and other versions, as on the class page
 func WriteCSV(w io.Writer, c *Class) error {
 	rows := [][]string{{
 		"name", "verdict", "passed", "total", "points", "mistakes", "of", "students", "ids",
-		"late", "status", "submitted", "exported", "checksum", "cell", "maximum",
+		"late", "status", "submitted", "exported", "checksum", "cell", "maximum", "others",
 	}}
 
 	for _, e := range c.Submissions {
@@ -48,7 +51,7 @@ func WriteCSV(w io.Writer, c *Class) error {
 		row := []string{
 			e.Name, e.Verdict, passed, total, points, strings.Join(e.Mistakes, " "), of,
 			strings.Join(names, "; "), strings.Join(ids, "; "),
-			late, e.Status, e.Submitted, e.Exported, e.Checksum, e.Cell, maximum,
+			late, e.Status, e.Submitted, e.Exported, e.Checksum, e.Cell, maximum, e.others(),
 		}
 		for i := range row {
 			row[i] = noFormula(row[i])
@@ -56,6 +59,18 @@ func WriteCSV(w io.Writer, c *Class) error {
 		rows = append(rows, row)
 	}
 	return csv.NewWriter(w).WriteAll(rows)
+}
+
+// others returns the cell that lists an upload's programs and its other versions.
+func (e Entry) others() string {
+	var parts []string
+	if programs := e.severalPrograms(); programs != "" {
+		parts = append(parts, programs)
+	}
+	if e.Work != nil && e.Work.Ignored != nil {
+		parts = append(parts, "other versions: "+submission.ListFiles(e.Work.Ignored))
+	}
+	return strings.Join(parts, "; ")
 }
 
 // formula matches the places where a spreadsheet would see the start of a formula (CSV injection).

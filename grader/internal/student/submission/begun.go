@@ -5,7 +5,6 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/kafka/group"
 )
@@ -27,10 +26,11 @@ const (
 	stubMessage   = `["'\x60][\w. ]* not (?:written|implemented) yet[\w. ()]*["'\x60]`
 )
 
-// begins reports whether source code defines the function for op as more than a stub.
+// begins reports whether source code defines the function for op as more than a stub. Code that an
+// instructor has added to the starter's stub does not count.
 func (l Language) begins(content []byte, op group.Op) bool {
-	function, _ := l.Function(op)
-	if function == "" || !l.defines(content, function) {
+	function, file := l.Function(op)
+	if function == "" || !l.defines(content, function) || l.isGiven(file, content) {
 		return false
 	}
 	return l.defines(stub.ReplaceAll(l.WithoutComments(content), []byte(";$1")), function)
@@ -42,38 +42,35 @@ func (l Language) hasStub(content []byte, op group.Op) bool {
 	return l.defines(content, function) && !l.begins(content, op)
 }
 
-// isBegun reports whether the student has begun the decoder or the range assignor in this program.
-func (s *Submission) isBegun() bool {
+// hasWork computes IsBegun: the program defines one of the exercise's functions, or has its own code for
+// requests.
+func (s *Submission) hasWork() bool {
 	if s.Language == Other {
 		return true
 	}
-	if s.IsUntouched() {
-		return false
+
+	runsStubs := s.runsStubs()
+	if !runsStubs && !s.hasMain() {
+		return true // A file of the starter has been rewritten, and the starter's main file will call it.
 	}
 
-	// A starter folder further down is judged on its own.
-	names := slices.DeleteFunc(s.Files.Names(), func(name string) bool {
-		return path.Dir(name) != s.MainPackage && isInStarterFolder(name)
-	})
+	for name, content := range s.Files {
+		// Stubs import nothing, so code in a folder below them is a program of its own.
+		if s.IsInInnerProgram(name) || runsStubs && path.Dir(name) != s.MainPackage {
+			continue
+		}
 
-	for _, name := range names {
-		for _, op := range lessonOps {
-			if s.Language.begins(s.Files[name], op) {
-				return true
-			}
+		begins := func(op group.Op) bool { return s.Language.begins(content, op) }
+		if !runsStubs && requestField.Match(content) || slices.ContainsFunc(group.Ops, begins) {
+			return true
 		}
 	}
-
-	// A student may have renamed the functions, or written a main function that needs neither.
-	return !s.runsStubs() && slices.ContainsFunc(names, s.handlesRequests)
+	return false
 }
 
-// opField matches the name of the field that says what a request asks for.
-var opField = regexp.MustCompile(`(?i)\bop\b`)
-
-// handlesRequests reports whether a file mentions the opField. A program for the exercise has such a
-// file, and an editor's sample does not.
-func (s *Submission) handlesRequests(name string) bool { return opField.Match(s.Files[name]) }
+// requestField matches the names of some fields of a request or an answer. A program for the exercise
+// mentions one, and an editor's sample does not.
+var requestField = regexp.MustCompile(`(?i)\b(?:op|memberId|userData)\b`)
 
 // runsStubs reports whether the starter's main file calls both functions of the lesson, and finds
 // their stubs. A missing file counts as the starter's, since addStarterFiles supplies it.
@@ -97,14 +94,4 @@ func (s *Submission) runsStubs() bool {
 		}
 	}
 	return true
-}
-
-// isUnusedStarter reports whether the program is a starter in which neither function is begun.
-func (s *Submission) isUnusedStarter() bool {
-	return !s.isBegun() && (s.folder.isStarter() || s.runsStubs())
-}
-
-// isInStarterFolder reports whether a file's relative path leads through a starter folder.
-func isInStarterFolder(name string) bool {
-	return slices.ContainsFunc(strings.Split(path.Dir(name), "/"), isStarterFolder)
 }

@@ -3,11 +3,15 @@ package submission
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
+	"fmt"
 	"maps"
 	"path"
 	"regexp"
 	"slices"
 	"strings"
+
+	"muster/grader/internal/kafka/group"
 )
 
 // dropIdenticalCopies keeps only one of several identical files where the compiler would read them all,
@@ -101,41 +105,28 @@ func (s *Submission) fitsFolder(name string) bool {
 	return dir == s.MainPackage || strings.HasSuffix("/"+dir, "/"+packageDir)
 }
 
-// isCopyOf reports whether s has nothing but identical copies of some or all files of other.
-func (s *Submission) isCopyOf(other *Submission) bool {
-	if s.Language != other.Language {
-		return false
-	}
+// identity returns a checksum that two programs share only if one is an identical copy of the other.
+// Unlike Files.Fingerprint, it ignores nothing that could change a score.
+func (s *Submission) identity() string {
+	sum := sha256.New()
+	fmt.Fprintf(sum, "%v %q %q %v\n", s.Language, s.MainPackage, s.Folders, s.Err)
 
-	contents := map[string]bool{}
-	for name, content := range other.Files {
-		if !other.sharesFile(name, s) {
-			contents[string(content)] = true
-		}
-	}
-
-	for name, content := range s.Files {
-		if s.sharesFile(name, other) {
-			continue
-		}
-
-		// If both have a file in one place, these two must agree, since they are the ones that run.
-		if path.Dir(name) == s.MainPackage {
-			name = path.Join(other.MainPackage, path.Base(name))
-		}
-		namesake, exists := other.Files[name]
-		if !contents[string(content)] || exists && !bytes.Equal(namesake, content) {
-			return false
+	for _, name := range s.Files.Names() {
+		if !s.IsInInnerProgram(name) && !s.isSpare(name) {
+			fmt.Fprintf(sum, "%q %d\n%s", name, len(s.Files[name]), s.Files[name])
 		}
 	}
-	return true
+	return string(sum.Sum(nil))
 }
 
-// sharesFile reports whether a file of s really belongs to inner, a program in another of its folders.
-func (s *Submission) sharesFile(name string, inner *Submission) bool {
-	innerDir := path.Join(inner.Dir, inner.MainPackage)
-	isInInner := isBelow(path.Join(s.Dir, name), innerDir)
-	return isInInner && !isBelow(path.Join(s.Dir, s.MainPackage), innerDir)
+// isSpare reports whether a file is an unchanged one of the starter that the starter's main file can do
+// without. The student's two files alone are thus the same program as the whole folder.
+func (s *Submission) isSpare(name string) bool {
+	_, strategies := s.Language.Function(group.RoundRobin)
+	if name != strategies && name != nodeSettings {
+		return false
+	}
+	return bytes.Equal(s.Files[name], s.Language.NewFolder()[name]) && s.UsesStarter()
 }
 
 // These patterns match the suffixes that course platforms, browsers and file managers add to a file

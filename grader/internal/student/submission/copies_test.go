@@ -49,11 +49,21 @@ func TestIdenticalCopyIsNeitherAProgramNorAVersion(t *testing.T) {
 		_, file := l.Function(group.Assign)
 		want := mustRead(t, writeFolder(t, finished(l))).OwnFiles().Fingerprint()
 
-		for _, copied := range []string{file, "backup/" + file, "old/" + file, "mine/x" + path.Ext(file)} {
-			top := writeFolder(t, merged(in("mine", finished(l)), texts{copied: finished(l)[file]}))
-			s := mustRead(t, top)
-			if s.Dir != top+"/mine" || s.versions != nil || s.Ignored != nil || s.OwnFiles().Fingerprint() != want {
-				t.Errorf("%s: %s %v", copied, s.Source, s.versions)
+		_, decoder := l.Function(group.Decode)
+		twoFiles := texts{file: finished(l)[file], decoder: finished(l)[decoder]}
+
+		for name, copied := range map[string]texts{
+			"a folder":  in("old", finished(l)),
+			"within":    in("mine/old", finished(l)),
+			"a zip":     {ZipFile: zipped(in("program", finished(l)))},
+			"two files": in("old", twoFiles),
+			"one file":  {"mine/x" + path.Ext(file): finished(l)[file]},
+		} {
+			t.Chdir(writeFolder(t, merged(in("mine", finished(l)), copied)))
+			u, said := mustOpen(t, "."), describeFirst(t, ".")
+			isSame := u.Programs[0].OwnFiles().Fingerprint() == want
+			if len(u.Programs) != 1 || said != "Graded the program in mine." || !isSame {
+				t.Errorf("%v, %s: %d programs. %s", l, name, len(u.Programs), said)
 			}
 		}
 	}
@@ -66,8 +76,8 @@ func TestEditedCopyIsLeftOutAndNamed(t *testing.T) {
 			copied := strings.Replace(original, ".", " (1).", 1)
 			for _, content := range []string{string(content) + "// edited", ""} {
 				s := mustRead(t, writeFolder(t, halfFinished(l, texts{copied: content})))
-				if s.Files[copied] != nil || !strings.Contains(s.Source, "and not "+s.Dir+"/"+copied) {
-					t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
+				if s.Files[copied] != nil || !strings.Contains(describeFirst(t, s.Dir), "and not "+s.Dir+"/"+copied) {
+					t.Errorf("the program has %v. %s", s.Files.Names(), describeFirst(t, s.Dir))
 				}
 			}
 		}
@@ -81,7 +91,7 @@ func TestHelperWithTheNameOfACopyStays(t *testing.T) {
 		"main-2.py":     {"run": "python3 *-2.py", "main.py": "x", "main-2.py": "y"},
 	} {
 		if s := mustRead(t, writeFolder(t, files)); s.Files[helper] == nil || s.Ignored != nil {
-			t.Errorf("the program has %v. %s", s.Files.Names(), s.Source)
+			t.Errorf("the program has %v. %s", s.Files.Names(), describeFirst(t, s.Dir))
 		}
 	}
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // OwnFiles returns the files with the student's own code. It leaves out unchanged starter files,
-// settings, hidden files, and files that have only comments.
+// settings, hidden files, other programs, and files that have only comments.
 func (s *Submission) OwnFiles() Files {
 	given := []string{codeChecksum("", nil)} // This is the checksum of a file without code.
 	for name, content := range s.Language.Starter() {
@@ -21,7 +21,7 @@ func (s *Submission) OwnFiles() Files {
 	own := Files{}
 	for name, content := range s.Files {
 		isCode := !isSettings(name) && !isHidden(path.Base(name)) && !s.Language.IsPlumbing(name, content)
-		if isCode && !slices.Contains(given, codeChecksum(name, content)) {
+		if isCode && !s.IsInInnerProgram(name) && !slices.Contains(given, codeChecksum(name, content)) {
 			own[name] = content
 		}
 	}

@@ -36,6 +36,9 @@ type folder struct {
 	folders map[string]*folder
 	files   map[string]file // files holds the regular files.
 	links   []string        // links names the symbolic links and other special files.
+
+	// hasHiddenFolder is true if a folder in this one was skipped only because it is hidden.
+	hasHiddenFolder bool
 }
 
 // file is a regular file that may not have been read yet.
@@ -64,8 +67,13 @@ func (f *folder) folderNames() []string { return slices.Sorted(maps.Keys(f.folde
 // names returns the names of the regular files and of the folders in f.
 func (f *folder) names() []string { return append(f.fileNames(), f.folderNames()...) }
 
-// isRoot reports whether f is the upload itself, or an archive in it.
-func (f *folder) isRoot() bool { return f.parent == nil || f.isArchive() }
+// top returns the folder or archive on the disk that f is a part of.
+func (f *folder) top() *folder {
+	for f.parent != nil {
+		f = f.parent
+	}
+	return f
+}
 
 // isArchive reports whether f stands for a whole archive.
 func (f *folder) isArchive() bool {
@@ -89,17 +97,18 @@ func IsJunk(name string) bool { return junk.MatchString(name) }
 
 func isHidden(name string) bool { return strings.HasPrefix(name, ".") }
 
-// A scope widens a reader's search for the student's work to places that are normally skipped.
+// A scope says where a reader searches for the student's work.
 type scope struct {
 	showsHidden bool // showsHidden includes files and folders whose names begin with a dot.
-	readsCopy   bool // readsCopy includes a ZipFile even if there are folders next to it.
+	isQuick     bool // isQuick leaves out archives, and does not even list Python environments.
 }
 
 // A reader reads one submission, and enforces the limits that apply to the upload as a whole.
 type reader struct {
 	scope
 
-	quota archive.Quota
+	opened []io.Closer // opened has the folders and archives on the disk that are being read.
+	quota  archive.Quota
 
 	// rereading is a separate quota for reading large files on demand, since each such read scans
 	// the file's archive again.
@@ -129,6 +138,10 @@ func (r *reader) list(f *folder, root *os.Root, dir string) error {
 		return NoProgramf("%s cannot be read: %v", f.path, err)
 	}
 
+	if r.isQuick && isPythonEnvironment(namesOf(entries)) {
+		return nil
+	}
+
 	r.quota.Entries -= len(entries)
 	if r.quota.Entries < 0 {
 		return NoProgramf("more than %d files and folders: submit only the program", maxEntries)
@@ -142,7 +155,9 @@ func (r *reader) list(f *folder, root *os.Root, dir string) error {
 			f.files[name] = file{size: entry.Size(), read: func() ([]byte, error) { return root.ReadFile(inRoot) }}
 		case !entry.IsDir():
 			f.links = append(f.links, name)
-		case !r.skips(name) && strings.Count(inRoot, "/") < maxDepth:
+		case r.skips(name):
+			f.hasHiddenFolder = f.hasHiddenFolder || !IsJunk(name)
+		case strings.Count(inRoot, "/") < maxDepth:
 			f.folders[name] = newFolder(f, name)
 			if err := r.list(f.folders[name], root, inRoot); err != nil {
 				return err
@@ -151,6 +166,14 @@ func (r *reader) list(f *folder, root *os.Root, dir string) error {
 	}
 	slices.Sort(f.links)
 	return nil
+}
+
+func namesOf[Entry interface{ Name() string }](entries []Entry) []string {
+	var names []string
+	for _, entry := range entries {
+		names = append(names, entry.Name())
+	}
+	return names
 }
 
 // readDir lists a folder. Unlike root.FS, it accepts names that are not UTF-8.
@@ -204,7 +227,10 @@ func (r *reader) makeFolders(f *folder, dir string) *folder {
 		switch {
 		case name == "":
 			continue
-		case r.skips(name) || depth == maxDepth:
+		case r.skips(name):
+			f.hasHiddenFolder = f.hasHiddenFolder || !IsJunk(name)
+			return nil
+		case depth == maxDepth:
 			return nil
 		case f.folders[name] == nil:
 			f.folders[name] = newFolder(f, name)

@@ -25,85 +25,144 @@ var workExtensions = []string{
 const whatToHandIn = "Hand in a folder, zip or tar.gz with Go files of package main, " +
 	"or with main.py, main.js or Main.java"
 
-// A search walks an upload, and collects the candidates for the student's program. The fields are in
-// the order of precedence: each counts only if all before it are empty.
+// The search looks at no more folders with code, and loads no more bytes, than this. It only names the
+// remaining folders, since a hostile upload can have thousands.
+const (
+	maxExamined      = 256
+	maxExaminedBytes = 2 * maxBytes
+)
+
+// A search lists the programs of an upload. It does not judge which is the best: package grading finds
+// that out by running them.
 type search struct {
 	*reader
+	upload Upload
 
-	// inStarters holds the programs that the student has begun in starter folders.
-	inStarters candidates
+	// seen has the identity of each program so far.
+	seen map[string]bool
 
-	// programs holds all other programs, except for starters that are not begun.
-	programs candidates
+	// packages has the folders that a program imports, and the language of that program.
+	packages map[*folder]Language
 
-	// changed is the last starter found that is not begun, but differs from the grader's copy.
-	changed *Submission
+	// unbegun has the folders that could be started, but in which the student has begun nothing.
+	unbegun []*Submission
 
 	// unusable describes the first file that looks like the student's work but cannot be graded.
 	unusable error
-
-	// starter is the last untouched starter found. Folders are visited in name order, so one named
-	// "starter-python" takes precedence over one named "starter".
-	starter *Submission
 }
 
-// candidates is a list of programs, none of which is a copy of another.
-type candidates []*Submission
+// search returns the upload that consists of the folders tops.
+func (r *reader) search(tops []*folder) (*Upload, error) {
+	s := search{reader: r, seen: map[string]bool{}, packages: map[*folder]Language{}}
+	folders := s.withAllBelow(tops)
+	slices.SortStableFunc(folders, compareTurns)
 
-// add adds the programs that are new. Each replaces the candidates that are copies of a part of it.
-func (c *candidates) add(programs ...*Submission) {
-	const maxCandidates = 8 // Two are too many already, and comparing thousands would take very long.
+	examined, loaded := 0, int64(0)
+	for _, f := range folders {
+		if examined == maxExamined || loaded > maxExaminedBytes {
+			if slices.ContainsFunc(f.fileNames(), mayBeWork) {
+				s.upload.Untried = append(s.upload.Untried, f.path)
+			}
+			continue
+		}
 
-	for _, program := range programs {
-		if len(*c) < maxCandidates && !slices.ContainsFunc(*c, program.isCopyOf) {
-			isReplaced := func(old *Submission) bool { return old.isCopyOf(program) }
-			*c = append(slices.DeleteFunc(*c, isReplaced), program)
+		r.loaded = 0 // Each folder has the whole limit, so that a huge one does not spoil the next.
+		present := s.languagesIn(f)
+		for _, language := range present {
+			s.examine(f, language)
+		}
+		s.noteUnusable(f, present)
+		examined, loaded = examined+min(1, len(present)), loaded+r.loaded
+	}
+
+	if s.upload.Programs == nil {
+		standIn, err := s.standIn()
+		if err != nil {
+			return nil, err
+		}
+		s.upload.Programs = []*Submission{standIn}
+	}
+	s.upload.sources = r.findSources(folders)
+	return &s.upload, nil
+}
+
+// withAllBelow returns tops, and then all of the student's own folders and archives below them. Outer ones
+// come before inner ones.
+func (s *search) withAllBelow(tops []*folder) []*folder {
+	all := slices.Clone(tops)
+	for i := 0; i < len(all); i++ {
+		all = append(all, all[i].ownFolders()...)
+		all = append(all, s.archivesIn(all[i])...)
+	}
+	return all
+}
+
+// compareTurns puts starter folders before all others, and then loose folders before packed ones.
+func compareTurns(a, b *folder) int {
+	switch {
+	case a.isStarter() == b.isStarter():
+		return cmp.Compare(a.nesting, b.nesting)
+	case a.isStarter():
+		return -1
+	}
+	return +1
+}
+
+// examine adds the code of one language in f to the upload, if it is a new program.
+func (s *search) examine(f *folder, language Language) {
+	if importer, isImported := s.packages[f]; isImported && importer == language {
+		return
+	}
+
+	program := s.readProgram(f, language)
+	if !program.IsBegun {
+		s.unbegun = append(s.unbegun, program)
+		return
+	}
+	for _, imported := range program.importedFolders() {
+		s.packages[imported] = language
+	}
+
+	identity := program.identity()
+	switch {
+	case s.seen[identity]:
+	case len(s.upload.Programs) == MaxPrograms:
+		s.upload.Untried = append(s.upload.Untried, program.Dir)
+	default:
+		s.upload.Programs = append(s.upload.Programs, program)
+	}
+	s.seen[identity] = true
+}
+
+// readProgram returns the code of one language in f, ready to be built unless its Err is set.
+func (r *reader) readProgram(f *folder, language Language) *Submission {
+	s, err := r.load(f, language)
+	if err != nil {
+		return &Submission{Language: language, Dir: f.path, IsBegun: true, Err: err, folder: f}
+	}
+	s.IsBegun = s.hasWork()
+
+	s.ignoreClashingCopies()
+	if s.Err = cmp.Or(s.checkCopies(), s.checkRunScript()); s.Err == nil {
+		s.addStarterFiles()
+		s.Err = s.checkLinks()
+	}
+	return s
+}
+
+// standIn returns what is graded if the student has begun no program: any edited code or, unless the
+// work seems to be in a file that cannot be graded, an untouched starter.
+func (s *search) standIn() (*Submission, error) {
+	// The last is preferred, since a student who has created starter-python does not use starter.
+	for _, program := range slices.Backward(s.unbegun) {
+		if !program.IsUntouched() {
+			return program, nil
 		}
 	}
-}
-
-// choose returns the student's program in or below top, and an error if there is none or more than one.
-func (r *reader) choose(top *folder) (*Submission, error) {
-	s := search{reader: r}
-	if err := s.visit(top); err != nil {
-		return nil, err
+	if s.unusable != nil || s.unbegun == nil {
+		return nil, cmp.Or(s.unusable, errNoWork)
 	}
-
-	programs := s.inStarters
-	if programs == nil {
-		programs = s.programs
-	}
-
-	found := s.starter
-	switch {
-	case len(programs) > 1:
-		a, b := programs[0], programs[1]
-		return nil, NoProgramf("there is more than one program: in %s (%v) and in %s (%v). "+
-			"Hand in only one: remove the source files of the other",
-			a.Dir, a.Language, b.Dir, b.Language)
-	case len(programs) == 1:
-		found = programs[0]
-	case s.changed != nil:
-		found = s.changed
-	case s.unusable != nil:
-		return nil, s.unusable
-	case found == nil:
-		return nil, errNoWork
-	}
-
-	found.ignoreClashingCopies()
-	if err := cmp.Or(found.checkCopies(), found.checkRunScript()); err != nil {
-		return nil, err
-	}
-
-	found.addStarterFiles()
-	if err := found.checkLinks(); err != nil {
-		return nil, err
-	}
-	r.findVersions(found)
-	found.Ignored = append(found.Ignored, r.ignoredArchives(found)...)
-	found.Source = found.describe(top)
-	return found, nil
+	return s.unbegun[len(s.unbegun)-1], nil
 }
 
 var goCommand = regexp.MustCompile(`(?m)^[^#\n]*\bgo[ \t]+(-C \S+ )?(run|build)\b`)
@@ -119,160 +178,6 @@ func (s *Submission) checkRunScript() error {
 	return NoProgramf("%s uses the go command, but the grader builds Go programs itself. Delete this file",
 		path.Join(s.Dir, Other.MainFile()))
 }
-
-// workInStarters returns the programs that the student has begun in starter folders, in or below f.
-// It makes the choice both at home (see FindFolder) and in class.
-//
-// The student works in the outermost starter folders, so those further down, such as
-// backup/starter-python, count only if the outer ones have no work.
-func (r *reader) workInStarters(f *folder) candidates {
-	var own candidates
-	if f.isStarter() {
-		own = r.begunIn(f)
-	}
-
-	// Without a main file, f may be a whole handout that only has a name such as starter-code-ann.
-	hasMainFile := func(program *Submission) bool { return f.hasFile(program.Language.MainFile()) }
-	if slices.ContainsFunc(own, hasMainFile) {
-		return own
-	}
-
-	var starters, others []*folder
-	for _, inner := range f.ownFolders() {
-		if inner.isStarter() {
-			starters = append(starters, inner)
-		} else {
-			others = append(others, inner)
-		}
-	}
-
-	if work := r.workInAll(starters); work != nil {
-		return work
-	}
-	if own != nil {
-		return own
-	}
-	return r.workInAll(others)
-}
-
-// workInAll joins the results of workInStarters for several folders.
-func (r *reader) workInAll(folders []*folder) candidates {
-	var work candidates
-	for _, f := range folders {
-		work.add(r.workInStarters(f)...)
-	}
-	return work
-}
-
-// begunIn returns the programs that the student has begun in and below f, which is a starter folder.
-// Starter folders in its archives count only if there is no other.
-func (r *reader) begunIn(f *folder) candidates {
-	s := search{reader: r}
-	_ = s.visitFolder(f) // A folder that cannot be loaded must not keep another from being graded.
-
-	var begun candidates
-	for _, program := range s.programs {
-		if program.isBegun() {
-			begun.add(program)
-		}
-	}
-	if begun == nil {
-		return s.inStarters
-	}
-	return begun
-}
-
-// visit looks for programs in f and below it. In the upload, and in each archive, it first looks for
-// starter folders with work. If there is one, nothing else there matters.
-func (s *search) visit(f *folder) error {
-	if f.isRoot() {
-		if work := s.workInStarters(f); work != nil {
-			s.inStarters.add(work...)
-			return nil
-		}
-	}
-	return s.visitFolder(f)
-}
-
-// visitFolder looks for programs among the files of f, and then visits its folders and archives.
-func (s *search) visitFolder(f *folder) error {
-	if len(s.programs) > 1 {
-		return nil
-	}
-
-	present := s.languagesIn(f)
-	var work *Submission
-	for _, language := range present {
-		program, err := s.load(f, language)
-		if err != nil {
-			return err
-		}
-
-		switch {
-		case program.IsUntouched():
-			s.starter = program
-		case program.isUnusedStarter():
-			s.changed = program
-		default:
-			work = program
-			s.programs.add(program)
-		}
-	}
-
-	if work != nil {
-		s.visitBelow(f, work)
-		return nil
-	}
-
-	below := s.foldersIn(f)
-	s.noteUnusable(f, present)
-	for _, inner := range below {
-		if err := s.visit(inner); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// visitBelow looks for a second program in the subfolders and archives of f, where the program
-// first was found. Their files normally count as part of first. But if first lacks the decoder or the
-// range assignor, a program that supplies the missing functions counts as a second program. For
-// example, f may hold only a scratch file while the real work is in a subfolder, or f may hold half of
-// the work while the other half is in a zip file.
-func (s *search) visitBelow(f *folder, first *Submission) {
-	if first.Language == Other || isComplete(first) {
-		return
-	}
-
-	below := search{reader: s.reader}
-	for _, inner := range below.foldersIn(f) {
-		_ = below.visit(inner) // An unreadable file there must not keep the first program from being graded.
-	}
-
-	// These lie in archives. Loose work that only has other names for its functions goes before them.
-	for _, program := range below.inStarters {
-		if isComplete(first, program) || !first.isBegun() {
-			s.inStarters.add(program)
-		}
-	}
-
-	// If first is only a copy of a part of a program, add replaces it by the whole.
-	for _, program := range below.programs {
-		if first.isCopyOf(program) || isComplete(first, program) && !first.canImport(program) {
-			s.programs.add(program)
-		}
-	}
-}
-
-// canImport reports whether other, a program found in a folder below s, may simply be a package
-// that s imports. A program in an archive cannot be imported, and neither can a Go main package.
-func (s *Submission) canImport(other *Submission) bool {
-	isInOther := func(name string) bool { return path.Dir(path.Join(s.Dir, name)) == other.Dir }
-	return s.Language == other.Language && s.Language != Go && slices.ContainsFunc(s.Files.Names(), isInOther)
-}
-
-// foldersIn returns the folders and archives in f that may contain the student's program.
-func (s *search) foldersIn(f *folder) []*folder { return append(f.ownFolders(), s.archivesIn(f)...) }
 
 // languagesIn returns the languages of the programs in f. If f contains a file named run, the only
 // language is Other.
@@ -293,16 +198,23 @@ func (s *search) languagesIn(f *folder) []Language {
 	return present
 }
 
-// archivesIn returns the archives in f that can be unpacked.
+// archivesIn returns the archives in f that can be unpacked, and notes the others as unreadable.
 func (s *search) archivesIn(f *folder) []*folder {
 	var archives []*folder
 	for _, name := range f.fileNames() {
-		if !archive.HasExtension(name) || s.skips(name) || name == ZipFile && len(f.folders) > 0 && !s.readsCopy {
+		if s.skips(name) || s.isQuick {
+			continue
+		}
+		if isUnreadableArchive(name) {
+			s.upload.Unreadable = append(s.upload.Unreadable, path.Join(f.path, name))
+		}
+		if !archive.HasExtension(name) {
 			continue
 		}
 
 		if inner, err := s.openArchive(f, name); err != nil {
 			s.unusable = cmp.Or(s.unusable, err)
+			s.upload.Unreadable = append(s.upload.Unreadable, path.Join(f.path, name))
 		} else {
 			archives = append(archives, inner)
 		}
@@ -335,12 +247,10 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 	}
 
 	for _, name := range slices.Concat(f.links, f.fileNames()) {
-		extension := strings.ToLower(path.Ext(name))
-		mayBeWork := slices.Contains(workExtensions, extension) || isUnreadableArchive(name) || name == Other.MainFile()
 		isPresent := slices.ContainsFunc(present, func(l Language) bool { return l.hasExtension(name) })
 
 		switch {
-		case s.unusable != nil || !mayBeWork || s.skips(name) || name == Go.ReplayFile():
+		case s.unusable != nil || !mayBeWork(name) || s.skips(name) || name == Go.ReplayFile():
 		case isHidden(name) && f.hasFile(name):
 			s.unusable = misnamed(path.Join(f.path, name), strings.TrimLeft(name, ". "))
 		case !f.hasFile(name):
@@ -350,6 +260,17 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 				path.Join(f.path, name), whatToHandIn)
 		}
 	}
+}
+
+// mayBeWork reports whether a file of this name may hold code in any language.
+func mayBeWork(name string) bool {
+	extension := strings.ToLower(path.Ext(name))
+	return slices.Contains(workExtensions, extension) || isUnreadableArchive(name) || name == Other.MainFile()
+}
+
+// isUnreadableArchive reports whether a file has the extension of an unsupported archive format.
+func isUnreadableArchive(name string) bool {
+	return slices.Contains([]string{".rar", ".7z", ".xz", ".bz2"}, strings.ToLower(path.Ext(name)))
 }
 
 func notRegular(file string) error {

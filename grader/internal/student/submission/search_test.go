@@ -1,12 +1,13 @@
 package submission
 
 import (
-	"errors"
 	"fmt"
 	"maps"
+	"os"
 	"path"
 	"strings"
 	"testing"
+	"time"
 
 	"muster/grader/internal/kafka/group"
 )
@@ -45,60 +46,98 @@ func reformatted(l Language) texts {
 	return files
 }
 
-// checkChosen checks that dir is graded at home, and in class however the handout is packed.
-func checkChosen(t *testing.T, files texts, dir string) {
+// checkPrograms checks the folders of an upload's programs, and their order, however it is packed.
+func checkPrograms(t *testing.T, files texts, want string) {
 	t.Helper()
-	t.Chdir(writeFolder(t, files))
-	if got, err := FindFolder(""); got != dir || mustRead(t, dir).Dir != dir {
-		t.Errorf("at home: got %q and %v, want %s", got, err, dir)
-	}
-
-	for way, upload := range map[string]texts{
-		".":                files,
-		"a/grader":         in("a/grader", files),
-		"starter-code-ann": in("starter-code-ann", files),
-		"all.zip/kafka":    {"all.zip": zipped(in("kafka", files)), "main.py": "print(1)"},
-	} {
-		top := writeArchive(t, zipped(upload))
-		if got := mustRead(t, top).Dir; got != path.Join(top, way, dir) {
-			t.Errorf("in class: got %s, want %s", got, path.Join(way, dir))
+	for _, top := range []string{writeFolder(t, files), writeArchive(t, zipped(files))} {
+		var dirs []string
+		for _, program := range mustOpen(t, top).Programs {
+			dirs = append(dirs, path.Join(".", strings.TrimPrefix(program.Dir, top)))
 		}
+		checkNames(t, dirs, want)
 	}
 }
 
-func TestStarterFolderWithWorkIsTheProgram(t *testing.T) {
+func TestOrderOfPrograms(t *testing.T) {
+	version := func(dir string) texts { return texts{path.Join(dir, "main.go"): work + "// " + dir} }
+	files := merged(version("."), version("a/deep"), version("b"), version("old/starter"), version("starter-go"))
+	files["a.zip"] = zipped(merged(version("starter"), version("mine")))
+
+	checkPrograms(t, files, "starter-go old/starter a.zip/starter . b a/deep a.zip/mine")
+}
+
+func TestWhatIsNoSecondProgram(t *testing.T) {
 	for l := range Other {
 		dir, other := l.StarterFolder(), (l+1)%Other
-		_, assignFile := l.Function(group.Assign)
 
 		for name, beside := range map[string]texts{
-			"samples of editors":  {"main.py": "print(1)", "main.go": work, "src/Main.java": "class Main {}"},
-			"a copy of one file":  {assignFile: finished(l)[assignFile]},
-			"another program":     in("mine", finished(other)),
-			"a backup beside it":  in("backup/"+dir, halfFinished(l, nil)),
-			"a backup within it":  in(dir+"/starter-old", halfFinished(l, nil)),
-			"an identical folder": in(dir+" copy", finished(l)),
+			"samples of editors": {
+				"main.py": "print(1)", "main.go": "package main\nfunc main() {}", "src/Main.java": "class Main {}",
+			},
 			"an unused starter":   in(other.StarterFolder(), reformatted(other)),
 			"a sample in starter": handout(texts{"starter/main.py": "print(1)", "starter/notes.c": ""}),
+			"a hidden folder":     in(".history", halfFinished(l, nil)),
 			"an environment":      {"pyvenv.cfg": ""},
 		} {
 			t.Run(fmt.Sprint(l, " and ", name), func(t *testing.T) {
-				checkChosen(t, merged(in(dir, finished(l)), beside), dir)
+				checkPrograms(t, in("grader", merged(in(dir, finished(l)), beside)), "grader/"+dir)
 			})
 		}
 	}
 }
 
-func TestNothingInsideAStarterReplacesIt(t *testing.T) {
-	older := in("starter-python", finished(Python))
-	importing := strings.ReplaceAll(string(Python.Starter()["main.py"]), "import assign", "from k import assign")
-
-	for name, files := range map[string]texts{
-		"a package":  merged(reformatted(Python), texts{"main.py": importing, "k/assign.py": python}),
-		"a backup":   merged(texts{"assign.py": python}, in("backup", older)),
-		"an archive": halfFinished(Python, texts{"assign.py": "from k import *", "old.zip": zipped(older)}),
+func TestOnlyAnImportedFolderIsAPackage(t *testing.T) {
+	for l, imports := range map[Language]string{
+		Python:     "from k.assign import *",
+		JavaScript: `module.exports = require("./k/assign");`,
 	} {
-		t.Run(name, func(t *testing.T) { checkChosen(t, in("starter-python", files), "starter-python") })
+		_, file := l.Function(group.Assign)
+		checkPrograms(t, halfFinished(l, texts{
+			file: imports, "k/" + file: code(l, group.Assign, "New"), "old/" + file: code(l, group.Assign, "Old"),
+		}), ". old")
+	}
+}
+
+func TestProgramsThatDifferInOneNameAreTwo(t *testing.T) {
+	const assignor = "def assign_range(a, b): return %s(b)"
+	files := texts{"a/assign.py": fmt.Sprintf(assignor, "list"), "b/assign.py": fmt.Sprintf(assignor, "set")}
+	checkPrograms(t, files, "a b")
+}
+
+func TestSearchForProgramsEnds(t *testing.T) {
+	different, identical := texts{}, texts{}
+	for i := range 300 {
+		name := fmt.Sprintf("%03d/main.go", i)
+		different[name], identical[name] = work+"// "+name, work
+	}
+
+	for want, files := range map[string]texts{"8 and 292": different, "1 and 44": identical} {
+		u := mustOpen(t, writeArchive(t, zipped(files)))
+		if got := fmt.Sprint(len(u.Programs), " and ", len(u.Untried)); got != want {
+			t.Errorf("to be tried, and only named: got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestHomeTakesTheWorkThatWasSavedLast(t *testing.T) {
+	t.Chdir(writeFolder(t, merged(
+		in("starter", finished(Go)), in("starter-python", finished(Python)), in("starter-java", reformatted(Java)),
+		in("mine", finished(JavaScript)), in("copy", finished(Go)),
+	)))
+	checkNames(t, WorkBesideStarters(), "mine")
+
+	for i, save := range []struct{ file, want string }{
+		{"starter/assign.go", "starter starter-python"},
+		{"starter-python/decode.py", "starter-python starter"},
+		{"starter/main.go", "starter-python starter"}, // An update of the handout rewrites this file.
+		{"starter-java/Assign.java", "starter-python starter"},
+		{"mine/assign.js", "starter-python starter"},
+	} {
+		if err := os.Chtimes(save.file, time.Time{}, time.Now().Add(time.Duration(i+1)*time.Hour)); err != nil {
+			t.Fatal(err)
+		}
+		dir, others, _ := FindFolder("")
+		checkNames(t, append([]string{dir}, others...), save.want)
 	}
 }
 
@@ -115,12 +154,7 @@ func TestWhatIsBegun(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			files := merged(in("starter", finished(Go)), in("starter-python", merged(reformatted(Python), changes)))
-			t.Chdir(writeFolder(t, files))
-
-			if _, err := FindFolder(""); !errors.As(err, new(*SeveralFolders)) {
-				t.Errorf("at home: got %v", err)
-			}
-			checkNoProgram(t, ".", "more than one program")
+			checkPrograms(t, files, "starter starter-python")
 		})
 	}
 }
@@ -128,8 +162,8 @@ func TestWhatIsBegun(t *testing.T) {
 func TestUnusedStarterDoesNotCompeteWithOtherFolders(t *testing.T) {
 	for l := range Other {
 		top := writeFolder(t, merged(in(l.StarterFolder(), reformatted(l)), in("mine", finished(l))))
-		if s := mustRead(t, top); s.Dir != top+"/mine" || s.versions != nil {
-			t.Errorf("got %s and %v", s.Dir, s.versions)
+		if got := describeFirst(t, top); got != "Graded the program in "+top+"/mine." {
+			t.Errorf("got %s", got)
 		}
 	}
 }

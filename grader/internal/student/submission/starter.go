@@ -172,18 +172,6 @@ func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	return s.Placeholder(op)
 }
 
-// isComplete reports whether the programs together define both functions of the lesson: the decoder
-// and the range assignor.
-func isComplete(programs ...*Submission) bool {
-	has := func(op group.Op) bool {
-		return slices.ContainsFunc(programs, func(s *Submission) bool {
-			function, _ := s.Language.Function(op)
-			return s.Language != Other && s.defines(function)
-		})
-	}
-	return has(group.Decode) && has(group.Assign)
-}
-
 // hasMain reports whether the program has an entry point, either the starter's or its own.
 func (s *Submission) hasMain() bool {
 	_, hasFile := s.Files[s.Language.MainFile()]

@@ -1,27 +1,26 @@
-// Package submission finds the program in what a student has handed in.
+// Package submission finds the programs in what a student has handed in.
 //
-// The upload can be a folder, a zip or a tar.gz. The program may lie at any depth, even in a nested
-// archive. Executable bits, line ends and byte order marks do not matter, and missing starter files
-// are added. Three rules decide what is graded:
+// An upload earns what its best program earns. This package only lists the programs, and package grading
+// tries them. The upload can be a folder, a zip or a tar.gz. Open (upload.go) takes these steps:
 //
-//  1. A starter folder with the student's work is the program (search.go, begun.go). Without one, any
-//     folder can be. Two different programs are an error.
-//  2. An identical copy changes nothing (copies.go).
-//  3. Other versions of a function change no score, but are named (versions.go).
+//  1. It lists all folders, also those in archives (folder.go), except other people's (borrowed.go).
+//  2. It reads the code in each folder (search.go, files.go, module.go), and adds missing files from the
+//     starter (starter.go). Executable bits, line ends and byte order marks do not matter.
+//  3. It keeps the folders in which the student has begun to work (begun.go), except for identical
+//     copies (copies.go) and the packages of another program (nested.go).
+//  4. It notes the single files with other versions of a function, which are only named (versions.go).
+//
+// home.go chooses among the starter folders on the student's own machine.
 //
 // The search writes and executes nothing, and follows no symbolic link.
 package submission
 
 import (
-	"errors"
 	"fmt"
 	"maps"
-	"os"
 	"path"
-	"path/filepath"
 	"slices"
 
-	"muster/grader/internal/student/archive"
 	"muster/grader/internal/text"
 )
 
@@ -47,6 +46,14 @@ func (f Files) Size() int {
 type Submission struct {
 	Language Language
 
+	// IsBegun is false for a starter that only lies around, and for code that has nothing to do with the
+	// exercise, such as an editor's sample.
+	IsBegun bool
+
+	// Err is a *NoProgram if the program cannot be built as it is, for example because of a file's name.
+	// Files may then be incomplete.
+	Err error
+
 	// Files holds the program's files. Text files have no byte order mark, and their lines end in
 	// \n.
 	Files Files
@@ -62,7 +69,7 @@ type Submission struct {
 	// they belong to the program.
 	LeftOut []string
 
-	// Ignored lists the archives and the copies of files that were not graded, but may hold other work.
+	// Ignored lists the copies of files that were left out, but may hold other work.
 	// Their paths have the same form as Dir.
 	Ignored []string
 
@@ -70,26 +77,19 @@ type Submission struct {
 	Examples []byte
 
 	// Dir is the program's folder as the student knows it. It begins with the path that was passed
-	// to Read. If Packed is set, it leads through an archive, as in "work.zip/starter".
+	// to Open. If Packed is set, it leads through an archive, as in "work.zip/starter".
 	Dir    string
 	Packed bool
-
-	// Source is a sentence that tells the student which program was graded. It is "" if that is
-	// simply the given folder, with nothing added or ignored.
-	Source string
 
 	// MainPackage is the folder within Dir that holds the program's entry point. It is "." unless a
 	// Go or Java program is laid out in packages, with the entry point in a subfolder.
 	MainPackage string
 
-	// versions lists the upload's other versions of the exercise's functions.
-	versions []version
-
 	folder *folder // folder is the folder at Dir.
 }
 
 // NoProgram means that a submission cannot be graded until the student fixes it: it contains no
-// program or several programs, or it cannot be read.
+// program, or it cannot be read.
 type NoProgram struct {
 	// Reason says what is wrong and what to do, in the form of a Go error message. Sentence is the
 	// same text with a capital letter and a full stop, except that a leading path keeps its case.
@@ -125,73 +125,6 @@ func CannotBuild(s *Submission, cause error) error {
 	}
 }
 
-// Read returns the program in the folder or archive at path. The error is a *NoProgram, unless path
-// itself cannot be opened.
-//
-// Hidden folders mostly belong to tools, and may hold old versions of the work. A ZipFile next to
-// the folder that it was made from may be out of date too. So Read searches hidden folders, and
-// then the ZipFile, only if it finds no sign of work elsewhere.
-func Read(path string) (*Submission, error) {
-	var s *Submission
-	var err error
-	for _, where := range []scope{{}, {showsHidden: true}, {showsHidden: true, readsCopy: true}} {
-		s, err = newReader(where).readPath(path)
-		isOnlyStarter := err == nil && (s.IsUntouched() || !s.HasCode())
-		if !isOnlyStarter && !errors.Is(err, errNoWork) {
-			break
-		}
-	}
-
-	if errors.Is(err, errNoWork) {
-		return nil, NoProgramf("there is no program in %s. %s", filepath.ToSlash(filepath.Clean(path)), whatToHandIn)
-	}
-	return s, err
-}
-
-var errNoWork = errors.New("nothing looks like a program")
-
-func (r *reader) readPath(path string) (*Submission, error) {
-	info, err := os.Stat(path)
-	if err != nil || !info.IsDir() && !info.Mode().IsRegular() {
-		return nil, cannotOpen(path)
-	}
-
-	top := newFolder(nil, filepath.ToSlash(filepath.Clean(path)))
-	if info.IsDir() {
-		root, err := os.OpenRoot(path)
-		if err != nil {
-			return nil, cannotOpen(path)
-		}
-		defer root.Close()
-
-		if err := r.list(top, root, "."); err != nil {
-			return nil, err
-		}
-		return r.choose(top)
-	}
-
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, cannotOpen(path)
-	}
-	defer file.Close()
-
-	if info.Size() > maxUnpacked {
-		return nil, cannotUnpack(top, archive.ErrTooLarge)
-	}
-	if err := r.unpack(top, file, info.Size()); err != nil {
-		if errors.Is(err, archive.ErrFormat) && slices.Contains(workExtensions, filepath.Ext(path)) {
-			return nil, NoProgramf("%s is a single file. Name the folder of the whole program", top.path)
-		}
-		return nil, cannotUnpack(top, err)
-	}
-	return r.choose(top)
-}
-
-func cannotOpen(path string) error {
-	return fmt.Errorf("submission %s: not a folder or archive that can be read", path)
-}
-
 // RefuseScripts returns a *NoProgram unless the submission is source code in a language with a
 // starter. Scripts and binaries are refused because they can run anything, and so can do more harm.
 func (s *Submission) RefuseScripts() error {
@@ -203,9 +136,18 @@ func (s *Submission) RefuseScripts() error {
 		path.Join(s.Dir, Other.MainFile()))
 }
 
-// describe returns the sentence for s.Source. top is the root folder of the upload.
-func (s *Submission) describe(top *folder) string {
-	if s.Dir == top.path && !s.Packed && s.Added == nil && s.Ignored == nil {
+// Top returns the one of the paths passed to Open in which the program lies.
+func (s *Submission) Top() string { return s.folder.top().path }
+
+// IsStarterFolder reports whether the program is the very folder that was passed to Open, and that is a
+// starter folder.
+func (s *Submission) IsStarterFolder() bool { return s.folder.parent == nil && s.folder.isStarter() }
+
+// Describe returns a sentence that tells the student that s, one of the Programs, was graded. It is "" if
+// the upload is simply that program's folder, with nothing added or ignored.
+func (u *Upload) Describe(s *Submission) string {
+	ignored := slices.Concat(s.Ignored, u.Unreadable)
+	if len(u.Programs) == 1 && s.Dir == s.Top() && !s.Packed && s.Added == nil && ignored == nil {
 		return ""
 	}
 
@@ -213,8 +155,8 @@ func (s *Submission) describe(top *folder) string {
 	if s.Added != nil {
 		sentence += ", with " + text.Enumerate(s.Added) + " from the starter"
 	}
-	if s.Ignored != nil {
-		sentence += ", and not " + ListFiles(s.Ignored)
+	if ignored != nil {
+		sentence += ", and not " + ListFiles(ignored)
 	}
 	return sentence + "."
 }

@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	work      = "package main\n\nfunc main() {}\n"
+	work      = "package main\n\nfunc main() { answer(op) }\n"
 	otherWork = work + "// again\n"
 	decoder   = "package main\n\n// See func AssignRange.\nfunc DecodeSubscription() {}\n"
 	assignor  = "package main\n\nfunc AssignRange() {}\n"
@@ -74,6 +74,23 @@ func mustRead(t *testing.T, path string) *Submission {
 		t.Fatal(err)
 	}
 	return s
+}
+
+func mustOpen(t *testing.T, path string) *Upload {
+	t.Helper()
+	u, err := Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return u
+}
+
+// describeFirst returns all that a student is told about an upload, if its first program is graded.
+func describeFirst(t *testing.T, path string) string {
+	t.Helper()
+	u := mustOpen(t, path)
+	_, note := u.OtherVersions(u.Programs[0], lessonOps)
+	return strings.TrimSpace(u.Describe(u.Programs[0]) + " " + note)
 }
 
 func checkNames(t *testing.T, got []string, want string) {
@@ -263,41 +280,10 @@ func TestBinaries(t *testing.T) {
 	checkNames(t, s.Binaries(), "data.py")
 }
 
-// Loose files go before an archive, but never in silence.
-func TestIgnoredArchives(t *testing.T) {
-	early := texts{"decode.go": decoder, "assign.go": assignor}
-	with := func(name, content string) texts {
-		files := maps.Clone(early)
-		files[name] = content
-		return files
-	}
-	other := zipped(texts{"program/main.go": work})
-
-	for name, c := range map[string]struct {
-		files texts
-		want  string
-	}{
-		"beside":         {files: with(ZipFile, other), want: ZipFile},
-		"renamed":        {files: with("ann-final.zip", other), want: "ann-final.zip"},
-		"below":          {files: with("final/"+ZipFile, other), want: "final/" + ZipFile},
-		"above":          {files: handout(texts{"starter/assign.go": assignor, ZipFile: other}), want: ZipFile},
-		"packed twice":   {files: with(ZipFile, zipped(texts{ZipFile: other, "docs/a.txt": ""})), want: ZipFile},
-		"unknown format": {files: with("work.7z", "7z"), want: "work.7z"},
-		"in another folder": {
-			files: texts{"a/main.go": otherWork, "b/" + ZipFile: other, "b/notes/a.txt": ""}, want: "b/" + ZipFile,
-		},
-		"damaged":          {files: with(ZipFile, "PK"), want: ZipFile},
-		"the same program": {files: with(ZipFile, zipped(early))},
-		"no program":       {files: with("photos.zip", zipped(texts{"a.txt": ""}))},
-		"the only program": {files: texts{ZipFile: other}},
-	} {
-		for _, given := range []string{writeFolder(t, c.files), writeArchive(t, zipped(c.files))} {
-			s := mustRead(t, given)
-			got := strings.TrimPrefix(strings.Join(s.Ignored, " "), given+"/")
-			if got != c.want || strings.Contains(s.Source, ", and not "+given) != (c.want != "") {
-				t.Errorf("%s: ignored %q, want %q. %s", name, got, c.want, s.Source)
-			}
-		}
+func TestUnreadableArchiveIsNamed(t *testing.T) {
+	t.Chdir(writeFolder(t, texts{"main.go": work, "a.7z": "7z", "b.zip": "PK", "c.zip": zipped(texts{"a.txt": ""})}))
+	if got := describeFirst(t, "."); got != "Graded the program in ., and not a.7z and b.zip." {
+		t.Errorf("got %q", got)
 	}
 }
 
@@ -350,14 +336,14 @@ func TestSource(t *testing.T) {
 		"a":      "Graded the program in a/b.",
 		"c.zip":  "Graded the program in c.zip, with assign.go and main.go from the starter.",
 	} {
-		if got := mustRead(t, given).Source; got != want {
+		if got := describeFirst(t, given); got != want {
 			t.Errorf("%s: got %q, want %q", given, got, want)
 		}
 	}
 }
 
 func TestNoProgram(t *testing.T) {
-	const several, notAProgram = "more than one program", " is not a program that can be started"
+	const notAProgram = " is not a program that can be started"
 	packed := zipped(texts{"main.go": work})
 	courseTests, err := os.ReadFile("../../../../solution/solution_test.go")
 	if err != nil {
@@ -386,38 +372,12 @@ func TestNoProgram(t *testing.T) {
 			files:  texts{"main.go": work + strings.Repeat("//\n", maxGoBytes)},
 			reason: "larger than 4 MiB",
 		},
-		{name: "two folders", files: texts{"a/main.go": work, "b/main.go": otherWork}, reason: several},
-		{name: "two languages", files: texts{"main.go": work, "main.py": "x"}, reason: several},
-		{name: "folder and zip", files: texts{"a/main.go": otherWork, "a.zip": packed}, reason: several},
-		{
-			name:   "draft above another folder",
-			files:  texts{"try.go": work, "a/assign.go": assignor, "a/decode.go": decoder},
-			reason: several,
-		},
-		{name: "draft above Python", files: texts{"try.go": work, "a/main.py": python}, reason: several},
-		{
-			name: "a part and a zip of the whole",
-			files: texts{
-				"decode.go": decoder + "// newer", "a.zip": zipped(texts{"assign.go": assignor, "decode.go": decoder}),
-			},
-			reason: several,
-		},
-		{
-			name:   "one half loose, the other in a zip",
-			files:  texts{"assign.go": assignor, "a.zip": zipped(texts{"decode.go": decoder})},
-			reason: several,
-		},
 		{
 			name:   "starter and a script",
 			files:  handout(texts{"starter/leader.py": "x"}),
 			reason: "leader.py" + notAProgram,
 		},
 		{name: "lone copy in Python", files: texts{"main.py": "x", "assign (1).py": python}, reason: "is not read"},
-		{
-			name:   "a part and a zip of the whole, in Python",
-			files:  texts{"main.py": "x", "a.zip": zipped(texts{"assign.py": python})},
-			reason: several,
-		},
 		{name: "two copies", files: texts{"main-1.go": work, "main copy 2.go": otherWork}, reason: "two versions"},
 		{name: "go run", files: texts{"main.go": work, "run": "#!/bin/sh\nexec go run *.go"}, reason: "go command"},
 		{name: "go build", files: texts{"a/main.go": work, "run": "cd a && go build && ./a"}, reason: "go command"},

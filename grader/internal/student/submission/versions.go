@@ -12,30 +12,29 @@ import (
 )
 
 // A version is a file that seems to define one of the exercise's functions, and differs from the file
-// in which the program has it.
+// in which any program of the upload has it.
 //
-// Students hand in assign_final.py or assign.py.txt beside an older assign.py, or finish their work
-// outside the starter folder. But such a file may as well be a draft, a helper that the program calls,
-// or notes that quote one line. So it changes no score, and reports only name it.
-type version struct {
-	op       group.Op
-	language Language
-	file     string // file is a path of the same form as Submission.Dir.
+// Students hand in assign_final.py or assign.py.txt beside an older assign.py. But such a file may as
+// well be a draft, a helper that the program calls, or notes that quote one line. So it changes no
+// score, and reports only name it.
+
+// A source is a file that mentions one of the exercise's functions, and so may be a version.
+type source struct {
+	path    string // path has the same form as Submission.Dir.
+	content []byte
 }
 
-// findVersions sets s.versions.
-func (r *reader) findVersions(s *Submission) {
-	graded := map[group.Op][]byte{}
-	for _, op := range group.Ops {
-		graded[op] = s.Files[s.gradedFile(op)]
-	}
+// maxSearched limits the bytes of all sources, since looking for definitions is slow. It is enough for
+// about a hundred programs.
+const maxSearched = 1 << 20
 
-	// Looking for definitions is slow, so an upload must not have any amount of text searched.
-	const maxSearched = 1 << 20 // This is about a hundred programs.
+// findSources returns the sources among the files of the folders.
+func (r *reader) findSources(folders []*folder) []source {
+	r.loaded = 0
 
-	starter := s.Language.NewFolder()
+	var sources []source
 	searched := 0
-	for _, f := range s.uploadedFolders() {
+	for _, f := range folders {
 		for _, name := range f.fileNames() {
 			if searched > maxSearched || !mayBeSource(name, f.files[name].size) {
 				continue
@@ -43,21 +42,35 @@ func (r *reader) findVersions(s *Submission) {
 
 			content, _ := r.read(f, name) // A file that cannot be read defines nothing.
 			content = toUTF8(normalize(content))
-			if isBinary(content) || bytes.Equal(content, starter[name]) || !mentionsFunction(content) {
-				continue
-			}
-
-			searched += len(content)
-			for _, op := range group.Ops {
-				if bytes.Equal(content, graded[op]) {
-					continue
-				}
-				if language, ok := s.languageThatBegins(content, op); ok {
-					s.versions = append(s.versions, version{op: op, language: language, file: path.Join(f.path, name)})
-				}
+			if !isBinary(content) && mentionsFunction(content) {
+				sources = append(sources, source{path: path.Join(f.path, name), content: content})
+				searched += len(content)
 			}
 		}
 	}
+	return sources
+}
+
+// versions returns the paths of the versions of the function for op, by language. s is the graded program.
+func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
+	isKnown := map[string]bool{}
+	for _, program := range u.Programs {
+		isKnown[string(program.Files[program.gradedFile(op)])] = true
+	}
+	for _, content := range s.Language.NewFolder() {
+		isKnown[string(content)] = true
+	}
+
+	versions := map[Language][]string{}
+	for _, file := range u.sources {
+		if isKnown[string(file.content)] || slices.Contains(u.Untried, path.Dir(file.path)) {
+			continue
+		}
+		if language, ok := s.languageThatBegins(file.content, op); ok {
+			versions[language] = append(versions[language], file.path)
+		}
+	}
+	return versions
 }
 
 // mentionsFunction reports whether content has the name of one of the exercise's functions.
@@ -119,7 +132,10 @@ func (s *Submission) gradedFile(op group.Op) string {
 func (s *Submission) uses(name string) bool {
 	switch s.Language {
 	case Go:
-		return isCompiled(path.Base(name), s.Files[name])
+		// An empty assign.go breaks the build, so the work in "assign (1).go" does not run.
+		original, exists := s.Files[OriginalName(name)]
+		isBesideEmpty := exists && len(bytes.TrimSpace(Go.WithoutComments(original))) == 0
+		return isCompiled(path.Base(name), s.Files[name]) && !isBesideEmpty
 	case Java:
 		return !s.UsesStarter() // The starter's Main.java calls only the starter's classes.
 	}
@@ -128,19 +144,13 @@ func (s *Submission) uses(name string) bool {
 
 // OtherVersions returns the files of the upload that seem to have another version of the function for one
 // of the ops, and a note about them for the student. The note is safe to print, and is "" if there are no
-// such files. It does not say that they were not graded, since the program may call them.
-func (s *Submission) OtherVersions(ops []group.Op) (files []string, note string) {
+// such files. It does not say that they were not graded, since s, the graded program, may call them.
+func (u *Upload) OtherVersions(s *Submission, ops []group.Op) (files []string, note string) {
 	var sentences []string
 	for _, op := range ops {
+		versions := u.versions(s, op)
 		for l := range Other {
-			var others []string
-			for _, v := range s.versions {
-				if v.op == op && v.language == l {
-					others = append(others, v.file)
-				}
-			}
-
-			if others != nil {
+			if others := versions[l]; others != nil {
 				files = append(files, others...)
 				sentences = append(sentences, s.describeVersions(op, l, others))
 			}
@@ -172,7 +182,7 @@ func ListFiles(paths []string) string {
 		names = append(names, text.Truncate(text.EscapeLine(file), maxColumns))
 	}
 	if more := len(paths) - len(names); more > 0 {
-		names = append(names, text.Count(more, "more file"))
+		names = append(names, fmt.Sprint(more, " more"))
 	}
 	return text.Enumerate(names)
 }

@@ -38,8 +38,9 @@ func halfFinished(l Language, others texts) texts {
 // checkNamed checks which file is named as another version of the range assignor. want may be "".
 func checkNamed(t *testing.T, files texts, want string) {
 	t.Helper()
-	s := mustRead(t, writeFolder(t, files))
-	others, note := s.OtherVersions([]group.Op{group.Assign})
+	u := mustOpen(t, writeFolder(t, files))
+	s := u.Programs[0]
+	others, note := u.OtherVersions(s, []group.Op{group.Assign})
 
 	got := strings.TrimPrefix(strings.Join(others, " "), s.Dir+"/")
 	if got != want || !strings.Contains(note, want) || (note == "") != (want == "") {
@@ -67,6 +68,7 @@ func TestMisplacedWorkIsNamed(t *testing.T) {
 	checkNamed(t, halfFinished(Java, texts{"Mine.java": method}), "Mine.java")
 	checkNamed(t, halfFinished(JavaScript, texts{"mine.js": "const assignRange = async () => {}"}), "mine.js")
 	checkNamed(t, texts{"assign.py": "", "assign-2.py": code(Python, group.Assign, "")}, "assign-2.py")
+	checkNamed(t, halfFinished(Go, texts{"assign.go": "", "assign (1).go": assignor}), "assign (1).go")
 
 	notebook := `{"source": ["# My work\n", "def assign_range(topics, members):\n"]}`
 	checkNamed(t, halfFinished(Python, texts{"work.ipynb": notebook}), "work.ipynb")
@@ -120,12 +122,13 @@ func TestVersionBesideAWrittenFunctionIsNamed(t *testing.T) {
 
 func TestWorkOutsideTheStarterIsNamed(t *testing.T) {
 	t.Chdir(writeFolder(t, merged(
-		in("starter", halfFinished(Go, nil)), texts{"assign.go": assignor, "mine/assign.py": python})))
+		in("starter", halfFinished(Go, nil)), texts{"assign.txt": assignor, "mine/ranges.py": python})))
 
-	const want = "There seems to be a version of AssignRange in assign.go; the place for this function is " +
-		"starter/assign.go. There seems to be a version of assign_range in mine/assign.py. " +
+	const want = "There seems to be a version of AssignRange in assign.txt; the place for this function is " +
+		"starter/assign.go. There seems to be a version of assign_range in mine/ranges.py. " +
 		"Check that your program uses the version that you want."
-	if _, got := mustRead(t, ".").OtherVersions([]group.Op{group.Assign}); got != want {
+	u := mustOpen(t, ".")
+	if _, got := u.OtherVersions(u.Programs[0], []group.Op{group.Assign}); got != want {
 		t.Errorf("got %q", got)
 	}
 }
@@ -143,5 +146,15 @@ func TestGoDefinitionsAreFoundExactly(t *testing.T) {
 		if got := Go.defines([]byte(test.source), "AssignRange"); got != test.want {
 			t.Errorf("%s: got %v", name, got)
 		}
+	}
+}
+
+func TestSearchForVersionsEnds(t *testing.T) {
+	files := halfFinished(Python, nil)
+	for i := range 20 {
+		files[fmt.Sprint(i, ".txt")] = python + strings.Repeat("\n", 200_000)
+	}
+	if got := len(mustOpen(t, writeFolder(t, files)).sources); got != 6 {
+		t.Errorf("%d files are searched, but 6 are more than 1 MiB", got)
 	}
 }

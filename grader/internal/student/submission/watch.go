@@ -68,11 +68,7 @@ func (w Watcher) list(out io.Writer, root string) {
 	}
 
 	entries, _ := os.ReadDir(root) // The folder may just have been deleted.
-	var names []string
-	for _, entry := range entries {
-		names = append(names, entry.Name())
-	}
-	if isPythonEnvironment(names) {
+	if isPythonEnvironment(namesOf(entries)) {
 		return
 	}
 

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"path"
 	"slices"
+	"strings"
 )
 
 // WriteZip writes s as a zip file, from which Read recovers the same program. The zip file contains
@@ -13,7 +15,7 @@ import (
 // bytes.
 func WriteZip(w io.Writer, s *Submission) error {
 	// With a top folder, unpacking the zip by hand scatters no files. If the program contains a starter
-	// folder, such as a backup, the top folder has to be one too, or Read would choose the backup.
+	// folder, such as a backup, the top folder has to be one too, or the backup would win a tie.
 	folder := "program/"
 	if slices.ContainsFunc(s.Files.Names(), isInStarterFolder) {
 		folder = starterFolder + "-" + folder
@@ -38,4 +40,9 @@ func WriteZip(w io.Writer, s *Submission) error {
 		}
 	}
 	return packed.Close()
+}
+
+// isInStarterFolder reports whether a file's relative path leads through a starter folder.
+func isInStarterFolder(name string) bool {
+	return slices.ContainsFunc(strings.Split(path.Dir(name), "/"), isStarterFolder)
 }

@@ -20,5 +20,5 @@ jobs:
         run: |
           sh .install-runtimes.sh "$RUNNER_TOOL_CACHE/runtimes"
           echo "$RUNNER_TOOL_CACHE/runtimes/bin" >> "$GITHUB_PATH"
-      # This grades the whole repository, as your instructor does if you hand that in.
-      - run: make grade SUBMISSION=.
+      # This grades the best starter folder. For a program with files elsewhere, add SUBMISSION=.
+      - run: make grade ARGS=--best

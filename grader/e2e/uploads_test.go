@@ -1,0 +1,116 @@
+//go:build slow
+
+package e2e
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/grading"
+	"muster/grader/internal/student/submission"
+)
+
+// stagePoints has what a program earns in the small course, at each stage that programAt knows.
+var stagePoints = map[string]int{"untouched": 0, "printing": 0, "broken": 0, "half": 50, "finished": 100}
+
+// programAt returns the files of a Go program at a stage of the work.
+func programAt(t *testing.T, stage string) gradertest.Tree {
+	files := gradertest.Tree{}
+	for name, content := range submission.Go.Starter() {
+		files[name] = string(content)
+	}
+	solution := gradertest.ReadTree(t, gradertest.Solution(t))
+
+	switch begins := gradertest.DecodeBegins; stage {
+	case "printing":
+		files["decode.go"] = strings.Replace(files["decode.go"], begins, begins+"println(1)\n", 1)
+	case "broken":
+		files["decode.go"] = solution["decode.go"] + "}"
+	case "half":
+		files["decode.go"] = solution["decode.go"]
+	case "finished":
+		files["decode.go"], files["assign.go"] = solution["decode.go"], solution["assign.go"]
+	}
+	return files
+}
+
+// addProgram puts files into a folder of an upload. The folder's path may lead through a zip file.
+func addProgram(t *testing.T, upload gradertest.Tree, dir string, files gradertest.Tree) {
+	if outside, inside, isPacked := strings.Cut(dir, ".zip"); isPacked {
+		packed := gradertest.Tree{}
+		addProgram(t, packed, "."+inside, files)
+		upload[path.Clean(outside+".zip")] = packed.Zip(t)
+		return
+	}
+	for name, content := range files {
+		upload[path.Join(dir, name)] = content
+	}
+}
+
+func smallCourse() *course.Course {
+	return must(grading.LoadCourse(course.Sources{Features: "testdata/small-course"}))
+}
+
+func TestUploadsOfTheReference(t *testing.T) {
+	t.Parallel()
+	row := regexp.MustCompile("(?m)^\\| (.*) \\| `(.*)` \\| (all|half|none) \\|")
+	program := regexp.MustCompile("(\\w+) in `(.*?)`")
+	points := map[string]int{"all": 100, "half": 50}
+
+	rows := row.FindAllStringSubmatch(gradertest.ReadFile(t, "../docs/reference.md"), -1)
+	if len(rows) < 10 {
+		t.Fatalf("the table has %d rows", len(rows))
+	}
+	for _, cells := range rows {
+		upload := gradertest.Tree{}
+		for _, p := range program.FindAllStringSubmatch(cells[1], -1) {
+			addProgram(t, upload, p[2], programAt(t, p[1]))
+		}
+
+		dir := filepath.ToSlash(upload.Write(t, t.TempDir()))
+		r := gradeWith(t, dir, smallCourse(), final())
+		if r.Folder != path.Join(dir, cells[2]) || r.Points != points[cells[3]] || !r.HasRun() {
+			t.Errorf("%s: %d points. %s %s", cells[1], r.Points, r.Source, r.Next)
+		}
+	}
+}
+
+// After each program that is added, the upload must earn what the best so far earns alone. The
+// environment variable N says how many uploads are drawn.
+func TestAnotherProgramNeverLowersTheScore(t *testing.T) {
+	t.Parallel()
+	uploads := 1
+	fmt.Sscan(os.Getenv("N"), &uploads) // Without the variable, the number stays.
+
+	stages := slices.Sorted(maps.Keys(stagePoints))
+	places := []string{
+		".", "starter", "starter-go", "starter/old", "mine", "mine/backup/starter", "a/b/c",
+		"submission.zip/program", "old.zip/starter", "starter/v1.zip", "all.zip/inner.zip/work",
+	}
+	for seed := range uint64(uploads) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		upload, want, added := gradertest.Tree{}, 0, ""
+
+		for _, i := range random.Perm(len(places))[:submission.MaxPrograms] {
+			stage := stages[random.IntN(len(stages))]
+			files := programAt(t, stage)
+			files["decode.go"] += fmt.Sprintln("// version", random.IntN(3))
+			addProgram(t, upload, places[i], files)
+			want, added = max(want, stagePoints[stage]), added+stage+" in "+places[i]+"; "
+
+			if r := gradeWith(t, upload.Write(t, t.TempDir()), smallCourse(), final()); r.Points != want {
+				t.Fatalf("%sgot %d points, want %d. %s %s", added, r.Points, want, r.Source, r.Next)
+			}
+		}
+	}
+}

@@ -1,0 +1,147 @@
+package grading
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/report"
+	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+// A Choice is the best program of an upload, and the reasons why.
+type Choice struct {
+	Best *submission.Submission
+
+	// Trials has an entry for each program, in the order in which they are tried.
+	Trials report.Trials
+
+	// results has the best program's results on the visible rules that count. It is nil if that program
+	// does not run.
+	results []*levelResult
+}
+
+// Choose runs the visible rules on each program of an upload, until one passes them. The best program is
+// that one, or else the first with the most points.
+//
+// The trials always use the whole course and the Final mode, so that a student at home, and an
+// instructor who looks at one scenario, get the same program as the class does. No trial sends a hidden
+// request, which one program could otherwise leave for the next to print.
+//
+// A program that the machine cannot run might be the best. So that is an error, unless another passes.
+func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Settings) (*Choice, error) {
+	s.Mode = Final
+	choice := &Choice{}
+	best, hasPassed := 0, false
+	var machineErr error
+
+	for i, program := range u.Programs {
+		trial := report.Trial{Folder: text.EscapeLine(program.Dir), Language: program.Language.String()}
+		if hasPassed {
+			trial.Outcome = report.NotNeeded
+			choice.Trials = append(choice.Trials, trial)
+			continue
+		}
+
+		a := &attempt{Settings: s, path: trial.Folder, course: c.Whole(), submission: program}
+		results, err := a.try(ctx, &trial)
+		if ctx.Err() != nil {
+			return nil, ErrInterrupted
+		}
+		if err != nil {
+			machineErr = cmp.Or(machineErr, fmt.Errorf("trying the program in %s: %w", trial.Folder, err))
+		}
+
+		choice.Trials = append(choice.Trials, trial)
+		hasPassed = trial.Outcome == report.Pass
+		if i == 0 || isBetter(trial, choice.Trials[best]) {
+			best, choice.Best, choice.results = i, program, results
+		}
+	}
+	if machineErr != nil && !hasPassed {
+		return nil, machineErr
+	}
+
+	choice.Trials[best].IsBest = true
+	for _, dir := range u.Untried {
+		choice.Trials = append(choice.Trials, report.Trial{Folder: text.EscapeLine(dir), Outcome: report.OverLimit})
+	}
+	return choice, nil
+}
+
+// isBetter reports whether a trial beats an earlier one. Any score beats having none.
+func isBetter(later, earlier report.Trial) bool {
+	if earlier.Outcome == report.NotGraded {
+		return later.Outcome != report.NotGraded
+	}
+	return later.Outcome == report.Pass || later.Points > earlier.Points
+}
+
+// try builds the attempt's program, runs the visible rules that count, and fills in the trial. The
+// results are nil if the program does not run. An error is the fault of the machine or the grader.
+func (a *attempt) try(ctx context.Context, trial *report.Trial) ([]*levelResult, error) {
+	a.progress("trying")
+
+	var results []*levelResult
+	built, err := a.buildTarget(ctx)
+	if err == nil {
+		defer built.Close()
+		results, err = a.visibleResults(ctx)
+	}
+
+	missing, isMissing := errors.AsType[*submission.NoProgram](err)
+	_, isBroken := errors.AsType[*student.Broken](err)
+	switch {
+	case isBroken:
+		trial.Outcome = report.Broken
+		return nil, nil
+	case isMissing:
+		trial.Outcome, trial.Reason = report.NotGraded, missing.Reason
+		return nil, nil
+	case err != nil:
+		trial.Outcome, trial.Reason = report.NotGraded, "this machine could not run it"
+		return nil, err
+	}
+
+	trial.Outcome, trial.Points = report.Fail, score(results).Points
+	if passesVisibleRules(results) {
+		trial.Outcome = report.Pass
+	}
+	return results, nil
+}
+
+// findProgram opens the upload, and sets the program to grade.
+func (a *attempt) findProgram(ctx context.Context, load Loader) (err error) {
+	if a.upload, err = submission.Open(a.path); err != nil {
+		return err
+	}
+	a.submission = a.upload.Programs[0]
+
+	// A student who practises in a starter folder wants to hear about the last edit, even if a backup in
+	// that folder earns more.
+	if a.Mode == Practice && a.submission.IsStarterFolder() && !a.SourceOnly {
+		a.upload.Programs, a.upload.Untried = a.upload.Programs[:1], nil
+	}
+	if len(a.upload.Programs) == 1 && a.upload.Untried == nil {
+		return nil
+	}
+
+	c, err := load()
+	if err != nil {
+		return err
+	}
+	choice, err := Choose(ctx, a.upload, c, a.Settings)
+	if err != nil {
+		return err
+	}
+
+	a.submission, a.trials = choice.Best, choice.Trials
+	if c == c.Whole() {
+		a.tried = choice.results
+	}
+	return nil
+}

@@ -1,0 +1,98 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+// A Trial says what one of several programs in an upload has earned on the visible rules. Its texts are
+// safe to print.
+type Trial struct {
+	Folder   string `json:"folder"`
+	Language string `json:"language,omitempty"` // Language is "" if the outcome is OverLimit.
+
+	// Outcome is the verdict on the visible rules, or NotNeeded or OverLimit.
+	Outcome string `json:"outcome"`
+	Points  int    `json:"points"`
+
+	// Reason says why the outcome is NotGraded.
+	Reason string `json:"reason,omitempty"`
+
+	// IsBest is true for the program that was graded.
+	IsBest bool `json:"best,omitempty"`
+}
+
+// These are the outcomes of a program that was not tried.
+const (
+	NotNeeded = "not-needed" // An earlier program has passed the visible rules.
+	OverLimit = "over-limit" // The upload has too many programs.
+)
+
+// Trials has the trials of one upload, in their order.
+type Trials []Trial
+
+// InWords returns sentences for the student that say what each program has earned, or "" if there are no
+// trials.
+func (trials Trials) InWords() string {
+	if len(trials) == 0 {
+		return ""
+	}
+	return "Of several programs, the best on the visible rules counts: " + trials.List() + "."
+}
+
+// List returns a clause for each program, with semicolons between them. Its length is limited.
+func (trials Trials) List() string {
+	var clauses, overLimit []string
+	for _, t := range trials {
+		if t.Outcome == OverLimit {
+			overLimit = append(overLimit, t.Folder)
+		} else {
+			clauses = append(clauses, t.clause())
+		}
+	}
+
+	if overLimit != nil {
+		clauses = append(clauses, "there were too many to try "+submission.ListFiles(overLimit))
+	}
+	return strings.Join(clauses, "; ")
+}
+
+func (t Trial) clause() string {
+	const maxColumns = 200
+
+	result := "earns " + text.Count(t.Points, "point")
+	switch t.Outcome {
+	case Pass:
+		result = "passes all visible rules"
+	case Broken:
+		result = "does not build or start"
+	case NotGraded:
+		result = "has no score (" + text.Truncate(t.Reason, 2*maxColumns) + ")"
+	case NotNeeded:
+		result = "did not have to be tried"
+	}
+
+	about := t.Language
+	if t.IsBest {
+		about += ", graded"
+	}
+	return fmt.Sprintf("%s (%s) %s", text.Truncate(t.Folder, maxColumns), about, result)
+}
+
+// NameWorkBeside shows the folders with work that lie beside the starter folders, and for each the
+// command that grades it.
+func NameWorkBeside(s *text.Screen, dirs []string, in text.Invocation) {
+	if len(dirs) == 0 {
+		return
+	}
+
+	s.Gap()
+	s.Wrap("note: ", "There is work outside the starter folders, which was not run. To grade it:")
+	for _, dir := range dirs {
+		in.Folder = dir
+		s.Paste("        " + in.Command("grade"))
+	}
+}
