@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/misread"
 	"muster/grader/internal/explain/mistake"
+	"muster/grader/internal/explain/mistake/misread"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/text"

@@ -5,7 +5,7 @@
 //
 //   - counterexample stores the program's answers, and shrinks a failing case.
 //   - mistake identifies known mistakes by testing hypotheses and running metamorphic tests.
-//   - misread measures which bytes a decoder takes for each field.
+//   - mistake/misread measures which bytes a decoder takes for each field.
 //   - symptom describes a wrong answer that matches no known mistake.
 //   - trace shows the student's code with the values that it computed for the failing case.
 package explain

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"muster/grader/internal/course"
-	"muster/grader/internal/explain/misread"
+	"muster/grader/internal/explain/mistake/misread"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain"
-	"muster/grader/internal/explain/misread"
+	"muster/grader/internal/explain/mistake/misread"
 	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/text"
 )

@@ -19,7 +19,7 @@ var decoderMistakes = []Mistake{
 		ShowsTitle: hasWrongNames,
 		Variants:   []reference.Knobs{{ReadsText: true}},
 		Accepts:    acceptsAsText,
-		Needs:      hasWrongNamesWithLetters,
+		Needs:      returnsOtherLetters,
 	},
 	{
 		ID:       "little-endian-lengths",
@@ -220,10 +220,14 @@ func hasWrongNames(c *counterexample.Case) bool {
 	return want != nil && got != nil && len(got.Topics) > 0 && !slices.Equal(got.Topics, want.Topics)
 }
 
-// hasWrongNamesWithLetters is the evidence for reading text. A program that only ever answers if the bytes
-// have no letters would agree with that mistake too.
-func hasWrongNamesWithLetters(c *counterexample.Case) bool {
-	return hasWrongNames(c) && letters(c.Got.Subscription) != ""
+// returnsOtherLetters is the evidence for reading text: the topics have letters, and not just those of the
+// names. Without it, a program would fit that answers only if no other byte looks like a letter.
+func returnsOtherLetters(c *counterexample.Case) bool {
+	if !hasWrongNames(c) {
+		return false
+	}
+	got := letters(c.Got.Subscription)
+	return got != "" && got != letters(c.Expected.Subscription)
 }
 
 // letters returns the characters of all topics that Kafka allows in a name.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/misread"
+	"muster/grader/internal/explain/mistake/misread"
 	"muster/grader/internal/kafka/group"
 )
 

@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"muster/grader/internal/explain/counterexample"
-	"muster/grader/internal/explain/misread"
+	"muster/grader/internal/explain/mistake/misread"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/text"
 )
@@ -65,7 +65,8 @@ func couldCause(m *misread.Misreading, c *counterexample.Case) bool {
 	case want == nil, needsTwoBytes(shown) && !needsTwoBytes(want), hasAccent(shown) && !hasAccent(want):
 		return false
 	case got == nil:
-		return len(want.Topics) > 0 // An unfinished decoder may rely on a first topic.
+		// A decoder that does not look for the length of the user data yet may rely on a first topic.
+		return len(want.Topics) > 0 || m.Field == misread.UserData && !m.InContent
 	case m.Field == misread.Version:
 		return got.Version != want.Version
 	case m.Field == misread.UserData:
@@ -86,22 +87,29 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 
 	isWholeNumber := !m.InContent && !m.IsPartial
 	withoutVersion := misread.Span{Start: m.Correct.Start - versionWidth, End: m.Correct.End - versionWidth}
-	returnsVersion := func(c *counterexample.Case) bool { return hasSubscription(c) && c.Got.Subscription.Version != 0 }
-	beginsTopics := m.Field == misread.Count ||
-		m.Field == misread.FirstName && !slices.ContainsFunc(cases, returnsVersion)
+	beginsTopics := m.Field == misread.Count || m.Field == misread.FirstName && slices.ContainsFunc(cases, lacksVersion)
+	overlaps := m.Taken.Start < m.Correct.End && m.Correct.Start < m.Taken.End
 
 	switch {
 	case m.IsLittleEndian:
 		return Named("little-endian-lengths")
 	case hasAccent(m.Case.Expected.Subscription):
 		return Named("length-in-characters")
-	case isWholeNumber && m.Taken.Len() != m.Correct.Len():
+	case isWholeNumber && overlaps && m.Taken.Len() != m.Correct.Len():
 		return Named("wrong-length-width")
 	case isWholeNumber && m.Taken == withoutVersion && beginsTopics:
 		return Named("version-not-read")
 	}
 
 	named := Named("misread-field")
+	if m.ExtraNames != 0 {
+		named.Title = "You take " + oneNameOff[m.ExtraNames] + " than there are topics"
+		named.What = "The number after the version says how many names follow."
+		named.Hint = "Read and return exactly that many."
+		named.Symptom = true // The loop may be wrong, or the list, so the student needs to see the code.
+		return named
+	}
+
 	named.Title = "You take " + subject(m) + " from the wrong bytes"
 	named.What, named.Hint = fieldWords[m.Field].place, fieldWords[m.Field].hint
 	if m.InContent {
@@ -113,6 +121,15 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 	}
 	return named
 }
+
+// lacksVersion reports whether the program returns version 0 in place of another.
+func lacksVersion(c *counterexample.Case) bool {
+	want, got := c.Expected.Subscription, c.Got.Subscription
+	return want != nil && got != nil && want.Version != 0 && got.Version == 0
+}
+
+// oneNameOff has the words for each value of Misreading.ExtraNames but 0.
+var oneNameOff = map[int]string{+1: "one name more", -1: "one name fewer"}
 
 // A wrong start and a wrong size can give the same answers, so each piece of advice covers both.
 const (
@@ -160,6 +177,8 @@ func subject(m *misread.Misreading) string {
 func DescribeMisreading(m *misread.Misreading) string {
 	yours := "yours comes from " + describeSpan(m.Taken)
 	switch {
+	case m.ExtraNames != 0:
+		yours = "you take " + oneNameOff[m.ExtraNames] + " than it says"
 	case m.IsLittleEndian && m.Taken == m.Correct:
 		yours = "you read them from right to left"
 	case m.IsLittleEndian:

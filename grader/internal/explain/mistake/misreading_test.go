@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"muster/grader/internal/explain/misread"
+	"muster/grader/internal/explain/mistake/misread"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 )
@@ -116,6 +116,15 @@ func TestMisreadFieldIsFound(t *testing.T) {
 			nameDraft(func(b []byte) []byte { return b[8:][:b[7]] }),
 			"wrong-length-width", firstLength + "yours comes from byte 7",
 		},
+		{
+			withTopics(func(names []string) []string { return append(names, "") }),
+			"misread-field", "the number of topics is in bytes 2 to 5, but you take one name more than it says",
+		},
+		{
+			nameDraft(func(b []byte) []byte { return b[8:][:unsigned(b[2:6]...)] }),
+			"misread-field", firstLength + "yours comes from bytes 2 to 5",
+		},
+		{loopDraft(4, afterName), "misread-field", firstLength + "yours comes from bytes 4 to 5"},
 		{loopDraft(5, afterName), "misread-field", firstLength + "yours comes from bytes 5 to 6"},
 		{loopDraft(2, afterName), "misread-field", firstLength + "you read a number that includes byte 3"},
 		{
@@ -189,7 +198,6 @@ func TestOtherDecodersMisreadNothing(t *testing.T) {
 		"reversed":        withTopics(func(names []string) []string { slices.Reverse(names); return names }),
 		"joined":          withTopics(func(names []string) []string { return []string{strings.Join(names, "")} }),
 		"letters":         withTopics(func(names []string) []string { return strings.Split(names[0], "") }),
-		"first left out":  withTopics(func(names []string) []string { return names[1:] }),
 	} {
 		if m := misread.Find(t.Context(), decoder.program()); m != nil {
 			t.Errorf("%s: %s", name, DescribeMisreading(m))

@@ -66,9 +66,9 @@ func changingOrder(shown *counterexample.Case) *Finding {
 	switch {
 	case !hasAssignment(shown):
 	case len(shown.Request.Topics) > 1 && shown.Request.Op == group.RoundRobin:
-		f.Hint = "If the member ids or the topics come out of one, sort them afterwards."
+		f.Hint = "If the member ids or the topics come out of a map or a set, sort them afterwards."
 	case len(shown.Request.Members) > 1:
-		f.Hint = "If the member ids come out of one, sort them afterwards."
+		f.Hint = "If the member ids come out of a map or a set, sort them afterwards."
 	}
 	return f
 }

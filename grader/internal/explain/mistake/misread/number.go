@@ -26,12 +26,12 @@ const (
 var highCountBytes = Span{Start: 2, End: 4}
 
 // findNumber returns the bytes of the field's number, if they are others than the correct ones.
-func (e *experiment) findNumber(ctx context.Context) *Misreading {
-	base, first := e.base, 1
-	positions := nearestFirst(e.place.End - 1)
-	if e.field.hasContent() {
+func (ms *measurement) findNumber(ctx context.Context) *Misreading {
+	base, first := ms.base, 1
+	positions := nearestFirst(ms.place.End - 1)
+	if ms.field.hasContent() {
 		first = smallLength
-		if _, ignoresCount := e.observe(ctx, nil); ignoresCount && e.field == FirstName {
+		if _, ignoresCount := ms.observe(ctx, nil); ignoresCount && ms.field == FirstName {
 			base = nil
 		} else {
 			positions = slices.DeleteFunc(positions, highCountBytes.Contains)
@@ -39,23 +39,23 @@ func (e *experiment) findNumber(ctx context.Context) *Misreading {
 	}
 
 	for _, lowest := range positions {
-		excess, follows := e.follows(ctx, base, lowest, first)
+		excess, follows := ms.follows(ctx, base, lowest, first)
 		if !follows {
 			continue
 		}
 
 		head, n := withByte(base, lowest, first), first+excess
-		m := e.measureWidth(ctx, head, lowest, n)
+		m := ms.measureWidth(ctx, head, lowest, n)
 		isExplained := isNear(n, m.numberIn(head))
-		if !isExplained || m.numberIn(e.encode()) == e.value || !e.staysInPlace(ctx, m, head, n) {
+		if !isExplained || m.numberIn(ms.encode()) == ms.value || !ms.staysInPlace(ctx, m, head, n) {
 			return nil
 		}
-		if m.IsPartial && lowest == e.place.End-1 {
+		if m.IsPartial && lowest == ms.place.End-1 {
 			return nil // The bytes that are known are the correct ones.
 		}
 		return m
 	}
-	return e.findByteThatGivesOne(ctx)
+	return ms.findByteThatGivesOne(ctx)
 }
 
 // nearestFirst returns the positions up to reach bytes after a position, sorted by their distance from it.
@@ -77,15 +77,15 @@ func isNear(a, b int) bool { return distance(a, b) <= 1 }
 
 // follows reports whether the field's number goes up in step with the byte at a position, for three
 // values from first on. excess is the number minus the byte.
-func (e *experiment) follows(ctx context.Context, base []byte, position, first int) (excess int, ok bool) {
-	n, _ := e.observe(ctx, withByte(base, position, first))
-	if n <= 0 || !e.field.hasContent() && n != first {
+func (ms *measurement) follows(ctx context.Context, base []byte, position, first int) (excess int, ok bool) {
+	n, _ := ms.observe(ctx, withByte(base, position, first))
+	if n <= 0 || !ms.field.hasContent() && n != first {
 		return 0, false
 	}
 
 	// The steps are out of order, so that a list that grows with each request does not follow them.
 	for _, step := range []int{2, 1} {
-		if !e.yields(ctx, withByte(base, position, first+step), n+step) {
+		if !ms.yields(ctx, withByte(base, position, first+step), n+step) {
 			return 0, false
 		}
 	}
@@ -94,16 +94,16 @@ func (e *experiment) follows(ctx context.Context, base []byte, position, first i
 
 // measureWidth returns all bytes of the number whose lowest byte is known. n is the number that the
 // program reads from head.
-func (e *experiment) measureWidth(ctx context.Context, head []byte, lowest, n int) *Misreading {
-	m := &Misreading{Field: e.field, Correct: e.place}
+func (ms *measurement) measureWidth(ctx context.Context, head []byte, lowest, n int) *Misreading {
+	m := &Misreading{Field: ms.field, Correct: ms.place}
 
-	width, isWhole := e.countBytes(ctx, head, lowest, -1, n)
+	width, isWhole := ms.countBytes(ctx, head, lowest, -1, n)
 	m.Taken, m.IsPartial = Span{Start: lowest + 1 - width, End: lowest + 1}, !isWhole
 	if width > 1 {
 		return m
 	}
 
-	if width, isWhole = e.countBytes(ctx, head, lowest, +1, n); width > 1 {
+	if width, isWhole = ms.countBytes(ctx, head, lowest, +1, n); width > 1 {
 		m.Taken, m.IsPartial = Span{Start: lowest, End: lowest + width}, !isWhole
 		m.IsLittleEndian = true
 	}
@@ -113,7 +113,7 @@ func (e *experiment) measureWidth(ctx context.Context, head []byte, lowest, n in
 // countBytes counts the bytes of a number, from the lowest in a direction of -1 or +1. A byte belongs to
 // the number if adding 1 to it adds the next power of 256. isWhole is false if it is not known whether
 // the next byte belongs to it, since the program may be failing on that byte for another field.
-func (e *experiment) countBytes(ctx context.Context, head []byte, lowest, direction, n int) (width int, isWhole bool) {
+func (ms *measurement) countBytes(ctx context.Context, head []byte, lowest, direction, n int) (width int, isWhole bool) {
 	head = padded(head, lowest+maxWidth)
 	for width = 1; width < maxWidth; width++ {
 		position, weight := lowest+direction*width, 1<<(8*width)
@@ -121,15 +121,15 @@ func (e *experiment) countBytes(ctx context.Context, head []byte, lowest, direct
 			break
 		}
 
-		size := e.size
+		size := ms.size
 		if weight > size {
 			size = largeSize
 		}
-		answer := e.decode(ctx, withByte(head, position, int(head[position])+1), size)
-		got, ok := e.field.Number(answer.Subscription)
+		answer := ms.decode(ctx, withByte(head, position, int(head[position])+1), size)
+		got, ok := ms.field.Number(answer.Subscription)
 
 		// No request has room for a fourth byte, and no answer for a version beyond an int16.
-		overflows := weight > size || e.field == Version && answer.HasFault(group.Malformed)
+		overflows := weight > size || ms.field == Version && answer.HasFault(group.Malformed)
 		switch {
 		case ok && got == n:
 			return width, true
@@ -156,41 +156,41 @@ func (m *Misreading) numberIn(b []byte) int {
 
 // staysInPlace reports whether the program still reads n from head if the example's bytes replace the
 // zeros before the number. If not, the number is somewhere else in the example.
-func (e *experiment) staysInPlace(ctx context.Context, m *Misreading, head []byte, n int) bool {
+func (ms *measurement) staysInPlace(ctx context.Context, m *Misreading, head []byte, n int) bool {
 	before := Span{End: m.Taken.Start}
 	if m.IsPartial && !m.IsLittleEndian {
 		before.End = m.Taken.End - maxWidth
 	}
 	head = slices.Clone(head)
-	copy(head, before.in(e.encode()))
+	copy(head, before.in(ms.encode()))
 
-	s := e.decode(ctx, head, e.size).Subscription
-	if got, _ := e.field.Number(s); got != n {
+	s := ms.decode(ctx, head, ms.size).Subscription
+	if got, _ := ms.field.Number(s); got != n {
 		return false
 	}
 
 	// A count in the zeros makes empty names. Other names come from a length, as with list(name).
-	return e.field != Count || s.Topics[n-1] == ""
+	return ms.field != Count || s.Topics[n-1] == ""
 }
 
 // findByteThatGivesOne locates the two numbers for which only the values 0 and 1 can be tried: the count
 // in a decoder that insists on one topic, and a length that is taken from the high bytes of the count.
-func (e *experiment) findByteThatGivesOne(ctx context.Context) *Misreading {
+func (ms *measurement) findByteThatGivesOne(ctx context.Context) *Misreading {
 	var positions []int
 	switch {
-	case e.field == Count:
-		positions = nearestFirst(e.place.End - 1)[1:]
-	case e.field == FirstName && e.yields(ctx, e.base, 0):
-		positions, e.size = []int{highCountBytes.End - 1}, largeSize
+	case ms.field == Count:
+		positions = nearestFirst(ms.place.End - 1)[1:]
+	case ms.field == FirstName && ms.yields(ctx, ms.base, 0):
+		positions, ms.size = []int{highCountBytes.End - 1}, largeSize
 	}
 
 	for _, position := range positions {
-		head := withByte(e.base, position, 1)
-		m := &Misreading{Field: e.field, Correct: e.place, IsPartial: true}
+		head := withByte(ms.base, position, 1)
+		m := &Misreading{Field: ms.field, Correct: ms.place, IsPartial: true}
 		m.Taken = Span{Start: position, End: position + 1}
 
-		if e.yields(ctx, head, 1) {
-			if e.yields(ctx, e.base, 1) || !e.staysInPlace(ctx, m, head, 1) {
+		if ms.yields(ctx, head, 1) {
+			if ms.yields(ctx, ms.base, 1) || !ms.staysInPlace(ctx, m, head, 1) {
 				return nil
 			}
 			return m

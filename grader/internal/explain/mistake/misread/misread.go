@@ -59,6 +59,10 @@ type Misreading struct {
 
 	// IgnoresLength is true if the size of the content does not depend on its length field.
 	IgnoresLength bool
+
+	// ExtraNames is +1 or -1 if the program reads the count correctly, but takes one name more or fewer.
+	// Taken is then empty.
+	ExtraNames int
 }
 
 // Find returns the first field that a decoder takes from the wrong bytes. It returns nil if there is
@@ -73,9 +77,9 @@ func Find(ctx context.Context, program group.Leader) *Misreading {
 			continue
 		}
 
-		e := newExperiment(d, x, background)
-		m, isRead := e.run(ctx)
-		if m != nil && e.confirm(ctx, m) {
+		ms := newMeasurement(d, x, background)
+		m, isRead := ms.run(ctx)
+		if m != nil && ms.confirm(ctx, m) {
 			return m
 		}
 		if !isRead {
