@@ -52,7 +52,7 @@ func TestThousandProgramsThatHang(t *testing.T) {
 	if tried := strings.Count(r.Source, "earns 50 points"); r.Points != 50 || tried != submission.MaxPrograms {
 		t.Errorf("%d points. %s", r.Points, r.Source)
 	}
-	checkContains(t, r.Source, "too many to try", "p0008", "and 980 more")
+	checkContains(t, r.Source, "there are too many", "p0008", "and 980 more")
 
 	programs[submission.MaxPrograms-1] = nil
 	if r := gradePrograms(t, impatient(), programs[:submission.MaxPrograms]...); r.Verdict != report.Pass {

@@ -3,10 +3,12 @@
 package e2e
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -17,6 +19,7 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 )
 
@@ -111,6 +114,23 @@ func TestAnotherProgramNeverLowersTheScore(t *testing.T) {
 			if r := gradeWith(t, upload.Write(t, t.TempDir()), smallCourse(), final()); r.Points != want {
 				t.Fatalf("%sgot %d points, want %d. %s %s", added, r.Points, want, r.Source, r.Next)
 			}
+		}
+	}
+}
+
+// The Python program might be the best, unless the Go program passes.
+func TestProgramThatTheMachineCannotRun(t *testing.T) {
+	goRoot := must(exec.Command("go", "env", "GOROOT").Output())
+	t.Setenv("PATH", filepath.Join(strings.TrimSpace(string(goRoot)), "bin"))
+
+	for stage, isGraded := range map[string]bool{"half": false, "finished": true} {
+		upload := gradertest.Tree{"starter-python/assign.py": "def assign_range(topics, members): return {}"}
+		addProgram(t, upload, "mine", programAt(t, stage))
+
+		s := grading.Settings{Mode: grading.Final, Limits: student.DefaultLimits()}
+		r, err := grading.Grade(t.Context(), upload.Write(t, t.TempDir()), grading.Loaded(smallCourse()), s)
+		if (r != nil) != isGraded || errors.As(err, new(*student.RuntimeError)) == isGraded {
+			t.Errorf("%s: got the error %v", stage, err)
 		}
 	}
 }

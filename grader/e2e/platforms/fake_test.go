@@ -60,9 +60,10 @@ func gradeReference(ctx context.Context, upload string, c *course.Course) (*repo
 			program.Knobs = mistake.Named(id).Variants[0]
 		}
 	}
+	opened, _ := submission.Open(upload) // Read has succeeded.
 	r, err := grading.GradeLeader(ctx, upload, program, c)
 	if err == nil {
-		r.Source = source.Source
+		r.Source = opened.Describe(source)
 	}
 	return r, err
 }

@@ -119,6 +119,7 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 	}
 
 	g.chooseMode()
+	g.TriesAll = g.best || g.untrusted
 	if g.best && std.Invocation.Folder == "" && len(submission.StartersWithWork()) > 1 {
 		if picked, err = g.bestStarter(ctx, std, course); err != nil {
 			return nil, err

@@ -54,9 +54,6 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 		return err
 	}
 	s.out = cmp.Or(s.out, submission.BesideStarters(submission.ZipFile))
-	if _, err := findFolder(std); err != nil {
-		return err
-	}
 	load, err := s.start()
 	if err != nil {
 		return err
@@ -69,7 +66,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 		if _, err := os.Stat(s.out); err == nil {
 			screen.Wrap("", s.out+" is from an earlier run, and has not changed.")
 		}
-		report.NameWorkBeside(screen, workBeside(std.Invocation), std.Invocation)
+		report.OfferWorkBeside(screen, workBeside(std.Invocation), std.Invocation)
 		if choice != nil && s.lacksOnlyPermission(choice.Best) {
 			screen.Gap()
 			screen.Line("Remove run if you do not need it. If your instructor allows run scripts, use:")
@@ -171,7 +168,7 @@ func (s *submitCommand) describe(
 		screen.Wrap("note: ", upload.Describe(work))
 	}
 	screen.Wrap("note: ", choice.Trials.InWords())
-	report.NameWorkBeside(screen, r.Beside, in)
+	report.OfferWorkBeside(screen, r.Beside, in)
 	screen.Gap()
 
 	if r.Verdict == report.NotGraded {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/report"
@@ -40,7 +41,7 @@ func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Setti
 	var machineErr error
 
 	for i, program := range u.Programs {
-		trial := report.Trial{Folder: text.EscapeLine(program.Dir), Language: program.Language.String()}
+		trial := report.Trial{Folder: shownPath(program.Dir), Language: program.Language.String()}
 		if hasPassed {
 			trial.Outcome = report.NotNeeded
 			choice.Trials = append(choice.Trials, trial)
@@ -58,7 +59,7 @@ func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Setti
 
 		choice.Trials = append(choice.Trials, trial)
 		hasPassed = trial.Outcome == report.Pass
-		if i == 0 || isBetter(trial, choice.Trials[best]) {
+		if i == 0 || hasPassed || trial.Points > choice.Trials[best].Points {
 			best, choice.Best, choice.results = i, program, results
 		}
 	}
@@ -68,17 +69,15 @@ func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Setti
 
 	choice.Trials[best].IsBest = true
 	for _, dir := range u.Untried {
-		choice.Trials = append(choice.Trials, report.Trial{Folder: text.EscapeLine(dir), Outcome: report.OverLimit})
+		choice.Trials = append(choice.Trials, report.Trial{Folder: shownPath(dir), Outcome: report.OverLimit})
 	}
 	return choice, nil
 }
 
-// isBetter reports whether a trial beats an earlier one. Any score beats having none.
-func isBetter(later, earlier report.Trial) bool {
-	if earlier.Outcome == report.NotGraded {
-		return later.Outcome != report.NotGraded
-	}
-	return later.Outcome == report.Pass || later.Points > earlier.Points
+// shownPath returns a path of limited length that is safe to print.
+func shownPath(path string) string {
+	const maxColumns = 200
+	return text.Truncate(text.EscapeLine(path), maxColumns)
 }
 
 // try builds the attempt's program, runs the visible rules that count, and fills in the trial. The
@@ -123,8 +122,9 @@ func (a *attempt) findProgram(ctx context.Context, load Loader) (err error) {
 
 	// A student who practises in a starter folder wants to hear about the last edit, even if a backup in
 	// that folder earns more.
-	if a.Mode == Practice && a.submission.IsStarterFolder() && !a.SourceOnly {
-		a.upload.Programs, a.upload.Untried = a.upload.Programs[:1], nil
+	if a.Mode == Practice && !a.TriesAll && a.submission.IsStarterFolder() {
+		isInner := func(s *submission.Submission) bool { return !s.IsStarterFolder() }
+		a.upload.Programs, a.upload.Untried = slices.DeleteFunc(a.upload.Programs, isInner), nil
 	}
 	if len(a.upload.Programs) == 1 && a.upload.Untried == nil {
 		return nil

@@ -16,6 +16,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/scenario"
@@ -53,6 +54,9 @@ type Settings struct {
 	// SourceOnly makes Grade refuse a submission that has a run script.
 	SourceOnly bool
 
+	// TriesAll makes Practice try the programs inside a starter folder too, as Final always does.
+	TriesAll bool
+
 	// Progress is called at the start of each phase, with a text such as "building starter". It may
 	// be nil.
 	Progress func(doing string)
@@ -88,6 +92,7 @@ func Loaded(c *course.Course) Loader { return func() (*course.Course, error) { r
 // score, such as explaining the wrong answers, Grade returns both the Report and the error.
 func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.Report, error) {
 	a := &attempt{Settings: s, path: path}
+	load = sync.OnceValues(load) // The trials and the score must have the same course.
 
 	a.progress("building")
 	built, buildErr := a.findAndBuild(ctx, load)

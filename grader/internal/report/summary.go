@@ -34,6 +34,7 @@ func WriteSummary(w io.Writer, r *Report, base string) error {
 	m.paragraph("## ", heading, "")
 	m.paragraph("Folder: ", inline(r.Folder), "")
 	m.paragraph("", inline(r.Source), "")
+	m.paragraph("", inline(r.BesideInWords()), "")
 	m.paragraph("", inline(r.SkippedInWords()), "")
 	for _, rule := range r.RuleStates() {
 		if rule.isNow {

@@ -55,13 +55,13 @@ func (trials Trials) List() string {
 	}
 
 	if overLimit != nil {
-		clauses = append(clauses, "there were too many to try "+submission.ListFiles(overLimit))
+		clauses = append(clauses, "not tried, since there are too many: "+submission.ListFiles(overLimit))
 	}
 	return strings.Join(clauses, "; ")
 }
 
 func (t Trial) clause() string {
-	const maxColumns = 200
+	const maxColumns = 400
 
 	result := "earns " + text.Count(t.Points, "point")
 	switch t.Outcome {
@@ -70,7 +70,7 @@ func (t Trial) clause() string {
 	case Broken:
 		result = "does not build or start"
 	case NotGraded:
-		result = "has no score (" + text.Truncate(t.Reason, 2*maxColumns) + ")"
+		result = "has no score (" + text.Truncate(t.Reason, maxColumns) + ")"
 	case NotNeeded:
 		result = "did not have to be tried"
 	}
@@ -79,12 +79,19 @@ func (t Trial) clause() string {
 	if t.IsBest {
 		about += ", graded"
 	}
-	return fmt.Sprintf("%s (%s) %s", text.Truncate(t.Folder, maxColumns), about, result)
+	return fmt.Sprintf("%s (%s) %s", t.Folder, about, result)
 }
 
-// NameWorkBeside shows the folders with work that lie beside the starter folders, and for each the
-// command that grades it.
-func NameWorkBeside(s *text.Screen, dirs []string, in text.Invocation) {
+// BesideInWords returns a sentence that names the work beside the starter folders, or "".
+func (r *Report) BesideInWords() string {
+	if len(r.Beside) == 0 {
+		return ""
+	}
+	return "The work in " + submission.ListFiles(r.Beside) + " was not run, since it is outside the starter folders."
+}
+
+// OfferWorkBeside shows the command that grades each folder with work beside the starter folders.
+func OfferWorkBeside(s *text.Screen, dirs []string, in text.Invocation) {
 	if len(dirs) == 0 {
 		return
 	}

@@ -244,7 +244,8 @@ func TestBuildErrors(t *testing.T) {
 func TestCauseOfCrash(t *testing.T) {
 	for want, messages := range map[group.Cause][]string{
 		group.OutOfMemory: {"out of memory", "MemoryError", "java.lang.OutOfMemoryError: Java heap space"},
-		"":                {"", "panic: the version is out of range"},
+		group.Panicked:    {"panic: the version is out of range"},
+		"":                {"", "the version is out of range"},
 	} {
 		for _, message := range messages {
 			if got := (crash{message: message}).cause(); got != want {

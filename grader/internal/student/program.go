@@ -98,7 +98,7 @@ type Program struct {
 	paths *strings.Replacer
 }
 
-// Build finds the program in the folder or archive at path, and builds a copy of it. The
+// Build finds the first program in the folder or archive at path, and builds a copy of it. The
 // package comment explains the errors. The caller must call Close.
 func Build(ctx context.Context, path string, limits Limits) (*Program, error) {
 	s, err := submission.Read(path)

@@ -150,6 +150,27 @@ func TestNoPointsInALevel(t *testing.T) {
 	}
 }
 
+func TestSeveralProgramsAreListedBelowFullPoints(t *testing.T) {
+	c := New()
+	for name, points := range map[string]int{"full": 100, "partial": 85} {
+		r := graded(points)
+		r.Work = &report.Work{Ignored: []string{"a.txt"}, Programs: report.Trials{
+			{Folder: "old", Language: "Go", Outcome: report.Broken},
+			{Folder: "new", Language: "Java", Outcome: report.Fail, Points: 85, IsBest: true},
+		}}
+		c.Add(Entry{Upload: of(name)}, r)
+	}
+
+	const want = "old (Go) does not build or start; new (Java, graded) earns 85 points"
+	if first := c.Concerns()[0]; fmt.Sprint(first.Title, first.Who) != "Several programs[{partial "+want+"}]" {
+		t.Errorf("got %+v", first)
+	}
+	var table strings.Builder
+	if WriteCSV(&table, c); strings.Count(table.String(), want+"; other versions: a.txt") != 1 {
+		t.Errorf("got %s", &table)
+	}
+}
+
 func TestUnusualWork(t *testing.T) {
 	c := New()
 	for name, work := range map[string]report.Work{

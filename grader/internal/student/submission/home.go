@@ -74,14 +74,14 @@ func FindFolder(named string) (dir string, others []string, err error) {
 }
 
 // StartersWithWork returns the StarterFolders in which the student has begun a program. The one whose
-// work was saved last comes first.
+// work was saved last comes first. A folder that cannot be read has no work.
 func StartersWithWork() []string {
 	var begun []string
 	saved := map[string]time.Time{}
 	for _, dir := range StarterFolders() {
 		if u, err := newReader(scope{}).open([]string{dir}); err == nil && u.IsBegun() {
 			begun = append(begun, dir)
-			saved[dir] = u.Programs[0].savedAt()
+			saved[dir] = u.savedAt()
 		}
 	}
 
@@ -89,23 +89,30 @@ func StartersWithWork() []string {
 	return begun
 }
 
-// savedAt returns when the student has last saved a file of the program. The starter's main file does not
+// savedAt returns when the student has last saved a file of any program. The starter's main file does not
 // count, since an update of the handout rewrites it.
-func (s *Submission) savedAt() time.Time {
+func (u *Upload) savedAt() time.Time {
 	var last time.Time
-	for name, content := range s.Files {
-		info, err := os.Stat(path.Join(s.Dir, name))
-		if err == nil && info.ModTime().After(last) && !isHidden(name) && !s.Language.IsPlumbing(name, content) {
-			last = info.ModTime()
+	for _, s := range u.Programs {
+		for name, content := range s.Files {
+			info, err := os.Stat(path.Join(s.Dir, name))
+			if err == nil && info.ModTime().After(last) && !isHidden(name) && !s.Language.IsPlumbing(name, content) {
+				last = info.ModTime()
+			}
 		}
 	}
 	return last
 }
 
 // OpenHandout is like Open for the folder that contains the StarterFolders, so that work beside them can
-// be named. A student is waiting, so it unpacks no archives. It returns nil if it finds no program.
+// be named. A student is waiting, so it unpacks no archives. It returns nil if it finds no program, or
+// if that folder cannot be read or is far larger than a handout.
 func OpenHandout() *Upload {
-	u, _ := newReader(scope{isQuick: true}).open([]string{BesideStarters(".")})
+	const maxHandoutEntries = 10_000
+
+	r := newReader(scope{isQuick: true})
+	r.quota.Entries = maxHandoutEntries
+	u, _ := r.open([]string{BesideStarters(".")})
 	return u
 }
 

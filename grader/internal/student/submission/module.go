@@ -150,6 +150,14 @@ func (s *Submission) findJavaMain() {
 	if s.Files[path.Join(s.MainPackage, Java.MainFile())] != nil {
 		return
 	}
+
+	// A Main in a package cannot call classes without one, so it belongs to another program.
+	for _, name := range Java.Starter().Names() {
+		if content, ok := s.Files[name]; ok && JavaPackage(content) == "" {
+			return
+		}
+	}
+
 	for _, name := range s.Files.Names() {
 		if path.Base(name) == Java.MainFile() && JavaPackage(s.Files[name]) != "" {
 			s.MainPackage = path.Dir(name)

@@ -7,7 +7,7 @@ import (
 )
 
 // A folder inside a program can be one of its packages, or another program, such as a backup. Either way
-// it is copied with the outer program, so a wrong guess here takes no file away from that.
+// it is copied with the outer program. The difference is that a package is not tried on its own.
 
 // IsInInnerProgram reports whether one of s.Files lies in a folder with another copy of the starter's
 // main file.
@@ -33,10 +33,10 @@ func (s *Submission) importedFolders() []*folder {
 		return nil
 	}
 
-	starter := s.Language.Starter()
 	isImported := map[string]bool{}
-	for name, content := range s.Files {
-		if bytes.Equal(content, starter[name]) || s.IsInInnerProgram(name) {
+	for name, given := range s.Language.Starter() { // Any other file may be a scratch file that never runs.
+		content := s.Files[name]
+		if bytes.Equal(content, given) {
 			continue
 		}
 		for _, line := range importLine.FindAll(content[:min(len(content), maxHead)], -1) {

@@ -200,8 +200,12 @@ func (s *search) languagesIn(f *folder) []Language {
 
 // archivesIn returns the archives in f that can be unpacked, and notes the others as unreadable.
 func (s *search) archivesIn(f *folder) []*folder {
+	// All archives share the reader's limits, so a large backup must not come before the work.
+	names := f.fileNames()
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(f.files[a].size, f.files[b].size) })
+
 	var archives []*folder
-	for _, name := range f.fileNames() {
+	for _, name := range names {
 		if s.skips(name) || s.isQuick {
 			continue
 		}
@@ -219,6 +223,8 @@ func (s *search) archivesIn(f *folder) []*folder {
 			archives = append(archives, inner)
 		}
 	}
+
+	slices.SortFunc(archives, func(a, b *folder) int { return strings.Compare(a.path, b.path) })
 	return archives
 }
 
@@ -230,7 +236,9 @@ func (r *reader) openArchive(f *folder, name string) (*folder, error) {
 	}
 
 	inner := newFolder(f, name)
+	entries, unpacked := r.quota.Entries, r.unpacked
 	if err := r.unpack(inner, bytes.NewReader(data), int64(len(data))); err != nil {
+		r.quota.Entries, r.unpacked = entries, unpacked // Nothing of it stays in memory.
 		return nil, cannotUnpack(inner, err)
 	}
 	return inner, nil

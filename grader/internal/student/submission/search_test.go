@@ -104,6 +104,24 @@ func TestProgramsThatDifferInOneNameAreTwo(t *testing.T) {
 	checkPrograms(t, files, "a b")
 }
 
+func TestHugeArchiveDoesNotSpoilTheNext(t *testing.T) {
+	const depth = maxDepth / 2
+	huge := texts{}
+	for i := range maxEntries / depth {
+		huge[fmt.Sprint(i, strings.Repeat("/a", depth+1))] = ""
+	}
+	checkPrograms(t, texts{"data.zip": zipped(huge), "a/work.zip": zipped(finished(Go))}, "a/work.zip")
+}
+
+func TestInnerJavaProgramDoesNotTakeOver(t *testing.T) {
+	s := mustRead(t, writeFolder(t, texts{
+		"Assign.java": code(Java, group.Assign, "Assign"), "old/app/Main.java": "package app; // op",
+	}))
+	if !s.UsesStarter() {
+		t.Errorf("the program starts in %s", s.MainPackage)
+	}
+}
+
 func TestSearchForProgramsEnds(t *testing.T) {
 	different, identical := texts{}, texts{}
 	for i := range 300 {

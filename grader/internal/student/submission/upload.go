@@ -38,10 +38,13 @@ type Upload struct {
 func Open(paths ...string) (*Upload, error) {
 	u, err := newReader(scope{}).open(paths)
 
-	if errors.Is(err, errNoWork) || err == nil && !slices.ContainsFunc(u.Programs, isOriginalWork) {
-		all, allErr := newReader(scope{showsHidden: true}).open(paths)
-		if err != nil || u.Programs[0].IsUntouched() || allErr == nil && all.IsBegun() {
-			u, err = all, allErr
+	switch withHidden := newReader(scope{showsHidden: true}); {
+	case errors.Is(err, errNoWork), err == nil && u.Programs[0].IsUntouched():
+		u, err = withHidden.open(paths)
+	case err == nil && !slices.ContainsFunc(u.Programs, isOriginalWork):
+		// There is something to grade already, so only real work replaces it.
+		if all, err := withHidden.open(paths); err == nil && all.IsBegun() {
+			u = all
 		}
 	}
 

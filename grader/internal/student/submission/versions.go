@@ -60,10 +60,14 @@ func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 	for _, content := range s.Language.NewFolder() {
 		isKnown[string(content)] = true
 	}
+	isUntried := map[string]bool{}
+	for _, dir := range u.Untried {
+		isUntried[dir] = true
+	}
 
 	versions := map[Language][]string{}
 	for _, file := range u.sources {
-		if isKnown[string(file.content)] || slices.Contains(u.Untried, path.Dir(file.path)) {
+		if isKnown[string(file.content)] || isUntried[path.Dir(file.path)] {
 			continue
 		}
 		if language, ok := s.languageThatBegins(file.content, op); ok {

@@ -36,8 +36,13 @@ func (ms *measurement) findContentWithoutLength(ctx context.Context, length int)
 	}
 
 	m, isRead = ms.findContent(ctx, length)
-	if m == nil || m.Taken.Start == 0 { // A program that returns the whole message knows of no fields.
-		return nil, isRead && m == nil
+	switch {
+	case m == nil:
+		return nil, isRead
+	case m.Taken.Start == 0:
+		return nil, false // A program that returns the whole message knows of no fields.
+	case ms.field != FirstName && m.Taken.Start < ms.place.Start:
+		return nil, false // The program has lost its place earlier, and may have found a huge length there.
 	}
 	m.IgnoresLength = true
 	return m, true

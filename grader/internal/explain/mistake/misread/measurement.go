@@ -109,7 +109,7 @@ func (ms *measurement) measureLengthAndContent(ctx context.Context) (m *Misreadi
 	}
 
 	if m := ms.findNumber(ctx); m != nil {
-		return m, false
+		return m, true
 	}
 	if length > 0 && ms.yields(ctx, ms.withNumber(longLength), length) {
 		return ms.findContentWithoutLength(ctx, length)
