@@ -54,9 +54,12 @@ func (s *Submission) hasWork() bool {
 		return true // A file of the starter has been rewritten, and the starter's main file will call it.
 	}
 
+	// The starter as it is imports nothing, so code in a folder below it is a program of its own.
+	main := s.Language.MainFile()
+	importsNothing := runsStubs && (!s.hasMain() || s.Language.isGiven(main, s.Files[main]))
+
 	for name, content := range s.Files {
-		// Stubs import nothing, so code in a folder below them is a program of its own.
-		if s.IsInInnerProgram(name) || runsStubs && path.Dir(name) != s.MainPackage {
+		if s.IsInInnerProgram(name) || importsNothing && path.Dir(name) != s.MainPackage {
 			continue
 		}
 

@@ -153,7 +153,13 @@ func (r *reader) readProgram(f *folder, language Language) *Submission {
 // standIn returns what is graded if the student has begun no program: any edited code or, unless the
 // work seems to be in a file that cannot be graded, an untouched starter.
 func (s *search) standIn() (*Submission, error) {
-	// The last is preferred, since a student who has created starter-python does not use starter.
+	for _, program := range s.unbegun {
+		if !program.runsStubs() {
+			return program, nil
+		}
+	}
+
+	// The last starter is preferred, since a student who has created starter-python does not use starter.
 	for _, program := range slices.Backward(s.unbegun) {
 		if !program.IsUntouched() {
 			return program, nil

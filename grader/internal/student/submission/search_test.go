@@ -98,6 +98,11 @@ func TestOnlyAnImportedFolderIsAPackage(t *testing.T) {
 	}
 }
 
+func TestEditedMainFileMayImportTheWork(t *testing.T) {
+	main := strings.ReplaceAll(string(Python.Starter()["main.py"]), "import assign", "from k import assign")
+	checkPrograms(t, merged(reformatted(Python), texts{"main.py": main, "k/assign.py": python}), ".")
+}
+
 func TestProgramsThatDifferInOneNameAreTwo(t *testing.T) {
 	const assignor = "def assign_range(a, b): return %s(b)"
 	files := texts{"a/assign.py": fmt.Sprintf(assignor, "list"), "b/assign.py": fmt.Sprintf(assignor, "set")}
