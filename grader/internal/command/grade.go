@@ -120,6 +120,7 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 
 	g.chooseMode()
 	g.TriesAll = g.best || g.untrusted
+	usual := picked.dir
 	if g.best && std.Invocation.Folder == "" && len(submission.StartersWithWork()) > 1 {
 		if picked, err = g.bestStarter(ctx, std, course); err != nil {
 			return nil, err
@@ -129,6 +130,14 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 	r, err := g.grade(ctx, std, picked, course)
 	if r == nil {
 		return nil, err
+	}
+
+	// Without a name, the commands that the report suggests would take the folder that was saved last.
+	if picked.dir != usual {
+		std.Invocation.Folder = picked.dir
+		if r.Invocation != nil {
+			r.Invocation = &std.Invocation
+		}
 	}
 
 	// Update the replay, and the report page, which the student may have open in a browser. The user

@@ -137,6 +137,9 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 	if r != nil && r.IsPractice {
 		r.Invocation = &std.Invocation
 	}
+	if r == nil && p.note != "" {
+		return nil, fmt.Errorf("%w\n\n%s", err, p.note)
+	}
 	return r, offerLanguages(err, p.dir, std.Invocation)
 }
 

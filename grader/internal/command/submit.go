@@ -169,6 +169,9 @@ func (s *submitCommand) describe(
 	}
 	screen.Wrap("note: ", choice.Trials.InWords())
 	report.OfferWorkBeside(screen, r.Beside, in)
+	if r.Beside != nil {
+		screen.Wrap("      ", "That work is not in "+s.out+". To hand it in, replace grade by submit.")
+	}
 	screen.Gap()
 
 	if r.Verdict == report.NotGraded {

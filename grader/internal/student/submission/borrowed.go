@@ -20,6 +20,13 @@ func (f *folder) ownFolders() []*folder {
 // isBorrowed reports whether f holds other people's programs: libraries, or the grader and the
 // solution in a clone of the course's own repository.
 func (f *folder) isBorrowed() bool {
+	// The grader's source has solutions and sample programs, under whatever name it is copied or packed.
+	if languages := f.folders["languages"]; languages != nil && languages.hasFile("languages.go") {
+		if f.folders["internal"] != nil && f.folders["e2e"] != nil {
+			return true
+		}
+	}
+
 	switch path.Base(f.path) {
 	case "vendor", "grader":
 		// A student may give the handout such a name. Unlike the grader's source, it has no folder internal.

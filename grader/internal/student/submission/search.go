@@ -225,7 +225,7 @@ func (s *search) archivesIn(f *folder) []*folder {
 		if inner, err := s.openArchive(f, name); err != nil {
 			s.unusable = cmp.Or(s.unusable, err)
 			s.upload.Unreadable = append(s.upload.Unreadable, path.Join(f.path, name))
-		} else {
+		} else if !inner.isBorrowed() {
 			archives = append(archives, inner)
 		}
 	}

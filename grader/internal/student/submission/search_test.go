@@ -77,7 +77,10 @@ func TestWhatIsNoSecondProgram(t *testing.T) {
 			"an unused starter":   in(other.StarterFolder(), reformatted(other)),
 			"a sample in starter": handout(texts{"starter/main.py": "print(1)", "starter/notes.c": ""}),
 			"a hidden folder":     in(".history", halfFinished(l, nil)),
-			"an environment":      {"pyvenv.cfg": ""},
+			"the grader's source": {"tools.zip": zipped(texts{
+				"main.go": work, "internal/a": "", "e2e/a": "", "languages/languages.go": "",
+			})},
+			"an environment": {"pyvenv.cfg": ""},
 		} {
 			t.Run(fmt.Sprint(l, " and ", name), func(t *testing.T) {
 				checkPrograms(t, in("grader", merged(in(dir, finished(l)), beside)), "grader/"+dir)
