@@ -91,7 +91,7 @@ func (l *laptop) doExercise(language string) {
 	// The instructor gets the same program from the zip file as from the whole folder.
 	zipped, whole := must(submission.Read(l.dir+"/submission.zip")), must(submission.Read(l.dir))
 	if !reflect.DeepEqual(zipped.Files, whole.Files) || whole.Ignored != nil {
-		l.t.Errorf("the zip file has %v, but: %s", zipped.Files.Names(), whole.Source)
+		l.t.Errorf("the zip file has %v, but: %s", zipped.Files.Names(), whole.Dir)
 	}
 }
 

@@ -105,3 +105,6 @@ func (b *Bytes) markTaken(m *misread.Misreading) {
 	b.Mark, b.Wrong = m.Correct.Start, mistake.DescribeMisreading(m)
 	b.Misread, b.Taken = true, m.Taken
 }
+
+// Unmark removes all that is said about one program's reading of the bytes.
+func (b *Bytes) Unmark() { b.Wrong, b.Misread, b.Taken = "", false, misread.Span{} }

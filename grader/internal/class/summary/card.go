@@ -103,6 +103,8 @@ func (c *Class) addProblem(name string, p explain.Problem) {
 		if len(p.Case.Request) < len(card.Case.Request) {
 			card.Case = p.Case.Anonymous()
 		}
+	case p.Case.Bytes != nil && card.Case.Bytes != nil && p.Case.Bytes.Taken != card.Case.Bytes.Taken:
+		card.Case.Bytes.Unmark() // The programs take different bytes of the same case.
 	}
 }
 

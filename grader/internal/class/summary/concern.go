@@ -78,7 +78,7 @@ func (c *Class) Concerns() []concern {
 // proves anything.
 func (c *Class) unusualWork() []concern {
 	var (
-		several   = concern{Title: "Several programs", Why: "The best on the visible rules was graded."}
+		several   = concern{Title: "Several programs", Why: "The best of those that were tried was graded."}
 		ignored   = concern{Title: "Other versions", Why: "These files may have work that the score does not include."}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		binaries  = concern{Title: "Binary files", Why: "They are a part of the program, and nobody can read them."}

@@ -21,10 +21,8 @@ func (f *folder) ownFolders() []*folder {
 // solution in a clone of the course's own repository.
 func (f *folder) isBorrowed() bool {
 	// The grader's source has solutions and sample programs, under whatever name it is copied or packed.
-	if languages := f.folders["languages"]; languages != nil && languages.hasFile("languages.go") {
-		if f.folders["internal"] != nil && f.folders["e2e"] != nil {
-			return true
-		}
+	if f.isLanguagesPackage() || f.folders["e2e"] != nil && f.folders["languages"].isLanguagesPackage() {
+		return true
 	}
 
 	switch path.Base(f.path) {
@@ -36,6 +34,11 @@ func (f *folder) isBorrowed() bool {
 		return f.isCourseSolution()
 	}
 	return !f.isStarter() && isPythonEnvironment(f.names())
+}
+
+// isLanguagesPackage reports whether f, which may be nil, is the grader's package with the other starters.
+func (f *folder) isLanguagesPackage() bool {
+	return f != nil && f.hasFile("languages.go") && f.folders["python"] != nil
 }
 
 // isCourseSolution reports whether f, a folder named solution, comes from the course's repository. A

@@ -78,7 +78,7 @@ func TestWhatIsNoSecondProgram(t *testing.T) {
 			"a sample in starter": handout(texts{"starter/main.py": "print(1)", "starter/notes.c": ""}),
 			"a hidden folder":     in(".history", halfFinished(l, nil)),
 			"the grader's source": {"tools.zip": zipped(texts{
-				"main.go": work, "internal/a": "", "e2e/a": "", "languages/languages.go": "",
+				"main.go": work, "e2e/a": "", "languages/python/a": "", "languages/languages.go": "",
 			})},
 			"an environment": {"pyvenv.cfg": ""},
 		} {
