@@ -89,9 +89,10 @@ func (l *laptop) doExercise(language string) {
 	}
 
 	// The instructor gets the same program from the zip file as from the whole folder.
-	zipped, whole := must(submission.Read(l.dir+"/submission.zip")), must(submission.Read(l.dir))
-	if !reflect.DeepEqual(zipped.Files, whole.Files) || whole.Ignored != nil {
-		l.t.Errorf("the zip file has %v, but: %s", zipped.Files.Names(), whole.Dir)
+	zipped, whole := must(submission.Read(l.dir+"/submission.zip")), must(submission.Open(l.dir)).Programs
+	if len(whole) != 1 || !reflect.DeepEqual(zipped.Files, whole[0].Files) {
+		l.t.Errorf("the zip file has %v, but the folder has %d programs, first %v",
+			zipped.Files.Names(), len(whole), whole[0].Files.Names())
 	}
 }
 

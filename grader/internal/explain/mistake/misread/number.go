@@ -113,7 +113,9 @@ func (ms *measurement) measureWidth(ctx context.Context, head []byte, lowest, n 
 // countBytes counts the bytes of a number, from the lowest in a direction of -1 or +1. A byte belongs to
 // the number if adding 1 to it adds the next power of 256. isWhole is false if it is not known whether
 // the next byte belongs to it, since the program may be failing on that byte for another field.
-func (ms *measurement) countBytes(ctx context.Context, head []byte, lowest, direction, n int) (width int, isWhole bool) {
+func (ms *measurement) countBytes(
+	ctx context.Context, head []byte, lowest, direction, n int,
+) (width int, isWhole bool) {
 	head = padded(head, lowest+maxWidth)
 	for width = 1; width < maxWidth; width++ {
 		position, weight := lowest+direction*width, 1<<(8*width)
