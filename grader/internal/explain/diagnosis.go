@@ -291,7 +291,7 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 
 	if d.ID == mistake.Unknown {
 		if says := symptom.Describe(c); says != "" {
-			p.describeSymptom(c.Request.Op, says)
+			p.describeSymptom(c.Request, says)
 		}
 	}
 	if c.Got.Fault != nil && d.Misreading == nil {
@@ -332,9 +332,9 @@ func (p *Part) mayTrustFalseLength(c *counterexample.Case) bool {
 
 // describeSymptom sets Title and Observed for a problem that matches no known mistake. says is
 // a clause from symptom.Describe, such as "you refuse valid bytes".
-func (p *Problem) describeSymptom(op group.Op, says string) {
+func (p *Problem) describeSymptom(req group.Request, says string) {
 	input := "group"
-	if op == group.Decode {
+	if req.Op == group.Decode {
 		input = "subscription"
 	}
 
@@ -342,8 +342,10 @@ func (p *Problem) describeSymptom(op group.Op, says string) {
 	p.Title = "For at least one " + input + ", " + says
 	p.Observed = says
 
-	// The order of Java's HashMap never changes, so such a program shows only this symptom.
-	if says == symptom.WrongOrder {
+	// The order of Java's HashMap never changes, so such a program shows only this symptom. Static members
+	// are not sorted by their ids.
+	isStatic := func(m group.Member) bool { return m.InstanceID != nil }
+	if says == symptom.WrongOrder && !slices.ContainsFunc(req.Members, isStatic) {
 		p.Hint = "If the member ids come out of a map or a set, sort them afterwards."
 	}
 }

@@ -26,8 +26,9 @@ type Hurrier interface {
 // withMisreading returns a decoder's findings, preceded by the first field that it takes from the wrong
 // bytes, if there is one. One bug counts once, so that field replaces any finding that explains its case.
 func withMisreading(ctx context.Context, program Session, cases counterexample.Cases, findings []Finding) []Finding {
-	keepsState := func(f Finding) bool { return f.ID == OldValues }
-	if !slices.ContainsFunc(cases.Wrong(), not(isInvalid)) || slices.ContainsFunc(findings, keepsState) {
+	// With these mistakes, a field has no fixed place to measure.
+	hasNoPlaces := func(f Finding) bool { return f.ID == OldValues || f.ID == "metadata-as-text" }
+	if !slices.ContainsFunc(cases.Wrong(), not(isInvalid)) || slices.ContainsFunc(findings, hasNoPlaces) {
 		return findings
 	}
 
@@ -48,21 +49,25 @@ func withMisreading(ctx context.Context, program Session, cases counterexample.C
 		Detail:     describeLength(m),
 		Misreading: m,
 	}
-	others := slices.DeleteFunc(findings, func(f Finding) bool { return f.ID == found.ID || f.Shows(m.Case) })
-	return append([]Finding{found}, others...)
+
+	// A misreading that needs a rare case cannot stand for a mistake that shows in ordinary ones too.
+	explainsCase := func(f Finding) bool { return f.ID == found.ID || f.Shows(m.Case) }
+	shown := m.Case.Expected.Subscription
+	isRare := needsTwoBytes(m.Field, shown) || hasAccent(shown)
+	if isRare && slices.ContainsFunc(findings, explainsCase) {
+		return findings
+	}
+	return append([]Finding{found}, slices.DeleteFunc(findings, explainsCase)...)
 }
 
 // couldCause reports whether a misreading could be the cause of the wrong answer in c.
 func couldCause(m *misread.Misreading, c *counterexample.Case) bool {
 	shown, want, got := m.Case.Expected.Subscription, c.Expected.Subscription, c.Got.Subscription
-	needsTwoBytes := func(s *group.Subscription) bool {
-		n, _ := m.Field.Number(s)
-		return n > math.MaxUint8
-	}
 
 	switch {
 	// The case has a large number or an accent only if the field is read correctly without.
-	case want == nil, needsTwoBytes(shown) && !needsTwoBytes(want), hasAccent(shown) && !hasAccent(want):
+	case want == nil, needsTwoBytes(m.Field, shown) && !needsTwoBytes(m.Field, want),
+		hasAccent(shown) && !hasAccent(want):
 		return false
 	case got == nil:
 		// A decoder that does not look for the length of the user data yet may rely on a first topic.
@@ -73,6 +78,11 @@ func couldCause(m *misread.Misreading, c *counterexample.Case) bool {
 		return slices.Equal(got.Topics, want.Topics) && !bytes.Equal(got.UserData, want.UserData)
 	}
 	return !slices.Equal(got.Topics, want.Topics)
+}
+
+func needsTwoBytes(field misread.Field, s *group.Subscription) bool {
+	n, _ := field.Number(s)
+	return n > math.MaxUint8
 }
 
 // hasAccent reports whether a name has a character of several bytes.
