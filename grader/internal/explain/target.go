@@ -119,8 +119,18 @@ func (e *explainSession) Rehashed() Session {
 // Hurried implements mistake.Hurrier.
 func (e *explainSession) Hurried() Session {
 	other := *e
-	other.shortenTimeout()
 	other.left = explainingTime
+	if e.isShort {
+		other.Session = sharedSession{e.Session} // A new process would cost Python a twentieth of the run.
+		return &other
+	}
+
+	other.shortenTimeout()
 	other.Session = e.target.Start(other.limits)
 	return &other
 }
+
+// A sharedSession uses the process of another session, and leaves it running.
+type sharedSession struct{ group.Leader }
+
+func (sharedSession) Close() {}

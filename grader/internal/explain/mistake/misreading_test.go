@@ -216,6 +216,20 @@ func TestDecoderThatAlwaysCrashesIsNotMeasured(t *testing.T) {
 	}
 }
 
+func TestDecoderThatCrashesOnAnyNameCostsFewProcesses(t *testing.T) {
+	crashes := 0
+	decoder := versionDraft(func(b []byte) int {
+		if unsigned(b[2:6]...) > 0 {
+			crashes++
+			panic("a typing error in the loop")
+		}
+		return unsigned(b[:2]...)
+	})
+	if m := misread.Find(t.Context(), decoder.program()); m != nil || crashes > 5 {
+		t.Errorf("got %+v after %d crashes", m, crashes)
+	}
+}
+
 func TestNamesWithoutLettersAreNoText(t *testing.T) {
 	decoder := nameDraft(func(b []byte) []byte {
 		if letters(&group.Subscription{Topics: []string{string(b)}}) != "" {

@@ -71,23 +71,43 @@ func (ms *measurement) yields(ctx context.Context, head []byte, want int) bool {
 // run returns a misreading that is not confirmed yet, or nil. isRead is false if the program does not
 // read the field, or does something with it that cannot be measured.
 func (ms *measurement) run(ctx context.Context) (m *Misreading, isRead bool) {
-	if ms.field.hasContent() {
-		return ms.measureLengthAndContent(ctx)
+	switch ms.field {
+	case Version:
+		if ms.yields(ctx, ms.withNumber(ms.value), ms.value) {
+			return nil, true
+		}
+		return ms.findNumber(ctx), false
+	case Count:
+		return ms.measureCount(ctx)
 	}
+	return ms.measureLengthAndContent(ctx)
+}
 
-	n, isAnswered := ms.observe(ctx, ms.withNumber(ms.value))
-	if n == ms.value || ms.field == Count && ms.yields(ctx, oneName, 1) {
+// measureCount is run for the number of topics, which is 1 in its example.
+func (ms *measurement) measureCount(ctx context.Context) (m *Misreading, isRead bool) {
+	n, isAnswered := ms.observe(ctx, ms.withNumber(1))
+	if n == 1 {
 		return nil, true
 	}
 
-	if extra := n - ms.value; ms.field == Count && isAnswered && isNear(n, ms.value) {
+	// The count may be correct, and the program fail on an empty name or on a misread length.
+	size := usualSize
+	if !isAnswered {
+		size = largeSize
+	}
+	again := ms.decode(ctx, oneName, size)
+	if topics, _ := Count.Number(again.Subscription); topics == 1 {
+		return nil, true
+	}
+
+	if extra := n - 1; isAnswered && isNear(n, 1) {
 		if ms.yields(ctx, ms.withNumber(4), 4+extra) && ms.yields(ctx, ms.withNumber(2), 2+extra) {
 			return &Misreading{Field: Count, Correct: ms.place, ExtraNames: extra}, false
 		}
 	}
 
-	// If there is no answer, the number may be correct, and a later field to blame.
-	return ms.findNumber(ctx), !isAnswered
+	// A program that crashes on any name is measured no further. One that refuses costs no processes.
+	return ms.findNumber(ctx), !isAnswered && again.Refusal != ""
 }
 
 // measureLengthAndContent is run for a name or the user data.

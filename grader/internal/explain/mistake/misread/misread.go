@@ -68,7 +68,7 @@ type Misreading struct {
 // Find returns the first field that a decoder takes from the wrong bytes. It returns nil if there is
 // none, or if the answers do not show one.
 func Find(ctx context.Context, program group.Leader) *Misreading {
-	d := &decoder{program: program}
+	d := &decoder{program: program, lost: map[string]bool{}}
 	background, worthMeasuring := d.prepare(ctx)
 
 	var unread []Field
@@ -92,7 +92,9 @@ func Find(ctx context.Context, program group.Leader) *Misreading {
 // A decoder is the program whose reading is measured.
 type decoder struct {
 	program group.Leader
-	lost    int // lost counts the crashes and timeouts so far.
+
+	// lost has the requests that ended in a crash or a timeout. None of them is sent again.
+	lost map[string]bool
 }
 
 // maxLost is the number of crashes and timeouts after which no more zeros are sent. Each of them costs
@@ -109,13 +111,14 @@ const (
 // decode returns the answer to head, followed by zeros up to size bytes. If the request is not
 // answered in time, or not sent, the answer may be the zero value.
 func (d *decoder) decode(ctx context.Context, head []byte, size int) group.Answer {
-	if d.lost >= maxLost {
+	metadata := padded(head, size)
+	if len(d.lost) >= maxLost || d.lost[string(metadata)] {
 		return group.Answer{}
 	}
 
-	answer, err := d.program.Send(ctx, group.Request{Op: group.Decode, Metadata: padded(head, size)})
+	answer, err := d.program.Send(ctx, group.Request{Op: group.Decode, Metadata: metadata})
 	if err != nil || answer.IsLost() {
-		d.lost++
+		d.lost[string(metadata)] = true
 	}
 	return answer
 }

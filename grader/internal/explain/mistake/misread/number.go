@@ -15,6 +15,9 @@ const (
 	// maxWidth is the size of an int32, the widest number of a subscription.
 	maxWidth = 4
 
+	// signBit, in the highest byte of a number, makes it negative.
+	signBit = 0x80
+
 	// smallLength is the first value that is tried for a length. It stays positive if 1 is subtracted.
 	smallLength = 2
 
@@ -127,7 +130,11 @@ func (ms *measurement) countBytes(
 		if weight > size {
 			size = largeSize
 		}
-		answer := ms.decode(ctx, withByte(head, position, int(head[position])+1), size)
+		changed := int(head[position]) + 1
+		if ms.field == Count && weight > size {
+			changed = signBit // A negative count ends a loop at once, and 16 million topics do not.
+		}
+		answer := ms.decode(ctx, withByte(head, position, changed), size)
 		got, ok := ms.field.Number(answer.Subscription)
 
 		// No request has room for a fourth byte, and no answer for a version beyond an int16.
