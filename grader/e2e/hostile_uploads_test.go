@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -63,10 +64,15 @@ func TestThousandProgramsThatHang(t *testing.T) {
 // Both programs write their requests to one file, which only the portable sandbox allows. So the file
 // shows what one could have learned from the other.
 func TestHiddenRequestReachesOnlyTheBestProgram(t *testing.T) {
-	log := filepath.Join(t.TempDir(), "log")
+	file := must(os.CreateTemp("", "muster-requests-"))
+	file.Chmod(0o666) // The programs may run as another user.
+	file.Close()
+	log := file.Name()
+	defer os.Remove(log)
+
 	spy := func(name string) edits {
 		return edits{gradertest.ImportInAssign("os"), gradertest.After(gradertest.AssignBegins, fmt.Sprintf(`
-			log, _ := os.OpenFile(%q, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o666)
+			log, _ := os.OpenFile(%q, os.O_APPEND|os.O_WRONLY, 0o666)
 			for _, topic := range topics { log.WriteString("%s:" + topic.Name + " ") }
 			log.Close()`, log, name)),
 			{Old: "s.Version < 0", New: "s.Version > 0"},
