@@ -10,8 +10,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"muster/grader/internal/kafka/group"
 )
 
 // dropIdenticalCopies keeps only one of several identical files where the compiler would read them all,
@@ -119,14 +117,29 @@ func (s *Submission) identity() string {
 	return string(sum.Sum(nil))
 }
 
-// isSpare reports whether a file is an unchanged one of the starter that the starter's main file can do
-// without. The student's two files alone are thus the same program as the whole folder.
+// optionalFiles has the starters' files that addStarterFiles does not supply, each with a pattern for the
+// code to which that file makes a difference.
+var optionalFiles = map[string]*regexp.Regexp{
+	"strategies.go": regexp.MustCompile(`\b(?:strategies|AssignRoundRobin|AssignSticky|AssignCooperative)\b`),
+	nodeSettings:    regexp.MustCompile(`\b(?:import|export|await)\b`), // These are the signs of an ES module.
+}
+
+// isSpare reports whether a file is an unchanged one of the starter that makes no difference to the
+// student's code. The student's two files alone are thus the same program as the whole folder.
 func (s *Submission) isSpare(name string) bool {
-	_, strategies := s.Language.Function(group.RoundRobin)
-	if name != strategies && name != nodeSettings {
+	affected, isOptional := optionalFiles[name]
+	if !isOptional {
 		return false
 	}
-	return bytes.Equal(s.Files[name], s.Language.NewFolder()[name]) && s.UsesStarter()
+
+	given := s.Language.NewFolder()
+	for other, content := range s.Files {
+		isEdited := !s.IsInInnerProgram(other) && !bytes.Equal(content, given[other])
+		if isEdited && (other == name || affected.Match(s.Language.WithoutComments(content))) {
+			return false
+		}
+	}
+	return true
 }
 
 // These patterns match the suffixes that course platforms, browsers and file managers add to a file

@@ -95,3 +95,19 @@ func TestHelperWithTheNameOfACopyStays(t *testing.T) {
 		}
 	}
 }
+
+// Only the copy without the starter's file runs.
+func TestCopyThatLacksAFileThatMattersIsAProgram(t *testing.T) {
+	for _, c := range []struct {
+		language             Language
+		edited, code, absent string
+	}{
+		{Go, "assign.go", assignor + "func AssignSticky() {}", "strategies.go"},
+		{JavaScript, "assign.js", "export function assignRange() {}", "package.json"},
+	} {
+		whole := merged(finished(c.language), texts{c.edited: c.code})
+		files := merged(in("a", whole), in("b", whole))
+		delete(files, "b/"+c.absent)
+		checkPrograms(t, files, "a b")
+	}
+}
