@@ -151,8 +151,14 @@ func (r *reader) readProgram(f *folder, language Language) *Submission {
 }
 
 // standIn returns what is graded if the student has begun no program: any edited code or, unless the
-// work seems to be in a file that cannot be graded, an untouched starter.
+// work seems to be in a file that cannot be graded, an untouched starter. There is none if the
+// search has ended early, since the work may be in one of the remaining folders.
 func (s *search) standIn() (*Submission, error) {
+	if rest := s.upload.Untried; rest != nil {
+		return nil, NoProgramf("there is so much other code that the search ended before %s. "+
+			"Hand in only the program", rest[0])
+	}
+
 	for _, program := range s.unbegun {
 		if !program.runsStubs() {
 			return program, nil

@@ -145,6 +145,15 @@ func TestSearchForProgramsEnds(t *testing.T) {
 	}
 }
 
+// Grading an unrelated program instead would put 0 points into the gradebook.
+func TestSearchThatEndsBeforeTheWorkGivesNoScore(t *testing.T) {
+	files := in("work", finished(Python))
+	for i := range maxExamined {
+		files[fmt.Sprintf("%03d/main.py", i)] = "print(1)"
+	}
+	checkNoProgram(t, writeArchive(t, zipped(files)), "upload/work. Hand in only the program")
+}
+
 func TestHomeTakesTheWorkThatWasSavedLast(t *testing.T) {
 	t.Chdir(writeFolder(t, merged(
 		in("starter", finished(Go)), in("starter-python", finished(Python)), in("starter-java", reformatted(Java)),
