@@ -37,17 +37,23 @@ type Upload struct {
 // only as a last resort.
 func Open(paths ...string) (*Upload, error) {
 	u, err := newReader(scope{}).open(paths)
-
-	switch withHidden := newReader(scope{showsHidden: true}); {
-	case errors.Is(err, errNoWork), err == nil && u.Programs[0].IsUntouched():
-		u, err = withHidden.open(paths)
-	case err == nil && !slices.ContainsFunc(u.Programs, isOriginalWork):
-		// There is something to grade already, so only real work replaces it.
-		if all, err := withHidden.open(paths); err == nil && all.IsBegun() {
-			u = all
-		}
+	if err != nil && !errors.Is(err, errNoWork) {
+		return nil, err
+	}
+	if err == nil && slices.ContainsFunc(u.Programs, isOriginalWork) {
+		return u, nil
 	}
 
+	withHidden, hiddenErr := newReader(scope{showsHidden: true}).open(paths)
+	if hiddenErr == nil && withHidden.IsBegun() {
+		return withHidden, nil
+	}
+
+	// If the student has not changed a visible file, the work may be in a file such as .assign.py. The
+	// second search then has an error that says so, which is better than 0 points.
+	if err != nil || !u.IsBegun() && u.Programs[0].IsUntouched() {
+		u, err = withHidden, hiddenErr
+	}
 	if errors.Is(err, errNoWork) {
 		return nil, NoProgramf("there is no program in %s. %s", asKnown(paths[0]), whatToHandIn)
 	}
