@@ -19,6 +19,7 @@ import (
 	"muster/grader/internal/course"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 )
@@ -26,23 +27,40 @@ import (
 // stagePoints has what a program earns in the small course, at each stage that programAt knows.
 var stagePoints = map[string]int{"untouched": 0, "printing": 0, "broken": 0, "half": 50, "finished": 100}
 
-// programAt returns the files of a Go program at a stage of the work.
-func programAt(t *testing.T, stage string) gradertest.Tree {
+// stubStatement matches the only statement of a starter's function.
+var stubStatement = regexp.MustCompile(`(?:return|raise|throw) .* is not written yet`)
+
+var printStatements = map[submission.Language]string{
+	submission.Go:         "println(1)",
+	submission.Python:     "print(1)",
+	submission.JavaScript: "console.log(1)",
+	submission.Java:       "System.out.println(1)",
+}
+
+// programAt returns the files of a program at a stage of the work.
+func programAt(t *testing.T, l submission.Language, stage string) gradertest.Tree {
 	files := gradertest.Tree{}
-	for name, content := range submission.Go.Starter() {
+	for name, content := range l.NewFolder() {
 		files[name] = string(content)
 	}
-	solution := gradertest.ReadTree(t, gradertest.Solution(t))
 
-	switch begins := gradertest.DecodeBegins; stage {
+	dir := path.Join("../languages", strings.ToLower(l.String()), "solution")
+	if l == submission.Go {
+		dir = gradertest.Solution(t)
+	}
+	solution := gradertest.ReadTree(t, dir)
+
+	_, decoder := l.Function(group.Decode)
+	_, assignor := l.Function(group.Assign)
+	switch stage {
 	case "printing":
-		files["decode.go"] = strings.Replace(files["decode.go"], begins, begins+"println(1)\n", 1)
+		files[decoder] = stubStatement.ReplaceAllString(files[decoder], printStatements[l]+"; $0")
 	case "broken":
-		files["decode.go"] = solution["decode.go"] + "}"
+		files[decoder] = solution[decoder] + "}"
 	case "half":
-		files["decode.go"] = solution["decode.go"]
+		files[decoder] = solution[decoder]
 	case "finished":
-		files["decode.go"], files["assign.go"] = solution["decode.go"], solution["assign.go"]
+		files[decoder], files[assignor] = solution[decoder], solution[assignor]
 	}
 	return files
 }
@@ -77,7 +95,7 @@ func TestUploadsOfTheReference(t *testing.T) {
 	for _, cells := range rows {
 		upload := gradertest.Tree{}
 		for _, p := range program.FindAllStringSubmatch(cells[1], -1) {
-			addProgram(t, upload, p[2], programAt(t, p[1]))
+			addProgram(t, upload, p[2], programAt(t, submission.Go, p[1]))
 		}
 
 		dir := filepath.ToSlash(upload.Write(t, t.TempDir()))
@@ -89,10 +107,12 @@ func TestUploadsOfTheReference(t *testing.T) {
 }
 
 // After each program that is added, the upload must earn what the best so far earns alone. The
-// environment variable N says how many uploads are drawn.
+// environment variable N says how many uploads are drawn. Each has one language in turn, and now and then
+// a program in another.
 func TestAnotherProgramNeverLowersTheScore(t *testing.T) {
 	t.Parallel()
-	uploads := 1
+	const languages = int(submission.Other)
+	uploads := languages
 	fmt.Sscan(os.Getenv("N"), &uploads) // Without the variable, the number stays.
 
 	stages := slices.Sorted(maps.Keys(stagePoints))
@@ -100,16 +120,24 @@ func TestAnotherProgramNeverLowersTheScore(t *testing.T) {
 		".", "starter", "starter-go", "starter/old", "mine", "mine/backup/starter", "a/b/c",
 		"submission.zip/program", "old.zip/starter", "starter/v1.zip", "all.zip/inner.zip/work",
 	}
-	for seed := range uint64(uploads) {
-		random := rand.New(rand.NewPCG(seed, 0))
+	for seed := range uploads {
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
 		upload, want, added := gradertest.Tree{}, 0, ""
 
 		for _, i := range random.Perm(len(places))[:submission.MaxPrograms] {
 			stage := stages[random.IntN(len(stages))]
-			files := programAt(t, stage)
-			files["decode.go"] += fmt.Sprintln("// version", random.IntN(3))
+			l := submission.Language(seed % languages)
+			if random.IntN(4) == 0 {
+				l = submission.Language(random.IntN(languages))
+			}
+
+			// Blank lines make some programs of one stage differ, and leave others identical.
+			files := programAt(t, l, stage)
+			_, decoder := l.Function(group.Decode)
+			files[decoder] += strings.Repeat("\n", random.IntN(3))
 			addProgram(t, upload, places[i], files)
-			want, added = max(want, stagePoints[stage]), added+stage+" in "+places[i]+"; "
+			want = max(want, stagePoints[stage])
+			added += fmt.Sprintf("%s %v in %s; ", stage, l, places[i])
 
 			if r := gradeWith(t, upload.Write(t, t.TempDir()), smallCourse(), final()); r.Points != want {
 				t.Fatalf("%sgot %d points, want %d. %s %s", added, r.Points, want, r.Source, r.Next)
@@ -125,7 +153,7 @@ func TestProgramThatTheMachineCannotRun(t *testing.T) {
 
 	for stage, isGraded := range map[string]bool{"half": false, "finished": true} {
 		upload := gradertest.Tree{"starter-python/assign.py": "def assign_range(topics, members): return {}"}
-		addProgram(t, upload, "mine", programAt(t, stage))
+		addProgram(t, upload, "mine", programAt(t, submission.Go, stage))
 
 		s := grading.Settings{Mode: grading.Final, Limits: student.DefaultLimits()}
 		r, err := grading.Grade(t.Context(), upload.Write(t, t.TempDir()), grading.Loaded(smallCourse()), s)
