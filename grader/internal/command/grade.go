@@ -16,7 +16,6 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
-	"muster/grader/internal/student/submission"
 )
 
 func defineGrade() cli.Command {
@@ -94,7 +93,11 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		return nil, fmt.Errorf("--%s needs the folder or archive to grade", untrustedFlag)
 	}
 
-	picked, err := findFolder(std)
+	find := findFolder
+	if g.best {
+		find = findAllFolders
+	}
+	picked, err := find(std)
 	if err != nil {
 		return nil, err
 	}
@@ -120,21 +123,14 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 
 	g.chooseMode()
 	g.TriesAll = g.best || g.untrusted
-	usual := picked.dir
-	if g.best && std.Invocation.Folder == "" && len(submission.StartersWithWork()) > 1 {
-		if picked, err = g.bestStarter(ctx, std, course); err != nil {
-			return nil, err
-		}
-	}
-
 	r, err := g.grade(ctx, std, picked, course)
 	if r == nil {
 		return nil, err
 	}
 
-	// Without a name, the commands that the report suggests would take the folder that was saved last.
-	if picked.dir != usual {
-		std.Invocation.Folder = picked.dir
+	// Without the program's own path, the commands that the report suggests could take another one.
+	if r.Work != nil && r.Work.Programs != nil {
+		std.Invocation.Folder = r.Graded.OnDisk()
 		if r.Invocation != nil {
 			r.Invocation = &std.Invocation
 		}

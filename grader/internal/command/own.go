@@ -1,7 +1,6 @@
 package command
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -10,7 +9,6 @@ import (
 	"strings"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
@@ -20,65 +18,30 @@ import (
 // This file provides the defaults that let a student run commands without arguments: which folder
 // to grade, and where to write the report page.
 
-// A pick is the folder or archive that a command grades.
+// A pick is what a command grades.
 type pick struct {
-	dir  string
-	note string // note says why it was taken. It is "" if there was no other to take.
+	paths []string // paths has one or more folders or archives, whose best program is graded.
+	note  string   // note says why they were taken. It is "" if there was no other to take.
 }
 
 // findFolder picks the submission that the user has named, or else the starter folder that was saved last.
 func findFolder(std cli.Streams) (pick, error) {
 	dir, others, err := submission.FindFolder(std.Invocation.Folder)
 	if len(others) == 0 {
-		return pick{dir: dir}, err
+		return pick{paths: []string{dir}}, err
 	}
 
 	note := fmt.Sprintf("Took %s, since you saved it last. There is also work in %s.",
 		text.EscapeLine(dir), submission.ListFiles(others))
-	return pick{dir: dir, note: note}, nil
+	return pick{paths: []string{dir}, note: note}, nil
 }
 
-// openAll opens the submission that the user has named, or else all starter folders with work.
-func openAll(in text.Invocation) (*submission.Upload, error) {
-	dir, others, err := submission.FindFolder(in.Folder)
-	if err != nil {
-		return nil, err
-	}
-
+// findAllFolders picks the submission that the user has named, or else all starter folders with work.
+func findAllFolders(std cli.Streams) (pick, error) {
+	dir, others, err := submission.FindFolder(std.Invocation.Folder)
 	dirs := append(others, dir)
 	slices.Sort(dirs) // A tie must end as it does in class.
-	return submission.Open(dirs...)
-}
-
-// choose calls grading.Choose if an upload has several programs, and shows its progress on the terminal.
-func (s *settings) choose(
-	ctx context.Context, std cli.Streams, upload *submission.Upload, load grading.Loader,
-) (*grading.Choice, error) {
-	if len(upload.Programs) == 1 {
-		return &grading.Choice{Best: upload.Programs[0]}, nil
-	}
-
-	c, err := load()
-	if err != nil {
-		return nil, err
-	}
-	progress := cli.NewProgress(std.Err)
-	defer progress.Done()
-	s.Progress = progress.Start
-	return grading.Choose(ctx, upload, c, s.Settings)
-}
-
-// bestStarter picks the starter folder with the best program.
-func (s *settings) bestStarter(ctx context.Context, std cli.Streams, load grading.Loader) (pick, error) {
-	upload, err := openAll(std.Invocation)
-	if err != nil {
-		return pick{}, err
-	}
-	choice, err := s.choose(ctx, std, upload, load)
-	if err != nil {
-		return pick{}, err
-	}
-	return pick{dir: choice.Best.Top(), note: choice.Trials.InWords()}, nil
+	return pick{paths: dirs}, err
 }
 
 // workBeside returns the folders with work beside the starter folders, unless the user has named a folder.

@@ -122,14 +122,14 @@ func (s *settings) start() (grading.Loader, error) {
 	return load, nil
 }
 
-// grade calls grading.Grade, and shows its progress on the terminal. The report is nil only if
+// grade calls grading.GradeBest, and shows its progress on the terminal. The report is nil only if
 // there is an error.
 func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading.Loader) (*report.Report, error) {
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()
 
 	s.Progress = progress.Start
-	r, err := grading.Grade(ctx, p.dir, c, s.Settings)
+	r, err := grading.GradeBest(ctx, p.paths, c, s.Settings)
 	if r != nil {
 		r.Source = strings.TrimSpace(p.note + " " + r.Source)
 		r.Beside = workBeside(std.Invocation)
@@ -140,7 +140,7 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 	if r == nil && p.note != "" {
 		return nil, fmt.Errorf("%w\n\n%s", err, p.note)
 	}
-	return r, offerLanguages(err, p.dir, std.Invocation)
+	return r, offerLanguages(err, p.paths[0], std.Invocation)
 }
 
 func (s *settings) loadCourse() (*course.Course, error) {

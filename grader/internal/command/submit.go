@@ -66,7 +66,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 		if _, err := os.Stat(s.out); err == nil {
 			screen.Wrap("", s.out+" is from an earlier run, and has not changed.")
 		}
-		report.OfferWorkBeside(screen, workBeside(std.Invocation), std.Invocation)
+		offerWorkBeside(screen, workBeside(std.Invocation), std.Invocation)
 		if choice != nil && s.lacksOnlyPermission(choice.Best) {
 			screen.Gap()
 			screen.Line("Remove run if you do not need it. If your instructor allows run scripts, use:")
@@ -81,7 +81,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	s.Mode = grading.Final
-	r, err := s.grade(ctx, std, pick{dir: s.out}, load)
+	r, err := s.grade(ctx, std, pick{paths: []string{s.out}}, load)
 	if r == nil {
 		return fmt.Errorf("%s is written, but could not be tested: %w", s.out, err)
 	}
@@ -99,7 +99,11 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 func (s *submitCommand) findWork(
 	ctx context.Context, std cli.Streams, load grading.Loader,
 ) (*submission.Upload, *grading.Choice, error) {
-	upload, err := openAll(std.Invocation)
+	picked, err := findAllFolders(std)
+	if err != nil {
+		return nil, nil, err
+	}
+	upload, err := submission.Open(picked.paths...)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -113,6 +117,24 @@ func (s *submitCommand) findWork(
 		return nil, nil, err
 	}
 	return upload, choice, s.check(choice.Best)
+}
+
+// choose calls grading.Choose if an upload has several programs, and shows its progress on the terminal.
+func (s *submitCommand) choose(
+	ctx context.Context, std cli.Streams, upload *submission.Upload, load grading.Loader,
+) (*grading.Choice, error) {
+	if len(upload.Programs) == 1 {
+		return &grading.Choice{Best: upload.Programs[0]}, nil
+	}
+
+	c, err := load()
+	if err != nil {
+		return nil, err
+	}
+	progress := cli.NewProgress(std.Err)
+	defer progress.Done()
+	s.Progress = progress.Start
+	return grading.Choose(ctx, upload, c, s.Settings)
 }
 
 // check returns a *submission.NoProgram if a program must not be packed, such as an untouched starter.
@@ -153,6 +175,14 @@ func offerEachStarter(err error, in text.Invocation) error {
 	return err
 }
 
+// offerWorkBeside says how to grade and to hand in the work beside the starter folders, if there is any.
+func offerWorkBeside(screen *text.Screen, dirs []string, in text.Invocation) {
+	report.OfferWorkBeside(screen, dirs, in)
+	if dirs != nil {
+		screen.Wrap("      ", "That work was not packed. To hand it in, replace grade by submit.")
+	}
+}
+
 // describe says what is in the zip file, what it scores, and what to do.
 func (s *submitCommand) describe(
 	screen *text.Screen, upload *submission.Upload, choice *grading.Choice,
@@ -168,10 +198,7 @@ func (s *submitCommand) describe(
 		screen.Wrap("note: ", upload.Describe(work))
 	}
 	screen.Wrap("note: ", choice.Trials.InWords())
-	report.OfferWorkBeside(screen, r.Beside, in)
-	if r.Beside != nil {
-		screen.Wrap("      ", "That work is not in "+s.out+". To hand it in, replace grade by submit.")
-	}
+	offerWorkBeside(screen, r.Beside, in)
 	screen.Gap()
 
 	if r.Verdict == report.NotGraded {
@@ -192,7 +219,7 @@ func (s *submitCommand) describe(
 			upload = cmp.Or(submission.OpenHandout(), upload) // A single file may lie beside the folder.
 		}
 		if choice.Trials != nil {
-			in.Folder = work.Top() // Without a name, grade may take another folder.
+			in.Folder = work.OnDisk() // Without a name, grade may take another folder.
 		}
 		_, note := upload.OtherVersions(work, c.GradedOps()) // The zip file may lack the files that this names.
 		screen.Gap()

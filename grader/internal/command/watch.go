@@ -114,7 +114,7 @@ func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error)
 
 	progress := cli.NewProgress(w.std.Err)
 	defer progress.Done()
-	progress.Start("tracing " + picked.dir)
+	progress.Start("tracing " + r.Submission)
 	traceErr := grading.AddTrace(ctx, r, w.Limits)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()

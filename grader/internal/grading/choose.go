@@ -11,7 +11,6 @@ import (
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
-	"muster/grader/internal/text"
 )
 
 // A Choice is the best program of an upload, and the reasons why.
@@ -41,7 +40,7 @@ func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Setti
 	var machineErr error
 
 	for i, program := range u.Programs {
-		trial := report.Trial{Folder: shownPath(program.Dir), Language: program.Language.String()}
+		trial := report.Trial{Folder: submission.ShownPath(program.Dir), Language: program.Language.String()}
 		if hasPassed {
 			trial.Outcome = report.NotNeeded
 			choice.Trials = append(choice.Trials, trial)
@@ -69,15 +68,10 @@ func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Setti
 
 	choice.Trials[best].IsBest = true
 	for _, dir := range u.Untried {
-		choice.Trials = append(choice.Trials, report.Trial{Folder: shownPath(dir), Outcome: report.OverLimit})
+		trial := report.Trial{Folder: submission.ShownPath(dir), Outcome: report.OverLimit}
+		choice.Trials = append(choice.Trials, trial)
 	}
 	return choice, nil
-}
-
-// shownPath returns a path of limited length that is safe to print.
-func shownPath(path string) string {
-	const maxColumns = 200
-	return text.Truncate(text.EscapeLine(path), maxColumns)
 }
 
 // try builds the attempt's program, runs the visible rules that count, and fills in the trial. The
@@ -114,8 +108,8 @@ func (a *attempt) try(ctx context.Context, trial *report.Trial) ([]*levelResult,
 }
 
 // findProgram opens the upload, and sets the program to grade.
-func (a *attempt) findProgram(ctx context.Context, load Loader) (err error) {
-	if a.upload, err = submission.Open(a.path); err != nil {
+func (a *attempt) findProgram(ctx context.Context, paths []string, load Loader) (err error) {
+	if a.upload, err = submission.Open(paths...); err != nil {
 		return err
 	}
 	a.submission = a.upload.Programs[0]

@@ -91,11 +91,17 @@ func Loaded(c *course.Course) Loader { return func() (*course.Course, error) { r
 // Grade grades the best program of the upload at path. If something fails that does not affect the
 // score, such as explaining the wrong answers, Grade returns both the Report and the error.
 func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.Report, error) {
-	a := &attempt{Settings: s, path: path}
+	return GradeBest(ctx, []string{path}, load, s)
+}
+
+// GradeBest is like Grade for an upload that consists of one or more paths, such as a student's starter
+// folders. The Report names the path in which the best program lies.
+func GradeBest(ctx context.Context, paths []string, load Loader, s Settings) (*report.Report, error) {
+	a := &attempt{Settings: s, path: paths[0]}
 	load = sync.OnceValues(load) // The trials and the score must have the same course.
 
 	a.progress("building")
-	built, buildErr := a.findAndBuild(ctx, load)
+	built, buildErr := a.findAndBuild(ctx, paths, load)
 	if buildErr == nil {
 		defer built.Close()
 	}
@@ -116,9 +122,12 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 	return a.grade(ctx)
 }
 
-func (a *attempt) findAndBuild(ctx context.Context, load Loader) (*student.Program, error) {
-	if err := a.findProgram(ctx, load); err != nil {
+func (a *attempt) findAndBuild(ctx context.Context, paths []string, load Loader) (*student.Program, error) {
+	if err := a.findProgram(ctx, paths, load); err != nil {
 		return nil, err
+	}
+	if len(paths) > 1 {
+		a.path = a.submission.Top()
 	}
 	return a.buildTarget(ctx)
 }

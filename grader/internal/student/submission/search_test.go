@@ -66,6 +66,14 @@ func TestOrderOfPrograms(t *testing.T) {
 	checkPrograms(t, files, "starter-go old/starter a.zip/starter . b a/deep a.zip/mine")
 }
 
+func TestPackedProgramIsNamedByItsArchive(t *testing.T) {
+	inner := texts{"c/d.zip": zipped(texts{"e/main.go": otherWork})}
+	t.Chdir(writeFolder(t, texts{"a/main.go": work, "a/b.zip": zipped(inner)}))
+
+	u := mustOpen(t, ".")
+	checkNames(t, []string{u.Programs[0].OnDisk(), u.Programs[1].OnDisk()}, "a a/b.zip")
+}
+
 func TestWhatIsNoSecondProgram(t *testing.T) {
 	for l := range Other {
 		dir, other := l.StarterFolder(), (l+1)%Other

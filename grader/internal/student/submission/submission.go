@@ -139,6 +139,16 @@ func (s *Submission) RefuseScripts() error {
 // Top returns the one of the paths passed to Open in which the program lies.
 func (s *Submission) Top() string { return s.folder.top().path }
 
+// OnDisk returns the path by which a command can name the program: Dir or, if the program is packed, the
+// outermost archive around it.
+func (s *Submission) OnDisk() string {
+	f := s.folder
+	for f.parent != nil && f.parent.nesting > 0 {
+		f = f.parent
+	}
+	return f.path
+}
+
 // IsStarterFolder reports whether the program is the very folder that was passed to Open, and that is a
 // starter folder.
 func (s *Submission) IsStarterFolder() bool { return s.folder.parent == nil && s.folder.isStarter() }

@@ -177,13 +177,19 @@ func (s *Submission) describeVersions(op group.Op, l Language, files []string) s
 	return found + "; the place for this function is " + s.pathOf(file) + "."
 }
 
+// ShownPath returns a path in a form of limited length that is safe to print.
+func ShownPath(name string) string {
+	const maxColumns = 200
+	return text.Truncate(text.EscapeLine(name), maxColumns)
+}
+
 // ListFiles returns paths as a list of limited length that is safe to print.
 func ListFiles(paths []string) string {
-	const maxFiles, maxColumns = 12, 200
+	const maxFiles = 12
 
 	var names []string
 	for _, file := range paths[:min(len(paths), maxFiles)] {
-		names = append(names, text.Truncate(text.EscapeLine(file), maxColumns))
+		names = append(names, ShownPath(file))
 	}
 	if more := len(paths) - len(names); more > 0 {
 		names = append(names, fmt.Sprint(more, " more"))
