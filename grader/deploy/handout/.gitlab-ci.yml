@@ -1,4 +1,4 @@
-# Grades the program after every push, and shows what make grade shows at home. This is feedback, not a
+# Grades the best starter folder after every push, and shows what to do next. This is feedback, not a
 # score: whoever can push here can change the scenarios and this file.
 grade:
   image: golang:1.27.3-bookworm

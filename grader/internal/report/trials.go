@@ -72,7 +72,7 @@ func (t Trial) clause() string {
 	case NotGraded:
 		result = "has no score (" + text.Truncate(t.Reason, maxColumns) + ")"
 	case NotNeeded:
-		result = "did not have to be tried"
+		result = "was not tried after that"
 	}
 
 	about := t.Language

@@ -113,10 +113,10 @@ func (c *Class) unusualWork() []concern {
 // severalPrograms says what each program of an upload has earned. It returns "" if there is only one, or
 // if the upload has full points.
 func (e Entry) severalPrograms() string {
-	if e.Work == nil || e.Verdict == report.Pass {
+	if e.Work == nil || len(e.Work.Programs) == 0 || e.Verdict == report.Pass {
 		return ""
 	}
-	return e.Work.Programs.List()
+	return "on the visible rules, " + e.Work.Programs.List()
 }
 
 // farLarger is the threshold for listing a program as too large, as a multiple of the usual size.

@@ -161,7 +161,7 @@ func TestSeveralProgramsAreListedBelowFullPoints(t *testing.T) {
 		c.Add(Entry{Upload: of(name)}, r)
 	}
 
-	const want = "old (Go) does not build or start; new (Java, graded) earns 85 points"
+	const want = "on the visible rules, old (Go) does not build or start; new (Java, graded) earns 85 points"
 	if first := c.Concerns()[0]; fmt.Sprint(first.Title, first.Who) != "Several programs[{partial "+want+"}]" {
 		t.Errorf("got %+v", first)
 	}
