@@ -1,7 +1,6 @@
 package student
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -129,33 +128,6 @@ func (p *Program) buildJava(ctx context.Context, limits Limits) error {
 	return p.compile(ctx, limits, slices.Concat([]string{javac}, javacOptions(), []string{
 		"-encoding", "UTF-8", "-d", classFolder, "-sourcepath", strings.Join(folders, string(filepath.ListSeparator)),
 	}, sources))
-}
-
-// javaSources returns the files to compile, and the folders in which the compiler may look for more
-// (its source path). A file that declares Main's package but lies in another folder may be an old
-// version, so it is compiled only if other code needs it. The same goes for another program in a folder
-// of this one. JUnit tests are left out, since they need libraries.
-func (p *Program) javaSources() (sources, folders []string) {
-	folders = []string{"."}
-	mainPackage := submission.JavaPackage(p.javaMain())
-
-	for _, name := range p.Files.Names() {
-		dir := path.Dir(name)
-		switch {
-		case bytes.Contains(p.Files[name], []byte("org.junit.")):
-		case dir == p.MainPackage || submission.JavaPackage(p.Files[name]) != mainPackage && !p.IsInInnerProgram(name):
-			sources = append(sources, name)
-		case !slices.Contains(folders, "./"+dir):
-			folders = append(folders, "./"+dir)
-		}
-	}
-	return sources, folders
-}
-
-// JavaSources returns the files of a Java program that were passed to the compiler.
-func (p *Program) JavaSources() []string {
-	sources, _ := p.javaSources()
-	return sources
 }
 
 func (p *Program) javaMain() []byte { return p.Files[path.Join(p.MainPackage, p.Language.MainFile())] }
