@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 
 	"muster/grader/internal/course"
@@ -40,7 +41,8 @@ func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Setti
 	var machineErr error
 
 	for i, program := range u.Programs {
-		trial := report.Trial{Folder: submission.ShownPath(program.Dir), Language: program.Language.String()}
+		folder := path.Join(program.Dir, program.MainPackage) // Two programs in packages may share a Dir.
+		trial := report.Trial{Folder: submission.ShownPath(folder), Language: program.Language.String()}
 		if hasPassed {
 			trial.Outcome = report.NotNeeded
 			choice.Trials = append(choice.Trials, trial)
