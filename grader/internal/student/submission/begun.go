@@ -56,7 +56,8 @@ func (s *Submission) hasWork() bool {
 
 	// The starter as it is imports nothing, so code in a folder below it is a program of its own.
 	main := s.Language.MainFile()
-	importsNothing := runsStubs && (!s.hasMain() || s.Language.isGiven(main, s.Files[main]))
+	hasGivenMain := !s.hasMain() || s.Language.isGiven(main, s.Files[main])
+	importsNothing := runsStubs && hasGivenMain && s.importedFolders() == nil
 
 	for name, content := range s.Files {
 		if s.IsInInnerProgram(name) || importsNothing && path.Dir(name) != s.MainPackage {

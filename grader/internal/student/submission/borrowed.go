@@ -20,8 +20,7 @@ func (f *folder) ownFolders() []*folder {
 // isBorrowed reports whether f holds other people's programs: libraries, or the grader and the
 // solution in a clone of the course's own repository.
 func (f *folder) isBorrowed() bool {
-	// The grader's source has solutions and sample programs, under whatever name it is copied or packed.
-	if f.isLanguagesPackage() || f.folders["e2e"] != nil && f.folders["languages"].isLanguagesPackage() {
+	if f.isGraderSource() {
 		return true
 	}
 
@@ -34,6 +33,12 @@ func (f *folder) isBorrowed() bool {
 		return f.isCourseSolution()
 	}
 	return !f.isStarter() && isPythonEnvironment(f.names())
+}
+
+// isGraderSource reports whether f is the grader's source, under whatever name it is copied or packed. It
+// has solutions and sample programs.
+func (f *folder) isGraderSource() bool {
+	return f.isLanguagesPackage() || f.folders["e2e"] != nil && f.folders["languages"].isLanguagesPackage()
 }
 
 // isLanguagesPackage reports whether f, which may be nil, is the grader's package with the other starters.

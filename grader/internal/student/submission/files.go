@@ -52,7 +52,9 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 }
 
 func (r *reader) loadFolder(f *folder, language Language) (*Submission, error) {
-	s := &Submission{Language: language, Files: Files{}, Dir: f.path, Packed: f.nesting > 0, folder: f}
+	s := &Submission{
+		Language: language, Files: Files{}, Dir: f.path, Packed: f.nesting > 0, MainPackage: ".", folder: f,
+	}
 	if err := r.addFiles(s, f, "."); err != nil {
 		return nil, err
 	}
@@ -98,7 +100,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 	for _, name := range f.folderNames() {
 		if s.Language == Other {
 			s.Folders = append(s.Folders, path.Join(dir, name))
-		} else if isPythonEnvironment(f.folders[name].names()) {
+		} else if isPythonEnvironment(f.folders[name].names()) || f.folders[name].isGraderSource() {
 			continue
 		}
 		if err := r.addFiles(s, f.folders[name], path.Join(dir, name)); err != nil {

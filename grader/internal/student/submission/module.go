@@ -66,7 +66,8 @@ func hasGoFunction(source []byte, function string) bool {
 	return false
 }
 
-// GoImports returns the paths that the Go files of a submission import, sorted.
+// GoImports returns the paths that the Go files of a submission import, sorted. It leaves out any other
+// package main, such as a backup, since Go cannot import one.
 func (s *Submission) GoImports() []string {
 	var paths []string
 	for name, content := range s.Files {
@@ -74,6 +75,10 @@ func (s *Submission) GoImports() []string {
 		if err != nil || !Go.hasExtension(name) {
 			continue
 		}
+		if file.Name.Name == "main" && path.Dir(name) != s.MainPackage {
+			continue
+		}
+
 		for _, spec := range file.Imports {
 			imported, _ := strconv.Unquote(spec.Path.Value) // The parser has already checked the literal.
 			paths = append(paths, imported)

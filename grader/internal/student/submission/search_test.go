@@ -114,6 +114,40 @@ func TestEditedMainFileMayImportTheWork(t *testing.T) {
 	checkPrograms(t, merged(reformatted(Python), texts{"main.py": main, "k/assign.py": python}), ".")
 }
 
+func TestImportMayReplaceAStub(t *testing.T) {
+	for l, imports := range map[Language]string{
+		Python:     "from k.mine import *",
+		JavaScript: `module.exports = require("./k/mine");`,
+	} {
+		_, file := l.Function(group.Assign)
+		files := texts{
+			file: string(l.Starter()[file]) + imports, "k/mine" + path.Ext(file): code(l, group.Assign, "New"),
+		}
+		checkPrograms(t, merged(in("a", files), in("b", halfFinished(l, nil))), "a b")
+	}
+}
+
+// The starter's own "import assign" means assign.py, also in an edited main file.
+func TestStarterImportsNoFolder(t *testing.T) {
+	checkPrograms(t, merged(reformatted(Python), texts{"assign/assign.py": python}), ". assign")
+}
+
+func TestProgramGetsNoFileOfTheGrader(t *testing.T) {
+	source := texts{"languages.go": "", "python/solution/assign.py": python}
+	files := merged(texts{"main.py": "op", "vendor/a.py": ""}, in("grader/languages", source))
+	checkNames(t, mustRead(t, writeFolder(t, files)).Files.Names(), "main.py vendor/a.py")
+}
+
+func TestImportsOfAnInnerGoProgramDoNotCount(t *testing.T) {
+	s := mustRead(t, writeFolder(t, texts{
+		"go.mod":              "module m",
+		"starter/main.go":     `package main; import "m/starter/a"; var op int`,
+		"starter/a/a.go":      `package a; import "fmt"`,
+		"starter/old/main.go": `package main; import "m/wire"`,
+	}))
+	checkNames(t, append(s.GoImports(), path.Base(s.Dir)), "fmt m/starter/a starter")
+}
+
 func TestProgramsThatDifferInOneNameAreTwo(t *testing.T) {
 	const assignor = "def assign_range(a, b): return %s(b)"
 	files := texts{"a/assign.py": fmt.Sprintf(assignor, "list"), "b/assign.py": fmt.Sprintf(assignor, "set")}
