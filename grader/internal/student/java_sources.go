@@ -2,6 +2,7 @@ package student
 
 import (
 	"bytes"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -22,58 +23,59 @@ func (p *Program) JavaSources() []string {
 // javaSources returns the files to compile, and the folders in which the compiler may look for more
 // (its source path). A file that declares Main's package but lies in another folder may be an old
 // version, so it is compiled only if other code needs it. The same goes for another program in a folder
-// of this one.
+// of this one. JUnit tests are left out, since they need libraries.
 func (p *Program) javaSources() (sources, folders []string) {
 	folders = []string{"."}
-	mainPackage := submission.JavaPackage(p.javaMain())
+	packageOfMain := submission.JavaPackage(p.javaMain())
+	isForeign := p.foreignPackages(packageOfMain)
 
-	for _, name := range p.reachableJavaFiles() {
-		dir := path.Dir(name)
+	for _, name := range p.Files.Names() {
+		dir, declared := path.Dir(name), submission.JavaPackage(p.Files[name])
 		switch {
-		case dir == p.MainPackage || submission.JavaPackage(p.Files[name]) != mainPackage && !p.IsInInnerProgram(name):
+		case bytes.Contains(p.Files[name], []byte("org.junit.")):
+		case dir == p.MainPackage:
+			sources = append(sources, name)
+		case isForeign[declared], p.isStrayCopy(name, declared):
+		case declared != packageOfMain && !p.IsInInnerProgram(name):
 			sources = append(sources, name)
 		case !slices.Contains(folders, "./"+dir):
 			folders = append(folders, "./"+dir)
 		}
 	}
-
-	// The first folder with a class wins, so helpers must come before backup/helpers.
-	slices.SortStableFunc(folders, func(a, b string) int { return strings.Count(a, "/") - strings.Count(b, "/") })
 	return sources, folders
 }
 
 // javaQualifier matches a name before a dot, as in "import util.Bytes" or "util.Bytes.read()".
 var javaQualifier = regexp.MustCompile(`(\w+)\s*\.`)
 
-// reachableJavaFiles returns the files of Main's folder and package, and of the packages that they name,
-// directly or through others. Java code cannot use a package without naming it. JUnit tests are left
-// out, since they need libraries. The result is sorted.
-func (p *Program) reachableJavaFiles() []string {
-	mainPackage := submission.JavaPackage(p.javaMain())
-
-	var reached []string
-	unreached := map[string][]string{} // The key is the last element of the files' package.
+// foreignPackages returns the packages that belong to other programs. Such a package has a second
+// version of a starter's file in Main's folder, and no code seems to name it.
+func (p *Program) foreignPackages(packageOfMain string) map[string]bool {
+	starter := p.Language.Starter()
+	foreign := map[string]bool{}
 	for name, content := range p.Files {
-		switch declared := submission.JavaPackage(content); {
-		case bytes.Contains(content, []byte("org.junit.")):
-		case path.Dir(name) == p.MainPackage || declared == mainPackage:
-			reached = append(reached, name)
-		case !p.isStrayCopy(name, declared):
-			last := declared[strings.LastIndex(declared, ".")+1:]
-			unreached[last] = append(unreached[last], name)
+		base, declared := path.Base(name), submission.JavaPackage(content)
+		isRepeated := starter[base] != nil && p.Files[path.Join(p.MainPackage, base)] != nil
+		if isRepeated && path.Dir(name) != p.MainPackage && declared != packageOfMain {
+			foreign[declared] = true
 		}
+	}
+	if len(foreign) == 0 {
+		return nil
 	}
 
-	for i := 0; i < len(reached) && len(unreached) > 0; i++ {
-		code := string(p.Language.WithoutComments(p.Files[reached[i]]))
-		for _, match := range javaQualifier.FindAllStringSubmatch(code, -1) {
-			reached = append(reached, unreached[match[1]]...)
-			delete(unreached, match[1])
+	isNamed := map[string]bool{}
+	for _, content := range p.Files {
+		for _, match := range javaQualifier.FindAllSubmatch(p.Language.WithoutComments(content), -1) {
+			isNamed[string(match[1])] = true
 		}
 	}
-	slices.Sort(reached)
-	return reached
+	maps.DeleteFunc(foreign, func(declared string, _ bool) bool { return isNamed[lastElement(declared)] })
+	return foreign
 }
+
+// lastElement returns "app" for the package "edu.app".
+func lastElement(name string) string { return name[strings.LastIndex(name, ".")+1:] }
 
 // isStrayCopy reports whether another file of the same name and package lies in that package's own
 // folder, as util/Bytes.java does for backup/util/Bytes.java.

@@ -14,17 +14,20 @@ func TestJavaSources(t *testing.T) {
 		sources, folders  string
 	}{
 		{
-			name: "packages that are used, wherever they lie", mainPackage: ".",
+			name: "helpers, even if no code names them", mainPackage: "app",
 			files: map[string]string{
-				"Main.java": "import edu.z.*;", "src/Z.java": "package edu.z; class Z extends a\n.A {}",
-				"a/A.java": "package a;", "helpers/H.java": "import static b.B.*;", "lib/B.java": "package b;",
+				"app/Main.java": "package app;", "lib/A.java": "package größe;", "impl/Assign.java": "package impl;",
 			},
-			sources: "Main.java a/A.java lib/B.java src/Z.java", folders: ". ./helpers",
+			sources: "app/Main.java impl/Assign.java lib/A.java", folders: ".",
 		},
 		{
-			name: "a backup to which an editor has added a package", mainPackage: ".",
-			files:   map[string]string{"Main.java": "// This is not old.", "old/Assign.java": "package old;"},
-			sources: "Main.java", folders: ".",
+			name: "a version that is called, and a backup with a package", mainPackage: ".",
+			files: map[string]string{
+				"Assign.java":     "edu.impl.Assign.run(); // This is not old.",
+				"src/Assign.java": "package edu.impl;",
+				"old/Assign.java": "package old;",
+			},
+			sources: "Assign.java src/Assign.java", folders: ".",
 		},
 		{
 			name: "a package in an abandoned program", mainPackage: "app",
@@ -35,9 +38,9 @@ func TestJavaSources(t *testing.T) {
 			name: "backups of helpers", mainPackage: ".",
 			files: map[string]string{
 				"Main.java": "import util.A;", "util/A.java": "package util;", "backup/util/A.java": "package util;",
-				"helpers/B.java": "", "backup/helpers/B.java": "",
+				"helpers/B.java": "",
 			},
-			sources: "Main.java util/A.java", folders: ". ./helpers ./backup/helpers",
+			sources: "Main.java util/A.java", folders: ". ./helpers",
 		},
 	} {
 		s := submission.Submission{Language: submission.Java, MainPackage: c.mainPackage, Files: submission.Files{}}

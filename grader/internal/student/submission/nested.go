@@ -36,10 +36,10 @@ func (s *Submission) importedFolders() []*folder {
 	isImported := map[string]bool{}
 	for name, given := range s.Language.Starter() { // Any other file may be a scratch file that never runs.
 		content := s.Files[name]
+		if bytes.Equal(content, given) {
+			continue
+		}
 		for _, line := range importLine.FindAll(content[:min(len(content), maxHead)], -1) {
-			if bytes.Contains(given, line) {
-				continue
-			}
 			for _, word := range importWord.FindAll(line, -1) {
 				isImported[string(word)] = true
 			}

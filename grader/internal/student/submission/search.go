@@ -119,8 +119,12 @@ func (s *search) examine(f *folder, language Language) {
 		s.unbegun = append(s.unbegun, program)
 		return
 	}
-	for _, imported := range program.importedFolders() {
-		s.packages[imported] = language
+
+	// A stub that is still there may win over an import, so the imported folder then keeps its own turn.
+	if imported := program.importedFolders(); imported != nil && !program.runsStubs() {
+		for _, inner := range imported {
+			s.packages[inner] = language
+		}
 	}
 
 	identity := program.identity()

@@ -111,7 +111,7 @@ func TestOnlyAnImportedFolderIsAPackage(t *testing.T) {
 
 func TestEditedMainFileMayImportTheWork(t *testing.T) {
 	main := strings.ReplaceAll(string(Python.Starter()["main.py"]), "import assign", "from k import assign")
-	checkPrograms(t, merged(reformatted(Python), texts{"main.py": main, "k/assign.py": python}), ".")
+	checkPrograms(t, merged(reformatted(Python), texts{"main.py": main, "k/assign.py": python}), ". k")
 }
 
 func TestImportMayReplaceAStub(t *testing.T) {
@@ -127,9 +127,9 @@ func TestImportMayReplaceAStub(t *testing.T) {
 	}
 }
 
-// The starter's own "import assign" means assign.py, also in an edited main file.
-func TestStarterImportsNoFolder(t *testing.T) {
-	checkPrograms(t, merged(reformatted(Python), texts{"assign/assign.py": python}), ". assign")
+func TestStubMayReplaceAnImport(t *testing.T) {
+	stub := "from k.assign import *\n" + string(Python.Starter()["assign.py"])
+	checkPrograms(t, texts{"assign.py": stub, "k/assign.py": python}, ". k")
 }
 
 func TestProgramGetsNoFileOfTheGrader(t *testing.T) {

@@ -128,7 +128,7 @@ func hasSameCode(name string, a, b []byte) bool {
 
 // IsUntouched reports whether the program consists only of starter files whose code is unchanged,
 // as judged by codeChecksum. Files in subfolders are ignored, since a starter imports nothing from
-// subfolders. It has no part in what is a program, which IsBegun alone decides.
+// subfolders. The search asks this only if the student has begun no program (see IsBegun).
 func (s *Submission) IsUntouched() bool {
 	unchanged := 0
 	for name, content := range s.Files {
