@@ -14,7 +14,7 @@ func TestControlWithOddImports(t *testing.T) {
 	t.Parallel()
 	const source = `package main; import ("log"; "container"; "syscall/js"
 		"internal/abi"; "cmd/go"; "C"; "../x"; "log/")`
-	s := &submission.Submission{Files: submission.Files{"main.go": []byte(source)}}
+	s := &submission.Submission{Files: submission.Files{"main.go": []byte(source)}, MainPackage: "."}
 
 	if more := controlFiles(s, DefaultLimits())["more.go"]; !bytes.HasSuffix(more, []byte("\nimport _ \"log\"\n")) {
 		t.Errorf("the control has %s", more)
