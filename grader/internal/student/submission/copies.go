@@ -104,7 +104,8 @@ func (s *Submission) fitsFolder(name string) bool {
 }
 
 // identity returns a checksum that two programs share only if one is an identical copy of the other.
-// Unlike Files.Fingerprint, it ignores nothing that could change a score.
+// Unlike Files.Fingerprint, it counts every byte, except in spare files and in the programs inside this
+// one, which have their own turns.
 func (s *Submission) identity() string {
 	sum := sha256.New()
 	fmt.Fprintf(sum, "%v %q %q %v\n", s.Language, s.MainPackage, s.Folders, s.Err)

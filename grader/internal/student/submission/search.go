@@ -38,8 +38,8 @@ type search struct {
 	*reader
 	upload Upload
 
-	// seen has the identity of each program so far.
-	seen map[string]bool
+	// seen has each program so far, by its identity.
+	seen map[string]*Submission
 
 	// packages has the folders that a program imports, and the language of that program.
 	packages map[*folder]Language
@@ -53,7 +53,7 @@ type search struct {
 
 // search returns the upload that consists of the folders tops.
 func (r *reader) search(tops []*folder) (*Upload, error) {
-	s := search{reader: r, seen: map[string]bool{}, packages: map[*folder]Language{}}
+	s := search{reader: r, seen: map[string]*Submission{}, packages: map[*folder]Language{}}
 	folders := s.withAllBelow(tops)
 	slices.SortStableFunc(folders, compareTurns)
 
@@ -126,16 +126,26 @@ func (s *search) examine(f *folder, language Language) {
 			s.packages[inner] = language
 		}
 	}
+	s.add(program)
+}
 
+// add gives a program the next turn. Identical copies share the turn of the first one. A loose copy
+// then stands for a packed one, since it is the one that the student can edit and pack again.
+func (s *search) add(program *Submission) {
 	identity := program.identity()
-	switch {
-	case s.seen[identity]:
-	case len(s.upload.Programs) == MaxPrograms:
-		s.upload.Untried = append(s.upload.Untried, program.Dir)
-	default:
-		s.upload.Programs = append(s.upload.Programs, program)
+	if first := s.seen[identity]; first != nil {
+		if program.folder.nesting < first.folder.nesting {
+			*first = *program
+		}
+		return
 	}
-	s.seen[identity] = true
+	s.seen[identity] = program
+
+	if len(s.upload.Programs) == MaxPrograms {
+		s.upload.Untried = append(s.upload.Untried, program.Dir)
+		return
+	}
+	s.upload.Programs = append(s.upload.Programs, program)
 }
 
 // readProgram returns the code of one language in f, ready to be built unless its Err is set.

@@ -60,10 +60,15 @@ func checkPrograms(t *testing.T, files texts, want string) {
 
 func TestOrderOfPrograms(t *testing.T) {
 	version := func(dir string) texts { return texts{path.Join(dir, "main.go"): work + "// " + dir} }
-	files := merged(version("."), version("a/deep"), version("b"), version("old/starter"), version("starter-go"))
+	files := merged(version("."), version("a/b/deep"), version("b"), version("old/starter"), version("starter-go"))
 	files["a.zip"] = zipped(merged(version("starter"), version("mine")))
 
-	checkPrograms(t, files, "starter-go old/starter a.zip/starter . b a/deep a.zip/mine")
+	checkPrograms(t, files, "starter-go old/starter a.zip/starter . b a/b/deep a.zip/mine")
+}
+
+func TestLooseCopyStandsForAPackedOne(t *testing.T) {
+	files := texts{"a/main.go": otherWork, "b/main.go": work, "c.zip": zipped(texts{"starter/main.go": work})}
+	checkPrograms(t, files, "b a")
 }
 
 func TestPackedProgramIsNamedByItsArchive(t *testing.T) {
@@ -183,6 +188,25 @@ func TestSearchForProgramsEnds(t *testing.T) {
 		u := mustOpen(t, writeArchive(t, zipped(files)))
 		if got := fmt.Sprint(len(u.Programs), " and ", len(u.Untried)); got != want {
 			t.Errorf("to be tried, and only named: got %s, want %s", got, want)
+		}
+	}
+}
+
+// Each folder may use the whole limit on bytes, but not all of them together.
+func TestSearchEndsAfterSoManyBytes(t *testing.T) {
+	const size = maxBytes * 3 / 4
+	top := writeFolder(t, texts{"a/run": "a", "b/run": "b", "c/run": "c", "d/run": "d"})
+	for _, dir := range []string{"a", "b", "c"} {
+		if err := os.Truncate(path.Join(top, dir, "run"), size); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	u := mustOpen(t, top)
+	checkNames(t, u.Untried, path.Join(top, "d"))
+	for _, program := range u.Programs {
+		if program.Err != nil {
+			t.Errorf("%s: %v", program.Dir, program.Err)
 		}
 	}
 }

@@ -11,8 +11,8 @@ import (
 )
 
 // WriteZip writes s as a zip file, from which Read recovers the same program. The zip file contains
-// only the program's files and the student's examples. The same input always produces the same
-// bytes.
+// only s.Files, which include any backup inside the program's folder, and the student's examples. The
+// same input always produces the same bytes.
 func WriteZip(w io.Writer, s *Submission) error {
 	// With a top folder, unpacking the zip by hand scatters no files. If the program contains a starter
 	// folder, such as a backup, the top folder has to be one too, or the backup would win a tie.
