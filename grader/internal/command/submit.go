@@ -111,30 +111,15 @@ func (s *submitCommand) findWork(
 		return nil, nil, submission.NoProgramf("that program is packed already. Name its folder instead")
 	}
 
-	s.SourceOnly = !s.allowsScripts
-	choice, err := s.choose(ctx, std, upload, load)
+	progress := cli.NewProgress(std.Err)
+	defer progress.Done()
+
+	s.SourceOnly, s.Progress = !s.allowsScripts, progress.Start
+	choice, err := grading.Choose(ctx, upload, load, s.Settings)
 	if err != nil {
 		return nil, nil, err
 	}
 	return upload, choice, s.check(choice.Best)
-}
-
-// choose calls grading.Choose if an upload has several programs, and shows its progress on the terminal.
-func (s *submitCommand) choose(
-	ctx context.Context, std cli.Streams, upload *submission.Upload, load grading.Loader,
-) (*grading.Choice, error) {
-	if len(upload.Programs) == 1 {
-		return &grading.Choice{Best: upload.Programs[0]}, nil
-	}
-
-	c, err := load()
-	if err != nil {
-		return nil, err
-	}
-	progress := cli.NewProgress(std.Err)
-	defer progress.Done()
-	s.Progress = progress.Start
-	return grading.Choose(ctx, upload, c, s.Settings)
 }
 
 // check returns a *submission.NoProgram if a program must not be packed, such as an untouched starter.

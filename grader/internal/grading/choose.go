@@ -18,23 +18,43 @@ import (
 type Choice struct {
 	Best *submission.Submission
 
-	// Trials has an entry for each program, in the order in which they are tried.
+	// Trials has an entry for each program, in the order in which they are tried. It is nil if the upload
+	// has only one.
 	Trials report.Trials
 
-	// results has the best program's results on the visible rules that count. It is nil if that program
-	// does not run.
+	// results has the best program's results on the visible rules that count. They stand, so that the score
+	// agrees with the choice. results is nil if that program has not run, or if the user has selected only
+	// some of the tests.
 	results []*levelResult
 }
 
 // Choose runs the visible rules on each program of an upload, until one passes them. The best program is
-// that one, or else the first with the most points.
+// that one, or else the first with the most points. If there is only one program, Choose neither runs it
+// nor waits for the course.
 //
 // The trials always use the whole course and the Final mode, so that a student at home, and an
 // instructor who looks at one scenario, get the same program as the class does. No trial sends a hidden
 // request, which one program could otherwise leave for the next to print.
 //
 // A program that the machine cannot run might be the best. So that is an error, unless another passes.
-func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Settings) (*Choice, error) {
+func Choose(ctx context.Context, u *submission.Upload, load Loader, s Settings) (*Choice, error) {
+	if len(u.Programs) == 1 && u.Untried == nil {
+		return &Choice{Best: u.Programs[0]}, nil
+	}
+
+	c, err := load()
+	if err != nil {
+		return nil, err
+	}
+	choice, err := tryPrograms(ctx, u, c.Whole(), s)
+	if isSelection := c != c.Whole(); err == nil && isSelection {
+		choice.results = nil
+	}
+	return choice, err
+}
+
+// tryPrograms is Choose for an upload with several programs.
+func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s Settings) (*Choice, error) {
 	s.Mode = Final
 	choice := &Choice{}
 	best, hasPassed := 0, false
@@ -49,7 +69,7 @@ func Choose(ctx context.Context, u *submission.Upload, c *course.Course, s Setti
 			continue
 		}
 
-		a := &attempt{Settings: s, path: trial.Folder, course: c.Whole(), submission: program}
+		a := &attempt{Settings: s, path: trial.Folder, course: c, submission: program}
 		results, err := a.try(ctx, &trial)
 		if ctx.Err() != nil {
 			return nil, ErrInterrupted
@@ -114,30 +134,18 @@ func (a *attempt) findProgram(ctx context.Context, paths []string, load Loader) 
 	if a.upload, err = submission.Open(paths...); err != nil {
 		return err
 	}
-	a.submission = a.upload.Programs[0]
 
 	// A student who practises in a starter folder wants to hear about the last edit, even if a backup in
-	// that folder earns more.
-	if a.Mode == Practice && !a.TriesAll && a.submission.IsStarterFolder() {
+	// that folder earns more. The report then treats the backup's files as other versions.
+	if a.Mode == Practice && !a.TriesAll && a.upload.Programs[0].IsStarterFolder() {
 		isInner := func(s *submission.Submission) bool { return !s.IsStarterFolder() }
 		a.upload.Programs, a.upload.Untried = slices.DeleteFunc(a.upload.Programs, isInner), nil
 	}
-	if len(a.upload.Programs) == 1 && a.upload.Untried == nil {
-		return nil
-	}
 
-	c, err := load()
+	choice, err := Choose(ctx, a.upload, load, a.Settings)
 	if err != nil {
 		return err
 	}
-	choice, err := Choose(ctx, a.upload, c, a.Settings)
-	if err != nil {
-		return err
-	}
-
-	a.submission, a.trials = choice.Best, choice.Trials
-	if c == c.Whole() {
-		a.tried = choice.results
-	}
+	a.submission, a.trials, a.trialResults = choice.Best, choice.Trials, choice.results
 	return nil
 }

@@ -82,7 +82,7 @@ func OwnCourseSum() (string, error) {
 }
 
 // A Loader waits for a course that may still be loading. Loading takes about as long as compiling,
-// so Grade builds the program before it calls its Loader.
+// so Grade builds an upload's only program before it calls its Loader.
 type Loader = func() (*course.Course, error)
 
 // Loaded returns the Loader of a course that is already loaded.
@@ -197,10 +197,9 @@ type attempt struct {
 	upload     *submission.Upload
 	submission *submission.Submission
 
-	// trials is nil unless the upload has several programs. tried then has the results of the best one's
-	// trial, if they are for the same course. They stand, so that the score agrees with the choice.
-	trials report.Trials
-	tried  []*levelResult
+	// trials and trialResults come from the Choice. Both are nil unless the upload has several programs.
+	trials       report.Trials
+	trialResults []*levelResult
 }
 
 // grade runs the levels that count and, if they pass, the optional levels. Hidden rules run last,
@@ -240,8 +239,8 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 
 // visibleResults returns results for all levels, in which the visible rules of those that count have run.
 func (a *attempt) visibleResults(ctx context.Context) ([]*levelResult, error) {
-	if a.tried != nil {
-		return a.tried, nil
+	if a.trialResults != nil {
+		return a.trialResults, nil
 	}
 
 	results := newResults(a.course)

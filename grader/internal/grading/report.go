@@ -103,7 +103,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 		r := report.New(a.path)
 		r.Course = a.course.Sum
 		a.describeWork(r)
-		r.Source = "" // Nothing was graded.
+		r.Source = a.trials.InWords() // Nothing was graded, but another program may have its own reason.
 		r.Next = missing.Sentence
 		r.Machine = missing.Machine
 		return r, nil

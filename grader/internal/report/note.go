@@ -40,6 +40,7 @@ func (n *note) result() {
 	r := n.report
 	if r.Verdict == NotGraded {
 		n.paragraph("**Not graded.** ", plain(r.Next), "")
+		n.paragraph("", plain(r.Source), "")
 		return
 	}
 

@@ -21,7 +21,7 @@ type Trial struct {
 	// Reason says why the outcome is NotGraded.
 	Reason string `json:"reason,omitempty"`
 
-	// IsBest is true for the program that was graded.
+	// IsBest is true for the program that the report is about.
 	IsBest bool `json:"best,omitempty"`
 }
 
@@ -76,7 +76,7 @@ func (t Trial) clause() string {
 	}
 
 	about := t.Language
-	if t.IsBest {
+	if t.IsBest && t.Outcome != NotGraded {
 		about += ", graded"
 	}
 	return fmt.Sprintf("%s (%s) %s", t.Folder, about, result)

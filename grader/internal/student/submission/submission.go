@@ -162,6 +162,9 @@ func (u *Upload) Describe(s *Submission) string {
 	}
 
 	sentence := "Graded the program in " + text.EscapeLine(s.Dir)
+	if s.Dir == "." {
+		sentence = "Graded the program in this folder" // With a full stop, the path would read as "..".
+	}
 	if s.Added != nil {
 		sentence += ", with " + text.Enumerate(s.Added) + " from the starter"
 	}

@@ -282,7 +282,7 @@ func TestBinaries(t *testing.T) {
 
 func TestUnreadableArchiveIsNamed(t *testing.T) {
 	t.Chdir(writeFolder(t, texts{"main.go": work, "a.7z": "7z", "b.zip": "PK", "c.zip": zipped(texts{"a.txt": ""})}))
-	if got := describeFirst(t, "."); got != "Graded the program in ., and not a.7z and b.zip." {
+	if got := describeFirst(t, "."); got != "Graded the program in this folder, and not a.7z and b.zip." {
 		t.Errorf("got %q", got)
 	}
 }
