@@ -90,6 +90,9 @@ func newMachine(t *testing.T) *machine {
 	crashes := gradertest.Solution(t, gradertest.After(gradertest.AssignBegins, `panic("always")`))
 	gradertest.ReadTree(t, crashes).Write(t, dir+"/class/crashes")
 
+	// This upload has two programs. A fault during the better one's trial must not let the other win.
+	gradertest.Tree{"assign.py": "def assign_range(:"}.Write(t, dir+"/class/crashes/starter-python")
+
 	gradertest.ReadTree(t, gradertest.Features(gradertest.Shipped())).Write(t, dir+"/features")
 	gradertest.ReadTree(t, gradertest.Root()+"/golden").Write(t, dir+"/golden")
 	gradertest.Tree{

@@ -3,6 +3,7 @@ package class
 import (
 	"context"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -72,10 +73,14 @@ func TestOnlyChangesAreGraded(t *testing.T) {
 }
 
 func TestNewRuntimeRegradesItsLanguage(t *testing.T) {
-	b := fakeBatch(t, tree{"ann/run": "broken Python", "bob/run": "pass Java"}.Write(t, t.TempDir()), Whole)
+	uploads := tree{"ann/run": "broken Python", "bob/run": "pass Java", "cem/run": "broken Java Python"}
+	b := fakeBatch(t, uploads.Write(t, t.TempDir()), Whole)
 	b.GradeOne = func(ctx context.Context, path string) (*report.Report, error) {
 		r, err := fakeGrade(ctx, path)
 		r.Work = &report.Work{Language: orders(path)[1]}
+		for _, language := range orders(path)[1:] { // The first program was graded, and the others were tried.
+			r.Work.Programs = append(r.Work.Programs, report.Trial{Language: language})
+		}
 		return r, err
 	}
 	versions := map[string]string{"Python": "3.11", "Java": "17"}
@@ -83,14 +88,15 @@ func TestNewRuntimeRegradesItsLanguage(t *testing.T) {
 	run(t, b)
 
 	versions["Python"] = "3.12"
-	for _, want := range []string{"ann", ""} {
-		graded := ""
+	for _, want := range [][]string{{"ann", "cem"}, nil} {
+		var graded []string
 		b.Done = func(r Result) {
 			if !r.Old {
-				graded += r.Name
+				graded = append(graded, r.Name)
 			}
 		}
-		if run(t, b); graded != want {
+		run(t, b)
+		if slices.Sort(graded); !slices.Equal(graded, want) {
 			t.Errorf("graded %q, want %q", graded, want)
 		}
 	}
