@@ -2,7 +2,6 @@ package student
 
 import (
 	"bytes"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -45,11 +44,8 @@ func (p *Program) javaSources() (sources, folders []string) {
 	return sources, folders
 }
 
-// javaQualifier matches a name before a dot, as in "import util.Bytes" or "util.Bytes.read()".
-var javaQualifier = regexp.MustCompile(`(\w+)\s*\.`)
-
 // foreignPackages returns the packages that belong to other programs. Such a package has a second
-// version of a starter's file in Main's folder, and no code seems to name it.
+// version of a starter's file in Main's folder, and no code seems to name any of its classes.
 func (p *Program) foreignPackages(packageOfMain string) map[string]bool {
 	starter := p.Language.Starter()
 	foreign := map[string]bool{}
@@ -64,14 +60,32 @@ func (p *Program) foreignPackages(packageOfMain string) map[string]bool {
 		return nil
 	}
 
-	isNamed := map[string]bool{}
-	for _, content := range p.Files {
-		for _, match := range javaQualifier.FindAllSubmatch(p.Language.WithoutComments(content), -1) {
-			isNamed[string(match[1])] = true
+	isNamed := p.qualifiedNames()
+	for name, content := range p.Files {
+		declared, class := submission.JavaPackage(content), strings.TrimSuffix(path.Base(name), ".java")
+		if qualifier := lastElement(declared) + "."; isNamed[qualifier+class] || isNamed[qualifier+"*"] {
+			delete(foreign, declared)
 		}
 	}
-	maps.DeleteFunc(foreign, func(declared string, _ bool) bool { return isNamed[lastElement(declared)] })
 	return foreign
+}
+
+// dottedName matches Java identifiers with dots between them, as in an import.
+var dottedName = regexp.MustCompile(`[\pL\d_$]+(?:\s*\.\s*[\pL\d_$*]+)+`)
+
+// qualifiedNames returns each name in the code together with the one before it. For example, "import
+// edu.util.Bytes" gives "edu.util" and "util.Bytes".
+func (p *Program) qualifiedNames() map[string]bool {
+	names := map[string]bool{}
+	for _, content := range p.Files {
+		for _, dotted := range dottedName.FindAll(p.Language.WithoutComments(content), -1) {
+			elements := strings.Fields(strings.ReplaceAll(string(dotted), ".", " "))
+			for i := 1; i < len(elements); i++ {
+				names[elements[i-1]+"."+elements[i]] = true
+			}
+		}
+	}
+	return names
 }
 
 // lastElement returns "app" for the package "edu.app".

@@ -30,6 +30,14 @@ func TestJavaSources(t *testing.T) {
 			sources: "Assign.java src/Assign.java", folders: ".",
 		},
 		{
+			name: "a program in a package below the abandoned one", mainPackage: "kafka/v2",
+			files: map[string]string{
+				"kafka/Main.java": "package kafka;", "kafka/v2/Main.java": "package kafka.v2; import kafka.v2.io.*;",
+				"kafka/v2/io/Main.java": "package kafka.v2.io;",
+			},
+			sources: "kafka/v2/Main.java kafka/v2/io/Main.java", folders: ".",
+		},
+		{
 			name: "a package in an abandoned program", mainPackage: "app",
 			files:   map[string]string{"app/Main.java": "package app;", "Main.java": "", "old/Assign.java": ""},
 			sources: "app/Main.java", folders: ".",
