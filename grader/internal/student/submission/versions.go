@@ -12,7 +12,7 @@ import (
 )
 
 // A version is a file that seems to define one of the exercise's functions, and differs from the file
-// in which any program of the upload has it.
+// in which the graded program, or any complete one, has it.
 //
 // Students hand in assign_final.py or assign.py.txt beside an older assign.py. But such a file may as
 // well be a draft, a helper that the program calls, or notes that quote one line. So it changes no
@@ -55,7 +55,9 @@ func (r *reader) findSources(folders []*folder) []source {
 func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 	isKnown := map[string]bool{}
 	for _, program := range u.Programs {
-		isKnown[string(program.Files[program.gradedFile(op)])] = true
+		if program == s || program.isComplete() {
+			isKnown[string(program.Files[program.gradedFile(op)])] = true
+		}
 	}
 	for _, content := range s.Language.NewFolder() {
 		isKnown[string(content)] = true
@@ -75,6 +77,17 @@ func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 		}
 	}
 	return versions
+}
+
+// isComplete reports whether the student has handed in the files for both functions of the lesson. If
+// not, the program may be a single corrected file, and its trial does not show what that file is worth.
+func (s *Submission) isComplete() bool {
+	for _, op := range lessonOps {
+		if _, file := s.Language.Function(op); slices.Contains(s.Added, file) {
+			return false
+		}
+	}
+	return true
 }
 
 // mentionsFunction reports whether content has the name of one of the exercise's functions.

@@ -120,6 +120,22 @@ func TestVersionBesideAWrittenFunctionIsNamed(t *testing.T) {
 	}
 }
 
+// A corrected file is a program, but it loses its trial for lack of the other function.
+func TestSingleFileBesideAProgramIsNamed(t *testing.T) {
+	for l := range Other {
+		_, file := l.Function(group.Assign)
+		corrected := texts{file: code(l, group.Assign, "Assign") + "\n"}
+		t.Chdir(writeFolder(t, merged(
+			in("starter", finished(l)), in("fix", corrected), in("old", finished(l)), texts{
+				"old/" + file: corrected[file] + "\n",
+			})))
+
+		u := mustOpen(t, ".")
+		others, _ := u.OtherVersions(u.Programs[0], lessonOps)
+		checkNames(t, others, "fix/"+file)
+	}
+}
+
 func TestWorkOutsideTheStarterIsNamed(t *testing.T) {
 	t.Chdir(writeFolder(t, merged(
 		in("starter", halfFinished(Go, nil)), texts{"assign.txt": assignor, "mine/ranges.py": python})))
