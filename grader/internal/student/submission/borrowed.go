@@ -20,19 +20,22 @@ func (f *folder) ownFolders() []*folder {
 // isBorrowed reports whether f holds other people's programs: libraries, or the grader and the
 // solution in a clone of the course's own repository.
 func (f *folder) isBorrowed() bool {
-	if f.isGraderSource() {
+	if f.hasSolutions() {
 		return true
 	}
 
-	switch path.Base(f.path) {
-	case "vendor", "grader":
+	if name := path.Base(f.path); name == "vendor" || name == "grader" {
 		// A student may give the handout such a name. Unlike the grader's source, it has no folder internal.
 		isHandout := slices.ContainsFunc(f.folderNames(), isStarterFolder) && f.folders["internal"] == nil
 		return !isHandout
-	case "solution":
-		return f.isCourseSolution()
 	}
 	return !f.isStarter() && isPythonEnvironment(f.names())
+}
+
+// hasSolutions reports whether f holds solutions from the course's repository. They are neither a program
+// nor a part of one.
+func (f *folder) hasSolutions() bool {
+	return f.isGraderSource() || path.Base(f.path) == "solution" && f.isCourseSolution()
 }
 
 // isGraderSource reports whether f is the grader's source, under whatever name it is copied or packed. It

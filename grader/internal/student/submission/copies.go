@@ -22,7 +22,9 @@ func (s *Submission) dropIdenticalCopies() {
 
 	byContent := map[string][]string{}
 	for _, name := range s.Files.Names() {
-		if s.Language.hasExtension(name) {
+		// A Java program inside this one is not compiled, as long as its main file is there to mark it.
+		isApart := s.Language == Java && s.IsInInnerProgram(name)
+		if s.Language.hasExtension(name) && !isApart {
 			content := string(s.Files[name])
 			byContent[content] = append(byContent[content], name)
 		}
@@ -232,7 +234,10 @@ func (s *Submission) neededFiles() map[string]bool {
 
 	language := languages[s.Language]
 	mention := regexp.MustCompile(language.mention)
-	for _, content := range s.Files {
+	for name, content := range s.Files {
+		if s.IsInInnerProgram(name) {
+			continue
+		}
 		for _, match := range mention.FindAllSubmatch(content[:min(len(content), maxHead)], -1) {
 			needed[string(match[1])+language.extensions[0]] = true
 		}

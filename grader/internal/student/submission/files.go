@@ -100,7 +100,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 	for _, name := range f.folderNames() {
 		if s.Language == Other {
 			s.Folders = append(s.Folders, path.Join(dir, name))
-		} else if isPythonEnvironment(f.folders[name].names()) || f.folders[name].isGraderSource() {
+		} else if isPythonEnvironment(f.folders[name].names()) || f.folders[name].hasSolutions() {
 			continue
 		}
 		if err := r.addFiles(s, f.folders[name], path.Join(dir, name)); err != nil {
