@@ -46,7 +46,7 @@ func (l Language) hasStub(content []byte, op group.Op) bool {
 // requests.
 func (s *Submission) hasWork() bool {
 	if s.Language == Other {
-		return true
+		return s.mayAnswerRequests()
 	}
 
 	runsStubs := s.runsStubs()
@@ -57,7 +57,7 @@ func (s *Submission) hasWork() bool {
 	// The starter as it is imports nothing, so code in a folder below it is a program of its own.
 	main := s.Language.MainFile()
 	hasGivenMain := !s.hasMain() || s.Language.isGiven(main, s.Files[main])
-	importsNothing := runsStubs && hasGivenMain && s.importedFolders() == nil
+	importsNothing := runsStubs && hasGivenMain && !s.importsFolder()
 
 	for name, content := range s.Files {
 		if s.IsInInnerProgram(name) || importsNothing && path.Dir(name) != s.MainPackage {
@@ -66,6 +66,17 @@ func (s *Submission) hasWork() bool {
 
 		begins := func(op group.Op) bool { return s.Language.begins(content, op) }
 		if !runsStubs && requestField.Match(content) || slices.ContainsFunc(group.Ops, begins) {
+			return true
+		}
+	}
+	return false
+}
+
+// mayAnswerRequests tells a program with a run script from a script for something else, such as starting
+// a broker. A binary cannot be read, so it counts as a program.
+func (s *Submission) mayAnswerRequests() bool {
+	for _, content := range s.Files {
+		if isBinary(content) || mentionsFunction(content) || requestField.Match(content) {
 			return true
 		}
 	}

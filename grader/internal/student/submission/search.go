@@ -41,9 +41,6 @@ type search struct {
 	// seen has each program so far, by its identity.
 	seen map[string]*Submission
 
-	// packages has the folders that a program imports, and the language of that program.
-	packages map[*folder]Language
-
 	// unbegun has the folders that could be started, but in which the student has begun nothing.
 	unbegun []*Submission
 
@@ -53,7 +50,7 @@ type search struct {
 
 // search returns the upload that consists of the folders tops.
 func (r *reader) search(tops []*folder) (*Upload, error) {
-	s := search{reader: r, seen: map[string]*Submission{}, packages: map[*folder]Language{}}
+	s := search{reader: r, seen: map[string]*Submission{}}
 	folders := s.withAllBelow(tops)
 	slices.SortStableFunc(folders, compareTurns)
 
@@ -69,7 +66,7 @@ func (r *reader) search(tops []*folder) (*Upload, error) {
 		r.loaded = 0 // Each folder has the whole limit, so that a huge one does not spoil the next.
 		present := s.languagesIn(f)
 		for _, language := range present {
-			s.examine(f, language)
+			s.add(s.readProgram(f, language))
 		}
 		s.noteUnusable(f, present)
 		examined, loaded = examined+min(1, len(present)), loaded+r.loaded
@@ -108,30 +105,14 @@ func compareTurns(a, b *folder) int {
 	return +1
 }
 
-// examine adds the code of one language in f to the upload, if it is a new program.
-func (s *search) examine(f *folder, language Language) {
-	if importer, isImported := s.packages[f]; isImported && importer == language {
-		return
-	}
-
-	program := s.readProgram(f, language)
+// add gives a program the next turn, if the student has begun it. Identical copies share the turn of the
+// first one. A loose copy then stands for a packed one, since the student can edit it and pack it again.
+func (s *search) add(program *Submission) {
 	if !program.IsBegun {
 		s.unbegun = append(s.unbegun, program)
 		return
 	}
 
-	// A stub that is still there may win over an import, so the imported folder then keeps its own turn.
-	if imported := program.importedFolders(); imported != nil && !program.runsStubs() {
-		for _, inner := range imported {
-			s.packages[inner] = language
-		}
-	}
-	s.add(program)
-}
-
-// add gives a program the next turn. Identical copies share the turn of the first one. A loose copy
-// then stands for a packed one, since it is the one that the student can edit and pack again.
-func (s *search) add(program *Submission) {
 	identity := program.identity()
 	if first := s.seen[identity]; first != nil {
 		if program.folder.nesting < first.folder.nesting {

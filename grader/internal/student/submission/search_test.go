@@ -93,7 +93,8 @@ func TestWhatIsNoSecondProgram(t *testing.T) {
 			"the grader's source": {"tools.zip": zipped(texts{
 				"main.go": work, "e2e/a": "", "languages/python/a": "", "languages/languages.go": "",
 			})},
-			"an environment": {"pyvenv.cfg": ""},
+			"an environment":      {"pyvenv.cfg": ""},
+			"an unrelated script": {"kafka/run": "docker compose up"},
 		} {
 			t.Run(fmt.Sprint(l, " and ", name), func(t *testing.T) {
 				checkPrograms(t, in("grader", merged(in(dir, finished(l)), beside)), "grader/"+dir)
@@ -102,7 +103,8 @@ func TestWhatIsNoSecondProgram(t *testing.T) {
 	}
 }
 
-func TestOnlyAnImportedFolderIsAPackage(t *testing.T) {
+// The importer may be no more than a script that tries out the functions.
+func TestImportedFolderHasItsOwnTurn(t *testing.T) {
 	for l, imports := range map[Language]string{
 		Python:     "from k.assign import *",
 		JavaScript: `module.exports = require("./k/assign");`,
@@ -110,7 +112,7 @@ func TestOnlyAnImportedFolderIsAPackage(t *testing.T) {
 		_, file := l.Function(group.Assign)
 		checkPrograms(t, halfFinished(l, texts{
 			file: imports, "k/" + file: code(l, group.Assign, "New"), "old/" + file: code(l, group.Assign, "Old"),
-		}), ". old")
+		}), ". k old")
 	}
 }
 
@@ -132,15 +134,35 @@ func TestImportMayReplaceAStub(t *testing.T) {
 	}
 }
 
-func TestStubMayReplaceAnImport(t *testing.T) {
-	stub := "from k.assign import *\n" + string(Python.Starter()["assign.py"])
-	checkPrograms(t, texts{"assign.py": stub, "k/assign.py": python}, ". k")
+// The program could import a solution, and submit would pack one.
+func TestProgramGetsNoSolutionOfTheCourse(t *testing.T) {
+	clone := texts{
+		"grader/main.go": work, "solution/main.go": work, "solution/solution_test.go": "", "grader/e2e/a": "",
+		"grader/languages/languages.go": "", "grader/languages/python/solution/assign.py": python,
+	}
+	for _, c := range []struct {
+		own  texts
+		want string
+	}{
+		{texts{"main.py": "op", "vendor/a.py": ""}, "main.py vendor/a.py"},
+		{texts{"main.go": otherWork}, "main.go"},
+	} {
+		checkNames(t, mustRead(t, writeFolder(t, merged(clone, c.own))).Files.Names(), c.want)
+	}
 }
 
-func TestProgramGetsNoFileOfTheGrader(t *testing.T) {
-	source := texts{"languages.go": "", "python/solution/assign.py": python}
-	files := merged(texts{"main.py": "op", "vendor/a.py": ""}, in("grader/languages", source))
-	checkNames(t, mustRead(t, writeFolder(t, files)).Files.Names(), "main.py vendor/a.py")
+func TestFilesOfAnInnerProgramAreNotNeeded(t *testing.T) {
+	backup := in("old", halfFinished(Python, texts{"assign.py": "import reader", "reader.py": ""}))
+	mustRead(t, writeFolder(t, merged(finished(Python), texts{"reader-1.py": ""}, backup)))
+}
+
+// Without its main file, the backup would not be told from a package, and so be compiled.
+func TestInnerJavaProgramKeepsItsIdenticalFiles(t *testing.T) {
+	backup := in("backup", halfFinished(Java, texts{"util/Old.java": "package util;"}))
+	s := mustRead(t, writeFolder(t, merged(finished(Java), backup)))
+	if !s.IsInInnerProgram("backup/util/Old.java") {
+		t.Errorf("the program has %v", s.Files.Names())
+	}
 }
 
 func TestImportsOfAnInnerGoProgramDoNotCount(t *testing.T) {
@@ -258,6 +280,11 @@ func TestWhatIsBegun(t *testing.T) {
 			checkPrograms(t, files, "starter starter-python")
 		})
 	}
+}
+
+func TestBinaryMayBeAProgram(t *testing.T) {
+	files := merged(in("starter", finished(Go)), texts{"mine/run": "java -jar a.jar", "mine/a.jar": "PK\x00"})
+	checkPrograms(t, files, "starter mine")
 }
 
 func TestUnusedStarterDoesNotCompeteWithOtherFolders(t *testing.T) {
