@@ -37,11 +37,19 @@ func (p *Program) javaSources() (sources, folders []string) {
 		case isForeign[declared], p.isStrayCopy(name, declared):
 		case declared != packageOfMain && !p.IsInInnerProgram(name):
 			sources = append(sources, name)
-		case !slices.Contains(folders, "./"+dir):
-			folders = append(folders, "./"+dir)
+		default:
+			if root := packageRoot(dir, declared); !slices.Contains(folders, root) {
+				folders = append(folders, root)
+			}
 		}
 	}
 	return sources, folders
+}
+
+// packageRoot returns the folder of the source path from which the compiler finds a package in dir. For
+// the package util in src/util, that is "./src".
+func packageRoot(dir, declared string) string {
+	return strings.TrimSuffix("./"+dir, "/"+strings.ReplaceAll(declared, ".", "/"))
 }
 
 // foreignPackages returns the packages that belong to other programs. Such a package has a second

@@ -43,6 +43,14 @@ func TestJavaSources(t *testing.T) {
 			sources: "app/Main.java", folders: ".",
 		},
 		{
+			name: "a helper beside a stray copy of the main file", mainPackage: ".",
+			files: map[string]string{
+				"Main.java": "", "src/Main.java": string(submission.Java.Starter()["Main.java"]),
+				"src/java/util/A.java": "package util;",
+			},
+			sources: "Main.java", folders: ". ./src/java",
+		},
+		{
 			name: "backups of helpers", mainPackage: ".",
 			files: map[string]string{
 				"Main.java": "import util.A;", "util/A.java": "package util;", "backup/util/A.java": "package util;",

@@ -7,8 +7,7 @@ import (
 )
 
 // A folder inside a program can be one of its packages, or another program, such as a backup. Either way
-// it is copied with the outer program, and tried on its own if it has one of the exercise's functions.
-// The difference is that another program's files say nothing about the outer one.
+// it is copied with the outer program. The difference is that a package is not tried on its own.
 
 // IsInInnerProgram reports whether one of s.Files lies in a folder with another copy of the starter's
 // main file.
@@ -27,25 +26,32 @@ var (
 	importWord = regexp.MustCompile(`[\w-]+`)
 )
 
-// importsFolder reports whether the student has added an import of a folder to a file of the Python or
-// JavaScript starter. Any other file may be a scratch file that never runs.
-func (s *Submission) importsFolder() bool {
-	if !languages[s.Language].loadsByName {
-		return false
+// importedFolders returns the folders in a Python or JavaScript program that its own code imports, and
+// that have no main file. Such a folder may have an assign.py, and is still no second program.
+func (s *Submission) importedFolders() []*folder {
+	if !languages[s.Language].loadsByName || len(s.folder.folders) == 0 {
+		return nil
 	}
 
-	for name, given := range s.Language.Starter() {
+	isImported := map[string]bool{}
+	for name, given := range s.Language.Starter() { // Any other file may be a scratch file that never runs.
 		content := s.Files[name]
 		if bytes.Equal(content, given) {
 			continue
 		}
 		for _, line := range importLine.FindAll(content[:min(len(content), maxHead)], -1) {
 			for _, word := range importWord.FindAll(line, -1) {
-				if s.folder.folders[string(word)] != nil {
-					return true
-				}
+				isImported[string(word)] = true
 			}
 		}
 	}
-	return false
+
+	var imported []*folder
+	for queue := s.folder.ownFolders(); len(queue) > 0; queue = queue[1:] {
+		if f := queue[0]; isImported[path.Base(f.path)] && !f.hasFile(s.Language.MainFile()) {
+			imported = append(imported, f)
+			queue = append(queue, f.ownFolders()...)
+		}
+	}
+	return imported
 }
