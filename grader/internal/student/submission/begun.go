@@ -57,7 +57,7 @@ func (s *Submission) hasWork() bool {
 	// The starter as it is imports nothing, so code in a folder below it is a program of its own.
 	main := s.Language.MainFile()
 	hasGivenMain := !s.hasMain() || s.Language.isGiven(main, s.Files[main])
-	importsNothing := runsStubs && hasGivenMain && !s.importsFolder()
+	importsNothing := runsStubs && hasGivenMain && s.importedFolders() == nil
 
 	for name, content := range s.Files {
 		if s.IsInInnerProgram(name) || importsNothing && path.Dir(name) != s.MainPackage {

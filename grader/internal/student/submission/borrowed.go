@@ -32,8 +32,8 @@ func (f *folder) isBorrowed() bool {
 	return !f.isStarter() && isPythonEnvironment(f.names())
 }
 
-// hasSolutions reports whether f holds solutions from the course's repository. They are neither a program
-// nor a part of one.
+// hasSolutions reports whether f holds solutions from the course's repository. They are no program, and only
+// a program with a run script, which gets all files below it, can use them.
 func (f *folder) hasSolutions() bool {
 	return f.isGraderSource() || path.Base(f.path) == "solution" && f.isCourseSolution()
 }

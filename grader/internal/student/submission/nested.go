@@ -21,6 +21,17 @@ func (s *Submission) IsInInnerProgram(name string) bool {
 	return false
 }
 
+// packages returns the imported folders that need no turn of their own, since the program answers requests
+// with their code. That is not so if a stub is still there, which may win over an import. Nor is it if the
+// main file is only a script that tries out the functions.
+func (s *Submission) packages() []*folder {
+	imported := s.importedFolders()
+	if imported == nil || s.runsStubs() || !requestField.Match(s.Files[s.Language.MainFile()]) {
+		return nil
+	}
+	return imported
+}
+
 var (
 	importLine = regexp.MustCompile(`(?m)^\s*(?:import|from)\b.*|\b(?:require\(|from )["']\..*`)
 	importWord = regexp.MustCompile(`[\w-]+`)

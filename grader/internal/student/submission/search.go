@@ -41,6 +41,9 @@ type search struct {
 	// seen has each program so far, by its identity.
 	seen map[string]*Submission
 
+	// packages has the folders that a program imports, and the language of that program.
+	packages map[*folder]Language
+
 	// unbegun has the folders that could be started, but in which the student has begun nothing.
 	unbegun []*Submission
 
@@ -50,7 +53,7 @@ type search struct {
 
 // search returns the upload that consists of the folders tops.
 func (r *reader) search(tops []*folder) (*Upload, error) {
-	s := search{reader: r, seen: map[string]*Submission{}}
+	s := search{reader: r, seen: map[string]*Submission{}, packages: map[*folder]Language{}}
 	folders := s.withAllBelow(tops)
 	slices.SortStableFunc(folders, compareTurns)
 
@@ -66,7 +69,7 @@ func (r *reader) search(tops []*folder) (*Upload, error) {
 		r.loaded = 0 // Each folder has the whole limit, so that a huge one does not spoil the next.
 		present := s.languagesIn(f)
 		for _, language := range present {
-			s.add(s.readProgram(f, language))
+			s.examine(f, language)
 		}
 		s.noteUnusable(f, present)
 		examined, loaded = examined+min(1, len(present)), loaded+r.loaded
@@ -105,14 +108,27 @@ func compareTurns(a, b *folder) int {
 	return +1
 }
 
-// add gives a program the next turn, if the student has begun it. Identical copies share the turn of the
-// first one. A loose copy then stands for a packed one, since the student can edit it and pack it again.
-func (s *search) add(program *Submission) {
+// examine adds the code of one language in f to the upload, if it is a program.
+func (s *search) examine(f *folder, language Language) {
+	if importer, isImported := s.packages[f]; isImported && importer == language {
+		return
+	}
+
+	program := s.readProgram(f, language)
 	if !program.IsBegun {
 		s.unbegun = append(s.unbegun, program)
 		return
 	}
 
+	for _, inner := range program.packages() {
+		s.packages[inner] = language
+	}
+	s.add(program)
+}
+
+// add gives a program the next turn. Identical copies share the turn of the first one. A loose copy
+// then stands for a packed one, since it is the one that the student can edit and pack again.
+func (s *search) add(program *Submission) {
 	identity := program.identity()
 	if first := s.seen[identity]; first != nil {
 		if program.folder.nesting < first.folder.nesting {

@@ -103,8 +103,7 @@ func TestWhatIsNoSecondProgram(t *testing.T) {
 	}
 }
 
-// The importer may be no more than a script that tries out the functions.
-func TestImportedFolderHasItsOwnTurn(t *testing.T) {
+func TestOnlyAnImportedFolderIsAPackage(t *testing.T) {
 	for l, imports := range map[Language]string{
 		Python:     "from k.assign import *",
 		JavaScript: `module.exports = require("./k/assign");`,
@@ -112,7 +111,7 @@ func TestImportedFolderHasItsOwnTurn(t *testing.T) {
 		_, file := l.Function(group.Assign)
 		checkPrograms(t, halfFinished(l, texts{
 			file: imports, "k/" + file: code(l, group.Assign, "New"), "old/" + file: code(l, group.Assign, "Old"),
-		}), ". k old")
+		}), ". old")
 	}
 }
 
@@ -132,6 +131,15 @@ func TestImportMayReplaceAStub(t *testing.T) {
 		}
 		checkPrograms(t, merged(in("a", files), in("b", halfFinished(l, nil))), "a b")
 	}
+}
+
+func TestStubMayReplaceAnImport(t *testing.T) {
+	stub := "from k.assign import *\n" + string(Python.Starter()["assign.py"])
+	checkPrograms(t, texts{"assign.py": stub, "k/assign.py": python}, ". k")
+}
+
+func TestScriptThatImportsTheWorkDoesNotStandForIt(t *testing.T) {
+	checkPrograms(t, texts{"main.py": "from src.assign import *", "src/assign.py": python}, ". src")
 }
 
 // The program could import a solution, and submit would pack one.

@@ -7,7 +7,7 @@
 //  2. It reads the code in each folder (search.go, files.go, module.go), and adds missing files from the
 //     starter (starter.go). Executable bits, line ends and byte order marks do not matter.
 //  3. It keeps the folders in which the student has begun to work (begun.go), except for identical
-//     copies (copies.go). One program may lie inside another (nested.go).
+//     copies (copies.go) and the packages of another program (nested.go).
 //  4. It notes the single files with other versions of a function, which are only named (versions.go).
 //
 // home.go chooses among the starter folders on the student's own machine.
