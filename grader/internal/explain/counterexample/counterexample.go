@@ -7,7 +7,6 @@ import (
 	"context"
 	"iter"
 	"maps"
-	"math"
 	"slices"
 	"time"
 
@@ -127,18 +126,30 @@ const (
 // maxCrashes crashes, once the answers have taken more than maxTook in total, when the program runs
 // out of time or memory, or when a request cannot be sent.
 func Send(ctx context.Context, program group.Leader, requests []group.Request) Cases {
-	return sendUntil(ctx, program, slices.Values(requests), math.MaxInt)
+	return sendUntil(ctx, program, slices.Values(requests), func(*Case) bool { return false })
 }
 
-// Gather is like Send, but also stops when there are enough wrong answers for an explanation.
+// Gather is like Send, but also stops when there are enough wrong answers for an explanation, and at a
+// crash on invalid bytes. Students write the checks for such bytes last, so nearly every draft would go
+// on to crash maxCrashes times and show nothing new. In Java, that is a fifth of the student's wait.
 func Gather(ctx context.Context, program group.Leader, requests iter.Seq[group.Request]) Cases {
 	const enoughWrong = 120
-	return sendUntil(ctx, program, requests, enoughWrong)
+
+	wrong := 0
+	return sendUntil(ctx, program, requests, func(c *Case) bool {
+		if c.Wrong() {
+			wrong++
+		}
+		return wrong == enoughWrong || c.Expected.Refusal != "" && c.Got.HasFault(group.Exited)
+	})
 }
 
-func sendUntil(ctx context.Context, program group.Leader, requests iter.Seq[group.Request], maxWrong int) Cases {
+// sendUntil is like Send, but also stops after a case that satisfies isLast.
+func sendUntil(
+	ctx context.Context, program group.Leader, requests iter.Seq[group.Request], isLast func(*Case) bool,
+) Cases {
 	var cases Cases
-	var wrong, crashes int
+	var crashes int
 	var took time.Duration
 
 	// The time of a process's first answer is not counted, since its runtime may still be loading code.
@@ -151,9 +162,6 @@ func sendUntil(ctx context.Context, program group.Leader, requests iter.Seq[grou
 		c := New(req, answer)
 		cases = append(cases, c)
 
-		if c.Wrong() {
-			wrong++
-		}
 		if answer.HasFault(group.Exited) {
 			crashes++
 		}
@@ -162,7 +170,7 @@ func sendUntil(ctx context.Context, program group.Leader, requests iter.Seq[grou
 		}
 		isWarm = !answer.IsLost()
 
-		if wrong == maxWrong || crashes == maxCrashes || took > maxTook || c.IsSlowFailure() {
+		if isLast(c) || crashes == maxCrashes || took > maxTook || c.IsSlowFailure() {
 			break
 		}
 	}
