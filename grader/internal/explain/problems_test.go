@@ -125,9 +125,9 @@ func TestShrinkingKeepsTheFirstWrongField(t *testing.T) {
 // A program that crawls on some requests is explained on the others, and soon.
 func TestSlowProgramKeepsItsName(t *testing.T) {
 	var took time.Duration
-	descending := reference.Leader{Knobs: reference.Knobs{DescendingOrder: true}}
+	wrong := reference.Leader{Knobs: reference.Knobs{OneEntry: true}}
 	crawling := gradertest.LeaderFunc(func(req group.Request) group.Answer {
-		answer := descending.Answer(req)
+		answer := wrong.Answer(req)
 		if len(req.Members) > 2 {
 			answer.Took = 200 * time.Millisecond
 		}
@@ -136,7 +136,7 @@ func TestSlowProgramKeepsItsName(t *testing.T) {
 	})
 
 	requests := generate.Draw(group.Assign, 1, 1000)
-	tested := counterexample.Send(t.Context(), descending, requests[:50])
+	tested := counterexample.Send(t.Context(), wrong, requests[:50])
 	rule := FailedRule{Failed: tested.Wrong(), Unsent: slices.Values(requests[50:])}
 	parts := []Part{{Course: &course.Course{}, Op: group.Assign, Cases: tested, Rules: []FailedRule{rule}}}
 	program := Target{Start: func(student.Limits) Session { return inProcess{crawling} }}
@@ -145,7 +145,7 @@ func TestSlowProgramKeepsItsName(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if p := problems[0]; p.ID != "descending-order" || len(p.Case.Members) != 2 || took > explainingTime {
+	if p := problems[0]; p.ID != "same-entry-for-all" || len(p.Case.Members) != 2 || took > explainingTime {
 		t.Errorf("after %v: %s, on %s", took, p.Title, p.Case.Request)
 	}
 }

@@ -118,12 +118,12 @@ type Cases []*Case
 // Send abandons a batch of requests when the batch gets expensive, so that time is left for
 // shrinking. A program that answers at ordinary speed does not reach these limits.
 const (
-	maxCrashes = 12 // Restarting a process takes as long as thousands of answers.
+	MaxCrashes = 12 // Restarting a process takes as long as thousands of answers.
 	maxTook    = 300 * time.Millisecond
 )
 
 // Send sends requests to a program, and returns a case for each, in order. It stops early after
-// maxCrashes crashes, once the answers have taken more than maxTook in total, when the program runs
+// MaxCrashes crashes, once the answers have taken more than maxTook in total, when the program runs
 // out of time or memory, or when a request cannot be sent.
 func Send(ctx context.Context, program group.Leader, requests []group.Request) Cases {
 	return sendUntil(ctx, program, slices.Values(requests), func(*Case) bool { return false })
@@ -131,7 +131,7 @@ func Send(ctx context.Context, program group.Leader, requests []group.Request) C
 
 // Gather is like Send, but also stops when there are enough wrong answers for an explanation, and at a
 // crash on invalid bytes. Students write the checks for such bytes last, so nearly every draft would go
-// on to crash maxCrashes times and show nothing new. In Java, that is a fifth of the student's wait.
+// on to crash MaxCrashes times and show nothing new. In Java, that is a fifth of the student's wait.
 func Gather(ctx context.Context, program group.Leader, requests iter.Seq[group.Request]) Cases {
 	const enoughWrong = 120
 
@@ -170,7 +170,7 @@ func sendUntil(
 		}
 		isWarm = !answer.IsLost()
 
-		if isLast(c) || crashes == maxCrashes || took > maxTook || c.IsSlowFailure() {
+		if isLast(c) || crashes == MaxCrashes || took > maxTook || c.IsSlowFailure() {
 			break
 		}
 	}

@@ -36,6 +36,9 @@ type Finding struct {
 
 	// Misreading, if not nil, says which bytes of Case the decoder takes for a field.
 	Misreading *misread.Misreading
+
+	// isChallenged is true if the mistake has reproduced the answers of withOtherOrders.
+	isChallenged bool
 }
 
 // Diagnose returns the mistakes that a program makes in one op. It starts from cases, the program's
@@ -73,13 +76,18 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 }
 
 // withoutRefuted removes the findings whose claim about every group one of the cases refutes. For a claim
-// about the order of the members, it sends further requests.
+// about the order of the members, it sends further requests, and removes the claim if time runs out.
 func withoutRefuted(
 	ctx context.Context, program group.Leader, op group.Op, cases counterexample.Cases, findings []Finding,
 ) []Finding {
-	if slices.ContainsFunc(findings, func(f Finding) bool { return f.Always && f.AboutOrder }) {
-		cases = withOtherOrders(ctx, program, op, cases)
+	needsChallenge := func(f Finding) bool { return f.Always && f.AboutOrder && !f.isChallenged }
+	if slices.ContainsFunc(findings, needsChallenge) {
+		var inTime bool
+		if cases, inTime = withOtherOrders(ctx, program, op, cases); !inTime {
+			findings = slices.DeleteFunc(findings, needsChallenge)
+		}
 	}
+
 	return slices.DeleteFunc(findings, func(f Finding) bool {
 		return f.Always && slices.ContainsFunc(cases, f.isRefutedBy)
 	})

@@ -14,14 +14,20 @@ import (
 // reproduce the answers of withOtherOrders.
 func matchAndChallenge(ctx context.Context, program group.Leader, op group.Op, cases counterexample.Cases) *Finding {
 	f := match(variantsIn(op), cases)
-	if f != nil && f.AboutOrder {
-		return match(variantsIn(op), withOtherOrders(ctx, program, op, cases))
+	if f == nil || !f.AboutOrder {
+		return f
 	}
+
+	cases, inTime := withOtherOrders(ctx, program, op, cases)
+	if f = match(variantsIn(op), cases); f == nil || !inTime {
+		return nil
+	}
+	f.isChallenged = true
 	return f
 }
 
 // withOtherOrders returns cases, followed by the answers to requests that could refute a mistake in the
-// order of the members.
+// order of the members. inTime is false if the program's time ran out first.
 //
 // The tests alone do not tell such mistakes apart. A sort key may find a number only in ids such as
 // consumer-2, and be 0 for all others. If the course's consumers always join in numeric order, that
@@ -29,7 +35,7 @@ func matchAndChallenge(ctx context.Context, program group.Leader, op group.Op, c
 // in an order that no sort gives.
 func withOtherOrders(
 	ctx context.Context, program group.Leader, op group.Op, cases counterexample.Cases,
-) counterexample.Cases {
+) (all counterexample.Cases, inTime bool) {
 	var requests []group.Request
 	for _, style := range stylesIn(cases) {
 		for _, numbers := range [][]int{{2, 3, 1}, {9, 10, 2}} {
@@ -40,7 +46,11 @@ func withOtherOrders(
 			requests = append(requests, asOp(op, sharing(int32(len(ids)), ids...)))
 		}
 	}
-	return slices.Concat(cases, counterexample.Send(ctx, program, requests).Filter(hasAssignment))
+
+	// Send also gives up after many crashes. A sort key that fits only one style of ids causes those.
+	sent := counterexample.Send(ctx, program, requests)
+	inTime = len(sent) == len(requests) || len(sent.WithFault(group.Exited)) == counterexample.MaxCrashes
+	return slices.Concat(cases, sent.Filter(hasAssignment)), inTime
 }
 
 // stylesIn returns idStyles, followed by the other styles of numbered ids in the failed scenarios.

@@ -57,3 +57,16 @@ func TestIDsFromAMapAreToBeSorted(t *testing.T) {
 		t.Errorf("%s has the hint %q", found.ID, found.Hint)
 	}
 }
+
+func TestOrderIsNotNamedWithoutTimeToChallengeIt(t *testing.T) {
+	unsorted := mutant(reference.Knobs{ArrivalOrder: true})
+	cases := sample(t, unsorted, group.Assign)
+
+	// Only the challenge has the member host-9-consumer-1 before host-10-consumer-1 and a third.
+	isChallenge := func(req group.Request) bool {
+		return len(req.Members) == 3 && req.Members[0].ID == "host-9-consumer-1"
+	}
+	if got := ids(Diagnose(t.Context(), outOfTime{unsorted, isChallenge}, group.Assign, cases)); got != nil {
+		t.Errorf("named %q", got)
+	}
+}
