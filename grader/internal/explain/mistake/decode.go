@@ -56,10 +56,10 @@ var decoderMistakes = []Mistake{
 	{
 		ID:    "wrong-length-width",
 		Ops:   inDecode,
-		Title: "You read a number with the wrong size",
+		Title: "One of your numbers comes from too few or too many bytes",
 		What: "The version has 2 bytes, the number of topics 4, the length of a name 2, and the length " +
 			"of the user data 4.",
-		Hint:     "Read that many bytes, and move on by as many.",
+		Hint:     "Exactly those bytes must count.",
 		Variants: []reference.Knobs{{ShortCount: true}},
 		// Require a wrong answer to valid bytes. For invalid bytes, a program that merely ignores an
 		// error can give the same answers as this mistake.
@@ -70,7 +70,7 @@ var decoderMistakes = []Mistake{
 		Ops:      inDecode,
 		Title:    "You start to read the topics too early",
 		What:     "Bytes 0 and 1 are the version.",
-		Hint:     "Read the version first, and then the number of topics from byte 2 on.",
+		Hint:     "The number of topics starts at byte 2, and the first length at byte 6.",
 		Variants: []reference.Knobs{{SkipsVersion: true}},
 	},
 	{
@@ -79,7 +79,7 @@ var decoderMistakes = []Mistake{
 		Ops:   inDecode,
 		Title: "You take a field from the wrong bytes",
 		What:  "Each field starts right after the one before it, and a length says how many bytes follow.",
-		Hint:  "After each field, move on by exactly its size.",
+		Hint:  "Take each value from the bytes of its own field.",
 	},
 	{
 		ID:        "newer-version-refused",

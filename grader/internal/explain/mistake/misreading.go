@@ -106,7 +106,7 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 	case hasAccent(m.Case.Expected.Subscription):
 		return Named("length-in-characters")
 	case isWholeNumber && overlaps && m.Taken.Len() != m.Correct.Len():
-		return Named("wrong-length-width")
+		return nameWrongWidth(m)
 	case isWholeNumber && m.Taken == withoutVersion && beginsTopics:
 		return Named("version-not-read")
 	}
@@ -115,20 +115,29 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 	if m.ExtraNames != 0 {
 		named.Title = "You take " + oneNameOff[m.ExtraNames] + " than there are topics"
 		named.What = "The number after the version says how many names follow."
-		named.Hint = "Read and return exactly that many."
-		named.Symptom = true // The loop may be wrong, or the list, so the student needs to see the code.
+		named.Hint = "Return exactly that many."
 		return named
 	}
 
 	named.Title = "You take " + subject(m) + " from the wrong bytes"
-	named.What, named.Hint = fieldWords[m.Field].place, fieldWords[m.Field].hint
+	named.What, named.Hint = fieldWords[m.Field].place, ""
 	if m.InContent {
-		named.What = text.Capitalize(subject(m)) + " starts right after its length."
-		named.Hint = "Read the length, and take that many bytes: the end is the start plus the length."
-		if m.Taken.Len() == m.Correct.Len() {
-			named.Hint = "Your size is correct. Start at the position at which the length ends."
-		}
+		named.What = text.Capitalize(subject(m)) + " must start right after its length, and have that many bytes."
 	}
+	return named
+}
+
+// nameWrongWidth returns the mistake of a number that comes from too few or too many bytes. The words are
+// about the value and not about the read: Go's b[6]<<8 | b[7] reads both bytes, and loses the first.
+func nameWrongWidth(m *misread.Misreading) Mistake {
+	amount := "few"
+	if m.Taken.Len() > m.Correct.Len() {
+		amount = "many"
+	}
+
+	named := Named("wrong-length-width")
+	named.Title = fmt.Sprintf("Your value for %s comes from too %s bytes", subject(m), amount)
+	named.What, named.Hint = fieldWords[m.Field].place, ""
 	return named
 }
 
@@ -141,35 +150,29 @@ func lacksVersion(c *counterexample.Case) bool {
 // oneNameOff has the words for each value of Misreading.ExtraNames but 0.
 var oneNameOff = map[int]string{+1: "one name more", -1: "one name fewer"}
 
-// A wrong start and a wrong size can give the same answers, so each piece of advice covers both.
-const (
-	nextLengthPlace = "Each further length has 2 bytes, and comes right after the name before it."
-	nextLengthHint  = "For each name, move on by 2 bytes plus its length, no more and no less."
-)
+const nextLengthPlace = "The length must come from the 2 bytes right after the name before it."
 
-// fieldWords has the name of each field, the place of its number, and the advice on reading that number.
-var fieldWords = map[misread.Field]struct{ name, place, hint string }{
+// fieldWords has the name of each field, and the place of its number. It does not say how to get there:
+// a wrong step, a shadowed position and a mix-up of two variables can all give the same answers. The
+// listing of the student's code shows which it is.
+var fieldWords = map[misread.Field]struct{ name, place string }{
 	misread.Version: {
 		name:  "the version",
-		place: "The version comes first, and positions count from 0.",
-		hint:  "Read it as an int16 (2 bytes) at position 0.",
+		place: "The version that you return must come from the first 2 bytes.",
 	},
 	misread.Count: {
 		name:  "the number of topics",
-		place: "This number comes right after the 2 bytes of the version.",
-		hint:  "Read it as a big-endian int32 (4 bytes) at position 2.",
+		place: "The number must come from the 4 bytes right after the version.",
 	},
 	misread.FirstName: {
 		name:  "the first name",
-		place: "This length comes after the version (2 bytes) and the number of topics (4).",
-		hint:  "Move past each of them once, then read an int16 (2 bytes), and then the name.",
+		place: "The length must come from the 2 bytes right after the number of topics.",
 	},
-	misread.SecondName: {name: "the second name", place: nextLengthPlace, hint: nextLengthHint},
-	misread.ThirdName:  {name: "the third name", place: nextLengthPlace, hint: nextLengthHint},
+	misread.SecondName: {name: "the second name", place: nextLengthPlace},
+	misread.ThirdName:  {name: "the third name", place: nextLengthPlace},
 	misread.UserData: {
 		name:  "the user data",
-		place: "This length comes right after the last name, wherever that ends.",
-		hint:  "Read it from there as an int32 (4 bytes), and the data right after it.",
+		place: "The length must come from the 4 bytes right after the last name.",
 	},
 }
 
@@ -193,6 +196,9 @@ func DescribeMisreading(m *misread.Misreading) string {
 		yours = "you read them from right to left"
 	case m.IsLittleEndian:
 		yours = fmt.Sprintf("you read a number from right to left, down to byte %d", m.Taken.Start)
+	case m.IsPartial && m.Taken.Len() == 1 && m.Correct.Contains(m.Taken.Start):
+		// A correct read includes this byte too, but gives it more weight.
+		yours = fmt.Sprintf("in yours, byte %d counts least, and not byte %d", m.Taken.Start, m.Correct.End-1)
 	case m.IsPartial && m.Taken.Len() == 1:
 		yours = "you read a number that includes " + describeSpan(m.Taken)
 	case m.IsPartial:

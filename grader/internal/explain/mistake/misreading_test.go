@@ -1,11 +1,15 @@
 package mistake
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/explain/mistake/misread"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
@@ -123,6 +127,13 @@ func TestMisreadFieldIsFound(t *testing.T) {
 		{
 			nameDraft(func(b []byte) []byte { return b[8:][:unsigned(b[2:6]...)] }),
 			"misread-field", firstLength + "yours comes from bytes 2 to 5",
+		},
+		{
+			func(b []byte) group.Subscription { // This count is taken for binary digits.
+				count, _ := strconv.ParseInt(fmt.Sprint(unsigned(b[:4]...)), 2, 8)
+				return group.Subscription{Version: int16(unsigned(b[:2]...)), Topics: make([]string, count)}
+			},
+			"misread-field", "the number of topics is in bytes 2 to 5, but in yours, byte 3 counts least, and not byte 5",
 		},
 		{loopDraft(4, afterName), "misread-field", firstLength + "yours comes from bytes 4 to 5"},
 		{loopDraft(5, afterName), "misread-field", firstLength + "yours comes from bytes 5 to 6"},
@@ -255,6 +266,118 @@ func TestCrashOnNullIsUnsignedOnlyIfTheLengthIsHuge(t *testing.T) {
 		})
 		if got := diagnose(t, decoder.program(), group.Decode); slices.Contains(got, "unsigned-lengths") != want {
 			t.Errorf("unsigned is %v, but named %q", want, got)
+		}
+	}
+}
+
+// refusingIf returns the decoder with a second bug: it refuses some valid bytes.
+func (d decoderDraft) refusingIf(refuses func(b []byte) bool) gradertest.LeaderFunc {
+	return func(req group.Request) group.Answer {
+		if refuses(req.Metadata) {
+			return group.Answer{Refusal: "too short"}
+		}
+		return d.program()(req)
+	}
+}
+
+// Each of these decoders reads every position correctly, but looks wrong on zeros.
+func TestRefusalConfirmsNothing(t *testing.T) {
+	reversed := withTopics(func(names []string) []string { slices.Reverse(names); return names })
+	sorted := withTopics(func(names []string) []string { slices.Sort(names); return names })
+	largeBuffer := nameDraft(func(b []byte) []byte {
+		return slices.Concat(b[8:][:unsigned(b[6:8]...)], make([]byte, 8))
+	})
+
+	never := func([]byte) bool { return false }
+	endsInData := func(b []byte) bool { return len(b) < 1000 }
+	hasData := func(b []byte) bool { return slices.Contains(b, 0x2a) }
+
+	for name, program := range map[string]group.Leader{
+		"reversed, with a strict check":    reversed.refusingIf(endsInData),
+		"reversed, and refuses user data":  reversed.refusingIf(hasData),
+		"sorted, with a strict check":      sorted.refusingIf(endsInData),
+		"sorted, and refuses user data":    sorted.refusingIf(hasData),
+		"a large buffer":                   largeBuffer.refusingIf(never),
+		"a large buffer, and strict check": largeBuffer.refusingIf(endsInData),
+	} {
+		if m := misread.Find(t.Context(), program); m != nil {
+			t.Errorf("%s: %s", name, DescribeMisreading(m))
+		}
+	}
+}
+
+// This decoder adds the first letter of a name to its position. Among zeros, it takes the second length
+// from bytes 13 to 14, but in no real subscription.
+func TestNumberThatMovesWithTheLettersIsNotLocated(t *testing.T) {
+	decoder := loopDraft(6, func(at int, name string) int { return at + 4 + len(name) + int((name + "\x00")[0]) })
+	if m := misread.Find(t.Context(), decoder.program()); m != nil {
+		t.Error(DescribeMisreading(m))
+	}
+}
+
+func TestSearchEndsAfterTwelveCrashes(t *testing.T) {
+	crashes := 0
+	decoder := withTopics(func(names []string) []string {
+		if len(names) > 1 {
+			crashes++
+			panic("a typing error that needs two names")
+		}
+		return names
+	})
+	if m := misread.Find(t.Context(), decoder.program()); m != nil || crashes > 12 {
+		t.Errorf("got %+v after %d crashes", m, crashes)
+	}
+}
+
+// outOfTime is a program to which some requests cannot be sent.
+type outOfTime struct {
+	gradertest.LeaderFunc
+	isUnsent func(group.Request) bool
+}
+
+func (p outOfTime) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	if p.isUnsent(req) {
+		return group.Answer{}, errors.New("no time is left")
+	}
+	return p.LeaderFunc.Send(ctx, req)
+}
+
+func TestUnsentRequestAddsNoByteToANumber(t *testing.T) {
+	threeBytes := nameDraft(func(b []byte) []byte { return b[10:][:unsigned(b[7:10]...)] })
+	triesFourth := func(req group.Request) bool { return req.Metadata[6] == 1 }
+
+	m := misread.Find(t.Context(), outOfTime{threeBytes.program(), triesFourth})
+	if m == nil || m.Taken != (misread.Span{Start: 7, End: 10}) || !m.IsPartial {
+		t.Errorf("got %+v", m)
+	}
+}
+
+func TestWordsOfAMisreading(t *testing.T) {
+	const value = "Your value for the length of the first name comes from "
+
+	for want, name := range map[string]func(b []byte) []byte{
+		value + "too few bytes":      func(b []byte) []byte { return b[8:][:unsigned(b[6:8]...)&0xff] },
+		value + "too many bytes":     func(b []byte) []byte { return b[10:][:unsigned(b[6:10]...)] },
+		"You take 1 byte too few.":   func(b []byte) []byte { return b[8:][:unsigned(b[6:8]...)-1] },
+		"You take 2 bytes too many.": func(b []byte) []byte { return b[8:][:unsigned(b[6:8]...)+2] },
+	} {
+		program := nameDraft(name).program()
+		f := Diagnose(t.Context(), program, group.Decode, sample(t, program, group.Decode))[0]
+		if f.Title != want && f.Detail != want {
+			t.Errorf("got %q and %q, want %q", f.Title, f.Detail, want)
+		}
+	}
+}
+
+func TestMisreadingExplainsNoOtherField(t *testing.T) {
+	program := versionDraft(func(b []byte) int { return unsigned(b[1], b[0]) }).program()
+	f := Diagnose(t.Context(), program, group.Decode, sample(t, program, group.Decode))[0]
+
+	// Version 0 is the same in both directions, so only the topic is wrong.
+	for version, want := range map[int16]bool{0: false, 1: true} {
+		req := subscription(version, nil, "", "a")
+		if got := f.Shows(counterexample.New(req, program(req))); got != want {
+			t.Errorf("version %d: explained is %v", version, got)
 		}
 	}
 }

@@ -69,7 +69,8 @@ func (ms *measurement) findStart(ctx context.Context) (start int, ok bool) {
 // that request with the marker in it, startByMarker returns the position of that piece.
 func (ms *measurement) startByMarker(ctx context.Context, head []byte, position int) (start int, ok bool) {
 	request := padded(withByte(head, position, marker), ms.size)
-	content := ms.field.content(ms.decode(ctx, request, ms.size).Subscription)
+	ms.witness = reading{metadata: request, got: ms.decode(ctx, request, ms.size).Subscription}
+	content := ms.field.content(ms.witness.got)
 
 	i := bytes.IndexByte(content, marker)
 	start = position - i

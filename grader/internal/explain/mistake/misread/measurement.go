@@ -26,6 +26,15 @@ type measurement struct {
 
 	// size is the number of bytes in a request.
 	size int
+
+	// witness is the last answer by which the field's bytes were located.
+	witness reading
+}
+
+// A reading is what the program decodes from some bytes.
+type reading struct {
+	metadata []byte
+	got      *group.Subscription
 }
 
 func newMeasurement(d *decoder, x example, background []byte) *measurement {
@@ -159,8 +168,12 @@ func (ms *measurement) chooseSize(ctx context.Context) *group.Subscription {
 	return large
 }
 
-// confirm sends the example itself, and stores its case in m. It reports whether the program fails, or
-// else returns the earlier fields correctly, and this field as m predicts.
+// confirm sends the example itself, and stores its case in m. It reports whether that case fails, and an
+// answer of the program agrees with m.
+//
+// An error or a crash is no such answer, since any bug can cause it. The example is then sent again with
+// zeros after it, so that no read reaches the end. A program that has lost its place may fail even so,
+// on a length that it takes from letters. Only then does the witness decide.
 func (ms *measurement) confirm(ctx context.Context, m *Misreading) bool {
 	metadata := ms.encode()
 	wrong := counterexample.Send(ctx, ms.program, []group.Request{{Op: group.Decode, Metadata: metadata}}).Wrong()
@@ -170,9 +183,35 @@ func (ms *measurement) confirm(ctx context.Context, m *Misreading) bool {
 	m.Case = wrong[0]
 
 	got := m.Case.Got.Subscription
+	if hasFailed := got == nil; hasFailed {
+		metadata = padded(metadata, ms.size)
+		got = ms.decode(ctx, metadata, ms.size).Subscription
+	}
 	if got == nil {
+		return ms.witness.hasNamesBefore(ms.field)
+	}
+	return ms.isPredicted(m, metadata, got)
+}
+
+// hasNamesBefore reports whether the answer has Kafka's names up to a field, if that is a name itself.
+// Otherwise the program may read every name correctly, and return them in another order.
+func (r reading) hasNamesBefore(f Field) bool {
+	if !f.IsName() {
 		return true
 	}
+
+	names := wire.TopicNames(r.metadata)
+	for i, name := range names[:min(f.Index(), len(names))] {
+		if r.got.Topics[i] != string(r.metadata[name.Offset:name.Offset+name.Length]) {
+			return false
+		}
+	}
+	return true
+}
+
+// isPredicted reports whether got, the answer to the example in metadata, has the earlier fields
+// correct, and this field wrong in the way that m predicts.
+func (ms *measurement) isPredicted(m *Misreading, metadata []byte, got *group.Subscription) bool {
 	differs := func(f Field) bool { return !f.isSameIn(got, ms.subscription()) }
 	if !differs(ms.field) || slices.ContainsFunc(ms.earlierFields(), differs) {
 		return false

@@ -8,8 +8,8 @@
 // written. A field that follows no byte is not written yet, and nothing is said about it.
 //
 // The zeros are never shown. Each measurement has the layout of a realistic example (example.go), and
-// counts only if the program fails on that example in a way that agrees with it. number.go locates a
-// number, and content.go the bytes that follow a length.
+// counts only if the program fails on that example, and an answer agrees with it (see confirm).
+// number.go locates a number, and content.go the bytes that follow a length.
 package misread
 
 import (
@@ -68,7 +68,7 @@ type Misreading struct {
 // Find returns the first field that a decoder takes from the wrong bytes. It returns nil if there is
 // none, or if the answers do not show one.
 func Find(ctx context.Context, program group.Leader) *Misreading {
-	d := &decoder{program: program, lost: map[string]bool{}}
+	d := &decoder{program: program, lost: map[string]group.Answer{}}
 	background, worthMeasuring := d.prepare(ctx)
 
 	var unread []Field
@@ -93,8 +93,8 @@ func Find(ctx context.Context, program group.Leader) *Misreading {
 type decoder struct {
 	program group.Leader
 
-	// lost has the requests that ended in a crash or a timeout. None of them is sent again.
-	lost map[string]bool
+	// lost has the outcome of each request that ended in a crash or a timeout. None is sent again.
+	lost map[string]group.Answer
 }
 
 // maxLost is the number of crashes and timeouts after which no more zeros are sent. Each of them costs
@@ -109,18 +109,23 @@ const (
 )
 
 // decode returns the answer to head, followed by zeros up to size bytes. If the request is not
-// answered in time, or not sent, the answer may be the zero value.
+// answered in time, or not sent, the answer may be unknown; see isUnknown.
 func (d *decoder) decode(ctx context.Context, head []byte, size int) group.Answer {
 	metadata := padded(head, size)
-	if len(d.lost) >= maxLost || d.lost[string(metadata)] {
-		return group.Answer{}
+	if answer, isLost := d.lost[string(metadata)]; isLost || len(d.lost) >= maxLost {
+		return answer
 	}
 
 	answer, err := d.program.Send(ctx, group.Request{Op: group.Decode, Metadata: metadata})
 	if err != nil || answer.IsLost() {
-		d.lost[string(metadata)] = true
+		d.lost[string(metadata)] = answer
 	}
 	return answer
+}
+
+// isUnknown reports whether decode has not found out what the program does with a request.
+func isUnknown(a group.Answer) bool {
+	return a.Subscription == nil && a.Refusal == "" && a.Fault == nil
 }
 
 // oneName begins a subscription for the decoders that fail without a topic, or on an empty name.

@@ -142,7 +142,7 @@ func (ms *measurement) countBytes(
 		switch {
 		case ok && got == n:
 			return width, true
-		case got != n+weight && !overflows:
+		case isUnknown(answer), got != n+weight && !overflows:
 			return width, false
 		}
 	}
@@ -177,6 +177,7 @@ func (ms *measurement) staysInPlace(ctx context.Context, m *Misreading, head []b
 	if got, _ := ms.field.Number(s); got != n {
 		return false
 	}
+	ms.witness = reading{metadata: padded(head, ms.size), got: s}
 
 	// A count in the zeros makes empty names. Other names come from a length, as with list(name).
 	return ms.field != Count || s.Topics[n-1] == ""
