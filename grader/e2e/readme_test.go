@@ -139,7 +139,7 @@ func TestDiagnosisInReadme(t *testing.T) {
 	const demo = "grader/testdata/demo"
 
 	withTrace := settings()
-	withTrace.Tracing = explain.TraceSymptoms
+	withTrace.Tracing = explain.TraceIfNeeded
 	r := gradeWith(t, filepath.Join(gradertest.Root(), demo), must(shipped()), withTrace)
 	r.Submission = demo
 

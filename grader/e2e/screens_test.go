@@ -52,6 +52,9 @@ var screens = map[string]edits{
 	"step-too-long": append(edits{
 		{Old: "int(length), field)))", New: "int(length), field))); in.bytes(1, field)"},
 	}, assignNotWritten...),
+	"high-byte-lost": append(edits{
+		{Old: "binary.BigEndian.Uint16(b)", New: "uint16(b[0]<<8 | b[1])"},
+	}, assignNotWritten...),
 	"three-mistakes": {
 		sortsByLength, gradertest.After(gradertest.AssignBegins, "turn := 0"), carriesPosition,
 		noEntryAtFirst, entryOnDemand,
@@ -104,14 +107,16 @@ var screens = map[string]edits{
 // verdictBegins matches the first line of a verdict.
 var verdictBegins = regexp.MustCompile(`(?m)^(?:Welcome|Folder: )`)
 
-// checkVerdictFits checks that the verdict fits a terminal of 80 by 24, with make's error and a prompt.
+// checkVerdictFits checks that the verdict fits a terminal of 80 by 24, with make's error and a prompt,
+// and that a tall one has an empty row.
 func checkVerdictFits(t *testing.T, screen string) {
 	t.Helper()
 	screen = screen[verdictBegins.FindStringIndex(screen)[0]:]
 
 	rows := slices.Collect(strings.Lines(screen))
 	isWide := func(row string) bool { return text.Width(strings.TrimSuffix(row, "\n")) > text.Columns }
-	if len(rows) > 22 || slices.ContainsFunc(rows, isWide) {
+	isCramped := len(rows) > 10 && !slices.Contains(rows, "\n")
+	if len(rows) > 22 || isCramped || slices.ContainsFunc(rows, isWide) {
 		t.Errorf("the verdict does not fit:\n%s", screen)
 	}
 }

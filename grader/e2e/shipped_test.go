@@ -30,7 +30,7 @@ func TestScreens(t *testing.T) {
 			if slices.Contains(hanging, name) {
 				how = impatient()
 			}
-			how.Tracing = explain.TraceSymptoms
+			how.Tracing = explain.TraceIfNeeded
 
 			dir := gradertest.Solution(t, edits...)
 			shown := []byte(screenOf(t, gradeWith(t, dir, must(shipped()), how)))

@@ -34,7 +34,7 @@ func (g graded) statements() []statement {
 	for _, p := range g.report.Problems {
 		if p.ID != "" && p.ID != mistake.Unknown {
 			text := p.Title + " (" + p.ID + ")"
-			if isMisreading(p) {
+			if p.IsMisreading() {
 				text += ": " + p.Case.Bytes.Wrong
 			}
 			all = append(all, statement{kind: byName, text: text, wrong: g.falseName(p)})
@@ -100,7 +100,7 @@ func (g graded) falseName(p explain.Problem) string {
 	switch {
 	case slices.ContainsFunc(faultsOf[p.ID], hasFault), isAboutChange(p) && g.changes:
 		return ""
-	case isMisreading(p):
+	case p.IsMisreading():
 		return falseMisreading(p.Case)
 	case len(variantsOf(p.ID)) == 0:
 		return "it does not behave like that"
@@ -108,10 +108,6 @@ func (g graded) falseName(p explain.Problem) string {
 		return "the program reads all numbers as it should"
 	}
 	return g.misfit(p, answers.WithoutLarge())
-}
-
-func isMisreading(p explain.Problem) bool {
-	return p.Case != nil && p.Case.Bytes != nil && p.Case.Bytes.Misread
 }
 
 // falseMisreading demands that the case is valid and fails. If the answer is a subscription, it must be
@@ -152,7 +148,7 @@ func (g graded) misfit(p explain.Problem, answers counterexample.Cases) string {
 		if opOf(other) != opOf(p) {
 			continue
 		}
-		if len(variantsOf(other.ID)) > 0 && !isMisreading(other) {
+		if len(variantsOf(other.ID)) > 0 && !other.IsMisreading() {
 			ids = append(ids, other.ID)
 		}
 		isWholeTruth = isWholeTruth && other.Distinct

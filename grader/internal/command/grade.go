@@ -156,6 +156,6 @@ func (g *gradeCommand) chooseMode() {
 	case g.needsScore(), g.all:
 		g.Tracing = explain.TraceAll
 	case !g.quiet, g.page() != "":
-		g.Tracing = explain.TraceSymptoms
+		g.Tracing = explain.TraceIfNeeded
 	}
 }

@@ -62,7 +62,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	}
 
 	w.std = std
-	w.Tracing = explain.TraceSymptoms
+	w.Tracing = explain.TraceIfNeeded
 	if w.all {
 		w.Tracing = explain.TraceAll
 	}

@@ -86,7 +86,10 @@ func (d diagnosis) bug() bug {
 // about that field.
 func (d diagnosis) lesson(failed []FailedRule) string {
 	if d.Misreading != nil {
-		return cmp.Or(lessonOn(d.Misreading.Field, d.part.Course), d.part.Rules[d.rule].Lesson)
+		if rule := ruleOn(d.Misreading.Field, d.part.Course); rule != nil && rule.Lesson != "" {
+			return rule.Lesson
+		}
+		return d.part.Rules[d.rule].Lesson
 	}
 
 	for _, rule := range failed {
@@ -128,19 +131,41 @@ func (p *Part) diagnose(ctx context.Context) []diagnosis {
 	}
 	diagnoses = p.withStated(diagnoses, stated, unexplained)
 	slices.SortStableFunc(diagnoses, func(a, b diagnosis) int { return cmp.Compare(a.rule, b.rule) })
+	diagnoses = withoutEffectsOfMisreading(diagnoses)
 
-	// One bug can have many symptoms, so keep only the first. A final result also keeps the named ones.
-	// A misread field shifts all later fields, so the symptoms after it are likely to be its own.
+	// One bug can have many symptoms, so keep only the first, and none after a misread field. A final
+	// result also keeps the named ones.
 	var kept []diagnosis
 	hasSymptom := false
 	for _, d := range diagnoses {
-		if isNamed := d.Ops != nil; !d.Symptom || !hasSymptom || isNamed && p.IsFinal {
+		if !d.Symptom || !hasSymptom || d.isNamed() && p.IsFinal {
 			kept = append(kept, d)
 		}
 		hasSymptom = hasSymptom || d.Symptom || d.Misreading != nil
 	}
 	if p.IsFinal {
 		kept = append(kept, p.otherCrashes(diagnoses)...)
+	}
+	return kept
+}
+
+// isNamed reports whether the mistake is specific to some ops, unlike a bare crash or a wrong answer.
+func (d diagnosis) isNamed() bool { return d.Ops != nil }
+
+// withoutEffectsOfMisreading removes the symptoms that follow a misread field. A decoder that has lost
+// its place can crash at any later line, and applies even correct checks to the wrong bytes. Only
+// a named symptom that also shows without any bytes is sure to be a second bug: a check is missing.
+func withoutEffectsOfMisreading(diagnoses []diagnosis) []diagnosis {
+	hasNoBytes := func(c *counterexample.Case) bool { return len(c.Request.Metadata) == 0 }
+
+	var kept []diagnosis
+	isMisread := false
+	for _, d := range diagnoses {
+		lacksCheck := d.isNamed() && slices.ContainsFunc(d.cases, hasNoBytes)
+		if !isMisread || !d.Symptom || lacksCheck {
+			kept = append(kept, d)
+		}
+		isMisread = isMisread || d.Misreading != nil
 	}
 	return kept
 }
@@ -287,6 +312,7 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 	}
 	if d.Misreading != nil {
 		p.Case.Bytes.markTaken(d.Misreading)
+		p.WhyRuleFails = d.whyRuleFails()
 	}
 
 	if d.ID == mistake.Unknown {

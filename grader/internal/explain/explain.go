@@ -84,7 +84,7 @@ type Tracing int
 // These are the possible values of Tracing.
 const (
 	TraceNothing  Tracing = iota
-	TraceSymptoms         // TraceSymptoms skips named mistakes, which are clear without a trace.
+	TraceIfNeeded         // TraceIfNeeded follows Problem.NeedsListing.
 	TraceAll
 )
 
@@ -96,7 +96,7 @@ const (
 //     that the instructor has defined. The mistakes are sorted by the first rule that each causes
 //     to fail. One bug can have many symptoms, so only the first symptom is reported. A final
 //     result also has the later ones that the catalogue names, such as accepting invalid bytes,
-//     and a few further lines that crash (see otherCrashes).
+//     and a few further lines that crash (see otherCrashes). The effects of a misread field are left out.
 //  3. The first problem also includes the worked answer and, depending on tracing, a trace.
 //
 // If a panic occurs, Problems returns an error, but still returns at least one failing case.
@@ -160,7 +160,7 @@ func (d diagnosis) addHelp(ctx context.Context, first *Problem, tracing Tracing)
 
 	first.Worked = WorkedAnswer(first.Case.Origin.Request)
 	built := d.part.target.Built
-	if built != nil && (tracing == TraceAll || tracing == TraceSymptoms && first.Symptom) {
+	if built != nil && (tracing == TraceAll || tracing == TraceIfNeeded && first.NeedsListing()) {
 		first.Trace = trace.Run(ctx, built, d.part.target.Limits, first.Case.Origin)
 	}
 }

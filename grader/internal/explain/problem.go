@@ -17,6 +17,10 @@ type Problem struct {
 	Level string `json:"level"` // Level is the id of the level that contains Rule.
 	Rule  string `json:"rule"`  // Rule is the first rule that fails because of the problem.
 
+	// WhyRuleFails is a sentence that says how a misread field fails Rule, if that rule is about an
+	// earlier field. Otherwise it is empty.
+	WhyRuleFails string `json:"-"`
+
 	// ID identifies the mistake. It is empty if Title only describes a wrong answer.
 	ID string `json:"id"`
 
@@ -69,6 +73,15 @@ func (p Problem) CrashedAt() text.Place {
 	}
 	return p.Case.Place
 }
+
+// IsMisreading reports whether the problem's case marks the bytes that a decoder takes for a field.
+func (p Problem) IsMisreading() bool {
+	return p.Case != nil && p.Case.Bytes != nil && p.Case.Bytes.Misread
+}
+
+// NeedsListing reports whether the student needs to see their code to find the bug. A symptom names no
+// cause. A misread field shows where a value comes from, but not which line is wrong.
+func (p Problem) NeedsListing() bool { return p.Symptom || p.IsMisreading() }
 
 // CanBeTraced reports whether the problem has a case that is worth going through step by step. A
 // case that times out because of its size is not.

@@ -9,8 +9,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// A room limits how much of a case is shown in a terminal. Even the smaller preset, brief, shortens
-// only large cases.
+// A room limits how much of a case is shown in a terminal. Even the preset brief shortens only large
+// cases. The preset tight is for a verdict that would not fit otherwise.
 type room struct {
 	members int // members limits the lines that describe members.
 	tables  int // tables limits the parts shown of a table that is split to fit the terminal.
@@ -19,6 +19,7 @@ type room struct {
 }
 
 var (
+	tight  = room{members: 3, tables: 1, printed: 1, answer: 110}
 	brief  = room{members: 3, tables: 1, printed: 2, answer: 190}
 	inFull = room{members: 40, tables: 16, printed: 20, answer: 600}
 )
@@ -316,7 +317,7 @@ func (s screen) fields(v *caseView, limits room) {
 	}
 
 	labels := []string{"position", "bytes", takenLabel, "meaning"}
-	if v.Misreading() != "" && limits == brief {
+	if v.Misreading() != "" && limits != inFull {
 		columns = s.aroundMisreading(labels, columns)
 	}
 	// A table of bytes has fewer rows than one of partitions, so twice as many parts fit.

@@ -26,7 +26,9 @@ func (s screen) place(r *Report, mayDescribe bool) {
 		}
 
 		words := s.Bold(asSentence(text.EscapeLine(rule.Name)))
-		if first := r.Problems[0]; mayDescribe && (isUnnamed(first) || first.Task != "") {
+		if first := r.Problems[0]; first.WhyRuleFails != "" {
+			words += " " + first.WhyRuleFails
+		} else if mayDescribe && (isUnnamed(first) || first.Task != "") {
 			words += " " + text.EscapeLine(rule.Description)
 		}
 		if r.Verdict == Pass {

@@ -182,10 +182,9 @@ func titleWithID(p explain.Problem) string {
 }
 
 // details returns the problem's Detail, preceded by the place of the crash if there is one. folder is
-// the program's folder, or "". After a misread field, the line that crashes is usually a correct one
-// further down, so it is left out.
+// the program's folder, or "".
 func details(p explain.Problem, folder string) string {
-	if !p.CrashedAt().IsKnown() || p.Case.Bytes != nil && p.Case.Bytes.Misread {
+	if !p.CrashedAt().IsKnown() {
 		return p.Detail
 	}
 	return strings.TrimSpace(fmt.Sprintf("It crashes at %v. %s", p.CrashedAt().In(folder), p.Detail))

@@ -17,8 +17,8 @@ const verdictRows = 22
 
 // verdict shows the last block of a report: the student's progress, the first problem with its case,
 // the titles of further problems, the score, and the commands to run next. The block usually fits an
-// 80 by 24 terminal. If it is too tall, verdict drops empty lines and then the rule's description,
-// but never a problem. hasCode is true if the caller has already printed any available trace.
+// 80 by 24 terminal. If it is too tall, verdict drops all empty lines but the last, and then the rule's
+// description, but never a problem. hasCode is true if the caller has already printed any available trace.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
 	if r.IsFinished() {
 		s.finished(r, style)
@@ -30,18 +30,19 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 		room--
 	}
 
-	draw := func(mayDescribe bool) string {
+	draw := func(hasRoom bool) string {
 		block := newScreen(style.Style)
 		if r.isFirstScreen() {
 			block.Wrap("", block.Bold(r.nextForStudentAtWork()))
 			block.Gap()
 		}
 		block.folder(r, style)
-		block.place(r, mayDescribe)
-		block.advice(r, style, hasCode)
+		block.place(r, hasRoom)
+		block.advice(r, style, hasCode, hasRoom)
 
 		excess := max(0, strings.Count(block.String(), "\n")-room)
-		return strings.Replace(block.String(), "\n\n", "\n", excess)
+		spare := max(0, strings.Count(block.String(), "\n\n")-1)
+		return strings.Replace(block.String(), "\n\n", "\n", min(excess, spare))
 	}
 
 	block := draw(true)
@@ -76,13 +77,13 @@ func (s screen) finished(r *Report, style Style) {
 }
 
 // advice shows the problems or the next task, and then the score and what to run.
-func (s screen) advice(r *Report, style Style, hasCode bool) {
+func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 	switch {
 	case r.isFirstScreen():
 		s.Wrap("Read: ", r.Lesson)
 	case r.InWrittenCode() != nil && !style.All: // With --all, the problems have been printed already.
 		s.Gap()
-		s.firstProblem(r.Problems[0], r.Folder, hasCode)
+		s.firstProblem(r.Problems[0], r.Folder, hasCode, hasRoom)
 		s.Gap()
 		s.furtherProblems(r.Problems[1:], r.Folder)
 	default:
@@ -109,13 +110,19 @@ func caption(p explain.Problem) string {
 	return asSentence(p.Title)
 }
 
-// firstProblem shows a problem's title, its failing case and the advice on fixing it.
-func (s screen) firstProblem(p explain.Problem, folder string, hasCode bool) {
+// firstProblem shows a problem's title, its failing case and the advice on fixing it. Without room, a
+// misread field loses the sentence on where the field belongs, since its marked bytes say that too.
+func (s screen) firstProblem(p explain.Problem, folder string, hasCode, hasRoom bool) {
+	limits := brief
+	if p.IsMisreading() && !hasRoom {
+		p.What, limits = "", tight
+	}
+
 	s.Wrap(s.Bold("1. "), s.Bold(caption(p)))
 
 	if c := p.Case; c != nil {
 		s.Gap()
-		s.picture(newCaseView(c, folder), brief)
+		s.picture(newCaseView(c, folder), limits)
 		// The fallback report of Safely has nothing to draw, so show the raw request.
 		if c.Members == nil && c.Strips == nil && c.Bytes == nil && c.Facts == nil {
 			s.Paste(c.Request)

@@ -67,8 +67,25 @@ func UserData(data []byte) string {
 		return "null"
 	case len(data) == 0:
 		return "empty"
+	case isLongRun(string(data)):
+		return fmt.Sprintf("% x … (%d bytes)", data[:shownOfRun], len(data))
 	}
 	return text.TruncateMiddle(fmt.Sprintf("% x", data), maxWidth)
 }
 
-func quote(name string) string { return text.TruncateMiddle(text.Quote(name), maxWidth) }
+func quote(name string) string {
+	if isLongRun(name) {
+		return fmt.Sprintf("%s (%d bytes)", text.Quote(name[:shownOfRun]+"…"), len(name))
+	}
+	return text.TruncateMiddle(text.Quote(name), maxWidth)
+}
+
+// shownOfRun is how many bytes of a long run are shown.
+const shownOfRun = 3
+
+// isLongRun reports whether s repeats one byte more often than a reader can count. The beginning and the
+// length of such a value say all about it.
+func isLongRun(s string) bool {
+	const countable = 16
+	return len(s) > countable && strings.Count(s, s[:1]) == len(s)
+}
