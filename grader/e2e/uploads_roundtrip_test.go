@@ -57,6 +57,8 @@ func programAt(t *testing.T, l submission.Language, stage string) gradertest.Tre
 		files[decoder] = stubStatement.ReplaceAllString(files[decoder], printStatements[l]+"; $0")
 	case "broken":
 		files[decoder] = solution[decoder] + "}"
+	case "single":
+		return gradertest.Tree{assignor: solution[assignor]}
 	case "half":
 		files[decoder] = solution[decoder]
 	case "finished":

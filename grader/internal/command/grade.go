@@ -47,7 +47,7 @@ type gradeCommand struct {
 func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.settings.addFlags(f)
 	g.outputs.addFlags(f)
-	f.BoolVar(&g.best, "best", false, "try all starter folders as a class does, instead of taking the one saved last")
+	f.BoolVar(&g.best, "best", false, "try all starter folders as a class does, instead of taking the newest")
 	f.BoolVar(&g.untrusted, untrustedFlag, false,
 		"grade only source code, and only in a sandbox that hides the course, as class does")
 	g.trust.addFlags(f)

@@ -82,7 +82,7 @@ func printFirstStep(std cli.Streams, dir string) error {
 	} else if others := submission.StartersWithWork(); others != nil {
 		std.Invocation.Folder = dir
 		s.Wrap("", "Your work in "+submission.ListFiles(others)+" can stay. Once you have written code here, "+
-			"the grader takes the folder that you saved last, and you hand in the best.")
+			"the grader takes the folder with the newest files, and you hand in the best.")
 		s.Gap()
 	}
 

@@ -20,20 +20,29 @@ import (
 
 // A pick is what a command grades.
 type pick struct {
-	paths []string // paths has one or more folders or archives, whose best program is graded.
-	note  string   // note says why they were taken. It is "" if there was no other to take.
+	paths  []string // paths has one or more folders or archives, whose best program is graded.
+	others []string // others has the starter folders with work that were not taken.
 }
 
-// findFolder picks the submission that the user has named, or else the starter folder that was saved last.
-func findFolder(std cli.Streams) (pick, error) {
-	dir, others, err := submission.FindFolder(std.Invocation.Folder)
-	if len(others) == 0 {
-		return pick{paths: []string{dir}}, err
+// note says why the folder was taken. It returns "" if there was no other to take. After a clone or a copy,
+// the newest files are not those that the student has saved last, so the note does not claim that.
+func (p pick) note() string {
+	if len(p.others) == 0 {
+		return ""
 	}
 
-	note := fmt.Sprintf("Took %s, since you saved it last. There is also work in %s.",
-		text.EscapeLine(dir), submission.ListFiles(others))
-	return pick{paths: []string{dir}, note: note}, nil
+	reason := "its files are the newest"
+	if submission.CurrentStarter() != "" {
+		reason = "you are in it"
+	}
+	return fmt.Sprintf("Took %s, since %s. There is also work in %s.",
+		text.EscapeLine(p.paths[0]), reason, submission.ListFiles(p.others))
+}
+
+// findFolder picks the submission that the user has named, or else one starter folder.
+func findFolder(std cli.Streams) (pick, error) {
+	dir, others, err := submission.FindFolder(std.Invocation.Folder)
+	return pick{paths: []string{dir}, others: others}, err
 }
 
 // findAllFolders picks the submission that the user has named, or else all starter folders with work.
@@ -60,10 +69,12 @@ func offerLanguages(err error, dir string, in text.Invocation) error {
 		return err
 	}
 
-	current, readErr := submission.Read(dir)
-	if readErr != nil || current.IsBegun {
+	upload, openErr := submission.Open(dir)
+	if openErr != nil || upload.IsBegun {
 		return err
 	}
+
+	current := upload.Programs[0]
 	advice := fmt.Sprintf("The folder %s is for %v. To choose another language:",
 		text.EscapeLine(dir), current.Language)
 	err = fmt.Errorf("%w\n\n%s", err, advice)

@@ -131,14 +131,16 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 	s.Progress = progress.Start
 	r, err := grading.GradeBest(ctx, p.paths, c, s.Settings)
 	if r != nil {
-		r.Source = strings.TrimSpace(p.note + " " + r.Source)
-		r.Beside = workBeside(std.Invocation)
+		r.Source = strings.TrimSpace(p.note() + " " + r.Source)
+		r.Beside, r.OtherStarters = workBeside(std.Invocation), p.others
 	}
 	if r != nil && r.IsPractice {
 		r.Invocation = &std.Invocation
 	}
-	if r == nil && p.note != "" {
-		return nil, fmt.Errorf("%w\n\n%s", err, p.note)
+	if r == nil && len(p.others) > 0 {
+		std.Invocation.Folder = p.others[0]
+		err = fmt.Errorf("%w\n\n%s %s", err, p.note(), "To take another folder, name it:")
+		return nil, cli.WithCommand(err, std.Invocation.Command("grade"))
 	}
 	return r, offerLanguages(err, p.paths[0], std.Invocation)
 }

@@ -59,8 +59,14 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 		return err
 	}
 
+	taken, others, err := submission.FindFolder(std.Invocation.Folder)
+	if err != nil {
+		return err
+	}
+
+	// The folder that grade takes goes first, so that it wins a tie.
 	screen := cli.ScreenFor(std.Out)
-	upload, choice, err := s.findWork(ctx, std, load)
+	upload, choice, err := s.findWork(ctx, std, append([]string{taken}, others...), load)
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		screen.Wrap("", "Nothing to hand in: "+missing.Reason+".")
 		if _, err := os.Stat(s.out); err == nil {
@@ -87,7 +93,20 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	c, _ := load() // There would be no report if this had failed.
-	s.describe(screen, upload, choice, r, c, std.Invocation)
+	explainChoice(screen, upload, choice, taken)
+	s.describe(screen, upload, choice, r, std.Invocation)
+	if r.Verdict != report.NotGraded {
+		if newest := upload.NewestIn(taken); hasLost(newest, upload, choice) {
+			offerNewestWork(screen, newest, std.Invocation)
+		} else if r.Verdict != report.Pass {
+			offerRepair(screen, upload, choice, r, c, std.Invocation)
+		}
+
+		screen.Gap()
+		screen.Line("If you have uploaded other files before, remove them.")
+		screen.Paste("Hand in this file: " + s.out)
+	}
+
 	if err := errors.Join(err, screen.Print(std.Out)); err != nil || r.Verdict == report.Pass {
 		return err
 	}
@@ -97,18 +116,14 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 // findWork returns the student's work and its best program. If that program must not be packed, findWork
 // returns it together with the error.
 func (s *submitCommand) findWork(
-	ctx context.Context, std cli.Streams, load grading.Loader,
+	ctx context.Context, std cli.Streams, paths []string, load grading.Loader,
 ) (*submission.Upload, *grading.Choice, error) {
-	picked, err := findAllFolders(std)
+	upload, err := submission.Open(paths...)
 	if err != nil {
 		return nil, nil, err
 	}
-	upload, err := submission.Open(picked.paths...)
-	if err != nil {
+	if err := upload.DropArchive(filepath.Base(s.out)); err != nil { // That file is about to be replaced.
 		return nil, nil, err
-	}
-	if upload.Programs = slices.DeleteFunc(upload.Programs, s.isEarlierZip); len(upload.Programs) == 0 {
-		return nil, nil, submission.NoProgramf("that program is packed already. Name its folder instead")
 	}
 
 	progress := cli.NewProgress(std.Err)
@@ -119,17 +134,17 @@ func (s *submitCommand) findWork(
 	if err != nil {
 		return nil, nil, err
 	}
-	return upload, choice, s.check(choice.Best)
+	return upload, choice, s.check(upload, choice.Best)
 }
 
 // check returns a *submission.NoProgram if a program must not be packed, such as an untouched starter.
-func (s *submitCommand) check(work *submission.Submission) error {
+func (s *submitCommand) check(upload *submission.Upload, work *submission.Submission) error {
 	switch {
 	case work.Err != nil:
 		return work.Err
 	case s.lacksOnlyPermission(work):
 		return work.RefuseScripts()
-	case !work.IsBegun && len(work.OwnFiles()) == 0:
+	case !upload.IsBegun && len(work.OwnFiles()) == 0:
 		return submission.NoProgramf("%s has no work of yours yet", work.Top())
 	}
 	return nil
@@ -138,11 +153,6 @@ func (s *submitCommand) check(work *submission.Submission) error {
 // lacksOnlyPermission reports whether a program has a run script, which the user has not allowed.
 func (s *submitCommand) lacksOnlyPermission(work *submission.Submission) bool {
 	return work.Err == nil && work.Language == submission.Other && !s.allowsScripts
-}
-
-// isEarlierZip reports whether a program lies in the zip file that submit is about to write.
-func (s *submitCommand) isEarlierZip(work *submission.Submission) bool {
-	return work.Packed && slices.Contains(strings.Split(work.Dir, "/"), filepath.Base(s.out))
 }
 
 // offerEachStarter extends an error about a missing runtime, which one of several starter folders needs: it
@@ -168,10 +178,30 @@ func offerWorkBeside(screen *text.Screen, dirs []string, in text.Invocation) {
 	}
 }
 
-// describe says what is in the zip file, what it scores, and what to do.
+// hasLost reports whether a program, which may be nil, was tried and earns less than the best, which lies in
+// another folder.
+func hasLost(work *submission.Submission, upload *submission.Upload, choice *grading.Choice) bool {
+	if work == nil || work.Dir == choice.Best.Dir {
+		return false
+	}
+
+	trial := choice.Trials[slices.Index(upload.Programs, work)]
+	best := choice.Trials[slices.Index(upload.Programs, choice.Best)]
+	return trial.Outcome != report.NotNeeded && trial.Points < best.Points
+}
+
+// explainChoice says so if the packed program is not the one in taken, the folder that grade takes.
+func explainChoice(screen *text.Screen, upload *submission.Upload, choice *grading.Choice, taken string) {
+	if expected := upload.FirstIn(taken); hasLost(expected, upload, choice) {
+		screen.Wrap("", screen.Bold(fmt.Sprintf("Packed %s, since it earns more than %s.",
+			text.EscapeLine(choice.Best.Dir), text.EscapeLine(expected.Dir))))
+		screen.Gap()
+	}
+}
+
+// describe says what is in the zip file, and what it scores.
 func (s *submitCommand) describe(
-	screen *text.Screen, upload *submission.Upload, choice *grading.Choice,
-	r *report.Report, c *course.Course, in text.Invocation,
+	screen *text.Screen, upload *submission.Upload, choice *grading.Choice, r *report.Report, in text.Invocation,
 ) {
 	const maxNames = 3 * text.Columns
 
@@ -198,23 +228,37 @@ func (s *submitCommand) describe(
 			screen.Wrap("", "If your instructor has an older version, try your program with that too.")
 		}
 	}
+}
 
-	if r.Verdict != report.Pass {
-		if slices.Contains(submission.StarterFolders(), work.Top()) {
-			upload = cmp.Or(submission.OpenHandout(), upload) // A single file may lie beside the folder.
-		}
-		if choice.Trials != nil {
-			in.Folder = work.OnDisk() // Without a name, grade may take another folder.
-		}
-		_, note := upload.OtherVersions(work, c.GradedOps()) // The zip file may lack the files that this names.
-		screen.Gap()
-		screen.Wrap("note: ", note)
-		screen.Gap()
-		screen.Wrap("", r.Next)
-		screen.Line("To see what to fix:")
-		screen.Paste("  " + in.Command("grade"))
-	}
+// offerNewestWork leads the student back to work that was not packed. What is wrong with the packed program
+// is left out, since that may be an old copy.
+func offerNewestWork(screen *text.Screen, newest *submission.Submission, in text.Invocation) {
+	in.Folder = newest.OnDisk()
+
 	screen.Gap()
-	screen.Line("If you have uploaded other files before, remove them.")
-	screen.Paste("Hand in this file: " + s.out)
+	screen.Wrap("", "To hand in your work in "+text.EscapeLine(newest.Dir)+" instead, fix it and submit again.")
+	screen.Line("To see what to fix:")
+	screen.Paste("  " + in.Command("grade"))
+}
+
+// offerRepair says what to fix first in the packed program.
+func offerRepair(
+	screen *text.Screen, upload *submission.Upload, choice *grading.Choice,
+	r *report.Report, c *course.Course, in text.Invocation,
+) {
+	work := choice.Best
+	if slices.Contains(submission.StarterFolders(), work.Top()) {
+		upload = cmp.Or(submission.OpenHandout(), upload) // A single file may lie beside the folder.
+	}
+	if choice.Trials != nil {
+		in.Folder = work.OnDisk() // Without a name, grade may take another folder.
+	}
+	_, note := upload.OtherVersions(work, c.GradedOps()) // The zip file may lack the files that this names.
+
+	screen.Gap()
+	screen.Wrap("note: ", note)
+	screen.Gap()
+	screen.Wrap("", r.Next)
+	screen.Line("To see what to fix:")
+	screen.Paste("  " + in.Command("grade"))
 }

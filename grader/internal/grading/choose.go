@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"slices"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/report"
@@ -29,8 +28,8 @@ type Choice struct {
 }
 
 // Choose runs the visible rules on each program of an upload, until one passes them. The best program is
-// that one, or else the first with the most points. If there is only one program, Choose neither runs it
-// nor waits for the course.
+// that one, or else the one with the most points. In a tie, the first stays, unless Submission.WinsTie says
+// otherwise. If there is only one program, Choose neither runs it nor waits for the course.
 //
 // The trials always use the whole course and the Final mode, so that a student at home, and an
 // instructor who looks at one scenario, get the same program as the class does. No trial sends a hidden
@@ -80,7 +79,8 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 
 		choice.Trials = append(choice.Trials, trial)
 		hasPassed = trial.Outcome == report.Pass
-		if i == 0 || hasPassed || trial.Points > choice.Trials[best].Points {
+		lead := trial.Points - choice.Trials[best].Points
+		if i == 0 || hasPassed || lead > 0 || lead == 0 && program.WinsTie(choice.Best) {
 			best, choice.Best, choice.results = i, program, results
 		}
 	}
@@ -136,10 +136,9 @@ func (a *attempt) findProgram(ctx context.Context, paths []string, load Loader) 
 	}
 
 	// A student who practises in a starter folder wants to hear about the last edit, even if a backup in
-	// that folder earns more. The report then treats the backup's files as other versions.
-	if a.Mode == Practice && !a.TriesAll && a.upload.Programs[0].IsStarterFolder() {
-		isInner := func(s *submission.Submission) bool { return !s.IsStarterFolder() }
-		a.upload.Programs, a.upload.Untried = slices.DeleteFunc(a.upload.Programs, isInner), nil
+	// that folder earns more.
+	if a.Mode == Practice && !a.TriesAll {
+		a.upload.DropInnerPrograms()
 	}
 
 	choice, err := Choose(ctx, a.upload, load, a.Settings)

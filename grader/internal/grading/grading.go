@@ -116,10 +116,14 @@ func GradeBest(ctx context.Context, paths []string, load Loader, s Settings) (*r
 		}
 		return nil, err
 	}
+
+	var r *report.Report
 	if buildErr != nil {
-		return a.reportError(ctx, buildErr)
+		r, err = a.reportError(ctx, buildErr)
+	} else {
+		r, err = a.grade(ctx)
 	}
-	return a.grade(ctx)
+	return a.withoutDoubtfulZero(r), err
 }
 
 func (a *attempt) findAndBuild(ctx context.Context, paths []string, load Loader) (*student.Program, error) {

@@ -73,6 +73,9 @@ func (a *attempt) describeWork(r *report.Report) {
 	var note string
 	if r.Verdict != report.Pass {
 		others, note = a.upload.OtherVersions(s, a.course.GradedOps())
+		for _, unusable := range a.upload.Unusable {
+			others = append(others, unusable.Path)
+		}
 	}
 	note = strings.TrimSpace(a.trials.InWords() + " " + note)
 	r.Source = strings.TrimSpace(a.upload.Describe(s) + " " + note)
@@ -80,7 +83,7 @@ func (a *attempt) describeWork(r *report.Report) {
 
 	own := s.OwnFiles()
 	r.Work = &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
-	r.Work.Programs = a.trials
+	r.Work.Programs, r.Work.IsSolution = a.trials, s.IsSolution()
 	for _, name := range s.Binaries() {
 		r.Work.Binaries = append(r.Work.Binaries, text.EscapeLine(name))
 	}
@@ -100,13 +103,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	}
 
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
-		r := report.New(a.path)
-		r.Course = a.course.Sum
-		a.describeWork(r)
-		r.Source = a.trials.InWords() // Nothing was graded, but another program may have its own reason.
-		r.Next = missing.Sentence
-		r.Machine = missing.Machine
-		return r, nil
+		return a.notGraded(missing), nil
 	}
 
 	broken, ok := errors.AsType[*student.Broken](err)
@@ -121,6 +118,41 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	r.Machine = broken.Machine
 	r.Next = text.Capitalize(broken.Reason) + "."
 	return r, nil
+}
+
+// notGraded returns the report on an upload that the student must repair before it can have a score.
+func (a *attempt) notGraded(why *submission.NoProgram) *report.Report {
+	for i := range a.trials {
+		a.trials[i].IsBest = false
+	}
+
+	r := report.New(a.path)
+	r.Course = a.course.Sum
+	a.describeWork(r)
+	r.Source = a.trials.InWords() // Nothing was graded, but another program may have its own reason.
+	r.Next, r.Machine = why.Sentence, why.Machine
+	return r
+}
+
+// withoutDoubtfulZero returns r, which may be nil, unless the upload earns nothing and has work that could
+// not be read or started. Nobody can defend that 0, so the upload is then not graded. A student who
+// practises on a program keeps its report, since no score is recorded.
+func (a *attempt) withoutDoubtfulZero(r *report.Report) *report.Report {
+	isZero := r != nil && r.Points == 0 && r.NotRun == 0 && (r.Verdict == report.Fail || r.Verdict == report.Broken)
+	if !isZero || a.Mode == Practice && a.upload.IsBegun {
+		return r
+	}
+
+	why, ok := errors.AsType[*submission.NoProgram](a.upload.WhyUnusable(a.SourceOnly))
+	if !ok {
+		return r
+	}
+	withheld := a.notGraded(why)
+	withheld.Next += " The program in " + r.Folder + " was tried, and earns no points."
+	if r.Verdict == report.Broken {
+		withheld.Build, withheld.Machine = r.Build, r.Machine
+	}
+	return withheld
 }
 
 func (l *levelResult) reportTests(h help) []report.TestResult {

@@ -49,6 +49,7 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.Course = r.Course
 	out.Folder = r.Folder
 	out.Beside = r.Beside
+	out.OtherStarters = r.OtherStarters
 	out.Exercise = r.Exercise
 	out.IsPractice = r.IsPractice
 	out.Scorecard = r.Scorecard

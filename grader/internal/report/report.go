@@ -56,6 +56,9 @@ type Report struct {
 	// Beside lists the folders with work that lie beside a student's starter folders, and were not run.
 	Beside []string `json:"-"`
 
+	// OtherStarters lists the student's other starter folders with work, which were not run.
+	OtherStarters []string `json:"-"`
+
 	// Machine is a sentence about the grading machine that may explain why the program does not run, or
 	// "". It can contain that machine's paths, so it is only for whoever runs the grader: it is shown in
 	// the terminal and to the instructor, and never in a student's page or note.
@@ -127,6 +130,9 @@ type Work struct {
 
 	// Fingerprint is a checksum for finding copies, or "". See submission.Files.Fingerprint.
 	Fingerprint string `json:"fingerprint"`
+
+	// IsSolution is true if the decoder and the range assignor are those of the course's own solution.
+	IsSolution bool `json:"solution,omitempty"`
 
 	// Binaries lists the program's files that are not text.
 	Binaries []string `json:"binaries,omitempty"`

@@ -40,7 +40,7 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	if !r.HasRun() {
 		s.Wrap("note: ", r.Source)
 		s.Wrap("note: ", r.Machine)
-		OfferWorkBeside(s.Screen, r.Beside, style.Invocation)
+		s.offerOtherWork(r, style)
 		s.Gap()
 		s.Indent("  ", r.Build.Output)
 		s.Gap()
@@ -61,7 +61,7 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 		s.trace(r.Problems[0], r.Folder, "below")
 	}
 	s.notes(r)
-	OfferWorkBeside(s.Screen, r.Beside, style.Invocation)
+	s.offerOtherWork(r, style)
 
 	s.Gap()
 	s.verdict(r, style, withCode || style.All)

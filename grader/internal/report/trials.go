@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/student/submission"
@@ -43,6 +44,15 @@ func (trials Trials) InWords() string {
 	return "Of several programs, the best on the visible rules counts: " + trials.List() + "."
 }
 
+// BestFirst returns the trials with the best one moved to the front.
+func (trials Trials) BestFirst() Trials {
+	best := slices.IndexFunc(trials, func(t Trial) bool { return t.IsBest })
+	if best < 0 {
+		return trials
+	}
+	return slices.Concat(trials[best:best+1], trials[:best], trials[best+1:])
+}
+
 // List returns a clause for each program, with semicolons between them. Its length is limited.
 func (trials Trials) List() string {
 	var clauses, overLimit []string
@@ -76,7 +86,7 @@ func (t Trial) clause() string {
 	}
 
 	about := t.Language
-	if t.IsBest && t.Outcome != NotGraded {
+	if t.IsBest {
 		about += ", graded"
 	}
 	return fmt.Sprintf("%s (%s) %s", t.Folder, about, result)
@@ -88,6 +98,24 @@ func (r *Report) BesideInWords() string {
 		return ""
 	}
 	return "The work in " + submission.ListFiles(r.Beside) + " was not run, since it is outside the starter folders."
+}
+
+// offerOtherWork shows the commands that take the student's other folders with work.
+func (s screen) offerOtherWork(r *Report, style Style) {
+	command := "grade"
+	if style.HasKeys {
+		command = "watch"
+	}
+
+	if len(r.OtherStarters) > 0 {
+		s.Wrap("note: ", "To take another folder, name it:")
+	}
+	for _, dir := range r.OtherStarters {
+		in := style.Invocation
+		in.Folder = dir
+		s.Paste("        " + in.Command(command))
+	}
+	OfferWorkBeside(s.Screen, r.Beside, style.Invocation)
 }
 
 // OfferWorkBeside shows the command that grades each folder with work beside the starter folders.

@@ -77,9 +77,11 @@ func (c *Class) Concerns() []concern {
 // unusualWork returns the reasons to read a program before trusting its score. None of them
 // proves anything.
 func (c *Class) unusualWork() []concern {
+	const aboutOtherWork = "The score may leave this work out, so look at it before you import the scores. " +
+		"Points are those of the visible rules."
+
 	var (
-		several   = concern{Title: "Several programs", Why: "The best of those that were tried was graded."}
-		ignored   = concern{Title: "Other versions", Why: "These files may have work that the score does not include."}
+		otherWork = concern{Title: "Other work in the upload", Why: aboutOtherWork, InFull: true}
 		hardCoded = concern{Title: "Hard-coded answers", Why: "The program seems to know only the public requests."}
 		binaries  = concern{Title: "Binary files", Why: "They are a part of the program, and nobody can read them."}
 		large     = concern{Title: "Far larger than the others", Why: "It may contain a library or a table of answers."}
@@ -94,11 +96,8 @@ func (c *Class) unusualWork() []concern {
 			continue
 		}
 
-		if programs := e.severalPrograms(); programs != "" {
-			several.add(e.Name, programs)
-		}
-		if names := e.Work.Ignored; names != nil {
-			ignored.add(e.Name, submission.ListFiles(names))
+		if line := e.otherWork(); line != "" {
+			otherWork.add(e.Name, line)
 		}
 		if names := e.Work.Binaries; names != nil {
 			binaries.add(e.Name, text.Truncate(strings.Join(names, ", "), text.Columns))
@@ -107,16 +106,27 @@ func (c *Class) unusualWork() []concern {
 			large.add(e.Name, size(e.Work.Bytes))
 		}
 	}
-	return []concern{several, ignored, hardCoded, binaries, large}
+	return []concern{otherWork, hardCoded, binaries, large}
 }
 
-// severalPrograms says what each program of an upload has earned. It returns "" if there is only one, or
-// if the upload has full points.
-func (e Entry) severalPrograms() string {
-	if e.Work == nil || len(e.Work.Programs) == 0 || e.Verdict == report.Pass {
+// otherWork says what was graded, and what else is in the upload. It returns "" if there is nothing else, or
+// no score. Other programs do not matter if the upload has full points.
+func (e Entry) otherWork() string {
+	if e.Work == nil || e.Verdict == report.NotGraded {
 		return ""
 	}
-	return "on the visible rules, " + e.Work.Programs.List()
+
+	line := fmt.Sprintf("%s (%s, graded)", submission.ShownPath(e.Folder), e.Work.Language)
+	if len(e.Work.Programs) > 0 && e.Verdict != report.Pass {
+		line = e.Work.Programs.BestFirst().List()
+	} else if e.Work.Ignored == nil {
+		return ""
+	}
+
+	if e.Work.Ignored != nil {
+		line += "; see also " + submission.ListFiles(e.Work.Ignored)
+	}
+	return line
 }
 
 // farLarger is the threshold for listing a program as too large, as a multiple of the usual size.

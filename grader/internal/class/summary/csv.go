@@ -8,8 +8,6 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
-
-	"muster/grader/internal/student/submission"
 )
 
 // WriteCSV writes a row for each submission:
@@ -23,7 +21,7 @@ import (
 //	submitted, exported         when it was handed in, and its name in the export
 //	checksum                    changes with any byte of the work
 //	cell, maximum               the score in the gradebook and its maximum; empty without a gradebook
-//	others                      the upload's several programs and other versions, as on the class page
+//	others                      what was graded and what else is in the upload, as on the class page
 func WriteCSV(w io.Writer, c *Class) error {
 	rows := [][]string{{
 		"name", "verdict", "passed", "total", "points", "mistakes", "of", "students", "ids",
@@ -51,7 +49,7 @@ func WriteCSV(w io.Writer, c *Class) error {
 		row := []string{
 			e.Name, e.Verdict, passed, total, points, strings.Join(e.Mistakes, " "), of,
 			strings.Join(names, "; "), strings.Join(ids, "; "),
-			late, e.Status, e.Submitted, e.Exported, e.Checksum, e.Cell, maximum, e.others(),
+			late, e.Status, e.Submitted, e.Exported, e.Checksum, e.Cell, maximum, e.otherWork(),
 		}
 		for i := range row {
 			row[i] = noFormula(row[i])
@@ -59,18 +57,6 @@ func WriteCSV(w io.Writer, c *Class) error {
 		rows = append(rows, row)
 	}
 	return csv.NewWriter(w).WriteAll(rows)
-}
-
-// others returns the cell that lists an upload's programs and its other versions.
-func (e Entry) others() string {
-	var parts []string
-	if programs := e.severalPrograms(); programs != "" {
-		parts = append(parts, programs)
-	}
-	if e.Work != nil && e.Work.Ignored != nil {
-		parts = append(parts, "other versions: "+submission.ListFiles(e.Work.Ignored))
-	}
-	return strings.Join(parts, "; ")
 }
 
 // formula matches the places where a spreadsheet would see the start of a formula (CSV injection).

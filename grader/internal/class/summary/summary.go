@@ -33,6 +33,10 @@ type Class struct {
 	// strings, comments and layout.
 	Same [][]string `json:"same"`
 
+	// SameAsSolution lists the submissions whose decoder and range assignor differ from those of the
+	// course's own solution only in that way.
+	SameAsSolution []string `json:"sameAsSolution,omitempty"`
+
 	// Skipped lists the files of the export that belong to no student.
 	Skipped []string `json:"skipped,omitempty"`
 
@@ -66,6 +70,9 @@ type Entry struct {
 	Work    *report.Work `json:"work,omitempty"`
 	Verdict string       `json:"verdict"`
 	*report.Score
+
+	// Folder is the folder of the program that Work describes.
+	Folder string `json:"folder,omitempty"`
 
 	// Started is true if the student has written any code.
 	Started bool `json:"started"`
@@ -124,7 +131,7 @@ func New() *Class {
 // Add adds a submission. It keeps only a few fields of the report, so that a large class fits into
 // memory.
 func (c *Class) Add(e Entry, r *report.Report) {
-	e.Work = r.Work
+	e.Work, e.Folder = r.Work, r.Folder
 	e.Verdict = r.Verdict
 	e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
 	if r.Verdict != report.NotGraded {
@@ -223,6 +230,9 @@ func (c *Class) findSame() {
 	byProgram := map[string][]string{}
 	for _, e := range c.Submissions {
 		byProgram[e.Program] = append(byProgram[e.Program], e.Name)
+		if e.Work != nil && e.Work.IsSolution {
+			c.SameAsSolution = append(c.SameAsSolution, e.Name)
+		}
 	}
 
 	for program, names := range byProgram {

@@ -150,23 +150,30 @@ func TestNoPointsInALevel(t *testing.T) {
 	}
 }
 
-func TestSeveralProgramsAreListedBelowFullPoints(t *testing.T) {
-	c := New()
-	for name, points := range map[string]int{"full": 100, "partial": 85} {
-		r := graded(points)
-		r.Work = &report.Work{Ignored: []string{"a.txt"}, Programs: report.Trials{
-			{Folder: "old", Language: "Go", Outcome: report.Broken},
-			{Folder: "new", Language: "Java", Outcome: report.Fail, Points: 85, IsBest: true},
-		}}
-		c.Add(Entry{Upload: of(name)}, r)
+func TestOtherWorkIsOneList(t *testing.T) {
+	programs := report.Trials{
+		{Folder: "old", Language: "Go", Outcome: report.Broken},
+		{Folder: "new", Language: "Java", Outcome: report.Fail, Points: 85, IsBest: true},
 	}
 
-	const want = "on the visible rules, old (Go) does not build or start; new (Java, graded) earns 85 points"
-	if first := c.Concerns()[0]; fmt.Sprint(first.Title, first.Who) != "Several programs[{partial "+want+"}]" {
+	c := New()
+	add := func(name string, points int, programs report.Trials, files ...string) {
+		r := graded(points)
+		r.Folder, r.Work = "new", &report.Work{Language: "Java", Programs: programs, Ignored: files}
+		c.Add(Entry{Upload: of(name)}, r)
+	}
+	add("both", 85, programs, "a.txt")
+	add("file", 85, nil, "a.txt")
+	add("full", 100, programs)
+	add("plain", 85, nil)
+
+	const both = "new (Java, graded) earns 85 points; old (Go) does not build or start; see also a.txt"
+	const want = "Other work in the upload[{both " + both + "} {file new (Java, graded); see also a.txt}]"
+	if first := c.Concerns()[0]; fmt.Sprint(first.Title, first.Who) != want {
 		t.Errorf("got %+v", first)
 	}
 	var table strings.Builder
-	if WriteCSV(&table, c); strings.Count(table.String(), want+"; other versions: a.txt") != 1 {
+	if WriteCSV(&table, c); strings.Count(table.String(), both) != 1 {
 		t.Errorf("got %s", &table)
 	}
 }
@@ -182,7 +189,8 @@ func TestUnusualWork(t *testing.T) {
 		"binary":  {Bytes: 9_000, Binaries: []string{"run"}},
 	} {
 		r := graded(100)
-		r.Work = &work
+		work.Language = "Go"
+		r.Folder, r.Work = name, &work
 		c.Add(Entry{Upload: of(name)}, r)
 	}
 
@@ -191,7 +199,7 @@ func TestUnusualWork(t *testing.T) {
 		got = append(got, fmt.Sprint(concern.Title, concern.Who))
 	}
 	want := []string{
-		"Other versions[{early early/submission.zip}]",
+		"Other work in the upload[{early early (Go, graded); see also early/submission.zip}]",
 		"Binary files[{binary run}]",
 		"Far larger than the others[{library 900.0 kB}]",
 	}
@@ -316,5 +324,19 @@ func TestChanges(t *testing.T) {
 				t.Errorf("run %d: %s gained %v, stuck: %v", run+1, e.Name, e.Gained, e.isStuck())
 			}
 		}
+	}
+}
+
+func TestCopyOfTheSolutionIsNamedInAClassOfOne(t *testing.T) {
+	c, r := New(), graded(100)
+	r.Work = &report.Work{IsSolution: true}
+	c.Add(Entry{Upload: of("eve")}, r)
+	c.Finish(nil)
+
+	if got := written(t, writeTerminal, c); !strings.Contains(got, "eve (the course's own solution)") {
+		t.Errorf("got %s", got)
+	}
+	if page := written(t, WriteHTML, c); !strings.Contains(page, "own solution") || strings.Contains(page, "found none") {
+		t.Error("the page does not name the copy")
 	}
 }

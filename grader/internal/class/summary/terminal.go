@@ -37,9 +37,7 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	s.table("Most frequent mistakes:", len(c.Mistakes), func(i int) (any, string) {
 		return len(c.Mistakes[i].By), c.Mistakes[i].Title
 	})
-	s.table("Possible copies:", len(c.Same), func(i int) (any, string) {
-		return len(c.Same[i]), text.Truncate(strings.Join(c.Same[i], ", "), text.Columns)
-	})
+	s.copies(c)
 	s.gradebook(c)
 
 	s.Gap()
@@ -94,6 +92,22 @@ func (s *screen) concern(c concern) {
 			line += ": " + c.Who[i].Detail
 		}
 		s.Wrap("  - ", line)
+	})
+}
+
+// copies writes the possible copies: first those of the course's solution, and then each group.
+func (s *screen) copies(c *Class) {
+	groups := c.Same
+	if c.SameAsSolution != nil {
+		groups = append([][]string{c.SameAsSolution}, groups...)
+	}
+
+	s.table("Possible copies:", len(groups), func(i int) (any, string) {
+		names := text.Truncate(strings.Join(groups[i], ", "), text.Columns)
+		if i == 0 && c.SameAsSolution != nil {
+			names += " (the course's own solution)"
+		}
+		return len(groups[i]), names
 	})
 }
 

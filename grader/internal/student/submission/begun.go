@@ -26,9 +26,9 @@ const (
 	stubMessage   = `["'\x60][\w. ]* not (?:written|implemented) yet[\w. ()]*["'\x60]`
 )
 
-// begins reports whether source code defines the function for op as more than a stub. Code that an
+// hasBegun reports whether the function for op is begun in source code. Code that an
 // instructor has added to the starter's stub does not count.
-func (l Language) begins(content []byte, op group.Op) bool {
+func (l Language) hasBegun(content []byte, op group.Op) bool {
 	function, file := l.Function(op)
 	if function == "" || !l.defines(content, function) || l.isGiven(file, content) {
 		return false
@@ -39,12 +39,11 @@ func (l Language) begins(content []byte, op group.Op) bool {
 // hasStub reports whether source code defines the function for op, but only as a stub.
 func (l Language) hasStub(content []byte, op group.Op) bool {
 	function, _ := l.Function(op)
-	return l.defines(content, function) && !l.begins(content, op)
+	return l.defines(content, function) && !l.hasBegun(content, op)
 }
 
-// hasWork computes IsBegun: the program defines one of the exercise's functions, or has its own code for
-// requests.
-func (s *Submission) hasWork() bool {
+// isBegun reports whether the program is begun. It must be called before addStarterFiles.
+func (s *Submission) isBegun() bool {
 	if s.Language == Other {
 		return s.mayAnswerRequests()
 	}
@@ -64,8 +63,8 @@ func (s *Submission) hasWork() bool {
 			continue
 		}
 
-		begins := func(op group.Op) bool { return s.Language.begins(content, op) }
-		if !runsStubs && requestField.Match(content) || slices.ContainsFunc(group.Ops, begins) {
+		hasBegun := func(op group.Op) bool { return s.Language.hasBegun(content, op) }
+		if !runsStubs && handlesRequests(name, content) || slices.ContainsFunc(group.Ops, hasBegun) {
 			return true
 		}
 	}
@@ -75,8 +74,9 @@ func (s *Submission) hasWork() bool {
 // mayAnswerRequests tells a program with a run script from a script for something else, such as starting
 // a broker. A binary cannot be read, so it counts as a program.
 func (s *Submission) mayAnswerRequests() bool {
-	for _, content := range s.Files {
-		if isBinary(content) || mentionsFunction(content) || requestField.Match(content) {
+	for name, content := range s.Files {
+		callsFunction := mentionsFunction(content) && mentionsFunction(codeOf(name, content))
+		if isBinary(content) || callsFunction || handlesRequests(name, content) {
 			return true
 		}
 	}
@@ -86,6 +86,12 @@ func (s *Submission) mayAnswerRequests() bool {
 // requestField matches the names of some fields of a request or an answer. A program for the exercise
 // mentions one, and an editor's sample does not.
 var requestField = regexp.MustCompile(`(?i)\b(?:op|memberId|userData)\b`)
+
+// handlesRequests reports whether a file mentions a requestField outside of its comments. Removing those
+// is slow, so it first looks at the whole text.
+func handlesRequests(name string, content []byte) bool {
+	return requestField.Match(content) && requestField.Match(codeOf(name, content))
+}
 
 // runsStubs reports whether the starter's main file calls both functions of the lesson, and finds
 // their stubs. A missing file counts as the starter's, since addStarterFiles supplies it.

@@ -106,14 +106,14 @@ func (s *Submission) fitsFolder(name string) bool {
 }
 
 // identity returns a checksum that two programs share only if one is an identical copy of the other.
-// Unlike Files.Fingerprint, it counts every byte, except in spare files and in the programs inside this
-// one, which have their own turns.
+// Unlike Files.Fingerprint, it counts every byte, except in files that make no difference, and in other
+// programs inside this one, which have their own turns.
 func (s *Submission) identity() string {
 	sum := sha256.New()
 	fmt.Fprintf(sum, "%v %q %q %v\n", s.Language, s.MainPackage, s.Folders, s.Err)
 
-	for _, name := range s.Files.Names() {
-		if !s.IsInInnerProgram(name) && !s.isSpare(name) {
+	for _, name := range s.withoutOtherPrograms().Names() {
+		if !s.makesNoDifference(name) {
 			fmt.Fprintf(sum, "%q %d\n%s", name, len(s.Files[name]), s.Files[name])
 		}
 	}
@@ -127,9 +127,9 @@ var optionalFiles = map[string]*regexp.Regexp{
 	nodeSettings:    regexp.MustCompile(`\b(?:import|export|await)\b`), // These are the signs of an ES module.
 }
 
-// isSpare reports whether a file is an unchanged one of the starter that makes no difference to the
-// student's code. The student's two files alone are thus the same program as the whole folder.
-func (s *Submission) isSpare(name string) bool {
+// makesNoDifference reports whether a file is an unchanged one of the starter that the student's code does
+// not need. The student's two files alone are thus the same program as the whole folder.
+func (s *Submission) makesNoDifference(name string) bool {
 	affected, isOptional := optionalFiles[name]
 	if !isOptional {
 		return false
@@ -238,7 +238,8 @@ func (s *Submission) neededFiles() map[string]bool {
 		if s.IsInInnerProgram(name) {
 			continue
 		}
-		for _, match := range mention.FindAllSubmatch(content[:min(len(content), maxHead)], -1) {
+		head := s.Language.WithoutComments(content[:min(len(content), maxHead)])
+		for _, match := range mention.FindAllSubmatch(head, -1) {
 			needed[string(match[1])+language.extensions[0]] = true
 		}
 	}

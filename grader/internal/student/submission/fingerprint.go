@@ -11,7 +11,7 @@ import (
 )
 
 // OwnFiles returns the files with the student's own code. It leaves out unchanged starter files,
-// settings, hidden files, other programs, and files that have only comments.
+// settings, hidden files, files that have only comments, and other programs that this one does not import.
 func (s *Submission) OwnFiles() Files {
 	given := []string{codeChecksum("", nil)} // This is the checksum of a file without code.
 	for name, content := range s.Language.Starter() {
@@ -19,9 +19,10 @@ func (s *Submission) OwnFiles() Files {
 	}
 
 	own := Files{}
-	for name, content := range s.Files {
-		isCode := !isSettings(name) && !isHidden(path.Base(name)) && !s.Language.IsPlumbing(name, content)
-		if isCode && !s.IsInInnerProgram(name) && !slices.Contains(given, codeChecksum(name, content)) {
+	for name, content := range s.withoutOtherPrograms() {
+		base := path.Base(name)
+		isCode := !isSettings(base) && !isHidden(base) && !s.Language.IsPlumbing(base, content)
+		if isCode && !slices.Contains(given, codeChecksum(name, content)) {
 			own[name] = content
 		}
 	}
@@ -53,15 +54,28 @@ const maxSource = 1 << 18
 // of strings, and the consistent renaming of identifiers.
 func codeChecksum(name string, content []byte) string {
 	sum := sha256.New()
-	switch {
-	case len(content) > maxSource:
+	if len(content) > maxSource {
 		sum.Write(content)
-	case slices.Contains([]string{".py", ".sh", ""}, path.Ext(name)):
-		writeTokens(sum, scriptToken, content)
-	default:
-		writeTokens(sum, cLikeToken, content)
+	} else {
+		writeTokens(sum, tokenIn(name), content)
 	}
 	return string(sum.Sum(nil))
+}
+
+// codeOf returns the named file's content without comments, or all of it if it is larger than maxSource.
+func codeOf(name string, content []byte) []byte {
+	if len(content) > maxSource {
+		return content
+	}
+	return tokenIn(name).ReplaceAll(content, []byte("$2$3$4"))
+}
+
+// tokenIn returns the pattern for a token in the named file.
+func tokenIn(name string) *regexp.Regexp {
+	if slices.Contains([]string{".py", ".sh", ""}, path.Ext(name)) {
+		return scriptToken
+	}
+	return cLikeToken
 }
 
 // These patterns match one token: a comment, a string, an identifier or anything else. Each kind

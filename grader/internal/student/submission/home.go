@@ -19,14 +19,27 @@ func isStarterFolder(name string) bool {
 }
 
 // StarterFolders returns the paths of the folders named starter or starter-* in the working
-// directory, sorted by name. If the working directory is itself such a folder and contains none,
-// StarterFolders looks in its parent.
+// directory, sorted by name. From inside such a folder, it looks in the parent.
 func StarterFolders() []string {
-	dirs := starterFoldersIn(".")
-	if here, _ := os.Getwd(); dirs == nil && isStarterFolder(filepath.Base(here)) {
+	if CurrentStarter() != "" {
 		return starterFoldersIn("..")
 	}
-	return dirs
+	return starterFoldersIn(".")
+}
+
+// CurrentStarter returns the working directory in the form of StarterFolders, such as "../starter", or ""
+// if it is no starter folder. A handout that is called starter-kafka is none: it contains starter folders,
+// and has no ExamplesFile.
+func CurrentStarter() string {
+	here, _ := os.Getwd()
+	dir := path.Join("..", filepath.Base(here))
+
+	_, err := os.Stat(ExamplesFile)
+	isHandout := err != nil && starterFoldersIn(".") != nil
+	if isHandout || !slices.Contains(starterFoldersIn(".."), dir) {
+		return ""
+	}
+	return dir
 }
 
 func starterFoldersIn(parent string) []string {
@@ -55,8 +68,8 @@ var ErrNoFolder = errors.New("there is no folder starter here. Go to the folder 
 	"or name the folder of your program")
 
 // FindFolder returns the folder to grade. If named is not "", FindFolder returns it. Otherwise it picks
-// the starter folder (see StarterFolders) whose work was saved last, and also returns the others with
-// work. Until there is any work, it picks the folder that was created last. The error is ErrNoFolder.
+// the CurrentStarter, or else the starter folder whose work has the newest files, and also returns the others
+// with work. Until there is any work, it picks the folder that was created last. The error is ErrNoFolder.
 func FindFolder(named string) (dir string, others []string, err error) {
 	if named != "" {
 		return named, nil, nil
@@ -67,21 +80,24 @@ func FindFolder(named string) (dir string, others []string, err error) {
 	}
 
 	begun := StartersWithWork()
+	if here := CurrentStarter(); here != "" {
+		return here, slices.DeleteFunc(begun, func(dir string) bool { return dir == here }), nil
+	}
 	if begun == nil {
 		return newest(dirs), nil, nil
 	}
 	return begun[0], begun[1:], nil
 }
 
-// StartersWithWork returns the StarterFolders in which the student has begun a program. The one whose
-// work was saved last comes first. A folder that cannot be read has no work.
+// StartersWithWork returns the StarterFolders in which the student has begun a program. The one with
+// the newest files comes first. A folder that cannot be read has no work.
 func StartersWithWork() []string {
 	var begun []string
 	saved := map[string]time.Time{}
 	for _, dir := range StarterFolders() {
-		if u, err := newReader(scope{}).open([]string{dir}); err == nil && u.IsBegun() {
+		if u, err := newReader(scope{}).open([]string{dir}); err == nil && u.IsBegun {
 			begun = append(begun, dir)
-			saved[dir] = u.savedAt()
+			saved[dir] = u.savedAt(u.NewestIn(dir))
 		}
 	}
 
@@ -89,16 +105,41 @@ func StartersWithWork() []string {
 	return begun
 }
 
-// savedAt returns when the student has last saved a file of any program. The starter's main file does not
-// count, since an update of the handout rewrites it.
-func (u *Upload) savedAt() time.Time {
-	var last time.Time
+// FirstIn returns the first of the Programs in a starter folder that was passed to Open. It returns nil if
+// there is none, or if top is no starter folder.
+func (u *Upload) FirstIn(top string) *Submission {
 	for _, s := range u.Programs {
-		for name, content := range s.Files {
-			info, err := os.Stat(path.Join(s.Dir, name))
-			if err == nil && info.ModTime().After(last) && !isHidden(name) && !s.Language.IsPlumbing(name, content) {
-				last = info.ModTime()
-			}
+		if s.Top() == asKnown(top) && s.folder.top().isStarter() {
+			return s
+		}
+	}
+	return nil
+}
+
+// NewestIn is like FirstIn, but returns the program with the newest files.
+func (u *Upload) NewestIn(top string) *Submission {
+	newest := u.FirstIn(top)
+	for _, s := range u.Programs {
+		if newest != nil && s.Top() == newest.Top() && u.savedAt(s).After(u.savedAt(newest)) {
+			newest = s
+		}
+	}
+	return newest
+}
+
+// savedAt returns when a file of one of the Programs was last changed. The starter's main file does not
+// count, since an update of the handout rewrites it. Nor do the files of a program inside this one.
+func (u *Upload) savedAt(s *Submission) time.Time {
+	var last time.Time
+	for name, content := range s.Files {
+		file := path.Join(s.Dir, name)
+		isInInner := func(other *Submission) bool { return len(other.Dir) > len(s.Dir) && isBelow(file, other.Dir) }
+		if isHidden(name) || s.Language.IsPlumbing(name, content) || slices.ContainsFunc(u.Programs, isInInner) {
+			continue
+		}
+
+		if info, err := os.Stat(file); err == nil && info.ModTime().After(last) {
+			last = info.ModTime()
 		}
 	}
 	return last
@@ -119,7 +160,7 @@ func OpenHandout() *Upload {
 // WorkBesideStarters returns the folders of the handout's programs that lie in no starter folder.
 func WorkBesideStarters() []string {
 	u := OpenHandout()
-	if u == nil || !u.IsBegun() {
+	if u == nil || !u.IsBegun {
 		return nil
 	}
 

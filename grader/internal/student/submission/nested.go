@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"path"
 	"regexp"
+	"slices"
+	"strings"
 )
 
 // A folder inside a program can be one of its packages, or another program, such as a backup. Either way
@@ -11,31 +13,98 @@ import (
 
 // IsInInnerProgram reports whether one of s.Files lies in a folder with another copy of the starter's
 // main file.
-func (s *Submission) IsInInnerProgram(name string) bool {
+func (s *Submission) IsInInnerProgram(name string) bool { return s.innerProgramOf(name) != "" }
+
+// innerProgramOf returns the innermost such folder around a file, or "".
+func (s *Submission) innerProgramOf(name string) string {
 	for dir := path.Dir(name); dir != "." && !isBelow(s.MainPackage, dir); dir = path.Dir(dir) {
 		main := s.Files[path.Join(dir, s.Language.MainFile())]
 		if bytes.Contains(main[:min(len(main), maxHead)], []byte(plumbingMark)) {
-			return true
+			return dir
 		}
 	}
-	return false
+	return ""
+}
+
+// withoutOtherPrograms returns s.Files without the inner programs that the outer one does not import.
+func (s *Submission) withoutOtherPrograms() Files {
+	files := Files{}
+	for name, content := range s.Files {
+		if !s.IsInInnerProgram(name) {
+			files[name] = content
+		}
+	}
+	if len(files) == len(s.Files) {
+		return files
+	}
+
+	isImported := s.Language.importedNames(files)
+	for name, content := range s.Files {
+		if isImported.hasPath(s.innerProgramOf(name)) {
+			files[name] = content
+		}
+	}
+	return files
 }
 
 // packages returns the imported folders that need no turn of their own, since the program answers requests
 // with their code. That is not so if a stub is still there, which may win over an import. Nor is it if the
 // main file is only a script that tries out the functions.
 func (s *Submission) packages() []*folder {
-	imported := s.importedFolders()
-	if imported == nil || s.runsStubs() || !requestField.Match(s.Files[s.Language.MainFile()]) {
+	imported, main := s.importedFolders(), s.Language.MainFile()
+	if imported == nil || s.runsStubs() || !handlesRequests(main, s.Files[main]) {
 		return nil
 	}
 	return imported
+}
+
+// importPatterns match the code that names the folders from which a program takes other code. In Java,
+// that is any qualified name of a class. In Go, it is a line of an import declaration.
+var importPatterns = map[Language]*regexp.Regexp{
+	Go:         regexp.MustCompile(`(?m)^\s*(?:import\s+)?(?:[\w.]+\s+)?".*"\s*$`),
+	Python:     importLine,
+	JavaScript: importLine,
+	Java:       regexp.MustCompile(`(?:\w+\.)+[A-Z*]`),
 }
 
 var (
 	importLine = regexp.MustCompile(`(?m)^\s*(?:import|from)\b.*|\b(?:require\(|from )["']\..*`)
 	importWord = regexp.MustCompile(`[\w-]+`)
 )
+
+// A nameSet has the words of a program's imports.
+type nameSet map[string]bool
+
+// hasPath reports whether each element of a folder's path is in the set.
+func (names nameSet) hasPath(dir string) bool {
+	return !slices.ContainsFunc(strings.Split(dir, "/"), func(name string) bool { return !names[name] })
+}
+
+// importedNames returns the words in the imports of those files whose code is not the starter's.
+func (l Language) importedNames(files Files) nameSet {
+	if l == Other {
+		return nil
+	}
+
+	headOf := func(content []byte) []byte { return l.WithoutComments(content[:min(len(content), maxHead)]) }
+	starter := l.Starter()
+
+	names := nameSet{}
+	for name, content := range files {
+		// isGiven would not do, since it ignores the very names and strings that an import consists of.
+		head := headOf(content)
+		if slices.EqualFunc(bytes.Fields(head), bytes.Fields(headOf(starter[name])), bytes.Equal) {
+			continue
+		}
+
+		for _, line := range importPatterns[l].FindAll(head, -1) {
+			for _, word := range importWord.FindAll(line, -1) {
+				names[string(word)] = true
+			}
+		}
+	}
+	return names
+}
 
 // importedFolders returns the folders in a Python or JavaScript program that its own code imports, and
 // that have no main file. Such a folder may have an assign.py, and is still no second program.
@@ -44,18 +113,11 @@ func (s *Submission) importedFolders() []*folder {
 		return nil
 	}
 
-	isImported := map[string]bool{}
-	for name, given := range s.Language.Starter() { // Any other file may be a scratch file that never runs.
-		content := s.Files[name]
-		if bytes.Equal(content, given) {
-			continue
-		}
-		for _, line := range importLine.FindAll(content[:min(len(content), maxHead)], -1) {
-			for _, word := range importWord.FindAll(line, -1) {
-				isImported[string(word)] = true
-			}
-		}
+	loaded := Files{}
+	for name := range s.Language.Starter() { // Any other file may be a scratch file that never runs.
+		loaded[name] = s.Files[name]
 	}
+	isImported := s.Language.importedNames(loaded)
 
 	var imported []*folder
 	for queue := s.folder.ownFolders(); len(queue) > 0; queue = queue[1:] {

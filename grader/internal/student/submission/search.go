@@ -47,16 +47,26 @@ type search struct {
 	// unbegun has the folders that could be started, but in which the student has begun nothing.
 	unbegun []*Submission
 
-	// unusable describes the first file that looks like the student's work but cannot be graded.
-	unusable error
+	// isRead has the paths of the files of all programs that are begun.
+	isRead map[string]bool
+
+	// searched counts the bytes that readSource has read.
+	searched int
+
+	// firstUnusable describes the first file that cannot be graded, even if nothing but its name suggests
+	// that it is the student's work.
+	firstUnusable error
 }
 
 // search returns the upload that consists of the folders tops.
 func (r *reader) search(tops []*folder) (*Upload, error) {
-	s := search{reader: r, seen: map[string]*Submission{}, packages: map[*folder]Language{}}
+	s := search{
+		reader: r, seen: map[string]*Submission{}, packages: map[*folder]Language{}, isRead: map[string]bool{},
+	}
 	folders := s.withAllBelow(tops)
 	slices.SortStableFunc(folders, compareTurns)
 
+	present := map[*folder][]Language{}
 	examined, loaded := 0, int64(0)
 	for _, f := range folders {
 		if examined == maxExamined || loaded > maxExaminedBytes {
@@ -67,15 +77,20 @@ func (r *reader) search(tops []*folder) (*Upload, error) {
 		}
 
 		r.loaded = 0 // Each folder has the whole limit, so that a huge one does not spoil the next.
-		present := s.languagesIn(f)
-		for _, language := range present {
+		present[f] = s.languagesIn(f)
+		for _, language := range present[f] {
 			s.examine(f, language)
 		}
-		s.noteUnusable(f, present)
-		examined, loaded = examined+min(1, len(present)), loaded+r.loaded
+		examined, loaded = examined+min(1, len(present[f])), loaded+r.loaded
 	}
 
-	if s.upload.Programs == nil {
+	// A folder can be the package of a program that comes later, so this needs all programs.
+	r.loaded = 0
+	for _, f := range folders[:len(present)] {
+		s.noteUnusable(f, present[f])
+	}
+
+	if s.upload.IsBegun = s.upload.Programs != nil; !s.upload.IsBegun {
 		standIn, err := s.standIn()
 		if err != nil {
 			return nil, err
@@ -114,14 +129,17 @@ func (s *search) examine(f *folder, language Language) {
 		return
 	}
 
-	program := s.readProgram(f, language)
-	if !program.IsBegun {
+	program, isBegun := s.readProgram(f, language)
+	if !isBegun {
 		s.unbegun = append(s.unbegun, program)
 		return
 	}
 
 	for _, inner := range program.packages() {
 		s.packages[inner] = language
+	}
+	for name := range program.Files {
+		s.isRead[path.Join(program.Dir, name)] = true
 	}
 	s.add(program)
 }
@@ -146,19 +164,19 @@ func (s *search) add(program *Submission) {
 }
 
 // readProgram returns the code of one language in f, ready to be built unless its Err is set.
-func (r *reader) readProgram(f *folder, language Language) *Submission {
+func (r *reader) readProgram(f *folder, language Language) (s *Submission, isBegun bool) {
 	s, err := r.load(f, language)
 	if err != nil {
-		return &Submission{Language: language, Dir: f.path, IsBegun: true, Err: err, folder: f}
+		return &Submission{Language: language, Dir: f.path, Err: err, folder: f}, true
 	}
-	s.IsBegun = s.hasWork()
+	isBegun = s.isBegun()
 
 	s.ignoreClashingCopies()
 	if s.Err = cmp.Or(s.checkCopies(), s.checkRunScript()); s.Err == nil {
 		s.addStarterFiles()
 		s.Err = s.checkLinks()
 	}
-	return s
+	return s, isBegun
 }
 
 // standIn returns what is graded if the student has begun no program: any edited code or, unless the
@@ -182,8 +200,8 @@ func (s *search) standIn() (*Submission, error) {
 			return program, nil
 		}
 	}
-	if s.unusable != nil || s.unbegun == nil {
-		return nil, cmp.Or(s.unusable, errNoWork)
+	if s.firstUnusable != nil || s.unbegun == nil {
+		return nil, cmp.Or(s.firstUnusable, errNoWork)
 	}
 	return s.unbegun[len(s.unbegun)-1], nil
 }
@@ -240,7 +258,7 @@ func (s *search) archivesIn(f *folder) []*folder {
 		}
 
 		if inner, err := s.openArchive(f, name); err != nil {
-			s.unusable = cmp.Or(s.unusable, err)
+			s.addUnusable(path.Join(f.path, name), err)
 			s.upload.Unreadable = append(s.upload.Unreadable, path.Join(f.path, name))
 		} else if !inner.isBorrowed() {
 			archives = append(archives, inner)
@@ -265,45 +283,4 @@ func (r *reader) openArchive(f *folder, name string) (*folder, error) {
 		return nil, cannotUnpack(inner, err)
 	}
 	return inner, nil
-}
-
-// noteUnusable sets s.unusable if a file in f looks like the student's work but cannot be graded:
-// it is hidden, it is a link, or its language is not in present. The argument present lists the
-// languages of the programs found in f.
-func (s *search) noteUnusable(f *folder, present []Language) {
-	if solution := f.folders["solution"]; solution != nil && solution.isCourseSolution() && s.unusable == nil {
-		s.unusable = NoProgramf("%s is taken for the course's own solution. "+
-			"There is no other work. Put your program into %s",
-			solution.path, path.Join(f.path, starterFolder))
-	}
-
-	for _, name := range slices.Concat(f.links, f.fileNames()) {
-		isPresent := slices.ContainsFunc(present, func(l Language) bool { return l.hasExtension(name) })
-
-		switch {
-		case s.unusable != nil || !mayBeWork(name) || s.skips(name) || name == Go.ReplayFile():
-		case isHidden(name) && f.hasFile(name):
-			s.unusable = misnamed(path.Join(f.path, name), strings.TrimLeft(name, ". "))
-		case !f.hasFile(name):
-			s.unusable = notRegular(path.Join(f.path, name))
-		case !isPresent:
-			s.unusable = NoProgramf("%s is not a program that can be started. %s",
-				path.Join(f.path, name), whatToHandIn)
-		}
-	}
-}
-
-// mayBeWork reports whether a file of this name may hold code in any language.
-func mayBeWork(name string) bool {
-	extension := strings.ToLower(path.Ext(name))
-	return slices.Contains(workExtensions, extension) || isUnreadableArchive(name) || name == Other.MainFile()
-}
-
-// isUnreadableArchive reports whether a file has the extension of an unsupported archive format.
-func isUnreadableArchive(name string) bool {
-	return slices.Contains([]string{".rar", ".7z", ".xz", ".bz2"}, strings.ToLower(path.Ext(name)))
-}
-
-func notRegular(file string) error {
-	return NoProgramf("%s is a link or a special file. Hand in the file itself", file)
 }

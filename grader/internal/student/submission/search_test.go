@@ -314,3 +314,94 @@ func TestPythonEnvironmentIsLeftOut(t *testing.T) {
 		}
 	}
 }
+
+func TestCommentDoesNotDecideWhatIsTried(t *testing.T) {
+	for l, comments := range map[Language][]string{
+		Python:     {"import struct  # see final\n", "\"\"\"\nfrom final, but shorter\n\"\"\"\n"},
+		JavaScript: {"// require('./final/decode');\n", "/*\nimport it from final\n*/\n"},
+	} {
+		_, decoder := l.Function(group.Decode)
+		_, assignor := l.Function(group.Assign)
+		for _, comment := range comments {
+			files := halfFinished(l, texts{"final/" + assignor: code(l, group.Assign, "")})
+			files[decoder] = comment + files[decoder]
+			checkPrograms(t, files, ". final")
+		}
+	}
+
+	checkPrograms(t, merged(in("mine", finished(Go)), texts{
+		"a/main.py": "print(1)  # a no-op", "b/main.go": "package main // no-op\nfunc main() {}",
+		"c/run": "# Start Kafka to try assign_range.\ndocker compose up",
+	}), "mine")
+}
+
+func TestCompleteProgramWinsATieWithASingleFile(t *testing.T) {
+	for l := range Other {
+		_, file := l.Function(group.Assign)
+		for _, name := range []string{file, strings.Replace(file, ".", " (1).", 1), strings.Replace(file, ".", "-1.", 1)} {
+			corrected := code(l, group.Assign, "Assign") + "\n"
+			t.Chdir(writeFolder(t, texts{name: corrected, ZipFile: zipped(in("program", finished(l)))}))
+
+			u := mustOpen(t, ".")
+			first, packed := u.Programs[0], u.Programs[len(u.Programs)-1]
+			if first != packed && !packed.WinsTie(first) || first.WinsTie(packed) {
+				t.Errorf("%s wins the tie", name)
+			}
+			others, _ := u.OtherVersions(packed, lessonOps)
+			checkNames(t, others, name)
+		}
+	}
+}
+
+func TestImportedProgramIsOwnCode(t *testing.T) {
+	for l, imports := range map[Language]string{
+		Go:         "package main\nimport \"m/lib\"\n",
+		Python:     "from lib.assign import *",
+		JavaScript: `module.exports = require("./lib/assign");`,
+		Java:       "class Assign extends lib.Assign {}",
+	} {
+		_, file := l.Function(group.Assign)
+		inner := texts{l.MainFile(): "// " + plumbingMark, file: code(l, group.Assign, "Assign")}
+		s := Submission{Language: l, MainPackage: ".", Files: Files{}}
+		for name, content := range merged(texts{file: imports}, in("lib", inner), in("backup", inner)) {
+			s.Files[name] = []byte(content)
+		}
+		checkNames(t, s.OwnFiles().Names(), file+" lib/"+file)
+	}
+}
+
+func TestWhatIsUnusableWork(t *testing.T) {
+	begun := in("starter", halfFinished(Go, nil))
+	for name, content := range map[string]string{
+		"hw2.rar": "Rar!", "hw2.zip": "cut off", "work.ipynb": "{}", "assign-1.py": python, "hw2.py": python,
+		"starter/assign (1).go": assignor, "src/main.rs": `request["op"]`,
+	} {
+		err := mustOpen(t, writeFolder(t, merged(begun, texts{name: content}))).WhyUnusable(true)
+		if !strings.Contains(fmt.Sprint(err), name) {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+
+	for name, content := range map[string]string{
+		"hw1/hello.c": "int main() {}", "starter/wire/wire.go": "package wire; var userData int",
+		"starter/decode (1).go": begun["starter/decode.go"], "starter/assign.go~": assignor,
+		"tests/try.py": "print(assign_range([], []))",
+	} {
+		if err := mustOpen(t, writeFolder(t, merged(begun, texts{name: content}))).WhyUnusable(true); err != nil {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
+func TestNewestProgramOfAStarterFolder(t *testing.T) {
+	t.Chdir(writeFolder(t, in("starter", halfFinished(Python, texts{"final/assign.py": python}))))
+
+	for i, file := range []string{"starter/final/assign.py", "starter/decode.py"} {
+		if err := os.Chtimes(file, time.Time{}, time.Now().Add(time.Duration(i+1)*time.Hour)); err != nil {
+			t.Fatal(err)
+		}
+		if got := mustOpen(t, "starter").NewestIn("starter").Dir; got != path.Dir(file) {
+			t.Errorf("after %s: got %s", file, got)
+		}
+	}
+}

@@ -4,11 +4,13 @@ package submission
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/sebdah/goldie/v2"
 
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
 )
 
 // The embedded starter is a copy of starter/.
@@ -28,4 +30,54 @@ func TestGoStarter(t *testing.T) {
 	copies.Assert(t, Go.ReplayFile(), []byte(gradertest.ReadFile(t, s.Dir+"/"+Go.ReplayFile())))
 	copies.Assert(t, ExamplesFile, s.Examples)
 	checkNames(t, s.Added, "")
+}
+
+// The embedded checksums are those of the solutions.
+func TestSolutionSums(t *testing.T) {
+	var sums strings.Builder
+	for l := range Other {
+		s := mustRead(t, solutionFolder(l))
+		for _, op := range lessonOps {
+			_, file := l.Function(op)
+			sums.WriteString(l.solutionLine(op, s.Files[file]) + "\n")
+		}
+	}
+
+	file := goldie.New(t, goldie.WithFixtureDir("checksums"), goldie.WithNameSuffix(".sum"))
+	file.Assert(t, "solution", []byte(sums.String()))
+	if t.Failed() {
+		t.Log("After a change to a solution, run: go generate ./grader/internal/student/submission")
+	}
+}
+
+func solutionFolder(l Language) string {
+	if l == Go {
+		return filepath.Join(gradertest.Root(), "solution")
+	}
+	return filepath.Join(gradertest.Root(), "grader/languages", strings.ToLower(l.String()), "solution")
+}
+
+func TestCopyOfTheSolutionIsRecognised(t *testing.T) {
+	for l := range Other {
+		copied := texts{}
+		for _, op := range lessonOps {
+			_, file := l.Function(op)
+			source := gradertest.ReadFile(t, filepath.Join(solutionFolder(l), file))
+			copied[file] = "\n" + strings.ReplaceAll(source, "metadata", "given")
+		}
+		_, assignor := l.Function(group.Assign)
+
+		check := func(name string, files texts, want bool) {
+			if got := mustRead(t, writeFolder(t, files)).IsSolution(); got != want {
+				t.Errorf("%v, %s: got %v", l, name, got)
+			}
+		}
+		check("a renamed copy", copied, true)
+		check("only the assignor", halfFinished(l, texts{assignor: copied[assignor]}), false)
+		check("an unused copy", merged(finished(l), in("lecture", copied)), false)
+		if l == Python {
+			imports := texts{"decode.py": "from lib.decode import *", "assign.py": "from lib.assign import *"}
+			check("an imported copy", merged(imports, in("lib", copied)), true)
+		}
+	}
 }

@@ -126,9 +126,8 @@ func hasSameCode(name string, a, b []byte) bool {
 	return bytes.Equal(a, b) || codeChecksum(name, a) == codeChecksum(name, b)
 }
 
-// IsUntouched reports whether the program consists only of starter files whose code is unchanged,
-// as judged by codeChecksum. Files in subfolders are ignored, since a starter imports nothing from
-// subfolders. The search asks this only if the student has begun no program (see IsBegun).
+// IsUntouched reports whether the program is an untouched starter, as judged by codeChecksum. Files in
+// subfolders are ignored, since a starter imports nothing from subfolders.
 func (s *Submission) IsUntouched() bool {
 	unchanged := 0
 	for name, content := range s.Files {
@@ -266,11 +265,7 @@ func (l Language) defines(content []byte, function string) bool {
 // WithoutComments returns the first maxSource bytes of source code, without its comments. In Python,
 // text in triple quotes counts as a comment.
 func (l Language) WithoutComments(source []byte) []byte {
-	tokens := cLikeToken
-	if l == Python {
-		tokens = scriptToken
-	}
-	return tokens.ReplaceAll(source[:min(len(source), maxSource)], []byte("$2$3$4"))
+	return codeOf(l.MainFile(), source[:min(len(source), maxSource)])
 }
 
 // CheckStarters returns an error if an instructor has reworded a sentence by which the grader

@@ -8,7 +8,19 @@
 //     starter (starter.go). Executable bits, line ends and byte order marks do not matter.
 //  3. It keeps the folders in which the student has begun to work (begun.go), except for identical
 //     copies (copies.go) and the packages of another program (nested.go).
-//  4. It notes the single files with other versions of a function, which are only named (versions.go).
+//  4. It notes the single files with other versions of a function, which are only named (versions.go),
+//     and the work that it cannot read or start (unusable.go).
+//
+// Four terms say how far a student has got. Comments and layout change none of them.
+//
+//   - A stub is a function whose only statement is the starter's error "not written yet".
+//   - A function is begun if it is more than a stub. A program is begun if one of its functions is, or if
+//     it has its own code for requests. An upload is begun if one of its programs is. Only a program that
+//     is begun gets a trial.
+//   - A program is complete if the student has handed in the files of both the decoder and the range
+//     assignor, so that no stub had to be added. That decides a tie.
+//   - A starter is untouched if all its code is the grader's own copy. That is stricter than not being
+//     begun, and matters only if nothing is begun.
 //
 // home.go chooses among the starter folders on the student's own machine.
 //
@@ -45,10 +57,6 @@ func (f Files) Size() int {
 // Submission is the source of one program.
 type Submission struct {
 	Language Language
-
-	// IsBegun is false for a starter that only lies around, and for code that has nothing to do with the
-	// exercise, such as an editor's sample.
-	IsBegun bool
 
 	// Err is a *NoProgram if the program cannot be built as it is, for example because of a file's name.
 	// Files may then be incomplete.
@@ -149,9 +157,9 @@ func (s *Submission) OnDisk() string {
 	return f.path
 }
 
-// IsStarterFolder reports whether the program is the very folder that was passed to Open, and that is a
+// isTopStarter reports whether the program is the very folder that was passed to Open, and that is a
 // starter folder.
-func (s *Submission) IsStarterFolder() bool { return s.folder.parent == nil && s.folder.isStarter() }
+func (s *Submission) isTopStarter() bool { return s.folder.parent == nil && s.folder.isStarter() }
 
 // Describe returns a sentence that tells the student that s, one of the Programs, was graded. It is "" if
 // the upload is simply that program's folder, with nothing added or ignored.

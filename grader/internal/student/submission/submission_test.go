@@ -381,7 +381,7 @@ func TestNoProgram(t *testing.T) {
 		{name: "two copies", files: texts{"main-1.go": work, "main copy 2.go": otherWork}, reason: "two versions"},
 		{name: "go run", files: texts{"main.go": work, "run": "#!/bin/sh\nexec go run *.go"}, reason: "go command"},
 		{name: "go build", files: texts{"a/main.go": work, "run": "cd a && go build && ./a"}, reason: "go command"},
-		{name: "starter and a rar", files: handout(texts{"work.rar": "x"}), reason: "work.rar" + notAProgram},
+		{name: "starter and a rar", files: handout(texts{"work.rar": "x"}), reason: "work.rar is a kind of archive"},
 		{
 			name:   "starter and half a zip",
 			files:  handout(texts{"a.zip": packed[:50]}),

@@ -17,14 +17,21 @@ const MaxPrograms = 8
 // An Upload is all that a student has handed in.
 type Upload struct {
 	// Programs has at least one program and at most MaxPrograms, in the order in which they are tried. If
-	// the student has begun none, it has only the starter, or whatever else could be started.
+	// the student has begun none, it has only the starter, or whatever else could be started. Only this
+	// package changes the list.
 	Programs []*Submission
+
+	// IsBegun is true if the Programs are begun.
+	IsBegun bool
 
 	// Untried lists the folders that may hold further programs. All paths have the form of Submission.Dir.
 	Untried []string
 
 	// Unreadable lists the archives that could not be unpacked.
 	Unreadable []string
+
+	// Unusable lists all work that could not be read or started, including the Unreadable archives.
+	Unusable []UnusableWork
 
 	// sources has the files that may hold a version of one of the exercise's functions.
 	sources []source
@@ -40,18 +47,18 @@ func Open(paths ...string) (*Upload, error) {
 	if err != nil && !errors.Is(err, errNoWork) {
 		return nil, err
 	}
-	if err == nil && slices.ContainsFunc(u.Programs, isOriginalWork) {
+	if err == nil && u.IsBegun && slices.ContainsFunc(u.Programs, isUpToDate) {
 		return u, nil
 	}
 
 	withHidden, hiddenErr := newReader(scope{showsHidden: true}).open(paths)
-	if hiddenErr == nil && withHidden.IsBegun() {
+	if hiddenErr == nil && withHidden.IsBegun {
 		return withHidden, nil
 	}
 
 	// If the student has not changed a visible file, the work may be in a file such as .assign.py. The
 	// second search then has an error that says so, which is better than 0 points.
-	if err != nil || !u.IsBegun() && u.Programs[0].IsUntouched() {
+	if err != nil || !u.IsBegun && u.Programs[0].IsUntouched() {
 		u, err = withHidden, hiddenErr
 	}
 	if errors.Is(err, errNoWork) {
@@ -62,19 +69,48 @@ func Open(paths ...string) (*Upload, error) {
 
 var errNoWork = errors.New("nothing looks like a program")
 
-// isOriginalWork reports whether a program is begun, and is not in a ZipFile that lies beside hidden
-// folders. That file may have been made from one of them, and be out of date.
-func isOriginalWork(s *Submission) bool {
+// isUpToDate reports whether a program is not in a ZipFile that lies beside hidden folders. That file may
+// have been made from one of them, and be out of date.
+func isUpToDate(s *Submission) bool {
 	for f := s.folder; f.parent != nil; f = f.parent {
 		if strings.HasSuffix("/"+f.path, "/"+ZipFile) && f.parent.hasHiddenFolder {
 			return false
 		}
 	}
-	return s.IsBegun
+	return true
 }
 
-// IsBegun reports whether the student has begun any program of the upload.
-func (u *Upload) IsBegun() bool { return u.Programs[0].IsBegun }
+// DropInnerPrograms removes the programs inside a starter folder, if that folder was passed to Open and is
+// a program itself. Their files then count as other versions.
+func (u *Upload) DropInnerPrograms() {
+	if u.Programs[0].isTopStarter() {
+		isInner := func(s *Submission) bool { return !s.isTopStarter() }
+		u.Programs, u.Untried = slices.DeleteFunc(u.Programs, isInner), nil
+	}
+}
+
+// DropArchive removes the programs in any archive with the given base name. If none would be left, it
+// changes nothing, and returns a *NoProgram.
+func (u *Upload) DropArchive(name string) error {
+	isInside := func(s *Submission) bool { return s.Packed && slices.Contains(strings.Split(s.Dir, "/"), name) }
+
+	others := slices.DeleteFunc(slices.Clone(u.Programs), isInside)
+	if len(others) == 0 {
+		return NoProgramf("that program is packed already. Name its folder instead")
+	}
+	u.Programs = others
+	return nil
+}
+
+// WinsTie reports whether s goes before an earlier one of the Programs that earns as much. It does if only
+// s is complete: the other may be a single corrected file, whose author must not read that the rest is not
+// written. But at home, no other folder goes before the starter folder in which the student works.
+func (s *Submission) WinsTie(earlier *Submission) bool {
+	if earlier.isTopStarter() && earlier.folder != s.folder {
+		return false
+	}
+	return s.isComplete() && !earlier.isComplete()
+}
 
 // Read returns the first program of the upload at path. It is for callers that record no score, such as
 // the lab. Its errors are those of Open, and Submission.Err.

@@ -72,22 +72,22 @@ func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 		if isKnown[string(file.content)] || isUntried[path.Dir(file.path)] {
 			continue
 		}
-		if language, ok := s.languageThatBegins(file.content, op); ok {
+		if language, ok := s.begunLanguage(file.content, op); ok {
 			versions[language] = append(versions[language], file.path)
 		}
 	}
 	return versions
 }
 
-// isComplete reports whether the student has handed in the files for both functions of the lesson. If
-// not, the program may be a single corrected file, and its trial does not show what that file is worth.
+// isComplete reports whether the program is complete. If not, it may be a single corrected file, and its
+// trial does not show what that file is worth.
 func (s *Submission) isComplete() bool {
 	for _, op := range lessonOps {
 		if _, file := s.Language.Function(op); slices.Contains(s.Added, file) {
 			return false
 		}
 	}
-	return true
+	return s.Err == nil // With an error, nothing has been added yet.
 }
 
 // mentionsFunction reports whether content has the name of one of the exercise's functions.
@@ -102,11 +102,11 @@ func mentionsFunction(content []byte) bool {
 	return false
 }
 
-// languageThatBegins returns a language in which content has more than the stub of the function for op.
+// begunLanguage returns a language in which the function for op is begun in content.
 // It prefers the program's own language.
-func (s *Submission) languageThatBegins(content []byte, op group.Op) (l Language, ok bool) {
+func (s *Submission) begunLanguage(content []byte, op group.Op) (l Language, ok bool) {
 	for _, l := range []Language{s.Language, Go, Python, Java, JavaScript} {
-		if l.begins(content, op) {
+		if l.hasBegun(content, op) {
 			return l, true
 		}
 	}
