@@ -138,7 +138,7 @@ func (p *Part) diagnose(ctx context.Context) []diagnosis {
 	var kept []diagnosis
 	hasSymptom := false
 	for _, d := range diagnoses {
-		if !d.Symptom || !hasSymptom || d.isNamed() && p.IsFinal {
+		if isNamed := d.Ops != nil; !d.Symptom || !hasSymptom || isNamed && p.IsFinal {
 			kept = append(kept, d)
 		}
 		hasSymptom = hasSymptom || d.Symptom || d.Misreading != nil
@@ -149,23 +149,25 @@ func (p *Part) diagnose(ctx context.Context) []diagnosis {
 	return kept
 }
 
-// isNamed reports whether the mistake is specific to some ops, unlike a bare crash or a wrong answer.
-func (d diagnosis) isNamed() bool { return d.Ops != nil }
-
-// withoutEffectsOfMisreading removes the symptoms that follow a misread field. A decoder that has lost
-// its place can crash at any later line, and applies even correct checks to the wrong bytes. Only
-// a named symptom that also shows without any bytes is sure to be a second bug: a check is missing.
+// withoutEffectsOfMisreading limits the symptoms that follow a misread field to the cases which that field
+// cannot affect, and removes those that have no such case. A decoder that has lost its place can crash at
+// any later line, and applies even correct checks to the wrong bytes.
 func withoutEffectsOfMisreading(diagnoses []diagnosis) []diagnosis {
-	hasNoBytes := func(c *counterexample.Case) bool { return len(c.Request.Metadata) == 0 }
+	i := slices.IndexFunc(diagnoses, func(d diagnosis) bool { return d.Misreading != nil })
+	if i < 0 {
+		return diagnoses
+	}
+	misreading := diagnoses[i].Misreading
 
-	var kept []diagnosis
-	isMisread := false
-	for _, d := range diagnoses {
-		lacksCheck := d.isNamed() && slices.ContainsFunc(d.cases, hasNoBytes)
-		if !isMisread || !d.Symptom || lacksCheck {
+	kept := slices.Clone(diagnoses[:i+1])
+	for _, d := range diagnoses[i+1:] {
+		if shows := d.Shows; d.Symptom {
+			d.Shows = func(c *counterexample.Case) bool { return shows(c) && !misreading.CanAffect(c.Request.Metadata) }
+			d.cases = d.cases.Filter(d.Shows)
+		}
+		if !d.Symptom || len(d.cases) > 0 {
 			kept = append(kept, d)
 		}
-		isMisread = isMisread || d.Misreading != nil
 	}
 	return kept
 }

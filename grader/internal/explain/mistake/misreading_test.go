@@ -381,3 +381,28 @@ func TestMisreadingExplainsNoOtherField(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatAMisreadingCanAffect(t *testing.T) {
+	version := &misread.Misreading{Field: misread.Version}
+	length := &misread.Misreading{Field: misread.SecondName}
+	data := &misread.Misreading{Field: misread.UserData, InContent: true}
+	whole := subscription(0, someData, "", "log").Metadata
+
+	for name, test := range map[string]struct {
+		metadata []byte
+		affects  []*misread.Misreading
+	}{
+		"no bytes":           {nil, nil},
+		"a negative version": {subscription(-1, someData, "", "log").Metadata, []*misread.Misreading{version}},
+		"half a name":        {whole[:9], []*misread.Misreading{version, length}},
+		"null user data":     {subscription(0, nil, "", "log").Metadata, []*misread.Misreading{version, length}},
+		"half the user data": {whole[:len(whole)-1], []*misread.Misreading{version, length, data}},
+		"valid bytes":        {whole, []*misread.Misreading{version, length, data}},
+	} {
+		for _, m := range []*misread.Misreading{version, length, data} {
+			if got := m.CanAffect(test.metadata); got != slices.Contains(test.affects, m) {
+				t.Errorf("%s, field %d: got %v", name, m.Field, got)
+			}
+		}
+	}
+}

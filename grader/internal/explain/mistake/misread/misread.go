@@ -14,10 +14,13 @@ package misread
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/wire"
 )
 
 // A Span is the bytes from position Start up to, but not including, position End.
@@ -63,6 +66,23 @@ type Misreading struct {
 	// ExtraNames is +1 or -1 if the program reads the count correctly, but takes one name more or fewer.
 	// Taken is then empty.
 	ExtraNames int
+}
+
+// CanAffect reports whether the misreading can matter for some bytes. It cannot if they are invalid in an
+// earlier part of the subscription, or lack the misread content. A failure on such bytes is a second bug.
+func (m *Misreading) CanAffect(metadata []byte) bool {
+	s, err := wire.ReadHead(metadata)
+	invalid, isInvalid := errors.AsType[*wire.Error](err)
+
+	switch {
+	case len(metadata) == 0:
+		return false
+	case !isInvalid: // A wrong step to a length may also shift what follows if there are no topics.
+		return !m.InContent || m.IgnoresLength || m.Field.content(&s) != nil
+	case invalid.Field == Version.path():
+		return m.Field == Version
+	}
+	return m.Field != UserData || strings.HasPrefix(invalid.Field, "userData")
 }
 
 // Find returns the first field that a decoder takes from the wrong bytes. It returns nil if there is
