@@ -63,10 +63,10 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	if err != nil {
 		return err
 	}
+	paths := append([]string{taken}, others...) // The folder that grade takes goes first, and so wins a tie.
 
-	// The folder that grade takes goes first, so that it wins a tie.
 	screen := cli.ScreenFor(std.Out)
-	upload, choice, err := s.findWork(ctx, std, append([]string{taken}, others...), load)
+	upload, choice, err := s.findWork(ctx, std, paths, load)
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		screen.Wrap("", "Nothing to hand in: "+missing.Reason+".")
 		if _, err := os.Stat(s.out); err == nil {
@@ -93,11 +93,17 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	c, _ := load() // There would be no report if this had failed.
-	explainChoice(screen, upload, choice, taken)
+	beaten := beatenWork(upload, choice, paths)
+	if beaten != nil {
+		screen.Wrap("", screen.Bold(fmt.Sprintf("Packed %s, since it earns more than %s.",
+			text.EscapeLine(choice.Best.Dir), text.EscapeLine(beaten.Dir))))
+		screen.Gap()
+	}
+
 	s.describe(screen, upload, choice, r, std.Invocation)
 	if r.Verdict != report.NotGraded {
-		if newest := upload.NewestIn(taken); hasLost(newest, upload, choice) {
-			offerNewestWork(screen, newest, std.Invocation)
+		if beaten != nil && upload.CompareDates(beaten, choice.Best) >= 0 {
+			offerNewestWork(screen, beaten, std.Invocation)
 		} else if r.Verdict != report.Pass {
 			offerRepair(screen, upload, choice, r, c, std.Invocation)
 		}
@@ -178,25 +184,20 @@ func offerWorkBeside(screen *text.Screen, dirs []string, in text.Invocation) {
 	}
 }
 
-// hasLost reports whether a program, which may be nil, was tried and earns less than the best, which lies in
-// another folder.
-func hasLost(work *submission.Submission, upload *submission.Upload, choice *grading.Choice) bool {
+// beatenWork returns the program in the starter folder that grade takes, if one in another folder earns
+// more. Otherwise it returns nil.
+func beatenWork(upload *submission.Upload, choice *grading.Choice, paths []string) *submission.Submission {
+	work := upload.FirstIn(paths)
 	if work == nil || work.Dir == choice.Best.Dir {
-		return false
+		return nil
 	}
 
 	trial := choice.Trials[slices.Index(upload.Programs, work)]
 	best := choice.Trials[slices.Index(upload.Programs, choice.Best)]
-	return trial.Outcome != report.NotNeeded && trial.Points < best.Points
-}
-
-// explainChoice says so if the packed program is not the one in taken, the folder that grade takes.
-func explainChoice(screen *text.Screen, upload *submission.Upload, choice *grading.Choice, taken string) {
-	if expected := upload.FirstIn(taken); hasLost(expected, upload, choice) {
-		screen.Wrap("", screen.Bold(fmt.Sprintf("Packed %s, since it earns more than %s.",
-			text.EscapeLine(choice.Best.Dir), text.EscapeLine(expected.Dir))))
-		screen.Gap()
+	if trial.Outcome == report.NotNeeded || trial.Points == best.Points {
+		return nil
 	}
+	return work
 }
 
 // describe says what is in the zip file, and what it scores.

@@ -110,14 +110,15 @@ func (c *Class) unusualWork() []concern {
 }
 
 // otherWork says what was graded, and what else is in the upload. It returns "" if there is nothing else, or
-// no score. Other programs do not matter if the upload has full points.
+// no score. Other programs do not matter if the upload has full points, unless those may come from a copy of
+// the solution.
 func (e Entry) otherWork() string {
 	if e.Work == nil || e.Verdict == report.NotGraded {
 		return ""
 	}
 
 	line := fmt.Sprintf("%s (%s, graded)", submission.ShownPath(e.Folder), e.Work.Language)
-	if len(e.Work.Programs) > 0 && e.Verdict != report.Pass {
+	if len(e.Work.Programs) > 0 && (e.Verdict != report.Pass || e.Work.IsSolution) {
 		line = e.Work.Programs.BestFirst().List()
 	} else if e.Work.Ignored == nil {
 		return ""

@@ -336,7 +336,8 @@ func TestCopyOfTheSolutionIsNamedInAClassOfOne(t *testing.T) {
 	if got := written(t, writeTerminal, c); !strings.Contains(got, "eve (the course's own solution)") {
 		t.Errorf("got %s", got)
 	}
-	if page := written(t, WriteHTML, c); !strings.Contains(page, "own solution") || strings.Contains(page, "found none") {
+	page := written(t, WriteHTML, c)
+	if !strings.Contains(page, "own solution") || strings.Contains(page, "found none") {
 		t.Error("the page does not name the copy")
 	}
 }

@@ -133,7 +133,8 @@ func TestMisreadFieldIsFound(t *testing.T) {
 				count, _ := strconv.ParseInt(fmt.Sprint(unsigned(b[:4]...)), 2, 8)
 				return group.Subscription{Version: int16(unsigned(b[:2]...)), Topics: make([]string, count)}
 			},
-			"misread-field", "the number of topics is in bytes 2 to 5, but in yours, byte 3 counts least, and not byte 5",
+			"misread-field",
+			"the number of topics is in bytes 2 to 5, but in yours, byte 3 counts least, and not byte 5",
 		},
 		{loopDraft(4, afterName), "misread-field", firstLength + "yours comes from bytes 4 to 5"},
 		{loopDraft(5, afterName), "misread-field", firstLength + "yours comes from bytes 5 to 6"},

@@ -212,7 +212,8 @@ func (s *Submission) checkCopies() error {
 		byOriginal[original] = name
 	}
 
-	if s.Language == Go || s.Language == Other { // The grader does not load their files by name.
+	// The grader does not load the files of Go and of a run script by name.
+	if len(byOriginal) == 0 || s.Language == Go || s.Language == Other {
 		return nil
 	}
 	needed := s.neededFiles()

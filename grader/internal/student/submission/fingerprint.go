@@ -21,7 +21,7 @@ func (s *Submission) OwnFiles() Files {
 	own := Files{}
 	for name, content := range s.withoutOtherPrograms() {
 		base := path.Base(name)
-		isCode := !isSettings(base) && !isHidden(base) && !s.Language.IsPlumbing(base, content)
+		isCode := !isSettings(base) && !isHidden(base) && !s.Language.IsPlumbing(name, content)
 		if isCode && !slices.Contains(given, codeChecksum(name, content)) {
 			own[name] = content
 		}

@@ -97,7 +97,7 @@ func StartersWithWork() []string {
 	for _, dir := range StarterFolders() {
 		if u, err := newReader(scope{}).open([]string{dir}); err == nil && u.IsBegun {
 			begun = append(begun, dir)
-			saved[dir] = u.savedAt(u.NewestIn(dir))
+			saved[dir] = u.savedAt(slices.MaxFunc(u.Programs, u.CompareDates))
 		}
 	}
 
@@ -105,27 +105,21 @@ func StartersWithWork() []string {
 	return begun
 }
 
-// FirstIn returns the first of the Programs in a starter folder that was passed to Open. It returns nil if
-// there is none, or if top is no starter folder.
-func (u *Upload) FirstIn(top string) *Submission {
-	for _, s := range u.Programs {
-		if s.Top() == asKnown(top) && s.folder.top().isStarter() {
-			return s
+// FirstIn returns the first of the Programs in the first of tops that has one. tops are paths that were
+// passed to Open, and only starter folders count. The result may be nil.
+func (u *Upload) FirstIn(tops []string) *Submission {
+	for _, top := range tops {
+		for _, s := range u.Programs {
+			if s.Top() == asKnown(top) && s.folder.top().isStarter() {
+				return s
+			}
 		}
 	}
 	return nil
 }
 
-// NewestIn is like FirstIn, but returns the program with the newest files.
-func (u *Upload) NewestIn(top string) *Submission {
-	newest := u.FirstIn(top)
-	for _, s := range u.Programs {
-		if newest != nil && s.Top() == newest.Top() && u.savedAt(s).After(u.savedAt(newest)) {
-			newest = s
-		}
-	}
-	return newest
-}
+// CompareDates compares two of the Programs by their newest files. The result is positive if a is the newer.
+func (u *Upload) CompareDates(a, b *Submission) int { return u.savedAt(a).Compare(u.savedAt(b)) }
 
 // savedAt returns when a file of one of the Programs was last changed. The starter's main file does not
 // count, since an update of the handout rewrites it. Nor do the files of a program inside this one.

@@ -3,6 +3,7 @@ package submission
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"path"
 	"regexp"
 	"slices"
@@ -47,21 +48,24 @@ type search struct {
 	// unbegun has the folders that could be started, but in which the student has begun nothing.
 	unbegun []*Submission
 
-	// isRead has the paths of the files of all programs that are begun.
-	isRead map[string]bool
+	// isInProgram has the checksums of the files of all programs that are begun.
+	isInProgram map[[sha256.Size]byte]bool
 
-	// searched counts the bytes that readSource has read.
+	// searched counts the bytes that readSource has returned.
 	searched int
 
-	// firstUnusable describes the first file that cannot be graded, even if nothing but its name suggests
-	// that it is the student's work.
-	firstUnusable error
+	// noProgramErr is the error if there is nothing to grade. It describes the first file that cannot be
+	// graded, even if nothing but its name suggests that it is the student's work.
+	noProgramErr error
 }
 
 // search returns the upload that consists of the folders tops.
 func (r *reader) search(tops []*folder) (*Upload, error) {
 	s := search{
-		reader: r, seen: map[string]*Submission{}, packages: map[*folder]Language{}, isRead: map[string]bool{},
+		reader:      r,
+		seen:        map[string]*Submission{},
+		packages:    map[*folder]Language{},
+		isInProgram: map[[sha256.Size]byte]bool{},
 	}
 	folders := s.withAllBelow(tops)
 	slices.SortStableFunc(folders, compareTurns)
@@ -138,9 +142,7 @@ func (s *search) examine(f *folder, language Language) {
 	for _, inner := range program.packages() {
 		s.packages[inner] = language
 	}
-	for name := range program.Files {
-		s.isRead[path.Join(program.Dir, name)] = true
-	}
+	s.noteProgram(program)
 	s.add(program)
 }
 
@@ -200,8 +202,8 @@ func (s *search) standIn() (*Submission, error) {
 			return program, nil
 		}
 	}
-	if s.firstUnusable != nil || s.unbegun == nil {
-		return nil, cmp.Or(s.firstUnusable, errNoWork)
+	if s.noProgramErr != nil || s.unbegun == nil {
+		return nil, cmp.Or(s.noProgramErr, errNoWork)
 	}
 	return s.unbegun[len(s.unbegun)-1], nil
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -338,7 +339,8 @@ func TestCommentDoesNotDecideWhatIsTried(t *testing.T) {
 func TestCompleteProgramWinsATieWithASingleFile(t *testing.T) {
 	for l := range Other {
 		_, file := l.Function(group.Assign)
-		for _, name := range []string{file, strings.Replace(file, ".", " (1).", 1), strings.Replace(file, ".", "-1.", 1)} {
+		for _, suffix := range []string{"", " (1)", "-1"} {
+			name := strings.Replace(file, ".", suffix+".", 1)
 			corrected := code(l, group.Assign, "Assign") + "\n"
 			t.Chdir(writeFolder(t, texts{name: corrected, ZipFile: zipped(in("program", finished(l)))}))
 
@@ -361,7 +363,7 @@ func TestImportedProgramIsOwnCode(t *testing.T) {
 		Java:       "class Assign extends lib.Assign {}",
 	} {
 		_, file := l.Function(group.Assign)
-		inner := texts{l.MainFile(): "// " + plumbingMark, file: code(l, group.Assign, "Assign")}
+		inner := texts{l.MainFile(): string(l.Starter()[l.MainFile()]), file: code(l, group.Assign, "Assign")}
 		s := Submission{Language: l, MainPackage: ".", Files: Files{}}
 		for name, content := range merged(texts{file: imports}, in("lib", inner), in("backup", inner)) {
 			s.Files[name] = []byte(content)
@@ -383,8 +385,9 @@ func TestWhatIsUnusableWork(t *testing.T) {
 	}
 
 	for name, content := range map[string]string{
-		"hw1/hello.c": "int main() {}", "starter/wire/wire.go": "package wire; var userData int",
+		"hw1/calc.c": "char op;", "starter/wire/wire.go": "package wire; var userData int",
 		"starter/decode (1).go": begun["starter/decode.go"], "starter/assign.go~": assignor,
+		"assign (1).py": string(Python.Starter()["assign.py"]), "main-1.py": string(Python.Starter()["main.py"]),
 		"tests/try.py": "print(assign_range([], []))",
 	} {
 		if err := mustOpen(t, writeFolder(t, merged(begun, texts{name: content}))).WhyUnusable(true); err != nil {
@@ -400,7 +403,8 @@ func TestNewestProgramOfAStarterFolder(t *testing.T) {
 		if err := os.Chtimes(file, time.Time{}, time.Now().Add(time.Duration(i+1)*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		if got := mustOpen(t, "starter").NewestIn("starter").Dir; got != path.Dir(file) {
+		u := mustOpen(t, "starter")
+		if got := slices.MaxFunc(u.Programs, u.CompareDates).Dir; got != path.Dir(file) {
 			t.Errorf("after %s: got %s", file, got)
 		}
 	}

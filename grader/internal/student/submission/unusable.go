@@ -1,8 +1,11 @@
 package submission
 
 import (
+	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -33,15 +36,15 @@ func (u *Upload) WhyUnusable(sourceOnly bool) error {
 }
 
 func (s *search) addUnusable(file string, err error) {
-	s.firstUnusable = cmp.Or(s.firstUnusable, err)
+	s.noProgramErr = cmp.Or(s.noProgramErr, err)
 	s.upload.Unusable = append(s.upload.Unusable, UnusableWork{Path: file, Err: err})
 }
 
 // noteUnusable notes the files in f that look like the student's work but cannot be graded. present lists
 // the languages of the programs found in f.
 func (s *search) noteUnusable(f *folder, present []Language) {
-	if solution := f.folders["solution"]; solution != nil && solution.isCourseSolution() && s.firstUnusable == nil {
-		s.firstUnusable = NoProgramf("%s is taken for the course's own solution. "+
+	if solution := f.folders["solution"]; solution != nil && solution.isCourseSolution() && s.noProgramErr == nil {
+		s.noProgramErr = NoProgramf("%s is taken for the course's own solution. "+
 			"There is no other work. Put your program into %s",
 			solution.path, path.Join(f.path, starterFolder))
 	}
@@ -51,16 +54,16 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 			continue
 		}
 
-		if err := s.whyUnusable(f, name, present); err != nil && s.seemsToBeWork(f, name) {
+		if err := s.checkFile(f, name, present); err != nil && s.seemsToBeWork(f, name) {
 			s.addUnusable(path.Join(f.path, name), err)
 		} else {
-			s.firstUnusable = cmp.Or(s.firstUnusable, err)
+			s.noProgramErr = cmp.Or(s.noProgramErr, err)
 		}
 	}
 }
 
-// whyUnusable returns a *NoProgram if no program in f can use one of its files, or else nil.
-func (s *search) whyUnusable(f *folder, name string, present []Language) error {
+// checkFile returns a *NoProgram if no program in f can use one of its files, or else nil.
+func (s *search) checkFile(f *folder, name string, present []Language) error {
 	file := path.Join(f.path, name)
 	isPresent := slices.ContainsFunc(present, func(l Language) bool { return l.hasExtension(name) })
 
@@ -69,8 +72,9 @@ func (s *search) whyUnusable(f *folder, name string, present []Language) error {
 		return notRegular(file)
 	case isHidden(name):
 		return misnamed(file, strings.TrimLeft(name, ". "))
-	case s.isEditedCopy(f, name):
-		return misnamed(file, OriginalName(name))
+	case OriginalName(name) != name && s.seemsToBeWork(f, name):
+		return NoProgramf("%s is not read, because of its name. Keep only the version that you want, and call it %s",
+			file, OriginalName(name))
 	case isUnreadableArchive(name):
 		return NoProgramf("%s is a kind of archive that the grader cannot unpack. Hand in a zip or tar.gz", file)
 	case !isPresent:
@@ -79,31 +83,35 @@ func (s *search) whyUnusable(f *folder, name string, present []Language) error {
 	return nil
 }
 
-// isEditedCopy reports whether a file such as assign-1.py has a begun function, and differs from the
-// original beside it, if any. Without an original, only Go reads such a file.
-func (s *search) isEditedCopy(f *folder, name string) bool {
-	original := OriginalName(name)
-	if original == name || Go.hasExtension(name) && !f.hasFile(original) {
-		return false
+// noteProgram remembers the files of a begun program, so that neither they nor their identical copies count
+// as unusable. Only Go reads a file under a name such as assign-1.go.
+func (s *search) noteProgram(program *Submission) {
+	for name, content := range program.Files {
+		if base := path.Base(name); program.Language == Go || OriginalName(base) == base {
+			s.isInProgram[sha256.Sum256(content)] = true
+		}
 	}
-
-	content := s.readSource(f, name)
-	return hasBegunLesson(content) && string(content) != string(s.readSource(f, original))
 }
 
-// seemsToBeWork tells unusable work from other homework, a tool, and the helper of a program in another
-// folder. An archive and a notebook cannot be searched like source code, so they count as work.
+// seemsToBeWork reports whether a file may have work on the exercise that no program has. That rules out
+// other homework, a tool and a duplicate. An archive and a notebook cannot be searched like source code, so
+// they count as work.
 func (s *search) seemsToBeWork(f *folder, name string) bool {
-	switch {
-	case isUnreadableArchive(name), strings.EqualFold(path.Ext(name), ".ipynb"), OriginalName(name) != name:
+	if isUnreadableArchive(name) || strings.EqualFold(path.Ext(name), ".ipynb") {
 		return true
-	case s.isRead[path.Join(f.path, name)]:
-		return false
 	}
 
 	content := s.readSource(f, name)
-	return hasBegunLesson(content) || handlesRequests(name, content)
+	if s.isInProgram[sha256.Sum256(content)] {
+		return false
+	}
+	isGiven := bytes.Contains(content, []byte(plumbingMark)) || stub.Match(codeOf(name, content))
+	return hasBegunLesson(content) || !isGiven && contractField.Match(codeOf(name, content))
 }
+
+// contractField is a stricter requestField, which a calculator with a variable op does not match. A false
+// match here costs a score, and not just a trial.
+var contractField = regexp.MustCompile(`["']op["']|\b(?:memberId|userData)\b`)
 
 // hasBegunLesson reports whether the decoder or the range assignor is begun in content, in any language.
 func hasBegunLesson(content []byte) bool {
@@ -117,16 +125,20 @@ func hasBegunLesson(content []byte) bool {
 	return false
 }
 
-// readSource returns the text of a file in f. It returns nil if there is no such file, if it cannot be read,
-// or if the search has already read maxSearched bytes in this way.
+// readSource returns the text of a file in f. It returns nil if the file cannot be read or does not mention
+// the exercise, and once it has returned maxSearched bytes.
 func (s *search) readSource(f *folder, name string) []byte {
 	if !f.hasFile(name) || f.files[name].size > maxSource || s.searched > maxSearched {
 		return nil
 	}
 
 	content, _ := s.read(f, name)
+	content = toUTF8(normalize(content))
+	if !mentionsFunction(content) && !contractField.Match(content) {
+		return nil
+	}
 	s.searched += len(content)
-	return toUTF8(normalize(content))
+	return content
 }
 
 // mayBeWork reports whether a file of this name may hold code in any language.

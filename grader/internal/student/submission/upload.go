@@ -30,7 +30,8 @@ type Upload struct {
 	// Unreadable lists the archives that could not be unpacked.
 	Unreadable []string
 
-	// Unusable lists all work that could not be read or started, including the Unreadable archives.
+	// Unusable lists the files with work that could not be read or started. Unlike the Unreadable
+	// archives, which are mostly among them, they are named only below full points.
 	Unusable []UnusableWork
 
 	// sources has the files that may hold a version of one of the exercise's functions.

@@ -53,9 +53,9 @@ func (r *reader) findSources(folders []*folder) []source {
 
 // versions returns the paths of the versions of the function for op, by language. s is the graded program.
 func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
-	isKnown := map[string]bool{}
+	isKnown := map[string]bool{string(s.Files[s.gradedFile(op)]): true}
 	for _, program := range u.Programs {
-		if program == s || program.isComplete() {
+		if program.isComplete() {
 			isKnown[string(program.Files[program.gradedFile(op)])] = true
 		}
 	}
