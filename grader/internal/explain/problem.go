@@ -19,7 +19,7 @@ type Problem struct {
 
 	// WhyRuleFails is a sentence that says how a misread field fails Rule, if that rule is about an
 	// earlier field. Otherwise it is empty.
-	WhyRuleFails string `json:"-"`
+	WhyRuleFails string `json:"whyRuleFails,omitempty"`
 
 	// ID identifies the mistake. It is empty if Title only describes a wrong answer.
 	ID string `json:"id"`

@@ -149,8 +149,8 @@ func (a *attempt) withoutDoubtfulZero(r *report.Report) *report.Report {
 	}
 	withheld := a.notGraded(why)
 	withheld.Next += " The program in " + r.Folder + " was tried, and earns no points."
-	if r.Verdict == report.Broken {
-		withheld.Build, withheld.Machine = r.Build, r.Machine
+	if r.Verdict == report.Broken && !r.Build.Own { // The compiler's errors still help the student.
+		withheld.Build = r.Build
 	}
 	return withheld
 }

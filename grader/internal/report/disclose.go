@@ -110,8 +110,9 @@ func withoutCases(problems []explain.Problem) []explain.Problem {
 			Hint:   p.Hint,
 			Lesson: p.Lesson,
 
-			Symptom:  p.Symptom,
-			Distinct: p.Distinct,
+			WhyRuleFails: p.WhyRuleFails,
+			Symptom:      p.Symptom,
+			Distinct:     p.Distinct,
 		})
 	}
 	return kept

@@ -11,7 +11,7 @@
 //  4. It notes the single files with other versions of a function, which are only named (versions.go),
 //     and the work that it cannot read or start (unusable.go).
 //
-// Four terms say how far a student has got. Comments and layout change none of them.
+// Four terms say how far a student has got:
 //
 //   - A stub is a function whose only statement is the starter's error "not written yet".
 //   - A function is begun if it is more than a stub. A program is begun if one of its functions is, or if
