@@ -110,9 +110,8 @@ func withoutCases(problems []explain.Problem) []explain.Problem {
 			Hint:   p.Hint,
 			Lesson: p.Lesson,
 
-			WhyRuleFails: p.WhyRuleFails,
-			Symptom:      p.Symptom,
-			Distinct:     p.Distinct,
+			Symptom:  p.Symptom,
+			Distinct: p.Distinct,
 		})
 	}
 	return kept
