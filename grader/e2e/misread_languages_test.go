@@ -31,7 +31,7 @@ func TestMisreadFieldHasItsBytesAndItsCode(t *testing.T) {
 		},
 		"javascript": {
 			file: "decode.js", old: ".toString());", new: `.toString()), take(2), console.log("a\nb\nc");`,
-			crash: "decode.js:10", value: "24949",
+			crash: "decode.js:10", value: `dit\u0000`,
 		},
 		"java": {
 			file: "Decode.java", old: "int n = ", new: `take(b, 2); System.out.println("a\nb\nc"); int n = `,
