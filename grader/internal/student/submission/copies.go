@@ -137,7 +137,8 @@ func (s *Submission) makesNoDifference(name string) bool {
 
 	given := s.Language.NewFolder()
 	for other, content := range s.Files {
-		isEdited := !s.IsInInnerProgram(other) && !bytes.Equal(content, given[other])
+		isUnchanged := bytes.Equal(content, given[other]) || s.Language.isUnchanged(other, content)
+		isEdited := !s.IsInInnerProgram(other) && !isUnchanged
 		if isEdited && (other == name || affected.Match(s.Language.WithoutComments(content))) {
 			return false
 		}

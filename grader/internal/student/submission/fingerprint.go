@@ -14,8 +14,10 @@ import (
 // settings, hidden files, files that have only comments, and other programs that this one does not import.
 func (s *Submission) OwnFiles() Files {
 	given := []string{codeChecksum("", nil)} // This is the checksum of a file without code.
-	for name, content := range s.Language.Starter() {
-		given = append(given, codeChecksum(name, content))
+	for name := range s.Language.Starter() {
+		for _, content := range s.Language.givenVersions(name) {
+			given = append(given, codeChecksum(name, content))
+		}
 	}
 
 	own := Files{}

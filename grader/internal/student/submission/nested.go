@@ -87,13 +87,15 @@ func (l Language) importedNames(files Files) nameSet {
 	}
 
 	headOf := func(content []byte) []byte { return l.WithoutComments(content[:min(len(content), maxHead)]) }
-	starter := l.Starter()
 
 	names := nameSet{}
 	for name, content := range files {
 		// isGiven would not do, since it ignores the very names and strings that an import consists of.
 		head := headOf(content)
-		if slices.EqualFunc(bytes.Fields(head), bytes.Fields(headOf(starter[name])), bytes.Equal) {
+		hasSameWords := func(given []byte) bool {
+			return slices.EqualFunc(bytes.Fields(head), bytes.Fields(headOf(given)), bytes.Equal)
+		}
+		if slices.ContainsFunc(l.givenVersions(name), hasSameWords) {
 			continue
 		}
 

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 )
 
@@ -407,5 +408,18 @@ func TestNewestProgramOfAStarterFolder(t *testing.T) {
 		if got := slices.MaxFunc(u.Programs, u.CompareDates).Dir; got != path.Dir(file) {
 			t.Errorf("after %s: got %s", file, got)
 		}
+	}
+}
+
+func TestFormerMainFileIsGivenCode(t *testing.T) {
+	for _, l := range []Language{Go, JavaScript} {
+		main := texts{l.MainFile(): gradertest.ReadFile(t, "former/"+l.MainFile()+".txt")}
+
+		s := mustRead(t, writeFolder(t, main))
+		if !s.IsUntouched() || !s.UsesStarter() {
+			t.Errorf("%v: IsUntouched is %v, and UsesStarter is %v", l, s.IsUntouched(), s.UsesStarter())
+		}
+		checkNames(t, s.OwnFiles().Names(), "")
+		checkPrograms(t, merged(main, in("assign", finished(l))), "assign")
 	}
 }

@@ -24,6 +24,12 @@ import (
 //go:embed gostarter
 var goStarter embed.FS
 
+// formerFiles has the main files of Muster 5.4.0 that have changed since, named like those of goStarter.
+// A student keeps the main file with which the course began.
+//
+//go:embed former
+var formerFiles embed.FS
+
 // firstExample is the ExamplesFile of every starter.
 //
 //go:embed gostarter/examples.feature.txt
@@ -115,10 +121,29 @@ func (l Language) functionsIn(file string) []string {
 	return names
 }
 
-// isGiven reports whether content has the same code as the named file of the starter.
+// givenVersions returns each content with which students may have received the named file of the starter.
+// It returns nil if the starter has no such file.
+func (l Language) givenVersions(name string) [][]byte {
+	current, ok := l.Starter()[name]
+	if !ok {
+		return nil
+	}
+	if former, err := formerFiles.ReadFile("former/" + name + ".txt"); err == nil {
+		return [][]byte{current, normalize(former)}
+	}
+	return [][]byte{current}
+}
+
+// isGiven reports whether content has the same code as one of the givenVersions of the named file.
 func (l Language) isGiven(name string, content []byte) bool {
-	original, ok := l.Starter()[name]
-	return ok && hasSameCode(name, content, original)
+	isSame := func(given []byte) bool { return hasSameCode(name, content, given) }
+	return slices.ContainsFunc(l.givenVersions(name), isSame)
+}
+
+// isUnchanged is like isGiven, but compares every byte.
+func (l Language) isUnchanged(name string, content []byte) bool {
+	isSame := func(given []byte) bool { return bytes.Equal(content, given) }
+	return slices.ContainsFunc(l.givenVersions(name), isSame)
 }
 
 // hasSameCode reports whether two versions of the named file have the same codeChecksum.
@@ -191,7 +216,7 @@ func (s *Submission) addStarterFiles() {
 
 	// An unchanged main.py or main.js imports every starter file by name, so all of them must
 	// exist, even if the student has defined the functions elsewhere.
-	needsAll := languages[s.Language].loadsByName && (!hasMain || bytes.Equal(main, starter[mainFile]))
+	needsAll := languages[s.Language].loadsByName && (!hasMain || s.Language.isUnchanged(mainFile, main))
 
 	for _, name := range starter.Names() {
 		if _, exists := s.Files[name]; !exists && (needsAll || s.lacks(name, starter[mainFile])) {
