@@ -67,3 +67,13 @@ func TestFailedRuleDoesNotWait(t *testing.T) {
 		t.Errorf("practice has %d points, not %d, with %v", practice.Points, whole.Points, namedIn(practice))
 	}
 }
+
+// Decoding base64 leaves room for up to two more bytes, which a slice expression could reach.
+func TestGoDecoderGetsExactlyItsBytes(t *testing.T) {
+	t.Parallel()
+	const check = `if cap(metadata) > len(metadata) { panic("spare capacity") }`
+
+	if r := grade(t, gradertest.Solution(t, gradertest.After(gradertest.DecodeBegins, check))); r.Points != 100 {
+		t.Errorf("%d points. %s", r.Points, r.Next)
+	}
+}

@@ -10,10 +10,12 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
@@ -22,18 +24,52 @@ import (
 func (p *Program) buildPython(ctx context.Context, limits Limits) error {
 	python := p.executable
 
+	script := pythonMain
+	if runtime.GOOS != "linux" && !windows {
+		script = fmt.Sprintf(pythonMemoryLimit, sandbox.DefaultLimits().Memory) + script
+	}
+
 	const unbuffered, noCacheFiles, noPackages = "-u", "-B", "-S"
-	p.wrapper = []string{python, "-X", "utf8", unbuffered, noCacheFiles, noPackages}
-	p.argv = slices.Concat(p.wrapper, []string{"-c", pythonMain})
+	p.wrapper = []string{python, "-X", "utf8", unbuffered, noCacheFiles, noPackages, "-c", script}
+	p.argv = slices.Concat(p.wrapper, []string{p.Language.MainFile()})
 	return p.compile(ctx, limits, append([]string{python, "-I", noPackages, "-m", "py_compile"}, p.loadedFiles()...))
 }
 
-// pythonMain is a script that does what "python main.py" does, and also defines the built-ins exit
+// pythonMain is a script that does what "python FILE ARG..." does, and also defines the built-ins exit
 // and quit. Python runs with the flag -S to hide the installed packages, but that flag also removes
 // those two built-ins.
-const pythonMain = `import os, site, sys; site.setquit(); ` +
-	`sys.path[0] = os.getcwd(); __file__ = sys.argv[0] = os.path.abspath("main.py"); del os, site, sys; ` +
-	`exec(compile(open(__file__, "rb").read(), __file__, "exec"))`
+const pythonMain = `import os, site, sys; site.setquit(); del sys.argv[0]; ` +
+	`__file__ = sys.argv[0] = os.path.abspath(sys.argv[0]); sys.path[0] = os.path.dirname(__file__); ` +
+	`del os, site, sys; exec(compile(open(__file__, "rb").read(), __file__, "exec"))`
+
+// pythonMemoryLimit is a script for macOS that lets Python allocate about %d more bytes, so that
+// [None] * count raises MemoryError for a false count, as it does in class.
+//
+// The sandbox cannot set this limit beforehand. Since version 12, macOS counts the whole address space
+// against RLIMIT_DATA, which can be hundreds of GiB in a new process, and it refuses a limit below that
+// size (dosetrlimit in XNU). So the script finds the size by the lowest limit that is accepted. If none
+// is, the program runs without one. The current folder is left out of sys.path, since a student may have
+// a resource.py.
+const pythonMemoryLimit = `
+def limit_memory(allowed, step=256 << 20, largest=1 << 40):
+    import sys
+    sys.path[0] = sys.path[1]
+    import resource
+    del sys.modules["resource"]
+
+    _, hard = resource.getrlimit(resource.RLIMIT_DATA)
+    for size in range(0, largest, step):
+        try:
+            resource.setrlimit(resource.RLIMIT_DATA, (size + step, hard))
+        except (OSError, ValueError):
+            continue
+        limit = size + allowed if hard == resource.RLIM_INFINITY else min(size + allowed, hard)
+        resource.setrlimit(resource.RLIMIT_DATA, (limit, hard))
+        return
+
+limit_memory(%d)
+del limit_memory
+`
 
 // Node looks for packages in the folders above the program, which may include the student's home
 // directory. The file nodePreload is loaded before the program, and turns that search off.
@@ -51,10 +87,10 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 	if err := p.writeFiles(submission.Files{nodePreload: []byte(nodePreloadSource)}); err != nil {
 		return err
 	}
-	runtime := []string{node, nodeNoPackages, "--require", "./" + nodePreload}
-	p.argv = slices.Concat(runtime, []string{p.Language.MainFile()})
+	command := []string{node, nodeNoPackages, "--require", "./" + nodePreload}
+	p.argv = slices.Concat(command, []string{p.Language.MainFile()})
 	// --expose-internals lets a wrapper, such as the trace recorder, use Node's internal parser.
-	p.wrapper = slices.Concat(runtime, []string{"--expose-internals"})
+	p.wrapper = slices.Concat(command, []string{"--expose-internals"})
 
 	// For an import or export statement, Node would print the advice to set "type": "module". That
 	// setting breaks the starter, so warnings are turned off.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 )
 
 // A role says what a command does for a submission, and so determines the command's permissions in
@@ -37,14 +38,22 @@ func (p *Program) command(limits Limits, r role, argv ...string) *sandbox.Cmd {
 	if limits.delaysGC { // The first collection comes when half of the memory is in use.
 		spec.Env = append(spec.Env, "GOGC=off", fmt.Sprint("GOMEMLIMIT=", limits.Memory/2))
 	}
-
-	resources := sandbox.DefaultLimits()
 	if p.static {
 		spec.Dir = ""
-		resources.Memory = limits.Memory
-		resources.Unused = goUnused
 	}
-	return limits.Sandbox.Command(spec, resources)
+	return limits.Sandbox.Command(spec, p.resources(limits))
+}
+
+// resources returns the limits that the sandbox enforces on the program.
+func (p *Program) resources(limits Limits) sandbox.Limits {
+	resources := sandbox.DefaultLimits()
+	if p.static {
+		resources.Memory = limits.Memory
+	}
+	if p.static || p.Language == submission.JavaScript {
+		resources.Unused = maxUnused
+	}
+	return resources
 }
 
 // passedVariables are the environment variables that a submission's programs inherit from the

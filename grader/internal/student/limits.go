@@ -84,7 +84,10 @@ func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits 
 // but small enough that an endless recursion overflows it in a moment.
 const goStack = 8 << 20
 
-// goUnused is how many bytes a Go program may allocate without touching them: enough for two
-// byte slices of any int32 length, since binary.Read makes a second one, and for what the runtime
-// allocates after them.
-const goUnused = 5 << 30
+// maxUnused is how many bytes a Go or JavaScript program may allocate without touching them: enough
+// for two buffers of any int32 length, since Go's binary.Read makes a second one, and for what the
+// runtime allocates after them. For macOS, the Go starter repeats the sum of this and Limits.Memory.
+//
+// Python gets none, since it fills a new bytearray or list at once. The sandbox would then kill a
+// program that can otherwise catch the MemoryError.
+const maxUnused = 5 << 30

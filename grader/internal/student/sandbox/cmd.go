@@ -13,6 +13,7 @@ import (
 type Cmd struct {
 	*exec.Cmd
 	spec      Spec
+	limits    Limits
 	level     Level
 	workspace workspace // workspace is "" at level Full, which keeps the program's files in memory.
 	killTree  func()    // Start sets killTree.
@@ -26,7 +27,7 @@ const WaitDelay = 200 * time.Millisecond
 
 // Command returns a command that runs the program in the sandbox.
 func (box *Sandbox) Command(p Spec, l Limits) *Cmd {
-	c := &Cmd{spec: p, level: box.Level}
+	c := &Cmd{spec: p, limits: l, level: box.Level}
 	dir, home := "/", memoryHome
 	if box.Level != Full {
 		c.workspace = newWorkspace(p.Temp)
@@ -57,7 +58,7 @@ func (c *Cmd) Start() error {
 		c.removeWorkspace()
 		return err
 	}
-	c.killTree = treeKiller(c.Process)
+	c.killTree = treeKiller(c.Process, c.limits)
 	return nil
 }
 

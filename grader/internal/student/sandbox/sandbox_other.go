@@ -33,7 +33,7 @@ type status struct{}
 func (c *Cmd) startProcess() error { return c.Cmd.Start() }
 func (c *Cmd) readStatus() error   { return nil }
 
-// OutOfMemory returns false: memory is limited on Linux only.
+// OutOfMemory returns false: only on Linux is a program killed for the memory that it uses.
 func (c *Cmd) OutOfMemory() bool { return false }
 
 // Activity returns zero values, because the grader can measure a process's activity only on Linux.

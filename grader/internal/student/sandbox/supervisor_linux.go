@@ -154,7 +154,7 @@ func shellStatus(status unix.WaitStatus) int {
 // treeKiller returns a function that tells the supervisor to kill the program and its descendants.
 // The function also sends SIGCONT, because a program that runs as the same user may have stopped
 // the supervisor.
-func treeKiller(supervisor *os.Process) func() {
+func treeKiller(supervisor *os.Process, _ Limits) func() {
 	return func() {
 		_ = supervisor.Signal(syscall.SIGTERM)
 		_ = supervisor.Signal(syscall.SIGCONT)

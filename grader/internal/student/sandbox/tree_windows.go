@@ -19,8 +19,8 @@ func newSession(cmd *exec.Cmd) {
 
 // treeKiller puts the process into a job object, and returns a function that kills all processes in
 // the job. If no job can be created, the function kills only the process itself.
-func treeKiller(process *os.Process) func() {
-	job, err := newJob(process)
+func treeKiller(process *os.Process, l Limits) func() {
+	job, err := newJob(process, l)
 	if err != nil {
 		return func() { process.Kill() }
 	}
@@ -31,8 +31,8 @@ func treeKiller(process *os.Process) func() {
 }
 
 // newJob returns a job object that contains the process. Windows kills the job's processes when the
-// grader exits.
-func newJob(process *os.Process) (windows.Handle, error) {
+// grader exits. It also refuses each of them more committed memory than RLIMIT_DATA allows on Linux.
+func newJob(process *os.Process, l Limits) (windows.Handle, error) {
 	job, err := windows.CreateJobObject(nil, nil)
 	if err != nil {
 		return 0, err
@@ -41,6 +41,10 @@ func newJob(process *os.Process) (windows.Handle, error) {
 	limits := windows.JOBOBJECT_EXTENDED_LIMIT_INFORMATION{
 		BasicLimitInformation: windows.JOBOBJECT_BASIC_LIMIT_INFORMATION{
 			LimitFlags: windows.JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE},
+	}
+	if l.Memory > 0 {
+		limits.BasicLimitInformation.LimitFlags |= windows.JOB_OBJECT_LIMIT_PROCESS_MEMORY
+		limits.ProcessMemoryLimit = uintptr(l.Memory + l.Unused)
 	}
 	_, err = windows.SetInformationJobObject(job, windows.JobObjectExtendedLimitInformation,
 		uintptr(unsafe.Pointer(&limits)), uint32(unsafe.Sizeof(limits)))
