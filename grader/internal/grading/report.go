@@ -149,8 +149,13 @@ func (a *attempt) withoutDoubtfulZero(r *report.Report) *report.Report {
 	}
 	withheld := a.notGraded(why)
 	withheld.Next += " The program in " + r.Folder + " was tried, and earns no points."
-	if r.Verdict == report.Broken && !r.Build.Own { // The compiler's errors still help the student.
-		withheld.Build = r.Build
+
+	// Only the score is withheld. What is wrong with the program still helps the student.
+	if r.Verdict == report.Broken {
+		withheld.Build, withheld.Notes = r.Build, []string{r.Next}
+	} else if r.InWrittenCode() != nil {
+		withheld.Problems, withheld.Exercise = r.Problems, r.Exercise
+		withheld.Traceable, withheld.UsesStarter = r.Traceable, r.UsesStarter
 	}
 	return withheld
 }

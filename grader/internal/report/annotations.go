@@ -58,9 +58,9 @@ func (r *Report) annotations() []annotation {
 			}
 		}
 	}
-	if len(all) == 0 && r.Verdict != Pass {
+	if len(all) == 0 && r.Verdict != Pass || r.Verdict == NotGraded {
 		why := strings.TrimSpace(r.Next + "\n" + r.Build.Output)
-		all = []annotation{{title: wholeProgram, message: why}}
+		all = append([]annotation{{title: wholeProgram, message: why}}, all...)
 	}
 
 	level := "error"

@@ -41,6 +41,9 @@ func (n *note) result() {
 	if r.Verdict == NotGraded {
 		n.paragraph("**Not graded.** ", plain(r.Next), "")
 		n.paragraph("", plain(r.Source), "")
+		if r.ToFix() != nil {
+			n.paragraph("", plain(r.announce(whereabouts(r.Problems[0], r.Folder))), "")
+		}
 		return
 	}
 

@@ -96,7 +96,8 @@ type Report struct {
 	// Examples has the results of the student's own examples, which do not affect the score.
 	Examples []TestResult `json:"examples,omitempty"`
 
-	// Problems are in the order in which the student should fix them.
+	// Problems are in the order in which the student should fix them. A report that is NotGraded has
+	// problems if its program has run, and its 0 is withheld.
 	Problems []explain.Problem `json:"problems"`
 
 	Notes   []string `json:"notes"`
@@ -328,7 +329,7 @@ func AfterError(submission string) *Report {
 	return r
 }
 
-// HasRun reports whether the program was built and tested.
+// HasRun reports whether the program was built and tested, and the report has the results.
 func (r *Report) HasRun() bool { return r.Verdict == Pass || r.Verdict == Fail }
 
 // IsFinished reports whether the program passes the whole course, and has no problem in an optional

@@ -113,7 +113,7 @@ func (r *Report) Announce() string {
 // Comment returns the advice for a gradebook's comment field. Unlike Next, it also says where the
 // first problem occurs, since a gradebook shows no other part of the report.
 func (r *Report) Comment() string {
-	if r.ToFix() == nil {
+	if !r.HasRun() || r.ToFix() == nil {
 		return r.Next
 	}
 	return r.announce(whereabouts(r.Problems[0], ""))

@@ -37,8 +37,12 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	withCode := mistakes != nil && mistakes[0].NeedsListing()
 
 	s := newScreen(style.Style)
-	if !r.HasRun() {
-		s.Wrap("note: ", r.Source)
+	if !r.HasRun() && mistakes == nil {
+		if r.Verdict == NotGraded {
+			s.notes(r)
+		} else {
+			s.Wrap("note: ", r.Source)
+		}
 		s.Wrap("note: ", r.Machine)
 		s.offerOtherWork(r, style)
 		s.Gap()

@@ -76,7 +76,8 @@ func (s screen) finished(r *Report, style Style) {
 	}
 }
 
-// advice shows the problems or the next task, and then the score and what to run.
+// advice shows the problems or the next task, and then the score and what to run, or why there is
+// no score.
 func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 	switch {
 	case r.isFirstScreen():
@@ -86,14 +87,17 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 		s.firstProblem(r.Problems[0], r.Folder, hasCode, hasRoom)
 		s.Gap()
 		s.furtherProblems(r.Problems[1:], r.Folder)
-	default:
+	case r.HasRun():
 		s.Gap()
 		s.Wrap("", s.Bold(r.nextForStudentAtWork()))
 		s.Wrap("Read: ", r.Lesson)
 		s.Wrap("Your examples: ", r.ExamplesInWords())
 	}
 
-	if r.NotRun == 0 {
+	if r.Verdict == NotGraded {
+		s.Gap()
+		s.Wrap("", s.Bold(r.Next))
+	} else if r.NotRun == 0 {
 		s.Gap()
 		s.status(r)
 		s.nextSteps(r, style, hasCode)

@@ -140,8 +140,9 @@ func (c *Class) Add(e Entry, r *report.Report) {
 
 	e.Mistakes = r.MistakeIDs()
 	e.ToFix = []string{}
-	// Skip the problems of a correct program, since they are only about optional work.
-	if r.Verdict != report.Pass {
+	// Skip the problems of a correct program, since they are only about optional work. For an upload
+	// that is not graded, the instructor needs the reason instead.
+	if r.Verdict == report.Fail {
 		for _, p := range r.ToFix() {
 			e.ToFix = append(e.ToFix, p.Title)
 			c.addProblem(e.Name, p)
