@@ -101,7 +101,7 @@ func (r *reader) search(tops []*folder) (*Upload, error) {
 		}
 		s.upload.Programs = []*Submission{standIn}
 	}
-	s.upload.sources = r.findSources(folders)
+	s.upload.sources = s.findSources(folders)
 	return &s.upload, nil
 }
 

@@ -374,10 +374,12 @@ func TestImportedProgramIsOwnCode(t *testing.T) {
 }
 
 func TestWhatIsUnusableWork(t *testing.T) {
+	const requests = `request["op"], request["memberId"]`
+
 	begun := in("starter", halfFinished(Go, nil))
 	for name, content := range map[string]string{
 		"hw2.rar": "Rar!", "hw2.zip": "cut off", "work.ipynb": "{}", "assign-1.py": python, "hw2.py": python,
-		"starter/assign (1).go": assignor, "src/main.rs": `request["op"]`,
+		"starter/assign (1).go": assignor, "src/main.rs": requests, "main-1.py": requests,
 	} {
 		err := mustOpen(t, writeFolder(t, merged(begun, texts{name: content}))).WhyUnusable(true)
 		if !strings.Contains(fmt.Sprint(err), name) {
@@ -389,7 +391,9 @@ func TestWhatIsUnusableWork(t *testing.T) {
 		"hw1/calc.c": "char op;", "starter/wire/wire.go": "package wire; var userData int",
 		"starter/decode (1).go": begun["starter/decode.go"], "starter/assign.go~": assignor,
 		"assign (1).py": string(Python.Starter()["assign.py"]), "main-1.py": string(Python.Starter()["main.py"]),
-		"tests/try.py": "print(assign_range([], []))",
+		"tests/try.py": "print(assign_range([], []))", "tests/test_it.py": requests, "test/it.test.js": requests,
+		"golden/golden_test.go": requests, "test/LeaderTest.java": requests,
+		"hw1/app.js": "const userData = {};", "hw1/app.ts": "const userData = {};", "hw1/calc.rb": `json["op"]`,
 	} {
 		if err := mustOpen(t, writeFolder(t, merged(begun, texts{name: content}))).WhyUnusable(true); err != nil {
 			t.Errorf("%s: got %v", name, err)

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // UnusableWork is a file that seems to hold work on the exercise, but cannot be read or started. It might
@@ -54,7 +55,9 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 			continue
 		}
 
-		if err := s.checkFile(f, name, present); err != nil && s.seemsToBeWork(f, name) {
+		// Only a file that may be unusable is read, and only once, since the search has a limit.
+		isWork := sync.OnceValue(func() bool { return s.seemsToBeWork(f, name) })
+		if err := checkFile(f, name, present, isWork); err != nil && isWork() {
 			s.addUnusable(path.Join(f.path, name), err)
 		} else {
 			s.noProgramErr = cmp.Or(s.noProgramErr, err)
@@ -63,7 +66,7 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 }
 
 // checkFile returns a *NoProgram if no program in f can use one of its files, or else nil.
-func (s *search) checkFile(f *folder, name string, present []Language) error {
+func checkFile(f *folder, name string, present []Language, isWork func() bool) error {
 	file := path.Join(f.path, name)
 	isPresent := slices.ContainsFunc(present, func(l Language) bool { return l.hasExtension(name) })
 
@@ -72,7 +75,7 @@ func (s *search) checkFile(f *folder, name string, present []Language) error {
 		return notRegular(file)
 	case isHidden(name):
 		return misnamed(file, strings.TrimLeft(name, ". "))
-	case OriginalName(name) != name && s.seemsToBeWork(f, name):
+	case OriginalName(name) != name && isWork():
 		return NoProgramf("%s is not read, because of its name. Keep only the version that you want, and call it %s",
 			file, OriginalName(name))
 	case isUnreadableArchive(name):
@@ -101,17 +104,38 @@ func (s *search) seemsToBeWork(f *folder, name string) bool {
 		return true
 	}
 
-	content := s.readSource(f, name)
+	mentionsExercise := func(text []byte) bool { return mentionsFunction(text) || hasContractFields(text) }
+	content := s.readSource(f, name, mentionsExercise)
 	if s.isInProgram[sha256.Sum256(content)] {
 		return false
 	}
-	isGiven := bytes.Contains(content, []byte(plumbingMark)) || stub.Match(codeOf(name, content))
-	return hasBegunLesson(content) || !isGiven && contractField.Match(codeOf(name, content))
+	if hasBegunLesson(content) {
+		return true
+	}
+
+	isPlumbing := bytes.Contains(content, []byte(plumbingMark))
+	return mayBeMainFile(name) && !isPlumbing && hasContractFields(codeOf(name, content))
 }
 
-// contractField is a stricter requestField, which a calculator with a variable op does not match. A false
-// match here costs a score, and not just a trial.
-var contractField = regexp.MustCompile(`["']op["']|\b(?:memberId|userData)\b`)
+// mayBeMainFile reports whether a file of this name may be meant to read the requests. In a language with a
+// starter, that file has a known name. Any other that mentions a request is most likely a test.
+func mayBeMainFile(name string) bool {
+	for l := range Other {
+		if l.hasExtension(name) {
+			return OriginalName(name) == l.MainFile()
+		}
+	}
+	return true
+}
+
+var (
+	opField   = regexp.MustCompile(`\bop\b`)
+	dataField = regexp.MustCompile(`\b(?:memberId|userData)\b`)
+)
+
+// hasContractFields is stricter than requestField: a calculator has an op, and a web page has userData, but
+// neither has both. A false match here costs a score, and not just a trial.
+func hasContractFields(code []byte) bool { return opField.Match(code) && dataField.Match(code) }
 
 // hasBegunLesson reports whether the decoder or the range assignor is begun in content, in any language.
 func hasBegunLesson(content []byte) bool {
@@ -123,22 +147,6 @@ func hasBegunLesson(content []byte) bool {
 		}
 	}
 	return false
-}
-
-// readSource returns the text of a file in f. It returns nil if the file cannot be read or does not mention
-// the exercise, and once it has returned maxSearched bytes.
-func (s *search) readSource(f *folder, name string) []byte {
-	if !f.hasFile(name) || f.files[name].size > maxSource || s.searched > maxSearched {
-		return nil
-	}
-
-	content, _ := s.read(f, name)
-	content = toUTF8(normalize(content))
-	if !mentionsFunction(content) && !contractField.Match(content) {
-		return nil
-	}
-	s.searched += len(content)
-	return content
 }
 
 // mayBeWork reports whether a file of this name may hold code in any language.

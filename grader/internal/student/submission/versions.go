@@ -29,26 +29,38 @@ type source struct {
 const maxSearched = 1 << 20
 
 // findSources returns the sources among the files of the folders.
-func (r *reader) findSources(folders []*folder) []source {
-	r.loaded = 0
+func (s *search) findSources(folders []*folder) []source {
+	s.loaded, s.searched = 0, 0
+	isSource := func(content []byte) bool { return !isBinary(content) && mentionsFunction(content) }
 
 	var sources []source
-	searched := 0
 	for _, f := range folders {
 		for _, name := range f.fileNames() {
-			if searched > maxSearched || !mayBeSource(name, f.files[name].size) {
+			if !mayBeSource(name) {
 				continue
 			}
-
-			content, _ := r.read(f, name) // A file that cannot be read defines nothing.
-			content = toUTF8(normalize(content))
-			if !isBinary(content) && mentionsFunction(content) {
+			if content := s.readSource(f, name, isSource); content != nil {
 				sources = append(sources, source{path: path.Join(f.path, name), content: content})
-				searched += len(content)
 			}
 		}
 	}
 	return sources
+}
+
+// readSource returns the text of a file in f. It returns nil if the file is too large, cannot be read or
+// is not wanted, and once it has returned maxSearched bytes.
+func (s *search) readSource(f *folder, name string, isWanted func(content []byte) bool) []byte {
+	if !f.hasFile(name) || f.files[name].size > maxSource || s.searched > maxSearched {
+		return nil
+	}
+
+	content, _ := s.read(f, name)
+	content = toUTF8(normalize(content))
+	if !isWanted(content) {
+		return nil
+	}
+	s.searched += len(content)
+	return content
 }
 
 // versions returns the paths of the versions of the function for op, by language. s is the graded program.
@@ -212,9 +224,9 @@ func ListFiles(paths []string) string {
 
 // mayBeSource reports whether a file may be source code, even under a wrong name such as assign.go.txt
 // or assign.bak.
-func mayBeSource(name string, size int64) bool {
+func mayBeSource(name string) bool {
 	name = strings.ToLower(name)
 	isInName := func(part string) bool { return strings.Contains(name, part) }
 	isText := path.Ext(name) == "" || path.Ext(name) == ".txt" || isInName("assign.") || isInName("decode.")
-	return size <= maxSource && !IsJunk(name) && (isText || slices.ContainsFunc(workExtensions, isInName))
+	return !IsJunk(name) && (isText || slices.ContainsFunc(workExtensions, isInName))
 }
