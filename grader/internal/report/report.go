@@ -129,6 +129,9 @@ type Work struct {
 	// Bytes is the size of the student's own code, without the starter's.
 	Bytes int `json:"bytes"`
 
+	// Tokens is the size of that code in tokens. See submission.Language.WrittenTokens.
+	Tokens int `json:"tokens"`
+
 	// Fingerprint is a checksum for finding copies, or "". See submission.Files.Fingerprint.
 	Fingerprint string `json:"fingerprint"`
 

@@ -48,6 +48,25 @@ func (f Files) Fingerprint() string {
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(sums, ""))))
 }
 
+// WrittenTokens returns how many more tokens own, the result of OwnFiles, has than the starter's files of
+// the same names. Unlike a size in bytes, that leaves out comments and the declarations that were given.
+func (l Language) WrittenTokens(own Files) int {
+	starter := l.Starter()
+
+	written := 0
+	for name, content := range own {
+		written += max(0, countTokens(name, content)-countTokens(name, starter[path.Base(name)]))
+	}
+	return written
+}
+
+// countTokens returns the number of tokens in the first maxSource bytes of a file, without comments.
+func countTokens(name string, content []byte) int {
+	var lines strings.Builder
+	writeTokens(&lines, tokenIn(name), content[:min(len(content), maxSource)])
+	return strings.Count(lines.String(), "\n")
+}
+
 // maxSource is the size in bytes above which a file was not typed by hand. Tokenising such a file
 // would take too much memory.
 const maxSource = 1 << 18
@@ -99,7 +118,7 @@ var keywords = strings.Fields(`if elif else for while in of return break continu
 	try None null True true False false min max sorted reversed len range byte short int long
 	func switch case nil append make int16 int32 uint16 uint32`)
 
-// writeTokens writes the tokens that a pattern finds in source, with each identifier replaced by a
+// writeTokens writes the tokens that a pattern finds in source, one per line, with each identifier replaced by a
 // number, so that renaming does not change the result. Identifiers after a dot are kept, because most
 // are library names that affect behaviour, such as binary.LittleEndian and binary.BigEndian.
 func writeTokens(w io.Writer, token *regexp.Regexp, source []byte) {
