@@ -85,6 +85,9 @@ func (a *attempt) describeWork(r *report.Report) {
 	r.Work = &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
 	r.Work.Tokens = s.Language.WrittenTokens(own)
 	r.Work.Programs, r.Work.IsSolution = a.trials, s.IsSolution()
+
+	missing, handedIn := s.MissingHalf()
+	r.Work.Missing, r.Work.HandedIn = missing, submission.ShownPath(handedIn)
 	for _, name := range s.Binaries() {
 		r.Work.Binaries = append(r.Work.Binaries, text.EscapeLine(name))
 	}

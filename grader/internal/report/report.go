@@ -144,6 +144,11 @@ type Work struct {
 	// Ignored lists the files that may hold work which the score does not include.
 	Ignored []string `json:"ignored,omitempty"`
 
+	// Missing names the file of the decoder or of the range assignor, if the program has only the other.
+	// HandedIn is then the path of that other file.
+	Missing  string `json:"missing,omitempty"`
+	HandedIn string `json:"handedIn,omitempty"`
+
 	// Programs lists all programs of the upload, if it has several.
 	Programs Trials `json:"programs,omitempty"`
 }

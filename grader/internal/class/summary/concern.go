@@ -124,6 +124,9 @@ func (e Entry) otherWork() string {
 		return ""
 	}
 
+	if e.Work.Missing != "" {
+		line += fmt.Sprintf("; the graded program has %s, but no %s", e.Work.HandedIn, e.Work.Missing)
+	}
 	if e.Work.Ignored != nil {
 		line += "; see also " + submission.ListFiles(e.Work.Ignored)
 	}

@@ -2,6 +2,7 @@ package submission
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -100,6 +101,24 @@ func (s *Submission) isComplete() bool {
 		}
 	}
 	return s.Err == nil // With an error, nothing has been added yet.
+}
+
+// MissingHalf returns the name of the starter's file for the decoder or the range assignor, if the student has
+// handed in only the other one. handedIn is the path of that other file, in the form of Dir. Otherwise both
+// results are "".
+func (s *Submission) MissingHalf() (missing, handedIn string) {
+	for _, op := range lessonOps {
+		if _, file := s.Language.Function(op); slices.Contains(s.Added, file) {
+			missing = file
+		} else if name := cmp.Or(s.gradedFile(op), file); s.Files[name] != nil {
+			handedIn = path.Join(s.Dir, name)
+		}
+	}
+
+	if missing == "" || handedIn == "" {
+		return "", ""
+	}
+	return missing, handedIn
 }
 
 // mentionsFunction reports whether content has the name of one of the exercise's functions.
