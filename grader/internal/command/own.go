@@ -32,7 +32,7 @@ func (p pick) note() string {
 	}
 
 	reason := "its files are the newest"
-	if submission.CurrentStarter() != "" {
+	if submission.CurrentStarter() == p.paths[0] {
 		reason = "you are in it"
 	}
 	return fmt.Sprintf("Took %s, since %s. There is also work in %s.",

@@ -70,6 +70,9 @@ var ErrNoFolder = errors.New("there is no folder starter here. Go to the folder 
 // FindFolder returns the folder to grade. If named is not "", FindFolder returns it. Otherwise it picks
 // the CurrentStarter, or else the starter folder whose work has the newest files, and also returns the others
 // with work. Until there is any work, it picks the folder that was created last. The error is ErrNoFolder.
+//
+// Students of every language go into the folder named starter to read the exercise. So being there counts
+// only if it has work.
 func FindFolder(named string) (dir string, others []string, err error) {
 	if named != "" {
 		return named, nil, nil
@@ -80,7 +83,9 @@ func FindFolder(named string) (dir string, others []string, err error) {
 	}
 
 	begun := StartersWithWork()
-	if here := CurrentStarter(); here != "" {
+	here := CurrentStarter()
+	isOnlyReading := path.Base(here) == starterFolder && !slices.Contains(begun, here)
+	if here != "" && !isOnlyReading {
 		return here, slices.DeleteFunc(begun, func(dir string) bool { return dir == here }), nil
 	}
 	if begun == nil {
