@@ -83,3 +83,43 @@ func TestMissingChecksAreASecondProblem(t *testing.T) {
 		t.Errorf("named %q", got)
 	}
 }
+
+func TestAdviceOnAMisreadName(t *testing.T) {
+	t.Parallel()
+	const userData = 4
+
+	for name, bug := range map[string]struct{ old, new, want string }{
+		"length as the end": {old: "b[pos+2:pos+2+n]", new: "b[pos+2:max(pos+2, n)]", want: "start plus the length"},
+		"no step":           {old: "pos += 2 + n", new: "", want: "Each name takes up 2 bytes plus its length"},
+		"hang": {
+			old: "pos += 2 + n", new: "pos += 1 + n; defer func() { for failed := recover(); failed != nil; {} }()",
+			want: "A timeout at a later field fails its tests too",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := atSave(t, "go", userData)
+			file := filepath.Join(dir, "decode.go")
+			gradertest.WriteFile(t, file, strings.Replace(gradertest.ReadFile(t, file), bug.old, bug.new, 1))
+
+			screen := screenOf(t, gradeWith(t, dir, must(shipped()), impatient()))
+			checkContains(t, strings.Join(strings.Fields(screen), " "), bug.want)
+		})
+	}
+}
+
+// A verdict that would be too tall gives up what the marked bytes say too, and most of the printed lines.
+func TestTightVerdict(t *testing.T) {
+	t.Parallel()
+	const rule = "The length must come from"
+	r := grade(t, gradertest.Solution(t, screens["step-too-long"]...))
+	checkContains(t, screenOf(t, r), rule)
+
+	r.Problems[0].Case.Printed = "one\ntwo\nthree"
+	r.Problems = slices.Insert(r.Problems, 1, explain.Problem{Title: "Second"}, explain.Problem{Title: "Third"})
+	screen := screenOf(t, r)
+	checkContains(t, screen, "you take", "one ... and more", "2 bytes plus its length", "3. Third.")
+	if strings.Contains(screen, rule) {
+		t.Errorf("the rule is still there:\n%s", screen)
+	}
+}

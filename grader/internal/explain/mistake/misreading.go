@@ -120,11 +120,24 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 	}
 
 	named.Title = "You take " + subject(m) + " from the wrong bytes"
-	named.What, named.Hint = fieldWords[m.Field].place, ""
+	named.What, named.Hint = fieldWords[m.Field].place, arithmeticOf(m)
 	if m.InContent {
 		named.What = text.Capitalize(subject(m)) + " must start right after its length, and have that many bytes."
 	}
 	return named
+}
+
+// arithmeticOf returns the sum that gives the place of what is misread, or "". A student who believes that
+// the code follows the rule can check it against this sum. It is a fact about the format, since the
+// answers do not show which line is wrong.
+func arithmeticOf(m *misread.Misreading) string {
+	switch {
+	case m.InContent:
+		return "The end is the start plus the length."
+	case m.Field == misread.SecondName, m.Field == misread.ThirdName:
+		return "Each name takes up 2 bytes plus its length."
+	}
+	return ""
 }
 
 // nameWrongWidth returns the mistake of a number that comes from too few or too many bytes. The words are
