@@ -105,14 +105,28 @@ func (a *LabAdvice) Error() string { return a.Text }
 const gcPercent = 400
 
 // Main runs the command that the command line names, and exits. Commands end early if
-// somebody presses Ctrl+C.
+// somebody presses Ctrl+C, and a second Ctrl+C ends the program at once.
 func (p App) Main() {
 	debug.SetGCPercent(gcPercent)
 
+	exitAtSecondInterrupt()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	code := p.Run(ctx, Streams{Out: os.Stdout, Err: os.Stderr}, os.Args[1:])
 	stop()
 	os.Exit(code)
+}
+
+// exitAtSecondInterrupt lets the user end a command that does not notice the end of its context, as while
+// it reads an upload.
+func exitAtSecondInterrupt() {
+	interrupts := make(chan os.Signal, 2)
+	signal.Notify(interrupts, os.Interrupt)
+
+	go func() {
+		<-interrupts
+		<-interrupts
+		os.Exit(ExitError)
+	}()
 }
 
 // Run runs one command and returns its exit code.
