@@ -3,8 +3,8 @@
 # Copy to   .github/workflows/class.yml in your own copy of Muster. Delete ci.yml beside it, which
 #           tests Muster every night. Keep that repository private: it has the solutions and your
 #           students' work.
-# Commit    the platform's export and your gradebook, or a folder such as clones/. Git ignores a folder
-#           called submissions/ here. In each clone, first delete .git and programs/.
+# Commit    the platform's export and your gradebook, or a folder such as clones/. Use git add --force,
+#           since Git ignores zip and CSV files here. In each clone, first delete .git and programs/.
 # Secret    MUSTER_SEED, if you want to choose the seed: a whole number, such as 4815162342.
 # Run       it by hand, under Actions, and without the flag --out. Download the artifact "results",
 #           and begin with class.html.

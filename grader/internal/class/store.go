@@ -28,6 +28,7 @@ import (
 //
 //	class.html, class.csv, class.json, gradebook.csv, feedback.zip
 //	seed.txt
+//	.gitignore              see hideFromGit
 //	history.json            a gradebook.History
 //	part-1-of-1.json        a Manifest
 //	submissions/NAME.json   a record
@@ -48,6 +49,7 @@ const (
 	spreadsheetFile = "class.csv"
 	historyFile     = "history.json"
 	lockFile        = ".lock"
+	ignoreFile      = ".gitignore"
 )
 
 // record is the stored result of one upload.
@@ -103,6 +105,9 @@ func (s Store) Lock() (unlock func(), err error) {
 	if err := os.MkdirAll(s.Dir, 0o777); err != nil {
 		return nil, fmt.Errorf("creating the folder for the results: %w", err)
 	}
+	if err := s.hideFromGit(); err != nil {
+		return nil, fmt.Errorf("preparing the folder for the results: %w", err)
+	}
 
 	lock := flock.New(s.path(lockFile))
 	if isLocked, err := lock.TryLock(); err != nil {
@@ -111,6 +116,24 @@ func (s Store) Lock() (unlock func(), err error) {
 		return nil, fmt.Errorf("another run is writing to %s: wait for it, or choose another folder with --out", s.Dir)
 	}
 	return func() { _ = lock.Unlock() }, nil
+}
+
+// hideFromGit makes Git ignore the folder, so that an instructor who grades in a clone does not commit the
+// scores and the seed. It leaves a folder alone that has any file but results, such as a .gitignore.
+func (s Store) hideFromGit() error {
+	results := []string{lockFile}
+	if manifests := s.manifestFiles(); manifests != nil { // Without one, even a seed.txt may be the user's.
+		temporary, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles) // Glob fails only on a malformed pattern.
+		results = append(results, seedFile, summaryFile, historyFile, summary.StudentsFolder)
+		results = slices.Concat(results, manifests, temporary, classFiles)
+	}
+
+	entries, err := os.ReadDir(s.Dir)
+	isForeign := func(entry fs.DirEntry) bool { return !slices.Contains(results, entry.Name()) }
+	if err != nil || slices.ContainsFunc(entries, isForeign) {
+		return err
+	}
+	return os.WriteFile(s.path(ignoreFile), []byte("# Muster keeps scores and a secret seed here.\n*\n"), 0o666)
 }
 
 // Admit prepares the store for the run that p describes. book is the gradebook to fill in, or nil.

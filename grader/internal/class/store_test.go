@@ -1,0 +1,37 @@
+package class
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/gradertest"
+)
+
+func TestOnlyAFolderOfResultsIgnoresItself(t *testing.T) {
+	earlier := func() string { return run(t, fakeBatch(t, fakeClass(t, 1), Whole)) }
+
+	for name, test := range map[string]struct {
+		dir       string
+		isIgnored bool
+	}{
+		"new":                 {dir: filepath.Join(t.TempDir(), "a", "b"), isIgnored: true},
+		"empty":               {dir: t.TempDir(), isIgnored: true},
+		"earlier results":     {dir: earlier(), isIgnored: true},
+		"results and notes":   {dir: tree{"notes.md": ""}.Write(t, earlier())},
+		"the user's own seed": {dir: tree{"seed.txt": "1"}.Write(t, t.TempDir())},
+		"a repository":        {dir: tree{".git/HEAD": ""}.Write(t, t.TempDir())},
+		"the user's rules":    {dir: tree{".gitignore": "*.csv\n"}.Write(t, t.TempDir())},
+	} {
+		unlock, err := Store{Dir: test.dir}.Lock()
+		if err != nil {
+			t.Fatal(err)
+		}
+		unlock()
+
+		rules := gradertest.ReadTree(t, test.dir)[".gitignore"]
+		if strings.HasSuffix(rules, "\n*\n") != test.isIgnored {
+			t.Errorf("%s: .gitignore has %q", name, rules)
+		}
+	}
+}
