@@ -110,11 +110,7 @@ func (s screen) offerOtherWork(r *Report, style Style) {
 	if len(r.OtherStarters) > 0 {
 		s.Wrap("note: ", "To take another folder, name it:")
 	}
-	for _, dir := range r.OtherStarters {
-		in := style.Invocation
-		in.Folder = dir
-		s.Paste("        " + in.Command(command))
-	}
+	offerFolders(s.Screen, command, r.OtherStarters, style.Invocation)
 	OfferWorkBeside(s.Screen, r.Beside, style.Invocation)
 }
 
@@ -126,8 +122,13 @@ func OfferWorkBeside(s *text.Screen, dirs []string, in text.Invocation) {
 
 	s.Gap()
 	s.Wrap("note: ", "There is work outside the starter folders, which was not run. To grade it:")
+	offerFolders(s, "grade", dirs, in)
+}
+
+// offerFolders shows a command once for each folder, below a note.
+func offerFolders(s *text.Screen, command string, dirs []string, in text.Invocation) {
 	for _, dir := range dirs {
 		in.Folder = dir
-		s.Paste("        " + in.Command("grade"))
+		s.Paste("        " + in.Command(command))
 	}
 }

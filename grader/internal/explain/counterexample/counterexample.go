@@ -118,38 +118,45 @@ type Cases []*Case
 // Send abandons a batch of requests when the batch gets expensive, so that time is left for
 // shrinking. A program that answers at ordinary speed does not reach these limits.
 const (
-	MaxCrashes = 12 // Restarting a process takes as long as thousands of answers.
+	maxCrashes = 12 // Restarting a process takes as long as thousands of answers.
 	maxTook    = 300 * time.Millisecond
 )
 
 // Send sends requests to a program, and returns a case for each, in order. It stops early after
-// MaxCrashes crashes, once the answers have taken more than maxTook in total, when the program runs
+// maxCrashes crashes, once the answers have taken more than maxTook in total, when the program runs
 // out of time or memory, or when a request cannot be sent.
 func Send(ctx context.Context, program group.Leader, requests []group.Request) Cases {
-	return sendUntil(ctx, program, slices.Values(requests), func(*Case) bool { return false })
+	cases, _ := SendInTime(ctx, program, requests)
+	return cases
+}
+
+// SendInTime is like Send, and also says why requests are left over. inTime is true if none is, or if
+// the reason is the number of crashes.
+func SendInTime(ctx context.Context, program group.Leader, requests []group.Request) (cases Cases, inTime bool) {
+	cases, crashes := sendUntil(ctx, program, slices.Values(requests), func(*Case) bool { return false })
+	return cases, len(cases) == len(requests) || crashes == maxCrashes
 }
 
 // Gather is like Send, but also stops when there are enough wrong answers for an explanation, and at a
 // crash on invalid bytes. Students write the checks for such bytes last, so nearly every draft would go
-// on to crash MaxCrashes times and show nothing new. In Java, that is a fifth of the student's wait.
+// on to crash maxCrashes times and show nothing new. In Java, that is a fifth of the student's wait.
 func Gather(ctx context.Context, program group.Leader, requests iter.Seq[group.Request]) Cases {
 	const enoughWrong = 120
 
 	wrong := 0
-	return sendUntil(ctx, program, requests, func(c *Case) bool {
+	cases, _ := sendUntil(ctx, program, requests, func(c *Case) bool {
 		if c.Wrong() {
 			wrong++
 		}
 		return wrong == enoughWrong || c.Expected.Refusal != "" && c.Got.HasFault(group.Exited)
 	})
+	return cases
 }
 
-// sendUntil is like Send, but also stops after a case that satisfies isLast.
+// sendUntil is like Send, but also stops after a case that satisfies isLast, and counts the crashes.
 func sendUntil(
 	ctx context.Context, program group.Leader, requests iter.Seq[group.Request], isLast func(*Case) bool,
-) Cases {
-	var cases Cases
-	var crashes int
+) (cases Cases, crashes int) {
 	var took time.Duration
 
 	// The time of a process's first answer is not counted, since its runtime may still be loading code.
@@ -170,11 +177,11 @@ func sendUntil(
 		}
 		isWarm = !answer.IsLost()
 
-		if isLast(c) || crashes == MaxCrashes || took > maxTook || c.IsSlowFailure() {
+		if isLast(c) || crashes == maxCrashes || took > maxTook || c.IsSlowFailure() {
 			break
 		}
 	}
-	return cases
+	return cases, crashes
 }
 
 // IsSlowFailure reports whether the program has used up its time or its memory.

@@ -47,9 +47,8 @@ func withOtherOrders(
 		}
 	}
 
-	// Send also gives up after many crashes. A sort key that fits only one style of ids causes those.
-	sent := counterexample.Send(ctx, program, requests)
-	inTime = len(sent) == len(requests) || len(sent.WithFault(group.Exited)) == counterexample.MaxCrashes
+	// Many crashes are no reason for doubt, since a sort key that fits only one style of ids causes them.
+	sent, inTime := counterexample.SendInTime(ctx, program, requests)
 	return slices.Concat(cases, sent.Filter(hasAssignment)), inTime
 }
 

@@ -71,21 +71,27 @@ func hasGoFunction(source []byte, function string) bool {
 func (s *Submission) GoImports() []string {
 	var paths []string
 	for name, content := range s.Files {
-		file, err := parser.ParseFile(token.NewFileSet(), name, string(content), parser.ImportsOnly)
-		if err != nil || !Go.hasExtension(name) {
-			continue
-		}
-		if file.Name.Name == "main" && path.Dir(name) != s.MainPackage {
-			continue
-		}
-
-		for _, spec := range file.Imports {
-			imported, _ := strconv.Unquote(spec.Path.Value) // The parser has already checked the literal.
-			paths = append(paths, imported)
+		if Go.hasExtension(name) && (path.Dir(name) == s.MainPackage || !isInPackageMain(content)) {
+			paths = append(paths, goImportsOf(content)...)
 		}
 	}
 	slices.Sort(paths)
 	return slices.Compact(paths)
+}
+
+// goImportsOf returns the paths that Go source imports, or nil if its imports cannot be parsed.
+func goImportsOf(source []byte) []string {
+	file, err := parser.ParseFile(token.NewFileSet(), "", string(source), parser.ImportsOnly)
+	if err != nil {
+		return nil
+	}
+
+	var paths []string
+	for _, spec := range file.Imports {
+		imported, _ := strconv.Unquote(spec.Path.Value) // The parser has already checked the literal.
+		paths = append(paths, imported)
+	}
+	return paths
 }
 
 // goRoot returns the root folder of a Go program, and the path from that root to the main package.

@@ -58,18 +58,22 @@ func (s *Submission) packages() []*folder {
 	return imported
 }
 
-// importPatterns match the code that names the folders from which a program takes other code. In Java,
-// that is any qualified name of a class. In Go, it is a line of an import declaration.
-var importPatterns = map[Language]*regexp.Regexp{
-	Go:         regexp.MustCompile(`(?m)^\s*(?:import\s+)?(?:[\w.]+\s+)?".*"\s*$`),
-	Python:     importLine,
-	JavaScript: importLine,
-	Java:       regexp.MustCompile(`(?:\w+\.)+[A-Z*]`),
+// importsIn returns the pieces of code that name the folders from which a program takes other code. In Java,
+// that is any qualified name of a class.
+func (l Language) importsIn(code []byte) []string {
+	switch l {
+	case Go:
+		return goImportsOf(code)
+	case Java:
+		return qualifiedClass.FindAllString(string(code), -1)
+	}
+	return importLine.FindAllString(string(code), -1)
 }
 
 var (
-	importLine = regexp.MustCompile(`(?m)^\s*(?:import|from)\b.*|\b(?:require\(|from )["']\..*`)
-	importWord = regexp.MustCompile(`[\w-]+`)
+	qualifiedClass = regexp.MustCompile(`(?:\w+\.)+[A-Z*]`)
+	importLine     = regexp.MustCompile(`(?m)^\s*(?:import|from)\b.*|\b(?:require\(|from )["']\..*`)
+	importWord     = regexp.MustCompile(`[\w-]+`)
 )
 
 // A nameSet has the words of a program's imports.
@@ -99,9 +103,9 @@ func (l Language) importedNames(files Files) nameSet {
 			continue
 		}
 
-		for _, line := range importPatterns[l].FindAll(head, -1) {
-			for _, word := range importWord.FindAll(line, -1) {
-				names[string(word)] = true
+		for _, line := range l.importsIn(head) {
+			for _, word := range importWord.FindAllString(line, -1) {
+				names[word] = true
 			}
 		}
 	}
