@@ -116,9 +116,9 @@ func TestTightVerdict(t *testing.T) {
 	checkContains(t, screenOf(t, r), rule)
 
 	r.Problems[0].Case.Printed = "one\ntwo\nthree"
-	r.Problems = slices.Insert(r.Problems, 1, explain.Problem{Title: "Second"}, explain.Problem{Title: "Third"})
+	r.Problems = slices.Insert(r.Problems, 1, slices.Repeat([]explain.Problem{{Title: "Another"}}, 3)...)
 	screen := screenOf(t, r)
-	checkContains(t, screen, "you take", "one ... and more", "2 bytes plus its length", "3. Third.")
+	checkContains(t, screen, "you take", "one ... and more", "2 bytes plus its length", "4. Another.")
 	if strings.Contains(screen, rule) {
 		t.Errorf("the rule is still there:\n%s", screen)
 	}
