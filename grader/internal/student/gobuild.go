@@ -170,12 +170,17 @@ func (p *Program) modulePath(tools toolchain) string {
 // importedAs infers the module path from the program's imports, or returns "". For example, if the
 // program has a folder wire and imports "exercise/starter/wire", the path is "exercise/starter".
 func (p *Program) importedAs(tools toolchain) string {
+	const maxImport = 1 << 10 // No real path is longer, and looking up each suffix takes quadratic time.
+
 	folders := map[string]bool{}
 	for name := range p.Files {
 		folders[path.Dir(name)] = true
 	}
 
 	for _, imported := range p.GoImports() {
+		if len(imported) > maxImport {
+			continue
+		}
 		for i, c := range imported {
 			if c == '/' && folders[imported[i+1:]] && !tools.isStandard(imported) {
 				return imported[:i]

@@ -173,9 +173,16 @@ func OriginalName(name string) string {
 // ignoreClashingCopies moves an edited copy of a starter file, such as "assign (1).go", from s.Files to
 // s.Ignored, if it could not be compiled together with its original.
 func (s *Submission) ignoreClashingCopies() {
+	// Each original is read once, since it may be large and have a thousand copies.
+	defined := map[string][]string{}
+	for name := range Go.Starter() {
+		isAbsent := func(function string) bool { return !Go.defines(s.Files[name], function) }
+		defined[name] = slices.DeleteFunc(append(Go.functionsIn(name), "main"), isAbsent)
+	}
+
 	for _, name := range s.Files.Names() {
 		original := OriginalName(name)
-		if _, exists := s.Files[original]; exists && original != name && s.clashes(name, original) {
+		if _, exists := s.Files[original]; exists && original != name && s.clashes(name, defined[original]) {
 			delete(s.Files, name)
 			s.Ignored = append(s.Ignored, path.Join(s.Dir, name))
 		}
@@ -183,17 +190,16 @@ func (s *Submission) ignoreClashingCopies() {
 }
 
 // clashes reports whether a file with the name of a copy would break the build. In Java, no class can
-// have such a name. In Go the file may be a helper, unless it is empty or repeats a function.
-func (s *Submission) clashes(name, original string) bool {
+// have such a name. In Go the file may be a helper, unless it is empty or repeats one of the functions
+// that its original defines.
+func (s *Submission) clashes(name string, functions []string) bool {
 	if s.Language != Go {
 		return s.Language == Java
 	}
 
-	isInBoth := func(function string) bool {
-		return Go.defines(s.Files[name], function) && Go.defines(s.Files[original], function)
-	}
+	isRepeated := func(function string) bool { return Go.defines(s.Files[name], function) }
 	isEmpty := len(bytes.TrimSpace(Go.WithoutComments(s.Files[name]))) == 0
-	return isEmpty || slices.ContainsFunc(append(Go.functionsIn(original), "main"), isInBoth)
+	return isEmpty || slices.ContainsFunc(functions, isRepeated)
 }
 
 // checkCopies returns an error if a starter file is there only as several copies, such as assign-1.go

@@ -102,14 +102,21 @@ func tokenIn(name string) *regexp.Regexp {
 // These patterns match one token: a comment, a string, an identifier or anything else. Each kind
 // has a capture group. Text in triple quotes counts as a comment. In Python, a
 // string can have a prefix such as f.
+//
+// One match takes linear time, but all matches together do not if an alternative can read far ahead and
+// then fail. So a comment that is never closed ends with the file, and such a string with its line. Both
+// count as "anything else", since their opening may be a part of a regular expression in JavaScript.
 var (
-	scriptToken = regexp.MustCompile(`(#.*|\pL{0,2}(?s:""".*?"""|'''.*?'''))|(\pL{0,2}(?:` + quoted + `))|` + codeToken)
-	cLikeToken  = regexp.MustCompile(`(//.*|(?s:/\*.*?\*/))|(` + quoted + "|`[^`]*`)|" + codeToken)
+	scriptToken = regexp.MustCompile(`(#.*|\pL{0,2}(?s:""".*?"""|'''.*?'''))|(\pL{0,2}(?:` + quoted + `))|` +
+		`(` + identifier + `)|(` + otherToken + `)`)
+	cLikeToken = regexp.MustCompile(`(//.*|(?s:/\*.*?\*/))|(` + quoted + "|`[^`]*`)|" +
+		`(` + identifier + `)|((?s:/\*.*)|` + otherToken + `)`)
 )
 
 const (
-	quoted    = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
-	codeToken = `([\pL_$][\pL\d_$]*)|(\w+|[^\s;])`
+	quoted     = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
+	identifier = `[\pL_$][\pL\d_$]*`
+	otherToken = `["'].*|\w+|[^\s;]`
 )
 
 // keywords are the keywords and built-ins of the four languages that decide what a program

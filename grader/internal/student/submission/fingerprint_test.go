@@ -87,3 +87,19 @@ func TestStartersAreNobodysCopy(t *testing.T) {
 		}
 	}
 }
+
+// If each opening were a token of its own, each would be followed by a search for its end.
+func TestUnclosedTextIsOneToken(t *testing.T) {
+	for _, test := range []struct{ file, source string }{
+		{file: "a.js", source: "/* a /* b\n/* c"},
+		{file: "a.go", source: `"a \" b \" c`},
+		{file: "a.py", source: `'a \' b \' c`},
+	} {
+		if got := tokenIn(test.file).FindString(test.source); got != test.source {
+			t.Errorf("the first token of %q is %q", test.source, got)
+		}
+		if got := codeOf(test.file, []byte(test.source)); string(got) != test.source {
+			t.Errorf("the code of %q is %q", test.source, got)
+		}
+	}
+}

@@ -1,0 +1,53 @@
+package submission
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"muster/grader/internal/kafka/group"
+)
+
+// repeatedTexts begin a match of one of this package's patterns again and again, and mostly never end it.
+var repeatedTexts = map[Language]map[string]string{
+	Go:         {"code": "n = f(a, 1)\n", "comment": "/* ", "string": `\"`},
+	Python:     {"string": `r\'`, "triple quotes": `\""" ''`, "stub": "f() ", "import": " \n"},
+	JavaScript: {"template": "\\`", "definition": ",assignRange(", "import": `require("./`},
+	Java:       {"definition": "static assignRange ", "import": "a."},
+}
+
+// BenchmarkReading reads programs with a file of the largest size that is searched, and with one of a quarter
+// of that size. The metric growth is the ratio of the times: 4 is linear, and 16 is quadratic.
+func BenchmarkReading(b *testing.B) {
+	for l := range Other {
+		for name, text := range repeatedTexts[l] {
+			b.Run(l.String()+"/"+name, func(b *testing.B) {
+				var small, large time.Duration
+				for b.Loop() {
+					small += timeToRead(b, l, text, maxSource/4)
+					large += timeToRead(b, l, text, maxSource)
+				}
+				b.ReportMetric(float64(large)/float64(small), "growth")
+			})
+		}
+	}
+}
+
+// timeToRead returns how long it takes to find and describe a program whose assignor is filled up with text
+// to size bytes. A backup in its folder makes the search read the imports too.
+func timeToRead(b *testing.B, l Language, text string, size int) time.Duration {
+	_, file := l.Function(group.Assign)
+	content := code(l, group.Assign, "Assign") + "\n" + strings.Repeat(text, size)
+	dir := writeFolder(b, merged(halfFinished(l, texts{file: content[:size]}), in("backup", reformatted(l))))
+
+	began := time.Now()
+	u, err := Open(dir)
+	if err != nil {
+		b.Fatal(err)
+	}
+	s := u.Programs[0]
+	u.OtherVersions(s, lessonOps)
+	s.OwnFiles().Fingerprint()
+	s.uses(file)
+	return time.Since(began)
+}
