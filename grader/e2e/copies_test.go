@@ -17,7 +17,7 @@ import (
 func areCopies(dir string) bool {
 	s := must(submission.Read(dir))
 	r := report.New(dir)
-	r.Work = &report.Work{Tokens: s.Language.WrittenTokens(s.OwnFiles())}
+	r.Work = &report.Work{IsShort: s.Language.IsShort(s.OwnFiles())}
 
 	class := summary.New()
 	for range 2 {

@@ -83,7 +83,7 @@ func (a *attempt) describeWork(r *report.Report) {
 
 	own := s.OwnFiles()
 	r.Work = &report.Work{Language: s.Language.String(), Bytes: own.Size(), Fingerprint: own.Fingerprint()}
-	r.Work.Tokens = s.Language.WrittenTokens(own)
+	r.Work.IsShort = s.Language.IsShort(own)
 	r.Work.Programs, r.Work.IsSolution = a.trials, s.IsSolution()
 
 	missing, handedIn := s.MissingHalf()

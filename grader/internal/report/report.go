@@ -129,8 +129,8 @@ type Work struct {
 	// Bytes is the size of the student's own code, without the starter's.
 	Bytes int `json:"bytes"`
 
-	// Tokens is the size of that code in tokens. See submission.Language.WrittenTokens.
-	Tokens int `json:"tokens"`
+	// IsShort is true if that code is too short for an equal Fingerprint to suggest a copy.
+	IsShort bool `json:"short,omitempty"`
 
 	// Fingerprint is a checksum for finding copies, or "". See submission.Files.Fingerprint.
 	Fingerprint string `json:"fingerprint"`

@@ -227,27 +227,19 @@ func (c *Class) Finish(previous *Class) {
 	}
 }
 
-// minCopyTokens is the smallest Work.Tokens of a possible copy. Beginners who follow the exercise write the
-// same code: about 20 tokens for the version, and 60 with one topic. A terse whole decoder or assignor
-// has about 100.
-const minCopyTokens = 80
-
 func (c *Class) findSame() {
 	byProgram := map[string][]string{}
 	for _, e := range c.Submissions {
-		if e.Work == nil {
-			continue
-		}
-		if e.Work.Tokens >= minCopyTokens {
+		if e.Work == nil || !e.Work.IsShort {
 			byProgram[e.Program] = append(byProgram[e.Program], e.Name)
 		}
-		if e.Work.IsSolution {
+		if e.Work != nil && e.Work.IsSolution {
 			c.SameAsSolution = append(c.SameAsSolution, e.Name)
 		}
 	}
 
-	for _, names := range byProgram {
-		if len(names) > 1 {
+	for program, names := range byProgram {
+		if program != "" && len(names) > 1 {
 			c.Same = append(c.Same, names)
 		}
 	}

@@ -51,8 +51,6 @@ func smallClass() *Class {
 	broken.Next = "The program does not compile."
 	noProgram := report.New("x")
 	noProgram.Next = "There is no program in finn."
-	copied := graded(85, numericOrder)
-	copied.Work = &report.Work{Tokens: minCopyTokens}
 
 	late := export.Upload{
 		Name: "eve", Students: []export.Student{{Name: "Eve", ID: "7"}, {Name: "Flo", ID: "8"}},
@@ -67,8 +65,8 @@ func smallClass() *Class {
 
 	c := New()
 	c.Add(Entry{Upload: of("ada"), Program: "2", Cell: "25"}, graded(100))
-	c.Add(Entry{Upload: of("ben-10"), Program: "4", Cell: "21.25"}, copied)
-	c.Add(Entry{Upload: of("ben-2"), Program: "4", Cell: "23,00", GraderError: "no page"}, copied)
+	c.Add(Entry{Upload: of("ben-10"), Program: "4", Cell: "21.25"}, graded(85, numericOrder))
+	c.Add(Entry{Upload: of("ben-2"), Program: "4", Cell: "23,00", GraderError: "no page"}, graded(85, numericOrder))
 	c.Add(Entry{Upload: of("cem"), Cell: "EX"}, broken)
 	c.Add(Entry{Upload: late, Cell: "1.5"}, graded(6, explain.Problem{ID: mistake.HardCoded, Title: "You use a table"}))
 	c.Add(Entry{Upload: of("finn")}, noProgram)
@@ -101,7 +99,6 @@ func classOf(s string) *Class {
 	c.Add(Entry{Upload: of(s + "2")}, graded(50, problem))
 	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, report.New(s))
 	c.Finish(nil)
-	c.Same = [][]string{{s, s}}
 	c.Skipped = []string{s}
 	c.Gradebook = &gradebook.Outcome{Column: s, Kept: remarks, Replaced: remarks, Missing: remarks, Unmatched: remarks}
 	return c

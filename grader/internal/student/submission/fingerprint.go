@@ -48,16 +48,22 @@ func (f Files) Fingerprint() string {
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(sums, ""))))
 }
 
-// WrittenTokens returns how many more tokens own, the result of OwnFiles, has than the starter's files of
-// the same names. Unlike a size in bytes, that leaves out comments and the declarations that were given.
-func (l Language) WrittenTokens(own Files) int {
-	starter := l.Starter()
+// IsShort reports whether own, the result of OwnFiles, has so little code that two students may well write
+// the same. It counts the tokens beyond those of the starter's files, since a size in bytes would include
+// the comments and declarations that were given.
+func (l Language) IsShort(own Files) bool {
+	// A beginner who follows the exercise writes about 20 tokens for the version, and 60 with one topic. A
+	// terse whole decoder or assignor has about 100.
+	const minTokens = 80
 
-	written := 0
+	starter, written := l.Starter(), 0
 	for name, content := range own {
 		written += max(0, countTokens(name, content)-countTokens(name, starter[path.Base(name)]))
+		if written >= minTokens {
+			return false
+		}
 	}
-	return written
+	return true
 }
 
 // countTokens returns the number of tokens in the first maxSource bytes of a file, without comments.
