@@ -72,6 +72,31 @@ func TestAllocatingBeforeChecking(t *testing.T) {
 	}
 }
 
+func TestCatchingAFailedAllocation(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("the allocation does not fail on macOS")
+	}
+	const fills = `try { Buffer.alloc(n).forEach((_, i, b) => b[i] = metadata[i]); } catch { throw new Error("bad"); }`
+
+	files := solutionIn(t, "javascript")
+	files["decode.js"] = strings.Replace(files["decode.js"], "if (n", fills+"if (n", 1)
+	if r := grade(t, files.Write(t, t.TempDir())); r.Points != 100 {
+		t.Errorf("%d points. %s", r.Points, r.Next)
+	}
+}
+
+// This draft has no check yet, so it returns two billion bytes.
+func TestReturningAHugeBuffer(t *testing.T) {
+	const unchecked = "position + length > metadata.length ? Buffer.alloc(length) : take(length)"
+
+	files := solutionIn(t, "javascript")
+	files["decode.js"] = strings.Replace(files["decode.js"], "take(length)", unchecked, 1)
+	r := gradeWith(t, files.Write(t, t.TempDir()), must(shipped()), final())
+	if got := namedIn(r); !slices.Equal(got, []string{"bad-bytes-accepted"}) {
+		t.Errorf("named %q", got)
+	}
+}
+
 // solutionIn returns the files of the course's solution in a language.
 func solutionIn(t *testing.T, language string) gradertest.Tree {
 	if language == "go" {

@@ -50,7 +50,7 @@ func (p *Program) resources(limits Limits) sandbox.Limits {
 	if p.static {
 		resources.Memory = limits.Memory
 	}
-	if p.static || p.Language == submission.JavaScript {
+	if p.static || p.Language == submission.JavaScript && !limits.refusesUnused {
 		resources.Unused = maxUnused
 	}
 	return resources

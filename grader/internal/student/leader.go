@@ -11,6 +11,7 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 )
 
 // A Leader sends requests to a student's program, one at a time. It reuses one process until that
@@ -52,6 +53,9 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 
 	used := l.process
 	first, err := l.sendOnce(ctx, req)
+	if l.program.Language == submission.JavaScript && first.ExceedsLimit() && claimsHugeData(req) {
+		return l.retryWithoutUnused(ctx, req, first)
+	}
 	if used == nil || !first.HasCause(group.OutOfMemory) || used.calls <= manyCalls {
 		return first, err
 	}
@@ -73,6 +77,23 @@ func (l *Leader) sendAlone(ctx context.Context, req group.Request) (group.Answer
 
 	alone.limits.delaysGC = true
 	return alone.sendOnce(ctx, req)
+}
+
+// retryWithoutUnused repeats a request in a process that does not get maxUnused. It returns first, the
+// answer so far, unless the program now answers.
+//
+// That allowance must not cost points. But a decoder that fills a buffer before it checks the length runs
+// into a limit if it gets the buffer, whereas it may catch the error of a failed allocation.
+func (l *Leader) retryWithoutUnused(ctx context.Context, req group.Request, first group.Answer) (group.Answer, error) {
+	alone := l.program.Leader(l.limits)
+	defer alone.Close()
+
+	alone.limits.refusesUnused = true
+	second, err := alone.sendOnce(ctx, req)
+	if second.Fault != nil {
+		return first, err
+	}
+	return second, err
 }
 
 func claimsHugeData(req group.Request) bool {

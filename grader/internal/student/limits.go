@@ -42,8 +42,9 @@ type Limits struct {
 	// Every run that counts for a score uses 0.
 	HashSeed int
 
-	isShort  bool // isShort is set by WithShortTimeout.
-	delaysGC bool // delaysGC is set by Leader.sendAlone.
+	isShort       bool // isShort is set by WithShortTimeout.
+	delaysGC      bool // delaysGC is set by Leader.sendAlone.
+	refusesUnused bool // refusesUnused is set by Leader.retryWithoutUnused.
 }
 
 // DefaultLimits returns limits that even a slow but correct program meets easily.
