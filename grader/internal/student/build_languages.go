@@ -47,9 +47,9 @@ const pythonMain = `import os, site, sys; site.setquit(); del sys.argv[0]; ` +
 //
 // The sandbox cannot set this limit beforehand. Since version 12, macOS counts the whole address space
 // against RLIMIT_DATA, which can be hundreds of GiB in a new process, and it refuses a limit below that
-// size (dosetrlimit in XNU). So the script finds the size by the lowest limit that is accepted. If none
-// is, the program runs without one. The current folder is left out of sys.path, since a student may have
-// a resource.py.
+// size (dosetrlimit in XNU). So the script finds the size by the lowest limit that is accepted. If anything
+// fails, the program runs without a limit. The current folder is left out of sys.path, since a student may
+// have a resource.py.
 const pythonMemoryLimit = `
 def limit_memory(allowed, step=256 << 20, largest=1 << 40):
     import sys
@@ -67,7 +67,10 @@ def limit_memory(allowed, step=256 << 20, largest=1 << 40):
         resource.setrlimit(resource.RLIMIT_DATA, (limit, hard))
         return
 
-limit_memory(%d)
+try:
+    limit_memory(%d)
+except Exception:
+    pass
 del limit_memory
 `
 

@@ -4,7 +4,9 @@ package student
 
 import (
 	"errors"
+	"fmt"
 	"os"
+	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
@@ -59,5 +61,31 @@ func TestWithoutScripts(t *testing.T) {
 				t.Errorf("the runtime is %q, and the error: %v", name, err)
 			}
 		})
+	}
+}
+
+// Linux accepts any limit, so a stand-in for the module resource refuses those that macOS would.
+func TestPythonMemoryLimitOnMacOS(t *testing.T) {
+	const kernel = `
+import sys
+class resource:
+    RLIMIT_DATA, RLIM_INFINITY, soft = 2, -1, 0
+    def getrlimit(_): return -1, -1
+    def setrlimit(_, limits):
+        if limits[0] < %d << 20: raise ValueError()
+        resource.soft = limits[0] >> 20
+sys.modules["resource"] = resource
+`
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip(err)
+	}
+
+	// The sizes are in MiB: the address space of a new process, and the limit that it gets.
+	for size, want := range map[int]int{400<<10 + 100: 402 << 10, 32<<10 + 1: 34 << 10, 5 << 20: 0} {
+		script := fmt.Sprintf(kernel+pythonMemoryLimit+"print(resource.soft)", size, 2<<30)
+		output, err := exec.Command("python3", "-c", script).CombinedOutput()
+		if err != nil || string(output) != fmt.Sprintln(want) {
+			t.Errorf("at %d MiB: got %s and %v, want %d", size, output, err, want)
+		}
 	}
 }

@@ -131,7 +131,7 @@ type Limits struct {
 	Memory uint64
 
 	// Unused is how many bytes a process may allocate beyond Memory, as long as it does not touch
-	// them.
+	// them. Windows limits only the sum of the two.
 	Unused uint64
 
 	// Disk limits the size of the program's files, in bytes.

@@ -44,5 +44,5 @@ func claimUser() (uid int, release func(), err error) { return 0, func() {}, nil
 
 func (box *Sandbox) describe() []string {
 	return []string{"a scratch folder and a clean environment; it runs as the grader's user",
-		"not prevented: it can read, write and connect to whatever that user can, and take any amount of memory"}
+		"not prevented: it can read, write and connect to whatever that user can, and fill the memory"}
 }

@@ -17,8 +17,8 @@ func newSession(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{CreationFlags: windows.CREATE_NEW_PROCESS_GROUP}
 }
 
-// treeKiller puts the process into a job object, and returns a function that kills all processes in
-// the job. If no job can be created, the function kills only the process itself.
+// treeKiller puts the process into a job object with a memory limit, and returns a function that kills
+// all processes in the job. If no job can be created, the function kills only the process itself.
 func treeKiller(process *os.Process, l Limits) func() {
 	job, err := newJob(process, l)
 	if err != nil {
