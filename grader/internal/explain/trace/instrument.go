@@ -29,7 +29,7 @@ func instrument(files submission.Files, names []string, recorderPath string) sub
 		in := &instrumenter{fset: token.NewFileSet(), name: name}
 		file, err := parser.ParseFile(in.fset, name, files[name], 0)
 		// The program has been built, so a file that does not parse is not part of the build.
-		if err != nil || path.Ext(name) != ".go" {
+		if err != nil || path.Ext(name) != ".go" || isTooDeep(file) {
 			continue
 		}
 
@@ -42,6 +42,19 @@ func instrument(files submission.Files, names []string, recorderPath string) sub
 		}
 	}
 	return changed
+}
+
+// isTooDeep reports whether a file's syntax is nested more deeply than a person would write it. Finding
+// the variables of an expression takes time that is quadratic in its depth.
+func isTooDeep(file *ast.File) bool {
+	const maxDepth = 500
+
+	depth := 0
+	ast.PreorderStack(file, nil, func(_ ast.Node, stack []ast.Node) bool {
+		depth = max(depth, len(stack))
+		return depth <= maxDepth
+	})
+	return depth > maxDepth
 }
 
 // An instrumenter collects the recorder calls to insert into one Go file.
@@ -185,7 +198,9 @@ func (in *instrumenter) returns(function *ast.FuncType, body *ast.BlockStmt) {
 // body. They cannot if a variable of the signature hides one of them, as in "func(topic string) topic",
 // or if they have a struct tag. The receiver may be nil.
 func canRepeatResults(function *ast.FuncType, receiver *ast.FieldList) bool {
-	if function.Results.NumFields() == 0 {
+	const maxResults = 16 // Thousands of results that share a long type would fill the grader's memory.
+
+	if n := function.Results.NumFields(); n == 0 || n > maxResults {
 		return false
 	}
 

@@ -118,7 +118,10 @@ func (r *reader) goRoot(f *folder, s *Submission) (root *folder, mainPackage str
 }
 
 // isBelow reports whether a path is dir or lies in it.
-func isBelow(name, dir string) bool { return strings.HasPrefix(name+"/", dir+"/") }
+func isBelow(name, dir string) bool {
+	rest, ok := strings.CutPrefix(name, dir)
+	return ok && (rest == "" || rest[0] == '/')
+}
 
 // maxHead is how many bytes of a source file are searched for its package and its imports.
 const maxHead = 16 << 10
