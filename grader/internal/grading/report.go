@@ -156,6 +156,7 @@ func (a *attempt) withoutDoubtfulZero(r *report.Report) *report.Report {
 
 	// Only the score is withheld. What is wrong with the program still helps the student.
 	if r.Verdict == report.Broken {
+		withheld.Next += " It does not build or does not start."
 		withheld.Build, withheld.Notes = r.Build, []string{r.Next}
 	} else if r.InWrittenCode() != nil {
 		withheld.Problems, withheld.Exercise = r.Problems, r.Exercise

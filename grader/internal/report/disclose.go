@@ -74,7 +74,8 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	switch {
 	case r.HasRun() && d == Counts:
 		out.Next = fmt.Sprintf("%d of %d tests passed.", r.Passed, r.Total)
-	case r.HasRun(), r.Build.Own && r.Verdict == NotGraded:
+	case r.HasRun():
+	case r.Build.Own && r.Verdict == NotGraded: // Next says why, and quotes no output.
 	case r.Build.Own:
 		out.Next = "Your program does not build or does not start."
 	default:

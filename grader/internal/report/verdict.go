@@ -96,7 +96,7 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 
 	if r.Verdict == NotGraded {
 		s.Gap()
-		s.Wrap("", s.Bold(r.Next))
+		s.Wrap("", s.Bold("Not graded. "+r.Next))
 	} else if r.NotRun == 0 {
 		s.Gap()
 		s.status(r)

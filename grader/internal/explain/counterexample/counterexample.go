@@ -130,8 +130,8 @@ func Send(ctx context.Context, program group.Leader, requests []group.Request) C
 	return cases
 }
 
-// SendInTime is like Send, and also says why requests are left over. inTime is true if none is, or if
-// the reason is the number of crashes.
+// SendInTime is like Send, and also reports whether the program's time and memory have sufficed: all
+// requests were sent, or only the number of crashes has ended the batch.
 func SendInTime(ctx context.Context, program group.Leader, requests []group.Request) (cases Cases, inTime bool) {
 	cases, crashes := sendUntil(ctx, program, slices.Values(requests), func(*Case) bool { return false })
 	return cases, len(cases) == len(requests) || crashes == maxCrashes
