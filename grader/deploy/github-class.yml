@@ -4,7 +4,7 @@
 #           tests Muster every night. Keep that repository private: it has the solutions and your
 #           students' work.
 # Commit    the platform's export and your gradebook, or a folder such as clones/. Use git add --force,
-#           since Git ignores zip and CSV files here. In each clone, first delete .git and programs/.
+#           since Git ignores them here. In each clone, first delete .git and programs/.
 # Secret    MUSTER_SEED, if you want to choose the seed: a whole number, such as 4815162342.
 # Run       it by hand, under Actions, and without the flag --out. Download the artifact "results",
 #           and begin with class.html.
