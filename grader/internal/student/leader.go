@@ -82,8 +82,8 @@ func (l *Leader) sendAlone(ctx context.Context, req group.Request) (group.Answer
 // retryWithoutUnused repeats a request in a process that does not get maxUnused. It returns first, the
 // answer so far, unless the program now answers.
 //
-// That allowance must not cost points. But a decoder that fills a buffer before it checks the length runs
-// into a limit if it gets the buffer, whereas it may catch the error of a failed allocation.
+// The higher memory limit must not cost points. But a decoder that fills a buffer before it checks the length
+// runs into a limit if it gets the buffer, whereas it may catch the error of a failed allocation.
 func (l *Leader) retryWithoutUnused(ctx context.Context, req group.Request, first group.Answer) (group.Answer, error) {
 	alone := l.program.Leader(l.limits)
 	defer alone.Close()
