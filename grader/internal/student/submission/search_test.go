@@ -416,12 +416,12 @@ func TestNewestProgramOfAStarterFolder(t *testing.T) {
 }
 
 func TestFormerMainFileIsGivenCode(t *testing.T) {
-	for _, l := range []Language{Go, JavaScript} {
-		main := texts{l.MainFile(): gradertest.ReadFile(t, "former/"+l.MainFile()+".txt")}
+	for file, l := range map[string]Language{"5.4.0/main.go": Go, "5.4.0/main.js": JavaScript, "5.4.1/main.go": Go} {
+		main := texts{l.MainFile(): gradertest.ReadFile(t, "former/"+file+".txt")}
 
 		s := mustRead(t, writeFolder(t, main))
 		if !s.IsUntouched() || !s.UsesStarter() {
-			t.Errorf("%v: IsUntouched is %v, and UsesStarter is %v", l, s.IsUntouched(), s.UsesStarter())
+			t.Errorf("%v: IsUntouched is %v, and UsesStarter is %v", file, s.IsUntouched(), s.UsesStarter())
 		}
 		checkNames(t, s.OwnFiles().Names(), "")
 		checkPrograms(t, merged(main, in("assign", finished(l))), "assign")

@@ -24,8 +24,8 @@ import (
 //go:embed gostarter
 var goStarter embed.FS
 
-// formerFiles has the main files of Muster 5.4.0 that have changed since, named like those of goStarter.
-// A student keeps the main file with which the course began.
+// formerFiles has the main files that have changed since Muster 5.4.0, in a folder for each version, and
+// named like those of goStarter. A student keeps the main file with which the course began.
 //
 //go:embed former
 var formerFiles embed.FS
@@ -128,10 +128,15 @@ func (l Language) givenVersions(name string) [][]byte {
 	if !ok {
 		return nil
 	}
-	if former, err := formerFiles.ReadFile("former/" + name + ".txt"); err == nil {
-		return [][]byte{current, normalize(former)}
+
+	given := [][]byte{current}
+	versions, _ := formerFiles.ReadDir("former") // This cannot fail: the folder is embedded.
+	for _, version := range versions {
+		if former, err := formerFiles.ReadFile(path.Join("former", version.Name(), name+".txt")); err == nil {
+			given = append(given, normalize(former))
+		}
 	}
-	return [][]byte{current}
+	return given
 }
 
 // isGiven reports whether content has the same code as one of the givenVersions of the named file.

@@ -1,0 +1,43 @@
+//go:build slow
+
+package e2e
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/report"
+)
+
+// withDecoder returns the folder of a solution whose decode.go has pairs of an old and a new text replaced.
+func withDecoder(t *testing.T, changes ...string) string {
+	dir := gradertest.Solution(t)
+	file := filepath.Join(dir, "decode.go")
+	gradertest.WriteFile(t, file, strings.NewReplacer(changes...).Replace(gradertest.ReadFile(t, file)))
+	return dir
+}
+
+// Go's main file needs only the fields of the decoder's result, and leaves common names to the student.
+func TestGoDecoderChoosesItsTypes(t *testing.T) {
+	t.Parallel()
+	for name, changes := range map[string][]string{
+		"a renamed type": {" Subscription", " Sub", "(Subscription", "(Sub"},
+		"a pointer and an own error": {
+			"(Subscription, error)", "(*Subscription, *invalid)",
+			"return s, in.err", "if in.err != nil { return nil, &invalid{in.err} }; return &s, nil",
+			"type Subscription", "type invalid struct{ error }\nvar time, watchMemory, topicsIn int\ntype Subscription",
+		},
+	} {
+		if r := grade(t, withDecoder(t, changes...)); r.Verdict != report.Pass {
+			t.Errorf("%s: %s %s", name, r.Next, r.Build.Output)
+		}
+	}
+}
+
+func TestGoDecoderWithOneResultIsShownTheSignature(t *testing.T) {
+	t.Parallel()
+	r := grade(t, withDecoder(t, "(Subscription, error)", "Subscription", "return s, in.err", "return s"))
+	checkContains(t, r.Build.Output, "must begin like this", strings.TrimSpace(gradertest.DecodeBegins))
+}
