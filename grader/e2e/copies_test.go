@@ -5,9 +5,11 @@ package e2e
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"muster/grader/internal/class/summary"
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
@@ -49,6 +51,37 @@ func TestOnlyLargerProgramsAreCopies(t *testing.T) {
 		}
 		if !areCopies(dir) {
 			t.Errorf("%s: an assignor is not listed", style)
+		}
+	}
+}
+
+func TestOnlyOwnCodeInAMainFileMakesACopy(t *testing.T) {
+	const version, allFields = 1, 4
+
+	for style, statement := range map[string]string{
+		"go":            `func init() { println("here") }`,
+		"python-slices": `print("here")`,
+		"javascript":    `console.log("here");`,
+		"java":          `class Debug { static { System.out.println("here"); } }`,
+	} {
+		s := must(submission.Read(atSave(t, style, allFields)))
+		main := s.Language.MainFile()
+		_, decoder := s.Language.Function(group.Decode)
+
+		if s.Language.IsShort(submission.Files{main: s.Files[decoder]}) {
+			t.Errorf("%s: a decoder in the main file is too short for a copy", style)
+		}
+
+		printing := string(s.Files[main]) + statement
+		for _, source := range []string{printing, strings.Replace(printing, "You do not need", "", 1)} {
+			dir := atSave(t, style, version)
+			if style == "java" { // This student's first step already has helpers.
+				dir = atSave(t, style, 0)
+			}
+			gradertest.WriteFile(t, filepath.Join(dir, main), source)
+			if areCopies(dir) {
+				t.Errorf("%s: a beginner with a print in the main file is listed", style)
+			}
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
 	"io"
@@ -58,12 +59,36 @@ func (l Language) IsShort(own Files) bool {
 
 	starter, written := l.Starter(), 0
 	for name, content := range own {
-		written += max(0, countTokens(name, content)-countTokens(name, starter[path.Base(name)]))
+		if base := path.Base(name); base == l.MainFile() && !l.IsPlumbing(base, content) {
+			written += countTokens(name, l.ownLinesOfMain(content))
+		} else {
+			written += max(0, countTokens(name, content)-countTokens(name, starter[base]))
+		}
 		if written >= minTokens {
 			return false
 		}
 	}
 	return true
+}
+
+// ownLinesOfMain returns those lines of code in a main file that no starter's main file has. Subtracting
+// the size of the starter's file would not do: a student may keep any part of it or none, and it is longer
+// than many whole programs.
+func (l Language) ownLinesOfMain(main []byte) []byte {
+	isGiven := map[string]bool{}
+	for _, given := range l.givenVersions(l.MainFile()) {
+		for line := range bytes.Lines(l.WithoutComments(given)) {
+			isGiven[string(bytes.TrimSpace(line))] = true
+		}
+	}
+
+	var own []byte
+	for line := range bytes.Lines(l.WithoutComments(main)) {
+		if !isGiven[string(bytes.TrimSpace(line))] {
+			own = append(own, line...)
+		}
+	}
+	return own
 }
 
 // countTokens returns the number of tokens in the first maxSource bytes of a file, without comments.
