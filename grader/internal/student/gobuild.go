@@ -5,8 +5,6 @@ import (
 	"context"
 	"fmt"
 	"go/build"
-	"go/parser"
-	"go/token"
 	"os"
 	"path"
 	"path/filepath"
@@ -141,17 +139,7 @@ func (p *Program) importsC(name string) bool {
 	if matches, _ := platform.MatchFile(p.dir, name); !matches || path.Dir(name) != p.MainPackage {
 		return false
 	}
-
-	file, err := parser.ParseFile(token.NewFileSet(), name, string(p.Files[name]), parser.ImportsOnly)
-	if err != nil {
-		return false
-	}
-	for _, spec := range file.Imports {
-		if spec.Path.Value == `"C"` {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(submission.GoImportsOf(p.Files[name]), "C")
 }
 
 // modulePath returns the module path for the scratch module, chosen so that the submission's

@@ -7,7 +7,6 @@ import ast
 import importlib.machinery
 import io
 import os
-import site
 import sys
 
 FOLDER = os.getcwd()
@@ -262,7 +261,6 @@ def get_code(loader, name, original=importlib.machinery.SourceFileLoader.get_cod
 
 importlib.machinery.SourceFileLoader.get_code = get_code
 sys.modules["builtins"]._muster_ = Recorder
-site.setquit()
 
 main = type(sys)("__main__")
 main.__file__ = os.path.join(FOLDER, "main.py")

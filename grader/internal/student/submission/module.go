@@ -72,15 +72,15 @@ func (s *Submission) GoImports() []string {
 	var paths []string
 	for name, content := range s.Files {
 		if Go.hasExtension(name) && (path.Dir(name) == s.MainPackage || !isInPackageMain(content)) {
-			paths = append(paths, goImportsOf(content)...)
+			paths = append(paths, GoImportsOf(content)...)
 		}
 	}
 	slices.Sort(paths)
 	return slices.Compact(paths)
 }
 
-// goImportsOf returns the paths that Go source imports, or nil if its imports cannot be parsed.
-func goImportsOf(source []byte) []string {
+// GoImportsOf returns the paths that Go source imports, or nil if its imports cannot be parsed.
+func GoImportsOf(source []byte) []string {
 	file, err := parser.ParseFile(token.NewFileSet(), "", string(source), parser.ImportsOnly)
 	if err != nil {
 		return nil

@@ -63,7 +63,7 @@ func (s *Submission) packages() []*folder {
 func (l Language) importsIn(code []byte) []string {
 	switch l {
 	case Go:
-		return goImportsOf(code)
+		return GoImportsOf(code)
 	case Java:
 		return qualifiedClass.FindAllString(string(code), -1)
 	}
