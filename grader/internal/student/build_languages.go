@@ -25,7 +25,7 @@ func (p *Program) buildPython(ctx context.Context, limits Limits) error {
 	python := p.executable
 
 	script := pythonMain
-	if runtime.GOOS != "linux" && !windows {
+	if pythonLimitsItself {
 		script = fmt.Sprintf(pythonMemoryLimit, sandbox.DefaultLimits().Memory) + script
 	}
 
@@ -41,6 +41,14 @@ func (p *Program) buildPython(ctx context.Context, limits Limits) error {
 const pythonMain = `import os, site, sys; site.setquit(); del sys.argv[0]; ` +
 	`__file__ = sys.argv[0] = os.path.abspath(sys.argv[0]); sys.path[0] = os.path.dirname(__file__); ` +
 	`del os, site, sys; exec(compile(open(__file__, "rb").read(), __file__, "exec"))`
+
+// pythonLimitsItself is true where the sandbox cannot limit memory, so that Python runs pythonMemoryLimit.
+const pythonLimitsItself = runtime.GOOS != "linux" && !windows
+
+// noMediumZone is an environment variable that turns off macOS's allocator for blocks of 32 KiB to 8 MiB.
+// That allocator reserves 128 MiB for each processor on which it is used (magazine_medium.c in libmalloc),
+// so on 16 processors it could use up all that pythonMemoryLimit allows.
+const noMediumZone = "MallocMediumZone=0"
 
 // pythonMemoryLimit is a script for macOS that lets Python allocate about %d more bytes, so that
 // [None] * count raises MemoryError for a false count, as it does in class.

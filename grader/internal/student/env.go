@@ -38,6 +38,9 @@ func (p *Program) command(limits Limits, r role, argv ...string) *sandbox.Cmd {
 	if limits.delaysGC { // The first collection comes when half of the memory is in use.
 		spec.Env = append(spec.Env, "GOGC=off", fmt.Sprint("GOMEMLIMIT=", limits.Memory/2))
 	}
+	if p.Language == submission.Python && pythonLimitsItself {
+		spec.Env = append(spec.Env, noMediumZone)
+	}
 	if p.static {
 		spec.Dir = ""
 	}
