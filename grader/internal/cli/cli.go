@@ -201,7 +201,7 @@ func (p App) printUsage(w io.Writer) error {
 
 // runCommand parses the flags of a command and runs it. With --help it prints what the
 // command does, and returns pflag.ErrHelp.
-func (p App) runCommand(ctx context.Context, std Streams, c Command, args []string) error {
+func (p App) runCommand(ctx context.Context, std Streams, c Command, line []string) error {
 	f := pflag.NewFlagSet(c.Name, pflag.ContinueOnError)
 	f.SetOutput(std.Err)
 	if c.Flags != nil {
@@ -221,7 +221,8 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 			fmt.Fprintln(std.Out, "  "+p.self()+strings.TrimPrefix(example, p.Name))
 		}
 	}
-	if err := f.Parse(args); err != nil {
+	args, err := parse(f, line)
+	if err != nil {
 		return err
 	}
 
@@ -231,10 +232,9 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 		return fmt.Errorf("run it as: %s", strings.TrimSpace(p.self()+" "+c.Name+" [flags] "+c.Args))
 	}
 
-	if c.Args == OwnFolder {
-		std.Invocation.Folder = f.Arg(0)
+	if c.Args == OwnFolder && len(args) > 0 {
+		std.Invocation.Folder = args[0]
 	}
-	var err error
 	f.Visit(func(flag *pflag.Flag) {
 		if value := flag.Value.String(); flagLike.MatchString(value) {
 			err = fmt.Errorf("--%s needs a value, but %s looks like a flag; for a file, write ./%[2]s",
@@ -248,7 +248,7 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, args []stri
 		return err
 	}
 
-	err = c.Run(ctx, std, f.Args())
+	err = c.Run(ctx, std, args)
 	if advice, ok := errors.AsType[*LabAdvice](err); ok {
 		return WithCommand(err, std.Invocation.LabCommand(advice.Command, advice.ID, advice.Flags...))
 	}

@@ -53,8 +53,8 @@ func (h Handout) Check() error {
 	if _, err := os.Stat(filepath.Join(h.Source, ownFiles)); err != nil {
 		return errors.New("a handout is made from Muster's source: run this in its root folder")
 	}
-	if strings.HasPrefix(h.Dir, "~") {
-		return errors.New("your shell has not replaced the ~ in the folder's name: write $HOME instead")
+	if h.Dir == "~" { // Package cli expands only ~/ in a positional argument.
+		return errors.New("a handout needs a folder of its own: instead of ~, write ~/handout")
 	}
 	if h.URL != "" && !plainURL.MatchString(h.URL) {
 		return fmt.Errorf("%q is not the address of a folder, such as https://example.edu/kafka", h.URL)

@@ -124,7 +124,7 @@ func TestCheck(t *testing.T) {
 	for want, h := range map[string]Handout{
 		"its root folder": {Source: empty, Dir: empty},
 		"is no handout":   {Source: root, Dir: root},
-		"write $HOME":     {Source: root, Dir: "~/handout"},
+		"write ~/handout": {Source: root, Dir: "~"},
 		"not the address": {Source: root, Dir: empty, URL: "https://example.edu/$(x)"},
 		"choose from":     {Source: root, Dir: empty, Systems: []string{"linux"}},
 	} {

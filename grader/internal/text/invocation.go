@@ -68,8 +68,13 @@ func (in Invocation) line(program, name, variable, argument string, flags []stri
 	if in.Make {
 		words, prefix = []string{"make", name}, variable+"="
 	}
+
+	argument = filepath.ToSlash(argument)
+	if strings.HasPrefix(argument, "~/") { // The path is in a folder called ~, and not in the home folder.
+		argument = "./" + argument
+	}
 	if argument != "" {
-		words = append(words, prefix+QuoteArgument(filepath.ToSlash(argument)))
+		words = append(words, prefix+QuoteArgument(argument))
 	}
 	if in.Make && quoted != nil {
 		words = append(words, "ARGS="+QuoteArgument(strings.Join(quoted, " ")))

@@ -28,3 +28,10 @@ func TestInvocation(t *testing.T) {
 		}
 	}
 }
+
+func TestFolderCalledTildeIsNotSuggestedAsHome(t *testing.T) {
+	got := Invocation{Folder: "~/starter"}.Command("hint")
+	if want := "grader hint " + QuoteArgument("./~/starter"); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
