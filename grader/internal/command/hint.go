@@ -77,6 +77,7 @@ func (h *hintCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 		return err
 	}
 
+	saveReplay(r)
 	if err := errors.Join(err, h.write(std.Out, r, styleFor(std))); err != nil {
 		return err
 	}

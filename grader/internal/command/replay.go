@@ -37,7 +37,7 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 	return &replayAnswer{Subscription: a.Subscription, Assignment: a.Assignment, Error: a.Refusal}
 }
 
-// saveReplay writes the failing case that a report shows to replayFile, if the submission is a
+// saveReplay writes the first failing case that a report shows to replayFile, if the submission is a
 // folder that contains the starter's replay code. Errors are ignored, since a read-only folder must
 // still be graded.
 func saveReplay(shown *report.Report) {
@@ -47,16 +47,19 @@ func saveReplay(shown *report.Report) {
 		return
 	}
 	defer root.Close()
-	if !canReplay(root) || !shown.HasRun() || shown.NotRun > 0 {
+	if !canReplay(root) || !shown.HasRun() {
 		return
 	}
 
+	c := shown.FirstCase()
+	if c == nil && shown.NotRun > 0 { // The saved case may belong to a test that was not selected.
+		return
+	}
 	_ = root.Remove(replayFile)
-	if len(shown.Problems) == 0 || shown.Problems[0].Case == nil {
+	if c == nil {
 		return
 	}
 
-	c := shown.Problems[0].Case
 	saved := replay{
 		Earlier:  json.RawMessage(c.Earlier),
 		Request:  json.RawMessage(c.Request),

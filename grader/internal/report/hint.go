@@ -47,6 +47,10 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	return s.Print(w)
 }
 
+// FirstCase returns the failing case that a hint is about, which is the first that the report shows. It
+// returns nil if there is none.
+func (r *Report) FirstCase() *explain.Drawing { return r.hintProblem().Case }
+
 // hintProblem returns the problem that a hint is about, or the zero Problem. If the user has selected
 // some of the tests, a report has no problems, and the first failed test stands in.
 func (r *Report) hintProblem() explain.Problem {
