@@ -108,7 +108,7 @@ func TestAdviceOnAMisreadName(t *testing.T) {
 	}
 }
 
-// A verdict that would be too tall gives up what the marked bytes say too, and most of the printed lines.
+// A verdict that would be too tall gives up what the marked bytes say too, and has the printed lines above it.
 func TestTightVerdict(t *testing.T) {
 	t.Parallel()
 	const rule = "The length must come from"
@@ -118,7 +118,7 @@ func TestTightVerdict(t *testing.T) {
 	r.Problems[0].Case.Printed = "one\ntwo\nthree"
 	r.Problems = slices.Insert(r.Problems, 1, slices.Repeat([]explain.Problem{{Title: "Another"}}, 3)...)
 	screen := screenOf(t, r)
-	checkContains(t, screen, "you take", "one ... and more", "2 bytes plus its length", "4. Another.")
+	checkContains(t, screen, "you take", "  one\n  two\n  three\n", "2 bytes plus its length", "4. Another.")
 	if strings.Contains(screen, rule) {
 		t.Errorf("the rule is still there:\n%s", screen)
 	}

@@ -125,7 +125,7 @@ func (a *attempt) send(t *testing.T, program *student.Program, limits student.Li
 		}
 	}
 
-	printed, err := leader.Printed(t.Context(), requests[0])
+	printed, _, err := leader.Printed(t.Context(), requests[0])
 	if err != nil {
 		t.Fatal(err)
 	}

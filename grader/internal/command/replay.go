@@ -3,10 +3,13 @@ package command
 import (
 	"encoding/json"
 	"os"
+	"path"
+	"path/filepath"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 // replayFile is the file in the student's folder that holds the last failing case. Each starter
@@ -39,7 +42,7 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 
 // saveReplay writes the first failing case that a report shows to replayFile, if the submission is a
 // folder that contains the starter's replay code. Errors are ignored, since a read-only folder must
-// still be graded.
+// still be graded. If the student can now replay the case, saveReplay sets shown.Replay.
 func saveReplay(shown *report.Report) {
 	// OpenRoot keeps a symbolic link in the submission from redirecting writes out of the folder.
 	root, err := os.OpenRoot(shown.Submission)
@@ -47,7 +50,9 @@ func saveReplay(shown *report.Report) {
 		return
 	}
 	defer root.Close()
-	if !canReplay(root) || !shown.HasRun() {
+
+	code := replayCode(root)
+	if code == "" || !shown.HasRun() {
 		return
 	}
 
@@ -69,17 +74,25 @@ func saveReplay(shown *report.Report) {
 	if c.OneOf {
 		saved.Wrong = newReplayAnswer(c.Origin.Got)
 	}
-	if file, err := root.OpenFile(replayFile, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644); err == nil {
-		_ = json.NewEncoder(file).Encode(saved)
-		file.Close()
+
+	file, err := root.OpenFile(replayFile, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	if err != nil {
+		return
+	}
+	defer file.Close()
+
+	// The replay code calls functions that only the starter's main file has.
+	if json.NewEncoder(file).Encode(saved) == nil && shown.UsesStarter {
+		shown.Replay = text.EscapeLine(path.Join(filepath.ToSlash(shown.Submission), code))
 	}
 }
 
-func canReplay(root *os.Root) bool {
+// replayCode returns the name of the file in root that has a starter's replay code, or "".
+func replayCode(root *os.Root) string {
 	for language := range submission.Other {
 		if _, err := root.Stat(language.ReplayFile()); err == nil {
-			return true
+			return language.ReplayFile()
 		}
 	}
-	return false
+	return ""
 }

@@ -308,9 +308,9 @@ func (d diagnosis) problem(ctx context.Context) Problem {
 		return p
 	}
 	p.Case = NewDrawing(c)
-	printed := d.part.target.Printed(ctx, d.part.session.limits, c.Request)
+	printed, isCut := d.part.target.Printed(ctx, d.part.session.limits, c.Request)
 	if c.Got.Fault == nil || c.Got.Fault.Quote != printed {
-		p.Case.Printed = printed
+		p.Case.Printed, p.Case.PrintsMore = printed, isCut
 	}
 	if d.Misreading != nil {
 		p.Case.Bytes.markTaken(d.Misreading)

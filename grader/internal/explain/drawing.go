@@ -37,6 +37,9 @@ type Drawing struct {
 	// Printed is what the program printed in addition to its answer.
 	Printed string `json:"printed,omitempty"`
 
+	// PrintsMore is true if Printed has only the beginning of the output.
+	PrintsMore bool `json:"-"`
+
 	// Outcome says what kind of answer Got is. Place is the source line that crashed or raised the
 	// error, if known. Its file name is relative to the program's folder.
 	Outcome Outcome    `json:"outcome"`

@@ -25,13 +25,15 @@ type Target struct {
 type Session = mistake.Session
 
 // Printed sends req to the program, and returns what the program prints in addition to its answer. It
-// returns "" for a leader in this process.
-func (t Target) Printed(ctx context.Context, limits student.Limits, req group.Request) string {
+// returns "" for a leader in this process. isCut is true if only the beginning of the output was kept.
+func (t Target) Printed(ctx context.Context, limits student.Limits, req group.Request) (printed string, isCut bool) {
 	if t.Built == nil {
-		return ""
+		return "", false
 	}
-	printed, _ := t.Built.Leader(limits).Printed(ctx, req) // The output is optional, so an error is ignored.
-	return printed
+
+	// The output is optional, so an error is ignored.
+	printed, isCut, _ = t.Built.Leader(limits).Printed(ctx, req)
+	return printed, isCut
 }
 
 // explainingTime is the total time that the program may spend on the extra requests for explaining

@@ -235,7 +235,7 @@ func (a *attempt) drawFailures(ctx context.Context, results []*levelResult) draw
 			c := counterexample.New(last.request, last.Answer)
 			d := drawing{Drawing: explain.NewDrawing(c)}
 			if len(cases) < maxPrinted {
-				d.Printed = a.target.Printed(ctx, a.Limits, c.Request)
+				d.Printed, d.PrintsMore = a.target.Printed(ctx, a.Limits, c.Request)
 			}
 			if len(cases) == 0 && a.Tracing == explain.TraceAll && a.target.Built != nil && !c.IsTooSlow() {
 				d.trace = trace.Run(ctx, a.target.Built, a.Limits, c)

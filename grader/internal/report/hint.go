@@ -30,6 +30,8 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	heading := "A first example, step by step:"
 	if v := r.caseOf(p.Case); v != nil {
 		heading = "The expected answer, step by step:"
+		s.printedAbove(v, inFull)
+		s.Gap()
 		s.Wrap("", s.Bold(caption(p)))
 		s.Wrap("", strings.TrimSpace(details(p, r.Folder)+" "+cmp.Or(p.What, p.Hint)))
 		s.Gap()

@@ -14,7 +14,7 @@ import (
 type room struct {
 	members int // members limits the lines that describe members.
 	tables  int // tables limits the parts shown of a table that is split to fit the terminal.
-	printed int // printed limits the lines of the program's own output.
+	printed int // printed limits the lines of the program's own output. A longer output stands above the case.
 	answer  int // answer limits the columns of an answer that is shown as text.
 }
 
@@ -33,6 +33,7 @@ const labelWidth = len(caseIndent) + 11
 // counterexample shows a case in full. v may be nil.
 func (s screen) counterexample(title string, v *caseView) {
 	if v != nil {
+		s.printedAbove(v, inFull)
 		s.Title("", title+":", "")
 		s.picture(v, inFull)
 		s.input(v)
@@ -57,7 +58,8 @@ func (s screen) input(v *caseView) {
 	}
 }
 
-// picture shows the request of a case, the expected answer and the program's answer.
+// picture shows the request of a case, the expected answer and the program's answer. The caller must
+// first call printedAbove with the same limits.
 func (s screen) picture(v *caseView, limits room) {
 	s.members(v.Members, limits.members)
 	s.partitions(v, limits.tables)
@@ -65,9 +67,7 @@ func (s screen) picture(v *caseView, limits room) {
 	for _, answer := range v.Answers() {
 		s.Wrap(text.Pad(caseIndent+answer.Label, labelWidth), text.Truncate(answer.Text, limits.answer)+answer.Raised)
 	}
-	if v.Printed != "" {
-		s.printed(v.Printed, limits.printed)
-	}
+	s.printedInCase(v, limits)
 
 	// Point out the wrong byte only if that adds information. If both answers are subscriptions, they
 	// already show which field differs.
@@ -77,21 +77,6 @@ func (s screen) picture(v *caseView, limits room) {
 		s.Wrap(caseIndent, fmt.Sprintf("At byte %d: %s.", b.Mark, b.Wrong))
 	}
 	s.Wrap(caseIndent, strings.Join(v.Facts, " "))
-}
-
-// printed shows the first lines of a program's output. It does not say how many lines are omitted,
-// since a report keeps only the beginning of a long output.
-func (s screen) printed(output string, maxLines int) {
-	lines := strings.Split(output, "\n")
-	if len(lines) > maxLines {
-		lines = append(lines[:maxLines-1], lines[maxLines-1]+" ... and more")
-	}
-
-	label := caseIndent + "you print"
-	for _, line := range lines {
-		s.Line(text.Pad(label, labelWidth) + line)
-		label = ""
-	}
 }
 
 // members shows the members in order of arrival. Consecutive members with the same description share

@@ -31,7 +31,7 @@ func newScreen(style text.Style) screen { return screen{text.NewScreen(style)} }
 
 // WriteTerminal writes the report for a terminal. The verdict comes last, so that it stays visible
 // above the prompt. Output that may be long comes first, and may scroll away: the compiler's output,
-// or the student's code if the first problem needs it.
+// the student's code if the first problem needs it, and what that code prints.
 func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	mistakes := r.InWrittenCode()
 	withCode := mistakes != nil && mistakes[0].NeedsListing()

@@ -19,6 +19,7 @@ const verdictRows = 22
 // the titles of further problems, the score, and the commands to run next. The block usually fits an
 // 80 by 24 terminal. If it is too tall, verdict drops all empty lines but the last, and then the rule's
 // description, but never a problem. hasCode is true if the caller has already printed any available trace.
+// If the program prints more than fits into the block, verdict shows that output first.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
 	if r.IsFinished() {
 		s.finished(r, style)
@@ -46,10 +47,33 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 	}
 
 	block := draw(true)
-	if strings.Count(block, "\n") > room {
+	hasRoom := strings.Count(block, "\n") <= room
+	if !hasRoom {
 		block = draw(false)
 	}
+
+	if showsFirstProblem(r, style) && r.Problems[0].Case != nil {
+		s.printedAbove(r.caseOf(r.Problems[0].Case), roomInVerdict(r.Problems[0], hasRoom))
+		s.Gap()
+	}
 	s.WriteString(block)
+}
+
+// showsFirstProblem reports whether the verdict has a problem. With --all, the problems stand above it.
+func showsFirstProblem(r *Report, style Style) bool { return r.InWrittenCode() != nil && !style.All }
+
+// roomInVerdict returns the limits for the case of the first problem.
+func roomInVerdict(p explain.Problem, hasRoom bool) room {
+	switch {
+	case hasRoom:
+		return brief
+	case p.IsMisreading():
+		return tight
+	}
+
+	limits := brief
+	limits.printed = tight.printed
+	return limits
 }
 
 // finished shows the verdict on a correct program: its score, how to hand it in, and only then what
@@ -82,7 +106,7 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 	switch {
 	case r.isFirstScreen():
 		s.Wrap("Read: ", r.Lesson)
-	case r.InWrittenCode() != nil && !style.All: // With --all, the problems have been printed already.
+	case showsFirstProblem(r, style):
 		s.Gap()
 		s.firstProblem(r.Problems[0], r.Folder, hasCode, hasRoom)
 		s.Gap()
@@ -117,16 +141,15 @@ func caption(p explain.Problem) string {
 // firstProblem shows a problem's title, its failing case and the advice on fixing it. Without room, a
 // misread field loses the sentence on where the field belongs, since its marked bytes say that too.
 func (s screen) firstProblem(p explain.Problem, folder string, hasCode, hasRoom bool) {
-	limits := brief
 	if p.IsMisreading() && !hasRoom {
-		p.What, limits = "", tight
+		p.What = ""
 	}
 
 	s.Wrap(s.Bold("1. "), s.Bold(caption(p)))
 
 	if c := p.Case; c != nil {
 		s.Gap()
-		s.picture(newCaseView(c, folder), limits)
+		s.picture(newCaseView(c, folder), roomInVerdict(p, hasRoom))
 		// The fallback report of Safely has nothing to draw, so show the raw request.
 		if c.Members == nil && c.Strips == nil && c.Bytes == nil && c.Facts == nil {
 			s.Paste(c.Request)

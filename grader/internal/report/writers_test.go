@@ -74,8 +74,8 @@ func TestGolden(t *testing.T) {
 
 func isUnprintable(r rune) bool { return r != '\n' && r != '\t' && !unicode.IsPrint(r) }
 
-// toPaste matches the only lines that may be wider than a screen.
-var toPaste = regexp.MustCompile(`(?m)^ *(echo|printf) .*\n`)
+// mayBeWide matches the only lines that may be wider than a screen: commands, and the program's output.
+var mayBeWide = regexp.MustCompile(`(?m)^ *(echo|printf) .*\n|^What your program prints .*\n(  .*\n|\n)+`)
 
 // checkWriters checks that every writer can write a report, that screens are not too wide,
 // and that nothing is a command for GitHub Actions, Azure Pipelines or a terminal.
@@ -84,7 +84,7 @@ func checkWriters(t *testing.T, r *Report) {
 	for _, w := range writers {
 		output := colourCode.ReplaceAllString(written(t, w.write, r), "")
 		if w.isScreen {
-			checkWidth(t, toPaste.ReplaceAllString(output, ""))
+			checkWidth(t, mayBeWide.ReplaceAllString(output, ""))
 		}
 
 		for line := range strings.Lines(output) {

@@ -22,27 +22,29 @@ var crashReport = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |SIG[A-Z]+: |
 	`thread '.*' panicked |.+:\d+\r?\n.*\n\s*\^)`)
 
 // Printed returns the debug output for one request: all standard output but the answer, and
-// then standard error. It sends the request alone to a new process.
-func (l *Leader) Printed(ctx context.Context, req group.Request) (string, error) {
+// then standard error. It sends the request alone to a new process. If the output reaches
+// maxPrinted bytes, it ends there with "...", and isCut is true.
+func (l *Leader) Printed(ctx context.Context, req group.Request) (printed string, isCut bool, err error) {
 	const id = 1 // The request that is shown to the student has this id too.
 
 	out, err := l.program.runWithInput(ctx, l.limits, requestLines(id, req))
 	if err != nil {
-		return "", err
+		return "", false, err
 	}
 	if out.crashed {
 		out.stderr = crashReport.Split(withReportOnItsLine(out.stderr), 2)[0]
 	}
 
-	printed := withoutResponse(out.stdout, id)
+	printed = withoutResponse(out.stdout, id)
 	if len(printed) > 0 && !strings.HasSuffix(printed, "\n") {
 		printed += "\n"
 	}
 	printed = strings.ReplaceAll(printed+out.stderr, "\r\n", "\n")
-	if len(printed) >= maxPrinted {
+	isCut = len(printed) >= maxPrinted
+	if isCut {
 		printed = printed[:maxPrinted] + "..."
 	}
-	return strings.TrimRight(l.program.readable(printed), "\n"), nil
+	return strings.TrimRight(l.program.readable(printed), "\n"), isCut, nil
 }
 
 // withoutResponse returns standard output without the first response to the request with this id.

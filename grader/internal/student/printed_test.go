@@ -35,8 +35,9 @@ func TestPrinted(t *testing.T) {
 		t.Run(strings.ReplaceAll(strings.Join(c.faults, "-"), " ", "-"), func(t *testing.T) {
 			t.Parallel()
 			l := withFaults(t, c.faults...).Leader(testLimits(short))
-			if got, err := l.Printed(t.Context(), requests[4]); got != c.want || err != nil {
-				t.Errorf("got  %q, %v\nwant %q", got, err, c.want)
+			got, isCut, err := l.Printed(t.Context(), requests[4])
+			if got != c.want || isCut != strings.HasSuffix(c.want, "...") || err != nil {
+				t.Errorf("got  %q, %v, %v\nwant %q", got, isCut, err, c.want)
 			}
 		})
 	}

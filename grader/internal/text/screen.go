@@ -9,7 +9,7 @@ import (
 )
 
 // Columns is the number of columns of a terminal report. Only the compiler's
-// output, the student's code and commands to paste may be wider.
+// output, the student's code and prints, and commands to paste may be wider.
 const Columns = 80
 
 // Style is how a terminal report looks.

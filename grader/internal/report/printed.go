@@ -1,0 +1,67 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"muster/grader/internal/text"
+)
+
+// This file shows what a program prints on a failing case, like the captured output of a test runner. A few
+// short lines stand in the case, below the answers. Any other output stands above the case, where it may
+// scroll. No line is shortened, since any part of it may be what the student is looking for.
+
+// maxPrintedLines keeps a print in a long loop from burying the listing of the student's code.
+const maxPrintedLines = 100
+
+// printedLines returns the lines of the program's output as the screen shows them, or nil if there are none.
+func (v *caseView) printedLines() []string {
+	if v.Printed == "" {
+		return nil
+	}
+	return strings.Split(text.EscapeLog(v.Printed), "\n")
+}
+
+// printedFits reports whether the program's whole output fits into the case.
+func (v *caseView) printedFits(limits room) bool {
+	lines := v.printedLines()
+	isWide := func(line string) bool { return labelWidth+text.Width(line) > text.Columns }
+	return !v.PrintsMore && len(lines) <= limits.printed && !slices.ContainsFunc(lines, isWide)
+}
+
+// printedInCase shows the program's output if it fits into the case, and otherwise says where it is.
+func (s screen) printedInCase(v *caseView, limits room) {
+	lines := v.printedLines()
+	if !v.printedFits(limits) {
+		lines = []string{"(more than fits here: see above)"}
+	}
+
+	label := caseIndent + "you print"
+	for _, line := range lines {
+		s.Line(text.Pad(label, labelWidth) + line)
+		label = ""
+	}
+}
+
+// printedAbove shows the program's output if it does not fit into the case that follows.
+func (s screen) printedAbove(v *caseView, limits room) {
+	if v.printedFits(limits) {
+		return
+	}
+	lines := v.printedLines()
+
+	s.Gap()
+	s.Wrap("", "What your program prints in the case below:")
+	s.Gap()
+	s.Indent("  ", strings.Join(lines[:min(len(lines), maxPrintedLines)], "\n"))
+
+	if v.PrintsMore || len(lines) > maxPrintedLines {
+		s.Gap()
+		if v.replay == "" {
+			s.Wrap("", "Your program prints more, which is not shown.")
+		} else {
+			s.Wrap("", "Your program prints more. To see it, run the replay. This file says how:")
+			s.Indent("  ", v.replay)
+		}
+	}
+}

@@ -1,0 +1,67 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// numberedLines returns "line 1" to "line n", each after indent.
+func numberedLines(indent string, n int) string {
+	var lines []string
+	for i := range n {
+		lines = append(lines, fmt.Sprint(indent, "line ", i+1))
+	}
+	return strings.Join(lines, "\n")
+}
+
+func TestEveryScreenShowsWhatWasPrinted(t *testing.T) {
+	const replay = "starter/replay.py"
+	full := strings.Repeat("語", 32)
+
+	for name, test := range map[string]struct {
+		printed     string
+		printsMore  bool
+		want, never string
+	}{
+		"a full line": {printed: full, want: "you print  " + full + "\n", never: "see above"},
+		"a wide line": {printed: full + "!", want: "\n  " + full + "!\n", never: replay},
+		"100 lines":   {printed: numberedLines("", 100), want: numberedLines("  ", 100), never: replay},
+		"101 lines":   {printed: numberedLines("", 101), want: replay, never: "line 101"},
+		"many bytes":  {printed: "start...", printsMore: true, want: replay, never: "you print  start"},
+		"CI commands": {printed: "::error::" + full, want: `\x3a:error::` + full, never: "::error"},
+	} {
+		r := oneMistake()
+		r.Replay = replay
+		r.Problems[0].Worked = []string{"A step."}
+		r.Problems[0].Case.Printed, r.Problems[0].Case.PrintsMore = test.printed, test.printsMore
+
+		for _, w := range writers {
+			got := written(t, w.write, r)
+			if w.isScreen && (strings.Count(got, test.want) != 1 || strings.Contains(got, test.never)) {
+				t.Errorf("%s, %s: want %q once, and no %q in:\n%s", name, w.name, test.want, test.never, got)
+			}
+		}
+	}
+}
+
+func TestLongOutputStandsAboveTheVerdict(t *testing.T) {
+	r := oneMistake()
+	r.Problems[0].Case.Printed = numberedLines("", 3)
+
+	above, verdict, _ := strings.Cut(terminal(t, r, Style{}), "Folder: ")
+	if !strings.HasSuffix(above, numberedLines("  ", 3)+"\n\n") || !strings.Contains(verdict, "see above") {
+		t.Errorf("above:\n%s\nverdict:\n%s", above, verdict)
+	}
+}
+
+func TestReplayIsOfferedOnlyForItsCase(t *testing.T) {
+	r := twoProblems()
+	r.Replay = "starter/replay.py"
+	r.Problems[1].Case.Printed = numberedLines("", 200)
+
+	got := terminal(t, r, Style{All: true})
+	if strings.Contains(got, "replay") || !strings.Contains(got, "prints more") {
+		t.Error(got)
+	}
+}
