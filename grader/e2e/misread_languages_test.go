@@ -48,6 +48,7 @@ func TestMisreadFieldHasItsBytesAndItsCode(t *testing.T) {
 			how.Tracing = explain.TraceIfNeeded
 			r := gradeWith(t, dir, must(shipped()), how)
 			checkContains(t, screenOf(t, r), "you take", "It crashes at starter/"+bug.crash, bug.value, why)
+			checkCrowdedVerdictFits(t, *r)
 
 			var page strings.Builder
 			if err := report.WriteHTML(&page, r); err != nil {
@@ -116,7 +117,7 @@ func TestTightVerdict(t *testing.T) {
 	checkContains(t, screenOf(t, r), rule)
 
 	r.Problems[0].Case.Printed = "one\ntwo\nthree"
-	r.Problems = slices.Insert(r.Problems, 1, slices.Repeat([]explain.Problem{{Title: "Another"}}, 3)...)
+	r.Problems = slices.Insert(r.Problems, 1, slices.Repeat([]explain.Problem{{Title: "Another"}}, 4)...)
 	screen := screenOf(t, r)
 	checkContains(t, screen, "you take", "  one\n  two\n  three\n", "2 bytes plus its length", "4. Another.")
 	if strings.Contains(screen, rule) {

@@ -9,6 +9,7 @@ import (
 
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -119,6 +120,25 @@ func checkVerdictFits(t *testing.T, screen string) {
 	if len(rows) > 22 || isCramped || slices.ContainsFunc(rows, isWide) {
 		t.Errorf("the verdict does not fit:\n%s", screen)
 	}
+}
+
+// checkCrowdedVerdictFits checks that the verdict would also fit if the program printed, and defined a
+// function twice.
+func checkCrowdedVerdictFits(t *testing.T, r report.Report) {
+	t.Helper()
+	if c := r.FirstCase(); c != nil && c.Printed == "" {
+		c.Printed = "one\ntwo"
+		defer func() { c.Printed = "" }()
+	}
+	r.Redefinitions = []submission.Redefinition{
+		{Function: "decode_subscription", File: "decode.py", Lines: []int{1, 30}},
+	}
+
+	var screen strings.Builder
+	if err := report.WriteTerminal(&screen, &r, withMake); err != nil {
+		t.Fatal(err)
+	}
+	checkVerdictFits(t, screen.String())
 }
 
 var goVersion = regexp.MustCompile(`Go 1\.\S*\w`)

@@ -33,7 +33,9 @@ func TestScreens(t *testing.T) {
 			how.Tracing = explain.TraceIfNeeded
 
 			dir := gradertest.Solution(t, edits...)
-			shown := []byte(screenOf(t, gradeWith(t, dir, must(shipped()), how)))
+			r := gradeWith(t, dir, must(shipped()), how)
+			shown := []byte(screenOf(t, r))
+			checkCrowdedVerdictFits(t, *r)
 
 			// These strategies go through maps, so their listings differ from run to run.
 			if strings.HasPrefix(name, "sticky") || strings.HasPrefix(name, "cooperative") {

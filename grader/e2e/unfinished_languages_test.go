@@ -33,6 +33,33 @@ var unfinished = map[string]struct {
 		changes: []string{"\treturn ", "println(7); return "},
 		says:    []string{"you print  7", "Replace the line starter/decode.go:35"},
 	},
+	"a function above its stub": {
+		style: "python-slices", file: "assign.py",
+		changes: []string{"def ", "def assign_range(topics, members):\n    return {}\ndef "},
+		says:    []string{"assign_range is defined twice, at lines 1 and 3;", "starter/assign.py:3"},
+		never:   "Replace the line",
+	},
+	"a helper twice above the placeholder": {
+		style: "javascript", file: "assign.js",
+		changes: []string{"function ", "function share() {}\nfunction share() {}\nfunction "},
+		says:    []string{"share is defined twice, at lines 15 and 16;", "Replace the line"},
+	},
+	"the failing function twice, after a helper twice": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"def ", "def f(): 1\ndef f(): 2\ndef ",
+			"    return result\n", "    return result\ndef assign_range(topics, members): return {}\n"},
+		says: []string{"assign_range is defined twice, at lines 3 and 16;"}, never: "f is defined",
+	},
+	"a correct function below an old one": {
+		style: "python-slices", save: 11, file: "assign.py",
+		changes: []string{"def ", "def assign_range(): pass\ndef "},
+		says:    []string{"Your program is correct."}, never: "twice",
+	},
+	"an optional function above its stub": {
+		style: "python-slices", save: 11, file: "strategies.py",
+		changes: []string{"def assign_round", "def assign_round_robin(): pass\ndef assign_round"},
+		says:    []string{"Your program is correct.", "assign_round_robin is defined twice"},
+	},
 	"a global at the first step": {
 		style: "javascript", save: 1, file: "decode.js",
 		changes: []string{"function decode", "let pos = 0;\nfunction decode", "let pos = 0;", ""},

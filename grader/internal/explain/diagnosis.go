@@ -234,6 +234,12 @@ func (p *Part) unwrittenDiagnosis() diagnosis {
 // can see what the code written so far prints and computes.
 func (p *Part) placeholderDiagnosis() diagnosis {
 	function, _ := p.target.Built.Language.Function(p.Op)
+
+	advice := fmt.Sprintf("Replace the line %v with a return of your result.", p.Placeholder)
+	if p.target.Built.IsRedefined(p.Op) {
+		advice = "" // The report names both definitions instead.
+	}
+
 	return diagnosis{part: p, Finding: mistake.Finding{
 		Mistake: mistake.Mistake{
 			ID:      mistake.NotImplemented,
@@ -241,7 +247,7 @@ func (p *Part) placeholderDiagnosis() diagnosis {
 			Symptom: true,
 		},
 		Case:   p.Rules[0].Failed.Smallest(),
-		Detail: fmt.Sprintf("Replace the line %v with a return of your result.", p.Placeholder),
+		Detail: advice,
 	}}
 }
 

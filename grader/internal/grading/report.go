@@ -38,8 +38,11 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 		r.Next, r.Lesson = nextStep(r)
 	}
 	if r.IsFinished() && a.Mode == Practice {
-		r.Optional, r.Lesson = a.nextStrategy(r.Levels)
+		if level := a.nextStrategy(r.Levels); level != nil {
+			r.Optional, r.Lesson = a.task(level.Op()), level.Lesson
+		}
 	}
+	r.Redefinitions = a.redefinitions(r)
 	return r
 }
 
@@ -161,6 +164,7 @@ func (a *attempt) withoutDoubtfulZero(r *report.Report) *report.Report {
 	} else if r.InWrittenCode() != nil {
 		withheld.Problems, withheld.Exercise = r.Problems, r.Exercise
 		withheld.Traceable, withheld.UsesStarter = r.Traceable, r.UsesStarter
+		withheld.Redefinitions = r.Redefinitions
 	}
 	return withheld
 }
@@ -260,13 +264,12 @@ func nextStep(r *report.Report) (next, lesson string) {
 	return failed + onlyHidden + "Which rule of the exercise have you not tested?", explain.Exercise
 }
 
-// nextStrategy returns the task and the lesson of the first strategy that the student has not begun.
-// Both are "" if there is none.
-func (a *attempt) nextStrategy(levels []report.Level) (task, lesson string) {
+// nextStrategy returns the level of the first strategy that the student has not begun, or nil.
+func (a *attempt) nextStrategy(levels []report.Level) *course.Level {
 	for i, level := range a.course.Levels {
 		if levels[i].State == report.Untouched && level.Op().IsStrategy() {
-			return a.task(level.Op()), level.Lesson
+			return level
 		}
 	}
-	return "", ""
+	return nil
 }

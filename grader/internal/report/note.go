@@ -15,6 +15,7 @@ import (
 func WriteNote(w io.Writer, r *Report) error {
 	n := &note{report: r}
 	n.result()
+	n.paragraph("", plain(strings.Join(r.RedefinitionsInWords(), " ")), "")
 	n.firstProblem()
 	n.list("Also to fix:", n.otherProblems())
 	n.code(r.Build.Output)

@@ -11,12 +11,12 @@ import (
 // This file shows a student's progress. The current rule is the rule of the first problem.
 
 // place shows where the student is in the course: the rules passed so far, and the current rule. If
-// mayDescribe is set, it adds the rule's description when the first problem does not itself say what
+// hasRoom is set, it adds the rule's description when the first problem does not itself say what
 // the program should do. That is the case for a bare symptom and for unwritten code.
-func (s screen) place(r *Report, mayDescribe bool) {
+func (s screen) place(r *Report, hasRoom bool) {
 	const passed = "Passed: "
 
-	if names, latest := r.passedSoFar(); names != nil {
+	if names, latest := r.passedSoFar(); names != nil && !isCrowded(r, hasRoom) {
 		s.Wrap(s.Green(passed), someNames(names, latest, text.Columns-len(passed+"."))+".")
 	}
 
@@ -28,7 +28,7 @@ func (s screen) place(r *Report, mayDescribe bool) {
 		words := s.Bold(asSentence(text.EscapeLine(rule.Name)))
 		if first := r.Problems[0]; first.WhyRuleFails != "" {
 			words += " " + first.WhyRuleFails
-		} else if mayDescribe && (isUnnamed(first) || first.Task != "") {
+		} else if hasRoom && (isUnnamed(first) || first.Task != "") {
 			words += " " + text.EscapeLine(rule.Description)
 		}
 		if r.Verdict == Pass {

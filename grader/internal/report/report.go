@@ -103,6 +103,10 @@ type Report struct {
 	// problems if its program has run, and its 0 is withheld.
 	Problems []explain.Problem `json:"problems"`
 
+	// Redefinitions has the functions that are defined more than once, if they may be why the student is
+	// stuck. The one that is closest to the student's next step comes first.
+	Redefinitions []submission.Redefinition `json:"redefinitions,omitempty"`
+
 	Notes   []string `json:"notes"`
 	Sandbox []string `json:"sandbox"` // Sandbox lists the measures that confined the program.
 

@@ -155,6 +155,30 @@ func (r *Report) nextForStudentAtWork() string {
 	return "Good start. Next, " + r.Problems[0].Task + "."
 }
 
+// RedefinitionsInWords returns a sentence for each of r.Redefinitions.
+func (r *Report) RedefinitionsInWords() []string {
+	const maxBytes = 60 // Only a generated file has a longer name or list of lines.
+	const format = "%s is defined %s, at lines %s; the one at %v runs, so keep only the one you want."
+
+	var sentences []string
+	for _, d := range r.Redefinitions {
+		var lines []string
+		last := text.Place{File: d.File}
+		for _, line := range d.Lines {
+			lines = append(lines, fmt.Sprint(line))
+			last.Line = line
+		}
+
+		times := "twice"
+		if len(lines) > 2 {
+			times = text.Count(len(lines), "time")
+		}
+		name, list := text.TruncateBytes(d.Function, maxBytes), text.TruncateBytes(text.Enumerate(lines), maxBytes)
+		sentences = append(sentences, fmt.Sprintf(format, name, times, list, last.In(r.Folder)))
+	}
+	return sentences
+}
+
 // isFirstScreen reports whether the student has written no code yet.
 func (r *Report) isFirstScreen() bool { return r.needsOnlyMoreCode() && r.Passed == 0 }
 

@@ -42,6 +42,9 @@ func WriteSummary(w io.Writer, r *Report, base string) error {
 		}
 	}
 	m.paragraph("**", inline(r.nextForStudentAtWork()), "**")
+	for _, sentence := range r.RedefinitionsInWords() {
+		m.paragraph("", inline(sentence), "")
+	}
 	m.code(r.Build.Output)
 
 	problems := r.InWrittenCode()

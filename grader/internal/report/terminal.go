@@ -176,6 +176,9 @@ func plainText(r *Report) string {
 		s.Line(r.PointsInWords())
 	}
 	s.Wrap("", r.Next)
+	for _, sentence := range r.RedefinitionsInWords() {
+		s.Wrap("", sentence)
+	}
 	s.Indent("  ", r.Build.Output)
 	s.problems(r)
 	s.notes(r)

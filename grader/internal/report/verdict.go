@@ -62,6 +62,10 @@ func (s screen) verdict(r *Report, style Style, hasCode bool) {
 // showsFirstProblem reports whether the verdict has a problem. With --all, the problems stand above it.
 func showsFirstProblem(r *Report, style Style) bool { return r.InWrittenCode() != nil && !style.All }
 
+// isCrowded reports whether the verdict must free two rows for the sentence on a redefinition. It then
+// leaves out the rules that have passed, and the link to the lesson.
+func isCrowded(r *Report, hasRoom bool) bool { return !hasRoom && len(r.Redefinitions) > 0 }
+
 // roomInVerdict returns the limits for the case of the first problem.
 func roomInVerdict(p explain.Problem, hasRoom bool) room {
 	switch {
@@ -94,6 +98,7 @@ func (s screen) finished(r *Report, style Style) {
 		s.Wrap(label, text.Capitalize(r.Optional)+".")
 		label = text.Pad("", len(label))
 		s.Wrap(label+"Read: ", r.Lesson)
+		s.Wrap(label, strings.Join(r.RedefinitionsInWords(), " "))
 	}
 	if lab := style.LabPage(); lab != "" {
 		s.Indent(label, lab+" (let it lead real consumers)")
@@ -107,8 +112,12 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 	case r.isFirstScreen():
 		s.Wrap("Read: ", r.Lesson)
 	case showsFirstProblem(r, style):
+		first := r.Problems[0]
+		if isCrowded(r, hasRoom) {
+			first.Lesson = ""
+		}
 		s.Gap()
-		s.firstProblem(r.Problems[0], r.Folder, hasCode, hasRoom)
+		s.firstProblem(first, r.Folder, hasCode, hasRoom)
 		s.Gap()
 		s.furtherProblems(r.Problems[1:], r.Folder)
 	case r.HasRun():
@@ -117,6 +126,7 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 		s.Wrap("Read: ", r.Lesson)
 		s.Wrap("Your examples: ", r.ExamplesInWords())
 	}
+	s.firstRedefinition(r)
 
 	if r.Verdict == NotGraded {
 		s.Gap()
@@ -125,6 +135,14 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 		s.Gap()
 		s.status(r)
 		s.nextSteps(r, style, hasCode)
+	}
+}
+
+// firstRedefinition names a function that is defined twice, if there is one.
+func (s screen) firstRedefinition(r *Report) {
+	if sentences := r.RedefinitionsInWords(); sentences != nil {
+		s.Gap()
+		s.Wrap("", s.Bold(sentences[0]))
 	}
 }
 

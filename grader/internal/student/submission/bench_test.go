@@ -49,5 +49,6 @@ func timeToRead(b *testing.B, l Language, text string, size int) time.Duration {
 	u.OtherVersions(s, lessonOps)
 	s.OwnFiles().Fingerprint()
 	s.uses(file)
+	s.Redefinitions()
 	return time.Since(began)
 }

@@ -1,0 +1,225 @@
+package submission
+
+import (
+	"bytes"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
+)
+
+// A Redefinition is a function that is defined more than once at the top level of one file. Python and
+// JavaScript silently take the last definition, so a student who writes a function above its stub sees no
+// effect of any edit. In Go and Java, the compiler reports that.
+type Redefinition struct {
+	Function string `json:"function"`
+
+	// File is relative to the program's folder, and escaped for display.
+	File string `json:"file"`
+
+	// Lines has the line of each definition, counted from 1, in ascending order.
+	Lines []int `json:"lines"`
+}
+
+// Redefinitions returns the redefinitions in the files that the program is known to load: its main file, and
+// whatever that imports at its top level, directly or not. It returns nil for a compiled language.
+func (s *Submission) Redefinitions() []Redefinition {
+	const maxFiles = 32 // No real program has more, and an upload must not keep the grader reading.
+
+	if s.Language != Python && s.Language != JavaScript {
+		return nil
+	}
+
+	var found []Redefinition
+	loaded := []string{s.Language.MainFile()}
+	for i := 0; i < len(loaded); i++ {
+		file := loaded[i]
+		lines := s.Language.codeLines(s.Files[file])
+		found = append(found, redefinitionsIn(file, lines)...)
+
+		// An import in a block may never run. Those in the starter's main.py are known to.
+		isPlumbing := s.Language.IsPlumbing(file, s.Files[file])
+		for _, line := range lines {
+			if !line.isTopLevel && !isPlumbing {
+				continue
+			}
+			for _, imported := range s.importedFiles(path.Dir(file), line) {
+				if len(loaded) < maxFiles && !slices.Contains(loaded, imported) {
+					loaded = append(loaded, imported)
+				}
+			}
+		}
+	}
+	return found
+}
+
+// IsRedefined reports whether the starter's function for op is among the Redefinitions.
+func (s *Submission) IsRedefined(op group.Op) bool {
+	function, file := s.Language.Function(op)
+	isIt := func(r Redefinition) bool { return r.Function == function && r.File == file }
+	return slices.ContainsFunc(s.Redefinitions(), isIt)
+}
+
+// A codeLine holds the tokens that begin on one line of a file. Comments are left out.
+type codeLine struct {
+	number     int
+	tokens     []string
+	isTopLevel bool
+}
+
+// String returns the tokens with a space between any two, as in "def f ( a ) :".
+func (c codeLine) String() string { return strings.Join(c.tokens, " ") }
+
+// codeLines returns the lines of Python or JavaScript that have code. It returns nil if the file is larger
+// than maxSource, or if its braces do not match, which means that a regular expression was taken for code.
+func (l Language) codeLines(source []byte) []codeLine {
+	if len(source) > maxSource {
+		return nil
+	}
+
+	var lines []codeLine
+	number, previous, depth := 1, 0, 0
+	for _, match := range tokenIn(l.MainFile()).FindAllSubmatchIndex(source, -1) {
+		start, end, isComment := match[0], match[1], match[2] >= 0
+		number += bytes.Count(source[previous:start], []byte("\n"))
+		previous = start
+		if isComment {
+			continue
+		}
+
+		// A line that begins by closing a block, as in "} = require(...)", is outside of that block.
+		token := string(source[start:end])
+		if token == "}" {
+			depth--
+		}
+		if lines == nil || lines[len(lines)-1].number < number {
+			isInBlock := depth != 0 || l == Python && !isUnindented(source[:start])
+			lines = append(lines, codeLine{number: number, isTopLevel: !isInBlock})
+		}
+		if token == "{" {
+			depth++
+		}
+
+		last := &lines[len(lines)-1]
+		last.tokens = append(last.tokens, token)
+	}
+
+	if depth != 0 {
+		return nil
+	}
+	return lines
+}
+
+// isUnindented reports whether the Python code after before begins a line that continues no other.
+func isUnindented(before []byte) bool {
+	return len(before) == 0 || bytes.HasSuffix(before, []byte("\n")) && !bytes.HasSuffix(before, []byte("\\\n"))
+}
+
+// These patterns match the String of a codeLine.
+var (
+	functionHeader = regexp.MustCompile(`^(?:async )?(?:def|function|function \*) (\S+) \(`)
+	wantsOperand   = regexp.MustCompile(`[=(\[,:?>|&]$`)
+	pythonImport   = regexp.MustCompile(`^(?:from (.+?) )?import (?:\( ?)?([^)]*)`)
+	requireCall    = regexp.MustCompile(`\brequire \( ["'](\.\.?/[^"']*)["'] \)`)
+)
+
+// redefinitionsIn returns the redefinitions in the lines of one file. It leaves out a name that has a
+// decorated definition, since a decorator such as typing.overload repeats a name on purpose.
+func redefinitionsIn(file string, lines []codeLine) []Redefinition {
+	var names []string
+	definedAt := map[string][]int{}
+	isDecorated := map[string]bool{}
+
+	followsDecorator := false
+	for i, line := range lines {
+		if !line.isTopLevel {
+			continue
+		}
+		if first := line.tokens[0]; first == "@" || first == "class" {
+			followsDecorator = first == "@"
+		}
+
+		// After "f =" or "map(", JavaScript's function begins an expression, which defines no name.
+		header := functionHeader.FindStringSubmatch(line.String())
+		mayBeExpression := i > 0 && slices.Contains(line.tokens, "function")
+		if header == nil || mayBeExpression && wantsOperand.MatchString(lines[i-1].String()) {
+			continue
+		}
+
+		name := header[1]
+		if definedAt[name] == nil {
+			names = append(names, name)
+		}
+		definedAt[name] = append(definedAt[name], line.number)
+		isDecorated[name] = isDecorated[name] || followsDecorator
+		followsDecorator = false
+	}
+
+	var found []Redefinition
+	for _, name := range names {
+		if at := definedAt[name]; len(at) > 1 && !isDecorated[name] {
+			found = append(found, Redefinition{Function: text.EscapeLine(name), File: text.EscapeLine(file), Lines: at})
+		}
+	}
+	return found
+}
+
+// importedFiles returns those of s.Files that a line imports. dir is the folder of the line's file.
+func (s *Submission) importedFiles(dir string, line codeLine) []string {
+	const maxImport = 1 << 10 // No real import has more bytes, and joining its names takes quadratic time.
+
+	code := line.String()
+	if len(code) > maxImport {
+		return nil
+	}
+
+	// The endings are in the order in which the runtime tries them.
+	modules, endings := pythonModules(dir, code), []string{"/__init__.py", ".py"}
+	if s.Language == JavaScript {
+		modules, endings = requiredModules(dir, code), []string{"", ".js", "/index.js"}
+	}
+
+	var files []string
+	for _, module := range modules {
+		exists := func(ending string) bool { return s.Files[module+ending] != nil }
+		if i := slices.IndexFunc(endings, exists); i >= 0 {
+			files = append(files, module+endings[i])
+		}
+	}
+	return files
+}
+
+// pythonModules returns the paths, without endings, of what the String of a codeLine imports. For
+// "from lib import a, b as c", these are lib, lib/a and lib/b.
+func pythonModules(dir, code string) []string {
+	match := pythonImport.FindStringSubmatch(code)
+	if match == nil {
+		return nil
+	}
+	asPath := strings.NewReplacer(" ", "", ".", "/").Replace
+
+	// The first dot of a relative import is the file's own folder, and each further dot goes up.
+	from := asPath(match[1])
+	if dots := len(from) - len(strings.TrimLeft(from, "/")); dots > 0 {
+		from = path.Join(dir, strings.Repeat("../", dots-1), from)
+	}
+
+	modules := []string{from}
+	for name := range strings.SplitSeq(match[2], ",") {
+		name, _, _ = strings.Cut(name, " as ")
+		modules = append(modules, path.Join(from, asPath(name)))
+	}
+	return modules
+}
+
+// requiredModules is like pythonModules, for JavaScript's require.
+func requiredModules(dir, code string) []string {
+	var modules []string
+	for _, match := range requireCall.FindAllStringSubmatch(code, -1) {
+		modules = append(modules, path.Join(dir, match[1]))
+	}
+	return modules
+}
