@@ -36,8 +36,20 @@ func TestGoDecoderChoosesItsTypes(t *testing.T) {
 	}
 }
 
-func TestGoDecoderWithOneResultIsShownTheSignature(t *testing.T) {
+func TestGoDecoderWithWrongResultsIsShownTheSignature(t *testing.T) {
 	t.Parallel()
-	r := grade(t, withDecoder(t, "(Subscription, error)", "Subscription", "return s, in.err", "return s"))
-	checkContains(t, r.Build.Output, "must begin like this", strings.TrimSpace(gradertest.DecodeBegins))
+	for results, values := range map[string]string{
+		"Subscription":          "s",
+		"(Subscription, bool)":  "s, true",
+		"(error, Subscription)": "nil, s",
+		"([]string, error)":     "s.Topics, nil",
+	} {
+		r := grade(t, withDecoder(t, "(Subscription, error)", results, "return s, in.err", "return "+values))
+		checkContains(t, r.Build.Output, "must begin like this", strings.TrimSpace(gradertest.DecodeBegins))
+	}
+
+	r := grade(t, withDecoder(t, "Topics", "Names"))
+	if r.Build.OK || strings.Contains(r.Build.Output, "must begin") {
+		t.Errorf("a renamed field: %s %s", r.Next, r.Build.Output)
+	}
 }

@@ -103,6 +103,10 @@ func (s *Submission) RepairFor(output string) (Repair, bool) {
 		first += quoted
 	}
 
+	if s.hasWrongGoResults(first) {
+		return s.MissingFunction(group.Decode), true
+	}
+
 	for _, op := range group.Ops {
 		function, file := s.Language.Function(op)
 		switch {
@@ -126,4 +130,16 @@ func (s *Submission) RepairFor(output string) (Repair, bool) {
 		}
 	}
 	return Repair{}, false
+}
+
+// decoderResultError matches a compile error about s or err, in which main.go keeps the decoder's results.
+var decoderResultError = regexp.MustCompile(`\bmain\.go:.* (?:err |s\.\w+ undefined)`)
+
+// hasWrongGoResults reports whether a compile error shows that the decoder returns types that the given
+// main.go cannot use, such as a bool for the error. Such an error does not name the function. If Subscription
+// only lacks a field, the signature is correct.
+func (s *Submission) hasWrongGoResults(message string) bool {
+	main := Go.MainFile()
+	return decoderResultError.MatchString(message) && !strings.Contains(message, "Subscription has no field") &&
+		Go.isGiven(main, s.Files[path.Join(s.MainPackage, main)])
 }
