@@ -68,12 +68,13 @@ func TestOnlyOwnCodeInAMainFileMakesACopy(t *testing.T) {
 		main := s.Language.MainFile()
 		_, decoder := s.Language.Function(group.Decode)
 
-		if s.Language.IsShort(submission.Files{main: s.Files[decoder]}) {
-			t.Errorf("%s: a decoder in the main file is too short for a copy", style)
+		if !areCopies(gradertest.Tree{main: string(s.Files[decoder])}.Write(t, t.TempDir())) {
+			t.Errorf("%s: a decoder in the main file is not listed", style)
 		}
 
 		printing := string(s.Files[main]) + statement
-		for _, source := range []string{printing, strings.Replace(printing, "You do not need", "", 1)} {
+		reformatted := strings.NewReplacer("You do not need", "", " = ", "=", "(r", "(\nr").Replace(printing)
+		for _, source := range []string{printing, reformatted} {
 			dir := atSave(t, style, version)
 			if style == "java" { // This student's first step already has helpers.
 				dir = atSave(t, style, 0)

@@ -9,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // OwnFiles returns the files with the student's own code. It leaves out unchanged starter files,
@@ -51,7 +52,8 @@ func (f Files) Fingerprint() string {
 
 // IsShort reports whether own, the result of OwnFiles, has so little code that two students may well write
 // the same. It counts the tokens beyond those of the starter's files, since a size in bytes would include
-// the comments and declarations that were given.
+// the comments and declarations that were given. In a main file that the student has worked on, it counts
+// those of ownLinesOfMain.
 func (l Language) IsShort(own Files) bool {
 	// A beginner who follows the exercise writes about 20 tokens for the version, and 60 with one topic. A
 	// terse whole decoder or assignor has about 100.
@@ -75,20 +77,21 @@ func (l Language) IsShort(own Files) bool {
 // the size of the starter's file would not do: a student may keep any part of it or none, and it is longer
 // than many whole programs.
 func (l Language) ownLinesOfMain(main []byte) []byte {
-	isGiven := map[string]bool{}
-	for _, given := range l.givenVersions(l.MainFile()) {
-		for line := range bytes.Lines(l.WithoutComments(given)) {
-			isGiven[string(bytes.TrimSpace(line))] = true
-		}
-	}
+	given := lettersOf(l.WithoutComments(bytes.Join(l.givenVersions(l.MainFile()), nil)))
 
 	var own []byte
 	for line := range bytes.Lines(l.WithoutComments(main)) {
-		if !isGiven[string(bytes.TrimSpace(line))] {
+		if !bytes.Contains(given, lettersOf(line)) {
 			own = append(own, line...)
 		}
 	}
 	return own
+}
+
+// lettersOf returns only the letters of code, which stay the same when a formatter changes its line
+// breaks, quotes or commas.
+func lettersOf(code []byte) []byte {
+	return bytes.Join(bytes.FieldsFunc(code, func(r rune) bool { return !unicode.IsLetter(r) }), nil)
 }
 
 // countTokens returns the number of tokens in the first maxSource bytes of a file, without comments.
