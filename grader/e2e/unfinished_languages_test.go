@@ -48,7 +48,7 @@ var unfinished = map[string]struct {
 		style: "python-slices", save: 11, file: "assign.py",
 		changes: []string{"def ", "def f(): 1\ndef f(): 2\ndef ",
 			"    return result\n", "    return result\ndef assign_range(topics, members): return {}\n"},
-		says: []string{"assign_range is defined twice, at lines 3 and 16;"}, never: "f is defined",
+		says: []string{"\nassign_range is defined twice, at lines 3 and 16;", "note: f is defined twice"},
 	},
 	"a correct function below an old one": {
 		style: "python-slices", save: 11, file: "assign.py",

@@ -12,7 +12,8 @@ import (
 
 // place shows where the student is in the course: the rules passed so far, and the current rule. If
 // hasRoom is set, it adds the rule's description when the first problem does not itself say what
-// the program should do. That is the case for a bare symptom and for unwritten code.
+// the program should do. That is the case for a bare symptom and for unwritten code. A verdict that
+// isCrowded has only the current rule.
 func (s screen) place(r *Report, hasRoom bool) {
 	const passed = "Passed: "
 

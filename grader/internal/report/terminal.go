@@ -65,6 +65,7 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 		s.trace(r.Problems[0], r.Folder, "below")
 	}
 	s.notes(r)
+	s.furtherRedefinitions(r)
 	s.offerOtherWork(r, style)
 
 	s.Gap()
@@ -85,6 +86,16 @@ func (s screen) notes(r *Report) {
 		if note != "" {
 			s.Gap()
 			s.Wrap("note: ", note)
+		}
+	}
+}
+
+// furtherRedefinitions names the functions that are defined twice, except for the one in the verdict.
+func (s screen) furtherRedefinitions(r *Report) {
+	for i, sentence := range r.RedefinitionsInWords() {
+		if i > 0 {
+			s.Gap()
+			s.Wrap("note: ", sentence)
 		}
 	}
 }

@@ -18,8 +18,8 @@ const verdictRows = 22
 // verdict shows the last block of a report: the student's progress, the first problem with its case,
 // the titles of further problems, the score, and the commands to run next. The block usually fits an
 // 80 by 24 terminal. If it is too tall, verdict drops all empty lines but the last, and then the rule's
-// description, but never a problem. hasCode is true if the caller has already printed any available trace.
-// If the program prints more than fits into the block, verdict shows that output first.
+// description (see also isCrowded), but never a problem. If the program prints more than fits into the block,
+// verdict shows that output first. hasCode is true if the caller has already printed any available trace.
 func (s screen) verdict(r *Report, style Style, hasCode bool) {
 	if r.IsFinished() {
 		s.finished(r, style)
@@ -98,7 +98,9 @@ func (s screen) finished(r *Report, style Style) {
 		s.Wrap(label, text.Capitalize(r.Optional)+".")
 		label = text.Pad("", len(label))
 		s.Wrap(label+"Read: ", r.Lesson)
-		s.Wrap(label, strings.Join(r.RedefinitionsInWords(), " "))
+		if sentences := r.RedefinitionsInWords(); sentences != nil {
+			s.Wrap(label, sentences[0])
+		}
 	}
 	if lab := style.LabPage(); lab != "" {
 		s.Indent(label, lab+" (let it lead real consumers)")
@@ -118,6 +120,7 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 		}
 		s.Gap()
 		s.firstProblem(first, r.Folder, hasCode, hasRoom)
+		s.firstRedefinition(r)
 		s.Gap()
 		s.furtherProblems(r.Problems[1:], r.Folder)
 	case r.HasRun():
@@ -126,7 +129,9 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 		s.Wrap("Read: ", r.Lesson)
 		s.Wrap("Your examples: ", r.ExamplesInWords())
 	}
-	s.firstRedefinition(r)
+	if !showsFirstProblem(r, style) {
+		s.firstRedefinition(r)
+	}
 
 	if r.Verdict == NotGraded {
 		s.Gap()

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/sebdah/goldie/v2"
 
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -129,6 +130,27 @@ func TestPathsAreHarmless(t *testing.T) {
 				if w.isLog && strings.Contains(output, command) {
 					t.Errorf("%s: %q", w.name, output)
 				}
+			}
+		}
+	}
+}
+
+func TestRedefinitionsAreNamed(t *testing.T) {
+	r := oneMistake()
+	r.Redefinitions = []submission.Redefinition{
+		{Function: "share", File: "assign.py", Lines: []int{1, 5, 9}},
+		{Function: strings.Repeat("long", 100), File: "##[error].py", Lines: []int{1, 2}},
+	}
+	checkWriters(t, r)
+
+	for _, w := range writers {
+		if w.name == "quiet" || w.name == "github" || w.name == "json" {
+			continue
+		}
+		got := written(t, w.write, r)
+		for _, want := range []string{"share is defined 3 times", "5 and 9", ":9", "longlong"} {
+			if !strings.Contains(got, want) {
+				t.Errorf("%s lacks %q", w.name, want)
 			}
 		}
 	}

@@ -25,9 +25,10 @@ type Redefinition struct {
 }
 
 // Redefinitions returns the redefinitions in the files that the program is known to load: its main file, and
-// whatever that imports at its top level, directly or not. It returns nil for a compiled language.
+// whatever that imports at its top level, directly or not. It returns nil for a compiled language. So that
+// an upload cannot keep the grader busy, the search ends after maxSource bytes in all.
 func (s *Submission) Redefinitions() []Redefinition {
-	const maxFiles = 32 // No real program has more, and an upload must not keep the grader reading.
+	const maxFiles = 32 // No real program has more.
 
 	if s.Language != Python && s.Language != JavaScript {
 		return nil
@@ -35,12 +36,17 @@ func (s *Submission) Redefinitions() []Redefinition {
 
 	var found []Redefinition
 	loaded := []string{s.Language.MainFile()}
+	size := 0
 	for i := 0; i < len(loaded); i++ {
 		file := loaded[i]
+		if size += len(s.Files[file]); size > maxSource {
+			break
+		}
+
 		lines := s.Language.codeLines(s.Files[file])
 		found = append(found, redefinitionsIn(file, lines)...)
 
-		// An import in a block may never run. Those in the starter's main.py are known to.
+		// An import in a block may never run. But the starter's main.py has its imports in a with block.
 		isPlumbing := s.Language.IsPlumbing(file, s.Files[file])
 		for _, line := range lines {
 			if !line.isTopLevel && !isPlumbing {
@@ -73,13 +79,9 @@ type codeLine struct {
 // String returns the tokens with a space between any two, as in "def f ( a ) :".
 func (c codeLine) String() string { return strings.Join(c.tokens, " ") }
 
-// codeLines returns the lines of Python or JavaScript that have code. It returns nil if the file is larger
-// than maxSource, or if its braces do not match, which means that a regular expression was taken for code.
+// codeLines returns the lines of Python or JavaScript that have code. It returns nil if the braces do not
+// match, which means that a regular expression was taken for code.
 func (l Language) codeLines(source []byte) []codeLine {
-	if len(source) > maxSource {
-		return nil
-	}
-
 	var lines []codeLine
 	number, previous, depth := 1, 0, 0
 	for _, match := range tokenIn(l.MainFile()).FindAllSubmatchIndex(source, -1) {
@@ -123,15 +125,19 @@ var (
 	functionHeader = regexp.MustCompile(`^(?:async )?(?:def|function|function \*) (\S+) \(`)
 	wantsOperand   = regexp.MustCompile(`[=(\[,:?>|&]$`)
 	pythonImport   = regexp.MustCompile(`^(?:from (.+?) )?import (?:\( ?)?([^)]*)`)
-	requireCall    = regexp.MustCompile(`\brequire \( ["'](\.\.?/[^"']*)["'] \)`)
+	rebinding      = regexp.MustCompile(`^(\S+) = (\S+$)?`)
+
+	// After a condition or in an arrow function, require may never be called.
+	requireCall = regexp.MustCompile(`^[^(>&|?]*\brequire \( ["'](\.\.?/[^"']*)["'] \)`)
 )
 
 // redefinitionsIn returns the redefinitions in the lines of one file. It leaves out a name that has a
-// decorated definition, since a decorator such as typing.overload repeats a name on purpose.
+// decorated definition, since a decorator such as typing.overload repeats a name on purpose. It also leaves
+// out a name in an assignment such as "f = g" or "old = f", after which another definition may run.
 func redefinitionsIn(file string, lines []codeLine) []Redefinition {
 	var names []string
 	definedAt := map[string][]int{}
-	isDecorated := map[string]bool{}
+	isLeftOut := map[string]bool{}
 
 	followsDecorator := false
 	for i, line := range lines {
@@ -140,6 +146,9 @@ func redefinitionsIn(file string, lines []codeLine) []Redefinition {
 		}
 		if first := line.tokens[0]; first == "@" || first == "class" {
 			followsDecorator = first == "@"
+		}
+		if sides := rebinding.FindStringSubmatch(line.String()); sides != nil {
+			isLeftOut[sides[1]], isLeftOut[sides[2]] = true, true
 		}
 
 		// After "f =" or "map(", JavaScript's function begins an expression, which defines no name.
@@ -154,13 +163,13 @@ func redefinitionsIn(file string, lines []codeLine) []Redefinition {
 			names = append(names, name)
 		}
 		definedAt[name] = append(definedAt[name], line.number)
-		isDecorated[name] = isDecorated[name] || followsDecorator
+		isLeftOut[name] = isLeftOut[name] || followsDecorator
 		followsDecorator = false
 	}
 
 	var found []Redefinition
 	for _, name := range names {
-		if at := definedAt[name]; len(at) > 1 && !isDecorated[name] {
+		if at := definedAt[name]; len(at) > 1 && !isLeftOut[name] {
 			found = append(found, Redefinition{Function: text.EscapeLine(name), File: text.EscapeLine(file), Lines: at})
 		}
 	}
@@ -217,9 +226,8 @@ func pythonModules(dir, code string) []string {
 
 // requiredModules is like pythonModules, for JavaScript's require.
 func requiredModules(dir, code string) []string {
-	var modules []string
-	for _, match := range requireCall.FindAllStringSubmatch(code, -1) {
-		modules = append(modules, path.Join(dir, match[1]))
+	if match := requireCall.FindStringSubmatch(code); match != nil {
+		return []string{path.Join(dir, match[1])}
 	}
-	return modules
+	return nil
 }

@@ -32,6 +32,9 @@ func TestRedefinitionsInPython(t *testing.T) {
 		"@a\nclass A: pass\n" + pythonF:   "assign.py f [1 4]",
 		"@a\ndef g(): pass\n" + pythonF:   "assign.py f [1 4]",
 		"def g():\n '''a'''\n" + pythonF:  "assign.py f [1 4]",
+		"a = f()\n" + pythonF:             "assign.py f [1 3]",
+		"old = f\n" + pythonF:             "",
+		pythonF + "f = lambda: 1":         "",
 		"# " + pythonF:                    "",
 		"'''\n" + pythonF + "'''":         "",
 		"a = '\\\ndef f(): pass'":         "",
@@ -78,12 +81,25 @@ func TestRedefinitionsOnlyInLoadedFiles(t *testing.T) {
 		{JavaScript, texts{"assign.js": "const {\n f,\n} = require('./lib/util');"}, true},
 		{JavaScript, texts{"assign.js": `require("./lib")`, "lib/index.js": `require("./util.js")`}, true},
 		{JavaScript, texts{"assign.js": `a = "require('./lib/util')" // require('./lib/util')`}, false},
+		{JavaScript, texts{"assign.js": "if (require.main === module) require('./lib/util')"}, false},
+		{JavaScript, texts{"assign.js": "const load = () => require('./lib/util')"}, false},
 		{JavaScript, texts{"assign.js": "function test() {\nrequire('./lib/util')\n}"}, false},
 	} {
 		files := merged(test.files, texts{"lib/util.py": pythonF + pythonF, "lib/util.js": scriptF + scriptF})
 		if got := redefinitions(test.language, files); (got != "") != test.want {
 			t.Errorf("%q: got %q", test.files, got)
 		}
+	}
+}
+
+func TestRedefinitionsInHostileFiles(t *testing.T) {
+	got := redefinitions(JavaScript, texts{
+		"assign.js": "require('./\x1b')\nrequire('./huge')",
+		"\x1b.js":   scriptF + scriptF,
+		"huge.js":   strings.Repeat(scriptF, maxSource/len(scriptF)),
+	})
+	if want := `\x1b.js f [1 2]`; got != want {
+		t.Errorf("got %.80q, want %q", got, want)
 	}
 }
 
