@@ -167,6 +167,7 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 			if key != 'b' {
 				w.clear()
 			}
+			saveReplay(r) // Another command may have shown another case meanwhile.
 			show := func() error { return write(w.std.Out, r, w.style()) }
 			if err := panics.Try(show); err != nil {
 				fmt.Fprintln(w.std.Err, "grader watch:", err)

@@ -29,7 +29,7 @@ var wordOrEscape = regexp.MustCompile(`\\(?:x..|u....|.)|\pL{3,}|[\p{Lu}\p{Lo}]\
 // each word that the program has made up by "…".
 func (x *Drawing) Anonymous() *Drawing {
 	a := *x
-	a.Printed, a.Place = "", text.Place{}
+	a.Printed, a.PrintsMore, a.Place = "", false, text.Place{}
 	if words, ok := outcomeWords[x.Outcome]; ok {
 		a.Got = words
 		return &a

@@ -53,8 +53,8 @@ func (h Handout) Check() error {
 	if _, err := os.Stat(filepath.Join(h.Source, ownFiles)); err != nil {
 		return errors.New("a handout is made from Muster's source: run this in its root folder")
 	}
-	if h.Dir == "~" { // Package cli expands only ~/ in a positional argument.
-		return errors.New("a handout needs a folder of its own: instead of ~, write ~/handout")
+	if strings.HasPrefix(h.Dir, "~") { // Package cli has expanded ~/, which leaves ~ and ~handout.
+		return errors.New("a name that begins with ~ is dangerous to delete: for your home, write ~/handout")
 	}
 	if h.URL != "" && !plainURL.MatchString(h.URL) {
 		return fmt.Errorf("%q is not the address of a folder, such as https://example.edu/kafka", h.URL)
