@@ -46,6 +46,7 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	for i, step := range p.Worked {
 		s.Wrap(fmt.Sprintf("  %2d. ", i+1), step)
 	}
+	s.furtherRedefinitions(r)
 	s.firstRedefinition(r)
 	return s.Print(w)
 }
