@@ -3,13 +3,10 @@ package command
 import (
 	"encoding/json"
 	"os"
-	"path"
-	"path/filepath"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
-	"muster/grader/internal/text"
 )
 
 // replayFile is the file in the student's folder that holds the last failing case. Each starter
@@ -42,7 +39,7 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 
 // saveReplay writes the first failing case that a report shows to replayFile, if the submission is a
 // folder that contains the starter's replay code. Errors are ignored, since a read-only folder must
-// still be graded. If the student can now replay the case, saveReplay sets shown.Replay.
+// still be graded.
 func saveReplay(shown *report.Report) {
 	// OpenRoot keeps a symbolic link in the submission from redirecting writes out of the folder.
 	root, err := os.OpenRoot(shown.Submission)
@@ -51,8 +48,7 @@ func saveReplay(shown *report.Report) {
 	}
 	defer root.Close()
 
-	code := replayCode(root)
-	if code == "" || !shown.HasRun() {
+	if !hasReplayCode(root) || !shown.HasRun() {
 		return
 	}
 
@@ -80,19 +76,15 @@ func saveReplay(shown *report.Report) {
 		return
 	}
 	defer file.Close()
-
-	// The replay code calls functions that only the starter's main file has.
-	if json.NewEncoder(file).Encode(saved) == nil && shown.UsesStarter {
-		shown.Replay = text.EscapeLine(path.Join(filepath.ToSlash(shown.Submission), code))
-	}
+	_ = json.NewEncoder(file).Encode(saved)
 }
 
-// replayCode returns the name of the file in root that has a starter's replay code, or "".
-func replayCode(root *os.Root) string {
+// hasReplayCode reports whether root has the file with a starter's replay code.
+func hasReplayCode(root *os.Root) bool {
 	for language := range submission.Other {
 		if _, err := root.Stat(language.ReplayFile()); err == nil {
-			return language.ReplayFile()
+			return true
 		}
 	}
-	return ""
+	return false
 }

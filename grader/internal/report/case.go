@@ -26,9 +26,6 @@ type caseView struct {
 
 	// folder is the program's folder. The file name in Place is relative to it.
 	folder string
-
-	// replay is the path of the file that runs this case again, or "".
-	replay string
 }
 
 // newCaseView returns the view of a drawing, or nil if c is nil.
@@ -44,15 +41,11 @@ func newCaseView(c *explain.Drawing, folder string) *caseView {
 	return v
 }
 
-// caseOf is like newCaseView, but adds the raw JSON requests for students who wrote their own main,
-// and the replay if it has this case.
+// caseOf is like newCaseView, but adds the raw JSON requests for students who wrote their own main.
 func (r *Report) caseOf(c *explain.Drawing) *caseView {
 	v := newCaseView(c, r.Folder)
 	if v != nil && !r.UsesStarter {
 		v.Input = strings.Split(strings.TrimSpace(c.Earlier+"\n"+c.Request), "\n")
-	}
-	if v != nil && r.Replay != "" && c == r.FirstCase() {
-		v.replay = r.Replay
 	}
 	return v
 }

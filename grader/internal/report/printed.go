@@ -57,11 +57,6 @@ func (s screen) printedAbove(v *caseView, limits room) {
 
 	if v.PrintsMore || len(lines) > maxPrintedLines {
 		s.Gap()
-		if v.replay == "" {
-			s.Wrap("", "Your program prints more, which is not shown.")
-		} else {
-			s.Wrap("", "Your program prints more. To see it, run the replay. This file says how:")
-			s.Indent("  ", v.replay)
-		}
+		s.Wrap("", "Your program prints more, which is not shown.")
 	}
 }

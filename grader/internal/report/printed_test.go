@@ -16,7 +16,7 @@ func numberedLines(indent string, n int) string {
 }
 
 func TestEveryScreenShowsWhatWasPrinted(t *testing.T) {
-	const replay = "starter/replay.py"
+	const more = "Your program prints more, which is not shown."
 	full := strings.Repeat("語", 32)
 
 	for name, test := range map[string]struct {
@@ -25,14 +25,13 @@ func TestEveryScreenShowsWhatWasPrinted(t *testing.T) {
 		want, never string
 	}{
 		"a full line": {printed: full, want: "you print  " + full + "\n", never: "see above"},
-		"a wide line": {printed: full + "!", want: "\n  " + full + "!\n", never: replay},
-		"100 lines":   {printed: numberedLines("", 100), want: numberedLines("  ", 100), never: replay},
-		"101 lines":   {printed: numberedLines("", 101), want: replay, never: "line 101"},
-		"many bytes":  {printed: "start...", printsMore: true, want: replay, never: "you print  start"},
+		"a wide line": {printed: full + "!", want: "\n  " + full + "!\n", never: more},
+		"100 lines":   {printed: numberedLines("", 100), want: numberedLines("  ", 100), never: more},
+		"101 lines":   {printed: numberedLines("", 101), want: more, never: "line 101"},
+		"many bytes":  {printed: "start...", printsMore: true, want: more, never: "you print  start"},
 		"CI commands": {printed: "::error::" + full, want: `\x3a:error::` + full, never: "::error"},
 	} {
 		r := oneMistake()
-		r.Replay = replay
 		r.Problems[0].Worked = []string{"A step."}
 		r.Problems[0].Case.Printed, r.Problems[0].Case.PrintsMore = test.printed, test.printsMore
 
@@ -52,16 +51,5 @@ func TestLongOutputStandsAboveTheVerdict(t *testing.T) {
 	above, verdict, _ := strings.Cut(terminal(t, r, Style{}), "Folder: ")
 	if !strings.HasSuffix(above, numberedLines("  ", 3)+"\n\n") || !strings.Contains(verdict, "see above") {
 		t.Errorf("above:\n%s\nverdict:\n%s", above, verdict)
-	}
-}
-
-func TestReplayIsOfferedOnlyForItsCase(t *testing.T) {
-	r := twoProblems()
-	r.Replay = "starter/replay.py"
-	r.Problems[1].Case.Printed = numberedLines("", 200)
-
-	got := terminal(t, r, Style{All: true})
-	if strings.Contains(got, "replay") || !strings.Contains(got, "prints more") {
-		t.Error(got)
 	}
 }

@@ -81,9 +81,6 @@ type Report struct {
 	// has started the grader.
 	Invocation *text.Invocation `json:"-"`
 
-	// Replay is the path of the student's file that runs FirstCase again, or "" if there is none.
-	Replay string `json:"-"`
-
 	// InClass is true if the report comes from the instructor's run over a class. The student's own
 	// runs may have shown a different score.
 	InClass bool `json:"-"`
