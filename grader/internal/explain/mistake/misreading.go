@@ -132,8 +132,8 @@ func nameMisreading(m *misread.Misreading, cases counterexample.Cases) Mistake {
 // answers do not show which line is wrong.
 func arithmeticOf(m *misread.Misreading) string {
 	switch {
-	case m.InContent:
-		return "The end is the start plus the length."
+	case m.InContent: // A slice takes an end, but a call such as Java's new String takes a length.
+		return "Do you need the length, or start + length?"
 	case m.Field == misread.SecondName, m.Field == misread.ThirdName:
 		return "Each name takes up 2 bytes plus its length."
 	}
