@@ -67,7 +67,7 @@ func Diagnose(ctx context.Context, program Session, op group.Op, cases counterex
 		rest = small
 	}
 	for _, id := range []string{Crash, Unflushed, NoAnswer, TooMuch, WrongForm} {
-		shows := func(c *counterexample.Case) bool { return c.Got.Fault != nil && nameOfFault(c.Got.Fault) == id }
+		shows := func(c *counterexample.Case) bool { return c.Got.Fault != nil && nameOfFault(c) == id }
 		if slices.ContainsFunc(rest, shows) {
 			findings = append(findings, Finding{Mistake: Named(id), Shows: shows})
 		}
@@ -102,16 +102,17 @@ func unexplained(cases counterexample.Cases, findings []Finding) counterexample.
 	return rest
 }
 
-// nameOfFault returns the id of the mistake for a fault that no other mistake explains.
-func nameOfFault(f *group.Fault) string {
-	switch {
+// nameOfFault returns the id of the mistake for the fault in c, which no other mistake explains.
+// Printing alone cannot use up the time for a small request.
+func nameOfFault(c *counterexample.Case) string {
+	switch f := c.Got.Fault; {
 	case f.Kind == group.Exited:
 		return Crash
 	case f.Kind == group.Malformed, f.Cause == group.Unreadable:
 		return WrongForm
 	case f.Cause == group.Unflushed:
 		return Unflushed
-	case f.Cause == group.Flood:
+	case f.Cause == group.Flood && c.IsTooSlow():
 		return TooMuch
 	}
 	return NoAnswer

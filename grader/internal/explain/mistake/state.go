@@ -41,7 +41,7 @@ func findOldValues(ctx context.Context, program Session, suspects, history count
 	f := oldValuesIn(used, alone)
 	f.Detail += " It failed here after earlier requests."
 	if isLost(used) { // Do not blame a variable: the cause could be leaked files, for example.
-		f.Mistake, f.Shows = Named(nameOfFault(used.Got.Fault)), isLost
+		f.Mistake, f.Shows = Named(nameOfFault(used)), isLost
 	}
 	return f
 }
