@@ -162,6 +162,7 @@ func (d diagnosis) addHelp(ctx context.Context, first *Problem, tracing Tracing)
 	built := d.part.target.Built
 	if built != nil && (tracing == TraceAll || tracing == TraceIfNeeded && first.NeedsListing()) {
 		first.Trace = trace.Run(ctx, built, d.part.target.Limits, first.Case.Origin)
+		first.DescribeEnd(text.EscapeLine(built.Dir), built.UsesStarter())
 	}
 }
 

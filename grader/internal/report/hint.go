@@ -67,6 +67,7 @@ func (r *Report) hintProblem() explain.Problem {
 			continue
 		}
 		p := explain.Problem{Title: `Your program fails "` + test.Name + `"`, Case: test.Case, Trace: test.Trace}
+		p.DescribeEnd(r.Folder, r.UsesStarter)
 		if p.CanBeTraced() {
 			p.Worked = explain.WorkedAnswer(test.Case.Origin.Request)
 		}

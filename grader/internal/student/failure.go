@@ -103,7 +103,7 @@ func (l *Leader) waitingFault(out output, id int64, hasAnswered bool) *group.Fau
 	case !out.finished:
 		return nil
 	case stray == nil:
-		return faultf(group.TimedOut, "", "your program read this request, but never answered it")
+		return faultf(group.TimedOut, group.Ignored, "your program read this request, but never answered it")
 	}
 	return l.program.quoting(stray, id, faultf(group.TimedOut, group.Unreadable, "%s", whyNoAnswer(stray, id)))
 }

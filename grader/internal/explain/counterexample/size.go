@@ -66,6 +66,16 @@ func (c *Case) IsHang() bool {
 	return c.isSmall() && c.Got.HasFault(group.TimedOut) && !c.Got.HasCause(group.Slow)
 }
 
+// MayLoopForever reports whether the program used up its time or its memory on a small request, and
+// no cause is known that rules out an endless loop. A loop that prints ends in a flood.
+func (c *Case) MayLoopForever() bool {
+	if !c.isSmall() || !c.IsSlowFailure() {
+		return false
+	}
+	cause := c.Got.Fault.Cause
+	return cause == "" || cause == group.Flood || cause == group.OutOfMemory
+}
+
 func (c *Case) isSmall() bool {
 	// A group of about a dozen members has a Size of smallSize.
 	const smallSize, fewPartitions = 1500, 100

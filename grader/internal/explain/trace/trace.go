@@ -28,6 +28,7 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 	"muster/grader/languages"
 )
 
@@ -45,6 +46,12 @@ type Trace struct {
 
 	// Failure is a sentence that says why there is no listing. It is empty if there is a listing.
 	Failure string `json:"failure,omitempty"`
+}
+
+// LastLine returns the line that was recorded last. The trace must have visits.
+func (t *Trace) LastLine() text.Place {
+	last := t.Visits[len(t.Visits)-1]
+	return text.Place{File: last.File, Line: last.Line}
 }
 
 // CanRun reports whether there is a recorder for a language.

@@ -171,6 +171,7 @@ const (
 	Flood      Cause = "flood"      // The program timed out while printing a lot of output.
 	Unflushed  Cause = "unflushed"  // The answer arrived only after the program's input was closed.
 	Unreadable Cause = "unreadable" // The program printed a malformed answer, and then waited.
+	Ignored    Cause = "ignored"    // The program read the request, printed no answer, and then waited.
 	Slow       Cause = "slow"       // No single answer timed out, but a rule's answers together did.
 
 	Oversized Cause = "oversized" // The answer was too long to be read.
