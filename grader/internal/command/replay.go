@@ -38,8 +38,8 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 }
 
 // saveReplay writes the first failing case that a report shows to replayFile, if the submission is a
-// folder that contains the starter's replay code. Errors are ignored, since a read-only folder must
-// still be graded.
+// folder that contains the starter's replay code. It never writes a hidden case, since the folder may go
+// back to the student. Errors are ignored, since a read-only folder must still be graded.
 func saveReplay(shown *report.Report) {
 	// OpenRoot keeps a symbolic link in the submission from redirecting writes out of the folder.
 	root, err := os.OpenRoot(shown.Submission)
@@ -48,7 +48,7 @@ func saveReplay(shown *report.Report) {
 	}
 	defer root.Close()
 
-	if !hasReplayCode(root) || !shown.HasRun() {
+	if !hasReplayCode(root) || !shown.HasRun() || shown.ShowsHidden {
 		return
 	}
 

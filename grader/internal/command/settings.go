@@ -133,6 +133,7 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 	if r != nil {
 		r.Source = strings.TrimSpace(p.note() + " " + r.Source)
 		r.Beside, r.OtherStarters = workBeside(std.Invocation), p.others
+		r.ShowsHidden = s.only.ShowsHidden()
 	}
 	if r != nil && r.IsPractice {
 		r.Invocation = &std.Invocation

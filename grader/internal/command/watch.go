@@ -121,6 +121,9 @@ func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error)
 	}
 
 	_, saveErr := savePage(w.page, r)
+	if errors.Is(saveErr, errHiddenPage) { // Nobody has asked for the page yet.
+		saveErr = nil
+	}
 	return r, errors.Join(gradeErr, showErr, traceErr, saveErr)
 }
 

@@ -19,6 +19,9 @@ type Selection struct {
 // IsAll reports whether s picks all tests.
 func (s Selection) IsAll() bool { return len(s.Names) == 0 && s.Tags == "" }
 
+// ShowsHidden reports whether s asks to see the hidden rules like any others.
+func (s Selection) ShowsHidden() bool { return s.Tags == hiddenTag }
+
 // Select returns a course with only the tests that s picks. If none of the selected rules is worth
 // any points, Select marks them all as counting, so that the run can still fail. Hidden rules stay
 // hidden unless the filter is "@hidden". Select returns an error if the filter is invalid, or
@@ -54,7 +57,7 @@ func (c *Course) Select(s Selection) (*Course, error) {
 
 	noneCounts := picked.Points() == 0
 	for rule := range picked.Tests() {
-		rule.Hidden = rule.Hidden && s.Tags != hiddenTag
+		rule.Hidden = rule.Hidden && !s.ShowsHidden()
 		rule.Counts = rule.Counts || noneCounts
 	}
 	return picked, nil

@@ -52,6 +52,7 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.OtherStarters = r.OtherStarters
 	out.Exercise = r.Exercise
 	out.IsPractice = r.IsPractice
+	out.ShowsHidden = r.ShowsHidden
 	out.Scorecard = r.Scorecard
 	out.NotRun = r.NotRun
 	out.Build.OK = r.Build.OK

@@ -81,6 +81,10 @@ type Report struct {
 	// has started the grader.
 	Invocation *text.Invocation `json:"-"`
 
+	// ShowsHidden is true if the instructor has asked to see the hidden rules. Such a report is saved
+	// only in files that the instructor names.
+	ShowsHidden bool `json:"-"`
+
 	// InClass is true if the report comes from the instructor's run over a class. The student's own
 	// runs may have shown a different score.
 	InClass bool `json:"-"`
