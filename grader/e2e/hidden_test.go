@@ -9,7 +9,7 @@ import (
 	"muster/grader/internal/gradertest"
 )
 
-const hiddenRule = `@points:5 @hidden
+const secretFeature = `@points:5 @hidden
 Feature: Secret
 
   Scenario: The zebra
@@ -24,7 +24,7 @@ func TestHiddenCaseIsNotLeftWithTheStudent(t *testing.T) {
 	t.Parallel()
 	features := gradertest.Tree{
 		"1-range/1-public.feature": gradertest.ReadFile(t, "../testdata/course/features/2-range/1-ranges.feature"),
-		"1-range/2-secret.feature": hiddenRule,
+		"1-range/2-secret.feature": secretFeature,
 	}.Write(t, t.TempDir())
 	grader := gradertest.Install(t, gradertest.Course())
 	dir := gradertest.Solution(t, gradertest.Descending)
