@@ -41,7 +41,9 @@ func TestEndlessLoopIsPointedOut(t *testing.T) {
 				dir := atSave(t, style, finished)
 				file := filepath.Join(dir, code.file)
 				before, after, _ := strings.Cut(gradertest.ReadFile(t, file), "return result")
-				before = strings.Replace(before, "package main", `package main; import "fmt"`, strings.Count(body, "fmt"))
+				if strings.HasPrefix(body, "fmt.") {
+					before = strings.Replace(before, "package main", `package main; import "fmt"`, 1)
+				}
 				gradertest.WriteFile(t, file, before+fmt.Sprintf(code.loop, body)+"return result"+after)
 
 				how := settings()

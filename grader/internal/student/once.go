@@ -43,8 +43,9 @@ func (o *output) add(block []byte) {
 
 // Output is what a process has printed for one request.
 type Output struct {
-	Printed string        // Printed is the standard output before the answer. It is not escaped.
-	Answer  *group.Answer // Answer is nil if the process did not answer.
+	Printed  string        // Printed is the standard output before the answer. It is not escaped.
+	Answer   *group.Answer // Answer is nil if the process did not answer.
+	TimedOut bool          // TimedOut is true if the timeout ended the process during this request.
 }
 
 // RunOnce sends requests to a new process all at once, and returns an Output for each. All requests
@@ -66,7 +67,7 @@ func (p *Program) RunOnce(ctx context.Context, limits Limits, requests []group.R
 			}
 		}
 	}
-	outputs[i].Printed = string(out.stdout[start:])
+	outputs[i] = Output{Printed: string(out.stdout[start:]), TimedOut: !out.finished}
 	return outputs, err
 }
 
