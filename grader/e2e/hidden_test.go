@@ -48,6 +48,9 @@ func TestHiddenCaseIsNotLeftWithTheStudent(t *testing.T) {
 		}
 	}
 
+	if output := run("watch", "--tag=@hidden"); strings.Count(output, "name its file with --html") != 1 {
+		t.Errorf("the key b, and nothing else, must say how to get a page:\n%s", output)
+	}
 	page := filepath.Join(t.TempDir(), "page.html")
 	run("grade", "--tag=@hidden", "--html", page)
 	checkContains(t, gradertest.ReadFile(t, page), "zebra")

@@ -103,15 +103,13 @@ func ownPage() (string, error) {
 	return filepath.Join(cache, "muster", name), os.MkdirAll(filepath.Join(cache, "muster"), 0o777)
 }
 
-// errHiddenPage refuses a page with hidden rules at ownPage, which may be in a student's copy of the handout.
-var errHiddenPage = errors.New("a page with hidden rules is saved only if you name its file with --" + pageFlag)
-
 // savePage writes a report as HTML to the file page, or to ownPage if page is "", and returns the
-// file's URL. A browser that has the page open reloads it.
+// file's URL. A browser that has the page open reloads it. Hidden rules are never written to ownPage,
+// which may be in a student's copy of the handout.
 func savePage(page string, r *report.Report) (address string, err error) {
 	if page == "" {
 		if r.ShowsHidden {
-			return "", errHiddenPage
+			return "", fmt.Errorf("to save a page with hidden rules, name its file with --%s", pageFlag)
 		}
 		if page, err = ownPage(); err != nil {
 			return "", err

@@ -120,9 +120,9 @@ func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error)
 		return nil, ctx.Err()
 	}
 
-	_, saveErr := savePage(w.page, r)
-	if errors.Is(saveErr, errHiddenPage) { // Nobody has asked for the page yet.
-		saveErr = nil
+	var saveErr error
+	if w.page != "" || !r.ShowsHidden {
+		_, saveErr = savePage(w.page, r)
 	}
 	return r, errors.Join(gradeErr, showErr, traceErr, saveErr)
 }

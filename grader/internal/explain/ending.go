@@ -16,8 +16,8 @@ var unnamedIDs = []string{"", mistake.Unknown, mistake.Crash, mistake.NoAnswer}
 // is correct. A problem that has a named cause, a hint or no trace stays as it is.
 //
 // The words go into Detail because they depend on the case's Origin, which the pages of a class, being
-// written from JSON, do not have. folder is the program's folder. usesStarter is true if the starter's
-// main file sends the answers. Otherwise every run that answers ends in the student's code for that.
+// written from JSON, do not have. folder is the program's folder. usesStarter is false if the student has
+// written the main file. Its lines run last after any error, so they would tell nothing.
 func (p *Problem) DescribeEnd(folder string, usesStarter bool) {
 	if p.Trace == nil || len(p.Trace.Visits) == 0 || p.Hint != "" || !slices.Contains(unnamedIDs, p.ID) {
 		return
@@ -29,7 +29,7 @@ func (p *Problem) DescribeEnd(folder string, usesStarter bool) {
 	case p.Trace.Stopped && p.Case.Origin.MayLoopForever():
 		words = fmt.Sprintf("The usual cause is a loop that never ends. The recording stops at %v.", line)
 
-	// An error in Go does not know where it was made, unlike an exception.
+	// An exception has a place, but a Go error or a thrown JavaScript string has none.
 	case !p.Trace.Stopped && p.Case.Outcome == Error && !p.Case.Place.IsKnown() && usesStarter:
 		words = fmt.Sprintf("The last line that ran is %v.", line)
 	}

@@ -39,10 +39,11 @@ func TestDescribeEnd(t *testing.T) {
 	)
 
 	for name, test := range map[string]struct {
-		got              group.Answer
-		problem          Problem
-		isLarge, ownMain bool
-		want             string
+		request *group.Request // The default is a small group.
+		got     group.Answer
+		problem Problem
+		ownMain bool
+		want    string
 	}{
 		"a hang":             {got: hang, problem: stopped, want: loop},
 		"a hang that prints": {got: faulty(group.TimedOut, group.Flood), problem: stopped, want: loop},
@@ -53,7 +54,8 @@ func TestDescribeEnd(t *testing.T) {
 		},
 
 		"one huge allocation":        {got: noMemory, problem: ended},
-		"no memory for a large case": {got: noMemory, problem: stopped, isLarge: true},
+		"no memory for a large case": {got: noMemory, problem: stopped, request: new(groupWith(3000))},
+		"a hang on invalid bytes":    {got: hang, problem: stopped, request: &group.Request{Op: group.Decode}},
 		"a crash after a long loop":  {got: faulty(group.Exited, group.Panicked), problem: stopped},
 		"a slow rule":                {got: faulty(group.TimedOut, group.Slow), problem: stopped},
 		"an ignored request":         {got: faulty(group.TimedOut, group.Ignored), problem: stopped},
@@ -71,8 +73,8 @@ func TestDescribeEnd(t *testing.T) {
 		},
 	} {
 		req := groupWith(1)
-		if test.isLarge {
-			req = groupWith(3000)
+		if test.request != nil {
+			req = *test.request
 		}
 		p := test.problem
 		p.Case = NewDrawing(counterexample.New(req, test.got))

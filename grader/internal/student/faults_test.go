@@ -145,6 +145,29 @@ func TestHang(t *testing.T) {
 	failures{request: short, kind: group.TimedOut, details: details}.run(t)
 }
 
+func TestIgnoredRequestHasItsCause(t *testing.T) {
+	t.Parallel()
+	requests, _ := twelve()
+	got := sendAll(t, withFaults(t, "no answer@m1"), testLimits(short), requests[1:2])[0]
+	if !got.HasCause(group.Ignored) {
+		t.Errorf("got %+v", got.Fault)
+	}
+}
+
+func TestRunOnceTellsATimeoutFromACrash(t *testing.T) {
+	t.Parallel()
+	requests, _ := twelve()
+	for fault, want := range map[string]struct {
+		timeout  time.Duration
+		timedOut bool
+	}{"loop": {timeout: short, timedOut: true}, "panic": {timeout: patient}} {
+		outputs, err := withFaults(t, fault+"@m1").RunOnce(t.Context(), testLimits(want.timeout), requests[1:2])
+		if err != nil || outputs[0].TimedOut != want.timedOut {
+			t.Errorf("%s: got %+v and %v", fault, outputs, err)
+		}
+	}
+}
+
 func TestUnflushed(t *testing.T) {
 	t.Parallel()
 	requests, _ := twelve()

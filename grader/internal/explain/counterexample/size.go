@@ -66,10 +66,11 @@ func (c *Case) IsHang() bool {
 	return c.isSmall() && c.Got.HasFault(group.TimedOut) && !c.Got.HasCause(group.Slow)
 }
 
-// MayLoopForever reports whether the program used up its time or its memory on a small request, and
-// no cause is known that rules out an endless loop. A loop that prints ends in a flood.
+// MayLoopForever reports whether the program used up its time or its memory on a small, valid
+// request, and no cause is known that rules out an endless loop. A loop that prints has the cause
+// group.Flood. With invalid bytes, the usual cause is a false count that the program trusts.
 func (c *Case) MayLoopForever() bool {
-	if !c.isSmall() || !c.IsSlowFailure() {
+	if !c.IsSlowFailure() || !c.isSmall() || c.Expected.Refusal != "" {
 		return false
 	}
 	cause := c.Got.Fault.Cause

@@ -117,9 +117,10 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 
 		// A run without an answer counts as stopped if the original case timed out too. A recorded
 		// program is slower, so its time can also run out before it has filled its memory.
-		answer, timedOut := outputs[len(outputs)-1].Answer, outputs[len(outputs)-1].TimedOut
+		last := outputs[len(outputs)-1]
+		answer := last.Answer
 		r.stopped = r.stopped || answer == nil && c.Got.HasFault(group.TimedOut)
-		r.stopped = r.stopped || timedOut && c.Got.HasCause(group.OutOfMemory)
+		r.stopped = r.stopped || last.TimedOut && c.Got.HasCause(group.OutOfMemory)
 		if !r.stopped && c.Got.HasFault(group.Exited) {
 			r.crash = &c.Got
 		}
