@@ -90,16 +90,27 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 	if err != nil {
 		return fmt.Errorf("the handout does not work without the hidden rules: %w", err)
 	}
+	others, err := h.OtherEntries(whole)
+	if err != nil {
+		return err
+	}
 
 	s.Wrap("", fmt.Sprintf("%s is the students' repository: course %s, %v points.", h.Dir, public.Sum, public.Points()))
 	if public.Sum != whole.Sum {
 		s.Wrap("", fmt.Sprintf("With its hidden rules, your course has %v points.", whole.Points()))
 	}
 
+	if others != nil {
+		s.Gap()
+		s.Wrap("", "Students may also get what else is in that folder:")
+		s.Wrap("  ", text.EscapeLine(strings.Join(others, ", ")))
+		s.Wrap("", "Move out whatever is not meant for them.")
+	}
+
 	s.Gap()
 	switch {
 	case h.URL == "":
-		s.Wrap("", "It has the grader and the lab in it. Publish only the repository.")
+		s.Wrap("", "The handout has the grader and the lab in it. Publish only the repository.")
 	case isPublished:
 		s.Wrap("", "The programs at "+h.URL+" have not changed. Publish only the repository.")
 	default:

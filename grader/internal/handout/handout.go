@@ -4,6 +4,7 @@
 package handout
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -16,6 +17,8 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 // ownFiles is the folder in Muster's source that holds the files used only in a handout.
@@ -28,6 +31,9 @@ const settingsFile = "programs.mk"
 // starterTypes are the extensions of the starter's files that are handed out. Other files are left
 // out, since a backup such as assign.go.bak may hold the instructor's solution.
 var starterTypes = []string{".go", ".md", ".feature", ".png", ".jpg", ".svg", ".pdf"}
+
+// toolEntries are the files and folders that Git, the handout's Makefile and macOS add to a handout.
+var toolEntries = []string{".git", ".bin", ".DS_Store"}
 
 // plainURL matches a URL without characters that are special to make or to a shell.
 var plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`)
@@ -48,7 +54,8 @@ type Handout struct {
 	Systems []string
 }
 
-// Check returns an error if a field is invalid, or if Dir holds something other than a handout.
+// Check returns an error if a field is invalid, if Dir holds something other than a handout, or if
+// somebody has worked in the Go starter there.
 func (h Handout) Check() error {
 	if _, err := os.Stat(filepath.Join(h.Source, ownFiles)); err != nil {
 		return errors.New("a handout is made from Muster's source: run this in its root folder")
@@ -66,7 +73,7 @@ func (h Handout) Check() error {
 	}
 
 	if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err == nil {
-		return nil
+		return h.checkNoWork()
 	}
 	// The error can be ignored: Dir may not exist yet, and any other trouble makes writing fail later.
 	entries, _ := os.ReadDir(h.Dir)
@@ -76,6 +83,38 @@ func (h Handout) Check() error {
 		}
 	}
 	return nil
+}
+
+// checkNoWork returns an error if a placeholder is gone from the starter in Dir, which an update
+// replaces. Any other difference from the source may come from an older version of the starter.
+func (h Handout) checkNoWork() error {
+	dir := filepath.Join(h.Dir, "starter")
+	entries, _ := os.ReadDir(dir) // A half-written handout may lack the folder.
+
+	var work []string
+	for _, entry := range entries {
+		name := entry.Name()
+		if !entry.Type().IsRegular() || path.Ext(name) != ".go" {
+			continue
+		}
+		content, err := os.ReadFile(filepath.Join(dir, name))
+		if err != nil {
+			return err
+		}
+
+		// An interrupted update can leave only the beginning of a file.
+		original, _ := os.ReadFile(filepath.Join(h.Source, "starter", name)) // An added file has none.
+		if submission.Go.LacksPlaceholder(name, content) && !bytes.HasPrefix(original, content) {
+			work = append(work, name)
+		}
+	}
+	if work == nil {
+		return nil
+	}
+
+	const format = `the update would delete the work in %[1]s, where "not written yet" is gone from %[2]s. ` +
+		"Nothing was changed. Move the folder %[1]s out of the handout, and repeat the command"
+	return fmt.Errorf(format, dir, text.EscapeLine(strings.Join(work, ", ")))
 }
 
 // WriteRepository writes the students' files. The folders features, golden, starter and programs
@@ -105,6 +144,29 @@ func (h Handout) WriteRepository(c *course.Course, programs Programs) error {
 		}
 	}
 	return nil
+}
+
+// OtherEntries returns the sorted names of the files and folders at the top of Dir that WriteRepository
+// does not write for c, except for toolEntries.
+func (h Handout) OtherEntries(c *course.Course) ([]string, error) {
+	files, err := h.readFiles(c)
+	if err != nil {
+		return nil, err
+	}
+	isOwn := map[string]bool{settingsFile: true, checksumFile: true, programsFolder: true}
+	for name := range files {
+		top, _, _ := strings.Cut(filepath.ToSlash(name), "/")
+		isOwn[top] = true
+	}
+
+	var others []string
+	entries, err := os.ReadDir(h.Dir)
+	for _, entry := range entries {
+		if name := entry.Name(); !isOwn[name] && !slices.Contains(toolEntries, name) {
+			others = append(others, name)
+		}
+	}
+	return others, err
 }
 
 // LastURL returns the URL with which the handout in Dir was written, or "".

@@ -20,6 +20,7 @@ var source = gradertest.Tree{
 	"go.mod":                  "module muster\n\ngo 1.26.0\n\nrequire example.com/library v1.0.0\n",
 	"grader/docs/lab.md":      "",
 	ownFiles + "/.gitignore":  "",
+	ownFiles + "/README.md":   "",
 	"features/1/a.feature":    "",
 	"features/1/b.feature":    "",
 	"features/1/b.feature~":   "",
@@ -130,6 +131,60 @@ func TestCheck(t *testing.T) {
 	} {
 		if err := h.Check(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%+v: got %v, want %q", h, err, want)
+		}
+	}
+}
+
+func TestOtherEntries(t *testing.T) {
+	for _, url := range []string{"", "https://example.edu"} {
+		h := Handout{Source: source.Write(t, t.TempDir()), Dir: filepath.Join(t.TempDir(), "handout"), URL: url}
+		write(t, h)
+		gradertest.Tree{".git/HEAD": "", ".bin/grader": "", ".DS_Store": ""}.Write(t, h.Dir)
+		if got, err := h.OtherEntries(&course.Course{}); got != nil || err != nil {
+			t.Errorf("URL %q: a clean handout has %q, %v", url, got, err)
+		}
+
+		gradertest.Tree{".env": "", "grades.csv": "", "starter-python/assign.py": ""}.Write(t, h.Dir)
+		write(t, h)
+		want := []string{".env", "grades.csv", "starter-python"}
+		if got, err := h.OtherEntries(&course.Course{}); !slices.Equal(got, want) || err != nil {
+			t.Errorf("URL %q: got %q, %v, want %q", url, got, err, want)
+		}
+	}
+}
+
+func TestCheckFindsWork(t *testing.T) {
+	const (
+		head        = "package main\n\nfunc AssignRange() error {\n"
+		placeholder = `return errors.New("AssignRange in assign.go is not written yet")`
+		stub        = head + placeholder + "\n}\n"
+		solved      = head + "return nil\n}\n"
+	)
+	root := source.Write(t, t.TempDir())
+	gradertest.Tree{"starter/assign.go": stub}.Write(t, root)
+
+	for name, c := range map[string]struct {
+		file, content string
+		isWork        bool
+	}{
+		"untouched":      {"assign.go", stub, false},
+		"other comments": {"assign.go", "// This is due on Monday.\n" + stub, false},
+		"older code":     {"assign.go", stub + "type Old int\n", false},
+		"CRLF":           {"assign.go", strings.ReplaceAll(stub, "\n", "\r\n"), false},
+		"empty":          {"assign.go", "", false},
+		"cut short":      {"assign.go", head, false},
+		"missing":        {"main.go", "package main\n\nfunc main() { AssignRange() }\n", false},
+
+		"solved":           {"assign.go", solved, true},
+		"commented out":    {"assign.go", head + "// " + placeholder + "\nreturn nil\n}\n", true},
+		"does not compile": {"decode.go", "package main\n\nfunc decode(", true},
+		"optional level":   {"strategies.go", "package main\n\nfunc AssignSticky() {}\n", true},
+		"renamed file":     {"mine.go", solved, true},
+	} {
+		dir := gradertest.Tree{settingsFile: "", "starter/" + c.file: c.content}.Write(t, t.TempDir())
+		err := Handout{Source: root, Dir: dir}.Check()
+		if (err != nil) != c.isWork || err != nil && !strings.Contains(err.Error(), "gone from "+c.file) {
+			t.Errorf("%s: got %v", name, err)
 		}
 	}
 }

@@ -201,6 +201,19 @@ func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	return s.Placeholder(op)
 }
 
+// LacksPlaceholder reports whether a file lacks the starter's "not written yet" error for a function
+// that it defines, or that the starter has in a file of this name. An error in a comment does not count.
+func (l Language) LacksPlaceholder(name string, content []byte) bool {
+	code := l.WithoutComments(content)
+	for op, f := range languages[l].functions {
+		belongsHere := name == f.file || l.defines(content, f.name)
+		if belongsHere && !bytes.Contains(code, l.placeholder(op)) {
+			return true
+		}
+	}
+	return false
+}
+
 // hasMain reports whether the program has an entry point, either the starter's or its own.
 func (s *Submission) hasMain() bool {
 	_, hasFile := s.Files[s.Language.MainFile()]
