@@ -54,6 +54,10 @@ func (c *checkCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	if err := checkOutputName(std.Invocation, "json", c.jsonFile, "matrix.json"); err != nil {
+		return err
+	}
+
 	loaded, err := c.prepare()
 	if err != nil {
 		return err

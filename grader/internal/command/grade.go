@@ -54,6 +54,10 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	if err := g.checkNames(std.Invocation); err != nil {
+		return err
+	}
+
 	// The seed may be secret, and other people may read this output, so omit --seed from suggested
 	// commands.
 	if g.untrusted || g.disclose != report.Full {

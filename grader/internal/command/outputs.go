@@ -12,6 +12,7 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 // styleFor returns how to print a report for the user.
@@ -25,6 +26,9 @@ type format struct {
 	about string
 	write func(io.Writer, *report.Report) error
 
+	// example is a suitable name for the file.
+	example string
+
 	// complete is true if the file always contains the full report, whatever --disclose says.
 	complete bool
 
@@ -33,16 +37,19 @@ type format struct {
 }
 
 const (
-	pageFlag = "html"
-	allUsage = "show every rule, and every problem in full"
+	pageFlag    = "html"
+	examplePage = "report.html"
+	allUsage    = "show every rule, and every problem in full"
 )
 
 var formats = []format{
-	{flag: "json", write: report.WriteJSON, forPlatform: true,
+	{flag: "json", example: "result.json", write: report.WriteJSON, forPlatform: true,
 		about: "as JSON; --disclose does not shorten it", complete: true},
-	{flag: "junit", write: report.WriteJUnit, forPlatform: true, about: "as JUnit XML, for GitLab, Jenkins and others"},
-	{flag: "gradescope", write: report.WriteGradescope, forPlatform: true, about: "for a Gradescope autograder"},
-	{flag: pageFlag, write: report.WriteHTML, about: "as a single HTML page"},
+	{flag: "junit", example: "junit.xml", write: report.WriteJUnit, forPlatform: true,
+		about: "as JUnit XML, for GitLab, Jenkins and others"},
+	{flag: "gradescope", example: "results.json", write: report.WriteGradescope, forPlatform: true,
+		about: "for a Gradescope autograder"},
+	{flag: pageFlag, example: examplePage, write: report.WriteHTML, about: "as a single HTML page"},
 }
 
 // outputs are the places that a result is written to.
@@ -71,6 +78,16 @@ func (o *outputs) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&o.quiet, "quiet", false, "print one line instead of the report")
 	f.BoolVar(&o.github, "github", os.Getenv("GITHUB_ACTIONS") == "true",
 		"print annotations and write a summary for GitHub Actions (default: true in GitHub Actions)")
+}
+
+// checkNames returns an error if one of the files is named like a person's work.
+func (o *outputs) checkNames(in text.Invocation) error {
+	for _, format := range formats {
+		if err := checkOutputName(in, format.flag, *o.files[format.flag], format.example); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // page returns the name of the HTML file, or "".

@@ -50,6 +50,12 @@ func (s *submitCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	if kindOfWork(s.out) != uploadFile { // This command is meant to write an upload.
+		if err := checkOutputName(std.Invocation, "out", s.out, submission.ZipFile); err != nil {
+			return err
+		}
+	}
+
 	if err := s.checkWholeCourse(); err != nil {
 		return err
 	}

@@ -50,6 +50,10 @@ func (w *watchCommand) addFlags(f *pflag.FlagSet) {
 // run grades the submission whenever its files change, until ctx ends or the student quits. If a
 // file changes while grading is in progress, grading starts again.
 func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	if err := checkOutputName(std.Invocation, pageFlag, w.page, examplePage); err != nil {
+		return err
+	}
+
 	named := std.Invocation.Folder
 	course, err := w.prepare()
 	if err != nil {

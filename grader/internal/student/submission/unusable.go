@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"muster/grader/internal/student/archive"
 )
 
 // UnusableWork is a file that seems to hold work on the exercise, but cannot be read or started. It might
@@ -153,6 +155,18 @@ func hasBegunLesson(content []byte) bool {
 func mayBeWork(name string) bool {
 	extension := strings.ToLower(path.Ext(name))
 	return slices.Contains(workExtensions, extension) || isUnreadableArchive(name) || name == Other.MainFile()
+}
+
+// HasSourceExtension reports whether a file is named like source code in any language, ignoring case.
+func HasSourceExtension(name string) bool {
+	// A program may have .cjs files. They are not among the workExtensions, which can withhold a score.
+	extension := strings.ToLower(path.Ext(name))
+	return slices.Contains(workExtensions, extension) || extension == ".cjs"
+}
+
+// HasArchiveExtension reports whether a file is named like an archive, even one that Open cannot read.
+func HasArchiveExtension(name string) bool {
+	return archive.HasExtension(name) || isUnreadableArchive(name)
 }
 
 // isUnreadableArchive reports whether a file has the extension of an unsupported archive format.
