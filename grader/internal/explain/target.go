@@ -132,6 +132,12 @@ func (e *explainSession) Hurried() Session {
 	return &other
 }
 
+// Unhurried implements mistake.Unhurrier.
+func (e *explainSession) Unhurried() Session {
+	t := e.target
+	return &explainSession{Session: t.Start(t.Limits), target: t, limits: t.Limits, left: explainingTime}
+}
+
 // A sharedSession uses the process of another session, and leaves it running.
 type sharedSession struct{ group.Leader }
 

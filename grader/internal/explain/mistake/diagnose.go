@@ -45,7 +45,13 @@ type Finding struct {
 // correct and wrong answers so far, and may send further requests. Some wrong answers may remain
 // unexplained.
 func Diagnose(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
-	// First check whether state left by earlier requests caused the first crash or hang. If so,
+	// After a huge allocation, the answers for null user data depend on how much memory is free. They
+	// would be taken for signs of state or of chance, so only the other answers are examined further.
+	if f := findHugeAllocation(ctx, program, cases); f != nil {
+		return append([]Finding{*f}, Diagnose(ctx, program, op, cases.Filter(not(f.Shows)))...)
+	}
+
+	// Check whether state left by earlier requests caused the first crash or hang. If so,
 	// blaming the request that failed would be wrong.
 	if i := slices.IndexFunc(cases, isLost); i > 0 {
 		if f := findOldValues(ctx, program, cases[i:i+1], cases[:i]); f != nil {
