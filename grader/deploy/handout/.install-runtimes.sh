@@ -1,6 +1,7 @@
 #!/bin/sh
 # Installs Python, Node and a JDK on a Linux machine that grades: sh .install-runtimes.sh FOLDER
 # Afterwards, put FOLDER/bin first on the PATH. Students do not need this file at home.
+# If FOLDER has a conda installation in it, this script replaces that installation.
 #
 # The packages of Linux distributions are often years older than a student's own Python or Node, and
 # refuse programs that work at home. So these come from conda-forge, through micromamba.
