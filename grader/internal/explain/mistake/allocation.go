@@ -24,6 +24,7 @@ type Unhurrier interface {
 // process, so its answer depends on earlier requests although the program keeps nothing. That is why
 // this is no metamorphicTest, which needs stable answers.
 func findHugeAllocation(ctx context.Context, program Session, cases counterexample.Cases) *Finding {
+	// The test costs a process, which a draft that has never returned a subscription is spared.
 	if !slices.ContainsFunc(cases, mayAllocateForNull) || !slices.ContainsFunc(cases, hasSubscription) {
 		return nil
 	}
@@ -52,7 +53,8 @@ func findHugeAllocation(ctx context.Context, program Session, cases counterexamp
 // stableAnswer sends a request several times, and returns its case. It returns nil if the answer
 // changes or has a fault, as with a program that keeps state or allocates too much for every request.
 func stableAnswer(ctx context.Context, program Session, req group.Request) *counterexample.Case {
-	const repetitions = 4 // A length that begins in a letter is 1.5 GiB, which Go can allocate three times.
+	// A decoder that takes a topic's name for a length allocates about 1.5 GiB, which fits three times.
+	const repetitions = 4
 
 	var last *counterexample.Case
 	for range repetitions {
@@ -66,7 +68,8 @@ func stableAnswer(ctx context.Context, program Session, req group.Request) *coun
 }
 
 // provokeAllocation sends the request null up to two times. If the answers show a huge allocation, it
-// returns the first wrong one, and otherwise nil. baseline is the same subscription with user data.
+// returns the first wrong one, and otherwise nil. baseline is the same subscription with user data,
+// which is sent again in between.
 func provokeAllocation(
 	ctx context.Context, program Session, baseline *counterexample.Case, null group.Request,
 ) *counterexample.Case {

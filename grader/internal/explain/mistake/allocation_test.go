@@ -8,13 +8,13 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// usedByNull is a program whose process is changed by its first null user data.
-type usedByNull struct {
+// allocating is a program that knows whether its process has already allocated a huge buffer.
+type allocating struct {
 	gradertest.LeaderFunc
 	isUsed bool
 }
 
-func (u *usedByNull) Close() { u.isUsed = false }
+func (a *allocating) Close() { a.isUsed = false }
 
 func TestHugeAllocation(t *testing.T) {
 	outOfMemory := func(quote string, overLimit bool) group.Answer {
@@ -37,7 +37,7 @@ func TestHugeAllocation(t *testing.T) {
 		"loops in Java":    {first: outOfMemory("OutOfMemoryError: Java heap space", false), want: Crash},
 		"keeps a position": {first: refusal, later: denied, spoilsAll: true, want: OldValues},
 	} {
-		program := &usedByNull{}
+		program := &allocating{}
 		program.LeaderFunc = func(req group.Request) group.Answer {
 			answer := correct(req)
 			isNull := answer.Subscription != nil && answer.Subscription.UserData == nil
@@ -53,10 +53,42 @@ func TestHugeAllocation(t *testing.T) {
 			return answer
 		}
 
-		cases := sample(t, program, group.Decode)
+		// As in the course, the first test has user data.
+		cases := casesOf(t, program, []group.Request{subscription(0, someData, "", "a")})
+		cases = append(cases, sample(t, program, group.Decode)...)
 		program.Close()
 		if got := ids(Diagnose(t.Context(), program, group.Decode, cases)); !slices.Equal(got, []string{c.want}) {
 			t.Errorf("%s: named %q, want %s", name, got, c.want)
+		}
+	}
+}
+
+// This decoder loses its place after the first topic, and so allocates for a length that is not -1.
+func TestRoomForOneHugeBufferIsNoState(t *testing.T) {
+	for name, first := range map[string]group.Answer{
+		"an error":   {Refusal: "EOF"},
+		"the buffer": {Subscription: &group.Subscription{UserData: make([]byte, 300)}},
+	} {
+		program := &allocating{}
+		program.LeaderFunc = func(req group.Request) group.Answer {
+			switch answer := correct(req); {
+			case answer.Subscription == nil || len(answer.Subscription.Topics) < 2:
+				return answer
+			case program.isUsed:
+				program.Close()
+				return group.Answer{Fault: &group.Fault{Kind: group.Exited, Cause: group.OutOfMemory}}
+			}
+			program.isUsed = true
+			return first
+		}
+
+		one, two := subscription(0, someData, "", "a"), subscription(0, someData, "", "a", "b")
+		for _, requests := range [][]group.Request{{one, two, two}, {two, two}} {
+			got := ids(Diagnose(t.Context(), program, group.Decode, casesOf(t, program, requests)))
+			if slices.Contains(got, OldValues) {
+				t.Errorf("%s, %d requests: named %q", name, len(requests), got)
+			}
+			program.Close()
 		}
 	}
 }

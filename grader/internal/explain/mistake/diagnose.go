@@ -46,7 +46,8 @@ type Finding struct {
 // unexplained.
 func Diagnose(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
 	// After a huge allocation, the answers for null user data depend on how much memory is free. They
-	// would be taken for signs of state or of chance, so only the other answers are examined further.
+	// would be taken for signs of state or of chance, so the diagnosis starts again without them. No
+	// such allocation can be found in the cases that remain.
 	if f := findHugeAllocation(ctx, program, cases); f != nil {
 		return append([]Finding{*f}, Diagnose(ctx, program, op, cases.Filter(not(f.Shows)))...)
 	}

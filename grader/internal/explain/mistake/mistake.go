@@ -9,7 +9,10 @@
 // compares the program's two answers. Other bugs do not disturb the comparison (metamorphic.go).
 //
 // Diagnose combines the two, and names the field that package misread finds in a decoder
-// (misreading.go). A course can add mistakes by stating their wrong answers (stated.go).
+// (misreading.go). Before that, it looks for two causes that would disturb both techniques: a huge
+// allocation (allocation.go), and state that is kept between requests (state.go).
+//
+// A course can add mistakes by stating their wrong answers (stated.go).
 // The catalogue is in decode.go, assign.go, roundrobin.go, sticky.go and program.go.
 package mistake
 

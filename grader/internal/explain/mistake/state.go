@@ -30,12 +30,21 @@ func findOldValues(ctx context.Context, program Session, suspects, history count
 		return oldValuesIn(second, opening)
 	}
 
+	// If the suspect proves nothing, an earlier request has to spoil the first test instead.
+	isInconclusive := mayOnlyLackMemory(alone, used)
+	if isInconclusive {
+		alone = opening
+	}
+
 	earlier := append(history.WithoutLarge(), used)
 	slices.Reverse(earlier)
 	for _, first := range earlier[:min(len(earlier), maxTries)] {
 		if second := worseAfter(ctx, program, first.First, alone); second != nil {
 			return oldValuesIn(second, alone)
 		}
+	}
+	if isInconclusive {
+		return nil
 	}
 
 	f := oldValuesIn(used, alone)
@@ -89,6 +98,9 @@ func worseAfter(
 	if !isBetter(alone, second) || len(second.Request.Earlier) > 0 || second.Got.HasCause(group.Finished) {
 		return nil
 	}
+	if mayOnlyLackMemory(alone, second) {
+		return nil
+	}
 	for i := 0; i < repetitions && crashes(second); i++ {
 		if !isBetter(inNewProcess(ctx, program, alone.First), inNewProcess(ctx, program, first, alone.First)) {
 			return nil
@@ -118,6 +130,14 @@ func isBetter(a, b *counterexample.Case) bool {
 		return false
 	}
 	return !a.Wrong() || b.Got.IsLost() || correctFields(a) > correctFields(b)
+}
+
+// mayOnlyLackMemory reports whether two answers to one request could differ although the program keeps
+// nothing. A decoder that allocates for a false length returns that buffer, or an error because it
+// cannot fill it. A used process may have no room for another such buffer.
+func mayOnlyLackMemory(alone, used *counterexample.Case) bool {
+	mayHaveAllocated := alone.Got.Refusal != "" || returnsExcessData(alone)
+	return alone.Request.Op == group.Decode && mayHaveAllocated && used.Got.HasCause(group.OutOfMemory)
 }
 
 // correctFields returns how far a decoded subscription is correct: 0 if the version is wrong, 1 if
