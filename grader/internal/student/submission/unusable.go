@@ -157,7 +157,7 @@ func mayBeWork(name string) bool {
 	return slices.Contains(workExtensions, extension) || isUnreadableArchive(name) || name == Other.MainFile()
 }
 
-// HasSourceExtension reports whether a file is named like source code in any language, ignoring case.
+// HasSourceExtension reports whether a file is named like source code in a common language, ignoring case.
 func HasSourceExtension(name string) bool {
 	// A program may have .cjs files. They are not among the workExtensions, which can withhold a score.
 	extension := strings.ToLower(path.Ext(name))
