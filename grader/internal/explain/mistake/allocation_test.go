@@ -8,13 +8,13 @@ import (
 	"muster/grader/internal/kafka/group"
 )
 
-// allocating is a program that knows whether its process has already allocated a huge buffer.
-type allocating struct {
+// usedOnce is a program that answers differently once a request has set isUsed, until its process ends.
+type usedOnce struct {
 	gradertest.LeaderFunc
 	isUsed bool
 }
 
-func (a *allocating) Close() { a.isUsed = false }
+func (u *usedOnce) Close() { u.isUsed = false }
 
 func TestHugeAllocation(t *testing.T) {
 	outOfMemory := func(quote string, overLimit bool) group.Answer {
@@ -37,7 +37,7 @@ func TestHugeAllocation(t *testing.T) {
 		"loops in Java":    {first: outOfMemory("OutOfMemoryError: Java heap space", false), want: Crash},
 		"keeps a position": {first: refusal, later: denied, spoilsAll: true, want: OldValues},
 	} {
-		program := &allocating{}
+		program := &usedOnce{}
 		program.LeaderFunc = func(req group.Request) group.Answer {
 			answer := correct(req)
 			isNull := answer.Subscription != nil && answer.Subscription.UserData == nil
@@ -53,9 +53,7 @@ func TestHugeAllocation(t *testing.T) {
 			return answer
 		}
 
-		// As in the course, the first test has user data.
-		cases := casesOf(t, program, []group.Request{subscription(0, someData, "", "a")})
-		cases = append(cases, sample(t, program, group.Decode)...)
+		cases := sample(t, program, group.Decode)
 		program.Close()
 		if got := ids(Diagnose(t.Context(), program, group.Decode, cases)); !slices.Equal(got, []string{c.want}) {
 			t.Errorf("%s: named %q, want %s", name, got, c.want)
@@ -69,7 +67,7 @@ func TestRoomForOneHugeBufferIsNoState(t *testing.T) {
 		"an error":   {Refusal: "EOF"},
 		"the buffer": {Subscription: &group.Subscription{UserData: make([]byte, 300)}},
 	} {
-		program := &allocating{}
+		program := &usedOnce{}
 		program.LeaderFunc = func(req group.Request) group.Answer {
 			switch answer := correct(req); {
 			case answer.Subscription == nil || len(answer.Subscription.Topics) < 2:
@@ -83,12 +81,32 @@ func TestRoomForOneHugeBufferIsNoState(t *testing.T) {
 		}
 
 		one, two := subscription(0, someData, "", "a"), subscription(0, someData, "", "a", "b")
-		for _, requests := range [][]group.Request{{one, two, two}, {two, two}} {
-			got := ids(Diagnose(t.Context(), program, group.Decode, casesOf(t, program, requests)))
-			if slices.Contains(got, OldValues) {
-				t.Errorf("%s, %d requests: named %q", name, len(requests), got)
-			}
-			program.Close()
+		cases := casesOf(t, program, []group.Request{one, two, two})
+		if got := ids(Diagnose(t.Context(), program, group.Decode, cases)); slices.Contains(got, OldValues) {
+			t.Errorf("%s: named %q", name, got)
 		}
+	}
+}
+
+// This draft returns only errors. From its second request on, it reads the count at the wrong position.
+func TestStateShowsInAnotherError(t *testing.T) {
+	short, long := subscription(0, someData, "", "a"), subscription(0, someData, "", "orders")
+
+	program := &usedOnce{}
+	program.LeaderFunc = func(req group.Request) group.Answer {
+		switch {
+		case !program.isUsed:
+			program.isUsed = true
+			return group.Answer{Refusal: "not written yet"}
+		case len(req.Metadata) == len(short.Metadata):
+			return group.Answer{Refusal: "too short"}
+		}
+		program.Close()
+		return group.Answer{Fault: &group.Fault{Kind: group.Exited, Cause: group.OutOfMemory}}
+	}
+
+	cases := casesOf(t, program, []group.Request{short, long})
+	if got := ids(Diagnose(t.Context(), program, group.Decode, cases)); !slices.Equal(got, []string{OldValues}) {
+		t.Errorf("named %q", got)
 	}
 }

@@ -30,21 +30,19 @@ func findOldValues(ctx context.Context, program Session, suspects, history count
 		return oldValuesIn(second, opening)
 	}
 
-	// If the suspect proves nothing, an earlier request has to spoil the first test instead.
-	isInconclusive := mayOnlyLackMemory(alone, used)
-	if isInconclusive {
-		alone = opening
-	}
-
 	earlier := append(history.WithoutLarge(), used)
 	slices.Reverse(earlier)
-	for _, first := range earlier[:min(len(earlier), maxTries)] {
+	earlier = earlier[:min(len(earlier), maxTries)]
+
+	// If a lack of memory could explain the suspect, the state must also show in the first test.
+	if mayOnlyLackMemory(alone, used) && !changesAfterAny(ctx, program, earlier, opening) {
+		return nil
+	}
+
+	for _, first := range earlier {
 		if second := worseAfter(ctx, program, first.First, alone); second != nil {
 			return oldValuesIn(second, alone)
 		}
-	}
-	if isInconclusive {
-		return nil
 	}
 
 	f := oldValuesIn(used, alone)
@@ -98,9 +96,6 @@ func worseAfter(
 	if !isBetter(alone, second) || len(second.Request.Earlier) > 0 || second.Got.HasCause(group.Finished) {
 		return nil
 	}
-	if mayOnlyLackMemory(alone, second) {
-		return nil
-	}
 	for i := 0; i < repetitions && crashes(second); i++ {
 		if !isBetter(inNewProcess(ctx, program, alone.First), inNewProcess(ctx, program, first, alone.First)) {
 			return nil
@@ -109,6 +104,32 @@ func worseAfter(
 
 	second.Earlier = &first
 	return second
+}
+
+// mayOnlyLackMemory reports whether two answers to one request could differ although the program keeps
+// nothing. A decoder that misreads the bytes, or gets invalid ones, may allocate for a false length.
+// A new process has room for that buffer, but a used one may not.
+func mayOnlyLackMemory(alone, used *counterexample.Case) bool {
+	mayHaveFalseLength := alone.Request.Op == group.Decode && (alone.Wrong() || isInvalid(alone))
+	return mayHaveFalseLength && used.Got.HasCause(group.OutOfMemory)
+}
+
+// changesAfterAny reports whether one of the earlier requests changes the answer that a new process has
+// given in alone, which may be nil. Another message in an error is a change too, since an unfinished
+// program may return only errors.
+func changesAfterAny(
+	ctx context.Context, program Session, earlier counterexample.Cases, alone *counterexample.Case,
+) bool {
+	if alone == nil {
+		return false
+	}
+	for _, first := range earlier {
+		second := inNewProcess(ctx, program, first.First, alone.First)
+		if second != nil && (!group.Same(second.Got, alone.Got) || second.Got.Refusal != alone.Got.Refusal) {
+			return true
+		}
+	}
+	return false
 }
 
 // inNewProcess sends requests to a new process. It returns the case of the last one, or nil if that
@@ -130,14 +151,6 @@ func isBetter(a, b *counterexample.Case) bool {
 		return false
 	}
 	return !a.Wrong() || b.Got.IsLost() || correctFields(a) > correctFields(b)
-}
-
-// mayOnlyLackMemory reports whether two answers to one request could differ although the program keeps
-// nothing. A decoder that allocates for a false length returns that buffer, or an error because it
-// cannot fill it. A used process may have no room for another such buffer.
-func mayOnlyLackMemory(alone, used *counterexample.Case) bool {
-	mayHaveAllocated := alone.Got.Refusal != "" || returnsExcessData(alone)
-	return alone.Request.Op == group.Decode && mayHaveAllocated && used.Got.HasCause(group.OutOfMemory)
 }
 
 // correctFields returns how far a decoded subscription is correct: 0 if the version is wrong, 1 if
