@@ -109,7 +109,7 @@ func (p *Program) compileError(output string) error {
 	for _, name := range p.LeftOut {
 		broken.Output += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.EscapeLine(name))
 	}
-	return p.withRepair("compile", broken)
+	return p.withRepair("compile", broken, output)
 }
 
 // compilerPlace matches the beginning of a compiler's message. It has three alternatives: two for
@@ -148,15 +148,31 @@ func (p *Program) buildErrors(output string) []BuildError {
 
 // withRepair adds a diagnosis and a suggested fix to b if b.Output shows that the starter's main
 // file cannot call the student's code. Otherwise the cause may be the runtime's version, so it names any
-// runtime that was passed over. verb is "compile" or "start".
-func (p *Program) withRepair(verb string, b *Broken) *Broken {
-	if repair, ok := p.RepairFor(b.Output); ok {
+// runtime that was passed over. It also names a changed main file that may be the cause. verb is "compile"
+// or "start", and messages is what the compiler or the program has printed, with any stack trace.
+func (p *Program) withRepair(verb string, b *Broken, messages string) *Broken {
+	repair, hasRepair := p.RepairFor(b.Output)
+	if hasRepair {
 		b.Reason = p.failsTo(verb) + ": " + repair.Problem
 		b.Output += "\n\n" + repair.Advice + "\n" + repair.Code
 	} else if p.passedOver != nil {
 		b.Machine = "An earlier choice on the PATH was passed over: " + p.passedOver.Error() + "."
 	}
+
+	failure := submission.Failure{Messages: messages, HasRepair: hasRepair}
+	if len(b.Errors) > 0 {
+		failure.Place = b.Errors[0].Place
+	}
+	b.addAdvice(p.MainAdvice(failure))
 	return b
+}
+
+// addAdvice adds a paragraph to b.Output, unless advice is "".
+func (b *Broken) addAdvice(advice string) {
+	if b.Output != "" && advice != "" {
+		b.Output += "\n\n"
+	}
+	b.Output += advice
 }
 
 // firstErrors returns the first lines of a compiler's output, without the "# package" headings that

@@ -114,7 +114,7 @@ func (p *Program) readCrash(stderr string) crash {
 		c = crash{message: lastMessage(stderr), stack: p.ownStack(stderr, stderr)}
 		if m := logLine.FindStringSubmatch(c.message); m != nil {
 			line, _ := strconv.Atoi(m[2])
-			if place := p.ownPlace(m[1], line); strings.Contains(p.sourceLine(place), ".Fatal") {
+			if place := p.ownPlace(m[1], line); strings.Contains(p.SourceLine(place), ".Fatal") {
 				c = crash{message: m[3], stack: []text.Place{place}}
 			}
 		}
@@ -195,15 +195,6 @@ func (p *Program) placeAt(name string, line int) text.Place {
 		return text.Place{}
 	}
 	return text.Place{File: text.EscapeLine(name), Line: line}
-}
-
-// sourceLine returns the code at a place in p.Files, or "".
-func (p *Program) sourceLine(place text.Place) string {
-	lines := strings.Split(string(p.Files[place.File]), "\n")
-	if place.Line < 1 || place.Line > len(lines) {
-		return ""
-	}
-	return lines[place.Line-1]
 }
 
 // countLines returns the number of lines in one of p.Files, or 0 if there is no such file.

@@ -141,9 +141,26 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 		return nil
 	case !out.finished:
 		reason := fmt.Sprintf("your program does not start: it reads no request within %v", limits.Start)
-		return &Broken{Reason: reason, TimedOut: true}
+		broken := &Broken{Reason: reason, Output: p.loopAdvice(), TimedOut: true}
+		broken.addAdvice(p.MainAdvice(submission.Failure{}))
+		return broken
 	}
 	return p.startError(process)
+}
+
+// loopAdvice returns lines that say where to look for a loop that keeps the starter's main file from
+// reading a request. It returns "" for any other main file. The machine may merely be slow, so the
+// lines do not claim that there is a loop.
+func (p *Program) loopAdvice() string {
+	if !p.UsesStarter() {
+		return ""
+	}
+
+	advice := "Code outside your functions, such as a test call, runs when the program loads.\n"
+	if p.Language == submission.Go {
+		advice += "So does a function named init.\n"
+	}
+	return advice + "If you have such code, look for an endless loop there or in what it calls."
 }
 
 // startError returns the error for a process that ended before it read its input. A program can
@@ -159,7 +176,7 @@ func (p *Program) startError(process *process) error {
 	}
 
 	crash := p.readCrash(stderr)
-	message := strings.TrimSpace(crash.message + "\n" + p.startAdvice(crash))
+	message := strings.TrimSpace(crash.message + "\n" + p.startAdvice(crash, stderr))
 
 	reason := p.failsTo("start") + ": it " + process.howEnded() + " before it read a request"
 	broken := &Broken{Reason: reason, Output: message, Own: true}
@@ -167,8 +184,10 @@ func (p *Program) startError(process *process) error {
 		// Format the output like a compiler's, so that editors can jump to the line.
 		broken.Output = fmt.Sprintf("%v: %s", place.In(text.EscapeLine(p.Dir)), message)
 		broken.Errors = []BuildError{{Place: place, Message: message}}
+	} else if process.cmd.OutOfMemory() || crash.cause() == group.OutOfMemory {
+		broken.addAdvice(p.loopAdvice()) // An endless loop can fill the memory before its time is up.
 	}
-	return p.withRepair("start", broken)
+	return p.withRepair("start", broken, stderr)
 }
 
 // importLine matches a line of Python or JavaScript that loads another file.
@@ -176,8 +195,8 @@ var importLine = regexp.MustCompile(`^\s*(?:import|from)\s|\brequire\(`)
 
 // startAdvice returns lines that say what to change after a crash at the start, or "". The line that
 // crashed may be correct code that a test call at the end of the file has called, so the advice names
-// the outermost line that is not an import.
-func (p *Program) startAdvice(c crash) string {
+// the outermost line that is not an import. That call may be in the main file, which c.stack leaves out.
+func (p *Program) startAdvice(c crash, stderr string) string {
 	if m := missingModule.FindStringSubmatch(c.message); m != nil {
 		return p.importAdvice(m[1])
 	}
@@ -185,8 +204,9 @@ func (p *Program) startAdvice(c crash) string {
 		return ""
 	}
 
-	for _, place := range slices.Backward(c.stack) {
-		if !importLine.MatchString(p.sourceLine(place)) {
+	stack := slices.Concat(c.stack, p.OwnLinesOfMainIn(stderr))
+	for _, place := range slices.Backward(stack) {
+		if !importLine.MatchString(p.SourceLine(place)) {
 			return fmt.Sprintf("%v runs as soon as its file is loaded.\n"+
 				"If you wrote that line only to try your code, delete it.", place.In(text.EscapeLine(p.Dir)))
 		}

@@ -53,7 +53,7 @@ func (f Files) Fingerprint() string {
 // IsShort reports whether own, the result of OwnFiles, has so little code that two students may well write
 // the same. It counts the tokens beyond those of the starter's files, since a size in bytes would include
 // the comments and declarations that were given. In a main file that the student has worked on, it counts
-// those of ownLinesOfMain.
+// those of the student's own lines; see splitMain.
 func (l Language) IsShort(own Files) bool {
 	// A beginner who follows the exercise writes about 20 tokens for the version, and 60 with one topic. A
 	// terse whole decoder or assignor has about 100.
@@ -62,7 +62,8 @@ func (l Language) IsShort(own Files) bool {
 	starter, written := l.Starter(), 0
 	for name, content := range own {
 		if base := path.Base(name); base == l.MainFile() && !l.IsPlumbing(base, content) {
-			written += countTokens(name, l.ownLinesOfMain(content))
+			_, ownLines := l.splitMain(content)
+			written += countTokens(name, ownLines)
 		} else {
 			written += max(0, countTokens(name, content)-countTokens(name, starter[base]))
 		}
@@ -73,19 +74,20 @@ func (l Language) IsShort(own Files) bool {
 	return true
 }
 
-// ownLinesOfMain returns those lines of code in a main file that no starter's main file has. Subtracting
-// the size of the starter's file would not do: a student may keep any part of it or none, and it is longer
-// than many whole programs.
-func (l Language) ownLinesOfMain(main []byte) []byte {
+// splitMain divides the lines of code in a main file into those that a starter's main file has too, and
+// the student's own. To measure the latter, subtracting the size of the starter's file would not do: a
+// student may keep any part of it or none, and it is longer than many whole programs.
+func (l Language) splitMain(main []byte) (kept, own []byte) {
 	given := lettersOf(l.WithoutComments(bytes.Join(l.givenVersions(l.MainFile()), nil)))
 
-	var own []byte
 	for line := range bytes.Lines(l.WithoutComments(main)) {
-		if !bytes.Contains(given, lettersOf(line)) {
+		if bytes.Contains(given, lettersOf(line)) {
+			kept = append(kept, line...)
+		} else {
 			own = append(own, line...)
 		}
 	}
-	return own
+	return kept, own
 }
 
 // lettersOf returns only the letters of code, which stay the same when a formatter changes its line

@@ -32,6 +32,7 @@ import (
 	"maps"
 	"path"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/text"
 )
@@ -94,6 +95,15 @@ type Submission struct {
 	MainPackage string
 
 	folder *folder // folder is the folder at Dir.
+}
+
+// SourceLine returns the code at a place in s.Files, or "".
+func (s *Submission) SourceLine(place text.Place) string {
+	lines := strings.Split(string(s.Files[place.File]), "\n")
+	if place.Line < 1 || place.Line > len(lines) {
+		return ""
+	}
+	return lines[place.Line-1]
 }
 
 // NoProgram means that a submission cannot be graded until the student fixes it: it contains no
