@@ -32,7 +32,7 @@ var decoderMistakes = []Mistake{
 	{
 		ID:    "unsigned-lengths",
 		Ops:   inDecode,
-		Title: "You read a negative length as a huge number",
+		Title: "You read a negative length as a huge number, or do not treat -1 as null",
 		What:  "All numbers are signed: ff ff ff ff is -1, and that length means null.",
 		Hint:  "Read the length of the user data as a signed int32. For -1, set the user data to null.",
 		Variants: []reference.Knobs{
