@@ -89,22 +89,20 @@ func (h Handout) Check() error {
 // replaces. Any other difference from the source may come from an older version of the starter.
 func (h Handout) checkNoWork() error {
 	dir := filepath.Join(h.Dir, "starter")
-	entries, _ := os.ReadDir(dir) // A half-written handout may lack the folder.
+	files, err := readGoFiles(dir)
+	if err != nil {
+		return err
+	}
+	source, err := readGoFiles(filepath.Join(h.Source, "starter"))
+	if err != nil {
+		return err
+	}
 
 	var work []string
-	for _, entry := range entries {
-		name := entry.Name()
-		if !entry.Type().IsRegular() || path.Ext(name) != ".go" {
-			continue
-		}
-		content, err := os.ReadFile(filepath.Join(dir, name))
-		if err != nil {
-			return err
-		}
-
+	for _, name := range files.Names() {
 		// An interrupted update can leave only the beginning of a file.
-		original, _ := os.ReadFile(filepath.Join(h.Source, "starter", name)) // An added file has none.
-		if submission.Go.LacksPlaceholder(name, content) && !bytes.HasPrefix(original, content) {
+		isCutShort := bytes.HasPrefix(source[name], files[name])
+		if !isCutShort && submission.Go.HasLostPlaceholder(name, files[name], source) {
 			work = append(work, name)
 		}
 	}
@@ -115,6 +113,24 @@ func (h Handout) checkNoWork() error {
 	const format = `the update would delete the work in %[1]s, where "not written yet" is gone from %[2]s. ` +
 		"Nothing was changed. Move the folder %[1]s out of the handout, and repeat the command"
 	return fmt.Errorf(format, dir, text.EscapeLine(strings.Join(work, ", ")))
+}
+
+// readGoFiles returns the regular Go files at the top of a folder.
+func readGoFiles(dir string) (submission.Files, error) {
+	entries, _ := os.ReadDir(dir) // A half-written handout may lack the folder.
+
+	files := submission.Files{}
+	for _, entry := range entries {
+		if !entry.Type().IsRegular() || path.Ext(entry.Name()) != ".go" {
+			continue
+		}
+		content, err := os.ReadFile(filepath.Join(dir, entry.Name()))
+		if err != nil {
+			return nil, err
+		}
+		files[entry.Name()] = content
+	}
+	return files, nil
 }
 
 // WriteRepository writes the students' files. The folders features, golden, starter and programs

@@ -188,3 +188,31 @@ func TestCheckFindsWork(t *testing.T) {
 		}
 	}
 }
+
+// This instructor teaches only the assignor, and gives out a finished decoder.
+func TestGivenFunctionIsNoWork(t *testing.T) {
+	const (
+		given  = "package main\n\nfunc DecodeSubscription() {}\n"
+		stub   = "func AssignRange() { panic(\"AssignRange in assign.go is not written yet\") }\n"
+		solved = "func AssignRange() {}\n"
+	)
+
+	for name, c := range map[string]struct {
+		inSource, file, content string
+		isWork                  bool
+	}{
+		"a new comment":     {"// Read this.\n" + given, "given.go", given, false},
+		"new code":          {given, "given.go", given + "type Old int\n", false},
+		"a new name":        {given, "reader.go", given, false},
+		"beside a stub":     {"// Read this.\n" + given + stub, "given.go", given + stub, false},
+		"beside a solution": {given + stub, "given.go", given + solved, true},
+		"an earlier task":   {given, "decode.go", given, true},
+	} {
+		root := source.Write(t, t.TempDir())
+		gradertest.Tree{"starter/given.go": c.inSource}.Write(t, root)
+		dir := gradertest.Tree{settingsFile: "", "starter/" + c.file: c.content}.Write(t, t.TempDir())
+		if err := (Handout{Source: root, Dir: dir}).Check(); (err != nil) != c.isWork {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}

@@ -201,17 +201,33 @@ func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	return s.Placeholder(op)
 }
 
-// LacksPlaceholder reports whether a file lacks the starter's "not written yet" error for a function
-// that it defines, or that the starter has in a file of this name. An error in a comment does not count.
-func (l Language) LacksPlaceholder(name string, content []byte) bool {
-	code := l.WithoutComments(content)
+// HasLostPlaceholder reports whether a file lacks the "not written yet" error for a function that it
+// defines, or that the starter has in a file of this name. An error in a comment does not count. source is
+// the starter as the instructor has edited it. A function that is already written there has no error to lose.
+func (l Language) HasLostPlaceholder(name string, content []byte, source Files) bool {
 	for op, f := range languages[l].functions {
-		belongsHere := name == f.file || l.defines(content, f.name)
-		if belongsHere && !bytes.Contains(code, l.placeholder(op)) {
+		belongsHere := name == f.file || l.defines(content, f.name) && !l.isWrittenIn(source, op)
+		if belongsHere && !l.hasPlaceholder(content, op) {
 			return true
 		}
 	}
 	return false
+}
+
+// isWrittenIn reports whether one of the files defines the function for op without its placeholder.
+func (l Language) isWrittenIn(files Files, op group.Op) bool {
+	function, _ := l.Function(op)
+	for _, content := range files {
+		if l.defines(content, function) && !l.hasPlaceholder(content, op) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasPlaceholder reports whether source code has the placeholder for op, outside of comments.
+func (l Language) hasPlaceholder(content []byte, op group.Op) bool {
+	return bytes.Contains(l.WithoutComments(content), l.placeholder(op))
 }
 
 // hasMain reports whether the program has an entry point, either the starter's or its own.
@@ -332,7 +348,7 @@ func CheckStarters() error {
 		}
 		for _, op := range group.Ops {
 			_, name := l.Function(op)
-			if source, ok := files[name]; ok && !bytes.Contains(l.WithoutComments(source), l.placeholder(op)) {
+			if source, ok := files[name]; ok && !l.hasPlaceholder(source, op) {
 				errs = append(errs, fmt.Errorf(format, dir, name, l.placeholder(op), "an unwritten function"))
 			}
 		}
