@@ -58,7 +58,7 @@ func stableAnswer(ctx context.Context, program Session, req group.Request) *coun
 
 	var last *counterexample.Case
 	for range repetitions {
-		c := sendOne(ctx, program, req)
+		c := lastCase(ctx, program, req)
 		if c == nil || !isAnswered(c) || last != nil && !group.Same(last.Got, c.Got) {
 			return nil
 		}
@@ -73,7 +73,7 @@ func stableAnswer(ctx context.Context, program Session, req group.Request) *coun
 func provokeAllocation(
 	ctx context.Context, program Session, baseline *counterexample.Case, null group.Request,
 ) *counterexample.Case {
-	first := sendOne(ctx, program, null)
+	first := lastCase(ctx, program, null)
 	switch {
 	case first == nil:
 		return nil
@@ -84,10 +84,10 @@ func provokeAllocation(
 	}
 
 	// State that only null user data leaves behind would also change the answer to the baseline.
-	if again := sendOne(ctx, program, baseline.First); again == nil || !group.Same(again.Got, baseline.Got) {
+	if again := lastCase(ctx, program, baseline.First); again == nil || !group.Same(again.Got, baseline.Got) {
 		return nil
 	}
-	second := sendOne(ctx, program, null)
+	second := lastCase(ctx, program, null)
 	if second == nil || !second.Got.HasCause(group.OutOfMemory) {
 		return nil
 	}
@@ -97,15 +97,6 @@ func provokeAllocation(
 	}
 	second.Earlier = &null
 	return second
-}
-
-// sendOne returns the case of a request, or nil if the request could not be sent.
-func sendOne(ctx context.Context, program Session, req group.Request) *counterexample.Case {
-	answer, err := program.Send(ctx, req)
-	if err != nil {
-		return nil
-	}
-	return counterexample.New(req, answer)
 }
 
 // hasNullLength reports whether a decoder may come upon the length -1 in the request. A decoder that

@@ -132,10 +132,15 @@ func changesAfterAny(
 	return false
 }
 
-// inNewProcess sends requests to a new process. It returns the case of the last one, or nil if that
-// could not be sent.
+// inNewProcess is like lastCase, but sends the requests to a new process.
 func inNewProcess(ctx context.Context, program Session, requests ...group.Request) *counterexample.Case {
 	program.Close()
+	return lastCase(ctx, program, requests...)
+}
+
+// lastCase sends requests to a program. It returns the case of the last one, or nil if that could not
+// be sent.
+func lastCase(ctx context.Context, program Session, requests ...group.Request) *counterexample.Case {
 	cases := counterexample.Send(ctx, program, requests)
 	if len(cases) < len(requests) {
 		return nil
