@@ -148,6 +148,11 @@ func (c crash) cause() group.Cause {
 	return ""
 }
 
+// hasFullHeap reports whether Java or Node say that their heap is full.
+func (c crash) hasFullHeap() bool {
+	return c.cause() == group.OutOfMemory && strings.Contains(c.message, "heap")
+}
+
 func lastMessage(stderr string) string {
 	for _, line := range slices.Backward(strings.Split(stderr, "\n")) {
 		if !noMessage.MatchString(line) {

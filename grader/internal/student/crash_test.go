@@ -254,3 +254,16 @@ func TestCauseOfCrash(t *testing.T) {
 		}
 	}
 }
+
+func TestFullHeap(t *testing.T) {
+	for message, want := range map[string]bool{
+		"OutOfMemoryError: Java heap space":                              true,
+		"FATAL ERROR: Allocation failed - JavaScript heap out of memory": true,
+		"RangeError: Array buffer allocation failed":                     false,
+		"NameError: name 'heap' is not defined":                          false,
+	} {
+		if got := (crash{message: message}).hasFullHeap(); got != want {
+			t.Errorf("%s: got %v", message, got)
+		}
+	}
+}

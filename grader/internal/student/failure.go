@@ -125,6 +125,7 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 
 	crash := l.program.readCrash(p.stderr.String())
 	fault := faultf(group.Exited, crash.cause(), "your program %s before it answered", p.howEnded())
+	fault.FullHeap = crash.hasFullHeap()
 	switch {
 	case p.cmd.OutOfMemory():
 		fault.Cause, fault.OverLimit = group.OutOfMemory, true

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/explain/counterexample"
 	"muster/grader/internal/kafka/group"
@@ -113,7 +112,7 @@ func mayAllocateForNull(c *counterexample.Case) bool {
 // failsToAllocate reports whether the program has asked for more memory than it can get. An endless loop
 // fills the memory instead, until the sandbox stops it, or Java or Node report that their heap is full.
 func failsToAllocate(c *counterexample.Case) bool {
-	return c.Got.HasCause(group.OutOfMemory) && !c.Got.ExceedsLimit() && !strings.Contains(c.Got.Fault.Quote, "heap")
+	return c.Got.HasCause(group.OutOfMemory) && !c.Got.ExceedsLimit() && !c.Got.Fault.FullHeap
 }
 
 // returnsExcessData reports whether the user data is longer than the whole request. Its true length is

@@ -17,11 +17,11 @@ type usedOnce struct {
 func (u *usedOnce) Close() { u.isUsed = false }
 
 func TestHugeAllocation(t *testing.T) {
-	outOfMemory := func(quote string, overLimit bool) group.Answer {
-		fault := group.Fault{Kind: group.Exited, Cause: group.OutOfMemory, Quote: quote, OverLimit: overLimit}
+	outOfMemory := func(fault group.Fault) group.Answer {
+		fault.Kind, fault.Cause = group.Exited, group.OutOfMemory
 		return group.Answer{Fault: &fault}
 	}
-	denied, filled := outOfMemory("MemoryError", false), outOfMemory("", true)
+	denied, filled := outOfMemory(group.Fault{}), outOfMemory(group.Fault{OverLimit: true})
 	refusal := group.Answer{Refusal: "EOF"}
 
 	for name, c := range map[string]struct {
@@ -34,7 +34,7 @@ func TestHugeAllocation(t *testing.T) {
 		"is cleared":       {first: refusal, later: filled, want: "unsigned-lengths"},
 		"only refuses":     {first: refusal, later: refusal, want: "null-user-data-refused"},
 		"loops":            {first: filled, want: Crash},
-		"loops in Java":    {first: outOfMemory("OutOfMemoryError: Java heap space", false), want: Crash},
+		"loops in Java":    {first: outOfMemory(group.Fault{FullHeap: true}), want: Crash},
 		"keeps a position": {first: refusal, later: denied, spoilsAll: true, want: OldValues},
 	} {
 		program := &usedOnce{}

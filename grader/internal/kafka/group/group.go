@@ -157,6 +157,9 @@ type Fault struct {
 
 	// OverLimit is true if the sandbox stopped the program for exceeding the memory limit.
 	OverLimit bool
+
+	// FullHeap is true if the runtime has run out of memory, and says that its heap is full.
+	FullHeap bool
 }
 
 // Cause is the specific reason for a fault. It does not depend on the programming language.
