@@ -91,7 +91,7 @@ func TestLinks(t *testing.T) { checkLinks(t, documents(t)) }
 // The handout has only some of the files, and the lab's guide is in another place there.
 func TestLinksInHandout(t *testing.T) {
 	h := handout.Handout{Source: gradertest.Root(), Dir: t.TempDir()}
-	if err := h.WriteRepository(must(shipped()), nil); err != nil {
+	if _, err := h.WriteRepository(must(shipped()), nil); err != nil {
 		t.Fatal(err)
 	}
 

@@ -83,16 +83,13 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 		return err
 	}
 	isPublished := programs.Build() == h.LastBuild() && strings.TrimRight(h.URL, "/") == h.LastURL()
-	if err := h.WriteRepository(whole, programs); err != nil {
+	others, err := h.WriteRepository(whole, programs)
+	if err != nil {
 		return err
 	}
 	public, err := grading.LoadCourse(course.Sources{Features: filepath.Join(h.Dir, "features")})
 	if err != nil {
 		return fmt.Errorf("the handout does not work without the hidden rules: %w", err)
-	}
-	others, err := h.OtherEntries(whole)
-	if err != nil {
-		return err
 	}
 
 	s.Wrap("", fmt.Sprintf("%s is the students' repository: course %s, %v points.", h.Dir, public.Sum, public.Points()))

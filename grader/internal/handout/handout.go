@@ -136,40 +136,38 @@ func readGoFiles(dir string) (submission.Files, error) {
 // WriteRepository writes the students' files. The folders features, golden, starter and programs
 // are replaced as a whole; what the instructor has added elsewhere stays. With a URL, the archives
 // are added to ProgramsDir. The file paths in c must be relative to Source.
-func (h Handout) WriteRepository(c *course.Course, programs Programs) error {
-	files, err := h.readFiles(c)
-	if err != nil {
-		return err
-	}
-	if err := h.addPrograms(files, programs); err != nil {
-		return err
-	}
-	// Write the settings file first, so that Check recognises even a half-written handout.
-	if err := writeFile(h.Dir, settingsFile, files[settingsFile]); err != nil {
-		return err
-	}
-
-	for _, folder := range []string{"features", "golden", "starter", programsFolder} {
-		if err := os.RemoveAll(filepath.Join(h.Dir, folder)); err != nil {
-			return err
-		}
-	}
-	for name, content := range files {
-		if err := writeFile(h.Dir, name, content); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// OtherEntries returns the sorted names of the files and folders at the top of Dir that WriteRepository
-// does not write for c, except for toolEntries.
-func (h Handout) OtherEntries(c *course.Course) ([]string, error) {
+//
+// WriteRepository returns the sorted names of the other files and folders at the top of Dir, except
+// for toolEntries.
+func (h Handout) WriteRepository(c *course.Course, programs Programs) (others []string, err error) {
 	files, err := h.readFiles(c)
 	if err != nil {
 		return nil, err
 	}
-	isOwn := map[string]bool{settingsFile: true, checksumFile: true, programsFolder: true}
+	if err := h.addPrograms(files, programs); err != nil {
+		return nil, err
+	}
+	// Write the settings file first, so that Check recognises even a half-written handout.
+	if err := writeFile(h.Dir, settingsFile, files[settingsFile]); err != nil {
+		return nil, err
+	}
+
+	for _, folder := range []string{"features", "golden", "starter", programsFolder} {
+		if err := os.RemoveAll(filepath.Join(h.Dir, folder)); err != nil {
+			return nil, err
+		}
+	}
+	for name, content := range files {
+		if err := writeFile(h.Dir, name, content); err != nil {
+			return nil, err
+		}
+	}
+	return h.otherEntries(files)
+}
+
+// otherEntries returns the names at the top of Dir that belong neither to files nor to toolEntries.
+func (h Handout) otherEntries(files map[string][]byte) ([]string, error) {
+	isOwn := map[string]bool{}
 	for name := range files {
 		top, _, _ := strings.Cut(filepath.ToSlash(name), "/")
 		isOwn[top] = true

@@ -41,16 +41,18 @@ func rule(file string) *course.Rule {
 	return &course.Rule{File: file, Tests: []*course.Test{{Kind: course.Scenario}}}
 }
 
-func write(t *testing.T, h Handout, rules ...*course.Rule) {
+func write(t *testing.T, h Handout, rules ...*course.Rule) (others []string) {
 	t.Helper()
 	if err := h.Check(); err != nil {
 		t.Fatal(err)
 	}
 	level := &course.Level{File: "features/1/level.md", Rules: rules}
 	programs := Programs{"linux-amd64": []byte("abc")}
-	if err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}, programs); err != nil {
+	others, err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}, programs)
+	if err != nil {
 		t.Fatal(err)
 	}
+	return others
 }
 
 func TestUpdate(t *testing.T) {
@@ -101,7 +103,7 @@ func TestNewBuild(t *testing.T) {
 		around := t.TempDir()
 		h := Handout{Source: gradertest.Root(), Dir: filepath.Join(around, "handout"), URL: url}
 		for _, archive := range []string{"abc", "a"} {
-			if err := h.WriteRepository(&course.Course{}, Programs{"linux-amd64": []byte(archive)}); err != nil {
+			if _, err := h.WriteRepository(&course.Course{}, Programs{"linux-amd64": []byte(archive)}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -140,15 +142,14 @@ func TestOtherEntries(t *testing.T) {
 		h := Handout{Source: source.Write(t, t.TempDir()), Dir: filepath.Join(t.TempDir(), "handout"), URL: url}
 		write(t, h)
 		gradertest.Tree{".git/HEAD": "", ".bin/grader": "", ".DS_Store": ""}.Write(t, h.Dir)
-		if got, err := h.OtherEntries(&course.Course{}); got != nil || err != nil {
-			t.Errorf("URL %q: a clean handout has %q, %v", url, got, err)
+		if got := write(t, h); got != nil {
+			t.Errorf("URL %q: a clean handout has %q", url, got)
 		}
 
 		gradertest.Tree{".env": "", "grades.csv": "", "starter-python/assign.py": ""}.Write(t, h.Dir)
-		write(t, h)
 		want := []string{".env", "grades.csv", "starter-python"}
-		if got, err := h.OtherEntries(&course.Course{}); !slices.Equal(got, want) || err != nil {
-			t.Errorf("URL %q: got %q, %v, want %q", url, got, err, want)
+		if got := write(t, h); !slices.Equal(got, want) {
+			t.Errorf("URL %q: got %q, want %q", url, got, want)
 		}
 	}
 }
