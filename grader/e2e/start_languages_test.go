@@ -57,7 +57,7 @@ var startStyles = map[string]startStyle{
 		own:      "process.stdin.on('data', () => {\n  require('./assign').assignRange([], []);\n",
 		start:    "class Missing extends",
 		harmless: "console.log('starting');\n",
-		call:     "console.log(assign.assignRange([], []));\n",
+		call:     "console.log(require('./assign').assignRange([], []));\n",
 		loop:     "while (true) {}\n",
 		atLoad:   "while (true) {}\n",
 	},

@@ -142,7 +142,7 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 	case !out.finished:
 		reason := fmt.Sprintf("your program does not start: it reads no request within %v", limits.Start)
 		broken := &Broken{Reason: reason, Output: p.loopAdvice(), TimedOut: true}
-		broken.addAdvice(p.MainAdvice(submission.Failure{}))
+		broken.addAdvice(p.MainAdvice(submission.Failure{Hangs: true}))
 		return broken
 	}
 	return p.startError(process)
@@ -195,7 +195,7 @@ var importLine = regexp.MustCompile(`^\s*(?:import|from)\s|\brequire\(`)
 
 // startAdvice returns lines that say what to change after a crash at the start, or "". The line that
 // crashed may be correct code that a test call at the end of the file has called, so the advice names
-// the outermost line that is not an import. That call may be in the main file, which c.stack leaves out.
+// the outermost line that is more than an import. That may be in the main file, which c.stack leaves out.
 func (p *Program) startAdvice(c crash, stderr string) string {
 	if m := missingModule.FindStringSubmatch(c.message); m != nil {
 		return p.importAdvice(m[1])
@@ -206,7 +206,7 @@ func (p *Program) startAdvice(c crash, stderr string) string {
 
 	stack := slices.Concat(c.stack, p.OwnLinesOfMainIn(stderr))
 	for _, place := range slices.Backward(stack) {
-		if !importLine.MatchString(p.SourceLine(place)) {
+		if !importLine.MatchString(p.SourceLine(place)) || p.HasCallAt(place) {
 			return fmt.Sprintf("%v runs as soon as its file is loaded.\n"+
 				"If you wrote that line only to try your code, delete it.", place.In(text.EscapeLine(p.Dir)))
 		}

@@ -26,8 +26,8 @@ type Broken struct {
 	// Reason says in one sentence what has failed.
 	Reason string
 
-	// Output is what the compiler, the build script or the runtime printed, escaped for display. It
-	// may be empty.
+	// Output is what the compiler, the build script or the runtime printed, followed by any advice. It
+	// is escaped for display, and may be empty.
 	Output string
 
 	// Machine is a sentence about a possible cause on the grading machine, or "". Unlike the other

@@ -3,7 +3,6 @@ package submission
 import (
 	"bytes"
 	"maps"
-	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -15,8 +14,8 @@ import (
 // This file advises a student who has changed the starter's main file, for example by writing a test
 // into it. The program then ends without a message, or the compiler complains about correct files.
 // The way back is to move the file away, since addStarterFiles supplies a missing one. The advice has
-// two conditions: the change may be the cause, and the student can do without the file. Both are judged
-// from the source and the error messages alone, so in doubt there is no advice.
+// two conditions: the change may be the cause, and the student can do without the file. Both are
+// heuristics on the source and the error messages, since the program is not built or run again.
 
 // A Failure is what is known about a program that does not build or start.
 type Failure struct {
@@ -28,60 +27,75 @@ type Failure struct {
 
 	// HasRepair is set if RepairFor has recognised the error.
 	HasRepair bool
+
+	// Hangs is set if the program has neither read a request nor ended in time.
+	Hangs bool
 }
 
 // MainAdvice returns two lines that name a changed main file and the way back, or "". They are safe
 // to print.
 func (s *Submission) MainAdvice(f Failure) string {
-	if !s.hasChangedMain() || !s.canSpareMain() || !s.mainMayCause(f) {
+	name := s.Language.MainFile()
+	isChanged := s.Language != Other && !s.Language.isUnchanged(name, s.Files[name])
+	if !isChanged || !s.canSpareMain() || !s.mainMayCause(f) {
 		return ""
 	}
-	return s.pathOf(s.Language.MainFile()) + " differs from the starter's, and may be the cause.\n" +
-		"Move that file out of the folder. Muster then uses the starter's."
+	return s.pathOf(name) + " differs from the starter's, and may be the cause.\n" +
+		"Move that file out of the folder, for example to your desktop.\n" +
+		"Muster then uses the starter's."
 }
 
-// hasChangedMain reports whether the program has a file in the place of the starter's main file that
-// differs from it. An empty file counts.
-func (s *Submission) hasChangedMain() bool {
-	name := s.Language.MainFile()
-	main, exists := s.Files[name]
-	return s.Language != Other && exists && !s.Language.isUnchanged(name, main)
-}
-
-// canSpareMain reports whether the starter's main file could take the place of the student's, without
-// leaving out any work.
+// canSpareMain reports whether the starter's main file could take the place of the student's, and that
+// one seems to hold no work that the program needs.
 func (s *Submission) canSpareMain() bool {
 	rest := s.withoutMain()
 	if rest.hasMain() || !slices.ContainsFunc(lessonOps, rest.isCallable) {
 		return false
 	}
 
-	main := s.Files[s.Language.MainFile()]
-	_, own := s.Language.splitMain(main)
+	name := s.Language.MainFile()
+	_, own := s.Language.splitMain(s.Files[name])
 	if own == nil {
 		return true
 	}
 	if !s.UsesStarter() && s.readsRequests() {
 		return false // The contract allows a main file of the student's own.
 	}
-
-	for _, op := range group.Ops {
-		function, _ := s.Language.Function(op)
-		if function != "" && s.Language.defines(main, function) && !rest.isWritten(op) {
+	for op, f := range languages[s.Language].functions {
+		if s.Language.defines(s.Files[name], f.name) && !rest.isWritten(op) {
 			return false
 		}
 	}
 
-	// The first step of the exercise takes about this many tokens. A stray line has fewer.
-	const minWorkTokens = 20
-	if s.Language.callsFunction(own) || countTokens(s.Language.MainFile(), own) < minWorkTokens {
-		return true
+	// Another function may be a draft under another name. In the starter's file, it may also be a helper
+	// that the other files use.
+	hasDecoder, hasAssignor := rest.isWritten(group.Decode), rest.isWritten(group.Assign)
+	if definesHelper(own) {
+		return hasDecoder && hasAssignor && !s.UsesStarter()
 	}
 
-	// Longer code that is no test may be a function's draft. In Go and Java, it may also be a helper that
-	// the student has added to the starter's file, and that the other files use.
-	mayBeHelper := s.UsesStarter() && !languages[s.Language].loadsByName
-	return rest.isWritten(group.Decode) && rest.isWritten(group.Assign) && !mayBeHelper
+	// Loose statements are the student's only work if nothing else is written, unless they are a test or
+	// too few. The first step of the exercise takes about minWorkTokens.
+	const minWorkTokens = 20
+	return hasDecoder || hasAssignor || s.Language.callsFunction(own) || countTokens(name, own) < minWorkTokens
+}
+
+// These patterns match the beginning of a function that has a parameter, in any of the four languages.
+// functionHead captures the name, if there is one.
+var (
+	functionHead = regexp.MustCompile(`\b(?:def|func|function|static)\b[^=(;]*?(\w*)\s*\(\s*\w`)
+	arrowHead    = regexp.MustCompile(`=\s*(?:\([^()]+\)|\w+)\s*=>`)
+)
+
+// definesHelper reports whether code without comments defines a function with a parameter, other than
+// main. A function that only tries out the student's code seldom has one.
+func definesHelper(code []byte) bool {
+	for _, match := range functionHead.FindAllSubmatch(code, -1) {
+		if string(match[1]) != "main" {
+			return true
+		}
+	}
+	return arrowHead.Match(code)
 }
 
 // withoutMain returns a copy of s with the files that the student would have left without the main file.
@@ -106,10 +120,10 @@ func (s *Submission) isCallable(op group.Op) bool {
 
 // isWritten reports whether the function for op is callable, and has lost its placeholder.
 func (s *Submission) isWritten(op group.Op) bool {
-	return s.isCallable(op) && !s.Placeholder(op).IsKnown()
+	return s.isCallable(op) && s.Language.isWrittenIn(s.Files, op)
 }
 
-// callsFunction reports whether code without comments calls a function of the exercise.
+// callsFunction reports whether code has the name of a function of the exercise, followed by a bracket.
 func (l Language) callsFunction(code []byte) bool {
 	for _, f := range languages[l].functions {
 		if bytes.Contains(code, []byte(f.name+"(")) {
@@ -124,15 +138,17 @@ func (l Language) callsFunction(code []byte) bool {
 var requestReading = regexp.MustCompile(
 	`(?i:stdin)|\bSystem\.in\b|\binput\(|\bfmt\.Scan|\breadFileSync\(0|\b[Oo]p\b`)
 
-// readsRequests reports whether the main file, or a file that the student has added, seems to read
-// requests. A backup of the starter's main file does not count.
+// readsRequests reports whether the main file seems to read requests, or a file that the student has
+// added seems to handle them. A backup of the starter's main file does not count.
 func (s *Submission) readsRequests() bool {
+	if requestReading.Match(s.Language.WithoutComments(s.Files[s.Language.MainFile()])) {
+		return true
+	}
+
 	starter := s.Language.Starter()
-	for name, content := range s.withoutOtherPrograms() {
-		_, isStarters := starter[name]
-		isAdded := !isStarters && !isSettings(path.Base(name)) && !bytes.Contains(content, []byte(plumbingMark))
-		if (isAdded || name == s.Language.MainFile()) &&
-			requestReading.Match(s.Language.WithoutComments(content)) {
+	for name, content := range s.Files {
+		isAdded := starter[name] == nil && !bytes.Contains(content, []byte(plumbingMark))
+		if isAdded && handlesRequests(name, content) {
 			return true
 		}
 	}
@@ -144,8 +160,8 @@ var (
 	syntaxError = regexp.MustCompile(`(?m)syntax error|(?:Syntax|Indentation|Tab)Error|` +
 		`error: (?:.* expected$|illegal |unclosed |reached end of file|not a statement)`)
 
-	// stopsProgram matches code that may end a program, or keep it waiting, without an error message.
-	stopsProgram = regexp.MustCompile(`(?im)(?:exit|quit|sleep)\(|^\s*(?:while|for)\b`)
+	// stoppingCode matches code that may end a program, or keep it waiting, without an error message.
+	stoppingCode = regexp.MustCompile(`(?im)(?:exit|quit|sleep)\(|^\s*(?:while\b|for\s*(?:\{|\(;;))`)
 )
 
 // mainMayCause reports whether the changes in the main file may be the cause of a failure.
@@ -159,17 +175,26 @@ func (s *Submission) mainMayCause(f Failure) bool {
 	// If the error shows in another file, only a test call that leads there is to blame.
 	named := s.OwnLinesOfMainIn(f.Messages)
 	if f.HasRepair || f.Place.IsKnown() && !isInMain {
-		return slices.ContainsFunc(named, s.hasCallAt)
+		return slices.ContainsFunc(named, s.HasCallAt)
 	}
 
 	kept, own := s.Language.splitMain(s.Files[name])
-	if named != nil || !s.Language.isWholeMain(kept) {
+	if named != nil || !f.Hangs && !s.Language.isWholeMain(kept) {
 		return true
 	}
 
-	// The starter's code is intact. If the compiler refuses a line of it, that line does not fit the
-	// other files, as after a field is renamed there.
-	return !isInMain && (s.Language.callsFunction(own) || stopsProgram.Match(own))
+	// If the compiler refuses a line of the intact starter, that line does not fit the other files, as
+	// after a field is renamed there. A failure without a line needs added code that could explain it.
+	return !isInMain && (s.Language.callsFunction(own) || s.addsStoppingCode())
+}
+
+// addsStoppingCode reports whether the main file has more stoppingCode than the starter's.
+func (s *Submission) addsStoppingCode() bool {
+	name := s.Language.MainFile()
+	count := func(files Files) int {
+		return len(stoppingCode.FindAll(s.Language.WithoutComments(files[name]), -1))
+	}
+	return count(s.Files) > count(s.Language.Starter())
 }
 
 // isWholeMain reports whether code without comments is all of a starter's main file, as judged by lettersOf.
@@ -180,7 +205,7 @@ func (l Language) isWholeMain(code []byte) bool {
 }
 
 // OwnLinesOfMainIn returns the lines that the student has written in the main file, and that the messages
-// of a compiler or a stack trace name. They are in the order of the messages.
+// of a compiler or a stack trace name. Of the frames of a stack trace, the innermost comes first.
 func (s *Submission) OwnLinesOfMainIn(messages string) []text.Place {
 	const maxNamed = 20 // A program can print any number of frames, and each takes time to check.
 
@@ -195,10 +220,13 @@ func (s *Submission) OwnLinesOfMainIn(messages string) []text.Place {
 			places = append(places, place)
 		}
 	}
+	if s.Language == Python { // Python prints the innermost frame last.
+		slices.Reverse(places)
+	}
 	return places
 }
 
-// hasCallAt reports whether the line at a place calls a function of the exercise.
-func (s *Submission) hasCallAt(place text.Place) bool {
+// HasCallAt reports whether the line at a place calls a function of the exercise.
+func (s *Submission) HasCallAt(place text.Place) bool {
 	return s.Language.callsFunction([]byte(s.SourceLine(place)))
 }

@@ -203,11 +203,12 @@ func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 
 // HasLostPlaceholder reports whether a file lacks the "not written yet" error for a function that it
 // defines, or that the starter has in a file of this name. An error in a comment does not count. source is
-// the starter as the instructor has edited it. A function that is already written there has no error to lose.
+// the starter as the instructor has edited it. A function that is already written there has no error to lose,
+// except in its usual file, which CheckStarters never lets out without one.
 func (l Language) HasLostPlaceholder(name string, content []byte, source Files) bool {
 	for op, f := range languages[l].functions {
-		belongsHere := name == f.file || l.defines(content, f.name) && !l.isWrittenIn(source, op)
-		if belongsHere && !l.hasPlaceholder(content, op) {
+		isMovedHere := l.defines(content, f.name) && !l.isWrittenIn(source, op)
+		if (name == f.file || isMovedHere) && !l.hasPlaceholder(content, op) {
 			return true
 		}
 	}
