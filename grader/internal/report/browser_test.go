@@ -38,6 +38,19 @@ func open(t *testing.T, ctx context.Context, page string, width int64) {
 	gradertest.Open(t, ctx, address.String(), width)
 }
 
+// The advice follows the compiler's output, so none of that may be out of sight.
+func TestBrowserShowsWholeBuildOutput(t *testing.T) {
+	r := New("starter")
+	r.Verdict, r.Build.Output = Broken, strings.Repeat("an error\n", 14)+"the advice"
+
+	ctx := gradertest.Browser(t)
+	open(t, ctx, reportHTML(t, r), 1280)
+	const hiddenPixels = "(pre => pre.scrollHeight - pre.clientHeight)(document.querySelector('pre'))"
+	if got := gradertest.Evaluate[int64](t, ctx, hiddenPixels); got > 0 {
+		t.Errorf("%d pixels are hidden", got)
+	}
+}
+
 // No page scrolls sideways, on a desktop or on a phone, folded or unfolded.
 func TestBrowserPages(t *testing.T) {
 	ctx := gradertest.Browser(t)
