@@ -21,7 +21,7 @@ type startStyle struct {
 	main, assign string // These are the names of two files.
 
 	test     string // test is a whole main file that only calls the assignor.
-	own      string // own is a main file of the student's own, whose helper lacks its closing bracket.
+	own      string // own is a main file of the student's own, which lacks a closing bracket.
 	start    string // start is a line of the starter's main file that runs before the first request.
 	harmless string // harmless is a statement to put before start.
 	call     string // call is a test call to put there. The starter's stub makes it crash.
@@ -44,7 +44,7 @@ var startStyles = map[string]startStyle{
 	"python-slices": {
 		main: "main.py", assign: "assign.py",
 		test:     "from assign import assign_range\nprint(assign_range([], []))\n",
-		own:      "import sys\nfrom assign import assign_range\nfor text in sys.stdin:\n    print(assign_range([], [])\n",
+		own:      "import sys, assign\nfor text in sys.stdin:\n    print(assign.assign_range([], [])\n",
 		start:    "Topic = namedtuple(",
 		harmless: "print('starting')\n",
 		call:     "print(assign.assign_range([], []))\n",

@@ -78,10 +78,13 @@ func (l Language) IsShort(own Files) bool {
 // the student's own. To measure the latter, subtracting the size of the starter's file would not do: a
 // student may keep any part of it or none, and it is longer than many whole programs.
 func (l Language) splitMain(main []byte) (kept, own []byte) {
-	given := lettersOf(l.WithoutComments(bytes.Join(l.givenVersions(l.MainFile()), nil)))
+	given := l.WithoutComments(bytes.Join(l.givenVersions(l.MainFile()), nil))
+	letters := lettersOf(given)
 
 	for line := range bytes.Lines(l.WithoutComments(main)) {
-		if bytes.Contains(given, lettersOf(line)) {
+		// A test call can have the same letters as a piece of the starter's call, so it must match exactly.
+		isTestCall := l.callsFunction(line) && !bytes.Contains(given, bytes.TrimSpace(line))
+		if bytes.Contains(letters, lettersOf(line)) && !isTestCall {
 			kept = append(kept, line...)
 		} else {
 			own = append(own, line...)

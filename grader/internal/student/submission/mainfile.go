@@ -32,7 +32,7 @@ type Failure struct {
 	Hangs bool
 }
 
-// MainAdvice returns two lines that name a changed main file and the way back, or "". They are safe
+// MainAdvice returns lines that name a changed main file and the way back, or "". They are safe
 // to print.
 func (s *Submission) MainAdvice(f Failure) string {
 	name := s.Language.MainFile()
@@ -67,35 +67,42 @@ func (s *Submission) canSpareMain() bool {
 		}
 	}
 
-	// Another function may be a draft under another name. In the starter's file, it may also be a helper
-	// that the other files use.
+	// Another function or a type may be a draft under another name. In the starter's file, it may also be
+	// a helper that the other files use.
 	hasDecoder, hasAssignor := rest.isWritten(group.Decode), rest.isWritten(group.Assign)
 	if definesHelper(own) {
 		return hasDecoder && hasAssignor && !s.UsesStarter()
 	}
 
-	// Loose statements are the student's only work if nothing else is written, unless they are a test or
-	// too few. The first step of the exercise takes about minWorkTokens.
-	const minWorkTokens = 20
-	return hasDecoder || hasAssignor || s.Language.callsFunction(own) || countTokens(name, own) < minWorkTokens
+	// Loose statements that are no test may be a draft of what is not written yet, if they are long enough.
+	// For somebody who has written nothing else, the first step of the exercise is long enough.
+	const firstStepTokens = 20
+	switch {
+	case s.Language.callsFunction(own), hasDecoder && hasAssignor:
+		return true
+	case hasDecoder || hasAssignor:
+		return s.Language.IsShort(Files{name: s.Files[name]})
+	}
+	return countTokens(name, own) < firstStepTokens
 }
 
-// These patterns match the beginning of a function that has a parameter, in any of the four languages.
-// functionHead captures the name, if there is one.
+// These patterns match the beginning of a function that has a parameter, or of a type, in any of the four
+// languages. functionHead captures the name, if there is one.
 var (
 	functionHead = regexp.MustCompile(`\b(?:def|func|function|static)\b[^=(;]*?(\w*)\s*\(\s*\w`)
 	arrowHead    = regexp.MustCompile(`=\s*(?:\([^()]+\)|\w+)\s*=>`)
+	typeHead     = regexp.MustCompile(`(?m)^\s*(?:\w+ )*(?:class|record|type) \w`)
 )
 
-// definesHelper reports whether code without comments defines a function with a parameter, other than
-// main. A function that only tries out the student's code seldom has one.
+// definesHelper reports whether code without comments defines a type, or a function with a parameter
+// other than main. Code that only tries out the student's functions seldom needs either.
 func definesHelper(code []byte) bool {
 	for _, match := range functionHead.FindAllSubmatch(code, -1) {
 		if string(match[1]) != "main" {
 			return true
 		}
 	}
-	return arrowHead.Match(code)
+	return arrowHead.Match(code) || typeHead.Match(code)
 }
 
 // withoutMain returns a copy of s with the files that the student would have left without the main file.

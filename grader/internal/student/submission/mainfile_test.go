@@ -57,6 +57,7 @@ func TestMainAdviceSparesWork(t *testing.T) {
 		"the only assignor":     {texts{"main.py": assigns + test, "decode.py": decodes}, false},
 		"another name and test": {texts{"main.py": helper + test, "decode.py": decodes}, false},
 		"a later decoder":       {texts{"main.py": decodes + draft, "decode.py": decodes}, false},
+		"a draft of the other":  {texts{"main.py": strings.Repeat(draft, 3), "decode.py": decodes}, false},
 		"the only draft":        {texts{"main.py": draft}, false},
 		"a helper":              {texts{"main.py": given + helper, "decode.py": decodes, "assign.py": assigns}, false},
 		"an own main file":      {texts{"main.py": server, "decode.py": decodes, "assign.py": assigns}, false},
@@ -100,6 +101,7 @@ func TestDefinesHelper(t *testing.T) {
 		"func take(b []byte) int {":                 true,
 		"func (r *reader) next() byte {":            true,
 		"static List<String> names(ByteBuffer b) {": true,
+		"final class Reader {":                      true,
 		"const take = function (bytes) {":           true,
 		"const take = (bytes, n) => bytes[n];":      true,
 
@@ -111,6 +113,14 @@ func TestDefinesHelper(t *testing.T) {
 		if got := definesHelper([]byte(code)); got != want {
 			t.Errorf("%s: got %v", code, got)
 		}
+	}
+}
+
+// The starter has find(decode, "decode_subscription"), whose letters include those of this call.
+func TestBareCallIsOwnLine(t *testing.T) {
+	const call = "decode.decode_subscription(b'01')\n"
+	if _, own := Python.splitMain(append(Python.Starter()["main.py"], call...)); string(own) != call {
+		t.Errorf("got %q", own)
 	}
 }
 
