@@ -79,11 +79,11 @@ func (l Language) IsShort(own Files) bool {
 // student may keep any part of it or none, and it is longer than many whole programs.
 func (l Language) splitMain(main []byte) (kept, own []byte) {
 	given := l.WithoutComments(bytes.Join(l.givenVersions(l.MainFile()), nil))
-	letters := lettersOf(given)
+	letters, unspaced := lettersOf(given), withoutSpaces(given)
 
 	for line := range bytes.Lines(l.WithoutComments(main)) {
-		// A test call can have the same letters as a piece of the starter's call, so it must match exactly.
-		isTestCall := l.callsFunction(line) && !bytes.Contains(given, bytes.TrimSpace(line))
+		// A test call can have the same letters as a piece of the starter's call, so its other signs count too.
+		isTestCall := l.callsFunction(line) && !bytes.Contains(unspaced, withoutSpaces(line))
 		if bytes.Contains(letters, lettersOf(line)) && !isTestCall {
 			kept = append(kept, line...)
 		} else {
@@ -92,6 +92,9 @@ func (l Language) splitMain(main []byte) (kept, own []byte) {
 	}
 	return kept, own
 }
+
+// withoutSpaces returns code without its white space.
+func withoutSpaces(code []byte) []byte { return bytes.Join(bytes.Fields(code), nil) }
 
 // lettersOf returns only the letters of code, which stay the same when a formatter changes its line
 // breaks, quotes or commas.

@@ -105,6 +105,7 @@ func TestDefinesHelper(t *testing.T) {
 		"const take = function (bytes) {":           true,
 		"const take = (bytes, n) => bytes[n];":      true,
 
+		"for record in samples:":                 false,
 		"func init() {":                          false,
 		"public static void main(String[] a) {":  false,
 		"static byte[] sample = parse(text);":    false,
@@ -150,6 +151,11 @@ func TestMainAdviceNeedsACause(t *testing.T) {
 	repaired := errorAt("main.go", 1, "undefined: AssignRange")
 	repaired.HasRepair = true
 
+	beforeCall, afterCall, _ := strings.Cut(given, "AssignRange(topics")
+	respaced := beforeCall + "AssignRange( topics" + afterCall
+	repairedAtCall := errorAt("main.go", strings.Count(beforeCall, "\n")+1, "undefined: AssignRange")
+	repairedAtCall.HasRepair = true
+
 	for name, c := range map[string]struct {
 		main    string
 		failure Failure
@@ -166,6 +172,7 @@ func TestMainAdviceNeedsACause(t *testing.T) {
 
 		"an error in another file":  {given + call, errorAt("assign.go", 1, "syntax error"), false},
 		"a renamed field":           {given + call, errorAt("main.go", 1, "s.Topics undefined"), false},
+		"other spaces":              {respaced, repairedAtCall, false},
 		"a renamed function":        {changed, repaired, false},
 		"a hang in another file":    {given + harmless, hang, false},
 		"a changed line and a hang": {changed, hang, false},
