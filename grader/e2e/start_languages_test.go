@@ -122,8 +122,9 @@ func TestChangedMainFileHasAWayBack(t *testing.T) {
 				screen := screenOfBroken(t, dir)
 				checkContains(t, screen, "starter/"+s.main+" differs from the starter's",
 					"Move that file out of the folder")
-				if c.snippet == s.call && !callInMain.MatchString(screen) {
-					t.Errorf("the call is not named in: %s", screen)
+				namesOnlyCall := callInMain.MatchString(screen) && !strings.Contains(screen, "cannot call")
+				if c.snippet == s.call && !namesOnlyCall {
+					t.Errorf("the call is not the one cause in: %s", screen)
 				}
 
 				if err := os.Remove(filepath.Join(dir, s.main)); err != nil {

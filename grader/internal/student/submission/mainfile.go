@@ -92,7 +92,8 @@ var (
 	functionHead = regexp.MustCompile(`\b(?:def|func|function|static)\b[^=(;]*?(\w*)\s*\(\s*\w`)
 	arrowHead    = regexp.MustCompile(`=\s*(?:\([^()]+\)|\w+)\s*=>`)
 	typeHead     = regexp.MustCompile(
-		`(?m)^\s*(?:(?:public|private|static|final|abstract|export) )*(?:class|record|type) \w`)
+		`(?m)^\s*(?:(?:public|protected|private|static|final|abstract|sealed|export|default) )*` +
+			`(?:class|record|type) \w`)
 )
 
 // definesHelper reports whether code without comments defines a type, or a function with a parameter

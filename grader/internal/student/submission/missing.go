@@ -95,11 +95,11 @@ func (s *Submission) RepairFor(output string) (Repair, bool) {
 		}, true
 	}
 
-	// The output begins with the location of the first error. Java quotes the offending code on the
-	// second line, so include that line too.
+	// The output begins with the location of the first error. Java's compiler quotes the offending
+	// code on the second line, so for an error in the main file, include that line too.
 	first, rest, _ := strings.Cut(output, "\n")
 	quoted, _, _ := strings.Cut(rest, "\n")
-	if s.Language == Java {
+	if s.Language == Java && strings.Contains(first, Java.MainFile()+":") {
 		first += quoted
 	}
 
