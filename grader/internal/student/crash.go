@@ -114,7 +114,7 @@ func (p *Program) readCrash(stderr string) crash {
 		c = crash{message: lastMessage(stderr), stack: p.ownStack(stderr, stderr)}
 		if m := logLine.FindStringSubmatch(c.message); m != nil {
 			line, _ := strconv.Atoi(m[2])
-			if place := p.ownPlace(m[1], line); strings.Contains(p.SourceLine(place), ".Fatal") {
+			if place := p.ownPlace(m[1], line); bytes.Contains(p.SourceLine(place), []byte(".Fatal")) {
 				c = crash{message: m[3], stack: []text.Place{place}}
 			}
 		}
@@ -187,7 +187,7 @@ func (p *Program) ownStack(before, after string) []text.Place {
 // Place for a starter file that the student is not meant to edit, such as main.go.
 func (p *Program) ownPlace(traced string, line int) text.Place {
 	name := p.sourceName(traced)
-	if p.Language.IsPlumbing(name, p.Files[name]) {
+	if p.isPlumbing[name] {
 		return text.Place{}
 	}
 	return p.placeAt(name, line)

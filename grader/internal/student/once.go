@@ -206,7 +206,7 @@ func (p *Program) startAdvice(c crash, stderr string) string {
 
 	stack := slices.Concat(c.stack, p.OwnLinesOfMainIn(stderr))
 	for _, place := range slices.Backward(stack) {
-		if !importLine.MatchString(p.SourceLine(place)) || p.HasCallAt(place) {
+		if !importLine.Match(p.SourceLine(place)) || p.HasCallAt(place) {
 			return fmt.Sprintf("%v runs as soon as its file is loaded.\n"+
 				"If you wrote that line only to try your code, delete it.", place.In(text.EscapeLine(p.Dir)))
 		}

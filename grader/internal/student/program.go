@@ -96,6 +96,10 @@ type Program struct {
 
 	// paths replaces the grader's scratch paths in messages by the student's paths.
 	paths *strings.Replacer
+
+	// isPlumbing has the result of Language.IsPlumbing for each file. That call tokenises the file,
+	// which takes too much memory to repeat for each frame or answer that a program prints.
+	isPlumbing map[string]bool
 }
 
 // Build finds the first program in the folder or archive at path, and builds a copy of it. The
@@ -150,6 +154,10 @@ func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
 		Submission: s,
 		scratch:    scratch,
 		dir:        filepath.Join(scratch.Dir, sandbox.WorkFolder),
+		isPlumbing: map[string]bool{},
+	}
+	for name := range s.Language.NewFolder() {
+		p.isPlumbing[name] = s.Language.IsPlumbing(name, s.Files[name])
 	}
 
 	prefix := strings.TrimPrefix(s.Dir+"/", "./")

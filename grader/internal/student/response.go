@@ -76,7 +76,7 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	}
 
 	answer, err := r.answer(req.Op)
-	if err != nil && r.Missing != nil && l.program.UsesStarter() {
+	if err != nil && r.Missing != nil && l.program.isPlumbing[l.program.Language.MainFile()] {
 		return group.Answer{Fault: l.program.missingFault(r.Missing)}, true
 	}
 

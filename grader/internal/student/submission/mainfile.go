@@ -225,7 +225,7 @@ func (s *Submission) OwnLinesOfMainIn(messages string) []text.Place {
 	for _, match := range position.FindAllStringSubmatch(messages, maxNamed) {
 		number, _ := strconv.Atoi(match[1])
 		place := text.Place{File: name, Line: number}
-		if _, own := s.Language.splitMain([]byte(s.SourceLine(place))); own != nil {
+		if _, own := s.Language.splitMain(s.SourceLine(place)); own != nil {
 			places = append(places, place)
 		}
 	}
@@ -237,5 +237,5 @@ func (s *Submission) OwnLinesOfMainIn(messages string) []text.Place {
 
 // HasCallAt reports whether the line at a place calls a function of the exercise.
 func (s *Submission) HasCallAt(place text.Place) bool {
-	return s.Language.callsFunction([]byte(s.SourceLine(place)))
+	return s.Language.callsFunction(s.SourceLine(place))
 }

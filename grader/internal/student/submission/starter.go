@@ -317,7 +317,7 @@ func (l Language) defines(content []byte, function string) bool {
 		return hasGoFunction(content, function)
 	}
 
-	// Removing the comments is slow, and IsPlumbing asks for each frame of a stack trace.
+	// Removing the comments is slow, so the whole text is searched first.
 	definition := regexp.MustCompile("(?m)" + fmt.Sprintf(languages[l].definition, function))
 	return definition.Match(content[:min(len(content), maxSource)]) && definition.Match(l.WithoutComments(content))
 }

@@ -28,11 +28,11 @@
 package submission
 
 import (
+	"bytes"
 	"fmt"
 	"maps"
 	"path"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/text"
 )
@@ -97,13 +97,18 @@ type Submission struct {
 	folder *folder // folder is the folder at Dir.
 }
 
-// SourceLine returns the code at a place in s.Files, or "".
-func (s *Submission) SourceLine(place text.Place) string {
-	lines := strings.Split(string(s.Files[place.File]), "\n")
-	if place.Line < 1 || place.Line > len(lines) {
-		return ""
+// SourceLine returns the code at a place in s.Files without its line break, or nil if there is no such
+// line. The result is a part of the file, and must not be modified. Nothing is copied, since a file can
+// be huge, and a program can name any number of places in it.
+func (s *Submission) SourceLine(place text.Place) []byte {
+	number := 0
+	for line := range bytes.Lines(s.Files[place.File]) {
+		number++
+		if number == place.Line {
+			return bytes.TrimSuffix(line, []byte("\n"))
+		}
 	}
-	return lines[place.Line-1]
+	return nil
 }
 
 // NoProgram means that a submission cannot be graded until the student fixes it: it contains no

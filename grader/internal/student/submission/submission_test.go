@@ -489,3 +489,17 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestSourceLine(t *testing.T) {
+	s := &Submission{Files: Files{"a.py": []byte("one\n\n three\nfour")}}
+
+	for number, want := range map[int]string{-1: "", 0: "", 1: "one", 2: "", 3: " three", 4: "four", 5: ""} {
+		var got []byte
+		allocations := testing.AllocsPerRun(10, func() {
+			got = s.SourceLine(text.Place{File: "a.py", Line: number})
+		})
+		if string(got) != want || allocations > 0 {
+			t.Errorf("line %d: got %q with %v allocations, want %q with none", number, got, allocations, want)
+		}
+	}
+}

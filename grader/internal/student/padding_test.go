@@ -1,0 +1,49 @@
+package student
+
+import (
+	"runtime"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
+)
+
+// The grader reads a crash outside the sandbox. A source file can be huge, and a program can print
+// any number of frames, so no frame may cost memory in proportion to its file.
+func TestFramesDoNotCopyTheirFile(t *testing.T) {
+	const size, frames = 1 << 20, 100
+	blankLines, longLine := strings.Repeat("\n", size), strings.Repeat("x", size)+"\n"
+
+	for name, c := range map[string]struct {
+		language    submission.Language
+		file, frame string
+		padding     string // padding goes before the starter's code.
+	}{
+		"Python's main file": {submission.Python, "main.py", "main.py:1", blankLines},
+		"a long line":        {submission.Python, "decode.py", `  File "decode.py", line 1`, "import " + longLine},
+		"Go":                 {submission.Go, "main.go", "\tmain.go:1", blankLines},
+		"a long comment":     {submission.Go, "main.go", "\tmain.go:1", "\n// " + longLine},
+		"JavaScript":         {submission.JavaScript, "main.js", "  at f (main.js:1:1)", blankLines},
+		"Java":               {submission.Java, "Main.java", "  at Main.f(Main.java:1)", blankLines},
+	} {
+		s := submission.Submission{Language: c.language, Files: c.language.Starter()}
+		s.Files[c.file] = append([]byte(c.padding), s.Files[c.file]...)
+		p := newProgram(s, &sandbox.Scratch{Dir: t.TempDir()})
+
+		one := allocatedForCrash(p, c.frame+"\n")
+		many := allocatedForCrash(p, strings.Repeat(c.frame+"\n", frames))
+		if each := (many - one) / frames; each > size/2 {
+			t.Errorf("%s: each frame allocates %d KiB, in a file of %d KiB", name, each>>10, size>>10)
+		}
+	}
+}
+
+// allocatedForCrash returns how many bytes are allocated to explain a crash at the start.
+func allocatedForCrash(p *Program, stderr string) int64 {
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	p.startAdvice(p.readCrash(stderr), stderr)
+	runtime.ReadMemStats(&after)
+	return int64(after.TotalAlloc - before.TotalAlloc)
+}
