@@ -105,6 +105,7 @@ func TestChangedMainFileHasAWayBack(t *testing.T) {
 			whole, snippet string // The main file is replaced by whole, unless there is a snippet to insert.
 		}{
 			"a test":               {save: finishedSave, points: 100, whole: s.test},
+			"an own main file":     {save: finishedSave, points: 100, whole: s.own},
 			"empty and unfinished": {save: decoderSave, points: 45},
 			"a call of a stub":     {save: untouchedSave, snippet: s.call},
 			"a stray bracket":      {save: untouchedSave, snippet: "}\n"},
@@ -121,7 +122,7 @@ func TestChangedMainFileHasAWayBack(t *testing.T) {
 
 				screen := screenOfBroken(t, dir)
 				checkContains(t, screen, "starter/"+s.main+" differs from the starter's",
-					"Move that file out of the folder")
+					"first copy any code that you need", s.assign+". Then move "+s.main+" out of the folder")
 				namesOnlyCall := callInMain.MatchString(screen) && !strings.Contains(screen, "cannot call")
 				if c.snippet == s.call && !namesOnlyCall {
 					t.Errorf("the call is not the one cause in: %s", screen)
@@ -141,24 +142,16 @@ func TestChangedMainFileHasAWayBack(t *testing.T) {
 func TestMainFileIsNotBlamed(t *testing.T) {
 	t.Parallel()
 	for style, s := range startStyles {
-		for name, damage := range map[string]func(t *testing.T, dir string){
-			"a harmless edit": func(t *testing.T, dir string) {
-				s.insertInMain(t, dir, s.harmless)
-				s.appendToAssign(t, dir, "}\n")
-			},
-			"an own main file": func(t *testing.T, dir string) {
-				gradertest.WriteFile(t, filepath.Join(dir, s.main), s.own)
-			},
-		} {
-			t.Run(style+"/"+name, func(t *testing.T) {
-				t.Parallel()
-				dir := atSave(t, style, finishedSave)
-				damage(t, dir)
-				if screen := screenOfBroken(t, dir); strings.Contains(screen, "Move that file") {
-					t.Error(screen)
-				}
-			})
-		}
+		t.Run(style, func(t *testing.T) {
+			t.Parallel()
+			dir := atSave(t, style, finishedSave)
+			s.insertInMain(t, dir, s.harmless)
+			s.appendToAssign(t, dir, "}\n")
+
+			if screen := screenOfBroken(t, dir); strings.Contains(screen, "differs from the starter's") {
+				t.Error(screen)
+			}
+		})
 	}
 }
 
@@ -177,10 +170,8 @@ func TestHangWhileLoading(t *testing.T) {
 
 			screen := screenOfBroken(t, dir)
 			checkContains(t, screen, "Code outside your functions, such as a test call",
-				"If you have such code, look for an endless loop there or in what it calls.")
-			if strings.Contains(screen, "Move that file") {
-				t.Error(screen)
-			}
+				"If you have such code, look for an endless loop there or in what it calls.",
+				s.main+" differs from the starter's. If you see no other cause")
 		})
 	}
 }

@@ -161,7 +161,7 @@ func (p *Program) withRepair(verb string, b *Broken, messages string) *Broken {
 
 	failure := submission.Failure{Messages: messages, HasRepair: hasRepair}
 	if len(b.Errors) > 0 {
-		failure.Place = b.Errors[0].Place
+		failure.File = b.Errors[0].Place.File
 	}
 	b.addAdvice(p.MainAdvice(failure))
 	return b

@@ -103,6 +103,27 @@ func TestPathsAreAsGiven(t *testing.T) {
 	wantBuild(t, ".", noCompile, "main.go:3:15: undefined: foo")
 }
 
+// These builds fail without a message from the compiler.
+func TestChangedMainFileIsNamedWithoutMessages(t *testing.T) {
+	t.Parallel()
+	noTime := DefaultLimits()
+	noTime.Build = 0
+
+	for reason, c := range map[string]struct {
+		main   string
+		limits Limits
+	}{
+		"C code cannot be used":        {"package main\n\nimport \"C\"\n", DefaultLimits()},
+		"building did not end in time": {emptyMain, noTime},
+	} {
+		dir := buildCase{files: map[string]string{"main.go": c.main, "assign.go": "package main\n"}}.write(t)
+		_, err := Build(t.Context(), dir, c.limits)
+		if got := fmt.Sprint(err); !strings.HasPrefix(got, reason) || !strings.Contains(got, "main.go differs") {
+			t.Errorf("%s: got %s", reason, got)
+		}
+	}
+}
+
 // A grader that is stopped does not blame the student.
 func TestBuildIsStopped(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())

@@ -118,7 +118,8 @@ var (
 func (p *Program) goError(output string) error {
 	for _, name := range p.Files.Names() {
 		if p.importsC(name) {
-			return &Broken{Reason: "C code cannot be used here, but " + text.EscapeLine(p.path(name)) + " imports it"}
+			reason := "C code cannot be used here, but " + text.EscapeLine(p.path(name)) + " imports it"
+			return &Broken{Reason: reason, Output: p.MainAdvice(submission.Failure{File: name})}
 		}
 	}
 

@@ -142,7 +142,7 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 	case !out.finished:
 		reason := fmt.Sprintf("your program does not start: it reads no request within %v", limits.Start)
 		broken := &Broken{Reason: reason, Output: p.loopAdvice(), TimedOut: true}
-		broken.addAdvice(p.MainAdvice(submission.Failure{Hangs: true}))
+		broken.addAdvice(p.MainAdvice(submission.Failure{}))
 		return broken
 	}
 	return p.startError(process)

@@ -143,6 +143,9 @@ func BuildSubmission(ctx context.Context, s submission.Submission, limits Limits
 
 	p := newProgram(s, scratch)
 	if err := p.build(ctx, limits); err != nil {
+		if broken, ok := errors.AsType[*Broken](err); ok && broken.TimedOut {
+			broken.addAdvice(p.MainAdvice(submission.Failure{}))
+		}
 		p.Close()
 		return nil, err
 	}

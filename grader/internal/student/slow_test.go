@@ -18,9 +18,9 @@ func TestCompileErrors(t *testing.T) {
 	runBuilds(t, []buildCase{
 		{
 			name:   "undefined",
-			files:  map[string]string{"assign.go": "package main\n\nvar x = foo\n"},
+			files:  map[string]string{"helper.go": "package main\n\nvar x = foo\n"},
 			reason: noCompile,
-			output: "$/assign.go:3:9: undefined: foo",
+			output: "$/helper.go:3:9: undefined: foo",
 		},
 		{
 			name:   "only the first ones",

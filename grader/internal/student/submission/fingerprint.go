@@ -53,7 +53,7 @@ func (f Files) Fingerprint() string {
 // IsShort reports whether own, the result of OwnFiles, has so little code that two students may well write
 // the same. It counts the tokens beyond those of the starter's files, since a size in bytes would include
 // the comments and declarations that were given. In a main file that the student has worked on, it counts
-// those of the student's own lines; see splitMain.
+// those of the student's own lines; see withoutGivenLines.
 func (l Language) IsShort(own Files) bool {
 	// A beginner who follows the exercise writes about 20 tokens for the version, and 60 with one topic. A
 	// terse whole decoder or assignor has about 100.
@@ -62,8 +62,7 @@ func (l Language) IsShort(own Files) bool {
 	starter, written := l.Starter(), 0
 	for name, content := range own {
 		if base := path.Base(name); base == l.MainFile() && !l.IsPlumbing(base, content) {
-			_, ownLines := l.splitMain(content)
-			written += countTokens(name, ownLines)
+			written += countTokens(name, l.withoutGivenLines(content))
 		} else {
 			written += max(0, countTokens(name, content)-countTokens(name, starter[base]))
 		}
@@ -74,23 +73,22 @@ func (l Language) IsShort(own Files) bool {
 	return true
 }
 
-// splitMain divides the lines of code in a main file into those that a starter's main file has too, and
-// the student's own. To measure the latter, subtracting the size of the starter's file would not do: a
-// student may keep any part of it or none, and it is longer than many whole programs.
-func (l Language) splitMain(main []byte) (kept, own []byte) {
+// withoutGivenLines returns those lines of code in a main file that no starter's main file has, or nil.
+// To measure them, subtracting the size of the starter's file would not do: a student may keep any part
+// of it or none, and it is longer than many whole programs.
+func (l Language) withoutGivenLines(main []byte) []byte {
 	given := l.WithoutComments(bytes.Join(l.givenVersions(l.MainFile()), nil))
 	letters, unspaced := lettersOf(given), withoutSpaces(given)
 
+	var own []byte
 	for line := range bytes.Lines(l.WithoutComments(main)) {
 		// A test call can have the same letters as a piece of the starter's call, so its other signs count too.
 		isTestCall := l.callsFunction(line) && !bytes.Contains(unspaced, withoutSpaces(line))
-		if bytes.Contains(letters, lettersOf(line)) && !isTestCall {
-			kept = append(kept, line...)
-		} else {
+		if isTestCall || !bytes.Contains(letters, lettersOf(line)) {
 			own = append(own, line...)
 		}
 	}
-	return kept, own
+	return own
 }
 
 // withoutSpaces returns code without its white space.
