@@ -427,3 +427,13 @@ func TestFormerMainFileIsGivenCode(t *testing.T) {
 		checkPrograms(t, merged(main, in("assign", finished(l))), "assign")
 	}
 }
+
+// A student keeps the comments with which the course began.
+func TestStarterWithOtherCommentsIsUntouched(t *testing.T) {
+	code := JavaScript.WithoutComments(JavaScript.Starter()["assign.js"])
+	s := starterWith(t, JavaScript, texts{"assign.js": "// An older comment.\n" + string(code)})
+	if !s.IsUntouched() {
+		t.Error("the starter counts as touched")
+	}
+	checkNames(t, s.OwnFiles().Names(), "")
+}
