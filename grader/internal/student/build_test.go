@@ -103,6 +103,20 @@ func TestPathsAreAsGiven(t *testing.T) {
 	wantBuild(t, ".", noCompile, "main.go:3:15: undefined: foo")
 }
 
+func TestOnlyNotesOnOwnFilesGetTheStudentsPath(t *testing.T) {
+	p := &Program{Submission: submission.Submission{Dir: "mine", Files: tracedFiles()}}
+
+	for note, want := range map[string]string{
+		"sub/f.go:2:6: previous case":              "mine/sub/f.go:2:6: previous case",
+		"fmt/print.go:9:6: other declaration of F": "fmt/print.go:9:6: other declaration of F",
+	} {
+		err := p.goError("./a.go:1:1: error\n    " + note)
+		if !strings.HasSuffix(err.Error(), "\nmine/a.go:1:1: error\n    "+want) {
+			t.Errorf("got %v, want the note %s", err, want)
+		}
+	}
+}
+
 // These builds fail without a message from the compiler.
 func TestChangedMainFileIsNamedWithoutMessages(t *testing.T) {
 	t.Parallel()

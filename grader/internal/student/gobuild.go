@@ -110,7 +110,9 @@ func (p *Program) compiler(tools toolchain, binary string) *sandbox.Cmd {
 var (
 	missingEmbed  = regexp.MustCompile(`pattern (\S+): no matching files found`)
 	missingImport = regexp.MustCompile(`cannot find module providing package (\S+):.*|package (\S+) is not in std.*`)
-	goPosition    = regexp.MustCompile(`(?m)^[^:\s][^:\n]*\.go:\d+`)
+
+	// goPosition captures the indentation, the file and the line with which a message or a note begins.
+	goPosition = regexp.MustCompile(`(?m)^( *)([^:\s][^:\n]*\.go)(:\d+)`)
 )
 
 // goError returns the *Broken for a failed Go build. It rewrites the compiler's output to use the
@@ -127,7 +129,12 @@ func (p *Program) goError(output string) error {
 		"$1$2 cannot be imported: only Go's standard library and folders inside your own can")
 	output = missingEmbed.ReplaceAllString(output, "$1 cannot be embedded: your program can only use its .go files")
 	output = goPosition.ReplaceAllStringFunc(output, func(position string) string {
-		return text.EscapeLine(p.path(filepath.ToSlash(position)))
+		m := goPosition.FindStringSubmatch(position)
+		indent, name, line := m[1], path.Clean(filepath.ToSlash(m[2])), m[3]
+		if _, isOwn := p.Files[name]; indent != "" && !isOwn {
+			return position // A note can also point into Go's library.
+		}
+		return indent + text.EscapeLine(p.path(name)) + line
 	})
 	return p.compileError(output)
 }

@@ -44,6 +44,12 @@ func TestCompileErrors(t *testing.T) {
 			output: "$/sub/a.go:3:13: cannot use \"\" (untyped string constant) as int value in variable declaration",
 		},
 		{
+			name:   "an indented note",
+			files:  map[string]string{"a b.go": "package main\nfunc main() {}\n"},
+			reason: noCompile,
+			output: "$/main.go:3:6: main redeclared in this block\n    $/a b.go:2:6: other declaration of main",
+		},
+		{
 			name:   "two packages",
 			files:  map[string]string{"b.go": "package b\n"},
 			reason: noCompile,
