@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -118,6 +120,9 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		return nil, err
 	}
 
+	if job == nil { // A class sends its own secret seed with the job.
+		g.warnOfEmptySeed(std.Err)
+	}
 	if g.untrusted {
 		if err := g.trust.secure(g.Limits); err != nil {
 			return nil, err
@@ -149,6 +154,14 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 
 	// Show and save the score even if grading has also returned an error.
 	return r, errors.Join(err, g.write(std, r))
+}
+
+// warnOfEmptySeed warns if the seed's variable is set but empty, as it is for a CI secret that does
+// not exist.
+func (g *gradeCommand) warnOfEmptySeed(w io.Writer) {
+	if seed, isSet := os.LookupEnv(class.SeedVariable); isSet && seed == "" && !g.seedOption.Changed {
+		fmt.Fprintln(w, class.SeedVariable+" is set but empty, so Muster uses the public random tests.")
+	}
 }
 
 // chooseMode sets the mode and the tracing that the outputs need.
