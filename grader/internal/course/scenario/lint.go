@@ -79,12 +79,15 @@ func (p *parser) lintScenario(s *messages.Scenario, background int) {
 	}
 }
 
+// headingAdvice explains the errors that follow if an Examples table begins with its values.
+const headingAdvice = "each table's first row is its heading, which names the columns"
+
 func (p *parser) lintExamples(s *messages.Scenario, examples *messages.Examples, background int) {
 	p.recordTags(examples.Tags)
 	p.rowCounts[int(s.Location.Line)] += len(examples.TableBody)
 	if len(examples.TableBody) == 0 {
 		const problem = "these Examples have no rows, so nothing would run"
-		p.reject(int(examples.Location.Line), problem, "add a row, or delete them")
+		p.reject(int(examples.Location.Line), problem, "add a row, or delete them;\n"+headingAdvice)
 	}
 
 	for _, row := range examples.TableBody {

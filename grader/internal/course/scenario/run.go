@@ -137,7 +137,7 @@ var placeholder = regexp.MustCompile(`<[^<>\s][^<>]*>`)
 func (p *parser) addUnfilled(line int, name string) {
 	p.draft.faulty = true
 	p.reject(line, "there is no value for the placeholder "+name,
-		"add a column with this name to the Examples (a Background cannot have placeholders)")
+		"add a column with this name to the Examples (a Background cannot have placeholders);\n"+headingAdvice)
 }
 
 // finishScenario adds the scenario that the steps have described.
