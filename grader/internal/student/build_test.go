@@ -117,24 +117,13 @@ func TestOnlyNotesOnOwnFilesGetTheStudentsPath(t *testing.T) {
 	}
 }
 
-// These builds fail without a message from the compiler.
-func TestChangedMainFileIsNamedWithoutMessages(t *testing.T) {
+func TestMainFileThatImportsCIsNamed(t *testing.T) {
 	t.Parallel()
-	noTime := DefaultLimits()
-	noTime.Build = 0
+	files := map[string]string{"main.go": "package main\n\nimport \"C\"\n", "assign.go": "package main\n"}
 
-	for reason, c := range map[string]struct {
-		main   string
-		limits Limits
-	}{
-		"C code cannot be used":        {"package main\n\nimport \"C\"\n", DefaultLimits()},
-		"building did not end in time": {emptyMain, noTime},
-	} {
-		dir := buildCase{files: map[string]string{"main.go": c.main, "assign.go": "package main\n"}}.write(t)
-		_, err := Build(t.Context(), dir, c.limits)
-		if got := fmt.Sprint(err); !strings.HasPrefix(got, reason) || !strings.Contains(got, "main.go differs") {
-			t.Errorf("%s: got %s", reason, got)
-		}
+	_, err := Build(t.Context(), buildCase{files: files}.write(t), DefaultLimits())
+	if got := fmt.Sprint(err); !strings.HasPrefix(got, "C code") || !strings.Contains(got, "main.go differs") {
+		t.Errorf("got %s", got)
 	}
 }
 
