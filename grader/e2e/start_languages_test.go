@@ -139,7 +139,7 @@ func TestChangedMainFileHasAWayBack(t *testing.T) {
 	}
 }
 
-func TestMainFileIsNotBlamed(t *testing.T) {
+func TestMainFileIsNotBlamedForAnotherFile(t *testing.T) {
 	t.Parallel()
 	for style, s := range startStyles {
 		t.Run(style, func(t *testing.T) {

@@ -148,7 +148,7 @@ func (p *Program) buildErrors(output string) []BuildError {
 
 // withRepair adds a diagnosis and a suggested fix to b if b.Output shows that the starter's main
 // file cannot call the student's code. Otherwise the cause may be the runtime's version, so it names any
-// runtime that was passed over. It also names a changed main file that may be the cause. verb is "compile"
+// runtime that was passed over. It also adds any advice about a changed main file. verb is "compile"
 // or "start", and messages is what the compiler or the program has printed, with any stack trace.
 func (p *Program) withRepair(verb string, b *Broken, messages string) *Broken {
 	repair, hasRepair := p.RepairFor(b.Output)

@@ -1,3 +1,7 @@
+// The race detector makes package regexp allocate at random, which would hide what is measured here.
+
+//go:build !race
+
 package student
 
 import (
@@ -12,7 +16,7 @@ import (
 // The grader reads a crash outside the sandbox. A source file can be huge, and a program can print
 // any number of frames, so no frame may cost memory in proportion to its file.
 func TestFramesDoNotCopyTheirFile(t *testing.T) {
-	const size, frames = 1 << 20, 100
+	const size = 1 << 20
 	blankLines, longLine := strings.Repeat("\n", size), strings.Repeat("x", size)+"\n"
 
 	for name, c := range map[string]struct {
@@ -28,15 +32,23 @@ func TestFramesDoNotCopyTheirFile(t *testing.T) {
 		"Java":               {submission.Java, "Main.java", "  at Main.f(Main.java:1)", blankLines},
 	} {
 		s := submission.Submission{Language: c.language, Files: c.language.Starter()}
-		s.Files[c.file] = append([]byte(c.padding), s.Files[c.file]...)
-		p := newProgram(s, &sandbox.Scratch{Dir: t.TempDir()})
+		usual := allocatedPerFrame(t, s, c.frame)
 
-		one := allocatedForCrash(p, c.frame+"\n")
-		many := allocatedForCrash(p, strings.Repeat(c.frame+"\n", frames))
-		if each := (many - one) / frames; each > size/2 {
-			t.Errorf("%s: each frame allocates %d KiB, in a file of %d KiB", name, each>>10, size>>10)
+		s.Files[c.file] = append([]byte(c.padding), s.Files[c.file]...)
+		if extra := allocatedPerFrame(t, s, c.frame) - usual; extra > size/2 {
+			t.Errorf("%s: %d KiB of padding cost %d KiB for each frame", name, size>>10, extra>>10)
 		}
 	}
+}
+
+// allocatedPerFrame returns how many bytes are allocated for each repetition of a frame.
+func allocatedPerFrame(t *testing.T, s submission.Submission, frame string) int64 {
+	const repetitions = 10
+
+	p := newProgram(s, &sandbox.Scratch{Dir: t.TempDir()})
+	one := allocatedForCrash(p, frame+"\n")
+	many := allocatedForCrash(p, strings.Repeat(frame+"\n", 1+repetitions))
+	return (many - one) / repetitions
 }
 
 // allocatedForCrash returns how many bytes are allocated to explain a crash at the start.

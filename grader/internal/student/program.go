@@ -97,8 +97,8 @@ type Program struct {
 	// paths replaces the grader's scratch paths in messages by the student's paths.
 	paths *strings.Replacer
 
-	// isPlumbing has the result of Language.IsPlumbing for each file. That call tokenises the file,
-	// which takes too much memory to repeat for each frame or answer that a program prints.
+	// isPlumbing has the result of Language.IsPlumbing for the starter's file names. That call tokenises a
+	// file, which takes too much memory to repeat for each frame or answer that a program prints.
 	isPlumbing map[string]bool
 }
 
@@ -143,6 +143,7 @@ func BuildSubmission(ctx context.Context, s submission.Submission, limits Limits
 
 	p := newProgram(s, scratch)
 	if err := p.build(ctx, limits); err != nil {
+		// Any other failed build has got its advice where the compiler's messages were read.
 		if broken, ok := errors.AsType[*Broken](err); ok && broken.TimedOut {
 			broken.addAdvice(p.MainAdvice(submission.Failure{}))
 		}

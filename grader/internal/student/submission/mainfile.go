@@ -28,8 +28,9 @@ type Failure struct {
 	HasRepair bool
 }
 
-// MainAdvice returns lines that name a changed main file and the way back, or "". They are safe
-// to print.
+// MainAdvice returns lines that name a changed main file and the way back. They are safe to print.
+// It returns "" for an unchanged file, and in the three cases that docs/reference.md lists under "A changed
+// main file". In any other case, superfluous advice is better than a guess.
 func (s *Submission) MainAdvice(f Failure) string {
 	main := s.Language.MainFile()
 	hasMainAtTop := s.MainPackage == "." && s.isHandedIn(main)

@@ -3,6 +3,7 @@ package submission
 import (
 	"fmt"
 	"maps"
+	"strings"
 	"testing"
 )
 
@@ -72,7 +73,9 @@ func TestMainAdviceYieldsToAnotherCause(t *testing.T) {
 	given := string(Go.Starter()["main.go"])
 	edited := "var _ = tryMyCode()\n" + given
 	const replaced = "package main\n"
-	const ownLine, givenLine = "main.go:1", "main.go:2"
+
+	beforeMain, _, _ := strings.Cut(edited, "func main() {")
+	ownLine, givenLine := "main.go:1", fmt.Sprint("main.go:", 1+strings.Count(beforeMain, "\n"))
 
 	for name, c := range map[string]struct {
 		main    string
