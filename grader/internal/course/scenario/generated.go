@@ -77,6 +77,11 @@ func (d *draft) generate(ops []group.Op, fixed func(group.Op) []group.Request) e
 }
 
 func (d *draft) fixtures(pattern string) error {
+	if strings.Contains(pattern, "**") {
+		return misuse(fmt.Sprintf("the ** in %q would not search all folders, but act like one *", pattern),
+			`write a scenario for each folder, with patterns such as "golden/*.bin" and "golden/more/*.bin"`)
+	}
+
 	below, isInFolder := strings.CutPrefix(pattern, GoldenFolder+"/")
 	if _, err := path.Match(below, ""); err != nil || !isInFolder || path.Ext(below) != ".bin" {
 		problem := fmt.Sprintf("%q is not a pattern for .bin files in %s/", pattern, GoldenFolder)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
-	"strings"
 
 	"github.com/cucumber/godog"
 
@@ -188,11 +187,11 @@ func (d *draft) memberTable(table *godog.Table) error {
 	}
 
 	for _, row := range rows {
-		m := group.Member{ID: row[0]}
-		if row[1] != "" {
-			m.Topics = strings.Split(row[1], ", ")
+		topics, err := readTopics(row[1])
+		if err != nil {
+			return err
 		}
-		if err := d.addMember(m); err != nil {
+		if err := d.addMember(group.Member{ID: row[0], Topics: topics}); err != nil {
 			return err
 		}
 	}
@@ -214,6 +213,13 @@ func (d *draft) manyMembers(count, first, last, topics string) error {
 }
 
 func (d *draft) ownedBefore(table *godog.Table) error {
+	if d.hasOwnedTable {
+		return misuse("there is already a table of what the members had before",
+			"write one table here, with a row for each member and a column for each topic;\n"+
+				"delete the earlier step, or move it from a Background into the other scenarios")
+	}
+	d.hasOwnedTable = true
+
 	before, err := d.readAssignment(table)
 	for i, m := range d.request.Members {
 		d.request.Members[i].Owned = before[m.ID]
@@ -261,6 +267,6 @@ func (d *draft) bytes(text string) error {
 		return misuse("there are already bytes to decode", "write a second scenario")
 	}
 	b, err := readHex(text, &d.room)
-	d.request.Metadata = b
+	d.request.Metadata, d.bytesLine = b, d.line
 	return err
 }

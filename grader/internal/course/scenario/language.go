@@ -45,3 +45,10 @@ func listKeywords(language string) string {
 	}
 	return strings.Join(all, ", ")
 }
+
+// startsWithKeyword reports whether a line begins with one of a language's step keywords, and with the
+// space that the language requires after it.
+func startsWithKeyword(language, line string) bool {
+	all := gherkin.DialectsBuiltin().GetDialect(language).StepKeywords()
+	return slices.ContainsFunc(all, func(keyword string) bool { return strings.HasPrefix(line, keyword) })
+}

@@ -17,7 +17,7 @@ func (p *parser) lint(feature *messages.Feature) {
 	for _, tag := range feature.Tags {
 		p.feature.Tags = append(p.feature.Tags, Tag{Name: tag.Name, Line: int(tag.Location.Line)})
 	}
-	p.checkDescription(feature.Location, feature.Description)
+	p.checkDescription(p.recordProse(feature.Location, feature.Name, feature.Description))
 
 	background := 0
 	for _, child := range feature.Children {
@@ -36,7 +36,7 @@ func (p *parser) lint(feature *messages.Feature) {
 // Background steps that the section inherits.
 func (p *parser) lintRule(rule *messages.Rule, background int) {
 	p.recordTags(rule.Tags)
-	p.checkDescription(rule.Location, rule.Description)
+	p.checkDescription(p.recordProse(rule.Location, rule.Name, rule.Description))
 
 	for _, child := range rule.Children {
 		if child.Background != nil {
@@ -49,7 +49,7 @@ func (p *parser) lintRule(rule *messages.Rule, background int) {
 
 // lintBackground checks a background, and returns its size.
 func (p *parser) lintBackground(b *messages.Background) int {
-	p.checkDescription(b.Location, b.Description)
+	p.checkAboveSteps(p.recordProse(b.Location, b.Name, b.Description))
 	p.recordLines(b.Steps)
 	return expandedSize("", b.Steps, nil)
 }
@@ -61,7 +61,7 @@ func (p *parser) lintScenario(s *messages.Scenario, background int) {
 	p.recordLines(s.Steps)
 	p.recordTags(s.Tags)
 
-	p.checkDescription(s.Location, s.Description)
+	p.checkAboveSteps(p.recordProse(s.Location, s.Name, s.Description))
 	if len(s.Steps) == 0 {
 		p.reject(line, fmt.Sprintf("scenario %q has no steps", s.Name), "add steps, or delete the scenario")
 	}
@@ -84,6 +84,7 @@ const headingAdvice = "each table's first row is its heading, which names the co
 
 func (p *parser) lintExamples(s *messages.Scenario, examples *messages.Examples, background int) {
 	p.recordTags(examples.Tags)
+	p.recordProse(examples.Location, examples.Name, examples.Description)
 	p.rowCounts[int(s.Location.Line)] += len(examples.TableBody)
 	if len(examples.TableBody) == 0 {
 		const problem = "these Examples have no rows, so nothing would run"
@@ -135,10 +136,13 @@ func (p *parser) recordLines(steps []*messages.Step) {
 	}
 }
 
-// checkDescription finds misspelled keywords. Gherkin reads a line such as
-// "Scenaro: One topic" as part of the description above it.
-func (p *parser) checkDescription(above *messages.Location, description string) {
-	line := int(above.Line)
+// recordProse adds a title and the description below it to Feature.Prose. It returns the lines of the
+// description.
+func (p *parser) recordProse(at *messages.Location, title, description string) []ProseLine {
+	line := int(at.Line)
+	p.feature.Prose = append(p.feature.Prose, ProseLine{Text: title, Line: line})
+
+	var lines []ProseLine
 	for text := range strings.Lines(description) {
 		text = strings.TrimSpace(text)
 		if text == "" {
@@ -150,18 +154,56 @@ func (p *parser) checkDescription(above *messages.Location, description string) 
 		for line < len(p.source) && strings.TrimSpace(p.source[line-1]) != text {
 			line++
 		}
+		lines = append(lines, ProseLine{Text: text, Line: line})
+	}
+	p.feature.Prose = append(p.feature.Prose, lines...)
+	return lines
+}
 
-		word, _, hasColon := strings.Cut(text, ":")
+// checkDescription finds misspelled and missing keywords. Gherkin reads a line such as
+// "Scenaro: One topic" as part of the description above it.
+func (p *parser) checkDescription(description []ProseLine) {
+	for _, prose := range description {
+		word, _, hasColon := strings.Cut(prose.Text, ":")
 		if keyword := similarKeyword(word); hasColon && keyword != "" {
 			const format = "%q looks like a misspelled %s, and would be read as a description"
-			problem := fmt.Sprintf(format, text, keyword)
-			p.reject(line, problem, "write "+keyword+", or start the line with another word")
+			problem := fmt.Sprintf(format, prose.Text, keyword)
+			p.reject(prose.Line, problem, "write "+keyword+", or start the line with another word")
 		}
 
-		_, sentence, _ := strings.Cut(text, " ")
-		if _, ok := findStep(p.steps, sentence); ok {
-			advice := "put it below a Scenario line, and start it with one of " + listKeywords(p.language)
-			p.reject(line, "this step would be read as a description", advice)
+		if p.looksLikeStep(prose.Text) || p.looksLikeStep(withPlainSpaces(prose.Text)) {
+			p.rejectLostStep(prose.Line)
 		}
 	}
+}
+
+// checkAboveSteps is checkDescription for a scenario or a background. There, any line that begins with a
+// keyword is meant as a step, but Gherkin sees none if a tab or a no-break space follows the keyword.
+func (p *parser) checkAboveSteps(description []ProseLine) {
+	p.checkDescription(description)
+	for _, prose := range description {
+		if startsWithKeyword(p.language, withPlainSpaces(prose.Text)) {
+			p.rejectLostStep(prose.Line)
+		}
+	}
+}
+
+// looksLikeStep reports whether a line has the sentence of a step after its first word, or is such a
+// sentence with a quoted name. One without a name, such as "the group has no members", may well be prose.
+func (p *parser) looksLikeStep(line string) bool {
+	line = placeholder.ReplaceAllString(line, "1") // This value fits both a number and a name.
+	_, rest, _ := strings.Cut(line, " ")
+
+	_, isAfterWord := findStep(p.steps, rest)
+	_, isWholeLine := findStep(p.steps, line)
+	return isAfterWord || isWholeLine && strings.Contains(line, `"`)
+}
+
+// withPlainSpaces replaces the white space between words, of whatever kind, by one ordinary space.
+func withPlainSpaces(line string) string { return strings.Join(strings.Fields(line), " ") }
+
+func (p *parser) rejectLostStep(line int) {
+	p.reject(line, "this step would be read as a description",
+		"start it with one of "+listKeywords(p.language)+", below a Scenario or Background line;\n"+
+			"write ordinary spaces in it, and no tab or no-break space. If it is not a step, reword it")
 }

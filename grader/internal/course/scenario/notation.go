@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/cucumber/godog"
 )
@@ -93,13 +94,37 @@ func readPartitions(text string, room *quota) ([]int32, error) {
 	return partitions, nil
 }
 
+// readTopics reads a cell such as "orders, payments", which may be empty. It returns an error for other
+// ways to write a list, whose punctuation would become a part of a name.
+func readTopics(cell string) ([]string, error) {
+	const advice = "write the names without quotes, with a comma and one space between them: a, b\n" +
+		"or, if that is the name, replace the table by a step for each member, such as:\n" +
+		`Given member "c1" subscribes to "a b"`
+
+	if cell == "" {
+		return nil, nil
+	}
+
+	names := strings.Split(cell, ", ")
+	for _, name := range names {
+		if strings.ContainsFunc(name, isListPunctuation) {
+			return nil, misuse("a topic's name has a comma, a space or a quotation mark: | "+cell+" |", advice)
+		}
+	}
+	return names, nil
+}
+
+func isListPunctuation(r rune) bool {
+	return r == ',' || unicode.In(r, unicode.White_Space, unicode.Quotation_Mark)
+}
+
 // readHex reads bytes: pairs of hex digits, with one space or none between them. Two spaces start a
 // comment, and "78 *249" is the byte 78 repeated 249 times. In a returned Diagnostic, Line is
 // relative to text, whose first line is 1.
 func readHex(text string, room *quota) ([]byte, error) {
 	data := []byte{}
 	for i, line := range strings.Split(text, "\n") {
-		words, _, _ := strings.Cut(strings.TrimSpace(line), "  ")
+		words, comment, _ := strings.Cut(strings.TrimSpace(line), "  ")
 		for word := range strings.FieldsSeq(words) {
 			b, count, diagnostic := readHexWord(word, data)
 			if diagnostic != nil {
@@ -111,8 +136,29 @@ func readHex(text string, room *quota) ([]byte, error) {
 			}
 			data = append(data, bytes.Repeat(b, count)...)
 		}
+
+		if start, _, _ := strings.Cut(strings.TrimSpace(comment), "  "); looksLikeBytes(start, data) {
+			return nil, Diagnostic{
+				Line:    i + 1,
+				Problem: fmt.Sprintf("two spaces begin a comment, but %q looks like bytes", start),
+				Advice: "put only one space between bytes, and leave out all positions of a hex dump;\n" +
+					`if it is a comment, add a word in front of it, as in "value 10"`,
+			}
+		}
 	}
 	return data, nil
+}
+
+// looksLikeBytes reports whether a comment is a single word of bytes, or begins with two. So "18 bytes"
+// is an ordinary comment. before holds the bytes read so far.
+func looksLikeBytes(comment string, before []byte) bool {
+	words := strings.Fields(comment)
+	for _, word := range words[:min(2, len(words))] {
+		if _, _, diagnostic := readHexWord(word, before); diagnostic != nil {
+			return false
+		}
+	}
+	return len(words) > 0
 }
 
 // readHexWord parses a word such as "78", "0078" or "*249", and returns its bytes and how many times

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -10,7 +11,9 @@ import (
 	gherkin "github.com/cucumber/gherkin/go/v42"
 	messages "github.com/cucumber/messages/go/v34"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/kafka/wire"
 	"muster/grader/internal/text"
 )
 
@@ -165,8 +168,52 @@ func (p *parser) checkExpectations(s Scenario) {
 		if s.WrongAnswer != nil && c.line > s.WrongAnswer.checks[0].line {
 			advice = `if the step belongs to the wrong answer, repeat "with the mistake" in it. Otherwise ` + advice
 		}
-		p.rejectIn(s, c.line, "a correct program fails this step", advice+correct)
+
+		problem := "a correct program fails this step"
+		if facts := unusualFacts(s.Request); facts != nil {
+			problem += "; " + strings.Join(facts, "; ")
+			advice = "if you did not mean that, correct the Given steps. If you did, " + advice
+		}
+		p.rejectIn(s, c.line, problem, advice+correct)
 	}
+}
+
+// unusualFacts returns a clause for each invalid subscription in a request, and one for the topics that
+// have subscribers but do not exist. A scenario may test either on purpose. But if the cause is a typo,
+// pasting Kafka's answer would make it permanent.
+func unusualFacts(req group.Request) []string {
+	if req.Op == group.Decode {
+		if _, err := wire.ReadHead(req.Metadata); err != nil {
+			return []string{fmt.Sprintf("the bytes are invalid (%v)", err)}
+		}
+		return nil
+	}
+
+	var facts []string
+	unknown := map[string]bool{}
+	for _, m := range req.Members {
+		topics := m.Topics
+		if req.Op == group.Lead {
+			subscription, err := wire.ReadHead(m.Metadata)
+			if err != nil {
+				facts = append(facts, fmt.Sprintf("member %q sends invalid bytes (%v)", m.ID, err))
+				continue
+			}
+			topics = subscription.Topics
+		}
+		for _, name := range topics {
+			unknown[name] = true
+		}
+	}
+
+	for _, topic := range req.Topics {
+		delete(unknown, topic.Name)
+	}
+	if len(unknown) > 0 {
+		names := group.Names(slices.Sorted(maps.Keys(unknown)))
+		facts = append(facts, "members subscribe to topics that no Given step has: "+names)
+	}
+	return facts
 }
 
 var syntaxError = regexp.MustCompile(`\((\d+):\d+\): (.*)`)

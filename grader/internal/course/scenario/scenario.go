@@ -17,6 +17,15 @@ type Feature struct {
 	Scenarios []Scenario
 
 	Description string // Description has the text below the Feature line.
+
+	// Prose has every title in the file, without its keyword, and each line of every description.
+	Prose []ProseLine
+}
+
+// A ProseLine is a title or one line of a description, and where it is written.
+type ProseLine struct {
+	Text string
+	Line int
 }
 
 // Tag is a tag, and where it is written.

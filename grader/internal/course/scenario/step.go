@@ -56,6 +56,9 @@ type draft struct {
 	request  group.Request
 	checks   []check
 
+	bytesLine     int  // bytesLine is the line of the step that has set request.Metadata.
+	hasOwnedTable bool // hasOwnedTable is true once a table has said what the members had before.
+
 	// isWrong is true if the current step states the wrong answer. Its check goes to wrongChecks.
 	isWrong     bool
 	wrongChecks []check
@@ -177,8 +180,18 @@ func (d *draft) send(op group.Op) error {
 				"write:\nWhen the leader assigns the partitions")
 		}
 	}
+
+	if op != group.Decode && d.request.Metadata != nil {
+		problem := fmt.Sprintf("this step ignores the bytes in line %d, since no member sends them", d.bytesLine)
+		return misuse(problem, unsentBytesAdvice)
+	}
 	return nil
 }
+
+const unsentBytesAdvice = `if they are a member's, replace their step by this, with the bytes between two lines of """:
+Given member "c1" sends
+otherwise keep their step only in scenarios that have:
+When the subscription is decoded`
 
 func (d *draft) checkWhen() error {
 	if d.request.Op == "" {
