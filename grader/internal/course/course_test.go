@@ -233,6 +233,7 @@ func TestDiagnostics(t *testing.T) {
 		{file: "3-range/b.feature", text: ruleA, want: "there is already a level called range"},
 		{file: "2-range/level.md", text: "Range", want: "level.md:1: this file gives its level no title"},
 		{file: "2-range/level.md", text: "# Range\n[notes](notes.md)", want: "which students do not get"},
+		{file: "2-range/level.md", text: "# Exam\n\n@hidden", want: "level.md:3: @hidden does not hide a level"},
 
 		{file: b, text: many("0 random requests", decoded), want: "b.feature:4: 0 is not a number of requests"},
 		{file: b, text: many(`each subscription in "golden/x*.bin"`, decoded), want: "no subscription that matches"},

@@ -124,6 +124,7 @@ func (l *loader) readFiles() error {
 		folder, rest, isInFolder := strings.Cut(name, "/")
 		switch {
 		case rest == levelFile:
+			l.checkHiddenLevel(shown, text)
 			l.describeLevel(levelOf(folder), shown, text)
 		case path.Ext(name) != ".feature":
 			if path.Ext(name) != ".md" && featureLine.Match(text) {
@@ -133,7 +134,7 @@ func (l *loader) readFiles() error {
 		case !isInFolder:
 			l.reject(shown, 1, "this file is in no level", "move it into the folder of a level, such as 2-range")
 		default:
-			l.addRule(levelOf(folder), shown, text)
+			l.addRule(levelOf(folder), name, text)
 		}
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"path"
 	"slices"
 
 	"muster/grader/internal/course/scenario"
@@ -13,12 +14,19 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// addRule reads a feature file, and adds its rule to a level.
-func (l *loader) addRule(level *Level, file string, text []byte) {
+// addRule reads a feature file, and adds its rule to a level. name is the file's path below the
+// features folder.
+func (l *loader) addRule(level *Level, name string, text []byte) {
+	file := path.Join(l.features.name, name)
 	feature, diagnostics := scenario.ParseFeature(file, text)
 	if len(diagnostics) > 0 {
 		l.diagnostics = append(l.diagnostics, diagnostics...)
 		return
+	}
+
+	isHidden := hasTag(feature, hiddenTag)
+	if !isHidden && !l.checkPublicRule(feature, name) {
+		return // Further advice, such as on its hint, would assume that the rule is meant to be public.
 	}
 
 	hasSameName := func(other *Rule) bool { return other.Name == feature.Name }
@@ -35,7 +43,7 @@ func (l *loader) addRule(level *Level, file string, text []byte) {
 		File:   file,
 		Points: points,
 		Counts: points > 0,
-		Hidden: hasTag(feature, hiddenTag),
+		Hidden: isHidden,
 		Hint:   l.hiddenHint(feature),
 
 		Description: splitDescription(feature.Description).plain,
