@@ -97,6 +97,9 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	}
 
 	warnings := slices.Concat(leftoverWarnings(loaded, coverage), alikeWarnings(coverage))
+	if unused := loaded.UnusedFixtures(c.sources); unused != nil {
+		warnings = append(warnings, unusedWarning(unused))
+	}
 	for _, warning := range warnings {
 		s.Gap()
 		s.Wrap("warning: ", warning)
@@ -272,6 +275,15 @@ func alikeWarnings(coverage grading.Coverage) []string {
 		warnings = append(warnings, fmt.Sprintf(format, place, strings.Join(coverage.Alike[place], " or ")))
 	}
 	return warnings
+}
+
+// unusedWarning returns the warning about one or more fixtures that no scenario uses.
+func unusedWarning(fixtures []string) string {
+	const format = "The scenarios leave %s unused, such as %s. To test a fixture, match it with a step " +
+		`"Given each subscription in ...", whose * does not reach into subfolders. ` +
+		"If no course needs it, move it and its .golden file out of the golden folder."
+
+	return fmt.Sprintf(format, text.Count(len(fixtures), "fixture"), text.EscapeLine(fixtures[0]))
 }
 
 // checkProgram reports whether a program passes every test if mustPass is true, or no test if it is

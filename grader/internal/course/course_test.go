@@ -397,3 +397,28 @@ func TestHiddenFixtureStaysHidden(t *testing.T) {
 		}
 	}
 }
+
+func TestUnusedFixtures(t *testing.T) {
+	each := func(pattern string) string { return many(fmt.Sprintf("each subscription in %q", pattern), decoded) }
+	all := files{"features/2-range/a.feature": ruleA}
+	for _, name := range []string{"golden/a", "golden/x/b", "golden/x/y/c"} {
+		all[name+".bin"] = "\x00\x00\x00\x00\x00\x00\xff\xff\xff\xff"
+		all[name+".golden"] = `{"subscription": {"version": 0, "topics": [], "userData": null}}`
+	}
+
+	for _, test := range []struct{ rule, want string }{
+		{ruleA, "golden/a.bin golden/x/b.bin golden/x/y/c.bin"},
+		{each("golden/*.bin"), "golden/x/b.bin golden/x/y/c.bin"},
+		{"@hidden " + each("golden/*/*.bin"), "golden/a.bin golden/x/y/c.bin"},
+	} {
+		all["features/1-read/m.feature"] = test.rule
+		from := course.Sources{Features: filepath.Join(all.Write(t, t.TempDir()), "features")}
+		c, err := course.Load(from, mistake.IDs())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := strings.Join(c.UnusedFixtures(from), " "); got != test.want {
+			t.Errorf("got %s, want %s", got, test.want)
+		}
+	}
+}

@@ -1,11 +1,14 @@
 package course
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -82,6 +85,31 @@ func CheckFixtures(from Sources) error {
 		return nil
 	}
 	return &scenario.InvalidFiles{Diagnostics: l.diagnostics}
+}
+
+// UnusedFixtures returns the .bin files in and below the golden folder that no test of the whole course
+// uses, with paths as in a scenario: "golden/more/a.bin". from is what the course was loaded from.
+// Folders that cannot be read are skipped.
+func (c *Course) UnusedFixtures(from Sources) []string {
+	isUsed := map[string]bool{}
+	for _, test := range c.Whole().Tests() {
+		if test.Kind == Fixture {
+			isUsed[test.Name+".bin"] = true
+		}
+	}
+
+	// If the course uses no fixtures, a folder that Load finds in any other place is another course's.
+	besideFeatures := filepath.Join(filepath.Dir(c.Features), scenario.GoldenFolder)
+	golden := os.DirFS(cmp.Or(c.Golden, from.Golden, besideFeatures))
+
+	var unused []string
+	_ = fs.WalkDir(golden, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() && path.Ext(name) == ".bin" && !isUsed[name] {
+			unused = append(unused, path.Join(scenario.GoldenFolder, name))
+		}
+		return nil
+	})
+	return unused
 }
 
 // readFixture returns the decode request for a .bin file in the golden folder. If the file or its
