@@ -139,6 +139,20 @@ func TestChangedMainFileHasAWayBack(t *testing.T) {
 	}
 }
 
+// The compiler's first error is in another file, which needs a declaration that the test has replaced.
+func TestHeaderCommentAloneIsNotTheStarter(t *testing.T) {
+	t.Parallel()
+	const header = "// You do not need to read or change this file.\n"
+	for _, style := range []string{"go", "java"} {
+		t.Run(style, func(t *testing.T) {
+			t.Parallel()
+			s, dir := startStyles[style], atSave(t, style, finishedSave)
+			gradertest.WriteFile(t, filepath.Join(dir, s.main), header+s.test)
+			checkContains(t, screenOfBroken(t, dir), "Then move "+s.main+" out of the folder")
+		})
+	}
+}
+
 func TestMainFileIsNotBlamedForAnotherFile(t *testing.T) {
 	t.Parallel()
 	for style, s := range startStyles {

@@ -44,8 +44,10 @@ func (s *Submission) MainAdvice(f Failure) string {
 		return ""
 	}
 
+	// UsesStarter alone would also hold for a test below the starter's header comment.
+	isEditedCopy := s.UsesStarter() && len(s.Files[main]) > len(s.Language.Starter()[main])/2
 	hasOtherCause := f.HasRepair || f.File != "" && f.File != main
-	if hasOtherCause && s.UsesStarter() && s.OwnLinesOfMainIn(f.Messages) == nil {
+	if hasOtherCause && isEditedCopy && s.OwnLinesOfMainIn(f.Messages) == nil {
 		return ""
 	}
 

@@ -87,7 +87,9 @@ func TestMainAdviceYieldsToAnotherCause(t *testing.T) {
 		"another file and an own line": {edited, Failure{File: "assign.go", Messages: ownLine}, true},
 		"a repair and an own line":     {edited, Failure{HasRepair: true, Messages: ownLine}, true},
 		"another file, no plumbing":    {replaced, Failure{File: "assign.go"}, true},
+		"another file, half is left":   {given[:len(given)/2], Failure{File: "assign.go"}, true},
 
+		"more is left": {given[:len(given)/2+1], Failure{File: "assign.go"}, false},
 		"unchanged":    {given, Failure{File: "main.go"}, false},
 		"another file": {edited, Failure{File: "assign.go", Messages: givenLine}, false},
 		"a repair":     {edited, Failure{File: "main.go", HasRepair: true, Messages: givenLine}, false},
