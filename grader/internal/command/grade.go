@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -55,7 +56,14 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.trust.addFlags(f)
 }
 
+// softMemoryLimit is the size in bytes, as in GOMEMLIMIT, near which the grader collects its own garbage
+// more often. Otherwise a huge upload lets the heap grow to several times what is in use. Grading an
+// ordinary program takes about a fifth of this limit.
+const softMemoryLimit = 256 << 20
+
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
+	debug.SetMemoryLimit(softMemoryLimit)
+
 	if err := g.checkNames(std.Invocation); err != nil {
 		return err
 	}

@@ -136,9 +136,9 @@ func normalize(content []byte) []byte {
 }
 
 // toUTF8 converts source code from Windows-1252 to UTF-8, which compilers need. It leaves valid
-// UTF-8 and binary files unchanged.
+// UTF-8 and binary files unchanged, and also a file above maxSource, since converting can triple the size.
 func toUTF8(source []byte) []byte {
-	if utf8.Valid(source) || isBinary(source) {
+	if len(source) > maxSource || utf8.Valid(source) || isBinary(source) {
 		return source
 	}
 	decoded, _ := charmap.Windows1252.NewDecoder().Bytes(source) // Decoding accepts every byte.
