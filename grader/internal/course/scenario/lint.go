@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	messages "github.com/cucumber/messages/go/v34"
@@ -171,14 +172,15 @@ func (p *parser) checkDescription(description []ProseLine) {
 			p.reject(prose.Line, problem, "write "+keyword+", or start the line with another word")
 		}
 
-		if p.looksLikeStep(prose.Text) || p.looksLikeStep(withPlainSpaces(prose.Text)) {
+		if p.looksLikeStep(prose.Text) {
 			p.rejectLostStep(prose.Line)
 		}
 	}
 }
 
 // checkAboveSteps is checkDescription for a scenario or a background. There, any line that begins with a
-// keyword is meant as a step, but Gherkin sees none if a tab or a no-break space follows the keyword.
+// keyword is meant as a step, even if looksLikeStep does not know its sentence. But Gherkin sees no step
+// if a tab or a no-break space follows the keyword.
 func (p *parser) checkAboveSteps(description []ProseLine) {
 	p.checkDescription(description)
 	for _, prose := range description {
@@ -188,15 +190,29 @@ func (p *parser) checkAboveSteps(description []ProseLine) {
 	}
 }
 
-// looksLikeStep reports whether a line has the sentence of a step after its first word, or is such a
-// sentence with a quoted name. One without a name, such as "the group has no members", may well be prose.
+// looksLikeStep reports whether a line has the sentence of a step after its first word. A line with a
+// keyword or a quoted name is unlikely to be prose, so it also counts if it has other white space,
+// placeholders, or no word before the sentence.
 func (p *parser) looksLikeStep(line string) bool {
-	line = placeholder.ReplaceAllString(line, "1") // This value fits both a number and a name.
-	_, rest, _ := strings.Cut(line, " ")
+	sentences := []string{afterFirstWord(line)}
 
-	_, isAfterWord := findStep(p.steps, rest)
-	_, isWholeLine := findStep(p.steps, line)
-	return isAfterWord || isWholeLine && strings.Contains(line, `"`)
+	plain := withPlainSpaces(line)
+	if startsWithKeyword(p.language, plain) || strings.Contains(plain, `"`) {
+		for _, value := range []string{`1`, `"a"`} { // A placeholder may also stand for quoted names.
+			filled := placeholder.ReplaceAllString(plain, value)
+			sentences = append(sentences, filled, afterFirstWord(filled))
+		}
+	}
+
+	return slices.ContainsFunc(sentences, func(sentence string) bool {
+		_, found := findStep(p.steps, sentence)
+		return found
+	})
+}
+
+func afterFirstWord(line string) string {
+	_, rest, _ := strings.Cut(line, " ")
+	return rest
 }
 
 // withPlainSpaces replaces the white space between words, of whatever kind, by one ordinary space.

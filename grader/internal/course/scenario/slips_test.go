@@ -126,11 +126,12 @@ func TestFirstStepAsDescription(t *testing.T) {
 		"Given\ttopic \"t\" has 2 partitions",
 		"Given\u00a0topic \"t\" has 2 partitions",
 		"Given\t topic \"t\" has 2 partitons",
-		"given\tthese topics",
+		"given\ttopic \"t\" has 2 partitions",
 		"*\tmember \"m\" subscribes to <topics>",
 		"1.\tGiven topic \"t\" has 2 partitions",
 		`topic "t" has 2 partitions`,
 		`topic "t" has <n> partitions`,
+		`member "m" subscribes to <topics>`,
 	} {
 		checkRefused(t, steps(line+" <<"+rest), problem)
 		checkRefused(t, "Feature: f\nBackground:\n"+line+" <<\n...", problem)
@@ -140,6 +141,8 @@ func TestFirstStepAsDescription(t *testing.T) {
 
 	for _, line := range []string{
 		"the group has no members",
+		"Here the version is <n>",
+		"1.  the leader refuses",
 		`topic "t" has 2 partitions, which nobody wants`,
 		"Whenever\ta group is empty, so is the answer.",
 	} {
