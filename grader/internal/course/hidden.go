@@ -17,7 +17,7 @@ const hiddenWord = "hidden"
 // there is none. name is the file's path below the features folder.
 func (l *loader) checkPublicRule(feature scenario.Feature, name string) (ok bool) {
 	const advice = "to hide the whole file, write " + hiddenTag + " in a line above Feature;\n" +
-		`if students may read it, take out the word "` + hiddenWord + `"`
+		`if students may read it, choose a name or a text without "` + hiddenWord + `"`
 
 	ok = true
 	reject := func(line int, what string) {
@@ -34,7 +34,7 @@ func (l *loader) checkPublicRule(feature scenario.Feature, name string) (ok bool
 		tags = append(tags, s.OwnTags...)
 	}
 	for _, tag := range tags {
-		// checkTag has more exact advice for a misspelled or misplaced @hidden.
+		// checkTag refuses a misspelled or misplaced @hidden, in hidden rules too.
 		if known, _ := similarTag(tag.Name); known.name != hiddenTag && mentions(tag.Name, hiddenWord) {
 			reject(tag.Line, "the tag "+tag.Name)
 		}

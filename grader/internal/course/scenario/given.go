@@ -215,7 +215,7 @@ func (d *draft) manyMembers(count, first, last, topics string) error {
 func (d *draft) ownedBefore(table *godog.Table) error {
 	if d.hasOwnedTable {
 		return misuse("there is already a table of what the members had before",
-			"write one table here, with a row for each member and a column for each topic;\n"+
+			"write one table here, with one row for each member and one column for each topic;\n"+
 				"delete the earlier step, or move it from a Background into the other scenarios")
 	}
 	d.hasOwnedTable = true

@@ -97,8 +97,8 @@ func readPartitions(text string, room *quota) ([]int32, error) {
 // readTopics reads a cell such as "orders, payments", which may be empty. It returns an error for other
 // ways to write a list, whose punctuation would become a part of a name.
 func readTopics(cell string) ([]string, error) {
-	const advice = "write the names without quotes, with a comma and one space between them: a, b\n" +
-		"or, if that is the name, replace the table by a step for each member, such as:\n" +
+	const advice = "write the cell like | a, b |, without quotes, or leave it empty for no topics;\n" +
+		"to keep such a name, replace the table by a step for each member (no name can have a \"):\n" +
 		`Given member "c1" subscribes to "a b"`
 
 	if cell == "" {
@@ -117,6 +117,9 @@ func readTopics(cell string) ([]string, error) {
 func isListPunctuation(r rune) bool {
 	return r == ',' || unicode.In(r, unicode.White_Space, unicode.Quotation_Mark)
 }
+
+// dumpAdvice is for the output of hexdump, od or xxd, whose first column would be read as bytes.
+const dumpAdvice = "leave out all positions of a hex dump"
 
 // readHex reads bytes: pairs of hex digits, with one space or none between them. Two spaces start a
 // comment, and "78 *249" is the byte 78 repeated 249 times. In a returned Diagnostic, Line is
@@ -141,7 +144,7 @@ func readHex(text string, room *quota) ([]byte, error) {
 			return nil, Diagnostic{
 				Line:    i + 1,
 				Problem: fmt.Sprintf("two spaces begin a comment, but %q looks like bytes", start),
-				Advice: "put only one space between bytes, and leave out all positions of a hex dump;\n" +
+				Advice: "put only one space between bytes, and " + dumpAdvice + ";\n" +
 					`if it is a comment, add a word in front of it, as in "value 10"`,
 			}
 		}
@@ -179,7 +182,7 @@ func readHexWord(word string, before []byte) (b []byte, count int, diagnostic *D
 	if err != nil {
 		return nil, 0, &Diagnostic{
 			Problem: fmt.Sprintf("%q cannot be read as bytes", word),
-			Advice:  "write two hex digits for each byte, and two spaces before a comment",
+			Advice:  "write two hex digits for each byte, and two spaces before a comment;\n" + dumpAdvice,
 		}
 	}
 	return b, 1, nil

@@ -188,10 +188,15 @@ func (d *draft) send(op group.Op) error {
 	return nil
 }
 
-const unsentBytesAdvice = `if they are a member's, replace their step by this, with the bytes between two lines of """:
+const unsentBytesAdvice = `keep the step "the bytes" only in scenarios that have:
+When the subscription is decoded
+or let every member send its bytes, in place of "the bytes" and "subscribes to"
+(only the range strategy reads bytes):
 Given member "c1" sends
-otherwise keep their step only in scenarios that have:
-When the subscription is decoded`
+  """
+  ...
+  """
+When the leader reads the bytes and assigns the partitions`
 
 func (d *draft) checkWhen() error {
 	if d.request.Op == "" {
