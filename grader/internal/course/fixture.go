@@ -89,7 +89,7 @@ func CheckFixtures(from Sources) error {
 
 // UnusedFixtures returns the .bin files in and below the golden folder that no test of the whole course
 // uses, with paths as in a scenario: "golden/more/a.bin". from is what the course was loaded from.
-// Folders that cannot be read are skipped.
+// The result is nil if the folder is missing or cannot be listed.
 func (c *Course) UnusedFixtures(from Sources) []string {
 	isUsed := map[string]bool{}
 	for _, test := range c.Whole().Tests() {
@@ -98,17 +98,17 @@ func (c *Course) UnusedFixtures(from Sources) []string {
 		}
 	}
 
-	// If the course uses no fixtures, a folder that Load finds in any other place is another course's.
+	// If the course uses no fixtures, a golden folder in the working directory or beside .bin may be
+	// another course's. So findGolden would look too far.
 	besideFeatures := filepath.Join(filepath.Dir(c.Features), scenario.GoldenFolder)
-	golden := os.DirFS(cmp.Or(c.Golden, from.Golden, besideFeatures))
+	names, _ := listFiles(os.DirFS(cmp.Or(c.Golden, from.Golden, besideFeatures)), ".")
 
 	var unused []string
-	_ = fs.WalkDir(golden, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() && path.Ext(name) == ".bin" && !isUsed[name] {
+	for _, name := range names {
+		if path.Ext(name) == ".bin" && !isUsed[name] {
 			unused = append(unused, path.Join(scenario.GoldenFolder, name))
 		}
-		return nil
-	})
+	}
 	return unused
 }
 
