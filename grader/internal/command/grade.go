@@ -57,8 +57,8 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 }
 
 // softMemoryLimit is the size in bytes, as in GOMEMLIMIT, near which the grader collects its own garbage
-// more often. Otherwise a huge upload lets the heap grow to several times what is in use. Grading an
-// ordinary program takes about a fifth of this limit.
+// more often. Otherwise gcPercent in package cli lets the heap grow to five times the size of a huge
+// upload. Grading an ordinary program takes about a fifth of this limit.
 const softMemoryLimit = 256 << 20
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) error {

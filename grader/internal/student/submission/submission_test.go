@@ -503,3 +503,11 @@ func TestSourceLine(t *testing.T) {
 		}
 	}
 }
+
+func TestHugeFileIsNotConverted(t *testing.T) {
+	for size, want := range map[int]string{maxSource: "€", maxSource + 1: "\x80"} {
+		if got := toUTF8([]byte(strings.Repeat("\x80", size))); string(got) != strings.Repeat(want, size) {
+			t.Errorf("%d bytes become %d", size, len(got))
+		}
+	}
+}
