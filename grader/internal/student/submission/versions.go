@@ -66,14 +66,15 @@ func (s *search) readSource(f *folder, name string, isWanted func(content []byte
 
 // versions returns the paths of the versions of the function for op, by language. s is the graded program.
 func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
-	isKnown := map[string]bool{string(s.Files[s.gradedFile(op)]): true}
+	// These few files may be huge, and the keys of a map would be copies of them.
+	known := [][]byte{s.Files[s.gradedFile(op)]}
 	for _, program := range u.Programs {
 		if program.isComplete() {
-			isKnown[string(program.Files[program.gradedFile(op)])] = true
+			known = append(known, program.Files[program.gradedFile(op)])
 		}
 	}
 	for _, content := range s.Language.NewFolder() {
-		isKnown[string(content)] = true
+		known = append(known, content)
 	}
 	isUntried := map[string]bool{}
 	for _, dir := range u.Untried {
@@ -82,7 +83,8 @@ func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 
 	versions := map[Language][]string{}
 	for _, file := range u.sources {
-		if isKnown[string(file.content)] || isUntried[path.Dir(file.path)] {
+		isSame := func(content []byte) bool { return bytes.Equal(content, file.content) }
+		if slices.ContainsFunc(known, isSame) || isUntried[path.Dir(file.path)] {
 			continue
 		}
 		if language, ok := s.begunLanguage(file.content, op); ok {
