@@ -35,6 +35,11 @@ type diagnosis struct {
 
 func findingOf(id string) mistake.Finding { return mistake.Finding{Mistake: mistake.Named(id)} }
 
+// compareLevels orders diagnoses by the level of the first rule that each causes to fail.
+func compareLevels(a, b diagnosis) int {
+	return cmp.Compare(a.part.Rules[a.rule].LevelNumber, b.part.Rules[b.rule].LevelNumber)
+}
+
 // problemsOf turns diagnoses into problems. If several diagnoses are about the same bug, it keeps only the
 // first. failed has the failed rules of all parts.
 func problemsOf(ctx context.Context, diagnoses []diagnosis, failed []FailedRule) []Problem {

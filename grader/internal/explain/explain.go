@@ -66,6 +66,9 @@ type FailedRule struct {
 	Lesson string               // Lesson links to the text about the rule. It is never empty.
 	Failed counterexample.Cases // Failed has the answers that fail the rule.
 
+	// LevelNumber is the position of the rule's level in the course.
+	LevelNumber int
+
 	// Mistakes has the ids in the @mistake tags of the rule's scenarios.
 	Mistakes []string
 
@@ -90,8 +93,9 @@ const (
 
 // Problems returns the problems to report for a program, in the order in which to fix them:
 //
-//  1. Parts keep the given order, except that unwritten parts come last. A lead request combines
-//     decoding and assigning, so the lead part is skipped if a decode or assign part precedes it.
+//  1. Problems follow the order of the course's levels, except that unwritten parts come last. Within
+//     a level, parts keep the given order. A lead request combines decoding and assigning, so the
+//     lead part is skipped if there is a decode or assign part.
 //  2. Within a part, wrong answers are matched to known mistakes where possible, including mistakes
 //     that the instructor has defined. The mistakes are sorted by the first rule that each causes
 //     to fail. One bug can have many symptoms, so only the first symptom is reported. A final
@@ -104,13 +108,13 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 	err = panics.Try(func() error {
 		var diagnoses, unwritten []diagnosis
 		var failed []FailedRule
-		for i, part := range parts {
+		for _, part := range parts {
 			part.target, part.session = target, target.newSession(part)
 			defer part.session.Close()
 			failed = append(failed, part.Rules...)
 
 			switch {
-			case part.Op == group.Lead && slices.ContainsFunc(parts[:i], Part.isHalfOfLead):
+			case part.Op == group.Lead && slices.ContainsFunc(parts, Part.isHalfOfLead):
 			case part.isMissing():
 				diagnoses = append(diagnoses, part.missingDiagnosis())
 			case part.Task != "":
@@ -122,6 +126,9 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 				diagnoses = append(diagnoses, part.diagnose(ctx)...)
 			}
 		}
+
+		slices.SortStableFunc(diagnoses, compareLevels)
+		slices.SortStableFunc(unwritten, compareLevels)
 		diagnoses = append(diagnoses, unwritten...)
 
 		if problems = problemsOf(ctx, diagnoses, failed); problems != nil {
@@ -186,4 +193,4 @@ func fallbackProblems(parts []Part) []Problem {
 	return nil
 }
 
-func (p Part) isHalfOfLead() bool { return p.Op == group.Decode || p.Op == group.Assign }
+func (p Part) isHalfOfLead() bool { return p.Op.IsHalfOfLead() }

@@ -155,7 +155,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 		if len(failed) > 0 {
 			part.IsSlow = part.IsSlow || rule.cutShort
 			part.Rules = append(part.Rules, explain.FailedRule{
-				Level: level.ID, Rule: rule.Name, Failed: failed, Unsent: rule.unsent(op),
+				Level: level.ID, LevelNumber: level.Number, Rule: rule.Name, Failed: failed, Unsent: rule.unsent(op),
 				Lesson: cmp.Or(rule.Lesson, explain.Exercise), Mistakes: rule.Mistakes(), Passes: a.ruleTest(rule.Rule),
 			})
 		}

@@ -11,11 +11,11 @@ import (
 // redefinitions returns the value for r.Redefinitions. The function that the student is working on comes
 // first, and then the others in its file. If nothing fails, only that function matters: it is then the
 // optional one that seems not to be written yet.
-func (a *attempt) redefinitions(r *report.Report) []submission.Redefinition {
+func (a *attempt) redefinitions(r *report.Report, results []*levelResult) []submission.Redefinition {
 	const maxNamed = 10
 
 	built := a.target.Built
-	op, hasWork := a.currentOp(r)
+	op, hasWork := a.currentOp(r, results)
 	if built == nil || !hasWork {
 		return nil
 	}
@@ -39,7 +39,7 @@ func (a *attempt) redefinitions(r *report.Report) []submission.Redefinition {
 }
 
 // currentOp returns the op of the level to which r sends the student, if there is such a level.
-func (a *attempt) currentOp(r *report.Report) (op group.Op, ok bool) {
+func (a *attempt) currentOp(r *report.Report, results []*levelResult) (op group.Op, ok bool) {
 	var id string
 	switch failures := r.Failures(); {
 	case len(r.Problems) > 0:
@@ -47,7 +47,7 @@ func (a *attempt) currentOp(r *report.Report) (op group.Op, ok bool) {
 	case len(failures) > 0:
 		id = failures[0].Level
 	case r.Optional != "":
-		id = a.nextStrategy(r.Levels).ID
+		id = firstUnwrittenLevel(results).ID
 	}
 
 	for _, level := range a.course.Levels {

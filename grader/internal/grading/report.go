@@ -38,11 +38,11 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 		r.Next, r.Lesson = nextStep(r)
 	}
 	if r.IsFinished() && a.Mode == Practice {
-		if level := a.nextStrategy(r.Levels); level != nil {
+		if level := firstUnwrittenLevel(results); level != nil {
 			r.Optional, r.Lesson = a.task(level.Op()), level.Lesson
 		}
 	}
-	r.Redefinitions = a.redefinitions(r)
+	r.Redefinitions = a.redefinitions(r, results)
 	return r
 }
 
@@ -262,14 +262,4 @@ func nextStep(r *report.Report) (next, lesson string) {
 		}
 	}
 	return failed + onlyHidden + "Which rule of the exercise have you not tested?", explain.Exercise
-}
-
-// nextStrategy returns the level of the first strategy that the student has not begun, or nil.
-func (a *attempt) nextStrategy(levels []report.Level) *course.Level {
-	for i, level := range a.course.Levels {
-		if levels[i].State == report.Untouched && level.Op().IsStrategy() {
-			return level
-		}
-	}
-	return nil
 }

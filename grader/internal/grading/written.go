@@ -2,6 +2,7 @@ package grading
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/kafka/generate"
@@ -12,23 +13,55 @@ import (
 // This file distinguishes code that is not written yet from code that is wrong. No points depend on
 // the distinction.
 
-// isBegun reports whether the student has written code for a level. A level is not begun if the
-// program ignores it. Nor is it begun if the program has never returned a subscription or an
-// assignment, and has returned the starter's placeholder error at least once.
+// isBegun reports whether the student has written code for a level. A level is not begun if it has not
+// run, if the program ignores it, or if its answers show that its code isUnwritten.
 func (l *levelResult) isBegun() bool {
-	hasRun, hasPlaceholder := false, false
+	var tests []*testResult
 	for _, rule := range l.rules {
-		for _, test := range rule.tests {
-			for _, a := range test.answers {
-				if a.Subscription != nil || a.Assignment != nil {
-					return !l.ignored
-				}
-				hasRun = true
-				hasPlaceholder = hasPlaceholder || isPlaceholder(a.Answer)
+		tests = append(tests, rule.tests...)
+	}
+
+	hasRun := slices.ContainsFunc(tests, func(t *testResult) bool { return len(t.answers) > 0 })
+	return hasRun && !l.ignored && !isUnwritten(tests)
+}
+
+// isUnwritten reports whether the program has never returned a subscription or an assignment in the
+// tests, and has returned the starter's placeholder error at least once.
+func isUnwritten(tests []*testResult) bool {
+	hasPlaceholder := false
+	for _, test := range tests {
+		for _, a := range test.answers {
+			if a.Subscription != nil || a.Assignment != nil {
+				return false
 			}
+			hasPlaceholder = hasPlaceholder || isPlaceholder(a.Answer)
 		}
 	}
-	return hasRun && !hasPlaceholder && !l.ignored
+	return hasPlaceholder
+}
+
+// firstUnwrittenLevel returns the first level whose function the student has yet to write, or nil.
+// A level on lead requests has no function of its own, and neither has one that mixes ops.
+func firstUnwrittenLevel(levels []*levelResult) *levelResult {
+	testsOf := map[group.Op][]*testResult{}
+	for rule := range visible(levels) {
+		for _, test := range rule.tests {
+			testsOf[test.Op] = append(testsOf[test.Op], test)
+		}
+	}
+
+	for i, scored := range score(levels).Levels {
+		if scored.State != report.Untouched {
+			continue
+		}
+
+		// A level such as the one about static members can be untouched although its function is written.
+		// So the decoder and the range assignor are judged by their answers in all levels.
+		if op := levels[i].Op(); op.IsStrategy() || op.IsHalfOfLead() && isUnwritten(testsOf[op]) {
+			return levels[i]
+		}
+	}
+	return nil
 }
 
 // markIgnored marks the optional levels that the student has not reached. A level such as the one

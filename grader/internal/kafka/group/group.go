@@ -80,6 +80,9 @@ var Ops = append([]Op{Decode, Assign, Lead}, Strategies...)
 // IsStrategy reports whether op is one of the Strategies.
 func (op Op) IsStrategy() bool { return slices.Contains(Strategies, op) }
 
+// IsHalfOfLead reports whether op is one of the two steps that a Lead request combines.
+func (op Op) IsHalfOfLead() bool { return op == Decode || op == Assign }
+
 // HasManyAnswers reports whether a request can have more than one correct answer.
 func (op Op) HasManyAnswers() bool { return op == Sticky || op == Cooperative }
 
