@@ -16,7 +16,6 @@ import (
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/grading"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
@@ -100,10 +99,10 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	if unused := loaded.UnusedFixtures(c.sources); unused != nil {
 		warnings = append(warnings, unusedWarning(unused))
 	}
-	for _, warning := range warnings {
-		s.Gap()
-		s.Wrap("warning: ", warning)
+	if loaded.Whole().AskedOps() == nil {
+		warnings = append(warnings, text.Capitalize(noHandout))
 	}
+	printWarnings(s, warnings)
 	printList(s, "These @mistake tags are not true:", coverage.Untrue)
 
 	s.Gap()
@@ -221,48 +220,6 @@ func printList(s *text.Screen, heading string, lines []string) {
 		s.Wrap("", heading)
 		s.Indent("  ", strings.Join(lines, "\n"))
 	}
-}
-
-// leftoverWarnings returns warnings about mistakes that no rule teaches, but that still cost points.
-// Deleting one rule or level can leave many such mistakes, so the mistakes of one op share a warning.
-func leftoverWarnings(c *course.Course, coverage grading.Coverage) []string {
-	const maxNamed = 3
-	halvesOfLead := map[group.Op]string{group.Decode: "the decoder", group.Assign: "the range assignor"}
-
-	isTaught := map[group.Op]bool{}
-	for rule, test := range c.Tests() {
-		isTaught[test.Op] = isTaught[test.Op] || rule.Counts
-	}
-
-	var warnings []string
-	for _, op := range group.Ops {
-		var ids, files []string
-		for _, id := range slices.Sorted(maps.Keys(coverage.Leftover)) {
-			if mistake.Named(id).Ops[0] == op {
-				ids, files = append(ids, id), append(files, coverage.Leftover[id]...)
-			}
-		}
-		if ids == nil {
-			continue
-		}
-		slices.Sort(files)
-		rules := text.Enumerate(slices.Compact(files))
-
-		if half := halvesOfLead[op]; half != "" && !isTaught[op] {
-			const format = "No rule with points is about %s alone, but students still need that code to pass %s. " +
-				"If they should not write it, delete what needs it."
-			warnings = append(warnings, fmt.Sprintf(format, half, rules))
-			continue
-		}
-
-		if more := len(ids) - maxNamed; more > 1 {
-			ids = append(ids[:maxNamed], fmt.Sprint(more, " more mistakes"))
-		}
-		const format = "No scenario has a @mistake tag for %s, but students can still lose points that way in %s. " +
-			"Keep that part of the exercise, or put the tag on a scenario that teaches it."
-		warnings = append(warnings, fmt.Sprintf(format, text.Enumerate(ids), rules))
-	}
-	return warnings
 }
 
 // alikeWarnings returns a warning for each stated wrong answer that a built-in mistake gives too.

@@ -71,10 +71,19 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 	if err != nil {
 		return err
 	}
+	if whole.AskedOps() == nil {
+		return errors.New(noHandout + " Nothing was changed")
+	}
 	if err := checkUnsolved(ctx, s, whole); err != nil {
 		return err
 	}
 	if err := cmp.Or(submission.CheckStarters(), checkStarterKnown()); err != nil {
+		return err
+	}
+
+	progress.Start("checking the course")
+	coverage, err := grading.Cover(ctx, whole)
+	if err != nil {
 		return err
 	}
 
@@ -114,6 +123,8 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 		s.Wrap("", "The programs are new. First add the files in "+h.ProgramsDir()+" to "+h.URL+
 			", and keep the older ones there. Then publish the repository.")
 	}
+
+	printWarnings(s, leftoverWarnings(whole, coverage))
 	return nil
 }
 

@@ -143,6 +143,10 @@ func (l *Level) Points() int {
 	return sum
 }
 
+// Asks reports whether the rule asks something of a student, which only a public rule with points does.
+// A program that passes all such rules is called correct by the handout.
+func (r *Rule) Asks() bool { return !r.Hidden && r.Points > 0 }
+
 // Counts reports whether any rule of the level counts; see Rule.Counts.
 func (l *Level) Counts() bool {
 	return slices.ContainsFunc(l.Rules, func(r *Rule) bool { return r.Counts })
@@ -192,4 +196,16 @@ func (c *Course) GradedOps() []group.Op {
 		isGraded[group.Decode], isGraded[group.Assign] = true, true
 	}
 	return slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool { return !isGraded[op] })
+}
+
+// AskedOps returns the distinct ops of the tests in public rules with points; see Rule.Asks. It returns nil
+// if there is no such rule. Unlike in GradedOps, a lead request does not stand for its halves.
+func (c *Course) AskedOps() []group.Op {
+	var ops []group.Op
+	for rule, test := range c.Tests() {
+		if rule.Asks() && !slices.Contains(ops, test.Op) {
+			ops = append(ops, test.Op)
+		}
+	}
+	return ops
 }

@@ -215,21 +215,24 @@ func showsNoneOf(findings []mistake.Finding) func(*counterexample.Case) bool {
 	}
 }
 
-// partNames gives each part a name that does not depend on the student's programming language.
+// PartName returns a name for the student's code for op, such as "the decoder". The name does not depend
+// on the student's programming language.
+func PartName(op group.Op) string { return partNames[op] }
+
 var partNames = map[group.Op]string{
-	group.Decode:      "The decoder",
-	group.Assign:      "The range assignor",
-	group.Lead:        "The answer to lead requests",
-	group.RoundRobin:  "The round-robin assignor",
-	group.Sticky:      "The sticky assignor",
-	group.Cooperative: "The cooperative assignor",
+	group.Decode:      "the decoder",
+	group.Assign:      "the range assignor",
+	group.Lead:        "the answer to lead requests",
+	group.RoundRobin:  "the round-robin assignor",
+	group.Sticky:      "the sticky assignor",
+	group.Cooperative: "the cooperative assignor",
 }
 
 // unwrittenDiagnosis returns the diagnosis for a part that the student has not written yet (see Part.Task).
 func (p *Part) unwrittenDiagnosis() diagnosis {
 	return diagnosis{part: p, Finding: mistake.Finding{Exact: true, Mistake: mistake.Mistake{
 		ID:    mistake.NotImplemented,
-		Title: partNames[p.Op] + " is not written yet",
+		Title: text.Capitalize(PartName(p.Op)) + " is not written yet",
 		Hint:  text.Capitalize(p.Task) + ".",
 	}}}
 }

@@ -32,9 +32,10 @@ type Coverage struct {
 	// By maps the id of each mistake to the names of the scenarios that catch it.
 	By map[string][]string `json:"by"`
 
-	// Leftover covers the mistakes that no @mistake tag names, but that still cost points. It maps
-	// the id of each to the feature files in which it costs points. This can happen after the
-	// feature file that taught a mistake is deleted.
+	// Leftover covers the mistakes that cost points, but that have no @mistake tag in a public rule with
+	// points. It maps the id of each to the feature files in which it costs points. This can happen after
+	// the rule that taught a mistake is deleted, hidden or set to 0 points. Unlike the other fields,
+	// Leftover is about the whole course even if only some tests are selected.
 	Leftover map[string][]string `json:"leftover"`
 }
 
@@ -53,14 +54,17 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 		Alike: map[string][]string{}, By: map[string][]string{}, Leftover: map[string][]string{},
 	}
 
+	isTaught := map[string]bool{}
+	for rule, test := range c.Whole().Tests() {
+		for _, id := range test.Mistakes() {
+			isTaught[id] = isTaught[id] || rule.Asks()
+		}
+	}
+
 	var scenarios []*course.Test
-	isTagged := map[string]bool{}
 	isTested := map[group.Op]bool{}
 	for _, test := range c.Tests() {
 		isTested[test.Op] = true
-		for _, id := range test.Mistakes() {
-			isTagged[id] = true
-		}
 		if test.Kind == course.Scenario {
 			scenarios = append(scenarios, test)
 			coverage.add(ctx, test)
@@ -76,10 +80,10 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 		}
 
 		// An invariant holds in every rule of its strategy, so it needs no rule of its own.
-		if isTagged[m.ID] || m.Breaks != reference.NoInvariant {
+		if isTaught[m.ID] || m.Breaks != reference.NoInvariant {
 			continue
 		}
-		if err := coverage.addLeftover(ctx, c, m); err != nil {
+		if err := coverage.addLeftover(ctx, c.Whole(), m); err != nil {
 			return coverage, err
 		}
 	}
