@@ -3,6 +3,7 @@ package command
 import (
 	"bytes"
 	"context"
+	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -61,6 +62,19 @@ func TestMistakes(t *testing.T) {
 		checkOutput(t, "mistakes "+m.ID, texts...)
 	}
 	checkOutput(t, "mistakes", ids...)
+}
+
+func TestOwnMemoryLimitWins(t *testing.T) {
+	const own = 1 << 30
+
+	for variable, want := range map[string]int64{"": softMemoryLimit, "1GiB": own} {
+		t.Setenv("GOMEMLIMIT", variable)
+		before := debug.SetMemoryLimit(own) // The runtime reads the variable only when a process starts.
+		call("grade", "--features", gradertest.Features(gradertest.Course()), t.TempDir())
+		if got := debug.SetMemoryLimit(before); got != want {
+			t.Errorf("with GOMEMLIMIT=%s, the limit is %d bytes, want %d", variable, got, want)
+		}
+	}
 }
 
 func TestPanicIsABugWithAStackTrace(t *testing.T) {

@@ -58,11 +58,14 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 
 // softMemoryLimit is the size in bytes, as in GOMEMLIMIT, near which the grader collects its own garbage
 // more often. Otherwise gcPercent in package cli lets the heap grow to five times the size of a huge
-// upload. Grading an ordinary program takes about a fifth of this limit.
+// upload. Grading an ordinary program takes about a fifth of this limit. A course with very many random
+// requests needs more, so the user's own GOMEMLIMIT wins.
 const softMemoryLimit = 256 << 20
 
 func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
-	debug.SetMemoryLimit(softMemoryLimit)
+	if os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(softMemoryLimit)
+	}
 
 	if err := g.checkNames(std.Invocation); err != nil {
 		return err
