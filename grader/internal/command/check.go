@@ -238,7 +238,8 @@ func alikeWarnings(coverage grading.Coverage) []string {
 func unusedWarning(fixtures []string) string {
 	const format = "The scenarios leave %s unused, such as %s. To test a fixture, match it with a step " +
 		`"Given each subscription in ...", whose * does not reach into subfolders. ` +
-		"If no course needs it, move it and its .golden file out of the golden folder."
+		"A fixture for an exam belongs in a hidden rule, since students get those of public rules. " +
+		"If no course needs a fixture, move it and its .golden file out of the golden folder."
 
 	return fmt.Sprintf(format, text.Count(len(fixtures), "fixture"), text.EscapeLine(fixtures[0]))
 }
