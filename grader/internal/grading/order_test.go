@@ -48,6 +48,11 @@ func TestProblemsFollowTheLevels(t *testing.T) {
 	rangeFirst := gradertest.Rubric{Rename: map[string]string{"2-range": "0-range"}}
 	leadFirst := gradertest.Rubric{Rename: map[string]string{"3-lead": "0-lead"}}
 	rangeAroundRead := gradertest.Rubric{Rename: rangeFirst.Rename, Tags: map[string]string{"4-*/*": "@points:1"}}
+	mixedFirst := gradertest.Rubric{Rename: map[string]string{
+		"1-read/2-topics.feature":  "2-range/0-topics.feature",
+		"1-read/3-many.feature":    "2-range/0-many.feature",
+		"2-range/1-ranges.feature": "1-read/2-ranges.feature",
+	}}
 
 	badDecoder, badAssignor := making("first-topic-only"), making("descending-order")
 	bothWrong := functions{group.Decode: badDecoder, group.Assign: badAssignor, group.Lead: badAssignor}
@@ -63,6 +68,7 @@ func TestProblemsFollowTheLevels(t *testing.T) {
 		"two mistakes":               {rangeFirst, bothWrong, "range read"},
 		"the starter":                {rangeFirst, functions{}, "range read"},
 		"an unwritten part is last":  {rangeFirst, functions{group.Decode: badDecoder}, "read range"},
+		"also from a mixed level":    {mixedFirst, functions{group.Decode: badDecoder}, "range read"},
 		"lead waits for its halves":  {leadFirst, bothWrong, "read range"},
 		"lead waits for the starter": {leadFirst, functions{}, "read range"},
 		"only lead is wrong":         {leadFirst, leadWrong, "lead"},

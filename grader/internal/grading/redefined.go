@@ -47,7 +47,7 @@ func (a *attempt) currentOp(r *report.Report, results []*levelResult) (op group.
 	case len(failures) > 0:
 		id = failures[0].Level
 	case r.Optional != "":
-		id = firstUnwrittenLevel(results).ID
+		id = levelToOffer(r, results).ID
 	}
 
 	for _, level := range a.course.Levels {

@@ -38,7 +38,7 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 		r.Next, r.Lesson = nextStep(r)
 	}
 	if r.IsFinished() && a.Mode == Practice {
-		if level := firstUnwrittenLevel(results); level != nil {
+		if level := levelToOffer(r, results); level != nil {
 			r.Optional, r.Lesson = a.task(level.Op()), level.Lesson
 		}
 	}

@@ -14,7 +14,7 @@ import (
 // the distinction.
 
 // isBegun reports whether the student has written code for a level. A level is not begun if it has not
-// run, if the program ignores it, or if its answers show that its code isUnwritten.
+// run, if the program ignores it, or if its answers show only the starter's placeholder.
 func (l *levelResult) isBegun() bool {
 	var tests []*testResult
 	for _, rule := range l.rules {
@@ -22,12 +22,12 @@ func (l *levelResult) isBegun() bool {
 	}
 
 	hasRun := slices.ContainsFunc(tests, func(t *testResult) bool { return len(t.answers) > 0 })
-	return hasRun && !l.ignored && !isUnwritten(tests)
+	return hasRun && !l.ignored && !showsPlaceholder(tests)
 }
 
-// isUnwritten reports whether the program has never returned a subscription or an assignment in the
+// showsPlaceholder reports whether the program has never returned a subscription or an assignment in the
 // tests, and has returned the starter's placeholder error at least once.
-func isUnwritten(tests []*testResult) bool {
+func showsPlaceholder(tests []*testResult) bool {
 	hasPlaceholder := false
 	for _, test := range tests {
 		for _, a := range test.answers {
@@ -40,25 +40,28 @@ func isUnwritten(tests []*testResult) bool {
 	return hasPlaceholder
 }
 
-// firstUnwrittenLevel returns the first level whose function the student has yet to write, or nil.
-// A level on lead requests has no function of its own, and neither has one that mixes ops.
-func firstUnwrittenLevel(levels []*levelResult) *levelResult {
-	testsOf := map[group.Op][]*testResult{}
+// isUnwrittenHalf reports whether op stands for the decoder or the range assignor, and the student has
+// not written that function. One level cannot tell: a level that mixes ops is begun with any of its
+// functions, and the one about static members can be untouched although the assignor is written.
+func isUnwrittenHalf(levels []*levelResult, op group.Op) bool {
+	var tests []*testResult
 	for rule := range visible(levels) {
 		for _, test := range rule.tests {
-			testsOf[test.Op] = append(testsOf[test.Op], test)
+			if test.Op == op {
+				tests = append(tests, test)
+			}
 		}
 	}
+	return op.IsHalfOfLead() && showsPlaceholder(tests)
+}
 
-	for i, scored := range score(levels).Levels {
-		if scored.State != report.Untouched {
-			continue
-		}
-
-		// A level such as the one about static members can be untouched although its function is written.
-		// So the decoder and the range assignor are judged by their answers in all levels.
-		if op := levels[i].Op(); op.IsStrategy() || op.IsHalfOfLead() && isUnwritten(testsOf[op]) {
-			return levels[i]
+// levelToOffer returns the first untouched level whose function the student has yet to write, or nil.
+// A level on lead requests has no function of its own, and neither has one that mixes ops.
+func levelToOffer(r *report.Report, levels []*levelResult) *levelResult {
+	for i, level := range levels {
+		op := level.Op()
+		if r.Levels[i].State == report.Untouched && (op.IsStrategy() || isUnwrittenHalf(levels, op)) {
+			return level
 		}
 	}
 	return nil
