@@ -95,7 +95,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 		}
 	}
 
-	warnings := slices.Concat(leftoverWarnings(loaded, coverage), alikeWarnings(coverage))
+	warnings := slices.Concat(rubricWarnings(loaded, coverage), alikeWarnings(coverage))
 	if unused := loaded.UnusedFixtures(c.sources); unused != nil {
 		warnings = append(warnings, unusedWarning(unused))
 	}

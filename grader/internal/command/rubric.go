@@ -17,19 +17,19 @@ import (
 // public samples worth 0 and a hidden exam on range, for example, a student without any assignor
 // would read "Your program is correct".
 
-// noHandout says what is wrong with a course that has no AskedOps, and what to do.
+// noHandout says what is wrong with a course in which no public rule has points, and what to do.
 const noHandout = "no public rule has points, so no handout can be made, although grade and class work. " +
 	"In the levels that students must do, " + askAdvice
 
-// askAdvice serves an instructor who has set rules to 0, hidden them or deleted them. It follows words that
-// name a level, since a point on every public rule would make the optional levels count too.
+// askAdvice serves an instructor who has set rules to 0, hidden them or deleted them. It ends a sentence
+// that names the levels to change. Otherwise the instructor would give points to the optional levels too.
 const askAdvice = "bring back any rules that you have hidden or deleted (an exam can stay hidden), " +
 	"and give each public rule at least one point."
 
-// leftoverWarnings returns at most one warning for each function that students write: the score needs it
+// rubricWarnings returns at most one warning for each function that students write: the score needs it
 // but no rule asks for it, or else it has mistakes that cost points but that no rule teaches. The warnings
 // are about the whole course, even if c is a selection.
-func leftoverWarnings(c *course.Course, coverage grading.Coverage) []string {
+func rubricWarnings(c *course.Course, coverage grading.Coverage) []string {
 	c = c.Whole()
 	graded, asked := c.GradedOps(), c.AskedOps()
 
@@ -56,7 +56,7 @@ func unaskedWarning(c *course.Course, op group.Op) string {
 
 	var files []string
 	for rule, test := range c.Tests() {
-		needsOp := test.Op == op || test.Op == group.Lead && op.IsHalfOfLead()
+		needsOp := test.Op == op || (test.Op == group.Lead && op.IsHalfOfLead())
 		if rule.Counts && needsOp {
 			files = append(files, rule.File)
 		}

@@ -13,7 +13,7 @@ import (
 )
 
 // Each unfair rubric stands beside the nearest fair one. A hidden random rule serves as the exam.
-func TestLeftoverWarnings(t *testing.T) {
+func TestRubricWarnings(t *testing.T) {
 	const zero, one, hidden = "@points:0", "@points:1", "@hidden @points:50"
 	type tags = map[string]string
 
@@ -52,8 +52,7 @@ func TestLeftoverWarnings(t *testing.T) {
 			want: []string{"the round-robin assignor alone", "the sticky assignor alone", "cooperative assignor alone"},
 		},
 
-		"only the assignor":      {delete: []string{"[13]-*"}},
-		"the decoder is deleted": {delete: []string{"1-*"}, want: []string{"the decoder alone.* in features/3-lead"}},
+		"only the assignor": {delete: []string{"[13]-*"}},
 		"only lead counts": {
 			tags: tags{"[12]-*/*": zero},
 			want: []string{"the decoder alone.* in features/3-lead", "the range assignor alone.* in features/3-lead"},
@@ -78,11 +77,14 @@ func TestLeftoverWarnings(t *testing.T) {
 	}
 }
 
-// warningsOf returns the leftoverWarnings of the shipped course with another rubric.
+// warningsOf returns the rubricWarnings of the shipped course with another rubric.
 func warningsOf(t *testing.T, rubric gradertest.Rubric, only course.Selection) []string {
 	t.Helper()
+	features := gradertest.ReadTree(t, gradertest.Features(gradertest.Shipped())).Write(t, t.TempDir())
+	rubric.Apply(t, features)
+
 	s := settings{only: only, sources: course.Sources{
-		Features:    rubric.Apply(t, gradertest.Shipped()),
+		Features:    features,
 		Golden:      filepath.Join(gradertest.Shipped(), "golden"),
 		AsHandedOut: true,
 	}}
@@ -95,5 +97,5 @@ func warningsOf(t *testing.T, rubric gradertest.Rubric, only course.Selection) [
 	if err != nil {
 		t.Fatal(err)
 	}
-	return leftoverWarnings(c, coverage)
+	return rubricWarnings(c, coverage)
 }

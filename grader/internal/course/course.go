@@ -143,10 +143,6 @@ func (l *Level) Points() int {
 	return sum
 }
 
-// Asks reports whether the rule asks something of a student, which only a public rule with points does.
-// A program that passes all such rules is called correct by the handout.
-func (r *Rule) Asks() bool { return !r.Hidden && r.Points > 0 }
-
 // Counts reports whether any rule of the level counts; see Rule.Counts.
 func (l *Level) Counts() bool {
 	return slices.ContainsFunc(l.Rules, func(r *Rule) bool { return r.Counts })
@@ -197,6 +193,10 @@ func (c *Course) GradedOps() []group.Op {
 	}
 	return slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool { return !isGraded[op] })
 }
+
+// Asks reports whether the rule asks something of a student, which only a public rule with points does.
+// The handout calls a program correct if it passes all such rules.
+func (r *Rule) Asks() bool { return !r.Hidden && r.Points > 0 }
 
 // AskedOps returns the distinct ops of the tests in public rules with points; see Rule.Asks. It returns nil
 // if there is no such rule. Unlike in GradedOps, a lead request does not stand for its halves.

@@ -1,6 +1,7 @@
 package gradertest
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -8,7 +9,7 @@ import (
 )
 
 // A Rubric is an instructor's change to a course. Its paths are relative to the features folder, and its
-// patterns are those of filepath.Match.
+// patterns are those of path.Match.
 type Rubric struct {
 	// Tags maps patterns, which must not overlap, to the text that replaces @points:N in their files.
 	Tags map[string]string
@@ -22,13 +23,11 @@ type Rubric struct {
 
 var pointsTag = regexp.MustCompile(`@points:\d+`)
 
-// Apply returns a changed copy of the features folder of a course, which is Course() or Shipped().
-// The test fails if a pattern matches nothing.
-func (r Rubric) Apply(t testing.TB, course string) string {
+// Apply changes the features folder dir. The test fails if a pattern matches nothing.
+func (r Rubric) Apply(t testing.TB, dir string) {
 	t.Helper()
-	dir := ReadTree(t, Features(course)).Write(t, t.TempDir())
 	find := func(pattern string) []string {
-		names, _ := filepath.Glob(filepath.Join(dir, pattern))
+		names, _ := fs.Glob(os.DirFS(dir), pattern)
 		if names == nil {
 			t.Fatalf("nothing matches %s", pattern)
 		}
@@ -37,20 +36,16 @@ func (r Rubric) Apply(t testing.TB, course string) string {
 
 	for pattern, tags := range r.Tags {
 		for _, name := range find(pattern) {
-			WriteFile(t, name, pointsTag.ReplaceAllString(ReadFile(t, name), tags))
+			file := filepath.Join(dir, name)
+			WriteFile(t, file, pointsTag.ReplaceAllString(ReadFile(t, file), tags))
 		}
 	}
 	for _, pattern := range r.Delete {
 		for _, name := range find(pattern) {
-			if err := os.RemoveAll(name); err != nil {
-				t.Fatal(err)
-			}
+			check(t, os.RemoveAll(filepath.Join(dir, name)))
 		}
 	}
 	for from, to := range r.Rename {
-		if err := os.Rename(filepath.Join(dir, from), filepath.Join(dir, to)); err != nil {
-			t.Fatal(err)
-		}
+		check(t, os.Rename(filepath.Join(dir, from), filepath.Join(dir, to)))
 	}
-	return dir
 }

@@ -1,7 +1,6 @@
 package grading
 
 import (
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -15,12 +14,10 @@ var placeholder = group.Answer{Refusal: "not written yet"}
 
 func withRubric(t *testing.T, rubric gradertest.Rubric) *course.Course {
 	t.Helper()
-	original := gradertest.Course()
-	c, err := LoadCourse(course.Sources{Features: rubric.Apply(t, original), Golden: filepath.Join(original, "golden")})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c
+	return changedCourse(t, gradertest.Course(), func(dir string) error {
+		rubric.Apply(t, dir)
+		return nil
+	})
 }
 
 // functions is a program that has only some functions. It answers any other op as a starter does.
@@ -91,7 +88,7 @@ func TestOptionalOffersTheFirstUnwrittenFunction(t *testing.T) {
 	leadFirst := gradertest.Rubric{Tags: onlyRead.Tags, Rename: map[string]string{"3-lead": "0-lead"}}
 	withoutRead := gradertest.Rubric{Delete: []string{"[13]-*"}}
 
-	// An unwritten level that mixes two strategies is not offered, and the next is about range again.
+	// 5-round-robin now mixes two strategies, so it is not offered. 7-static follows, and is about range.
 	staticLast := gradertest.Rubric{Rename: map[string]string{
 		"6-sticky/1-balance.feature": "5-round-robin/2-balance.feature",
 		"4-static":                   "7-static",
