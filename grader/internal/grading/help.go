@@ -161,7 +161,7 @@ func (a *attempt) partOf(results []*levelResult, op group.Op, matters func(*rule
 		}
 	}
 
-	if !first.isBegun() || isUnwrittenHalf(results, op) {
+	if !first.isBegun() || isUnwritten(results, op) {
 		if line := a.placeholderLeft(op); !line.IsKnown() {
 			part.Task = a.task(op)
 		} else if isPlaceholder(part.Rules[0].Failed.Smallest().Got) {

@@ -50,9 +50,14 @@ func TestProblemsFollowTheLevels(t *testing.T) {
 		"1-read/3-many.feature":    "2-range/0-many.feature",
 		"2-range/1-ranges.feature": "1-read/2-ranges.feature",
 	}}
+	strategyInRead := gradertest.Rubric{
+		Tags:   map[string]string{"5-*/*": "@points:1"},
+		Rename: map[string]string{"5-round-robin/1-random.feature": "1-read/9-round-robin.feature"},
+	}
 
 	badDecoder, badAssignor := making("first-topic-only"), making("descending-order")
 	bothWrong := functions{group.Decode: badDecoder, group.Assign: badAssignor, group.Lead: badAssignor}
+	rangeWrong := functions{group.Decode: correct, group.Assign: badAssignor}
 	leadWrong := functions{group.Decode: correct, group.Assign: correct, group.Lead: badAssignor}
 	staticWrong := functions{group.Decode: badDecoder, group.Assign: exceptStatic(badAssignor, crash)}
 
@@ -66,6 +71,7 @@ func TestProblemsFollowTheLevels(t *testing.T) {
 		"the starter":                {rangeFirst, functions{}, "range read"},
 		"an unwritten part is last":  {rangeFirst, functions{group.Decode: badDecoder}, "read range"},
 		"also from a mixed level":    {mixedFirst, functions{group.Decode: badDecoder}, "range read"},
+		"also if it is a strategy":   {strategyInRead, rangeWrong, "range read"},
 		"lead waits for its halves":  {leadFirst, bothWrong, "read range"},
 		"lead waits for the starter": {leadFirst, functions{}, "read range"},
 		"only lead is wrong":         {leadFirst, leadWrong, "lead"},

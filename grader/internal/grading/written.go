@@ -40,10 +40,10 @@ func showsPlaceholder(tests []*testResult) bool {
 	return hasPlaceholder
 }
 
-// isUnwrittenHalf reports whether op stands for the decoder or the range assignor, and the student has
-// not written that function. One level cannot tell: a level that mixes ops is begun with any of its
+// isUnwritten reports whether the student's function for op is still the starter's placeholder. Lead
+// requests have no such function. One level cannot tell: a level that mixes ops is begun with any of its
 // functions, and the one about static members can be untouched although the assignor is written.
-func isUnwrittenHalf(levels []*levelResult, op group.Op) bool {
+func isUnwritten(levels []*levelResult, op group.Op) bool {
 	var tests []*testResult
 	for rule := range visible(levels) {
 		for _, test := range rule.tests {
@@ -52,15 +52,15 @@ func isUnwrittenHalf(levels []*levelResult, op group.Op) bool {
 			}
 		}
 	}
-	return op.IsHalfOfLead() && showsPlaceholder(tests)
+	return op != group.Lead && showsPlaceholder(tests)
 }
 
 // levelToOffer returns the first untouched level whose function the student has yet to write, or nil.
-// A level on lead requests has no function of its own, and neither has one that mixes ops.
+// It skips levels that mix ops. An untouched level of a strategy may have no answers; see runLevel.
 func levelToOffer(r *report.Report, levels []*levelResult) *levelResult {
 	for i, level := range levels {
 		op := level.Op()
-		if r.Levels[i].State == report.Untouched && (op.IsStrategy() || isUnwrittenHalf(levels, op)) {
+		if r.Levels[i].State == report.Untouched && (op.IsStrategy() || isUnwritten(levels, op)) {
 			return level
 		}
 	}
