@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
@@ -146,11 +147,17 @@ func (s *builtSubmission) rebuild(ctx context.Context) error {
 
 // findStatus runs the program to see whether it implements an assignor.
 func findStatus(ctx context.Context, program group.Leader, assignor string) live.Status {
+	var missing []string
 	for _, op := range neededOps(assignor) {
 		if !grading.Implements(ctx, program, op) {
-			return live.Status{Text: "Your program cannot lead with " + assignor + " yet."}
+			missing = append(missing, explain.PartName(op))
 		}
 	}
+	if missing != nil {
+		const format = "Your program cannot lead with %s yet: you still need to finish %s."
+		return live.Status{Text: fmt.Sprintf(format, assignor, text.Enumerate(missing))}
+	}
+
 	built := time.Now().Format(time.TimeOnly)
 	return live.Status{Leads: true, Text: "Your program, built at " + built + ", leads with " + assignor + "."}
 }

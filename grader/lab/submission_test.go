@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -69,6 +70,25 @@ func TestProgramChanges(t *testing.T) {
 	}
 	if s.watcher().Snapshot() != s.snapshot {
 		t.Error("the program would be built again, although it has not changed")
+	}
+}
+
+// In a course on the assignor alone, make grade never mentions the decoder, so the lab must.
+func TestStatusNamesWhatIsMissing(t *testing.T) {
+	for want, unwritten := range map[string][]group.Op{
+		"finish the decoder.":                        {group.Decode},
+		"finish the range assignor.":                 {group.Assign},
+		"finish the decoder and the range assignor.": {group.Decode, group.Assign},
+	} {
+		program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+			if slices.Contains(unwritten, req.Op) {
+				return group.Answer{Refusal: "not written yet"}
+			}
+			return reference.Leader{}.Answer(req)
+		})
+		if got := findStatus(t.Context(), program, live.Range); got.Leads || !strings.HasSuffix(got.Text, want) {
+			t.Errorf("got %+v, want %q", got, want)
+		}
 	}
 }
 
