@@ -59,8 +59,11 @@ func TestRubricWarnings(t *testing.T) {
 		},
 
 		"bad bytes cost nothing": {tags: tags{"1-*/[78]-*": zero, "3-*/*": zero}},
-		"bad bytes are waived":   {tags: tags{"1-*/7-*": zero}, want: []string{"tag for bad-bytes-accepted.*8-random"}},
 		"bad bytes are hidden":   {tags: tags{"1-*/7-*": hidden}, want: []string{"tag for bad-bytes-accepted.*7-bad"}},
+		"bad bytes are waived": {
+			tags: tags{"1-*/7-*": zero},
+			want: []string{`tag for bad-bytes-accepted.*8-random.* ignore this warning if .* elsewhere[^.]*\.$`},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
