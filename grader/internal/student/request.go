@@ -31,10 +31,14 @@ type member struct {
 	Generation int32              `json:"generationId,omitempty"`
 }
 
+// UnknownStrategy is the op of a request for a strategy that does not exist. The main file of every
+// starter answers it with an error that names it, and calls none of the student's code.
+const UnknownStrategy group.Op = "no-such-strategy"
+
 // EncodeRequest returns the line of JSON for a request with the given id, without a newline.
 func EncodeRequest(id int64, req group.Request) []byte {
 	r := request{ID: id, Op: req.Op}
-	if req.Op.IsStrategy() {
+	if req.Op.IsStrategy() || req.Op == UnknownStrategy {
 		r.Op = group.Assign
 		r.Strategy = req.Op
 	}

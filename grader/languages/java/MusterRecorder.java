@@ -24,6 +24,7 @@ import javax.tools.*;
 public class MusterRecorder {
     static final int MAX_EVENTS = 6000, MAX_LENGTH = 400, MAX_ELEMENTS = 40, MAX_DEPTH = 6;
     static int events;
+    static boolean isLoading; // It is true if the latest event came from the initialization of a class.
 
     /** What the rewritten code calls. It can be imported from any package, unlike this class. */
     static final String BRIDGE = """
@@ -78,14 +79,26 @@ public class MusterRecorder {
     }
 
     static void emit(String kind, String place, Collection<String> values) {
-        var line = new StringBuilder("\nmuster-trace\t" + kind + "\t" + place);
+        var line = new StringBuilder((isLoading ? "\nmuster-loading\t" : "\nmuster-trace\t") + kind + "\t" + place);
         values.forEach(value -> line.append('\t').append(value.replaceAll("[\t\r\n]", " ")));
         System.out.println(line);
     }
 
+    /**
+     * Reports whether a static initializer is running. At its first event it is near the top of the
+     * stack. Only then is the whole stack searched, which is slow in a deep recursion.
+     */
+    static boolean isInStaticInitializer() {
+        final int nearTop = 50;
+        return StackWalker.getInstance().walk(frames -> frames
+            .limit(isLoading ? Long.MAX_VALUE : nearTop)
+            .anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+    }
+
     /** variables are paths such as "m.topics()" and the values of their first names, in turn. */
     static synchronized void record(String kind, String place, Object[] variables) {
-        if (++events > MAX_EVENTS) {
+        isLoading = isInStaticInitializer();
+        if (!kind.equals("initializes") && ++events > MAX_EVENTS) {
             emit("stopped", place, List.of());
             Runtime.getRuntime().halt(0);
         }
@@ -251,9 +264,10 @@ public class MusterRecorder {
         }
 
         /** Returns the variables that some code reads, each with the fields and accessors that follow it. */
-        Set<String> readBy(Tree tree) {
+        Set<String> readBy(Tree... trees) {
             var paths = new LinkedHashSet<String>();
-            var unset = new HashSet<>(declaredIn(tree));
+            var unset = new HashSet<String>();
+            Arrays.stream(trees).forEach(tree -> unset.addAll(declaredIn(tree)));
             new TreeScanner<Void, Void>() {
                 @Override
                 public Void scan(Tree part, Void none) {
@@ -278,7 +292,7 @@ public class MusterRecorder {
                     }
                     return super.scan(part, none);
                 }
-            }.scan(tree, null);
+            }.scan(Arrays.asList(trees), null);
             paths.removeIf(path -> unset.contains(path.split("\\.")[0]));
             return paths;
         }
@@ -342,6 +356,7 @@ public class MusterRecorder {
             String outerType = returnType;
             returnType = null;
             if (inMethod && lambda.getBody() instanceof BlockTree block) {
+                announce("function", lambda, lambda);
                 insert(start(block) + 1, event("entered", lambda, lambda.getParameters().stream().map(p -> "" + p.getName()).toList()) + ";");
             }
             scan(lambda.getBody(), none);
@@ -410,7 +425,7 @@ public class MusterRecorder {
             if (test instanceof ParenthesizedTree parentheses) {
                 test = parentheses.getExpression();
             }
-            if (test == null || test instanceof LiteralTree || test.toString().contains(" instanceof ")) {
+            if (test == null || test instanceof LiteralTree || hasInstanceof(test)) {
                 return false;
             }
 
@@ -419,6 +434,10 @@ public class MusterRecorder {
             scan(test, null);
             insert(end(test), arguments(readBy(test)) + ")");
             return true;
+        }
+
+        static boolean hasInstanceof(ExpressionTree test) {
+            return String.valueOf(test).contains(" instanceof ");
         }
 
         /** Rewrites the body of a branch or a loop, which need not have braces. */
@@ -439,6 +458,10 @@ public class MusterRecorder {
                 Tree unlabeled = statement instanceof LabeledStatementTree labeled ? labeled.getStatement() : statement;
                 if (unlabeled instanceof EnhancedForLoopTree loop) {
                     insert(start(statement), event("reached", loop, readBy(loop.getExpression())) + ";");
+                }
+                // A condition with instanceof is not recorded, so nothing would show that the initializer has ended.
+                if (unlabeled instanceof ForLoopTree loop && !loop.getInitializer().isEmpty() && !hasInstanceof(loop.getCondition())) {
+                    insert(start(statement), event("initializes", loop, readBy(loop.getInitializer().toArray(Tree[]::new))) + ";");
                 }
 
                 switch (statement.getKind()) {

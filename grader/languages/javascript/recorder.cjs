@@ -31,7 +31,7 @@ function emit(...fields) {
 }
 
 function record(kind, file, line, values) {
-  if (++events > maxEvents) {
+  if (kind !== "initializes" && ++events > maxEvents) {
     emit("stopped", file, line);
     exit(0);
   }
@@ -70,8 +70,8 @@ function show(value, depth = 0) {
   if (value instanceof Error) return `${value.name}(${inner(value.message)})`;
   if (value instanceof Promise) return "Promise";
 
-  const keys = Object.keys(value);
-  const property = (key) => `${key}: ${inner(field(value, key)?.value)}`;
+  const keys = Object.keys(value).filter((key) => field(value, key)); // A getter is left out.
+  const property = (key) => `${key}: ${inner(field(value, key).value)}`;
   // The failing case shows the other fields of a member.
   if (keys.join() === "id,instanceId,topics") return `{${property("id")}, ${property("instanceId")}, ...}`;
   if (keys.length === 0 && value.constructor && value.constructor !== Object) return `<${value.constructor.name}>`;
@@ -147,6 +147,9 @@ function pathsIn(node) {
   return !node || isFunction(node) ? [] : children(node).flatMap(pathsIn);
 }
 
+// readBy returns the variables that a statement mentions, except where it declares them.
+const readBy = (node) => node.declarations?.flatMap((declaration) => pathsIn(declaration.init)) ?? pathsIn(node);
+
 // changedBy returns what a statement assigns to: for an element, that is the whole container.
 function changedBy(node) {
   switch (node.type) {
@@ -199,7 +202,7 @@ function rewrite(source, file) {
     if (!isFunction(node) || (node.expression && isInner)) {
       return children(node).forEach((child) => functions(child, isInner));
     }
-    if (!isInner) emit("function", file, node.loc.start.line, node.loc.end.line);
+    emit("function", file, node.loc.start.line, node.loc.end.line);
 
     const entered = event("entered", node, node.params.flatMap(pathsIn));
     if (node.expression) {
@@ -227,6 +230,14 @@ function rewrite(source, file) {
     insert(test.end, "))");
   }
 
+  // initializer inserts an event into the head of a for loop, since nothing may follow the loop's label.
+  // In a declaration, the event is the value of an empty pattern, which declares nothing.
+  function initializer(loop) {
+    const first = loop.init.declarations?.[0];
+    const initializes = event("initializes", loop, readBy(loop.init));
+    insert((first ?? loop.init).start, first ? `{}=${initializes},` : `${initializes},`);
+  }
+
   function statement(node) {
     switch (node.type) {
       case "BlockStatement":
@@ -236,6 +247,7 @@ function rewrite(source, file) {
         return [node.consequent, node.alternate].forEach((branch) => branch && body(branch));
       case "WhileStatement":
       case "ForStatement":
+        if (node.init) initializer(node);
         if (node.test) condition(node, node.test);
         return body(node.body, node.test ? "" : event("entered", node, []));
       case "DoWhileStatement":
@@ -263,7 +275,7 @@ function rewrite(source, file) {
     }
 
     emit("statement", file, node.loc.start.line, node.loc.end.line);
-    const read = node.declarations?.flatMap((declaration) => pathsIn(declaration.init)) ?? pathsIn(node);
+    const read = readBy(node);
     insert(node.start, `;${event(mayLeave(node) ? "reached" : "began", node, read)};`);
     if (node.type === "ReturnStatement" && node.argument) {
       insert(node.argument.start, ` muster$.returns(${place(node)},(`);

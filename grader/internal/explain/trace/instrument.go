@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"go/ast"
@@ -14,6 +15,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain/trace/recorder"
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/submission"
 )
 
@@ -26,7 +28,7 @@ const recorderName = "mustertrace"
 func instrument(files submission.Files, names []string, recorderPath string) submission.Files {
 	changed := maps.Clone(files)
 	for _, name := range names {
-		in := &instrumenter{fset: token.NewFileSet(), name: name}
+		in := &instrumenter{fset: token.NewFileSet(), name: name, source: files[name]}
 		file, err := parser.ParseFile(in.fset, name, files[name], 0)
 		// The program has been built, so a file that does not parse is not part of the build.
 		if err != nil || path.Ext(name) != ".go" || isTooDeep(file) {
@@ -38,7 +40,7 @@ func instrument(files submission.Files, names []string, recorderPath string) sub
 		if in.announced != nil {
 			in.insert(file.Name.End(), "; import %s %q", recorderName, recorderPath)
 			announce := fmt.Sprintf("\nvar _ = %s.Announce(%s)\n", recorderName, strings.Join(in.announced, ", "))
-			changed[name] = append(in.apply(files[name]), announce...)
+			changed[name] = append(in.apply(), announce...)
 		}
 	}
 	return changed
@@ -61,6 +63,7 @@ func isTooDeep(file *ast.File) bool {
 type instrumenter struct {
 	fset       *token.FileSet
 	name       string
+	source     []byte
 	insertions []insertion
 	announced  []string          // announced has the arguments for recorder.Announce.
 	wrapped    []*ast.ReturnStmt // wrapped has the statements that record their results.
@@ -72,21 +75,22 @@ type insertion struct {
 }
 
 func (in *instrumenter) insert(at token.Pos, format string, args ...any) {
-	offset := in.fset.PositionFor(at, false).Offset
-	in.insertions = append(in.insertions, insertion{offset: offset, text: fmt.Sprintf(format, args...)})
+	in.insertions = append(in.insertions, insertion{offset: in.offset(at), text: fmt.Sprintf(format, args...)})
 }
 
-func (in *instrumenter) apply(source []byte) []byte {
+func (in *instrumenter) apply() []byte {
 	slices.SortStableFunc(in.insertions, func(a, b insertion) int { return cmp.Compare(a.offset, b.offset) })
 
 	var out []byte
 	copied := 0
 	for _, i := range in.insertions {
-		out = append(append(out, source[copied:i.offset]...), i.text...)
+		out = append(append(out, in.source[copied:i.offset]...), i.text...)
 		copied = i.offset
 	}
-	return append(out, source[copied:]...)
+	return append(out, in.source[copied:]...)
 }
+
+func (in *instrumenter) offset(at token.Pos) int { return in.fset.PositionFor(at, false).Offset }
 
 func (in *instrumenter) line(at token.Pos) int { return in.fset.PositionFor(at, false).Line }
 
@@ -127,16 +131,20 @@ func event(kind, place string, paths []string) string {
 func (in *instrumenter) visit(node ast.Node) bool {
 	switch n := node.(type) {
 	case *ast.FuncDecl:
-		// Skip init functions, which run before any request.
-		if n.Body == nil || n.Name.Name == "init" {
+		if n.Body == nil {
 			return false
 		}
 		place := in.announce(recorder.Function, n.Pos(), n.End())
+		if n.Name.Name == "init" && n.Recv == nil {
+			in.closuresOfInit(n.Body)
+			return false
+		}
 		in.insert(n.Body.Lbrace+1, "%s;", event(recorder.Entered, place, fieldNames(n.Type.Params)))
 		if canRepeatResults(n.Type, n.Recv) {
 			in.returns(n.Type, n.Body)
 		}
 	case *ast.FuncLit:
+		in.announce(recorder.Function, n.Pos(), n.End())
 		if canRepeatResults(n.Type, nil) {
 			in.returns(n.Type, n.Body)
 		}
@@ -147,7 +155,15 @@ func (in *instrumenter) visit(node ast.Node) bool {
 	case *ast.CommClause:
 		in.statements(n.Body)
 	case *ast.IfStmt:
+		if n.Init != nil { // With the braces, the event can also stand after an else.
+			in.insert(n.Pos(), "{ %s; ", in.initializes(n, n.Init))
+			in.insert(n.End(), "}")
+		}
 		in.condition(n, n.Cond, results(n.Init))
+	case *ast.SwitchStmt:
+		in.switchInitializer(n, n.Init)
+	case *ast.TypeSwitchStmt:
+		in.switchInitializer(n, n.Init)
 	case *ast.ForStmt:
 		if n.Cond != nil {
 			in.condition(n, n.Cond, nil)
@@ -158,6 +174,38 @@ func (in *instrumenter) visit(node ast.Node) bool {
 		in.loop(n, n.Body, targets(n.Key, n.Value))
 	}
 	return true
+}
+
+// closuresOfInit instruments the function literals in the body of an init function, except the one that
+// comes with the starter. The rest of the body runs before any request.
+func (in *instrumenter) closuresOfInit(body *ast.BlockStmt) {
+	_, file := submission.Go.Function(group.RoundRobin)
+	given := submission.Go.Starter()[file]
+
+	ast.Inspect(body, func(n ast.Node) bool {
+		_, isFunction := n.(*ast.FuncLit)
+		if isFunction && !bytes.Contains(given, in.source[in.offset(n.Pos()):in.offset(n.End())]) {
+			ast.Inspect(n, in.visit)
+		}
+		return !isFunction
+	})
+}
+
+// initializes returns the source code of the event that comes before the initializer of a statement.
+func (in *instrumenter) initializes(s, initializer ast.Stmt) string {
+	return event(recorder.Initializes, strconv.Quote(in.place(s.Pos())), operands(initializer))
+}
+
+// switchInitializer records the initializer of a switch statement, which may be nil. A switch has no
+// event of its own to follow it. So "switch a; b {}" becomes "switch { default: a; switch ; b {} }", which
+// has room for an event on each side of a, and keeps the meaning of a label.
+func (in *instrumenter) switchInitializer(s, initializer ast.Stmt) {
+	if initializer == nil {
+		return
+	}
+	in.insert(initializer.Pos(), "{ default: %s; ", in.initializes(s, initializer))
+	in.insert(initializer.End(), "; %s; switch ", event(recorder.Initialized, strconv.Quote(in.place(s.Pos())), nil))
+	in.insert(s.End(), "}")
 }
 
 // returns makes each return statement of a function record its results. "return a, b" becomes
@@ -240,6 +288,11 @@ func (in *instrumenter) statements(list []ast.Stmt) {
 		}
 
 		switch s := s.(type) {
+		case *ast.ForStmt:
+			if s.Init != nil {
+				in.insert(first.Pos(), "%s; ", in.initializes(s, s.Init))
+			}
+
 		case *ast.RangeStmt:
 			place := in.announce(recorder.Statement, s.Pos(), s.Pos())
 			in.insert(first.Pos(), "%s; ", event(recorder.Reached, place, operands(s.X)))

@@ -6,6 +6,9 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/student/submission"
 )
 
 const pythonDecoder = `calls = 0
@@ -89,4 +92,247 @@ func TestOtherLanguages(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestLoadingInPython(t *testing.T) {
+	t.Parallel()
+	loadingTest{
+		language: submission.Python,
+		decoder: `pos = 0 »
+
+def decode_subscription(b): » b=[00 01]
+    result = 0 » result=0
+    if b[pos] > 0: » false: b=[00 01] pos=0
+        result = 258 » never ran
+    return result, [], None » returns (0, [], None)
+
+%s`,
+		call:      "result = decode_subscription(bytes([1, 2]))",
+		manyCalls: "for _ in range(2000): decode_subscription(bytes([1, 2]))",
+		change:    "decode_subscription(bytes([1, 2])); pos += 1",
+
+		callInMain:     gradertest.After("def main():\n", "    decode.decode_subscription(bytes([1, 2]))"),
+		neverAnswers:   gradertest.Edit{Old: `raise Refusal(f"unknown`, New: `raise KeyError(f"unknown`},
+		alwaysUseRange: gradertest.Edit{Old: `strategy == "range"`, New: "True"},
+	}.run(t)
+}
+
+func TestLoadingInJavaScript(t *testing.T) {
+	t.Parallel()
+	loadingTest{
+		language: submission.JavaScript,
+		decoder: `let pos = 0; »
+
+function decodeSubscription(b) { » b=[00 01]
+  let result = 0; » result=0
+  if (b[pos] > 0) { » false: b=[00 01] pos=0
+    result = 258; » never ran
+  } »
+  return { version: result, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+} »
+module.exports = { decodeSubscription };
+%s`,
+		call:      "const result = decodeSubscription(Buffer.from([1, 2]));",
+		manyCalls: "for (let i = 0; i < 2000; i++) decodeSubscription(Buffer.from([1, 2]));",
+		change:    "decodeSubscription(Buffer.from([1, 2])); pos++;",
+
+		callInMain:     gradertest.After("readSubscription };", "decode.decodeSubscription(Buffer.from([1, 2]));"),
+		neverAnswers:   gradertest.After("JSON.parse(line);", "if (request.strategy) return;"),
+		alwaysUseRange: gradertest.Edit{Old: `request.strategy ?? "range"`, New: `"range"`},
+	}.run(t)
+}
+
+// Java loads the decoder's class only when the first request needs it.
+func TestLoadingInJava(t *testing.T) {
+	t.Parallel()
+	loadingTest{
+		language: submission.Java,
+		decoder: `import java.util.List;
+
+class Decode {
+    static int pos = 0; »
+
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        int result = 0; » result=0
+        if (b[pos] > 0) { » false: b=[00 01] pos=0
+            result = 258; » never ran
+        } »
+        return new Subscription(result, List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+    %s
+}`,
+		call:      "static {\nvar result =\ndecodeSubscription(new byte[] {1, 2});\n}",
+		manyCalls: "static { for (int i = 0; i < 2000; i++) decodeSubscription(new byte[] {1, 2}); }",
+		change:    "static { decodeSubscription(new byte[] {1, 2}); pos++; }",
+
+		callInMain:     gradertest.After("nullInputStream());", "Decode.decodeSubscription(new byte[] {1, 2});"),
+		neverAnswers:   gradertest.Edit{Old: `new Refusal("unknown`, New: `new Error("unknown`},
+		alwaysUseRange: gradertest.Edit{Old: "switch (strategy)", New: `switch ("range")`},
+	}.run(t)
+}
+
+func TestRemarksInPython(t *testing.T) {
+	t.Parallel()
+	testRemarks(t, "decode.py", map[string]string{
+		"functions from the start": `def make_reader(): »
+    pos = 0 »
+    def read(b): » b=[00 01]
+        if pos > 0: » false: pos=0
+            return 1 » never ran
+        return 0 » returns 0
+    return read »
+
+def times(n): »
+    return lambda x: n * x »
+
+def make_table():
+    return sorted([0], key=lambda x: x)
+
+read, double, table = make_reader(), times(2), make_table() »
+
+def decode_subscription(b): » b=[00 01]
+    return double(table[read(b)]), [], None » returns (0, [], None)
+`,
+	})
+}
+
+func TestRemarksInJavaScript(t *testing.T) {
+	t.Parallel()
+	testRemarks(t, "decode.js", map[string]string{
+		"functions from the start": `function makeReader() { »
+  let pos = 0; »
+  return { »
+    int8(b) { » b=[00 01]
+      if (pos > 0) { » false: pos=0
+        pos = 0; » never ran
+      } »
+      return b[pos]; » returns 0
+    }, »
+  }; »
+} »
+const reader = makeReader(); »
+
+const times = (n) => (x) => n * x; »
+const double = times(2); »
+
+const table = [0] »
+  .map((x) => { »
+    return x; »
+  }); »
+
+module.exports = { »
+  unused() { »
+    return 1; » never ran
+  }, »
+  decodeSubscription(b) { » b=[00 01]
+    const version = double(table[reader.int8(b)]); » version=0
+    return { version, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+  }, »
+}; »
+`,
+
+		// Each initializer succeeds for one byte, and then throws for none.
+		"initializers": `
+function run(form, b) { » form=0 b=[01] | form=0 b=[] | form=1 b=[01] | form=1 b=[] | form=2 b=[01] | form=2 b=[]
+  try { »
+    switch (form) { »
+      case 0: »
+        outer: for (let i = b.readInt8(); i < 2; i++) » true: i=1 | false: i=2 | throws (began with b=[])
+          continue outer; » ran
+        break; » ran
+      case 1: »
+        if (false); » false (2 times)
+        else for (form = b.readInt8(); ; ) » ran | throws (began with form=1 b=[])
+          break; » ran
+        break; » ran
+      case 2: »
+        for (const [first] = b.length ? b : null; first > 1; ); » false: first=1 | throws (began with b=[])
+    } »
+  } catch {} »
+} »
+
+exports.decodeSubscription = () => { » ran
+  for (const i of [0, 1, 2]) { » i=0 | 1 | 2
+    run(i, Buffer.of(1)); » i=0 | 1 | 2
+    run(i, Buffer.of()); » i=0 | 1 | 2
+  } »
+  return { version: 0, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+}; »
+`,
+
+		"a getter": `exports.decodeSubscription = () => { » ran
+  const r = { pos: 0, get left() {}, end: undefined }; » r={pos: 0, end: undefined}
+  return { version: 0, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
+}; »
+`,
+	})
+}
+
+func TestRemarksInJava(t *testing.T) {
+	t.Parallel()
+	testRemarks(t, "Decode.java", map[string]string{
+		"functions from the start": `import java.util.List;
+import java.util.function.*;
+
+class Decode {
+    static ToIntFunction<byte[]> makeReader() { »
+        int pos = 0; »
+        return b -> { » b=[00 01]
+            if (pos > 0) { » false: pos=0
+                return 1; » never ran
+            } »
+            return 0; » ran
+        }; »
+    } »
+
+    static IntUnaryOperator times(int n) { »
+        return x -> n * x; »
+    } »
+
+    static int[] makeTable() {
+        return new int[] {0};
+    }
+
+    static ToIntFunction<byte[]> read = makeReader(); »
+    static IntUnaryOperator twice = times(2); »
+    static int[] table = makeTable(); »
+
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        int v = twice.applyAsInt(table[read.applyAsInt(b)]); » v=0
+        return new Subscription(v, List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+
+		// Each initializer but the last succeeds for n=1, and then throws for n=0.
+		"initializers": `import java.util.List;
+
+class Decode {
+    static void run(int form, int n) { » form=0 n=1 | form=0 n=0 | form=1 n=1 | form=1 n=0 | form=2 n=1 | form=2 n=0
+        try { »
+            switch (form) { »
+                case 0: »
+                    outer: for (int i = 1 / n, j = i; i < 2; i++) » true: i=1 | false: i=2 | throws (began with n=0)
+                        continue outer; » ran
+                    break; » ran
+                case 1: »
+                    int k, m; » ran 2 times
+                    if (false) {} » ran 2 times
+                    else for (k = 1 / n, m = k; ; ) » ran | throws (began with n=0)
+                        break; » ran
+                    break; » ran
+                case 2: »
+                    for (Object o = n; o instanceof String s; ) {} »
+            } »
+        } catch (ArithmeticException e) {} »
+    } »
+
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        for (int i : new int[] {0, 1, 2}) { » i=0 | 1 | 2
+            run(i, 1); » i=0 | 1 | 2
+            run(i, 0); » i=0 | 1 | 2
+        } »
+        return new Subscription(0, List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+	})
 }

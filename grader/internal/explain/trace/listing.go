@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -23,7 +24,8 @@ type Line struct {
 	Visits []string `json:"visits"`
 
 	// NeverRan is true for a statement that did not run. It is always false if the recording stopped
-	// early, since the statement might have run later.
+	// early, since the statement might have run later. It is also false in code that may have done its
+	// work before the case, such as a function that has made a closure.
 	NeverRan bool `json:"neverRan"`
 
 	// IsLast is true if this line was the last to be recorded.
@@ -63,26 +65,52 @@ func (r *recording) listing() []Line {
 type block struct {
 	first   text.Place
 	last    int
-	names   []string // names has the names that a declaration declares or changes.
+	names   []string // names has the names whose mention shows the block.
 	isShown bool
 }
 
-// blocks returns a file's declarations, and those of its outermost functions that ran, in source
-// order. A block is marked as shown if any of its lines ran.
+// blocks returns a file's declarations and outermost functions, in source order. A block is marked as
+// shown if any of its lines ran, even if only in a closure.
 func (r *recording) blocks(file string) []block {
 	var blocks []block
 	for at := (text.Place{File: file, Line: 1}); at.Line <= len(r.source[file]); at.Line++ {
-		b := block{first: at, last: r.declarations[at], names: r.declared[at]}
-		if r.byLine[at] != nil {
-			b.last = max(b.last, r.functions[at])
-		}
+		b := block{first: at, last: max(r.declarations[at], r.functions[at])}
 		if b.last > 0 {
-			b.isShown = r.lastVisited(b) > 0
+			b.names, b.isShown = r.namesOf(b), r.lastVisited(b) > 0
 			blocks = append(blocks, b)
 			at.Line = b.last
 		}
 	}
 	return blocks
+}
+
+// functionName matches the name in the first line of a function, as in "def f(" or "const f =".
+var functionName = regexp.MustCompile(`[\w$]+ *[(=]`)
+
+// namesOf returns the names whose mention shows a block. A declaration has the names that it declares or
+// changes, unless it is a test call: its result may well have the name of a local variable. A function
+// has its name only if it returned a closure while the program was loading. That closure may be a
+// lambda, which has no events to show that it ran.
+func (r *recording) namesOf(b block) []string {
+	if r.language.CallsFunction([]byte(r.text(b))) {
+		return nil
+	}
+	if names := r.declared[b.first]; names != nil {
+		return names
+	}
+
+	for at := b.first; b.contains(at); at.Line++ {
+		if r.returnedClosure[at] {
+			header, _ := r.code(b.first)
+			return []string{strings.TrimRight(functionName.FindString(header), " (=")}
+		}
+	}
+	return nil
+}
+
+// text returns the source code of a block.
+func (r *recording) text(b block) string {
+	return strings.Join(r.source[b.first.File][b.first.Line-1:b.last], "\n")
 }
 
 func (b block) contains(at text.Place) bool {
@@ -113,8 +141,7 @@ func (r *recording) showMentioned(blocks []block) {
 		for i, b := range blocks {
 			if b.isShown || slices.ContainsFunc(b.names, isMentioned) {
 				blocks[i].isShown = true
-				code := strings.Join(r.source[b.first.File][b.first.Line-1:b.last], "\n")
-				for word := range strings.FieldsFuncSeq(code, isSeparator) {
+				for word := range strings.FieldsFuncSeq(r.text(b), isSeparator) {
 					mentioned[word] = true
 				}
 			}
@@ -161,12 +188,45 @@ func (r *recording) code(at text.Place) (code string, indent int) {
 	return strings.TrimSpace(line), len(line) - len(strings.TrimLeft(line, " "))
 }
 
+// neverRan returns the numbers of the lines in a block that are called "never ran". A statement without
+// a visit is among them if it is in a function that has a visit further up. That excludes a function in
+// which only a closure ran, since its own lines ran before the case.
+func (r *recording) neverRan(b block) map[int]bool {
+	if r.stopped || r.lastVisited(b) == 0 {
+		return nil
+	}
+
+	lines := map[int]bool{}
+	var ends []int // ends has the last line of each function around the current line, outermost first.
+	until := 0     // Up to this line, a statement without a visit never ran.
+	for at := b.first; b.contains(at); at.Line++ {
+		_, isStatement := r.statements[at]
+		lines[at.Line] = isStatement && r.byLine[at] == nil && at.Line <= until
+
+		for len(ends) > 0 && ends[len(ends)-1] < at.Line {
+			ends = ends[:len(ends)-1]
+		}
+		if last, isFunction := r.functions[at]; isFunction {
+			// A declaration, such as that of an object, can have methods that ran and others that did not.
+			if len(ends) == 0 && r.lastVisited(block{first: at, last: min(last, b.last)}) == 0 {
+				until = max(until, last)
+			}
+			ends = append(ends, last)
+		}
+		if len(ends) > 0 && r.byLine[at] != nil {
+			until = max(until, ends[len(ends)-1])
+		}
+	}
+	return lines
+}
+
 // lines returns the lines of a block. It omits docstrings, which mostly come from the starter.
 func (r *recording) lines(b block) []Line {
 	const maxCode = 1000 // bytes
 
 	var lines []Line
 	var indents []int
+	neverRan := r.neverRan(b)
 	for at := b.first; at.Line <= b.last; at.Line++ {
 		if last, isDocstring := r.docstrings[at]; isDocstring && r.byLine[at] == nil {
 			at.Line = last
@@ -177,14 +237,13 @@ func (r *recording) lines(b block) []Line {
 		if code == "" {
 			_, indent = r.code(b.first)
 		}
-		_, isStatement := r.statements[at]
 		indents = append(indents, indent)
 		lines = append(lines, Line{
 			File:     text.EscapeLine(at.File),
 			Number:   at.Line,
 			Code:     text.EscapeLine(text.TruncateBytes(code, maxCode)),
 			Visits:   summarize(r.byLine[at]),
-			NeverRan: isStatement && r.byLine[at] == nil && !r.stopped,
+			NeverRan: neverRan[at.Line],
 			IsLast:   at == r.visits[len(r.visits)-1].place,
 		})
 	}

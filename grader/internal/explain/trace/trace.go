@@ -11,9 +11,10 @@
 // is a line with tabs between its fields: "muster-trace", its kind, a file, a line number, and values
 // such as "ids=[1, 2]". Package recorder lists the kinds.
 //
-// visits.go turns events into visits, each of which is one execution of a line. listing.go sets the
-// visits beside the source code. The listing shows every function that ran, whole or up to a crash,
-// since any selection of lines might omit the line with the bug.
+// loading.go sets aside what ran before the case. visits.go turns the other events into visits, each
+// of which is one execution of a line. listing.go sets the visits beside the source code. The listing
+// shows every function that ran, whole or up to a crash, since any selection of lines might omit the
+// line with the bug.
 package trace
 
 import (
@@ -46,6 +47,10 @@ type Trace struct {
 
 	// Failure is a sentence that says why there is no listing. It is empty if there is a listing.
 	Failure string `json:"failure,omitempty"`
+
+	// RanAtLoad is true if a function of the student's ran while the program was loading. Visits and
+	// Listing leave that out. It can be true beside a Failure.
+	RanAtLoad bool `json:"ranAtLoad,omitempty"`
 }
 
 // LastLine returns the line that was recorded last. The trace must have visits.
@@ -67,24 +72,34 @@ func Run(ctx context.Context, program *student.Program, limits student.Limits, c
 	}
 
 	t, err := run(ctx, program, limits, c)
+	var failure string
 	switch {
 	case errors.Is(err, errOtherAnswer):
-		return &Trace{Failure: "Your code is not shown, because it gave another answer while it was being recorded."}
+		failure = "Your code is not shown, because it gave another answer while it was being recorded."
+	case errors.Is(err, errUsedUpAtLoad):
+		failure = "Your code is not shown, because the recording was used up while your program was loading."
 	case err != nil:
-		return &Trace{Failure: "The grader could not record your code on this case."}
+		failure = "The grader could not record your code on this case."
 	case len(t.Listing) > maxLines:
-		return &Trace{Failure: fmt.Sprintf("Your code is not shown, because it has more than %d lines.", maxLines)}
+		failure = fmt.Sprintf("Your code is not shown, because it has more than %d lines.", maxLines)
 	case len(t.Listing) == 0:
-		return &Trace{Failure: "No function of yours ran for this case."}
+		failure = "No function of yours ran for this case."
+	default:
+		return &t
 	}
-	return t
+	return &Trace{Failure: failure, RanAtLoad: t.RanAtLoad}
 }
 
-var errOtherAnswer = errors.New("the recorded run has another answer")
+var (
+	errOtherAnswer  = errors.New("the recorded run has another answer")
+	errUsedUpAtLoad = errors.New("loading has used up the recording")
+)
 
 // run returns the trace of a run that ends with the case's answer. A nondeterministic program may
-// need several tries.
-func run(ctx context.Context, program *student.Program, limits student.Limits, c *counterexample.Case) (*Trace, error) {
+// need several tries. With an error, the trace has only RanAtLoad.
+func run(ctx context.Context, program *student.Program, limits student.Limits, c *counterexample.Case) (Trace, error) {
+	var t Trace
+
 	tries := 1
 	if c.Again != nil {
 		tries = 8
@@ -93,7 +108,7 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 	own := ownFiles(program)
 	recorded, err := withRecorder(ctx, program, own.Names(), limits)
 	if err != nil {
-		return nil, err
+		return t, err
 	}
 	defer recorded.Close()
 
@@ -104,15 +119,19 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 	defer cancel()
 
 	for range tries {
-		outputs, err := recorded.RunOnce(ctx, limits, c.Conversation())
+		outputs, err := record(ctx, recorded, limits, c)
 		if err != nil {
-			return nil, err
+			return t, err
 		}
 
 		hideInstanceIDs(program.Language, own, outputs)
 		r := newRecording(own, c.Request, outputs)
-		if len(r.functions) == 0 {
-			return nil, errors.New("the recorder has not started")
+		r.language, t.RanAtLoad = program.Language, r.ranAtLoad
+		switch {
+		case r.stopped && r.ranAtLoad && len(r.visits) == 0:
+			return t, errUsedUpAtLoad
+		case len(r.functions) == 0:
+			return t, errors.New("the recorder has not started")
 		}
 
 		// A run without an answer counts as stopped if the original case timed out too. A recorded
@@ -136,10 +155,11 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 			r.markInterrupted("throws")
 		}
 		if r.stopped || endsAlike(answer, c.Got) {
-			return &Trace{Visits: r.shortVisits(), Stopped: r.stopped, Listing: r.listing()}, nil
+			t.Visits, t.Stopped, t.Listing = r.shortVisits(), r.stopped, r.listing()
+			return t, nil
 		}
 	}
-	return nil, errOtherAnswer
+	return t, errOtherAnswer
 }
 
 var (

@@ -37,12 +37,16 @@ type Visit struct {
 
 	// sources has the operands of a Go return statement, which stand beside its results.
 	sources string
+
+	// isInitializer is true if the visit is that of an initializer which has begun, but not ended.
+	isInitializer bool
 }
 
 // A recording holds the information parsed from the events of one run.
 type recording struct {
 	// source has the lines of each file, by file name.
-	source map[string][]string
+	source   map[string][]string
+	language submission.Language
 
 	// These four maps record where each function, statement, docstring and declaration ends. The key
 	// is its first line, and the value is the number of its last line.
@@ -66,9 +70,13 @@ type recording struct {
 	// byLine has the visits of each line during the last request. The method listing sets it.
 	byLine map[text.Place][]Visit
 
-	visits   []Visit
-	requests int
-	stopped  bool
+	// returnedClosure has the lines that returned a function while the program was loading.
+	returnedClosure map[text.Place]bool
+
+	visits    []Visit
+	requests  int
+	stopped   bool
+	ranAtLoad bool
 }
 
 // A program can print anything, including lines that look like events, and the grader parses them
@@ -93,6 +101,8 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 		declared:     map[text.Place][]string{},
 		callers:      map[text.Place][]string{},
 		requests:     len(outputs),
+
+		returnedClosure: map[text.Place]bool{},
 	}
 	for name, content := range files {
 		r.source[name] = strings.Split(string(content), "\n")
@@ -101,13 +111,14 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 	size := 0
 	for request, output := range outputs {
 		for line := range strings.SplitSeq(output.Printed, "\n") {
-			if r.stopped || !strings.HasPrefix(line, recorder.Prefix+"\t") {
+			isLoading := strings.HasPrefix(line, recorder.LoadingPrefix+"\t")
+			if r.stopped || !isLoading && !strings.HasPrefix(line, recorder.Prefix+"\t") {
 				continue
 			}
 
 			size += len(line)
 			r.stopped = size > maxBytes
-			r.parse(request, strings.TrimSuffix(line, "\r"))
+			r.parse(request, isLoading, strings.TrimSuffix(line, "\r"))
 		}
 	}
 	return r
@@ -115,7 +126,7 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 
 // parse adds the event in one line of output. It ignores an event that does not refer to an existing
 // line of the source.
-func (r *recording) parse(request int, line string) {
+func (r *recording) parse(request int, isLoading bool, line string) {
 	const kind, file, number, firstValue = 1, 2, 3, 4 // These are the indexes of an event's fields.
 
 	var fields []string
@@ -132,7 +143,7 @@ func (r *recording) parse(request int, line string) {
 	at := text.Place{File: fields[file]}
 	at.Line, _ = strconv.Atoi(fields[number])
 	if 1 <= at.Line && at.Line <= len(r.source[at.File]) {
-		r.add(request, fields[kind], at, fields[firstValue:])
+		r.add(request, isLoading, fields[kind], at, fields[firstValue:])
 	}
 }
 
@@ -157,7 +168,7 @@ func (r *recording) abbreviateInput(values []string, isCondition bool) []string 
 	return kept
 }
 
-func (r *recording) add(request int, kind string, at text.Place, values []string) {
+func (r *recording) add(request int, isLoading bool, kind string, at text.Place, values []string) {
 	switch {
 	case kind == recorder.Stopped, len(r.visits) > recorder.MaxEvents:
 		r.stopped = true
@@ -172,11 +183,38 @@ func (r *recording) add(request int, kind string, at text.Place, values []string
 		r.extend(r.declarations, at, values[:1])
 		r.declared[at] = append(r.declared[at], values[1:]...)
 
-	case kind == recorder.Began, kind == recorder.Reached:
+	case isLoading:
+		r.addLoading(kind, at, values)
+
+	case kind == recorder.Initializes:
+		visit := r.newVisit(request, recorder.Began, at, values, values)
+		visit.isInitializer = true
+		r.visits = append(r.visits, visit)
+	case kind == recorder.Initialized:
+		r.endInitializer(at)
+
+	case kind == recorder.Began:
+		r.endInitializer(at)
 		r.visits = append(r.visits, r.newVisit(request, kind, at, values, values))
+	case kind == recorder.Reached:
+		r.visits = append(r.visits, r.newVisit(request, kind, at, values, values))
+	case kind == recorder.Entered:
+		r.endInitializer(at)
+		r.addResult(request, kind, at, values)
 
 	default:
 		r.addResult(request, kind, at, values)
+	}
+}
+
+// endInitializer removes the latest visit of an initializer at a place, if there is one. Such a visit
+// stays only if the initializer is interrupted. Otherwise the rest of its statement describes the line.
+func (r *recording) endInitializer(at text.Place) {
+	for i := len(r.visits) - 1; i >= 0; i-- {
+		if r.visits[i].isInitializer && r.visits[i].place == at {
+			r.visits = slices.Delete(r.visits, i, i+1)
+			return
+		}
 	}
 }
 

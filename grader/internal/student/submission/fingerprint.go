@@ -83,7 +83,7 @@ func (l Language) withoutGivenLines(main []byte) []byte {
 	var own []byte
 	for line := range bytes.Lines(l.WithoutComments(main)) {
 		// A test call can have the same letters as a piece of the starter's call, so its other signs count too.
-		isTestCall := l.callsFunction(line) && !bytes.Contains(unspaced, withoutSpaces(line))
+		isTestCall := l.CallsFunction(line) && !bytes.Contains(unspaced, withoutSpaces(line))
 		if isTestCall || !bytes.Contains(letters, lettersOf(line)) {
 			own = append(own, line...)
 		}

@@ -63,8 +63,8 @@ func (s *Submission) isHandedIn(name string) bool {
 	return exists && !slices.Contains(s.Added, name)
 }
 
-// callsFunction reports whether code has the name of a function of the exercise, followed by a bracket.
-func (l Language) callsFunction(code []byte) bool {
+// CallsFunction reports whether code has the name of a function of the exercise, followed by a bracket.
+func (l Language) CallsFunction(code []byte) bool {
 	for _, f := range languages[l].functions {
 		if bytes.Contains(code, []byte(f.name+"(")) {
 			return true
@@ -97,5 +97,5 @@ func (s *Submission) OwnLinesOfMainIn(messages string) []text.Place {
 
 // HasCallAt reports whether the line at a place calls a function of the exercise.
 func (s *Submission) HasCallAt(place text.Place) bool {
-	return s.Language.callsFunction(s.SourceLine(place))
+	return s.Language.CallsFunction(s.SourceLine(place))
 }

@@ -12,8 +12,12 @@ import (
 	"sync/atomic"
 )
 
-// Prefix is the first field of an event.
-const Prefix = "muster-trace"
+// Prefix is the first field of an event. LoadingPrefix takes its place if the event is known to be
+// from the loading of the program.
+const (
+	Prefix        = "muster-trace"
+	LoadingPrefix = "muster-loading"
+)
 
 // These are the kinds of events, which are the same for every language. Function, Statement,
 // Docstring and Declaration describe the source, and are printed before the code runs. Their first
@@ -32,6 +36,12 @@ const (
 	// a break or an empty loop.
 	Began   = "began"
 	Reached = "reached"
+
+	// Initializes says that the initializer of an if, a for or a switch is about to run. The values are
+	// its operands. Unless it throws, the same line then has a Began, an Entered or, failing those, an
+	// Initialized event. These two kinds leave no step then, so they do not count towards MaxEvents.
+	Initializes = "initializes"
+	Initialized = "initialized"
 
 	Ended   = "ended"   // A statement has run. The values are the variables it may have changed.
 	True    = "true"    // A condition is true. The values are its operands.
@@ -71,7 +81,7 @@ func Announce(events ...string) bool {
 // alternates between a path such as "m.Topics" and the value of the path's root variable, here m.
 // Event returns true, so that a call can be put in front of a condition with &&.
 func Event(kind, place string, variables ...any) bool {
-	if events.Add(1) > MaxEvents {
+	if kind != Initializes && kind != Initialized && events.Add(1) > MaxEvents {
 		kind = Stopped
 		defer os.Exit(0)
 	}
