@@ -35,6 +35,8 @@ func WriteHTML(w io.Writer, r *Report) error {
 			Case:    r.caseOf(p.Case),
 			Listing: newListingView(p),
 			Reading: findLesson(page.Sections, p.Lesson),
+
+			LoadingNote: loadingNote(p),
 		})
 	}
 
@@ -76,4 +78,6 @@ type problemView struct {
 	Case    *caseView
 	Listing *listingView
 	Reading *lesson // Reading is the section of the exercise about the problem, or nil.
+
+	LoadingNote string
 }

@@ -132,6 +132,16 @@ func (v *listingView) StoppedInWords() string {
 	return "Your program had not ended when the recording stopped. What it did later is not shown."
 }
 
+// loadingNote returns a note if a function of the student's ran while the program was loading, and ""
+// otherwise. That can be a leftover test call or sound work, so the note gives no advice.
+func loadingNote(p explain.Problem) string {
+	if p.Trace == nil || !p.Trace.RanAtLoad {
+		return ""
+	}
+	return "A function of yours ran while your program was loading, for example in a test call or to fill a " +
+		"table. That is not part of the case, but such code can print, and can change global variables."
+}
+
 // The layout of a listing in a terminal, in columns.
 const (
 	codeColumn  = 6  // Code starts here, after the crash marker > and the line number.
@@ -145,19 +155,27 @@ const (
 // valuesSign separates values from code, even in a terminal without colours.
 const valuesSign = "» "
 
-// trace shows a problem's listing, or the reason why it has none. folder is the program's folder.
-// side is "above" or "below", and says where the failing case is printed.
+// trace shows a problem's listing or the reason why it has none, and then any loadingNote. folder is the
+// program's folder. side is "above" or "below", and says where the failing case is printed.
 func (s screen) trace(p explain.Problem, folder, side string) {
 	if p.Trace == nil {
 		return
 	}
 	s.Gap()
-	v := newListingView(p)
-	if v == nil {
+	if v := newListingView(p); v != nil {
+		s.listing(v, folder, side)
+	} else {
 		s.Wrap("note: ", p.Trace.Failure)
-		return
 	}
 
+	if note := loadingNote(p); note != "" {
+		s.Gap()
+		s.Wrap("note: ", note)
+	}
+}
+
+// listing shows the student's code, and beside each line what it did.
+func (s screen) listing(v *listingView, folder, side string) {
 	s.Wrap("", "Your code, and after "+valuesSign+"what each line did in the case "+side+":")
 	column := s.valuesColumn(v)
 	file := ""
