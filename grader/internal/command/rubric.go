@@ -70,7 +70,7 @@ func untaughtWarning(coverage grading.Coverage, op group.Op) string {
 	const format = "No public rule with points has a @mistake tag for %s. Students can lose points that way " +
 		"in %s, and may never have been taught to avoid it. In the level that teaches %s, " + askAdvice +
 		" Or teach each mistake in another public rule with points, and put its tag on that scenario. " +
-		"You can ignore this warning if students have learnt elsewhere to avoid such mistakes."
+		"You can ignore this warning if students have learnt to avoid such mistakes elsewhere."
 
 	var ids, files []string
 	for id, costsIn := range coverage.Leftover {

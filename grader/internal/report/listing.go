@@ -133,13 +133,14 @@ func (v *listingView) StoppedInWords() string {
 }
 
 // loadingNote returns a note if a function of the student's ran while the program was loading, and ""
-// otherwise. That can be a leftover test call or sound work, so the note gives no advice.
+// otherwise. That can be a leftover test call or sound work, so the note is worded for both.
 func loadingNote(p explain.Problem) string {
 	if p.Trace == nil || !p.Trace.RanAtLoad {
 		return ""
 	}
-	return "A function of yours ran while your program was loading, for example in a test call or to fill a " +
-		"table. That is not part of the case, but such code can print, and can change global variables."
+	return "A function of yours ran while your program was loading, for example in a test call or to build a " +
+		"table. Such code can print, and can change global variables. " +
+		"If you wrote a call only to try your code, delete it."
 }
 
 // The layout of a listing in a terminal, in columns.

@@ -32,7 +32,7 @@ type member struct {
 }
 
 // UnknownStrategy is the op of a request for a strategy that does not exist. The main file of every
-// starter answers it with an error that names it, and calls none of the student's code.
+// starter answers it with an error, and calls none of the student's code.
 const UnknownStrategy group.Op = "no-such-strategy"
 
 // EncodeRequest returns the line of JSON for a request with the given id, without a newline.

@@ -80,13 +80,13 @@ public class MusterRecorder {
 
     static void emit(String kind, String place, Collection<String> values) {
         var line = new StringBuilder((isLoading ? "\nmuster-loading\t" : "\nmuster-trace\t") + kind + "\t" + place);
-        values.forEach(value -> line.append('\t').append(value.replaceAll("[\t\r\n]", " ")));
+        values.forEach(value -> line.append('\t').append(value.replace("\t", "\\t").replace("\r", "\\r").replace("\n", "\\n")));
         System.out.println(line);
     }
 
     /**
-     * Reports whether a static initializer is running. At its first event it is near the top of the
-     * stack. Only then is the whole stack searched, which is slow in a deep recursion.
+     * Reports whether a static initializer is running. Searching the whole stack is slow in a deep recursion,
+     * so that is done only if the previous event came from one. At its first event, it is near the top.
      */
     static boolean isInStaticInitializer() {
         final int nearTop = 50;
@@ -202,6 +202,12 @@ public class MusterRecorder {
     /** Inserts the calls into one file. It mentions only variables that the statement itself reads or sets. */
     static class Rewriter extends TreeScanner<Void, Void> {
         record Insertion(long at, String text) {}
+
+        /**
+         * No event can be put into a lambda such as "m -> m.id()" without knowing its type. So a method that
+         * returns one of these types is announced as a declaration too, and is listed where it is mentioned.
+         */
+        static final String FUNCTION_TYPE = "[\\w.]*(Comparator|Function|Operator|Predicate|Supplier|Consumer)(<.*)?";
 
         final String file;
         final CompilationUnitTree unit;
@@ -343,6 +349,9 @@ public class MusterRecorder {
             long first = callsConstructor ? end(statements.remove(0)) : start(method.getBody()) + 1;
 
             announce("function", header, method);
+            if (!wasInMethod && returnType.matches(FUNCTION_TYPE)) {
+                emit("declaration", place(header), List.of("" + line(end(method) - 1), "" + method.getName()));
+            }
             insert(first, event("entered", header, method.getParameters().stream().map(p -> "" + p.getName()).toList()) + ";");
             statements(statements);
 

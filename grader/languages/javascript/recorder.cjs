@@ -13,6 +13,7 @@ const plumbing = process.argv.slice(2); // These files are not recorded.
 const [maxEvents, maxLength, maxElements, maxDepth] = [6000, 400, 40, 6];
 const { exit } = process; // The starter's main.js replaces process.exit.
 let events = 0;
+const lastCalls = new Map(); // It has the number of events at each lambda's last call, so that repeats are skipped.
 
 // Standard output is written at once, since the program may never return to the event loop.
 process.stdout.write = (text) => {
@@ -109,6 +110,11 @@ globalThis.muster$ = {
     record(kind, file, line, describe(variables));
     return true;
   },
+  called(file, line) {
+    const place = `${file}:${line}`;
+    if (lastCalls.get(place) !== events) emit("called", file, line);
+    lastCalls.set(place, events);
+  },
   tested(file, line, variables, value) {
     record(value ? "true" : "false", file, line, describe(variables));
     return value;
@@ -199,8 +205,13 @@ function rewrite(source, file) {
 
   // functions rewrites the functions in an expression, or in code that is not itself recorded.
   function functions(node, isInner) {
-    if (!isFunction(node) || (node.expression && isInner)) {
+    if (!isFunction(node)) {
       return children(node).forEach((child) => functions(child, isInner));
+    }
+    if (node.expression && isInner) {
+      insert(node.body.start, `(muster$.called(${place(node)}),`);
+      children(node).forEach((child) => functions(child, isInner));
+      return insert(node.body.end, ")");
     }
     emit("function", file, node.loc.start.line, node.loc.end.line);
 

@@ -14,6 +14,7 @@ PLUMBING = sys.argv[1:]  # These files are not recorded.
 MAX_EVENTS, MAX_LENGTH, MAX_ELEMENTS, MAX_DEPTH = 6000, 400, 40, 6
 write = sys.stdout.write
 events = 0
+last_calls = {}  # It has the number of events at each lambda's last call, so that repeats are skipped.
 
 
 def emit(kind, file, line, *values):
@@ -118,6 +119,13 @@ class Recorder:
         return True
 
     @staticmethod
+    def called(file, line):
+        if last_calls.get((file, line)) != events:
+            emit("called", file, line)
+        last_calls[file, line] = events
+        return True
+
+    @staticmethod
     def tested(file, line, paths, value):
         result = bool(value)
         record("true" if result else "false", file, line, *describe(paths))
@@ -190,6 +198,12 @@ class Rewriter:
             else:
                 self.functions(child)
 
+    def lambdas(self, tree):
+        for node in ast.walk(tree):
+            if isinstance(node, ast.Lambda):
+                called = self.call("called", node, self.file, node.lineno)
+                node.body = ast.copy_location(ast.BoolOp(ast.And(), [called, node.body]), node.body)
+
     def function(self, node):
         emit("function", self.file, node.lineno, str(node.end_lineno))
         parameters = [p.arg for p in ast.walk(node.args) if isinstance(p, ast.arg) and p.arg != "self"]
@@ -250,6 +264,7 @@ def compile_file(source, path):
         rewriter = Rewriter(file)
         rewriter.declarations(tree)
         rewriter.functions(tree)
+        rewriter.lambdas(tree)
     return compile(ast.fix_missing_locations(tree), path, "exec", dont_inherit=True)
 
 

@@ -1,7 +1,6 @@
 package trace
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"go/ast"
@@ -15,7 +14,6 @@ import (
 	"strings"
 
 	"muster/grader/internal/explain/trace/recorder"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/submission"
 )
 
@@ -28,7 +26,7 @@ const recorderName = "mustertrace"
 func instrument(files submission.Files, names []string, recorderPath string) submission.Files {
 	changed := maps.Clone(files)
 	for _, name := range names {
-		in := &instrumenter{fset: token.NewFileSet(), name: name, source: files[name]}
+		in := &instrumenter{fset: token.NewFileSet(), name: name}
 		file, err := parser.ParseFile(in.fset, name, files[name], 0)
 		// The program has been built, so a file that does not parse is not part of the build.
 		if err != nil || path.Ext(name) != ".go" || isTooDeep(file) {
@@ -40,7 +38,7 @@ func instrument(files submission.Files, names []string, recorderPath string) sub
 		if in.announced != nil {
 			in.insert(file.Name.End(), "; import %s %q", recorderName, recorderPath)
 			announce := fmt.Sprintf("\nvar _ = %s.Announce(%s)\n", recorderName, strings.Join(in.announced, ", "))
-			changed[name] = append(in.apply(), announce...)
+			changed[name] = append(in.apply(files[name]), announce...)
 		}
 	}
 	return changed
@@ -63,7 +61,6 @@ func isTooDeep(file *ast.File) bool {
 type instrumenter struct {
 	fset       *token.FileSet
 	name       string
-	source     []byte
 	insertions []insertion
 	announced  []string          // announced has the arguments for recorder.Announce.
 	wrapped    []*ast.ReturnStmt // wrapped has the statements that record their results.
@@ -75,22 +72,21 @@ type insertion struct {
 }
 
 func (in *instrumenter) insert(at token.Pos, format string, args ...any) {
-	in.insertions = append(in.insertions, insertion{offset: in.offset(at), text: fmt.Sprintf(format, args...)})
+	offset := in.fset.PositionFor(at, false).Offset
+	in.insertions = append(in.insertions, insertion{offset: offset, text: fmt.Sprintf(format, args...)})
 }
 
-func (in *instrumenter) apply() []byte {
+func (in *instrumenter) apply(source []byte) []byte {
 	slices.SortStableFunc(in.insertions, func(a, b insertion) int { return cmp.Compare(a.offset, b.offset) })
 
 	var out []byte
 	copied := 0
 	for _, i := range in.insertions {
-		out = append(append(out, in.source[copied:i.offset]...), i.text...)
+		out = append(append(out, source[copied:i.offset]...), i.text...)
 		copied = i.offset
 	}
-	return append(out, in.source[copied:]...)
+	return append(out, source[copied:]...)
 }
-
-func (in *instrumenter) offset(at token.Pos) int { return in.fset.PositionFor(at, false).Offset }
 
 func (in *instrumenter) line(at token.Pos) int { return in.fset.PositionFor(at, false).Line }
 
@@ -136,7 +132,7 @@ func (in *instrumenter) visit(node ast.Node) bool {
 		}
 		place := in.announce(recorder.Function, n.Pos(), n.End())
 		if n.Name.Name == "init" && n.Recv == nil {
-			in.closuresOfInit(n.Body)
+			in.initFunction(n.Body)
 			return false
 		}
 		in.insert(n.Body.Lbrace+1, "%s;", event(recorder.Entered, place, fieldNames(n.Type.Params)))
@@ -176,19 +172,24 @@ func (in *instrumenter) visit(node ast.Node) bool {
 	return true
 }
 
-// closuresOfInit instruments the function literals in the body of an init function, except the one that
-// comes with the starter. The rest of the body runs before any request.
-func (in *instrumenter) closuresOfInit(body *ast.BlockStmt) {
-	_, file := submission.Go.Function(group.RoundRobin)
-	given := submission.Go.Starter()[file]
-
-	ast.Inspect(body, func(n ast.Node) bool {
-		_, isFunction := n.(*ast.FuncLit)
-		if isFunction && !bytes.Contains(given, in.source[in.offset(n.Pos()):in.offset(n.End())]) {
-			ast.Inspect(n, in.visit)
+// initFunction instruments the body of an init function. Its statements are never part of a case, so it
+// records only that they run, and the closures that they make. It skips the statements with which the
+// starter registers the strategies. Otherwise every program would get the note on loading.
+func (in *instrumenter) initFunction(body *ast.BlockStmt) {
+	for _, s := range body.List {
+		if assignment, ok := s.(*ast.AssignStmt); ok && slices.Contains(targets(assignment.Lhs...), "strategies") {
+			continue
 		}
-		return !isFunction
-	})
+
+		in.insert(s.Pos(), "%s.Loads(%q); ", recorderName, in.place(s.Pos()))
+		ast.Inspect(s, func(n ast.Node) bool {
+			_, isFunction := n.(*ast.FuncLit)
+			if isFunction {
+				ast.Inspect(n, in.visit)
+			}
+			return !isFunction
+		})
+	}
 }
 
 // initializes returns the source code of the event that comes before the initializer of a statement.

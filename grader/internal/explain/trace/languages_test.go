@@ -107,7 +107,7 @@ def decode_subscription(b): » b=[00 01]
     return result, [], None » returns (0, [], None)
 
 %s`,
-		call:      "result = decode_subscription(bytes([1, 2]))",
+		call:      "b = bytes([1, 2])\nresult = decode_subscription(b)",
 		manyCalls: "for _ in range(2000): decode_subscription(bytes([1, 2]))",
 		change:    "decode_subscription(bytes([1, 2])); pos += 1",
 
@@ -132,7 +132,7 @@ function decodeSubscription(b) { » b=[00 01]
 } »
 module.exports = { decodeSubscription };
 %s`,
-		call:      "const result = decodeSubscription(Buffer.from([1, 2]));",
+		call:      "const b = Buffer.from([1, 2]);\nconst result = decodeSubscription(b);",
 		manyCalls: "for (let i = 0; i < 2000; i++) decodeSubscription(Buffer.from([1, 2]));",
 		change:    "decodeSubscription(Buffer.from([1, 2])); pos++;",
 
@@ -161,7 +161,7 @@ class Decode {
     } »
     %s
 }`,
-		call:      "static {\nvar result =\ndecodeSubscription(new byte[] {1, 2});\n}",
+		call:      "static byte[] b = {1, 2};\nstatic {\nint result = 0;\ndecodeSubscription(b);\n}",
 		manyCalls: "static { for (int i = 0; i < 2000; i++) decodeSubscription(new byte[] {1, 2}); }",
 		change:    "static { decodeSubscription(new byte[] {1, 2}); pos++; }",
 
@@ -174,16 +174,20 @@ class Decode {
 func TestRemarksInPython(t *testing.T) {
 	t.Parallel()
 	testRemarks(t, "decode.py", map[string]string{
-		"functions from the start": `def make_reader(): »
+		"functions from the start": `import functools
+
+def make_reader(): »
     pos = 0 »
     def read(b): » b=[00 01]
         if pos > 0: » false: pos=0
             return 1 » never ran
         return 0 » returns 0
+    def unused(): »
+        return 1 » never ran
     return read »
 
 def times(n): »
-    return lambda x: n * x »
+    return functools.partial(lambda a, b: a * b, n) »
 
 def make_table():
     return sorted([0], key=lambda x: x)
@@ -212,8 +216,11 @@ func TestRemarksInJavaScript(t *testing.T) {
 } »
 const reader = makeReader(); »
 
-const times = (n) => (x) => n * x; »
-const double = times(2); »
+const by = {}; »
+function register(n) { »
+  by[n] = (x) => n * x; »
+} »
+register(2);
 
 const table = [0] »
   .map((x) => { »
@@ -225,7 +232,7 @@ module.exports = { »
     return 1; » never ran
   }, »
   decodeSubscription(b) { » b=[00 01]
-    const version = double(table[reader.int8(b)]); » version=0
+    const version = by[2](table[reader.int8(b)]); » version=0
     return { version, topics: [], userData: null }; » returns {version: 0, topics: [], userData: null}
   }, »
 }; »
@@ -289,17 +296,24 @@ class Decode {
         return x -> n * x; »
     } »
 
-    static int[] makeTable() {
-        return new int[] {0};
+    static int[] makeTable(int depth) {
+        return depth == 0 ? new int[] {0} : makeTable(depth - 1);
     }
 
     static ToIntFunction<byte[]> read = makeReader(); »
     static IntUnaryOperator twice = times(2); »
-    static int[] table = makeTable(); »
+    static int[] table = makeTable(100); »
 
     static Subscription decodeSubscription(byte[] b) { » b=[00 01]
         int v = twice.applyAsInt(table[read.applyAsInt(b)]); » v=0
         return new Subscription(v, List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+
+		"a line break in a name": `class Decode {
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        String name = "a" + (char) 10; » name="a\n"
+        return new Subscription(0, java.util.List.of(), null); » returns {version: 0, topics: [], userData: null}
     } »
 }`,
 

@@ -3,8 +3,8 @@ package trace
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -39,10 +39,17 @@ func (r *recording) listing() []Line {
 	for _, visit := range r.visits {
 		if visit.Request == r.requests-1 {
 			r.byLine[visit.place] = append(r.byLine[visit.place], visit)
+			r.ran[visit.place.File] = append(r.ran[visit.place.File], visit.place.Line)
 			if !slices.Contains(files, visit.place.File) {
 				files = append(files, visit.place.File)
 			}
 		}
+	}
+	if files == nil {
+		return nil
+	}
+	for _, lines := range r.ran {
+		slices.Sort(lines)
 	}
 
 	others := without(slices.Sorted(maps.Keys(r.source)), files)
@@ -65,7 +72,7 @@ func (r *recording) listing() []Line {
 type block struct {
 	first   text.Place
 	last    int
-	names   []string // names has the names whose mention shows the block.
+	names   []string // names has the names that a declaration declares or changes.
 	isShown bool
 }
 
@@ -74,9 +81,9 @@ type block struct {
 func (r *recording) blocks(file string) []block {
 	var blocks []block
 	for at := (text.Place{File: file, Line: 1}); at.Line <= len(r.source[file]); at.Line++ {
-		b := block{first: at, last: max(r.declarations[at], r.functions[at])}
+		b := block{first: at, last: max(r.declarations[at], r.functions[at]), names: r.declared[at]}
 		if b.last > 0 {
-			b.names, b.isShown = r.namesOf(b), r.lastVisited(b) > 0
+			b.isShown = r.hasRun(b)
 			blocks = append(blocks, b)
 			at.Line = b.last
 		}
@@ -84,37 +91,15 @@ func (r *recording) blocks(file string) []block {
 	return blocks
 }
 
-// functionName matches the name in the first line of a function, as in "def f(" or "const f =".
-var functionName = regexp.MustCompile(`[\w$]+ *[(=]`)
-
-// namesOf returns the names whose mention shows a block. A declaration has the names that it declares or
-// changes, unless it is a test call: its result may well have the name of a local variable. A function
-// has its name only if it returned a closure while the program was loading. That closure may be a
-// lambda, which has no events to show that it ran.
-func (r *recording) namesOf(b block) []string {
-	if r.language.CallsFunction([]byte(r.text(b))) {
-		return nil
-	}
-	if names := r.declared[b.first]; names != nil {
-		return names
-	}
-
-	for at := b.first; b.contains(at); at.Line++ {
-		if r.returnedClosure[at] {
-			header, _ := r.code(b.first)
-			return []string{strings.TrimRight(functionName.FindString(header), " (=")}
-		}
-	}
-	return nil
-}
-
-// text returns the source code of a block.
-func (r *recording) text(b block) string {
-	return strings.Join(r.source[b.first.File][b.first.Line-1:b.last], "\n")
-}
-
 func (b block) contains(at text.Place) bool {
 	return at.File == b.first.File && b.first.Line <= at.Line && at.Line <= b.last
+}
+
+// hasRun reports whether any line of a block ran during the last request.
+func (r *recording) hasRun(b block) bool {
+	lines := r.ran[b.first.File]
+	i, _ := slices.BinarySearch(lines, b.first.Line)
+	return i < len(lines) && lines[i] <= b.last
 }
 
 // lastVisited returns the highest line of a block that has a visit, or 0.
@@ -133,7 +118,6 @@ func (r *recording) showMentioned(blocks []block) {
 	// Declarations can mention other declarations. Such chains are followed for maxSteps steps.
 	const maxSteps = 3
 
-	isSeparator := func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) && c != '_' && c != '$' }
 	mentioned := map[string]bool{}
 	isMentioned := func(name string) bool { return mentioned[name] }
 
@@ -141,12 +125,19 @@ func (r *recording) showMentioned(blocks []block) {
 		for i, b := range blocks {
 			if b.isShown || slices.ContainsFunc(b.names, isMentioned) {
 				blocks[i].isShown = true
-				for word := range strings.FieldsFuncSeq(r.text(b), isSeparator) {
+				code := strings.Join(r.source[b.first.File][b.first.Line-1:b.last], "\n")
+				for word := range words(code) {
 					mentioned[word] = true
 				}
 			}
 		}
 	}
+}
+
+// words yields the names, keywords and numbers in some code.
+func words(code string) iter.Seq[string] {
+	isSeparator := func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) && c != '_' && c != '$' }
+	return strings.FieldsFuncSeq(code, isSeparator)
 }
 
 // untilCrash cuts off a function after the last line that ran, if the program crashed in that
@@ -188,33 +179,37 @@ func (r *recording) code(at text.Place) (code string, indent int) {
 	return strings.TrimSpace(line), len(line) - len(strings.TrimLeft(line, " "))
 }
 
-// neverRan returns the numbers of the lines in a block that are called "never ran". A statement without
-// a visit is among them if it is in a function that has a visit further up. That excludes a function in
-// which only a closure ran, since its own lines ran before the case.
+// neverRan reports for each line number of a block whether the line is called "never ran". That takes a
+// statement without a visit, in one of these functions:
+//
+//   - a function that has a visit of its own further up;
+//   - a function of which nothing ran, in a block of which something did.
+//
+// A function of which only a closure ran is neither. Its own lines ran before the case.
 func (r *recording) neverRan(b block) map[int]bool {
-	if r.stopped || r.lastVisited(b) == 0 {
+	if r.stopped || !r.hasRun(b) {
 		return nil
 	}
 
 	lines := map[int]bool{}
-	var ends []int // ends has the last line of each function around the current line, outermost first.
-	until := 0     // Up to this line, a statement without a visit never ran.
+	var around []block // around has the functions that contain the current line, outermost first.
+	until := 0         // until is the last line of the functions so far that are of either kind.
 	for at := b.first; b.contains(at); at.Line++ {
 		_, isStatement := r.statements[at]
 		lines[at.Line] = isStatement && r.byLine[at] == nil && at.Line <= until
 
-		for len(ends) > 0 && ends[len(ends)-1] < at.Line {
-			ends = ends[:len(ends)-1]
+		for len(around) > 0 && !around[len(around)-1].contains(at) {
+			around = around[:len(around)-1]
 		}
 		if last, isFunction := r.functions[at]; isFunction {
-			// A declaration, such as that of an object, can have methods that ran and others that did not.
-			if len(ends) == 0 && r.lastVisited(block{first: at, last: min(last, b.last)}) == 0 {
-				until = max(until, last)
-			}
-			ends = append(ends, last)
+			around = append(around, block{first: at, last: last})
 		}
-		if len(ends) > 0 && r.byLine[at] != nil {
-			until = max(until, ends[len(ends)-1])
+		if len(around) == 0 {
+			continue
+		}
+
+		if innermost := around[len(around)-1]; r.byLine[at] != nil || !r.hasRun(innermost) {
+			until = max(until, innermost.last)
 		}
 	}
 	return lines

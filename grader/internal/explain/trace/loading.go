@@ -2,7 +2,6 @@ package trace
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"muster/grader/internal/explain/trace/recorder"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -21,7 +21,7 @@ import (
 
 // record runs the recorded program on a case, and returns an output for each of the case's requests.
 // The events of loading begin with recorder.LoadingPrefix, unless the program has a main file of its
-// own, or one that no longer refuses the sentinel.
+// own, or one with which the sentinel does not work.
 func record(
 	ctx context.Context, p *student.Program, limits student.Limits, c *counterexample.Case,
 ) ([]student.Output, error) {
@@ -30,48 +30,65 @@ func record(
 		return p.RunOnce(ctx, limits, c.Conversation())
 	}
 
-	sentinel := []group.Request{{Op: student.UnknownStrategy}}
-	outputs, err := p.RunOnce(ctx, limits, slices.Concat(sentinel, c.Conversation()))
+	// The main file may have been edited. A second sentinel shows whether it calls the student's code.
+	sentinel := group.Request{Op: student.UnknownStrategy}
+	outputs, err := p.RunOnce(ctx, limits, append([]group.Request{sentinel, sentinel}, c.Conversation()...))
 	if err != nil {
 		return nil, err
 	}
+	first, second, outputs := outputs[0], outputs[1], outputs[2:]
+	if second.Answer != nil && !strings.Contains(second.Printed, recorder.Prefix) {
+		return withLoading(first, outputs), nil
+	}
 
-	loading, outputs := outputs[0], outputs[1:]
-	if !refusesSentinel(loading) {
-		// Without an answer, the output can have events of the case too. So it takes a run without
-		// the case to show that loading uses up the recording.
-		alone, err := p.RunOnce(ctx, limits, sentinel)
-		if err != nil {
-			return nil, err
+	// Either the sentinel does not work, or loading has used up the recording. If the main file skips
+	// the sentinel, the case may have used it up instead, so it takes a run without the case to tell.
+	alone, err := p.RunOnce(ctx, limits, []group.Request{sentinel})
+	if err != nil {
+		return nil, err
+	}
+	if strings.Contains(alone[0].Printed, "\t"+recorder.Stopped+"\t") {
+		return withLoading(alone[0], outputs), nil
+	}
+	return p.RunOnce(ctx, limits, c.Conversation())
+}
+
+// withLoading marks the events of loading as such, and puts them in front of the first output.
+func withLoading(loading student.Output, outputs []student.Output) []student.Output {
+	marked := strings.ReplaceAll(loading.Printed, recorder.Prefix, recorder.LoadingPrefix)
+	outputs[0].Printed = marked + "\n" + outputs[0].Printed
+	return outputs
+}
+
+// dropTestCalls keeps a file's test calls and their data out of the listing. A test call is a line
+// outside of all functions that calls a function of the exercise. The listing shows each declaration whose
+// name it mentions, and in "result = assign_range(topics, members)" all three may be local names too.
+func (r *recording) dropTestCalls(l submission.Language, file string) {
+	var declarations []text.Place
+	inTestCall := map[string]bool{}
+	for at := (text.Place{File: file, Line: 1}); at.Line <= len(r.source[file]); at.Line++ {
+		if last, isFunction := r.functions[at]; isFunction {
+			at.Line = last
+			continue
 		}
-		if loading = alone[0]; !isUsedUp(loading) {
-			return p.RunOnce(ctx, limits, c.Conversation())
+		if r.declared[at] != nil {
+			declarations = append(declarations, at)
+		}
+
+		code, _ := r.code(at)
+		if !l.CallsFunction([]byte(code)) {
+			continue
+		}
+		for word := range words(code) {
+			inTestCall[word] = true
+		}
+		// The call can be a later line of a declaration, such as a static block in Java.
+		if n := len(declarations); n > 0 && at.Line <= r.declarations[declarations[n-1]] {
+			delete(r.declared, declarations[n-1])
 		}
 	}
 
-	marked := strings.ReplaceAll(loading.Printed, recorder.Prefix, recorder.LoadingPrefix)
-	outputs[0].Printed = marked + "\n" + outputs[0].Printed
-	return outputs, nil
-}
-
-// refusesSentinel reports whether the answer is an error that names the sentinel's strategy. Any other
-// error may come from the student's assignor.
-func refusesSentinel(o student.Output) bool {
-	return o.Answer != nil && strings.Contains(o.Answer.Refusal, string(student.UnknownStrategy))
-}
-
-// isUsedUp reports whether the recorder has ended the program.
-func isUsedUp(o student.Output) bool {
-	return strings.Contains(o.Printed, "\t"+recorder.Stopped+"\t")
-}
-
-// functionValue matches a function in a value, as the recorders of Python, JavaScript and Java show it.
-var functionValue = regexp.MustCompile(`\b(function|lambda)\b`)
-
-// addLoading takes note of an event from while the program was loading.
-func (r *recording) addLoading(kind string, at text.Place, values []string) {
-	r.ranAtLoad = true
-	if kind == recorder.Returns && slices.ContainsFunc(values, functionValue.MatchString) {
-		r.returnedClosure[at] = true
+	for _, at := range declarations {
+		r.declared[at] = slices.DeleteFunc(r.declared[at], func(name string) bool { return inTestCall[name] })
 	}
 }

@@ -75,7 +75,7 @@ type loadingTest struct {
 
 	// decoder is annotated, and has a %s where the next three fields can stand.
 	decoder   string
-	call      string // call stores its result under a name that the decoder uses too.
+	call      string // call declares names that the decoder uses too.
 	manyCalls string // manyCalls uses up the recording.
 	change    string // change changes the decoder's answer through a global variable.
 
@@ -147,7 +147,7 @@ func DecodeSubscription(b []byte) (result Subscription, _ error) { » b=[00 01]
 	return result, nil » returns {Version: 0, Topics: nil, UserData: nil}, nil
 } »
 %s`,
-		call:      "var result, _ = DecodeSubscription([]byte{1, 2})",
+		call:      "var b = []byte{1, 2}\nvar result, _ = DecodeSubscription(b)",
 		manyCalls: "var _ = func() int { for range 2000 { DecodeSubscription([]byte{1, 2}) }; return 0 }()",
 		change:    "func init() { DecodeSubscription([]byte{1, 2}); pos++ }",
 
@@ -259,12 +259,44 @@ func DecodeSubscription(b []byte) (s Subscription, _ error) { » b=[00 01]
 	})
 }
 
-// The starter's init function makes a closure too, but that is not the student's code.
-func TestStartersClosureIsNotRecorded(t *testing.T) {
-	const name, closure = "strategies.go", "{\n\t\treturn AssignRoundRobin(topics, members)\n\t}"
+// The starter's own init function gets no note; see "no call" in loadingTest.
+func TestInitFunctionGetsTheNote(t *testing.T) {
+	t.Parallel()
+	const source = goHeader + `
+func init() { println("hello") }
 
-	changed := instrument(submission.Go.Starter(), []string{name}, "m/recorder")[name]
-	if !strings.Contains(string(changed), closure) {
-		t.Errorf("got:\n%s", changed)
+func DecodeSubscription([]byte) (s Subscription, _ error) { » ran
+	return » ran
+} »`
+	trace := traceOf(t, gradertest.Tree{"decode.go": source})
+	checkListing(t, trace, source)
+	if !trace.RanAtLoad {
+		t.Error("RanAtLoad is false")
 	}
+}
+
+// The loop of the case uses up the recording, and a test call must not take the blame.
+func TestEndlessLoopAfterATestCall(t *testing.T) {
+	t.Parallel()
+	source := goDecoder + "var _, _ = DecodeSubscription([]byte{0, 0})"
+	if got := listings(t, "decode.go", source)[2]; got != "stopped" {
+		t.Errorf("got %q", got)
+	}
+}
+
+// With a main file of its own, a program's answer comes out in the middle of a statement.
+func TestWritingTheAnswerIsNoPanic(t *testing.T) {
+	t.Parallel()
+	const source = `package main
+
+import "fmt"
+
+func main() { » ran
+	if _, err := fmt.Println(answer); err != nil { » ran
+		panic(err) » never ran
+	} »
+} »
+
+const answer = ` + "`" + `{"id":1,"version":0,"topics":[],"userData":null}` + "` »"
+	checkListing(t, traceOf(t, gradertest.Tree{"main.go": source}), source)
 }

@@ -72,12 +72,16 @@ func Run(ctx context.Context, program *student.Program, limits student.Limits, c
 	}
 
 	t, err := run(ctx, program, limits, c)
+	usedUp, isUsedUp := errors.AsType[usedUpAtLoad](err)
+
 	var failure string
 	switch {
 	case errors.Is(err, errOtherAnswer):
 		failure = "Your code is not shown, because it gave another answer while it was being recorded."
-	case errors.Is(err, errUsedUpAtLoad):
-		failure = "Your code is not shown, because the recording was used up while your program was loading."
+	case isUsedUp:
+		const format = "Your code is not shown, because the recording was used up while your program was loading. " +
+			"It stops at %s. The usual cause is a loop with many test calls, or one that never ends."
+		failure = fmt.Sprintf(format, text.EscapeLine(usedUp.at.String()))
 	case err != nil:
 		failure = "The grader could not record your code on this case."
 	case len(t.Listing) > maxLines:
@@ -90,10 +94,12 @@ func Run(ctx context.Context, program *student.Program, limits student.Limits, c
 	return &Trace{Failure: failure, RanAtLoad: t.RanAtLoad}
 }
 
-var (
-	errOtherAnswer  = errors.New("the recorded run has another answer")
-	errUsedUpAtLoad = errors.New("loading has used up the recording")
-)
+var errOtherAnswer = errors.New("the recorded run has another answer")
+
+// usedUpAtLoad is the error for a recording that stops at a line before the case begins.
+type usedUpAtLoad struct{ at text.Place }
+
+func (usedUpAtLoad) Error() string { return "loading has used up the recording" }
 
 // run returns the trace of a run that ends with the case's answer. A nondeterministic program may
 // need several tries. With an error, the trace has only RanAtLoad.
@@ -126,12 +132,16 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 
 		hideInstanceIDs(program.Language, own, outputs)
 		r := newRecording(own, c.Request, outputs)
-		r.language, t.RanAtLoad = program.Language, r.ranAtLoad
+		t.RanAtLoad = r.lastAtLoad.IsKnown()
 		switch {
-		case r.stopped && r.ranAtLoad && len(r.visits) == 0:
-			return t, errUsedUpAtLoad
+		case r.stopped && t.RanAtLoad && len(r.visits) == 0:
+			return t, usedUpAtLoad{at: r.lastAtLoad}
 		case len(r.functions) == 0:
 			return t, errors.New("the recorder has not started")
+		case t.RanAtLoad:
+			for file := range own {
+				r.dropTestCalls(program.Language, file)
+			}
 		}
 
 		// A run without an answer counts as stopped if the original case timed out too. A recorded
@@ -145,6 +155,8 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		}
 		switch {
 		case r.stopped:
+		case program.Language == submission.Go && answer != nil && recordsMain(program, own):
+			// The statements that write the answer have not ended either, and they do not panic.
 		case program.Language == submission.Go && (answer != nil || c.Got.HasCause(group.Panicked)):
 			r.markInterrupted("panics") // A program that still answers has recovered.
 		case program.Language == submission.Go, r.crash != nil && !r.crash.Place.IsKnown():
@@ -160,6 +172,12 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		}
 	}
 	return t, errOtherAnswer
+}
+
+// recordsMain reports whether the code that reads requests and writes answers is among the recorded files.
+func recordsMain(p *student.Program, own submission.Files) bool {
+	_, isRecorded := own[path.Join(p.MainPackage, p.Language.MainFile())]
+	return isRecorded || !p.UsesStarter()
 }
 
 var (

@@ -45,8 +45,7 @@ type Visit struct {
 // A recording holds the information parsed from the events of one run.
 type recording struct {
 	// source has the lines of each file, by file name.
-	source   map[string][]string
-	language submission.Language
+	source map[string][]string
 
 	// These four maps record where each function, statement, docstring and declaration ends. The key
 	// is its first line, and the value is the number of its last line.
@@ -70,13 +69,16 @@ type recording struct {
 	// byLine has the visits of each line during the last request. The method listing sets it.
 	byLine map[text.Place][]Visit
 
-	// returnedClosure has the lines that returned a function while the program was loading.
-	returnedClosure map[text.Place]bool
+	// ran has the numbers of the lines that ran during the last request, by file name. Parsing adds the
+	// lambdas that were called. The method listing adds the visits, and sorts the numbers.
+	ran map[string][]int
 
-	visits    []Visit
-	requests  int
-	stopped   bool
-	ranAtLoad bool
+	// lastAtLoad is the last line that ran while the program was loading, or the zero Place.
+	lastAtLoad text.Place
+
+	visits   []Visit
+	requests int
+	stopped  bool
 }
 
 // A program can print anything, including lines that look like events, and the grader parses them
@@ -100,9 +102,8 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 		declarations: map[text.Place]int{},
 		declared:     map[text.Place][]string{},
 		callers:      map[text.Place][]string{},
+		ran:          map[string][]int{},
 		requests:     len(outputs),
-
-		returnedClosure: map[text.Place]bool{},
 	}
 	for name, content := range files {
 		r.source[name] = strings.Split(string(content), "\n")
@@ -183,8 +184,12 @@ func (r *recording) add(request int, isLoading bool, kind string, at text.Place,
 		r.extend(r.declarations, at, values[:1])
 		r.declared[at] = append(r.declared[at], values[1:]...)
 
+	case kind == recorder.Called:
+		if !isLoading && request == r.requests-1 {
+			r.ran[at.File] = append(r.ran[at.File], at.Line)
+		}
 	case isLoading:
-		r.addLoading(kind, at, values)
+		r.lastAtLoad = at
 
 	case kind == recorder.Initializes:
 		visit := r.newVisit(request, recorder.Began, at, values, values)
@@ -207,8 +212,9 @@ func (r *recording) add(request int, isLoading bool, kind string, at text.Place,
 	}
 }
 
-// endInitializer removes the latest visit of an initializer at a place, if there is one. Such a visit
-// stays only if the initializer is interrupted. Otherwise the rest of its statement describes the line.
+// endInitializer removes the latest visit of an initializer at a place, since the rest of the statement
+// describes the line after a success. A loop calls for this at each iteration, so it can also remove a
+// failure that the program has caught earlier. That leaves a visit out, but makes no false one.
 func (r *recording) endInitializer(at text.Place) {
 	for i := len(r.visits) - 1; i >= 0; i-- {
 		if r.visits[i].isInitializer && r.visits[i].place == at {

@@ -38,10 +38,14 @@ const (
 	Reached = "reached"
 
 	// Initializes says that the initializer of an if, a for or a switch is about to run. The values are
-	// its operands. Unless it throws, the same line then has a Began, an Entered or, failing those, an
-	// Initialized event. These two kinds leave no step then, so they do not count towards MaxEvents.
+	// its operands. If the initializer succeeds, its line has a Began or an Entered event, or for a switch
+	// an Initialized event. A success makes no visit, so these two kinds do not count towards MaxEvents.
 	Initializes = "initializes"
 	Initialized = "initialized"
+
+	// Called says that a lambda without events of its own is called. It makes no visit, and does not count
+	// towards MaxEvents either. It only shows that the function which has made the lambda is to be listed.
+	Called = "called"
 
 	Ended   = "ended"   // A statement has run. The values are the variables it may have changed.
 	True    = "true"    // A condition is true. The values are its operands.
@@ -96,6 +100,11 @@ func Event(kind, place string, variables ...any) bool {
 	// Start with a newline, in case the program has printed an unfinished line.
 	fmt.Print("\n" + strings.Join(fields, "\t") + "\n")
 	return true
+}
+
+// Loads prints an event for an init function, which runs only while the program is loading.
+func Loads(place string) {
+	fmt.Print("\n" + LoadingPrefix + "\t" + Reached + "\t" + place + "\n")
 }
 
 // Returned records the results of a function.
