@@ -107,7 +107,7 @@ def decode_subscription(b): » b=[00 01]
     return result, [], None » returns (0, [], None)
 
 %s`,
-		call:      "b = bytes([1, 2])\nresult = decode_subscription(b)",
+		call:      "b = bytes([1, 2])\nresult = decode_subscription(b[pos:])",
 		manyCalls: "for _ in range(2000): decode_subscription(bytes([1, 2]))",
 		change:    "decode_subscription(bytes([1, 2])); pos += 1",
 

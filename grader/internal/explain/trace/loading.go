@@ -63,12 +63,13 @@ func withLoading(loading student.Output, outputs []student.Output) []student.Out
 // dropTestCalls keeps a file's test calls and their data out of the listing. A test call is a line
 // outside of all functions that calls a function of the exercise. The listing shows each declaration whose
 // name it mentions, and in "result = assign_range(topics, members)" all three may be local names too.
+// Only what is declared below the last function counts as data, since a test call can also use real globals.
 func (r *recording) dropTestCalls(l submission.Language, file string) {
 	var declarations []text.Place
 	inTestCall := map[string]bool{}
 	for at := (text.Place{File: file, Line: 1}); at.Line <= len(r.source[file]); at.Line++ {
 		if last, isFunction := r.functions[at]; isFunction {
-			at.Line = last
+			at.Line, declarations = last, nil
 			continue
 		}
 		if r.declared[at] != nil {
