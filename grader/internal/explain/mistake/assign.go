@@ -242,6 +242,7 @@ var assignorMistakes = []Mistake{
 		Variants: []reference.Knobs{
 			{RangeLength: reference.RoundSteps},
 			{RangeLength: reference.FloorSteps},
+			{RangeLength: reference.CeilSteps},
 		},
 	},
 	{

@@ -87,6 +87,36 @@ func TestSmallGroupsProveNoGeneralClaim(t *testing.T) {
 	}
 }
 
+// Giving partition p to member p*m/n rounds each cut up, but not the size of each share.
+func TestCutsThatAreRoundedUp(t *testing.T) {
+	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
+		assignment := group.Assignment{}
+		subscribers := map[string][]string{}
+		for _, m := range reference.SortMembers(req.Members) {
+			assignment[m.ID] = map[string][]int32{}
+			for _, topic := range m.Topics {
+				subscribers[topic] = append(subscribers[topic], m.ID)
+			}
+		}
+
+		for _, topic := range req.Topics {
+			ids := slices.Compact(subscribers[topic.Name])
+			if len(ids) == 0 {
+				continue
+			}
+			for p := range topic.Partitions {
+				owned := assignment[ids[int(p)*len(ids)/int(topic.Partitions)]]
+				owned[topic.Name] = append(owned[topic.Name], p)
+			}
+		}
+		return group.Answer{Assignment: assignment}
+	})
+
+	if got := diagnose(t, program, group.Assign); !slices.Equal(got, []string{"fractional-ranges"}) {
+		t.Errorf("named %q", got)
+	}
+}
+
 func TestOneMapForAllMembers(t *testing.T) {
 	program := gradertest.LeaderFunc(func(req group.Request) group.Answer {
 		answer := correct(req)

@@ -17,6 +17,7 @@ const (
 	DealtWithinTopic                    // There are no ranges: partition p goes to member p mod m.
 	FloorSteps                          // Range i ends at n*(i+1)/m, rounded down.
 	RoundSteps                          // Range i ends at n*(i+1)/m, rounded to the nearest integer.
+	CeilSteps                           // Range i ends at n*(i+1)/m, rounded up: partition p goes to member p*m/n.
 	FirstTakesAll                       // The first member gets all partitions.
 	LastTakesAll                        // The last member gets all partitions.
 	EachTakesAll                        // Every member gets all partitions.
@@ -117,6 +118,8 @@ func (k *Knobs) length(n, m, i, extra int) int {
 		return n*(i+1)/m - n*i/m
 	case k.RangeLength == RoundSteps:
 		return (2*n*(i+1)+m)/(2*m) - (2*n*i+m)/(2*m)
+	case k.RangeLength == CeilSteps:
+		return (n*(i+1)+m-1)/m - (n*i+m-1)/m
 	}
 	return quotient
 }
