@@ -26,6 +26,12 @@ public class MusterRecorder {
     static int events;
     static boolean isLoading; // It is true if the latest event came from the initialization of a class.
 
+    /** An event that says where a function, a statement or a declaration is. */
+    record Announcement(String kind, String place, List<String> values) {}
+
+    /** These wait until the rewritten code has compiled, since they tell the grader that recording has started. */
+    static final List<Announcement> announcements = new ArrayList<>();
+
     /** What the rewritten code calls. It can be imported from any package, unlike this class. */
     static final String BRIDGE = """
         package muster;
@@ -34,9 +40,6 @@ public class MusterRecorder {
             public static boolean event(String kind, String place, Object... variables) {
                 sink.accept(new String[] {kind, place}, variables);
                 return true;
-            }
-            public static boolean tested(String place, boolean result, Object... variables) {
-                return event(String.valueOf(result), place, variables) && result;
             }
         }""";
 
@@ -60,6 +63,7 @@ public class MusterRecorder {
         if (!compiler.getTask(null, null, null, options, null, rewritten).call()) {
             System.exit(1);
         }
+        announcements.forEach(a -> emit(a.kind(), a.place(), a.values()));
 
         var loader = new URLClassLoader(new URL[] {Path.of(args[1]).toUri().toURL()}, null);
         BiConsumer<String[], Object[]> sink = (event, variables) -> record(event[0], event[1], variables);
@@ -244,7 +248,11 @@ public class MusterRecorder {
         String place(Tree tree) { return file + "\t" + line(start(tree)); }
 
         void announce(String kind, Tree first, Tree last) {
-            emit(kind, place(first), List.of(String.valueOf(line(end(last) - 1))));
+            announce(kind, first, List.of(String.valueOf(line(end(last) - 1))));
+        }
+
+        void announce(String kind, Tree first, List<String> values) {
+            announcements.add(new Announcement(kind, place(first), values));
         }
 
         String event(String kind, Tree at, Collection<String> paths) {
@@ -317,7 +325,7 @@ public class MusterRecorder {
         public Void visitClass(ClassTree type, Void none) {
             for (Tree member : type.getMembers()) {
                 if (!inMethod && member instanceof VariableTree field && end(field) > 0) {
-                    emit("declaration", place(field), List.of("" + line(end(field) - 1), "" + field.getName()));
+                    announce("declaration", field, List.of("" + line(end(field) - 1), "" + field.getName()));
                 } else if (!inMethod && member instanceof BlockTree block) {
                     var values = new ArrayList<>(List.of("" + line(end(block) - 1)));
                     new TreeScanner<Void, Void>() {
@@ -327,7 +335,7 @@ public class MusterRecorder {
                             return null;
                         }
                     }.scan(block, null);
-                    emit("declaration", place(block), values);
+                    announce("declaration", block, values);
                 }
             }
             return super.visitClass(type, none);
@@ -350,7 +358,7 @@ public class MusterRecorder {
 
             announce("function", header, method);
             if (!wasInMethod && returnType.matches(FUNCTION_TYPE)) {
-                emit("declaration", place(header), List.of("" + line(end(method) - 1), "" + method.getName()));
+                announce("declaration", header, List.of("" + line(end(method) - 1), "" + method.getName()));
             }
             insert(first, event("entered", header, method.getParameters().stream().map(p -> "" + p.getName()).toList()) + ";");
             statements(statements);
@@ -429,7 +437,15 @@ public class MusterRecorder {
             return null;
         }
 
-        /** Returns false for a condition that has to stay as it is, since the compiler draws conclusions from it. */
+        /**
+         * Records a condition. It returns false for one that has to stay as it is, since the compiler draws
+         * conclusions from it.
+         *
+         * <p>A condition c becomes {@code (began || true) && ((c) && (wasTrue || true) || wasFalse && false)},
+         * in which the three names stand for events. The constants preserve definite assignment (Java Language
+         * Specification, 16.1): they show the compiler that the whole is true only if c is true, and false only
+         * if c is false. So after {@code if (a || (n = read()) < 0) return;} it still knows that n has a value.
+         */
         boolean condition(Tree statement, ExpressionTree test) {
             if (test instanceof ParenthesizedTree parentheses) {
                 test = parentheses.getExpression();
@@ -438,10 +454,15 @@ public class MusterRecorder {
                 return false;
             }
 
+            Set<String> read = readBy(test);
+            String began = event("began", statement, read);
+            String wasTrue = event("true", statement, read);
+            String wasFalse = event("false", statement, read);
+
             announce("statement", statement, test);
-            insert(start(test), event("began", statement, readBy(test)) + "&&muster.Recorder.tested(\"" + place(statement) + "\",");
+            insert(start(test), "(" + began + " || true) && ((");
             scan(test, null);
-            insert(end(test), arguments(readBy(test)) + ")");
+            insert(end(test), ") && (" + wasTrue + " || true) || " + wasFalse + " && false)");
             return true;
         }
 

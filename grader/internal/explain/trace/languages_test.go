@@ -310,6 +310,29 @@ class Decode {
     } »
 }`,
 
+		"variables that are first assigned in a condition": `import java.util.List;
+
+class Decode {
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        int i = 0, inIf, inWhile, inFor, inDo, afterAnd; » i=0
+        final int afterOr; » ran
+        if ((inIf = b[0]) < 0) » false: b=[00 01]
+            return null; » never ran
+        while ((inWhile = i) < 1) » true: i=0 | false: i=1
+            i += inWhile + 1; » i=1
+        for (; (inFor = i) < 2; i += inFor) {} » true: i=1 | false: i=2
+        do { »
+            i++; » i=3
+        } while ((inDo = i) < 3); » false: i=3
+        if (i > 0 && (afterAnd = i) > 0 && afterAnd < 9) » true: i=3
+            i += afterAnd; » i=6
+        if (i < 0 || (afterOr = i) < 0) » false: i=6
+            return null; » never ran
+        int[] all = {inIf, inWhile, inFor, inDo, afterOr}; » all=[0, 1, 2, 3, 6]
+        return new Subscription(0, List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+
 		"a line break in a name": `class Decode {
     static Subscription decodeSubscription(byte[] b) { » b=[00 01]
         String name = "a" + (char) 10; » name="a\n"
@@ -349,4 +372,20 @@ class Decode {
     } »
 }`,
 	})
+}
+
+// Once the loop's condition is recorded, it is no constant, and the compiler misses a return statement.
+func TestRewrittenJavaDoesNotCompile(t *testing.T) {
+	t.Parallel()
+	trace := traceOf(t, gradertest.Tree{"Decode.java": `class Decode {
+    static Subscription decodeSubscription(byte[] b) {
+        while (1 < 2) {
+            return new Subscription(0, java.util.List.of(), null);
+        }
+    }
+}`})
+
+	if want := "The grader could not record your code on this case."; trace.Failure != want {
+		t.Errorf("Failure is %q, want %q", trace.Failure, want)
+	}
 }
