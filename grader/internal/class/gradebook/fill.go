@@ -29,6 +29,12 @@ func (b *Book) scoreOf(g Grade) float64 {
 	return math.Round(unit*b.maximum*float64(g.Points)/float64(g.Of)) / unit
 }
 
+// isScoreOf reports whether the text of a cell is the score that a graded upload earns.
+func (b *Book) isScoreOf(score string, g Grade) bool {
+	number, ok := ParseNumber(score)
+	return ok && number == b.scoreOf(g)
+}
+
 // Outcome says what Fill has done. Its texts are safe to print.
 type Outcome struct {
 	Column string `json:"column"`
@@ -58,7 +64,7 @@ type Outcome struct {
 	NotLowered []Remark `json:"notLowered"`
 
 	// Kept lists all other cells that were left unchanged and that either contain a value or are
-	// locked.
+	// locked. Those whose program earns something else come first, since they may need a decision.
 	Kept []Remark `json:"kept"`
 
 	// LeftOut lists the cells that stay empty. Missing is the subset for which no upload was found.
@@ -85,6 +91,9 @@ type filling struct {
 	Outcome
 	changed []cell
 	next    History
+
+	// differing has the kept cells whose program earns something else. Fill puts them in front of Kept.
+	differing []Remark
 }
 
 // Fill enters grades, which are keyed by the names of their uploads. It returns the content of the
@@ -116,6 +125,8 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 			f.leaveEmpty(row, b.claims[i])
 		}
 	}
+
+	f.Kept = slices.Concat(f.differing, f.Kept)
 	return b.with(f.changed), &f.Outcome, f.next
 }
 
@@ -188,6 +199,9 @@ func (f *filling) keep(row []cell, g Grade, claims []string) {
 	}
 
 	list := &f.Kept
+	if g.Of > 0 && !f.isScoreOf(old, g) {
+		list = &f.differing
+	}
 	if f.isLocked(row) {
 		old, why = cmp.Or(old, "empty"), "Moodle has locked it; "+why
 	} else if g.Of > 0 {

@@ -206,6 +206,25 @@ func TestOldGrades(t *testing.T) {
 	}
 }
 
+// A platform has entered 0 for everybody who missed the deadline, and Finn's late program is correct.
+func TestKeptBeginsWithScoresThatDiffer(t *testing.T) {
+	const file = "id,lab\nann,0.00\nbob,0.00\ncem,EX\ndora,80.00\neve,90\nfinn,0.00\n"
+	class := folders("bob", "cem", "dora", "eve", "finn")
+
+	got, outcome := fill(t, file, named, class, points{"cem": 0, "dora": 80, "eve": 45, "finn": 100})
+	want := []Remark{
+		{Name: "cem", Detail: "EX (the program earns 0)"},
+		{Name: "eve", Detail: "90 (the program earns 45)"},
+		{Name: "finn", Detail: "0.00 (the program earns 100)"},
+		{Name: "ann", Detail: "0.00 (no submission found)"},
+		{Name: "bob", Detail: "0.00 (not graded)"},
+		{Name: "dora", Detail: "80.00 (the program earns 80)"},
+	}
+	if diff := cmp.Diff(want, outcome.Kept); diff != "" || got != file {
+		t.Errorf("got %q (-want +got):\n%s", got, diff)
+	}
+}
+
 // Each run has Ann's cell in the gradebook, what she earns, her cell after the run, and the list
 // that names her. A fifth word asks for lowering.
 func TestRegrade(t *testing.T) {
