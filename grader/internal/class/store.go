@@ -325,7 +325,9 @@ func (s Store) write(p Manifest, name string, r record) error {
 	shown := *r.Disclosed(p.Disclose)
 	shown.InClass, shown.Exercise = true, p.Exercise
 	if s.book != nil && r.Of > 0 {
-		shown.InGradebook = s.book.InWords(name, r.grade(p.Disclose))
+		grade := r.grade(p.Disclose)
+		shown.InGradebook = s.book.InWords(name, grade)
+		shown.GradebookDiffers = s.book.DiffersFromTests(name, grade)
 	}
 
 	err := errors.Join(

@@ -50,7 +50,10 @@ func (n *note) result() {
 
 	score := "**" + text.Capitalize(r.PointsInWords()) + ".** "
 	if r.InGradebook != "" {
-		score = fmt.Sprintf("**%s** The tests give %s. ", plain(r.InGradebook), r.PointsInWords())
+		score = "**" + plain(r.InGradebook) + "** "
+	}
+	if r.GradebookDiffers {
+		score += "The tests give " + r.PointsInWords() + ". "
 	}
 	n.paragraph(score, plain(r.Comment()), "")
 	if r.Source != "" {

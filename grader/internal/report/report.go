@@ -92,6 +92,9 @@ type Report struct {
 	// InGradebook is a sentence with the score as the student's platform shows it, or "".
 	InGradebook string `json:"-"`
 
+	// GradebookDiffers is true if InGradebook has another score or scale than Points and Of.
+	GradebookDiffers bool `json:"-"`
+
 	// NotRun counts the tests that --scenario or --tag has left out.
 	NotRun int `json:"notRun"`
 

@@ -317,3 +317,9 @@ func (b *Book) InWords(upload string, g Grade) string {
 	}
 	return fmt.Sprintf("Your program earns %s of %s points.", b.format(b.scoreOf(g)), b.format(b.maximum))
 }
+
+// DiffersFromTests reports whether InWords states another score than g, or uses another scale.
+func (b *Book) DiffersFromTests(upload string, g Grade) bool {
+	cell := b.Cell(upload, g)
+	return b.maximum != float64(g.Of) || cell != "" && !b.isScoreOf(cell, g)
+}
