@@ -29,7 +29,7 @@ public class MusterRecorder {
     /** An event that says where a function, a statement or a declaration is. */
     record Announcement(String kind, String place, List<String> values) {}
 
-    /** These wait until the rewritten code has compiled, since they tell the grader that recording has started. */
+    /** These wait until the rewritten code has compiled, since trace.go takes them for the start of a recording. */
     static final List<Announcement> announcements = new ArrayList<>();
 
     /** What the rewritten code calls. It can be imported from any package, unlike this class. */
@@ -251,8 +251,8 @@ public class MusterRecorder {
             announce(kind, first, List.of(String.valueOf(line(end(last) - 1))));
         }
 
-        void announce(String kind, Tree first, List<String> values) {
-            announcements.add(new Announcement(kind, place(first), values));
+        void announce(String kind, Tree at, List<String> values) {
+            announcements.add(new Announcement(kind, place(at), values));
         }
 
         String event(String kind, Tree at, Collection<String> paths) {

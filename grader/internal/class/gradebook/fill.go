@@ -283,7 +283,7 @@ func (b *Book) scoreInWords(score string, g Grade) string {
 	}
 
 	words := fmt.Sprintf("Your score is %s of %s points.", b.format(number), b.format(b.maximum))
-	if number != b.scoreOf(g) {
+	if !b.isScoreOf(score, g) {
 		words += " Your instructor has set or kept it."
 	}
 	return words
