@@ -1,8 +1,7 @@
 # Grades a class in one job on GitHub. It needs no change.
 #
-# Copy to   .github/workflows/class.yml in your own copy of Muster. Delete ci.yml beside it, which
-#           tests Muster every night. Keep that repository private: it has the solutions and your
-#           students' work.
+# Copy to   .github/workflows/class.yml in your own copy of Muster. Keep that repository private:
+#           it has the solutions and your students' work.
 # Commit    the platform's export and your gradebook, or a folder such as clones/. Use git add --force,
 #           since Git ignores them here. In each clone, first delete .git and programs/.
 # Secret    MUSTER_SEED, if you want to choose the seed: a whole number, such as 4815162342.

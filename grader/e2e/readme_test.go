@@ -15,6 +15,7 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/class/summary"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/gradertest"
@@ -111,6 +112,10 @@ func TestLinksInReports(t *testing.T) {
 	for _, level := range must(shipped()).Levels {
 		checkLink(t, "../../README.md", level.Lesson)
 	}
+	checkLink(t, "../../README.md", summary.GuideFile+"#your-own-mistakes")
+
+	// Comments in the feature files with random tests name this section.
+	checkLink(t, "../../features/README.md", "#how-large-a-test-may-be")
 }
 
 // The rules of the course and the sections of the exercise are the same steps.
@@ -175,11 +180,11 @@ func TestCourseInReadme(t *testing.T) {
 	}
 }
 
-// Every value in the reference's example of the JSON is that of the demo.
-func TestJSONInReference(t *testing.T) {
+// Every value in the CI guide's example of the JSON is that of the demo.
+func TestJSONInGuide(t *testing.T) {
 	t.Parallel()
-	reference := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), "grader", "docs", "reference.md"))
-	_, block, _ := strings.Cut(reference, "```json")
+	guide := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), "grader", "docs", "ci.md"))
+	_, block, _ := strings.Cut(guide, "```json")
 	block, _, _ = strings.Cut(block, "```")
 
 	const demo = "grader/testdata/demo"
@@ -218,9 +223,9 @@ func TestOwnMistakeInGuide(t *testing.T) {
 	_, scenario, _ := strings.Cut(transcript, "-- scenario.txt --\n\n")
 	scenario = strings.Replace(scenario, "-- step-in-the-guide.txt --\n", "", 1)
 
-	guide := readPage(t, "../../features/README.md")
+	guide := readPage(t, "../docs/scenarios.md")
 	if !slices.Contains(guide.blocks, codeBlock{"gherkin", strings.TrimRight(scenario, "\n")}) {
-		t.Errorf("features/README.md does not show:\n%s", scenario)
+		t.Errorf("docs/scenarios.md does not show:\n%s", scenario)
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 func TestEveryTargetIsExplained(t *testing.T) {
 	explained := runMake(t, "help")
 	for _, guide := range []string{
-		"../../README.md", "../README.md", "../docs/lab.md", "../../features/README.md",
+		"../../README.md", "../README.md", "../docs/lab.md", "../docs/scenarios.md", "../../features/README.md",
 	} {
 		explained += gradertest.ReadFile(t, guide)
 	}

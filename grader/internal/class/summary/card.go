@@ -11,7 +11,7 @@ import (
 )
 
 // GuideFile is the guide that says how to name a mistake. Its path is relative to Muster's root.
-const GuideFile = "features/README.md"
+const GuideFile = "grader/docs/scenarios.md"
 
 // A Card is one thing to discuss in class, with the submissions that it is about.
 //

@@ -76,7 +76,7 @@ func TestProblemsWithOneCaseStandTogether(t *testing.T) {
 	for _, want := range []string{
 		"1 partition for 2 members", "expected", "2 students", "invented", "submissions/1.html",
 		"1 student<", "two owners", "submissions/0.html",
-		`href="../features/README.md#your-own-mistakes"`,
+		`href="../grader/docs/scenarios.md#your-own-mistakes"`,
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {

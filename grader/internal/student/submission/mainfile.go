@@ -29,8 +29,14 @@ type Failure struct {
 }
 
 // MainAdvice returns lines that name a changed main file and the way back. They are safe to print.
-// It returns "" for an unchanged file, and in the three cases that docs/reference.md lists under "A changed
-// main file". In any other case, superfluous advice is better than a guess.
+// It returns "" for an unchanged file, and in three more cases:
+//
+//   - The language has no starter, or the program has no main file in its top folder.
+//   - The student has handed in neither the decoder's file nor the assignor's.
+//   - The file is an edited copy of the starter's, the failure has another known cause, and its
+//     messages name none of the student's lines in that file.
+//
+// In any other case, superfluous advice is better than a guess.
 func (s *Submission) MainAdvice(f Failure) string {
 	main := s.Language.MainFile()
 	hasMainAtTop := s.MainPackage == "." && s.isHandedIn(main)
