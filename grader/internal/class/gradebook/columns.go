@@ -12,8 +12,8 @@ import (
 
 // The platforms' gradebooks look like this, with more columns:
 //
-//	Canvas      Student,ID,SIS User ID,Kafka leader (4711),Final Score
-//	                Points Possible,,,25.00,(read only)
+//	Canvas      Student,ID,SIS User ID,Section,Kafka leader (4711),Final Score
+//	                Points Possible,,,,25.00,(read only)
 //	Gradescope  Name,SID,Email,Kafka leader,Kafka leader - Max Points
 //	        or  Name,SID,Email,Total Score,Max Points
 //
@@ -37,6 +37,10 @@ const (
 	// pointsPossible labels the row of maxima in Canvas's gradebook. Canvas does not translate the
 	// label.
 	pointsPossible = "Points Possible"
+
+	// sectionHeading is the heading of the last column that identifies a student in Canvas's gradebook.
+	// Canvas does not translate it either.
+	sectionHeading = "Section"
 )
 
 // onlyColumn returns the index of the single column for which isWanted is true. It returns noColumn
@@ -73,6 +77,30 @@ func (t *table) pointsPossible() []cell {
 		}
 	}
 	return nil
+}
+
+// omittedColumns returns the columns that the filled gradebook leaves out, in ascending order. Only
+// Canvas's gradebook has any.
+//
+// Canvas exports the whole course. On import it takes each cell that differs from the current value as
+// a change, even an empty one, and so would clear a quiz that was graded after the download. It leaves
+// alone the columns that the file lacks. But it finds those from the student's name up to Section by
+// their position, so they all stay. See lib/gradebook_importer.rb in Canvas's source.
+func (b *Book) omittedColumns() []int {
+	const nameColumn = 0
+
+	section := slices.Index(b.header, sectionHeading)
+	if b.pointsPossible() == nil || section <= nameColumn {
+		return nil
+	}
+
+	var omitted []int
+	for column := section + 1; column < len(b.header); column++ {
+		if column != b.grade {
+			omitted = append(omitted, column)
+		}
+	}
+	return omitted
 }
 
 // findID returns the column that contains the same student ids as the platform's export, or

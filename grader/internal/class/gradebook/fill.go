@@ -97,7 +97,8 @@ type filling struct {
 }
 
 // Fill enters grades, which are keyed by the names of their uploads. It returns the content of the
-// filled CSV file, an account of the changes, and the history that the next run needs.
+// filled CSV file, an account of the changes, and the history that the next run needs. The file
+// for Canvas has no other assignment, no custom column and no total.
 func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 	next := History{Column: b.assignment(), Scores: map[string][]string{}, Comments: map[string][]string{}}
 	maps.Copy(next.Scores, b.history.Scores)
@@ -127,7 +128,8 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 	}
 
 	f.Kept = slices.Concat(f.differing, f.Kept)
-	return b.with(f.changed), &f.Outcome, f.next
+	filled := withoutColumns(b.with(f.changed), b.separator, b.omittedColumns())
+	return filled, &f.Outcome, f.next
 }
 
 // isEmpty reports whether a cell has no grade. Moodle's gradebook writes "-" in such a cell.

@@ -5,7 +5,8 @@
 //	Recall  finds the cells that an earlier run has written
 //	Fill    fills the empty cells, and raises the scores that an earlier run has written
 //
-// It changes nothing but scores and comments, and leaves a cell alone if in doubt.
+// It changes nothing but scores and comments, and leaves a cell alone if in doubt. Of Canvas's
+// gradebook, it keeps only the columns that identify the students, and the column of scores.
 package gradebook
 
 import (

@@ -482,11 +482,15 @@ func TestErrors(t *testing.T) {
 	}
 }
 
-// Filling in changes no cell but Muster's own in the rows of the upload.
+// Filling in changes no cell but Muster's own in the rows of the upload, and removes no row. Only
+// Canvas's gradebook loses columns.
 func FuzzFill(f *testing.F) {
 	for _, format := range formats {
 		o := format.options
 		f.Add(format.file, string(format.platform), o.ID, o.Grade, uint8(o.Maximum))
+	}
+	for _, layout := range canvasLayouts {
+		f.Add(asExported(layout), string(export.Canvas), "", "Lab", uint8(0))
 	}
 	f.Add("a,b,c,d,e,f,g\nPart 101,Ann,,1.0,-,-,\nPart 7,Bob,,1.0,-,-", string(export.Moodle), "", "", uint8(0))
 
@@ -503,15 +507,27 @@ func FuzzFill(f *testing.F) {
 			t.Fatalf("got %q, %v", filled, err)
 		}
 
-		for i, row := range book.rows {
-			if book.claims[i] != nil {
-				after.rows[i][book.grade] = row[book.grade]
-				if w := book.worksheet; w != nil && w.comment != noColumn {
-					after.rows[i][w.comment] = row[w.comment]
-				}
+		var remaining []int
+		for column := range book.header {
+			if !slices.Contains(book.omittedColumns(), column) {
+				remaining = append(remaining, column)
 			}
-			if !slices.EqualFunc(row, after.rows[i], func(a, b cell) bool { return a.text == b.text }) {
-				t.Errorf("row %d has changed: %q", i, filled)
+		}
+		if len(after.header) != len(remaining) || !slices.Contains(remaining, book.grade) {
+			t.Fatalf("got the headings %q", after.header)
+		}
+
+		for position, column := range remaining {
+			if after.header[position] != book.header[column] {
+				t.Errorf("heading %d has changed: %q", column, filled)
+			}
+
+			isWritten := column == book.grade || book.worksheet != nil && column == book.worksheet.comment
+			for i, row := range book.rows {
+				mayChange := isWritten && book.claims[i] != nil
+				if !mayChange && after.rows[i][position].text != row[column].text {
+					t.Errorf("row %d has changed: %q", i, filled)
+				}
 			}
 		}
 	})

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -19,6 +20,9 @@ type table struct {
 	content   []byte
 	separator rune
 	header    []string
+
+	// headerCells has the positions of the headings.
+	headerCells []cell
 
 	// rows has the rows after the header. Short rows are padded to the header's length.
 	rows [][]cell
@@ -85,6 +89,25 @@ func (t *table) parse() error {
 		t.header = append(t.header, strings.TrimSpace(name))
 	}
 
+	// cellsOf returns the cells of the record that r has just read.
+	cellsOf := func(record []string) []cell {
+		// A cell ends just before the separator that precedes the next cell, so work from right to
+		// left.
+		row := make([]cell, len(header))
+		end := len(bytes.TrimRight(t.content[:start+int(r.InputOffset())], "\r\n"))
+		for i := len(header) - 1; i >= 0; i-- {
+			if i >= len(record) {
+				row[i] = cell{from: end, to: end, beyond: i + 1 - len(record)}
+				continue
+			}
+			line, column := r.FieldPos(i)
+			row[i] = cell{text: strings.TrimSpace(record[i]), from: lineStarts[line-1] + column - 1, to: end}
+			end = row[i].from - 1
+		}
+		return row
+	}
+	t.headerCells = cellsOf(header)
+
 	for {
 		record, err := r.Read()
 		if err == io.EOF {
@@ -99,20 +122,7 @@ func (t *table) parse() error {
 			return fmt.Errorf("line %d has %d cells, but there are %d headings", line, len(record), len(header))
 		}
 
-		// A cell ends just before the separator that precedes the next cell, so work from right to
-		// left.
-		row := make([]cell, len(header))
-		end := len(bytes.TrimRight(t.content[:start+int(r.InputOffset())], "\r\n"))
-		for i := len(header) - 1; i >= 0; i-- {
-			if i >= len(record) {
-				row[i] = cell{from: end, to: end, beyond: i + 1 - len(record)}
-				continue
-			}
-			line, column := r.FieldPos(i)
-			row[i] = cell{text: strings.TrimSpace(record[i]), from: lineStarts[line-1] + column - 1, to: end}
-			end = row[i].from - 1
-		}
-		t.rows = append(t.rows, row)
+		t.rows = append(t.rows, cellsOf(record))
 	}
 }
 
@@ -140,6 +150,27 @@ func (t *table) with(changed []cell) []byte {
 	}
 	out.Write(t.content[last.to:])
 	return out.Bytes()
+}
+
+// withoutColumns returns a CSV file without the given columns. All other bytes stay the same. The
+// columns must be in ascending order, and must not include the file's first. content must be the result
+// of table.with, which is always valid CSV.
+func withoutColumns(content []byte, separator rune, columns []int) []byte {
+	t := &table{content: content, separator: separator}
+	if err := t.parse(); err != nil {
+		panic(fmt.Errorf("the filled gradebook is not valid CSV: %w", err))
+	}
+
+	// Replace each cell, together with the separator before it, with nothing.
+	var removed []cell
+	for _, row := range slices.Concat([][]cell{t.headerCells}, t.rows) {
+		for _, column := range columns {
+			if row[column].beyond == 0 {
+				removed = append(removed, cell{from: row[column-1].to, to: row[column].to})
+			}
+		}
+	}
+	return t.with(removed)
 }
 
 // every reports whether the pattern matches every cell of a column.
