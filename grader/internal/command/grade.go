@@ -67,13 +67,14 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		debug.SetMemoryLimit(softMemoryLimit)
 	}
 
+	std.Invocation.Untrusted = g.untrusted
 	if err := g.checkNames(std.Invocation); err != nil {
 		return err
 	}
 
 	// The seed may be secret, and other people may read this output, so omit --seed from suggested
 	// commands.
-	if g.untrusted || g.disclose != report.Full {
+	if g.disclose != report.Full {
 		isSeed := func(flag string) bool { return strings.HasPrefix(flag, "--"+seedFlag+"=") }
 		std.Invocation.Flags = slices.DeleteFunc(std.Invocation.Flags, isSeed)
 	}

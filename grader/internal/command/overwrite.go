@@ -52,7 +52,7 @@ func checkOutputName(in text.Invocation, flag, name, example string) error {
 	}
 
 	usage := "--" + flag + " " + example
-	if in.Make {
+	if in.Make && !in.Untrusted { // These ARGS would replace the ones that have --untrusted.
 		usage = `ARGS="` + usage + `"`
 	}
 

@@ -135,7 +135,7 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 		r.Beside, r.OtherStarters = workBeside(std.Invocation), p.others
 		r.ShowsHidden = s.only.ShowsHidden()
 	}
-	if r != nil && r.IsPractice {
+	if r != nil && r.IsPractice && !std.Invocation.Untrusted {
 		r.Invocation = &std.Invocation
 	}
 	if r == nil && len(p.others) > 0 {

@@ -81,7 +81,7 @@ func roomInVerdict(p explain.Problem, hasRoom bool) room {
 }
 
 // finished shows the verdict on a correct program: its score, how to hand it in, and only then what
-// is optional.
+// is optional. Somebody else's program gets only the score.
 func (s screen) finished(r *Report, style Style) {
 	s.folder(r, style)
 	s.Gap()
@@ -90,6 +90,10 @@ func (s screen) finished(r *Report, style Style) {
 	s.Wrap("", s.Bold(r.Next)+" "+r.TestsPassedInWords())
 	s.Wrap("Also passed: ", r.AlsoPassed())
 	s.Wrap("Your examples: ", r.ExamplesInWords())
+	if style.Untrusted {
+		return
+	}
+
 	s.Gap()
 	s.Indent("Next: ", style.Command("submit")+" (hand it in)")
 
@@ -202,7 +206,7 @@ func (s screen) furtherProblems(problems []explain.Problem, folder string) {
 
 // nextSteps suggests the commands that say more about the first problem.
 func (s screen) nextSteps(r *Report, style Style, hasCode bool) {
-	if style.HasKeys {
+	if style.HasKeys || style.Untrusted {
 		return
 	}
 

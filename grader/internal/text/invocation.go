@@ -25,6 +25,10 @@ type Invocation struct {
 
 	// Flags are the user's flags that choose the tests and their limits.
 	Flags []string
+
+	// Untrusted says that the user grades somebody else's work, with --untrusted. Callers must then
+	// suggest no command for the submission: hint, report, submit and the lab lack that protection.
+	Untrusted bool
 }
 
 // Command returns the command line that runs the named grader command on the same submission and
