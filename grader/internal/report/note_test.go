@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/text"
 )
 
@@ -58,6 +59,40 @@ func TestNoteExplainsTheScore(t *testing.T) {
 			if strings.Contains(note.String(), sentence) != strings.Contains(want, sentence) {
 				t.Errorf("%+v is wrong about %q:\n%s", test, sentence, &note)
 			}
+		}
+	}
+}
+
+func TestChangingAnswerIsTheFirstReason(t *testing.T) {
+	const reason = "Your answer to the same request changes, so the same program can get different scores."
+
+	for name, test := range map[string]struct {
+		id           string
+		disclose     Disclosure
+		hasAllPoints bool
+		want         bool
+	}{
+		"in full":             {id: mistake.Nondeterministic, disclose: Full, want: true},
+		"with only mistakes":  {id: mistake.Nondeterministic, disclose: Mistakes, want: true},
+		"with only counts":    {id: mistake.Nondeterministic, disclose: Counts},
+		"beyond the score":    {id: mistake.Nondeterministic, disclose: Full, hasAllPoints: true},
+		"for another mistake": {id: mistake.Crash, disclose: Full},
+	} {
+		r := halfDone()
+		r.Problems[0].ID = test.id
+		if test.hasAllPoints {
+			for _, level := range r.Levels {
+				level.Rules[0].Points = level.Rules[0].Of
+			}
+		}
+		r = inClass(r.Disclosed(test.disclose))
+
+		note, page := written(t, WriteNote, r), written(t, WriteHTML, r)
+		if strings.Contains(note, "another score:**\n\n- "+reason) != test.want {
+			t.Errorf("%s, the note is:\n%s", name, note)
+		}
+		if strings.Contains(page, reason) != test.want {
+			t.Errorf("%s, the page has the reason: %v", name, !test.want)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/explain/mistake"
 )
 
 // A scoreList is a list of sentences about a score.
@@ -67,6 +68,12 @@ func (r *Report) differences() []string {
 	}
 
 	var lines []string
+
+	// If no visible rule has lost points, the answers that change are beyond the score.
+	if kinds != nil && slices.Contains(r.MistakeIDs(), mistake.Nondeterministic) {
+		lines = append(lines, "Your answer to the same request changes, "+
+			"so the same program can get different scores.")
+	}
 	if hidden > 0 {
 		const reason = "Hidden scenarios, which only your instructor has, cost you %v of the points."
 		lines = append(lines, fmt.Sprintf(reason, hidden))
