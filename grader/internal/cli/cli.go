@@ -110,10 +110,20 @@ func (p App) Main() {
 	debug.SetGCPercent(gcPercent)
 
 	exitAtSecondInterrupt()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	ctx, stop := signal.NotifyContext(context.Background(), stopSignals()...)
 	code := p.Run(ctx, Streams{Out: os.Stdout, Err: os.Stderr}, os.Args[1:])
 	stop()
 	os.Exit(code)
+}
+
+// stopSignals returns the signals that end a command early. A hangup is among them unless it is ignored,
+// as under nohup. Subscribing to it would undo that, for this process and for those that it starts.
+func stopSignals() []os.Signal {
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) {
+		signals = append(signals, syscall.SIGHUP)
+	}
+	return signals
 }
 
 // exitAtSecondInterrupt lets the user end a command that does not notice the end of its context, as while

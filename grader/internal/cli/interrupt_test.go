@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"os/signal"
 	"syscall"
 	"testing"
 	"time"
@@ -35,5 +36,45 @@ func TestSecondInterruptEndsTheProgram(t *testing.T) {
 	output, err := cmd.CombinedOutput()
 	if string(output) != "still running" || cmd.ProcessState.ExitCode() != ExitError {
 		t.Errorf("got %q and %v", output, err)
+	}
+}
+
+// hangUp is a command that loses its terminal. It prints whether it goes on or stops.
+func hangUp(ctx context.Context, _ Streams, _ []string) error {
+	syscall.Kill(os.Getpid(), syscall.SIGHUP)
+
+	// A hangup also reaches the processes that a class has started. This one survives only if it has
+	// inherited the ignored signal.
+	if exec.Command("sh", "-c", "kill -HUP $$").Run() == nil && ctx.Err() == nil {
+		fmt.Print("goes on")
+		return nil
+	}
+
+	<-ctx.Done()
+	fmt.Print("stops")
+	return nil
+}
+
+func TestHangup(t *testing.T) {
+	const isChild = "MUSTER_TEST_HANGUP"
+	if os.Getenv(isChild) != "" {
+		os.Args = []string{"app", "long"}
+		App{Commands: []Command{{Name: "long", Run: hangUp}}}.Main()
+	}
+
+	// A child gets the default action for a signal that is caught here, even if the tests run under nohup.
+	hangups := make(chan os.Signal, 1)
+	signal.Notify(hangups, syscall.SIGHUP)
+	defer signal.Stop(hangups)
+
+	for script, want := range map[string]string{
+		`exec "$@"`:              "stops",
+		`trap "" HUP; exec "$@"`: "goes on", // This is what nohup does.
+	} {
+		cmd := exec.Command("sh", "-c", script, "sh", os.Args[0], "-test.run="+t.Name())
+		cmd.Env = append(os.Environ(), isChild+"=1")
+		if output, err := cmd.CombinedOutput(); string(output) != want || err != nil {
+			t.Errorf("%s: got %q and %v, want %q", script, output, err, want)
+		}
 	}
 }
