@@ -70,6 +70,10 @@ func TestWhichColumnsStay(t *testing.T) {
 			file: "id,Section,quiz,lab,total\nann,A,4,,4\n",
 			want: "id,Section,quiz,lab,total\nann,A,4,85,4\n",
 		},
+		"Section comes first": {
+			file: "Section,id,quiz,lab\nPoints Possible,,5,100\nA,ann,4,\n",
+			want: "Section,id,quiz,lab\nPoints Possible,,5,100\nA,ann,4,85\n",
+		},
 		"only an assignment is called Section": {
 			file: "Student,id,Section (1),quiz (2),lab (3)\nPoints Possible,,5,5,100\nAnn,ann,3,4,\n",
 			want: "Student,id,Section (1),quiz (2),lab (3)\nPoints Possible,,5,5,100\nAnn,ann,3,4,85\n",

@@ -84,13 +84,12 @@ func (t *table) pointsPossible() []cell {
 //
 // Canvas exports the whole course. On import it takes each cell that differs from the current value as
 // a change, even an empty one, and so would clear a quiz that was graded after the download. It leaves
-// alone the columns that the file lacks. But it finds those from the student's name up to Section by
+// alone the columns that the file lacks. But it finds the first columns, up to Section, by
 // their position, so they all stay. See lib/gradebook_importer.rb in Canvas's source.
 func (b *Book) omittedColumns() []int {
-	const nameColumn = 0
-
+	// Canvas begins with the student's name, so a file that begins with Section is of another kind.
 	section := slices.Index(b.header, sectionHeading)
-	if b.pointsPossible() == nil || section <= nameColumn {
+	if b.pointsPossible() == nil || section <= 0 {
 		return nil
 	}
 

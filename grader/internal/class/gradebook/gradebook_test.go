@@ -509,7 +509,7 @@ func FuzzFill(f *testing.F) {
 
 		var remaining []int
 		for column := range book.header {
-			if !slices.Contains(book.omittedColumns(), column) {
+			if book.pointsPossible() == nil || !slices.Contains(book.omittedColumns(), column) {
 				remaining = append(remaining, column)
 			}
 		}

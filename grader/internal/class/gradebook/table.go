@@ -156,6 +156,10 @@ func (t *table) with(changed []cell) []byte {
 // columns must be in ascending order, and must not include the file's first. content must be the result
 // of table.with, which is always valid CSV.
 func withoutColumns(content []byte, separator rune, columns []int) []byte {
+	if len(columns) == 0 {
+		return content
+	}
+
 	t := &table{content: content, separator: separator}
 	if err := t.parse(); err != nil {
 		panic(fmt.Errorf("the filled gradebook is not valid CSV: %w", err))
@@ -165,9 +169,7 @@ func withoutColumns(content []byte, separator rune, columns []int) []byte {
 	var removed []cell
 	for _, row := range slices.Concat([][]cell{t.headerCells}, t.rows) {
 		for _, column := range columns {
-			if row[column].beyond == 0 {
-				removed = append(removed, cell{from: row[column-1].to, to: row[column].to})
-			}
+			removed = append(removed, cell{from: row[column-1].to, to: row[column].to})
 		}
 	}
 	return t.with(removed)
