@@ -200,8 +200,9 @@ func (c *Class) ChangedCells() []concern {
 	const (
 		aboutLowering = "These would lose points, and keep their scores. To lower them all, add --lower."
 		aboutKeeping  = "These cells are locked, get no new score, or have a value that Muster did not write, even " +
-			"a 0. To change one cell, enter its score in your platform after the import. " +
-			"Be careful with --overwrite: it also replaces your own scores and EX (excused)."
+			"a 0. To change one cell, enter its score in your platform, download the gradebook again, " +
+			"and repeat the command. Be careful with --overwrite: it also replaces your own scores and " +
+			"EX (excused)."
 		aboutRefilling = "These cells are empty, but an earlier run has filled them. If you have withheld one of " +
 			"these scores, take its row and its page out of what you give back. If this gradebook is older " +
 			"than your last import, download it again and repeat the command."
