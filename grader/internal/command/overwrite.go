@@ -51,8 +51,9 @@ func checkOutputName(in text.Invocation, flag, name, example string) error {
 		return nil
 	}
 
+	// With --untrusted, only the flag is shown, since pasting a whole ARGS would drop that protection.
 	usage := "--" + flag + " " + example
-	if in.Make && !in.Untrusted { // These ARGS would replace the ones that have --untrusted.
+	if in.Make && !in.Untrusted {
 		usage = `ARGS="` + usage + `"`
 	}
 

@@ -69,7 +69,7 @@ func (r *Report) differences() []string {
 
 	var lines []string
 
-	// If no visible rule has lost points, the answers that change are beyond the score.
+	// Unless a visible rule has lost points, the mistake is in an optional rule, which does not count.
 	if kinds != nil && slices.Contains(r.MistakeIDs(), mistake.Nondeterministic) {
 		lines = append(lines, "Your answer to the same request changes, "+
 			"so the same program can get different scores.")

@@ -81,7 +81,7 @@ func roomInVerdict(p explain.Problem, hasRoom bool) room {
 }
 
 // finished shows the verdict on a correct program: its score, how to hand it in, and only then what
-// is optional. Somebody else's program gets only the score.
+// is optional. For somebody else's program, it suggests no command.
 func (s screen) finished(r *Report, style Style) {
 	s.folder(r, style)
 	s.Gap()
@@ -90,12 +90,10 @@ func (s screen) finished(r *Report, style Style) {
 	s.Wrap("", s.Bold(r.Next)+" "+r.TestsPassedInWords())
 	s.Wrap("Also passed: ", r.AlsoPassed())
 	s.Wrap("Your examples: ", r.ExamplesInWords())
-	if style.Untrusted {
-		return
+	if !style.Untrusted {
+		s.Gap()
+		s.Indent("Next: ", style.Command("submit")+" (hand it in)")
 	}
-
-	s.Gap()
-	s.Indent("Next: ", style.Command("submit")+" (hand it in)")
 
 	label := "Optional: "
 	if r.Optional != "" {
@@ -106,7 +104,7 @@ func (s screen) finished(r *Report, style Style) {
 			s.Wrap(label, sentences[0])
 		}
 	}
-	if lab := style.LabPage(); lab != "" {
+	if lab := style.LabPage(); lab != "" && !style.Untrusted {
 		s.Indent(label, lab+" (let it lead real consumers)")
 	}
 }

@@ -62,8 +62,9 @@ func (s Scenario) MissingWrongAnswer() Diagnostic {
 		File:    s.File,
 		Line:    s.Line,
 		Problem: "this scenario names a new mistake, but does not state its wrong answer",
-		Advice: "grade a program that makes the mistake (make grade SUBMISSION=DIR ARGS=--untrusted), " +
-			`and the grader prints the step "with the mistake ..." to add below the Then step`,
+		Advice: "grade a program that makes the mistake (make grade SUBMISSION=DIR ARGS=--untrusted; " +
+			`on macOS or Windows, ARGS="--untrusted --unsafe"), and the grader prints ` +
+			`the step "with the mistake ..." to add below the Then step`,
 		incomplete: &s,
 	}
 }
