@@ -2,6 +2,7 @@ package class
 
 import (
 	"archive/zip"
+	"bytes"
 	"errors"
 	"io"
 	"io/fs"
@@ -36,14 +37,31 @@ func (s Store) saveFeedback(p Manifest, class *summary.Class) error {
 				return err
 			}
 
-			file, err := archive.CreateHeader(&zip.FileHeader{Name: u.Feedback, Method: zip.Deflate, Modified: noTime})
-			if err != nil {
-				return err
+			if u.NeedsZippedPage() {
+				if page, err = zipPage(page); err != nil {
+					return err
+				}
 			}
-			if _, err := file.Write(page); err != nil {
+			if err := addFile(archive, u.Feedback, page); err != nil {
 				return err
 			}
 		}
 		return archive.Close()
 	}, p.Uploads)
+}
+
+// zipPage returns a zip file that holds only a student's page.
+func zipPage(page []byte) ([]byte, error) {
+	var zipped bytes.Buffer
+	archive := zip.NewWriter(&zipped)
+	err := errors.Join(addFile(archive, export.FeedbackPage, page), archive.Close())
+	return zipped.Bytes(), err
+}
+
+func addFile(archive *zip.Writer, name string, content []byte) error {
+	file, err := archive.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: noTime})
+	if err != nil {
+		return err
+	}
+	return writeBytes(file, content)
 }

@@ -43,10 +43,13 @@ func parseCanvas(it item) (piece, bool) {
 
 	// Name the feedback page so that Canvas's "Re-Upload Submissions" accepts it. The name must
 	// contain the user id, by which Canvas finds the student, and the id of one of that student's
-	// files. See infer_comment_context_from_filename in Canvas's assignment.rb.
+	// files. See infer_comment_context_from_filename in Canvas's assignment.rb. The student gets the
+	// page under the name of that file, so only a zip file can answer a zip file.
 	p.isText = p.file == ""
-	if p.isFile() {
-		p.feedback = strings.TrimSuffix(it.name, p.file) + feedbackPage
+	if prefix := strings.TrimSuffix(it.name, p.file); isZip(p.file) {
+		p.feedback = prefix + zippedPage
+	} else if p.isFile() {
+		p.feedback = prefix + FeedbackPage
 	}
 	// Canvas exports no folders, so this folder is a whole upload that somebody has unpacked.
 	if it.isDir {

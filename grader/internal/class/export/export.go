@@ -90,6 +90,10 @@ type Upload struct {
 	Problem string `json:"-"`
 }
 
+// NeedsZippedPage reports whether the file that Feedback names must be a zip file with the
+// FeedbackPage in it. Otherwise that file is the page itself.
+func (u Upload) NeedsZippedPage() bool { return isZip(u.Feedback) }
+
 // Student is an owner of an upload, as named in the export. Canvas and Moodle export a team as if
 // it were one student, so only the gradebook can distinguish the two.
 type Student struct {

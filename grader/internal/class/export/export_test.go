@@ -179,7 +179,10 @@ func TestMoodle(t *testing.T) {
 func TestFeedbackNames(t *testing.T) {
 	for file, want := range map[string]string{
 		"leeann_1001_55501_7_8_assign.go":                "leeann_1001_55501_feedback.html",
-		"raybob_LATE_1002_55505_work.zip":                "raybob_LATE_1002_55505_feedback.html",
+		"raybob_LATE_1002_55505_work.zip":                "raybob_LATE_1002_55505_feedback.zip",
+		"anon_x7Fq2_55506_WORK.ZIP":                      "anon_x7Fq2_55506_feedback.zip",
+		"kim_1006_55507_work.tar.gz":                     "kim_1006_55507_feedback.html",
+		"Ann Lee_101_assignsubmission_file_work.zip":     "Ann Lee_101_assignsubmission_file/feedback.html",
 		"kim_1006_link.html":                             "",
 		"Ann Lee_101_assignsubmission_file_/assign.go":   "Ann Lee_101_assignsubmission_file/feedback.html",
 		"Ann Lee_101_assignsubmission_onlinetext_a.html": "Ann Lee_101_assignsubmission_file/feedback.html",

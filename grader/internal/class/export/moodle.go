@@ -38,7 +38,7 @@ func parseMoodle(it item) (piece, bool) {
 	// When feedback is uploaded, Moodle finds its recipients by the number in the name. See
 	// mod/assign/feedback/file/importziplib.php.
 	if number != "" {
-		p.feedback = owner + "_assignsubmission_file/" + feedbackPage
+		p.feedback = owner + "_assignsubmission_file/" + FeedbackPage
 	}
 	return p, true
 }

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 
 	"muster/grader/internal/text"
 )
@@ -37,8 +38,13 @@ type piece struct {
 
 func (p piece) isFile() bool { return !p.isText }
 
-// feedbackPage is the file name under which a student's page is uploaded to the platform.
-const feedbackPage = "feedback.html"
+// FeedbackPage is the file name under which a student's page is uploaded to the platform.
+const FeedbackPage = "feedback.html"
+
+// zippedPage is the name of a zip file that holds only a FeedbackPage.
+const zippedPage = "feedback.zip"
+
+func isZip(name string) bool { return strings.EqualFold(filepath.Ext(name), ".zip") }
 
 // parsePiece parses the name of an item, and reports whether it follows the scheme of Canvas or
 // Moodle. It tries Canvas first, since a Canvas student could give a file a name that fits Moodle's
@@ -73,6 +79,11 @@ func (e *Export) addPieces(items []item) (others []item, err error) {
 		}
 		if u.Late {
 			u.Status = "late"
+		}
+
+		// A zipped page is preferred, since the student can open it without renaming it.
+		if i := slices.IndexFunc(pieces, func(p piece) bool { return isZip(p.feedback) }); i >= 0 {
+			u.Feedback = pieces[i].feedback
 		}
 
 		u.Path, u.Problem = e.gather(pieces)
