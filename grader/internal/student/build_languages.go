@@ -120,7 +120,7 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 func (p *Program) loadedFiles() []string {
 	main := p.Language.MainFile()
 	names := []string{main}
-	if !p.Language.IsPlumbing(main, p.Files[main]) {
+	if !p.IsPlumbing(main) {
 		return names
 	}
 

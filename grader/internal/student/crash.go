@@ -220,7 +220,11 @@ func (p *Program) sourceName(traced string) string {
 		}
 	}
 
-	if path.Ext(traced) == ".java" { // Java's stack traces leave out the folder.
+	// Java's stack traces and Go's package log leave out the folder. The main package is the most likely one.
+	if name := path.Join(p.MainPackage, traced); p.Files[name] != nil {
+		return name
+	}
+	if path.Ext(traced) == ".java" {
 		for _, name := range p.Files.Names() {
 			if path.Base(name) == traced {
 				return name

@@ -97,7 +97,7 @@ type Program struct {
 	// paths replaces the grader's scratch paths in messages by the student's paths.
 	paths *strings.Replacer
 
-	// isPlumbing has the result of Language.IsPlumbing for the starter's file names. That call tokenises a
+	// isPlumbing has the result of IsPlumbing for the paths of the starter's files. That call tokenises a
 	// file, which takes too much memory to repeat for each frame or answer that a program prints.
 	isPlumbing map[string]bool
 }
@@ -160,8 +160,9 @@ func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
 		dir:        filepath.Join(scratch.Dir, sandbox.WorkFolder),
 		isPlumbing: map[string]bool{},
 	}
-	for name := range s.Language.NewFolder() {
-		p.isPlumbing[name] = s.Language.IsPlumbing(name, s.Files[name])
+	for file := range s.Language.NewFolder() {
+		name := path.Join(s.MainPackage, file)
+		p.isPlumbing[name] = s.IsPlumbing(name)
 	}
 
 	prefix := strings.TrimPrefix(s.Dir+"/", "./")

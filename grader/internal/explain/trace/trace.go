@@ -240,7 +240,7 @@ func ownFiles(p *student.Program) submission.Files {
 
 	own := submission.Files{}
 	for _, name := range names {
-		if source := p.Files[name]; len(source) <= room && !p.Language.IsPlumbing(name, source) {
+		if source := p.Files[name]; len(source) <= room && !p.IsPlumbing(name) {
 			own[name] = source
 			room -= len(source)
 		}

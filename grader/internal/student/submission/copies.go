@@ -64,6 +64,25 @@ func (r *reader) dropCopiesOfReplay(s *Submission) {
 	}
 }
 
+// dropMovedReplay removes the ReplayFile from a Java package's folder; at the top, it is never read. The file
+// stays if other code names its class, since the student may have a class of that name, or a helper in it.
+func (s *Submission) dropMovedReplay() {
+	name := path.Join(s.MainPackage, Java.ReplayFile())
+	if s.Language != Java || s.Files[name] == nil {
+		return
+	}
+
+	class := strings.TrimSuffix(Java.ReplayFile(), ".java")
+	mention := regexp.MustCompile(`\b` + class + `\b`)
+	for other, content := range s.Files {
+		isReplay := path.Base(other) == Java.ReplayFile()
+		if !isReplay && mention.Match(content) && mention.Match(codeOf(other, content)) {
+			return
+		}
+	}
+	delete(s.Files, name)
+}
+
 // sortOriginalFirst sorts the names of identical files by how likely each is to be the original.
 func (s *Submission) sortOriginalFirst(names []string) {
 	// Each sign outweighs all that follow it. If they do not decide, a copy has the longer name.
@@ -174,15 +193,18 @@ func OriginalName(name string) string {
 // s.Ignored, if it could not be compiled together with its original.
 func (s *Submission) ignoreClashingCopies() {
 	// Each original is read once, since it may be large and have a thousand copies.
-	defined := map[string][]string{}
-	for name := range Go.Starter() {
-		isAbsent := func(function string) bool { return !Go.defines(s.Files[name], function) }
-		defined[name] = slices.DeleteFunc(append(Go.functionsIn(name), "main"), isAbsent)
+	starter, defined := Go.Starter(), map[string][]string{}
+	for name, content := range s.Files {
+		if file := s.starterName(name); starter[file] != nil {
+			isAbsent := func(function string) bool { return !Go.defines(content, function) }
+			defined[name] = slices.DeleteFunc(append(Go.functionsIn(file), "main"), isAbsent)
+		}
 	}
 
 	for _, name := range s.Files.Names() {
-		original := OriginalName(name)
-		if _, exists := s.Files[original]; exists && original != name && s.clashes(name, defined[original]) {
+		file, original := s.starterName(name), withoutSuffixes(name)
+		isCopy := OriginalName(file) != file
+		if _, exists := s.Files[original]; exists && isCopy && s.clashes(name, defined[original]) {
 			delete(s.Files, name)
 			s.Ignored = append(s.Ignored, path.Join(s.Dir, name))
 		}

@@ -37,8 +37,12 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 		root, mainPackage = javaRoot(f, s)
 	}
 	if root != f {
+		movedExamples := s.Examples
 		if s, err = r.loadFolder(root, language); err != nil {
 			return nil, err
+		}
+		if s.Examples == nil {
+			s.Examples = movedExamples
 		}
 	}
 

@@ -14,6 +14,7 @@ import (
 
 // OwnFiles returns the files with the student's own code. It leaves out unchanged starter files,
 // settings, hidden files, files that have only comments, and other programs that this one does not import.
+// A Java file comes without its package line.
 func (s *Submission) OwnFiles() Files {
 	given := []string{codeChecksum("", nil)} // This is the checksum of a file without code.
 	for name := range s.Language.Starter() {
@@ -23,9 +24,9 @@ func (s *Submission) OwnFiles() Files {
 	}
 
 	own := Files{}
-	for name, content := range s.withoutOtherPrograms() {
-		base := path.Base(name)
-		isCode := !isSettings(base) && !isHidden(base) && !s.Language.IsPlumbing(name, content)
+	for name := range s.withoutOtherPrograms() {
+		base, content := path.Base(name), s.withoutPackageLine(name)
+		isCode := !isSettings(base) && !isHidden(base) && !s.IsPlumbing(name)
 		if isCode && !slices.Contains(given, codeChecksum(name, content)) {
 			own[name] = content
 		}
@@ -61,7 +62,7 @@ func (l Language) IsShort(own Files) bool {
 
 	starter, written := l.Starter(), 0
 	for name, content := range own {
-		if base := path.Base(name); base == l.MainFile() && !l.IsPlumbing(base, content) {
+		if base := path.Base(name); base == l.MainFile() && !l.isPlumbing(base, content) {
 			written += countTokens(name, l.withoutGivenLines(content))
 		} else {
 			written += max(0, countTokens(name, content)-countTokens(name, starter[base]))

@@ -130,10 +130,10 @@ func (u *Upload) CompareDates(a, b *Submission) int { return u.savedAt(a).Compar
 // count, since an update of the handout rewrites it. Nor do the files of a program inside this one.
 func (u *Upload) savedAt(s *Submission) time.Time {
 	var last time.Time
-	for name, content := range s.Files {
+	for name := range s.Files {
 		file := path.Join(s.Dir, name)
 		isInInner := func(other *Submission) bool { return len(other.Dir) > len(s.Dir) && isBelow(file, other.Dir) }
-		if isHidden(name) || s.Language.IsPlumbing(name, content) || slices.ContainsFunc(u.Programs, isInInner) {
+		if isHidden(name) || s.IsPlumbing(name) || slices.ContainsFunc(u.Programs, isInInner) {
 			continue
 		}
 

@@ -2,6 +2,7 @@ package submission
 
 import (
 	"bytes"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -90,7 +91,7 @@ func (s *Submission) OwnLinesOfMainIn(messages string) []text.Place {
 	var places []text.Place
 	for _, match := range position.FindAllStringSubmatch(messages, maxNamed) {
 		number, _ := strconv.Atoi(match[1])
-		place := text.Place{File: name, Line: number}
+		place := text.Place{File: path.Join(s.MainPackage, name), Line: number}
 		if s.Language.withoutGivenLines(s.SourceLine(place)) != nil {
 			places = append(places, place)
 		}

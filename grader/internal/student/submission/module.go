@@ -136,6 +136,17 @@ func JavaPackage(source []byte) string {
 	return ""
 }
 
+// withoutPackageLine returns the content of one of s.Files, without the line that declares a Java file's
+// package. An IDE adds that line when it moves a file, so the line is no work of the student's.
+func (s *Submission) withoutPackageLine(name string) []byte {
+	source := s.Files[name]
+	line := javaPackage.FindIndex(source[:min(len(source), maxHead)])
+	if s.Language != Java || line == nil {
+		return source
+	}
+	return slices.Concat(source[:line[0]], source[line[1]:])
+}
+
 // javaRoot is like goRoot. If f is the folder edu/app of package edu.app, the root is the folder
 // that contains edu.
 func javaRoot(f *folder, s *Submission) (root *folder, mainPackage string) {

@@ -47,7 +47,7 @@ func (s *Submission) Redefinitions() []Redefinition {
 		found = append(found, redefinitionsIn(file, lines)...)
 
 		// An import in a block may never run. But the starter's main.py has its imports in a with block.
-		isPlumbing := s.Language.IsPlumbing(file, s.Files[file])
+		isPlumbing := s.IsPlumbing(file)
 		for _, line := range lines {
 			if !line.isTopLevel && !isPlumbing {
 				continue

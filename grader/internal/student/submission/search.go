@@ -174,6 +174,7 @@ func (r *reader) readProgram(f *folder, language Language) (s *Submission, isBeg
 	isBegun = s.isBegun()
 
 	s.ignoreClashingCopies()
+	s.dropMovedReplay()
 	if s.Err = cmp.Or(s.checkCopies(), s.checkRunScript()); s.Err == nil {
 		s.addStarterFiles()
 		s.Err = s.checkLinks()

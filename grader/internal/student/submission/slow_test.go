@@ -75,6 +75,9 @@ func TestCopyOfTheSolutionIsRecognised(t *testing.T) {
 		check("a renamed copy", copied, true)
 		check("only the assignor", halfFinished(l, texts{assignor: copied[assignor]}), false)
 		check("an unused copy", merged(finished(l), in("lecture", copied)), false)
+		if l == Java {
+			check("a moved copy", inPackage(merged(finished(l), copied)), true)
+		}
 		if l == Python {
 			imports := texts{"decode.py": "from lib.decode import *", "assign.py": "from lib.assign import *"}
 			check("an imported copy", merged(imports, in("lib", copied)), true)

@@ -35,7 +35,7 @@ func (s *Submission) usesSolution(op group.Op) bool {
 		return strings.Contains(solutionSums, s.Language.solutionLine(op, content))
 	}
 
-	if graded := s.Files[s.gradedFile(op)]; s.Language.hasBegun(graded, op) {
+	if graded := s.withoutPackageLine(s.gradedFile(op)); s.Language.hasBegun(graded, op) {
 		return isSolution(graded)
 	}
 

@@ -74,10 +74,22 @@ func (l Language) NewFolder() Files {
 // plumbingMark is a sentence that appears in every starter file that the student need not edit.
 const plumbingMark = "You do not need to read or change this file."
 
-// IsPlumbing reports whether a file is one of the starter's files that the student need not edit,
+// starterName returns the name by which the starter would know one of s.Files. The starter has no folders,
+// but a student may have moved its files into the MainPackage. For example, org/example/Main.java is then
+// the starter's Main.java. The name of a file elsewhere stays as it is.
+func (s *Submission) starterName(name string) string {
+	return strings.TrimPrefix(name, s.MainPackage+"/")
+}
+
+// IsPlumbing reports whether one of s.Files is a file of the starter that the student need not edit,
 // such as main.go. The file may come from another version of the starter. It no longer counts as
 // plumbing if the student has defined one of the exercise's functions in it.
-func (l Language) IsPlumbing(name string, content []byte) bool {
+func (s *Submission) IsPlumbing(name string) bool {
+	return s.Language.isPlumbing(s.starterName(name), s.Files[name])
+}
+
+// isPlumbing is like Submission.IsPlumbing, but takes a file's starterName and its content.
+func (l Language) isPlumbing(name string, content []byte) bool {
 	if _, ok := l.NewFolder()[name]; !ok || !bytes.Contains(content, []byte(plumbingMark)) {
 		return false
 	}
@@ -93,8 +105,7 @@ func (l Language) IsPlumbing(name string, content []byte) bool {
 // UsesStarter reports whether the program's main file is the starter's, as opposed to one that the
 // student wrote.
 func (s *Submission) UsesStarter() bool {
-	main := s.Language.MainFile()
-	return s.Language.IsPlumbing(main, s.Files[path.Join(s.MainPackage, main)])
+	return s.IsPlumbing(path.Join(s.MainPackage, s.Language.MainFile()))
 }
 
 // HasOwnExamples reports whether the submission has an ExamplesFile that differs from the starter's.
@@ -182,10 +193,11 @@ func (l Language) placeholder(op group.Op) []byte {
 // zero Place if the student has removed that error, or did not hand in the file.
 func (s *Submission) Placeholder(op group.Op) text.Place {
 	_, file := s.Language.Function(op)
-	content := s.Files[file]
+	name := path.Join(s.MainPackage, file)
+	content := s.Files[name]
 
 	at := bytes.LastIndex(content, s.Language.placeholder(op))
-	if at < 0 || slices.Contains(s.Added, file) {
+	if at < 0 || slices.Contains(s.Added, name) {
 		return text.Place{}
 	}
 	return text.Place{File: s.pathOf(file), Line: 1 + bytes.Count(content[:at], []byte("\n"))}
@@ -195,7 +207,7 @@ func (s *Submission) Placeholder(op group.Op) text.Place {
 // an edited file. It returns the zero Place if the file's code is still the starter's.
 func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	_, file := s.Language.Function(op)
-	if s.Language.isGiven(file, s.Files[file]) {
+	if s.Language.isGiven(file, s.withoutPackageLine(path.Join(s.MainPackage, file))) {
 		return text.Place{}
 	}
 	return s.Placeholder(op)
@@ -245,7 +257,7 @@ func (s *Submission) addStarterFiles() {
 
 	main := s.Files[mainFile]
 	hasMain := s.hasMain()
-	if hasMain && !s.Language.IsPlumbing(mainFile, main) {
+	if hasMain && !s.IsPlumbing(mainFile) {
 		return
 	}
 
@@ -297,11 +309,11 @@ func classDeclaration(name string) *regexp.Regexp {
 	return regexp.MustCompile(`\b(?:class|interface|record|enum)\s+` + name + `\b`)
 }
 
-// defines reports whether a file in the program's top folder defines the named function.
+// defines reports whether a file in the program's top folder or MainPackage defines the named function.
 func (s *Submission) defines(function string) bool {
 	for name, content := range s.Files {
 		isBuilt := s.Language != Go || isCompiled(name, content)
-		if path.Dir(name) == "." && isBuilt && s.Language.defines(content, function) {
+		if path.Dir(s.starterName(name)) == "." && isBuilt && s.Language.defines(content, function) {
 			return true
 		}
 	}
@@ -344,7 +356,7 @@ func CheckStarters() error {
 			dir, files = starterFolder, s.Files
 		}
 
-		if name := l.MainFile(); !l.IsPlumbing(name, files[name]) {
+		if name := l.MainFile(); !l.isPlumbing(name, files[name]) {
 			errs = append(errs, fmt.Errorf(format, dir, name, plumbingMark, "the starter"))
 		}
 		for _, op := range group.Ops {
