@@ -3,6 +3,7 @@
 package trace
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -169,6 +170,38 @@ class Decode {
 		neverAnswers:   gradertest.Edit{Old: `new Refusal("unknown`, New: `new Error("unknown`},
 		alwaysUseRange: gradertest.Edit{Old: "switch (strategy)", New: `switch ("range")`},
 	}.run(t)
+}
+
+// With a main file of its own, a program's answer comes out in the middle of a statement.
+func TestWritingTheAnswerDoesNotThrow(t *testing.T) {
+	t.Parallel()
+	const answer = `{"id":1,"version":0,"topics":[],"userData":null}`
+
+	for file, format := range map[string]string{
+		"main.py": `def reply(): » ran
+    print(%q) » ran
+
+reply()
+`,
+		"main.js": `function reply() { » ran
+  console.log(%q); » ran
+} »
+
+reply();
+`,
+		"Main.java": `public class Main {
+    public static void main(String[] args) { » args=[]
+        System.out.println(%q); » ran
+    } »
+}
+`,
+	} {
+		t.Run(file, func(t *testing.T) {
+			t.Parallel()
+			source := fmt.Sprintf(format, answer)
+			checkListing(t, traceOf(t, gradertest.Tree{file: source}), source)
+		})
+	}
 }
 
 func TestRemarksInPython(t *testing.T) {

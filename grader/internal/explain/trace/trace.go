@@ -155,8 +155,8 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 		}
 		switch {
 		case r.stopped:
-		case program.Language == submission.Go && answer != nil && recordsMain(program, own):
-			// The statements that write the answer have not ended either, and they do not panic.
+		case answer != nil && recordsMain(program, own):
+			// The statements that write the answer have not ended either, and they do not panic or throw.
 		case program.Language == submission.Go && (answer != nil || c.Got.HasCause(group.Panicked)):
 			r.markInterrupted("panics") // A program that still answers has recovered.
 		case program.Language == submission.Go, r.crash != nil && !r.crash.Place.IsKnown():
