@@ -18,7 +18,7 @@ func (c *Class) compare(previous *Class) {
 	hasChanged := false
 	for i, e := range c.Submissions {
 		before := old[e.Name]
-		if e.Score != nil && before.Score != nil && (e.Program != before.Program || *e.Score != *before.Score) {
+		if e.Score != nil && before.Score != nil && (e.hasOtherProgram(before) || *e.Score != *before.Score) {
 			before.Before = nil
 			c.Submissions[i].Before = &before
 			hasChanged = true
@@ -33,6 +33,13 @@ func (c *Class) compare(previous *Class) {
 			c.Submissions[i].Before = old[e.Name].Before
 		}
 	}
+}
+
+// hasOtherProgram reports whether the student has changed the program since an earlier run. Program alone
+// cannot tell, since another version of Muster may count other files of the same upload as the student's.
+func (e Entry) hasOtherProgram(before Entry) bool {
+	isSameUpload := e.Checksum != "" && e.Checksum == before.Checksum
+	return !isSameUpload && e.Program != before.Program
 }
 
 // scale returns the maximum score: the gradebook's maximum, or else the total points of this run.
@@ -84,7 +91,7 @@ func (e Entry) isStuck() bool {
 	if e.Before == nil || len(e.ToFix) == 0 || len(e.Before.ToFix) == 0 {
 		return false
 	}
-	return e.Program != e.Before.Program && e.ToFix[0] == e.Before.ToFix[0]
+	return e.hasOtherProgram(*e.Before) && e.ToFix[0] == e.Before.ToFix[0]
 }
 
 // Changes says how many submissions have changed since the previous run. It returns "" if none has

@@ -327,6 +327,19 @@ func TestChanges(t *testing.T) {
 	}
 }
 
+// Another version of Muster can take another checksum of the same program.
+func TestSameUploadIsNoChange(t *testing.T) {
+	upload := export.Upload{Name: "ann", Checksum: "c0ffee"}
+	previous, c := New(), New()
+	previous.Add(Entry{Upload: upload, Program: "a"}, graded(10, numericOrder))
+	c.Add(Entry{Upload: upload, Program: "b"}, graded(10, numericOrder))
+	c.Finish(previous)
+
+	if got := written(t, writeTerminal, c); strings.Contains(got, "changed") {
+		t.Error(got)
+	}
+}
+
 func TestCopyOfTheSolutionIsNamedInAClassOfOne(t *testing.T) {
 	c, r := New(), graded(100)
 	r.Work = &report.Work{IsSolution: true}
