@@ -42,6 +42,17 @@ func (r *Report) lostPoints() []string {
 	return lines
 }
 
+// DependsOnChance reports whether the program can get another score if it is graded again, because its
+// answer to the same request changes. Unless a visible rule has lost points, that mistake is in an optional
+// rule, which does not count.
+func (r *Report) DependsOnChance() bool {
+	isNondeterministic := slices.Contains(r.MistakeIDs(), mistake.Nondeterministic)
+	return isNondeterministic && slices.ContainsFunc(r.rules(), ruleView.isVisibleLoss)
+}
+
+// isVisibleLoss reports whether the rule is visible, and code that the student has written loses its points.
+func (v ruleView) isVisibleLoss() bool { return !v.Hidden && v.isWritten && v.Points < v.Of }
+
 // otherMachine explains why a program may fail to build, crash or time out only on the instructor's
 // machine.
 const otherMachine = "Your instructor's machine may have another version of your language. " +
@@ -62,15 +73,13 @@ func (r *Report) differences() []string {
 		case rule.Hidden:
 			hiddenWorth += rule.Of
 			hidden += rule.Of - rule.Points
-		case rule.Points < rule.Of && rule.isWritten:
+		case rule.isVisibleLoss():
 			kinds = append(kinds, kind)
 		}
 	}
 
 	var lines []string
-
-	// Unless a visible rule has lost points, the mistake is in an optional rule, which does not count.
-	if kinds != nil && slices.Contains(r.MistakeIDs(), mistake.Nondeterministic) {
+	if r.DependsOnChance() {
 		lines = append(lines, "Your answer to the same request changes, "+
 			"so the same program can get different scores.")
 	}

@@ -33,11 +33,14 @@ func (c *concern) add(name, detail string) {
 // Concerns returns the concerns that apply to at least one student or file. Students without a score
 // come first.
 func (c *Class) Concerns() []concern {
+	const aboutChance = "The answer to the same request changes, so a regrade can give another score."
+
 	var (
 		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}
 		untimely  = concern{Title: "Late or not submitted", Why: "They are graded like the others. You decide."}
 		skipped   = concern{Title: "Skipped files", Why: "These belong to no submission.", NoPages: true}
 		troubled  = concern{Title: "Feedback incomplete", Why: "The score stands, but the grader had trouble."}
+		byChance  = concern{Title: "Score depends on chance", Why: aboutChance}
 		broken    = concern{Title: "Does not run", Why: "The program does not build or start, and has 0 points."}
 		untouched = concern{Title: "Not started", Why: "The graded functions are not written yet."}
 		noPoints  = concern{Title: "No points in a level", Why: "One slip can cost a whole level. Read these programs."}
@@ -53,6 +56,9 @@ func (c *Class) Concerns() []concern {
 		}
 		if e.Status != "" {
 			untimely.add(e.Name, text.EscapeLine(e.Status))
+		}
+		if e.dependsOnChance {
+			byChance.add(e.Name, "")
 		}
 
 		switch {
@@ -70,7 +76,7 @@ func (c *Class) Concerns() []concern {
 	}
 
 	all := slices.Concat([]concern{notGraded}, c.platformConcerns(), []concern{untimely, skipped, troubled},
-		c.unusualWork(), []concern{broken, untouched, noPoints, stuck})
+		c.unusualWork(), []concern{byChance, broken, untouched, noPoints, stuck})
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
 }
 

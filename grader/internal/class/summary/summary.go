@@ -95,6 +95,9 @@ type Entry struct {
 
 	// Gained is the change in points since Before. It is 0 if there is a gradebook.
 	Gained float64 `json:"gained,omitempty"`
+
+	// dependsOnChance is the result of the report's DependsOnChance.
+	dependsOnChance bool
 }
 
 // LevelCount says how many submissions have completed a level.
@@ -139,6 +142,7 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	}
 
 	e.Mistakes = r.MistakeIDs()
+	e.dependsOnChance = r.DependsOnChance()
 	e.ToFix = []string{}
 	// Skip the problems of a correct program, since they are only about optional work. For an upload
 	// that is not graded, the instructor needs the reason instead.

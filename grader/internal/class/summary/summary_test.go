@@ -150,6 +150,32 @@ func TestNoPointsInALevel(t *testing.T) {
 	}
 }
 
+func TestScoresThatDependOnChance(t *testing.T) {
+	changing := explain.Problem{ID: mistake.Nondeterministic, Level: "range"}
+
+	c := New()
+	add := func(name string, points int, isHidden bool, p explain.Problem) {
+		r := graded(points, p)
+		level := &r.Levels[0]
+		level.Rules[0].Hidden = isHidden
+		r.Tests = []report.TestResult{{Level: level.ID, Rule: level.Rules[0].Name}}
+		c.Add(Entry{Upload: of(name)}, r)
+	}
+	add("lucky", 51, false, changing)
+	add("unlucky", 45, false, changing)
+	add("in-optional-work", 100, false, changing)
+	add("only-hidden", 85, true, changing)
+	add("steady", 45, false, numericOrder)
+
+	const want = "Score depends on chance[{lucky } {unlucky }]"
+	if all := c.Concerns(); len(all) != 1 || fmt.Sprint(all[0].Title, all[0].Who) != want {
+		t.Errorf("got %+v", all)
+	}
+	if page := written(t, WriteHTML, c); !strings.Contains(page, "a regrade can give another score") {
+		t.Error("the page does not say what follows")
+	}
+}
+
 func TestOtherWorkIsOneList(t *testing.T) {
 	programs := report.Trials{
 		{Folder: "old", Language: "Go", Outcome: report.Broken},
