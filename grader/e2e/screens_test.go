@@ -62,6 +62,16 @@ var screens = map[string]edits{
 	},
 	"four-mistakes": {unsortedMembers, topicCountedTwice, remainderDropped, noEntryAtFirst, entryOnDemand},
 
+	// The hint on a wrong order must also serve a program that has no map to blame.
+	"compares-another-slice": {
+		gradertest.ImportInAssign("sort"),
+		{
+			Old: "slices.SortedFunc(slices.Values(members), compareMembers)",
+			New: "slices.Clone(members)\n" +
+				"\tsort.Slice(sorted, func(i, j int) bool { return members[i].ID < members[j].ID })",
+		},
+	},
+
 	// One scenario alone fails, so its description stands beside its own case.
 	"described": {
 		gradertest.After(gradertest.DecodeBegins, "if len(metadata) > 1 && metadata[0] == ' ' { metadata[0] = 0 }"),

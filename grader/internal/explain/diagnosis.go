@@ -384,11 +384,11 @@ func (p *Problem) describeSymptom(req group.Request, says string) {
 	p.Title = "For at least one " + input + ", " + says
 	p.Observed = says
 
-	// The order of Java's HashMap never changes, so such a program shows only this symptom. Static members
-	// are not sorted by their ids.
+	// A faulty comparator causes this symptom. So does Java's HashMap, whose order never changes. Static
+	// members are not sorted by their ids.
 	isStatic := func(m group.Member) bool { return m.InstanceID != nil }
 	if says == symptom.WrongOrder && !slices.ContainsFunc(req.Members, isStatic) {
-		p.Hint = "If the member ids come out of a map or a set, sort them afterwards."
+		p.Hint = "Check what your sort compares. Sort ids from a map or a set, too."
 	}
 }
 
