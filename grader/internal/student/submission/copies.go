@@ -64,11 +64,17 @@ func (r *reader) dropCopiesOfReplay(s *Submission) {
 	}
 }
 
+// anyClass matches the beginning of the declaration of a Java class.
+var anyClass = regexp.MustCompile(classKeyword)
+
 // dropMovedReplay removes the ReplayFile from a Java package's folder; at the top, it is never read. The file
-// stays if other code names its class, since the student may have a class of that name, or a helper in it.
+// stays if the program may need it: if it declares a second class, or if other code names its class.
 func (s *Submission) dropMovedReplay() {
 	name := path.Join(s.MainPackage, Java.ReplayFile())
 	if s.Language != Java || s.Files[name] == nil {
+		return
+	}
+	if hasSecondClass := len(anyClass.FindAll(codeOf(name, s.Files[name]), 2)) == 2; hasSecondClass {
 		return
 	}
 
@@ -86,7 +92,7 @@ func (s *Submission) dropMovedReplay() {
 // sortOriginalFirst sorts the names of identical files by how likely each is to be the original.
 func (s *Submission) sortOriginalFirst(names []string) {
 	// Each sign outweighs all that follow it. If they do not decide, a copy has the longer name.
-	const fittingName, fittingFolder, starterName = 4, 2, 1
+	const fittingName, fittingFolder, givenName = 4, 2, 1
 
 	starter := s.Language.Starter()
 	weight := map[string]int{}
@@ -98,7 +104,7 @@ func (s *Submission) sortOriginalFirst(names []string) {
 			weight[name] += fittingFolder
 		}
 		if starter[path.Base(name)] != nil {
-			weight[name] += starterName
+			weight[name] += givenName
 		}
 	}
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Or(weight[b]-weight[a], len(a)-len(b)) })

@@ -37,13 +37,10 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 		root, mainPackage = javaRoot(f, s)
 	}
 	if root != f {
-		movedExamples := s.Examples
 		if s, err = r.loadFolder(root, language); err != nil {
 			return nil, err
 		}
-		if s.Examples == nil {
-			s.Examples = movedExamples
-		}
+		r.findExamples(s, f)
 	}
 
 	s.MainPackage = mainPackage
@@ -53,6 +50,19 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 	r.dropCopiesOfReplay(s)
 	s.dropIdenticalCopies()
 	return s, nil
+}
+
+// findExamples gives a program in packages the nearest ExamplesFile in or above f, its main package's folder,
+// unless its root has one. An IDE that moves the code to src/main/java leaves that file where it was.
+func (r *reader) findExamples(s *Submission, f *folder) {
+	for ; f != nil && s.Examples == nil; f = f.parent {
+		if !f.hasFile(ExamplesFile) {
+			continue
+		}
+		if content, err := r.read(f, ExamplesFile); err == nil { // No score depends on the examples.
+			s.Examples = toUTF8(normalize(content))
+		}
+	}
 }
 
 func (r *reader) loadFolder(f *folder, language Language) (*Submission, error) {

@@ -2,9 +2,11 @@ package submission
 
 import (
 	"path"
+	"slices"
 	"testing"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
 )
 
 // inPackage returns the files of a Java program as an IDE leaves them after a move to org.example.
@@ -32,15 +34,40 @@ func TestPackageLineIsNoWork(t *testing.T) {
 	}
 }
 
-func TestMovedReplayStaysOnlyIfItIsUsed(t *testing.T) {
-	for helper, want := range map[string]bool{
-		"class Helper { Replay replay; }": true,
-		"class Helper {} // Use Replay.":  false,
-		"class Helper { int Replayed; }":  false,
+func TestMovedReplayStaysOnlyIfItMayBeNeeded(t *testing.T) {
+	for _, c := range []struct {
+		changes texts
+		stays   bool
+	}{
+		{changes: texts{"Helper.java": "class Helper { Replay replay; }"}, stays: true},
+		{changes: texts{"Replay.java": "class Replay {}\nclass Helper {}"}, stays: true},
+		{changes: texts{"Helper.java": "class Helper { int Replayed; } // Use Replay."}},
+		{changes: texts{"Replay.java": "class Replay { // This class lacks a bracket."}},
 	} {
-		s := mustRead(t, writeFolder(t, inPackage(merged(finished(Java), texts{"Helper.java": helper}))))
-		if _, got := s.Files["org/example/Replay.java"]; got != want {
-			t.Errorf("beside %q, Replay.java stays: %v", helper, got)
+		s := mustRead(t, writeFolder(t, inPackage(merged(finished(Java), c.changes))))
+		if _, stays := s.Files["org/example/Replay.java"]; stays != c.stays {
+			t.Errorf("with %q, Replay.java stays: %v", c.changes, stays)
+		}
+	}
+}
+
+func TestOwnLineOfAMovedMainFile(t *testing.T) {
+	s := mustRead(t, writeFolder(t, inPackage(merged(finished(Java), texts{"Main.java": "int myTest;"}))))
+
+	want := []text.Place{{File: "org/example/Main.java", Line: 3}}
+	if got := s.OwnLinesOfMainIn("\tat org.example.Main.main(Main.java:3)"); !slices.Equal(got, want) {
+		t.Errorf("got %v", got)
+	}
+}
+
+func TestExamplesOfAMovedProgram(t *testing.T) {
+	program := inPackage(finished(Java))
+	delete(program, "src/main/java/org/example/"+ExamplesFile)
+
+	for _, dir := range []string{".", "src/main/java", "src/main/java/org/example"} {
+		s := mustRead(t, writeFolder(t, merged(program, in(dir, texts{ExamplesFile: "mine\r\n"}))))
+		if got := string(s.Examples); got != "mine\n" {
+			t.Errorf("in %s: got %q", dir, got)
 		}
 	}
 }

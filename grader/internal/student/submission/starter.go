@@ -76,7 +76,7 @@ const plumbingMark = "You do not need to read or change this file."
 
 // starterName returns the name by which the starter would know one of s.Files. The starter has no folders,
 // but a student may have moved its files into the MainPackage. For example, org/example/Main.java is then
-// the starter's Main.java. The name of a file elsewhere stays as it is.
+// the starter's Main.java. A file outside the MainPackage keeps its name.
 func (s *Submission) starterName(name string) string {
 	return strings.TrimPrefix(name, s.MainPackage+"/")
 }
@@ -303,10 +303,13 @@ func (s *Submission) hasClass(name string) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(s.Files)), classDeclaration(name).Match)
 }
 
+// classKeyword is a pattern for what comes before the name of a Java class in its declaration.
+const classKeyword = `\b(?:class|interface|record|enum)\s+`
+
 // classDeclaration returns a pattern for the declaration of a Java class.
 func classDeclaration(name string) *regexp.Regexp {
 	name = regexp.QuoteMeta(strings.ToValidUTF8(name, "?"))
-	return regexp.MustCompile(`\b(?:class|interface|record|enum)\s+` + name + `\b`)
+	return regexp.MustCompile(classKeyword + name + `\b`)
 }
 
 // defines reports whether a file in the program's top folder or MainPackage defines the named function.
