@@ -388,7 +388,7 @@ func (p *Problem) describeSymptom(req group.Request, says string) {
 	// members are not sorted by their ids.
 	isStatic := func(m group.Member) bool { return m.InstanceID != nil }
 	if says == symptom.WrongOrder && !slices.ContainsFunc(req.Members, isStatic) {
-		p.Hint = "Check what your sort compares. Sort ids from a map or a set, too."
+		p.Hint = "Check what you sort by. Sort the ids after they leave a map or set."
 	}
 }
 
