@@ -356,13 +356,17 @@ func TestChanges(t *testing.T) {
 // Another version of Muster can take another checksum of the same program.
 func TestSameUploadIsNoChange(t *testing.T) {
 	upload := export.Upload{Name: "ann", Checksum: "c0ffee"}
-	previous, c := New(), New()
+	previous := New()
 	previous.Add(Entry{Upload: upload, Program: "a"}, graded(10, numericOrder))
-	c.Add(Entry{Upload: upload, Program: "b"}, graded(10, numericOrder))
-	c.Finish(previous)
 
-	if got := written(t, writeTerminal, c); strings.Contains(got, "changed") {
-		t.Error(got)
+	for points, unwanted := range map[int]string{10: "changed", 20: "Stuck"} {
+		c := New()
+		c.Add(Entry{Upload: upload, Program: "b"}, graded(points, numericOrder))
+		c.Finish(previous)
+
+		if got := written(t, writeTerminal, c); strings.Contains(got, unwanted) {
+			t.Error(got)
+		}
 	}
 }
 
