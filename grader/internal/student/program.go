@@ -194,8 +194,9 @@ func (p *Program) Close() error {
 // path returns the path by which the student knows a file of the submission.
 func (p *Program) path(name string) string { return path.Join(p.Dir, name) }
 
-// copyMode lets everybody read and execute the copied files. The program may run as another user,
-// and executable bits are often lost when a submission is packed or uploaded.
+// copyMode lets everybody who can enter the scratch folder read and execute the copied files. The
+// program may run as another user, and executable bits are often lost when a submission is packed or
+// uploaded.
 const copyMode fs.FileMode = 0o755
 
 // writeFiles writes files and p.Folders to the program's folder. They get copyMode, whatever the

@@ -1,7 +1,6 @@
 package sandbox
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -12,6 +11,9 @@ import (
 
 // Scratch is a temporary folder for one submission. If the grader is root, it
 // comes with a user id for the submission's programs.
+//
+// The folder is private from the moment that it exists: only the grader's user and the submission's
+// can enter it. That keeps the machine's other accounts from everything inside, whatever its mode is.
 type Scratch struct {
 	Dir         string
 	UID         int // UID is the value for Spec.UID.
@@ -48,13 +50,30 @@ func (s *Scratch) create() error {
 	if s.Dir, err = os.MkdirTemp(parent, "muster-"); err != nil {
 		return err
 	}
+	if err := s.admitUser(); err != nil {
+		return err
+	}
 
 	s.remover = helperCommand(removerArgument, s.Dir)
 	if s.alive, err = s.remover.StdinPipe(); err != nil {
 		return err
 	}
-	// The mode lets the submission's user enter the folder, but not list it.
-	return errors.Join(os.Chmod(s.Dir, 0o711), s.remover.Start())
+	return s.remover.Start()
+}
+
+// admitUser lets the submission's user enter the folder, which MkdirTemp has closed to all but the
+// grader's user. It uses the folder's group, since an owner could also list and change the folder.
+// The submission's group id equals its user id.
+func (s *Scratch) admitUser() error {
+	const sameOwner, groupEnters = -1, 0o710
+
+	if s.UID == 0 {
+		return nil
+	}
+	if err := os.Chown(s.Dir, sameOwner, s.UID); err != nil {
+		return err
+	}
+	return os.Chmod(s.Dir, groupEnters)
 }
 
 // parent returns the folder in which to create the scratch folder. It falls back on /tmp, because
