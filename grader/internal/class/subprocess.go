@@ -78,12 +78,7 @@ func (s Subprocess) try(ctx context.Context, path string) (*report.Report, error
 	}
 	defer scratch.Close()
 
-	// MkdirTemp creates a folder that only the grader's user can enter.
-	dir, err := os.MkdirTemp(scratch.Dir, "")
-	if err != nil {
-		return nil, err
-	}
-	file := filepath.Join(dir, "result.json")
+	file := filepath.Join(scratch.Dir, "result.json")
 	args := slices.Concat(s.Args, []string{"--json", file, "--", filepath.Base(path)})
 	failure := s.run(ctx, args, Job{Seed: s.Seed, Dir: filepath.Dir(path), Secrets: s.Secrets})
 

@@ -118,9 +118,6 @@ type Export struct {
 	// temp holds the temporary files. It is removed even if the grader is killed.
 	temp *sandbox.Scratch
 
-	// scratch is a folder in temp that only the grader's user can enter.
-	scratch string
-
 	// root is the folder that was given, or the folder into which the archive was unpacked.
 	root string
 
@@ -153,10 +150,6 @@ func Open(name, results string) (*Export, error) {
 
 	e := &Export{root: name, damaged: map[string]error{}}
 	if e.temp, err = sandbox.NewScratch(); err != nil {
-		return nil, err
-	}
-	if e.scratch, err = os.MkdirTemp(e.temp.Dir, "class-"); err != nil {
-		e.Close()
 		return nil, err
 	}
 	if err := e.read(!info.IsDir(), results); err != nil {

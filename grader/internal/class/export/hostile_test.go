@@ -77,7 +77,7 @@ func FuzzOpen(f *testing.F) {
 			t.Cleanup(e.Close)
 
 			for _, u := range e.Uploads {
-				isInside := strings.HasPrefix(u.Path, filepath.Clean(e.scratch))
+				isInside := strings.HasPrefix(u.Path, filepath.Clean(e.temp.Dir))
 				if path.Base(u.Name) != u.Name || u.Problem == "" && !isInside {
 					t.Errorf("got %+v", u)
 				}

@@ -120,7 +120,7 @@ func (e *Export) gather(pieces []piece) (dir, problem string) {
 	}
 
 	restoreNames(work)
-	dir = filepath.Join(e.scratch, strconv.Itoa(len(e.Uploads)), safeName(work[0].owner))
+	dir = filepath.Join(e.temp.Dir, strconv.Itoa(len(e.Uploads)), safeName(work[0].owner))
 	for _, p := range work {
 		if p.isDir || !filepath.IsLocal(p.file) {
 			return "", text.EscapeLine(fmt.Sprintf("%s does not fit with the other files. Remove it.", p.name))

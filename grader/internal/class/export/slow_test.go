@@ -40,7 +40,7 @@ func TestHostileEntries(t *testing.T) {
 		}
 
 		said := all[0].Problem + strings.Join(e.Skipped, " ")
-		if !strings.Contains(said, test.want) || strings.Contains(said, e.scratch) {
+		if !strings.Contains(said, test.want) || strings.Contains(said, e.temp.Dir) {
 			t.Errorf("%s: got %q, want %q", name, said, test.want)
 		}
 	}

@@ -30,7 +30,7 @@ var errNotRegular = errors.New("it is a link or a special file")
 // has its own size quota, so that one student's huge upload cannot affect the others.
 func (e *Export) unpack() error {
 	packed := e.root
-	e.root = filepath.Join(e.scratch, "unpacked")
+	e.root = filepath.Join(e.temp.Dir, "unpacked")
 	if err := os.Mkdir(e.root, 0o700); err != nil {
 		return err
 	}
