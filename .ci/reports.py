@@ -52,6 +52,8 @@ def check_junit(file, schema, record, level):
             names.add((case.classname, case.name))
             found["tests"] += 1
             found.update(OUTCOMES[type(result)] for result in case.result)
+            for result in case.result:
+                assert isinstance(result, Skipped) or result.text, f"{case.name} fails without a body"
     assert +told == +found == +expected(record, level), (told, found, expected(record, level))
     assert (run.tests, run.failures, run.errors) == (told["tests"], told["failures"], told["errors"]), run
     assert len(names) == found["tests"], "two cases have one name"

@@ -97,6 +97,7 @@ func junitVerdict(r *Report) junitCase {
 		c.Outcome.XMLName = junitFailure
 		c.Outcome.Text = strings.Join(titles, "\n")
 	}
+	c.Outcome.fillEmptyBody()
 	return c
 }
 
@@ -131,7 +132,16 @@ func (r *Report) outcomeOf(c TestResult, rule ruleView) *junitOutcome {
 	case c.Status == Unanswered:
 		outcome.XMLName = junitError
 	}
+	outcome.fillEmptyBody()
 	return outcome
+}
+
+// fillEmptyBody repeats the message of a failure or an error in its body, if that is empty. GitLab
+// shows only the body, and prints the attributes as a Ruby hash if there is none.
+func (o *junitOutcome) fillEmptyBody() {
+	if o.Text == "" && o.XMLName != junitSkipped {
+		o.Text = o.Message
+	}
 }
 
 // add adds a suite and counts its cases.

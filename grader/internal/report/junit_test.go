@@ -3,6 +3,7 @@ package report
 import (
 	"encoding/xml"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -88,6 +89,46 @@ func TestJUnitVerdict(t *testing.T) {
 			}
 		}
 	}
+}
+
+// GitLab shows only the body of a failure or an error. Where the report has nothing more to say, as
+// with less disclosure, the body repeats the message.
+func TestJUnitFailuresHaveABody(t *testing.T) {
+	for name, sample := range samples() {
+		for _, d := range []Disclosure{Full, Mistakes, Counts} {
+			for _, outcome := range failuresAndErrors(junit(t, sample.Disclosed(d))) {
+				if strings.TrimSpace(outcome.Text) == "" {
+					t.Errorf("%s, %s: %v has no body", name, d, outcome.Attrs)
+				}
+			}
+		}
+	}
+
+	r := correct()
+	r.fail(readTest, Failed, "a secret")
+	r.fail(rangeTest, Unanswered, "a secret")
+	r.Next = "Two tests fail."
+
+	var bodies []string
+	for _, outcome := range failuresAndErrors(junit(t, r.Disclosed(Mistakes))) {
+		bodies = append(bodies, outcome.Text)
+	}
+	if want := []string{"Two tests fail.", "failed", "unanswered"}; !slices.Equal(bodies, want) {
+		t.Errorf("got the bodies %q, want %q", bodies, want)
+	}
+}
+
+// failuresAndErrors returns the elements with these two names at any depth in e.
+func failuresAndErrors(e element) []element {
+	if name := e.XMLName.Local; name == "failure" || name == "error" {
+		return []element{e}
+	}
+
+	var found []element
+	for _, child := range e.Children {
+		found = append(found, failuresAndErrors(child)...)
+	}
+	return found
 }
 
 // The file is valid XML even if texts have characters that XML does not allow.
