@@ -62,6 +62,9 @@ func WriteGradescope(w io.Writer, r *Report) error {
 		}
 
 		test := gradescopeTest{Name: rule.Label, Score: rule.Points, MaxScore: rule.Of, Output: output}
+		if rule.isOptional() { // Gradescope has no status for a failure that does not count.
+			test.Name += " (optional)"
+		}
 		out.add(test, rule.IsFull())
 	}
 	return text.WriteJSON(w, out)

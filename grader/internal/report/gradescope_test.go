@@ -41,6 +41,34 @@ func TestGradescopeScores(t *testing.T) {
 	}
 }
 
+// A failed optional rule is as red as any other, so its name says that it is optional. A rule without
+// points does count if the user has selected only such rules.
+func TestGradescopeNamesOptionalRules(t *testing.T) {
+	optional := correct()
+	optional.fail(optionalTest, Failed, "c1: missing 0")
+	selected := correct()
+	selected.Tests[optionalTest].Optional = false
+
+	for r, last := range map[*Report]string{
+		correct():                    "3.1 Static members (optional)",
+		optional:                     "3.1 Static members (optional)",
+		optional.Disclosed(Mistakes): "3.1 Static members (optional)",
+		optional.Disclosed(Counts):   "3.1 Static members (optional)",
+		selected:                     "3.1 Static members",
+	} {
+		type test struct{ Name string }
+		var got struct{ Tests []test }
+		if err := json.Unmarshal([]byte(written(t, WriteGradescope, r)), &got); err != nil {
+			t.Fatal(err)
+		}
+
+		want := []test{{Name: "1.1 User data"}, {Name: "2.1 The order"}, {Name: last}}
+		if diff := cmp.Diff(want, got.Tests); diff != "" {
+			t.Errorf("(-want +got):\n%s", diff)
+		}
+	}
+}
+
 func TestGradescopeHasNoScoreForWhatWasNotGraded(t *testing.T) {
 	r := &Report{Scorecard: Scorecard{Verdict: NotGraded}, Next: "There is no program."}
 	if got := written(t, WriteGradescope, r); strings.Contains(got, `score"`) || !strings.Contains(got, r.Next) {

@@ -434,6 +434,9 @@ func (r *Report) rules() []ruleView {
 	return views
 }
 
+// isOptional reports whether the rule does not count. Its tests all agree on that.
+func (v ruleView) isOptional() bool { return v.Tests[0].Optional }
+
 // WithResult returns the tests that passed if passed is true, and all other tests otherwise.
 func (v ruleView) WithResult(passed bool) []TestResult {
 	var tests []TestResult
