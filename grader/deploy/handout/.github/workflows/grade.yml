@@ -16,6 +16,9 @@ jobs:
         with:
           go-version: 1.27.3
           cache: false
+      # The grader annotates each compile error, and the problem matcher of setup-go would do so again.
+      - name: Remove the problem matcher for Go
+        run: echo "::remove-matcher owner=go::"
       - name: Install Python, Node and a JDK
         run: |
           sh .install-runtimes.sh "$RUNNER_TOOL_CACHE/runtimes"
