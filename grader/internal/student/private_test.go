@@ -17,8 +17,17 @@ import (
 // from it. Only root can act as another account, so for other users the test checks the folder's mode.
 func TestProgramIsPrivate(t *testing.T) {
 	t.Parallel()
+
+	// The Go program is not the one of withFaults, in whose folder other tests add and remove files.
+	compiled, err := Build(t.Context(), faultsDir, DefaultLimits())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer compiled.Close()
+	compiled.argv = append(compiled.argv, t.Name())
+
 	programs := map[string]*Program{
-		"Go":     withFaults(t),
+		"Go":     compiled,
 		"script": buildOnce(t, scripts(t, map[string]string{"run": "#!/bin/sh\nset -- no\n" + refuses})),
 	}
 
