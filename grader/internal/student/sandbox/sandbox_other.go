@@ -42,6 +42,9 @@ func (c *Cmd) Activity() (used time.Duration, ready bool) { return 0, false }
 // claimUser returns 0: programs run as the grader's user.
 func claimUser() (uid int, release func(), err error) { return 0, func() {}, nil }
 
+// removeACL does nothing, since only on Linux is a scratch folder opened to another user.
+func removeACL(string) {}
+
 func (box *Sandbox) describe() []string {
 	return []string{"a scratch folder and a clean environment; it runs as the grader's user",
 		"not prevented: it can read, write and connect to whatever that user can, and fill the memory"}

@@ -50,7 +50,7 @@ func (s *Scratch) create() error {
 	if s.Dir, err = os.MkdirTemp(parent, "muster-"); err != nil {
 		return err
 	}
-	if err := s.admitUser(); err != nil {
+	if err := s.setAccess(); err != nil {
 		return err
 	}
 
@@ -61,15 +61,17 @@ func (s *Scratch) create() error {
 	return s.remover.Start()
 }
 
-// admitUser lets the submission's user enter the folder, which MkdirTemp has closed to all but the
+// setAccess lets the submission's user enter the folder, which MkdirTemp has closed to all but the
 // grader's user. It uses the folder's group, since an owner could also list and change the folder.
 // The submission's group id equals its user id.
-func (s *Scratch) admitUser() error {
-	const sameOwner, groupEnters = -1, 0o710
+func (s *Scratch) setAccess() error {
+	const sameOwner, onlyOwner, groupEnters = -1, 0o700, 0o710
 
 	if s.UID == 0 {
-		return nil
+		return os.Chmod(s.Dir, onlyOwner) // This clears a setgid bit that the folder has inherited.
 	}
+
+	removeACL(s.Dir)
 	if err := os.Chown(s.Dir, sameOwner, s.UID); err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"syscall"
 )
 
 // Programs get their user ids from the range that systemd reserves for dynamic users, so no
@@ -48,3 +49,9 @@ var canChangeUser = sync.OnceValue(func() bool {
 	}
 	return false
 })
+
+// removeACL removes the access control list that a folder may have inherited. With such a list, the
+// group bits of the mode would admit the accounts on the list, and perhaps not the folder's group.
+func removeACL(dir string) {
+	_ = syscall.Removexattr(dir, "system.posix_acl_access") // This fails where there are no such lists.
+}
