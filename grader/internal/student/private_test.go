@@ -18,7 +18,7 @@ import (
 func TestProgramIsPrivate(t *testing.T) {
 	t.Parallel()
 
-	// The Go program is not the one of withFaults, in whose folder other tests add and remove files.
+	// The test builds its own Go program, since other tests change the folder of the shared one.
 	compiled, err := Build(t.Context(), faultsDir, DefaultLimits())
 	if err != nil {
 		t.Fatal(err)

@@ -63,7 +63,7 @@ func (s *Scratch) create() error {
 
 // setAccess lets the submission's user enter the folder, which MkdirTemp has closed to all but the
 // grader's user. It uses the folder's group, since an owner could also list and change the folder.
-// The submission's group id equals its user id.
+// The submission's group id equals its user id. If the submission has no user, the folder stays closed.
 func (s *Scratch) setAccess() error {
 	const sameOwner, onlyOwner, groupEnters = -1, 0o700, 0o710
 
