@@ -160,10 +160,9 @@ const classFolder = ".classes"
 // buildJava compiles a Java program.
 func (p *Program) buildJava(ctx context.Context, limits Limits) error {
 	javac := p.executable
-	sameVersion := filepath.Join(filepath.Dir(javac), "java")
-	java, err := exec.LookPath(sameVersion)
+	java, err := findJava(javac)
 	if err != nil {
-		return fmt.Errorf("java is not installed beside %s", javac)
+		return err
 	}
 	p.wrapper = slices.Concat([]string{java}, javaOptions)
 	p.argv = slices.Concat(p.wrapper, []string{"-cp", classFolder, p.mainClass()})
@@ -175,6 +174,24 @@ func (p *Program) buildJava(ctx context.Context, limits Limits) error {
 	return p.compile(ctx, limits, slices.Concat([]string{javac}, javacOptions(), []string{
 		"-encoding", "UTF-8", "-d", classFolder, "-sourcepath", strings.Join(folders, string(filepath.ListSeparator)),
 	}, sources))
+}
+
+// findJava returns the java of the JDK that javac belongs to. It follows symbolic links, since Debian
+// links the two commands separately, and they can lead to different versions. A link to a program of
+// another name leads to a version manager, and not into a JDK. The java beside the link is used then,
+// and also if there is none beside the link's target.
+func findJava(javac string) (string, error) {
+	dirs := []string{filepath.Dir(javac)}
+	if target, err := filepath.EvalSymlinks(javac); err == nil && filepath.Base(target) == filepath.Base(javac) {
+		dirs = slices.Insert(dirs, 0, filepath.Dir(target))
+	}
+
+	for _, dir := range dirs {
+		if java, err := exec.LookPath(filepath.Join(dir, "java")); err == nil {
+			return java, nil
+		}
+	}
+	return "", fmt.Errorf("java is not installed beside %s", javac)
 }
 
 func (p *Program) javaMain() []byte { return p.Files[path.Join(p.MainPackage, p.Language.MainFile())] }

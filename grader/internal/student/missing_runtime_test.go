@@ -121,6 +121,66 @@ func TestRuntimeThatWasPassedOver(t *testing.T) {
 	}
 }
 
+// Each JDK here is two scripts: a javac that prints its version, and a java that is only looked for.
+func TestJavaOfTheSameJDK(t *testing.T) {
+	type links = map[string]string
+	for name, c := range map[string]struct {
+		scripts []string
+		links   links
+		want    string
+	}{
+		"no links, as with the stubs of macOS": {scripts: []string{"bin/javac", "bin/java"}, want: "bin/java"},
+		"Debian's alternatives lead to two JDKs": {
+			scripts: []string{"new/javac", "new/java", "old/java"},
+			links:   links{"bin/javac": "../etc/javac", "etc/javac": "../new/javac", "bin/java": "../old/java"},
+			want:    "new/java",
+		},
+		"only javac is linked": {
+			scripts: []string{"new/javac", "new/java"},
+			links:   links{"bin/javac": "../new/javac"},
+			want:    "new/java",
+		},
+		"a version manager stands beside another java": {
+			scripts: []string{"usr/manager", "usr/java"},
+			links:   links{"bin/javac": "../usr/manager", "bin/java": "../usr/manager"},
+			want:    "bin/java",
+		},
+		"javac leads to a lone script": {
+			scripts: []string{"tools/javac", "bin/java"},
+			links:   links{"bin/javac": "../tools/javac"},
+			want:    "bin/java",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			root, err := filepath.EvalSymlinks(t.TempDir())
+			err = errors.Join(err, os.Chmod(filepath.Dir(root), 0o755)) // The program may run as another user.
+			for _, script := range c.scripts {
+				file := filepath.Join(root, script)
+				err = errors.Join(err, os.MkdirAll(filepath.Dir(file), 0o755),
+					os.WriteFile(file, []byte("#!/bin/sh\necho javac 17.0.1\n"), 0o755))
+			}
+			for link, target := range c.links {
+				file := filepath.Join(root, link)
+				err = errors.Join(err, os.MkdirAll(filepath.Dir(file), 0o755), os.Symlink(target, file))
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			t.Setenv("PATH", filepath.Join(root, "bin"))
+			p, err := Build(t.Context(), scripts(t, map[string]string{"Main.java": "x"}), DefaultLimits())
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer p.Close()
+
+			if want := filepath.Join(root, c.want); p.argv[0] != want {
+				t.Errorf("the program runs with %s, want %s", p.argv[0], want)
+			}
+		})
+	}
+}
+
 // The grader is root and has a runtime in its home, which is closed to others.
 func TestClosedRuntime(t *testing.T) {
 	dir, err := filepath.EvalSymlinks(t.TempDir())
