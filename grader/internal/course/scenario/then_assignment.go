@@ -99,8 +99,8 @@ func (d *draft) assignmentIs(table *godog.Table) error {
 func (d *draft) readAssignment(table *godog.Table) (group.Assignment, error) {
 	rows := cells(table)
 	if len(rows) < 2 || len(rows[0]) == 0 || rows[0][0] != "member" {
-		const advice = "write the column member, a column for each topic, and a row for each member"
-		return nil, misuse("the table has no column member, or no rows", advice)
+		const advice = "write the column member first, then a column for each topic, and a row for each member"
+		return nil, misuse("the table does not begin with the column member, or has no rows", advice)
 	}
 
 	topics := rows[0][1:]
