@@ -482,6 +482,29 @@ func TestErrors(t *testing.T) {
 	}
 }
 
+// A lone clone shares its prefix with nobody, so it needs another name. A platform's upload must keep its own.
+func TestOnlyFoldersAreToldToRename(t *testing.T) {
+	const file, advice = "id,lab\nbo,\n", "name each submission with its id alone"
+
+	if _, err := parse([]byte(file), named, folders("kafka-bo")); !strings.Contains(fmt.Sprint(err), advice) {
+		t.Errorf("a lone clone: got %v", err)
+	}
+	if _, err := parse([]byte(file), named, folders("bo")); err != nil {
+		t.Errorf("after following the advice: %v", err)
+	}
+
+	for name, format := range formats {
+		if format.platform == export.Folders {
+			continue
+		}
+		empty := strings.Replace(format.file, "@", "", 1)
+		_, err := parse([]byte(empty), format.options, roster(format.platform, upload("999")))
+		if got := fmt.Sprint(err); !strings.Contains(got, "no submission has a row") || strings.Contains(got, advice) {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
 // Filling in changes no cell but Muster's own in the rows of the upload, and removes no row. Only
 // Canvas's gradebook loses columns.
 func FuzzFill(f *testing.F) {

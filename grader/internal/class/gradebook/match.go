@@ -78,8 +78,7 @@ func (b *Book) match(uploads []export.Upload) error {
 		}
 	}
 	if len(b.rowsOf) == 0 {
-		return fmt.Errorf("no submission has a row in it (%s: %s). Is it the gradebook of this assignment, "+
-			"and are the ids in the column %q?", b.unmatched[0].Name, b.unmatched[0].Detail, b.header[b.id])
+		return b.noMatchError()
 	}
 
 	switch b.platform {
@@ -89,6 +88,19 @@ func (b *Book) match(uploads []export.Upload) error {
 		b.findCanvasTeams(uploads)
 	}
 	return nil
+}
+
+// noMatchError returns the error for a gradebook in which no upload has a row.
+func (b *Book) noMatchError() error {
+	// A platform names its uploads itself, and renaming them would lose their ids.
+	rename := ""
+	if b.platform == export.Folders {
+		rename = " If so, name each submission with its id alone, such as bo instead of kafka-bo"
+	}
+
+	first := b.unmatched[0]
+	return fmt.Errorf("no submission has a row in it (%s: %s). Is it the gradebook of this assignment, "+
+		"and are the ids in the column %q?%s", first.Name, first.Detail, b.header[b.id], rename)
 }
 
 func (b *Book) leaveOut(upload, why string) {
