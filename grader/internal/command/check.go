@@ -102,7 +102,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	if loaded.Whole().AskedOps() == nil {
 		warnings = append(warnings, text.Capitalize(noHandout))
 	}
-	printWarnings(s, warnings)
+	warned := printWarnings(s, warnings, coverage.Early)
 	printList(s, "These @mistake tags are not true:", coverage.Untrue)
 
 	s.Gap()
@@ -124,8 +124,8 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	}
 
 	verdict := "The course is sound"
-	if warnings != nil {
-		verdict = "The course can be used, with " + text.Count(len(warnings), "warning")
+	if warned > 0 {
+		verdict = "The course can be used, with " + text.Count(warned, "warning")
 	}
 	s.Wrap("", s.Bold(verdict+".")+" The solution passes every test, and the starter passes none.")
 	return nil

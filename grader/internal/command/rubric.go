@@ -15,7 +15,7 @@ import (
 // Only a public rule with points asks something of a student: the handout lacks the hidden rules, and
 // treats a rule without points as optional. This file warns if the score needs more than that. With
 // public samples worth 0 and a hidden exam on range, for example, a student without any assignor
-// would read "Your program is correct".
+// would read "Your program is correct". It also warns if a scenario asks for something too early.
 
 // noHandout says what is wrong with a course in which no public rule has points, and what to do.
 const noHandout = "no public rule has points, so no handout can be made, although grade and class work. " +
@@ -96,9 +96,52 @@ func nameFew(names []string, noun string) string {
 	return text.Enumerate(names)
 }
 
-func printWarnings(s *text.Screen, warnings []string) {
+// printWarnings prints the warnings, and one more for all early scenarios if there are any. It returns
+// how many warnings it has printed.
+func printWarnings(s *text.Screen, warnings []string, early []grading.EarlyScenario) int {
 	for _, warning := range warnings {
 		s.Gap()
 		s.Wrap("warning: ", warning)
 	}
+	if len(early) == 0 {
+		return len(warnings)
+	}
+
+	printEarlyWarning(s, early)
+	return len(warnings) + 1
+}
+
+// printEarlyWarning lists the first few scenarios that rely on a later rule, and says what to do.
+func printEarlyWarning(s *text.Screen, early []grading.EarlyScenario) {
+	const (
+		maxListed = 4 // With these, the warning and the verdict usually fit on a screen of 24 lines.
+		heading   = "Students who take the rules in order can get stuck at %s, because only a later rule " +
+			"teaches what they need there."
+	)
+
+	s.Gap()
+	s.Wrap("warning: ", fmt.Sprintf(heading, text.Count(len(early), "scenario")))
+
+	s.Gap()
+	s.List(maxListed, len(early), "  ", func(i int) {
+		e := early[i]
+		var habits []string
+		for _, lesson := range e.Needs {
+			m := lesson.Mistake
+			habits = append(habits, fmt.Sprintf("%s (@mistake:%s)", m.Naive.MayStill, m.ID))
+		}
+
+		s.Wrap("  ", fmt.Sprintf(`%s "%s"`, e.Place, text.EscapeLine(e.Name)))
+		s.Wrap("    ", "A program may still "+text.Enumerate(habits)+".")
+		s.Wrap("    ", "Move the scenario to "+e.MoveTo())
+	})
+
+	remedies := "Instead of moving a scenario, you can simplify it until such a program passes. " +
+		"Or, if its rule is meant to teach the point, give it the tags that are shown."
+	if slices.ContainsFunc(early, func(e grading.EarlyScenario) bool { return e.IsOutline }) {
+		remedies += " In an outline, put each tag above an Examples table with only the rows that " +
+			"such a program fails."
+	}
+	s.Gap()
+	s.Wrap("  ", remedies)
 }

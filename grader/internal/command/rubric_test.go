@@ -20,6 +20,7 @@ func TestRubricWarnings(t *testing.T) {
 	for name, test := range map[string]struct {
 		tags   tags
 		delete []string
+		rename map[string]string
 		only   course.Selection
 		want   []string // want has a pattern for each warning.
 	}{
@@ -52,6 +53,12 @@ func TestRubricWarnings(t *testing.T) {
 			want: []string{"the round-robin assignor alone", "the sticky assignor alone", "cooperative assignor alone"},
 		},
 
+		"range comes first": {rename: map[string]string{"2-range": "0-range"}},
+		"round-robin counts, and comes first": {
+			tags:   tags{"4-*/*": one},
+			rename: map[string]string{"4-round-robin": "0-round-robin"},
+		},
+
 		"only the assignor": {delete: []string{"[13]-*"}},
 		"only lead counts": {
 			tags: tags{"[12]-*/*": zero},
@@ -67,7 +74,8 @@ func TestRubricWarnings(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := warningsOf(t, gradertest.Rubric{Tags: test.tags, Delete: test.delete}, test.only)
+			rubric := gradertest.Rubric{Tags: test.tags, Delete: test.delete, Rename: test.rename}
+			got := warningsOf(t, rubric, test.only)
 			if len(got) != len(test.want) {
 				t.Fatalf("got %q, want %q", got, test.want)
 			}
@@ -80,7 +88,8 @@ func TestRubricWarnings(t *testing.T) {
 	}
 }
 
-// warningsOf returns the rubricWarnings of the shipped course with another rubric.
+// warningsOf returns the rubricWarnings of the shipped course with another rubric. It also checks that
+// the rubric makes no scenario early.
 func warningsOf(t *testing.T, rubric gradertest.Rubric, only course.Selection) []string {
 	t.Helper()
 	features := gradertest.ReadTree(t, gradertest.Features(gradertest.Shipped())).Write(t, t.TempDir())
@@ -99,6 +108,9 @@ func warningsOf(t *testing.T, rubric gradertest.Rubric, only course.Selection) [
 	coverage, err := grading.Cover(t.Context(), c)
 	if err != nil {
 		t.Fatal(err)
+	}
+	for _, e := range coverage.Early {
+		t.Errorf("%s is called early", e.Place)
 	}
 	return rubricWarnings(c, coverage)
 }

@@ -108,12 +108,12 @@ type Test struct {
 	// if set, comes first. Course.publish sets this field or, for a random test, loader.testsOf.
 	Requests func() []Request
 
-	// scenario is the name of the test's scenario. It differs from Name for a fixture.
-	scenario string
+	// ScenarioName is the name of the test's scenario. It differs from Name for a fixture.
+	ScenarioName string
 
-	// scenarioLine is the line with the keyword Scenario. It differs from Line for a row of an
-	// outline.
-	scenarioLine int
+	// ScenarioLine is the line of the rule's file with the keyword Scenario. It differs from Line for
+	// a fixture, and for a row of an outline.
+	ScenarioLine int
 }
 
 // A Request is a request together with the function that judges its answer.

@@ -37,6 +37,10 @@ type Coverage struct {
 	// the rule that taught a mistake is deleted, hidden or set to 0 points. Unlike the other fields,
 	// Leftover is about the whole course even if only some tests are selected.
 	Leftover map[string][]string `json:"leftover"`
+
+	// Early lists the scenarios that rely on a later rule, in the course's order. Like Leftover, it is
+	// about the whole course.
+	Early []EarlyScenario `json:"-"`
 }
 
 // CoveredBy lists the mistakes that one scenario catches.
@@ -52,6 +56,7 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 	coverage := Coverage{
 		Uncaught: []string{}, Idle: []string{}, Untrue: []string{},
 		Alike: map[string][]string{}, By: map[string][]string{}, Leftover: map[string][]string{},
+		Early: findEarly(c.Whole()),
 	}
 
 	isTaught := map[string]bool{}

@@ -47,6 +47,10 @@ var assignorMistakes = []Mistake{
 		Hint:       "Your code does not sort them, or its sort has no effect here.",
 		Example:    "What changes if the members join in another order?",
 		Variants:   []reference.Knobs{{ArrivalOrder: true}},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{ArrivalOrder: true},
+			MayStill: "leave the members unsorted",
+		},
 	},
 	{
 		ID:         "case-insensitive-order",
@@ -110,6 +114,10 @@ var assignorMistakes = []Mistake{
 			{SharedWith: reference.WantedTopics},
 			{SharedWith: reference.EveryTopic},
 		},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{SharedWith: reference.WantedTopics},
+			MayStill: "share a topic among all members",
+		},
 	},
 	{
 		ID:      "divides-by-all-members",
@@ -150,6 +158,10 @@ var assignorMistakes = []Mistake{
 			{OmittedMembers: reference.OmitWithoutAssignedTopic},
 			{OmittedMembers: reference.OmitWithoutSubscription},
 		},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{OmittedMembers: reference.OmitIdle},
+			MayStill: "leave out a member that gets nothing",
+		},
 	},
 	{
 		ID:       "unknown-topic-assigned",
@@ -159,6 +171,10 @@ var assignorMistakes = []Mistake{
 		Hint:     "Skip a topic that is not in the list of topics.",
 		Example:  "What happens if a member wants a topic that is not in the list of topics?",
 		Variants: []reference.Knobs{{UnknownTopics: true}},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{UnknownTopics: true},
+			MayStill: "mishandle a topic without metadata",
+		},
 		// Programs invent different partitions for an unknown topic, so accept any answer that is
 		// correct apart from such topics.
 		Accepts: func(c *counterexample.Case, _ group.Answer) bool {
@@ -376,6 +392,10 @@ var assignorMistakes = []Mistake{
 			{DuplicateTopic: reference.BothRanges},
 			{DuplicateTopic: reference.LastRange},
 		},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{DuplicateTopic: reference.BothRanges},
+			MayStill: "count a member twice if it lists a topic twice",
+		},
 	},
 	{
 		ID:     "one-topic-per-member",
@@ -390,6 +410,10 @@ var assignorMistakes = []Mistake{
 			{KeptTopics: reference.KeepFirst, TopicsAsListed: true},
 			{KeptTopics: reference.KeepFirst},
 		},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{KeptTopics: reference.KeepFirst, TopicsAsListed: true},
+			MayStill: "assign only the first topic",
+		},
 	},
 	{
 		ID:        "no-subscriber-crash",
@@ -401,6 +425,10 @@ var assignorMistakes = []Mistake{
 		Variants: []reference.Knobs{
 			{CrashesOn: reference.CrashesOnUnsubscribedTopic},
 			{CrashesOn: reference.CrashesOnEmptyGroup},
+		},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{CrashesOn: reference.CrashesOnUnsubscribedTopic},
+			MayStill: "mishandle a topic without subscribers",
 		},
 		// Programs differ in which requests without subscribers make them crash, so accept both a
 		// crash and a correct answer for those requests.

@@ -144,6 +144,10 @@ var decoderMistakes = []Mistake{
 			{NoUserData: reference.AlwaysEmpty},
 			{NoUserData: reference.ReadButEmptied},
 		},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{NoUserData: reference.StopsBefore},
+			MayStill: "ignore the user data",
+		},
 	},
 	{
 		ID:         "first-topic-only",
@@ -156,6 +160,16 @@ var decoderMistakes = []Mistake{
 		Variants: []reference.Knobs{
 			{FirstTopic: reference.OneThenOn},
 			{FirstTopic: reference.OneAlways},
+		},
+		// Unlike the variants, this program does not go on to refuse the bytes after the first name. So it
+		// passes a scenario that has several topics, but checks only the version.
+		Naive: &NaiveProgram{
+			Knobs: reference.Knobs{
+				FirstTopic:   reference.OneAlways,
+				NoUserData:   reference.StopsBefore,
+				InvalidBytes: reference.InvalidClamped,
+			},
+			MayStill: "read exactly one topic",
 		},
 	},
 	{
@@ -187,6 +201,10 @@ var decoderMistakes = []Mistake{
 		What:     "Bytes that end too early, or have a negative version, count or name length, must be refused.",
 		Example:  "What happens if the bytes end in the middle of a name?",
 		Variants: []reference.Knobs{{InvalidBytes: reference.InvalidClamped}},
+		Naive: &NaiveProgram{
+			Knobs:    reference.Knobs{InvalidBytes: reference.InvalidClamped},
+			MayStill: "accept invalid bytes",
+		},
 		Accepts: func(c *counterexample.Case, _ group.Answer) bool {
 			return isInvalid(c) && !c.Got.IsLost()
 		},

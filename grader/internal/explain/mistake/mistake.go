@@ -61,6 +61,10 @@ type Mistake struct {
 	// common first.
 	Variants []reference.Knobs
 
+	// Naive is set only for a mistake that is normal until a student reaches the rule that teaches
+	// better, such as not sorting the members. No scenario of an earlier rule should catch it.
+	Naive *NaiveProgram
+
 	// Symptom says that the title names an effect, such as a crash, and not its cause.
 	Symptom bool
 
@@ -101,6 +105,17 @@ type Mistake struct {
 	// Breaks is the invariant that the mistake violates. It is set only for ops with many correct
 	// answers.
 	Breaks reference.Invariant
+}
+
+// A NaiveProgram is correct so far, but has a mistake because its student has not yet reached the rule
+// that teaches the point.
+type NaiveProgram struct {
+	// Knobs make the reference leader answer like such a program. They need not be one of the
+	// mistake's Variants, which describe programs that are otherwise finished.
+	Knobs reference.Knobs
+
+	// MayStill tells an instructor what the program does. It continues "A program may still".
+	MayStill string
 }
 
 type predicate = func(*counterexample.Case) bool
