@@ -33,21 +33,36 @@ var stepRules = []string{
 	"2-range/6-empty-members.feature",
 }
 
-// An addedScenario is a scenario of testdata/early.txtar, with the rule that it belongs in.
-type addedScenario struct{ name, source, home string }
+// An addedScenario is a scenario of testdata/added-scenarios.txtar.
+type addedScenario struct {
+	name, source string
+	home         string   // home is the rule that the scenario belongs in.
+	needs        []string // needs has the ids in its comment.
+}
 
 // addedScenarios returns the scenarios that belong in a level.
 func addedScenarios(level string) []addedScenario {
 	var all []addedScenario
-	for _, file := range must(txtar.ParseFile("testdata/early.txtar")).Files {
+	for _, file := range must(txtar.ParseFile("testdata/added-scenarios.txtar")).Files {
+		if path.Dir(file.Name) != level {
+			continue
+		}
 		for source := range strings.SplitSeq(string(file.Data), "\n\n") {
-			heading, _, _ := strings.Cut(source, "\n")
-			if path.Dir(file.Name) == level {
-				all = append(all, addedScenario{strings.TrimPrefix(heading, "  Scenario: "), source, file.Name})
-			}
+			all = append(all, addedScenario{
+				name:   restOfLine(source, "Scenario: "),
+				source: source,
+				home:   file.Name,
+				needs:  strings.Fields(restOfLine(source, "# needs ")),
+			})
 		}
 	}
 	return all
+}
+
+func restOfLine(source, prefix string) string {
+	_, after, _ := strings.Cut(source, prefix)
+	rest, _, _ := strings.Cut(after, "\n")
+	return rest
 }
 
 // Each scenario is put into each rule of its level. In the rules before its home, it must be called
@@ -59,15 +74,14 @@ func TestEarlyScenarios(t *testing.T) {
 		t.Run(rule, func(t *testing.T) {
 			t.Parallel()
 			scenarios := addedScenarios(path.Dir(rule))
-			moveTo, passes := movesFrom(t, rule, scenarios), passedBy(t, atSave(t, "go", i+1), scenarios)
+			early, passes := earlyIn(t, rule, scenarios), passedBy(t, forgetfulSave(t, i+1), scenarios)
 
 			for _, s := range scenarios {
-				home, want := slices.Index(stepRules, s.home), ""
-				if i < home {
-					want = s.home
-				}
-				if moveTo[s.name] != want {
-					t.Errorf("%q is to be moved to %q, want %q", s.name, moveTo[s.name], want)
+				home := slices.Index(stepRules, s.home)
+				if e, isEarly := early[s.name]; isEarly != (i < home) {
+					t.Errorf("%q belongs in %s, but is called early: %v", s.name, s.home, isEarly)
+				} else if isEarly && !strings.HasSuffix(e.MoveTo(), s.home) {
+					t.Errorf("%q is to be moved to %s, want %s", s.name, e.MoveTo(), s.home)
 				}
 
 				if i >= home && !passes[s.name] {
@@ -81,19 +95,48 @@ func TestEarlyScenarios(t *testing.T) {
 	}
 }
 
-// movesFrom adds scenarios to a rule of the shipped course. It maps the name of each early scenario to
-// the rule that it should be moved to.
-func movesFrom(t *testing.T, rule string, scenarios []addedScenario) map[string]string {
+// In the first rule of its level, a scenario lacks all its prerequisites.
+func TestPrerequisites(t *testing.T) {
+	t.Parallel()
+	for _, rule := range []string{"1-read/1-version.feature", "2-range/1-ranges.feature"} {
+		scenarios := addedScenarios(path.Dir(rule))
+		early := earlyIn(t, rule, scenarios)
+
+		for _, s := range scenarios {
+			var got []string
+			for _, p := range early[s.name].Prerequisites {
+				got = append(got, p.Mistake.ID)
+			}
+			if !slices.Equal(got, s.needs) {
+				t.Errorf("%q needs %q, want %q", s.name, got, s.needs)
+			}
+		}
+	}
+}
+
+// forgetfulSave returns a save of the student in Go. Until the last rule, it makes an entry only for a
+// member that gets a partition, as many programs do.
+func forgetfulSave(t *testing.T, save int) string {
+	dir := atSave(t, "go", save)
+	file := filepath.Join(dir, "assign.go")
+	const lacksEntry, getsPartition = "result[id] == nil", " && (q > 0 || i < r)"
+	source := strings.Replace(gradertest.ReadFile(t, file), lacksEntry, lacksEntry+getsPartition, 1)
+	gradertest.WriteFile(t, file, source)
+	return dir
+}
+
+// earlyIn adds scenarios to a rule of the shipped course, and returns the early ones by name.
+func earlyIn(t *testing.T, rule string, scenarios []addedScenario) map[string]grading.EarlyScenario {
 	features := gradertest.ReadTree(t, gradertest.Features(gradertest.Shipped()))
 	for _, s := range scenarios {
 		features[rule] += "\n" + s.source
 	}
 
-	moveTo := map[string]string{}
+	early := map[string]grading.EarlyScenario{}
 	for _, e := range must(grading.Cover(t.Context(), loadFeatures(t, features))).Early {
-		_, moveTo[e.Name], _ = strings.Cut(e.MoveTo(), "features/")
+		early[e.Title] = e
 	}
-	return moveTo
+	return early
 }
 
 // passedBy reports by name which scenarios a program passes. Each gets a rule of its own, since a crash

@@ -102,7 +102,8 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	if loaded.Whole().AskedOps() == nil {
 		warnings = append(warnings, text.Capitalize(noHandout))
 	}
-	warned := printWarnings(s, warnings, coverage.Early)
+	printWarnings(s, warnings)
+	printEarlyWarning(s, coverage.Early)
 	printList(s, "These @mistake tags are not true:", coverage.Untrue)
 
 	s.Gap()
@@ -121,6 +122,11 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 
 	if err := submission.CheckStarters(); err != nil {
 		return err
+	}
+
+	warned := len(warnings)
+	if coverage.Early != nil {
+		warned++ // The early scenarios share one warning.
 	}
 
 	verdict := "The course is sound"

@@ -124,7 +124,8 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 			", and keep the older ones there. Then publish the repository.")
 	}
 
-	printWarnings(s, rubricWarnings(whole, coverage), coverage.Early)
+	printWarnings(s, rubricWarnings(whole, coverage))
+	printEarlyWarning(s, coverage.Early)
 	return nil
 }
 

@@ -96,52 +96,61 @@ func nameFew(names []string, noun string) string {
 	return text.Enumerate(names)
 }
 
-// printWarnings prints the warnings, and one more for all early scenarios if there are any. It returns
-// how many warnings it has printed.
-func printWarnings(s *text.Screen, warnings []string, early []grading.EarlyScenario) int {
+func printWarnings(s *text.Screen, warnings []string) {
 	for _, warning := range warnings {
 		s.Gap()
 		s.Wrap("warning: ", warning)
 	}
-	if len(early) == 0 {
-		return len(warnings)
-	}
-
-	printEarlyWarning(s, early)
-	return len(warnings) + 1
 }
 
-// printEarlyWarning lists the first few scenarios that rely on a later rule, and says what to do.
+// printEarlyWarning prints one warning for all scenarios that rely on a later rule, or nothing if there
+// are none. It lists only the first few, so that the rubric stays in sight.
 func printEarlyWarning(s *text.Screen, early []grading.EarlyScenario) {
 	const (
-		maxListed = 4 // With these, the warning and the verdict usually fit on a screen of 24 lines.
+		maxListed = 4
 		heading   = "Students who take the rules in order can get stuck at %s, because only a later rule " +
 			"teaches what they need there."
+		otherRemedies = "Instead of moving a scenario, you can simplify it until such a program passes. " +
+			"Or, if its rule is meant to teach the point, give it the tags that are shown."
+		outlineAdvice = " In an outline, put each tag above an Examples table with only the rows that are named."
 	)
+	if len(early) == 0 {
+		return
+	}
 
+	printWarnings(s, []string{fmt.Sprintf(heading, text.Count(len(early), "scenario"))})
 	s.Gap()
-	s.Wrap("warning: ", fmt.Sprintf(heading, text.Count(len(early), "scenario")))
 
-	s.Gap()
+	advice := otherRemedies
 	s.List(maxListed, len(early), "  ", func(i int) {
 		e := early[i]
-		var habits []string
-		for _, lesson := range e.Needs {
-			m := lesson.Mistake
-			habits = append(habits, fmt.Sprintf("%s (@mistake:%s)", m.Naive.MayStill, m.ID))
+		s.Wrap("  ", fmt.Sprintf(`%s "%s"`, e.Place, text.EscapeLine(e.Title)))
+		for _, p := range e.Prerequisites {
+			s.Wrap("    ", fmt.Sprintf("%s a program that still %s (@mistake:%s).",
+				whatFails(p.Rows), p.Mistake.Naive.Does, p.Mistake.ID))
+			if p.Rows != nil {
+				advice = otherRemedies + outlineAdvice
+			}
 		}
-
-		s.Wrap("  ", fmt.Sprintf(`%s "%s"`, e.Place, text.EscapeLine(e.Name)))
-		s.Wrap("    ", "A program may still "+text.Enumerate(habits)+".")
 		s.Wrap("    ", "Move the scenario to "+e.MoveTo())
 	})
 
-	remedies := "Instead of moving a scenario, you can simplify it until such a program passes. " +
-		"Or, if its rule is meant to teach the point, give it the tags that are shown."
-	if slices.ContainsFunc(early, func(e grading.EarlyScenario) bool { return e.IsOutline }) {
-		remedies += " In an outline, put each tag above an Examples table with only the rows that " +
-			"such a program fails."
-	}
 	s.Gap()
-	s.Wrap("  ", remedies)
+	s.Wrap("  ", advice)
+}
+
+// whatFails begins a sentence about a whole scenario, or about the rows of an outline in the given lines.
+func whatFails(rows []int) string {
+	var lines []string
+	for _, line := range rows {
+		lines = append(lines, fmt.Sprint(line))
+	}
+
+	switch len(lines) {
+	case 0:
+		return "It fails"
+	case 1:
+		return "The row in line " + lines[0] + " fails"
+	}
+	return "The rows in lines " + text.Enumerate(lines) + " fail"
 }

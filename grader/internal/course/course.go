@@ -108,12 +108,13 @@ type Test struct {
 	// if set, comes first. Course.publish sets this field or, for a random test, loader.testsOf.
 	Requests func() []Request
 
-	// ScenarioName is the name of the test's scenario. It differs from Name for a fixture.
-	ScenarioName string
-
-	// ScenarioLine is the line of the rule's file with the keyword Scenario. It differs from Line for
-	// a fixture, and for a row of an outline.
+	// ScenarioLine is the line of the rule's file with the keyword Scenario, and Title is the name as it
+	// is written there. All rows of an outline share both, and so do the fixtures of a scenario.
 	ScenarioLine int
+	Title        string
+
+	// scenario is the name of the test's scenario. It differs from Name for a fixture.
+	scenario string
 }
 
 // A Request is a request together with the function that judges its answer.

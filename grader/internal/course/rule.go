@@ -58,7 +58,7 @@ func (l *loader) addRule(level *Level, name string, text []byte) {
 // testsOf returns the test of a scenario, or one for each of its fixtures.
 func (l *loader) testsOf(rule *Rule, s scenario.Scenario) []*Test {
 	test := Test{Op: s.Request.Op, Name: s.Name, File: s.File, Line: s.Line, Tags: s.Tags, Steps: s.Steps}
-	test.ScenarioName, test.ScenarioLine = s.Name, s.DescribedAt
+	test.scenario, test.ScenarioLine, test.Title = s.Name, s.DescribedAt, s.Title
 	l.readDescription(rule, &test, s)
 
 	switch {

@@ -95,7 +95,7 @@ func (c *Course) filter(keep func(*Rule, *Test) bool) *Course {
 func (t *Test) isCalled(name string) bool {
 	isAt := func(line int) bool { return isPlace(name, fmt.Sprintf("%s:%d", t.File, line)) }
 	return isPlace(name, t.File) || isAt(t.Line) || isAt(t.ScenarioLine) ||
-		strings.Contains(strings.ToLower(t.Name+"\n"+t.ScenarioName), strings.ToLower(name))
+		strings.Contains(strings.ToLower(t.Name+"\n"+t.scenario), strings.ToLower(name))
 }
 
 // isPlace reports whether the path that the user typed matches the trailing elements of the path

@@ -34,7 +34,7 @@ type Coverage struct {
 
 	// Leftover covers the mistakes that cost points, but that have no @mistake tag in a public rule with
 	// points. It maps the id of each to the feature files in which it costs points. This can happen after
-	// the rule that taught a mistake is deleted, hidden or set to 0 points. Unlike the other fields,
+	// the rule that taught a mistake is deleted, hidden or set to 0 points. Unlike the fields above,
 	// Leftover is about the whole course even if only some tests are selected.
 	Leftover map[string][]string `json:"leftover"`
 

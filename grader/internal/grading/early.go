@@ -14,57 +14,64 @@ import (
 // until the next one has taught sorting. Cover finds such scenarios by trying each naive program of the
 // catalogue on the rules before the one that teaches better.
 type EarlyScenario struct {
-	Name      string     // Name is the scenario's name. For an outline, it is that of an early row.
-	Place     text.Place // Place is the line with the keyword Scenario.
-	IsOutline bool
+	Title string     // Title is the scenario's name as it is written.
+	Place text.Place // Place is the line with the keyword Scenario.
 
-	// Needs has the later lessons that the scenario needs, in the course's order. It is never empty.
-	Needs []Lesson
+	// Prerequisites has what the scenario needs from later rules, in the course's order. It is never empty.
+	Prerequisites []Prerequisite
 }
 
 // MoveTo returns the file of the last rule that the scenario needs. There, it is not early.
-func (e EarlyScenario) MoveTo() string { return e.Needs[len(e.Needs)-1].Rule.File }
+func (e EarlyScenario) MoveTo() string { return e.Prerequisites[len(e.Prerequisites)-1].Rule.File }
 
-// A Lesson is where students learn to avoid a mistake that has a naive program.
-type Lesson struct {
-	Mistake mistake.Mistake
-	Rule    *course.Rule // Rule is the first public rule with points that has the mistake's tag.
+// A Prerequisite is a mistake that a student must have learnt to avoid, in order to pass a scenario.
+type Prerequisite struct {
+	Mistake mistake.Mistake // Mistake has a naive program.
+	Rule    *course.Rule    // Rule is the first public rule with points that has the mistake's tag.
+	Rows    []int           // Rows has the lines of the rows that need it, if the scenario is an outline.
 }
 
 // findEarly returns the early scenarios of the public rules with points, in the course's order.
 func findEarly(c *course.Course) []EarlyScenario {
-	var rules []*course.Rule
-	for _, level := range c.Levels {
-		rules = append(rules, level.Rules...)
-	}
-	rules = slices.DeleteFunc(rules, func(r *course.Rule) bool { return !r.Asks() })
-
 	var early []EarlyScenario
-	later := lessonsOf(rules)
-	for _, rule := range rules {
-		later = slices.DeleteFunc(later, func(l Lesson) bool { return l.Rule == rule })
-		for _, tests := range byScenario(rule.Tests) {
-			if e, ok := asEarly(rule, tests, later); ok {
-				early = append(early, e)
+	later := taughtIn(c)
+	for _, level := range c.Levels {
+		for _, rule := range level.Rules {
+			if !rule.Asks() {
+				continue
+			}
+
+			// The parts of a rule that was split link to the same section of the exercise. So the first
+			// part teaches all of that section, whichever part has a tag.
+			hasOwnLink := rule.Lesson != level.Lesson
+			later = slices.DeleteFunc(later, func(p Prerequisite) bool {
+				return p.Rule == rule || hasOwnLink && p.Rule.Lesson == rule.Lesson
+			})
+
+			for _, tests := range byScenario(rule.Tests) {
+				if needed := neededBy(tests, later); needed != nil {
+					place := text.Place{File: rule.File, Line: tests[0].ScenarioLine}
+					early = append(early, EarlyScenario{Title: tests[0].Title, Place: place, Prerequisites: needed})
+				}
 			}
 		}
 	}
 	return early
 }
 
-// lessonsOf returns the lessons of the rules, in order.
-func lessonsOf(rules []*course.Rule) []Lesson {
-	var lessons []Lesson
+// taughtIn returns the prerequisites that a course teaches, in order and without Rows.
+func taughtIn(c *course.Course) []Prerequisite {
+	var taught []Prerequisite
 	isTaught := map[string]bool{}
-	for _, rule := range rules {
-		for _, id := range rule.Mistakes() {
-			if m, _ := mistake.ByID(id); m.Naive != nil && !isTaught[id] {
-				lessons = append(lessons, Lesson{Mistake: m, Rule: rule})
+	for rule, test := range c.Tests() {
+		for _, id := range test.Mistakes() {
+			if m, _ := mistake.ByID(id); m.Naive != nil && rule.Asks() && !isTaught[id] {
+				taught = append(taught, Prerequisite{Mistake: m, Rule: rule})
 				isTaught[id] = true
 			}
 		}
 	}
-	return lessons
+	return taught
 }
 
 // byScenario groups the tests of a rule by their scenario. An outline has several tests, and so has a
@@ -80,33 +87,35 @@ func byScenario(tests []*course.Test) [][]*course.Test {
 	return groups
 }
 
-// asEarly describes the scenario that has these tests, and reports whether it needs a later lesson.
-func asEarly(rule *course.Rule, tests []*course.Test, later []Lesson) (EarlyScenario, bool) {
-	first := tests[0]
-	e := EarlyScenario{
-		Place:     text.Place{File: rule.File, Line: first.ScenarioLine},
-		IsOutline: first.Kind == course.Scenario && first.Line != first.ScenarioLine,
-	}
-
-	for _, lesson := range later {
-		if i := slices.IndexFunc(tests, lesson.isNeededBy); i >= 0 {
-			e.Name = tests[i].ScenarioName
-			e.Needs = append(e.Needs, lesson)
+// neededBy returns those of the candidates that the tests of one scenario need, with their Rows.
+func neededBy(tests []*course.Test, candidates []Prerequisite) []Prerequisite {
+	var needed []Prerequisite
+	for _, p := range candidates {
+		isNeeded := false
+		for _, test := range tests {
+			if catchesNaive(test, p.Mistake) {
+				isNeeded = true
+				if test.Kind == course.Scenario && test.Line != test.ScenarioLine {
+					p.Rows = append(p.Rows, test.Line)
+				}
+			}
+		}
+		if isNeeded {
+			needed = append(needed, p)
 		}
 	}
-	return e, e.Needs != nil
+	return needed
 }
 
-// isNeededBy reports whether a program can fail the test only because it has not had the lesson.
-func (l Lesson) isNeededBy(test *course.Test) bool {
-	m := l.Mistake
-
-	// Another strategy is another function, whose own rules teach all that it needs.
+// catchesNaive reports whether the naive program of m fails a test because of that mistake.
+func catchesNaive(test *course.Test, m mistake.Mistake) bool {
+	// The tags are about the mistake's main op, which a lead request uses too. They do not say when
+	// students learn the same point for another strategy, such as sorting for round-robin.
 	if test.Op != m.Ops[0] && test.Op != group.Lead {
 		return false
 	}
 
-	// A naive program may lack other lessons too. The variants have only this mistake, so they show that
-	// the test is about it, and that its tag would be true.
+	// A naive program may have other mistakes too. The variants have only this one, so they show that it
+	// is the cause, and that its tag would be true of the test.
 	return test.Catches(m.Naive.Knobs) && slices.ContainsFunc(m.Variants, test.Catches)
 }

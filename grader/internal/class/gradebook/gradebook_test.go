@@ -484,7 +484,7 @@ func TestErrors(t *testing.T) {
 
 // A lone clone shares its prefix with nobody, so it needs another name. A platform's upload must keep its own.
 func TestOnlyFoldersAreToldToRename(t *testing.T) {
-	const file, advice = "id,lab\nbo,\n", "name each submission with its id alone"
+	const file, advice = "id,lab\nbo,\n", "name it with the id alone"
 
 	if _, err := parse([]byte(file), named, folders("kafka-bo")); !strings.Contains(fmt.Sprint(err), advice) {
 		t.Errorf("a lone clone: got %v", err)

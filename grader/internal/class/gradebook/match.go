@@ -92,10 +92,12 @@ func (b *Book) match(uploads []export.Upload) error {
 
 // noMatchError returns the error for a gradebook in which no upload has a row.
 func (b *Book) noMatchError() error {
-	// A platform names its uploads itself, and renaming them would lose their ids.
+	// A platform names its uploads itself, and renaming them would lose their ids. The advice speaks of
+	// one student's work, since a folder may also hold a platform's export that is still packed.
 	rename := ""
 	if b.platform == export.Folders {
-		rename = " If so, name each submission with its id alone, such as bo instead of kafka-bo"
+		rename = " If one student's clone or archive has more than the id in its name, " +
+			"as kafka-bo has, name it with the id alone"
 	}
 
 	first := b.unmatched[0]

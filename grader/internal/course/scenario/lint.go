@@ -58,6 +58,7 @@ func (p *parser) lintBackground(b *messages.Background) int {
 func (p *parser) lintScenario(s *messages.Scenario, background int) {
 	line := int(s.Location.Line)
 	p.lines[s.Id] = line
+	p.titles[s.Id] = s.Name
 	p.descriptions[s.Id] = s.Description
 	p.recordLines(s.Steps)
 	p.recordTags(s.Tags)

@@ -49,6 +49,7 @@ type parser struct {
 	source       []string          // source has the lines of the file.
 	lines        map[string]int    // lines maps the syntax tree id of a scenario, step or tag to its line.
 	stringLines  map[string]int    // stringLines maps a step's id to the line of the """ below the step.
+	titles       map[string]string // titles maps a scenario's id to its name as it is written.
 	descriptions map[string]string // descriptions maps a scenario's id to its description.
 	rowCounts    map[int]int       // rowCounts maps an outline's line to its number of rows.
 
@@ -66,6 +67,7 @@ func newParser(name string, limits limits) *parser {
 		limits:       limits,
 		lines:        map[string]int{},
 		stringLines:  map[string]int{},
+		titles:       map[string]string{},
 		descriptions: map[string]string{},
 		rowCounts:    map[int]int{},
 		draft:        d,

@@ -182,6 +182,7 @@ func (p *parser) finishScenario(sc *godog.Scenario) {
 func (p *parser) addScenario(sc *godog.Scenario) {
 	s := p.draft.scenario
 	s.File = p.feature.File
+	s.Title = p.titles[sc.AstNodeIds[0]]
 	s.Description = p.descriptions[sc.AstNodeIds[0]]
 	s.language = p.language
 	s.Request, s.Source, s.checks = p.draft.request, p.draft.source, p.draft.checks

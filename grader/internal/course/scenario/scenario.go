@@ -40,6 +40,9 @@ type Scenario struct {
 	File string // File is the name of the feature file.
 	Line int
 
+	// Title is the name as it is written, with the placeholders of an outline.
+	Title string
+
 	// Tags has all tags, each with its @, including those inherited from the feature.
 	Tags []string
 

@@ -48,8 +48,8 @@ var assignorMistakes = []Mistake{
 		Example:    "What changes if the members join in another order?",
 		Variants:   []reference.Knobs{{ArrivalOrder: true}},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{ArrivalOrder: true},
-			MayStill: "leave the members unsorted",
+			Knobs: reference.Knobs{ArrivalOrder: true},
+			Does:  "leaves the members unsorted",
 		},
 	},
 	{
@@ -115,8 +115,8 @@ var assignorMistakes = []Mistake{
 			{SharedWith: reference.EveryTopic},
 		},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{SharedWith: reference.WantedTopics},
-			MayStill: "share a topic among all members",
+			Knobs: reference.Knobs{SharedWith: reference.WantedTopics},
+			Does:  "shares a topic among all members",
 		},
 	},
 	{
@@ -159,8 +159,8 @@ var assignorMistakes = []Mistake{
 			{OmittedMembers: reference.OmitWithoutSubscription},
 		},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{OmittedMembers: reference.OmitIdle},
-			MayStill: "leave out a member that gets nothing",
+			Knobs: reference.Knobs{OmittedMembers: reference.OmitIdle},
+			Does:  "leaves out a member that gets nothing",
 		},
 	},
 	{
@@ -172,8 +172,8 @@ var assignorMistakes = []Mistake{
 		Example:  "What happens if a member wants a topic that is not in the list of topics?",
 		Variants: []reference.Knobs{{UnknownTopics: true}},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{UnknownTopics: true},
-			MayStill: "mishandle a topic without metadata",
+			Knobs: reference.Knobs{UnknownTopics: true},
+			Does:  "does not skip a topic without metadata",
 		},
 		// Programs invent different partitions for an unknown topic, so accept any answer that is
 		// correct apart from such topics.
@@ -393,8 +393,8 @@ var assignorMistakes = []Mistake{
 			{DuplicateTopic: reference.LastRange},
 		},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{DuplicateTopic: reference.BothRanges},
-			MayStill: "count a member twice if it lists a topic twice",
+			Knobs: reference.Knobs{DuplicateTopic: reference.BothRanges},
+			Does:  "counts a member twice if it lists a topic twice",
 		},
 	},
 	{
@@ -411,8 +411,8 @@ var assignorMistakes = []Mistake{
 			{KeptTopics: reference.KeepFirst},
 		},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{KeptTopics: reference.KeepFirst, TopicsAsListed: true},
-			MayStill: "assign only the first topic",
+			Knobs: reference.Knobs{KeptTopics: reference.KeepFirst, TopicsAsListed: true},
+			Does:  "assigns only the first topic",
 		},
 	},
 	{
@@ -427,8 +427,8 @@ var assignorMistakes = []Mistake{
 			{CrashesOn: reference.CrashesOnEmptyGroup},
 		},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{CrashesOn: reference.CrashesOnUnsubscribedTopic},
-			MayStill: "mishandle a topic without subscribers",
+			Knobs: reference.Knobs{CrashesOn: reference.CrashesOnUnsubscribedTopic},
+			Does:  "does not skip a topic without subscribers",
 		},
 		// Programs differ in which requests without subscribers make them crash, so accept both a
 		// crash and a correct answer for those requests.

@@ -145,8 +145,8 @@ var decoderMistakes = []Mistake{
 			{NoUserData: reference.ReadButEmptied},
 		},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{NoUserData: reference.StopsBefore},
-			MayStill: "ignore the user data",
+			Knobs: reference.Knobs{NoUserData: reference.StopsBefore},
+			Does:  "ignores the user data",
 		},
 	},
 	{
@@ -169,7 +169,7 @@ var decoderMistakes = []Mistake{
 				NoUserData:   reference.StopsBefore,
 				InvalidBytes: reference.InvalidClamped,
 			},
-			MayStill: "read exactly one topic",
+			Does: "reads exactly one topic",
 		},
 	},
 	{
@@ -202,8 +202,8 @@ var decoderMistakes = []Mistake{
 		Example:  "What happens if the bytes end in the middle of a name?",
 		Variants: []reference.Knobs{{InvalidBytes: reference.InvalidClamped}},
 		Naive: &NaiveProgram{
-			Knobs:    reference.Knobs{InvalidBytes: reference.InvalidClamped},
-			MayStill: "accept invalid bytes",
+			Knobs: reference.Knobs{InvalidBytes: reference.InvalidClamped},
+			Does:  "accepts invalid bytes",
 		},
 		Accepts: func(c *counterexample.Case, _ group.Answer) bool {
 			return isInvalid(c) && !c.Got.IsLost()

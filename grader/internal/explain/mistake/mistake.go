@@ -114,8 +114,8 @@ type NaiveProgram struct {
 	// mistake's Variants, which describe programs that are otherwise finished.
 	Knobs reference.Knobs
 
-	// MayStill tells an instructor what the program does. It continues "A program may still".
-	MayStill string
+	// Does tells an instructor what the program does. It continues "a program that still".
+	Does string
 }
 
 type predicate = func(*counterexample.Case) bool
