@@ -36,17 +36,13 @@ func findEarly(c *course.Course) []EarlyScenario {
 	var early []EarlyScenario
 	later := taughtIn(c)
 	for _, level := range c.Levels {
-		for _, rule := range level.Rules {
+		for i, rule := range level.Rules {
 			if !rule.Asks() {
 				continue
 			}
 
-			// The parts of a rule that was split link to the same section of the exercise. So the first
-			// part teaches all of that section, whichever part has a tag.
-			hasOwnLink := rule.Lesson != level.Lesson
-			later = slices.DeleteFunc(later, func(p Prerequisite) bool {
-				return p.Rule == rule || hasOwnLink && p.Rule.Lesson == rule.Lesson
-			})
+			parts := partsFrom(level, i)
+			later = slices.DeleteFunc(later, func(p Prerequisite) bool { return slices.Contains(parts, p.Rule) })
 
 			for _, tests := range byScenario(rule.Tests) {
 				if needed := neededBy(tests, later); needed != nil {
@@ -57,6 +53,17 @@ func findEarly(c *course.Course) []EarlyScenario {
 		}
 	}
 	return early
+}
+
+// partsFrom returns the rule at index i of a level, and the rules directly after it that repeat its own
+// link. Splitting a rule for partial credit leaves such parts. A student reads their section of the
+// exercise at the first part, so that part teaches what any of them has a tag for.
+func partsFrom(level *course.Level, i int) []*course.Rule {
+	link, end := level.Rules[i].Lesson, i+1
+	for link != level.Lesson && end < len(level.Rules) && level.Rules[end].Lesson == link {
+		end++
+	}
+	return level.Rules[i:end]
 }
 
 // taughtIn returns the prerequisites that a course teaches, in order and without Rows.
