@@ -36,12 +36,9 @@ func findEarly(c *course.Course) []EarlyScenario {
 	var early []EarlyScenario
 	later := taughtIn(c)
 	for _, level := range c.Levels {
-		for i, rule := range level.Rules {
-			if !rule.Asks() {
-				continue
-			}
-
-			parts := partsFrom(level, i)
+		rules := slices.DeleteFunc(slices.Clone(level.Rules), func(r *course.Rule) bool { return !r.Asks() })
+		for i, rule := range rules {
+			parts := leadingParts(rules[i:], level)
 			later = slices.DeleteFunc(later, func(p Prerequisite) bool { return slices.Contains(parts, p.Rule) })
 
 			for _, tests := range byScenario(rule.Tests) {
@@ -55,15 +52,15 @@ func findEarly(c *course.Course) []EarlyScenario {
 	return early
 }
 
-// partsFrom returns the rule at index i of a level, and the rules directly after it that repeat its own
+// leadingParts returns the first of a level's rules, and those directly after it that repeat its own
 // link. Splitting a rule for partial credit leaves such parts. A student reads their section of the
 // exercise at the first part, so that part teaches what any of them has a tag for.
-func partsFrom(level *course.Level, i int) []*course.Rule {
-	link, end := level.Rules[i].Lesson, i+1
-	for link != level.Lesson && end < len(level.Rules) && level.Rules[end].Lesson == link {
-		end++
+func leadingParts(rules []*course.Rule, level *course.Level) []*course.Rule {
+	link, n := rules[0].Lesson, 1
+	for link != level.Lesson && n < len(rules) && rules[n].Lesson == link {
+		n++
 	}
-	return level.Rules[i:end]
+	return rules[:n]
 }
 
 // taughtIn returns the prerequisites that a course teaches, in order and without Rows.
