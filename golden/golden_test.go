@@ -17,6 +17,8 @@ import (
 
 	"github.com/sebdah/goldie/v2"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"muster/grader/steps"
 )
 
 func TestMessages(t *testing.T) {
@@ -26,7 +28,7 @@ func TestMessages(t *testing.T) {
 
 	var files []string
 	err := filepath.WalkDir(".", func(file string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() && filepath.Ext(file) == ".bin" {
+		if err == nil && !entry.IsDir() && filepath.Ext(file) == ".bin" && !steps.IsSystemFile(entry.Name()) {
 			files = append(files, file)
 		}
 		return err

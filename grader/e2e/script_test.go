@@ -31,6 +31,7 @@ func runScripts(t *testing.T, dir, course string) { testscript.Run(t, scriptPara
 //	exits N grader ARG... run it, and expect this exit code
 //	copy FROM TO          copy a folder
 //	edit FILE OLD NEW     replace the first occurrence of a text; \n is a newline
+//	litter DIR            add the files that systems add by themselves, in and below a folder
 func scriptParams(t *testing.T, dir, course string) testscript.Params {
 	grader := gradertest.Install(t, course)
 	return testscript.Params{
@@ -42,6 +43,9 @@ func scriptParams(t *testing.T, dir, course string) testscript.Params {
 			"exits":  func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, args[0], args[2:]) },
 			"copy":   copyFolder,
 			"edit":   gradertest.EditFile,
+			"litter": func(ts *testscript.TestScript, _ bool, args []string) {
+				gradertest.Litter(t, ts.MkAbs(args[0]))
+			},
 		},
 	}
 }

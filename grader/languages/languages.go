@@ -11,9 +11,9 @@ package languages
 import "embed"
 
 // Files has the starters and the recorders. It must never have a solution, since students receive
-// the grader.
+// the grader. The patterns leave out hidden files, such as macOS's ._assign.py.
 //
-//go:embed python/starter/*.py python/recorder.py
-//go:embed javascript/starter/*.js javascript/starter/package.json javascript/recorder.cjs
-//go:embed java/starter/*.java java/MusterRecorder.java
+//go:embed python/starter/[^.]*.py python/recorder.py
+//go:embed javascript/starter/[^.]*.js javascript/starter/package.json javascript/recorder.cjs
+//go:embed java/starter/[^.]*.java java/MusterRecorder.java
 var Files embed.FS

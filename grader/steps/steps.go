@@ -1,5 +1,5 @@
 // Package steps lets a godog suite run the course's scenarios against a submission. It is there for
-// features/features_test.go, which cannot import the grader's internal packages.
+// the tests in features/ and golden/, which cannot import the grader's internal packages.
 package steps
 
 import (
@@ -15,6 +15,7 @@ import (
 	"muster/grader/internal/grading"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 )
 
 // Start validates the course in the folder features, and builds the submission at path. The suite
@@ -64,3 +65,7 @@ func ruleFiles(c *course.Course, features string) (fs.FS, error) {
 	}
 	return files, nil
 }
+
+// IsSystemFile reports whether a base name is that of a file which an operating system adds by itself,
+// such as macOS's ._NAME. Such a file is no part of the course.
+func IsSystemFile(name string) bool { return submission.IsSystemFile(name) }

@@ -46,6 +46,8 @@ func contentOf(u export.Upload) content {
 				return err
 			case name != top && entry.IsDir() && submission.IsJunk(entry.Name()):
 				return fs.SkipDir
+			case name != top && submission.IsSystemFile(entry.Name()):
+				return nil
 			}
 			fmt.Fprintf(h.sum, "%q %v\n", filepath.ToSlash(name[len(top):]), entry.Type())
 			return h.add(name, entry)

@@ -99,8 +99,12 @@ func (s Store) manifestFiles() []string {
 // Muster did not write and that a run could destroy.
 func (s Store) Lock() (unlock func(), err error) {
 	if name := s.foreignFile(); name != "" {
-		return nil, fmt.Errorf("%s is not a result of Muster, and could get lost: "+
-			"choose another folder with --out", name)
+		// A regrade needs the history in this folder, so only a first run may go elsewhere.
+		advice := "move it out of its folder, and repeat the command"
+		if s.manifestFiles() == nil {
+			advice = "move it, or choose another folder with --out"
+		}
+		return nil, fmt.Errorf("%s is not a result of Muster, and could get lost: %s", name, advice)
 	}
 	if err := os.MkdirAll(s.Dir, 0o777); err != nil {
 		return nil, fmt.Errorf("creating the folder for the results: %w", err)
@@ -129,7 +133,9 @@ func (s Store) hideFromGit() error {
 	}
 
 	entries, err := os.ReadDir(s.Dir)
-	isForeign := func(entry fs.DirEntry) bool { return !slices.Contains(results, entry.Name()) }
+	isForeign := func(entry fs.DirEntry) bool {
+		return !slices.Contains(results, entry.Name()) && !submission.IsSystemFile(entry.Name())
+	}
 	if err != nil || slices.ContainsFunc(entries, isForeign) {
 		return err
 	}
@@ -203,7 +209,7 @@ const temporaryFiles = ".muster-*"
 func isStudentFile(entry fs.DirEntry) bool {
 	isTemporary, _ := filepath.Match(temporaryFiles, entry.Name())
 	isResult := slices.Contains([]string{".json", ".html", ".md"}, filepath.Ext(entry.Name()))
-	return entry.Type().IsRegular() && (isResult || isTemporary)
+	return entry.Type().IsRegular() && (isResult || isTemporary) && !submission.IsSystemFile(entry.Name())
 }
 
 // CheckShard returns an error if grading a shard into the store would delete the results of another

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -33,5 +34,18 @@ func TestOnlyAFolderOfResultsIgnoresItself(t *testing.T) {
 		if strings.HasSuffix(rules, "\n*\n") != test.isIgnored {
 			t.Errorf("%s: .gitignore has %q", name, rules)
 		}
+	}
+}
+
+func TestFolderWithSystemFilesIsHiddenFromGit(t *testing.T) {
+	s := Store{Dir: gradertest.Litter(t, t.TempDir())}
+	unlock, err := s.Lock()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer unlock()
+
+	if _, err := os.Stat(s.path(".gitignore")); err != nil {
+		t.Error(err)
 	}
 }

@@ -33,8 +33,8 @@ func (l *loader) readFixtures(all Test, pattern string) []*Test {
 	}
 	l.course.Golden = l.golden.dir
 
-	messages, _ := fs.Glob(l.golden, pattern) // The Given step has validated the pattern.
-	descriptions, _ := fs.Glob(l.golden, strings.TrimSuffix(pattern, ".bin")+ExpectedSuffix)
+	messages := scenario.Glob(l.golden, pattern) // The Given step has validated the pattern.
+	descriptions := scenario.Glob(l.golden, strings.TrimSuffix(pattern, ".bin")+ExpectedSuffix)
 	for _, name := range descriptions {
 		if !slices.Contains(messages, strings.TrimSuffix(name, ExpectedSuffix)+".bin") {
 			l.reject(path.Join(l.golden.name, name), 0, "there is no .bin file of this name",
@@ -76,8 +76,7 @@ func CheckFixtures(from Sources) error {
 
 	l := &loader{golden: golden}
 	for _, pattern := range []string{"*.bin", "*/*.bin"} {
-		names, _ := fs.Glob(golden, pattern) // The patterns are valid.
-		for _, name := range names {
+		for _, name := range scenario.Glob(golden, pattern) {
 			l.readFixture(name)
 		}
 	}

@@ -27,10 +27,9 @@ func (s Sources) readExercise(features tree) Exercise {
 	if err != nil {
 		return nil
 	}
-	pages, _ := fs.Glob(folder, "*.md") // The pattern is valid.
 
 	exercise := Exercise{}
-	for _, page := range pages {
+	for _, page := range scenario.Glob(folder, "*.md") {
 		if source, err := fs.ReadFile(folder, page); err == nil {
 			exercise[page] = string(source)
 		}

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/course/scenario"
+	"muster/grader/internal/student/submission"
 )
 
 // Sources say what a course is made from.
@@ -143,7 +144,7 @@ func (l *loader) readFiles() error {
 var featureLine = regexp.MustCompile(`(?m)^\s*Feature:`)
 
 // listFiles returns the files in dir and below it, sorted by the numbers in front of their names. It
-// follows links, and leaves out the lock and backup files of editors.
+// follows links, and leaves out the lock and backup files of editors, and the files that a system adds.
 func listFiles(files fs.FS, dir string) ([]string, error) {
 	entries, err := fs.ReadDir(files, dir)
 	if err != nil {
@@ -155,7 +156,7 @@ func listFiles(files fs.FS, dir string) ([]string, error) {
 
 	var names []string
 	for _, entry := range entries {
-		if editorFile.MatchString(entry.Name()) {
+		if editorFile.MatchString(entry.Name()) || submission.IsSystemFile(entry.Name()) {
 			continue
 		}
 

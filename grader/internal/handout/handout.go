@@ -32,8 +32,8 @@ const settingsFile = "programs.mk"
 // out, since a backup such as assign.go.bak may hold the instructor's solution.
 var starterTypes = []string{".go", ".md", ".feature", ".png", ".jpg", ".svg", ".pdf"}
 
-// toolEntries are the files and folders that Git, the handout's Makefile and macOS add to a handout.
-var toolEntries = []string{".git", ".bin", ".DS_Store"}
+// toolEntries are the files and folders that Git and the handout's Makefile add to a handout.
+var toolEntries = []string{".git", ".bin"}
 
 // plainURL matches a URL without characters that are special to make or to a shell.
 var plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`)
@@ -76,7 +76,7 @@ func (h Handout) Check() error {
 		return h.checkNoWork()
 	}
 	// The error can be ignored: Dir may not exist yet, and any other trouble makes writing fail later.
-	entries, _ := os.ReadDir(h.Dir)
+	entries, _ := readDir(h.Dir)
 	for _, entry := range entries {
 		if entry.Name() != ".git" {
 			return fmt.Errorf("%s is no handout, and has %s in it: name a new or empty folder", h.Dir, entry.Name())
@@ -117,7 +117,7 @@ func (h Handout) checkNoWork() error {
 
 // readGoFiles returns the regular Go files at the top of a folder.
 func readGoFiles(dir string) (submission.Files, error) {
-	entries, _ := os.ReadDir(dir) // A half-written handout may lack the folder.
+	entries, _ := readDir(dir) // A half-written handout may lack the folder.
 
 	files := submission.Files{}
 	for _, entry := range entries {
@@ -138,7 +138,7 @@ func readGoFiles(dir string) (submission.Files, error) {
 // are added to ProgramsDir. The file paths in c must be relative to Source.
 //
 // WriteRepository returns the sorted names of the other files and folders at the top of Dir, except
-// for toolEntries.
+// for toolEntries and the files that a system has added.
 func (h Handout) WriteRepository(c *course.Course, programs Programs) (others []string, err error) {
 	files, err := h.readFiles(c)
 	if err != nil {
@@ -174,7 +174,7 @@ func (h Handout) otherEntries(files map[string][]byte) ([]string, error) {
 	}
 
 	var others []string
-	entries, err := os.ReadDir(h.Dir)
+	entries, err := readDir(h.Dir)
 	for _, entry := range entries {
 		if name := entry.Name(); !isOwn[name] && !slices.Contains(toolEntries, name) {
 			others = append(others, name)
@@ -263,10 +263,20 @@ func publicFiles(c *course.Course) []string {
 	return names
 }
 
+// isIgnored reports whether an entry is neither handed out nor taken for somebody's work.
+func isIgnored(entry fs.DirEntry) bool { return submission.IsSystemFile(entry.Name()) }
+
+// readDir is like os.ReadDir, but leaves out the ignored entries.
+func readDir(dir string) ([]fs.DirEntry, error) {
+	entries, err := os.ReadDir(dir)
+	return slices.DeleteFunc(entries, isIgnored), err
+}
+
+// listFiles returns the files in and below dir, except for the ignored ones.
 func listFiles(source fs.FS, dir string) ([]string, error) {
 	var names []string
 	err := fs.WalkDir(source, dir, func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() {
+		if err == nil && !entry.IsDir() && !isIgnored(entry) {
 			names = append(names, name)
 		}
 		return err

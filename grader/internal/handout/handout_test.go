@@ -217,3 +217,21 @@ func TestGivenFunctionIsNoWork(t *testing.T) {
 		}
 	}
 }
+
+func TestSystemFilesChangeNothing(t *testing.T) {
+	clean := Handout{Source: source.Write(t, t.TempDir()), Dir: t.TempDir()}
+	write(t, clean)
+
+	h := Handout{Source: gradertest.Litter(t, source.Write(t, t.TempDir())), Dir: t.TempDir()}
+	write(t, h)
+	if diff := cmp.Diff(gradertest.ReadTree(t, clean.Dir), gradertest.ReadTree(t, h.Dir)); diff != "" {
+		t.Errorf("(-clean +littered):\n%s", diff)
+	}
+
+	for name, dir := range map[string]string{"a handout": h.Dir, "an empty folder": t.TempDir()} {
+		h.Dir = gradertest.Litter(t, dir)
+		if others := write(t, h); others != nil {
+			t.Errorf("%s is said to have %q", name, others)
+		}
+	}
+}

@@ -145,7 +145,7 @@ func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
 
 // pack returns a tar.gz file that unpacks the programs in dir into .bin.
 func pack(dir string) ([]byte, error) {
-	programs, err := os.ReadDir(dir)
+	programs, err := readDir(dir)
 	if err != nil {
 		return nil, err
 	}

@@ -10,7 +10,7 @@ import (
 	"muster/grader/internal/text"
 )
 
-//go:embed *.tmpl *.css
+//go:embed [^.]*.tmpl [^.]*.css
 var templateFiles embed.FS
 
 // StyleSheet is the CSS that all pages share, including the colours.

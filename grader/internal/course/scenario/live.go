@@ -61,7 +61,7 @@ func (l Live) judgeSource(ctx context.Context, s *Source, op group.Op) error {
 	if s.Generate != nil {
 		requests = s.Generate(op, seed)
 	}
-	fixtures, _ := fs.Glob(l.Golden, s.Fixtures) // The Given step has validated the pattern.
+	fixtures := Glob(l.Golden, s.Fixtures) // The Given step has validated the pattern.
 	for _, name := range fixtures {
 		metadata, err := fs.ReadFile(l.Golden, name)
 		if err != nil {

@@ -88,12 +88,12 @@ func (f *folder) isStarter() bool { return isStarterFolder(path.Base(f.path)) &&
 
 // junk matches the names of tool-generated files and folders, installed libraries, and the
 // handout's own archives.
-var junk = regexp.MustCompile(`^(\.(git|hg|svn|gradle|venv|cache|bin|DS_Store)|\.[_#].*|` +
+var junk = regexp.MustCompile(`^(\.(git|hg|svn|gradle|venv|cache|bin)|\.#.*|` +
 	`\..*(rc|config)\.\w+|__MACOSX|__pycache__|node_modules|muster-\w+-(linux|darwin|windows)-\w+\.tar\.gz)$`)
 
-// IsJunk reports whether a file or folder is known to come from a tool, and so is not the student's
-// work.
-func IsJunk(name string) bool { return junk.MatchString(name) }
+// IsJunk reports whether a file or folder is known to come from a tool or a system, and so is not
+// the student's work.
+func IsJunk(name string) bool { return IsSystemFile(name) || junk.MatchString(name) }
 
 func isHidden(name string) bool { return strings.HasPrefix(name, ".") }
 
@@ -151,6 +151,7 @@ func (r *reader) list(f *folder, root *os.Root, dir string) error {
 		name := strings.ToValidUTF8(entry.Name(), "\ufffd")
 		inRoot := path.Join(dir, entry.Name())
 		switch {
+		case IsSystemFile(name):
 		case entry.Mode().IsRegular():
 			f.files[name] = file{size: entry.Size(), read: func() ([]byte, error) { return root.ReadFile(inRoot) }}
 		case !entry.IsDir():
@@ -206,7 +207,7 @@ func (r *reader) unpack(f *folder, data io.ReaderAt, size int64) error {
 		parent := r.makeFolders(f, dir)
 
 		switch {
-		case parent == nil || entry.Type.IsDir():
+		case parent == nil || entry.Type.IsDir() || IsSystemFile(name):
 		case !entry.Type.IsRegular():
 			parent.links = append(parent.links, name)
 		case parent.hasFile(name):

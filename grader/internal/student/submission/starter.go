@@ -21,13 +21,13 @@ import (
 // package languages.
 //
 //go:generate go test -tags slow -run TestGoStarter -update
-//go:embed gostarter
+//go:embed gostarter/[^.]*.txt
 var goStarter embed.FS
 
 // formerFiles has the main files that have changed since Muster 5.4.0, in a folder for each version, and
 // named like those of goStarter. A student keeps the main file with which the course began.
 //
-//go:embed former
+//go:embed former/*/[^.]*.txt
 var formerFiles embed.FS
 
 // firstExample is the ExamplesFile of every starter.

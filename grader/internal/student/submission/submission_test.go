@@ -511,3 +511,14 @@ func TestHugeFileIsNotConverted(t *testing.T) {
 		}
 	}
 }
+
+// A program with a run script gets every other file, whatever its name is.
+func TestSystemFilesAreLeftOut(t *testing.T) {
+	files := texts{
+		"run": "#!/bin/sh\n", ".env": "", "my-desktop.ini": "",
+		"._run": "", ".DS_Store": "", "desktop.ini": "", "data/Thumbs.db": "", ".nfs0001": "",
+	}
+	for _, upload := range []string{writeFolder(t, files), writeArchive(t, zipped(files))} {
+		checkNames(t, mustRead(t, upload).Files.Names(), ".env my-desktop.ini run")
+	}
+}

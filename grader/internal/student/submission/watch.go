@@ -73,7 +73,7 @@ func (w Watcher) list(out io.Writer, root string) {
 	}
 
 	for _, entry := range entries {
-		if isHidden(entry.Name()) || entry.Name() == filepath.Base(w.Ignored) {
+		if isHidden(entry.Name()) || IsSystemFile(entry.Name()) || entry.Name() == filepath.Base(w.Ignored) {
 			continue
 		}
 

@@ -33,7 +33,7 @@ const (
 // files contains the lab's web page. web/lit-html.js is copied from the npm package lit-html 3.3.3
 // (https://lit.dev), with its source map link removed. web/lit-html.LICENSE is its licence.
 //
-//go:embed web
+//go:embed web/index.html web/[^.]*.css web/[^.]*.js web/lit-html.LICENSE
 var files embed.FS
 
 // handler returns the server's HTTP handler. It refuses cross-origin requests, and requests whose
