@@ -138,7 +138,7 @@ func readGoFiles(dir string) (submission.Files, error) {
 // are added to ProgramsDir. The file paths in c must be relative to Source.
 //
 // WriteRepository returns the sorted names of the other files and folders at the top of Dir, except
-// for toolEntries and the files that a system has added.
+// for toolEntries and byproducts such as .DS_Store.
 func (h Handout) WriteRepository(c *course.Course, programs Programs) (others []string, err error) {
 	files, err := h.readFiles(c)
 	if err != nil {
@@ -264,7 +264,7 @@ func publicFiles(c *course.Course) []string {
 }
 
 // isIgnored reports whether an entry is neither handed out nor taken for somebody's work.
-func isIgnored(entry fs.DirEntry) bool { return submission.IsSystemFile(entry.Name()) }
+func isIgnored(entry fs.DirEntry) bool { return submission.IsByproduct(entry.Name()) }
 
 // readDir is like os.ReadDir, but leaves out the ignored entries.
 func readDir(dir string) ([]fs.DirEntry, error) {

@@ -35,6 +35,8 @@ var source = gradertest.Tree{
 	"starter/assign.go":       "",
 	"starter/assign.go.bak":   "",
 	"starter/.history/old.go": "",
+
+	"starter/tempCodeRunnerFile.go": "",
 }
 
 func rule(file string) *course.Rule {

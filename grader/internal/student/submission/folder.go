@@ -151,7 +151,7 @@ func (r *reader) list(f *folder, root *os.Root, dir string) error {
 		name := strings.ToValidUTF8(entry.Name(), "\ufffd")
 		inRoot := path.Join(dir, entry.Name())
 		switch {
-		case IsSystemFile(name):
+		case !entry.IsDir() && IsByproduct(name):
 		case entry.Mode().IsRegular():
 			f.files[name] = file{size: entry.Size(), read: func() ([]byte, error) { return root.ReadFile(inRoot) }}
 		case !entry.IsDir():
@@ -207,7 +207,7 @@ func (r *reader) unpack(f *folder, data io.ReaderAt, size int64) error {
 		parent := r.makeFolders(f, dir)
 
 		switch {
-		case parent == nil || entry.Type.IsDir() || IsSystemFile(name):
+		case parent == nil || entry.Type.IsDir() || IsByproduct(name):
 		case !entry.Type.IsRegular():
 			parent.links = append(parent.links, name)
 		case parent.hasFile(name):

@@ -65,6 +65,9 @@ func (l Language) NewFolder() Files {
 
 	files := Files{ExamplesFile: normalize(firstExample)}
 	for _, entry := range entries {
+		if IsByproduct(entry.Name()) {
+			continue
+		}
 		content, _ := starters.ReadFile(path.Join(dir, entry.Name())) // This cannot fail: the file was just listed.
 		files[strings.TrimSuffix(entry.Name(), ".txt")] = normalize(content)
 	}

@@ -522,3 +522,15 @@ func TestSystemFilesAreLeftOut(t *testing.T) {
 		checkNames(t, mustRead(t, upload).Files.Names(), ".env my-desktop.ini run")
 	}
 }
+
+func TestScratchFileIsLeftOut(t *testing.T) {
+	for l := range Other {
+		extension := path.Ext(l.MainFile())
+		scratch, own := "tempCodeRunnerFile"+extension, "tempCodeRunnerFile2"+extension
+		files := texts{l.MainFile(): work, scratch: "n / m", "util/" + scratch: "n / m", own: assignor}
+
+		for _, upload := range []string{writeFolder(t, files), writeArchive(t, zipped(files))} {
+			checkNames(t, mustRead(t, upload).Files.Names(), l.MainFile()+" "+own)
+		}
+	}
+}

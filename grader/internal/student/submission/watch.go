@@ -15,7 +15,7 @@ const pollInterval = 100 * time.Millisecond
 
 // A Watcher notices when a student saves a file. It polls, because many network drives and
 // containers do not report changes. It ignores hidden files and folders, which editors use for
-// their own data, and Python environments, which have thousands of files.
+// their own data, byproducts (see IsByproduct), and Python environments, which have thousands of files.
 type Watcher struct {
 	// Named is the folder or archive that the user has named. If it is "", all starter folders are
 	// watched, including those that the student creates later.
@@ -73,7 +73,7 @@ func (w Watcher) list(out io.Writer, root string) {
 	}
 
 	for _, entry := range entries {
-		if isHidden(entry.Name()) || IsSystemFile(entry.Name()) || entry.Name() == filepath.Base(w.Ignored) {
+		if isHidden(entry.Name()) || IsByproduct(entry.Name()) || entry.Name() == filepath.Base(w.Ignored) {
 			continue
 		}
 

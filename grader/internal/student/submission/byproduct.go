@@ -1,6 +1,10 @@
 package submission
 
-import "regexp"
+import (
+	"path"
+	"regexp"
+	"strings"
+)
 
 var systemFile = regexp.MustCompile(`^(\._|\.nfs)|^(\.DS_Store|desktop\.ini|Thumbs\.db)$`)
 
@@ -14,3 +18,13 @@ var systemFile = regexp.MustCompile(`^(\._|\.nfs)|^(\.DS_Store|desktop\.ini|Thum
 // The patterns of go:embed cannot call this function. They have the form [^.]*.py instead, since a plain
 // * matches a leading dot, and a whole folder includes desktop.ini.
 func IsSystemFile(name string) bool { return systemFile.MatchString(name) }
+
+// scratchFile is the name, without its extension, under which VS Code's Code Runner saves the selected
+// lines in order to run them. It leaves that file behind, and such a fragment does not compile.
+const scratchFile = "tempCodeRunnerFile"
+
+// IsByproduct reports whether a base name is that of a system file or of Code Runner's scratch file.
+// Neither is ever a part of a program or of a starter.
+func IsByproduct(name string) bool {
+	return IsSystemFile(name) || strings.TrimSuffix(name, path.Ext(name)) == scratchFile
+}
