@@ -2,6 +2,8 @@ package student
 
 import (
 	"context"
+	_ "embed"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -82,12 +84,14 @@ except Exception:
 del limit_memory
 `
 
-// Node looks for packages in the folders above the program, which may include the student's home
-// directory. The file nodePreload is loaded before the program, and turns that search off.
-const (
-	nodePreload       = ".no-packages.cjs"
-	nodePreloadSource = `require("module")._nodeModulePaths = () => [];`
-)
+// nodePreload is the name under which nodePreloadSource is written to the program's folder.
+const nodePreload = ".preload.cjs"
+
+// nodePreloadSource is a script that Node loads before the program. It hides the installed packages, and
+// makes require case-sensitive on every disk.
+//
+//go:embed preload.cjs
+var nodePreloadSource string
 
 const nodeNoPackages = "--no-global-search-paths"
 
@@ -95,7 +99,9 @@ const nodeNoPackages = "--no-global-search-paths"
 func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 	node := p.executable
 
-	if err := p.writeFiles(submission.Files{nodePreload: []byte(nodePreloadSource)}); err != nil {
+	names, _ := json.Marshal(p.Files.Names()) // Encoding strings cannot fail.
+	preload := fmt.Appendf(nil, "%s\nrequireExactNames(%s);\n", nodePreloadSource, names)
+	if err := p.writeFiles(submission.Files{nodePreload: preload}); err != nil {
 		return err
 	}
 	command := []string{node, nodeNoPackages, "--require", "./" + nodePreload}
