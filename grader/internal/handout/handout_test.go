@@ -13,7 +13,7 @@ import (
 	"muster/grader/internal/gradertest"
 )
 
-// The programs are built by the rehearsal in package e2e.
+// The programs are built in slow_test.go, and by the rehearsal in package e2e.
 
 var source = gradertest.Tree{
 	"LICENSE":                 "",

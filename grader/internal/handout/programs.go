@@ -44,7 +44,8 @@ var packedAt = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 // ProgramsDir returns the folder of the archives that are to be published at the URL.
 func (h Handout) ProgramsDir() string { return filepath.Clean(h.Dir) + "-programs" }
 
-// Programs maps a system, such as "linux-amd64", to a tar.gz file with the grader and the lab.
+// Programs maps a system, such as "linux-amd64", to a tar.gz file with the grader, the lab and their
+// licences.
 type Programs map[string][]byte
 
 // Build returns a short checksum of all archives. The archives' file names include this checksum, so
@@ -132,20 +133,41 @@ func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
 	}
 	defer os.RemoveAll(dir)
 
-	goos, goarch, _ := strings.Cut(system, "-")
-	cmd := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s",
-		"-o", dir, "./grader", "./grader/lab")
-	cmd.Dir = h.Source
-	cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0", "GOOS="+goos, "GOARCH="+goarch)
-	if output, err := cmd.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("%w\n%s", err, output)
+	if _, err := h.runGo(ctx, system, "build", "-ldflags=-s", "-o", dir); err != nil {
+		return nil, err
+	}
+
+	licences, err := h.licences(ctx, system)
+	if err != nil {
+		return nil, fmt.Errorf("collecting the licences: %w", err)
+	}
+	if err := writeFile(dir, licencesFile, licences); err != nil {
+		return nil, err
 	}
 	return pack(dir)
 }
 
-// pack returns a tar.gz file that unpacks the programs in dir into .bin.
+// runGo runs go build or go list on the two programs for a system, and returns the standard output. Both
+// commands get the same settings, so that they see the same packages.
+func (h Handout) runGo(ctx context.Context, system string, args ...string) ([]byte, error) {
+	goos, goarch, _ := strings.Cut(system, "-")
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Args = append(cmd.Args, "-trimpath", "-buildvcs=false", "./grader", "./grader/lab")
+	cmd.Dir = h.Source
+	cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0", "GOOS="+goos, "GOARCH="+goarch)
+
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	output, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("%w\n%s", err, &stderr)
+	}
+	return output, nil
+}
+
+// pack returns a tar.gz file that unpacks the programs and the licencesFile in dir into .bin.
 func pack(dir string) ([]byte, error) {
-	programs, err := readDir(dir)
+	files, err := readDir(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -153,13 +175,16 @@ func pack(dir string) ([]byte, error) {
 	var packed bytes.Buffer
 	compressor := gzip.NewWriter(&packed)
 	archive := tar.NewWriter(compressor)
-	for _, program := range programs {
-		content, err := os.ReadFile(filepath.Join(dir, program.Name()))
+	for _, file := range files {
+		content, err := os.ReadFile(filepath.Join(dir, file.Name()))
 		if err != nil {
 			return nil, err
 		}
 
-		header := tar.Header{Name: ".bin/" + program.Name(), Mode: 0o755, Size: int64(len(content)), ModTime: packedAt}
+		header := tar.Header{Name: ".bin/" + file.Name(), Mode: 0o755, Size: int64(len(content)), ModTime: packedAt}
+		if file.Name() == licencesFile {
+			header.Mode = 0o644
+		}
 		if err := archive.WriteHeader(&header); err != nil {
 			return nil, err
 		}
