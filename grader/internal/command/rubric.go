@@ -111,7 +111,8 @@ func printEarlyWarning(s *text.Screen, early []grading.EarlyScenario) {
 		heading   = "Students who take the rules in order can get stuck at %s, because only a later rule " +
 			"teaches what they need there."
 		otherRemedies = "Instead of moving a scenario, you can simplify it until such a program passes. " +
-			"Or, if its rule is meant to teach the point, give it the tags that are shown."
+			"Or, if its rule is meant to teach the point, give it the tags that are shown. " +
+			"Then also explain the point in that rule's section of the exercise, since the student's link leads there."
 		outlineAdvice = " In an outline, put each tag above an Examples table with only the rows that are named."
 	)
 	if len(early) == 0 {

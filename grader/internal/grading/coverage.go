@@ -59,13 +59,6 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 		Early: findEarly(c.Whole()),
 	}
 
-	isTaught := map[string]bool{}
-	for rule, test := range c.Whole().Tests() {
-		for _, id := range test.Mistakes() {
-			isTaught[id] = isTaught[id] || rule.Asks()
-		}
-	}
-
 	var scenarios []*course.Test
 	isTested := map[group.Op]bool{}
 	for _, test := range c.Tests() {
@@ -76,6 +69,7 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 		}
 	}
 
+	taught := taughtIn(c.Whole())
 	for _, m := range mistake.Catalogue() {
 		for i, knobs := range m.Variants {
 			catches := func(s *course.Test) bool { return s.Catches(knobs) }
@@ -84,8 +78,9 @@ func Cover(ctx context.Context, c *course.Course) (Coverage, error) {
 			}
 		}
 
+		isTaught := slices.ContainsFunc(taught, func(p Prerequisite) bool { return p.Mistake.ID == m.ID })
 		// An invariant holds in every rule of its strategy, so it needs no rule of its own.
-		if isTaught[m.ID] || m.Breaks != reference.NoInvariant {
+		if isTaught || m.Breaks != reference.NoInvariant {
 			continue
 		}
 		if err := coverage.addLeftover(ctx, c.Whole(), m); err != nil {

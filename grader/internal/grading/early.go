@@ -26,7 +26,7 @@ func (e EarlyScenario) MoveTo() string { return e.Prerequisites[len(e.Prerequisi
 
 // A Prerequisite is a mistake that a student must have learnt to avoid, in order to pass a scenario.
 type Prerequisite struct {
-	Mistake mistake.Mistake // Mistake has a naive program.
+	Mistake mistake.Mistake // In an EarlyScenario, Mistake has a naive program.
 	Rule    *course.Rule    // Rule is the first public rule with points that has the mistake's tag.
 	Rows    []int           // Rows has the lines of the rows that need it, if the scenario is an outline.
 }
@@ -34,7 +34,7 @@ type Prerequisite struct {
 // findEarly returns the early scenarios of the public rules with points, in the course's order.
 func findEarly(c *course.Course) []EarlyScenario {
 	var early []EarlyScenario
-	later := taughtIn(c)
+	later := slices.DeleteFunc(taughtIn(c), func(p Prerequisite) bool { return p.Mistake.Naive == nil })
 	for _, level := range c.Levels {
 		rules := slices.DeleteFunc(slices.Clone(level.Rules), func(r *course.Rule) bool { return !r.Asks() })
 		for i, rule := range rules {
@@ -63,13 +63,13 @@ func leadingParts(rules []*course.Rule, level *course.Level) []*course.Rule {
 	return rules[:n]
 }
 
-// taughtIn returns the prerequisites that a course teaches, in order and without Rows.
+// taughtIn returns a Prerequisite without Rows for each built-in mistake that a course teaches, in order.
 func taughtIn(c *course.Course) []Prerequisite {
 	var taught []Prerequisite
 	isTaught := map[string]bool{}
 	for rule, test := range c.Tests() {
 		for _, id := range test.Mistakes() {
-			if m, _ := mistake.ByID(id); m.Naive != nil && rule.Asks() && !isTaught[id] {
+			if m, isBuiltIn := mistake.ByID(id); isBuiltIn && rule.Asks() && !isTaught[id] {
 				taught = append(taught, Prerequisite{Mistake: m, Rule: rule})
 				isTaught[id] = true
 			}
