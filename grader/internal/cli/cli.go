@@ -238,8 +238,12 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, line []stri
 
 	isMissing := f.NArg() == 0 && c.Args != "" && c.Args[0] != '['
 	isTooMany := f.NArg() > 1 && !strings.Contains(c.Args, "...") || f.NArg() > 0 && c.Args == ""
-	if isMissing || isTooMany {
-		return fmt.Errorf("run it as: %s", strings.TrimSpace(p.self()+" "+c.Name+" [flags] "+c.Args))
+	usage := "run it as: " + strings.TrimSpace(p.self()+" "+c.Name+" [flags] "+c.Args)
+	switch {
+	case isMissing:
+		return errors.New(usage)
+	case isTooMany:
+		return fmt.Errorf("%s\n%s", tooManyArguments(f.Args()), usage)
 	}
 
 	if c.Args == OwnFolder && len(args) > 0 {
@@ -263,6 +267,17 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, line []stri
 		return WithCommand(err, std.Invocation.LabCommand(advice.Command, advice.ID, advice.Flags...))
 	}
 	return err
+}
+
+// tooManyArguments returns two lines about a command's positional arguments. The shell may have split
+// one name into several, or the value of a flag, as in --grade Kafka leader.
+func tooManyArguments(args []string) string {
+	var quoted []string
+	for _, arg := range args {
+		quoted = append(quoted, `"`+text.EscapeLine(arg)+`"`)
+	}
+	return fmt.Sprintf("too many arguments: it got %s.\nA name with spaces needs quotes, as in %s.",
+		text.Enumerate(quoted), text.QuoteArgument("two words"))
 }
 
 // flagLike matches a flag that pflag has taken for the value of the one before it, as in --json --quiet.

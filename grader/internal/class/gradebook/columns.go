@@ -142,6 +142,12 @@ func (t *table) fullest(names ...string) int {
 	return found
 }
 
+// isFromPlatform reports whether the file has the form of a platform's gradebook. Any other may be a mere
+// list of students.
+func (b *Book) isFromPlatform() bool {
+	return b.worksheet != nil || b.pointsPossible() != nil || slices.ContainsFunc(b.header, maximumHeading.MatchString)
+}
+
 // isAssignment reports whether a column holds the scores of an assignment.
 func (b *Book) isAssignment(column int) bool {
 	if possible := b.pointsPossible(); possible != nil {

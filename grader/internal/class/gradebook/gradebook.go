@@ -108,6 +108,9 @@ func (b *Book) findColumns(o Options) (err error) {
 		return err
 	}
 	if b.grade, err = b.choose("--grade", o.Grade, grade); err != nil {
+		if !b.isFromPlatform() {
+			return fmt.Errorf("%w\nIf none is for the scores, add an empty column with a heading, and name that", err)
+		}
 		return err
 	}
 
@@ -120,7 +123,7 @@ func (b *Book) findColumns(o Options) (err error) {
 	case b.worksheet != nil && b.grade != grade:
 		return fmt.Errorf("the column that Moodle imports is %q: leave out --grade", b.header[grade])
 	case b.id == b.grade:
-		return fmt.Errorf("%q has the ids: name another column with --grade COLUMN", b.header[b.id])
+		return fmt.Errorf("%q has the ids: name another column with --grade 'COLUMN'", b.header[b.id])
 	}
 	return nil
 }
@@ -137,7 +140,7 @@ func (b *Book) choose(flag, name string, found int) (int, error) {
 
 	if found == noColumn {
 		columns := text.Escape(strings.Join(b.header, "\n  "))
-		return 0, fmt.Errorf("%s.\nName one of these with %s COLUMN:\n  %s", problem, flag, columns)
+		return 0, fmt.Errorf("%s.\nName one of these with %s 'COLUMN':\n  %s", problem, flag, columns)
 	}
 	return found, nil
 }

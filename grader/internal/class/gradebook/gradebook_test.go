@@ -446,15 +446,15 @@ func TestErrors(t *testing.T) {
 		class   export.Roster
 		want    string
 	}{
-		{"id,points\nann,1\n", named, canvas, "--grade COLUMN:\n  id\n  points"},
+		{"id,points\nann,1\n", named, canvas, "--grade 'COLUMN':\n  id\n  points"},
 		{"id,lab,id\n1,1,2", named, canvas, `does not have one column "id"`},
 		{"id,lab\n101,\nann,1,2\n", named, canvas, "line 3 has 3 cells"},
 		{"id,lab\n\"ann,1\n", named, canvas, "extraneous or missing"},
 		{"id,lab\n", Options{ID: "id", Grade: "id"}, canvas, "has the ids"},
 		{"i\x00d\x00,\x00", named, canvas, "UTF-8"},
 		{"", named, canvas, "not a CSV file"},
-		{"ID,lab\n1,\n", Options{}, canvas, "--id COLUMN"},
-		{"Student,ID,A (1),B (2)\nPoints Possible,,1,1\n", Options{}, canvas, "--grade COLUMN"},
+		{"ID,lab\n1,\n", Options{}, canvas, "--id 'COLUMN'"},
+		{"Student,ID,A (1),B (2)\nPoints Possible,,1,1\n", Options{}, canvas, "--grade 'COLUMN'"},
 		{"Student,ID,SIS,A (1)\nPoints Possible,,,5\nBob,7,101,\n", Options{ID: "SIS"}, canvas, "leave out --id"},
 
 		{"Student,ID,A (1)\nPoints Possible,,0.00\n", Options{}, canvas, "give the assignment points"},
@@ -554,4 +554,33 @@ func FuzzFill(f *testing.F) {
 			}
 		}
 	})
+}
+
+// A platform would not import a column that was added by hand.
+func TestOnlyARosterIsToldToAddAColumn(t *testing.T) {
+	for file, want := range map[string]bool{
+		"identifier,id,name\nAnn Lee,ann,\n":     true,
+		"identifier,login,name\nAnn Lee,ann,\n":  false, // The column of ids is the one that is missing.
+		"Student,id,A (1)\nPoints Possible,,5\n": false,
+		"Name,id,A,A - Max Points\nAnn,ann,,5\n": false,
+	} {
+		_, err := parse([]byte(file), named, folders("ann"))
+		if err == nil || strings.Contains(err.Error(), "add an empty column") != want {
+			t.Errorf("%q: got %v", file, err)
+		}
+	}
+}
+
+func TestRowWithoutNameAndID(t *testing.T) {
+	const file = "identifier,id,name,lab\r\n\"Ann\nLee\",ann,,\r\n\r\nCy Orr,,,\r\n,,,\r\n"
+	b, err := parse([]byte(file), named, folders("ann"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	_, outcome, _ := b.Fill(nil)
+	want := []Remark{{Name: "line 5 (Cy Orr)", Detail: "the row has no id"}}
+	if diff := cmp.Diff(want, outcome.Missing); diff != "" {
+		t.Error(diff)
+	}
 }

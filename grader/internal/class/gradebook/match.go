@@ -278,10 +278,13 @@ func (b *Book) nameOf(row []cell) string {
 	return strings.Join(names, " ")
 }
 
-// label returns the student's name and id from a row, omitting whichever is missing. The result is
-// safe to print.
+// label returns the student's name and id from a row, omitting whichever is missing. If both are, it
+// returns the row's place in the file. The result is safe to print.
 func (b *Book) label(row []cell) string {
 	name, id := b.nameOf(row), row[b.id].text
+	if name == "" && id == "" {
+		return text.EscapeLine(b.placeOf(row))
+	}
 	if name != "" && id != "" {
 		return text.EscapeLine(fmt.Sprintf("%s (%s)", name, id))
 	}

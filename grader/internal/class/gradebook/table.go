@@ -175,6 +175,17 @@ func withoutColumns(content []byte, separator rune, columns []int) []byte {
 	return t.with(removed)
 }
 
+// placeOf returns the line in which a row begins, with the row's first text: "line 4 (Cy Orr)".
+func (t *table) placeOf(row []cell) string {
+	place := fmt.Sprint("line ", 1+bytes.Count(t.content[:row[0].from], []byte("\n")))
+	for _, c := range row {
+		if c.text != "" {
+			return fmt.Sprintf("%s (%s)", place, c.text)
+		}
+	}
+	return place
+}
+
 // every reports whether the pattern matches every cell of a column.
 func (t *table) every(column int, pattern *regexp.Regexp) bool {
 	for _, row := range t.rows {
