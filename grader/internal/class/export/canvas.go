@@ -58,14 +58,14 @@ func parseCanvas(it item) (piece, bool) {
 	return p, true
 }
 
-// restoreNames renames assign-1.go back to assign.go, and likewise the starter's other files.
+// restoreNames renames assign-1.go back to assign.go, and likewise the other names that Muster knows.
 // Canvas adds such a suffix when a student uploads a file with the same name again. If there are
 // two versions of one file, both keep their names, and package submission reports that.
 func restoreNames(files []piece) {
 	byOriginal := map[string][]*piece{}
 	for i, p := range files {
 		if p.platform == Canvas {
-			original := submission.OriginalName(p.file)
+			original := submission.NameAtHome(p.file)
 			byOriginal[original] = append(byOriginal[original], &files[i])
 		}
 	}

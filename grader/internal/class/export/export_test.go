@@ -149,6 +149,17 @@ func TestCanvasRestoresOnlyTheStartersNames(t *testing.T) {
 	}
 }
 
+// At home, the file had its fixed name, and did no harm.
+func TestCanvasRestoresTheScratchFile(t *testing.T) {
+	files := tree{"ann_1_57_assign-1.go": code, "ann_1_58_tempCodeRunnerFile-1.go": "n / m"}
+	dir := open(t, zipFile(t, files.Zip(t))).Uploads[0].Path
+
+	want := tree{"assign.go": code, "tempCodeRunnerFile.go": "n / m"}
+	if diff := cmp.Diff(want, gradertest.ReadTree(t, dir)); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestCanvasKeepsBothVersions(t *testing.T) {
 	files := tree{"ann_1_57_assign-1.go": code, "ann_1_58_assign-2.go": code + "// newer"}
 	wantNotGraded(t, open(t, zipFile(t, files.Zip(t))).Uploads[0], "two versions")

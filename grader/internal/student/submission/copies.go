@@ -195,6 +195,15 @@ func OriginalName(name string) string {
 	return name
 }
 
+// NameAtHome is like OriginalName, for a file that a platform may have renamed. It also restores the name
+// of a byproduct, since tempCodeRunnerFile-1.go would break a program that has passed at home.
+func NameAtHome(name string) string {
+	if original := withoutSuffixes(name); IsByproduct(original) {
+		return original
+	}
+	return OriginalName(name)
+}
+
 // ignoreClashingCopies moves an edited copy of a starter file, such as "assign (1).go", from s.Files to
 // s.Ignored, if it could not be compiled together with its original.
 func (s *Submission) ignoreClashingCopies() {
