@@ -44,7 +44,11 @@ func TestCapitals(t *testing.T) {
 		cmd.Dir = home
 		cmd.Env = []string{"PATH=" + filepath.Join(home, "bin"), "TMPDIR=" + disk}
 		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: diskOwner, Gid: diskOwner}}
-		screen, _ := cmd.Output() // Some of these programs must fail.
+		cmd.Stderr = t.Output()
+		screen, err := cmd.Output()
+		if len(screen) == 0 { // The exit code does not matter, since some of these programs must fail.
+			t.Fatalf("the grader has printed no report: %v", err)
+		}
 		return string(screen)
 	}
 
@@ -52,6 +56,10 @@ func TestCapitals(t *testing.T) {
 	const needsLenientDisk = `require("fs").existsSync("MAIN.JS") ? "./a" : "./none"`
 	checkContains(t, grade(t, lenient, needsLenientDisk, gradertest.Tree{"a.js": correct}), passes)
 	checkContains(t, grade(t, exact, needsLenientDisk, gradertest.Tree{"a.js": correct}), fails)
+
+	// On Linux's disk, a file that the program writes is another file, whatever its capitals are.
+	const copies = `(require("fs").copyFileSync("A.js", "a.js"), "./a")`
+	checkContains(t, grade(t, exact, copies, gradertest.Tree{"A.js": correct}), passes)
 
 	type tree = gradertest.Tree
 	for name, c := range map[string]struct {

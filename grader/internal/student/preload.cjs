@@ -2,6 +2,7 @@
 // machine. The grader appends a call of requireExactNames.
 "use strict";
 
+const fs = require("fs");
 const Module = require("module");
 const path = require("path");
 
@@ -12,6 +13,11 @@ Module._nodeModulePaths = () => [];
 // and Windows ignore case, so require("./helper") would load Helper.js at home, but not in class.
 // files has the slash-separated paths of the program's files, relative to this script.
 function requireExactNames(files) {
+  const diskIgnoresCase = fs.existsSync(path.join(__dirname, path.basename(__filename).toUpperCase()));
+  if (!diskIgnoresCase) {
+    return;
+  }
+
   const exact = new Set(files);
   const inLowerCase = new Set(files.map((name) => name.toLowerCase()));
 
