@@ -99,7 +99,8 @@ func (s Store) manifestFiles() []string {
 // Muster did not write and that a run could destroy.
 func (s Store) Lock() (unlock func(), err error) {
 	if name := s.foreignFile(); name != "" {
-		// A regrade needs the history in this folder, so only a first run may go elsewhere.
+		// A regrade needs the history in this folder, so it must not go elsewhere. A folder without
+		// results may simply be the wrong one, as with "--out ." beside the uploads.
 		advice := "move it out of its folder, and repeat the command"
 		if s.manifestFiles() == nil {
 			advice = "move it, or choose another folder with --out"

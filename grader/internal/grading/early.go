@@ -34,6 +34,7 @@ type Prerequisite struct {
 // findEarly returns the early scenarios of the public rules with points, in the course's order.
 func findEarly(c *course.Course) []EarlyScenario {
 	var early []EarlyScenario
+	// Only a mistake with a naive program can be tried.
 	later := slices.DeleteFunc(taughtIn(c), func(p Prerequisite) bool { return p.Mistake.Naive == nil })
 	for _, level := range c.Levels {
 		rules := slices.DeleteFunc(slices.Clone(level.Rules), func(r *course.Rule) bool { return !r.Asks() })

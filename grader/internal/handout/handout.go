@@ -263,20 +263,21 @@ func publicFiles(c *course.Course) []string {
 	return names
 }
 
-// isIgnored reports whether an entry is neither handed out nor taken for somebody's work.
-func isIgnored(entry fs.DirEntry) bool { return submission.IsByproduct(entry.Name()) }
+// isByproduct reports whether a system or an editor has added an entry. Such an entry is neither handed
+// out nor taken for somebody's work.
+func isByproduct(entry fs.DirEntry) bool { return submission.IsByproduct(entry.Name()) }
 
-// readDir is like os.ReadDir, but leaves out the ignored entries.
+// readDir is like os.ReadDir, but leaves out byproducts.
 func readDir(dir string) ([]fs.DirEntry, error) {
 	entries, err := os.ReadDir(dir)
-	return slices.DeleteFunc(entries, isIgnored), err
+	return slices.DeleteFunc(entries, isByproduct), err
 }
 
-// listFiles returns the files in and below dir, except for the ignored ones.
+// listFiles returns the files in and below dir, except for byproducts.
 func listFiles(source fs.FS, dir string) ([]string, error) {
 	var names []string
 	err := fs.WalkDir(source, dir, func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() && !isIgnored(entry) {
+		if err == nil && !entry.IsDir() && !isByproduct(entry) {
 			names = append(names, name)
 		}
 		return err

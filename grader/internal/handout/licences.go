@@ -56,11 +56,12 @@ func (h Handout) licences(ctx context.Context, system string) ([]byte, error) {
 		return nil, err
 	}
 
-	web, likeGo := filepath.Join(h.Source, "grader/lab/internal/page/web"), modules[goLicenceModule]
+	web := filepath.Join(h.Source, "grader/lab/internal/page/web")
+	goLicence := modules[goLicenceModule]
 	components := []component{
 		{heading: "Muster", dir: h.Source, files: []string{"LICENSE"}},
 		{heading: "lit-html", dir: web, files: []string{"lit-html.LICENSE"}},
-		{heading: "Go's runtime and standard library", dir: likeGo.dir, files: likeGo.files},
+		{heading: "Go's runtime and standard library", dir: goLicence.dir, files: goLicence.files},
 	}
 	for _, name := range slices.Sorted(maps.Keys(modules)) {
 		components = append(components, modules[name])
@@ -76,8 +77,8 @@ func (h Handout) licences(ctx context.Context, system string) ([]byte, error) {
 }
 
 func (c component) writeTo(out *bytes.Buffer) error {
-	rule := strings.Repeat("=", text.Columns)
-	fmt.Fprintf(out, "\n\n%s\n%s\n%s\n", rule, c.heading, rule)
+	border := strings.Repeat("=", text.Columns)
+	fmt.Fprintf(out, "\n\n%s\n%s\n%s\n", border, c.heading, border)
 	if len(c.files) == 0 {
 		fmt.Fprintf(out, "\n%s\n", noLicence)
 	}

@@ -10,6 +10,8 @@ import (
 	"muster/grader/internal/text"
 )
 
+// templateFiles leaves out hidden files, such as macOS's ._report.tmpl.
+//
 //go:embed [^.]*.tmpl [^.]*.css
 var templateFiles embed.FS
 

@@ -24,7 +24,8 @@ func IsSystemFile(name string) bool { return systemFile.MatchString(name) }
 const scratchFile = "tempCodeRunnerFile"
 
 // IsByproduct reports whether a base name is that of a system file or of Code Runner's scratch file.
-// Neither is ever a part of a program or of a starter.
+// Neither is ever a part of a program or of a starter. IsJunk is for the search through an upload or an
+// export instead, and also covers the folders of tools, such as .git.
 func IsByproduct(name string) bool {
 	return IsSystemFile(name) || strings.TrimSuffix(name, path.Ext(name)) == scratchFile
 }

@@ -18,7 +18,7 @@ import (
 
 // goStarter is a copy of the code in starter/, which cannot be embedded from here. The file names end
 // in .txt, so that no tool mistakes the files for the grader's own code. The other starters are in
-// package languages.
+// package languages. IsSystemFile explains the form of the patterns.
 //
 //go:generate go test -tags slow -run TestGoStarter -update
 //go:embed gostarter/[^.]*.txt
@@ -65,7 +65,7 @@ func (l Language) NewFolder() Files {
 
 	files := Files{ExamplesFile: normalize(firstExample)}
 	for _, entry := range entries {
-		if IsByproduct(entry.Name()) {
+		if IsByproduct(entry.Name()) { // An instructor may have used Code Runner in a starter.
 			continue
 		}
 		content, _ := starters.ReadFile(path.Join(dir, entry.Name())) // This cannot fail: the file was just listed.

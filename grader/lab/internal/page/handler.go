@@ -32,6 +32,7 @@ const (
 
 // files contains the lab's web page. web/lit-html.js is copied from the npm package lit-html 3.3.3
 // (https://lit.dev), with its source map link removed. web/lit-html.LICENSE is its licence.
+// Each kind of file needs a pattern, since the whole folder could include a desktop.ini.
 //
 //go:embed web/index.html web/[^.]*.css web/[^.]*.js web/lit-html.LICENSE
 var files embed.FS
