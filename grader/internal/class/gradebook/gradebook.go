@@ -109,7 +109,7 @@ func (b *Book) findColumns(o Options) (err error) {
 	}
 	if b.grade, err = b.choose("--grade", o.Grade, grade); err != nil {
 		if !b.isFromPlatform() {
-			return fmt.Errorf("%w\nIf none is for the scores, first add an empty column with a heading to the file", err)
+			return fmt.Errorf("%w\nIf none is for the scores, add an empty column with a heading to the file", err)
 		}
 		return err
 	}
