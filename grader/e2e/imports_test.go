@@ -14,7 +14,7 @@ const internal = "muster/grader/internal/"
 // layers are the folders of internal/. Each may import only itself and those after it.
 var layers = []string{
 	"command", "handout", "class", "cli", "grading", "report", "explain", "course",
-	"gradertest", "student", "kafka", "panics", "text",
+	"gradertest", "student", "kafka", "panics", "systemfile", "text",
 }
 
 // onlyUsers says which part of the repository may import a library.
@@ -47,6 +47,9 @@ func forbidden(from, to string) string {
 	}
 	if lower != "" && slices.Index(layers, upper) > slices.Index(layers, lower) {
 		return "imports point down"
+	}
+	if upper == "course" && lower == "student" {
+		return "the course does not depend on how programs are found and run"
 	}
 
 	one, other := folderIn(internal+"explain/", from), folderIn(internal+"explain/", to)

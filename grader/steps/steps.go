@@ -15,7 +15,7 @@ import (
 	"muster/grader/internal/grading"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
-	"muster/grader/internal/student/submission"
+	"muster/grader/internal/systemfile"
 )
 
 // Start validates the course in the folder features, and builds the submission at path. The suite
@@ -68,4 +68,4 @@ func ruleFiles(c *course.Course, features string) (fs.FS, error) {
 
 // IsSystemFile reports whether a base name is that of a file which an operating system adds by itself,
 // such as macOS's ._NAME. Such a file is no part of the course.
-func IsSystemFile(name string) bool { return submission.IsSystemFile(name) }
+func IsSystemFile(name string) bool { return systemfile.Is(name) }

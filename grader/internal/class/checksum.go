@@ -12,6 +12,7 @@ import (
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/systemfile"
 )
 
 func checksum(texts ...string) string {
@@ -46,7 +47,7 @@ func contentOf(u export.Upload) content {
 				return err
 			case name != top && entry.IsDir() && submission.IsJunk(entry.Name()):
 				return fs.SkipDir
-			case name != top && submission.IsSystemFile(entry.Name()):
+			case name != top && systemfile.Is(entry.Name()):
 				return nil
 			}
 			fmt.Fprintf(h.sum, "%q %v\n", filepath.ToSlash(name[len(top):]), entry.Type())

@@ -21,6 +21,7 @@ import (
 	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/systemfile"
 	"muster/grader/internal/text"
 )
 
@@ -135,7 +136,7 @@ func (s Store) hideFromGit() error {
 
 	entries, err := os.ReadDir(s.Dir)
 	isForeign := func(entry fs.DirEntry) bool {
-		return !slices.Contains(results, entry.Name()) && !submission.IsSystemFile(entry.Name())
+		return !slices.Contains(results, entry.Name()) && !systemfile.Is(entry.Name())
 	}
 	if err != nil || slices.ContainsFunc(entries, isForeign) {
 		return err
@@ -210,7 +211,7 @@ const temporaryFiles = ".muster-*"
 func isStudentFile(entry fs.DirEntry) bool {
 	isTemporary, _ := filepath.Match(temporaryFiles, entry.Name())
 	isResult := slices.Contains([]string{".json", ".html", ".md"}, filepath.Ext(entry.Name()))
-	return entry.Type().IsRegular() && (isResult || isTemporary) && !submission.IsSystemFile(entry.Name())
+	return entry.Type().IsRegular() && (isResult || isTemporary) && !systemfile.Is(entry.Name())
 }
 
 // CheckShard returns an error if grading a shard into the store would delete the results of another

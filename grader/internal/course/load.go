@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/course/scenario"
-	"muster/grader/internal/student/submission"
+	"muster/grader/internal/systemfile"
 )
 
 // Sources say what a course is made from.
@@ -156,7 +156,7 @@ func listFiles(files fs.FS, dir string) ([]string, error) {
 
 	var names []string
 	for _, entry := range entries {
-		if editorFile.MatchString(entry.Name()) || submission.IsSystemFile(entry.Name()) {
+		if editorFile.MatchString(entry.Name()) || systemfile.Is(entry.Name()) {
 			continue
 		}
 

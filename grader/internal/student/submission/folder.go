@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/student/archive"
+	"muster/grader/internal/systemfile"
 )
 
 // These limits apply to the whole upload. They are high enough for a handout with the grader's
@@ -93,7 +94,7 @@ var junk = regexp.MustCompile(`^(\.(git|hg|svn|gradle|venv|cache|bin)|\.#.*|` +
 
 // IsJunk reports whether a file or folder is known to come from a tool or a system, and so is not
 // the student's work.
-func IsJunk(name string) bool { return IsSystemFile(name) || junk.MatchString(name) }
+func IsJunk(name string) bool { return systemfile.Is(name) || junk.MatchString(name) }
 
 func isHidden(name string) bool { return strings.HasPrefix(name, ".") }
 

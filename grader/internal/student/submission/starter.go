@@ -18,7 +18,7 @@ import (
 
 // goStarter is a copy of the code in starter/, which cannot be embedded from here. The file names end
 // in .txt, so that no tool mistakes the files for the grader's own code. The other starters are in
-// package languages. IsSystemFile explains the form of the patterns.
+// package languages. systemfile.Is explains the form of the patterns.
 //
 //go:generate go test -tags slow -run TestGoStarter -update
 //go:embed gostarter/[^.]*.txt
