@@ -40,11 +40,7 @@ func runtimes(p Spec) []string {
 		}
 	}
 
-	for _, path := range slices.Clone(paths) {
-		if real, err := filepath.EvalSymlinks(path); err == nil {
-			paths = append(paths, real) // Some runtimes look for their files at the resolved path.
-		}
-	}
+	paths = withResolved(paths...) // Some runtimes look for their files at the resolved path.
 
 	slices.Sort(paths) // Sorting puts a folder before its contents.
 	var reachable []string
@@ -112,11 +108,36 @@ func linkedFrom(dir string) []string {
 	return paths
 }
 
-// containsHome reports whether path is a user's home directory, or an ancestor of one.
+// containsHome reports whether path is a user's home directory, or an ancestor of one. A home is often
+// a symbolic link to a file server, so it can be reached under several names.
 func containsHome(path string) bool {
-	home, err := os.UserHomeDir()
-	return path == "/" || path == "/home" || filepath.Dir(path) == "/home" || path == "/root" ||
-		err == nil && (path == home || strings.HasPrefix(home, path+"/"))
+	usual := withResolved("/home")
+	if path == "/" || path == "/root" || slices.Contains(usual, path) || slices.Contains(usual, filepath.Dir(path)) {
+		return true
+	}
+
+	own, err := os.UserHomeDir()
+	if err != nil {
+		return false
+	}
+	names := withResolved(path)
+	for _, home := range withResolved(own) {
+		if isWithin(home, names) {
+			return true
+		}
+	}
+	return false
+}
+
+// withResolved returns the paths, followed by what they are once their symbolic links are resolved.
+func withResolved(paths ...string) []string {
+	all := slices.Clone(paths)
+	for _, path := range paths {
+		if real, err := filepath.EvalSymlinks(path); err == nil && real != path {
+			all = append(all, real)
+		}
+	}
+	return all
 }
 
 // canReach reports whether path exists and the user can read it. A uid of 0 stands for the grader's

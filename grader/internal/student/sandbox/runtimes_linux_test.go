@@ -3,6 +3,7 @@ package sandbox
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -151,6 +152,66 @@ func TestRuntimesInHome(t *testing.T) {
 				}
 				if sandbox.Level > Portable && strings.Contains(out, "the answers") {
 					t.Errorf("the program can read other files in the home: %s", out)
+				}
+			})
+		})
+	}
+}
+
+// readableOf returns the words in those of the files that a program with this PATH can read.
+func readableOf(t *testing.T, box *Sandbox, path string, files ...string) []string {
+	t.Helper()
+	script := "cat " + strings.Join(files, " ") + " 2>/dev/null; true"
+	p := Spec{Argv: []string{"/bin/sh", "-c", script}, Temp: t.TempDir(), Env: []string{"PATH=/usr/bin:/bin:" + path}}
+
+	out, err := output(box.Command(p, DefaultLimits()))
+	if err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return strings.Fields(out)
+}
+
+// atConfiningLevels is like atEachLevel, but leaves out the level at which a program can read everything.
+func atConfiningLevels(t *testing.T, test func(t *testing.T, box *Sandbox)) {
+	atEachLevel(t, func(t *testing.T, box *Sandbox) {
+		if box.Level > Portable {
+			test(t, box)
+		}
+	})
+}
+
+func TestHomeStaysClosedBehindALink(t *testing.T) {
+	dir := home{
+		"server/ann/bin/runtime": "runtime\n",
+		"server/ann/lib/library": "library\n",
+		"server/ann/.ssh/key":    "key\n",
+		"server/ann/tools/home@": "..",
+		"server/bin/runtime":     "",
+		"server/lib/library":     "",
+		"home/ann@":              "../server/ann",
+		"mount@":                 "server",
+	}.create(t)
+
+	for name, c := range map[string]struct{ home, path string }{
+		"HOME is a link":                  {home: "home/ann", path: "server/ann/bin"},
+		"HOME lies below a link":          {home: "mount/ann", path: "server/ann/bin"},
+		"the PATH leads through a link":   {home: "server/ann", path: "home/ann/bin"},
+		"both lead through a link":        {home: "home/ann", path: "mount/ann/bin"},
+		"the home itself is on the PATH":  {home: "home/ann", path: "home/ann/bin:home/ann"},
+		"a link on the PATH is the home":  {home: "home/ann", path: "home/ann/bin:home/ann/tools"},
+		"an installation holds the homes": {home: "home/ann", path: "home/ann/bin:server/bin"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv("HOME", filepath.Join(dir, c.home))
+			path := dir + "/" + strings.ReplaceAll(c.path, ":", ":"+dir+"/")
+			files := []string{
+				dir + "/server/ann/bin/runtime", dir + "/server/ann/lib/library",
+				dir + "/server/ann/.ssh/key", dir + "/home/ann/.ssh/key", dir + "/mount/ann/.ssh/key",
+			}
+
+			atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
+				if got := readableOf(t, box, path, files...); !slices.Equal(got, []string{"runtime", "library"}) {
+					t.Errorf("the program can read %q, want only the runtime and its library", got)
 				}
 			})
 		})
