@@ -2,6 +2,7 @@ package student
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -108,6 +109,10 @@ func chooseToolchain(dir string, notices io.Writer) (toolchain, error) {
 	return found, nil
 }
 
+// goRelease matches the name of a release of Go. It leaves out what a vendor may add, as in
+// "go1.26.5 (Red Hat 1.26.5-1.el10_2)", since package version takes such a name for invalid.
+var goRelease = regexp.MustCompile(`go\d[\w.]*`)
+
 // readGoEnv returns the toolchain that the go command on the PATH uses in a folder.
 func readGoEnv(dir string, env ...string) (t toolchain, err error) {
 	cmd := exec.Command("go", "env", "-json", "GOROOT", "GOCACHE", "GOVERSION")
@@ -121,7 +126,10 @@ func readGoEnv(dir string, env ...string) (t toolchain, err error) {
 	} else if err != nil {
 		return t, fmt.Errorf("the go command does not run: %w", err)
 	}
-	return t, json.Unmarshal(output, &t)
+
+	err = json.Unmarshal(output, &t)
+	t.GOVERSION = cmp.Or(goRelease.FindString(t.GOVERSION), t.GOVERSION)
+	return t, err
 }
 
 // language returns the version for the go line of a submission: GoLanguage, unless the toolchain is

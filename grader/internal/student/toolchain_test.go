@@ -69,6 +69,8 @@ echo "{\"GOVERSION\": \"$version\"}"
 		isTold                  bool
 	}{
 		{installed: "go1.26.1", want: "go1.26.1"},
+		{installed: "go1.26.5 (Red Hat 1.26.5-1.el10_2)", want: "go1.26.5"},
+		{installed: "go1.27rc1-X:nodwarf5", want: "go1.27rc1"},
 		{installed: "go1.22.0", cached: "go1.26.0", want: "go1.26.0"},
 		{installed: "go1.22.0", want: "go1.26.0", isTold: true},
 	} {
@@ -80,5 +82,24 @@ echo "{\"GOVERSION\": \"$version\"}"
 		if got.GOVERSION != c.want || strings.Contains(notices.String(), "download Go 1.26.0") != c.isTold {
 			t.Errorf("%+v: got %s, %v, %q", c, got.GOVERSION, err, &notices)
 		}
+	}
+}
+
+// If the download fails, an older Go compiles submissions in its own version of the language.
+func TestOlderGoOfAVendor(t *testing.T) {
+	const script = `#!/bin/sh
+case "$GOTOOLCHAIN" in go1.*) exit 1 ;; esac
+echo '{"GOVERSION": "go1.25.11 X:nodwarf5"}'
+`
+	bin := t.TempDir()
+	if err := os.WriteFile(bin+"/go", []byte(script), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", bin)
+	t.Setenv("GOTOOLCHAIN", "auto")
+
+	got, err := chooseToolchain("", io.Discard)
+	if err != nil || got.name() != "Go 1.25.11" || got.language() != "1.25" {
+		t.Errorf("got %q with the language %q, and %v", got.name(), got.language(), err)
 	}
 }
