@@ -114,6 +114,8 @@ func (s *builtSubmission) read() (*submission.Submission, error) {
 // rebuild builds the program, and sets the status of each assignor. Any failure is recorded in the
 // status. rebuild also returns it as an error, unless it is the student's fault.
 func (s *builtSubmission) rebuild(ctx context.Context) error {
+	s.limits.Sandbox.Refresh()
+
 	var program *student.Program
 	source, err := s.read()
 	if err == nil {

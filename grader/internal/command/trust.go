@@ -110,8 +110,6 @@ func isSystemLink(link string) bool {
 // secure prepares limits.Sandbox for running untrusted work. It returns an error if the sandbox is too
 // weak for that.
 func (t trust) secure(limits student.Limits) error {
-	const readMore = "grader/docs/sandbox.md says what each level needs"
-
 	box := limits.Sandbox
 
 	// Go's build cache holds the compiled solution, and other students' programs.
@@ -119,13 +117,20 @@ func (t trust) secure(limits student.Limits) error {
 	box.Hide(cache)
 
 	if t.allowsScripts && box.Level != sandbox.Full {
-		return fmt.Errorf("--%s needs the full sandbox, and this machine has only the %v one; %s",
-			scriptsFlag, box.Level, readMore)
+		return fmt.Errorf("--%s needs the full sandbox, and this machine has only the %v one.\n\n%s",
+			scriptsFlag, box.Level, whyNoStrongerLevel(box))
 	}
 	if box.Level == sandbox.Portable && !t.isUnsafe {
 		return fmt.Errorf("submissions could read the course and reach each other, since this machine has only "+
-			"the portable sandbox; %s. Grade on Linux with Landlock or bubblewrap, try the container of "+
-			"grader/deploy/Containerfile, or add --%s if you trust every submission", readMore, unsafeFlag)
+			"the portable sandbox.\n\n%s Grade on a Linux where one of them works, try the container of "+
+			"grader/deploy/Containerfile, or add --%s if you trust every submission.",
+			whyNoStrongerLevel(box), unsafeFlag)
 	}
 	return nil
+}
+
+// whyNoStrongerLevel returns a line for each level that does not work on this machine, and a sentence
+// on where to read more.
+func whyNoStrongerLevel(box *sandbox.Sandbox) string {
+	return strings.Join(box.Unavailable(), "\n") + "\n\ngrader/docs/sandbox.md says what each level needs."
 }

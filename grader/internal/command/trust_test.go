@@ -1,6 +1,7 @@
 package command
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -23,6 +24,23 @@ func TestUntrustedWorkNeedsASandbox(t *testing.T) {
 		err := test.trust.secure(student.Limits{Sandbox: &sandbox.Sandbox{Level: test.level}})
 		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%v, %+v: got %v, want %q", test.level, test.trust, err, test.want)
+		}
+	}
+}
+
+// Without any command on the PATH, no level above the portable one passes its trial.
+func TestRefusalSaysWhyNoStrongerLevelWorks(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	box, err := sandbox.Find(sandbox.Portable)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	reasons := regexp.MustCompile(`\nfull: (bubblewrap \(bwrap\) is not installed|it needs Linux.*)\nrestricted: \w`)
+	for _, trust := range []trust{{}, {allowsScripts: true}} {
+		err := trust.secure(student.Limits{Sandbox: box, RuntimeDir: t.TempDir()})
+		if err == nil || !reasons.MatchString(err.Error()) {
+			t.Errorf("%+v: got %v", trust, err)
 		}
 	}
 }

@@ -101,6 +101,7 @@ func (w *watchCommand) gradeAndShow(ctx context.Context) (*report.Report, error)
 		return nil, err
 	}
 
+	w.Limits.Sandbox.Refresh()
 	r, gradeErr := w.grade(ctx, w.std, picked, w.loadCourse)
 	if r == nil {
 		return nil, gradeErr

@@ -21,13 +21,13 @@ const (
 
 // bubblewrap returns the command that runs the program in an empty root with
 // nothing but its own files and its runtime.
-func (s settings) bubblewrap(bwrap string) []string {
+func (box *Sandbox) bubblewrap(s settings) []string {
 	const nobody = "65534"
 
 	p := s.Program
 	inMemory := func(dir string) []string { return []string{"--size", fmt.Sprint(s.Limits.Disk), "--tmpfs", dir} }
 	args := []string{
-		bwrap, "--unshare-all", "--die-with-parent", "--hostname", "sandbox",
+		box.bwrap, "--unshare-all", "--die-with-parent", "--hostname", "sandbox",
 		"--unshare-user", "--uid", nobody, "--gid", nobody,
 		"--cap-drop", "ALL", "--seccomp", filterFD, "--json-status-fd", fmt.Sprint(statusFD),
 	}
@@ -49,7 +49,7 @@ func (s settings) bubblewrap(bwrap string) []string {
 		argv[0] = "/program"
 		args = append(args, "--ro-bind", p.Argv[0], argv[0])
 	} else {
-		args = append(args, s.runtimeMounts()...)
+		args = append(args, s.runtimeMounts(box.runtimes(p))...)
 	}
 
 	if p.InPlace {
@@ -66,9 +66,9 @@ func (s settings) bubblewrap(bwrap string) []string {
 
 // runtimeMounts returns the bubblewrap arguments that mount the runtimes read-only. Each secret
 // inside them is covered by an empty folder or by /dev/null.
-func (s settings) runtimeMounts() []string {
+func (s settings) runtimeMounts(runtimes []string) []string {
 	var args []string
-	for _, path := range runtimes(s.Program) {
+	for _, path := range runtimes {
 		args = append(args, "--ro-bind", path, path)
 
 		for _, secret := range s.Secrets.within(path) {

@@ -71,9 +71,9 @@ func (box *Sandbox) command(p Spec, l Limits, w workspace) *exec.Cmd {
 
 	switch box.Level {
 	case Restricted:
-		s.Readable = readablePaths(p)
+		s.Readable = box.readablePaths(p)
 	case Full:
-		s.Program.Argv = s.bubblewrap(box.bwrap)
+		s.Program.Argv = box.bubblewrap(s)
 	}
 
 	if p.UID == 0 {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
+	"path/filepath"
 	"strings"
 
 	landlock "github.com/landlock-lsm/go-landlock/landlock/syscall"
@@ -12,6 +13,9 @@ import (
 // oldestLandlock is the first version of Landlock that can restrict TCP, and signalLandlock is the
 // first that can restrict signals.
 const oldestLandlock, signalLandlock = 4, 6
+
+// oldBubblewrap is what bubblewrap prints before version 0.7, which added the size limit of a tmpfs.
+const oldBubblewrap = "Unknown option --size"
 
 // try runs the command "true" in the sandbox. It returns an error if the sandbox's level does not
 // work on this machine.
@@ -41,11 +45,19 @@ func (box *Sandbox) try() error {
 	}
 	defer scratch.Close()
 
-	cmd := box.Command(Spec{Argv: []string{nothing}, Temp: scratch.Dir, UID: scratch.UID}, DefaultLimits())
+	// The PATH makes the command readable where it is not among the systemPaths, as on NixOS.
+	env := []string{"PATH=" + filepath.Dir(nothing)}
+	cmd := box.Command(Spec{Argv: []string{nothing}, Env: env, Temp: scratch.Dir, UID: scratch.UID}, DefaultLimits())
 	var output strings.Builder
 	cmd.Stdout = &output
 	cmd.Stderr = &output
-	if err := cmd.Run(); err != nil {
+
+	err = cmd.Run()
+	switch {
+	case strings.Contains(output.String(), oldBubblewrap):
+		return errors.New("this bubblewrap is too old: install version 0.7 or later, which conda-forge has, " +
+			"and put it first on the PATH")
+	case err != nil:
 		return fmt.Errorf("%w: %s", err, strings.TrimSpace(output.String()))
 	}
 	return nil
@@ -90,10 +102,10 @@ func (box *Sandbox) describe() []string {
 }
 
 // readablePaths returns the paths that Landlock lets a program read, besides its own folders.
-func readablePaths(p Spec) []string {
+func (box *Sandbox) readablePaths(p Spec) []string {
 	paths := []string{"/dev/urandom", "/dev/random", "/dev/zero", p.Argv[0]}
 	if !p.Static {
-		paths = append(paths, runtimes(p)...)
+		paths = append(paths, box.runtimes(p)...)
 	}
 	return paths
 }

@@ -1,35 +1,39 @@
 package sandbox
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // systemPaths are the system folders and files that runtimes need. openssl.cnf and mime.types are
-// listed because some runtimes fail if those files exist but are unreadable.
+// listed because some runtimes fail if those files exist but are unreadable. Red Hat's OpenSSL and JDK
+// include their settings from the last two folders. The rest of /etc/pki stays closed, since it has keys.
 var systemPaths = []string{"/usr", "/lib", "/lib32", "/lib64", "/bin", "/sbin", "/opt", "/nix/store",
 	"/etc/alternatives", "/etc/ld.so.cache", "/etc/ld.so.conf", "/etc/ld.so.conf.d", "/etc/localtime",
-	"/etc/ssl/openssl.cnf", "/etc/mime.types"}
+	"/etc/ssl/openssl.cnf", "/etc/mime.types", "/etc/crypto-policies", "/etc/pki/tls/openssl.d"}
 
 // runtimes returns the paths that a non-static program may read: systemPaths, the installation of
 // its runtime, and the folders named in environment variables such as PATH. Paths that the
 // program's user cannot reach are left out.
-func runtimes(p Spec) []string {
+func (box *Sandbox) runtimes(p Spec) []string {
 	paths, _ := filepath.Glob("/etc/java*")
 	paths = append(paths, systemPaths...)
 	if p.Runtime != "" {
 		paths = append(paths, p.Runtime)
 		paths = append(paths, installation(filepath.Dir(p.Runtime))...)
 	}
+
+	var fromPath []string
 	for _, variable := range p.Env {
 		name, value, _ := strings.Cut(variable, "=")
 		switch name {
 		case "PATH":
 			for _, dir := range filepath.SplitList(value) {
-				paths = append(paths, installation(dir)...)
-				paths = append(paths, linkedFrom(dir)...)
+				fromPath = append(fromPath, box.neededBy(dir)...)
 			}
 		case "JAVA_HOME", "RUSTUP_HOME":
 			paths = append(paths, value)
@@ -40,16 +44,34 @@ func runtimes(p Spec) []string {
 		}
 	}
 
-	paths = withResolved(paths...) // Some runtimes look for their files at the resolved path.
-
+	paths = append(allowed(paths), fromPath...)
 	slices.Sort(paths) // Sorting puts a folder before its contents.
+
 	var reachable []string
 	for _, path := range paths {
-		if !isWithin(path, reachable) && filepath.IsAbs(path) && !containsHome(path) && canReach(p.UID, path) {
+		if !isWithin(path, reachable) && canReach(p.UID, path) {
 			reachable = append(reachable, path)
 		}
 	}
 	return reachable
+}
+
+// neededBy returns the allowed paths that the programs in dir need. dir is a folder on the PATH.
+//
+// The result is cached until Refresh, since a grading starts about ten processes, and the folder may be
+// on a slow disk. WSL, for example, adds Windows' folders to the PATH, where each call takes 1 ms.
+func (box *Sandbox) neededBy(dir string) []string {
+	dir = filepath.Clean(dir)
+	find := sync.OnceValue(func() []string { return allowed(append(installation(dir), linkedFrom(dir)...)) })
+	stored, _ := box.pathFolders.LoadOrStore(dir, find)
+	return stored.(func() []string)()
+}
+
+// allowed returns those of the paths that are absolute and contain no home. It considers each path
+// both as it is and resolved, since some runtimes look for their files at the resolved path.
+func allowed(paths []string) []string {
+	isClosed := func(path string) bool { return !filepath.IsAbs(path) || containsHome(path) }
+	return slices.DeleteFunc(withResolved(paths...), isClosed)
 }
 
 // installation returns the paths that the executables in dir need, such as /srv/node for
@@ -80,13 +102,18 @@ const maxLinks = 40
 // linkedFrom follows the symbolic links in dir, a folder on the PATH, and returns the installations
 // of the programs that they point to.
 func linkedFrom(dir string) []string {
-	if dir = filepath.Clean(dir); dir != "/usr/local/bin" && isWithin(dir, systemPaths) {
+	if dir != "/usr/local/bin" && isWithin(dir, systemPaths) {
 		return nil
 	}
 
 	var paths []string
 	entries, _ := os.ReadDir(dir)
 	for _, entry := range entries {
+		// The listing has the type of each entry, so thousands of other files cost no further call.
+		if entry.Type() != fs.ModeSymlink {
+			continue
+		}
+
 		program := filepath.Join(dir, entry.Name())
 		for range maxLinks {
 			target, err := os.Readlink(program)

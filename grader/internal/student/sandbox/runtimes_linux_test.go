@@ -1,6 +1,7 @@
 package sandbox
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -216,4 +217,75 @@ func TestHomeStaysClosedBehindALink(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The test cannot write to /etc, so it repeats systemPaths below a folder with Red Hat's layout.
+func TestRedHatSettingsAreReadableButKeysAreNot(t *testing.T) {
+	root := home{
+		"etc/ssl/openssl.cnf@":                             "../pki/tls/openssl.cnf",
+		"etc/pki/tls/openssl.cnf":                          "openssl\n",
+		"etc/pki/tls/openssl.d/provider.conf":              "provider\n",
+		"etc/crypto-policies/back-ends/java.config":        "java\n",
+		"etc/crypto-policies/back-ends/opensslcnf.config@": "$HOME/usr/share/crypto-policies/opensslcnf.txt",
+		"usr/share/crypto-policies/opensslcnf.txt":         "policy\n",
+		"etc/pki/tls/private/server.key":                   "key\n",
+		"etc/pki/entitlement/key.pem":                      "key\n",
+	}.create(t)
+
+	original := systemPaths
+	t.Cleanup(func() { systemPaths = original })
+	for _, path := range original {
+		systemPaths = append(slices.Clip(systemPaths), root+path)
+	}
+
+	atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
+		got := readableOf(t, box, "",
+			root+"/etc/ssl/openssl.cnf",
+			root+"/etc/pki/tls/openssl.d/*",
+			root+"/etc/crypto-policies/back-ends/*",
+			root+"/etc/pki/tls/private/server.key",
+			root+"/etc/pki/entitlement/key.pem")
+		if want := []string{"openssl", "provider", "java", "policy"}; !slices.Equal(got, want) {
+			t.Errorf("the program can read %q, want %q", got, want)
+		}
+	})
+}
+
+// The test cannot count system calls, but each call with a path allocates memory.
+func TestFilesOnThePathCostNoCalls(t *testing.T) {
+	const files = 500
+
+	folder := home{"runtime@": "/elsewhere/runtime"}
+	for i := range files {
+		folder[fmt.Sprint(i, ".dll")] = ""
+	}
+	dir := folder.create(t)
+
+	listing := testing.AllocsPerRun(5, func() { _, _ = os.ReadDir(dir) })
+	following := testing.AllocsPerRun(5, func() { linkedFrom(dir) })
+	if following-listing >= files {
+		t.Errorf("%v allocations for %d files, of which %v list them", following, files, listing)
+	}
+	if got := linkedFrom(dir); !slices.Equal(got, []string{"/elsewhere/runtime"}) {
+		t.Errorf("got %q, want the target of the link", got)
+	}
+}
+
+func TestFolderOnThePathIsReadOnceUntilRefresh(t *testing.T) {
+	atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
+		dir := home{"tools/first@": "../first", "first": "first\n", "second": "second\n"}.create(t)
+		expect := func(when string, want ...string) {
+			if got := readableOf(t, box, dir+"/tools", dir+"/first", dir+"/second"); !slices.Equal(got, want) {
+				t.Errorf("%s, the program can read %q, want %q", when, got, want)
+			}
+		}
+
+		expect("at first", "first")
+		if err := os.Symlink("../second", dir+"/tools/second"); err != nil {
+			t.Fatal(err)
+		}
+		expect("in the same grading", "first")
+		box.Refresh()
+		expect("after Refresh", "first", "second")
+	})
 }

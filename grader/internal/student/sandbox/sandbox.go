@@ -16,6 +16,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Level says how well a program is confined. A higher level is better.
@@ -50,6 +51,9 @@ type Sandbox struct {
 	bwrap       string   // bwrap is the path of bubblewrap, which level Full needs.
 	unavailable []string // unavailable lists the higher levels that Find tried, and why they failed.
 	secrets     secrets
+
+	// pathFolders is the cache of neededBy. It maps a folder on the PATH to a func() []string.
+	pathFolders sync.Map
 }
 
 // Find returns a sandbox of the highest level that works on this machine. It returns an error if no
@@ -76,6 +80,14 @@ func At(level Level) (*Sandbox, error) {
 	box := &Sandbox{Level: level}
 	return box, box.try()
 }
+
+// Unavailable returns a line for each level above the sandbox's own that Find has tried. The line says
+// why that level does not work, as in "full: bubblewrap (bwrap) is not installed".
+func (box *Sandbox) Unavailable() []string { return box.unavailable }
+
+// Refresh makes the sandbox read the folders on the PATH again, which it otherwise does only once. A
+// command that keeps running must call it before each grading, since a runtime may have been installed.
+func (box *Sandbox) Refresh() { box.pathFolders.Clear() }
 
 // Description returns lines for a report: what the sandbox prevents, and what it does not.
 func (box *Sandbox) Description() []string {

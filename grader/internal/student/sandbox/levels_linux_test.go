@@ -1,0 +1,46 @@
+package sandbox
+
+import (
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+// On NixOS, the commands on the PATH are links to links into a store.
+func TestTrialFindsTrueOutsideTheSystem(t *testing.T) {
+	real, err := exec.LookPath("true")
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := home{
+		"system/bin/true@":         "../../profile/bin/true",
+		"profile/bin/true@":        "$HOME/store/coreutils/bin/true",
+		"store/coreutils/bin/true": "#!/bin/sh\nexec " + real + "\n",
+	}.create(t)
+
+	atEachLevel(t, func(t *testing.T, box *Sandbox) {
+		t.Setenv("PATH", dir+"/system/bin:"+os.Getenv("PATH"))
+		if _, err := At(box.Level); err != nil {
+			t.Error(err)
+		}
+	})
+}
+
+func TestTrialSaysWhyBubblewrapFails(t *testing.T) {
+	for message, want := range map[string]string{
+		"bwrap: Unknown option --size":                    "version 0.7 or later, which conda-forge has",
+		"bwrap: No permissions to create a new namespace": "No permissions to create a new namespace",
+	} {
+		dir := home{"bwrap": "#!/bin/sh\necho '" + message + "' >&2\nexit 1\n"}.create(t)
+		t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+
+		box, err := Find(Portable)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := box.Unavailable()[0]; !strings.HasPrefix(got, "full: ") || !strings.Contains(got, want) {
+			t.Errorf("after %q, the reason is %q", message, got)
+		}
+	}
+}
