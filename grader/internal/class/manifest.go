@@ -54,16 +54,27 @@ type Manifest struct {
 	Exercise  course.Exercise     `json:"exercise"`
 	RuleNames map[string][]string `json:"ruleNames"`
 
+	// CourseSum and Points are the checksum and the points of the course. SetCourse copies them too.
+	CourseSum string `json:"courseSum"`
+	Points    Points `json:"points"`
+
+	// Stored names every upload for which Muster has written files into the store, or is about to.
+	// That includes uploads of earlier runs. Any other file among the students' pages is a person's.
+	// Store.writeManifest sets this field.
+	Stored []string `json:"stored"`
+
 	// unknown marks the uploads whose checksum is incomplete. Such an upload can change without its
 	// key changing, so it is always graded again.
 	unknown map[string]bool
 }
 
-// SetCourse copies into the manifest what the pages need from the course.
+// SetCourse copies into the manifest what the pages and later runs need from the course.
 func (m *Manifest) SetCourse(c *course.Course) {
+	m.CourseSum = c.Sum
 	m.Exercise = c.Exercise
 	m.RuleNames = map[string][]string{}
 	for _, level := range c.Levels {
+		m.Points = append(m.Points, LevelPoints{ID: level.ID, Points: level.Points()})
 		for _, rule := range level.Rules {
 			m.RuleNames[level.ID] = append(m.RuleNames[level.ID], rule.Name)
 		}

@@ -9,14 +9,15 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/gofrs/flock"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/class/summary"
+	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
@@ -89,24 +90,27 @@ func (s Store) Replaces(file string) bool {
 
 func manifestFile(index, count any) string { return fmt.Sprintf("part-%v-of-%v.json", index, count) }
 
+// manifestName matches the name of a manifest, but not that of a copy, such as "part-1-of-1 copy.json".
+var manifestName = regexp.MustCompile("^" + manifestFile(`\d+`, `\d+`) + "$")
+
 // manifestFiles returns the names of the manifest files in the store.
 func (s Store) manifestFiles() []string {
-	names, _ := fs.Glob(os.DirFS(s.Dir), manifestFile("*", "*")) // Glob fails only on a malformed pattern.
+	var names []string
+	entries, _ := os.ReadDir(s.Dir)
+	for _, entry := range entries {
+		if manifestName.MatchString(entry.Name()) {
+			names = append(names, entry.Name())
+		}
+	}
 	return names
 }
 
 // Lock creates the folder, and keeps other runs out of it until unlock is called or the process
-// ends. It returns an error if another run holds the lock, or if the folder contains a file that
-// Muster did not write and that a run could destroy.
+// ends. It returns an error if another run holds the lock, or if the folder seems to be the wrong one.
 func (s Store) Lock() (unlock func(), err error) {
 	if name := s.foreignFile(); name != "" {
-		// A regrade needs the history in this folder, so it must not go elsewhere. A folder without
-		// results may simply be the wrong one, as with "--out ." beside the uploads.
-		advice := "move it out of its folder, and repeat the command"
-		if s.manifestFiles() == nil {
-			advice = "move it, or choose another folder with --out"
-		}
-		return nil, fmt.Errorf("%s is not a result of Muster, and could get lost: %s", name, advice)
+		return nil, fmt.Errorf("%s is not a result of Muster, and could get lost: "+
+			"move it, or choose another folder with --out", name)
 	}
 	if err := os.MkdirAll(s.Dir, 0o777); err != nil {
 		return nil, fmt.Errorf("creating the folder for the results: %w", err)
@@ -146,7 +150,8 @@ func (s Store) hideFromGit() error {
 
 // Admit prepares the store for the run that p describes. book is the gradebook to fill in, or nil.
 // A store belongs to one assignment of one class, so Admit returns an error if it contains results
-// for a different assignment or class. The caller must hold the lock.
+// for a different assignment or class. It also does if the run would replace a person's file. The caller
+// must hold the lock.
 func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	const advice = "Give each assignment and section a folder of its own, with --out"
 
@@ -171,7 +176,13 @@ func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	if canCompare && !export.IsSameClass(earlier.Names(), p.Names()) {
 		return fmt.Errorf("%s has other results: they are of other students than this export. %s", s.Dir, advice)
 	}
-	return nil
+	return s.checkNewNames(p)
+}
+
+// hasFilledGradebook reports whether any run into the store has filled a gradebook.
+func (s Store) hasFilledGradebook() bool {
+	_, err := os.Stat(s.path(historyFile))
+	return err == nil
 }
 
 // earlierManifest returns the manifest of the last run. ok is false if no manifest can be read.
@@ -181,20 +192,23 @@ func (s Store) earlierManifest() (p Manifest, ok bool) {
 	return p, ok
 }
 
-// foreignFile returns the path of a file that Muster did not write, but that a run would replace or
-// remove. It returns "" if there is none.
+// foreignFile returns the path of a file that looks like a result, in a folder that has no results of
+// Muster. Such a folder is probably the wrong one, as with "--out ." beside the uploads. foreignFile
+// returns "" if there is no such file.
 func (s Store) foreignFile() string {
-	isNew := s.manifestFiles() == nil
+	if s.manifestFiles() != nil {
+		return ""
+	}
 
 	entries, _ := os.ReadDir(s.path(summary.StudentsFolder))
 	for _, entry := range entries {
-		if !submission.IsJunk(entry.Name()) && (isNew || !isStudentFile(entry)) {
+		if !submission.IsJunk(entry.Name()) {
 			return filepath.Join(s.Dir, summary.StudentsFolder, entry.Name())
 		}
 	}
 
 	for _, name := range classFiles {
-		if _, err := os.Lstat(s.path(name)); err == nil && isNew {
+		if _, err := os.Lstat(s.path(name)); err == nil {
 			return s.path(name)
 		}
 	}
@@ -206,13 +220,6 @@ var classFiles = []string{summary.GradebookFile, summary.FeedbackFile, summary.P
 
 // temporaryFiles is a glob for the temporary files that a killed run can leave behind.
 const temporaryFiles = ".muster-*"
-
-// isStudentFile reports whether a file is of a kind that a run writes for a student.
-func isStudentFile(entry fs.DirEntry) bool {
-	isTemporary, _ := filepath.Match(temporaryFiles, entry.Name())
-	isResult := slices.Contains([]string{".json", ".html", ".md"}, filepath.Ext(entry.Name()))
-	return entry.Type().IsRegular() && (isResult || isTemporary) && !systemfile.Is(entry.Name())
-}
 
 // CheckShard returns an error if grading a shard into the store would delete the results of another
 // shard, or of the whole class.
@@ -262,34 +269,25 @@ func (s Store) begin(p Manifest) error {
 // summary is kept, so that the next summary can be compared with it. A student's files are kept if
 // the student's record is valid for p. Finally, if a gradebook has been filled in and the seed is
 // unchanged, students who are absent from this export keep their files, just as they keep their
-// scores.
+// scores. A file that Muster has not written is never among the old ones.
 func (s Store) oldFiles(p Manifest) []string {
-	old, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
-	old = append(old, classFiles...)
+	temporary, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
+	amongPages, _ := fs.Glob(os.DirFS(s.Dir), summary.StudentsFolder+"/"+temporaryFiles)
+	old := slices.Concat(temporary, amongPages, classFiles)
 	for _, name := range s.manifestFiles() {
 		if name != manifestFile(p.Shard.Index, p.Shard.Count) {
 			old = append(old, name)
 		}
 	}
 
-	_, err := os.Stat(s.path(historyFile))
-	keepsOthers := err == nil && !s.HasOtherSeed(p)
-	isCurrent := map[string]bool{}
-	for _, u := range p.Uploads {
-		_, err := s.read(p, u.Name)
-		isCurrent[u.Name] = err == nil
+	for _, name := range p.Names() {
+		if _, err := s.read(p, name); err != nil {
+			old = append(old, s.filesOf(name)...)
+		}
 	}
-
-	entries, _ := os.ReadDir(s.path(summary.StudentsFolder))
-	for _, entry := range entries {
-		name := strings.TrimSuffix(entry.Name(), filepath.Ext(entry.Name()))
-		current, isInExport := isCurrent[name]
-
-		// For a temporary file, name is empty, since filepath.Ext treats all of ".muster-123" as
-		// the extension.
-		stays := current || !isInExport && keepsOthers && name != ""
-		if !stays && isStudentFile(entry) {
-			old = append(old, filepath.Join(summary.StudentsFolder, entry.Name()))
+	if keepsAbsent := s.hasFilledGradebook() && !s.HasOtherSeed(p); !keepsAbsent {
+		for _, name := range s.absent(p) {
+			old = append(old, s.filesOf(name)...)
 		}
 	}
 	return old
@@ -300,7 +298,10 @@ func (s Store) finish(p Manifest) error {
 	return s.writeManifest(p)
 }
 
+// writeManifest sets p.Stored, and writes the manifest. A run does so before it writes or removes
+// a student's files, so the list is complete even if the run is killed.
 func (s Store) writeManifest(p Manifest) error {
+	p.Stored = slices.Concat(p.Names(), s.absent(p))
 	return report.Save(s.path(manifestFile(p.Shard.Index, p.Shard.Count)), text.WriteJSON, p)
 }
 
@@ -367,6 +368,7 @@ func save[T any](name string, write func(io.Writer, T) error, v T) error {
 // class. If one file cannot be written, the others are still written.
 func (s Store) Summarize(p Manifest) (*summary.Class, error) {
 	class := summary.New()
+	class.GradedBy = summary.Grader{Version: cli.Version, Course: p.CourseSum, Points: p.Points.total()}
 	class.Skipped = p.Skipped
 	class.Guide = s.guide()
 

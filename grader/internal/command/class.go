@@ -76,7 +76,7 @@ func (c *classCommand) addFlags(f *pflag.FlagSet) {
 	f.Func("disclose", "the `level` of detail in the students' pages and notes: "+
 		"full, mistakes or counts (default: full)", c.disclose.Set)
 	f.Uint16Var(&c.jobs, "jobs", 0, "grade `N` submissions at a time (default: one per processor)")
-	f.BoolVar(&c.fresh, "fresh", false, "also grade submissions that have not changed since they were graded")
+	f.BoolVar(&c.fresh, "fresh", false, "grade every submission again, even with other points or another seed")
 }
 
 func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) error {
@@ -215,10 +215,8 @@ func (c *classCommand) newBatch(
 	if err := c.store.Admit(manifest, book); err != nil {
 		return nil, err
 	}
-	if c.store.HasOtherSeed(manifest) && !c.fresh {
-		return nil, fmt.Errorf("%s has results of another seed. To go on with it, give the same one, or leave out "+
-			"--seed and %s. To replace that seed and all results, add --fresh; or choose another folder with --out",
-			c.store.Dir, class.SeedVariable)
+	if err := errors.Join(c.checkSeed(manifest), c.store.CheckPoints(manifest)); err != nil && !c.fresh {
+		return nil, err
 	}
 
 	batch := &class.Batch{
@@ -229,6 +227,16 @@ func (c *classCommand) newBatch(
 		Fresh:    c.fresh,
 	}
 	return batch, c.store.KeepSeed(seed)
+}
+
+// checkSeed returns an error if the results folder was graded with another seed than the manifest's.
+func (c *classCommand) checkSeed(manifest class.Manifest) error {
+	if !c.store.HasOtherSeed(manifest) {
+		return nil
+	}
+	return fmt.Errorf("%s has results of another seed. To go on with it, give the same one, or leave out "+
+		"--seed and %s. To replace that seed and all results, add --fresh; or choose another folder with --out",
+		c.store.Dir, class.SeedVariable)
 }
 
 // runtimes returns a function for Batch.Runtime. That function looks up the version of each runtime

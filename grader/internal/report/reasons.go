@@ -98,6 +98,10 @@ func (r *Report) differences() []string {
 	if slices.Contains(kinds, course.Scenario) {
 		lines = append(lines, "If a failing scenario is not in your features folder, it was added later.")
 	}
+	if r.Points < r.Of {
+		lines = append(lines, "Your instructor may have changed the points of the rules, "+
+			"so your handout may have other points.")
+	}
 	if slices.ContainsFunc(r.Failures(), func(t TestResult) bool { return t.Status == Unanswered }) {
 		lines = append(lines, otherMachine)
 	}

@@ -29,6 +29,11 @@ func (b *Book) scoreOf(g Grade) float64 {
 	return math.Round(unit*b.maximum*float64(g.Points)/float64(g.Of)) / unit
 }
 
+// isRoundedToWhole reports whether a graded upload loses or gains by being rounded to whole points.
+func (b *Book) isRoundedToWhole(g Grade) bool {
+	return b.decimals == 0 && b.scoreOf(g)*float64(g.Of) != b.maximum*float64(g.Points)
+}
+
 // isScoreOf reports whether the text of a cell is the score that a graded upload earns.
 func (b *Book) isScoreOf(score string, g Grade) bool {
 	number, ok := ParseNumber(score)
@@ -48,6 +53,9 @@ type Outcome struct {
 	// Filled counts the cells that contain the score from this run.
 	Filled int `json:"filled"`
 
+	// RoundedToWhole is true if at least one score had to be rounded to whole points.
+	RoundedToWhole bool `json:"roundedToWhole,omitempty"`
+
 	// Lowered, Raised and Replaced list the cells in which this run overwrote a different score.
 	// For Lowered and Raised, the old score was Muster's own; for Replaced, somebody else had
 	// entered it. Lowering requires Options.Lower or Options.Overwrite, and replacing requires
@@ -58,7 +66,9 @@ type Outcome struct {
 
 	// Refilled lists the cells that this run found empty and filled, although an earlier run had
 	// already filled them. The teacher may have withheld the earlier score on purpose.
+	// Rescored counts those whose score has changed since then, which come first.
 	Refilled []Remark `json:"refilled"`
+	Rescored int      `json:"rescored,omitempty"`
 
 	// NotLowered lists the cells that keep a score from Muster, although the program now earns less.
 	NotLowered []Remark `json:"notLowered"`
@@ -68,8 +78,10 @@ type Outcome struct {
 	Kept []Remark `json:"kept"`
 
 	// LeftOut lists the cells that stay empty. Missing is the subset for which no upload was found.
-	LeftOut []Remark `json:"leftOut"`
-	Missing []Remark `json:"missing"`
+	// MissingWithScore counts those of Missing that an earlier run has filled, which come first.
+	LeftOut          []Remark `json:"leftOut"`
+	Missing          []Remark `json:"missing"`
+	MissingWithScore int      `json:"missingWithScore,omitempty"`
 
 	// Unmatched lists the uploads that have no row of their own.
 	Unmatched []Remark `json:"unmatched"`
@@ -117,6 +129,10 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 		if names := b.claims[i]; len(names) == 1 {
 			grade = grades[names[0]]
 		}
+		if grade.Of > 0 && b.isRoundedToWhole(grade) {
+			f.RoundedToWhole = true
+		}
+
 		switch {
 		case b.mayWrite(row, grade):
 			f.fill(row, grade)
@@ -171,7 +187,12 @@ func (f *filling) fill(row []cell, g Grade) {
 	switch last, hasWritten := f.lastScore(row); {
 	case isEmpty(old) && hasWritten:
 		change.Detail = fmt.Sprintf("%s in an earlier run, %s now", f.format(last), f.format(score))
-		f.Refilled = append(f.Refilled, change)
+		if score == last {
+			f.Refilled = append(f.Refilled, change)
+		} else {
+			f.Refilled = slices.Insert(f.Refilled, f.Rescored, change)
+			f.Rescored++
+		}
 	case isEmpty(old) || isNumber && score == before:
 	case !f.isOwn(row, f.grade):
 		f.Replaced = append(f.Replaced, change)
@@ -230,7 +251,15 @@ func (f *filling) leaveEmpty(row []cell, claims []string) {
 	case f.idOf(row) != "":
 		remark.Detail = ""
 	}
-	f.Missing = append(f.Missing, remark)
+
+	last, hasWritten := f.lastScore(row)
+	if !hasWritten {
+		f.Missing = append(f.Missing, remark)
+		return
+	}
+	remark.Detail = strings.TrimSuffix(f.format(last)+" in an earlier run; "+remark.Detail, "; ")
+	f.Missing = slices.Insert(f.Missing, f.MissingWithScore, remark)
+	f.MissingWithScore++
 }
 
 // whyNoScore says why a row gets no score. claims has the names of the uploads that match the row.

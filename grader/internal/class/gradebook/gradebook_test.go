@@ -271,6 +271,51 @@ func TestRegrade(t *testing.T) {
 	}
 }
 
+// The gradebook is the first download, so all its cells are still empty.
+func TestChangesAreListedFirst(t *testing.T) {
+	const file = "id,lab\nann,\nbob,\ncem,\ndan,\neve,\n"
+
+	first := mustParse(t, file, named, folders("ann", "bob", "cem", "eve"))
+	_, _, history := first.Fill(points{"ann": 90, "bob": 90, "cem": 50, "eve": 0}.grades())
+	second := mustParse(t, file, named, folders("ann", "bob", "cem"))
+	if err := second.Recall(history); err != nil {
+		t.Fatal(err)
+	}
+	_, o, _ := second.Fill(points{"ann": 90, "bob": 80, "cem": 60}.grades())
+
+	refilled := []Remark{
+		{Name: "bob", Detail: "90 in an earlier run, 80 now"},
+		{Name: "cem", Detail: "50 in an earlier run, 60 now"},
+		{Name: "ann", Detail: "90 in an earlier run, 90 now"},
+	}
+	if !slices.Equal(o.Refilled, refilled) || o.Rescored != 2 {
+		t.Errorf("filled again: %v, of which %d have changed", o.Refilled, o.Rescored)
+	}
+	missing := []Remark{{Name: "eve", Detail: "0 in an earlier run"}, {Name: "dan"}}
+	if !slices.Equal(o.Missing, missing) || o.MissingWithScore != 1 {
+		t.Errorf("missing: %v, of which %d had a score", o.Missing, o.MissingWithScore)
+	}
+}
+
+func TestRoundingToWholePointsIsReported(t *testing.T) {
+	for _, test := range []struct {
+		maximum string
+		earned  int
+		want    bool
+	}{
+		{maximum: "10", earned: 64, want: true},
+		{maximum: "10", earned: 70},
+		{maximum: "100", earned: 57},
+		{maximum: "10.00", earned: 64},
+	} {
+		file := "Identifier,Name,Status,Grade,Maximum\nParticipant 101,Ann,,," + test.maximum + "\n"
+		_, o := fill(t, file, Options{}, roster(export.Moodle, upload("101")), points{"101": test.earned})
+		if o.Filled != 1 || o.RoundedToWhole != test.want {
+			t.Errorf("%+v: got %+v", test, o)
+		}
+	}
+}
+
 // listOf returns the lists of changed and kept cells that have a name, or "none".
 func listOf(o *Outcome, name string) string {
 	found := ""

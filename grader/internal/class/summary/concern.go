@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"muster/grader/internal/class/gradebook"
@@ -24,6 +25,9 @@ type concern struct {
 
 	// InFull makes the terminal show all names in Who, because their scores are at stake.
 	InFull bool
+
+	// AtStake is like InFull, but for only so many names at the beginning of Who.
+	AtStake int
 }
 
 func (c *concern) add(name, detail string) {
@@ -175,6 +179,11 @@ func (c *Class) platformConcerns() []concern {
 		if o.Teams != nil {
 			missing.Why = "They may be members of the teams above."
 		}
+		if o.MissingWithScore > 0 {
+			missing.Why += " An earlier run has given a score to " + strconv.Itoa(o.MissingWithScore) + " of them, " +
+				"so this gradebook is probably older than your last import. Importing it can clear a score. " +
+				"Download it again, and repeat the command."
+		}
 
 		const aboutTeams = "They are not named after their student. " +
 			"The export does not say who else is in a team, so enter those scores in your platform."
@@ -218,7 +227,7 @@ func (c *Class) ChangedCells() []concern {
 	isUnimported := len(o.Refilled) == o.Filled
 
 	all := []concern{
-		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled, InFull: !isUnimported},
+		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled, InFull: !isUnimported, AtStake: o.Rescored},
 		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, InFull: true},
 		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: "You asked for this.", Who: o.Lowered, InFull: true},

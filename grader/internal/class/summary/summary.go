@@ -4,18 +4,22 @@ package summary
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/report"
+	"muster/grader/internal/text"
 )
 
 // Class is the result of grading a class. It does not record when or how fast grading ran, so that
 // the same submissions always have the same result.
 type Class struct {
 	Schema int `json:"schema"`
+
+	GradedBy Grader `json:"gradedBy"`
 
 	// Submissions are in the order in which they were added.
 	Submissions []Entry `json:"submissions"`
@@ -44,6 +48,18 @@ type Class struct {
 
 	// Feedback is nil if the platform does not accept a FeedbackFile.
 	Feedback *Feedback `json:"feedback,omitempty"`
+}
+
+// Grader says what has graded a class. An appeal needs the same again.
+type Grader struct {
+	Version string `json:"version"` // Version is Muster's version, such as "5.5.6".
+	Course  string `json:"course"`  // Course is the checksum of the course, as "grader --version" prints it.
+	Points  int    `json:"points"`  // Points is what the whole course is worth.
+}
+
+func (g Grader) String() string {
+	return fmt.Sprintf("Graded by Muster %s with course %s, which is worth %s.",
+		g.Version, g.Course, text.Count(g.Points, "point"))
 }
 
 // Feedback says what is in the FeedbackFile.

@@ -236,6 +236,7 @@ func TestUnusualWork(t *testing.T) {
 
 func TestGolden(t *testing.T) {
 	for name, c := range map[string]*Class{"class": smallClass(), "empty": New()} {
+		c.GradedBy = Grader{Version: "5.5.6", Course: "91469ed39a1e", Points: 100}
 		goldie.New(t).Assert(t, name+".terminal", []byte(written(t, writeTerminal, c)))
 		goldie.New(t).Assert(t, name+".csv", []byte(written(t, WriteCSV, c)))
 	}
@@ -264,6 +265,33 @@ func TestPage(t *testing.T) {
 	}
 	if empty := written(t, WriteHTML, New()); strings.Count(empty, "<h2>") != 1 {
 		t.Error("an empty class has empty sections")
+	}
+}
+
+func TestSignsOfChangedScores(t *testing.T) {
+	const changed, unchanged = maxRows + 3, 4
+
+	c := New()
+	c.Gradebook = &gradebook.Outcome{
+		Filled: changed + unchanged, Rescored: changed, RoundedToWhole: true,
+		Missing: []gradebook.Remark{{Name: "ida", Detail: "8 in an earlier run"}}, MissingWithScore: 1,
+	}
+	for range changed + unchanged {
+		c.Gradebook.Refilled = append(c.Gradebook.Refilled, gradebook.Remark{Name: "ann"})
+	}
+
+	terminal := written(t, writeTerminal, c)
+	if strings.Count(terminal, "- ann") != changed || !strings.Contains(terminal, "... and 4 more") {
+		t.Errorf("the terminal does not show exactly the changed scores:\n%s", terminal)
+	}
+
+	for _, output := range []string{terminal, written(t, WriteHTML, c)} {
+		words := strings.Join(strings.Fields(output), " ")
+		for _, want := range []string{"rounded to whole points", "Importing it can clear a score. Download it again"} {
+			if !strings.Contains(words, want) {
+				t.Errorf("%q is missing in:\n%s", want, output)
+			}
+		}
 	}
 }
 

@@ -41,6 +41,9 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	s.gradebook(c)
 
 	s.Gap()
+	s.Wrap("", c.GradedBy.String())
+
+	s.Gap()
 	s.Paste("Open in a browser: " + filepath.Join(dir, PageFile))
 	if c.Gradebook != nil && c.Gradebook.Filled > 0 {
 		s.Paste("Import into your platform: " + filepath.Join(dir, GradebookFile))
@@ -62,6 +65,9 @@ func WriteShard(w io.Writer, c *Class, dir string) error {
 	s.concerns(c.Concerns())
 
 	s.Gap()
+	s.Wrap("", c.GradedBy.String())
+
+	s.Gap()
 	s.Line("When all shards are graded, give their folders to grader merge. This one is:")
 	s.Paste("  " + dir)
 	return s.Print(w)
@@ -78,9 +84,9 @@ func (s *screen) concerns(all []concern) {
 }
 
 // concern writes a concern with its names. Unless InFull is set, it shortens a list that is longer
-// than maxRows.
+// than both maxRows and AtStake.
 func (s *screen) concern(c concern) {
-	rows := maxRows
+	rows := max(maxRows, c.AtStake)
 	if c.InFull {
 		rows = len(c.Who)
 	}
@@ -155,6 +161,10 @@ func describeGradebook(o *gradebook.Outcome) string {
 		o.Filled, len(o.Kept)+len(o.NotLowered), len(o.LeftOut), o.Column, o.Maximum)
 	if o.Filled == 0 {
 		words += " No score was filled in."
+	}
+	if o.RoundedToWhole {
+		words += " Scores are rounded to whole points, since the worksheet's maximum has no decimal places. " +
+			"If you have saved the worksheet with a spreadsheet, download it again, and repeat the command."
 	}
 	if o.Prefix != "" {
 		words += fmt.Sprintf(` The ids are what comes after "%s".`, o.Prefix)
