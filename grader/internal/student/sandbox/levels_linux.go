@@ -45,9 +45,15 @@ func (box *Sandbox) try() error {
 	}
 	defer scratch.Close()
 
-	// The PATH makes the command readable where it is not among the systemPaths, as on NixOS.
-	env := []string{"PATH=" + filepath.Dir(nothing)}
-	cmd := box.Command(Spec{Argv: []string{nothing}, Env: env, Temp: scratch.Dir, UID: scratch.UID}, DefaultLimits())
+	// As a runtime on the PATH, the command is readable also outside the systemPaths, as on NixOS.
+	cmd := box.Command(Spec{
+		Argv:    []string{nothing},
+		Env:     []string{"PATH=" + filepath.Dir(nothing)},
+		Runtime: nothing,
+		Temp:    scratch.Dir,
+		UID:     scratch.UID,
+	}, DefaultLimits())
+
 	var output strings.Builder
 	cmd.Stdout = &output
 	cmd.Stderr = &output

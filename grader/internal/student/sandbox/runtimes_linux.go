@@ -67,11 +67,24 @@ func (box *Sandbox) neededBy(dir string) []string {
 	return stored.(func() []string)()
 }
 
-// allowed returns those of the paths that are absolute and contain no home. It considers each path
-// both as it is and resolved, since some runtimes look for their files at the resolved path.
+// allowed returns what a program may read of the paths: all that is absolute, except for homes. It
+// considers each path both as it is and resolved, since some runtimes look for their files at the
+// resolved path.
 func allowed(paths []string) []string {
-	isClosed := func(path string) bool { return !filepath.IsAbs(path) || containsHome(path) }
-	return slices.DeleteFunc(withResolved(paths...), isClosed)
+	for _, path := range slices.Clone(paths) {
+		if real, err := filepath.EvalSymlinks(path); err == nil && real != path {
+			paths = append(paths, real)
+		}
+	}
+
+	var open []string
+	home := resolvedHome()
+	for _, path := range paths {
+		if filepath.IsAbs(path) && !containsHome(path) {
+			open = append(open, home.around(path)...)
+		}
+	}
+	return open
 }
 
 // installation returns the paths that the executables in dir need, such as /srv/node for
@@ -84,7 +97,7 @@ func installation(dir string) []string {
 	if base := filepath.Base(dir); base != "bin" && base != "sbin" && base != "shims" {
 		return []string{dir}
 	}
-	if filepath.Base(around) == ".local" || containsHome(around) {
+	if filepath.Base(around) == ".local" || containsHome(around) || resolvedHome().within(around) != nil {
 		return []string{dir, filepath.Join(around, "lib")}
 	}
 
@@ -135,36 +148,27 @@ func linkedFrom(dir string) []string {
 	return paths
 }
 
-// containsHome reports whether path is a user's home directory, or an ancestor of one. A home is often
-// a symbolic link to a file server, so it can be reached under several names.
+// containsHome reports whether path is a user's home directory, or an ancestor of one. It judges by
+// the name alone; see also resolvedHome.
 func containsHome(path string) bool {
-	usual := withResolved("/home")
-	if path == "/" || path == "/root" || slices.Contains(usual, path) || slices.Contains(usual, filepath.Dir(path)) {
-		return true
-	}
-
-	own, err := os.UserHomeDir()
-	if err != nil {
-		return false
-	}
-	names := withResolved(path)
-	for _, home := range withResolved(own) {
-		if isWithin(home, names) {
-			return true
-		}
-	}
-	return false
+	home, err := os.UserHomeDir()
+	return path == "/" || path == "/home" || filepath.Dir(path) == "/home" || path == "/root" ||
+		err == nil && (path == home || strings.HasPrefix(home, path+"/"))
 }
 
-// withResolved returns the paths, followed by what they are once their symbolic links are resolved.
-func withResolved(paths ...string) []string {
-	all := slices.Clone(paths)
-	for _, path := range paths {
-		if real, err := filepath.EvalSymlinks(path); err == nil && real != path {
-			all = append(all, real)
-		}
+// resolvedHome returns the home of the grader's user as a secret, or nil if there is none. A home is
+// often a symbolic link to a file server, so a path can contain it under a name that containsHome does
+// not know. As with any secret, the rest of such a path stays readable: it may be /opt.
+func resolvedHome() secrets {
+	home, err := os.UserHomeDir()
+	if err != nil {
+		return nil
 	}
-	return all
+	real, err := realPath(home)
+	if err != nil {
+		return nil
+	}
+	return secrets{real}
 }
 
 // canReach reports whether path exists and the user can read it. A uid of 0 stands for the grader's

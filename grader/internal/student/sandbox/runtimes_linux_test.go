@@ -219,7 +219,15 @@ func TestHomeStaysClosedBehindALink(t *testing.T) {
 	}
 }
 
-// The test cannot write to /etc, so it repeats systemPaths below a folder with Red Hat's layout.
+// repeatSystemPathsBelow makes a folder stand in for /, since a test cannot write to /etc or /opt.
+func repeatSystemPathsBelow(t *testing.T, root string) {
+	original := systemPaths
+	t.Cleanup(func() { systemPaths = original })
+	for _, path := range original {
+		systemPaths = append(slices.Clip(systemPaths), root+path)
+	}
+}
+
 func TestRedHatSettingsAreReadableButKeysAreNot(t *testing.T) {
 	root := home{
 		"etc/ssl/openssl.cnf@":                             "../pki/tls/openssl.cnf",
@@ -231,12 +239,7 @@ func TestRedHatSettingsAreReadableButKeysAreNot(t *testing.T) {
 		"etc/pki/tls/private/server.key":                   "key\n",
 		"etc/pki/entitlement/key.pem":                      "key\n",
 	}.create(t)
-
-	original := systemPaths
-	t.Cleanup(func() { systemPaths = original })
-	for _, path := range original {
-		systemPaths = append(slices.Clip(systemPaths), root+path)
-	}
+	repeatSystemPathsBelow(t, root)
 
 	atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
 		got := readableOf(t, box, "",
@@ -287,5 +290,25 @@ func TestFolderOnThePathIsReadOnceUntilRefresh(t *testing.T) {
 		expect("in the same grading", "first")
 		box.Refresh()
 		expect("after Refresh", "first", "second")
+	})
+}
+
+// On a server with a small root disk, /home may be a link to /opt/home.
+func TestSystemFolderStaysOpenAroundAHome(t *testing.T) {
+	root := home{
+		"opt/jdk/library":          "library\n",
+		"opt/home/ann/bin/runtime": "runtime\n",
+		"opt/home/ann/.ssh/key":    "key\n",
+		"home@":                    "opt/home",
+	}.create(t)
+	repeatSystemPathsBelow(t, root)
+	t.Setenv("HOME", root+"/home/ann")
+
+	atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
+		got := readableOf(t, box, root+"/home/ann/bin",
+			root+"/opt/jdk/library", root+"/opt/home/ann/bin/runtime", root+"/opt/home/ann/.ssh/key")
+		if want := []string{"library", "runtime"}; !slices.Equal(got, want) {
+			t.Errorf("the program can read %q, want %q", got, want)
+		}
 	})
 }
