@@ -162,7 +162,7 @@ func TestNeighbours(t *testing.T) {
 // After a run, the folder is as if there had been no other one.
 func TestEarlierRunsLeaveNothing(t *testing.T) {
 	used := run(t, fakeBatch(t, fakeClass(t, 5), Shard{Index: 1, Count: 2}))
-	leftovers := tree{"gradebook.csv": "old", ".muster-1-2": "", "submissions/.muster-3-4": ""}
+	leftovers := tree{".muster-1-2": "", "submissions/.muster-3-4": ""}
 	leftovers.Write(t, used)
 
 	class := fakeClass(t, 2)

@@ -273,7 +273,14 @@ func (s Store) begin(p Manifest) error {
 func (s Store) oldFiles(p Manifest) []string {
 	temporary, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
 	amongPages, _ := fs.Glob(os.DirFS(s.Dir), summary.StudentsFolder+"/"+temporaryFiles)
-	old := slices.Concat(temporary, amongPages, classFiles)
+	old := slices.Concat(temporary, amongPages, []string{summary.PageFile, spreadsheetFile})
+
+	if s.hasFilledGradebook() {
+		old = append(old, summary.GradebookFile)
+	}
+	if earlier, _ := s.earlierManifest(); earlier.hasFeedback() {
+		old = append(old, summary.FeedbackFile)
+	}
 	for _, name := range s.manifestFiles() {
 		if name != manifestFile(p.Shard.Index, p.Shard.Count) {
 			old = append(old, name)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/class/export"
 	"muster/grader/internal/gradertest"
 )
 
@@ -70,6 +71,8 @@ func TestFilesOfAPersonStay(t *testing.T) {
 			"submissions/old/bob.html":    results["submissions/bob.html"],
 			"submissions/bob - Copy.html": results["submissions/bob.html"],
 			"submissions/bob - Copy.json": results["submissions/bob.json"],
+			"gradebook.csv":               "made by hand",
+			"feedback.zip":                "packed by hand",
 			"part-1-of-1 - Copy.json":     results["part-1-of-1.json"],
 		}
 		own.Write(t, store.Dir)
@@ -100,6 +103,23 @@ func TestPagesOfAbsentStudentsGoWithTheSeed(t *testing.T) {
 		}
 		runWith(t, store, 2, "bob")
 		wantStudentFiles(t, store, "bob.html bob.json bob.md")
+	}
+}
+
+// Otherwise an instructor could give back the files of the run before a killed one.
+func TestOldFilesToGiveBackGoFirst(t *testing.T) {
+	store := Store{Dir: t.TempDir()}
+	b := batchOf(t, store, 1, "ann")
+	b.Manifest.Platform = export.Canvas
+	tree{historyFile: "{}", "gradebook.csv": "filled"}.Write(t, run(t, b))
+
+	if err := store.begin(b.Manifest); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"gradebook.csv", "feedback.zip", "class.html", "class.csv"} {
+		if _, err := os.Stat(store.path(name)); err == nil {
+			t.Errorf("%s is still there", name)
+		}
 	}
 }
 

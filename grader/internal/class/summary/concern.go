@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"muster/grader/internal/class/gradebook"
@@ -180,9 +179,10 @@ func (c *Class) platformConcerns() []concern {
 			missing.Why = "They may be members of the teams above."
 		}
 		if o.MissingWithScore > 0 {
-			missing.Why += " An earlier run has given a score to " + strconv.Itoa(o.MissingWithScore) + " of them, " +
-				"so this gradebook is probably older than your last import. Importing it can clear a score. " +
+			const aboutOldGradebook = " An earlier run has given a score to %d of them, so this gradebook is " +
+				"probably older than your last import. Outside Moodle, importing it can clear those scores. " +
 				"Download it again, and repeat the command."
+			missing.Why += fmt.Sprintf(aboutOldGradebook, o.MissingWithScore)
 		}
 
 		const aboutTeams = "They are not named after their student. " +

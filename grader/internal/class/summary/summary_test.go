@@ -287,7 +287,7 @@ func TestSignsOfChangedScores(t *testing.T) {
 
 	for _, output := range []string{terminal, written(t, WriteHTML, c)} {
 		words := strings.Join(strings.Fields(output), " ")
-		for _, want := range []string{"rounded to whole points", "Importing it can clear a score. Download it again"} {
+		for _, want := range []string{"rounded to whole points", "can clear those scores. Download it again"} {
 			if !strings.Contains(words, want) {
 				t.Errorf("%q is missing in:\n%s", want, output)
 			}
