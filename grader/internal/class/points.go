@@ -57,7 +57,7 @@ func (s Store) CheckPoints(p Manifest) error {
 	}
 
 	const advice = "To grade late work, set the points back. To regrade everybody with the new points, " +
-		"add --fresh once. For a new milestone, choose another folder with --out."
+		"take the whole export and add --fresh once. For a new milestone, choose another folder with --out."
 	return fmt.Errorf("%s has filled a gradebook, and the points have changed since its last run:\n\n%s\n\n%s",
 		s.Dir, strings.Join(changes, "\n"), advice)
 }
