@@ -17,15 +17,11 @@ import (
 // results always produce the same bytes.
 var noTime = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// hasFeedback reports whether a run writes summary.FeedbackFile. Only Canvas and Moodle accept such a file.
-func (m Manifest) hasFeedback() bool {
-	return m.Shard == Whole && (m.Platform == export.Canvas || m.Platform == export.Moodle)
-}
-
 // saveFeedback writes a zip file of the students' pages, under the names that their platform
-// expects, and records in the summary whose page is left out.
+// expects, and records in the summary whose page is left out. Only Canvas and Moodle accept such a
+// file.
 func (s Store) saveFeedback(p Manifest, class *summary.Class) error {
-	if !p.hasFeedback() {
+	if p.Shard != Whole || p.Platform != export.Canvas && p.Platform != export.Moodle {
 		return nil
 	}
 

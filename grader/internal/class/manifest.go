@@ -72,6 +72,7 @@ type Manifest struct {
 func (m *Manifest) SetCourse(c *course.Course) {
 	m.CourseSum = c.Sum
 	m.Exercise = c.Exercise
+	m.Points = nil
 	m.RuleNames = map[string][]string{}
 	for _, level := range c.Levels {
 		m.Points = append(m.Points, LevelPoints{ID: level.ID, Points: level.Points()})

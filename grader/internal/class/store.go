@@ -150,8 +150,8 @@ func (s Store) hideFromGit() error {
 
 // Admit prepares the store for the run that p describes. book is the gradebook to fill in, or nil.
 // A store belongs to one assignment of one class, so Admit returns an error if it contains results
-// for a different assignment or class. It also does if the run would replace a person's file. The caller
-// must hold the lock.
+// for a different assignment or class. It also does if a student's page or note would replace a
+// person's file. The caller must hold the lock.
 func (s *Store) Admit(p Manifest, book *gradebook.Book) error {
 	const advice = "Give each assignment and section a folder of its own, with --out"
 
@@ -265,22 +265,25 @@ func (s Store) begin(p Manifest) error {
 	return nil
 }
 
-// oldFiles returns the names of the files that begin removes. Three kinds of files are kept. The
-// summary is kept, so that the next summary can be compared with it. A student's files are kept if
-// the student's record is valid for p. Finally, if a gradebook has been filled in and the seed is
-// unchanged, students who are absent from this export keep their files, just as they keep their
-// scores. A file that Muster has not written is never among the old ones.
+// oldFiles returns the names of the files that begin removes. They are all Muster's own, and three
+// kinds of those are kept. The summary is kept, so that the next summary can be compared with it.
+// A student's files are kept if the student's record is valid for p. Finally, if a gradebook has been
+// filled in and the seed is unchanged, students who are absent from this export keep their files, just
+// as they keep their scores.
 func (s Store) oldFiles(p Manifest) []string {
 	temporary, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
 	amongPages, _ := fs.Glob(os.DirFS(s.Dir), summary.StudentsFolder+"/"+temporaryFiles)
 	old := slices.Concat(temporary, amongPages, []string{summary.PageFile, spreadsheetFile})
 
-	if s.hasFilledGradebook() {
+	// Not every run writes these two files. If the last one has not, they are a person's.
+	last := cmp.Or(s.previousSummary(), summary.New())
+	if last.Gradebook != nil {
 		old = append(old, summary.GradebookFile)
 	}
-	if earlier, _ := s.earlierManifest(); earlier.hasFeedback() {
+	if last.Feedback != nil {
 		old = append(old, summary.FeedbackFile)
 	}
+
 	for _, name := range s.manifestFiles() {
 		if name != manifestFile(p.Shard.Index, p.Shard.Count) {
 			old = append(old, name)

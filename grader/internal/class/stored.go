@@ -31,13 +31,17 @@ func (s Store) storedNames() []string {
 			continue
 		}
 
-		var r record
-		isRecord := readJSON(s.studentFile(name, ".json"), &r) == nil && r.Report != nil && r.Key != ""
-		if isRecord && strings.HasPrefix(r.Submission, name) {
+		if r, ok := s.anyRecord(name); ok && strings.HasPrefix(r.Submission, name) {
 			names = append(names, name)
 		}
 	}
 	return names
+}
+
+// anyRecord is like read, but accepts the record of any run. ok is false if there is none.
+func (s Store) anyRecord(name string) (r record, ok bool) {
+	err := readJSON(s.studentFile(name, ".json"), &r)
+	return r, err == nil && r.Report != nil && r.Key != ""
 }
 
 // absent returns the names of the uploads that have files from earlier runs, but are not in p.
@@ -69,12 +73,13 @@ func (s Store) filesOf(name string) []string {
 func (s Store) checkNewNames(p Manifest) error {
 	stored := s.storedNames()
 	for _, name := range p.Names() {
-		_, err := os.Stat(s.studentFile(name, ".json"))
-		if isNew := err != nil && !slices.Contains(stored, name); !isNew {
+		files := s.filesOf(name)
+		if files == nil || slices.Contains(stored, name) {
 			continue
 		}
 
-		if files := s.filesOf(name); files != nil {
+		// Among older results, storedNames misses a record that names only Gradescope's folder.
+		if _, ok := s.anyRecord(name); !ok {
 			return fmt.Errorf("%s is not a result of Muster, but the result of %s would replace it: "+
 				"rename it, and repeat the command", s.path(files[0]), name)
 		}

@@ -111,7 +111,7 @@ func TestOldFilesToGiveBackGoFirst(t *testing.T) {
 	store := Store{Dir: t.TempDir()}
 	b := batchOf(t, store, 1, "ann")
 	b.Manifest.Platform = export.Canvas
-	tree{historyFile: "{}", "gradebook.csv": "filled"}.Write(t, run(t, b))
+	tree{summaryFile: `{"gradebook": {}, "feedback": {}}`, "gradebook.csv": "filled"}.Write(t, run(t, b))
 
 	if err := store.begin(b.Manifest); err != nil {
 		t.Fatal(err)
@@ -123,16 +123,27 @@ func TestOldFilesToGiveBackGoFirst(t *testing.T) {
 	}
 }
 
-func TestPagesOfKilledRunsGo(t *testing.T) {
+// killedAfterThePage returns a store whose run was killed between Ann's page and her record.
+func killedAfterThePage(t *testing.T) Store {
 	store := Store{Dir: t.TempDir()}
-
-	// The first run is killed between Ann's page and her record.
 	runWith(t, store, 1, "ann")
 	if err := os.Remove(store.studentFile("ann", ".json")); err != nil {
 		t.Fatal(err)
 	}
+	return store
+}
 
-	// The second is killed before it has removed that page.
+func TestKilledRunIsResumed(t *testing.T) {
+	store := killedAfterThePage(t)
+	runWith(t, store, 1, "ann")
+	wantStudentFiles(t, store, "ann.html ann.json ann.md")
+}
+
+func TestPagesOfKilledRunsGo(t *testing.T) {
+	store := killedAfterThePage(t)
+	asOfVersion555(t, store)
+
+	// The next run is killed too, before it has removed that page.
 	if err := store.writeManifest(batchOf(t, store, 1, "bob").Manifest); err != nil {
 		t.Fatal(err)
 	}
@@ -144,8 +155,18 @@ func TestPagesOfKilledRunsGo(t *testing.T) {
 func TestLateWorkReplacesNoNoteOfAPerson(t *testing.T) {
 	store := Store{Dir: t.TempDir()}
 	runWith(t, store, 1, "ann")
-	tree{"submissions/bob.md": "You have handed in nothing."}.Write(t, store.Dir)
+	tree{"submissions/bob.md": "You have handed in nothing.", "submissions/bob.json": "{}"}.Write(t, store.Dir)
 
 	err := store.Admit(batchOf(t, store, 1, "ann", "bob").Manifest, nil)
 	wantError(t, err, "bob.md is not a result of Muster")
+}
+
+func TestOlderResultOfGradescopeStopsNothing(t *testing.T) {
+	store := Store{Dir: t.TempDir()}
+	runWith(t, store, 1, "ann")
+	asOfVersion555(t, store)
+	tree{"submissions/bob.json": `{"submission": "submission_9001", "key": "c0ffee"}`}.Write(t, store.Dir)
+
+	runWith(t, store, 1, "ann", "bob")
+	wantStudentFiles(t, store, "ann.html ann.json ann.md bob.html bob.json bob.md")
 }

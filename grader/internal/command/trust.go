@@ -122,8 +122,8 @@ func (t trust) secure(limits student.Limits) error {
 	}
 	if box.Level == sandbox.Portable && !t.isUnsafe {
 		return fmt.Errorf("submissions could read the course and reach each other, since this machine has only "+
-			"the portable sandbox.\n\n%s Grade on a Linux where one of them works, try the container of "+
-			"grader/deploy/Containerfile, or add --%s if you trust every submission.",
+			"the portable sandbox.\n\n%s Grade on a Linux with a stronger level, try the container of "+
+			"grader/deploy/Containerfile, or add --%s if you trust every submission",
 			whyNoStrongerLevel(box), unsafeFlag)
 	}
 	return nil

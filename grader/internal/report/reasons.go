@@ -98,7 +98,7 @@ func (r *Report) differences() []string {
 	if slices.Contains(kinds, course.Scenario) {
 		lines = append(lines, "If a failing scenario is not in your features folder, it was added later.")
 	}
-	if r.Points < r.Of {
+	if r.Points < r.Of { // A full score needs no defence.
 		lines = append(lines, "Your instructor may have changed the points of the rules, "+
 			"so your handout may have other points.")
 	}

@@ -306,7 +306,8 @@ func TestRoundingToWholePointsIsReported(t *testing.T) {
 		{maximum: "10", earned: 64, want: true},
 		{maximum: "10", earned: 70},
 		{maximum: "100", earned: 57},
-		{maximum: "10.00", earned: 64},
+		{maximum: "10.0", earned: 64},
+		{maximum: "7.50", earned: 65},
 	} {
 		file := "Identifier,Name,Status,Grade,Maximum\nParticipant 101,Ann,,," + test.maximum + "\n"
 		_, o := fill(t, file, Options{}, roster(export.Moodle, upload("101")), points{"101": test.earned})

@@ -25,8 +25,8 @@ type concern struct {
 	// InFull makes the terminal show all names in Who, because their scores are at stake.
 	InFull bool
 
-	// AtStake is like InFull, but for only so many names at the beginning of Who.
-	AtStake int
+	// MinRows makes the terminal show at least so many names from the beginning of Who.
+	MinRows int
 }
 
 func (c *concern) add(name, detail string) {
@@ -227,7 +227,7 @@ func (c *Class) ChangedCells() []concern {
 	isUnimported := len(o.Refilled) == o.Filled
 
 	all := []concern{
-		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled, InFull: !isUnimported, AtStake: o.Rescored},
+		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled, InFull: !isUnimported, MinRows: o.Rescored},
 		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, InFull: true},
 		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: "You asked for this.", Who: o.Lowered, InFull: true},

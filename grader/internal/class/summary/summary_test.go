@@ -268,6 +268,16 @@ func TestPage(t *testing.T) {
 	}
 }
 
+func TestShardSaysWhatGradedIt(t *testing.T) {
+	c := New()
+	c.GradedBy = Grader{Version: "5.5.6", Course: "91469ed39a1e", Points: 45}
+
+	got := written(t, func(w io.Writer, c *Class) error { return WriteShard(w, c, ".") }, c)
+	if !strings.Contains(got, "Muster 5.5.6 with course 91469ed39a1e, which is worth 45 points.") {
+		t.Error(got)
+	}
+}
+
 func TestSignsOfChangedScores(t *testing.T) {
 	const changed, unchanged = maxRows + 3, 4
 

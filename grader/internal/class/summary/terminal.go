@@ -84,9 +84,9 @@ func (s *screen) concerns(all []concern) {
 }
 
 // concern writes a concern with its names. Unless InFull is set, it shortens a list that is longer
-// than both maxRows and AtStake.
+// than both maxRows and MinRows.
 func (s *screen) concern(c concern) {
-	rows := max(maxRows, c.AtStake)
+	rows := max(maxRows, c.MinRows)
 	if c.InFull {
 		rows = len(c.Who)
 	}

@@ -16,13 +16,17 @@ func TestTrialFindsTrueOutsideTheSystem(t *testing.T) {
 	dir := home{
 		"system/bin/true@":         "../../profile/bin/true",
 		"profile/bin/true@":        "$HOME/store/coreutils/bin/true",
+		"opt/tools/bin/true@":      "$HOME/store/coreutils/bin/true",
 		"store/coreutils/bin/true": "#!/bin/sh\nexec " + real + "\n",
 	}.create(t)
+	repeatSystemPathsBelow(t, dir)
 
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
-		t.Setenv("PATH", dir+"/system/bin:"+os.Getenv("PATH"))
-		if _, err := At(box.Level); err != nil {
-			t.Error(err)
+		for _, bin := range []string{"/system/bin", "/opt/tools/bin"} {
+			t.Setenv("PATH", dir+bin+":"+os.Getenv("PATH"))
+			if _, err := At(box.Level); err != nil {
+				t.Errorf("in %s: %v", bin, err)
+			}
 		}
 	})
 }

@@ -158,7 +158,8 @@ func containsHome(path string) bool {
 
 // resolvedHome returns the home of the grader's user as a secret, or nil if there is none. A home is
 // often a symbolic link to a file server, so a path can contain it under a name that containsHome does
-// not know. As with any secret, the rest of such a path stays readable: it may be /opt.
+// not know. Such a path may be /opt, where runtimes lie. So it is not closed as a whole: the files and
+// folders around the home stay readable, though not the links among them.
 func resolvedHome() secrets {
 	home, err := os.UserHomeDir()
 	if err != nil {
