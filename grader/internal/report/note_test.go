@@ -97,6 +97,22 @@ func TestChangingAnswerIsTheFirstReason(t *testing.T) {
 	}
 }
 
+// A file that was never committed can be the whole work, or a helper without which it does not build.
+func TestLostPointsMayBeWorkThatStayedAtHome(t *testing.T) {
+	broken := halfDone()
+	broken.Verdict, broken.Points = Broken, 0
+	full := halfDone()
+	full.Verdict, full.Points = Pass, full.Of
+
+	for r, want := range map[*Report]bool{halfDone(): true, broken: true, full: false} {
+		for _, output := range []string{written(t, WriteNote, inClass(r)), written(t, WriteHTML, inClass(r))} {
+			if strings.Contains(output, "not added, committed and pushed") != want {
+				t.Errorf("with the verdict %s, the student reads:\n%s", r.Verdict, output)
+			}
+		}
+	}
+}
+
 // Half of a program is missing. A final result says so, and practice takes it for a later step.
 func TestUnwrittenPartIsAThingToFix(t *testing.T) {
 	const first = "Start here: You return empty user data instead of null. See the rule \"User data\"."

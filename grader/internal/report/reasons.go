@@ -58,12 +58,16 @@ func (v ruleView) isVisibleLoss() bool { return !v.Hidden && v.isWritten && v.Po
 const otherMachine = "Your instructor's machine may have another version of your language. " +
 	"Its sandbox may also refuse what starter/contract.md does not promise, such as a file in /tmp."
 
+// onlyHandedIn explains why work that a student has at home may be missing, or a file that it needs.
+const onlyHandedIn = "Only what you handed in was graded: in a repository, that leaves out work that was " +
+	"not added, committed and pushed, or that is on another branch."
+
 // differences returns sentences on why the instructor's score may differ from the student's own runs,
 // such as hidden rules or other random requests. They are only possibilities, since the grader does
 // not know which feature files the student had.
 func (r *Report) differences() []string {
 	if r.Verdict == Broken {
-		return []string{otherMachine}
+		return []string{onlyHandedIn, otherMachine}
 	}
 
 	var hidden, hiddenWorth int
@@ -99,6 +103,7 @@ func (r *Report) differences() []string {
 		lines = append(lines, "If a failing scenario is not in your features folder, it was added later.")
 	}
 	if r.Points < r.Of { // A full score needs no defence.
+		lines = append(lines, onlyHandedIn)
 		lines = append(lines, "Your instructor may have changed the points of the rules, "+
 			"so your handout may have other points.")
 	}
