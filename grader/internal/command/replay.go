@@ -3,14 +3,15 @@ package command
 import (
 	"encoding/json"
 	"os"
+	"path/filepath"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 )
 
-// replayFile is the file in the student's folder that holds the last failing case. Each starter
-// includes code that replays the case from this file.
+// replayFile is the file that holds the last failing case. Each starter includes code that replays the
+// case, and looks for this file in its own folder.
 const replayFile = ".last-case.json"
 
 // replay is the content of replayFile.
@@ -37,10 +38,15 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 	return &replayAnswer{Subscription: a.Subscription, Assignment: a.Assignment, Error: a.Refusal}
 }
 
-// saveReplay writes the first failing case that a report shows to replayFile, if the submission is a
-// folder that contains the starter's replay code. It never writes a hidden case, since the folder may go
-// back to the student. Errors are ignored, since a read-only folder must still be graded.
+// saveReplay writes the first failing case that a report shows to replayFile, in the nearest of the
+// replayFolders. It removes the older case from all of them, since Java's replay takes the first that it
+// finds. It never writes a hidden case, since the folder may go back to the student. Errors are ignored,
+// since a read-only folder must still be graded.
 func saveReplay(shown *report.Report) {
+	if !shown.HasRun() || shown.ShowsHidden {
+		return
+	}
+
 	// OpenRoot keeps a symbolic link in the submission from redirecting writes out of the folder.
 	root, err := os.OpenRoot(shown.Submission)
 	if err != nil {
@@ -48,16 +54,16 @@ func saveReplay(shown *report.Report) {
 	}
 	defer root.Close()
 
-	if !hasReplayCode(root) || !shown.HasRun() || shown.ShowsHidden {
-		return
-	}
-
 	c := shown.FirstCase()
 	if c == nil && shown.NotRun > 0 { // The saved case may belong to a test that was not selected.
 		return
 	}
-	_ = root.Remove(replayFile)
-	if c == nil {
+
+	dirs := replayFolders(root, shown.Graded)
+	for _, dir := range dirs {
+		_ = root.Remove(filepath.Join(dir, replayFile))
+	}
+	if c == nil || dirs == nil {
 		return
 	}
 
@@ -71,7 +77,7 @@ func saveReplay(shown *report.Report) {
 		saved.Wrong = newReplayAnswer(c.Origin.Got)
 	}
 
-	file, err := root.OpenFile(replayFile, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+	file, err := root.OpenFile(filepath.Join(dirs[0], replayFile), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {
 		return
 	}
@@ -79,10 +85,30 @@ func saveReplay(shown *report.Report) {
 	_ = json.NewEncoder(file).Encode(saved)
 }
 
-// hasReplayCode reports whether root has the file with a starter's replay code.
-func hasReplayCode(root *os.Root) bool {
+// replayFolders returns the folders with replay code, from that of the program's main file up to root,
+// which is the submission. Their paths are relative to root. A folder in an archive is never among them,
+// since its path does not exist on the disk.
+func replayFolders(root *os.Root, program *submission.Submission) []string {
+	main, err := filepath.Rel(program.Top(), filepath.Join(program.Dir, program.MainPackage))
+	if err != nil {
+		return nil
+	}
+
+	var dirs []string
+	for dir := main; ; dir = filepath.Dir(dir) {
+		if hasReplayCode(root, dir) {
+			dirs = append(dirs, dir)
+		}
+		if dir == "." {
+			return dirs
+		}
+	}
+}
+
+// hasReplayCode reports whether a folder in root has the file with a starter's replay code.
+func hasReplayCode(root *os.Root, dir string) bool {
 	for language := range submission.Other {
-		if _, err := root.Stat(language.ReplayFile()); err == nil {
+		if _, err := root.Stat(filepath.Join(dir, language.ReplayFile())); err == nil {
 			return true
 		}
 	}

@@ -48,6 +48,7 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out.Source = r.Source
 	out.Course = r.Course
 	out.Folder = r.Folder
+	out.Graded = r.Graded
 	out.Beside = r.Beside
 	out.OtherStarters = r.OtherStarters
 	out.Exercise = r.Exercise
