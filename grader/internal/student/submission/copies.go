@@ -139,10 +139,21 @@ func (s *Submission) identity() string {
 
 	for _, name := range s.withoutOtherPrograms().Names() {
 		if !s.makesNoDifference(name) {
-			fmt.Fprintf(sum, "%q %d\n%s", name, len(s.Files[name]), s.Files[name])
+			content := withCurrentComment(name, s.Files[name])
+			fmt.Fprintf(sum, "%q %d\n%s", name, len(content), content)
 		}
 	}
 	return string(sum.Sum(nil))
+}
+
+// withCurrentComment returns the content of the named file, and gives the plumbingMark in Json.java the
+// paragraph of its own that it lacked until Muster 5.5.6. A folder from an older handout is thus still the
+// same program as the student's two files alone, to which addStarterFiles adds the current Json.java.
+func withCurrentComment(name string, content []byte) []byte {
+	if name != "Json.java" {
+		return content
+	}
+	return bytes.Replace(content, []byte(". "+plumbingMark), []byte(".\n *\n * <p>"+plumbingMark), 1)
 }
 
 // optionalFiles has the starters' files that addStarterFiles does not supply, each with a pattern for the

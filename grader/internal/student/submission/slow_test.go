@@ -84,3 +84,28 @@ func TestCopyOfTheSolutionIsRecognised(t *testing.T) {
 		}
 	}
 }
+
+// The formatter of VS Code and Eclipse fills each paragraph of a Java comment to 80 columns. It keeps the
+// plumbingMark in one line only if that begins a paragraph.
+func TestPlumbingMarkBeginsAParagraph(t *testing.T) {
+	for _, name := range []string{"Main.java", "Json.java"} {
+		if !strings.Contains(string(Java.Starter()[name]), "\n * <p>"+plumbingMark) {
+			t.Errorf("no paragraph of %s begins with %q", name, plumbingMark)
+		}
+	}
+}
+
+func TestFormerJSONFileMakesNoOtherProgram(t *testing.T) {
+	const formerHead = `import java.util.*;
+
+/**
+ * As much JSON as the requests and answers need, since the JDK has none. A field that is
+ * missing reads as null, 0 or empty. You do not need to read or change this file.
+ */`
+	whole := finished(Java)
+	_, code, _ := strings.Cut(whole["Json.java"], "*/")
+	whole["Json.java"] = formerHead + code
+
+	twoFiles := texts{"Decode.java": whole["Decode.java"], "Assign.java": whole["Assign.java"]}
+	checkPrograms(t, merged(in("a", whole), in("b", twoFiles)), "a")
+}
