@@ -205,12 +205,31 @@ func (b *Book) gradeInWords() string {
 	return ""
 }
 
+// mayBeExtraCredit reports whether the assignment has 0 points possible in Canvas's gradebook. Its scores
+// then add to a student's total, but not to the course's maximum.
+func (b *Book) mayBeExtraCredit() bool {
+	possible := b.pointsPossible()
+	if possible == nil {
+		return false
+	}
+	number, ok := ParseNumber(possible[b.grade].text)
+	return ok && number == 0
+}
+
 // findMaximum returns how many points the assignment is worth. given is the value of --max, or 0.
 func (b *Book) findMaximum(given float64) (float64, error) {
 	column := b.header[b.grade]
 	if word := b.gradeInWords(); word != "" {
 		return 0, fmt.Errorf("%q has grades such as %q, and Muster writes numbers: "+
 			"let the assignment be graded in points, or empty those cells", column, word)
+	}
+
+	if b.mayBeExtraCredit() {
+		if given == 0 {
+			return 0, fmt.Errorf("%q has 0 points possible. If it is extra credit, add --max POINTS to say "+
+				"what it is worth. Otherwise give the assignment points, or name another column", column)
+		}
+		return given, nil
 	}
 
 	maximum := given

@@ -78,10 +78,13 @@ type Outcome struct {
 	Kept []Remark `json:"kept"`
 
 	// LeftOut lists the cells that stay empty. Missing is the subset for which no upload was found.
-	// MissingWithScore counts those of Missing that an earlier run has filled, which come first.
-	LeftOut          []Remark `json:"leftOut"`
-	Missing          []Remark `json:"missing"`
-	MissingWithScore int      `json:"missingWithScore,omitempty"`
+	LeftOut []Remark `json:"leftOut"`
+	Missing []Remark `json:"missing"`
+
+	// Outdated lists the cells that get no new score, and that lack the score which Muster last wrote
+	// there: they are empty, or have an earlier score of Muster's. Each is also in Kept or LeftOut. The
+	// gradebook may be an old download, or the teacher may have withheld the score or set it back.
+	Outdated []Remark `json:"outdated,omitempty"`
 
 	// Unmatched lists the uploads that have no row of their own.
 	Unmatched []Remark `json:"unmatched"`
@@ -131,6 +134,9 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 		}
 		if grade.Of > 0 && b.isRoundedToWhole(grade) {
 			f.RoundedToWhole = true
+		}
+		if grade.Of == 0 {
+			f.noteIfOutdated(row)
 		}
 
 		switch {
@@ -251,15 +257,25 @@ func (f *filling) leaveEmpty(row []cell, claims []string) {
 	case f.idOf(row) != "":
 		remark.Detail = ""
 	}
+	f.Missing = append(f.Missing, remark)
+}
 
+// noteIfOutdated adds a row that gets no new score to Outdated, if it belongs there.
+func (f *filling) noteIfOutdated(row []cell) {
 	last, hasWritten := f.lastScore(row)
-	if !hasWritten {
-		f.Missing = append(f.Missing, remark)
+	old := row[f.grade].text
+
+	switch number, _ := ParseNumber(old); { // Muster's own scores are numbers.
+	case !hasWritten:
+		return
+	case isEmpty(row[f.grade]):
+		old = "empty"
+	case !f.isOwn(row, f.grade) || number == last:
 		return
 	}
-	remark.Detail = strings.TrimSuffix(f.format(last)+" in an earlier run; "+remark.Detail, "; ")
-	f.Missing = slices.Insert(f.Missing, f.MissingWithScore, remark)
-	f.MissingWithScore++
+
+	detail := fmt.Sprintf("%s in this gradebook, but Muster last wrote %s", old, f.format(last))
+	f.Outdated = append(f.Outdated, Remark{Name: f.label(row), Detail: detail})
 }
 
 // whyNoScore says why a row gets no score. claims has the names of the uploads that match the row.

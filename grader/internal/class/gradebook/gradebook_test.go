@@ -63,6 +63,18 @@ var formats = map[string]struct {
 		file:     "Student;ID;Quiz (1);Lab (2)\r\n    Points Possible;;5,00;1.010,00\r\nLee, Ann;101;;@\r\n",
 		want:     "858,5",
 	},
+	"Canvas's extra credit": {
+		platform: export.Canvas,
+		options:  Options{Maximum: 5},
+		file:     "Student,ID,Bonus (4711)\n    Points Possible,,0.00\nLee,101,@\n",
+		want:     "4.25",
+	},
+	"Canvas's extra credit in German, for Gradescope's export": {
+		platform: export.Gradescope,
+		options:  Options{Maximum: 5},
+		file:     "Student;ID;SIS User ID;Bonus (4711)\n    Points Possible;;;0,00\nLee;7;101;@\n",
+		want:     "4,25",
+	},
 	"Canvas, for Gradescope's export": {
 		platform: export.Gradescope,
 		file:     "Student,ID,SIS User ID,Lab (4711)\n    Points Possible,,,20\nDoe,101,7,\nLee,7,101,@\n",
@@ -273,10 +285,10 @@ func TestRegrade(t *testing.T) {
 
 // The gradebook is the first download, so all its cells are still empty.
 func TestChangesAreListedFirst(t *testing.T) {
-	const file = "id,lab\nann,\nbob,\ncem,\ndan,\neve,\n"
+	const file = "id,lab\nann,\nbob,\ncem,\n"
 
-	first := mustParse(t, file, named, folders("ann", "bob", "cem", "eve"))
-	_, _, history := first.Fill(points{"ann": 90, "bob": 90, "cem": 50, "eve": 0}.grades())
+	first := mustParse(t, file, named, folders("ann", "bob", "cem"))
+	_, _, history := first.Fill(points{"ann": 90, "bob": 90, "cem": 50}.grades())
 	second := mustParse(t, file, named, folders("ann", "bob", "cem"))
 	if err := second.Recall(history); err != nil {
 		t.Fatal(err)
@@ -291,9 +303,50 @@ func TestChangesAreListedFirst(t *testing.T) {
 	if !slices.Equal(o.Refilled, refilled) || o.Rescored != 2 {
 		t.Errorf("filled again: %v, of which %d have changed", o.Refilled, o.Rescored)
 	}
-	missing := []Remark{{Name: "eve", Detail: "0 in an earlier run"}, {Name: "dan"}}
-	if !slices.Equal(o.Missing, missing) || o.MissingWithScore != 1 {
-		t.Errorf("missing: %v, of which %d had a score", o.Missing, o.MissingWithScore)
+}
+
+// Muster has given Ann 0, then 33 and then 50. It has never given Bob a score. Now Cem hands in late.
+func TestOutdatedCells(t *testing.T) {
+	history := History{Column: "lab", Scores: map[string][]string{"ann": {"0", "33", "50"}}}
+
+	for cell, want := range map[string]string{
+		"":      "empty in this gradebook, but Muster last wrote 50",
+		"-":     "empty in this gradebook, but Muster last wrote 50",
+		"0":     "0 in this gradebook, but Muster last wrote 50",
+		"33.00": "33.00 in this gradebook, but Muster last wrote 50",
+		"50.00": "",
+		"40":    "",
+		"EX":    "",
+	} {
+		var outdated []Remark
+		if want != "" {
+			outdated = []Remark{{Name: "ann", Detail: want}}
+		}
+		file := "id,lab\nann," + cell + "\nbob,\ncem,"
+
+		for name, run := range map[string]struct {
+			class  export.Roster
+			earned points
+			want   []Remark
+		}{
+			"no upload":     {folders("cem"), points{"cem": 70}, outdated},
+			"not graded":    {folders("ann", "cem"), points{"cem": 70}, outdated},
+			"a new score":   {folders("ann", "cem"), points{"ann": 60, "cem": 70}, nil},
+			"a lower score": {folders("ann", "cem"), points{"ann": 10, "cem": 70}, nil},
+		} {
+			book := mustParse(t, file, named, run.class)
+			if err := book.Recall(history); err != nil {
+				t.Fatal(err)
+			}
+
+			filled, o, _ := book.Fill(run.earned.grades())
+			if !slices.Equal(o.Outdated, run.want) {
+				t.Errorf("the cell %q, and %s: got %v, want %v", cell, name, o.Outdated, run.want)
+			}
+			if _, hasScore := run.earned["ann"]; !hasScore && string(filled) != file+"70" {
+				t.Errorf("the cell %q, and %s: the file is %q", cell, name, filled)
+			}
+		}
 	}
 }
 
@@ -503,7 +556,11 @@ func TestErrors(t *testing.T) {
 		{"Student,ID,A (1),B (2)\nPoints Possible,,1,1\n", Options{}, canvas, "--grade 'COLUMN'"},
 		{"Student,ID,SIS,A (1)\nPoints Possible,,,5\nBob,7,101,\n", Options{ID: "SIS"}, canvas, "leave out --id"},
 
-		{"Student,ID,A (1)\nPoints Possible,,0.00\n", Options{}, canvas, "give the assignment points"},
+		{"Student,ID,A (1)\nPoints Possible,,0.00\n", Options{}, canvas, "extra credit, add --max POINTS"},
+		{"Student,ID,A (1)\nPoints Possible,,10.00\n", Options{Maximum: 5}, canvas, "both 5 and 10"},
+		{"Student,ID,A (1)\nPoints Possible,,x\n", Options{Grade: "A", Maximum: 5}, canvas, "give the assignment points"},
+		{"id,lab,Max Points\n101,,0\n", named, canvas, `is "0": give the assignment points`},
+		{strings.Replace(worksheet, "10.00", "0.00", 1), Options{Maximum: 5}, moodle, "give the assignment points"},
 		{"id,lab,points_available\n101,,10\n", noMaximum, canvas, "add --max POINTS"},
 		{"id,lab,Max Points\n101,,10\n102,,20\n", noMaximum, canvas, "both 10 and 20"},
 		{"id,lab,Max Points\n101,,10\n", named, canvas, "both 100 and 10"},

@@ -169,8 +169,8 @@ func (c *Class) usualSize() int {
 func size(bytes int) string { return fmt.Sprintf("%.1f kB", float64(bytes)/1000) }
 
 // platformConcerns returns the concerns about students who are missing from the gradebook or the
-// feedback file, or whose submission was not found. The instructor must handle these students by
-// hand.
+// feedback file, whose latest score the gradebook lacks, or whose submission was not found. The
+// instructor must handle these students by hand.
 func (c *Class) platformConcerns() []concern {
 	var all []concern
 	if o := c.Gradebook; o != nil {
@@ -178,16 +178,13 @@ func (c *Class) platformConcerns() []concern {
 		if o.Teams != nil {
 			missing.Why = "They may be members of the teams above."
 		}
-		if o.MissingWithScore > 0 {
-			const aboutOldGradebook = " An earlier run has given a score to %d of them, so this gradebook is " +
-				"probably older than your last import. Outside Moodle, importing it can clear those scores. " +
-				"Download it again, and repeat the command."
-			missing.Why += fmt.Sprintf(aboutOldGradebook, o.MissingWithScore)
-		}
 
 		const aboutTeams = "They are not named after their student. " +
 			"The export does not say who else is in a team, so enter those scores in your platform."
+		const aboutOldDownload = "If this gradebook is older than your last import, download it again and repeat " +
+			"the command, since an import can set these scores back or, outside Moodle, clear them."
 		all = []concern{
+			{Title: "Latest score missing", Why: aboutOldDownload, Who: o.Outdated, NoPages: true, InFull: true},
 			{Title: "Not in the gradebook", Why: "Enter their scores in your platform.", Who: o.Unmatched},
 			{Title: "Probably teams", Why: aboutTeams, Who: o.Teams},
 			missing,
