@@ -38,10 +38,10 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 	return &replayAnswer{Subscription: a.Subscription, Assignment: a.Assignment, Error: a.Refusal}
 }
 
-// saveReplay writes the first failing case that a report shows to replayFile, in the nearest of the
-// replayFolders. It removes the older case from all of them, since Java's replay takes the first that it
-// finds. It never writes a hidden case, since the folder may go back to the student. Errors are ignored,
-// since a read-only folder must still be graded.
+// saveReplay writes the first failing case that a report shows to replayFile, in the one of the
+// replayFolders that is nearest to the program's main file. It removes the older case from all of them,
+// since Java's replay takes the first that it finds. It never writes a hidden case, since the folder may
+// go back to the student. Errors are ignored, since a read-only folder must still be graded.
 func saveReplay(shown *report.Report) {
 	if !shown.HasRun() || shown.ShowsHidden {
 		return
@@ -86,16 +86,17 @@ func saveReplay(shown *report.Report) {
 }
 
 // replayFolders returns the folders with replay code, from that of the program's main file up to root,
-// which is the submission. Their paths are relative to root. A folder in an archive is never among them,
-// since its path does not exist on the disk.
+// which is the submission. The outer folders count because a student may have moved the sources to src,
+// and left the replay code behind. The paths are relative to root. A folder in an archive is never among
+// them, since its path does not exist on the disk.
 func replayFolders(root *os.Root, program *submission.Submission) []string {
-	main, err := filepath.Rel(program.Top(), filepath.Join(program.Dir, program.MainPackage))
+	mainDir, err := filepath.Rel(program.Top(), filepath.Join(program.Dir, program.MainPackage))
 	if err != nil {
 		return nil
 	}
 
 	var dirs []string
-	for dir := main; ; dir = filepath.Dir(dir) {
+	for dir := mainDir; ; dir = filepath.Dir(dir) {
 		if hasReplayCode(root, dir) {
 			dirs = append(dirs, dir)
 		}

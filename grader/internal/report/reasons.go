@@ -58,7 +58,7 @@ func (v ruleView) isVisibleLoss() bool { return !v.Hidden && v.isWritten && v.Po
 const otherMachine = "Your instructor's machine may have another version of your language. " +
 	"Its sandbox may also refuse what starter/contract.md does not promise, such as a file in /tmp."
 
-// onlyHandedIn explains why work that a student has at home may be missing, or a file that it needs.
+// onlyHandedIn explains why the student's work, or a file that it needs, may be missing from the upload.
 const onlyHandedIn = "Only what you handed in was graded: in a repository, that leaves out work that was " +
 	"not added, committed and pushed, or that is on another branch."
 

@@ -81,10 +81,10 @@ type Outcome struct {
 	LeftOut []Remark `json:"leftOut"`
 	Missing []Remark `json:"missing"`
 
-	// Outdated lists the cells that get no new score, and that lack the score which Muster last wrote
-	// there: they are empty, or have an earlier score of Muster's. Each is also in Kept or LeftOut. The
-	// gradebook may be an old download, or the teacher may have withheld the score or set it back.
-	Outdated []Remark `json:"outdated,omitempty"`
+	// LatestMissing lists the cells that get no new score, and that lack the score which Muster last
+	// wrote there: they are empty, or have an earlier score of Muster's. Each is also in Kept or LeftOut.
+	// The gradebook may be an old download, or the teacher may have withheld the score or set it back.
+	LatestMissing []Remark `json:"latestMissing,omitempty"`
 
 	// Unmatched lists the uploads that have no row of their own.
 	Unmatched []Remark `json:"unmatched"`
@@ -136,7 +136,7 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 			f.RoundedToWhole = true
 		}
 		if grade.Of == 0 {
-			f.noteIfOutdated(row)
+			f.compareWithLatest(row)
 		}
 
 		switch {
@@ -260,22 +260,24 @@ func (f *filling) leaveEmpty(row []cell, claims []string) {
 	f.Missing = append(f.Missing, remark)
 }
 
-// noteIfOutdated adds a row that gets no new score to Outdated, if it belongs there.
-func (f *filling) noteIfOutdated(row []cell) {
+// compareWithLatest takes a row that gets no new score. It adds the row to LatestMissing if an earlier
+// run has written a score there, and the cell is now empty or has an older score of Muster's.
+func (f *filling) compareWithLatest(row []cell) {
 	last, hasWritten := f.lastScore(row)
-	old := row[f.grade].text
-
-	switch number, _ := ParseNumber(old); { // Muster's own scores are numbers.
-	case !hasWritten:
+	if !hasWritten {
 		return
-	case isEmpty(row[f.grade]):
+	}
+
+	old := row[f.grade].text
+	number, _ := ParseNumber(old) // It is used only for Muster's own scores, which are numbers.
+	if isEmpty(row[f.grade]) {
 		old = "empty"
-	case !f.isOwn(row, f.grade) || number == last:
+	} else if !f.isOwn(row, f.grade) || number == last {
 		return
 	}
 
 	detail := fmt.Sprintf("%s in this gradebook, but Muster last wrote %s", old, f.format(last))
-	f.Outdated = append(f.Outdated, Remark{Name: f.label(row), Detail: detail})
+	f.LatestMissing = append(f.LatestMissing, Remark{Name: f.label(row), Detail: detail})
 }
 
 // whyNoScore says why a row gets no score. claims has the names of the uploads that match the row.

@@ -305,22 +305,23 @@ func TestChangesAreListedFirst(t *testing.T) {
 	}
 }
 
-// Muster has given Ann 0, then 33 and then 50. It has never given Bob a score. Now Cem hands in late.
-func TestOutdatedCells(t *testing.T) {
-	history := History{Column: "lab", Scores: map[string][]string{"ann": {"0", "33", "50"}}}
+// Muster has given Ann 0, 80, 33 and at last 50. It has never given Bob a score. Now Cem hands in late.
+func TestLatestScoreMissing(t *testing.T) {
+	history := History{Column: "lab", Scores: map[string][]string{"ann": {"0", "80", "33", "50"}}}
 
 	for cell, want := range map[string]string{
 		"":      "empty in this gradebook, but Muster last wrote 50",
 		"-":     "empty in this gradebook, but Muster last wrote 50",
 		"0":     "0 in this gradebook, but Muster last wrote 50",
+		"80":    "80 in this gradebook, but Muster last wrote 50",
 		"33.00": "33.00 in this gradebook, but Muster last wrote 50",
 		"50.00": "",
 		"40":    "",
 		"EX":    "",
 	} {
-		var outdated []Remark
+		var listed []Remark
 		if want != "" {
-			outdated = []Remark{{Name: "ann", Detail: want}}
+			listed = []Remark{{Name: "ann", Detail: want}}
 		}
 		file := "id,lab\nann," + cell + "\nbob,\ncem,"
 
@@ -329,8 +330,8 @@ func TestOutdatedCells(t *testing.T) {
 			earned points
 			want   []Remark
 		}{
-			"no upload":     {folders("cem"), points{"cem": 70}, outdated},
-			"not graded":    {folders("ann", "cem"), points{"cem": 70}, outdated},
+			"no upload":     {folders("cem"), points{"cem": 70}, listed},
+			"not graded":    {folders("ann", "cem"), points{"cem": 70}, listed},
 			"a new score":   {folders("ann", "cem"), points{"ann": 60, "cem": 70}, nil},
 			"a lower score": {folders("ann", "cem"), points{"ann": 10, "cem": 70}, nil},
 		} {
@@ -340,8 +341,8 @@ func TestOutdatedCells(t *testing.T) {
 			}
 
 			filled, o, _ := book.Fill(run.earned.grades())
-			if !slices.Equal(o.Outdated, run.want) {
-				t.Errorf("the cell %q, and %s: got %v, want %v", cell, name, o.Outdated, run.want)
+			if !slices.Equal(o.LatestMissing, run.want) {
+				t.Errorf("the cell %q, and %s: got %v, want %v", cell, name, o.LatestMissing, run.want)
 			}
 			if _, hasScore := run.earned["ann"]; !hasScore && string(filled) != file+"70" {
 				t.Errorf("the cell %q, and %s: the file is %q", cell, name, filled)
@@ -558,9 +559,9 @@ func TestErrors(t *testing.T) {
 
 		{"Student,ID,A (1)\nPoints Possible,,0.00\n", Options{}, canvas, "extra credit, add --max POINTS"},
 		{"Student,ID,A (1)\nPoints Possible,,10.00\n", Options{Maximum: 5}, canvas, "both 5 and 10"},
-		{"Student,ID,A (1)\nPoints Possible,,x\n", Options{Grade: "A", Maximum: 5}, canvas, "give the assignment points"},
+		{"Student,ID,A (1)\nPoints Possible,,x\n", Options{Grade: "A", Maximum: 5}, canvas, `is "x": give`},
 		{"id,lab,Max Points\n101,,0\n", named, canvas, `is "0": give the assignment points`},
-		{strings.Replace(worksheet, "10.00", "0.00", 1), Options{Maximum: 5}, moodle, "give the assignment points"},
+		{strings.Replace(worksheet, "10.00", "0.00", 1), Options{Maximum: 5}, moodle, `is "0.00": give`},
 		{"id,lab,points_available\n101,,10\n", noMaximum, canvas, "add --max POINTS"},
 		{"id,lab,Max Points\n101,,10\n102,,20\n", noMaximum, canvas, "both 10 and 20"},
 		{"id,lab,Max Points\n101,,10\n", named, canvas, "both 100 and 10"},

@@ -181,10 +181,11 @@ func (c *Class) platformConcerns() []concern {
 
 		const aboutTeams = "They are not named after their student. " +
 			"The export does not say who else is in a team, so enter those scores in your platform."
-		const aboutOldDownload = "If this gradebook is older than your last import, download it again and repeat " +
-			"the command, since an import can set these scores back or, outside Moodle, clear them."
+		const aboutLatest = "If this gradebook is older than your last import, download it again " +
+			"and repeat the command, since an import can set these scores back or, outside Moodle, " +
+			"clear them."
 		all = []concern{
-			{Title: "Latest score missing", Why: aboutOldDownload, Who: o.Outdated, NoPages: true, InFull: true},
+			{Title: "Latest score missing", Why: aboutLatest, Who: o.LatestMissing, NoPages: true},
 			{Title: "Not in the gradebook", Why: "Enter their scores in your platform.", Who: o.Unmatched},
 			{Title: "Probably teams", Why: aboutTeams, Who: o.Teams},
 			missing,

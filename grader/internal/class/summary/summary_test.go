@@ -284,23 +284,20 @@ func TestSignsOfChangedScores(t *testing.T) {
 	c := New()
 	c.Gradebook = &gradebook.Outcome{
 		Filled: changed + unchanged, Rescored: changed, RoundedToWhole: true,
+		LatestMissing: []gradebook.Remark{{Name: "ida", Detail: "3 in this gradebook, but Muster last wrote 8"}},
 	}
 	for range changed + unchanged {
 		c.Gradebook.Refilled = append(c.Gradebook.Refilled, gradebook.Remark{Name: "ann"})
-		c.Gradebook.Outdated = append(c.Gradebook.Outdated, gradebook.Remark{Name: "ida"})
 	}
 
 	terminal := written(t, writeTerminal, c)
-	if strings.Count(terminal, "- ida") != len(c.Gradebook.Outdated) {
-		t.Errorf("the terminal does not show all outdated cells:\n%s", terminal)
-	}
 	if strings.Count(terminal, "- ann") != changed || !strings.Contains(terminal, "... and 4 more") {
 		t.Errorf("the terminal does not show exactly the changed scores:\n%s", terminal)
 	}
 
 	for _, output := range []string{terminal, written(t, WriteHTML, c)} {
 		words := strings.Join(strings.Fields(output), " ")
-		for _, want := range []string{"rounded to whole points", "an import can set these scores back"} {
+		for _, want := range []string{"rounded to whole points", "can set these scores back", "last wrote 8"} {
 			if !strings.Contains(words, want) {
 				t.Errorf("%q is missing in:\n%s", want, output)
 			}

@@ -131,8 +131,8 @@ func (s *Submission) fitsFolder(name string) bool {
 }
 
 // identity returns a checksum that two programs share only if one is an identical copy of the other.
-// Unlike Files.Fingerprint, it counts every byte, except in files that make no difference, and in other
-// programs inside this one, which have their own turns.
+// Unlike Files.Fingerprint, it counts every byte, except in files that make no difference, in other
+// programs inside this one, which have their own turns, and in one comment (see withCurrentComment).
 func (s *Submission) identity() string {
 	sum := sha256.New()
 	fmt.Fprintf(sum, "%v %q %q %v\n", s.Language, s.MainPackage, s.Folders, s.Err)
@@ -146,9 +146,10 @@ func (s *Submission) identity() string {
 	return string(sum.Sum(nil))
 }
 
-// withCurrentComment returns the content of the named file, and gives the plumbingMark in Json.java the
-// paragraph of its own that it lacked until Muster 5.5.6. A folder from an older handout is thus still the
-// same program as the student's two files alone, to which addStarterFiles adds the current Json.java.
+// withCurrentComment returns the content of the named file, with the current form of Json.java's first
+// comment. Before Muster 5.5.7, the plumbingMark had no paragraph of its own there. A folder from such a
+// handout would otherwise differ from the student's two files alone, to which addStarterFiles adds the
+// current Json.java, and one program would be reported as two.
 func withCurrentComment(name string, content []byte) []byte {
 	if name != "Json.java" {
 		return content

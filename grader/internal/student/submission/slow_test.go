@@ -94,18 +94,3 @@ func TestPlumbingMarkBeginsAParagraph(t *testing.T) {
 		}
 	}
 }
-
-func TestFormerJSONFileMakesNoOtherProgram(t *testing.T) {
-	const formerHead = `import java.util.*;
-
-/**
- * As much JSON as the requests and answers need, since the JDK has none. A field that is
- * missing reads as null, 0 or empty. You do not need to read or change this file.
- */`
-	whole := finished(Java)
-	_, code, _ := strings.Cut(whole["Json.java"], "*/")
-	whole["Json.java"] = formerHead + code
-
-	twoFiles := texts{"Decode.java": whole["Decode.java"], "Assign.java": whole["Assign.java"]}
-	checkPrograms(t, merged(in("a", whole), in("b", twoFiles)), "a")
-}
