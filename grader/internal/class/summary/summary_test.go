@@ -284,7 +284,6 @@ func TestSignsOfChangedScores(t *testing.T) {
 	c := New()
 	c.Gradebook = &gradebook.Outcome{
 		Filled: changed + unchanged, Rescored: changed, RoundedToWhole: true,
-		LatestMissing: []gradebook.Remark{{Name: "ida", Detail: "3 in this gradebook, but Muster last wrote 8"}},
 	}
 	for range changed + unchanged {
 		c.Gradebook.Refilled = append(c.Gradebook.Refilled, gradebook.Remark{Name: "ann"})
@@ -297,10 +296,28 @@ func TestSignsOfChangedScores(t *testing.T) {
 
 	for _, output := range []string{terminal, written(t, WriteHTML, c)} {
 		words := strings.Join(strings.Fields(output), " ")
-		for _, want := range []string{"rounded to whole points", "can set these scores back", "last wrote 8"} {
-			if !strings.Contains(words, want) {
-				t.Errorf("%q is missing in:\n%s", want, output)
-			}
+		if !strings.Contains(words, "rounded to whole points") {
+			t.Errorf("the rounding is not mentioned in:\n%s", output)
+		}
+	}
+}
+
+// With the first download of a large class, all rows would push the advice off the screen.
+func TestOnlyThePageHasAllMissingScores(t *testing.T) {
+	const students = 200
+
+	row := gradebook.Remark{Name: "ida", Detail: "empty in this gradebook, but Muster last wrote 8"}
+	c := New()
+	c.Gradebook = &gradebook.Outcome{LatestMissing: slices.Repeat([]gradebook.Remark{row}, students)}
+
+	for output, rows := range map[string]int{
+		written(t, writeTerminal, c): maxRows,
+		written(t, WriteHTML, c):     students,
+	} {
+		words := strings.Join(strings.Fields(output), " ")
+		hasAdvice := strings.Contains(words, "Latest score missing: 200") && strings.Contains(words, "download it again")
+		if !hasAdvice || strings.Count(words, row.Detail) != rows {
+			t.Errorf("want the advice and %d rows in:\n%s", rows, output)
 		}
 	}
 }
