@@ -315,7 +315,8 @@ func TestOnlyThePageHasAllMissingScores(t *testing.T) {
 		written(t, WriteHTML, c):     students,
 	} {
 		words := strings.Join(strings.Fields(output), " ")
-		hasAdvice := strings.Contains(words, "Latest score missing: 200") && strings.Contains(words, "download it again")
+		hasAdvice := strings.Contains(words, "Latest score missing: 200") &&
+			strings.Contains(words, "download it again")
 		if !hasAdvice || strings.Count(words, row.Detail) != rows {
 			t.Errorf("want the advice and %d rows in:\n%s", rows, output)
 		}
