@@ -181,11 +181,8 @@ func (c *Class) platformConcerns() []concern {
 
 		const aboutTeams = "They are not named after their student. " +
 			"The export does not say who else is in a team, so enter those scores in your platform."
-		const aboutLatest = "If this gradebook is older than your last import, download it again " +
-			"and repeat the command, since an import can set these scores back or, outside Moodle, " +
-			"clear them."
 		all = []concern{
-			{Title: "Latest score missing", Why: aboutLatest, Who: o.LatestMissing, NoPages: true},
+			latestMissing(o),
 			{Title: "Not in the gradebook", Why: "Enter their scores in your platform.", Who: o.Unmatched},
 			{Title: "Probably teams", Why: aboutTeams, Who: o.Teams},
 			missing,
@@ -200,6 +197,14 @@ func (c *Class) platformConcerns() []concern {
 		all = append(all, byHand)
 	}
 	return all
+}
+
+// latestMissing returns the concern that the gradebook may be an old download.
+func latestMissing(o *gradebook.Outcome) concern {
+	const why = "If this gradebook is older than your last import, download it again " +
+		"and repeat the command, since an import can set these scores back or, outside Moodle, " +
+		"clear them."
+	return concern{Title: "Latest score missing", Why: why, Who: o.LatestMissing, NoPages: true}
 }
 
 // ChangedCells lists the gradebook cells that were not simply filled in for the first time. It

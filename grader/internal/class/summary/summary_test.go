@@ -323,6 +323,29 @@ func TestOnlyThePageHasAllMissingScores(t *testing.T) {
 	}
 }
 
+// The instructor decides on the import by what is still on the screen.
+func TestMissingScoresAreOnTheLastScreen(t *testing.T) {
+	const screenRows = 24
+
+	for _, students := range []int{1, 59, 300} {
+		for _, name := range []string{"ida", strings.Repeat("Wolfeschlegel ", 12)} {
+			rows := slices.Repeat([]gradebook.Remark{{Name: name}}, students)
+			c := smallClass()
+			c.Gradebook.LatestMissing, c.Gradebook.Kept, c.Gradebook.Raised = rows, rows, rows
+
+			lines := slices.Collect(strings.Lines(written(t, writeTerminal, c)))
+			last := strings.Join(lines[len(lines)-screenRows:], "")
+
+			words := strings.Join(strings.Fields(last), " ")
+			want := fmt.Sprintf("Latest score missing: %d. If this gradebook is older than "+
+				"your last import, download it again and repeat the command", students)
+			if !strings.Contains(words, want) || !strings.HasSuffix(words, FeedbackFile) {
+				t.Errorf("want %q, and then the next steps, in:\n%s", want, last)
+			}
+		}
+	}
+}
+
 func TestHostileText(t *testing.T) {
 	c := classOf(`"><img src=x> ::error::x ##[error] ` + strings.Repeat("x", 200))
 	if strings.Contains(written(t, WriteHTML, c), "<img") {

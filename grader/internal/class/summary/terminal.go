@@ -43,6 +43,13 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	s.Gap()
 	s.Wrap("", c.GradedBy.String())
 
+	// In a large class, "Needs attention" has scrolled off the screen by now. So the warning that
+	// the import may undo scores is repeated, without its rows, which could push it off again.
+	if o := c.Gradebook; o != nil && len(o.LatestMissing) > 0 {
+		s.Gap()
+		s.Wrap("", latestMissing(o).heading()+` See "Needs attention" for the names.`)
+	}
+
 	s.Gap()
 	s.Paste("Open in a browser: " + filepath.Join(dir, PageFile))
 	if c.Gradebook != nil && c.Gradebook.Filled > 0 {
@@ -91,7 +98,7 @@ func (s *screen) concern(c concern) {
 		rows = len(c.Who)
 	}
 
-	s.Wrap("  ", fmt.Sprintf("%s: %d. %s", c.Title, len(c.Who), c.Why))
+	s.Wrap("  ", c.heading())
 	s.List(rows, len(c.Who), "    ", func(i int) {
 		line := c.Who[i].Name
 		if c.Who[i].Detail != "" {
@@ -100,6 +107,9 @@ func (s *screen) concern(c concern) {
 		s.Wrap("  - ", line)
 	})
 }
+
+// heading returns what the terminal says about a concern, apart from the names.
+func (c concern) heading() string { return fmt.Sprintf("%s: %d. %s", c.Title, len(c.Who), c.Why) }
 
 // copies writes the possible copies: first those of the course's solution, and then each group.
 func (s *screen) copies(c *Class) {
