@@ -75,7 +75,10 @@ type Outcome struct {
 
 	// Kept lists all other cells that were left unchanged and that either contain a value or are
 	// locked. Those whose program earns something else come first, since they may need a decision.
-	Kept []Remark `json:"kept"`
+	// They begin with those whose program no longer earns what Muster last wrote there.
+	// KeptWithUpload counts the rows that have an upload, which come before all others.
+	Kept           []Remark `json:"kept"`
+	KeptWithUpload int      `json:"keptWithUpload,omitempty"`
 
 	// LeftOut lists the cells that stay empty. Missing is the subset for which no upload was found.
 	LeftOut []Remark `json:"leftOut"`
@@ -107,8 +110,11 @@ type filling struct {
 	changed []cell
 	next    History
 
-	// differing has the kept cells whose program earns something else. Fill puts them in front of Kept.
-	differing []Remark
+	// These are the parts of Kept, which Fill joins in this order.
+	outdated  []Remark // The program earns neither what is in the cell nor what Muster last wrote.
+	differing []Remark // The program does not earn what is in the cell.
+	uploaded  []Remark // The program earns what is in the cell, or the upload gives no score.
+	absent    []Remark // The row has no upload.
 }
 
 // Fill enters grades, which are keyed by the names of their uploads. It returns the content of the
@@ -149,7 +155,9 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 		}
 	}
 
-	f.Kept = slices.Concat(f.differing, f.Kept)
+	f.Kept = slices.Concat(f.outdated, f.differing, f.uploaded, f.absent)
+	f.KeptWithUpload = len(f.Kept) - len(f.absent)
+
 	filled := withoutColumns(b.with(f.changed), b.separator, b.omittedColumns())
 	return filled, &f.Outcome, f.next
 }
@@ -227,17 +235,26 @@ func (f *filling) keep(row []cell, g Grade, claims []string) {
 		why = "the program earns " + f.format(f.scoreOf(g))
 	}
 
-	list := &f.Kept
-	if g.Of > 0 && !f.isScoreOf(old, g) {
+	var list *[]Remark
+	switch last, hasWritten := f.lastScore(row); {
+	case claims == nil:
+		list = &f.absent
+	case g.Of == 0 || f.isScoreOf(old, g):
+		list = &f.uploaded
+	case f.isOwn(row, f.grade) && !f.isLocked(row):
+		list = &f.NotLowered
+	case hasWritten && last != f.scoreOf(g):
+		// The cell may hold the last score minus a deduction, such as for late work.
+		list = &f.outdated
+		why += "; Muster last wrote " + f.format(last)
+	default:
 		list = &f.differing
 	}
+
 	if f.isLocked(row) {
 		old, why = cmp.Or(old, "empty"), "Moodle has locked it; "+why
 	} else if g.Of > 0 {
 		f.comment(row, g, old)
-		if f.isOwn(row, f.grade) {
-			list = &f.NotLowered
-		}
 	}
 	*list = append(*list, Remark{Name: f.label(row), Detail: fmt.Sprintf("%s (%s)", text.EscapeLine(old), why)})
 }

@@ -198,6 +198,7 @@ func TestOldGrades(t *testing.T) {
 			{Name: "bob", Detail: "75 (not graded)"},
 			{Name: "finn", Detail: "60 (no submission found)"},
 		},
+		KeptWithUpload: 2,
 		LeftOut: []Remark{
 			{Name: "cem", Detail: "not graded"},
 			{Name: "dora", Detail: "no submission found"},
@@ -228,12 +229,48 @@ func TestKeptBeginsWithScoresThatDiffer(t *testing.T) {
 		{Name: "cem", Detail: "EX (the program earns 0)"},
 		{Name: "eve", Detail: "90 (the program earns 45)"},
 		{Name: "finn", Detail: "0.00 (the program earns 100)"},
-		{Name: "ann", Detail: "0.00 (no submission found)"},
 		{Name: "bob", Detail: "0.00 (not graded)"},
 		{Name: "dora", Detail: "80.00 (the program earns 80)"},
+		{Name: "ann", Detail: "0.00 (no submission found)"},
 	}
 	if diff := cmp.Diff(want, outcome.Kept); diff != "" || got != file {
 		t.Errorf("got %q (-want +got):\n%s", got, diff)
+	}
+}
+
+// Muster has given everybody 45. Then points were taken off for late work, except from Dora, and
+// Cem's appeal succeeded. Repeating the regrade must give the same list.
+func TestKeptBeginsWithDeductionsFromAnOldScore(t *testing.T) {
+	const empty = "id,lab\nann,\nbob,\ncem,\ndora,\neve,\nfinn,\n"
+	const file = "id,lab\nann,35.00\nbob,35.00\ncem,100.00\ndora,45.00\neve,35.00\nfinn,40.00\n"
+
+	first := mustParse(t, empty, named, folders("ann", "bob", "cem", "dora", "eve", "finn"))
+	_, _, history := first.Fill(points{"ann": 45, "bob": 45, "cem": 45, "dora": 45, "eve": 45, "finn": 45}.grades())
+
+	earned := points{"bob": 45, "cem": 100, "dora": 6, "eve": 100, "finn": 6}
+	kept := []Remark{
+		{Name: "eve", Detail: "35.00 (the program earns 100; Muster last wrote 45)"},
+		{Name: "finn", Detail: "40.00 (the program earns 6; Muster last wrote 45)"},
+		{Name: "bob", Detail: "35.00 (the program earns 45)"},
+		{Name: "cem", Detail: "100.00 (the program earns 100)"},
+		{Name: "ann", Detail: "35.00 (no submission found)"},
+	}
+	notLowered := []Remark{{Name: "dora", Detail: "45.00 (the program earns 6)"}}
+
+	for range 2 {
+		book := mustParse(t, file, named, folders("bob", "cem", "dora", "eve", "finn"))
+		if err := book.Recall(history); err != nil {
+			t.Fatal(err)
+		}
+		filled, o, next := book.Fill(earned.grades())
+		history = next
+
+		if diff := cmp.Diff(kept, o.Kept); diff != "" || string(filled) != file {
+			t.Errorf("got %q (-want +got):\n%s", filled, diff)
+		}
+		if o.KeptWithUpload != 4 || !slices.Equal(o.NotLowered, notLowered) {
+			t.Errorf("%d kept rows have an upload, and %v is not lowered", o.KeptWithUpload, o.NotLowered)
+		}
 	}
 }
 

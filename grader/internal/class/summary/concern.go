@@ -235,7 +235,7 @@ func (c *Class) ChangedCells() []concern {
 		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: "You asked for this.", Who: o.Lowered, InFull: true},
 		{Title: "Replaced", Why: "You asked for this with --overwrite.", Who: o.Replaced, InFull: true},
-		{Title: "Kept", Why: aboutKeeping, Who: o.Kept, InFull: true},
+		{Title: "Kept", Why: aboutKeeping, Who: o.Kept, MinRows: o.KeptWithUpload},
 	}
 	for i := range all {
 		all[i].NoPages = true

@@ -346,6 +346,34 @@ func TestMissingScoresAreOnTheLastScreen(t *testing.T) {
 	}
 }
 
+// After a run of only late work, most of the class has a score but no upload.
+func TestKeptIsShortenedOnlyWithoutUploads(t *testing.T) {
+	const absent = 59
+
+	for uploads, want := range map[int]struct{ shown, more int }{
+		0:  {shown: 10, more: 49},
+		3:  {shown: 7, more: 52},
+		40: {shown: 0, more: 59},
+	} {
+		c := New()
+		c.Gradebook = &gradebook.Outcome{KeptWithUpload: uploads, Kept: slices.Concat(
+			slices.Repeat([]gradebook.Remark{{Name: "ann"}}, uploads),
+			slices.Repeat([]gradebook.Remark{{Name: "ida"}}, absent),
+		)}
+
+		terminal := written(t, writeTerminal, c)
+		rows := strings.Repeat("  - ann\n", uploads) + strings.Repeat("  - ida\n", want.shown)
+		if !strings.Contains(terminal, fmt.Sprintf(".\n%s    ... and %d more\n", rows, want.more)) {
+			t.Errorf("with %d uploads, want %+v of the other rows in:\n%s", uploads, want, terminal)
+		}
+
+		page := written(t, WriteHTML, c)
+		if strings.Count(page, "<li>ann<") != uploads || strings.Count(page, "<li>ida<") != absent {
+			t.Errorf("with %d uploads, the page lacks rows", uploads)
+		}
+	}
+}
+
 func TestHostileText(t *testing.T) {
 	c := classOf(`"><img src=x> ::error::x ##[error] ` + strings.Repeat("x", 200))
 	if strings.Contains(written(t, WriteHTML, c), "<img") {
