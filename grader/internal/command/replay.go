@@ -38,10 +38,10 @@ func newReplayAnswer(a group.Answer) *replayAnswer {
 	return &replayAnswer{Subscription: a.Subscription, Assignment: a.Assignment, Error: a.Refusal}
 }
 
-// saveReplay writes the first failing case that a report shows to replayFile, in the one of the
-// replayFolders that is nearest to the program's main file. It removes the older case from all of them,
-// since Java's replay takes the first that it finds. It never writes a hidden case, since the folder may
-// go back to the student. Errors are ignored, since a read-only folder must still be graded.
+// saveReplay writes the first failing case that a report shows to replayFile, in place of the older case.
+// It does so in each of the replayFolders, since Java's replay takes the first case that it finds, and
+// looks only a few folders deep. It never writes a hidden case, since the folder may go back to the
+// student. Errors are ignored, since a read-only folder must still be graded.
 func saveReplay(shown *report.Report) {
 	if !shown.HasRun() || shown.ShowsHidden {
 		return
@@ -77,12 +77,14 @@ func saveReplay(shown *report.Report) {
 		saved.Wrong = newReplayAnswer(c.Origin.Got)
 	}
 
-	file, err := root.OpenFile(filepath.Join(dirs[0], replayFile), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
-	if err != nil {
-		return
+	for _, dir := range dirs {
+		file, err := root.OpenFile(filepath.Join(dir, replayFile), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
+		if err != nil {
+			continue
+		}
+		_ = json.NewEncoder(file).Encode(saved)
+		file.Close()
 	}
-	defer file.Close()
-	_ = json.NewEncoder(file).Encode(saved)
 }
 
 // replayFolders returns the folders with replay code, from that of the program's main file up to root,
