@@ -75,10 +75,11 @@ type Outcome struct {
 
 	// Kept lists all other cells that were left unchanged and that either contain a value or are
 	// locked. Those whose program earns something else come first, since they may need a decision.
-	// They begin with those whose program no longer earns what Muster last wrote there.
-	// KeptWithUpload counts the rows that have an upload, which come before all others.
-	Kept           []Remark `json:"kept"`
-	KeptWithUpload int      `json:"keptWithUpload,omitempty"`
+	// At their head are those whose program's score has changed since Muster last wrote the cell.
+	Kept []Remark `json:"kept"`
+
+	// KeptWithUpload counts the rows of Kept that have an upload. The rows without one come last.
+	KeptWithUpload int `json:"keptWithUpload,omitempty"`
 
 	// LeftOut lists the cells that stay empty. Missing is the subset for which no upload was found.
 	LeftOut []Remark `json:"leftOut"`
@@ -113,7 +114,7 @@ type filling struct {
 	// These are the parts of Kept, which Fill joins in this order.
 	outdated  []Remark // The program earns neither what is in the cell nor what Muster last wrote.
 	differing []Remark // The program does not earn what is in the cell.
-	uploaded  []Remark // The program earns what is in the cell, or the upload gives no score.
+	others    []Remark // The program earns what is in the cell, or the upload gives no score.
 	absent    []Remark // The row has no upload.
 }
 
@@ -155,7 +156,7 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 		}
 	}
 
-	f.Kept = slices.Concat(f.outdated, f.differing, f.uploaded, f.absent)
+	f.Kept = slices.Concat(f.outdated, f.differing, f.others, f.absent)
 	f.KeptWithUpload = len(f.Kept) - len(f.absent)
 
 	filled := withoutColumns(b.with(f.changed), b.separator, b.omittedColumns())
@@ -240,7 +241,7 @@ func (f *filling) keep(row []cell, g Grade, claims []string) {
 	case claims == nil:
 		list = &f.absent
 	case g.Of == 0 || f.isScoreOf(old, g):
-		list = &f.uploaded
+		list = &f.others
 	case f.isOwn(row, f.grade) && !f.isLocked(row):
 		list = &f.NotLowered
 	case hasWritten && last != f.scoreOf(g):

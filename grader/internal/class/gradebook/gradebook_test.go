@@ -274,6 +274,44 @@ func TestKeptBeginsWithDeductionsFromAnOldScore(t *testing.T) {
 	}
 }
 
+// Muster has given both 45 of 100 points, and the teacher has locked these scores.
+func TestKeptComparesLockedCellsOnTheScaleOfTheGradebook(t *testing.T) {
+	const file = "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded\n" +
+		`Participant 1,Ann,,"9,00","25,00",No,-,-` + "\n" +
+		`Participant 2,Bob,,"11,25","25,00",No,-,-` + "\n"
+
+	book := mustParse(t, file, Options{}, roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2")))
+	history := History{Scores: map[string][]string{"1": {"11.25"}, "2": {"11.25"}}}
+	if err := book.Recall(history); err != nil {
+		t.Fatal(err)
+	}
+
+	_, o, _ := book.Fill(points{"Ann": 45, "Bob": 100}.grades())
+	want := []Remark{
+		{
+			Name:   "Bob (Participant 2)",
+			Detail: "11,25 (Moodle has locked it; the program earns 25; Muster last wrote 11,25)",
+		},
+		{Name: "Ann (Participant 1)", Detail: "9,00 (Moodle has locked it; the program earns 11,25)"},
+	}
+	if diff := cmp.Diff(want, o.Kept); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestKeptRowWithSeveralUploadsIsNotAbsent(t *testing.T) {
+	class := folders("hw-ann", "hw-bob", "hw-cem", "cem")
+	_, o := fill(t, "id,lab\nann,\nbob,\ndora,5\ncem,7\n", named, class, nil)
+
+	want := []Remark{
+		{Name: "cem", Detail: "7 (several submissions)"},
+		{Name: "dora", Detail: "5 (no submission found)"},
+	}
+	if !slices.Equal(o.Kept, want) || o.KeptWithUpload != 1 {
+		t.Errorf("got %v, of which %d have an upload", o.Kept, o.KeptWithUpload)
+	}
+}
+
 // Each run has Ann's cell in the gradebook, what she earns, her cell after the run, and the list
 // that names her. A fifth word asks for lowering.
 func TestRegrade(t *testing.T) {

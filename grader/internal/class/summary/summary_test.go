@@ -331,7 +331,7 @@ func TestMissingScoresAreOnTheLastScreen(t *testing.T) {
 		for _, name := range []string{"ida", strings.Repeat("Wolfeschlegel ", 12)} {
 			rows := slices.Repeat([]gradebook.Remark{{Name: name}}, students)
 			c := smallClass()
-			c.Gradebook.LatestMissing, c.Gradebook.Kept, c.Gradebook.Raised = rows, rows, rows
+			c.Gradebook = &gradebook.Outcome{LatestMissing: rows, Kept: rows, NotLowered: rows}
 
 			lines := slices.Collect(strings.Lines(written(t, writeTerminal, c)))
 			last := strings.Join(lines[len(lines)-screenRows:], "")

@@ -47,7 +47,7 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	// the import may undo scores is repeated, without its rows, which could push it off again.
 	if o := c.Gradebook; o != nil && len(o.LatestMissing) > 0 {
 		s.Gap()
-		s.Wrap("", latestMissing(o).heading()+` See "Needs attention" for the names.`)
+		s.Wrap("", latestMissing(o).heading()+" The class page has all the names.")
 	}
 
 	s.Gap()
