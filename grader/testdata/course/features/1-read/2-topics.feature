@@ -12,3 +12,8 @@ Feature: The topics
     Given the bytes "00 00 00 00 00 02 00 01 61 00 01 62 ff ff ff ff"
     When the subscription is decoded
     Then the topics are "a", "b"
+
+  Scenario: A name that is cut short
+    Given the bytes "00 00 00 00 00 01 00 02 61"
+    When the subscription is decoded
+    Then the bytes are refused
