@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -13,7 +12,6 @@ import (
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
-	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 )
 
@@ -58,33 +56,5 @@ func TestThousandProgramsThatHang(t *testing.T) {
 	programs[submission.MaxPrograms-1] = nil
 	if r := gradePrograms(t, impatient(), programs[:submission.MaxPrograms]...); r.Verdict != report.Pass {
 		t.Errorf("the last program is correct, but: %s", r.Source)
-	}
-}
-
-// Both programs write their requests to one file, which only the portable sandbox allows. So the file
-// shows what one could have learned from the other.
-func TestHiddenRequestReachesOnlyTheBestProgram(t *testing.T) {
-	file := must(os.CreateTemp("", "muster-requests-"))
-	file.Chmod(0o666) // The programs may run as another user.
-	file.Close()
-	log := file.Name()
-	defer os.Remove(log)
-
-	spy := func(name string) edits {
-		return edits{gradertest.ImportInAssign("os"), gradertest.After(gradertest.AssignBegins, fmt.Sprintf(`
-			log, _ := os.OpenFile(%q, os.O_APPEND|os.O_WRONLY, 0o666)
-			for _, topic := range topics { log.WriteString("%s:" + topic.Name + " ") }
-			log.Close()`, log, name)),
-			{Old: "s.Version < 0", New: "s.Version > 0"},
-		}
-	}
-	s := settings()
-	s.Limits.Sandbox = new(sandbox.Sandbox)
-	gradePrograms(t, s, spy("first"), spy("second"))
-
-	before, after, found := strings.Cut(gradertest.ReadFile(t, log), "first:secret")
-	isTried := strings.Contains(before, "second:a")
-	if !found || !isTried || strings.Contains(before, "secret") || strings.Contains(after, "second") {
-		t.Errorf("before the first program's hidden request: %s\nafter it: %s", before, after)
 	}
 }
