@@ -296,6 +296,20 @@ func TestSeedChangesTheRequests(t *testing.T) {
 	}
 }
 
+// A student sees requests of the public rule, so the hidden one must get others, even with the same names.
+func TestHiddenRuleHasItsOwnRandomRequests(t *testing.T) {
+	random := many("5 random requests", assigned)
+	c := mustLoad(t, files{"1-a/1.feature": random, "2-exam/1.feature": "@hidden " + random})
+
+	last := func(level *course.Level) group.Request {
+		all := level.Rules[0].Tests[0].Requests()
+		return all[len(all)-1].Request
+	}
+	if cmp.Equal(last(c.Levels[0]), last(c.Levels[1])) {
+		t.Error("both rules send the same request")
+	}
+}
+
 func TestSumFollowsOnlyWhatCounts(t *testing.T) {
 	sum := func(text string) string { return mustLoad(t, files{"2-range/a.feature": text}).Sum }
 

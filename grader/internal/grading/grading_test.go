@@ -57,6 +57,15 @@ func grade(t *testing.T, c *course.Course, program gradertest.LeaderFunc) *repor
 	return r
 }
 
+func asJSON(t *testing.T, r *report.Report) string {
+	t.Helper()
+	var out strings.Builder
+	if err := report.WriteJSON(&out, r); err != nil {
+		t.Fatal(err)
+	}
+	return out.String()
+}
+
 var (
 	correct = reference.Leader{}.Answer
 	refusal = group.Answer{Refusal: "no"}
@@ -125,9 +134,13 @@ func TestStrategyWithPoints(t *testing.T) {
 
 func isSecret(req group.Request) bool { return len(req.Topics) > 0 && req.Topics[0].Partitions == 1234 }
 
+// withHiddenRule returns the small course with a hidden rule that is worth 10 points, and with a copy of
+// that rule in a level without points.
 func withHiddenRule(t *testing.T) *course.Course {
-	const hidden = `@hidden @points:10
+	const hidden = `
 Feature: secret rule
+  This is its secret description.
+
   @secret
   Scenario: secret scenario
     Given topic "secret" has 1234 partitions
@@ -136,7 +149,11 @@ Feature: secret rule
     Then member "secret" owns partitions 0-1233 of "secret"
 `
 	return changedCourse(t, gradertest.Course(), func(dir string) error {
-		return os.WriteFile(filepath.Join(dir, "2-range", "secret.feature"), []byte(hidden), 0o644)
+		gradertest.Tree{
+			"2-range/secret.feature":  "@hidden @points:10" + hidden,
+			"4-static/secret.feature": "@hidden @points:0" + hidden,
+		}.Write(t, dir)
+		return nil
 	})
 }
 
@@ -149,9 +166,8 @@ func TestHiddenScenarioCountsAndIsNotShown(t *testing.T) {
 		return correct(req)
 	})
 
-	var out strings.Builder
-	if err := report.WriteJSON(&out, r); err != nil || strings.Contains(out.String(), "secret") {
-		t.Errorf("the report shows the scenario (%v)", err)
+	if strings.Contains(asJSON(t, r), "secret") {
+		t.Error("the report shows the scenario")
 	}
 	if r.Of-r.Points != 10 || !strings.Contains(r.Next, "Only your instructor") {
 		t.Errorf("%s. %s", r.PointsInWords(), r.Next)

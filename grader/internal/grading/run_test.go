@@ -2,6 +2,7 @@ package grading
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,6 +10,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
@@ -223,19 +226,72 @@ func TestHiddenRulesAreNotExplained(t *testing.T) {
 	}
 }
 
-// A program could repeat a hidden request in any later answer, so there is none.
+// A program could repeat a hidden request in any later answer, so there is none. The levels without
+// points are tested before that, and mistakes are explained.
 func TestHiddenRulesRunLast(t *testing.T) {
 	t.Parallel()
-	var mu sync.Mutex
-	var isHidden []bool
-	grade(t, withHiddenRule(t), func(req group.Request) group.Answer {
-		mu.Lock()
-		defer mu.Unlock()
-		isHidden = append(isHidden, isSecret(req))
-		return making("arrival-order")(req)
+	for _, id := range []string{"arrival-order", "turn-starts-over"} { // The second costs no points.
+		var mu sync.Mutex
+		var isHidden []bool
+		grade(t, withHiddenRule(t), func(req group.Request) group.Answer {
+			mu.Lock()
+			defer mu.Unlock()
+			isHidden = append(isHidden, isSecret(req))
+			return making(id)(req)
+		})
+
+		if first := slices.Index(isHidden, true); first < 0 || slices.Contains(isHidden[first:], false) {
+			t.Errorf("%s: the first hidden request is number %d of %d", id, first, len(isHidden))
+		}
+	}
+}
+
+// A program could spell out a hidden request by the way in which it fails. So all ways give the same
+// report, and none keeps the next hidden rule from running.
+func TestHiddenRuleRevealsOnlyThatItFails(t *testing.T) {
+	t.Parallel()
+	const scenario = `
+  Scenario: %[1]d partitions
+    Given topic "a" has %[1]d partitions
+    And member "m" subscribes to "a"
+    When the leader assigns the partitions
+    Then every member is in the answer
+`
+	const random = `
+  Scenario: Random groups
+    Given 5 random requests
+    When the leader assigns the partitions
+    Then every answer is correct
+`
+	c := changedCourse(t, gradertest.Course(), func(dir string) error {
+		gradertest.Tree{
+			"2-range/5-exam.feature": "@hidden @points:10\nFeature: Exam\n" +
+				fmt.Sprintf(scenario, 1001) + fmt.Sprintf(scenario, 1002) + random,
+			"2-range/6-exam.feature": "@hidden @points:1\nFeature: Next exam\n" + fmt.Sprintf(scenario, 1003),
+		}.Write(t, dir)
+		return nil
 	})
 
-	if first := slices.Index(isHidden, true); first < 0 || slices.Contains(isHidden[first:], false) {
-		t.Errorf("the first hidden request is number %d of %d", first, len(isHidden))
+	failAt := func(partitions int32, answer group.Answer) *report.Report {
+		return grade(t, c, func(req group.Request) group.Answer {
+			if len(req.Topics) > 0 && req.Topics[0].Partitions == partitions {
+				return answer
+			}
+			return correct(req)
+		})
+	}
+	want := failAt(1001, refusal)
+	if want.Points != 50+1 {
+		t.Fatalf("got %s", want.PointsInWords())
+	}
+
+	for name, got := range map[string]*report.Report{
+		"an error in the second test": failAt(1002, refusal),
+		"a crash":                     failAt(1001, crash),
+		"a timeout":                   failAt(1001, hang),
+	} {
+		if diff := cmp.Diff(asJSON(t, want), asJSON(t, got)); diff != "" {
+			t.Errorf("%s changes the report:\n%s", name, diff)
+		}
 	}
 }

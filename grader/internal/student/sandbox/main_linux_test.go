@@ -18,8 +18,8 @@ func TestMain(m *testing.M) {
 		}
 		os.Exit(0)
 	}
-	if len(os.Args) == 2 && os.Args[1] == lockArgument {
-		fmt.Println(seesOwnLocks("/dev/urandom"))
+	if len(os.Args) == 2 && os.Args[1] == channelsArgument {
+		printChannels()
 		os.Exit(0)
 	}
 	os.Exit(m.Run())

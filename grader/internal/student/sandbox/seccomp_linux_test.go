@@ -54,6 +54,9 @@ func TestFilterFailsClosed(t *testing.T) {
 		"setxattr does nothing": {call: unix.SYS_SETXATTR, want: fails},
 		"quotactl_fd":           {call: unix.SYS_QUOTACTL_FD, want: fails | uint32(unix.EPERM)},
 
+		"a debugger":                     {call: unix.SYS_PTRACE, want: fails | uint32(unix.EPERM)},
+		"watching a folder does nothing": {call: unix.SYS_FCNTL, args: []uint32{0, unix.F_NOTIFY}, want: fails},
+
 		"setxattrat":                     {call: unix.SYS_SETXATTRAT, want: fails | uint32(unix.ENOSYS)},
 		"removexattrat":                  {call: unix.SYS_REMOVEXATTRAT, want: fails | uint32(unix.ENOSYS)},
 		"file_setattr":                   {call: unix.SYS_FILE_SETATTR, want: fails | uint32(unix.ENOSYS)},

@@ -9,10 +9,27 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// lockArgument makes the test binary a program that locks a file in every way, and then says
-// whether another opener of that file can tell.
-const lockArgument = "lock"
+// channelsArgument makes the test binary a program that calls printChannels.
+const channelsArgument = "channels"
 
+// printChannels prints a line with the ways in which this process could signal to another submission.
+func printChannels() {
+	var open []string
+	if seen, err := seesOwnLocks("/dev/urandom"); err != nil {
+		open = append(open, err.Error())
+	} else if seen {
+		open = append(open, "locks")
+	}
+	if _, err := unix.InotifyInit1(0); err != unix.EPERM { // The user may have no instance left.
+		open = append(open, "notifications")
+	}
+	if _, err := unix.Socket(unix.AF_INET, unix.SOCK_DGRAM, 0); err == nil {
+		open = append(open, "network")
+	}
+	fmt.Println(open)
+}
+
+// seesOwnLocks locks a file in every way, and reports whether another opener of that file can tell.
 func seesOwnLocks(name string) (bool, error) {
 	first, err := os.Open(name)
 	if err != nil {
@@ -44,8 +61,8 @@ func seesOwnLocks(name string) (bool, error) {
 	return seen || unix.Flock(int(second.Fd()), unix.LOCK_EX|unix.LOCK_NB) != nil, nil
 }
 
-// Locking succeeds, so that libraries work, but nobody can see a lock.
-func TestLocksCarryNoMessage(t *testing.T) {
+// Above the portable level, locking succeeds, so that libraries work, but nobody can see a lock.
+func TestProgramsCannotSignalEachOther(t *testing.T) {
 	self, err := os.ReadFile("/proc/self/exe")
 	if err != nil {
 		t.Fatal(err)
@@ -57,11 +74,16 @@ func TestLocksCarryNoMessage(t *testing.T) {
 
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
 		scratch := newScratch(t)
-		p := Spec{Argv: []string{"./program", lockArgument}, Dir: dir, Temp: scratch.Dir, UID: scratch.UID}
+		p := Spec{Argv: []string{"./program", channelsArgument}, Dir: dir, Temp: scratch.Dir, UID: scratch.UID}
 		out, err := output(box.Command(p, DefaultLimits()))
 
+		want := "[]\n"
+		if box.Level == Portable {
+			want = "[locks notifications network]\n"
+		}
+
 		// With -cover, the test binary adds a warning that it cannot write its counters.
-		if want := fmt.Sprintln(box.Level == Portable, nil); !strings.HasPrefix(out, want) {
+		if !strings.HasPrefix(out, want) {
 			t.Errorf("got %q, %v; want %q", out, err, want)
 		}
 	})
