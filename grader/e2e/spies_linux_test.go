@@ -77,10 +77,15 @@ func runSpies(t *testing.T, dir string, level sandbox.Level) {
 	testscript.Run(t, params)
 }
 
-// openTempDir is like t.TempDir, but every user can enter the folder. If the tests run as root, a spy
-// has a user of its own, and a closed folder would hide the secrets in the sandbox's place.
+// openTempDir is like t.TempDir, but a spy can enter the folder even if it has a user of its own, as it
+// does when the tests run as root.
 func openTempDir(t *testing.T) string {
-	dir := must(os.MkdirTemp("", "spies-"))
+	parent := os.TempDir()
+	if os.Getuid() == 0 {
+		parent = "/tmp" // Root's own temporary folder may be closed to others.
+	}
+
+	dir := must(os.MkdirTemp(parent, "spies-"))
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	if err := os.Chmod(dir, 0o755); err != nil {
 		t.Fatal(err)

@@ -230,7 +230,9 @@ func TestHiddenRulesAreNotExplained(t *testing.T) {
 // points are tested before that, and mistakes are explained.
 func TestHiddenRulesRunLast(t *testing.T) {
 	t.Parallel()
-	for _, id := range []string{"arrival-order", "turn-starts-over"} { // The second costs no points.
+	const costsPoints, costsNothing = "arrival-order", "turn-starts-over"
+
+	for _, id := range []string{costsPoints, costsNothing} {
 		var mu sync.Mutex
 		var isHidden []bool
 		grade(t, withHiddenRule(t), func(req group.Request) group.Answer {
@@ -281,8 +283,8 @@ func TestHiddenRuleRevealsOnlyThatItFails(t *testing.T) {
 		})
 	}
 	want := failAt(1001, refusal)
-	if want.Points != 50+1 {
-		t.Fatalf("got %s", want.PointsInWords())
+	if want.Of-want.Points != 10 {
+		t.Fatalf("only the first exam must fail, but the program has %s", want.PointsInWords())
 	}
 
 	for name, got := range map[string]*report.Report{
