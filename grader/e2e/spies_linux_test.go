@@ -65,7 +65,7 @@ func runSpies(t *testing.T, dir string, level sandbox.Level) {
 	}
 
 	params := scriptParams(t, dir, gradertest.Course())
-	params.WorkdirRoot = openTempDir(t)
+	params.WorkdirRoot = spyTempDir(t)
 	setUp := params.Setup
 	params.Setup = func(env *testscript.Env) error {
 		err := setUp(env)
@@ -77,15 +77,14 @@ func runSpies(t *testing.T, dir string, level sandbox.Level) {
 	testscript.Run(t, params)
 }
 
-// openTempDir is like t.TempDir, but a spy can enter the folder even if it has a user of its own, as it
-// does when the tests run as root.
-func openTempDir(t *testing.T) string {
-	parent := os.TempDir()
-	if os.Getuid() == 0 {
-		parent = "/tmp" // Root's own temporary folder may be closed to others.
+// spyTempDir is like t.TempDir, but a spy can enter the folder even if the tests run as root. It then has
+// a user of its own, for whom each transcript also opens its files with chmod.
+func spyTempDir(t *testing.T) string {
+	if os.Getuid() != 0 {
+		return t.TempDir()
 	}
 
-	dir := must(os.MkdirTemp(parent, "spies-"))
+	dir := must(os.MkdirTemp("/tmp", "spies-")) // Root's own temporary folder may be closed to others.
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	if err := os.Chmod(dir, 0o755); err != nil {
 		t.Fatal(err)

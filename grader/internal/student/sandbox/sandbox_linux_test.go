@@ -87,6 +87,18 @@ func TestLevels(t *testing.T) {
 	})
 }
 
+// At the portable level, only its own user keeps a program from root's files, such as the seed.
+func TestProgramOfRootHasAnotherUser(t *testing.T) {
+	if !canChangeUser() {
+		t.Skip("the tests cannot start a process as another user")
+	}
+
+	out, err := output(newScript(t, new(Sandbox), "id -u", DefaultLimits()))
+	if err != nil || out == "0\n" {
+		t.Errorf("the program runs as user %q (%v)", out, err)
+	}
+}
+
 func output(cmd *Cmd) (string, error) {
 	var out strings.Builder
 	cmd.Stdout = &out

@@ -55,6 +55,7 @@ func TestFilterFailsClosed(t *testing.T) {
 		"quotactl_fd":           {call: unix.SYS_QUOTACTL_FD, want: fails | uint32(unix.EPERM)},
 
 		"a debugger":                     {call: unix.SYS_PTRACE, want: fails | uint32(unix.EPERM)},
+		"watching a disk":                {call: unix.SYS_FANOTIFY_INIT, want: fails | uint32(unix.EPERM)},
 		"watching a folder does nothing": {call: unix.SYS_FCNTL, args: []uint32{0, unix.F_NOTIFY}, want: fails},
 
 		"setxattrat":                     {call: unix.SYS_SETXATTRAT, want: fails | uint32(unix.ENOSYS)},
