@@ -84,7 +84,11 @@ func spyTempDir(t *testing.T) string {
 		return t.TempDir()
 	}
 
-	dir := must(os.MkdirTemp("/tmp", "spies-")) // Root's own temporary folder may be closed to others.
+	// Root's own temporary folder may be closed to others. A scratch folder lies in one that is open.
+	scratch := must(sandbox.NewScratch())
+	defer scratch.Close()
+
+	dir := must(os.MkdirTemp(filepath.Dir(scratch.Dir), "spies-"))
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	if err := os.Chmod(dir, 0o755); err != nil {
 		t.Fatal(err)
