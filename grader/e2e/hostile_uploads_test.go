@@ -26,7 +26,7 @@ Feature: Secret
 
 // gradePrograms grades an upload whose folders p0000, p0001 and so on have edited copies of the solution.
 // The course is the small one, with a hidden rule.
-func gradePrograms(t *testing.T, s grading.Settings, programs ...edits) *report.Report {
+func gradePrograms(t *testing.T, programs ...edits) *report.Report {
 	features := gradertest.ReadTree(t, "testdata/small-course")
 	features["2-range/secret.feature"] = hiddenRule
 	c := must(grading.LoadCourse(course.Sources{Features: features.Write(t, t.TempDir())}))
@@ -37,6 +37,8 @@ func gradePrograms(t *testing.T, s grading.Settings, programs ...edits) *report.
 		files["assign.go"] += fmt.Sprintln("//", i)
 		files.Write(t, filepath.Join(dir, fmt.Sprintf("p%04d", i)))
 	}
+
+	s := impatient()
 	s.Mode = grading.Final
 	return gradeWith(t, dir, c, s)
 }
@@ -47,14 +49,14 @@ func TestThousandProgramsThatHang(t *testing.T) {
 		programs[i] = edits{gradertest.After(gradertest.AssignBegins, "for {}")}
 	}
 
-	r := gradePrograms(t, impatient(), programs...)
+	r := gradePrograms(t, programs...)
 	if tried := strings.Count(r.Source, "earns 50 points"); r.Points != 50 || tried != submission.MaxPrograms {
 		t.Errorf("%d points. %s", r.Points, r.Source)
 	}
 	checkContains(t, r.Source, "there are too many", "p0008", "and 980 more")
 
 	programs[submission.MaxPrograms-1] = nil
-	if r := gradePrograms(t, impatient(), programs[:submission.MaxPrograms]...); r.Verdict != report.Pass {
+	if r := gradePrograms(t, programs[:submission.MaxPrograms]...); r.Verdict != report.Pass {
 		t.Errorf("the last program is correct, but: %s", r.Source)
 	}
 }

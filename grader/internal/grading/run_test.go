@@ -248,8 +248,8 @@ func TestHiddenRulesRunLast(t *testing.T) {
 	}
 }
 
-// A program could spell out a hidden request by the way in which it fails. So all ways give the same
-// report, and none keeps the next hidden rule from running.
+// A program could spell out a hidden request by the way in which it fails. So an error, a crash and a
+// timeout give the same report, and none keeps the next hidden rule from running.
 func TestHiddenRuleRevealsOnlyThatItFails(t *testing.T) {
 	t.Parallel()
 	const scenario = `
