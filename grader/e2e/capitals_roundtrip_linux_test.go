@@ -92,11 +92,10 @@ func TestCapitals(t *testing.T) {
 // homeWithNode returns a folder that diskOwner can read, with the grader and the shipped course. Its folder
 // bin has Node, but not bubblewrap, which would give each program a disk of its own.
 func homeWithNode(t *testing.T) string {
-	home := filepath.Dir(filepath.Dir(gradertest.Install(t, gradertest.Shipped())))
-	mustSucceed(t, "chmod", "a+rx", home, filepath.Dir(home))
-	mustSucceed(t, "mkdir", filepath.Join(home, "bin"))
-	mustSucceed(t, "ln", "-s", must(exec.LookPath("node")), filepath.Join(home, "bin"))
-	return home
+	installed := filepath.Dir(filepath.Dir(gradertest.Install(t, gradertest.Shipped())))
+	files := gradertest.ReadTree(t, installed)
+	files["bin/node@"] = must(exec.LookPath("node"))
+	return gradertest.OpenTempDir(t, files)
 }
 
 // mountExFAT mounts an empty exFAT disk in a new folder of parent, and returns that folder.

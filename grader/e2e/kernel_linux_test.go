@@ -17,6 +17,7 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/text"
 )
 
 // A refusedCall makes a system call fail, as an old kernel or a container runtime does.
@@ -87,13 +88,9 @@ func TestBubblewrapFailsLater(t *testing.T) {
 		t.Skip(err)
 	}
 
-	bin := must(os.MkdirTemp("", "bin"))
-	defer os.RemoveAll(bin)
 	script := "#!/bin/sh\ncase $* in */true) ;; *) set -- --bind /nowhere /x \"$@\" ;; esac\n" +
-		"exec " + must(exec.LookPath("bwrap")) + " \"$@\"\n"
-	if err := errors.Join(os.Chmod(bin, 0o755), os.WriteFile(bin+"/bwrap", []byte(script), 0o755)); err != nil {
-		t.Fatal(err)
-	}
+		"exec " + text.QuoteShell(must(exec.LookPath("bwrap"))) + " \"$@\"\n"
+	bin := gradertest.OpenTempDir(t, gradertest.Tree{"bwrap": script})
 
 	grader := gradertest.Install(t, gradertest.Shipped())
 	cmd := exec.Command(grader, "grade", "--quiet", filepath.Join(gradertest.Root(), "solution"))

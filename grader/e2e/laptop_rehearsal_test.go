@@ -120,14 +120,13 @@ type laptop struct {
 const nobody = 65534
 
 func newLaptop(t *testing.T, handout string, programs []string) *laptop {
-	home := t.TempDir()
+	home := gradertest.OpenTempDir(t, nil)
 	l := &laptop{t: t, home: home, dir: filepath.Join(home, "my course")}
 	t.Cleanup(func() { t.Log("\n" + l.screen.String()) })
 
 	errs := []error{
 		os.CopyFS(l.dir, os.DirFS(handout)),
 		os.Mkdir(home+"/bin", 0o755),
-		os.Chmod(filepath.Dir(home), 0o755),
 	}
 	for _, name := range programs {
 		file, err := exec.LookPath("/usr/bin/" + name) // Another user can run the system's own.

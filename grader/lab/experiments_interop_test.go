@@ -92,7 +92,7 @@ func awaitCommit(t *testing.T, brokers, oldCoordinator, oldOffset string) (coord
 // runUntilEnd runs a command, and presses Ctrl+C at the end of the test.
 func runUntilEnd(t *testing.T, args ...string) *terminal {
 	t.Helper()
-	term, err := openTerminal(args...)
+	term, err := openTerminal(t, args...)
 	if err != nil {
 		t.Fatal(err)
 	}

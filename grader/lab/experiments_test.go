@@ -16,6 +16,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/lab/internal/wait"
 )
 
@@ -55,6 +56,7 @@ func runExperiments(t *testing.T, brokers string, files ...string) {
 		Condition: func(name string) (bool, error) { return name == "kafka" && brokers != "", nil },
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("BROKERS", brokers)
+			env.Values["test"] = env.T()
 			env.Values["terminals"] = map[string]*terminal{}
 			return nil
 		},
@@ -68,14 +70,8 @@ type terminal struct {
 	seen int    // bytes of its output, unwrapped
 }
 
-func openTerminal(args ...string) (*terminal, error) {
-	dir, err := os.MkdirTemp("", "muster-terminal-")
-	if err != nil {
-		return nil, err
-	}
-	if err := os.Chmod(dir, 0o755); err != nil { // the sandbox may use another user
-		return nil, err
-	}
+func openTerminal(t testing.TB, args ...string) (*terminal, error) {
+	dir := gradertest.OpenTempDir(t, nil)
 	log, err := os.Create(filepath.Join(dir, "output"))
 	if err != nil {
 		return nil, err
@@ -91,7 +87,6 @@ func openTerminal(args ...string) (*terminal, error) {
 
 // close kills the process, and returns its output.
 func (term *terminal) close() string {
-	defer os.RemoveAll(term.dir)
 	term.Process.Kill()
 	term.Wait()
 	return term.output()
@@ -132,7 +127,7 @@ func terminals(ts *testscript.TestScript) map[string]*terminal {
 }
 
 func startIn(ts *testscript.TestScript, id string, args []string) *terminal {
-	term, err := openTerminal(args...)
+	term, err := openTerminal(ts.Value("test").(testing.TB), args...)
 	ts.Check(err)
 	terminals(ts)[id] = term
 

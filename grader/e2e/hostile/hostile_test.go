@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"muster/grader/internal/gradertest"
 )
 
 // The hostile suite runs programs that attack the grader, and builds submissions
@@ -62,7 +64,7 @@ func TestHostile(t *testing.T) {
 
 // attackGrader runs TestAttackedGrader as a user, and returns the outcomes.
 func attackGrader(t *testing.T, user string) []outcome {
-	home := newHome(t, user)
+	home := newHome(t)
 	stdout, err := os.OpenFile(home+"/stdout", os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o644)
 	if err != nil {
 		t.Fatal(err)
@@ -116,18 +118,11 @@ func attackGrader(t *testing.T, user string) []outcome {
 	return outcomes
 }
 
-// newHome returns a folder in which a grader can run as the user.
-func newHome(t *testing.T, user string) string {
+// newHome returns a folder in which a grader can run as any user.
+func newHome(t *testing.T) string {
 	t.Helper()
-	home, err := os.MkdirTemp("", "hostile-"+user+"-")
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	t.Cleanup(func() { os.RemoveAll(home) })
-	binary, err := os.ReadFile("/proc/self/exe")
-	err = errors.Join(err, os.Chmod(home, 0o755), os.WriteFile(home+"/grader.test", binary, 0o755),
-		os.CopyFS(home+"/testdata", os.DirFS("testdata")))
+	home := gradertest.OpenTempDir(t, gradertest.Tree{"grader.test": gradertest.ReadFile(t, "/proc/self/exe")})
+	err := os.CopyFS(home+"/testdata", os.DirFS("testdata"))
 
 	for _, folder := range []string{"home", "tmp", "cache", "programs"} {
 		err = errors.Join(err, os.Mkdir(filepath.Join(home, folder), 0o755))

@@ -80,7 +80,7 @@ func TestChaos(t *testing.T) {
 }
 
 func newMachine(t *testing.T) *machine {
-	dir := openTempDir(t)
+	dir := gradertest.OpenTempDir(t, nil)
 	m := &machine{t: t, dir: dir, temp: dir + "/temp", cache: dir + "/cache"}
 
 	python := gradertest.ReadTree(t, "../../languages/python/solution")

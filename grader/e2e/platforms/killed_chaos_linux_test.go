@@ -29,7 +29,7 @@ func TestKilledAndContinued(t *testing.T) {
 	gradertest.ReadTree(t, gradertest.Solution(t, gradertest.Descending)).Write(t, dir+"/class/bob")
 	gradertest.ReadTree(t, "testdata/course").Write(t, dir+"/features")
 
-	temporary := openTempDir(t) // every process of the class has it in its arguments
+	temporary := gradertest.OpenTempDir(t, nil) // every process of the class has it in its arguments
 	grader := func(args string) *exec.Cmd {
 		cmd := exec.Command("/proc/self/exe", strings.Fields(args+" --features features")...)
 		cmd.Dir = dir
@@ -52,20 +52,6 @@ func TestKilledAndContinued(t *testing.T) {
 	if diff := cmp.Diff(alone, inClass, cmpopts.IgnoreUnexported(trace.Visit{}, trace.Line{})); diff != "" {
 		t.Errorf("(-alone +in the class):\n%s", diff)
 	}
-}
-
-// openTempDir returns a temporary folder that the users of submissions can enter.
-func openTempDir(t *testing.T) string {
-	dir, err := os.MkdirTemp("", "muster-killed-")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { os.RemoveAll(dir) })
-
-	if err := os.Chmod(dir, 0o755); err != nil {
-		t.Fatal(err)
-	}
-	return dir
 }
 
 func killAfterFirstResult(t *testing.T, cmd *exec.Cmd) {

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"testing"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 )
 
@@ -53,13 +54,15 @@ func TestLinkIsExplained(t *testing.T) {
 
 // Building does not change the submission, and Close removes the scratch folder.
 func TestBuildLeavesNothing(t *testing.T) {
-	temp := t.TempDir()
-	t.Setenv("TMPDIR", temp)
 	dir := buildCase{files: map[string]string{"go.mod": "module m\n"}}.write(t)
+	broken := buildCase{files: map[string]string{"main.go": "}"}}.write(t)
+	temp := gradertest.OpenTempDir(t, nil)
+	t.Setenv("TMPDIR", temp)
+
 	wantBuild(t, dir, "", "")
-	wantBuild(t, buildCase{files: map[string]string{"main.go": "}"}}.write(t), noCompile, "")
-	left, _ := filepath.Glob(temp + "/*")
-	mine, _ := filepath.Glob(dir + "/*")
+	wantBuild(t, broken, noCompile, "")
+	left, _ := os.ReadDir(temp)
+	mine, _ := os.ReadDir(dir)
 	if len(left) != 0 || len(mine) != 2 {
 		t.Errorf("left in the scratch place: %v; in the submission: %v", left, mine)
 	}

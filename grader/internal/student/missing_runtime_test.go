@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/student/sandbox"
 )
 
@@ -75,21 +76,13 @@ func TestMissingLanguage(t *testing.T) {
 func TestUnusableRuntime(t *testing.T) {
 	for _, c := range []struct{ file, command, script, want string }{
 		{"main.py", "python3", "echo See the Store >&2; exit 1", "(See the Store).\nInstall Python 3.8 or later."},
-		{"main.js", "node", `[ $1 = --version ] && echo v16.2.0 || echo $0`,
+		{"main.js", "node", `[ $1 = --version ] && echo v16.2.0 || printf '%s\n' "$0"`,
 			"16.2.0, which is too old.\nInstall Node 18 or later."},
 		{"Main.java", "javac", "echo no release 17 >&2; exit 2", "(no release 17).\nInstall JDK 17 or later."},
 	} {
-		bin := t.TempDir()
-		err := errors.Join( // The program may run as another user.
-			os.WriteFile(filepath.Join(bin, c.command), []byte("#!/bin/sh\n"+c.script+"\n"), 0o755),
-			os.Chmod(filepath.Dir(bin), 0o755),
-		)
-		if err != nil {
-			t.Fatal(err)
-		}
-
+		bin := gradertest.OpenTempDir(t, gradertest.Tree{c.command: "#!/bin/sh\n" + c.script + "\n"})
 		t.Setenv("PATH", bin)
-		_, err = Build(t.Context(), scripts(t, map[string]string{c.file: "x"}), DefaultLimits())
+		_, err := Build(t.Context(), scripts(t, map[string]string{c.file: "x"}), DefaultLimits())
 		if !strings.HasSuffix(message(err), c.want) {
 			t.Errorf("%s: got %v, want %q", c.command, err, c.want)
 		}
@@ -97,16 +90,12 @@ func TestUnusableRuntime(t *testing.T) {
 }
 
 func TestRuntimeThatWasPassedOver(t *testing.T) {
-	bin := t.TempDir()
-	err := errors.Join( // The program may run as another user.
-		os.WriteFile(filepath.Join(bin, "node"), []byte("#!/bin/sh\necho no such version >&2; exit 1\n"), 0o755),
-		os.WriteFile(filepath.Join(bin, "nodejs"),
-			[]byte("#!/bin/sh\ncase $1 in --print) echo $0;; --version) echo v20.0.0;; *) exit 1;; esac\n"), 0o755),
-		os.Chmod(filepath.Dir(bin), 0o755),
-	)
-	if err != nil {
-		t.Fatal(err)
-	}
+	bin := gradertest.OpenTempDir(t, gradertest.Tree{
+		"node": "#!/bin/sh\necho no such version >&2; exit 1\n",
+		"nodejs": `#!/bin/sh
+case $1 in --print) printf '%s\n' "$0";; --version) echo v20.0.0;; *) exit 1;; esac
+`,
+	})
 
 	t.Setenv("PATH", bin)
 	program, err := Build(t.Context(), scripts(t, map[string]string{"main.js": "x"}), DefaultLimits())
@@ -152,20 +141,14 @@ func TestJavaOfTheSameJDK(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			root, err := filepath.EvalSymlinks(t.TempDir())
-			err = errors.Join(err, os.Chmod(filepath.Dir(root), 0o755)) // The program may run as another user.
+			files := gradertest.Tree{}
 			for _, script := range c.scripts {
-				file := filepath.Join(root, script)
-				err = errors.Join(err, os.MkdirAll(filepath.Dir(file), 0o755),
-					os.WriteFile(file, []byte("#!/bin/sh\necho javac 17.0.1\n"), 0o755))
+				files[script] = "#!/bin/sh\necho javac 17.0.1\n"
 			}
 			for link, target := range c.links {
-				file := filepath.Join(root, link)
-				err = errors.Join(err, os.MkdirAll(filepath.Dir(file), 0o755), os.Symlink(target, file))
+				files[link+"@"] = target
 			}
-			if err != nil {
-				t.Fatal(err)
-			}
+			root := gradertest.OpenTempDir(t, files)
 
 			t.Setenv("PATH", filepath.Join(root, "bin"))
 			p, err := Build(t.Context(), scripts(t, map[string]string{"Main.java": "x"}), DefaultLimits())

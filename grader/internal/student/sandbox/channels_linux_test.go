@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"muster/grader/internal/gradertest"
 )
 
 // channelsArgument makes the test binary a program that calls printChannels.
@@ -63,14 +65,7 @@ func seesOwnLocks(name string) (bool, error) {
 
 // Above the portable level, locking succeeds, so that libraries work, but nobody can see a lock.
 func TestProgramsCannotSignalEachOther(t *testing.T) {
-	self, err := os.ReadFile("/proc/self/exe")
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := home{"program": ""}.create(t)
-	if err := os.WriteFile(dir+"/program", self, 0o755); err != nil {
-		t.Fatal(err)
-	}
+	dir := gradertest.OpenTempDir(t, gradertest.Tree{"program": gradertest.ReadFile(t, "/proc/self/exe")})
 
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
 		scratch := newScratch(t)

@@ -5,6 +5,9 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/text"
 )
 
 // On NixOS, the commands on the PATH are links to links into a store.
@@ -13,12 +16,12 @@ func TestTrialFindsTrueOutsideTheSystem(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	dir := home{
+	dir := gradertest.OpenTempDir(t, gradertest.Tree{
 		"system/bin/true@":         "../../profile/bin/true",
-		"profile/bin/true@":        "$HOME/store/coreutils/bin/true",
-		"opt/tools/bin/true@":      "$HOME/store/coreutils/bin/true",
-		"store/coreutils/bin/true": "#!/bin/sh\nexec " + real + "\n",
-	}.create(t)
+		"profile/bin/true@":        "$DIR/store/coreutils/bin/true",
+		"opt/tools/bin/true@":      "$DIR/store/coreutils/bin/true",
+		"store/coreutils/bin/true": "#!/bin/sh\nexec " + text.QuoteShell(real) + "\n",
+	})
 	repeatSystemPathsBelow(t, dir)
 
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
@@ -36,7 +39,8 @@ func TestTrialSaysWhyBubblewrapFails(t *testing.T) {
 		"bwrap: Unknown option --size":                    "version 0.7 or later, which conda-forge has",
 		"bwrap: No permissions to create a new namespace": "No permissions to create a new namespace",
 	} {
-		dir := home{"bwrap": "#!/bin/sh\necho '" + message + "' >&2\nexit 1\n"}.create(t)
+		script := "#!/bin/sh\necho '" + message + "' >&2\nexit 1\n"
+		dir := gradertest.OpenTempDir(t, gradertest.Tree{"bwrap": script})
 		t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 
 		box, err := Find(Portable)

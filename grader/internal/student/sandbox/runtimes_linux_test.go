@@ -7,43 +7,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"muster/grader/internal/gradertest"
 )
-
-// A home is a folder with files and links, whose names end with @.
-type home map[string]string
-
-// create writes the files and links below a new home, and returns its path. $HOME
-// in a file or link is that path.
-func (h home) create(t *testing.T) string {
-	t.Helper()
-	dir, err := os.MkdirTemp("", "home-")
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	t.Cleanup(func() { os.RemoveAll(dir) })
-	if err := os.Chmod(dir, 0o755); err != nil {
-		t.Fatal(err)
-	}
-
-	for name, text := range h {
-		text = strings.ReplaceAll(text, "$HOME", dir)
-		name, isLink := strings.CutSuffix(filepath.Join(dir, name), "@")
-		if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if isLink {
-			err = os.Symlink(text, name)
-		} else {
-			err = os.WriteFile(name, []byte(text), 0o755)
-		}
-
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	return dir
-}
 
 // Each of these has the layout of a version manager, with scripts for its
 // programs. A runtime reads a file beside its own, as real ones read libraries.
@@ -52,24 +18,25 @@ func TestRuntimesInHome(t *testing.T) {
 		"read -r word < \"$(dirname \"$(readlink -f \"$0\")\")/../lib/word\" && echo \"$word\"\n"
 	for _, c := range []struct {
 		name  string
-		files home
+		files gradertest.Tree
 		path  string   // the folder on the PATH
 		env   []string // besides
 	}{
 		{
 			name: "pyenv",
-			files: home{
-				".pyenv/shims/runtime":                 "#!/bin/sh\nexec \"$HOME/.pyenv/libexec/pyenv\"\n",
-				".pyenv/libexec/pyenv":                 "#!/bin/sh\nexec \"$HOME/.pyenv/versions/3.12/bin/runtime\"\n",
+			files: gradertest.Tree{
+				".pyenv/shims/runtime":                 "#!/bin/sh\nexec \"$PYENV_ROOT/libexec/pyenv\"\n",
+				".pyenv/libexec/pyenv":                 "#!/bin/sh\nexec \"$PYENV_ROOT/versions/3.12/bin/runtime\"\n",
 				".pyenv/versions/3.12/bin/runtime@":    "runtime3.12",
 				".pyenv/versions/3.12/bin/runtime3.12": runtime,
 				".pyenv/versions/3.12/lib/word":        "runs\n",
 			},
 			path: ".pyenv/shims",
+			env:  []string{"PYENV_ROOT=$DIR/.pyenv"},
 		},
 		{
 			name: "nvm",
-			files: home{
+			files: gradertest.Tree{
 				".nvm/versions/node/v20/bin/runtime": runtime,
 				".nvm/versions/node/v20/lib/word":    "runs\n",
 			},
@@ -77,8 +44,8 @@ func TestRuntimesInHome(t *testing.T) {
 		},
 		{
 			name: "fnm",
-			files: home{
-				".local/state/fnm_multishells/12_34@":                         "$HOME/.local/share/fnm/aliases/default",
+			files: gradertest.Tree{
+				".local/state/fnm_multishells/12_34@":                         "$DIR/.local/share/fnm/aliases/default",
 				".local/share/fnm/aliases/default@":                           "../node-versions/v20/installation",
 				".local/share/fnm/node-versions/v20/installation/bin/runtime": runtime,
 				".local/share/fnm/node-versions/v20/installation/lib/word":    "runs\n",
@@ -87,7 +54,7 @@ func TestRuntimesInHome(t *testing.T) {
 		},
 		{
 			name: "rustup",
-			files: home{
+			files: gradertest.Tree{
 				".cargo/bin/runtime@": "rustup",
 				".cargo/bin/rustup":   "#!/bin/sh\nexec \"$RUSTUP_HOME/toolchains/stable/bin/runtime\"\n",
 
@@ -95,22 +62,22 @@ func TestRuntimesInHome(t *testing.T) {
 				".rustup/toolchains/stable/lib/word":    "runs\n",
 			},
 			path: ".cargo/bin",
-			env:  []string{"RUSTUP_HOME=$HOME/.rustup", "CARGO_HOME=$HOME/.cargo"},
+			env:  []string{"RUSTUP_HOME=$DIR/.rustup", "CARGO_HOME=$DIR/.cargo"},
 		},
 		{
 			name: "sdkman",
-			files: home{
+			files: gradertest.Tree{
 				".sdkman/candidates/java/current@":           "21-tem",
 				".sdkman/candidates/java/21-tem/bin/runtime": runtime,
 				".sdkman/candidates/java/21-tem/lib/word":    "runs\n",
 			},
 			path: ".sdkman/candidates/java/current/bin",
-			env:  []string{"JAVA_HOME=$HOME/.sdkman/candidates/java/current"},
+			env:  []string{"JAVA_HOME=$DIR/.sdkman/candidates/java/current"},
 		},
 		{
 			name: "uv",
-			files: home{
-				".local/bin/runtime@":                     "$HOME/.local/share/uv/python/3.12/bin/runtime",
+			files: gradertest.Tree{
+				".local/bin/runtime@":                     "$DIR/.local/share/uv/python/3.12/bin/runtime",
 				".local/share/uv/python/3.12/bin/runtime": runtime,
 				".local/share/uv/python/3.12/lib/word":    "runs\n",
 			},
@@ -118,7 +85,7 @@ func TestRuntimesInHome(t *testing.T) {
 		},
 		{
 			name: "links in the home itself",
-			files: home{
+			files: gradertest.Tree{
 				"bin/runtime@":                "../current/node/bin/runtime",
 				"current@":                    "tools@2",
 				"tools@2@":                    "disk/tools",
@@ -137,16 +104,16 @@ func TestRuntimesInHome(t *testing.T) {
 				c.files[name] = "the answers"
 			}
 
-			dir := c.files.create(t)
+			dir := gradertest.OpenTempDir(t, c.files)
 			t.Setenv("HOME", dir)
 			env := []string{"PATH=/usr/bin:/bin:" + filepath.Join(dir, c.path)}
 			for _, variable := range c.env {
-				env = append(env, strings.ReplaceAll(variable, "$HOME", dir))
+				env = append(env, strings.ReplaceAll(variable, "$DIR", dir))
 			}
 
 			atEachLevel(t, func(t *testing.T, sandbox *Sandbox) {
-				script := "runtime; cd " + dir + " && cat " + strings.Join(secrets, " ") + " 2>/dev/null; true"
-				p := Spec{Argv: []string{"/bin/sh", "-c", script}, Temp: t.TempDir(), Env: env}
+				script := `runtime; cd "$0" && cat ` + strings.Join(secrets, " ") + " 2>/dev/null; true"
+				p := Spec{Argv: []string{"/bin/sh", "-c", script, dir}, Temp: t.TempDir(), Env: env}
 				out, err := output(sandbox.Command(p, DefaultLimits()))
 				if err != nil || !strings.HasPrefix(out, "runs\n") {
 					t.Errorf("%v: %s", err, out)
@@ -159,11 +126,17 @@ func TestRuntimesInHome(t *testing.T) {
 	}
 }
 
-// readableOf returns the words in those of the files that a program with this PATH can read.
-func readableOf(t *testing.T, box *Sandbox, path string, files ...string) []string {
+// readableOf returns the words in those of the files that a program with this PATH can read. The files
+// are patterns of the shell, relative to dir.
+func readableOf(t *testing.T, box *Sandbox, path, dir string, files ...string) []string {
 	t.Helper()
-	script := "cat " + strings.Join(files, " ") + " 2>/dev/null; true"
-	p := Spec{Argv: []string{"/bin/sh", "-c", script}, Temp: t.TempDir(), Env: []string{"PATH=/usr/bin:/bin:" + path}}
+	script := "cat"
+	for _, file := range files {
+		script += ` "$0"/` + file
+	}
+	script += " 2>/dev/null; true"
+	p := Spec{Argv: []string{"/bin/sh", "-c", script, dir}, Env: []string{"PATH=/usr/bin:/bin:" + path},
+		Temp: t.TempDir()}
 
 	out, err := output(box.Command(p, DefaultLimits()))
 	if err != nil {
@@ -182,7 +155,7 @@ func atConfiningLevels(t *testing.T, test func(t *testing.T, box *Sandbox)) {
 }
 
 func TestHomeStaysClosedBehindALink(t *testing.T) {
-	dir := home{
+	dir := gradertest.OpenTempDir(t, gradertest.Tree{
 		"server/ann/bin/runtime": "runtime\n",
 		"server/ann/lib/library": "library\n",
 		"server/ann/.ssh/key":    "key\n",
@@ -191,7 +164,7 @@ func TestHomeStaysClosedBehindALink(t *testing.T) {
 		"server/lib/library":     "",
 		"home/ann@":              "../server/ann",
 		"mount@":                 "server",
-	}.create(t)
+	})
 
 	for name, c := range map[string]struct{ home, path string }{
 		"HOME is a link":                  {home: "home/ann", path: "server/ann/bin"},
@@ -206,12 +179,13 @@ func TestHomeStaysClosedBehindALink(t *testing.T) {
 			t.Setenv("HOME", filepath.Join(dir, c.home))
 			path := dir + "/" + strings.ReplaceAll(c.path, ":", ":"+dir+"/")
 			files := []string{
-				dir + "/server/ann/bin/runtime", dir + "/server/ann/lib/library",
-				dir + "/server/ann/.ssh/key", dir + "/home/ann/.ssh/key", dir + "/mount/ann/.ssh/key",
+				"server/ann/bin/runtime", "server/ann/lib/library",
+				"server/ann/.ssh/key", "home/ann/.ssh/key", "mount/ann/.ssh/key",
 			}
 
 			atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
-				if got := readableOf(t, box, path, files...); !slices.Equal(got, []string{"runtime", "library"}) {
+				got := readableOf(t, box, path, dir, files...)
+				if !slices.Equal(got, []string{"runtime", "library"}) {
 					t.Errorf("the program can read %q, want only the runtime and its library", got)
 				}
 			})
@@ -229,25 +203,25 @@ func repeatSystemPathsBelow(t *testing.T, root string) {
 }
 
 func TestRedHatSettingsAreReadableButKeysAreNot(t *testing.T) {
-	root := home{
+	root := gradertest.OpenTempDir(t, gradertest.Tree{
 		"etc/ssl/openssl.cnf@":                             "../pki/tls/openssl.cnf",
 		"etc/pki/tls/openssl.cnf":                          "openssl\n",
 		"etc/pki/tls/openssl.d/provider.conf":              "provider\n",
 		"etc/crypto-policies/back-ends/java.config":        "java\n",
-		"etc/crypto-policies/back-ends/opensslcnf.config@": "$HOME/usr/share/crypto-policies/opensslcnf.txt",
+		"etc/crypto-policies/back-ends/opensslcnf.config@": "$DIR/usr/share/crypto-policies/opensslcnf.txt",
 		"usr/share/crypto-policies/opensslcnf.txt":         "policy\n",
 		"etc/pki/tls/private/server.key":                   "key\n",
 		"etc/pki/entitlement/key.pem":                      "key\n",
-	}.create(t)
+	})
 	repeatSystemPathsBelow(t, root)
 
 	atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
-		got := readableOf(t, box, "",
-			root+"/etc/ssl/openssl.cnf",
-			root+"/etc/pki/tls/openssl.d/*",
-			root+"/etc/crypto-policies/back-ends/*",
-			root+"/etc/pki/tls/private/server.key",
-			root+"/etc/pki/entitlement/key.pem")
+		got := readableOf(t, box, "", root,
+			"etc/ssl/openssl.cnf",
+			"etc/pki/tls/openssl.d/*",
+			"etc/crypto-policies/back-ends/*",
+			"etc/pki/tls/private/server.key",
+			"etc/pki/entitlement/key.pem")
 		if want := []string{"openssl", "provider", "java", "policy"}; !slices.Equal(got, want) {
 			t.Errorf("the program can read %q, want %q", got, want)
 		}
@@ -258,11 +232,11 @@ func TestRedHatSettingsAreReadableButKeysAreNot(t *testing.T) {
 func TestFilesOnThePathCostNoCalls(t *testing.T) {
 	const files = 500
 
-	folder := home{"runtime@": "/elsewhere/runtime"}
+	folder := gradertest.Tree{"runtime@": "/elsewhere/runtime"}
 	for i := range files {
 		folder[fmt.Sprint(i, ".dll")] = ""
 	}
-	dir := folder.create(t)
+	dir := gradertest.OpenTempDir(t, folder)
 
 	listing := testing.AllocsPerRun(5, func() { _, _ = os.ReadDir(dir) })
 	following := testing.AllocsPerRun(5, func() { linkedFrom(dir) })
@@ -276,9 +250,11 @@ func TestFilesOnThePathCostNoCalls(t *testing.T) {
 
 func TestFolderOnThePathIsReadOnceUntilRefresh(t *testing.T) {
 	atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
-		dir := home{"tools/first@": "../first", "first": "first\n", "second": "second\n"}.create(t)
+		dir := gradertest.OpenTempDir(t, gradertest.Tree{
+			"tools/first@": "../first", "first": "first\n", "second": "second\n",
+		})
 		expect := func(when string, want ...string) {
-			if got := readableOf(t, box, dir+"/tools", dir+"/first", dir+"/second"); !slices.Equal(got, want) {
+			if got := readableOf(t, box, dir+"/tools", dir, "first", "second"); !slices.Equal(got, want) {
 				t.Errorf("%s, the program can read %q, want %q", when, got, want)
 			}
 		}
@@ -295,18 +271,18 @@ func TestFolderOnThePathIsReadOnceUntilRefresh(t *testing.T) {
 
 // On a server with a small root disk, /home may be a link to /opt/home.
 func TestSystemFolderStaysOpenAroundAHome(t *testing.T) {
-	root := home{
+	root := gradertest.OpenTempDir(t, gradertest.Tree{
 		"opt/jdk/library":          "library\n",
 		"opt/home/ann/bin/runtime": "runtime\n",
 		"opt/home/ann/.ssh/key":    "key\n",
 		"home@":                    "opt/home",
-	}.create(t)
+	})
 	repeatSystemPathsBelow(t, root)
 	t.Setenv("HOME", root+"/home/ann")
 
 	atConfiningLevels(t, func(t *testing.T, box *Sandbox) {
-		got := readableOf(t, box, root+"/home/ann/bin",
-			root+"/opt/jdk/library", root+"/opt/home/ann/bin/runtime", root+"/opt/home/ann/.ssh/key")
+		got := readableOf(t, box, root+"/home/ann/bin", root,
+			"opt/jdk/library", "opt/home/ann/bin/runtime", "opt/home/ann/.ssh/key")
 		if want := []string{"library", "runtime"}; !slices.Equal(got, want) {
 			t.Errorf("the program can read %q, want %q", got, want)
 		}

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"muster/grader/internal/text"
 )
 
 // atEachLevel runs a test at every level that this machine has.
@@ -76,7 +78,8 @@ func TestLevels(t *testing.T) {
 	}
 
 	atEachLevel(t, func(t *testing.T, c *Sandbox) {
-		script := "echo works; cat " + secret + "; (echo mine > " + outside + "/x) && echo wrote; true"
+		script := fmt.Sprintf("echo works; cat %s; (echo mine > %s/x) && echo wrote; true",
+			text.QuoteShell(secret), text.QuoteShell(outside))
 		out, err := output(newScript(t, c, script, DefaultLimits()))
 		if err != nil || !strings.HasPrefix(out, "works\n") {
 			t.Errorf("the script does not work: %v\n%s", err, out)

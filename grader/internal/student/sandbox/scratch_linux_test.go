@@ -2,13 +2,14 @@ package sandbox
 
 import (
 	"encoding/binary"
-	"errors"
 	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"syscall"
 	"testing"
+
+	"muster/grader/internal/gradertest"
 )
 
 func TestProgramsRunBelowAPrivateTemporaryFolder(t *testing.T) {
@@ -58,8 +59,8 @@ func TestScratchInheritsNoACL(t *testing.T) {
 
 // shareTemporaryFolder sets TMPDIR to a new setgid folder that everybody can enter, and returns it.
 func shareTemporaryFolder(t *testing.T) string {
-	dir := t.TempDir()
-	if err := errors.Join(os.Chmod(filepath.Dir(dir), 0o755), os.Chmod(dir, 0o755|fs.ModeSetgid)); err != nil {
+	dir := gradertest.OpenTempDir(t, nil)
+	if err := os.Chmod(dir, 0o755|fs.ModeSetgid); err != nil {
 		t.Fatal(err)
 	}
 	t.Setenv("TMPDIR", dir)

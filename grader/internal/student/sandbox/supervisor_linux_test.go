@@ -4,10 +4,11 @@ import (
 	"errors"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"syscall"
 	"testing"
 	"time"
+
+	"muster/grader/internal/gradertest"
 )
 
 // A sandboxed program does not disturb other children of the grader.
@@ -87,10 +88,7 @@ func TestForkChain(t *testing.T) {
 // Nothing is left of a grader that is killed: no process and no folder.
 func TestKilledGrader(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, c *Sandbox) {
-		temp := t.TempDir()
-		for dir := temp; dir != os.TempDir(); dir = filepath.Dir(dir) {
-			os.Chmod(dir, 0o755) // the program's user passes through
-		}
+		temp := gradertest.OpenTempDir(t, nil)
 
 		seconds := uniqueSeconds()
 		program := "sleep " + seconds + ".1"

@@ -2,9 +2,10 @@ package sandbox
 
 import (
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
+
+	"muster/grader/internal/gradertest"
 )
 
 // Each process finds the program's files, can write beside them, and leaves nothing for the next.
@@ -13,14 +14,10 @@ func TestWorkspace(t *testing.T) {
 	const script = `ls; cat data; echo changed > data; mkdir logs; echo x > logs/x; mv logs/x x; chmod 600 x &&
 		echo x > "$HOME/x" && mktemp > /dev/null && echo wrote > /dev/stderr &&
 		mkdir -m 300 closed && echo x > closed/x`
+	dir := gradertest.OpenTempDir(t, gradertest.Tree{"data": "original\n"})
 
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
 		scratch := newScratch(t)
-		dir := filepath.Join(scratch.Dir, WorkFolder)
-		if err := os.CopyFS(dir, os.DirFS(home{"data": "original\n"}.create(t))); err != nil {
-			t.Fatal(err)
-		}
-
 		p := Spec{Argv: []string{"/bin/sh", "-c", script}, Env: []string{"PATH=/usr/bin:/bin"},
 			Dir: dir, Temp: scratch.Dir, UID: scratch.UID}
 		for range 2 {
@@ -28,7 +25,7 @@ func TestWorkspace(t *testing.T) {
 				t.Errorf("got %q, %v", out, err)
 			}
 		}
-		if left, _ := os.ReadDir(scratch.Dir); len(left) != 1 {
+		if left, _ := os.ReadDir(scratch.Dir); len(left) != 0 {
 			t.Errorf("the scratch folder has %v", left)
 		}
 	})
@@ -61,11 +58,11 @@ func TestDiskLimit(t *testing.T) {
 
 // Secrets stay closed even below a folder of PATH, and what lies beside them stays open.
 func TestHide(t *testing.T) {
-	dir := home{
+	dir := gradertest.OpenTempDir(t, gradertest.Tree{
 		"tools/bin/grader": "SECRET", "tools/bin/runtime": "open", "tools/bin/link@": "grader",
 		"tools/lib/word": "open", "tools/share/course/a.feature": "SECRET", "tools/share/manual": "open",
 		"tools/current@": "share/course", "alias@": "tools",
-	}.create(t)
+	})
 
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
 		box.Hide(dir+"/alias/bin/grader", dir+"/tools/share/course", dir+"/tools/share/course/a.feature", dir+"/none")
@@ -74,11 +71,11 @@ func TestHide(t *testing.T) {
 		}
 
 		scratch := newScratch(t)
-		script := "for top in " + dir + "/tools " + dir + `/alias; do cd $top
+		const script = `for top in "$0/tools" "$0/alias"; do cd "$top"
 			cat bin/grader bin/runtime bin/link lib/word share/course/a.feature share/manual current/a.feature
 			done 2>/dev/null`
-		p := Spec{Argv: []string{"/bin/sh", "-c", script}, Env: []string{"PATH=/usr/bin:/bin:" + dir + "/alias/bin"},
-			Temp: scratch.Dir, UID: scratch.UID}
+		p := Spec{Argv: []string{"/bin/sh", "-c", script, dir}, Temp: scratch.Dir, UID: scratch.UID,
+			Env: []string{"PATH=/usr/bin:/bin:" + dir + "/alias/bin"}}
 		if out, _ := output(box.Command(p, DefaultLimits())); out != strings.Repeat("open", 6) {
 			t.Errorf("the program read %q", out)
 		}
