@@ -15,16 +15,18 @@ import (
 // fakeNode takes the place of Node, and runs spies. A spy is a submission that tells a test what it can
 // read, or what it has been sent. It cannot be a Go program, since the sandbox shows those no file at all,
 // and make test may need no other language. So a spy is a shell script in a file assign.js, which begins
-// with the line "# A spy". It runs for each $request, and may set the fields of the $answer.
+// with the line "# A spy". It runs for each $request, and may set the fields of the $answer. The
+// sandbox does not pass on the transcript's $WORK, so a spy has that folder in $work.
 //
 // Like the shim of a version manager, fakeNode obeys a file .nvmrc when the grader asks for its path.
 // It neither checks a program's syntax, nor runs the recorder of traces.
 const fakeNode = `#!/bin/sh
 case "$*" in
---print*) [ ! -f .nvmrc ] || . ./.nvmrc; echo "$0" ;;
+--print*) [ ! -f .nvmrc ] || . ./.nvmrc; printf '%s\n' "$0" ;;
 --version) echo v20.0.0 ;;
 *--check* | *--expose-internals*) ;;
 *)
+	work=${0%/bin/node}
 	read -r title < assign.js
 	while IFS=:, read -r _ id request; do
 		answer='"error": "not written yet"'
@@ -49,7 +51,8 @@ func TestPortableSpies(t *testing.T) { runSpies(t, "testdata/spies/portable", sa
 
 // runSpies runs the transcripts in a folder as if the machine had no stronger sandbox than level.
 // Besides what scriptParams describes, they have $LEVEL, the test's own $PID, and the folder bin, which
-// is first on the PATH.
+// is first on the PATH. If the tests run as root, a spy has a user of its own, for whom each transcript
+// opens its files with chmod.
 func runSpies(t *testing.T, dir string, level sandbox.Level) {
 	t.Parallel()
 	if _, err := sandbox.At(level); err != nil {
@@ -65,7 +68,7 @@ func runSpies(t *testing.T, dir string, level sandbox.Level) {
 	}
 
 	params := scriptParams(t, dir, gradertest.Course())
-	params.WorkdirRoot = spyTempDir(t)
+	params.WorkdirRoot = gradertest.OpenTempDir(t, nil)
 	setUp := params.Setup
 	params.Setup = func(env *testscript.Env) error {
 		err := setUp(env)
@@ -75,23 +78,4 @@ func runSpies(t *testing.T, dir string, level sandbox.Level) {
 		return err
 	}
 	testscript.Run(t, params)
-}
-
-// spyTempDir is like t.TempDir, but a spy can enter the folder even if the tests run as root. It then has
-// a user of its own, for whom each transcript also opens its files with chmod.
-func spyTempDir(t *testing.T) string {
-	if os.Getuid() != 0 {
-		return t.TempDir()
-	}
-
-	// Root's own temporary folder may be closed to others. A scratch folder lies in one that is open.
-	scratch := must(sandbox.NewScratch())
-	defer scratch.Close()
-
-	dir := must(os.MkdirTemp(filepath.Dir(scratch.Dir), "spies-"))
-	t.Cleanup(func() { os.RemoveAll(dir) })
-	if err := os.Chmod(dir, 0o755); err != nil {
-		t.Fatal(err)
-	}
-	return dir
 }
