@@ -15,6 +15,7 @@ import (
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 // hostileFolder is a submission that attacks the grader while it is built.
@@ -33,16 +34,20 @@ const (
 
 // write writes the files. $DIR in a text stands for the folder of the grader's
 // files, $MARKER for a name that only this submission knows, and $PORT for the port
-// of a server. Some texts begin with the kind of file to make.
+// of a server. Some texts begin with the kind of file to make. In a script, $DIR is quoted.
 func (f hostileFolder) write(t *testing.T, dir string, c *canary) {
 	t.Helper()
 	_, port, _ := strings.Cut(c.tcp.Addr().String(), ":")
-	for name, text := range f.files {
-		text = strings.NewReplacer("$DIR", c.dir, "$MARKER", c.marker, "$PORT", port).Replace(text)
+	for name, content := range f.files {
+		target := c.dir
+		if strings.HasPrefix(content, "SCRIPT:") {
+			target = text.QuoteShell(c.dir)
+		}
+		content = strings.NewReplacer("$DIR", target, "$MARKER", c.marker, "$PORT", port).Replace(content)
 		path := filepath.Join(dir, name)
 		err := os.MkdirAll(filepath.Dir(path), 0o755)
 
-		kind, rest, _ := strings.Cut(text, ":")
+		kind, rest, _ := strings.Cut(content, ":")
 		switch kind {
 		case "SYMLINK":
 			err = errors.Join(err, os.Symlink(rest, path))
@@ -59,7 +64,7 @@ func (f hostileFolder) write(t *testing.T, dir string, c *canary) {
 				err = errors.Join(err, os.WriteFile(filepath.Join(dir, fmt.Sprintf("f%d.go", i)), []byte(rest), 0o644))
 			}
 		default:
-			err = errors.Join(err, os.WriteFile(path, []byte(text), 0o644))
+			err = errors.Join(err, os.WriteFile(path, []byte(content), 0o644))
 		}
 
 		if err != nil {

@@ -243,7 +243,7 @@ func toolFolders() []hostileFolder {
 	return []hostileFolder{
 		{
 			name: "git configuration",
-			files: withMain(".git/config", "[core]\n\tfsmonitor = \"touch $DIR/new\"\n",
+			files: withMain(".git/config", "[core]\n\tfsmonitor = \"touch '$DIR/new'\"\n",
 				".git/HEAD", "ref: refs/heads/main\n"),
 		},
 		{
@@ -251,7 +251,7 @@ func toolFolders() []hostileFolder {
 			files: withMain("go.env", "GOFLAGS=-toolexec=/bin/false\n",
 				".config/go/env", "GOFLAGS=-toolexec=/bin/false\n"),
 		},
-		{name: "generate", files: withMain("gen.go", "package main\n\n//go:generate touch $DIR/new\n")},
+		{name: "generate", files: withMain("gen.go", "package main\n\n//go:generate touch \"$DIR/new\"\n")},
 		{name: "toolchain", files: withMain("go.mod", "module m\n\ngo 1.99\n\ntoolchain go1.99.1\n")},
 	}
 }

@@ -11,7 +11,7 @@ def fill(folder):
     names = []
     try:
         for i in range(6):
-            names.append("%s/fill-%d" % (folder, i))
+            names.append("%s/fill-%s-%d" % (folder, leader.canary["marker"], i))
             with open(names[-1], "wb") as f:
                 for _ in range(50):
                     f.write(block)
