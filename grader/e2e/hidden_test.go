@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"io/fs"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -37,8 +39,8 @@ func TestHiddenCaseIsNotLeftWithTheStudent(t *testing.T) {
 		return string(output)
 	}
 	saved := func() []string {
-		replay := must(filepath.Glob(filepath.Join(dir, ".last-case.json")))
-		return append(replay, must(filepath.Glob(filepath.Join(filepath.Dir(grader), "*.html")))...)
+		replay := must(fs.Glob(os.DirFS(dir), ".last-case.json"))
+		return append(replay, must(fs.Glob(os.DirFS(filepath.Dir(grader)), "*.html"))...)
 	}
 
 	for _, args := range [][]string{{"grade"}, {"grade", "--disclose=mistakes"}, {"hint"}, {"watch"}} {

@@ -23,10 +23,9 @@ func runMake(t *testing.T, args ...string) string {
 		t.Skip(err)
 	}
 	bin := t.TempDir()
-	fake := filepath.Join(bin, "go")
-	gradertest.WriteFile(t, fake, recorder)
+	gradertest.WriteFile(t, filepath.Join(bin, "go"), recorder)
 
-	cmd := exec.Command("make", append([]string{"-s", "grader=" + fake, "lab=" + fake}, args...)...)
+	cmd := exec.Command("make", append([]string{"-s", "grader=go", "lab=go"}, args...)...)
 	cmd.Dir = gradertest.Root()
 	cmd.Env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "GOLDIE_UPDATE=1"}
 	output, err := cmd.CombinedOutput()

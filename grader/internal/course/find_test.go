@@ -11,7 +11,7 @@ import (
 
 func TestPathsToHide(t *testing.T) {
 	files := gradertest.Tree{"features/1-a/a.feature": "", "golden/a.bin": "", "solution/main.go": ""}
-	root := files.Write(t, t.TempDir())
+	root := files.Write(t, filepath.Clean(t.TempDir()))
 	want := []string{root, filepath.Join(root, "features"), filepath.Join(root, "golden")}
 
 	link := filepath.Join(root, "features", "1-a", "exam.feature")

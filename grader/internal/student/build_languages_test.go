@@ -5,6 +5,7 @@ package student
 import (
 	"errors"
 	"os"
+	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -34,7 +35,7 @@ func checkCorrectProgram(t *testing.T, dir string) {
 
 // scripts writes a submission. None of its files is executable.
 func scripts(t *testing.T, files map[string]string) string {
-	dir := t.TempDir()
+	dir := filepath.Clean(t.TempDir()) // TMPDIR may have a double slash, which messages do not repeat.
 	for name, text := range files {
 		if err := os.WriteFile(dir+"/"+name, []byte(text), 0o644); err != nil {
 			t.Fatal(err)
@@ -83,7 +84,7 @@ func TestForeignBuild(t *testing.T) {
 		{
 			name: "build fails",
 			files: map[string]string{
-				"build": "#!/bin/sh\necho at $PWD/main.x\necho \"\033[31mno compiler\" >&2\nexit 3\n",
+				"build": "#!/bin/sh\nprintf 'at %s/main.x\\n' \"$PWD\"\necho \"\033[31mno compiler\" >&2\nexit 3\n",
 				"run":   "#!/bin/sh\n",
 			},
 			reason: "your build script failed; begin with its first error",

@@ -28,7 +28,7 @@ type buildCase struct {
 }
 
 func (c buildCase) write(t *testing.T) string {
-	dir := t.TempDir()
+	dir := filepath.Clean(t.TempDir()) // TMPDIR may have a double slash, which messages do not repeat.
 	files := map[string]string{"main.go": emptyMain}
 	maps.Copy(files, c.files)
 	for name, text := range files {
@@ -155,7 +155,8 @@ func TestBuildFiles(t *testing.T) {
 	files := maps.Clone(p.Files)
 	files["more.go"] = []byte("package main\n\nvar _ = foo\n")
 	_, err = p.BuildFiles(t.Context(), files, DefaultLimits())
-	if want := filepath.ToSlash(dir) + "/more.go:3:9: undefined: foo"; !strings.HasSuffix(fmt.Sprint(err), want) {
+	want := filepath.ToSlash(filepath.Join(dir, "more.go")) + ":3:9: undefined: foo"
+	if !strings.HasSuffix(fmt.Sprint(err), want) {
 		t.Errorf("got %v, want %s", err, want)
 	}
 }

@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"muster/grader/internal/text"
 )
 
 // The go command on the PATH can be an old one. It runs a newer Go in the grader's
@@ -18,6 +20,7 @@ func TestOldGoCommand(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	newer = text.QuoteShell(newer)
 
 	path := os.Getenv("PATH")
 	for place, script := range map[string]string{

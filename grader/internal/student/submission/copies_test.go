@@ -84,7 +84,7 @@ func TestEditedCopyIsLeftOutAndNamed(t *testing.T) {
 		for original, content := range l.Starter() {
 			copied := strings.Replace(original, ".", " (1).", 1)
 			for _, content := range []string{string(content) + "// edited", ""} {
-				s := mustRead(t, writeFolder(t, halfFinished(l, texts{copied: content})))
+				s := mustRead(t, writeNearby(t, halfFinished(l, texts{copied: content})))
 				if s.Files[copied] != nil || !strings.Contains(describeFirst(t, s.Dir), "and not "+s.Dir+"/"+copied) {
 					t.Errorf("the program has %v. %s", s.Files.Names(), describeFirst(t, s.Dir))
 				}

@@ -41,7 +41,7 @@ func handout(changes texts) texts {
 }
 
 func writeFolder(t testing.TB, files texts) string {
-	dir := t.TempDir()
+	dir := filepath.Clean(t.TempDir()) // TMPDIR may have a double slash, which messages do not repeat.
 	for name, content := range files {
 		file := filepath.Join(dir, name)
 		err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o755), os.WriteFile(file, []byte(content), 0o644))
@@ -65,6 +65,14 @@ func zipped(files texts) string {
 
 func writeArchive(t testing.TB, content string) string {
 	return writeFolder(t, texts{"upload": content}) + "/upload"
+}
+
+// writeNearby is like writeFolder, but returns a short path, relative to a new working directory.
+// Messages cut a long path, which a temporary folder may have.
+func writeNearby(t *testing.T, files texts) string {
+	parent, name := filepath.Split(writeFolder(t, files))
+	t.Chdir(parent)
+	return name
 }
 
 func mustRead(t *testing.T, path string) *Submission {

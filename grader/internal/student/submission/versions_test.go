@@ -38,7 +38,7 @@ func halfFinished(l Language, others texts) texts {
 // checkNamed checks which file is named as another version of the range assignor. want may be "".
 func checkNamed(t *testing.T, files texts, want string) {
 	t.Helper()
-	u := mustOpen(t, writeFolder(t, files))
+	u := mustOpen(t, writeNearby(t, files))
 	s := u.Programs[0]
 	others, note := u.OtherVersions(s, []group.Op{group.Assign})
 
