@@ -70,7 +70,8 @@ func inAssign(code string, imports ...string) edits {
 // as a multiple of the language's own test command with one empty test in the same folder. MB is
 // the peak memory of the largest process, which can be the compiler or the student's program.
 func BenchmarkFeedback(b *testing.B) {
-	grader := filepath.Join(b.TempDir(), "grader")
+	// Outside a folder .bin, the grader would replace the report page in the user's cache.
+	grader := filepath.Join(b.TempDir(), ".bin", "grader")
 	if output, err := exec.Command("go", "build", "-buildvcs=false", "-o", grader, "..").CombinedOutput(); err != nil {
 		b.Fatalf("%v\n%s", err, output)
 	}

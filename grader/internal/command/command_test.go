@@ -70,7 +70,9 @@ func TestOwnMemoryLimitWins(t *testing.T) {
 	for variable, want := range map[string]int64{"": softMemoryLimit, "1GiB": own} {
 		t.Setenv("GOMEMLIMIT", variable)
 		before := debug.SetMemoryLimit(own) // The runtime reads the variable only when a process starts.
-		call("grade", "--features", gradertest.Features(gradertest.Course()), t.TempDir())
+
+		// Without --quiet, the grader would replace the report page in the user's cache.
+		call("grade", "--quiet", "--features", gradertest.Features(gradertest.Course()), t.TempDir())
 		if got := debug.SetMemoryLimit(before); got != want {
 			t.Errorf("with GOMEMLIMIT=%s, the limit is %d bytes, want %d", variable, got, want)
 		}
