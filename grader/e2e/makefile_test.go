@@ -25,6 +25,7 @@ func runMake(t *testing.T, args ...string) string {
 	bin := t.TempDir()
 	gradertest.WriteFile(t, filepath.Join(bin, "go"), recorder)
 
+	// The shell finds the recorder on the PATH, so make has no path to quote.
 	cmd := exec.Command("make", append([]string{"-s", "grader=go", "lab=go"}, args...)...)
 	cmd.Dir = gradertest.Root()
 	cmd.Env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "GOLDIE_UPDATE=1"}

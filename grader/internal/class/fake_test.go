@@ -59,7 +59,12 @@ func fakeGrade(_ context.Context, dir string) (*report.Report, error) {
 	return r, nil
 }
 
-var fakeSubprocess = Subprocess{Program: os.Args[0], Args: []string{"fake-grade"}, Seed: 271828182, Timeout: time.Hour}
+var fakeSubprocess = Subprocess{
+	Program: os.Args[0],
+	Args:    []string{"fake-grade"},
+	Seed:    271828182845904523, // This seed has more digits than a random name.
+	Timeout: time.Hour,
+}
 
 // fakeGradeCommand is fakeGrade as a process, which can fail in more ways.
 func fakeGradeCommand() error {

@@ -9,7 +9,8 @@ import (
 )
 
 // OpenTempDir returns a new temporary folder with the given files, which a graded program's user can
-// read. The path is absolute and has no symbolic link in it. The folder is removed when the test ends.
+// read and execute. The path is absolute and has no symbolic link in it. The folder is removed when the
+// test ends.
 //
 // A name that ends in @ stands for a symbolic link, as in the output of ls -F. Its content is the link's
 // target, in which $DIR stands for the new folder.
