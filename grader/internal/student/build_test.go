@@ -76,7 +76,11 @@ func wantBuild(t *testing.T, dir, reason, output string) {
 		t.Errorf("got\n%v\nwant\n%s\n%s", broken, reason, output)
 	}
 
-	if strings.Contains(broken.Error(), filepath.Join(os.TempDir(), "muster-")) {
+	temp, err := filepath.EvalSymlinks(os.TempDir()) // A scratch folder's path has no link in it.
+	if err != nil {
+		t.Fatal(err)
+	}
+	if strings.Contains(broken.Error(), filepath.Join(temp, "muster-")) {
 		t.Errorf("the scratch folder is shown: %v", broken)
 	}
 }
