@@ -23,7 +23,8 @@ import (
 )
 
 // TestRehearsal plays a whole course. $SITE is a web server that publishes the folder
-// handout-programs, $SYSTEM is this system, and there are four more commands:
+// handout-programs, $SYSTEM is this system, and $LEFTOVERS is a temporary folder for a grader that is
+// killed, since that can leave a file behind. There are four more commands:
 //
 //	absent TEXT PATH...  check that a text is in no file there
 //	await PATTERN        wait until such a file exists
@@ -31,8 +32,13 @@ import (
 //	remember NAME FILE   set a variable to the text of a file
 func TestRehearsal(t *testing.T) {
 	t.Parallel()
+	leftovers := gradertest.OpenTempDir(t, nil)
+
 	params := scriptParams(t, "testdata/rehearsal", gradertest.Shipped())
-	params.Setup = setUpRehearsal
+	params.Setup = func(env *testscript.Env) error {
+		env.Setenv("LEFTOVERS", leftovers)
+		return setUpRehearsal(env)
+	}
 	params.Cmds["absent"] = checkAbsent
 	params.Cmds["await"] = awaitFile
 	params.Cmds["requests"] = writeRequests
