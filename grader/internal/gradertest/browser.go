@@ -24,6 +24,11 @@ func Browser(t *testing.T) context.Context {
 		options = append(options, chromedp.NoSandbox) // Chrome refuses to start as root with its sandbox on.
 	}
 
+	// Chromium leaves files in each of these folders. It also puts a socket there, for whose path
+	// a t.TempDir can be too long.
+	dir := OpenTempDir(t, nil)
+	options = append(options, chromedp.Env("TMPDIR="+dir, "XDG_CONFIG_HOME="+dir, "XDG_CACHE_HOME="+dir))
+
 	ctx, cancel := context.WithTimeout(t.Context(), browserTimeout)
 	t.Cleanup(cancel)
 	ctx, cancel = chromedp.NewExecAllocator(ctx, options...)
