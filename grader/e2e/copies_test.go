@@ -72,7 +72,7 @@ func TestOnlyOwnCodeInAMainFileMakesACopy(t *testing.T) {
 			t.Errorf("%s: a decoder in the main file is not listed", style)
 		}
 
-		printing := string(s.Files[main]) + statement
+		printing := gradertest.WithoutStamp(string(s.Files[main])) + statement
 		reformatted := strings.NewReplacer("You do not need", "", " = ", "=", "(r", "(\nr").Replace(printing)
 		for _, source := range []string{printing, reformatted} {
 			dir := atSave(t, style, version)

@@ -75,6 +75,9 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	upload, choice, err := s.findWork(ctx, std, paths, load)
 	if missing, ok := errors.AsType[*submission.NoProgram](err); ok {
 		screen.Wrap("", "Nothing to hand in: "+missing.Reason+".")
+		if choice != nil {
+			screen.Wrap("", choice.Best.OverrideNote())
+		}
 		if _, err := os.Stat(s.out); err == nil {
 			screen.Wrap("", s.out+" is from an earlier run, and has not changed.")
 		}
@@ -264,6 +267,7 @@ func offerRepair(
 
 	screen.Gap()
 	screen.Wrap("note: ", note)
+	screen.Wrap("note: ", work.OverrideNote())
 	screen.Gap()
 	screen.Wrap("", r.Next)
 	screen.Line("To see what to fix:")

@@ -27,21 +27,31 @@ var Descending = Edit{Old: "return compareStrings(a.ID, b.ID)", New: "return com
 // ImportInAssign returns an Edit that adds an import of the named package to assign.go.
 func ImportInAssign(name string) Edit { return After("\t\"unicode/utf16\"\n", `"`+name+`"`) }
 
+// WithoutStamp returns a starter's main file without its first line, so that the file runs as it is.
+func WithoutStamp(main string) string {
+	_, rest, _ := strings.Cut(main, "\n")
+	return rest
+}
+
 // Solution returns the folder of a copy of the solution, with the edits applied. Like most
 // students' programs, the copy omits strategies.go, which holds the optional strategies. That file
-// is included only if an edit applies to it.
+// is included only if an edit applies to it. An edited main.go loses its stamp.
 func Solution(t testing.TB, edits ...Edit) string {
 	t.Helper()
 	dir := t.TempDir()
 	for _, name := range []string{"main.go", "decode.go", "assign.go", "strategies.go"} {
 		source := ReadFile(t, filepath.Join(Root(), "solution", name))
 
+		original := source
 		var elsewhere []Edit
 		for _, edit := range edits {
 			if !strings.Contains(source, edit.Old) {
 				elsewhere = append(elsewhere, edit)
 			}
 			source = strings.Replace(source, edit.Old, edit.New, 1)
+		}
+		if name == "main.go" && source != original {
+			source = WithoutStamp(source)
 		}
 		if name != "strategies.go" || len(edits) > 0 {
 			WriteFile(t, filepath.Join(dir, name), source)

@@ -73,15 +73,18 @@ func (a *attempt) describeWork(r *report.Report) {
 	}
 
 	var others []string
-	var note string
+	var onVersions, onOverride, onOwnMain string
+	if !r.Build.OK {
+		onOwnMain = s.OwnMainNote()
+	}
 	if r.Verdict != report.Pass {
-		others, note = a.upload.OtherVersions(s, a.course.GradedOps())
+		onOverride = s.OverrideNote()
+		others, onVersions = a.upload.OtherVersions(s, a.course.GradedOps())
 		for _, unusable := range a.upload.Unusable {
 			others = append(others, unusable.Path)
 		}
 	}
-	note = strings.TrimSpace(a.trials.InWords() + " " + note)
-	r.Source = strings.TrimSpace(a.upload.Describe(s) + " " + note)
+	r.Source = joinSentences(a.upload.Describe(s), a.trials.InWords(), onVersions, onOverride, onOwnMain)
 	r.Graded, r.Folder = s, text.EscapeLine(s.Dir)
 
 	own := s.OwnFiles()
@@ -99,6 +102,11 @@ func (a *attempt) describeWork(r *report.Report) {
 	for _, name := range slices.Compact(others) {
 		r.Work.Ignored = append(r.Work.Ignored, text.EscapeLine(name))
 	}
+}
+
+// joinSentences returns the sentences that are not "" as one paragraph.
+func joinSentences(sentences ...string) string {
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
 }
 
 // reportError handles an error that has ended the grading early. If the student is at fault, as with

@@ -109,7 +109,7 @@ func (p *Program) compileError(output string) error {
 	for _, name := range p.LeftOut {
 		broken.Output += fmt.Sprintf("\n%s was left out, because it is not a regular file", text.EscapeLine(name))
 	}
-	return p.withRepair("compile", broken, output)
+	return p.withRepair("compile", broken)
 }
 
 // compilerPlace matches the beginning of a compiler's message. It has three alternatives: two for
@@ -148,22 +148,14 @@ func (p *Program) buildErrors(output string) []BuildError {
 
 // withRepair adds a diagnosis and a suggested fix to b if b.Output shows that the starter's main
 // file cannot call the student's code. Otherwise the cause may be the runtime's version, so it names any
-// runtime that was passed over. It also adds any advice about a changed main file. verb is "compile"
-// or "start", and messages is what the compiler or the program has printed, with any stack trace.
-func (p *Program) withRepair(verb string, b *Broken, messages string) *Broken {
-	repair, hasRepair := p.RepairFor(b.Output)
-	if hasRepair {
+// runtime that was passed over. verb is "compile" or "start".
+func (p *Program) withRepair(verb string, b *Broken) *Broken {
+	if repair, ok := p.RepairFor(b.Output); ok {
 		b.Reason = p.failsTo(verb) + ": " + repair.Problem
 		b.Output += "\n\n" + repair.Advice + "\n" + repair.Code
 	} else if p.passedOver != nil {
 		b.Machine = "An earlier choice on the PATH was passed over: " + p.passedOver.Error() + "."
 	}
-
-	failure := submission.Failure{Messages: messages, HasRepair: hasRepair}
-	if len(b.Errors) > 0 {
-		failure.File = b.Errors[0].Place.File
-	}
-	b.addAdvice(p.MainAdvice(failure))
 	return b
 }
 

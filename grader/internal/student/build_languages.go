@@ -124,9 +124,8 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 // and, if that is the starter's main file, the files with the exercise's functions. Any other file
 // may be an unused draft.
 func (p *Program) loadedFiles() []string {
-	main := p.Language.MainFile()
-	names := []string{main}
-	if !p.IsPlumbing(main) {
+	names := []string{p.Language.MainFile()}
+	if !p.UsesStarter() {
 		return names
 	}
 

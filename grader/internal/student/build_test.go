@@ -126,7 +126,7 @@ func TestMainFileThatImportsCIsNamed(t *testing.T) {
 	files := map[string]string{"main.go": "package main\n\nimport \"C\"\n", "assign.go": "package main\n"}
 
 	_, err := Build(t.Context(), buildCase{files: files}.write(t), DefaultLimits())
-	if got := fmt.Sprint(err); !strings.HasPrefix(got, "C code") || !strings.Contains(got, "main.go differs") {
+	if got := fmt.Sprint(err); !strings.HasPrefix(got, "C code") || !strings.Contains(got, "main.go imports it") {
 		t.Errorf("got %s", got)
 	}
 }

@@ -35,8 +35,7 @@ type Control struct {
 // NewControl builds the starter of a submission's language. The caller must call Close.
 func NewControl(ctx context.Context, s *submission.Submission, limits Limits) (*Control, error) {
 	language := s.Language
-	starter := submission.Submission{Language: language, Files: controlFiles(s, limits), Dir: ".", MainPackage: "."}
-	program, err := BuildSubmission(ctx, starter, limits)
+	program, err := BuildSubmission(ctx, submission.New(language, controlFiles(s, limits), "."), limits)
 	if err != nil {
 		return nil, machineError(language, err)
 	}

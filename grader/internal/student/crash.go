@@ -82,16 +82,11 @@ func withReportOnItsLine(stderr string) string {
 type crash struct {
 	message string // message is escaped for display. It is "" if none was found.
 
-	// stack has the lines of the student's own code in the stack trace, the innermost first.
+	// stack has the lines of the program's files in the stack trace, the innermost first.
 	stack []text.Place
-}
 
-// place returns the line of the student's own code at which the program crashed, or the zero Place.
-func (c crash) place() text.Place {
-	if len(c.stack) == 0 {
-		return text.Place{}
-	}
-	return c.stack[0]
+	// place is the line of the student's own code at which the program crashed, if that is known.
+	place text.Place
 }
 
 // readCrash finds the line of a program's standard error that says why it crashed. If no line has
@@ -104,20 +99,25 @@ func (p *Program) readCrash(stderr string) crash {
 
 	var c crash
 	if start, end, found := findErrorLine(stderr); found {
-		c = crash{message: stderr[start:end], stack: p.ownStack(stderr[:start], stderr[end:])}
+		c = crash{message: stderr[start:end], stack: p.readStack(stderr[:start], stderr[end:])}
 		if goOutOfMemory.MatchString(stderr[start:]) {
 			c.message = "out of memory"
 		} else if m := javaInitializer.FindStringSubmatch(stderr[start:]); m != nil {
 			c.message = m[1] + " from " + m[2] + ", which runs when its class is loaded"
 		}
 	} else {
-		c = crash{message: lastMessage(stderr), stack: p.ownStack(stderr, stderr)}
+		c = crash{message: lastMessage(stderr), stack: p.readStack(stderr, stderr)}
 		if m := logLine.FindStringSubmatch(c.message); m != nil {
 			line, _ := strconv.Atoi(m[2])
 			if place := p.ownPlace(m[1], line); bytes.Contains(p.SourceLine(place), []byte(".Fatal")) {
 				c = crash{message: m[3], stack: []text.Place{place}}
 			}
 		}
+	}
+
+	isOwn := func(place text.Place) bool { return !p.IsPlumbing(place.File) }
+	if i := slices.IndexFunc(c.stack, isOwn); i >= 0 {
+		c.place = c.stack[i]
 	}
 
 	c.message = javaPreamble.ReplaceAllString(c.message, "")
@@ -162,10 +162,10 @@ func lastMessage(stderr string) string {
 	return ""
 }
 
-// ownStack returns the places of the stack frames in the student's own code, the innermost first.
+// readStack returns the places of the stack frames in the program's files, the innermost first.
 // before and after are the output around the error message: Python prints the stack trace before the
 // message, and the other runtimes print it afterwards.
-func (p *Program) ownStack(before, after string) []text.Place {
+func (p *Program) readStack(before, after string) []text.Place {
 	frames := nodeHeading.FindAllStringSubmatch(before, -1)
 	for _, frame := range []*regexp.Regexp{goFrame, javaFrame, nodeFrame} {
 		frames = append(frames, frame.FindAllStringSubmatch(after, -1)...)
@@ -176,7 +176,7 @@ func (p *Program) ownStack(before, after string) []text.Place {
 	var stack []text.Place
 	for _, frame := range append(frames, python...) {
 		line, _ := strconv.Atoi(frame[2])
-		if place := p.ownPlace(frame[1], line); place.IsKnown() {
+		if place := p.placeAt(p.sourceName(frame[1]), line); place.IsKnown() {
 			stack = append(stack, place)
 		}
 	}
@@ -187,7 +187,7 @@ func (p *Program) ownStack(before, after string) []text.Place {
 // Place for a starter file that the student is not meant to edit, such as main.go.
 func (p *Program) ownPlace(traced string, line int) text.Place {
 	name := p.sourceName(traced)
-	if p.isPlumbing[name] {
+	if p.IsPlumbing(name) {
 		return text.Place{}
 	}
 	return p.placeAt(name, line)

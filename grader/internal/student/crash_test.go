@@ -190,10 +190,9 @@ func TestReadCrash(t *testing.T) {
 		for _, given := range []string{"mine", "."} { // the path of the submission
 			t.Run(c.name+" in "+given, func(t *testing.T) {
 				scratch := t.TempDir()
-				p := newProgram(submission.Submission{
-					Dir:   given,
-					Files: tracedFiles(),
-				}, &sandbox.Scratch{Dir: scratch})
+				s := submission.New(submission.Go, tracedFiles(), ".")
+				s.Dir = given
+				p := newProgram(s, &sandbox.Scratch{Dir: scratch})
 				if strings.HasPrefix(c.name, "Go") {
 					p.module = "example.org/me"
 				}
@@ -206,8 +205,8 @@ func TestReadCrash(t *testing.T) {
 
 				crash := p.readCrash(stderr)
 				got := crash.message
-				if crash.place().IsKnown() {
-					got += " (" + crash.place().In(given).String() + ")"
+				if crash.place.IsKnown() {
+					got += " (" + crash.place.In(given).String() + ")"
 				}
 				if got != want {
 					t.Errorf("got  %s\nwant %s", got, want)

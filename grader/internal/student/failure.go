@@ -137,7 +137,7 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 		fault.Detail += ": " + crash.message
 		fault.Quote = crash.message
 	}
-	return group.Answer{Fault: fault, Place: crash.place()}, nil
+	return group.Answer{Fault: fault, Place: crash.place}, nil
 }
 
 // withOutput appends to a sandbox error whatever the command, usually bubblewrap, has printed.

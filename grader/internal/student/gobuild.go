@@ -19,18 +19,6 @@ import (
 	"muster/grader/internal/text"
 )
 
-// stackFile is added to each Go program to limit its stack, which only the program itself can do.
-// The name sorts last, so that compiler errors about the whole package name the student's files.
-const (
-	stackFile   = "zz_muster_stack.go"
-	stackSource = `package main
-
-import musterStackLimit "runtime/debug"
-
-var _ = musterStackLimit.SetMaxStack(%d)
-`
-)
-
 // buildGo compiles the .go files of a submission in a scratch module. There the go command has no
 // other module, no C compiler and no file to embed, so a program can use only Go's standard library
 // and the student's own packages.
@@ -42,12 +30,9 @@ func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 
 	p.runtime = tools.name()
 	p.module = p.modulePath(tools)
-	err = p.writeFiles(submission.Files{
-		"go.mod": fmt.Appendf(nil, "module %s\n\ngo %s\n", p.module, tools.language()),
-
-		path.Join(p.MainPackage, stackFile): fmt.Appendf(nil, stackSource, goStack),
-	})
-	if err != nil {
+	added := p.addedGoFiles()
+	added["go.mod"] = fmt.Appendf(nil, "module %s\n\ngo %s\n", p.module, tools.language())
+	if err := p.writeFiles(added); err != nil {
 		return err
 	}
 
@@ -121,7 +106,7 @@ func (p *Program) goError(output string) error {
 	for _, name := range p.Files.Names() {
 		if p.importsC(name) {
 			reason := "C code cannot be used here, but " + text.EscapeLine(p.path(name)) + " imports it"
-			return &Broken{Reason: reason, Output: p.MainAdvice(submission.Failure{File: name})}
+			return &Broken{Reason: reason}
 		}
 	}
 

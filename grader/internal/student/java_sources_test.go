@@ -59,10 +59,11 @@ func TestJavaSources(t *testing.T) {
 			sources: "Main.java util/A.java", folders: ". ./helpers",
 		},
 	} {
-		s := submission.Submission{Language: submission.Java, MainPackage: c.mainPackage, Files: submission.Files{}}
+		files := submission.Files{}
 		for name, content := range c.files {
-			s.Files[name] = []byte(content)
+			files[name] = []byte(content)
 		}
+		s := submission.New(submission.Java, files, c.mainPackage)
 
 		sources, folders := (&Program{Submission: s}).javaSources()
 		if strings.Join(sources, " ") != c.sources || strings.Join(folders, " ") != c.folders {

@@ -141,9 +141,7 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 		return nil
 	case !out.finished:
 		reason := fmt.Sprintf("your program does not start: it reads no request within %v", limits.Start)
-		broken := &Broken{Reason: reason, Output: p.loopAdvice(), TimedOut: true}
-		broken.addAdvice(p.MainAdvice(submission.Failure{}))
-		return broken
+		return &Broken{Reason: reason, Output: p.loopAdvice(), TimedOut: true}
 	}
 	return p.startError(process)
 }
@@ -176,18 +174,18 @@ func (p *Program) startError(process *process) error {
 	}
 
 	crash := p.readCrash(stderr)
-	message := strings.TrimSpace(crash.message + "\n" + p.startAdvice(crash, stderr))
+	message := strings.TrimSpace(crash.message + "\n" + p.startAdvice(crash))
 
 	reason := p.failsTo("start") + ": it " + process.howEnded() + " before it read a request"
 	broken := &Broken{Reason: reason, Output: message, Own: true}
-	if place := crash.place(); place.IsKnown() {
+	if place := crash.place; place.IsKnown() {
 		// Format the output like a compiler's, so that editors can jump to the line.
 		broken.Output = fmt.Sprintf("%v: %s", place.In(text.EscapeLine(p.Dir)), message)
 		broken.Errors = []BuildError{{Place: place, Message: message}}
 	} else if process.cmd.OutOfMemory() || crash.cause() == group.OutOfMemory {
 		broken.addAdvice(p.loopAdvice()) // An endless loop can fill the memory before its time is up.
 	}
-	return p.withRepair("start", broken, stderr)
+	return p.withRepair("start", broken)
 }
 
 // importLine matches a line of Python or JavaScript that loads another file.
@@ -195,8 +193,8 @@ var importLine = regexp.MustCompile(`^\s*(?:import|from)\s|\brequire\(`)
 
 // startAdvice returns lines that say what to change after a crash at the start, or "". The line that
 // crashed may be correct code that a test call at the end of the file has called, so the advice names
-// the outermost line that is more than an import. That may be in the main file, which c.stack leaves out.
-func (p *Program) startAdvice(c crash, stderr string) string {
+// the outermost line that is more than an import. In the starter's main file, only a test call is.
+func (p *Program) startAdvice(c crash) string {
 	if m := missingModule.FindStringSubmatch(c.message); m != nil {
 		return p.importAdvice(m[1])
 	}
@@ -204,9 +202,9 @@ func (p *Program) startAdvice(c crash, stderr string) string {
 		return ""
 	}
 
-	stack := slices.Concat(c.stack, p.OwnLinesOfMainIn(stderr))
-	for _, place := range slices.Backward(stack) {
-		if !importLine.Match(p.SourceLine(place)) || p.HasCallAt(place) {
+	for _, place := range slices.Backward(c.stack) {
+		line := p.SourceLine(place)
+		if p.Language.CallsFunction(line) || !p.IsPlumbing(place.File) && !importLine.Match(line) {
 			return fmt.Sprintf("%v runs as soon as its file is loaded.\n"+
 				"If you wrote that line only to try your code, delete it.", place.In(text.EscapeLine(p.Dir)))
 		}

@@ -31,7 +31,7 @@ func TestFramesDoNotCopyTheirFile(t *testing.T) {
 		"JavaScript":         {submission.JavaScript, "main.js", "  at f (main.js:1:1)", blankLines},
 		"Java":               {submission.Java, "Main.java", "  at Main.f(Main.java:1)", blankLines},
 	} {
-		s := submission.Submission{Language: c.language, Files: c.language.Starter()}
+		s := submission.New(c.language, c.language.Starter(), ".")
 		usual := allocatedPerFrame(t, s, c.frame)
 
 		s.Files[c.file] = append([]byte(c.padding), s.Files[c.file]...)
@@ -55,7 +55,7 @@ func allocatedPerFrame(t *testing.T, s submission.Submission, frame string) int6
 func allocatedForCrash(p *Program, stderr string) int64 {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	p.startAdvice(p.readCrash(stderr), stderr)
+	p.startAdvice(p.readCrash(stderr))
 	runtime.ReadMemStats(&after)
 	return int64(after.TotalAlloc - before.TotalAlloc)
 }

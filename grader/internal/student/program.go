@@ -96,10 +96,6 @@ type Program struct {
 
 	// paths replaces the grader's scratch paths in messages by the student's paths.
 	paths *strings.Replacer
-
-	// isPlumbing has the result of IsPlumbing for the paths of the starter's files. That call tokenises a
-	// file, which takes too much memory to repeat for each frame or answer that a program prints.
-	isPlumbing map[string]bool
 }
 
 // Build finds the first program in the folder or archive at path, and builds a copy of it. The
@@ -143,10 +139,6 @@ func BuildSubmission(ctx context.Context, s submission.Submission, limits Limits
 
 	p := newProgram(s, scratch)
 	if err := p.build(ctx, limits); err != nil {
-		// Any other failed build has got its advice where the compiler's messages were read.
-		if broken, ok := errors.AsType[*Broken](err); ok && broken.TimedOut {
-			broken.addAdvice(p.MainAdvice(submission.Failure{}))
-		}
 		p.Close()
 		return nil, err
 	}
@@ -158,11 +150,6 @@ func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
 		Submission: s,
 		scratch:    scratch,
 		dir:        filepath.Join(scratch.Dir, sandbox.WorkFolder),
-		isPlumbing: map[string]bool{},
-	}
-	for file := range s.Language.NewFolder() {
-		name := path.Join(s.MainPackage, file)
-		p.isPlumbing[name] = s.IsPlumbing(name)
 	}
 
 	prefix := strings.TrimPrefix(s.Dir+"/", "./")

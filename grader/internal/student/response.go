@@ -77,7 +77,7 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 
 	// Only the starter's main.py and main.js send the field Missing.
 	answer, err := r.answer(req.Op)
-	if err != nil && r.Missing != nil && l.program.isPlumbing[l.program.Language.MainFile()] {
+	if err != nil && r.Missing != nil && l.program.UsesStarter() {
 		return group.Answer{Fault: l.program.missingFault(r.Missing)}, true
 	}
 

@@ -23,6 +23,7 @@ import javax.tools.*;
  */
 public class MusterRecorder {
     static final int MAX_EVENTS = 6000, MAX_LENGTH = 400, MAX_ELEMENTS = 40, MAX_DEPTH = 6;
+    static final java.io.PrintStream OUTPUT = System.out; // The program may replace System.out.
     static int events;
     static boolean isLoading; // It is true if the latest event came from the initialization of a class.
 
@@ -85,7 +86,7 @@ public class MusterRecorder {
     static void emit(String kind, String place, Collection<String> values) {
         var line = new StringBuilder((isLoading ? "\nmuster-loading\t" : "\nmuster-trace\t") + kind + "\t" + place);
         values.forEach(value -> line.append('\t').append(value.replace("\t", "\\t").replace("\r", "\\r").replace("\n", "\\n")));
-        System.out.println(line);
+        OUTPUT.println(line);
     }
 
     /**

@@ -16,7 +16,7 @@ let events = 0;
 const lastCalls = new Map(); // It has the number of events at each lambda's last call, so that repeats are skipped.
 
 // Standard output is written at once, since the program may never return to the event loop.
-process.stdout.write = (text) => {
+const write = (text) => {
   for (let rest = Buffer.from(text); rest.length > 0; ) {
     try {
       rest = rest.subarray(fs.writeSync(1, rest));
@@ -26,9 +26,10 @@ process.stdout.write = (text) => {
   }
   return true;
 };
+process.stdout.write = write;
 
 function emit(...fields) {
-  process.stdout.write(`\nmuster-trace\t${fields.map((f) => String(f).replace(/[\t\r\n]/g, " ")).join("\t")}\n`);
+  write(`\nmuster-trace\t${fields.map((f) => String(f).replace(/[\t\r\n]/g, " ")).join("\t")}\n`);
 }
 
 function record(kind, file, line, values) {

@@ -12,7 +12,7 @@ import sys
 FOLDER = os.getcwd()
 PLUMBING = sys.argv[1:]  # These files are not recorded.
 MAX_EVENTS, MAX_LENGTH, MAX_ELEMENTS, MAX_DEPTH = 6000, 400, 40, 6
-write = sys.stdout.write
+write = open(os.dup(1), "w", buffering=1, encoding="utf-8", errors=sys.stdout.errors).write
 events = 0
 last_calls = {}  # It has the number of events at each lambda's last call, so that repeats are skipped.
 

@@ -103,7 +103,7 @@ func (l loadingTest) run(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			_, file := l.language.Function(group.Decode)
-			main := string(l.language.Starter()[l.language.MainFile()])
+			main := gradertest.WithoutStamp(string(l.language.Starter()[l.language.MainFile()]))
 			if !strings.Contains(main, test.edit.Old) {
 				t.Fatalf("the main file has no %q", test.edit.Old)
 			}

@@ -263,6 +263,7 @@ func withRecorder(
 	case submission.Go:
 		files := instrument(p.Files, own, path.Join(p.Module(), recorderName))
 		files[recorderName+"/recorder.go"] = goRecorder
+		files[recorderName+"/output.go"] = p.SetOutput("recorder", "output")
 		return p.BuildFiles(ctx, files, limits)
 	case submission.Python:
 		return wrap("python/recorder.py", plumbing...)

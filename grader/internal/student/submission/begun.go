@@ -54,9 +54,8 @@ func (s *Submission) isBegun() bool {
 	}
 
 	// The starter as it is imports nothing, so code in a folder below it is a program of its own.
-	main := s.Language.MainFile()
-	hasGivenMain := !s.hasMain() || s.Language.isGiven(main, s.Files[main])
-	importsNothing := runsStubs && hasGivenMain && s.importedFolders() == nil
+	importedByMain := s.Language.importedNames(Files{s.Language.MainFile(): s.Files[s.mainFile()]})
+	importsNothing := runsStubs && len(importedByMain) == 0 && s.importedFolders() == nil
 
 	for name, content := range s.Files {
 		if s.IsInInnerProgram(name) || importsNothing && path.Dir(name) != s.MainPackage {
@@ -100,7 +99,7 @@ func (s *Submission) runsStubs() bool {
 		return false
 	}
 
-	main, hasMain := s.Files[path.Join(s.MainPackage, s.Language.MainFile())]
+	main, hasMain := s.Files[s.mainFile()]
 	main = s.Language.WithoutComments(main)
 	for _, op := range lessonOps {
 		function, file := s.Language.Function(op)
@@ -109,8 +108,7 @@ func (s *Submission) runsStubs() bool {
 		}
 
 		content, exists := s.Files[path.Join(s.MainPackage, file)]
-		isSupplied := !exists && s.MainPackage == "."
-		if !isSupplied && !s.Language.hasStub(content, op) {
+		if exists && !s.Language.hasStub(content, op) {
 			return false
 		}
 	}

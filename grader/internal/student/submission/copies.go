@@ -131,30 +131,18 @@ func (s *Submission) fitsFolder(name string) bool {
 }
 
 // identity returns a checksum that two programs share only if one is an identical copy of the other.
-// Unlike Files.Fingerprint, it counts every byte, except in files that make no difference, in other
-// programs inside this one, which have their own turns, and in one comment (see withCurrentComment).
+// Unlike Files.Fingerprint, it counts every byte, except in files that make no difference, and in other
+// programs inside this one, which have their own turns.
 func (s *Submission) identity() string {
 	sum := sha256.New()
 	fmt.Fprintf(sum, "%v %q %q %v\n", s.Language, s.MainPackage, s.Folders, s.Err)
 
 	for _, name := range s.withoutOtherPrograms().Names() {
 		if !s.makesNoDifference(name) {
-			content := withCurrentComment(name, s.Files[name])
-			fmt.Fprintf(sum, "%q %d\n%s", name, len(content), content)
+			fmt.Fprintf(sum, "%q %d\n%s", name, len(s.Files[name]), s.Files[name])
 		}
 	}
 	return string(sum.Sum(nil))
-}
-
-// withCurrentComment returns the content of the named file, with the current form of Json.java's first
-// comment. Before Muster 5.5.7, the plumbingMark had no paragraph of its own there. A folder from such a
-// handout would otherwise differ from the student's two files alone, to which addStarterFiles adds the
-// current Json.java, and one program would be reported as two.
-func withCurrentComment(name string, content []byte) []byte {
-	if name != "Json.java" {
-		return content
-	}
-	return bytes.Replace(content, []byte(". "+plumbingMark), []byte(".\n *\n * <p>"+plumbingMark), 1)
 }
 
 // optionalFiles has the starters' files that addStarterFiles does not supply, each with a pattern for the
@@ -174,8 +162,7 @@ func (s *Submission) makesNoDifference(name string) bool {
 
 	given := s.Language.NewFolder()
 	for other, content := range s.Files {
-		isUnchanged := bytes.Equal(content, given[other]) || s.Language.isUnchanged(other, content)
-		isEdited := !s.IsInInnerProgram(other) && !isUnchanged
+		isEdited := !s.IsInInnerProgram(other) && !bytes.Equal(content, given[other])
 		if isEdited && (other == name || affected.Match(s.Language.WithoutComments(content))) {
 			return false
 		}
@@ -289,18 +276,27 @@ func (s *Submission) neededFiles() map[string]bool {
 		needed[name] = true
 	}
 
-	language := languages[s.Language]
-	mention := regexp.MustCompile(language.mention)
 	for name, content := range s.Files {
 		if s.IsInInnerProgram(name) {
 			continue
 		}
-		head := s.Language.WithoutComments(content[:min(len(content), maxHead)])
-		for _, match := range mention.FindAllSubmatch(head, -1) {
-			needed[string(match[1])+language.extensions[0]] = true
+		for _, file := range s.Language.mentionedFiles(content) {
+			needed[file] = true
 		}
 	}
 	return needed
+}
+
+// mentionedFiles returns the names of the files that the beginning of some source code refers to.
+func (l Language) mentionedFiles(source []byte) []string {
+	language := languages[l]
+	head := l.WithoutComments(source[:min(len(source), maxHead)])
+
+	var files []string
+	for _, match := range regexp.MustCompile(language.mention).FindAllSubmatch(head, -1) {
+		files = append(files, string(match[1])+language.extensions[0])
+	}
+	return files
 }
 
 func misnamed(file, correctName string) error {

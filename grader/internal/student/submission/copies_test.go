@@ -69,15 +69,6 @@ func TestIdenticalCopyIsNeitherAProgramNorAVersion(t *testing.T) {
 	}
 }
 
-// A student has the Json.java of Muster 5.5.6, and also hands in the two edited files alone.
-func TestFormerJSONFileMakesNoOtherProgram(t *testing.T) {
-	whole := finished(Java)
-	whole["Json.java"] = strings.Replace(whole["Json.java"], "empty.\n *\n * <p>You", "empty. You", 1)
-
-	twoFiles := texts{"Decode.java": whole["Decode.java"], "Assign.java": whole["Assign.java"]}
-	checkPrograms(t, merged(in("a", whole), in("b", twoFiles)), "a")
-}
-
 // With the copy, the program would not compile.
 func TestEditedCopyIsLeftOutAndNamed(t *testing.T) {
 	for _, l := range []Language{Go, Java} {

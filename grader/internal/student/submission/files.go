@@ -47,8 +47,10 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 	if language == Java {
 		s.findJavaMain()
 	}
+	s.findOrigins()
 	r.dropCopiesOfReplay(s)
 	s.dropIdenticalCopies()
+	s.replaceStampedFiles()
 	return s, nil
 }
 

@@ -17,10 +17,8 @@ import (
 // A Java file comes without its package line.
 func (s *Submission) OwnFiles() Files {
 	given := []string{codeChecksum("", nil)} // This is the checksum of a file without code.
-	for name := range s.Language.Starter() {
-		for _, content := range s.Language.givenVersions(name) {
-			given = append(given, codeChecksum(name, content))
-		}
+	for name, content := range s.Language.Starter() {
+		given = append(given, codeChecksum(name, content))
 	}
 
 	own := Files{}
@@ -62,7 +60,7 @@ func (l Language) IsShort(own Files) bool {
 
 	starter, written := l.Starter(), 0
 	for name, content := range own {
-		if base := path.Base(name); base == l.MainFile() && !l.isPlumbing(base, content) {
+		if base := path.Base(name); base == l.MainFile() {
 			written += countTokens(name, l.withoutGivenLines(content))
 		} else {
 			written += max(0, countTokens(name, content)-countTokens(name, starter[base]))
@@ -74,26 +72,20 @@ func (l Language) IsShort(own Files) bool {
 	return true
 }
 
-// withoutGivenLines returns those lines of code in a main file that no starter's main file has, or nil.
+// withoutGivenLines returns those lines of code in a main file that the starter's lacks, or nil.
 // To measure them, subtracting the size of the starter's file would not do: a student may keep any part
 // of it or none, and it is longer than many whole programs.
 func (l Language) withoutGivenLines(main []byte) []byte {
-	given := l.WithoutComments(bytes.Join(l.givenVersions(l.MainFile()), nil))
-	letters, unspaced := lettersOf(given), withoutSpaces(given)
+	given := lettersOf(l.WithoutComments(l.Starter()[l.MainFile()]))
 
 	var own []byte
 	for line := range bytes.Lines(l.WithoutComments(main)) {
-		// A test call can have the same letters as a piece of the starter's call, so its other signs count too.
-		isTestCall := l.CallsFunction(line) && !bytes.Contains(unspaced, withoutSpaces(line))
-		if isTestCall || !bytes.Contains(letters, lettersOf(line)) {
+		if !bytes.Contains(given, lettersOf(line)) {
 			own = append(own, line...)
 		}
 	}
 	return own
 }
-
-// withoutSpaces returns code without its white space.
-func withoutSpaces(code []byte) []byte { return bytes.Join(bytes.Fields(code), nil) }
 
 // lettersOf returns only the letters of code, which stay the same when a formatter changes its line
 // breaks, quotes or commas.

@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"bytes"
 	"fmt"
 	"path"
 	"slices"
@@ -145,6 +146,16 @@ func (l Language) ReplayFile() string { return languages[l].replayFile }
 func (l Language) Function(op group.Op) (name, file string) {
 	f := languages[l].functions[op]
 	return f.name, f.file
+}
+
+// CallsFunction reports whether code has the name of a function of the exercise, followed by a bracket.
+func (l Language) CallsFunction(code []byte) bool {
+	for _, f := range languages[l].functions {
+		if bytes.Contains(code, []byte(f.name+"(")) {
+			return true
+		}
+	}
+	return false
 }
 
 func (l Language) hasExtension(name string) bool {

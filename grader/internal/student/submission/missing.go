@@ -139,7 +139,6 @@ var decoderResultError = regexp.MustCompile(`\bmain\.go:.* (?:err |s\.\w+ undefi
 // main.go cannot use, such as a bool for the error. Such an error does not name the function. If Subscription
 // only lacks a field, the signature is correct.
 func (s *Submission) hasWrongGoResults(message string) bool {
-	main := Go.MainFile()
 	return decoderResultError.MatchString(message) && !strings.Contains(message, "Subscription has no field") &&
-		Go.isGiven(main, s.Files[path.Join(s.MainPackage, main)])
+		s.RunsGradersMain()
 }

@@ -2,11 +2,9 @@ package submission
 
 import (
 	"path"
-	"slices"
 	"testing"
 
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/text"
 )
 
 // inPackage returns the files of a Java program as an IDE leaves them after a move to org.example.
@@ -29,6 +27,7 @@ func TestPackageLineIsNoWork(t *testing.T) {
 
 	s := mustRead(t, writeFolder(t, inPackage(starter)))
 	checkNames(t, s.OwnFiles().Names(), "")
+	checkNames(t, s.overridden.Names(), "")
 	if left := s.PlaceholderLeft(group.Decode); left.IsKnown() {
 		t.Errorf("%v counts as edited", left)
 	}
@@ -51,13 +50,18 @@ func TestMovedReplayStaysOnlyIfItMayBeNeeded(t *testing.T) {
 	}
 }
 
-func TestOwnLineOfAMovedMainFile(t *testing.T) {
-	s := mustRead(t, writeFolder(t, inPackage(merged(finished(Java), texts{"Main.java": "int myTest;"}))))
+func TestGradersCopiesJoinThePackage(t *testing.T) {
+	files := merged(finished(Java), texts{"Main.java": "// " + stamp + "\nint myTest;"})
+	delete(files, "Json.java")
+	s := mustRead(t, writeFolder(t, inPackage(files)))
 
-	want := []text.Place{{File: "org/example/Main.java", Line: 3}}
-	if got := s.OwnLinesOfMainIn("\tat org.example.Main.main(Main.java:3)"); !slices.Equal(got, want) {
-		t.Errorf("got %v", got)
+	for _, file := range []string{"Main.java", "Json.java"} {
+		want := "package org.example; " + string(Java.Starter()[file])
+		if got := string(s.Files["org/example/"+file]); got != want {
+			t.Errorf("%s is %.80q", file, got)
+		}
 	}
+	checkNames(t, s.overridden.Names(), "org/example/Main.java")
 }
 
 func TestExamplesOfAMovedProgram(t *testing.T) {

@@ -1,7 +1,6 @@
 package submission
 
 import (
-	"bytes"
 	"path"
 	"regexp"
 	"slices"
@@ -18,8 +17,8 @@ func (s *Submission) IsInInnerProgram(name string) bool { return s.innerProgramO
 // innerProgramOf returns the innermost such folder around a file, or "".
 func (s *Submission) innerProgramOf(name string) string {
 	for dir := path.Dir(name); dir != "." && !isBelow(s.MainPackage, dir); dir = path.Dir(dir) {
-		main := s.Files[path.Join(dir, s.Language.MainFile())]
-		if bytes.Contains(main[:min(len(main), maxHead)], []byte(plumbingMark)) {
+		main := path.Join(dir, s.Language.MainFile())
+		if s.Files[main] != nil && s.origins[main] != fromStudent {
 			return dir
 		}
 	}
@@ -84,26 +83,25 @@ func (names nameSet) hasPath(dir string) bool {
 	return !slices.ContainsFunc(strings.Split(dir, "/"), func(name string) bool { return !names[name] })
 }
 
-// importedNames returns the words in the imports of those files whose code is not the starter's.
+// importedNames returns the words in the imports of some files, except in those that the starter's files
+// of the same names have too.
 func (l Language) importedNames(files Files) nameSet {
 	if l == Other {
 		return nil
 	}
 
-	headOf := func(content []byte) []byte { return l.WithoutComments(content[:min(len(content), maxHead)]) }
+	importsOf := func(content []byte) []string {
+		return l.importsIn(l.WithoutComments(content[:min(len(content), maxHead)]))
+	}
 
-	names := nameSet{}
+	starter, names := l.Starter(), nameSet{}
 	for name, content := range files {
-		// isGiven would not do, since it ignores the very names and strings that an import consists of.
-		head := headOf(content)
-		hasSameWords := func(given []byte) bool {
-			return slices.EqualFunc(bytes.Fields(head), bytes.Fields(headOf(given)), bytes.Equal)
-		}
-		if slices.ContainsFunc(l.givenVersions(name), hasSameWords) {
-			continue
-		}
-
-		for _, line := range l.importsIn(head) {
+		given := importsOf(starter[name])
+		for _, line := range importsOf(content) {
+			isSame := func(other string) bool { return strings.TrimSpace(other) == strings.TrimSpace(line) }
+			if slices.ContainsFunc(given, isSame) {
+				continue
+			}
 			for _, word := range importWord.FindAllString(line, -1) {
 				names[word] = true
 			}

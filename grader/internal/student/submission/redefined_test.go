@@ -17,6 +17,7 @@ func redefinitions(l Language, files texts) string {
 	for name, content := range files {
 		s.Files[name] = []byte(content)
 	}
+	s.findOrigins()
 
 	var found []string
 	for _, r := range s.Redefinitions() {

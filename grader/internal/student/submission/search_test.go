@@ -44,7 +44,7 @@ func reformatted(l Language) texts {
 	for name, content := range l.NewFolder() {
 		files[name] = wrap.Replace(string(content))
 	}
-	files[l.MainFile()] += "\nolder\n"
+	files[l.MainFile()] = gradertest.WithoutStamp(files[l.MainFile()]) + "\nolder\n"
 	return files
 }
 
@@ -118,7 +118,8 @@ func TestOnlyAnImportedFolderIsAPackage(t *testing.T) {
 }
 
 func TestEditedMainFileMayImportTheWork(t *testing.T) {
-	main := strings.ReplaceAll(string(Python.Starter()["main.py"]), "import assign", "from k import assign")
+	main := gradertest.WithoutStamp(string(Python.Starter()["main.py"]))
+	main = strings.ReplaceAll(main, "import assign", "from k import assign")
 	checkPrograms(t, merged(reformatted(Python), texts{"main.py": main, "k/assign.py": python}), ". k")
 }
 
@@ -369,6 +370,7 @@ func TestImportedProgramIsOwnCode(t *testing.T) {
 		for name, content := range merged(texts{file: imports}, in("lib", inner), in("backup", inner)) {
 			s.Files[name] = []byte(content)
 		}
+		s.findOrigins()
 		checkNames(t, s.OwnFiles().Names(), file+" lib/"+file)
 	}
 }
@@ -412,19 +414,6 @@ func TestNewestProgramOfAStarterFolder(t *testing.T) {
 		if got := slices.MaxFunc(u.Programs, u.CompareDates).Dir; got != path.Dir(file) {
 			t.Errorf("after %s: got %s", file, got)
 		}
-	}
-}
-
-func TestFormerMainFileIsGivenCode(t *testing.T) {
-	for file, l := range map[string]Language{"5.4.0/main.go": Go, "5.4.0/main.js": JavaScript, "5.4.1/main.go": Go} {
-		main := texts{l.MainFile(): gradertest.ReadFile(t, "former/"+file+".txt")}
-
-		s := mustRead(t, writeFolder(t, main))
-		if !s.IsUntouched() || !s.UsesStarter() {
-			t.Errorf("%v: IsUntouched is %v, and UsesStarter is %v", file, s.IsUntouched(), s.UsesStarter())
-		}
-		checkNames(t, s.OwnFiles().Names(), "")
-		checkPrograms(t, merged(main, in("assign", finished(l))), "assign")
 	}
 }
 

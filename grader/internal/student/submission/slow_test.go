@@ -24,7 +24,7 @@ func TestGoStarter(t *testing.T) {
 
 	s := mustRead(t, filepath.Join(gradertest.Root(), "starter"))
 	copies := goldie.New(t, goldie.WithFixtureDir("gostarter"), goldie.WithNameSuffix(".txt"))
-	for name, content := range s.Files {
+	for name, content := range s.handedIn() {
 		copies.Assert(t, name, content)
 	}
 	copies.Assert(t, Go.ReplayFile(), []byte(gradertest.ReadFile(t, s.Dir+"/"+Go.ReplayFile())))

@@ -24,12 +24,6 @@ import (
 //go:embed gostarter/[^.]*.txt
 var goStarter embed.FS
 
-// formerFiles has the main files that have changed since Muster 5.4.0, in a folder for each version, and
-// named like those of goStarter. A student keeps the main file with which the course began.
-//
-//go:embed former/*/[^.]*.txt
-var formerFiles embed.FS
-
 // firstExample is the ExamplesFile of every starter.
 //
 //go:embed gostarter/examples.feature.txt
@@ -74,41 +68,11 @@ func (l Language) NewFolder() Files {
 	return files
 }
 
-// plumbingMark is a sentence that appears in every starter file that the student need not edit.
-const plumbingMark = "You do not need to read or change this file."
-
 // starterName returns the name by which the starter would know one of s.Files. The starter has no folders,
 // but a student may have moved its files into the MainPackage. For example, org/example/Main.java is then
 // the starter's Main.java. A file outside the MainPackage keeps its name.
 func (s *Submission) starterName(name string) string {
 	return strings.TrimPrefix(name, s.MainPackage+"/")
-}
-
-// IsPlumbing reports whether one of s.Files is a file of the starter that the student need not edit,
-// such as main.go. The file may come from another version of the starter. It no longer counts as
-// plumbing if the student has defined one of the exercise's functions in it.
-func (s *Submission) IsPlumbing(name string) bool {
-	return s.Language.isPlumbing(s.starterName(name), s.Files[name])
-}
-
-// isPlumbing is like Submission.IsPlumbing, but takes a file's starterName and its content.
-func (l Language) isPlumbing(name string, content []byte) bool {
-	if _, ok := l.NewFolder()[name]; !ok || !bytes.Contains(content, []byte(plumbingMark)) {
-		return false
-	}
-
-	for _, f := range languages[l].functions {
-		if l.defines(content, f.name) {
-			return false
-		}
-	}
-	return true
-}
-
-// UsesStarter reports whether the program's main file is the starter's, as opposed to one that the
-// student wrote.
-func (s *Submission) UsesStarter() bool {
-	return s.IsPlumbing(path.Join(s.MainPackage, s.Language.MainFile()))
 }
 
 // HasOwnExamples reports whether the submission has an ExamplesFile that differs from the starter's.
@@ -135,34 +99,10 @@ func (l Language) functionsIn(file string) []string {
 	return names
 }
 
-// givenVersions returns each content with which students may have received the named file of the starter.
-// It returns nil if the starter has no such file.
-func (l Language) givenVersions(name string) [][]byte {
-	current, ok := l.Starter()[name]
-	if !ok {
-		return nil
-	}
-
-	given := [][]byte{current}
-	versions, _ := formerFiles.ReadDir("former") // This cannot fail: the folder is embedded.
-	for _, version := range versions {
-		if former, err := formerFiles.ReadFile(path.Join("former", version.Name(), name+".txt")); err == nil {
-			given = append(given, normalize(former))
-		}
-	}
-	return given
-}
-
-// isGiven reports whether content has the same code as one of the givenVersions of the named file.
+// isGiven reports whether content has the same code as the starter's file of this name.
 func (l Language) isGiven(name string, content []byte) bool {
-	isSame := func(given []byte) bool { return hasSameCode(name, content, given) }
-	return slices.ContainsFunc(l.givenVersions(name), isSame)
-}
-
-// isUnchanged is like isGiven, but compares every byte.
-func (l Language) isUnchanged(name string, content []byte) bool {
-	isSame := func(given []byte) bool { return bytes.Equal(content, given) }
-	return slices.ContainsFunc(l.givenVersions(name), isSame)
+	given, ok := l.Starter()[name]
+	return ok && hasSameCode(name, content, given)
 }
 
 // hasSameCode reports whether two versions of the named file have the same codeChecksum.
@@ -173,10 +113,16 @@ func hasSameCode(name string, a, b []byte) bool {
 // IsUntouched reports whether the program is an untouched starter, as judged by codeChecksum. Files in
 // subfolders are ignored, since a starter imports nothing from subfolders.
 func (s *Submission) IsUntouched() bool {
+	if s.MainPackage != "." {
+		return false
+	}
+
 	unchanged := 0
 	for name, content := range s.Files {
 		switch {
-		case s.Language.isGiven(name, content):
+		case s.overridden[name] != nil:
+			return false
+		case s.IsPlumbing(name), s.Language.isGiven(name, content):
 			unchanged++
 		case !isSettings(name) && path.Dir(name) == ".":
 			return false
@@ -200,7 +146,7 @@ func (s *Submission) Placeholder(op group.Op) text.Place {
 	content := s.Files[name]
 
 	at := bytes.LastIndex(content, s.Language.placeholder(op))
-	if at < 0 || slices.Contains(s.Added, name) {
+	if at < 0 || s.isAdded(file) {
 		return text.Place{}
 	}
 	return text.Place{File: s.pathOf(file), Line: 1 + bytes.Count(content[:at], []byte("\n"))}
@@ -248,38 +194,69 @@ func (l Language) hasPlaceholder(content []byte, op group.Op) bool {
 
 // hasMain reports whether the program has an entry point, either the starter's or its own.
 func (s *Submission) hasMain() bool {
-	_, hasFile := s.Files[s.Language.MainFile()]
-	return hasFile || s.MainPackage != "." || s.Language == Go && s.defines("main")
+	_, hasFile := s.Files[s.mainFile()]
+	return hasFile || s.Language == Go && s.defines("main")
 }
 
 // addStarterFiles adds the missing files of the starter that the program needs. A program
 // with a main function of its own gets none.
 func (s *Submission) addStarterFiles() {
-	starter := s.Language.Starter()
-	mainFile := s.Language.MainFile()
-
-	main := s.Files[mainFile]
-	hasMain := s.hasMain()
-	if hasMain && !s.IsPlumbing(mainFile) {
+	if s.Language == Other || s.hasMain() && !s.UsesStarter() {
 		return
 	}
+	s.addStarterFile(s.Language.MainFile())
 
-	// An unchanged main.py or main.js imports every starter file by name, so all of them must
-	// exist, even if the student has defined the functions elsewhere.
-	needsAll := languages[s.Language].loadsByName && (!hasMain || s.Language.isUnchanged(mainFile, main))
+	// A file that main.py or main.js imports by name must exist, even if the student has defined its
+	// functions elsewhere.
+	var imported []string
+	if languages[s.Language].loadsByName {
+		imported = s.Language.mentionedFiles(s.Files[s.mainFile()])
+	}
 
-	for _, name := range starter.Names() {
-		if _, exists := s.Files[name]; !exists && (needsAll || s.lacks(name, starter[mainFile])) {
-			s.Files[name] = starter[name]
-			s.Added = append(s.Added, name)
+	starter := s.Language.Starter()
+	for _, file := range starter.Names() {
+		if slices.Contains(imported, file) || s.lacks(file, starter[s.Language.MainFile()]) {
+			s.addStarterFile(file)
 		}
 	}
+	slices.Sort(s.Added)
+}
+
+// addStarterFile adds a file of the starter to the MainPackage, unless that has a file of this name.
+func (s *Submission) addStarterFile(file string) {
+	name := path.Join(s.MainPackage, file)
+	if _, exists := s.Files[name]; !exists {
+		s.Files[name] = s.gradersCopy(file)
+		s.origins[name] = s.originOf(name)
+		s.Added = append(s.Added, name)
+	}
+}
+
+// gradersCopy returns a file of the starter as it has to be in the MainPackage. In Java, that is with
+// the package of the student's files. The declaration shares the first line, so that no line moves.
+func (s *Submission) gradersCopy(file string) []byte {
+	content := s.Language.Starter()[file]
+	if s.Language != Java {
+		return content
+	}
+
+	for _, other := range Java.Starter().Names() { // The student's two files come before Json.java and Main.java.
+		if declared := JavaPackage(s.Files[path.Join(s.MainPackage, other)]); declared != "" {
+			return slices.Concat([]byte("package "+declared+"; "), content)
+		}
+	}
+	return content
+}
+
+// isAdded reports whether a file of the starter was missing from the MainPackage, and has been added.
+func (s *Submission) isAdded(file string) bool {
+	return slices.Contains(s.Added, path.Join(s.MainPackage, file))
 }
 
 // checkLinks returns an error if a file with an unwritten function has been added in place of a link.
 func (s *Submission) checkLinks() error {
 	for _, name := range s.Added {
-		if s.Language.functionsIn(name) != nil && slices.Contains(s.LeftOut, name) {
+		if s.Language.functionsIn(s.starterName(name)) != nil && slices.Contains(s.LeftOut, name) {
 			return notRegular(path.Join(s.Dir, name))
 		}
 	}
@@ -346,6 +323,9 @@ func (l Language) WithoutComments(source []byte) []byte {
 	return codeOf(l.MainFile(), source[:min(len(source), maxSource)])
 }
 
+var errStaleCopy = errors.New("starter/main.go differs from the grader's copy, which would run in its place. " +
+	"To refresh that copy, run: go generate ./grader/internal/student/submission")
+
 // CheckStarters returns an error if an instructor has reworded a sentence by which the grader
 // recognises a starter's code. It reads the Go starter from the working directory.
 func CheckStarters() error {
@@ -359,11 +339,16 @@ func CheckStarters() error {
 			if err != nil {
 				return err
 			}
-			dir, files = starterFolder, s.Files
+			dir, files = starterFolder, s.handedIn()
+			if s.overridden[l.MainFile()] != nil {
+				errs = append(errs, errStaleCopy)
+			}
 		}
 
-		if name := l.MainFile(); !l.isPlumbing(name, files[name]) {
-			errs = append(errs, fmt.Errorf(format, dir, name, plumbingMark, "the starter"))
+		for _, words := range []string{stamp, plumbingMark} {
+			if name := l.MainFile(); !bytes.Contains(files[name], []byte(words)) {
+				errs = append(errs, fmt.Errorf(format, dir, name, words, "its main file"))
+			}
 		}
 		for _, op := range group.Ops {
 			_, name := l.Function(op)

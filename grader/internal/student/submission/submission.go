@@ -5,7 +5,8 @@
 //
 //  1. It lists all folders, also those in archives (folder.go), except other people's (borrowed.go).
 //  2. It reads the code in each folder (search.go, files.go, module.go), and adds missing files from the
-//     starter (starter.go). Executable bits, line ends and byte order marks do not matter.
+//     starter (starter.go). The grader's own copy replaces a stamped main file (mainfile.go). Executable
+//     bits, line ends and byte order marks do not matter.
 //  3. It keeps the folders in which the student has begun to work (begun.go), except for identical
 //     copies (copies.go) and the packages of another program (nested.go).
 //  4. It notes the single files with other versions of a function, which are only named (versions.go),
@@ -95,6 +96,20 @@ type Submission struct {
 	MainPackage string
 
 	folder *folder // folder is the folder at Dir.
+
+	// origins says which of the Files come from the starter; see findOrigins.
+	origins map[string]origin
+
+	// overridden has the stamped files that the student has changed. Files has the grader's copies.
+	overridden Files
+}
+
+// New returns a program in the working directory that has exactly these files. Unlike Open, it adds and
+// replaces none.
+func New(l Language, files Files, mainPackage string) Submission {
+	s := Submission{Language: l, Files: files, Dir: ".", MainPackage: mainPackage}
+	s.findOrigins()
+	return s
 }
 
 // SourceLine returns the code at a place in s.Files without its line break, or nil if there is no such

@@ -1,7 +1,6 @@
 package submission
 
 import (
-	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"path"
@@ -115,8 +114,7 @@ func (s *search) seemsToBeWork(f *folder, name string) bool {
 		return true
 	}
 
-	isPlumbing := bytes.Contains(content, []byte(plumbingMark))
-	return mayBeMainFile(name) && !isPlumbing && hasContractFields(codeOf(name, content))
+	return mayBeMainFile(name) && !hasStartersWords(content) && hasContractFields(codeOf(name, content))
 }
 
 // mayBeMainFile reports whether a file of this name may be meant to read the requests. In a language with a

@@ -98,7 +98,7 @@ func (u *Upload) versions(s *Submission, op group.Op) map[Language][]string {
 // trial does not show what that file is worth.
 func (s *Submission) isComplete() bool {
 	for _, op := range lessonOps {
-		if _, file := s.Language.Function(op); slices.Contains(s.Added, file) {
+		if _, file := s.Language.Function(op); s.isAdded(file) {
 			return false
 		}
 	}
@@ -110,7 +110,7 @@ func (s *Submission) isComplete() bool {
 // results are "".
 func (s *Submission) MissingHalf() (missing, handedIn string) {
 	for _, op := range lessonOps {
-		if _, file := s.Language.Function(op); slices.Contains(s.Added, file) {
+		if _, file := s.Language.Function(op); s.isAdded(file) {
 			missing = file
 		} else if name := cmp.Or(s.gradedFile(op), file); s.Files[name] != nil {
 			handedIn = path.Join(s.Dir, name)
@@ -155,9 +155,8 @@ func (s *Submission) gradedFile(op group.Op) string {
 		return ""
 	}
 
-	main := path.Join(s.MainPackage, s.Language.MainFile())
-	usual := []string{main, path.Join(s.MainPackage, file)}
-	if bytes.Contains(s.Files[main], []byte(plumbingMark)) { // The starter's main file calls the other one.
+	usual := []string{s.mainFile(), path.Join(s.MainPackage, file)}
+	if s.origins[s.mainFile()] != fromStudent { // The starter's main file calls the other one.
 		slices.Reverse(usual)
 	}
 	for _, name := range usual {

@@ -4,7 +4,6 @@ import (
 	"archive/zip"
 	"errors"
 	"io"
-	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -21,7 +20,7 @@ func WriteZip(w io.Writer, s *Submission) error {
 		folder = starterFolder + "-" + folder
 	}
 
-	files := maps.Clone(s.Files)
+	files := s.handedIn()
 	if s.Examples != nil {
 		files[ExamplesFile] = s.Examples
 	}

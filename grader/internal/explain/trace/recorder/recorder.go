@@ -74,10 +74,13 @@ var opaquePackages = []string{"bufio", "encoding/json", "log", "os", "regexp", "
 
 var events atomic.Int64
 
+// output takes the events. The grader sets it to a handle that the student's code cannot close.
+var output = os.Stdout
+
 // Announce prints events of the kinds Function, Statement and Declaration. Each argument is one event
 // without Prefix, which Announce adds. It returns true, so that it can initialise a variable.
 func Announce(events ...string) bool {
-	fmt.Print("\n" + Prefix + "\t" + strings.Join(events, "\n"+Prefix+"\t") + "\n")
+	fmt.Fprint(output, "\n" + Prefix + "\t" + strings.Join(events, "\n"+Prefix+"\t") + "\n")
 	return true
 }
 
@@ -98,13 +101,13 @@ func Event(kind, place string, variables ...any) bool {
 		}
 	}
 	// Start with a newline, in case the program has printed an unfinished line.
-	fmt.Print("\n" + strings.Join(fields, "\t") + "\n")
+	fmt.Fprint(output, "\n" + strings.Join(fields, "\t") + "\n")
 	return true
 }
 
 // Loads prints an event for an init function, which runs only while the program is loading.
 func Loads(place string) {
-	fmt.Print("\n" + LoadingPrefix + "\t" + Reached + "\t" + place + "\n")
+	fmt.Fprint(output, "\n" + LoadingPrefix + "\t" + Reached + "\t" + place + "\n")
 }
 
 // Returned records the results of a function.
