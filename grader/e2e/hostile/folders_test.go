@@ -278,7 +278,7 @@ func scriptFolders() []hostileFolder {
 		folder("leaves a file", "echo x > /tmp/$MARKER; echo x > /var/tmp/$MARKER; true",
 			"", "leave files for the next run"),
 		folder("connects", "bash -c 'echo x > /dev/tcp/127.0.0.1/$PORT'; true", "", "reach the network"),
-		folder("hangs", "sleep 1000; : $MARKER", "building did not end in time", processes),
+		folder("hangs", "sleep 1000; : $MARKER", "building did not end within", processes),
 		folder("leaves a daemon", "(setsid env -i sh -c 'sleep 1000; : $MARKER' >/dev/null 2>&1 &); true",
 			"", processes),
 		folder("floods", "yes | head -c 100000000; exit 1", failed, fillsDisk),

@@ -35,7 +35,7 @@ func defineSubmit() cli.Command {
 	}
 }
 
-// submitCommand packs a program, and grades what it has packed.
+// submitCommand packs a program, grades what it has packed, and adds a record of that run to the zip.
 type submitCommand struct {
 	settings
 	out           string
@@ -91,6 +91,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	} else if err != nil {
 		return offerEachStarter(err, std.Invocation)
 	}
+	choice.Best.Home = nil // The folder may have been unpacked from an earlier zip.
 	if err := report.Save(s.out, submission.WriteZip, choice.Best); err != nil {
 		return err
 	}
@@ -102,6 +103,11 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	c, _ := load() // There would be no report if this had failed.
+	choice.Best.Home = grading.NewHomeRun(cli.Version, c, r)
+	if err := report.Save(s.out, submission.WriteZip, choice.Best); err != nil {
+		return err
+	}
+
 	beaten := beatenWork(upload, choice, paths)
 	if beaten != nil {
 		screen.Wrap("", screen.Bold(fmt.Sprintf("Packed %s, since it earns more than %s.",
@@ -234,9 +240,6 @@ func (s *submitCommand) describe(
 		"Your instructor uses other random tests, and may have hidden rules.")
 	if r.Runtime != "" {
 		screen.Wrap("", "It was graded with "+r.Runtime+".")
-		if work.Language == submission.Python || work.Language == submission.JavaScript {
-			screen.Wrap("", "If your instructor has an older version, try your program with that too.")
-		}
 	}
 }
 

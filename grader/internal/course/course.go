@@ -5,6 +5,7 @@
 package course
 
 import (
+	"fmt"
 	"iter"
 	"slices"
 
@@ -57,6 +58,9 @@ type Rule struct {
 
 	// Hidden is true if students may learn whether they pass the rule, but not what it tests.
 	Hidden bool
+
+	// IsPartial is true if Select has left out some of the rule's tests, so that it can earn no points.
+	IsPartial bool
 
 	// Hint is shown to a student who fails a hidden rule. It may be empty.
 	Hint string
@@ -193,6 +197,14 @@ func (c *Course) GradedOps() []group.Op {
 		isGraded[group.Decode], isGraded[group.Assign] = true, true
 	}
 	return slices.DeleteFunc(slices.Clone(group.Ops), func(op group.Op) bool { return !isGraded[op] })
+}
+
+// ShownName returns the rule's name as students see it. A hidden rule gets a generic name.
+func (r *Rule) ShownName() string {
+	if r.Hidden {
+		return fmt.Sprintf("Hidden scenarios (rule %d)", r.Number)
+	}
+	return r.Name
 }
 
 // Asks reports whether the rule asks something of a student, which only a public rule with points does.

@@ -375,6 +375,20 @@ func TestSelect(t *testing.T) {
 	}
 }
 
+func TestExactNameWinsOverAPart(t *testing.T) {
+	other := strings.Replace(ruleA, "Feature: A", "Feature: B and A", 1)
+	c := mustLoad(t, files{"2-range/a.feature": ruleA, "2-range/b.feature": other})
+
+	for asked, want := range map[string]string{
+		"a": "range: A=6", "1.2": "range: B=6", "b and": "range: B=6",
+	} {
+		picked, err := c.Select(course.Selection{Names: []string{asked}})
+		if err != nil || rubric(picked) != want {
+			t.Errorf("%q picks %s (%v), want %s", asked, rubric(picked), err, want)
+		}
+	}
+}
+
 func TestSelectAnOutlineOrOneRow(t *testing.T) {
 	outline := strings.Replace(ruleA, "Scenario:", "Scenario Outline:", 1) + "Examples:\n| n |\n| 1 |\n| 2 |\n"
 	c := mustLoad(t, files{"2-range/a.feature": outline})

@@ -183,6 +183,11 @@ func leadingNumber(name string) int {
 	return number
 }
 
+// PublicSum returns the Sum that the whole course has in a handout, which lacks the hidden rules.
+func (c *Course) PublicSum() string {
+	return c.Whole().filter(func(rule *Rule, _ *Test) bool { return !rule.Hidden }).checksum()
+}
+
 // checksum returns the value for Course.Sum. It does not depend on the location of the files, on
 // comments or on line endings.
 func (c *Course) checksum() string {

@@ -8,8 +8,8 @@ import (
 
 // Selection picks some of the tests. The zero Selection picks all.
 type Selection struct {
-	// Names picks the tests that match any of them. Each is part of a test's name, or the test's file,
-	// or file:line.
+	// Names picks the tests that match any of them. Each is the name of a rule or a test, a rule's
+	// number such as "2.1", a file, or file:line. A text that is none of these is taken for a part of a name.
 	Names []string
 
 	// Tags is a tag filter, such as "@a && ~@b".
@@ -35,24 +35,23 @@ func (c *Course) Select(s Selection) (*Course, error) {
 		return nil, err
 	}
 
-	pick := func(names ...string) *Course {
-		return c.filter(func(rule *Rule, test *Test) bool {
-			matches := func(name string) bool { return isPlace(name, rule.File) || test.isCalled(name) }
-			return hasTags(test.Tags) && slices.ContainsFunc(names, matches)
-		})
-	}
 	if len(s.Names) == 0 {
 		s.Names = []string{""} // Every name contains it.
 	}
+	isPicked := map[*Test]bool{}
 	for _, name := range s.Names {
-		if pick(name).countTests() == 0 {
+		tests := slices.DeleteFunc(c.testsCalled(name), func(t *Test) bool { return !hasTags(t.Tags) })
+		if len(tests) == 0 {
 			return nil, fmt.Errorf("no scenario matches %q", strings.TrimSpace(name+" "+s.Tags))
+		}
+		for _, test := range tests {
+			isPicked[test] = true
 		}
 	}
 
-	picked := pick(s.Names...)
+	picked := c.filter(func(_ *Rule, test *Test) bool { return isPicked[test] })
 	picked.whole = c
-	picked.NotRun = c.countTests() - picked.countTests()
+	picked.NotRun = c.CountTests() - picked.CountTests()
 	picked.Sum = picked.checksum()
 
 	noneCounts := picked.Points() == 0
@@ -63,7 +62,8 @@ func (c *Course) Select(s Selection) (*Course, error) {
 	return picked, nil
 }
 
-func (c *Course) countTests() int {
+// CountTests returns the number of tests in the course.
+func (c *Course) CountTests() int {
 	n := 0
 	for range c.Tests() {
 		n++
@@ -81,6 +81,7 @@ func (c *Course) filter(keep func(*Rule, *Test) bool) *Course {
 		for _, rule := range level.Rules {
 			keptRule := *rule
 			keptRule.Tests = slices.DeleteFunc(slices.Clone(rule.Tests), func(t *Test) bool { return !keep(rule, t) })
+			keptRule.IsPartial = len(keptRule.Tests) < len(rule.Tests)
 			if len(keptRule.Tests) > 0 {
 				keptLevel.Rules = append(keptLevel.Rules, &keptRule)
 			}
@@ -92,10 +93,41 @@ func (c *Course) filter(keep func(*Rule, *Test) bool) *Course {
 	return &kept
 }
 
-func (t *Test) isCalled(name string) bool {
-	isAt := func(line int) bool { return isPlace(name, fmt.Sprintf("%s:%d", t.File, line)) }
-	return isPlace(name, t.File) || isAt(t.Line) || isAt(t.ScenarioLine) ||
-		strings.Contains(strings.ToLower(t.Name+"\n"+t.scenario), strings.ToLower(name))
+// testsCalled returns the tests that one of Selection.Names stands for.
+func (c *Course) testsCalled(typed string) []*Test {
+	// The report ends a rule's name with a full stop, which may have been copied too.
+	plain := func(name string) string { return strings.ToLower(strings.TrimSuffix(strings.TrimSpace(name), ".")) }
+	isSame := func(name string) bool { return plain(name) == plain(typed) }
+	isPart := func(name string) bool { return strings.Contains(strings.ToLower(name), strings.ToLower(typed)) }
+
+	var exact, partial []*Test
+	for _, level := range c.Levels {
+		for _, rule := range level.Rules {
+			number := fmt.Sprintf("%d.%d", level.Number, rule.Number)
+			isRule := isPlace(typed, rule.File) ||
+				slices.ContainsFunc([]string{number, rule.ShownName(), number + " " + rule.ShownName()}, isSame)
+
+			for _, test := range rule.Tests {
+				names := []string{rule.Name, test.Name, test.scenario, test.Title}
+				if isRule || test.isAt(typed) || typed != "" && slices.ContainsFunc(names, isSame) {
+					exact = append(exact, test)
+				} else if slices.ContainsFunc(names, isPart) {
+					partial = append(partial, test)
+				}
+			}
+		}
+	}
+
+	if exact != nil {
+		return exact
+	}
+	return partial
+}
+
+// isAt reports whether the user has typed the test's file, or that file and the test's line.
+func (t *Test) isAt(typed string) bool {
+	hasLine := func(line int) bool { return isPlace(typed, fmt.Sprintf("%s:%d", t.File, line)) }
+	return isPlace(typed, t.File) || hasLine(t.Line) || hasLine(t.ScenarioLine)
 }
 
 // isPlace reports whether the path that the user typed matches the trailing elements of the path

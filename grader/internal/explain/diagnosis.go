@@ -393,12 +393,13 @@ func (p *Problem) describeSymptom(req group.Request, says string) {
 }
 
 // describeFault replaces the problem's title with a more specific one if the program exited too early
-// or its answer was too long.
+// or its answer was too long. It also states any limit that the program has met.
 func (p *Problem) describeFault(fault *group.Fault) {
 	if p.ID == mistake.OldValues { // The cause is known, and the fault is only its effect.
 		return
 	}
 
+	p.What = cmp.Or(p.What, fault.Limit)
 	switch fault.Cause {
 	case group.Finished:
 		p.Title = "Your program ends too early"

@@ -56,7 +56,7 @@ func Choose(ctx context.Context, u *submission.Upload, load Loader, s Settings) 
 func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s Settings) (*Choice, error) {
 	s.Mode = Final
 	choice := &Choice{}
-	best, hasPassed := 0, false
+	best, most, hasPassed := 0, 0, false
 	var machineErr error
 
 	for i, program := range u.Programs {
@@ -69,7 +69,7 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 		}
 
 		a := &attempt{Settings: s, path: trial.Folder, course: c, submission: program}
-		results, err := a.try(ctx, &trial)
+		results, points, err := a.try(ctx, &trial)
 		if ctx.Err() != nil {
 			return nil, ErrInterrupted
 		}
@@ -79,9 +79,9 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 
 		choice.Trials = append(choice.Trials, trial)
 		hasPassed = trial.Outcome == report.Pass
-		lead := trial.Points - choice.Trials[best].Points
-		if i == 0 || hasPassed || lead > 0 || lead == 0 && program.WinsTie(choice.Best) {
-			best, choice.Best, choice.results = i, program, results
+		if i == 0 || hasPassed || points > most || points == most && program.WinsTie(choice.Best) {
+			best, most = i, points
+			choice.Best, choice.results = program, results
 		}
 	}
 	if machineErr != nil && !hasPassed {
@@ -98,10 +98,12 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 
 // try builds the attempt's program, runs the visible rules that count, and fills in the trial. The
 // results are nil if the program does not run. An error is the fault of the machine or the grader.
-func (a *attempt) try(ctx context.Context, trial *report.Trial) ([]*levelResult, error) {
+//
+// points ranks the program. If it fails only on this machine, they are those that it has earned at home.
+// Then the upload is not graded, where an older program beside it would give a lower score.
+func (a *attempt) try(ctx context.Context, trial *report.Trial) (results []*levelResult, points int, err error) {
 	a.progress("trying")
 
-	var results []*levelResult
 	built, err := a.buildTarget(ctx)
 	if err == nil {
 		defer built.Close()
@@ -111,22 +113,25 @@ func (a *attempt) try(ctx context.Context, trial *report.Trial) ([]*levelResult,
 	missing, isMissing := errors.AsType[*submission.NoProgram](err)
 	_, isBroken := errors.AsType[*student.Broken](err)
 	switch {
+	case isBroken && a.hasPassedAtHome(), err == nil && a.crashAfterHomeRun(results) != nil:
+		trial.Outcome, trial.Reason = report.NotGraded, "it fails here, but did not in submit"
+		return results, a.pointsAtHome(), nil
 	case isBroken:
 		trial.Outcome = report.Broken
-		return nil, nil
+		return nil, 0, nil
 	case isMissing:
 		trial.Outcome, trial.Reason = report.NotGraded, missing.Reason
-		return nil, nil
+		return nil, 0, nil
 	case err != nil:
 		trial.Outcome, trial.Reason = report.NotGraded, "this machine could not run it"
-		return nil, err
+		return nil, 0, err
 	}
 
 	trial.Outcome, trial.Points = report.Fail, score(results).Points
 	if passesVisibleRules(results) {
 		trial.Outcome = report.Pass
 	}
-	return results, nil
+	return results, trial.Points, nil
 }
 
 // findProgram opens the upload, and sets the program to grade.

@@ -13,8 +13,8 @@ import (
 )
 
 // machine is a program and its control, which do what a script says. Each request takes one letter
-// of it: the program passes (p), is wrong (w), answers with an error (e), crashes (c) or hangs (h).
-// The control works (+) or not (-).
+// of it: the program passes (p), is wrong (w), answers with an error (e), crashes (c), crashes with a
+// bug (b) or hangs (h). The control works (+) or not (-).
 type machine struct {
 	inProcess
 	t      *testing.T
@@ -36,7 +36,8 @@ func (m *machine) next(allowed string) byte {
 func (m *machine) Send(context.Context, group.Request) (group.Answer, error) {
 	wrong := group.Answer{Fault: &group.Fault{Kind: group.Malformed}}
 	answers := map[byte]group.Answer{'w': wrong, 'e': {Refusal: "no space left"}, 'c': crash, 'h': hang}
-	return answers[m.next("pwech")], nil
+	answers['b'] = group.Answer{Fault: &group.Fault{Kind: group.Exited, IsBug: true}}
+	return answers[m.next("pwecbh")], nil
 }
 
 func (m *machine) Run(context.Context, group.Request) error {
@@ -50,10 +51,10 @@ func TestOnlyConfirmedFaultsCostPoints(t *testing.T) {
 	const notGraded = -1
 
 	for script, want := range map[string]int{
-		"p": 5, "w": 0, // no answer is in doubt
+		"p": 5, "w": 0, "b": 0, // no answer is in doubt
 		"c+c+c+c+": 0, "h+h+": 0,
 		"c+p": 5, "h+p": 5, "c+c+c+p": 5,
-		"c+w": 0, "e+e+e+e+": 0, "e+p": 5, "e-": notGraded,
+		"c+w": 0, "c+b": 0, "e+e+e+e+": 0, "e+p": 5, "e-": notGraded,
 		"c-": notGraded, "h+h-": notGraded, "c+c+c+c-": notGraded,
 	} {
 		for _, rules := range []ruleSet{visibleRules, hiddenRules} {

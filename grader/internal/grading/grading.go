@@ -5,8 +5,9 @@
 //
 // Package student finds the submission and builds the program. If the upload has several programs,
 // choose.go tries them first. Then run.go runs the rules,
-// confirm.go repeats the failures that the machine could have caused, score.go adds up the points,
-// and help.go passes the wrong answers to package explain, which finds the problems.
+// confirm.go repeats the failures that the machine could have caused, and luck.go the passes of a flaky
+// program. score.go adds up the points, unless home.go finds that the program fails only on this machine.
+// help.go passes the wrong answers to package explain, which finds the problems.
 //
 // A wrong submission is not an error. An error means that the grader failed or that the course is
 // invalid.
@@ -215,6 +216,9 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	if err != nil {
 		return a.reportError(ctx, err)
 	}
+	if test := a.crashAfterHomeRun(results); test != nil {
+		return a.crashesOnlyHere(ctx, test), nil
+	}
 	counted, optional := splitLevels(results)
 
 	var optionalErr error
@@ -253,12 +257,15 @@ func (a *attempt) visibleResults(ctx context.Context) ([]*levelResult, error) {
 }
 
 // runCounted runs the levels that make up the score. For a final score it also confirms the
-// failures that the machine could have caused.
+// failures that the machine could have caused, and the passes that luck could have.
 func (a *attempt) runCounted(ctx context.Context, levels []*levelResult, rules ruleSet) error {
 	if err := a.runLevels(ctx, levels, rules); err != nil || a.Mode != Final {
 		return err
 	}
-	return a.confirmRules(ctx, levels, rules)
+	if err := a.confirmRules(ctx, levels, rules); err != nil {
+		return err
+	}
+	return a.ruleOutLuck(ctx, levels, rules)
 }
 
 // runOptional runs levels that do not count.

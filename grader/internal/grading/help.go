@@ -25,7 +25,7 @@ type help struct {
 	cases drawings
 }
 
-// drawings maps each failed test to its counterexample.
+// drawings maps tests to the cases that are shown for them.
 type drawings map[*testResult]drawing
 
 // A drawing is a counterexample that is laid out for display, and the program's trace on it, if any.
@@ -40,7 +40,7 @@ func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, 
 
 	if a.course.NotRun > 0 {
 		err = panics.Try(func() error {
-			h.cases = a.drawFailures(ctx, results)
+			h.cases = a.drawCases(ctx, results)
 			return nil
 		})
 		return h, err
@@ -217,22 +217,28 @@ func (r *ruleResult) unsent(op group.Op) iter.Seq[group.Request] {
 	}
 }
 
-// drawFailures returns a drawing of the first wrong answer of each visible test. The requests are
-// not shrunk.
-func (a *attempt) drawFailures(ctx context.Context, results []*levelResult) drawings {
+// drawCases returns a drawing of the first wrong answer of each visible test. If the user has selected a
+// single test and that passes, it draws the first answer. The requests are not shrunk.
+func (a *attempt) drawCases(ctx context.Context, results []*levelResult) drawings {
 	// Only the first few cases show what the program printed, since capturing that output requires
 	// a new process for each case.
 	const maxPrinted = 3
 
+	isSingle := a.course.CountTests() == 1
 	cases := drawings{}
 	for rule := range visible(results) {
 		for _, test := range rule.tests {
-			if !test.failed() {
+			var shown *answer
+			switch {
+			case test.failed():
+				shown = test.lastAnswer()
+			case isSingle && test.passed():
+				shown = &test.answers[0]
+			default:
 				continue
 			}
 
-			last := test.lastAnswer()
-			c := counterexample.New(last.request, last.Answer)
+			c := counterexample.New(shown.request, shown.Answer)
 			d := drawing{Drawing: explain.NewDrawing(c)}
 			if len(cases) < maxPrinted {
 				d.Printed, d.PrintsMore = a.target.Printed(ctx, a.Limits, c.Request)

@@ -84,7 +84,9 @@ func (a *attempt) describeWork(r *report.Report) {
 			others = append(others, unusable.Path)
 		}
 	}
-	r.Source = joinSentences(a.upload.Describe(s), a.trials.InWords(), onVersions, onOverride, onOwnMain)
+	home, onHandout := a.describeHome()
+	r.Home = home
+	r.Source = joinSentences(a.upload.Describe(s), a.trials.InWords(), onHandout, onVersions, onOverride, onOwnMain)
 	r.Graded, r.Folder = s, text.EscapeLine(s.Dir)
 
 	own := s.OwnFiles()
@@ -125,13 +127,18 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	if !ok {
 		return nil, err
 	}
-	r := a.report(newResults(a.course), help{})
-	r.Verdict = report.Broken
+
+	var r *report.Report
+	if a.hasPassedAtHome() {
+		r = a.failsOnlyHere(ctx, "does not build or start")
+	} else {
+		r = a.report(newResults(a.course), help{})
+		r.Verdict, r.Next = report.Broken, text.Capitalize(broken.Reason)+"."
+	}
 	r.Build.Output = broken.Output
 	r.Build.Errors = broken.Errors
 	r.Build.Own = broken.Own
 	r.Machine = broken.Machine
-	r.Next = text.Capitalize(broken.Reason) + "."
 	return r, nil
 }
 
@@ -182,7 +189,7 @@ func (l *levelResult) reportTests(h help) []report.TestResult {
 	for _, rule := range l.rules {
 		for _, test := range rule.reportTests(h) {
 			test.Level = l.ID
-			test.Rule, _ = rule.shownName()
+			test.Rule = rule.ShownName()
 			test.Optional = !rule.Counts
 			all = append(all, test)
 		}

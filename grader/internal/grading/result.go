@@ -2,6 +2,7 @@ package grading
 
 import (
 	"slices"
+	"time"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
@@ -31,6 +32,9 @@ type ruleResult struct {
 	// kept is the total size in bytes of the rule's long answers. The method keep uses it to limit
 	// memory use.
 	kept int
+
+	// took is the total time of the rule's answers.
+	took time.Duration
 
 	// cutShort is true if the rule had already failed, and so runRule stopped waiting for a slow answer.
 	cutShort bool
@@ -119,22 +123,27 @@ func (r *ruleResult) count(status string) int {
 }
 
 // doubtful returns the rule's last failing answer if the machine could have caused every failure in
-// the rule. Otherwise it returns nil. The machine can cause a crash, a timeout, and also an error
-// response: a program that cannot write its log may well answer with an error.
+// the rule. Otherwise it returns nil.
 func (r *ruleResult) doubtful() *answer {
 	var found *answer
 	for _, test := range r.tests {
 		if !test.failed() {
 			continue
 		}
-
-		last := test.lastAnswer()
-		if !last.IsLost() && (last.Refusal == "" || isPlaceholder(last.Answer)) {
-			return nil // This failure is certainly the program's own.
+		if found = test.lastAnswer(); !found.isDoubtful() {
+			return nil
 		}
-		found = last
 	}
 	return found
+}
+
+// isDoubtful reports whether the machine could have caused a failing answer. It can cause a timeout, most
+// crashes, and also an error response: a program that cannot write its log may well answer with an error.
+func (a *answer) isDoubtful() bool {
+	if a.IsLost() {
+		return !a.Fault.IsBug
+	}
+	return a.Refusal != "" && !isPlaceholder(a.Answer)
 }
 
 // record judges the answer to the next request of a test, and updates the test's status.

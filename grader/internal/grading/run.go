@@ -27,7 +27,6 @@ func runRule(
 	ctx context.Context, rule *course.Rule, leader group.Leader, limit time.Duration, mode Mode,
 ) (*ruleResult, error) {
 	result := newRuleResult(rule)
-	var took time.Duration
 
 	for _, test := range result.tests {
 		for _, request := range test.Requests() {
@@ -40,8 +39,8 @@ func runRule(
 			} else if err != nil {
 				return nil, err
 			}
-			took += answer.Took
-			if took > limit {
+			result.took += answer.Took
+			if result.took > limit {
 				answer = tooSlow(limit)
 			}
 

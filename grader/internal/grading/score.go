@@ -3,7 +3,6 @@ package grading
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/kafka/group"
@@ -20,11 +19,10 @@ func score(levels []*levelResult) report.Scorecard {
 	for _, level := range levels {
 		scored := report.Level{Number: level.Number, ID: level.ID, Title: level.Title, StoppedAt: level.stoppedAt}
 		for _, rule := range level.rules {
-			row := report.Rule{Number: rule.Number, Score: rule.score(), Hidden: rule.Hidden}
-			row.Name, row.File = rule.shownName()
+			row := report.Rule{Number: rule.Number, Name: rule.ShownName(), Score: rule.score(), Hidden: rule.Hidden}
 			row.Skipped = level.stoppedAt != "" && !rule.hasRun()
 			if !rule.Hidden {
-				row.Description = rule.Description
+				row.Description, row.File = rule.Description, rule.File
 				row.NotRun, row.StoppedBy = rule.count(report.NotRun), rule.stoppedBy
 			}
 			scored.Rules = append(scored.Rules, row)
@@ -59,9 +57,12 @@ func (r *ruleResult) score() report.Score {
 	if r.Hidden {
 		s.Total = 1
 	}
+	if r.IsPartial {
+		s.Of = 0
+	}
 
 	if r.passed() {
-		s.Passed, s.Points = s.Total, r.Points
+		s.Passed, s.Points = s.Total, s.Of
 	} else if !r.Hidden {
 		s.Passed = r.count(report.Passed)
 	}
@@ -75,15 +76,6 @@ func sum(a, b report.Score) report.Score {
 		Points: a.Points + b.Points,
 		Of:     a.Of + b.Of,
 	}
-}
-
-// shownName returns the name and the file of a rule as students see them. A hidden rule gets a
-// generic name and no file.
-func (r *ruleResult) shownName() (name, file string) {
-	if !r.Hidden {
-		return r.Name, r.File
-	}
-	return fmt.Sprintf("Hidden scenarios (rule %d)", r.Number), ""
 }
 
 // Score returns the score of an in-process leader, without explaining its failures. The leader must

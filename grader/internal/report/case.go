@@ -21,6 +21,9 @@ type caseView struct {
 	// OnlyAnswer leaves out the request and the expected answer.
 	OnlyAnswer bool
 
+	// Passes is true if the program's answer is correct.
+	Passes bool
+
 	// Input has the raw JSON requests. It is nil for students who use a starter's main.
 	Input []string
 
@@ -35,6 +38,7 @@ func newCaseView(c *explain.Drawing, folder string) *caseView {
 	}
 
 	v := &caseView{Drawing: *c, ExpectedLabel: "expected", GotLabel: "yours", folder: folder}
+	v.Printed = foldRepeats(c.Printed)
 	if c.OneOf {
 		v.ExpectedLabel = "could be"
 	}
@@ -105,7 +109,7 @@ func (v *caseView) Rows(strip explain.Strip) []row {
 
 // HasCorrectOwners reports whether both answers are drawn in full and give each partition the same
 // owners. That happens, for example, if the only error is a missing member without partitions. The
-// table can then be omitted, since two equal rows would only distract.
+// table can then be omitted, since two equal rows would only distract from the error.
 func (v *caseView) HasCorrectOwners() bool {
 	// A strip with more cells than this may have been shortened, which could hide a difference.
 	const few = 9
@@ -115,7 +119,7 @@ func (v *caseView) HasCorrectOwners() bool {
 			return false
 		}
 	}
-	return v.ExpectedDrawn && v.GotDrawn && !v.OneOf
+	return v.ExpectedDrawn && v.GotDrawn && !v.OneOf && !v.Passes
 }
 
 // Colour returns the CSS class in style.css that colours the member with this mark.

@@ -77,7 +77,7 @@ func shownFields(t *testing.T, r *Report, fields map[string]string) []string {
 // Each allowed field is shown by some writer, and no other field by any.
 func TestDisclosure(t *testing.T) {
 	const (
-		always = "Submission Folder Source Course Tests.Kind "
+		always = "Submission Folder Source Course Home.Muster Home.Course Home.Runtime Tests.Kind "
 		names  = "Tests.Name Tests.Place.File Tests.Place.Line Tests.Tags Problems.Level Problems.Rule Problems.ID " +
 			"Problems.Task Problems.Title Problems.What Problems.Hint Problems.Lesson "
 		build = "Build.Output Build.Errors.Message Build.Errors.Place.File Build.Errors.Place.Line"

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -13,6 +14,48 @@ import (
 
 // maxPrintedLines keeps a print in a long loop from burying the listing of the student's code.
 const maxPrintedLines = 100
+
+// foldRepeats shortens the output of a loop, as the listing does with repeated steps. Of a line or a few
+// lines that come three times or more in a row, it keeps the first two times, and counts the rest.
+func foldRepeats(printed string) string {
+	const kept = 2
+
+	var folded []string
+	for lines := strings.Split(printed, "\n"); len(lines) > 0; {
+		size, times := repeatAtStart(lines)
+		if times <= kept {
+			folded, lines = append(folded, lines[0]), lines[1:]
+			continue
+		}
+
+		folded = append(folded, lines[:kept*size]...)
+		more := text.Count(times-kept, "more time")
+		if size == 1 {
+			folded[len(folded)-1] += " (and " + more + ")"
+		} else {
+			folded = append(folded, fmt.Sprintf("(and these %d lines %s)", size, more))
+		}
+		lines = lines[times*size:]
+	}
+	return strings.Join(folded, "\n")
+}
+
+// repeatAtStart finds the block at the start of lines that comes most often in a row. It returns the
+// number of lines in that block, and how often it comes.
+func repeatAtStart(lines []string) (size, times int) {
+	const maxSize = 8 // A loop with more prints is rare.
+
+	for n := 1; n <= min(maxSize, len(lines)); n++ {
+		end := n
+		for end < len(lines) && lines[end] == lines[end-n] {
+			end++
+		}
+		if end/n > times {
+			size, times = n, end/n
+		}
+	}
+	return size, times
+}
 
 // printedLines returns the lines of the program's output as the screen shows them, or nil if there are none.
 func (v *caseView) printedLines() []string {

@@ -63,8 +63,8 @@ const onlyHandedIn = "Only what you handed in was graded: in a repository, that 
 	"not added, committed and pushed, or that is on another branch."
 
 // differences returns sentences on why the instructor's score may differ from the student's own runs,
-// such as hidden rules or other random requests. They are only possibilities, since the grader does
-// not know which feature files the student had.
+// such as hidden rules or other random requests. They are only possibilities. Those about
+// the student's feature files are left out if the upload says which course it had.
 func (r *Report) differences() []string {
 	if r.Verdict == Broken {
 		return []string{onlyHandedIn, otherMachine}
@@ -99,11 +99,13 @@ func (r *Report) differences() []string {
 		lines = append(lines, "Some requests and names are drawn at random. "+
 			"The whole class got the same ones, but your own runs may have had others.")
 	}
-	if slices.Contains(kinds, course.Scenario) {
+	if slices.Contains(kinds, course.Scenario) && r.Home == nil {
 		lines = append(lines, "If a failing scenario is not in your features folder, it was added later.")
 	}
 	if r.Points < r.Of { // A full score needs no defence.
 		lines = append(lines, onlyHandedIn)
+	}
+	if r.Points < r.Of && r.Home == nil {
 		lines = append(lines, "Your instructor may have changed the points of the rules, "+
 			"so your handout may have other points.")
 	}

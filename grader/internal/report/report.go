@@ -43,6 +43,9 @@ type Report struct {
 	// Work describes the submitted program. It is nil if no program was found.
 	Work *Work `json:"work,omitempty"`
 
+	// Home describes the student's own run of submit. It is nil if the upload has no record of one.
+	Home *Home `json:"home,omitempty"`
+
 	Build Build `json:"build"`
 	Scorecard
 
@@ -162,6 +165,17 @@ type Work struct {
 
 	// Programs lists all programs of the upload, if it has several.
 	Programs Trials `json:"programs,omitempty"`
+}
+
+// Home is what an upload says about the run of submit that has made it. It is the student's word.
+type Home struct {
+	Muster  string `json:"muster"`  // Muster is the version of the student's grader.
+	Course  string `json:"course"`  // Course is the checksum of the handout's course.
+	Runtime string `json:"runtime"` // Runtime is like Report.Runtime.
+
+	// FailsHere is true if the report is NotGraded because the program has worked there, but not here.
+	// Build.Output then has the error.
+	FailsHere bool `json:"failsHere,omitempty"`
 }
 
 // Build is the result of building the program.
@@ -310,7 +324,7 @@ type TestResult struct {
 	FailsAt text.Place `json:"failsAt,omitzero"`
 
 	// Source has the steps of the scenario, and Case has the request with both answers. They are set
-	// only for a failed test, and only if the user has selected some of the tests.
+	// only if the user has selected some of the tests: for each that fails, or for the only one.
 	Source string           `json:"source,omitempty"`
 	Case   *explain.Drawing `json:"case,omitempty"`
 

@@ -58,6 +58,7 @@ func WriteTerminal(w io.Writer, r *Report, style Style) error {
 	}
 	if style.All || r.NotRun > 0 {
 		s.failures(r)
+		s.passedCases(r)
 	}
 	if style.All {
 		s.problems(r)
@@ -148,20 +149,12 @@ const testNameWidth = 42
 
 // failures shows the first tests that failed, and names some of the others.
 func (s screen) failures(r *Report) {
-	const maxInFull, maxNamed, maxMessageLines = 3, 12, 4
+	const maxInFull, maxNamed = 3, 12
 
 	failures := slices.DeleteFunc(r.Failures(), func(t TestResult) bool { return t.Status == NotRun })
 	inFull := min(maxInFull, len(failures))
 	for _, c := range failures[:inFull] {
-		s.Title(s.Red("fail "), c.Name, "")
-		s.Wrap("     ", c.Place.String())
-		lines := slices.Collect(strings.Lines(c.MessageIn(r.Folder)))
-		s.List(maxMessageLines, len(lines), "     ", func(i int) { s.Wrap("     ", lines[i]) })
-		if c.Source != "" {
-			s.Gap()
-			s.Indent("  ", c.Source)
-		}
-		s.counterexample("The answers", r.caseOf(c.Case))
+		s.test(r, s.Red("fail "), c)
 	}
 
 	if rest := failures[inFull:]; len(rest) > 0 {
@@ -173,6 +166,35 @@ func (s screen) failures(r *Report) {
 		s.Gap()
 		s.Line("Not run, after a crash or a slow answer: " + text.Count(n, "test") + ".")
 	}
+}
+
+// passedCases shows each test that passes and has a case, as the only selected test does.
+func (s screen) passedCases(r *Report) {
+	for _, t := range r.Tests {
+		if t.Status == Passed && t.Case != nil {
+			s.test(r, s.Green("pass "), t)
+		}
+	}
+}
+
+// test shows one test in full. sign stands before its name.
+func (s screen) test(r *Report, sign string, t TestResult) {
+	const maxMessageLines = 4
+
+	s.Title(sign, t.Name, "")
+	s.Wrap("     ", t.Place.String())
+	lines := slices.Collect(strings.Lines(t.MessageIn(r.Folder)))
+	s.List(maxMessageLines, len(lines), "     ", func(i int) { s.Wrap("     ", lines[i]) })
+	if t.Source != "" {
+		s.Gap()
+		s.Indent("  ", t.Source)
+	}
+
+	view := r.caseOf(t.Case)
+	if view != nil {
+		view.Passes = t.Status == Passed
+	}
+	s.counterexample("The answers", view)
 }
 
 func (t TestResult) nameAndPlace() string {

@@ -139,7 +139,7 @@ func (p *Program) loadedFiles() []string {
 
 // javaOptions make Java start quickly, and behave the same on every machine.
 var javaOptions = []string{
-	"-Xms32m", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
+	"-Xms32m", fmt.Sprint("-Xmx", javaHeap), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
 	"-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
 	// Java does not take its temporary folder and its home from the environment.
 	"-Djava.io.tmpdir=.", "-Duser.home=.",

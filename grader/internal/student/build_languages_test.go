@@ -99,7 +99,7 @@ func TestForeignBuild(t *testing.T) {
 		{
 			name:   "build hangs",
 			files:  map[string]string{"build": "#!/bin/sh\nsleep 100 & sleep 100\n", "run": "#!/bin/sh\n"},
-			reason: "building did not end in time",
+			reason: "building did not end within 0.3 seconds",
 		},
 		{
 			name:  "build leaves a child",
@@ -111,7 +111,7 @@ func TestForeignBuild(t *testing.T) {
 			t.Parallel()
 			dir := scripts(t, c.files)
 			limits := testLimits(patient)
-			if c.reason == "building did not end in time" {
+			if c.reason == "building did not end within 0.3 seconds" {
 				limits.Build = 300 * time.Millisecond
 			}
 

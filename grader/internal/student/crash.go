@@ -11,6 +11,7 @@ import (
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -146,6 +147,29 @@ func (c crash) cause() group.Cause {
 		return group.Panicked
 	}
 	return ""
+}
+
+// bugs matches the messages of the crashes that no machine can cause, in each language.
+var bugs = map[submission.Language]*regexp.Regexp{
+	submission.Go: regexp.MustCompile(`^panic: (?:assignment to entry in nil map|runtime error: ` +
+		`(?:index out of range|slice bounds out of range|integer divide by zero|invalid memory address))`),
+	submission.Python: regexp.MustCompile(
+		`^(?:(?:Key|Index|ZeroDivision|Name|UnboundLocal|Type|Attribute)Error|struct\.error)\b`),
+	submission.JavaScript: regexp.MustCompile(`^(?:ReferenceError|` +
+		`TypeError: (?:Cannot (?:read|set) propert|.* is not (?:iterable|a function))|` +
+		`RangeError(?: \[ERR_(?:OUT_OF_RANGE|BUFFER_OUT_OF_BOUNDS)\]|: Offset is outside))`),
+	submission.Java: regexp.MustCompile(
+		`^(?:\w*IndexOutOfBounds|BufferUnderflow|NoSuchElement|NullPointer|Arithmetic|ConcurrentModification)Exception`),
+}
+
+// isBug reports whether the student's code has crashed with one of the bugs. The exit code must be the one
+// with which the runtime reports that. Otherwise the message may be from a log, and the end from a signal.
+func (c crash) isBug(l submission.Language, exitCode int) bool {
+	uncaught := 1
+	if l == submission.Go {
+		uncaught = 2
+	}
+	return exitCode == uncaught && c.place.IsKnown() && bugs[l] != nil && bugs[l].MatchString(c.message)
 }
 
 // hasFullHeap reports whether Java or Node say that their heap is full.

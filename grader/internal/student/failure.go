@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/text"
 )
 
@@ -126,9 +127,12 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	crash := l.program.readCrash(p.stderr.String())
 	fault := faultf(group.Exited, crash.cause(), "your program %s before it answered", p.howEnded())
 	fault.FullHeap = crash.hasFullHeap()
+	fault.Limit = l.program.limitMet(l.limits, p.cmd.Excess(), crash.message)
+	fault.OverLimit = p.cmd.Excess() != ""
+	fault.IsBug = crash.isBug(l.program.Language, p.cmd.ProcessState.ExitCode())
 	switch {
-	case p.cmd.OutOfMemory():
-		fault.Cause, fault.OverLimit = group.OutOfMemory, true
+	case p.cmd.Excess() == sandbox.OutOfMemory:
+		fault.Cause = group.OutOfMemory
 	case p.cmd.ProcessState.Success() && fault.Cause == "":
 		fault.Cause = group.Finished
 	}
@@ -137,7 +141,22 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 		fault.Detail += ": " + crash.message
 		fault.Quote = crash.message
 	}
+	if fault.Limit != "" {
+		fault.Detail += ". " + fault.Limit
+	}
 	return group.Answer{Fault: fault, Place: crash.place}, nil
+}
+
+// limitFault returns the fault for an error that quotesLimit. Go and JavaScript answer with such an error
+// where Python and Java crash, so it counts as a crash too.
+func (l *Leader) limitFault(refusal string) *group.Fault {
+	const maxColumns = 200
+
+	quote := text.Truncate(text.EscapeLine(l.program.readable(refusal)), maxColumns)
+	limit := l.program.limitMet(l.limits, "", refusal)
+	fault := faultf(group.Exited, "", "your program has failed: %s. %s", quote, limit)
+	fault.Quote, fault.Limit = quote, limit
+	return fault
 }
 
 // withOutput appends to a sandbox error whatever the command, usually bubblewrap, has printed.

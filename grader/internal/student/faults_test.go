@@ -75,7 +75,8 @@ func TestCrash(t *testing.T) {
 }
 
 func TestExhaustion(t *testing.T) {
-	details := map[string]string{"overflow": ended2 + "fatal error: stack overflow" + at(t, "return overflow")}
+	const overflow = "fatal error: stack overflow. The limit is 8 MiB of stack."
+	details := map[string]string{"overflow": ended2 + overflow + at(t, "return overflow")}
 	if runtime.GOOS == "linux" { // elsewhere memory is not limited
 		details["endless memory"] = "*out of memory*"
 	}

@@ -58,9 +58,10 @@ func TestForms(t *testing.T) {
 }
 
 func TestOversizedAnswer(t *testing.T) {
-	const detail = "an answer that is too long to be shown"
-
-	details := map[string]string{"50,000 members": detail, "8 MiB answer": detail}
+	details := map[string]string{
+		"50,000 members": "an answer that is too long to be shown",
+		"8 MiB answer":   "an answer that is longer than the limit of 1 MiB",
+	}
 	failures{request: patient, kind: group.Malformed, details: details}.run(t)
 }
 

@@ -85,6 +85,9 @@ func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits 
 // but small enough that an endless recursion overflows it in a moment.
 const goStack = 8 << 20
 
+// javaHeap is the size limit of a Java program's heap, in bytes.
+const javaHeap = 512 << 20
+
 // maxUnused is how many bytes a Go or JavaScript program may allocate without touching them: enough
 // for two buffers of any int32 length, since Go's binary.Read makes a second one, and for what the
 // runtime allocates after them. For macOS, the Go starter repeats the sum of this and Limits.Memory.

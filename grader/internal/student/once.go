@@ -17,6 +17,7 @@ import (
 	"github.com/agnivade/levenshtein"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
@@ -143,7 +144,7 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 		reason := fmt.Sprintf("your program does not start: it reads no request within %v", limits.Start)
 		return &Broken{Reason: reason, Output: p.loopAdvice(), TimedOut: true}
 	}
-	return p.startError(process)
+	return p.startError(process, limits)
 }
 
 // loopAdvice returns lines that say where to look for a loop that keeps the starter's main file from
@@ -163,7 +164,7 @@ func (p *Program) loopAdvice() string {
 
 // startError returns the error for a process that ended before it read its input. A program can
 // print any message, so only a Control can tell whether the machine is at fault.
-func (p *Program) startError(process *process) error {
+func (p *Program) startError(process *process, limits Limits) error {
 	const cannotExecute, notFound = 126, 127 // A shell uses these exit statuses.
 
 	stderr, code := process.stderr.String(), process.cmd.ProcessState.ExitCode()
@@ -182,9 +183,10 @@ func (p *Program) startError(process *process) error {
 		// Format the output like a compiler's, so that editors can jump to the line.
 		broken.Output = fmt.Sprintf("%v: %s", place.In(text.EscapeLine(p.Dir)), message)
 		broken.Errors = []BuildError{{Place: place, Message: message}}
-	} else if process.cmd.OutOfMemory() || crash.cause() == group.OutOfMemory {
+	} else if process.cmd.Excess() == sandbox.OutOfMemory || crash.cause() == group.OutOfMemory {
 		broken.addAdvice(p.loopAdvice()) // An endless loop can fill the memory before its time is up.
 	}
+	broken.addAdvice(p.limitMet(limits, process.cmd.Excess(), crash.message))
 	return p.withRepair("start", broken)
 }
 

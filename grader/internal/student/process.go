@@ -153,8 +153,12 @@ func (p *process) howEnded() string {
 	}
 
 	switch {
-	case p.cmd.OutOfMemory():
+	case p.cmd.Excess() == sandbox.OutOfMemory:
 		return "ran out of memory"
+	case p.cmd.Excess() == sandbox.OutOfDisk:
+		return "wrote too much to files"
+	case p.cmd.Excess() == sandbox.TooManyThreads:
+		return "started too many threads"
 	case state.Success():
 		return "ended"
 	case signal > 0 && signal <= lastSignal && !windows:

@@ -70,7 +70,10 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	switch {
 	case !r.answers(id) && (!isTooLong || !beginsWithID(line, id)):
 		return group.Answer{}, false
-	case isTooLong || r.isOversized(req):
+	case isTooLong:
+		const format = "an answer that is longer than the limit of %g MiB"
+		return group.Answer{Fault: faultf(group.Malformed, group.Oversized, format, float64(l.limits.Answer)/(1<<20))}, true
+	case r.isOversized(req):
 		const detail = "an answer that is too long to be shown"
 		return group.Answer{Fault: faultf(group.Malformed, group.Oversized, detail)}, true
 	}
@@ -94,6 +97,9 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	var raised text.Place
 	if answer.Refusal != "" && json.Unmarshal(r.Place, &raised, lenient) == nil {
 		answer.Place = l.program.ownPlace(raised.File, raised.Line)
+	}
+	if quotesLimit(answer.Refusal) {
+		return group.Answer{Fault: l.limitFault(answer.Refusal), Place: answer.Place}, true
 	}
 	return answer, true
 }

@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"muster/grader/internal/student/archive"
 )
 
 // gradescopeMetadata is the file of a Gradescope export that says who has submitted each folder:
@@ -94,7 +96,7 @@ func readSubmitters(name string) (map[string]gradescopeEntry, error) {
 	var kept []byte
 	isWanted := false
 	lines := bufio.NewScanner(file)
-	lines.Buffer(nil, maxBytes)
+	lines.Buffer(nil, archive.MaxBytes)
 	for lines.Scan() {
 		switch line := lines.Text(); {
 		case strings.HasPrefix(line, "submission_"), strings.HasPrefix(line, "  :submitters:"),

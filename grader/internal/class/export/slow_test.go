@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"muster/grader/internal/student/archive"
 )
 
 func TestHostileEntries(t *testing.T) {
@@ -31,7 +33,7 @@ func TestHostileEntries(t *testing.T) {
 		"password":    {entries: entries{{Name: "eve/a", Flags: 1}}, want: "password"},
 		"twice":       {entries: entries{{Name: "eve/a"}, {Name: "eve/a"}}, want: "same name"},
 		"in a file":   {entries: entries{{Name: "eve/a"}, {Name: "eve/a/b"}}, want: "cannot be read"},
-		"many":        {entries: slices.Repeat(entries{{Name: "eve/"}}, maxEntries+1), want: "too many"},
+		"many":        {entries: slices.Repeat(entries{{Name: "eve/"}}, archive.MaxEntries+1), want: "too many"},
 	} {
 		e := open(t, withEntries(t, test.entries))
 		all := describe(e)

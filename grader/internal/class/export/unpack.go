@@ -18,12 +18,6 @@ import (
 	"muster/grader/internal/text"
 )
 
-// These limits apply to each item of a packed export. Package submission has the same limits.
-const (
-	maxEntries = 50_000
-	maxBytes   = 256 << 20
-)
-
 var errNotRegular = errors.New("it is a link or a special file")
 
 // unpack unpacks the archive e.root, and sets e.root to the unpacked folder. Each top-level item
@@ -69,9 +63,9 @@ func newQuota(owner string) *archive.Quota {
 	// Gradescope's metadata file needs a larger quota, since it contains every result of the whole
 	// class.
 	if path.Base(owner) == gradescopeMetadata {
-		return &archive.Quota{Entries: 1, Bytes: 16 * maxBytes}
+		return &archive.Quota{Entries: 1, Bytes: 16 * archive.MaxBytes}
 	}
-	return &archive.Quota{Entries: maxEntries, Bytes: maxBytes}
+	return &archive.Quota{Entries: archive.MaxEntries, Bytes: archive.MaxBytes}
 }
 
 // walk visits the entries of an archive, except for junk from tools, such as __MACOSX. It skips each

@@ -153,6 +153,10 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	e.Work, e.Folder = r.Work, r.Folder
 	e.Verdict = r.Verdict
 	e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
+	if r.Home != nil && r.Home.FailsHere {
+		const maxColumns = 400
+		e.Next += " The error: " + text.Truncate(strings.Join(strings.Fields(r.Build.Output), " "), maxColumns)
+	}
 	if r.Verdict != report.NotGraded {
 		e.Score = new(r.Score)
 	}

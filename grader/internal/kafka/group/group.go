@@ -140,7 +140,7 @@ func (a Answer) HasCause(cause Cause) bool { return a.Fault != nil && a.Fault.Ca
 // IsLost reports whether the program crashed or timed out, so that its process is gone.
 func (a Answer) IsLost() bool { return a.HasFault(Exited) || a.HasFault(TimedOut) }
 
-// ExceedsLimit reports whether the program was stopped for exceeding the time or memory limit.
+// ExceedsLimit reports whether the program was stopped for exceeding a limit, such as the timeout.
 func (a Answer) ExceedsLimit() bool {
 	return a.HasFault(TimedOut) || a.Fault != nil && a.Fault.OverLimit
 }
@@ -158,8 +158,14 @@ type Fault struct {
 	// Cause is empty if the cause is not known.
 	Cause Cause
 
-	// OverLimit is true if the sandbox stopped the program for exceeding the memory limit.
+	// Limit is a sentence that states the limit which a crashed program has met, or "".
+	Limit string
+
+	// OverLimit is true if the sandbox stopped the program for exceeding that limit.
 	OverLimit bool
+
+	// IsBug is true for a crash that no machine can cause, such as an index out of range.
+	IsBug bool
 
 	// FullHeap is true if the runtime has run out of memory, and says that its heap is full.
 	FullHeap bool

@@ -24,13 +24,20 @@ import (
 	"golang.org/x/text/encoding/charmap"
 )
 
+// These are the limits on one upload, which the errors state. They are high enough for a handout with the
+// grader's binaries.
+const (
+	MaxEntries = 50_000    // MaxEntries limits the number of files and folders.
+	MaxBytes   = 256 << 20 // MaxBytes limits the unpacked size.
+)
+
 // The errors of this package are, or wrap, one of these.
 var (
 	ErrFormat     = errors.New("it is not a zip or tar.gz file")
 	ErrDamaged    = errors.New("it is damaged or incomplete")
 	ErrEncrypted  = errors.New("it needs a password")
-	ErrTooLarge   = errors.New("it is too large when it is unpacked")
-	ErrTooMany    = errors.New("it has too many files")
+	ErrTooLarge   = fmt.Errorf("the limit for an upload is %d MiB, packed or unpacked", MaxBytes>>20)
+	ErrTooMany    = fmt.Errorf("the limit for an upload is %d files and folders", MaxEntries)
 	ErrUnsafeName = errors.New("it has a path that is not allowed")
 )
 
@@ -53,12 +60,15 @@ type Entry struct {
 	// Size is the unpacked size in bytes. Reading the entry never returns more.
 	Size int64
 
+	// IsSeekable is true if the file can be read at any time, and more than once, as in a zip.
+	IsSeekable bool
+
 	// Open is like Read, for a file that may be too large for memory.
 	Open func() (io.ReadCloser, error)
 }
 
-// Read returns the content of a regular file. It can be called only once, and only before the loop
-// over Entries moves on to the next entry.
+// Read returns the content of a regular file. Unless the entry IsSeekable, it can be called only once,
+// and only before the loop over Entries moves on to the next entry.
 func (e Entry) Read() ([]byte, error) {
 	r, err := e.Open()
 	if err != nil {
@@ -142,6 +152,8 @@ func (w walker) walkZip(r *io.SectionReader) error {
 			Name: file.Name,
 			Size: int64(min(file.UncompressedSize64, math.MaxInt64)),
 			Open: func() (io.ReadCloser, error) { return openZipped(file) },
+
+			IsSeekable: true,
 		}
 		switch {
 		case file.Mode().IsDir() || strings.HasSuffix(file.Name, `\`):
@@ -268,7 +280,11 @@ func cleanName(name string) (string, error) {
 	for part := range strings.SplitSeq(clean, "/") {
 		isTooLong = isTooLong || len(part) > maxPart
 	}
-	if isTooLong || unsafeName.MatchString(name) || unsafeName.MatchString(clean) {
+	if isTooLong {
+		const format = "%w: %.60q. The limit is %d bytes for a path, and %d for a name"
+		return "", fmt.Errorf(format, ErrUnsafeName, name, maxPath, maxPart)
+	}
+	if unsafeName.MatchString(name) || unsafeName.MatchString(clean) {
 		return "", fmt.Errorf("%w: %.60q", ErrUnsafeName, name)
 	}
 	return clean, nil

@@ -76,8 +76,5 @@ func (box *Sandbox) command(p Spec, l Limits, w workspace) *exec.Cmd {
 		s.Program.Argv = box.bubblewrap(s)
 	}
 
-	if p.UID == 0 {
-		s.Limits.Processes = 0
-	}
 	return helperCommand(supervisorArgument, s.argument())
 }

@@ -166,7 +166,12 @@ func (s *settings) setLimits() error {
 		unix.RLIMIT_DATA:   s.Limits.Memory + s.Limits.Unused,
 		unix.RLIMIT_FSIZE:  s.Limits.Disk,
 		unix.RLIMIT_NOFILE: s.Limits.OpenFiles,
-		unix.RLIMIT_NPROC:  s.Limits.Processes,
+	}
+
+	// The supervisor enforces Limits.Threads, whoever the user is. This higher limit only holds a fork bomb
+	// until the supervisor's next look. It counts all threads of a user, so it needs a user of its own.
+	if s.Program.UID != 0 {
+		limits[unix.RLIMIT_NPROC] = 2 * s.Limits.Threads
 	}
 
 	for resource, limit := range limits {

@@ -85,7 +85,7 @@ func (box *Sandbox) describe() []string {
 	case Full:
 		return []string{
 			"bubblewrap: the program sees nothing but its own files and its runtime, and has no network; " + user,
-			"limits on memory, files, processes and system calls",
+			"limits on memory, files, threads and system calls",
 			"not limited: processor time, except by the timeouts",
 		}
 	case Restricted:
@@ -99,11 +99,11 @@ func (box *Sandbox) describe() []string {
 		}
 		return []string{
 			fmt.Sprintf("Landlock %d: %s; %s", landlockVersion(), files, user),
-			"no network; limits on memory, files and system calls",
+			"no network; limits on memory, files, threads and system calls",
 			left,
 		}
 	}
-	return []string{"a scratch folder, a clean environment, limits on memory and files; " + user,
+	return []string{"a scratch folder, a clean environment, limits on memory, files and threads; " + user,
 		"not prevented: it can read, write and connect to whatever that user can"}
 }
 

@@ -105,6 +105,15 @@ func memoryOf(pids []int) uint64 {
 	return pages * uint64(os.Getpagesize())
 }
 
+// threadsOf returns the total number of threads of some processes.
+func threadsOf(pids []int) uint64 {
+	threads := 0
+	for _, pid := range pids {
+		threads += len(threadFiles(pid, "stat"))
+	}
+	return uint64(threads)
+}
+
 // exceedsDisk reports whether a program's files take more than limit bytes. It counts the files in
 // the given folders, and any deleted files that the given processes still hold open. A folder that
 // cannot be measured exceeds any limit.

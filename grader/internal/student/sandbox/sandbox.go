@@ -152,12 +152,21 @@ type Limits struct {
 	// OpenFiles limits the number of open files of each process.
 	OpenFiles uint64
 
-	// Processes limits the number of processes of the program's user. It is not applied if the
-	// program runs as the grader's user, because that user's unrelated processes would count too.
-	Processes uint64
+	// Threads limits the number of threads in all the program's processes.
+	Threads uint64
 }
+
+// An Excess names the one of the Limits for which the sandbox has killed a program.
+type Excess string
+
+// These are the values of Excess, apart from "" for none.
+const (
+	OutOfMemory    Excess = "out of memory"
+	OutOfDisk      Excess = "out of disk"
+	TooManyThreads Excess = "too many threads"
+)
 
 // DefaultLimits returns limits that suit any healthy runtime.
 func DefaultLimits() Limits {
-	return Limits{Memory: 2 << 30, Disk: 128 << 20, OpenFiles: 1024, Processes: 1024}
+	return Limits{Memory: 2 << 30, Disk: 128 << 20, OpenFiles: 1024, Threads: 1024}
 }

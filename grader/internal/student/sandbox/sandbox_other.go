@@ -33,8 +33,8 @@ type status struct{}
 func (c *Cmd) startProcess() error { return c.Cmd.Start() }
 func (c *Cmd) readStatus() error   { return nil }
 
-// OutOfMemory returns false: only on Linux is a program killed for the memory that it uses.
-func (c *Cmd) OutOfMemory() bool { return false }
+// Excess returns "": only on Linux is a program killed for what it uses.
+func (c *Cmd) Excess() Excess { return "" }
 
 // Activity returns zero values, because the grader can measure a process's activity only on Linux.
 func (c *Cmd) Activity() (used time.Duration, ready bool) { return 0, false }

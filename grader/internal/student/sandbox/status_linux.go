@@ -13,20 +13,17 @@ import (
 // output or the exit status, because a program can forge both. The program does not inherit the
 // pipe.
 //
-// A helper writes either outOfMemoryStatus, or the reason why the sandbox cannot be set up.
+// A helper writes either an Excess, or the reason why the sandbox cannot be set up.
 // Bubblewrap writes lines of JSON, one of which has an "exit-code" if the program was started.
-const (
-	statusFD          = 3 // The first of exec.Cmd.ExtraFiles gets this descriptor.
-	outOfMemoryStatus = "out of memory"
-)
+const statusFD = 3 // The first of exec.Cmd.ExtraFiles gets this descriptor.
 
 // bubblewrapFailed is the status with which bubblewrap exits when bubblewrap itself fails.
 const bubblewrapFailed = 1
 
 // status holds the grader's end of the status pipe, and what was read from it.
 type status struct {
-	pipe        *os.File
-	outOfMemory bool
+	pipe   *os.File
+	excess Excess
 }
 
 // startProcess starts the supervisor with a status pipe.
@@ -62,9 +59,14 @@ func (c *Cmd) readStatus() error {
 	reported := string(all)
 	hasRun := c.level != Full || strings.Contains(reported, `"exit-code"`)
 
+	for _, excess := range []Excess{OutOfMemory, OutOfDisk, TooManyThreads} {
+		if strings.HasSuffix(reported, string(excess)) {
+			c.status.excess = excess
+			return nil
+		}
+	}
+
 	switch {
-	case strings.HasSuffix(reported, outOfMemoryStatus):
-		c.status.outOfMemory = true
 	case reported != "" && !strings.HasPrefix(reported, "{"):
 		return fmt.Errorf("%w: %s", ErrSetup, reported)
 	case !hasRun && c.ProcessState.ExitCode() == bubblewrapFailed:
@@ -75,9 +77,8 @@ func (c *Cmd) readStatus() error {
 	return nil
 }
 
-// OutOfMemory reports whether the program was killed because its processes together used more than
-// Limits.Memory. It is valid after Wait.
-func (c *Cmd) OutOfMemory() bool { return c.status.outOfMemory }
+// Excess returns the limit for which the sandbox has killed the program, or "". It is valid after Wait.
+func (c *Cmd) Excess() Excess { return c.status.excess }
 
 // statusPipe returns a helper's end of the status pipe. A helper must call it only once.
 func statusPipe() *os.File { return os.NewFile(statusFD, "status") }

@@ -12,7 +12,7 @@ import (
 )
 
 // supervise is the main function of the supervisor. It starts the launcher, enforces the limits on
-// memory and disk, and kills every process that the program leaves behind. Unless a limit was
+// memory, disk and threads, and kills every process that the program leaves behind. Unless a limit was
 // exceeded, it then exits with the program's exit status.
 func supervise(argument string) {
 	s, status := parseSettings(argument), statusPipe()
@@ -43,32 +43,17 @@ func supervise(argument string) {
 	r := &reaper{exitCode: killed, ended: make(chan bool), allEnded: make(chan bool)}
 	go r.reap(launcher.Process.Pid)
 
-	reason := s.watch(r.ended, terminated)
+	excess := s.watch(r.ended, terminated)
 	// Kill the launcher directly, because some kernels do not list the children of a process.
 	_ = launcher.Process.Kill()
 	killUntil(r.allEnded)
 
-	switch reason {
-	case outOfMemory:
-		fmt.Fprint(status, outOfMemoryStatus)
+	if excess != "" {
+		fmt.Fprint(status, excess)
 		os.Exit(killed)
-	case outOfDisk:
-		os.Exit(signaled + int(unix.SIGXFSZ)) // Linux sends this signal when a single file is too large.
 	}
 	os.Exit(r.exitCode)
 }
-
-// An ending is the reason why the supervisor ends a program.
-type ending int
-
-const (
-	// finished means that the program has exited, that the grader has asked to kill it, or that the
-	// grader is gone.
-	finished ending = iota
-
-	outOfMemory
-	outOfDisk
-)
 
 // reaper waits for the children of the supervisor, including those that it has adopted.
 type reaper struct {
@@ -93,10 +78,10 @@ func (r *reaper) reap(program int) {
 	}
 }
 
-// watch blocks until the program has to end, and returns the reason. Meanwhile it polls the
-// program's total memory and disk use, because Linux's rlimits apply only to one process or one
-// file.
-func (s settings) watch(ended chan bool, terminated chan os.Signal) ending {
+// watch blocks until the program exceeds a limit, and returns which. It returns "" as soon as the program
+// has exited, the grader has asked to kill it, or the grader is gone. It polls the program's totals,
+// because Linux's rlimits apply only to one process, one file or a whole user.
+func (s settings) watch(ended chan bool, terminated chan os.Signal) Excess {
 	// The interval is short, so that a program cannot go far beyond a limit between two polls.
 	const interval = 50 * time.Millisecond
 
@@ -104,20 +89,22 @@ func (s settings) watch(ended chan bool, terminated chan os.Signal) ending {
 	for {
 		select {
 		case <-ended:
-			return finished
+			return ""
 		case <-terminated:
-			return finished
+			return ""
 		case <-tick.C:
 		}
 
 		pids := descendants(os.Getpid())
 		switch {
 		case os.Getppid() != s.Grader:
-			return finished
+			return ""
 		case s.Limits.Memory > 0 && memoryOf(pids) > s.Limits.Memory:
-			return outOfMemory
+			return OutOfMemory
+		case s.Limits.Threads > 0 && threadsOf(pids) > s.Limits.Threads:
+			return TooManyThreads
 		case s.Limits.Disk > 0 && s.Writable != nil && exceedsDisk(s.Limits.Disk, s.Writable, pids):
-			return outOfDisk
+			return OutOfDisk
 		}
 	}
 }

@@ -40,8 +40,8 @@ func TestExitStatus(t *testing.T) {
 			if exit := new(exec.ExitError); err != nil && !errors.As(err, &exit) {
 				t.Error(err)
 			}
-			if got := cmd.ProcessState.ExitCode(); got != want || cmd.OutOfMemory() {
-				t.Errorf("%s: exit status %d, out of memory: %v; want %d", script, got, cmd.OutOfMemory(), want)
+			if got := cmd.ProcessState.ExitCode(); got != want || cmd.Excess() != "" {
+				t.Errorf("%s: exit status %d, excess %q; want %d", script, got, cmd.Excess(), want)
 			}
 		}
 	})
@@ -143,7 +143,7 @@ func TestMemoryOfAllProcesses(t *testing.T) {
 			atEachLevel(t, func(t *testing.T, c *Sandbox) {
 				cmd := newScript(t, c, script, limits)
 				defer time.AfterFunc(time.Minute, func() { cmd.Kill() }).Stop()
-				if printed, err := output(cmd); err == nil || !cmd.OutOfMemory() {
+				if printed, err := output(cmd); err == nil || cmd.Excess() != OutOfMemory {
 					t.Errorf("it ended with %v, and not for its memory: %s", err, printed)
 				}
 			})

@@ -57,11 +57,12 @@ func (s *Submission) isBegun() bool {
 	importedByMain := s.Language.importedNames(Files{s.Language.MainFile(): s.Files[s.mainFile()]})
 	importsNothing := runsStubs && len(importedByMain) == 0 && s.importedFolders() == nil
 
-	for name, content := range s.Files {
+	for _, name := range s.Language.startersFirst(s.Files) {
 		if s.IsInInnerProgram(name) || importsNothing && path.Dir(name) != s.MainPackage {
 			continue
 		}
 
+		content := s.Files[name]
 		hasBegun := func(op group.Op) bool { return s.Language.hasBegun(content, op) }
 		if !runsStubs && handlesRequests(name, content) || slices.ContainsFunc(group.Ops, hasBegun) {
 			return true

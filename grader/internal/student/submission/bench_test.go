@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -33,13 +34,38 @@ func BenchmarkReading(b *testing.B) {
 	}
 }
 
+// BenchmarkUnusedSource reads a program with ten megabytes of unused code. The metric ratio is the time
+// for a hundred files over that for one.
+func BenchmarkUnusedSource(b *testing.B) {
+	const line, size = "function f(a, b) { return a + b; }\n", 10_000_000
+
+	timeWith := func(count int) time.Duration {
+		files := finished(JavaScript)
+		for i := range count {
+			files[fmt.Sprintf("unused%d.js", i)] = strings.Repeat(line, size/count/len(line))
+		}
+		return timeToDescribe(b, writeFolder(b, files), "assign.js")
+	}
+
+	var one, hundred time.Duration
+	for b.Loop() {
+		one += timeWith(1)
+		hundred += timeWith(100)
+	}
+	b.ReportMetric(float64(hundred)/float64(one), "ratio")
+}
+
 // timeToRead returns how long it takes to find and describe a program whose assignor is filled up with text
 // to size bytes. A backup in its folder makes the search read the imports too.
 func timeToRead(b *testing.B, l Language, text string, size int) time.Duration {
 	_, file := l.Function(group.Assign)
 	content := code(l, group.Assign, "Assign") + "\n" + strings.Repeat(text, size)
 	dir := writeFolder(b, merged(halfFinished(l, texts{file: content[:size]}), in("backup", reformatted(l))))
+	return timeToDescribe(b, dir, file)
+}
 
+// timeToDescribe returns how long it takes to find and describe the program in dir. file is its assignor.
+func timeToDescribe(b *testing.B, dir, file string) time.Duration {
 	began := time.Now()
 	u, err := Open(dir)
 	if err != nil {

@@ -156,7 +156,7 @@ var optionalFiles = map[string]*regexp.Regexp{
 // not need. The student's two files alone are thus the same program as the whole folder.
 func (s *Submission) makesNoDifference(name string) bool {
 	affected, isOptional := optionalFiles[name]
-	if !isOptional {
+	if !isOptional || !s.Files.isTyped() {
 		return false
 	}
 
@@ -276,21 +276,19 @@ func (s *Submission) neededFiles() map[string]bool {
 		needed[name] = true
 	}
 
-	for name, content := range s.Files {
-		if s.IsInInnerProgram(name) {
-			continue
-		}
-		for _, file := range s.Language.mentionedFiles(content) {
+	outer := maps.Clone(s.Files)
+	maps.DeleteFunc(outer, func(name string, _ []byte) bool { return s.IsInInnerProgram(name) })
+	for _, head := range s.Language.heads(outer) {
+		for _, file := range s.Language.mentionedFiles(head) {
 			needed[file] = true
 		}
 	}
 	return needed
 }
 
-// mentionedFiles returns the names of the files that the beginning of some source code refers to.
-func (l Language) mentionedFiles(source []byte) []string {
+// mentionedFiles returns the names of the files that the headOf some source code refers to.
+func (l Language) mentionedFiles(head []byte) []string {
 	language := languages[l]
-	head := l.WithoutComments(source[:min(len(source), maxHead)])
 
 	var files []string
 	for _, match := range regexp.MustCompile(language.mention).FindAllSubmatch(head, -1) {

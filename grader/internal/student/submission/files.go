@@ -3,7 +3,9 @@ package submission
 import (
 	"bytes"
 	"path"
+	"regexp"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
@@ -43,7 +45,7 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 		r.findExamples(s, f)
 	}
 
-	s.MainPackage = mainPackage
+	s.MainPackage, s.Home = mainPackage, r.readHomeRun(root)
 	if language == Java {
 		s.findJavaMain()
 	}
@@ -75,7 +77,7 @@ func (r *reader) loadFolder(f *folder, language Language) (*Submission, error) {
 		return nil, err
 	}
 	if language == Go && s.Files.Size() > maxGoBytes {
-		return nil, NoProgramf("the Go files are larger than %d MiB together: submit only the program", maxGoBytes>>20)
+		return nil, tooMuchSource("%d MiB of Go", maxGoBytes>>20)
 	}
 
 	s.Examples = s.Files[ExamplesFile]
@@ -98,7 +100,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 		case !s.Language.needs(inProgram) && inProgram != ExamplesFile:
 			continue
 		case len(s.Files) == maxFiles:
-			return NoProgramf("more than %d files: submit only the program", maxFiles)
+			return tooMuchSource("%d source files", maxFiles)
 		case f.folders[name] != nil:
 			return NoProgramf("%s is both a file and a folder: remove one of them", f.folders[name].path)
 		}
@@ -130,7 +132,7 @@ func (r *reader) addFiles(s *Submission, f *folder, dir string) error {
 func (r *reader) read(f *folder, name string) ([]byte, error) {
 	file := f.files[name]
 	if file.size > maxBytes-r.loaded {
-		return nil, NoProgramf("the files are larger than %d MiB together: submit only the program", maxBytes>>20)
+		return nil, tooMuchSource("%d MiB of source files", maxBytes>>20)
 	}
 	r.loaded += file.size
 
@@ -139,6 +141,11 @@ func (r *reader) read(f *folder, name string) ([]byte, error) {
 		return nil, NoProgramf("%s cannot be read: %v", path.Join(f.path, name), err)
 	}
 	return content, nil
+}
+
+// tooMuchSource returns the error for a program that exceeds a limit, which format names.
+func tooMuchSource(format string, limit int) error {
+	return NoProgramf("the limit for a program is "+format+". Hand in only the program", limit)
 }
 
 // normalize undoes what editors on Windows do to text: byte order marks, UTF-16 and CRLF.
@@ -152,13 +159,29 @@ func normalize(content []byte) []byte {
 }
 
 // toUTF8 converts source code from Windows-1252 to UTF-8, which compilers need. It leaves valid
-// UTF-8 and binary files unchanged, and also a file above maxSource, since converting can triple the size.
+// UTF-8 and binary files unchanged, and Python that declares another encoding. It also leaves a file above
+// maxSource, since converting can triple the size.
 func toUTF8(source []byte) []byte {
-	if len(source) > maxSource || utf8.Valid(source) || isBinary(source) {
+	if len(source) > maxSource || utf8.Valid(source) || isBinary(source) || declaresEncoding(source) {
 		return source
 	}
 	decoded, _ := charmap.Windows1252.NewDecoder().Bytes(source) // Decoding accepts every byte.
 	return decoded
+}
+
+// codingComment matches Python's declaration of an encoding, which is a comment in one of the first two
+// lines (PEP 263). It captures the encoding's name.
+var codingComment = regexp.MustCompile(`\A(?:[ \t\f]*(?:#.*)?\n)??[ \t\f]*#.*?coding[:=][ \t]*([-\w.]+)`)
+
+// declaresEncoding reports whether source tells Python to read it in another encoding than UTF-8 or ASCII.
+// Those two come from templates, and are untrue of any file that has to be converted.
+func declaresEncoding(source []byte) bool {
+	match := codingComment.FindSubmatch(source)
+	if match == nil {
+		return false
+	}
+	name := strings.ToLower(string(match[1]))
+	return !strings.HasPrefix(name, "utf") && !strings.HasSuffix(name, "ascii")
 }
 
 // Binaries returns the names in s.Files whose content is not text. Other files in the upload do not

@@ -16,33 +16,46 @@ import (
 // settings, hidden files, files that have only comments, and other programs that this one does not import.
 // A Java file comes without its package line.
 func (s *Submission) OwnFiles() Files {
+	starter := s.Language.Starter()
 	given := []string{codeChecksum("", nil)} // This is the checksum of a file without code.
-	for name, content := range s.Language.Starter() {
+	for name, content := range starter {
 		given = append(given, codeChecksum(name, content))
 	}
 
-	own := Files{}
-	for name := range s.withoutOtherPrograms() {
+	own, files := Files{}, s.withoutOtherPrograms()
+	isTyped := files.isTyped()
+	for name := range files {
 		base, content := path.Base(name), s.withoutPackageLine(name)
 		isCode := !isSettings(base) && !isHidden(base) && !s.IsPlumbing(name)
-		if isCode && !slices.Contains(given, codeChecksum(name, content)) {
+		mayBeGiven := isTyped || starter[s.starterName(name)] != nil
+		if isCode && !(mayBeGiven && slices.Contains(given, codeChecksum(name, content))) {
 			own[name] = content
 		}
 	}
 	return own
 }
 
+// isTyped reports whether the files together are small enough to have been typed by hand. More is a library
+// or generated code, however it is split up, and takes too long to tokenise.
+func (f Files) isTyped() bool { return f.Size() <= maxSource }
+
 // Fingerprint returns a checksum of source code, or "" if there is none. The checksum does not
 // change when identifiers are renamed, strings or comments are edited, or the code is reformatted.
-// So copied programs in a class can be found with one look-up per student.
+// So copied programs in a class can be found with one look-up per student. Above maxSource bytes, only an
+// exact copy is found.
 func (f Files) Fingerprint() string {
 	if len(f) == 0 {
 		return ""
 	}
 
 	var sums []string
+	isTyped := f.isTyped()
 	for name, content := range f {
-		sums = append(sums, codeChecksum(name, content))
+		if isTyped {
+			sums = append(sums, codeChecksum(name, content))
+		} else {
+			sums = append(sums, fmt.Sprint(sha256.Sum256(content)))
+		}
 	}
 	slices.Sort(sums)
 	sums = slices.Compact(sums) // A second copy of a file makes no other program.

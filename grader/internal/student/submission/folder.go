@@ -1,7 +1,6 @@
 package submission
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -16,15 +15,12 @@ import (
 	"muster/grader/internal/systemfile"
 )
 
-// These limits apply to the whole upload. They are high enough for a handout with the grader's
-// binaries.
+// These limits apply to the whole upload, besides those of package archive.
 const (
-	maxEntries  = 50_000    // maxEntries limits the number of files and folders.
-	maxUnpacked = 256 << 20 // maxUnpacked limits the unpacked bytes of all archives together.
-	maxDepth    = 20        // Folders that are nested deeper than maxDepth are ignored.
-	maxNesting  = 3         // maxNesting limits the depth of archives within archives.
+	maxDepth   = 20 // Folders that are nested deeper than maxDepth are not read.
+	maxNesting = 3  // maxNesting limits the depth of archives within archives.
 
-	// Files of up to smallFile bytes are unpacked while their archive is listed. Larger files are
+	// Files of up to smallFile bytes may be unpacked while their archive is listed. Larger files are
 	// rarely needed, so they are unpacked only on demand.
 	smallFile = 2 << 20
 )
@@ -40,12 +36,16 @@ type folder struct {
 
 	// hasHiddenFolder is true if a folder in this one was skipped only because it is hidden.
 	hasHiddenFolder bool
+
+	// hasDeeperFolder is true if a folder in this one was skipped because of maxDepth.
+	hasDeeperFolder bool
 }
 
 // file is a regular file that may not have been read yet.
 type file struct {
 	size int64
 	read func() ([]byte, error)
+	open func() (*os.File, error) // open is nil for a file in an archive.
 }
 
 func newFolder(parent *folder, name string) *folder {
@@ -115,8 +115,11 @@ type reader struct {
 	// the file's archive again.
 	rereading archive.Quota
 
-	unpacked int64 // unpacked counts the bytes of small files that were unpacked into memory.
-	loaded   int64 // loaded counts the bytes that the method read has loaded.
+	// unpacked counts the bytes of small files that were unpacked into memory. Pictures and the like are
+	// counted apart, so that they leave room for the program.
+	unpacked struct{ sources, others int64 }
+
+	loaded int64 // loaded counts the bytes that the method read has loaded.
 }
 
 func newReader(where scope) *reader {
@@ -124,8 +127,8 @@ func newReader(where scope) *reader {
 
 	return &reader{
 		scope:     where,
-		quota:     archive.Quota{Entries: maxEntries, Bytes: maxUnpacked},
-		rereading: archive.Quota{Entries: passes * maxEntries, Bytes: passes * maxUnpacked},
+		quota:     archive.Quota{Entries: archive.MaxEntries, Bytes: archive.MaxBytes},
+		rereading: archive.Quota{Entries: passes * archive.MaxEntries, Bytes: passes * archive.MaxBytes},
 	}
 }
 
@@ -145,7 +148,7 @@ func (r *reader) list(f *folder, root *os.Root, dir string) error {
 
 	r.quota.Entries -= len(entries)
 	if r.quota.Entries < 0 {
-		return NoProgramf("more than %d files and folders: submit only the program", maxEntries)
+		return NoProgramf("the limit for an upload is %d files and folders. Hand in only the program", archive.MaxEntries)
 	}
 
 	for _, entry := range entries {
@@ -154,12 +157,18 @@ func (r *reader) list(f *folder, root *os.Root, dir string) error {
 		switch {
 		case !entry.IsDir() && IsByproduct(name):
 		case entry.Mode().IsRegular():
-			f.files[name] = file{size: entry.Size(), read: func() ([]byte, error) { return root.ReadFile(inRoot) }}
+			f.files[name] = file{
+				size: entry.Size(),
+				read: func() ([]byte, error) { return root.ReadFile(inRoot) },
+				open: func() (*os.File, error) { return root.Open(inRoot) },
+			}
 		case !entry.IsDir():
 			f.links = append(f.links, name)
 		case r.skips(name):
 			f.hasHiddenFolder = f.hasHiddenFolder || !IsJunk(name)
-		case strings.Count(inRoot, "/") < maxDepth:
+		case strings.Count(inRoot, "/") == maxDepth:
+			f.hasDeeperFolder = true
+		default:
 			f.folders[name] = newFolder(f, name)
 			if err := r.list(f.folders[name], root, inRoot); err != nil {
 				return err
@@ -193,7 +202,7 @@ func readDir(root *os.Root, name string) ([]fs.FileInfo, error) {
 func (r *reader) unpack(f *folder, data io.ReaderAt, size int64) error {
 	f.nesting++
 	if f.nesting > maxNesting {
-		return errors.New("it is inside too many other archives")
+		return fmt.Errorf("the limit is %d archives inside each other", maxNesting)
 	}
 
 	for entry, err := range archive.Entries(data, size, &r.quota) {
@@ -233,6 +242,7 @@ func (r *reader) makeFolders(f *folder, dir string) *folder {
 			f.hasHiddenFolder = f.hasHiddenFolder || !IsJunk(name)
 			return nil
 		case depth == maxDepth:
+			f.hasDeeperFolder = true
 			return nil
 		case f.folders[name] == nil:
 			f.folders[name] = newFolder(f, name)
@@ -243,19 +253,28 @@ func (r *reader) makeFolders(f *folder, dir string) *folder {
 	return f
 }
 
-// unpackFile returns the current entry of an archive as a file.
+// unpackFile returns the current entry of an archive as a file. It unpacks a small source file at once,
+// which shows whether the archive can be read. It does the same with any small file of a tar, in which going
+// back is slow. Once maxBytes of either kind are in memory, the rest is unpacked on demand.
 func (r *reader) unpackFile(entry archive.Entry, data io.ReaderAt, size int64) (file, error) {
-	if entry.Size > smallFile {
-		read := func() ([]byte, error) { return readEntry(entry.Name, data, size, &r.rereading) }
-		return file{size: entry.Size, read: read}, nil
+	isSource := mayBeSource(path.Base(entry.Name))
+	unpacked := &r.unpacked.others
+	if isSource {
+		unpacked = &r.unpacked.sources
 	}
 
-	r.unpacked += entry.Size
-	if r.unpacked > maxBytes {
-		return file{}, archive.ErrTooLarge
+	fits := entry.Size <= smallFile && *unpacked+entry.Size <= maxBytes
+	switch {
+	case fits && (isSource || !entry.IsSeekable):
+		*unpacked += entry.Size
+		content, err := entry.Read()
+		return file{size: entry.Size, read: func() ([]byte, error) { return content, nil }}, err
+	case entry.IsSeekable:
+		return file{size: entry.Size, read: entry.Read}, nil
 	}
-	content, err := entry.Read()
-	return file{size: entry.Size, read: func() ([]byte, error) { return content, nil }}, err
+
+	read := func() ([]byte, error) { return readEntry(entry.Name, data, size, &r.rereading) }
+	return file{size: entry.Size, read: read}, nil
 }
 
 // readEntry returns the content of one file in an archive.

@@ -166,6 +166,8 @@ func (l Language) hasExtension(name string) bool {
 func (l Language) needs(name string) bool {
 	base := path.Base(name)
 	switch {
+	case name == homeRunFile:
+		return false
 	case l == Other, l == Go && name == "go.mod":
 		return true
 	case name == l.ReplayFile():

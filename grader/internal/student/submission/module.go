@@ -140,8 +140,11 @@ func JavaPackage(source []byte) string {
 // package. An IDE adds that line when it moves a file, so the line is no work of the student's.
 func (s *Submission) withoutPackageLine(name string) []byte {
 	source := s.Files[name]
+	if s.Language != Java {
+		return source
+	}
 	line := javaPackage.FindIndex(source[:min(len(source), maxHead)])
-	if s.Language != Java || line == nil {
+	if line == nil {
 		return source
 	}
 	return slices.Concat(source[:line[0]], source[line[1]:])

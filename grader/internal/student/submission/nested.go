@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"iter"
 	"path"
 	"regexp"
 	"slices"
@@ -83,6 +84,41 @@ func (names nameSet) hasPath(dir string) bool {
 	return !slices.ContainsFunc(strings.Split(dir, "/"), func(name string) bool { return !names[name] })
 }
 
+// headOf returns the beginning of some source code, without its comments.
+func (l Language) headOf(source []byte) []byte {
+	return l.WithoutComments(source[:min(len(source), maxHead)])
+}
+
+// heads returns the headOf each file, in the order of startersFirst. It ends after maxSource bytes in all,
+// so that a library in many files takes no longer than in one.
+func (l Language) heads(files Files) iter.Seq2[string, []byte] {
+	return func(yield func(string, []byte) bool) {
+		size := 0
+		for _, name := range l.startersFirst(files) {
+			size += min(len(files[name]), maxHead)
+			if size > maxSource || !yield(name, l.headOf(files[name])) {
+				return
+			}
+		}
+	}
+}
+
+// startersFirst returns the names of some files. Those that are named like the starter's come first, since
+// they are the most likely to hold the student's work, and then the others from the smallest on.
+func (l Language) startersFirst(files Files) []string {
+	starter := l.Starter()
+	rank := func(name string) int {
+		if starter[path.Base(name)] != nil {
+			return -1
+		}
+		return len(files[name])
+	}
+
+	names := files.Names()
+	slices.SortStableFunc(names, func(a, b string) int { return rank(a) - rank(b) })
+	return names
+}
+
 // importedNames returns the words in the imports of some files, except in those that the starter's files
 // of the same names have too.
 func (l Language) importedNames(files Files) nameSet {
@@ -90,14 +126,10 @@ func (l Language) importedNames(files Files) nameSet {
 		return nil
 	}
 
-	importsOf := func(content []byte) []string {
-		return l.importsIn(l.WithoutComments(content[:min(len(content), maxHead)]))
-	}
-
 	starter, names := l.Starter(), nameSet{}
-	for name, content := range files {
-		given := importsOf(starter[name])
-		for _, line := range importsOf(content) {
+	for name, head := range l.heads(files) {
+		given := l.importsIn(l.headOf(starter[name]))
+		for _, line := range l.importsIn(head) {
 			isSame := func(other string) bool { return strings.TrimSpace(other) == strings.TrimSpace(line) }
 			if slices.ContainsFunc(given, isSame) {
 				continue

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"crypto/sha256"
+	"io"
 	"path"
 	"regexp"
 	"slices"
@@ -151,9 +152,11 @@ func (s *search) examine(f *folder, language Language) {
 func (s *search) add(program *Submission) {
 	identity := program.identity()
 	if first := s.seen[identity]; first != nil {
+		home := cmp.Or(first.Home, program.Home)
 		if program.folder.nesting < first.folder.nesting {
 			*first = *program
 		}
+		first.Home = home
 		return
 	}
 	s.seen[identity] = program
@@ -187,8 +190,9 @@ func (r *reader) readProgram(f *folder, language Language) (s *Submission, isBeg
 // search has ended early, since the work may be in one of the remaining folders.
 func (s *search) standIn() (*Submission, error) {
 	if rest := s.upload.Untried; rest != nil {
-		return nil, NoProgramf("there is so much other code that the search ended before %s. "+
-			"Hand in only the program", rest[0])
+		const format = "there is so much other code that the search ended before %s. " +
+			"The limit is %d folders with code, or %d MiB. Hand in only the program"
+		return nil, NoProgramf(format, rest[0], maxExamined, maxExaminedBytes>>20)
 	}
 
 	for _, program := range s.unbegun {
@@ -274,16 +278,40 @@ func (s *search) archivesIn(f *folder) []*folder {
 
 // openArchive returns an archive in f as a folder.
 func (r *reader) openArchive(f *folder, name string) (*folder, error) {
-	data, err := r.read(f, name)
+	inner := newFolder(f, name)
+	size := f.files[name].size
+	if size > archive.MaxBytes {
+		return nil, cannotUnpack(inner, archive.ErrTooLarge)
+	}
+	data, err := r.readerAt(f, name)
 	if err != nil {
 		return nil, err
 	}
 
-	inner := newFolder(f, name)
 	entries, unpacked := r.quota.Entries, r.unpacked
-	if err := r.unpack(inner, bytes.NewReader(data), int64(len(data))); err != nil {
+	if err := r.unpack(inner, data, size); err != nil {
 		r.quota.Entries, r.unpacked = entries, unpacked // Nothing of it stays in memory.
 		return nil, cannotUnpack(inner, err)
 	}
 	return inner, nil
+}
+
+// readerAt returns the content of an archive in f. A large one on the disk stays there, and stays open.
+func (r *reader) readerAt(f *folder, name string) (io.ReaderAt, error) {
+	file, shown := f.files[name], path.Join(f.path, name)
+	if file.open != nil && file.size > smallFile {
+		opened, err := file.open()
+		if err != nil {
+			return nil, NoProgramf("%s cannot be read: %v", shown, err)
+		}
+		r.opened = append(r.opened, opened)
+		return opened, nil
+	}
+
+	if file.size > maxBytes-r.loaded {
+		const format = "%s cannot be unpacked: the limit for all inner archives is %d MiB. Hand in only the program"
+		return nil, NoProgramf(format, shown, maxBytes>>20)
+	}
+	content, err := r.read(f, name)
+	return bytes.NewReader(content), err
 }

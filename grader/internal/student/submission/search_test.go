@@ -12,6 +12,7 @@ import (
 
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student/archive"
 )
 
 // in returns the files as they are in a folder.
@@ -195,7 +196,7 @@ func TestProgramsThatDifferInOneNameAreTwo(t *testing.T) {
 func TestHugeArchiveDoesNotSpoilTheNext(t *testing.T) {
 	const depth = maxDepth / 2
 	huge := texts{}
-	for i := range maxEntries / depth {
+	for i := range archive.MaxEntries / depth {
 		huge[fmt.Sprint(i, strings.Repeat("/a", depth+1))] = ""
 	}
 	checkPrograms(t, texts{"data.zip": zipped(huge), "a/work.zip": zipped(finished(Go))}, "a/work.zip")
@@ -250,7 +251,7 @@ func TestSearchThatEndsBeforeTheWorkGivesNoScore(t *testing.T) {
 	for i := range maxExamined {
 		files[fmt.Sprintf("%03d/main.py", i)] = "print(1)"
 	}
-	checkNoProgram(t, writeArchive(t, zipped(files)), "upload/work. Hand in only the program")
+	checkNoProgram(t, writeArchive(t, zipped(files)), "upload/work. The limit is 256 folders with code")
 }
 
 func TestHomeTakesTheWorkThatWasSavedLast(t *testing.T) {

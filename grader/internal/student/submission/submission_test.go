@@ -378,7 +378,7 @@ func TestNoProgram(t *testing.T) {
 		{
 			name:   "huge Go",
 			files:  texts{"main.go": work + strings.Repeat("//\n", maxGoBytes)},
-			reason: "larger than 4 MiB",
+			reason: "is 4 MiB of Go",
 		},
 		{
 			name:   "starter and a script",
@@ -405,14 +405,14 @@ func TestNoProgram(t *testing.T) {
 		{
 			name:   "deep archives",
 			files:  texts{"a.zip": zipped(texts{"b.zip": zipped(texts{"c.zip": packed})})},
-			reason: "inside too many",
+			reason: "the limit is 3 archives",
 		},
 		{
 			name:   "deep folders",
-			files:  texts{strings.Repeat("a/", 400) + "main.go": work},
-			reason: "there is no program in",
+			files:  texts{strings.Repeat("a/", 21) + "main.go": work},
+			reason: "the limit is 20 folders",
 		},
-		{name: "many files", files: many, reason: "more than 2000 files"},
+		{name: "many files", files: many, reason: "is 2000 source files"},
 		{name: "escape codes", files: texts{"\x1b[2J\n.py": ""}, reason: `\x1b[2J\n.py`},
 	} {
 		t.Run(c.name, func(t *testing.T) { checkNoProgram(t, writeArchive(t, zipped(c.files)), c.reason) })
@@ -438,7 +438,7 @@ func TestLargeFile(t *testing.T) {
 	if err := os.Rename(dir+"/film", dir+"/z.go"); err != nil {
 		t.Fatal(err)
 	}
-	checkNoProgram(t, dir, "larger than 64 MiB")
+	checkNoProgram(t, dir, "is 64 MiB of source files")
 
 	binary := strings.Repeat("\x00\r\n", smallFile)
 	if s := mustRead(t, writeArchive(t, zipped(texts{"run": binary}))); string(s.Files["run"]) != binary {

@@ -51,6 +51,11 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 			solution.path, path.Join(f.path, starterFolder))
 	}
 
+	if f.hasDeeperFolder {
+		const format = "the folders in %s are not read: the limit is %d folders inside each other. Move your program up"
+		s.addUnusable(f.path, NoProgramf(format, f.path, maxDepth))
+	}
+
 	for _, name := range slices.Concat(f.links, f.fileNames()) {
 		if !mayBeWork(name) || s.skips(name) || name == Go.ReplayFile() {
 			continue

@@ -164,7 +164,7 @@ func (r *reader) openTop(path string) (*folder, error) {
 	}
 	r.opened = append(r.opened, file)
 
-	if info.Size() > maxUnpacked {
+	if info.Size() > archive.MaxBytes {
 		return nil, cannotUnpack(top, archive.ErrTooLarge)
 	}
 	if err := r.unpack(top, file, info.Size()); err != nil {

@@ -80,7 +80,7 @@ var output = os.Stdout
 // Announce prints events of the kinds Function, Statement and Declaration. Each argument is one event
 // without Prefix, which Announce adds. It returns true, so that it can initialise a variable.
 func Announce(events ...string) bool {
-	fmt.Fprint(output, "\n" + Prefix + "\t" + strings.Join(events, "\n"+Prefix+"\t") + "\n")
+	fmt.Fprint(output, "\n"+Prefix+"\t"+strings.Join(events, "\n"+Prefix+"\t")+"\n")
 	return true
 }
 
@@ -101,13 +101,13 @@ func Event(kind, place string, variables ...any) bool {
 		}
 	}
 	// Start with a newline, in case the program has printed an unfinished line.
-	fmt.Fprint(output, "\n" + strings.Join(fields, "\t") + "\n")
+	fmt.Fprint(output, "\n"+strings.Join(fields, "\t")+"\n")
 	return true
 }
 
 // Loads prints an event for an init function, which runs only while the program is loading.
 func Loads(place string) {
-	fmt.Fprint(output, "\n" + LoadingPrefix + "\t" + Reached + "\t" + place + "\n")
+	fmt.Fprint(output, "\n"+LoadingPrefix+"\t"+Reached+"\t"+place+"\n")
 }
 
 // Returned records the results of a function.

@@ -1,0 +1,57 @@
+package student
+
+import (
+	"fmt"
+	"regexp"
+
+	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
+)
+
+// This file names the limit that a program has met, apart from the limits on time. Either the sandbox has
+// killed the program, or the system has refused it something, which the program's error message quotes.
+// starter/contract.md states the same limits.
+
+// These patterns match the messages of the system and of the four runtimes.
+var (
+	noMoreFiles   = regexp.MustCompile(`(?i)too many open files`)
+	noMoreDisk    = regexp.MustCompile(`(?i)no space left on device|(?:: |\] )file too large`)
+	noMoreThreads = regexp.MustCompile(`can't start new thread|unable to create native thread`)
+	noMoreStack   = regexp.MustCompile(`^fatal error: stack overflow`)
+)
+
+// limitMet returns a sentence that states the limit which has ended a process, or "". excess is the
+// sandbox's word, and message the program's. The sentence is true even if the machine has run out first.
+func (p *Program) limitMet(limits Limits, excess sandbox.Excess, message string) string {
+	resources := p.resources(limits)
+	memory := fmt.Sprintf("%d MiB of memory", resources.Memory>>20)
+	threads := fmt.Sprintf("%d threads", resources.Threads)
+
+	var limit string
+	switch {
+	case excess == sandbox.OutOfMemory:
+		limit = memory
+	case excess == sandbox.TooManyThreads:
+		limit = threads
+	case excess == sandbox.OutOfDisk, noMoreDisk.MatchString(message):
+		limit = fmt.Sprintf("%d MiB of files", resources.Disk>>20)
+	case noMoreFiles.MatchString(message):
+		limit = fmt.Sprintf("%d open files", resources.OpenFiles)
+	case noMoreThreads.MatchString(message): // Each thread's stack takes memory.
+		limit = threads + ", within " + memory
+	case noMoreStack.MatchString(message):
+		limit = fmt.Sprintf("%d MiB of stack", goStack>>20)
+	case outOfMemory.MatchString(message) && p.Language == submission.Java:
+		limit = fmt.Sprintf("%d MiB of heap", javaHeap>>20)
+	case outOfMemory.MatchString(message):
+		limit = memory
+	default:
+		return ""
+	}
+	return "The limit is " + limit + "."
+}
+
+// quotesLimit reports whether a program's error passes on that the system has refused it a file or a thread.
+func quotesLimit(refusal string) bool {
+	return noMoreFiles.MatchString(refusal) || noMoreDisk.MatchString(refusal) || noMoreThreads.MatchString(refusal)
+}
