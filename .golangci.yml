@@ -8,10 +8,13 @@ linters:
   default: none
   enable: [errcheck, govet, ineffassign, lll, revive, staticcheck, unconvert, unused]
   exclusions:
+    generated: disable # The starter's main.go has the stamp of generated code, but is written here.
     presets: [std-error-handling] # Closing, removing and printing may go unchecked.
     rules:
       - path: _test\.go
         linters: [errcheck]
+      - path: ^(starter|solution)/ # revive does not see the package comment in a file with the stamp.
+        text: should have a package comment
       - text: unknown `embed` tag option # staticcheck knows only the tags of encoding/json.
         linters: [staticcheck]
   settings:

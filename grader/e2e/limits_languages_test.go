@@ -23,7 +23,8 @@ func TestLeftoversOfEarlierCallsCostNoPoints(t *testing.T) {
 	} {
 		t.Run(style, func(t *testing.T) {
 			t.Parallel()
-			if r := gradeWith(t, withAddition(t, style, finishedSave, leak), must(shipped()), final()); r.Points != 100 {
+			dir := withAddition(t, style, finishedSave, leak)
+			if r := gradeWith(t, dir, must(shipped()), final()); r.Points != 100 {
 				t.Error(screenOf(t, r))
 			}
 		})

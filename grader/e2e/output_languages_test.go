@@ -52,7 +52,7 @@ var outputHabits = map[string]map[string]addition{
 		"none":             {imports: "import sys", atLoad: "sys.stdout = None"},
 		"print silenced":   {imports: "import builtins", atLoad: "builtins.print = lambda *a, **k: None"},
 		"closed in a call": {imports: "import sys", inCall: "    with sys.stdout as f: f.write('a')\n    print('b')"},
-		"a closed log":     {imports: "import sys", inCall: "    print()\n    with open('log', 'w') as sys.stdout: pass"},
+		"a closed log":     {imports: "import sys", inCall: "    print()\n    with open('a', 'w') as sys.stdout: pass"},
 		"opened anew":      {inCall: "    with open(1, 'w') as f: f.write('debug')"},
 		"redirected":       {imports: "import os", atLoad: "os.dup2(os.open(os.devnull, os.O_WRONLY), 1)"},
 		"wrapped again": {

@@ -89,7 +89,8 @@ func (p *Program) runBuild(ctx context.Context, cmd *sandbox.Cmd, limit time.Dur
 	case ctx.Err() != nil:
 		return "", fmt.Errorf("building: %w", ctx.Err())
 	case limited.Err() != nil:
-		return "", &Broken{Reason: fmt.Sprintf("building did not end within %g seconds", limit.Seconds()), TimedOut: true}
+		reason := fmt.Sprintf("building did not end within %g seconds", limit.Seconds())
+		return "", &Broken{Reason: reason, TimedOut: true}
 	case !errors.As(err, &exit):
 		return "", withOutput(fmt.Errorf("building: %w", err), output)
 	}

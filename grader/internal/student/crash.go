@@ -158,8 +158,8 @@ var bugs = map[submission.Language]*regexp.Regexp{
 	submission.JavaScript: regexp.MustCompile(`^(?:ReferenceError|` +
 		`TypeError: (?:Cannot (?:read|set) propert|.* is not (?:iterable|a function))|` +
 		`RangeError(?: \[ERR_(?:OUT_OF_RANGE|BUFFER_OUT_OF_BOUNDS)\]|: Offset is outside))`),
-	submission.Java: regexp.MustCompile(
-		`^(?:\w*IndexOutOfBounds|BufferUnderflow|NoSuchElement|NullPointer|Arithmetic|ConcurrentModification)Exception`),
+	submission.Java: regexp.MustCompile(`^(?:\w*IndexOutOfBounds|BufferUnderflow|NoSuchElement|` +
+		`NullPointer|Arithmetic|ConcurrentModification)Exception`),
 }
 
 // isBug reports whether the student's code has crashed with one of the bugs. The exit code must be the one

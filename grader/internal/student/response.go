@@ -71,8 +71,8 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	case !r.answers(id) && (!isTooLong || !beginsWithID(line, id)):
 		return group.Answer{}, false
 	case isTooLong:
-		const format = "an answer that is longer than the limit of %g MiB"
-		return group.Answer{Fault: faultf(group.Malformed, group.Oversized, format, float64(l.limits.Answer)/(1<<20))}, true
+		const format = "an answer that is longer than the limit of %d MiB"
+		return group.Answer{Fault: faultf(group.Malformed, group.Oversized, format, l.limits.Answer>>20)}, true
 	case r.isOversized(req):
 		const detail = "an answer that is too long to be shown"
 		return group.Answer{Fault: faultf(group.Malformed, group.Oversized, detail)}, true

@@ -27,13 +27,13 @@ func TestHostileEntries(t *testing.T) {
 		"absolute":    {entries: entries{{Name: "/etc/x"}}, want: "not allowed"},
 		"deep":        {entries: entries{{Name: strings.Repeat("eve/", 5000) + "x"}}, want: "not allowed"},
 		"in a link":   {entries: entries{link, {Name: link.Name + "/a"}}, want: "cannot be read"},
-		"bomb":        {entries: entries{{Name: "eve.zip", UncompressedSize64: math.MaxUint64}}, want: "too large"},
+		"bomb":        {entries: entries{{Name: "eve.zip", UncompressedSize64: math.MaxUint64}}, want: "256 MiB"},
 		"cut off":     {entries: entries{{Name: "eve/a", UncompressedSize64: 9}}, want: "cannot be read"},
 		"checksum":    {entries: entries{{Name: "eve/a", CRC32: 1}}, want: "checksum"},
 		"password":    {entries: entries{{Name: "eve/a", Flags: 1}}, want: "password"},
 		"twice":       {entries: entries{{Name: "eve/a"}, {Name: "eve/a"}}, want: "same name"},
 		"in a file":   {entries: entries{{Name: "eve/a"}, {Name: "eve/a/b"}}, want: "cannot be read"},
-		"many":        {entries: slices.Repeat(entries{{Name: "eve/"}}, archive.MaxEntries+1), want: "too many"},
+		"many":        {entries: slices.Repeat(entries{{Name: "eve/"}}, archive.MaxEntries+1), want: "50000 files"},
 	} {
 		e := open(t, withEntries(t, test.entries))
 		all := describe(e)

@@ -148,7 +148,7 @@ func (r *reader) list(f *folder, root *os.Root, dir string) error {
 
 	r.quota.Entries -= len(entries)
 	if r.quota.Entries < 0 {
-		return NoProgramf("the limit for an upload is %d files and folders. Hand in only the program", archive.MaxEntries)
+		return NoProgramf("%v. Hand in only the program", archive.ErrTooMany)
 	}
 
 	for _, entry := range entries {
