@@ -128,7 +128,7 @@ func TestOwnMainFileHasAWayBack(t *testing.T) {
 				t.Parallel()
 				dir := atSave(t, style, finishedSave)
 				gradertest.WriteFile(t, filepath.Join(dir, s.main), main)
-				checkContains(t, screenOfBroken(t, dir), "starter/"+s.main+" runs as you wrote it", "move yours out")
+				checkContains(t, screenOfBroken(t, dir), "starter/"+s.main+" runs as it is", "move yours out")
 
 				if err := os.Remove(filepath.Join(dir, s.main)); err != nil {
 					t.Fatal(err)

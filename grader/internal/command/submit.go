@@ -91,7 +91,6 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	} else if err != nil {
 		return offerEachStarter(err, std.Invocation)
 	}
-	choice.Best.Home = nil // The folder may have been unpacked from an earlier zip.
 	if err := report.Save(s.out, submission.WriteZip, choice.Best); err != nil {
 		return err
 	}
@@ -103,7 +102,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	c, _ := load() // There would be no report if this had failed.
-	choice.Best.Home = grading.NewHomeRun(cli.Version, c, r)
+	choice.Best.Record = grading.NewSubmitRecord(cli.Version, c, r)
 	if err := report.Save(s.out, submission.WriteZip, choice.Best); err != nil {
 		return err
 	}
@@ -145,6 +144,10 @@ func (s *submitCommand) findWork(
 	}
 	if err := upload.DropArchive(filepath.Base(s.out)); err != nil { // That file is about to be replaced.
 		return nil, nil, err
+	}
+
+	for _, program := range upload.Programs {
+		program.Record = nil // The folder may have been unpacked from an earlier zip.
 	}
 
 	progress := cli.NewProgress(std.Err)

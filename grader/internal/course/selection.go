@@ -97,7 +97,7 @@ func (c *Course) filter(keep func(*Rule, *Test) bool) *Course {
 func (c *Course) testsCalled(typed string) []*Test {
 	// The report ends a rule's name with a full stop, which may have been copied too.
 	plain := func(name string) string { return strings.ToLower(strings.TrimSuffix(strings.TrimSpace(name), ".")) }
-	isSame := func(name string) bool { return plain(name) == plain(typed) }
+	isSame := func(name string) bool { return name != "" && plain(name) == plain(typed) }
 	isPart := func(name string) bool { return strings.Contains(strings.ToLower(name), strings.ToLower(typed)) }
 
 	var exact, partial []*Test
@@ -109,7 +109,7 @@ func (c *Course) testsCalled(typed string) []*Test {
 
 			for _, test := range rule.Tests {
 				names := []string{rule.Name, test.Name, test.scenario, test.Title}
-				if isRule || test.isAt(typed) || typed != "" && slices.ContainsFunc(names, isSame) {
+				if isRule || test.isAt(typed) || slices.ContainsFunc(names, isSame) {
 					exact = append(exact, test)
 				} else if slices.ContainsFunc(names, isPart) {
 					partial = append(partial, test)

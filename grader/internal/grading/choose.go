@@ -113,9 +113,9 @@ func (a *attempt) try(ctx context.Context, trial *report.Trial) (results []*leve
 	missing, isMissing := errors.AsType[*submission.NoProgram](err)
 	_, isBroken := errors.AsType[*student.Broken](err)
 	switch {
-	case isBroken && a.hasPassedAtHome(), err == nil && a.crashAfterHomeRun(results) != nil:
+	case isBroken && a.passedAtHome() != nil, err == nil && a.crashOnlyHere(results) != nil:
 		trial.Outcome, trial.Reason = report.NotGraded, "it fails here, but did not in submit"
-		return results, a.pointsAtHome(), nil
+		return results, pointsOf(a.passedAtHome()), nil
 	case isBroken:
 		trial.Outcome = report.Broken
 		return nil, 0, nil

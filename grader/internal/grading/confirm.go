@@ -16,12 +16,12 @@ import (
 // detect a machine that was broken for a moment, such as one that killed a process to free memory.
 //
 // repeat runs the failed step again, and keeps the new result for the caller. exceedsLimit is true
-// if the program failed by exceeding a time or memory limit. confirm returns nil as soon as a
+// if the program failed by exceeding a limit, such as the timeout. confirm returns nil as soon as a
 // repetition succeeds, or when the failure is confirmed. If confirm returns an error, the caller
 // must not give a score.
 func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool, err error)) error {
 	// A machine that occasionally kills a process could easily do so twice, so the step is repeated
-	// three times after a crash. After a time or memory limit is exceeded, it is repeated only
+	// three times after a crash. After a limit is exceeded, it is repeated only
 	// once: the machine is unlikely to cause that twice, and each repetition is slow.
 	repetitions := 3
 	if exceedsLimit {

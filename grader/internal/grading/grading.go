@@ -6,7 +6,7 @@
 // Package student finds the submission and builds the program. If the upload has several programs,
 // choose.go tries them first. Then run.go runs the rules,
 // confirm.go repeats the failures that the machine could have caused, and luck.go the passes of a flaky
-// program. score.go adds up the points, unless home.go finds that the program fails only on this machine.
+// program. score.go adds up the points, unless record.go finds that the program fails only on this machine.
 // help.go passes the wrong answers to package explain, which finds the problems.
 //
 // A wrong submission is not an error. An error means that the grader failed or that the course is
@@ -216,8 +216,8 @@ func (a *attempt) grade(ctx context.Context) (*report.Report, error) {
 	if err != nil {
 		return a.reportError(ctx, err)
 	}
-	if test := a.crashAfterHomeRun(results); test != nil {
-		return a.crashesOnlyHere(ctx, test), nil
+	if test := a.crashOnlyHere(results); test != nil {
+		return a.reportCrash(ctx, test), nil
 	}
 	counted, optional := splitLevels(results)
 

@@ -72,7 +72,7 @@ func TestLuckEarnsNoRule(t *testing.T) {
 		for _, isHidden := range []bool{false, true} {
 			program := c.program
 			rules := []*course.Rule{ruleOfLetter('l', isHidden), ruleOfLetter('v', false)}
-			if got := pointsOf(t, &program, c.mode, rules); got != c.want {
+			if got := pointsFor(t, &program, c.mode, rules); got != c.want {
 				t.Errorf("%s, hidden: %v: got %d points, want %d", name, isHidden, got, c.want)
 			}
 		}
@@ -82,12 +82,12 @@ func TestLuckEarnsNoRule(t *testing.T) {
 func TestCorrectProgramIsAskedOnce(t *testing.T) {
 	program := &dice{isWrong: func(*dice) bool { return false }}
 	rules := []*course.Rule{ruleOfLetter('l', false), ruleOfLetter('l', true)}
-	if points := pointsOf(t, program, Final, rules); points != 10 || program.sent != 2 {
+	if points := pointsFor(t, program, Final, rules); points != 10 || program.sent != 2 {
 		t.Errorf("%d points for %d requests", points, program.sent)
 	}
 }
 
-func pointsOf(t *testing.T, program *dice, mode Mode, rules []*course.Rule) int {
+func pointsFor(t *testing.T, program *dice, mode Mode, rules []*course.Rule) int {
 	c := &course.Course{Levels: []*course.Level{{Rules: rules}}}
 	a := &attempt{Settings: Settings{Mode: mode, Limits: student.DefaultLimits()}, course: c}
 	a.target.Start = func(student.Limits) explain.Session { return program }

@@ -84,9 +84,9 @@ func (a *attempt) describeWork(r *report.Report) {
 			others = append(others, unusable.Path)
 		}
 	}
-	home, onHandout := a.describeHome()
-	r.Home = home
-	r.Source = joinSentences(a.upload.Describe(s), a.trials.InWords(), onHandout, onVersions, onOverride, onOwnMain)
+	r.Home = a.home()
+	r.Source = joinSentences(a.upload.Describe(s), a.trials.InWords(), a.handoutNote(),
+		onVersions, onOverride, onOwnMain)
 	r.Graded, r.Folder = s, text.EscapeLine(s.Dir)
 
 	own := s.OwnFiles()
@@ -129,7 +129,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	}
 
 	var r *report.Report
-	if a.hasPassedAtHome() {
+	if a.passedAtHome() != nil {
 		r = a.failsOnlyHere(ctx, "does not build or start")
 	} else {
 		r = a.report(newResults(a.course), help{})
@@ -152,6 +152,9 @@ func (a *attempt) notGraded(why *submission.NoProgram) *report.Report {
 	r.Course = a.course.Sum
 	a.describeWork(r)
 	r.Source = a.trials.InWords() // Nothing was graded, but another program may have its own reason.
+	if a.submission != nil {
+		r.Source = joinSentences(r.Source, a.handoutNote(), a.submission.OverrideNote())
+	}
 	r.Next, r.Machine = why.Sentence, why.Machine
 	return r
 }

@@ -38,7 +38,7 @@ func newCaseView(c *explain.Drawing, folder string) *caseView {
 	}
 
 	v := &caseView{Drawing: *c, ExpectedLabel: "expected", GotLabel: "yours", folder: folder}
-	v.Printed = foldRepeats(c.Printed)
+	v.Printed = foldRepeats(c.Printed, c.PrintsMore)
 	if c.OneOf {
 		v.ExpectedLabel = "could be"
 	}

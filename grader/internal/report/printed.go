@@ -17,7 +17,8 @@ const maxPrintedLines = 100
 
 // foldRepeats shortens the output of a loop, as the listing does with repeated steps. Of a line or a few
 // lines that come three times or more in a row, it keeps the first two times, and counts the rest.
-func foldRepeats(printed string) string {
+// isCut says that printed is only the beginning of the output, so that the count at its end is not known.
+func foldRepeats(printed string, isCut bool) string {
 	const kept = 2
 
 	var folded []string
@@ -30,12 +31,16 @@ func foldRepeats(printed string) string {
 
 		folded = append(folded, lines[:kept*size]...)
 		more := text.Count(times-kept, "more time")
+		lines = lines[times*size:]
+		if isCut && len(lines) <= size {
+			more, lines = "many more times", nil
+		}
+
 		if size == 1 {
 			folded[len(folded)-1] += " (and " + more + ")"
 		} else {
 			folded = append(folded, fmt.Sprintf("(and these %d lines %s)", size, more))
 		}
-		lines = lines[times*size:]
 	}
 	return strings.Join(folded, "\n")
 }

@@ -47,13 +47,14 @@ func TestEveryScreenShowsWhatWasPrinted(t *testing.T) {
 func TestFoldRepeats(t *testing.T) {
 	for printed, want := range map[string]string{
 		"":                    "",
+		"ab ab ab a...":       "ab ab_(and_many_more_times)",
 		"a a b":               "a a b",
 		"a a a b":             "a a_(and_1_more_time) b",
 		"x a a a a a y a a":   "x a a_(and_3_more_times) y a a",
 		"a b a b a b a b a c": "a b a b (and_these_2_lines_2_more_times) a c",
 	} {
 		asText := strings.NewReplacer(" ", "\n", "_", " ").Replace
-		if got := foldRepeats(asText(printed)); got != asText(want) {
+		if got := foldRepeats(asText(printed), strings.HasSuffix(printed, "...")); got != asText(want) {
 			t.Errorf("%s: got %q", printed, got)
 		}
 	}

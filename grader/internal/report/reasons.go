@@ -42,7 +42,7 @@ func (r *Report) lostPoints() []string {
 	return lines
 }
 
-// DependsOnChance reports whether the program can get another score if it is graded again, because its
+// DependsOnChance reports whether the program can get another score in practice, because its
 // answer to the same request changes. Unless a visible rule has lost points, that mistake is in an optional
 // rule, which does not count.
 func (r *Report) DependsOnChance() bool {

@@ -137,25 +137,28 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 		fault.Cause = group.Finished
 	}
 
-	if crash.message != "" {
-		fault.Detail += ": " + crash.message
-		fault.Quote = crash.message
+	return group.Answer{Fault: withMessage(fault, crash.message), Place: crash.place}, nil
+}
+
+// systemFault returns the fault for an error that quotesSystem. Go and JavaScript answer with such an error
+// where Python and Java crash, so it counts as a crash too.
+func (l *Leader) systemFault(refusal string) *group.Fault {
+	const maxColumns = 200
+
+	fault := faultf(group.Exited, "", "your program has failed")
+	fault.Limit = l.program.limitMet(l.limits, "", refusal)
+	return withMessage(fault, text.Truncate(text.EscapeLine(l.program.readable(refusal)), maxColumns))
+}
+
+// withMessage adds the program's message, which may be "", and any Limit to a fault's Detail.
+func withMessage(fault *group.Fault, message string) *group.Fault {
+	if message != "" {
+		fault.Detail += ": " + message
+		fault.Quote = message
 	}
 	if fault.Limit != "" {
 		fault.Detail += ". " + fault.Limit
 	}
-	return group.Answer{Fault: fault, Place: crash.place}, nil
-}
-
-// limitFault returns the fault for an error that quotesLimit. Go and JavaScript answer with such an error
-// where Python and Java crash, so it counts as a crash too.
-func (l *Leader) limitFault(refusal string) *group.Fault {
-	const maxColumns = 200
-
-	quote := text.Truncate(text.EscapeLine(l.program.readable(refusal)), maxColumns)
-	limit := l.program.limitMet(l.limits, "", refusal)
-	fault := faultf(group.Exited, "", "your program has failed: %s. %s", quote, limit)
-	fault.Quote, fault.Limit = quote, limit
 	return fault
 }
 

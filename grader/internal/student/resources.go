@@ -3,6 +3,7 @@ package student
 import (
 	"fmt"
 	"regexp"
+	"slices"
 
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
@@ -14,6 +15,8 @@ import (
 
 // These patterns match the messages of the system and of the four runtimes.
 var (
+	noAccess = regexp.MustCompile(
+		`(?i)permission denied|operation not permitted|read-only file system|no such file or directory`)
 	noMoreFiles   = regexp.MustCompile(`(?i)too many open files`)
 	noMoreDisk    = regexp.MustCompile(`(?i)no space left on device|(?:: |\] )file too large`)
 	noMoreThreads = regexp.MustCompile(`can't start new thread|unable to create native thread`)
@@ -51,7 +54,8 @@ func (p *Program) limitMet(limits Limits, excess sandbox.Excess, message string)
 	return "The limit is " + limit + "."
 }
 
-// quotesLimit reports whether a program's error passes on that the system has refused it a file or a thread.
-func quotesLimit(refusal string) bool {
-	return noMoreFiles.MatchString(refusal) || noMoreDisk.MatchString(refusal) || noMoreThreads.MatchString(refusal)
+// quotesSystem reports whether a program's error passes on that the system has refused it something.
+func quotesSystem(refusal string) bool {
+	isQuoted := func(message *regexp.Regexp) bool { return message.MatchString(refusal) }
+	return slices.ContainsFunc([]*regexp.Regexp{noAccess, noMoreFiles, noMoreDisk, noMoreThreads}, isQuoted)
 }

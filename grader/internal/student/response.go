@@ -98,8 +98,8 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	if answer.Refusal != "" && json.Unmarshal(r.Place, &raised, lenient) == nil {
 		answer.Place = l.program.ownPlace(raised.File, raised.Line)
 	}
-	if quotesLimit(answer.Refusal) {
-		return group.Answer{Fault: l.limitFault(answer.Refusal), Place: answer.Place}, true
+	if answer.Refusal != "" && quotesSystem(answer.Refusal) {
+		return group.Answer{Fault: l.systemFault(answer.Refusal), Place: answer.Place}, true
 	}
 	return answer, true
 }

@@ -36,7 +36,8 @@ func (c *concern) add(name, detail string) {
 // Concerns returns the concerns that apply to at least one student or file. Students without a score
 // come first.
 func (c *Class) Concerns() []concern {
-	const aboutChance = "The answer to the same request changes, so a regrade can give another score."
+	const aboutChance = "The answer to the same request changes. " +
+		"Only a rare failure can change the score in a regrade."
 
 	var (
 		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}

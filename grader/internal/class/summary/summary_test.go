@@ -171,7 +171,7 @@ func TestScoresThatDependOnChance(t *testing.T) {
 	if all := c.Concerns(); len(all) != 1 || fmt.Sprint(all[0].Title, all[0].Who) != want {
 		t.Errorf("got %+v", all)
 	}
-	if page := written(t, WriteHTML, c); !strings.Contains(page, "a regrade can give another score") {
+	if page := written(t, WriteHTML, c); !strings.Contains(page, "can change the score in a regrade") {
 		t.Error("the page does not say what follows")
 	}
 }

@@ -205,7 +205,7 @@ func endsAlike(recorded *group.Answer, got group.Answer) bool {
 	case recorded == nil:
 		return got.Fault != nil
 	case recorded.Fault != nil || got.Fault != nil:
-		return recorded.HasFault(group.Malformed) && got.HasFault(group.Malformed)
+		return recorded.Fault != nil && got.HasFault(recorded.Fault.Kind)
 	}
 	return group.Same(withoutAddresses(*recorded), withoutAddresses(got))
 }

@@ -153,10 +153,11 @@ var optionalFiles = map[string]*regexp.Regexp{
 }
 
 // makesNoDifference reports whether a file is an unchanged one of the starter that the student's code does
-// not need. The student's two files alone are thus the same program as the whole folder.
+// not need. The student's two files alone are thus the same program as the whole folder. A large
+// program is not searched, so all its files make a difference.
 func (s *Submission) makesNoDifference(name string) bool {
 	affected, isOptional := optionalFiles[name]
-	if !isOptional || !s.Files.isTyped() {
+	if !isOptional || !s.Files.isSmall() {
 		return false
 	}
 

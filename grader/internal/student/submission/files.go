@@ -45,7 +45,7 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 		r.findExamples(s, f)
 	}
 
-	s.MainPackage, s.Home = mainPackage, r.readHomeRun(root)
+	s.MainPackage, s.Record = mainPackage, r.readRecord(root)
 	if language == Java {
 		s.findJavaMain()
 	}

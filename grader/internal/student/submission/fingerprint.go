@@ -23,11 +23,11 @@ func (s *Submission) OwnFiles() Files {
 	}
 
 	own, files := Files{}, s.withoutOtherPrograms()
-	isTyped := files.isTyped()
+	isSmall := files.isSmall()
 	for name := range files {
 		base, content := path.Base(name), s.withoutPackageLine(name)
 		isCode := !isSettings(base) && !isHidden(base) && !s.IsPlumbing(name)
-		mayBeGiven := isTyped || starter[s.starterName(name)] != nil
+		mayBeGiven := isSmall || starter[s.starterName(name)] != nil
 		if isCode && !(mayBeGiven && slices.Contains(given, codeChecksum(name, content))) {
 			own[name] = content
 		}
@@ -35,9 +35,9 @@ func (s *Submission) OwnFiles() Files {
 	return own
 }
 
-// isTyped reports whether the files together are small enough to have been typed by hand. More is a library
+// isSmall reports whether the files together are small enough to have been typed by hand. More is a library
 // or generated code, however it is split up, and takes too long to tokenise.
-func (f Files) isTyped() bool { return f.Size() <= maxSource }
+func (f Files) isSmall() bool { return f.Size() <= maxSource }
 
 // Fingerprint returns a checksum of source code, or "" if there is none. The checksum does not
 // change when identifiers are renamed, strings or comments are edited, or the code is reformatted.
@@ -49,9 +49,9 @@ func (f Files) Fingerprint() string {
 	}
 
 	var sums []string
-	isTyped := f.isTyped()
+	isSmall := f.isSmall()
 	for name, content := range f {
-		if isTyped {
+		if isSmall {
 			sums = append(sums, codeChecksum(name, content))
 		} else {
 			sums = append(sums, fmt.Sprint(sha256.Sum256(content)))

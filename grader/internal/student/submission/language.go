@@ -166,7 +166,7 @@ func (l Language) hasExtension(name string) bool {
 func (l Language) needs(name string) bool {
 	base := path.Base(name)
 	switch {
-	case name == homeRunFile:
+	case name == recordFile:
 		return false
 	case l == Other, l == Go && name == "go.mod":
 		return true

@@ -34,8 +34,8 @@ const (
 	fromGrader         // The file has the stamp.
 )
 
-// findOrigins decides the origin of the files that are named like the starter's. Nothing else looks
-// for the stamp or the plumbingMark in a program.
+// findOrigins decides the origin of the files that are named like the starter's. It runs once, when a
+// program is loaded.
 func (s *Submission) findOrigins() {
 	s.origins = map[string]origin{}
 	given := s.Language.NewFolder()
@@ -49,16 +49,11 @@ func (s *Submission) findOrigins() {
 
 // originOf returns the origin of one of s.Files that is named like a file of the starter.
 func (s *Submission) originOf(name string) origin {
-	return s.Language.originOf(path.Base(name), s.Files[name])
-}
-
-// originOf returns the origin of content, if that stands in place of the starter's named file.
-func (l Language) originOf(file string, content []byte) origin {
-	has := func(content []byte, words string) bool { return bytes.Contains(content, []byte(words)) }
+	l, content := s.Language, s.Files[name]
 	switch {
-	case has(content, stamp) && has(l.Starter()[file], stamp):
+	case hasStamp(content) && hasStamp(l.Starter()[path.Base(name)]):
 		return fromGrader
-	case !hasStartersWords(content):
+	case !hasPlumbingMark(content):
 		return fromStudent
 	}
 
@@ -70,8 +65,8 @@ func (l Language) originOf(file string, content []byte) origin {
 	return fromStarter
 }
 
-// hasStartersWords reports whether content has the plumbingMark.
-func hasStartersWords(content []byte) bool { return bytes.Contains(content, []byte(plumbingMark)) }
+func hasStamp(content []byte) bool        { return bytes.Contains(content, []byte(stamp)) }
+func hasPlumbingMark(content []byte) bool { return bytes.Contains(content, []byte(plumbingMark)) }
 
 // replaceStampedFiles puts the grader's copies in place of the program's stamped files.
 func (s *Submission) replaceStampedFiles() {
@@ -135,19 +130,19 @@ func (s *Submission) OverrideNote() string {
 	return fmt.Sprintf(format, text.Enumerate(paths), stamp)
 }
 
-// OwnMainNote returns two sentences for a program that does not build or start, if a main file of the
-// student's own lies beside the decoder or the assignor. Otherwise it returns "". That file may be a test
-// that has replaced the starter's, and then the compiler complains about other files, or there is no message
+// OwnMainNote returns two sentences for a program that does not build or start, if a main file without
+// the stamp lies beside the decoder or the assignor. Otherwise it returns "". That file may be a test that
+// has replaced the starter's, and then the compiler complains about other files, or there is no message
 // at all. It may as well be work, so the sentences are safe for both.
 func (s *Submission) OwnMainNote() string {
 	_, hasMain := s.Files[s.mainFile()]
-	if s.Language == Other || !hasMain || s.origins[s.mainFile()] != fromStudent {
+	if s.Language == Other || !hasMain || s.RunsGradersMain() {
 		return ""
 	}
 
 	for _, op := range lessonOps {
 		if _, file := s.Language.Function(op); s.Files[path.Join(s.MainPackage, file)] != nil {
-			const format = "%s runs as you wrote it. If you want the starter's instead, move yours out of the folder."
+			const format = "%s runs as it is. To use Muster's own main file instead, move yours out of the folder."
 			return fmt.Sprintf(format, s.pathOf(s.Language.MainFile()))
 		}
 	}

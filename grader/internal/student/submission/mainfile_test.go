@@ -92,12 +92,13 @@ func TestOwnMainNoteNeedsTheStartersLayout(t *testing.T) {
 		want  bool
 	}{
 		"an empty file":     {texts{"main.py": "", "decode.py": "pass"}, true},
+		"from a starter":    {texts{"main.py": "# " + plumbingMark, "decode.py": "pass"}, true},
 		"only the assignor": {texts{"main.go": goMain, "assign.go": "package main\n"}, true},
 
-		"neither file":     {texts{"main.go": goMain}, false},
-		"from the starter": {texts{"main.py": "# " + plumbingMark, "decode.py": "pass"}, false},
-		"a run script":     {texts{"run": "#!/bin/sh\n"}, false},
-		"no main file":     {texts{"assign.go": goMain}, false},
+		"neither file":   {texts{"main.go": goMain}, false},
+		"with the stamp": {texts{"main.py": "# " + stamp, "decode.py": "pass"}, false},
+		"a run script":   {texts{"run": "#!/bin/sh\n"}, false},
+		"no main file":   {texts{"assign.go": goMain}, false},
 	} {
 		if got := mustRead(t, writeFolder(t, c.files)).OwnMainNote(); (got != "") != c.want {
 			t.Errorf("%s: got %q", name, got)

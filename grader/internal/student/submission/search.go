@@ -152,11 +152,11 @@ func (s *search) examine(f *folder, language Language) {
 func (s *search) add(program *Submission) {
 	identity := program.identity()
 	if first := s.seen[identity]; first != nil {
-		home := cmp.Or(first.Home, program.Home)
+		record := cmp.Or(first.Record, program.Record)
 		if program.folder.nesting < first.folder.nesting {
 			*first = *program
 		}
-		first.Home = home
+		first.Record = record
 		return
 	}
 	s.seen[identity] = program

@@ -86,8 +86,8 @@ type Submission struct {
 	// Examples is the content of ExamplesFile, or nil if there is no such file.
 	Examples []byte
 
-	// Home is the record that submit has packed with the program, or nil.
-	Home *HomeRun
+	// Record is what submit has packed with the program, or nil.
+	Record *SubmitRecord
 
 	// Dir is the program's folder as the student knows it. It begins with the path that was passed
 	// to Open. If Packed is set, it leads through an archive, as in "work.zip/starter".

@@ -119,7 +119,7 @@ func (s *search) seemsToBeWork(f *folder, name string) bool {
 		return true
 	}
 
-	return mayBeMainFile(name) && !hasStartersWords(content) && hasContractFields(codeOf(name, content))
+	return mayBeMainFile(name) && !hasPlumbingMark(content) && hasContractFields(codeOf(name, content))
 }
 
 // mayBeMainFile reports whether a file of this name may be meant to read the requests. In a language with a

@@ -12,7 +12,7 @@ import (
 
 // WriteZip writes s as a zip file, from which Read recovers the same program. The zip file contains
 // only s.Files, which include any backup inside the program's folder, the student's examples and
-// s.Home. The same input always produces the same bytes.
+// s.Record. The same input always produces the same bytes.
 func WriteZip(w io.Writer, s *Submission) error {
 	// With a top folder, unpacking the zip by hand scatters no files. If the program contains a starter
 	// folder, such as a backup, the top folder has to be one too, or the backup would win a tie.
@@ -25,8 +25,8 @@ func WriteZip(w io.Writer, s *Submission) error {
 	if s.Examples != nil {
 		files[ExamplesFile] = s.Examples
 	}
-	if s.Home != nil {
-		files[homeRunFile], _ = json.MarshalIndent(s.Home, "", "  ") // Encoding strings cannot fail.
+	if s.Record != nil {
+		files[recordFile], _ = json.MarshalIndent(s.Record, "", "  ") // Encoding strings cannot fail.
 	}
 	for _, name := range s.Folders {
 		files[name+"/"] = nil

@@ -6,12 +6,12 @@ import (
 	"muster/grader/internal/text"
 )
 
-// homeRunFile is the file in which a ZipFile has its HomeRun, beside the program's files. It is hidden,
+// recordFile is the file in which a ZipFile has its SubmitRecord, beside the program's files. It is hidden,
 // so that nobody takes it for a part of the program.
-const homeRunFile = ".submit.json"
+const recordFile = ".submit.json"
 
-// A HomeRun is what submit has seen on the student's machine. The student can write anything into it.
-type HomeRun struct {
+// A SubmitRecord is what submit has seen on the student's machine. The student can write anything into it.
+type SubmitRecord struct {
 	Muster  string     `json:"muster"`  // Muster is the version of the grader.
 	Course  string     `json:"course"`  // Course is the checksum of the public rules.
 	Runtime string     `json:"runtime"` // Runtime is a text such as "Python 3.12.1", or "" for a run script.
@@ -24,22 +24,22 @@ type RuleName struct {
 	Name  string `json:"name"`
 }
 
-// readHomeRun returns the HomeRun in f, with texts that are safe to print. It returns nil if there is none
+// readRecord returns the SubmitRecord in f, with texts that are safe to print. It returns nil if there is none
 // that can be read, since a program is graded without one too.
-func (r *reader) readHomeRun(f *folder) *HomeRun {
+func (r *reader) readRecord(f *folder) *SubmitRecord {
 	const maxColumns = 40
 
-	if !f.hasFile(homeRunFile) || f.files[homeRunFile].size > maxSource {
+	if !f.hasFile(recordFile) || f.files[recordFile].size > maxSource {
 		return nil
 	}
-	var home HomeRun
-	content, err := r.read(f, homeRunFile)
-	if err != nil || json.Unmarshal(content, &home) != nil || home.Course == "" {
+	var record SubmitRecord
+	content, err := r.read(f, recordFile)
+	if err != nil || json.Unmarshal(content, &record) != nil || record.Course == "" {
 		return nil
 	}
 
-	for _, field := range []*string{&home.Muster, &home.Course, &home.Runtime} {
+	for _, field := range []*string{&record.Muster, &record.Course, &record.Runtime} {
 		*field = text.Truncate(text.EscapeLine(*field), maxColumns)
 	}
-	return &home
+	return &record
 }
