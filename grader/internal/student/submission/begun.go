@@ -109,7 +109,8 @@ func (s *Submission) runsStubs() bool {
 		}
 
 		content, exists := s.Files[path.Join(s.MainPackage, file)]
-		if exists && !s.Language.hasStub(content, op) {
+		isSupplied := !exists && s.getsStarterFiles()
+		if !isSupplied && !s.Language.hasStub(content, op) {
 			return false
 		}
 	}

@@ -72,6 +72,12 @@ func TestMainFileWithoutStampStays(t *testing.T) {
 	}
 }
 
+func TestWorkInAMainFileWithoutStampIsGraded(t *testing.T) {
+	main := gradertest.WithoutStamp(string(Python.Starter()["main.py"])) + strings.Repeat("mine = read(mine) + 1\n", 20)
+	files := texts{"starter-a/main.py": main, "starter-b/main.js": string(JavaScript.Starter()["main.js"])}
+	checkPrograms(t, merged(files, texts{"old.rar": ""}), "starter-a")
+}
+
 func TestZipKeepsChangesToAStampedFile(t *testing.T) {
 	main := string(Python.Starter()["main.py"]) + "print('my test')\n"
 	var packed strings.Builder

@@ -51,8 +51,8 @@ func TestMovedReplayStaysOnlyIfItMayBeNeeded(t *testing.T) {
 }
 
 func TestGradersCopiesJoinThePackage(t *testing.T) {
-	files := merged(finished(Java), texts{"Main.java": "// " + stamp + "\nint myTest;"})
-	delete(files, "Json.java")
+	files := merged(finished(Java), texts{"Json.java": "// " + stamp + "\nint myTest;"})
+	delete(files, "Main.java")
 	s := mustRead(t, writeFolder(t, inPackage(files)))
 
 	for _, file := range []string{"Main.java", "Json.java"} {
@@ -61,7 +61,22 @@ func TestGradersCopiesJoinThePackage(t *testing.T) {
 			t.Errorf("%s is %.80q", file, got)
 		}
 	}
-	checkNames(t, s.overridden.Names(), "org/example/Main.java")
+	checkNames(t, s.overridden.Names(), "org/example/Json.java")
+}
+
+func TestPackageInACommentIsNone(t *testing.T) {
+	s := mustRead(t, writeFolder(t, texts{"Assign.java": "/*\npackage edu;\n*/\nclass Assign {}"}))
+	if got := JavaPackage(s.Files["Main.java"]); got != "" {
+		t.Errorf("Main.java is in package %s", got)
+	}
+}
+
+// The decoder may be in any other package, where a stub would hide it.
+func TestMovedMainFileGetsNoStubs(t *testing.T) {
+	files := finished(Java)
+	files["codec/Decode.java"] = files["Decode.java"]
+	delete(files, "Decode.java")
+	checkNames(t, mustRead(t, writeFolder(t, inPackage(files))).Added, "")
 }
 
 func TestExamplesOfAMovedProgram(t *testing.T) {

@@ -110,8 +110,9 @@ func hasSameCode(name string, a, b []byte) bool {
 	return bytes.Equal(a, b) || codeChecksum(name, a) == codeChecksum(name, b)
 }
 
-// IsUntouched reports whether the program is an untouched starter, as judged by codeChecksum. Files in
-// subfolders are ignored, since a starter imports nothing from subfolders.
+// IsUntouched reports whether the program is an untouched starter, as judged by codeChecksum. A main file
+// without the stamp may be of another version, so it counts only if it has more than a few lines of its own.
+// Files in subfolders are ignored, since a starter imports nothing from subfolders.
 func (s *Submission) IsUntouched() bool {
 	if s.MainPackage != "." {
 		return false
@@ -122,7 +123,7 @@ func (s *Submission) IsUntouched() bool {
 		switch {
 		case s.overridden[name] != nil:
 			return false
-		case s.IsPlumbing(name), s.Language.isGiven(name, content):
+		case s.IsPlumbing(name) && s.Language.IsShort(Files{name: content}), s.Language.isGiven(name, content):
 			unchanged++
 		case !isSettings(name) && path.Dir(name) == ".":
 			return false
@@ -198,10 +199,16 @@ func (s *Submission) hasMain() bool {
 	return hasFile || s.Language == Go && s.defines("main")
 }
 
-// addStarterFiles adds the missing files of the starter that the program needs. A program
-// with a main function of its own gets none.
+// getsStarterFiles reports whether the program's missing files come from the starter. They do not if it has a
+// main function of its own. Nor do they if the student has moved the main file into a package, since the code
+// of a missing file may then be in any other package.
+func (s *Submission) getsStarterFiles() bool {
+	return s.Language != Other && (!s.hasMain() || s.UsesStarter() && s.MainPackage == ".")
+}
+
+// addStarterFiles adds the missing files of the starter that the program needs.
 func (s *Submission) addStarterFiles() {
-	if s.Language == Other || s.hasMain() && !s.UsesStarter() {
+	if !s.getsStarterFiles() {
 		return
 	}
 	s.addStarterFile(s.Language.MainFile())
@@ -241,7 +248,7 @@ func (s *Submission) gradersCopy(file string) []byte {
 	}
 
 	for _, other := range Java.Starter().Names() { // The student's two files come before Json.java and Main.java.
-		if declared := JavaPackage(s.Files[path.Join(s.MainPackage, other)]); declared != "" {
+		if declared := JavaPackage(Java.headOf(s.Files[path.Join(s.MainPackage, other)])); declared != "" {
 			return slices.Concat([]byte("package "+declared+"; "), content)
 		}
 	}
