@@ -14,7 +14,7 @@ import (
 func TestLeftoversOfEarlierCallsCostNoPoints(t *testing.T) {
 	t.Parallel()
 	for style, leak := range map[string]addition{
-		"javascript":    {inCall: `require("fs").openSync("debug.log", "a");`},
+		"javascript":    {inCall: `for (let i = 0; i < 70; i++) require("fs").openSync("debug.log", "a");`},
 		"python-slices": {atLoad: "logs = []", inCall: `    logs.append(open("debug.log", "a"))`},
 		"java": {
 			inCall: `var pool = java.util.concurrent.Executors.newFixedThreadPool(4);

@@ -63,6 +63,7 @@ var outputHabits = map[string]map[string]addition{
 		"silenced":          {atLoad: "process.stdout.write = () => true;"},
 		"ended":             {inCall: "console.log('a'); process.stdout.end('b');"},
 		"destroyed":         {inCall: "process.stdout.destroy();"},
+		"another encoding":  {atLoad: "process.stdout.setDefaultEncoding('latin1');"},
 		"corked":            {atLoad: "process.stdout.cork();"},
 		"descriptor closed": {inCall: "require('fs').closeSync(1);"},
 	},

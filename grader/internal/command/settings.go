@@ -58,7 +58,7 @@ func (s *settings) addTestFlags(f *pflag.FlagSet) {
 // addSelectionFlags adds the flags that leave out tests.
 func (s *settings) addSelectionFlags(f *pflag.FlagSet) {
 	f.StringArrayVar(&s.only.Names, scenarioFlag, nil,
-		"run only the rule or test with this `name`, number, file or file:line, or a part of a name; can be repeated")
+		"run only the level, rule or test with this `name` (or a part of it), number, file or file:line; repeatable")
 	f.Func(tagFlag, "run only the tests with these `tags`: @a, ~@a (not), @a && @b (and), @a,@b (or)", s.setTags)
 }
 

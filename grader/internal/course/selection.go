@@ -8,8 +8,8 @@ import (
 
 // Selection picks some of the tests. The zero Selection picks all.
 type Selection struct {
-	// Names picks the tests that match any of them. Each is the name of a rule or a test, a rule's
-	// number such as "2.1", a file, or file:line. A text that is none of these is taken for a part of a name.
+	// Names picks the tests that match any of them. Each is the name of a level, a rule or a test, a number
+	// such as "2" or "2.1", a file, or file:line. A text that is none of these is taken for a part of a name.
 	Names []string
 
 	// Tags is a tag filter, such as "@a && ~@b".
@@ -102,14 +102,15 @@ func (c *Course) testsCalled(typed string) []*Test {
 
 	var exact, partial []*Test
 	for _, level := range c.Levels {
+		levelNames := []string{fmt.Sprint(level.Number), fmt.Sprint("level ", level.Number), level.Title}
 		for _, rule := range level.Rules {
 			number := fmt.Sprintf("%d.%d", level.Number, rule.Number)
-			isRule := isPlace(typed, rule.File) ||
-				slices.ContainsFunc([]string{number, rule.ShownName(), number + " " + rule.ShownName()}, isSame)
+			ruleNames := []string{number, rule.ShownName(), number + " " + rule.ShownName()}
+			isWhole := isPlace(typed, rule.File) || slices.ContainsFunc(slices.Concat(levelNames, ruleNames), isSame)
 
 			for _, test := range rule.Tests {
 				names := []string{rule.Name, test.Name, test.scenario, test.Title}
-				if isRule || test.isAt(typed) || slices.ContainsFunc(names, isSame) {
+				if isWhole || test.isAt(typed) || slices.ContainsFunc(names, isSame) {
 					exact = append(exact, test)
 				} else if slices.ContainsFunc(names, isPart) {
 					partial = append(partial, test)

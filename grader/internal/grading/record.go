@@ -90,14 +90,13 @@ func (a *attempt) reportCrash(ctx context.Context, test *testResult) *report.Rep
 // failsOnlyHere returns the report on a program that has worked at home. how says what it does here. The
 // caller must add the error, in Report.Build.
 func (a *attempt) failsOnlyHere(ctx context.Context, how string) *report.Report {
-	atHome, here := "In submit,", "Here"
+	atHome, here := "In submit,", fmt.Sprintf("Here, in the %v sandbox,", a.Limits.Sandbox.Level)
 	if runtime := a.submission.Record.Runtime; runtime != "" {
 		atHome = fmt.Sprintf("In submit, with %s,", runtime)
-		here = fmt.Sprintf("Here, with %s,", student.Runtime(ctx, a.submission.Language, a.Limits))
+		here = fmt.Sprintf("%s with %s,", here, student.Runtime(ctx, a.submission.Language, a.Limits))
 	}
 
-	const format = "%s the program has earned %s, says its record. %s it %s. " +
-		"So it has no score until your instructor has looked."
+	const format = "%s the program has earned %s, says its record. %s it %s. So it has no score yet."
 	points := text.Count(pointsOf(a.passedAtHome()), "point")
 	why := fmt.Sprintf(format, atHome, points, here, how)
 	r := a.notGraded(&submission.NoProgram{Sentence: why})
@@ -120,6 +119,7 @@ func (a *attempt) handoutNote() string {
 	if record == nil || record.Course == a.course.PublicSum() {
 		return ""
 	}
-	const format = "Your handout was out of date: submit ran with course %s, and the course is now %s."
+	const format = "Your handout was out of date: submit ran with course %s, and the course is now %s. " +
+		"An edit of your own features folder has the same effect."
 	return fmt.Sprintf(format, record.Course, a.course.PublicSum())
 }

@@ -19,7 +19,7 @@ import (
 // when a program crashes.
 var (
 	errorLine = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |Exception in thread|` +
-		`(?:Uncaught )?[\w.$]*(?:Error|Exception|\.error)(?::| \[|$)).*$`)
+		`(?:Uncaught |\[)?[\w.$]*(?:Error|Exception|\.error)(?::| \[|$)).*$`)
 
 	// A Python exception can have any name, so pythonErrorLine finds it by its position. The
 	// capture group is the first unindented line after a stack frame.

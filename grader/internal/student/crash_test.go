@@ -184,6 +184,11 @@ func TestReadCrash(t *testing.T) {
 			stderr: "Exception in thread\n\tat a.b(Main.java:007)\n",
 			want:   "Exception in thread (mine/Main.java:7)",
 		},
+		{
+			name:   "Node, in a callback",
+			stderr: "[Error: EACCES: permission denied, open 'x'] {\n  errno: -13,\n  path: 'x'\n}\n",
+			want:   "[Error: EACCES: permission denied, open 'x'] {",
+		},
 		{name: "shell", stderr: "./run: 2: exec: pythn3: not found\n", want: "./run: 2: exec: pythn3: not found"},
 		{name: "escapes", stderr: "\x1b]0;x\a", want: `\x1b]0;x\a`},
 	} {

@@ -133,6 +133,8 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	switch {
 	case p.cmd.Excess() == sandbox.OutOfMemory:
 		fault.Cause = group.OutOfMemory
+	case isExhausted(p.cmd.Excess(), crash.message):
+		fault.Cause = group.Exhausted
 	case p.cmd.ProcessState.Success() && fault.Cause == "":
 		fault.Cause = group.Finished
 	}
@@ -146,7 +148,9 @@ func (l *Leader) systemFault(refusal string) *group.Fault {
 	const maxColumns = 200
 
 	fault := faultf(group.Exited, "", "your program has failed")
-	fault.Limit = l.program.limitMet(l.limits, "", refusal)
+	if isExhausted("", refusal) {
+		fault.Cause, fault.Limit = group.Exhausted, l.program.limitMet(l.limits, "", refusal)
+	}
 	return withMessage(fault, text.Truncate(text.EscapeLine(l.program.readable(refusal)), maxColumns))
 }
 

@@ -36,17 +36,17 @@ func (l *Leader) Close() {
 	}
 }
 
-// manyCalls is the number of calls after which their leftovers may have brought a correct program to a
-// limit. That allows about 12 MiB of garbage per call in Go, or 50 files that stay open. A process that is
-// full sooner has a bug, and repeating its requests would take thousands of processes.
+// manyCalls is the number of calls after which garbage may have filled the memory of a correct
+// program. With Go's limit of 256 MiB, that allows about 12 MiB per call. A process that is full
+// sooner has a bug, and repeating its requests would take thousands of processes.
 const manyCalls = 20
 
 // Send implements group.Leader.
 //
 // The limits on memory, files and threads are meant to apply to a single request. But earlier requests may
 // have left garbage, open logs or idle threads, which a laptop without these limits never notices. So if a
-// process meets such a limit after manyCalls, Send repeats the request in a new process. The answer's time
-// is the sum of both attempts.
+// process that has answered before runs out of files or threads, or of memory after manyCalls, Send repeats
+// the request in a new process. The answer's time is the sum of both attempts.
 func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
 	if l.program.static && claimsHugeData(req) {
 		return l.sendAlone(ctx, req)
@@ -57,7 +57,9 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 	if l.program.Language == submission.JavaScript && first.ExceedsLimit() && claimsHugeData(req) {
 		return l.retryWithoutUnused(ctx, req, first)
 	}
-	if used == nil || first.Fault == nil || first.Fault.Limit == "" || used.calls <= manyCalls {
+	mayHaveLeftovers := used != nil &&
+		(first.HasCause(group.Exhausted) || first.HasCause(group.OutOfMemory) && used.calls > manyCalls)
+	if !mayHaveLeftovers {
 		return first, err
 	}
 

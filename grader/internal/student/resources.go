@@ -3,7 +3,6 @@ package student
 import (
 	"fmt"
 	"regexp"
-	"slices"
 
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
@@ -15,8 +14,8 @@ import (
 
 // These patterns match the messages of the system and of the four runtimes.
 var (
-	noAccess = regexp.MustCompile(
-		`(?i)permission denied|operation not permitted|read-only file system|no such file or directory`)
+	noAccess = regexp.MustCompile(`(?i)permission denied|operation not permitted|read-only file system|` +
+		`no such file or directory|(?:AccessDenied|NoSuchFile)Exception`)
 	noMoreFiles   = regexp.MustCompile(`(?i)too many open files`)
 	noMoreDisk    = regexp.MustCompile(`(?i)no space left on device|(?:: |\] )file too large`)
 	noMoreThreads = regexp.MustCompile(`can't start new thread|unable to create native thread`)
@@ -54,8 +53,15 @@ func (p *Program) limitMet(limits Limits, excess sandbox.Excess, message string)
 	return "The limit is " + limit + "."
 }
 
+// isExhausted reports whether the limit that limitMet finds is one on files or threads.
+func isExhausted(excess sandbox.Excess, message string) bool {
+	if excess != "" {
+		return excess != sandbox.OutOfMemory
+	}
+	return noMoreFiles.MatchString(message) || noMoreDisk.MatchString(message) || noMoreThreads.MatchString(message)
+}
+
 // quotesSystem reports whether a program's error passes on that the system has refused it something.
 func quotesSystem(refusal string) bool {
-	isQuoted := func(message *regexp.Regexp) bool { return message.MatchString(refusal) }
-	return slices.ContainsFunc([]*regexp.Regexp{noAccess, noMoreFiles, noMoreDisk, noMoreThreads}, isQuoted)
+	return noAccess.MatchString(refusal) || isExhausted("", refusal)
 }

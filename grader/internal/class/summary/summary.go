@@ -155,7 +155,8 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
 	if r.Home != nil && r.Home.FailsHere {
 		const maxColumns = 400
-		e.Next += " The error: " + text.Truncate(strings.Join(strings.Fields(r.Build.Output), " "), maxColumns)
+		e.Next += " The error: " + text.Truncate(strings.Join(strings.Fields(r.Build.Output), " "), maxColumns) +
+			" (see grader/docs/troubleshooting.md#it-fails-only-here)"
 	}
 	if r.Verdict != report.NotGraded {
 		e.Score = new(r.Score)

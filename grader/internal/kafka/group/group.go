@@ -177,8 +177,9 @@ type Cause string
 // The known causes of faults.
 const (
 	OutOfMemory Cause = "out of memory"
-	Panicked    Cause = "panicked" // A Go program ended with a panic.
-	Finished    Cause = "finished" // The program ended with exit status 0.
+	Exhausted   Cause = "exhausted" // The program has met the limit on files or threads.
+	Panicked    Cause = "panicked"  // A Go program ended with a panic.
+	Finished    Cause = "finished"  // The program ended with exit status 0.
 
 	Flood      Cause = "flood"      // The program timed out while printing a lot of output.
 	Unflushed  Cause = "unflushed"  // The answer arrived only after the program's input was closed.

@@ -64,8 +64,10 @@ func TestGradersCopiesJoinThePackage(t *testing.T) {
 	checkNames(t, s.overridden.Names(), "org/example/Json.java")
 }
 
-func TestPackageInACommentIsNone(t *testing.T) {
-	s := mustRead(t, writeFolder(t, texts{"Assign.java": "/*\npackage edu;\n*/\nclass Assign {}"}))
+func TestPackageOfAStampedFileOrInACommentIsNone(t *testing.T) {
+	s := mustRead(t, writeFolder(t, texts{
+		"Assign.java": "/*\npackage edu;\n*/\nclass Assign {}", "Main.java": "package kafka;\n// " + stamp,
+	}))
 	if got := JavaPackage(s.Files["Main.java"]); got != "" {
 		t.Errorf("Main.java is in package %s", got)
 	}

@@ -247,12 +247,18 @@ func (s *Submission) gradersCopy(file string) []byte {
 		return content
 	}
 
-	for _, other := range Java.Starter().Names() { // The student's two files come before Json.java and Main.java.
-		if declared := JavaPackage(Java.headOf(s.Files[path.Join(s.MainPackage, other)])); declared != "" {
-			return slices.Concat([]byte("package "+declared+"; "), content)
+	// A stamped file may be damaged, so its own package counts only if there is no other file.
+	declared := JavaPackage(s.Files[path.Join(s.MainPackage, file)])
+	for _, other := range Java.Starter().Names() {
+		if name := path.Join(s.MainPackage, other); s.Files[name] != nil && s.origins[name] != fromGrader {
+			declared = JavaPackage(Java.headOf(s.Files[name]))
+			break
 		}
 	}
-	return content
+	if declared == "" {
+		return content
+	}
+	return slices.Concat([]byte("package "+declared+"; "), content)
 }
 
 // isAdded reports whether a file of the starter was missing from the MainPackage, and has been added.
