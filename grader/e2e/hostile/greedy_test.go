@@ -82,10 +82,10 @@ func greedyFolders() []hostileFolder {
 		{
 			name:   "10,000 files",
 			files:  map[string]string{"f.go": "MANY:package main\n"},
-			reason: "more than 2000 files",
+			reason: "the limit for a program is 2000 source files",
 		},
 		{name: "deep folders", files: withMain(strings.Repeat("a/", 60)+"x.go", "package a\n")},
-		{name: "sparse file", files: withMain("z.go", "SPARSE:"), reason: "the files are larger than"},
+		{name: "sparse file", files: withMain("z.go", "SPARSE:"), reason: "the limit for a program is 64 MiB"},
 		{
 			name:   "large variable",
 			files:  program("var x [1 << 33]byte\n\nfunc main() { x[0] = 1; println(&x) }\n"),
