@@ -13,23 +13,23 @@ import (
 	"muster/grader/internal/text"
 )
 
-// This file compares a final grading with the submission.SubmitRecord that submit has put into the zip. A program
+// This file compares a final grading with the record that submit has put into the zip. A program
 // that worked there can fail here for a reason that the student could not see, such as an older Python or a
 // stricter sandbox. The control does not notice that, since the starter still works. So if the program
 // no longer builds, or crashes on the very request that it has answered at home, it is not graded. The
-// SubmitRecord is only the student's word, and never gives points.
+// record is only the student's word, and never gives points.
 
 // NewSubmitRecord returns what submit records of a report. version is Muster's.
 func NewSubmitRecord(version string, c *course.Course, r *report.Report) *submission.SubmitRecord {
-	home := &submission.SubmitRecord{Muster: version, Course: c.PublicSum(), Runtime: r.Runtime}
+	record := &submission.SubmitRecord{Muster: version, Course: c.PublicSum(), Runtime: r.Runtime}
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
 			if rule.IsFull() && !rule.Hidden {
-				home.Passed = append(home.Passed, submission.RuleName{Level: level.ID, Name: rule.Name})
+				record.Passed = append(record.Passed, submission.RuleName{Level: level.ID, Name: rule.Name})
 			}
 		}
 	}
-	return home
+	return record
 }
 
 // passedAtHome returns the rules with points that the program has passed in submit. It returns nil unless
@@ -65,6 +65,7 @@ func pointsOf(rules []*course.Rule) int {
 
 // crashOnlyHere returns the first test in which the program crashes on the published request, although the
 // test's rule has passedAtHome. It returns nil if there is none. Any other request depends on the seed.
+// An error that IsDenied counts too, since Go and JavaScript answer so where Python and Java crash.
 func (a *attempt) crashOnlyHere(levels []*levelResult) *testResult {
 	passed := a.passedAtHome()
 	for rule := range visible(levels) {
@@ -72,7 +73,7 @@ func (a *attempt) crashOnlyHere(levels []*levelResult) *testResult {
 			if !test.failed() || !slices.Contains(passed, rule.Rule) {
 				continue
 			}
-			if last := test.lastAnswer(); last.published && last.HasFault(group.Exited) {
+			if last := test.lastAnswer(); last.published && (last.HasFault(group.Exited) || last.IsDenied) {
 				return test
 			}
 		}

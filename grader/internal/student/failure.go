@@ -142,15 +142,13 @@ func (l *Leader) crashAnswer() (group.Answer, error) {
 	return group.Answer{Fault: withMessage(fault, crash.message), Place: crash.place}, nil
 }
 
-// systemFault returns the fault for an error that quotesSystem. Go and JavaScript answer with such an error
+// limitFault returns the fault for an error that isExhausted. Go and JavaScript answer with such an error
 // where Python and Java crash, so it counts as a crash too.
-func (l *Leader) systemFault(refusal string) *group.Fault {
+func (l *Leader) limitFault(refusal string) *group.Fault {
 	const maxColumns = 200
 
-	fault := faultf(group.Exited, "", "your program has failed")
-	if isExhausted("", refusal) {
-		fault.Cause, fault.Limit = group.Exhausted, l.program.limitMet(l.limits, "", refusal)
-	}
+	fault := faultf(group.Exited, group.Exhausted, "your program has failed")
+	fault.Limit = l.program.limitMet(l.limits, "", refusal)
 	return withMessage(fault, text.Truncate(text.EscapeLine(l.program.readable(refusal)), maxColumns))
 }
 

@@ -14,8 +14,6 @@ import (
 
 // These patterns match the messages of the system and of the four runtimes.
 var (
-	noAccess = regexp.MustCompile(`(?i)permission denied|operation not permitted|read-only file system|` +
-		`no such file or directory|(?:AccessDenied|NoSuchFile)Exception`)
 	noMoreFiles   = regexp.MustCompile(`(?i)too many open files`)
 	noMoreDisk    = regexp.MustCompile(`(?i)no space left on device|(?:: |\] )file too large`)
 	noMoreThreads = regexp.MustCompile(`can't start new thread|unable to create native thread`)
@@ -59,9 +57,4 @@ func isExhausted(excess sandbox.Excess, message string) bool {
 		return excess != sandbox.OutOfMemory
 	}
 	return noMoreFiles.MatchString(message) || noMoreDisk.MatchString(message) || noMoreThreads.MatchString(message)
-}
-
-// quotesSystem reports whether a program's error passes on that the system has refused it something.
-func quotesSystem(refusal string) bool {
-	return noAccess.MatchString(refusal) || isExhausted("", refusal)
 }

@@ -98,11 +98,17 @@ func (l *Leader) answerIn(line []byte, id int64, req group.Request) (group.Answe
 	if answer.Refusal != "" && json.Unmarshal(r.Place, &raised, lenient) == nil {
 		answer.Place = l.program.ownPlace(raised.File, raised.Line)
 	}
-	if answer.Refusal != "" && quotesSystem(answer.Refusal) {
-		return group.Answer{Fault: l.systemFault(answer.Refusal), Place: answer.Place}, true
+	if isExhausted("", answer.Refusal) {
+		return group.Answer{Fault: l.limitFault(answer.Refusal), Place: answer.Place}, true
 	}
+	answer.IsDenied = noAccess.MatchString(answer.Refusal)
 	return answer, true
 }
+
+// noAccess matches the messages with which the system refuses a file. Such an error stays an error, since
+// that may be the correct answer: a decoder can write to its log only when the bytes are invalid.
+var noAccess = regexp.MustCompile(`(?i)permission denied|operation not permitted|read-only file system|` +
+	`no such file or directory|(?:AccessDenied|NoSuchFile)Exception`)
 
 // missingFault returns the fault for a response which says that the starter cannot find a function.
 // name is the response's field Missing.

@@ -117,6 +117,9 @@ type Answer struct {
 	// Fault says why there is no usable answer.
 	Fault *Fault
 
+	// IsDenied is true if Refusal passes on that the system has refused the program a file.
+	IsDenied bool
+
 	// Place is the line of the student's own code that crashed or raised the error of a Refusal, if
 	// that line is known. Its file name is relative to the program's folder, and is safe to print.
 	Place text.Place
