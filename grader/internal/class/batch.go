@@ -58,7 +58,7 @@ type Result struct {
 
 // Grade grades the uploads that have no up-to-date record, and marks the manifest as finished. It
 // returns an error if ctx ends or a record cannot be stored; the records written so far stay in the
-// store. The caller must hold the store's lock.
+// store. The store must have admitted the manifest.
 func (b Batch) Grade(ctx context.Context) error {
 	if err := b.Store.begin(b.Manifest); err != nil {
 		return err
@@ -115,16 +115,16 @@ func (b Batch) isCurrent(u export.Upload, r record) bool {
 	if b.Fresh || b.Manifest.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
 		return false
 	}
-	return r.Work == nil || r.Runtime == b.runtimesOf(r.Work)
+	return r.Work == nil || r.Runtime == RuntimesOf(r.Work, b.Runtime)
 }
 
-// runtimesOf returns the versions of all runtimes that the score of an upload depends on. With another
-// version, a program that has lost its trial may be the best.
-func (b Batch) runtimesOf(w *report.Work) string {
-	versions := []string{b.Runtime(w.Language)}
+// RuntimesOf returns the versions of all runtimes that the score of an upload depends on. With another
+// version, a program that has lost its trial may be the best. runtime is like Batch.Runtime.
+func RuntimesOf(w *report.Work, runtime func(language string) string) string {
+	versions := []string{runtime(w.Language)}
 	for _, trial := range w.Programs {
 		if trial.Language != "" && trial.Language != w.Language {
-			versions = append(versions, b.Runtime(trial.Language))
+			versions = append(versions, runtime(trial.Language))
 		}
 	}
 	return strings.Join(versions, ", ")
@@ -144,7 +144,7 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 
 	r := record{Document: graded.Document()}
 	if graded.Work != nil {
-		r.Runtime = b.runtimesOf(graded.Work)
+		r.Runtime = RuntimesOf(graded.Work, b.Runtime)
 	}
 	if err != nil {
 		r.GraderError = text.Escape(err.Error())

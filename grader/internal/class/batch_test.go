@@ -43,7 +43,7 @@ func TestOnlyChangesAreGraded(t *testing.T) {
 		{name: "half a record", a: "pass", damage: tree{"submissions/b.json": `{"schema":1,"v`}, want: "bc"},
 		{name: "an empty record", a: "pass", damage: tree{"submissions/b.json": `null`}, want: "bc"},
 		{name: "fresh", a: "pass", fresh: true, want: "abc"},
-		{name: "another seed", a: "pass", seed: 1, want: "abc"},
+		{name: "another seed", a: "pass", seed: 1, fresh: true, want: "abc"},
 		{name: "another course", a: "pass", seed: 1, course: "new", want: "abc"},
 		{name: "other settings", a: "pass", seed: 1, course: "new", settings: "new", want: "abc"},
 		{name: "another build", a: "pass", seed: 1, course: "new", settings: "new", build: "new", want: "abc"},
@@ -52,10 +52,10 @@ func TestOnlyChangesAreGraded(t *testing.T) {
 		all := roster(t, filepath.Join(tree{"e.zip": packed}.Write(t, t.TempDir()), "e.zip"))
 		step.damage.Write(t, store.Dir)
 
-		terms := Terms{Grader: step.build, Course: step.course, Seed: SeedSum(step.seed), Disclose: report.Full}
+		terms := Terms{Course: step.course, Seed: SeedSum(step.seed), Disclose: report.Full}
 		graded := ""
 		run(t, Batch{
-			Manifest: NewManifest(all, Whole, terms, step.settings),
+			Manifest: NewManifest(all, Whole, terms, step.build, step.settings),
 			Store:    store,
 			GradeOne: fakeGrade,
 			Fresh:    step.fresh,
@@ -108,33 +108,38 @@ func TestStoppedAndContinued(t *testing.T) {
 	b := fakeBatch(t, class, Whole)
 	b.Jobs = 1
 	b.Done = func(Result) { stop() }
-	wantError(t, b.Grade(ctx), "canceled")
+	wantError(t, admitted(t, b).Grade(ctx), "canceled")
 
 	if _, err := b.Store.read(b.Manifest, "s0"); err != nil {
 		t.Error("the result from before is lost:", err)
 	}
 	_, err := b.Store.read(b.Manifest, "s1")
 	wantError(t, err, "grade it again")
-	_, err = ReadManifests([]string{b.Store.Dir}, usualTerms.Grader)
+	_, err = ReadManifests([]string{b.Store.Dir}, usualBuild)
 	wantError(t, err, "is not finished")
 
 	wantSameFiles(t, run(t, b), run(t, fakeBatch(t, class, Whole)))
 }
 
 func TestOneRunAtATime(t *testing.T) {
-	store := Store{Dir: filepath.Join(t.TempDir(), "new", "results")}
-	unlock, err := store.Lock()
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, err = store.Lock()
-	wantError(t, err, "another run is writing")
+	b := fakeBatch(t, fakeClass(t, 1), Whole)
+	b.Store.Dir = filepath.Join(t.TempDir(), "new", "results")
 
-	unlock()
-	if unlock, err = store.Lock(); err != nil {
-		t.Fatal("after the first run:", err)
+	// The first run of a folder locks it in Admit, and a later one in Open.
+	for range 2 {
+		other, err := Open(b.Store.Dir)
+		if err == nil {
+			_, err = other.Admit(&b.Manifest, nil, false)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = admit(b)
+		wantError(t, err, "another run is writing")
+
+		other.Close()
+		run(t, b)
 	}
-	unlock()
 }
 
 // With --out . the students' pages would go among their uploads, and replace them.
@@ -145,7 +150,9 @@ func TestFolderWithOtherFiles(t *testing.T) {
 		tree{"submissions/ann/main.go": ""}.Write(t, t.TempDir()),
 		tree{"submissions/ann.zip": ""}.Write(t, t.TempDir()),
 	} {
-		_, err := Store{Dir: dir}.Lock()
+		b := fakeBatch(t, fakeClass(t, 1), Whole)
+		b.Store.Dir = dir
+		_, err := admit(b)
 		wantError(t, err, "is not a result of Muster")
 	}
 }
@@ -176,7 +183,7 @@ func TestRecordOfOtherWork(t *testing.T) {
 	files := gradertest.ReadTree(t, run(t, b))
 	tree{"submissions/s1.json": files["submissions/s0.json"]}.Write(t, b.Store.Dir)
 
-	_, err := b.Store.Summarize(b.Manifest)
+	_, err := admitted(t, b).Store.Summarize(b.Manifest, nil)
 	wantError(t, err, "does not belong to this run")
 }
 
@@ -187,7 +194,7 @@ func TestFilesThatCannotBeWritten(t *testing.T) {
 		tree{"submissions/s0.html/in the way": "", "submissions/s1.json/in the way": ""}.Write(t, b.Store.Dir)
 		return fakeGrade(ctx, path)
 	}
-	wantError(t, b.Grade(t.Context()), "s1.json")
+	wantError(t, admitted(t, b).Grade(t.Context()), "s1.json")
 
 	r, err := b.Store.read(b.Manifest, "s0")
 	if err != nil || r.Verdict != report.Pass || !strings.Contains(r.GraderError, "s0.html") {
@@ -218,7 +225,7 @@ func TestPageWithoutPictures(t *testing.T) {
 	r.Verdict = report.Fail
 	r.Problems = []explain.Problem{{Case: &explain.Drawing{Request: request, Bytes: cannotBeDrawn}}}
 
-	store := Store{Dir: t.TempDir()}
+	store := admitted(t, fakeBatch(t, fakeClass(t, 1), Whole)).Store
 	tree{"submissions/ann.html": "an old page"}.Write(t, store.Dir)
 	inFull := Manifest{Terms: Terms{Disclose: report.Full}}
 	if err := store.write(inFull, "ann", record{Document: r.Document()}); err != nil {

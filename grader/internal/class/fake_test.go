@@ -127,25 +127,50 @@ func roster(t testing.TB, path string) export.Roster {
 	return e.Roster
 }
 
-var usualTerms = Terms{Grader: "build", Course: "course", Seed: SeedSum(7), Disclose: report.Full}
+const usualBuild = "build"
+
+var usualTerms = Terms{Version: "1", Course: "course", Seed: SeedSum(7), Disclose: report.Full}
 
 // fakeBatch returns a batch that grades a shard of an export into a new store.
 func fakeBatch(t testing.TB, path string, shard Shard) Batch {
 	return Batch{
-		Manifest: NewManifest(roster(t, path), shard, usualTerms, ""),
+		Manifest: NewManifest(roster(t, path), shard, usualTerms, usualBuild, ""),
 		Store:    Store{Dir: t.TempDir()},
 		GradeOne: fakeGrade,
 		Done:     func(Result) {},
 	}
 }
 
+// admit returns b with a store that has admitted it, as with --fresh if b is fresh. The store is not locked.
+func admit(b Batch) (Batch, error) {
+	store, err := Open(b.Store.Dir)
+	if err != nil {
+		return b, err
+	}
+	defer store.Close()
+
+	_, err = store.Admit(&b.Manifest, nil, b.Fresh)
+	b.Store = *store
+	return b, err
+}
+
+func admitted(t testing.TB, b Batch) Batch {
+	t.Helper()
+	b, err := admit(b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
 // run grades and sums up, and returns the folder of the results.
 func run(t testing.TB, b Batch) string {
 	t.Helper()
+	b = admitted(t, b)
 	if err := b.Grade(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Store.Summarize(b.Manifest); err != nil {
+	if _, err := b.Store.Summarize(b.Manifest, nil); err != nil {
 		t.Fatal(err)
 	}
 	return b.Store.Dir

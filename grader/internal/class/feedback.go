@@ -17,18 +17,23 @@ import (
 // results always produce the same bytes.
 var noTime = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// saveFeedback writes a zip file of the students' pages, under the names that their platform
-// expects, and records in the summary whose page is left out. Only Canvas and Moodle accept such a
-// file.
-func (s Store) saveFeedback(p Manifest, class *summary.Class) error {
-	if p.Shard != Whole || p.Platform != export.Canvas && p.Platform != export.Moodle {
-		return nil
-	}
+// takesFeedback reports whether a run writes a zip file of the students' pages. Only Canvas and Moodle
+// accept such a file.
+func takesFeedback(m Manifest) bool {
+	return m.Shard == Whole && (m.Platform == export.Canvas || m.Platform == export.Moodle)
+}
 
+// saveFeedback writes a zip file of the students' pages, under the names that their platform
+// expects, and records in the summary whose page is left out. A withheld student gets none.
+func (s Store) saveFeedback(class *summary.Class) error {
 	class.Feedback = &summary.Feedback{}
-	return save(s.path(summary.FeedbackFile), func(w io.Writer, uploads []export.Upload) error {
+	return save(s, summary.FeedbackFile, func(w io.Writer, entries []summary.Entry) error {
 		archive := zip.NewWriter(w)
-		for _, u := range uploads {
+		for _, u := range entries {
+			if u.IsWithheld {
+				continue
+			}
+
 			page, err := os.ReadFile(s.studentFile(u.Name, ".html"))
 			if u.Feedback == "" || errors.Is(err, fs.ErrNotExist) {
 				class.Feedback.LeftOut = append(class.Feedback.LeftOut, u.Name)
@@ -47,7 +52,7 @@ func (s Store) saveFeedback(p Manifest, class *summary.Class) error {
 			}
 		}
 		return archive.Close()
-	}, p.Uploads)
+	}, class.Submissions)
 }
 
 // zipPage returns a zip file that holds only a student's page.

@@ -19,7 +19,7 @@ func TestShardsDivideTheClass(t *testing.T) {
 			var joined export.Roster
 			var sizes []int
 			for i := range count {
-				manifest := NewManifest(all, Shard{Index: i + 1, Count: count}, Terms{}, "")
+				manifest := NewManifest(all, Shard{Index: i + 1, Count: count}, Terms{}, "", "")
 				joined.Uploads = append(joined.Uploads, manifest.Uploads...)
 				sizes = append(sizes, len(manifest.Uploads))
 			}

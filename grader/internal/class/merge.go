@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"slices"
 	"strings"
 )
 
@@ -33,11 +34,11 @@ func ReadManifests(dirs []string, build string) (Manifests, error) {
 		}
 
 		for _, name := range names {
-			m := storedManifest{store: store}
-			if err := readJSON(store.path(name), &m.Manifest); err != nil || !m.Shard.isValid() {
-				return nil, fmt.Errorf("%s cannot be read: grade that shard again", store.path(name))
+			m, err := store.readManifest(name)
+			if err != nil {
+				return nil, err
 			}
-			manifests = append(manifests, m)
+			manifests = append(manifests, storedManifest{Manifest: m, store: store})
 		}
 	}
 
@@ -53,11 +54,14 @@ func ReadManifests(dirs []string, build string) (Manifests, error) {
 func (manifests Manifests) Whole() Manifest {
 	whole := manifests[0].Manifest
 	whole.Shard = Whole
-	whole.Uploads = nil
+	whole.Uploads, whole.Absent = nil, nil
+	whole.Flags = maps.Clone(whole.Flags)
 	whole.Keys = map[string]string{}
 	for _, m := range manifests {
 		whole.Uploads = append(whole.Uploads, m.Uploads...)
-		maps.Copy(whole.Keys, m.Keys)
+		for _, u := range m.Uploads {
+			whole.Keys[u.Name] = m.Keys[u.Name]
+		}
 	}
 	whole.Sort()
 	return whole
@@ -101,12 +105,13 @@ func (m Manifest) differenceFrom(other Manifest) string {
 		return "divide the class differently: use the same N in --shard I/N"
 	case m.Class != other.Class:
 		return "have different students or files: grade both from the same export"
-	case m.Course != other.Course:
-		return "were graded with different courses or limits: grade both with the same files and flags"
 	case m.Seed != other.Seed:
 		return "were graded with different seeds: grade both with the same " + SeedVariable
-	case m.Disclose != other.Disclose:
-		return "show students different things: grade both with the same --disclose"
+	}
+
+	if changes := m.ChangesSince(other.Terms); changes != nil {
+		return fmt.Sprintf("differ in %s, which is %s and %s: grade both with the same files and flags",
+			changes[0].Term, changes[0].Was, changes[0].Is)
 	}
 	return ""
 }
@@ -125,18 +130,35 @@ func (m storedManifest) checkComplete() error {
 	return nil
 }
 
-// Merge copies the records of the shards into s, as if one run had graded them all. The caller must
-// hold the lock of s.
-func (s Store) Merge(manifests Manifests) error {
-	whole := manifests.Whole()
-	if s.HasOtherSeed(whole) {
-		return fmt.Errorf("%s has results of another seed: grade the shards with that one in %s, "+
-			"or choose another folder with --out", s.Dir, SeedVariable)
-	}
+// TakeOver gives the manifest of merged shards the flags that the store remembers, and that the shards
+// were not given. It returns their names, or an error if the shards would have needed one for grading.
+func (s Store) TakeOver(whole *Manifest) ([]string, error) {
+	var taken []string
+	for _, flag := range slices.Sorted(maps.Keys(s.Flags())) {
+		if _, isChosen := whole.Flags[flag]; isChosen {
+			continue
+		}
 
+		remembered := s.Flags()[flag]
+		if flag == DiscloseFlag {
+			whole.Disclose = s.earlier.Disclose
+			taken = append(taken, flag)
+		} else if used, isTerm := whole.Terms.Flags()[flag]; isTerm && used != remembered {
+			return nil, fmt.Errorf("%s is graded with --%s=%s, but the shards have the default, %s: "+
+				"grade them with that flag. To change it for the folder, give them the new value",
+				s.Dir, flag, remembered, used)
+		}
+		whole.Flags[flag] = remembered
+	}
+	return taken, nil
+}
+
+// Merge copies the records of the shards into s, as if one run had graded them all. s must have admitted
+// whole, which is the manifest of their class.
+func (s Store) Merge(manifests Manifests, whole Manifest) error {
 	// Copy the secret seed if it is readable. Merging does not need the seed, and the instructor
 	// may have left it out when collecting the shards' folders.
-	seed, err := manifests[0].store.readSeed()
+	seed, err := manifests[0].store.ReadSeed()
 	switch {
 	case err == nil:
 		if err := s.KeepSeed(seed); err != nil {

@@ -20,7 +20,7 @@ const seedFile = "seed.txt"
 // else a random seed. All shards must use the same seed, so ChooseSeed returns an error rather than
 // pick a random seed for a shard.
 func (s Store) ChooseSeed(shard Shard) (uint64, error) {
-	if seed, err := s.readSeed(); !errors.Is(err, fs.ErrNotExist) {
+	if seed, err := s.ReadSeed(); !errors.Is(err, fs.ErrNotExist) {
 		return seed, err
 	}
 	if shard != Whole {
@@ -30,13 +30,8 @@ func (s Store) ChooseSeed(shard Shard) (uint64, error) {
 	return rand.Uint64(), nil
 }
 
-// HasOtherSeed reports whether the results in the store were graded with a seed other than p's.
-func (s Store) HasOtherSeed(p Manifest) bool {
-	earlier, ok := s.earlierManifest()
-	return ok && earlier.Seed != p.Seed
-}
-
-func (s Store) readSeed() (uint64, error) {
+// ReadSeed returns the seed that KeepSeed has written.
+func (s Store) ReadSeed() (uint64, error) {
 	content, err := os.ReadFile(s.path(seedFile))
 	if err != nil {
 		return 0, err

@@ -37,6 +37,9 @@ type Subprocess struct {
 
 	// Timeout is the time limit for one run of the command.
 	Timeout time.Duration
+
+	// Out receives what the command prints. If it is nil, that is discarded.
+	Out io.Writer
 }
 
 // Job holds the settings that a class command sends to a grade command. They are sent on standard
@@ -114,7 +117,9 @@ func (s Subprocess) run(ctx context.Context, args []string, job Job) error {
 	// The job is sent as gob, which unlike JSON preserves paths that are not valid UTF-8.
 	go func() { _ = gob.NewEncoder(stdin).Encode(job) }()
 
-	_, err = cmd.Output()
+	var stderr strings.Builder
+	cmd.Stdout, cmd.Stderr = s.Out, &stderr
+	err = cmd.Run()
 	exit, hasExited := errors.AsType[*exec.ExitError](err)
 	switch {
 	case ctx.Err() != nil:
@@ -124,7 +129,7 @@ func (s Subprocess) run(ctx context.Context, args []string, job Job) error {
 	case exit.ExitCode() == cli.ExitWrong:
 		return nil
 	}
-	return errors.New(cmp.Or(strings.TrimSpace(string(exit.Stderr)), exit.String()))
+	return errors.New(cmp.Or(strings.TrimSpace(stderr.String()), exit.String()))
 }
 
 // ReceiveJob returns the job of this process, or nil if the process was not started by a

@@ -50,8 +50,8 @@ type App struct {
 type Command struct {
 	Name string
 
-	// Args describes the positional arguments: "DIR" for exactly one, "DIR..." for one or more, and
-	// "" for none. Optional arguments are in brackets.
+	// Args describes the positional arguments: a word such as "DIR" for each, "DIR..." for one or more,
+	// and "" for none. Optional arguments are in brackets.
 	Args string
 
 	About    string
@@ -200,7 +200,7 @@ func (p App) printUsage(w io.Writer) error {
 	s.Wrap("", p.Name+" "+p.About)
 	s.Gap()
 	for _, c := range p.Commands {
-		s.Wrap(fmt.Sprintf("  %s %-20s ", p.Name, c.Name+" "+c.Args), c.About)
+		s.Wrap(fmt.Sprintf("  %s %-21s ", p.Name, c.Name+" "+c.Args), c.About)
 	}
 
 	s.Gap()
@@ -236,8 +236,9 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, line []stri
 		return err
 	}
 
-	isMissing := f.NArg() == 0 && c.Args != "" && c.Args[0] != '['
-	isTooMany := f.NArg() > 1 && !strings.Contains(c.Args, "...") || f.NArg() > 0 && c.Args == ""
+	named := len(strings.Fields(c.Args))
+	isMissing := f.NArg() < named-strings.Count(c.Args, "[")
+	isTooMany := f.NArg() > named && !strings.Contains(c.Args, "...")
 	usage := "run it as: " + strings.TrimSpace(p.self()+" "+c.Name+" [flags] "+c.Args)
 	switch {
 	case isMissing:

@@ -1,30 +1,22 @@
 package command
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
-	"path/filepath"
-	"slices"
-	"sync"
 	"time"
 
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/class"
 	"muster/grader/internal/class/export"
-	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
-	"muster/grader/internal/grading"
-	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
-	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
-	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -47,85 +39,60 @@ func defineClass() cli.Command {
 
 // classCommand grades every submission in an export and sums up the results.
 type classCommand struct {
-	settings
+	classGrader
 	classResults
-	trust trust
-
-	// gradeFlags holds the flags that are shared with the grade command.
-	gradeFlags *pflag.FlagSet
 
 	shard    class.Shard
 	disclose report.Disclosure
 	jobs     uint16
-	fresh    bool
 }
 
-const seedFlag, featuresFlag, goldenFlag, sandboxFlag = "seed", "features", "golden", "sandbox"
-
 func (c *classCommand) addFlags(f *pflag.FlagSet) {
-	c.gradeFlags = pflag.NewFlagSet("grade", pflag.ContinueOnError)
-	c.settings.addFlags(c.gradeFlags)
-	hideSelection(c.gradeFlags)
+	c.classGrader.addFlags(f)
 	c.seedOption.Usage += " (default: a secret one)"
-	f.AddFlagSet(c.gradeFlags)
 	c.classResults.addFlags(f)
-	c.trust.addFlags(f)
 
 	f.Func("shard", "grade only shard `I/N` of the submissions; grader merge joins the results, "+
 		"and fills in the gradebook", c.shard.Set)
-	f.Func("disclose", "the `level` of detail in the students' pages and notes: "+
+	f.Func(class.DiscloseFlag, "the `level` of detail in the students' pages and notes: "+
 		"full, mistakes or counts (default: full)", c.disclose.Set)
 	f.Uint16Var(&c.jobs, "jobs", 0, "grade `N` submissions at a time (default: one per processor)")
-	f.BoolVar(&c.fresh, "fresh", false, "grade every submission again, even with other points or another seed")
+	f.BoolVar(&c.fresh, "fresh", false, "grade every submission again; "+freshUsage)
 }
 
-func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	if err := cmp.Or(c.checkWholeCourse(), c.store.CheckShard(c.shard)); err != nil {
+func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) (err error) {
+	if c.store, err = class.Open(c.out); err != nil {
 		return err
 	}
-	c.Limits.RuntimeDir = trustedRuntimeDir()
-	loaded, err := c.prepare()
+	defer c.store.Close()
+
+	if c.takenOver, err = c.takeOver(c.store); err != nil {
+		return err
+	}
+	loaded, err := c.load(args[0])
 	if err != nil {
 		return err
 	}
-	if isWithin(loaded.Features, args[0]) {
-		return fmt.Errorf("the course %s is among the submissions. Go to the folder of your own course, "+
-			"or name it with --%s", loaded.Features, featuresFlag)
-	}
 	c.warnOfVisibleSeed(std.Err)
 
-	progress := cli.NewProgress(std.Err)
-	defer progress.Done()
-	progress.Start("reading the submissions")
-	all, err := export.Open(args[0], c.store.Dir)
+	reading := cli.NewProgress(std.Err)
+	reading.Start("reading the submissions")
+	all, err := export.Open(args[0], c.out)
+	reading.Done()
 	if err != nil {
 		return err
 	}
 	defer all.Close()
 
-	book, err := c.openGradebook(all.Roster)
-	if err != nil {
-		return err
-	}
-	// For a shard, the gradebook is opened only to validate it. The merge command fills it in.
-	if c.shard != class.Whole {
-		book = nil
-	}
-	unlock, err := c.store.Lock()
-	if err != nil {
-		return err
-	}
-	defer unlock()
-
-	batch, err := c.newBatch(all.Roster, book, loaded, args[0])
+	batch, err := c.newBatch(std.Out, all.Roster, loaded, args[0])
 	if err != nil {
 		return err
 	}
 
-	counter := classProgress{log: std.Err, line: progress, began: time.Now()}
-	for _, u := range batch.Manifest.Uploads {
-		counter.waiting = append(counter.waiting, u.Name)
-	}
+	progress := cli.NewProgress(std.Err)
+	defer progress.Done()
+	counter := classProgress{log: std.Err, line: progress, began: time.Now(), waiting: batch.Manifest.Names()}
+	progress.Start("")
 	counter.update()
 	batch.Done = counter.show
 	batch.Runtime = c.runtimes(ctx)
@@ -138,7 +105,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	case err != nil:
 		return err
 	}
-	return c.summarize(std.Out, batch.Manifest)
+	return c.summarize(std, batch.Manifest, c.protections())
 }
 
 func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
@@ -156,32 +123,24 @@ func (c *classCommand) seed() (uint64, error) {
 	return c.store.ChooseSeed(c.shard)
 }
 
-// hideSecrets makes the sandbox hide the results, the gradebook and the other students' work from
-// submissions. It returns the absolute paths of what it has hidden.
-func (c *classCommand) hideSecrets(exportPath string, all export.Roster) ([]string, error) {
-	names := append(c.store.Neighbours(), exportPath, c.gradebook.File)
-	for _, u := range all.Uploads {
-		// A symbolic link can lead out of the export, so such an upload is hidden separately.
-		if _, err := os.Readlink(u.Path); err == nil {
-			names = append(names, u.Path)
-		}
+// protections returns the flags that say how far this run is confined. A results folder does not remember
+// them, so a suggested command has to repeat them.
+func (c *classCommand) protections() []string {
+	var flags []string
+	if c.sandbox != "" {
+		flags = append(flags, "--"+sandboxFlag, c.sandbox)
 	}
-
-	var secrets []string
-	for _, name := range names {
-		if absolute, err := filepath.Abs(name); err == nil && name != "" {
-			secrets = append(secrets, absolute)
-		}
+	if c.trust.isUnsafe {
+		flags = append(flags, "--"+unsafeFlag)
 	}
-
-	c.Limits.Sandbox.Hide(secrets...)
-	return secrets, c.trust.secure(c.Limits)
+	return flags
 }
 
+// newBatch returns the batch of an export, once the results folder has admitted it.
 func (c *classCommand) newBatch(
-	all export.Roster, book *gradebook.Book, loaded *course.Course, path string,
+	w io.Writer, all export.Roster, loaded *course.Course, exportPath string,
 ) (*class.Batch, error) {
-	secrets, err := c.hideSecrets(path, all)
+	book, err := c.openGradebook(w, all, c.store.Earlier(all))
 	if err != nil {
 		return nil, err
 	}
@@ -189,108 +148,36 @@ func (c *classCommand) newBatch(
 	if err != nil {
 		return nil, err
 	}
-	self, selfErr := os.Executable()
-	build, buildErr := cli.Build()
-	if err := cmp.Or(selfErr, buildErr); err != nil {
+	build, err := cli.Build()
+	if err != nil {
 		return nil, fmt.Errorf("finding the grader itself: %w", err)
 	}
 
-	grade := class.Subprocess{
-		Program: self,
-		Args:    append(c.gradeArgs(), "--"+featuresFlag+"="+loaded.Features, "--"+goldenFlag+"="+loaded.Golden),
-		Seed:    seed,
-		Secrets: slices.Concat(secrets, c.sources.Paths()),
-		Course:  loaded.Sum,
-		Timeout: c.timeout(loaded),
-	}
-	terms := class.Terms{
-		Grader:   build,
-		Course:   fmt.Sprint(loaded.Sum, " ", c.Limits.Request, c.Limits.Rule, c.trust.allowsScripts),
-		Seed:     class.SeedSum(seed),
-		Disclose: c.disclose,
-	}
-
-	manifest := class.NewManifest(all, c.shard, terms, fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded)))
-	manifest.SetCourse(loaded)
-	if err := c.store.Admit(manifest, book); err != nil {
+	grade, err := c.subprocess(loaded, seed, all, append(c.store.Neighbours(), exportPath, c.gradebook.File))
+	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(c.checkSeed(manifest), c.store.CheckPoints(manifest)); err != nil && !c.fresh {
+	grade.Args = append(grade.Args, "--quiet")
+
+	settings := fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded))
+	manifest := class.NewManifest(all, c.shard, c.terms(loaded, seed, c.disclose), build, settings)
+	manifest.Export, manifest.Exercise = exportPath, loaded.Exercise
+
+	manifest.Flags = manifest.Terms.Flags()
+	manifest.Flags[featuresFlag], manifest.Flags[goldenFlag] = c.sources.Features, c.sources.Golden
+	maps.DeleteFunc(manifest.Flags, func(name, value string) bool { return !c.flags.Changed(name) || value == "" })
+
+	if err := c.admit(w, &manifest, book); err != nil {
 		return nil, err
 	}
-
 	batch := &class.Batch{
 		Manifest: manifest,
-		Store:    c.store,
+		Store:    *c.store,
 		GradeOne: grade.Grade,
 		Jobs:     int(c.jobs),
 		Fresh:    c.fresh,
 	}
 	return batch, c.store.KeepSeed(seed)
-}
-
-// checkSeed returns an error if the results folder was graded with another seed than the manifest's.
-func (c *classCommand) checkSeed(manifest class.Manifest) error {
-	if !c.store.HasOtherSeed(manifest) {
-		return nil
-	}
-	return fmt.Errorf("%s has results of another seed. To go on with it, give the same one, or leave out "+
-		"--seed and %s. To replace that seed and all results, add --fresh; or choose another folder with --out",
-		c.store.Dir, class.SeedVariable)
-}
-
-// runtimes returns a function for Batch.Runtime. That function looks up the version of each runtime
-// once, when it is first needed.
-func (c *classCommand) runtimes(ctx context.Context) func(language string) string {
-	found := map[string]func() string{}
-	for l := range submission.Other + 1 {
-		found[l.String()] = sync.OnceValue(func() string { return student.Runtime(ctx, l, c.Limits) })
-	}
-
-	return func(language string) string {
-		if find := found[language]; find != nil {
-			return find()
-		}
-		return "" // Only a damaged record names an unknown language.
-	}
-}
-
-// gradeArgs returns the arguments of the grade command that runs for each upload, except for the
-// seed and the folders of the course. The arguments require the same sandbox level that the class
-// command detected. Otherwise a transient failure could make a grade command fall back to a weaker
-// sandbox.
-func (c *classCommand) gradeArgs() []string {
-	args := []string{"grade", "--quiet", "--github=false", "--" + sandboxFlag + "=" + c.Limits.Sandbox.Level.String()}
-	c.gradeFlags.VisitAll(func(f *pflag.Flag) {
-		if f.Changed && !slices.Contains([]string{seedFlag, featuresFlag, goldenFlag, sandboxFlag}, f.Name) {
-			args = append(args, "--"+f.Name+"="+f.Value.String())
-		}
-	})
-	return append(args, c.trust.args()...)
-}
-
-// timeout returns the time after which a grade command counts as hung. The command enforces limits
-// of its own, so this timeout is only a backstop.
-func (c *classCommand) timeout(loaded *course.Course) time.Duration {
-	const (
-		// runsOfARule counts the first run, and three repetitions to confirm a crash.
-		runsOfARule = 4
-
-		// builds allows for two builds of the student's program, and three of the control.
-		builds = 5
-
-		// busyMachine is a safety factor: the limits count the program's own time, and the
-		// wall-clock time can be longer.
-		busyMachine = 2
-	)
-
-	// Explaining the failures takes one more session for each op.
-	sessions := len(group.Ops)
-	for _, level := range loaded.Levels {
-		sessions += runsOfARule * len(level.Rules)
-	}
-	oneProgram := builds*c.Limits.Build + c.Limits.Rule*time.Duration(sessions)
-	return busyMachine * submission.MaxPrograms * oneProgram
 }
 
 // wordsOfCourse returns the texts of a course that appear in reports but affect no score, such as
@@ -311,24 +198,4 @@ func wordsOfCourse(c *course.Course) []string {
 		}
 	}
 	return words
-}
-
-// startJob is like start, but first applies the job that a class command has sent to this grade
-// command. job is nil if no class command has started this process.
-func (s *settings) startJob(job *class.Job) (grading.Loader, error) {
-	if job == nil {
-		return s.start()
-	}
-
-	s.sources.Seed = job.Seed
-	s.sources.AsHandedOut = true
-	if err := os.Chdir(job.Dir); err != nil {
-		return nil, err
-	}
-
-	load, err := s.start()
-	if err == nil {
-		s.Limits.Sandbox.Hide(job.Secrets...)
-	}
-	return load, err
 }

@@ -26,6 +26,7 @@ func App() cli.App {
 			defineHandout(),
 			defineClass(),
 			defineMerge(),
+			defineAppeal(),
 			defineCheck(),
 			defineMistakes(),
 			defineSteps(),

@@ -1,7 +1,11 @@
 package command
 
 import (
+	"cmp"
 	"context"
+	"io"
+
+	"github.com/spf13/pflag"
 
 	"muster/grader/internal/class"
 	"muster/grader/internal/cli"
@@ -25,37 +29,63 @@ func defineMerge() cli.Command {
 // mergeCommand joins the results of the shards of a class.
 type mergeCommand struct{ classResults }
 
-func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) error {
-	progress := cli.NewProgress(std.Err)
-	defer progress.Done()
-	progress.Start("merging the shards")
+func (m *mergeCommand) addFlags(f *pflag.FlagSet) {
+	m.classResults.addFlags(f)
+	f.BoolVar(&m.fresh, "fresh", false, freshUsage)
+}
 
+func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) error {
 	build, err := cli.Build()
 	if err != nil {
 		return err
 	}
+
+	reading := cli.NewProgress(std.Err)
+	reading.Start("reading the shards")
 	manifests, err := class.ReadManifests(dirs, build)
+	reading.Done()
 	if err != nil {
 		return err
 	}
+
+	if m.store, err = class.Open(m.out); err != nil {
+		return err
+	}
+	defer m.store.Close()
+	whole, err := m.admitShards(std.Out, manifests)
+	if err != nil {
+		return err
+	}
+
+	merging := cli.NewProgress(std.Err)
+	merging.Start("merging the shards")
+	err = m.store.Merge(manifests, whole)
+	merging.Done()
+	if err != nil {
+		return err
+	}
+	return m.summarize(std, whole, nil)
+}
+
+// admitShards returns the manifest of the whole class, once the results folder has admitted it.
+func (m *mergeCommand) admitShards(w io.Writer, manifests class.Manifests) (class.Manifest, error) {
 	whole := manifests.Whole()
-	book, err := m.openGradebook(whole.Roster)
+	taken, err := m.store.TakeOver(&whole)
 	if err != nil {
-		return err
+		return whole, err
+	}
+	for _, name := range taken {
+		m.takenOver = append(m.takenOver, typedFlag(name, whole.Flags[name]))
 	}
 
-	unlock, err := m.store.Lock()
+	// If the folder has not filled a gradebook yet, the shards may have checked one.
+	earlier := m.store.Earlier(whole.Roster)
+	earlier.Layout = cmp.Or(earlier.Layout, whole.Gradebook)
+	book, err := m.openGradebook(w, whole.Roster, earlier)
 	if err != nil {
-		return err
-	}
-	defer unlock()
-	if err := m.store.Admit(whole, book); err != nil {
-		return err
-	}
-	if err := m.store.Merge(manifests); err != nil {
-		return err
+		return whole, err
 	}
 
-	progress.Done()
-	return m.summarize(std.Out, whole)
+	err = m.admit(w, &whole, book)
+	return whole, err
 }

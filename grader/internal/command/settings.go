@@ -50,9 +50,9 @@ func (s *settings) addTestFlags(f *pflag.FlagSet) {
 	s.seedOption = f.Lookup(seedFlag)
 
 	s.Limits = student.DefaultLimits()
-	f.DurationVar(&s.Limits.Request, "test-timeout", s.Limits.Request, "time limit for one answer")
-	f.DurationVar(&s.Limits.Rule, "rule-timeout", s.Limits.Rule, "time limit for all answers of one rule")
-	cli.Keep(f, featuresFlag, goldenFlag, seedFlag, "test-timeout", "rule-timeout")
+	f.DurationVar(&s.Limits.Request, class.TestTimeoutFlag, s.Limits.Request, "time limit for one answer")
+	f.DurationVar(&s.Limits.Rule, class.RuleTimeoutFlag, s.Limits.Rule, "time limit for all answers of one rule")
+	cli.Keep(f, featuresFlag, goldenFlag, seedFlag, class.TestTimeoutFlag, class.RuleTimeoutFlag)
 }
 
 // addSelectionFlags adds the flags that leave out tests.

@@ -10,12 +10,13 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"muster/grader/internal/class"
 	"muster/grader/internal/course"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 )
 
-const untrustedFlag, scriptsFlag, unsafeFlag = "untrusted", "allow-scripts", "unsafe"
+const untrustedFlag, scriptsFlag, unsafeFlag = "untrusted", class.ScriptsFlag, "unsafe"
 
 // trust says how far an instructor trusts submissions that nobody has read.
 type trust struct {

@@ -16,6 +16,9 @@ type Selection struct {
 	Tags string
 }
 
+// OnlyHidden picks the hidden rules, and shows them.
+var OnlyHidden = Selection{Tags: hiddenTag}
+
 // IsAll reports whether s picks all tests.
 func (s Selection) IsAll() bool { return len(s.Names) == 0 && s.Tags == "" }
 

@@ -40,6 +40,7 @@ type note struct {
 func (n *note) result() {
 	r := n.report
 	if r.Verdict == NotGraded {
+		n.paragraph("**", plain(r.InGradebook), "**")
 		n.paragraph("**Not graded.** ", plain(r.Next), "")
 		n.paragraph("", plain(r.Source), "")
 		if r.ToFix() != nil {

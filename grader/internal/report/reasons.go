@@ -19,6 +19,7 @@ type scoreList struct {
 // student's own runs may have shown a different score. It leaves out empty lists.
 func (r *Report) scoreReasons() []scoreList {
 	all := []scoreList{
+		{Title: "How your instructor has adjusted the score", Lines: r.Adjustments, IsOpen: true},
 		{Title: "Where you lost points", Lines: r.lostPoints(), IsOpen: true},
 		{Title: "If you saw another score", Lines: r.differences()},
 	}

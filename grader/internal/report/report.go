@@ -98,6 +98,9 @@ type Report struct {
 	// GradebookDiffers is true if InGradebook has another score or scale than Points and Of.
 	GradebookDiffers bool `json:"-"`
 
+	// Adjustments has sentences on how the instructor has adjusted the score, or is nil.
+	Adjustments []string `json:"-"`
+
 	// NotRun counts the tests that --scenario or --tag has left out.
 	NotRun int `json:"notRun"`
 

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -9,8 +10,9 @@ import (
 )
 
 // invisible matches a character that is neither printable nor a newline, and a byte
-// that is not UTF-8.
-var invisible = regexp.MustCompile(`[^\n \pL\pM\pN\pP\pS]|\x{fffd}`)
+// that is not UTF-8. It spares the spaces and joiners with which names are spelled: the ideographic
+// space of Japanese, the non-joiner of Persian, and the joiner of Sinhala.
+var invisible = regexp.MustCompile(`[^\n \x{3000}\x{200c}\x{200d}\pL\pM\pN\pP\pS]|\x{fffd}`)
 
 // Escape makes s safe to print by escaping everything that is invisible or could act on a terminal.
 // Control characters, escape sequences, marks that change the direction of text, and bytes that are
@@ -75,10 +77,22 @@ func QuoteArgument(s string) string {
 }
 
 // QuoteShell returns s as one word for a POSIX shell, in single quotes if it
-// needs them.
+// needs them. If s is not safe to print, the word has printf spell it out.
 func QuoteShell(s string) string {
-	if shellWord.MatchString(s) {
+	switch {
+	case shellWord.MatchString(s):
 		return s
+	case CanPaste(s):
+		return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+
+	var format strings.Builder
+	for _, b := range []byte(s) {
+		if 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z' || '0' <= b && b <= '9' || b == '/' {
+			format.WriteByte(b)
+		} else {
+			fmt.Fprintf(&format, `\%03o`, b)
+		}
+	}
+	return `"$(printf '` + format.String() + `')"`
 }

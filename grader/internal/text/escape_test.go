@@ -1,6 +1,7 @@
 package text
 
 import (
+	"strings"
 	"testing"
 	"unicode"
 	"unicode/utf8"
@@ -23,7 +24,9 @@ func TestEscape(t *testing.T) {
 		{name: "replacement character", text: "\ufffd", want: `\ufffd`},
 		{name: "no width", text: "a\u200bb\ufeff", want: `a\u200bb\ufeff`},
 		{name: "line separator", text: "\u2028", want: `\u2028`},
-		{name: "wide space", text: "\u3000", want: `\u3000`},
+		{name: "no-break space", text: "\u00a0", want: `\u00a0`},
+		{name: "Japanese name", text: "山田\u3000太郎", want: "山田\u3000太郎"},
+		{name: "Persian name", text: "علی\u200cزاده", want: "علی\u200cزاده"},
 		{name: "tag", text: "\U000e0041", want: `\U000e0041`},
 		{name: "tab", text: "\tx", want: "    x"},
 		{name: "new line", text: "a\nb\n", want: "a\nb\n"},
@@ -54,7 +57,7 @@ func FuzzEscape(f *testing.F) {
 		}
 
 		for _, r := range out {
-			if r != '\n' && !unicode.IsPrint(r) {
+			if !unicode.IsPrint(r) && !strings.ContainsRune("\n\u3000\u200c\u200d", r) {
 				t.Errorf("%q became %q: %q is not printable", s, out, r)
 			}
 		}
@@ -93,7 +96,7 @@ func TestQuoteShell(t *testing.T) {
 		{text: "it's", want: `'it'\''s'`},
 		{text: "$(x)", want: "'$(x)'"},
 		{text: "~", want: "'~'"},
-		{text: "a\nb", want: "'a\nb'"},
+		{text: "a\nb", want: `"$(printf 'a\012b')"`},
 		{text: `{"id":1}`, want: `'{"id":1}'`},
 	} {
 		if got := QuoteShell(c.text); got != c.want {

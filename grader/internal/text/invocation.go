@@ -68,9 +68,9 @@ func (in Invocation) line(program, name, variable, argument string, flags []stri
 		quoted = append(quoted, QuoteArgument(flag))
 	}
 
-	words, prefix := append([]string{program, name}, quoted...), ""
+	words, prefix, quote := append([]string{program, name}, quoted...), "", QuoteArgument
 	if in.Make {
-		words, prefix = []string{"make", name}, variable+"="
+		words, prefix, quote = []string{"make", name}, variable+"=", quoteForMake
 	}
 
 	argument = filepath.ToSlash(argument)
@@ -78,19 +78,16 @@ func (in Invocation) line(program, name, variable, argument string, flags []stri
 		argument = "./" + argument
 	}
 	if argument != "" {
-		words = append(words, prefix+QuoteArgument(argument))
+		words = append(words, prefix+quote(argument))
 	}
 	if in.Make && quoted != nil {
-		words = append(words, "ARGS="+QuoteArgument(strings.Join(quoted, " ")))
+		words = append(words, "ARGS="+quote(strings.Join(quoted, " ")))
 	}
-
-	line := EscapeLine(strings.Join(words, " "))
-	// Double each $, since make would expand a single $ as a variable.
-	if in.Make {
-		return strings.ReplaceAll(line, "$", "$$")
-	}
-	return line
+	return EscapeLine(strings.Join(words, " "))
 }
+
+// quoteForMake is like QuoteArgument, but doubles each $, which make would expand as a variable.
+func quoteForMake(s string) string { return QuoteArgument(strings.ReplaceAll(s, "$", "$$")) }
 
 // HasUnixShell reports whether the user types into a POSIX shell. On Windows that is Git Bash, which
 // sets MSYSTEM.

@@ -148,6 +148,6 @@ func WriteTable(w io.Writer, rows [][]string) error {
 
 // WriteLine writes a message on one line.
 func WriteLine(w io.Writer, message string) error {
-	_, err := fmt.Fprintln(w, EscapeLog(strings.Join(strings.Fields(message), " ")))
+	_, err := fmt.Fprintln(w, EscapeLog(strings.Join(strings.FieldsFunc(message, isBreak), " ")))
 	return err
 }

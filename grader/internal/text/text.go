@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"unicode"
 
 	"github.com/charmbracelet/x/ansi"
 )
@@ -78,7 +79,7 @@ func Wrap(first, s string, width int) []string {
 	room := max(widestCharacter, width-indent)
 
 	lines := []string{""}
-	for word := range strings.FieldsSeq(s) {
+	for word := range strings.FieldsFuncSeq(s, isBreak) {
 		for i, piece := range strings.Split(ansi.Hardwrap(word, room, true), "\n") {
 			last := &lines[len(lines)-1]
 			switch {
@@ -98,6 +99,10 @@ func Wrap(first, s string, width int) []string {
 	}
 	return lines
 }
+
+// isBreak reports whether a character separates words. The ideographic space does not, so that it stays
+// in a Japanese name.
+func isBreak(r rune) bool { return unicode.IsSpace(r) && r != '\u3000' }
 
 // Count returns a number with its noun: "1 topic", but "2 topics".
 func Count(n int, noun string) string {

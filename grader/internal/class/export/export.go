@@ -301,6 +301,41 @@ func (r *Roster) Names() []string {
 	return names
 }
 
+// Find returns the index of the upload that takes the place of one from another export, or -1. It has
+// the same name, or one of the same students. A student's name may change, and a team's members.
+func (r *Roster) Find(other Upload) int {
+	if i := slices.IndexFunc(r.Uploads, func(u Upload) bool { return u.Name == other.Name }); i >= 0 {
+		return i
+	}
+	ids := other.ids()
+	isShared := func(id string) bool { return slices.Contains(ids, id) }
+	return slices.IndexFunc(r.Uploads, func(u Upload) bool { return slices.ContainsFunc(u.ids(), isShared) })
+}
+
+// Lacks returns those of the given uploads for which Find finds nothing.
+func (r *Roster) Lacks(others []Upload) []Upload {
+	var lacking []Upload
+	for _, other := range others {
+		if r.Find(other) < 0 {
+			lacking = append(lacking, other)
+		}
+	}
+	return lacking
+}
+
+// ids returns the ids and addresses of the upload's students, in the form in which they are compared.
+func (u Upload) ids() []string {
+	var ids []string
+	for _, s := range u.Students {
+		for _, id := range []string{s.ID, s.Email} {
+			if id != "" {
+				ids = append(ids, text.Fold(id))
+			}
+		}
+	}
+	return ids
+}
+
 // Sort sorts the uploads by name.
 func (r *Roster) Sort() {
 	slices.SortFunc(r.Uploads, func(a, b Upload) int { return strings.Compare(a.Name, b.Name) })

@@ -17,8 +17,8 @@ var canvasLayouts = map[string]string{
 	"between a quiz and the totals": `Student,ID,SIS Login ID,Section[,Notes,Quiz (40)],Lab (41)[,Final Score]
     Points Possible,,,[,,10.00],20.00[,(read only)]
 "Lee, Ann",101,alee,A[,,4.00],@[,13.33]
-"Ray, Bob",7,bray,A[,ill,],EX[,0.00]
-`,
+["Ray, Bob",7,bray,A,ill,,EX,0.00
+]`,
 	"all ids": `Student,ID,SIS User ID,SIS Login ID,Integration ID,Root Account,Section,Lab (41)[,Override Score]
     Points Possible,,,,,,,20.00[,]
 "Lee, Ann",101,007,alee,i1,example.edu,A and B,@[,90]
@@ -37,10 +37,10 @@ Lee,Ann,101,alee,A[,4.00],@
 "Lée, ""Ann""",101, alee ,"A, B"[,"ill,
 until May"],@[,""]
 `,
-	"semicolons, and no last line end": "\ufeffStudent;ID;SIS Login ID;Section[;Quiz (40)];Lab (41)[;Final Score]\r\n" +
+	"semicolons": "\ufeffStudent;ID;SIS Login ID;Section[;Quiz (40)];Lab (41)[;Final Score]\r\n" +
 		";;;[;];Manual Posting[;]\r\n" +
 		"    Points Possible;;;[;10,00];20,00[;(schreibgeschützt)]\r\n" +
-		"Lee, Ann;101;alee;A[;4,50];@[;15,00]",
+		"Lee, Ann;101;alee;A[;4,50];@[;15,00]\r\n",
 }
 
 var inBrackets = regexp.MustCompile(`\[[^]]*\]`)
@@ -84,7 +84,7 @@ func TestWhichColumnsStay(t *testing.T) {
 		},
 		"short rows": {
 			file: "Student,id,Section,quiz (2),lab (3),total\nPoints Possible,,,5,100\nAnn,ann\nBob,bob,A,4\n",
-			want: "Student,id,Section,lab (3)\nPoints Possible,,,100\nAnn,ann,,85\nBob,bob,A\n",
+			want: "Student,id,Section,lab (3)\nPoints Possible,,,100\nAnn,ann,,85\n",
 		},
 	} {
 		got, _ := fill(t, test.file, named, folders("ann"), points{"ann": 85})

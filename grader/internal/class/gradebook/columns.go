@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/class/export"
+	"muster/grader/internal/text"
 )
 
 // The platforms' gradebooks look like this, with more columns:
@@ -25,6 +26,12 @@ var (
 	excused          = regexp.MustCompile(`(?i)^(ex|excused|n/a)$`)
 	wordGrade        = regexp.MustCompile(`(?i)^(pass|fail|(in)?complete|[A-F][+-]?)$`)
 	nameHeading      = regexp.MustCompile(`(?i)^(student|((full|first|last) ?)?name)$`)
+
+	// maximumInHeading matches the maximum in the heading of a column from Blackboard or Brightspace.
+	maximumInHeading = regexp.MustCompile(`\[Total Pts: ([\d.,]+) Score\]|MaxPoints: ?(\d[\d.,]*)`)
+
+	// thousandOrOne matches a number such as 1,000, whose mark may group digits or begin a fraction.
+	thousandOrOne = regexp.MustCompile(`^[1-9]\d{0,2}[.,]\d{3}$`)
 
 	// decimal matches 7.5, 7,50 and 1,000.00. Its groups are the integer part, the decimal mark and
 	// the fraction.
@@ -60,19 +67,25 @@ func (t *table) onlyColumn(isWanted func(column int) bool) int {
 }
 
 // named returns the index of the single column with the given heading, or noColumn. The name may
-// omit the number that Canvas appends, as in "Kafka leader (4711)".
+// be in another letter case, and may omit the number that Canvas appends, as in "Kafka leader (4711)".
 func (t *table) named(name string) int {
 	if slices.Contains(t.header, name) {
 		return t.onlyColumn(func(column int) bool { return t.header[column] == name })
 	}
-	hasTitle := func(column int) bool { return canvasAssignment.ReplaceAllString(t.header[column], "") == name }
-	return t.onlyColumn(hasTitle)
+	if column := t.onlyColumn(func(column int) bool { return titleOf(t.header[column]) == name }); column != noColumn {
+		return column
+	}
+	return t.onlyColumn(func(column int) bool {
+		return text.Fold(t.header[column]) == text.Fold(name) || text.Fold(titleOf(t.header[column])) == text.Fold(name)
+	})
 }
+
+func titleOf(heading string) string { return canvasAssignment.ReplaceAllString(heading, "") }
 
 // pointsPossible returns Canvas's row with the maximum of each assignment, or nil.
 func (t *table) pointsPossible() []cell {
 	for _, row := range t.rows {
-		if row[0].text == pointsPossible {
+		if strings.EqualFold(row[0].text, pointsPossible) {
 			return row
 		}
 	}
@@ -88,7 +101,7 @@ func (t *table) pointsPossible() []cell {
 // their position, so they all stay. See lib/gradebook_importer.rb in Canvas's source.
 func (b *Book) omittedColumns() []int {
 	// Canvas begins with the student's name, so a file that begins with Section is of another kind.
-	section := slices.Index(b.header, sectionHeading)
+	section := slices.IndexFunc(b.header, func(heading string) bool { return text.Fold(heading) == text.Fold(sectionHeading) })
 	if b.pointsPossible() == nil || section <= 0 {
 		return nil
 	}
@@ -175,6 +188,9 @@ func (b *Book) maxima() []string {
 	}
 
 	var texts []string
+	if m := maximumInHeading.FindStringSubmatch(b.header[b.grade]); m != nil {
+		texts = append(texts, m[1]+m[2])
+	}
 	for _, c := range cells {
 		if c.text != "" && !slices.Contains(texts, c.text) {
 			texts = append(texts, c.text)
@@ -216,6 +232,18 @@ func (b *Book) mayBeExtraCredit() bool {
 	return ok && number == 0
 }
 
+// isAmbiguous reports whether a number has two readings. Moodle, which can show three decimal places,
+// never groups digits.
+func (b *Book) isAmbiguous(number string) bool {
+	return thousandOrOne.MatchString(number) && (b.worksheet == nil || strings.Contains(number, ","))
+}
+
+// saysMaximum reports whether the file says beyond doubt how many points the assignment is worth.
+func (b *Book) saysMaximum() bool {
+	maxima := b.maxima()
+	return maxima != nil && !b.mayBeExtraCredit() && !slices.ContainsFunc(maxima, b.isAmbiguous)
+}
+
 // findMaximum returns how many points the assignment is worth. given is the value of --max, or 0.
 func (b *Book) findMaximum(given float64) (float64, error) {
 	column := b.header[b.grade]
@@ -239,6 +267,12 @@ func (b *Book) findMaximum(given float64) (float64, error) {
 			return 0, fmt.Errorf("the maximum of %q is %q: give the assignment points, or name another column",
 				column, written)
 		}
+		if grouped, _ := ParseNumber(withoutGrouping.Replace(written)); b.isAmbiguous(written) && given == grouped {
+			number = grouped
+		} else if b.isAmbiguous(written) && given != number {
+			return 0, fmt.Errorf("the maximum of %q is %q, which can mean %v or %v: say which with --max POINTS",
+				column, written, number, grouped)
+		}
 		if maximum != 0 && number != maximum {
 			return 0, fmt.Errorf("the maximum of %q is both %v and %v: it must be the same in all rows, "+
 				"and in --max if you give that", column, maximum, number)
@@ -254,34 +288,40 @@ func (b *Book) findMaximum(given float64) (float64, error) {
 
 // findDecimalMark returns the decimal mark, "." or ",", that the file uses in the maximum, or else
 // in a grade. If no number has a decimal mark, a file that is separated by semicolons is taken to be from a
-// locale with decimal commas.
+// locale with decimal commas. Moodle's worksheet is not, since Moodle accepts a point in any language.
 func (b *Book) findDecimalMark() string {
 	numbers := b.maxima()
 	for _, row := range b.rows {
 		numbers = append(numbers, row[b.grade].text)
 	}
 	for _, number := range numbers {
-		if m := decimal.FindStringSubmatch(number); m != nil {
+		if m := decimal.FindStringSubmatch(number); m != nil && !b.isAmbiguous(number) {
 			return m[2]
 		}
 	}
 
-	if b.separator == ';' {
+	if b.separator == ';' && b.worksheet == nil {
 		return ","
 	}
 	return "."
 }
 
-// findDecimals returns how many decimal places to write in a score. Moodle would round a score that
-// has more places than it displays, and the maximum in its worksheet shows how many places that is.
-func (b *Book) findDecimals() int {
+// findShownDecimals returns how many decimal places of a score the file shows. Moodle stores all that
+// it is given, but can be set to show fewer.
+func (b *Book) findShownDecimals() int {
 	if b.worksheet == nil {
-		return maxDecimals
+		return decimals
 	}
-	if m := decimal.FindStringSubmatch(b.maxima()[0]); m != nil {
-		return min(maxDecimals, len(m[3]))
+
+	shown := 0
+	for _, row := range b.rows {
+		for _, c := range row[b.grade : b.grade+2] {
+			if m := decimal.FindStringSubmatch(c.text); m != nil {
+				shown = max(shown, len(m[3]))
+			}
+		}
 	}
-	return 0
+	return min(decimals, shown)
 }
 
 var withoutGrouping = strings.NewReplacer(".", "", ",", "", " ", "")

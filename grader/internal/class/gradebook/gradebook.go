@@ -1,15 +1,18 @@
-// Package gradebook fills in a CSV file that a learning platform has exported and will
-// import again:
+// Package gradebook turns the results of programs into the scores of students, and fills in a CSV file
+// that a learning platform has exported and will import again:
 //
-//	Open    finds the columns, and the rows of each upload
-//	Recall  finds the cells that an earlier run has written
-//	Fill    fills the empty cells, and raises the scores that an earlier run has written
+//	Open             finds the columns, and the rows of each upload
+//	Book.Recall      finds the cells that an earlier run has written
+//	NewRegister      lists the students, with a gradebook or without
+//	Register.Adjust  gives them what the instructor has decided
+//	Book.Fill        fills the empty cells, and raises the scores that an earlier run has written
 //
-// It changes nothing but scores and comments, and leaves a cell alone if in doubt. Of Canvas's
-// gradebook, it keeps only the columns that identify the students, and the column of scores.
+// It changes nothing but scores and comments, and leaves a cell alone if in doubt. The file for Moodle or
+// Canvas has only the rows that change, so that importing it undoes nothing in the others.
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strings"
@@ -34,8 +37,27 @@ type Options struct {
 	// Lower allows lowering the scores that Muster has written.
 	Lower bool
 
-	// Overwrite allows replacing any score that is not locked, whoever has written it.
+	// Overwrite allows replacing any score that is not locked or excused, whoever has written it.
 	Overwrite bool
+}
+
+// Layout says where the scores of an assignment stand in its gradebook, and on which scale. It is zero
+// if there is no gradebook.
+type Layout struct {
+	// ID and Grade are the headings of the columns with the students' ids and with the scores.
+	ID    string `json:"id"`
+	Grade string `json:"grade"`
+
+	Scale
+}
+
+// Earlier is what Open needs to know about earlier runs.
+type Earlier struct {
+	// Layout supplies what neither the Options nor the file say.
+	Layout Layout
+
+	// Absent lists the uploads that were graded before, and that the export lacks.
+	Absent []export.Upload
 }
 
 // Book is a gradebook whose columns are identified, and whose rows are matched to uploads.
@@ -43,65 +65,95 @@ type Book struct {
 	*table
 	platform export.Platform
 
+	// TakenOver has the flags that Open has taken from the earlier Layout, as a user would type them.
+	TakenOver []string
+
 	// id and grade are the indices of the columns with the students' ids and with the scores.
 	id, grade int
 
 	// worksheet is nil unless the platform is Moodle.
 	worksheet *worksheet
 
-	// maximum is how many points the assignment is worth.
-	maximum float64
+	scale Scale
 
-	// decimalMark and decimals give the format of a score: "." or ",", and the number of decimal places.
-	decimalMark string
-	decimals    int
+	// shownDecimals is the number of decimal places with which the file shows a score.
+	shownDecimals int
 
 	lower     bool
 	overwrite bool
 
 	matching
 	history History
+
+	// adjustments maps the index of a row to the adjustments of its student.
+	adjustments map[int][]Adjustment
 }
 
 // Open reads a gradebook, and finds the rows of the uploads. If it cannot tell how to fill in the
 // file, or if no upload has a row, it returns an error that says what to do.
-func Open(o Options, roster export.Roster) (*Book, error) {
+func Open(o Options, roster export.Roster, earlier Earlier) (*Book, error) {
 	content, err := os.ReadFile(o.File)
 	if err != nil {
 		return nil, fmt.Errorf("--gradebook: %w", err)
 	}
 
-	b, err := parse(content, o, roster)
+	b, err := parse(content, o, roster, earlier)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", o.File, err)
 	}
 	return b, nil
 }
 
-func parse(content []byte, o Options, roster export.Roster) (*Book, error) {
-	t, err := parseTable(content)
+func parse(content []byte, o Options, roster export.Roster, earlier Earlier) (*Book, error) {
+	t, err := parseTable(content, cmp.Or(o.ID, earlier.Layout.ID))
 	if err != nil {
-		return nil, fmt.Errorf("%w. Export the gradebook again", err)
+		return nil, err
 	}
 
 	b := &Book{table: t, platform: roster.Platform, lower: o.Lower, overwrite: o.Overwrite}
-	if err := b.findColumns(o); err != nil {
+	if err := b.findColumns(o, earlier.Layout); err != nil {
 		return nil, err
 	}
-	if b.maximum, err = b.findMaximum(o.Maximum); err != nil {
+
+	if o.Maximum == 0 && earlier.Layout.Maximum != 0 && !b.saysMaximum() {
+		o.Maximum = earlier.Layout.Maximum
+		b.takeOver("--max", fmt.Sprint(o.Maximum))
+	}
+	if b.scale.Maximum, err = b.findMaximum(o.Maximum); err != nil {
 		return nil, err
 	}
-	b.decimalMark, b.decimals = b.findDecimalMark(), b.findDecimals()
-	return b, b.match(roster.Uploads)
+	b.scale.DecimalMark, b.scale.IsCapped = b.findDecimalMark(), b.worksheet != nil
+	b.shownDecimals = b.findShownDecimals()
+	return b, b.match(roster.Uploads, earlier.Absent)
 }
 
-func (b *Book) findColumns(o Options) (err error) {
+// Layout returns what a later run needs in order to find the same columns and scale.
+func (b *Book) Layout() Layout {
+	return Layout{ID: b.header[b.id], Grade: b.header[b.grade], Scale: b.scale}
+}
+
+func (b *Book) takeOver(flag, value string) {
+	b.TakenOver = append(b.TakenOver, flag+" "+text.QuoteArgument(value))
+}
+
+func (b *Book) findColumns(o Options, earlier Layout) (err error) {
 	id, grade := b.findID(), b.onlyColumn(b.isAssignment)
 	if b.platform == export.Moodle {
 		if b.worksheet, err = newWorksheet(b.table); err != nil {
 			return err
 		}
 		id, grade = identifierColumn, b.worksheet.grade
+	}
+
+	// Canvas and Moodle identify uploads by their own numeric ids. A value in another column could equal
+	// such an id by chance, and match the wrong student.
+	hasFixedID := id != noColumn && b.platform != export.Gradescope
+
+	if o.ID == "" && !hasFixedID {
+		id = b.findAgain("--id", earlier.ID, id)
+	}
+	if o.Grade == "" && b.worksheet == nil {
+		grade = b.findAgain("--grade", earlier.Grade, grade)
 	}
 
 	if b.id, err = b.choose("--id", o.ID, id); err != nil {
@@ -114,11 +166,8 @@ func (b *Book) findColumns(o Options) (err error) {
 		return err
 	}
 
-	// Reject flags that contradict the platform. Canvas and Moodle identify uploads by their own
-	// numeric ids. A value in another column could equal such an id by chance, and match the wrong
-	// student.
 	switch {
-	case id != noColumn && b.id != id && b.platform != export.Gradescope:
+	case hasFixedID && b.id != id:
 		return fmt.Errorf("the export of %s has the ids of the column %q: leave out --id", b.platform, b.header[id])
 	case b.worksheet != nil && b.grade != grade:
 		return fmt.Errorf("the column that Moodle imports is %q: leave out --grade", b.header[grade])
@@ -126,6 +175,17 @@ func (b *Book) findColumns(o Options) (err error) {
 		return fmt.Errorf("%q has the ids: name another column with --grade 'COLUMN'", b.header[b.id])
 	}
 	return nil
+}
+
+// findAgain returns the column that had the given heading in an earlier run. If there is none, it
+// returns found, the column that was detected automatically.
+func (b *Book) findAgain(flag, heading string, found int) int {
+	column := b.onlyColumn(func(column int) bool { return identify(b.header[column]) == identify(heading) })
+	if heading == "" || column == noColumn || column == found {
+		return found
+	}
+	b.takeOver(flag, b.header[column])
+	return column
 }
 
 // choose returns the column whose heading is name, which the user has passed with flag. If name is

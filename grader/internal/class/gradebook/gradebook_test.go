@@ -92,10 +92,10 @@ var formats = map[string]struct {
 			"Teilnehmer/in101,Ann,12,,@,\"24,00\"\n",
 		want: `"20,4"`,
 	},
-	"Moodle without decimals, and a department that looks like a maximum": {
+	"Moodle from a spreadsheet that has dropped the decimals, and a department that looks like a maximum": {
 		platform: export.Moodle,
 		file:     "Identifier,Name,Institution,Department,Status,Grade,Maximum\nParticipant 101,Ann,,4.1,,@,25\n",
-		want:     "21",
+		want:     "21.25",
 	},
 	"Moodle in Japanese": {
 		platform: export.Moodle,
@@ -123,15 +123,26 @@ var formats = map[string]struct {
 		file:    "id,lab\n101,@\n",
 		want:    "0.64", // of 0.6375
 	},
-	"a row that ends before the cell": {options: named, file: "id,x,lab\r\n101@\r\n7\r\n", want: ",,85"},
-	"colons in a heading":             {options: named, file: "id,lab,H:M:S:X\n101,@,\n", want: "85"},
-	"tabs, and the grade first":       {options: named, file: "lab\tid\n\t7\n\n@\t101", want: "85"},
-	"no newline at the end":           {options: named, file: "id;name;lab\r\n101;Ann, die Erste;@", want: "85"},
+	"Blackboard, whose heading has the maximum": {
+		options: Options{ID: "id", Grade: "HW [Total Pts: 25 Score]"},
+		file:    "id,HW [Total Pts: 25 Score]\n7,Needs Grading\n101,@\n",
+		want:    "21.25",
+	},
+	"a thousand points": {
+		options: Options{ID: "id", Grade: "lab", Maximum: 1000},
+		file:    "id,lab,Max Points\n101,@,\"1,000\"\n",
+		want:    "850",
+	},
+	"Sakai, which wants its title back": {options: named, file: "Lab 3,Points\n\nid,lab\n101,@\n", want: "85"},
+	"a row that ends before the cell":   {options: named, file: "id,x,lab\r\n101@\r\n7\r\n", want: ",,85"},
+	"colons in a heading":               {options: named, file: "id,lab,H:M:S:X\n101,@,\n", want: "85"},
+	"tabs, and the grade first":         {options: named, file: "lab\tid\n\t7\n\n@\t101", want: "85"},
+	"no newline at the end":             {options: named, file: "id;name;lab\r\n101;Ann, die Erste;@", want: "85"},
 }
 
 func mustParse(t *testing.T, file string, o Options, r export.Roster) *Book {
 	t.Helper()
-	book, err := parse([]byte(file), o, r)
+	book, err := parse([]byte(file), o, r, Earlier{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -144,20 +155,28 @@ func fill(t *testing.T, file string, o Options, r export.Roster, p points) (stri
 	return string(filled), outcome
 }
 
+var otherStudents = regexp.MustCompile(`(?m)^"?Doe.*\n|(?s)"Participant 1101.*</p>"\r\n`)
+
 func TestFormats(t *testing.T) {
 	for name, test := range formats {
 		t.Run(name, func(t *testing.T) {
 			at := strings.LastIndex(test.file, "@")
 			before, after := test.file[:at], test.file[at+1:]
-			want := before + test.want + after
 			class := roster(test.platform, upload("101"))
+
+			// These platforms get only their heading rows, and the row that changes.
+			filled := before + test.want + after
+			want := filled
+			if strings.Contains(name, "Canvas") || strings.Contains(name, "Moodle") {
+				want = otherStudents.ReplaceAllString(filled, "")
+			}
 
 			got, _ := fill(t, before+after, test.options, class, points{"101": 85})
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 
-			if again, _ := fill(t, want, test.options, class, points{"101": 0}); again != want {
+			if again, o := fill(t, filled, test.options, class, points{"101": 0}); o.Changed != 0 {
 				t.Errorf("a run without a history changes the file to %q", again)
 			}
 		})
@@ -187,12 +206,12 @@ func TestGradescope(t *testing.T) {
 }
 
 func TestOldGrades(t *testing.T) {
-	const file = "id,lab,name\nann,EX\nbob,75\ncem,\ndora,\neve,\nfinn,60\n,,Gus\n"
+	const file = "id,lab,name\nann,EX\nbob,75,\ncem,\ndora,\neve,,\nfinn,60\n,,Gus\n"
 	class, earned := folders("ann", "bob", "cem", "eve"), points{"ann": 10, "eve": 0}
 
 	got, outcome := fill(t, file, named, class, earned)
 	want := &Outcome{
-		Column: "lab", Maximum: 100, Filled: 1,
+		Column: "lab", Maximum: 100, Filled: 1, Changed: 1,
 		Kept: []Remark{
 			{Name: "ann", Detail: "EX (the program earns 10)"},
 			{Name: "bob", Detail: "75 (not graded)"},
@@ -212,9 +231,10 @@ func TestOldGrades(t *testing.T) {
 
 	overwrite := named
 	overwrite.Overwrite = true
+	earned["bob"] = 10
 	got, outcome = fill(t, file, overwrite, class, earned)
-	diff := cmp.Diff([]Remark{{Name: "ann", Detail: "was EX, is now 10"}}, outcome.Replaced)
-	if diff != "" || got != strings.NewReplacer("eve,", "eve,0", "EX", "10").Replace(file) {
+	diff := cmp.Diff([]Remark{{Name: "bob", Detail: "was 75, is now 10"}}, outcome.Replaced)
+	if diff != "" || got != strings.NewReplacer("eve,", "eve,0", "75", "10").Replace(file) {
 		t.Errorf("with Overwrite, got %q (-want +got):\n%s", got, diff)
 	}
 }
@@ -326,9 +346,11 @@ func TestRegrade(t *testing.T) {
 		"the teacher adds a sign":                 {first, "80* 90 80* kept"},
 		"the teacher was first":                   {"80 80 80 kept", "80 90 80 kept"},
 		"the teacher takes the score not written": {first, "80 70 80 notLowered", "70 75 70 kept"},
-		"the teacher withholds a score":           {first, "- 80 80 refilled"},
-		"the teacher sets a score back":           {first, "80 90 90 raised", "80 90 90 raisedAgain"},
-		"a trial that is not imported":            {first, "80 99 99 raised", "80 90 90 raisedAgain"},
+		"the teacher withholds a score":           {first, "80 80 80 none", "- 90 - kept"},
+		"the first score is not imported":         {first, "- 70 70 none"},
+		"a trial that is not imported":            {first, "80 99 99 raised", "80 90 90 raised"},
+		"an old score becomes a penalty":          {"- 0 0 none", "0 100 100 raised", "100 100 100 none", "0 100 0 kept"},
+		"an old download lacks her score":         {first, "- - 80 none", "80 90 90 raised", "80 - 90 raised"},
 		"a run in which she is not graded":        {first, "80 - 80 kept", "80 90 90 raised"},
 	} {
 		var history History
@@ -350,98 +372,38 @@ func TestRegrade(t *testing.T) {
 			filled, outcome, next := book.Fill(earned.grades())
 			history = next
 
-			list, cell := listOf(outcome, "ann"), book.Cell("ann", earned.grades()["ann"])
-			if string(filled) != file(words[2]) || cell != words[2] || list != words[3] {
+			list, cell := listOf(outcome, "ann"), next.Students[2].Cell
+			if string(filled) != file(words[2]) || cell != strings.Trim(words[2], "-") || list != words[3] {
 				t.Errorf("%s: the run %q gives %q, the cell %q and the list %s", name, run, filled, cell, list)
 			}
 		}
 	}
 }
 
-// The gradebook is the first download, so all its cells are still empty.
-func TestChangesAreListedFirst(t *testing.T) {
-	const file = "id,lab\nann,\nbob,\ncem,\n"
+// Moodle is set to show whole points, so it shows 2.5 as 3.
+func TestMoodleShowsFewerDecimals(t *testing.T) {
+	var history History
+	for _, run := range []struct {
+		shown  string
+		earned int
+		want   string
+	}{{"", 50, "2.5"}, {"3", 50, ""}, {"3", 60, "3"}, {"3", 68, "3.4"}, {"4", 100, ""}} {
+		const header = "Identifier,Name,Status,Grade,Maximum\n"
+		row := func(cell string) string { return "Participant 101,Ann,," + cell + ",5\n" }
 
-	first := mustParse(t, file, named, folders("ann", "bob", "cem"))
-	_, _, history := first.Fill(points{"ann": 90, "bob": 90, "cem": 50}.grades())
-	second := mustParse(t, file, named, folders("ann", "bob", "cem"))
-	if err := second.Recall(history); err != nil {
-		t.Fatal(err)
-	}
-	_, o, _ := second.Fill(points{"ann": 90, "bob": 80, "cem": 60}.grades())
-
-	refilled := []Remark{
-		{Name: "bob", Detail: "90 in an earlier run, 80 now"},
-		{Name: "cem", Detail: "50 in an earlier run, 60 now"},
-		{Name: "ann", Detail: "90 in an earlier run, 90 now"},
-	}
-	if !slices.Equal(o.Refilled, refilled) || o.Rescored != 2 {
-		t.Errorf("filled again: %v, of which %d have changed", o.Refilled, o.Rescored)
-	}
-}
-
-// Muster has given Ann 0, 80, 33 and at last 50. It has never given Bob a score. Now Cem hands in late.
-func TestLatestScoreMissing(t *testing.T) {
-	history := History{Column: "lab", Scores: map[string][]string{"ann": {"0", "80", "33", "50"}}}
-
-	for cell, want := range map[string]string{
-		"":      "empty in this gradebook, but Muster last wrote 50",
-		"-":     "empty in this gradebook, but Muster last wrote 50",
-		"0":     "0 in this gradebook, but Muster last wrote 50",
-		"80":    "80 in this gradebook, but Muster last wrote 50",
-		"33.00": "33.00 in this gradebook, but Muster last wrote 50",
-		"50.00": "",
-		"40":    "",
-		"EX":    "",
-	} {
-		var listed []Remark
-		if want != "" {
-			listed = []Remark{{Name: "ann", Detail: want}}
+		book := mustParse(t, header+row(run.shown), Options{}, roster(export.Moodle, upload("101")))
+		if err := book.Recall(history); err != nil {
+			t.Fatal(err)
 		}
-		file := "id,lab\nann," + cell + "\nbob,\ncem,"
+		filled, _, next := book.Fill(points{"101": run.earned}.grades())
+		history = next
 
-		for name, run := range map[string]struct {
-			class  export.Roster
-			earned points
-			want   []Remark
-		}{
-			"no upload":     {folders("cem"), points{"cem": 70}, listed},
-			"not graded":    {folders("ann", "cem"), points{"cem": 70}, listed},
-			"a new score":   {folders("ann", "cem"), points{"ann": 60, "cem": 70}, nil},
-			"a lower score": {folders("ann", "cem"), points{"ann": 10, "cem": 70}, nil},
-		} {
-			book := mustParse(t, file, named, run.class)
-			if err := book.Recall(history); err != nil {
-				t.Fatal(err)
-			}
-
-			filled, o, _ := book.Fill(run.earned.grades())
-			if !slices.Equal(o.LatestMissing, run.want) {
-				t.Errorf("the cell %q, and %s: got %v, want %v", cell, name, o.LatestMissing, run.want)
-			}
-			if _, hasScore := run.earned["ann"]; !hasScore && string(filled) != file+"70" {
-				t.Errorf("the cell %q, and %s: the file is %q", cell, name, filled)
-			}
+		want := header
+		if run.want != "" {
+			want += row(run.want)
 		}
-	}
-}
-
-func TestRoundingToWholePointsIsReported(t *testing.T) {
-	for _, test := range []struct {
-		maximum string
-		earned  int
-		want    bool
-	}{
-		{maximum: "10", earned: 64, want: true},
-		{maximum: "10", earned: 70},
-		{maximum: "100", earned: 57},
-		{maximum: "10.0", earned: 64},
-		{maximum: "7.50", earned: 65},
-	} {
-		file := "Identifier,Name,Status,Grade,Maximum\nParticipant 101,Ann,,," + test.maximum + "\n"
-		_, o := fill(t, file, Options{}, roster(export.Moodle, upload("101")), points{"101": test.earned})
-		if o.Filled != 1 || o.RoundedToWhole != test.want {
-			t.Errorf("%+v: got %+v", test, o)
+		if string(filled) != want {
+			t.Errorf("%+v: got %q", run, filled)
 		}
 	}
 }
@@ -451,14 +413,11 @@ func listOf(o *Outcome, name string) string {
 	found := ""
 	for title, list := range map[string][]Remark{
 		"raised": o.Raised, "lowered": o.Lowered, "notLowered": o.NotLowered,
-		"replaced": o.Replaced, "refilled": o.Refilled, "kept": o.Kept,
+		"replaced": o.Replaced, "kept": o.Kept,
 	} {
 		if slices.ContainsFunc(list, func(r Remark) bool { return r.Name == name }) {
 			found += title
 		}
-	}
-	if len(o.Raised) > 0 && strings.Contains(o.Raised[0].Detail, "if you have set it back") {
-		found += "Again"
 	}
 	if found == "" {
 		return "none"
@@ -538,7 +497,8 @@ func TestMoodleTeams(t *testing.T) {
 
 	empty := strings.NewReplacer(",A,", ",,", ",B,", ",,", ",C,", ",,").Replace(file)
 	got, outcome := fill(t, empty, Options{}, class, points{"Ramp;D 1": 10, "Ann": 20, "xy": 30, "Gone": 40})
-	want := strings.NewReplacer(",A,", ",1,", ",B,", ",2,", ",C,", ",,").Replace(file)
+	matched, _, _ := strings.Cut(file, "Teilnehmer/in4")
+	want := strings.NewReplacer(",A,", ",1,", ",B,", ",2,").Replace(matched)
 	if got != want || len(outcome.Unmatched) != 2 {
 		t.Errorf("got %q and %+v", got, outcome.Unmatched)
 	}
@@ -547,12 +507,13 @@ func TestMoodleTeams(t *testing.T) {
 // A comment has the score of its row, also if the teacher has given an old one back.
 func TestMoodleCommentsAndLocks(t *testing.T) {
 	const file = "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded,Comments\n" +
-		"Participant 1,Ann,,,100.00,Yes,-,-,\nParticipant 2,Bob,,,100.00,No,-,-,\n"
+		"Participant 1,Ann,,,100.00,Yes,-,-,\n"
+	const locked = "Participant 2,Bob,,,100.00,No,-,-,\n"
 
 	var history History
 	run := func(file string, points int, lower bool) (string, *Outcome) {
 		class := roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2"))
-		book := mustParse(t, file, Options{Lower: lower}, class)
+		book := mustParse(t, file+locked, Options{Lower: lower}, class)
 		if err := book.Recall(history); err != nil {
 			t.Fatal(err)
 		}
@@ -614,6 +575,7 @@ func TestErrors(t *testing.T) {
 	canvas, moodle := roster(export.Canvas, upload("101")), roster(export.Moodle, upload("101"))
 	withScale := strings.Replace(worksheet, "10.00", "Fail Pass", 1)
 	noMaximum := Options{ID: "id", Grade: "lab"}
+	blackboard := Options{ID: "id", Grade: "HW [Total Pts: 25 Score]", Maximum: 100}
 
 	for _, test := range []struct {
 		file    string
@@ -626,7 +588,9 @@ func TestErrors(t *testing.T) {
 		{"id,lab\n101,\nann,1,2\n", named, canvas, "line 3 has 3 cells"},
 		{"id,lab\n\"ann,1\n", named, canvas, "extraneous or missing"},
 		{"id,lab\n", Options{ID: "id", Grade: "id"}, canvas, "has the ids"},
-		{"i\x00d\x00,\x00", named, canvas, "UTF-8"},
+		{"i\x00d\x00,\x00", named, canvas, `save it as "CSV UTF-8"`},
+		{"PK\x03\x04,a", named, canvas, "it is a workbook"},
+		{"\xd0\xcf\x11\xe0,a", named, canvas, "it is a workbook"},
 		{"", named, canvas, "not a CSV file"},
 		{"ID,lab\n1,\n", Options{}, canvas, "--id 'COLUMN'"},
 		{"Student,ID,A (1),B (2)\nPoints Possible,,1,1\n", Options{}, canvas, "--grade 'COLUMN'"},
@@ -640,11 +604,14 @@ func TestErrors(t *testing.T) {
 		{"id,lab,points_available\n101,,10\n", noMaximum, canvas, "add --max POINTS"},
 		{"id,lab,Max Points\n101,,10\n102,,20\n", noMaximum, canvas, "both 10 and 20"},
 		{"id,lab,Max Points\n101,,10\n", named, canvas, "both 100 and 10"},
+		{"id,lab,Max Points\n101,,\"1,000\"\n", noMaximum, canvas, "can mean 1 or 1000: say which with --max"},
+		{"id,HW [Total Pts: 25 Score]\n101,\n", blackboard, canvas, "both 100 and 25"},
 		{"id,lab\n101,\n102,incomplete\n", named, canvas, "graded in points"},
 		{"id,lab\n101,gut\n102,EX\n103,schlecht\n", named, canvas, "graded in points"},
 
 		{"id,lab\n7,\n", named, canvas, "no submission has a row"},
 		{"id,lab\n", named, canvas, "no submission has a row"},
+		{"id,lab\n7,\n", named, folders("007"), "may have dropped its zeros"},
 		{"id,lab\nlee,\n", named, folders("kafka-ann-lee"), "no submission has a row"},
 		{"id,lab\n1,\n2,\n", named, folders("team-1", "team-2"), "no submission has a row"},
 		{"id,lab\na,\nb,\nl-a,\nl-b,\n", named, folders("k-l-a", "k-l-b"), "with its id alone"},
@@ -652,9 +619,11 @@ func TestErrors(t *testing.T) {
 		{"id,lab\n101,\n", named, moodle, "Download grading worksheet"},
 		{worksheet, Options{ID: "ID number"}, moodle, "leave out --id"},
 		{strings.Replace(worksheet, "Ann", "Bob", 1), Options{}, moodle, "has another name"},
+		{strings.Replace(worksheet, "Ann", "? ?", 1), Options{}, moodle, "may have lost its letters"},
+		{worksheet + "Participant 7,Bob,,,,10.00\nAverage\n", Options{}, moodle, "line 4 (Average) is no participant"},
 		{withScale, Options{Grade: "Grade", Maximum: 9}, moodle, "on a scale"},
 	} {
-		_, err := parse([]byte(test.file), test.options, test.class)
+		_, err := parse([]byte(test.file), test.options, test.class, Earlier{})
 		if err == nil || !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%q: got %v, want %q", test.file, err, test.want)
 		}
@@ -665,10 +634,10 @@ func TestErrors(t *testing.T) {
 func TestOnlyFoldersAreToldToRename(t *testing.T) {
 	const file, advice = "id,lab\nbo,\n", "name it with the id alone"
 
-	if _, err := parse([]byte(file), named, folders("kafka-bo")); !strings.Contains(fmt.Sprint(err), advice) {
+	if _, err := parse([]byte(file), named, folders("kafka-bo"), Earlier{}); !strings.Contains(fmt.Sprint(err), advice) {
 		t.Errorf("a lone clone: got %v", err)
 	}
-	if _, err := parse([]byte(file), named, folders("bo")); err != nil {
+	if _, err := parse([]byte(file), named, folders("bo"), Earlier{}); err != nil {
 		t.Errorf("after following the advice: %v", err)
 	}
 
@@ -677,15 +646,15 @@ func TestOnlyFoldersAreToldToRename(t *testing.T) {
 			continue
 		}
 		empty := strings.Replace(format.file, "@", "", 1)
-		_, err := parse([]byte(empty), format.options, roster(format.platform, upload("999")))
+		_, err := parse([]byte(empty), format.options, roster(format.platform, upload("999")), Earlier{})
 		if got := fmt.Sprint(err); !strings.Contains(got, "no submission has a row") || strings.Contains(got, advice) {
 			t.Errorf("%s: got %v", name, err)
 		}
 	}
 }
 
-// Filling in changes no cell but Muster's own in the rows of the upload, and removes no row. Only
-// Canvas's gradebook loses columns.
+// Filling in changes no cell but Muster's own in the rows of the upload. Only the files of Moodle and Canvas
+// lose rows, and only that of Canvas loses columns.
 func FuzzFill(f *testing.F) {
 	for _, format := range formats {
 		o := format.options
@@ -698,39 +667,48 @@ func FuzzFill(f *testing.F) {
 
 	f.Fuzz(func(t *testing.T, file, platform, id, column string, maximum uint8) {
 		o := Options{ID: id, Grade: column, Maximum: float64(maximum), Overwrite: true}
-		book, err := parse([]byte(file), o, roster(export.Platform(platform), upload("101")))
+		book, err := parse([]byte(file), o, roster(export.Platform(platform), upload("101")), Earlier{})
 		if err != nil {
 			return
 		}
 
-		filled, _, _ := book.Fill(map[string]Grade{"101": {Points: 85, Of: 100, Comment: `a, "b"; c: d`}})
-		after := &table{content: filled, separator: book.separator}
-		if err := after.parse(); err != nil || len(after.rows) != len(book.rows) {
+		filled, outcome, _ := book.Fill(map[string]Grade{"101": {Points: 85, Of: 100, Comment: `a, "b"; c: d`}})
+		separator := book.separator
+		if book.omitsRows() && (book.worksheet != nil || separator != ';') {
+			separator = ','
+		}
+		after := &table{content: strings.TrimPrefix(string(filled), "\ufeff"), separator: separator}
+		records, err := after.records()
+		if err != nil {
 			t.Fatalf("got %q, %v", filled, err)
 		}
 
-		var remaining []int
-		for column := range book.header {
-			if book.pointsPossible() == nil || !slices.Contains(book.omittedColumns(), column) {
-				remaining = append(remaining, column)
-			}
+		// Apart from the score and the comment, each row of the file is a row of the download.
+		omitted := book.omittedColumns()
+		written := []int{book.grade}
+		if book.worksheet != nil {
+			written = append(written, book.worksheet.comment)
 		}
-		if len(after.header) != len(remaining) || !slices.Contains(remaining, book.grade) {
-			t.Fatalf("got the headings %q", after.header)
-		}
-
-		for position, column := range remaining {
-			if after.header[position] != book.header[column] {
-				t.Errorf("heading %d has changed: %q", column, filled)
-			}
-
-			isWritten := column == book.grade || book.worksheet != nil && column == book.worksheet.comment
-			for i, row := range book.rows {
-				mayChange := isWritten && book.claims[i] != nil
-				if !mayChange && after.rows[i][position].text != row[column].text {
-					t.Errorf("row %d has changed: %q", i, filled)
+		isCopy := func(got, row []cell) bool {
+			for column, c := range row {
+				if slices.Contains(omitted, column) || len(got) == 0 {
+					continue
 				}
+				if got[0].text != c.text && !slices.Contains(written, column) {
+					return false
+				}
+				got = got[1:]
 			}
+			return true
+		}
+
+		for _, got := range records[len(records)-min(len(records), outcome.Changed):] {
+			if !slices.ContainsFunc(book.rows, func(row []cell) bool { return isCopy(got, row) }) {
+				t.Errorf("a row has changed: %q", filled)
+			}
+		}
+		if outcome.Changed > len(book.claims) {
+			t.Errorf("%d rows have changed: %q", outcome.Changed, filled)
 		}
 	})
 }
@@ -743,7 +721,7 @@ func TestOnlyARosterIsToldToAddAColumn(t *testing.T) {
 		"Student,id,A (1)\nPoints Possible,,5\n": false,
 		"Name,id,A,A - Max Points\nAnn,ann,,5\n": false,
 	} {
-		_, err := parse([]byte(file), named, folders("ann"))
+		_, err := parse([]byte(file), named, folders("ann"), Earlier{})
 		if err == nil || strings.Contains(err.Error(), "add an empty column") != want {
 			t.Errorf("%q: got %v", file, err)
 		}
@@ -752,7 +730,7 @@ func TestOnlyARosterIsToldToAddAColumn(t *testing.T) {
 
 func TestRowWithoutNameAndID(t *testing.T) {
 	const file = "identifier,id,name,lab\r\n\"Ann\nLee\",ann,,\r\n\r\nCy Orr,,,\r\n,,,\r\n"
-	b, err := parse([]byte(file), named, folders("ann"))
+	b, err := parse([]byte(file), named, folders("ann"), Earlier{})
 	if err != nil {
 		t.Fatal(err)
 	}

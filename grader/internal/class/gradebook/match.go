@@ -16,7 +16,10 @@ type matching struct {
 	// claims maps a row to the names of the uploads that it could belong to.
 	claims map[int][]string
 
-	// rowsOf maps the name of an upload to the rows that no other upload claims.
+	// absent maps a row without claims to the name of its upload from an earlier export.
+	absent map[int]string
+
+	// rowsOf maps the name of an upload, even an absent one, to the rows that no other upload claims.
 	rowsOf map[string][]int
 
 	// unmatched lists each upload in which a student has no row, or has a row that another upload
@@ -38,14 +41,15 @@ type finder func(export.Student) (rows []int, why string)
 // match finds the rows of each upload. It chooses one finder for the whole class, and lists in
 // b.unmatched the uploads for which that finder fails. It does not fall back to another finder for
 // those uploads, because a different kind of id could match somebody else's row.
-func (b *Book) match(uploads []export.Upload) error {
+func (b *Book) match(uploads, absent []export.Upload) error {
+	class := slices.Concat(uploads, absent)
 	find := b.byID("")
 	switch b.platform {
 	case export.Moodle:
-		find = b.chooseMoodleFinder(uploads)
+		find = b.chooseMoodleFinder(class)
 	case export.Folders:
 		var err error
-		if b.prefix, err = b.choosePrefix(uploads); err != nil {
+		if b.prefix, err = b.choosePrefix(class); err != nil {
 			return err
 		}
 		find = b.byID(b.prefix)
@@ -80,6 +84,7 @@ func (b *Book) match(uploads []export.Upload) error {
 	if len(b.rowsOf) == 0 {
 		return b.noMatchError()
 	}
+	b.matchAbsent(find, absent)
 
 	switch b.platform {
 	case export.Moodle:
@@ -88,6 +93,22 @@ func (b *Book) match(uploads []export.Upload) error {
 		b.findCanvasTeams(uploads)
 	}
 	return nil
+}
+
+// matchAbsent gives the uploads of earlier exports those of their rows that no upload claims now.
+func (b *Book) matchAbsent(find finder, absent []export.Upload) {
+	b.absent = map[int]string{}
+	for _, u := range absent {
+		for _, student := range u.Students {
+			rows, _ := find(student)
+			for _, row := range rows {
+				if b.claims[row] == nil && b.absent[row] == "" {
+					b.absent[row] = u.Name
+					b.rowsOf[u.Name] = append(b.rowsOf[u.Name], row)
+				}
+			}
+		}
+	}
 }
 
 // noMatchError returns the error for a gradebook in which no upload has a row.
@@ -182,13 +203,15 @@ func commonPrefixes(uploads []export.Upload) []string {
 	return common
 }
 
-// idOf returns the id of a row. It is in lower case, since logins and email addresses ignore case.
+// idOf returns the id of a row, in the form in which ids are compared.
 func (b *Book) idOf(row []cell) string {
 	if b.worksheet != nil {
 		return b.worksheet.number(row)
 	}
-	return strings.ToLower(row[b.id].text)
+	return text.Fold(row[b.id].text)
 }
+
+const asDownloaded = "Use the file as you have downloaded it"
 
 // byID returns a finder that looks for the single row with a student's id. The finder first strips
 // prefix from the id.
@@ -205,17 +228,23 @@ func (b *Book) byID(prefix string) finder {
 			id = s.Email
 		}
 
-		switch rows := withID[strings.ToLower(id)]; {
+		switch rows := withID[text.Fold(id)]; {
 		case s.Anonymous:
 			return nil, "grading is anonymous, so the export does not say whose it is"
 		case id == "":
 			return nil, "the export has no id for " + cmp.Or(s.Name, "it")
+		case rows == nil && strings.TrimLeft(id, "0") != "" && withID[strings.TrimLeft(id, "0")] != nil:
+			return nil, "no row has the id " + id + ", but a spreadsheet may have dropped its zeros. " + asDownloaded
 		case rows == nil:
 			return nil, "no row has the id " + id
 		case len(rows) > 1:
 			return nil, "several rows have the id " + id
 		case b.worksheet != nil && !b.worksheet.isNamed(b.rows[rows[0]], s.Name):
-			return nil, "the row with its number has another name: " + b.label(b.rows[rows[0]])
+			why := "the row with its number has another name: " + b.label(b.rows[rows[0]])
+			if strings.Contains(b.nameOf(b.rows[rows[0]]), "?") {
+				why += ". A spreadsheet may have lost its letters. " + asDownloaded
+			}
+			return nil, why
 		default:
 			return rows, ""
 		}
@@ -283,8 +312,12 @@ func (b *Book) nameOf(row []cell) string {
 func (b *Book) label(row []cell) string {
 	name, id := b.nameOf(row), row[b.id].text
 	if name == "" && id == "" {
-		return text.EscapeLine(b.placeOf(row))
+		return placeOf(row)
 	}
+	return labelOf(name, id)
+}
+
+func labelOf(name, id string) string {
 	if name != "" && id != "" {
 		return text.EscapeLine(fmt.Sprintf("%s (%s)", name, id))
 	}

@@ -2,6 +2,7 @@ package gradebook
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -9,189 +10,266 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"muster/grader/internal/text"
 )
 
 // separators are the CSV separators that Moodle offers. Canvas uses a subset of them.
 const separators = ",;\t:"
 
-// table is a parsed CSV file that remembers the position of each cell, so that a cell can be
-// replaced while all other bytes stay the same.
+// table is a parsed CSV file that remembers the position of each cell, so that a row can be
+// replaced while all other text stays the same.
 type table struct {
-	content   []byte
+	content   string
 	separator rune
-	header    []string
+
+	// isRecoded is true if the file had a byte order mark, or was not in UTF-8.
+	isRecoded bool
+
+	header []string
 
 	// headerCells has the positions of the headings.
 	headerCells []cell
 
-	// rows has the rows after the header. Short rows are padded to the header's length.
+	// rows has the rows after the header that are not empty. Each has the header's length.
 	rows [][]cell
+
+	// size counts the cells of the header and the rows, without those that pad short rows.
+	size int
 }
 
 type cell struct {
-	// text is the cell's value, without quotes and surrounding spaces.
-	text string
+	// text is the cell's value, without quotes and surrounding spaces. raw is the cell as it is written.
+	text, raw string
 
-	// from and to are the cell's byte offsets in table.content, including any quotes.
-	from, to int
+	// from and to are the cell's byte offsets in table.content, and line is the line in which it begins.
+	from, to, line int
 
-	// beyond is 0 for a cell that exists in the file. For a cell that was added to pad a short row,
-	// it is the number of separators that must be appended to the row to reach the cell.
-	beyond int
+	// isChanged is true if the cell has been set since the file was read.
+	isChanged bool
 }
 
-// parseTable parses a CSV file. It tries each of the separators, and keeps the one that yields the
-// most cells.
-func parseTable(content []byte) (*table, error) {
-	if bytes.IndexByte(content, 0) >= 0 {
-		return nil, errors.New("it is not a CSV file in UTF-8")
+func (c *cell) set(value string) { c.text, c.raw, c.isChanged = value, value, true }
+
+func hasText(c cell) bool { return c.text != "" }
+
+var (
+	// workbooks begin with these bytes: .xlsx and .ods are zip files, and .xls has a signature of its own.
+	workbooks = []string{"PK\x03\x04", "\xd0\xcf\x11\xe0"}
+
+	// withoutBareCR replaces the line ends of Excel's "CSV (Macintosh)", which package csv does not know.
+	withoutBareCR = strings.NewReplacer("\r\n", "\r\n", "\r", "\n")
+)
+
+// parseTable parses a CSV file. heading is one of its headings, or "" if none is known. parseTable
+// tries each of the separators, and keeps the one that yields this heading and the most cells.
+func parseTable(file []byte, heading string) (*table, error) {
+	const remedy = `open it in a spreadsheet, and save it as "CSV UTF-8"`
+
+	for _, beginning := range workbooks {
+		if bytes.HasPrefix(file, []byte(beginning)) {
+			return nil, errors.New("it is a workbook, and not a CSV file: " + remedy)
+		}
 	}
+	decoded := text.Decode(file)
+	if bytes.IndexByte(decoded, 0) >= 0 {
+		return nil, errors.New("it is not text in an encoding that Muster knows: " + remedy)
+	}
+	content := withoutBareCR.Replace(string(decoded))
 
 	var best *table
-	failure := errors.New("it is not a CSV file with several columns")
+	failure := errors.New("it is not a CSV file with several columns: " + remedy)
 	for _, separator := range separators {
-		t := &table{content: content, separator: separator}
-		err := t.parse()
-		if len(t.header) > 1 && (best == nil || t.size() > best.size()) {
+		t := &table{content: content, separator: separator, isRecoded: !bytes.Equal(file, decoded)}
+		err := t.parse(heading)
+		if t.header != nil && (best == nil || t.fitsBetter(best, heading)) {
 			best, failure = t, err
 		}
 	}
 	return best, failure
 }
 
-// size returns the number of cells in the file, without those that pad short rows.
-func (t *table) size() int {
-	n := len(t.header)
+func (t *table) fitsBetter(other *table, heading string) bool {
+	if has := hasHeading(t.headerCells, heading); has != hasHeading(other.headerCells, heading) {
+		return has
+	}
+	return t.size > other.size
+}
+
+func hasHeading(row []cell, heading string) bool {
+	return heading != "" && slices.ContainsFunc(row, func(c cell) bool { return text.Fold(c.text) == text.Fold(heading) })
+}
+
+// parse sets the header and the rows. After an error, they have what stands before it.
+func (t *table) parse(heading string) error {
+	records, err := t.records()
+	first := findHeader(records, heading)
+	if first < 0 {
+		return err
+	}
+
+	t.headerCells = records[first]
+	for _, c := range t.headerCells {
+		t.header = append(t.header, c.text)
+	}
+	t.size = len(t.header)
+
+	for _, row := range records[first+1:] {
+		if len(row) > len(t.header) && slices.ContainsFunc(row[len(t.header):], hasText) {
+			return fmt.Errorf("line %d has %d cells, but there are %d headings. If a cell has a %q in it, "+
+				"put that cell in double quotes", row[0].line, len(row), len(t.header), string(t.separator))
+		}
+		t.size += min(len(row), len(t.header))
+
+		// Gradescope ends a row after the status "Missing".
+		for end := row[len(row)-1].to; len(row) < len(t.header); {
+			row = append(row, cell{from: end, to: end})
+		}
+		t.rows = append(t.rows, row[:len(t.header)])
+	}
+	return err
+}
+
+// records returns the rows of the file that are not empty, up to the first error.
+func (t *table) records() ([][]cell, error) {
+	lineStarts := []int{0}
+	for line := range strings.Lines(t.content) {
+		lineStarts = append(lineStarts, lineStarts[len(lineStarts)-1]+len(line))
+	}
+
+	r := csv.NewReader(strings.NewReader(t.content))
+	r.Comma = t.separator
+	r.FieldsPerRecord = -1
+	r.TrimLeadingSpace = t.separator != '\t'
+
+	var records [][]cell
+	for {
+		record, err := r.Read()
+		if err == io.EOF {
+			return records, nil
+		} else if invalid, ok := errors.AsType[*csv.ParseError](err); ok {
+			return records, fmt.Errorf("line %d: %w. Put such a cell in double quotes, and write "+
+				"each quote in it twice", invalid.StartLine, invalid.Err)
+		}
+
+		// A cell ends at the separator that precedes the next cell, so work from right to left.
+		row := make([]cell, len(record))
+		end := len(strings.TrimRight(t.content[:r.InputOffset()], "\r\n"))
+		for i := len(record) - 1; i >= 0; i-- {
+			line, column := r.FieldPos(i)
+			from := lineStarts[line-1]
+			if i > 0 {
+				from = strings.LastIndexByte(t.content[:min(from+column-1, end)], byte(t.separator)) + 1
+			}
+			row[i] = cell{text: strings.TrimSpace(record[i]), raw: t.content[from:end], from: from, to: end, line: line}
+			end = from - 1
+		}
+		if slices.ContainsFunc(row, hasText) {
+			records = append(records, row)
+		}
+	}
+}
+
+// findHeader returns the index of the record with the headings, or -1. That is the first one with the
+// given heading. If there is none, it is the first that fills more than half as many cells as the
+// fullest one, which a title above the headings does not.
+func findHeader(records [][]cell, heading string) int {
+	filled := func(row []cell) int {
+		n := 0
+		for _, c := range row {
+			if hasText(c) {
+				n++
+			}
+		}
+		return n
+	}
+
+	most := 0
+	for i, row := range records {
+		if len(row) > 1 && hasHeading(row, heading) {
+			return i
+		}
+		most = max(most, filled(row))
+	}
+	return slices.IndexFunc(records, func(row []cell) bool { return filled(row) > max(1, most/2) })
+}
+
+// with returns the file with some rows replaced. The rows must be in the order of the file.
+func (t *table) with(changed [][]cell) []byte {
+	out := t.newFile()
+	done := 0
+	for _, row := range changed {
+		out.WriteString(t.content[done:row[0].from])
+		out.WriteString(joinCells(row, t.separator))
+		done = row[len(row)-1].to
+	}
+	out.WriteString(t.content[done:])
+	return out.Bytes()
+}
+
+// excerpt returns a file with only the headings and the given rows, and without the omitted columns.
+func (t *table) excerpt(rows [][]cell, omitted []int, separator rune) []byte {
+	lineEnd := "\n"
+	if strings.Contains(t.content, "\r\n") {
+		lineEnd = "\r\n"
+	}
+
+	out := t.newFile()
+	for _, row := range slices.Concat([][]cell{t.headerCells}, rows) {
+		var kept []cell
+		for column, c := range row {
+			if !slices.Contains(omitted, column) {
+				kept = append(kept, c)
+			}
+		}
+		out.WriteString(joinCells(kept, separator) + lineEnd)
+	}
+	return out.Bytes()
+}
+
+// newFile begins a file in UTF-8. The byte order mark tells a spreadsheet that the encoding has changed.
+func (t *table) newFile() *bytes.Buffer {
+	if t.isRecoded {
+		return bytes.NewBufferString("\ufeff")
+	}
+	return new(bytes.Buffer)
+}
+
+// joinCells returns the text of a row, without its line end. It adds quotes where a cell needs them.
+func joinCells(row []cell, separator rune) string {
+	var written []string
+	for _, c := range row {
+		if trimmed := strings.TrimSpace(c.raw); strings.HasPrefix(trimmed, `"`) {
+			c.raw = trimmed
+		} else if strings.ContainsAny(c.raw, `"`+string(separator)) {
+			c.raw = `"` + strings.ReplaceAll(c.raw, `"`, `""`) + `"`
+		}
+		written = append(written, c.raw)
+	}
+	return strings.Join(written, string(separator))
+}
+
+// placeOf returns the line in which a row begins, with the row's first text: "line 4 (Cy Orr)".
+func placeOf(row []cell) string {
+	first := ""
+	for _, c := range row {
+		first = cmp.Or(first, c.text)
+	}
+	return text.EscapeLine(fmt.Sprintf("line %d (%s)", row[0].line, first))
+}
+
+// count returns in how many rows the cell of a column matches the pattern.
+func (t *table) count(column int, pattern *regexp.Regexp) int {
+	n := 0
 	for _, row := range t.rows {
-		n += len(row) - row[len(row)-1].beyond
+		if pattern.MatchString(row[column].text) {
+			n++
+		}
 	}
 	return n
 }
 
-func (t *table) parse() error {
-	body := bytes.TrimPrefix(t.content, []byte("\ufeff"))
-	start := len(t.content) - len(body)
-
-	lineStarts := []int{start}
-	for line := range bytes.Lines(body) {
-		lineStarts = append(lineStarts, lineStarts[len(lineStarts)-1]+len(line))
-	}
-
-	r := csv.NewReader(bytes.NewReader(body))
-	r.Comma = t.separator
-	// Allow short rows: Gradescope ends a row after the status "Missing".
-	r.FieldsPerRecord = -1
-	header, err := r.Read()
-	if err != nil {
-		return err
-	}
-	for _, name := range header {
-		t.header = append(t.header, strings.TrimSpace(name))
-	}
-
-	// cellsOf returns the cells of the record that r has just read.
-	cellsOf := func(record []string) []cell {
-		// A cell ends just before the separator that precedes the next cell, so work from right to
-		// left.
-		row := make([]cell, len(header))
-		end := len(bytes.TrimRight(t.content[:start+int(r.InputOffset())], "\r\n"))
-		for i := len(header) - 1; i >= 0; i-- {
-			if i >= len(record) {
-				row[i] = cell{from: end, to: end, beyond: i + 1 - len(record)}
-				continue
-			}
-			line, column := r.FieldPos(i)
-			row[i] = cell{text: strings.TrimSpace(record[i]), from: lineStarts[line-1] + column - 1, to: end}
-			end = row[i].from - 1
-		}
-		return row
-	}
-	t.headerCells = cellsOf(header)
-
-	for {
-		record, err := r.Read()
-		if err == io.EOF {
-			return nil
-		}
-		if err != nil {
-			return err
-		}
-
-		if len(record) > len(header) {
-			line, _ := r.FieldPos(0)
-			return fmt.Errorf("line %d has %d cells, but there are %d headings", line, len(record), len(header))
-		}
-
-		t.rows = append(t.rows, cellsOf(record))
-	}
-}
-
-// with returns the file's content with the changed cells replaced. The cells must be in the order of
-// the file.
-func (t *table) with(changed []cell) []byte {
-	var out bytes.Buffer
-	var last cell
-	for _, c := range changed {
-		out.Write(t.content[last.to:c.from])
-
-		missing := c.beyond
-		// If the previous cell was padding in the same row, do not repeat the separators already
-		// written for it.
-		if last.to == c.from {
-			missing -= last.beyond
-		}
-		out.WriteString(strings.Repeat(string(t.separator), missing))
-
-		if strings.ContainsAny(c.text, `"`+string(t.separator)) {
-			c.text = `"` + strings.ReplaceAll(c.text, `"`, `""`) + `"`
-		}
-		out.WriteString(c.text)
-		last = c
-	}
-	out.Write(t.content[last.to:])
-	return out.Bytes()
-}
-
-// withoutColumns returns a CSV file without the given columns. All other bytes stay the same. The
-// columns must be in ascending order, and must not include the file's first. content must be the result
-// of table.with, which is always valid CSV.
-func withoutColumns(content []byte, separator rune, columns []int) []byte {
-	if len(columns) == 0 {
-		return content
-	}
-
-	t := &table{content: content, separator: separator}
-	if err := t.parse(); err != nil {
-		panic(fmt.Errorf("the filled gradebook is not valid CSV: %w", err))
-	}
-
-	// Replace each cell, together with the separator before it, with nothing.
-	var removed []cell
-	for _, row := range slices.Concat([][]cell{t.headerCells}, t.rows) {
-		for _, column := range columns {
-			removed = append(removed, cell{from: row[column-1].to, to: row[column].to})
-		}
-	}
-	return t.with(removed)
-}
-
-// placeOf returns the line in which a row begins, with the row's first text: "line 4 (Cy Orr)".
-func (t *table) placeOf(row []cell) string {
-	place := fmt.Sprint("line ", 1+bytes.Count(t.content[:row[0].from], []byte("\n")))
-	for _, c := range row {
-		if c.text != "" {
-			return fmt.Sprintf("%s (%s)", place, c.text)
-		}
-	}
-	return place
-}
-
 // every reports whether the pattern matches every cell of a column.
 func (t *table) every(column int, pattern *regexp.Regexp) bool {
-	for _, row := range t.rows {
-		if !pattern.MatchString(row[column].text) {
-			return false
-		}
-	}
-	return true
+	return t.count(column, pattern) == len(t.rows)
 }

@@ -1,8 +1,11 @@
 package gradebook
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/class/export"
@@ -28,6 +31,9 @@ type worksheet struct {
 	*table
 	name, status, grade, submitted, comment int
 
+	// locked is the word for "No" in the column "Grade can be changed", or "" if no row has it.
+	locked string
+
 	// participant is the word before the number in an identifier: "Participant", in English.
 	participant string
 
@@ -41,17 +47,28 @@ var (
 	// identifier matches "Participant 27" in any language, but not a login such as s101.
 	identifier = regexp.MustCompile(`^([^\da-z]\D{2,})(\d+)$`)
 
-	statusText      = regexp.MustCompile(` - | -$`)
-	numberOrNothing = regexp.MustCompile(`^[-\d.,]*$`)
-	no              = regexp.MustCompile(`^(No|Nein|Non|Nee|Não|Nej|Nei|Nie)$`)
-	dateOrDash      = regexp.MustCompile(`^-$|\d{4}.*\d[:.]\d\d`)
+	statusText = regexp.MustCompile(` - | -$`)
+	gradeText  = regexp.MustCompile(`(?i)^([-\d.,]*|ex|excused|n/a)$`)
+
+	no = regexp.MustCompile(`(?i)^(no|nein|non|nee|não|nej|nei|nie|ne|nem|nu|ei|hayır|tidak|không|` +
+		`нет|ні|не|όχι|いいえ|否|아니요|아니오|لا|خیر|לא)$`)
+	yes = regexp.MustCompile(`(?i)^(yes|ja|oui|s[iíì]|sim|tak|[aá]no|da|да)$`)
+
+	// dateOrDash matches a date with its time, as Moodle writes it, and what a spreadsheet makes of that,
+	// such as 12/23/26 1:09 or 23-Dec-26.
+	dateOrDash = regexp.MustCompile(`^-$|\p{Nd}{4}.*\p{Nd}\D{1,3}\p{Nd}{2}|^\d{1,4}[./ -]+\w{1,9}[./ -]+\d{1,4}`)
 )
 
 func newWorksheet(t *table) (*worksheet, error) {
-	if len(t.rows) == 0 || !t.every(identifierColumn, identifier) {
+	if 2*t.count(identifierColumn, identifier) <= len(t.rows) {
 		return nil, errors.New("the export of Moodle needs the grading worksheet, which alone has its participant " +
 			"numbers. Tick \"Offline grading worksheet\" among the feedback types of the assignment, " +
 			"and choose \"Download grading worksheet\"")
+	}
+	for _, row := range t.rows {
+		if !identifier.MatchString(row[identifierColumn].text) {
+			return nil, fmt.Errorf("%s is no participant of Moodle: delete that row", placeOf(row))
+		}
 	}
 
 	w := &worksheet{table: t, name: noColumn, status: noColumn, grade: noColumn, submitted: noColumn, comment: noColumn}
@@ -67,7 +84,7 @@ func newWorksheet(t *table) (*worksheet, error) {
 	// all students have the same grade, the grade column also looks like a maximum, so use the last
 	// match.
 	for column := max(identifierColumn, w.status) + 1; column+1 < len(t.header); column++ {
-		if w.every(column, numberOrNothing) && w.isMaximum(column+1) {
+		if 2*w.count(column, gradeText) >= len(t.rows) && w.isMaximum(column+1) {
 			w.grade = column
 		}
 	}
@@ -79,8 +96,7 @@ func newWorksheet(t *table) (*worksheet, error) {
 	if second := identifierColumn + 1; second != w.status && second != w.grade {
 		w.name = second
 	}
-	w.findDatesAndComment()
-	return w, nil
+	return w, cmp.Or(w.findDatesAndComment(), w.findLocked())
 }
 
 // isMaximum reports whether all rows have the same number in a column.
@@ -94,9 +110,12 @@ func (w *worksheet) isMaximum(column int) bool {
 	return isNumber
 }
 
-func (w *worksheet) findDatesAndComment() {
+func (w *worksheet) findDatesAndComment() error {
+	const lockAndDates = 3
+
+	after := w.grade + 2
 	var dates []int
-	for column := w.grade + 1; column < len(w.header); column++ {
+	for column := after; column < len(w.header); column++ {
 		if w.every(column, dateOrDash) {
 			dates = append(dates, column)
 		}
@@ -104,17 +123,46 @@ func (w *worksheet) findDatesAndComment() {
 
 	// Expect two date columns: one for the submission, and one for the grade. An assignment that
 	// accepts no submissions lacks the first, but such an assignment has no export to grade anyway.
-	if len(dates) == 2 {
+	switch {
+	case len(dates) >= 2:
 		w.submitted = dates[0]
 		if dates[1]+1 < len(w.header) {
 			w.comment = dates[1] + 1
 		}
+	case len(w.header)-after >= lockAndDates:
+		return errors.New("its two columns \"Last modified\" do not hold dates, so Muster cannot find the " +
+			"locks and comments beside them. Download the worksheet again, and do not save it with a spreadsheet")
 	}
+	return nil
+}
+
+// findLocked sets w.locked. If all rows have the same unknown word, it is taken for "Yes".
+func (w *worksheet) findLocked() error {
+	if w.submitted == noColumn {
+		return nil
+	}
+
+	var words []string
+	for _, row := range w.rows {
+		if word := row[w.submitted-1].text; !slices.Contains(words, word) {
+			words = append(words, word)
+		}
+	}
+
+	if i := slices.IndexFunc(words, no.MatchString); i >= 0 {
+		w.locked = words[i]
+	} else if i := slices.IndexFunc(words, yes.MatchString); i >= 0 && len(words) == 2 {
+		w.locked = words[1-i]
+	} else if len(words) > 1 {
+		return fmt.Errorf("the column %q has both %q and %q, and Muster does not know which of them marks a "+
+			"locked grade. Replace the word that means no with No", w.header[w.submitted-1], words[0], words[1])
+	}
+	return nil
 }
 
 // isLocked reports whether Moodle says that the grade of a row cannot be changed.
 func (w *worksheet) isLocked(row []cell) bool {
-	return w.submitted != noColumn && no.MatchString(row[w.submitted-1].text)
+	return w.locked != "" && row[w.submitted-1].text == w.locked
 }
 
 // number returns the participant number of a row.

@@ -42,12 +42,12 @@ func (e Entry) hasOtherProgram(before Entry) bool {
 	return !isSameUpload && e.Program != before.Program
 }
 
-// scale returns the maximum score: the gradebook's maximum, or else the total points of this run.
+// scale returns the maximum score: that of the cells, or else the total points of this run.
 // The previous run may have had a different total, so the scores of both runs are converted to this
 // scale before they are compared.
 func (c *Class) scale() float64 {
-	if c.Gradebook != nil {
-		return c.Gradebook.Maximum
+	if c.Maximum != 0 {
+		return c.Maximum
 	}
 
 	total := 0

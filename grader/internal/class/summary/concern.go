@@ -27,21 +27,25 @@ type concern struct {
 
 	// MinRows makes the terminal show at least so many names from the beginning of Who.
 	MinRows int
+
+	// Command is a command to paste, or "".
+	Command string
 }
 
 func (c *concern) add(name, detail string) {
 	c.Who = append(c.Who, gradebook.Remark{Name: name, Detail: detail})
 }
 
-// Concerns returns the concerns that apply to at least one student or file. Students without a score
-// come first.
+// Concerns returns the concerns that apply to at least one student or file. Those that put many scores
+// in doubt come first, and then the students without a score.
 func (c *Class) Concerns() []concern {
 	const aboutChance = "The answer to the same request changes. " +
 		"Only a rare failure can change the score in a regrade."
+	const aboutLateWork = "They are graded like the others. For a deduction, use " + AdjustmentsFile + "."
 
 	var (
 		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}
-		untimely  = concern{Title: "Late or not submitted", Why: "They are graded like the others. You decide."}
+		untimely  = concern{Title: "Late or not submitted", Why: aboutLateWork}
 		skipped   = concern{Title: "Skipped files", Why: "These belong to no submission.", NoPages: true}
 		troubled  = concern{Title: "Feedback incomplete", Why: "The score stands, but the grader had trouble."}
 		byChance  = concern{Title: "Score depends on chance", Why: aboutChance}
@@ -66,6 +70,7 @@ func (c *Class) Concerns() []concern {
 		}
 
 		switch {
+		case e.IsSet:
 		case e.Verdict == report.NotGraded:
 			notGraded.add(e.Name, cmp.Or(e.GraderError, e.Next))
 		case e.Verdict == report.Broken:
@@ -79,8 +84,8 @@ func (c *Class) Concerns() []concern {
 		}
 	}
 
-	all := slices.Concat([]concern{notGraded}, c.platformConcerns(), []concern{untimely, skipped, troubled},
-		c.unusualWork(), []concern{byChance, broken, untouched, noPoints, stuck})
+	all := slices.Concat(c.unfairRules(), []concern{notGraded}, c.platformConcerns(),
+		[]concern{untimely, skipped, troubled}, c.unusualWork(), []concern{byChance, broken, untouched, noPoints, stuck})
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
 }
 
@@ -170,8 +175,7 @@ func (c *Class) usualSize() int {
 func size(bytes int) string { return fmt.Sprintf("%.1f kB", float64(bytes)/1000) }
 
 // platformConcerns returns the concerns about students who are missing from the gradebook or the
-// feedback file, whose latest score the gradebook lacks, or whose submission was not found. The
-// instructor must handle these students by hand.
+// feedback file, or whose submission was not found. The instructor must handle these students by hand.
 func (c *Class) platformConcerns() []concern {
 	var all []concern
 	if o := c.Gradebook; o != nil {
@@ -183,7 +187,6 @@ func (c *Class) platformConcerns() []concern {
 		const aboutTeams = "They are not named after their student. " +
 			"The export does not say who else is in a team, so enter those scores in your platform."
 		all = []concern{
-			latestMissing(o),
 			{Title: "Not in the gradebook", Why: "Enter their scores in your platform.", Who: o.Unmatched},
 			{Title: "Probably teams", Why: aboutTeams, Who: o.Teams},
 			missing,
@@ -200,12 +203,12 @@ func (c *Class) platformConcerns() []concern {
 	return all
 }
 
-// latestMissing returns the concern that the gradebook may be an old download.
-func latestMissing(o *gradebook.Outcome) concern {
-	const why = "If this gradebook is older than your last import, download it again " +
-		"and repeat the command, since an import can set these scores back or, outside Moodle, " +
-		"clear them."
-	return concern{Title: "Latest score missing", Why: why, Who: o.LatestMissing, NoPages: true}
+// Adjustments returns the list of the students with an adjustment, or nil.
+func (c *Class) Adjustments() *concern {
+	if c.Adjusted == nil {
+		return nil
+	}
+	return &concern{Title: "Adjusted", Why: "These come from " + AdjustmentsFile + ".", Who: c.Adjusted, NoPages: true}
 }
 
 // ChangedCells lists the gradebook cells that were not simply filled in for the first time. It
@@ -219,23 +222,15 @@ func (c *Class) ChangedCells() []concern {
 	const (
 		aboutLowering = "These would lose points, and keep their scores. To lower them all, add --lower."
 		aboutKeeping  = "These cells are locked, get no new score, or have a value that Muster did not write, even " +
-			"a 0. To change one cell, enter its score in your platform, download the gradebook again, " +
-			"and repeat the command. Be careful with --overwrite: it also replaces your own scores and " +
-			"EX (excused)."
-		aboutRefilling = "These cells are empty, but an earlier run has filled them. If you have withheld one of " +
-			"these scores, take its row and its page out of what you give back. If this gradebook is older " +
-			"than your last import, download it again and repeat the command."
+			"a 0. To replace one, add a row to " + AdjustmentsFile + ". With add and 0, it gets what the program earns."
+		aboutAsking = "You asked for this, with an adjustment or with "
 	)
-	// If an earlier run had already filled every cell that this run filled, its scores were
-	// probably never imported. That happens when the command is simply repeated.
-	isUnimported := len(o.Refilled) == o.Filled
 
 	all := []concern{
-		{Title: "Filled again", Why: aboutRefilling, Who: o.Refilled, InFull: !isUnimported, MinRows: o.Rescored},
 		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, InFull: true},
 		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
-		{Title: "Lowered", Why: "You asked for this.", Who: o.Lowered, InFull: true},
-		{Title: "Replaced", Why: "You asked for this with --overwrite.", Who: o.Replaced, InFull: true},
+		{Title: "Lowered", Why: aboutAsking + "--lower.", Who: o.Lowered, InFull: true},
+		{Title: "Replaced", Why: aboutAsking + "--overwrite.", Who: o.Replaced, InFull: true},
 		{Title: "Kept", Why: aboutKeeping, Who: o.Kept, MinRows: o.KeptWithUpload},
 	}
 	for i := range all {

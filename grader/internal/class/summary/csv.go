@@ -20,7 +20,7 @@ import (
 //	late, status                "yes" or nothing, and what the platform says, such as "2 days late"
 //	submitted, exported         when it was handed in, and its name in the export
 //	checksum                    changes with any byte of the work
-//	cell, maximum               the score in the gradebook and its maximum; empty without a gradebook
+//	cell, maximum               the final score and its maximum; empty without a gradebook or an adjustment
 //	others                      what was graded and what else is in the upload, as on the class page
 func WriteCSV(w io.Writer, c *Class) error {
 	rows := [][]string{{
@@ -37,8 +37,8 @@ func WriteCSV(w io.Writer, c *Class) error {
 		if e.Late {
 			late = "yes"
 		}
-		if c.Gradebook != nil {
-			maximum = fmt.Sprint(c.Gradebook.Maximum)
+		if c.Maximum != 0 {
+			maximum = fmt.Sprint(c.Maximum)
 		}
 
 		var names, ids []string

@@ -70,11 +70,11 @@ type column struct {
 	Height int // Height is a percentage of the tallest column's height.
 }
 
-// scoreOf returns the score of a submission: its cell in the gradebook, if there is a gradebook, or
+// scoreOf returns the score of a submission: its cell, if the class has cells, or
 // else its points. ok is false if the submission has no numeric score.
 func (c *Class) scoreOf(e Entry) (score float64, ok bool) {
 	switch {
-	case c.Gradebook != nil:
+	case c.Maximum != 0:
 		return gradebook.ParseNumber(e.Cell)
 	case e.Score != nil && e.Of > 0:
 		return float64(e.Points), true

@@ -14,6 +14,10 @@ import (
 	"muster/grader/internal/text"
 )
 
+// Schema is the version of a Class's JSON. It is raised when a field is renamed or removed, and not when
+// one is added.
+const Schema = 4
+
 // Class is the result of grading a class. It does not record when or how fast grading ran, so that
 // the same submissions always have the same result.
 type Class struct {
@@ -31,6 +35,9 @@ type Class struct {
 	// Guide is the path of GuideFile, relative to the class's page.
 	Guide string `json:"-"`
 
+	// Appeal returns the command that shows the failing cases of a submission.
+	Appeal func(name string) string `json:"-"`
+
 	Levels []LevelCount `json:"levels"`
 
 	// Same lists possible copies: groups of submissions whose own code differs only in names,
@@ -44,13 +51,23 @@ type Class struct {
 	// Skipped lists the files of the export that belong to no student.
 	Skipped []string `json:"skipped,omitempty"`
 
-	Gradebook *gradebook.Outcome `json:"gradebook,omitempty"`
+	// Maximum is the maximum of Entry.Cell. It is 0 if there is neither a gradebook nor an adjustment.
+	Maximum float64 `json:"maximum,omitempty"`
+
+	// Adjusted says for each student with an adjustment how their score comes about.
+	Adjusted []gradebook.Remark `json:"adjusted,omitempty"`
+
+	// Gradebook is nil if this run has none. KeepsGradebook is then true if an earlier run has filled one.
+	Gradebook      *gradebook.Outcome `json:"gradebook,omitempty"`
+	KeepsGradebook bool               `json:"-"`
 
 	// Feedback is nil if the platform does not accept a FeedbackFile.
 	Feedback *Feedback `json:"feedback,omitempty"`
+
+	hidden hiddenRules
 }
 
-// Grader says what has graded a class. An appeal needs the same again.
+// Grader says what has graded a class.
 type Grader struct {
 	Version string `json:"version"` // Version is Muster's version, such as "5.5.6".
 	Course  string `json:"course"`  // Course is the checksum of the course, as "grader --version" prints it.
@@ -72,8 +89,13 @@ type Feedback struct {
 type Entry struct {
 	export.Upload
 
-	// Cell is the text of the students' score cell in the filled gradebook; see Book.Cell.
-	Cell string `json:"cell,omitempty"`
+	// Cell, Adjustments and IsWithheld are from the gradebook.Standing of the students.
+	Cell        string   `json:"cell,omitempty"`
+	Adjustments []string `json:"adjustments,omitempty"`
+	IsWithheld  bool     `json:"withheld,omitempty"`
+
+	// IsSet is true if the submission is not graded, but an adjustment gives it a score.
+	IsSet bool `json:"set,omitempty"`
 
 	// Program is a checksum of the student's own code, or "".
 	Program string `json:"program"`
@@ -139,7 +161,7 @@ type RuleCount struct {
 // New returns an empty class. Its lists are not nil, so that they are never null in JSON.
 func New() *Class {
 	return &Class{
-		Schema:      report.Schema,
+		Schema:      Schema,
 		Submissions: []Entry{},
 		Mistakes:    []Card{},
 		Levels:      []LevelCount{},
@@ -182,6 +204,7 @@ func (c *Class) Add(e Entry, r *report.Report) {
 			c.addLevel(i, level, r.HasRun())
 		}
 	}
+	c.hidden.add(e.Name, r)
 	c.Submissions = append(c.Submissions, e)
 }
 

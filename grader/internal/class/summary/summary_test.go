@@ -73,16 +73,19 @@ func smallClass() *Class {
 	c.Add(Entry{Upload: of("gül"), GraderError: "python3 is not installed"}, report.New("x"))
 	c.Add(Entry{Upload: of("hana"), Cell: "5.00"}, graded(0))
 
+	c.Maximum = 25
+	c.Adjusted = []gradebook.Remark{{Name: "eve", Detail: "Minus 1, which makes 1.5. Reason: late."}}
 	c.Feedback = &Feedback{LeftOut: []string{"finn"}}
 	c.Gradebook = &gradebook.Outcome{
 		Column:  "Lab",
 		Maximum: 25,
 		Filled:  5,
+		Changed: 4,
 		Kept:    []gradebook.Remark{{Name: "cem", Detail: "EX"}},
 		LeftOut: []gradebook.Remark{{Name: "ida", Detail: "no submission"}},
 		Missing: []gradebook.Remark{{Name: "ida"}},
 
-		Refilled:   []gradebook.Remark{{Name: "eve", Detail: "1.5 in an earlier run, 1.5 now"}},
+		Raised:     []gradebook.Remark{{Name: "eve", Detail: "was 1, is now 1.5"}},
 		NotLowered: []gradebook.Remark{{Name: "hana", Detail: "5.00 (the program earns 0)"}},
 	}
 	c.Finish(previous)
@@ -99,7 +102,7 @@ func classOf(s string) *Class {
 	c.Add(Entry{Upload: of(s + "2")}, graded(50, problem))
 	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, report.New(s))
 	c.Finish(nil)
-	c.Skipped = []string{s}
+	c.Skipped, c.Adjusted = []string{s}, remarks
 	c.Gradebook = &gradebook.Outcome{Column: s, Kept: remarks, Replaced: remarks, Missing: remarks, Unmatched: remarks}
 	return c
 }
@@ -248,7 +251,8 @@ func TestPage(t *testing.T) {
 		"Needs attention", "Not graded: 2", "There is no program in finn.", "python3 is not installed",
 		"No submission found: 1", "<li>ida</li>", "2 days late",
 		"Hard-coded answers: 1", `href="submissions/eve.html"`,
-		"Possible copies", "Filled again: 1", "Not lowered: 1", "Kept: 1", "What to teach next", "c10 first",
+		"Possible copies", "Adjusted: 1", "Raised: 1",
+		"Not lowered: 1", "Kept: 1", "What to teach next", "c10 first",
 		"is 21.25 of 25 points", "1 from 0 points", "1 from 5 points", "1 from 22.5 points", "1 from 25 points",
 		"Pass rates", "Gradebook, of 25",
 		"cem</a></th>\n" + `<td data-key="-1">EX</td>`, "does not compile", "late",
@@ -278,69 +282,39 @@ func TestShardSaysWhatGradedIt(t *testing.T) {
 	}
 }
 
-func TestSignsOfChangedScores(t *testing.T) {
-	const changed, unchanged = maxRows + 3, 4
-
-	c := New()
-	c.Gradebook = &gradebook.Outcome{
-		Filled: changed + unchanged, Rescored: changed, RoundedToWhole: true,
-	}
-	for range changed + unchanged {
-		c.Gradebook.Refilled = append(c.Gradebook.Refilled, gradebook.Remark{Name: "ann"})
-	}
-
-	terminal := written(t, writeTerminal, c)
-	if strings.Count(terminal, "- ann") != changed || !strings.Contains(terminal, "... and 4 more") {
-		t.Errorf("the terminal does not show exactly the changed scores:\n%s", terminal)
-	}
-
-	for _, output := range []string{terminal, written(t, WriteHTML, c)} {
-		words := strings.Join(strings.Fields(output), " ")
-		if !strings.Contains(words, "rounded to whole points") {
-			t.Errorf("the rounding is not mentioned in:\n%s", output)
-		}
-	}
-}
-
-// With the first download of a large class, all rows would push the advice off the screen.
-func TestOnlyThePageHasAllMissingScores(t *testing.T) {
-	const students = 200
-
-	row := gradebook.Remark{Name: "ida", Detail: "empty in this gradebook, but Muster last wrote 8"}
-	c := New()
-	c.Gradebook = &gradebook.Outcome{LatestMissing: slices.Repeat([]gradebook.Remark{row}, students)}
-
-	for output, rows := range map[string]int{
-		written(t, writeTerminal, c): maxRows,
-		written(t, WriteHTML, c):     students,
+// Of each class, some programs pass everything, some fail only the hidden rule, and five fail both rules.
+func TestUnfairHiddenRule(t *testing.T) {
+	for _, test := range []struct {
+		pass, fail int
+		want       string
+	}{
+		{pass: 0, fail: 6, want: "6 of the 6"},
+		{pass: 1, fail: 2, want: "2 of the 3"},
+		{pass: 2, fail: 2},
+		{pass: 0, fail: 1},
 	} {
-		words := strings.Join(strings.Fields(output), " ")
-		hasAdvice := strings.Contains(words, "Latest score missing: 200") &&
-			strings.Contains(words, "download it again")
-		if !hasAdvice || strings.Count(words, row.Detail) != rows {
-			t.Errorf("want the advice and %d rows in:\n%s", rows, output)
+		c := New()
+		c.Appeal = func(name string) string { return "grader appeal export.zip " + name }
+		add := func(name string, n, public, hidden int) {
+			for i := range n {
+				r := graded(50)
+				r.Levels[0].Rules = []report.Rule{
+					{Name: "Order", Score: report.Score{Points: public, Of: 6}},
+					{Name: "Static", Score: report.Score{Points: hidden, Of: 6}, Hidden: true},
+					{Name: "Optional", Score: report.Score{Total: 1}},
+				}
+				c.Add(Entry{Upload: of(fmt.Sprint(name, i))}, r)
+			}
 		}
-	}
-}
+		add("behind", 5, 0, 0)
+		add("passes", test.pass, 6, 6)
+		add("fails", test.fail, 6, 0)
 
-// The instructor decides on the import by what is still on the screen.
-func TestMissingScoresAreOnTheLastScreen(t *testing.T) {
-	const screenRows = 24
-
-	for _, students := range []int{1, 59, 300} {
-		for _, name := range []string{"ida", strings.Repeat("Wolfeschlegel ", 12)} {
-			rows := slices.Repeat([]gradebook.Remark{{Name: name}}, students)
-			c := smallClass()
-			c.Gradebook = &gradebook.Outcome{LatestMissing: rows, Kept: rows, NotLowered: rows}
-
-			lines := slices.Collect(strings.Lines(written(t, writeTerminal, c)))
-			last := strings.Join(lines[len(lines)-screenRows:], "")
-
-			words := strings.Join(strings.Fields(last), " ")
-			want := fmt.Sprintf("Latest score missing: %d. If this gradebook is older than "+
-				"your last import, download it again and repeat the command", students)
-			if !strings.Contains(words, want) || !strings.HasSuffix(words, FeedbackFile) {
-				t.Errorf("want %q, and then the next steps, in:\n%s", want, last)
+		for _, output := range []string{written(t, writeTerminal, c), written(t, WriteHTML, c)} {
+			isNamed := strings.Contains(output, "Static in level range") && strings.Contains(output, test.want) &&
+				strings.Contains(output, "grader appeal export.zip fails0")
+			if isNamed != (test.want != "") {
+				t.Errorf("%+v: got\n%s", test, output)
 			}
 		}
 	}

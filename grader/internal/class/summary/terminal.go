@@ -16,6 +16,9 @@ const (
 	GradebookFile  = "gradebook.csv"
 	FeedbackFile   = "feedback.zip"
 	StudentsFolder = "submissions"
+
+	// AdjustmentsFile is the instructor's, and no output.
+	AdjustmentsFile = "adjustments.csv"
 )
 
 // maxRows limits the length of most lists on the terminal. The HTML page shows every row.
@@ -38,21 +41,25 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 		return len(c.Mistakes[i].By), c.Mistakes[i].Title
 	})
 	s.copies(c)
+	if adjusted := c.Adjustments(); adjusted != nil {
+		s.Gap()
+		s.concern(*adjusted)
+	}
 	s.gradebook(c)
 
 	s.Gap()
 	s.Wrap("", c.GradedBy.String())
 
-	// In a large class, "Needs attention" has scrolled off the screen by now. So the warning that
-	// the import may undo scores is repeated, without its rows, which could push it off again.
-	if o := c.Gradebook; o != nil && len(o.LatestMissing) > 0 {
-		s.Gap()
-		s.Wrap("", latestMissing(o).heading()+" The class page has all the names.")
-	}
-
 	s.Gap()
 	s.Paste("Open in a browser: " + filepath.Join(dir, PageFile))
-	if c.Gradebook != nil && c.Gradebook.Filled > 0 {
+	switch {
+	case c.KeepsGradebook:
+		s.Wrap("", "This run has no --gradebook, so "+GradebookFile+" and the scores at the top of the students' "+
+			"pages are still those of the last run that had one.")
+	case c.Gradebook == nil:
+	case c.Gradebook.Changed == 0:
+		s.Line("There is nothing to import: no row of the gradebook changes.")
+	default:
 		s.Paste("Import into your platform: " + filepath.Join(dir, GradebookFile))
 	}
 	if c.Feedback != nil {
@@ -98,7 +105,7 @@ func (s *screen) concern(c concern) {
 		rows = len(c.Who)
 	}
 
-	s.Wrap("  ", c.heading())
+	s.Wrap("  ", fmt.Sprintf("%s: %d. %s", c.Title, len(c.Who), c.Why))
 	s.List(rows, len(c.Who), "    ", func(i int) {
 		line := c.Who[i].Name
 		if c.Who[i].Detail != "" {
@@ -106,10 +113,10 @@ func (s *screen) concern(c concern) {
 		}
 		s.Wrap("  - ", line)
 	})
+	if c.Command != "" {
+		s.Paste("    " + c.Command)
+	}
 }
-
-// heading returns what the terminal says about a concern, apart from the names.
-func (c concern) heading() string { return fmt.Sprintf("%s: %d. %s", c.Title, len(c.Who), c.Why) }
 
 // copies writes the possible copies: first those of the course's solution, and then each group.
 func (s *screen) copies(c *Class) {
@@ -169,12 +176,8 @@ func (s *screen) gradebook(c *Class) {
 func describeGradebook(o *gradebook.Outcome) string {
 	words := fmt.Sprintf(`%d filled in, %d kept, %d left empty, in the column "%s", which is worth %v points.`,
 		o.Filled, len(o.Kept)+len(o.NotLowered), len(o.LeftOut), o.Column, o.Maximum)
-	if o.Filled == 0 {
-		words += " No score was filled in."
-	}
-	if o.RoundedToWhole {
-		words += " Scores are rounded to whole points, since the worksheet's maximum has no decimal places. " +
-			"If you have saved the worksheet with a spreadsheet, download it again, and repeat the command."
+	if o.Changed > 0 {
+		words += " The import changes " + text.Count(o.Changed, "row") + "."
 	}
 	if o.Prefix != "" {
 		words += fmt.Sprintf(` The ids are what comes after "%s".`, o.Prefix)

@@ -93,10 +93,9 @@ func (p *parser) reject(line int, problem, advice string) {
 	}
 }
 
-// PlainText removes what editors add: a byte order mark, and line ends other than LF.
+// PlainText returns a file's text in UTF-8, with LF as its only line end.
 func PlainText(content []byte) string {
-	s := strings.TrimPrefix(string(content), "\ufeff")
-	s = strings.ReplaceAll(s, "\r\n", "\n")
+	s := strings.ReplaceAll(string(text.Decode(content)), "\r\n", "\n")
 	return strings.ReplaceAll(s, "\r", "\n")
 }
 

@@ -8,9 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
+	"muster/grader/internal/text"
 )
 
 // These constants limit the number and the total size of the files that are read into memory.
@@ -151,11 +149,19 @@ func tooMuchSource(format string, limit int) error {
 // normalize undoes what editors on Windows do to text: byte order marks, UTF-16 and CRLF.
 // It leaves binary files as they are.
 func normalize(content []byte) []byte {
-	decoded, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), content)
-	if err != nil || isBinary(decoded) {
+	decoded := content
+	if hasByteOrderMark(content) {
+		decoded = text.Decode(content)
+	}
+	if isBinary(decoded) {
 		return content
 	}
 	return bytes.ReplaceAll(decoded, []byte("\r\n"), []byte("\n"))
+}
+
+func hasByteOrderMark(content []byte) bool {
+	beginsWith := func(mark string) bool { return bytes.HasPrefix(content, []byte(mark)) }
+	return beginsWith("\ufeff") || beginsWith("\xff\xfe") || beginsWith("\xfe\xff")
 }
 
 // toUTF8 converts source code from Windows-1252 to UTF-8, which compilers need. It leaves valid
@@ -165,8 +171,7 @@ func toUTF8(source []byte) []byte {
 	if len(source) > maxSource || utf8.Valid(source) || isBinary(source) || declaresEncoding(source) {
 		return source
 	}
-	decoded, _ := charmap.Windows1252.NewDecoder().Bytes(source) // Decoding accepts every byte.
-	return decoded
+	return text.Decode(source)
 }
 
 // codingComment matches Python's declaration of an encoding, which is a comment in one of the first two

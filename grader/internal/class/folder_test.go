@@ -19,16 +19,13 @@ func TestOnlyAFolderOfResultsIgnoresItself(t *testing.T) {
 		"new":                 {dir: filepath.Join(t.TempDir(), "a", "b"), isIgnored: true},
 		"empty":               {dir: t.TempDir(), isIgnored: true},
 		"earlier results":     {dir: earlier(), isIgnored: true},
-		"results and notes":   {dir: tree{"notes.md": ""}.Write(t, earlier())},
+		"only adjustments":    {dir: tree{"adjustments.csv": ""}.Write(t, t.TempDir()), isIgnored: true},
+		"notes":               {dir: tree{"notes.md": ""}.Write(t, t.TempDir())},
 		"the user's own seed": {dir: tree{"seed.txt": "1"}.Write(t, t.TempDir())},
 		"a repository":        {dir: tree{".git/HEAD": ""}.Write(t, t.TempDir())},
 		"the user's rules":    {dir: tree{".gitignore": "*.csv\n"}.Write(t, t.TempDir())},
 	} {
-		unlock, err := Store{Dir: test.dir}.Lock()
-		if err != nil {
-			t.Fatal(err)
-		}
-		unlock()
+		admitted(t, batchOf(t, test.dir, "s0"))
 
 		rules := gradertest.ReadTree(t, test.dir)[".gitignore"]
 		if strings.HasSuffix(rules, "\n*\n") != test.isIgnored {
@@ -39,11 +36,7 @@ func TestOnlyAFolderOfResultsIgnoresItself(t *testing.T) {
 
 func TestFolderWithSystemFilesIsHiddenFromGit(t *testing.T) {
 	s := Store{Dir: gradertest.Litter(t, t.TempDir())}
-	unlock, err := s.Lock()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer unlock()
+	admitted(t, batchOf(t, s.Dir, "s0"))
 
 	if _, err := os.Stat(s.path(".gitignore")); err != nil {
 		t.Error(err)

@@ -1,0 +1,66 @@
+package class
+
+import (
+	"cmp"
+	"fmt"
+
+	"muster/grader/internal/class/export"
+	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/class/summary"
+	"muster/grader/internal/report"
+)
+
+// An Appeal is what a store knows about one student, with their upload in an export.
+type Appeal struct {
+	// Upload is the upload in the export. IsChanged is true if it differs from the one that was graded.
+	Upload    export.Upload
+	IsChanged bool
+
+	// Terms are those of the stored score.
+	Terms Terms
+
+	// Score is the stored score, or nil if the upload was not graded.
+	Score *report.Score
+
+	// Runtime is like record.Runtime.
+	Runtime string
+
+	// Adjustments says how the last run has adjusted the score; see gradebook.Standing.Steps.
+	Adjustments []string
+}
+
+// Appeal finds a student, by an id or a name, in the store and in an export. It writes nothing.
+func (s Store) Appeal(all export.Roster, student string) (*Appeal, error) {
+	history, err := s.recall()
+	if err != nil {
+		return nil, err
+	}
+	stored := export.Roster{Uploads: s.earlier.all()}
+	name, err := gradebook.NewRegister(stored.Uploads, nil, history.Students, gradebook.Scale{}).UploadOf(student)
+	if err != nil {
+		return nil, fmt.Errorf("in %s, %w", s.Dir, err)
+	}
+
+	graded := stored.Uploads[stored.Find(export.Upload{Name: name})]
+	i := all.Find(graded)
+	if i < 0 {
+		return nil, fmt.Errorf("this export has no upload of %s: name the export that was graded", name)
+	}
+	r, ok := s.anyRecord(name)
+	if !ok {
+		return nil, fmt.Errorf("%s has no result of %s: grade the class again", s.Dir, name)
+	}
+
+	a := &Appeal{Upload: all.Uploads[i], Terms: s.earlier.Terms, Runtime: r.Runtime}
+	a.IsChanged = graded.Checksum != "" && graded.Checksum != contentOf(a.Upload).sum
+	a.Terms.Course = cmp.Or(r.Course, a.Terms.Course) // In formats 1 to 3, late work may have had another.
+	if r.Verdict != report.NotGraded {
+		a.Score = &r.Score
+	}
+	for _, e := range cmp.Or(s.previousSummary(), summary.New()).Submissions {
+		if e.Name == name {
+			a.Adjustments = e.Adjustments
+		}
+	}
+	return a, nil
+}

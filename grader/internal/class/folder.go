@@ -1,0 +1,169 @@
+package class
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/gofrs/flock"
+
+	"muster/grader/internal/class/summary"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/systemfile"
+)
+
+// Read returns the store in dir, for reading only. It returns an error if the store has no manifest, or one
+// that cannot be read.
+func Read(dir string) (*Store, error) {
+	s := &Store{Dir: dir}
+	if s.manifestFiles() == nil {
+		return nil, fmt.Errorf("%s has no results of grader class: name their folder with --out", dir)
+	}
+	return s, s.readEarlier()
+}
+
+// Open returns the store in dir, which need not exist, for a run that will call Admit. It keeps other runs
+// out of a store that has results, until Close is called or the process ends.
+func Open(dir string) (*Store, error) {
+	s := &Store{Dir: dir}
+	if s.manifestFiles() == nil {
+		return s, nil
+	}
+
+	if err := s.lock(); err != nil {
+		return nil, err
+	}
+	if err := s.readEarlier(); err != nil {
+		s.Close()
+		return nil, err
+	}
+	return s, nil
+}
+
+// Close lets other runs in.
+func (s *Store) Close() {
+	if s.locked != nil {
+		_ = s.locked.Unlock()
+	}
+}
+
+func (s *Store) readEarlier() error {
+	m, err := s.readManifest(s.manifestFiles()[0])
+	s.earlier = &m
+	return err
+}
+
+func (s *Store) lock() error {
+	s.locked = flock.New(s.path(lockFile))
+	if isLocked, err := s.locked.TryLock(); err != nil {
+		return fmt.Errorf("locking the folder for the results: %w", err)
+	} else if !isLocked {
+		return s.inUse()
+	}
+	return nil
+}
+
+func (s Store) inUse() error {
+	return fmt.Errorf("another run is writing to %s: wait for it, or choose another folder with --out", s.Dir)
+}
+
+// checkFolder returns an error if a folder without results of Muster has a file that looks like one. Such
+// a folder is probably the wrong one, as with "--out ." beside the uploads.
+func (s Store) checkFolder() error {
+	if name := s.foreignFile(); name != "" {
+		return fmt.Errorf("%s is not a result of Muster, and could get lost: "+
+			"move it, or choose another folder with --out", name)
+	}
+	return nil
+}
+
+func (s Store) foreignFile() string {
+	if s.manifestFiles() != nil {
+		return ""
+	}
+
+	entries, _ := os.ReadDir(s.path(summary.StudentsFolder))
+	for _, entry := range entries {
+		if !submission.IsJunk(entry.Name()) {
+			return filepath.Join(s.Dir, summary.StudentsFolder, entry.Name())
+		}
+	}
+
+	for _, name := range classFiles {
+		if _, err := os.Lstat(s.path(name)); err == nil {
+			return s.path(name)
+		}
+	}
+	return ""
+}
+
+// prepareFolder creates and locks the folder, unless Open has locked it. A folder that holds nothing but
+// results is hidden from Git, so that an instructor who grades in a clone does not commit the scores and
+// the seed. At its first run, such a folder is also closed to other accounts.
+func (s *Store) prepareFolder() error {
+	const private = 0o700
+
+	if s.earlier == nil {
+		parent := filepath.Dir(filepath.Clean(s.Dir))
+		if err := errors.Join(os.MkdirAll(parent, 0o777), os.MkdirAll(s.Dir, private)); err != nil {
+			return fmt.Errorf("creating the folder for the results: %w", err)
+		}
+		if err := s.lock(); err != nil {
+			return err
+		}
+		if s.manifestFiles() != nil {
+			return s.inUse()
+		}
+	}
+	if !s.hasOnlyResults() {
+		return nil
+	}
+
+	if s.earlier == nil {
+		_ = os.Chmod(s.Dir, private) // This fails for a folder that another account has made for the results.
+	}
+	const ignoreAll = "# Muster keeps scores and a secret seed here.\n*\n"
+	if err := os.WriteFile(s.path(ignoreFile), []byte(ignoreAll), 0o666); err != nil {
+		return fmt.Errorf("preparing the folder for the results: %w", err)
+	}
+	return nil
+}
+
+// hasOnlyResults reports whether the folder has no other file, such as a .gitignore.
+func (s Store) hasOnlyResults() bool {
+	results := []string{lockFile, adjustmentsFile}
+	if manifests := s.manifestFiles(); manifests != nil { // Without one, even a seed.txt may be the user's.
+		temporary, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles) // Glob fails only on a malformed pattern.
+		results = append(results, seedFile, summaryFile, historyFile, journalFile, summary.StudentsFolder)
+		results = slices.Concat(results, manifests, temporary, classFiles)
+	}
+
+	entries, err := os.ReadDir(s.Dir)
+	isForeign := func(entry fs.DirEntry) bool {
+		return !slices.Contains(results, entry.Name()) && !systemfile.Is(entry.Name())
+	}
+	return err == nil && !slices.ContainsFunc(entries, isForeign)
+}
+
+// Replaces reports whether file is one of the outputs that a run into this store would overwrite.
+func (s Store) Replaces(file string) bool {
+	given, _ := os.Stat(file) // given is nil if the file is missing, and then matches nothing.
+	return slices.ContainsFunc(classFiles, func(name string) bool {
+		written, _ := os.Stat(s.path(name))
+		return os.SameFile(given, written)
+	})
+}
+
+// Neighbours returns the store's folder, and every sibling folder that also contains results.
+func (s Store) Neighbours() []string {
+	dirs := []string{s.Dir}
+	parent := filepath.Join(s.Dir, "..")
+	seeds, _ := fs.Glob(os.DirFS(parent), "*/"+seedFile) // Glob fails only on a malformed pattern.
+	for _, seed := range seeds {
+		dirs = append(dirs, filepath.Join(parent, filepath.Dir(seed)))
+	}
+	return dirs
+}

@@ -1,0 +1,29 @@
+package text
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+	"golang.org/x/text/unicode/norm"
+)
+
+// Decode converts a text file to UTF-8 without a byte order mark. A file without such a mark is taken
+// to be in Windows-1252, unless it is valid UTF-8.
+func Decode(content []byte) []byte {
+	unmarked := encoding.Nop
+	if !utf8.Valid(content) {
+		unmarked = charmap.Windows1252
+	}
+
+	// These decoders accept every byte, so there is no error.
+	decoded, _, _ := transform.Bytes(unicode.BOMOverride(unmarked.NewDecoder()), content)
+	return decoded
+}
+
+// Fold returns the form in which names and ids are compared. It ignores letter case, and whether an
+// accent is a character of its own, as it is in the names of files from a Mac.
+func Fold(s string) string { return strings.ToLower(norm.NFC.String(s)) }
