@@ -4,10 +4,16 @@ package platforms
 
 import (
 	"archive/zip"
+	"bytes"
+	"cmp"
+	"crypto/sha256"
 	"encoding/csv"
 	"fmt"
+	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -33,17 +39,32 @@ func TestMain(m *testing.M) {
 
 func TestPlatforms(t *testing.T) { runScripts(t, "testdata") }
 
+// TestEarlierFormats runs one transcript on the real results of each earlier format, in the folder results.
+func TestEarlierFormats(t *testing.T) {
+	for _, format := range []string{"1", "2", "3"} {
+		t.Run(format, func(t *testing.T) {
+			runScriptsWith(t, "testdata/formats", map[string]string{"results": "testdata/formats/" + format})
+		})
+	}
+}
+
 // runScripts runs the transcripts in a folder. They have the folders course, moodle-course, right
 // (the solution) and wrong (it sorts the members backwards), the program $GRADER, the exports of a
 // real Moodle in $MOODLE, and more commands. They give --unsafe to class, since the machine may have
 // only the portable sandbox.
 //
 //	zip FILE FOLDER      pack what is in a folder
-//	unzip FILE FOLDER    unpack a zip file, and print its names
+//	unzip GLOB FOLDER    unpack a zip file, and print its names
 //	edit FILE OLD NEW    replace a text in a file, which must have it
 //	cells FILE COLUMN... print some columns of a CSV file, counting from 1
 //	secret FILE OTHER... check that the text of a file is in none of the others
-func runScripts(t *testing.T, dir string) {
+//	import FILE BOOK     enter the rows of a file into a gradebook, as its platform would
+//	snapshot FOLDER FILE write the name and the checksum of each file in a folder
+//	mode FILE            print the permissions of a file
+func runScripts(t *testing.T, dir string) { runScriptsWith(t, dir, nil) }
+
+// runScriptsWith is like runScripts, with more folders, which are keyed by their names in the transcript.
+func runScriptsWith(t *testing.T, dir string, more map[string]string) {
 	t.Parallel()
 	folders := map[string]string{
 		"course":        filepath.Join("testdata", "course"),
@@ -51,12 +72,14 @@ func runScripts(t *testing.T, dir string) {
 		"right":         gradertest.Solution(t),
 		"wrong":         gradertest.Solution(t, gradertest.Descending),
 	}
+	maps.Copy(folders, more)
 
 	testscript.Run(t, testscript.Params{
 		Dir:   dir,
 		Setup: func(env *testscript.Env) error { return setUp(env, folders) },
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"zip": pack, "unzip": unpack, "edit": gradertest.EditFile, "cells": printCells, "secret": checkSecret,
+			"import": importRows, "snapshot": snapshot, "mode": printMode,
 		},
 	})
 }
@@ -86,7 +109,8 @@ func pack(ts *testscript.TestScript, _ bool, args []string) {
 }
 
 func unpack(ts *testscript.TestScript, _ bool, args []string) {
-	r, err := zip.OpenReader(ts.MkAbs(args[0]))
+	names, _ := filepath.Glob(ts.MkAbs(args[0]))
+	r, err := zip.OpenReader(cmp.Or(names...))
 	ts.Check(err)
 	defer r.Close()
 
@@ -97,10 +121,7 @@ func unpack(ts *testscript.TestScript, _ bool, args []string) {
 }
 
 func printCells(ts *testscript.TestScript, _ bool, args []string) {
-	rows, err := csv.NewReader(strings.NewReader(ts.ReadFile(args[0]))).ReadAll()
-	ts.Check(err)
-
-	for _, row := range rows[1:] {
+	for _, row := range readRows(ts, args[0])[1:] {
 		var cells []string
 		for _, arg := range args[1:] {
 			column, err := strconv.Atoi(arg)
@@ -109,6 +130,52 @@ func printCells(ts *testscript.TestScript, _ bool, args []string) {
 		}
 		fmt.Fprintln(ts.Stdout(), strings.Join(cells, "|"))
 	}
+}
+
+func readRows(ts *testscript.TestScript, file string) [][]string {
+	rows, err := csv.NewReader(strings.NewReader(strings.TrimPrefix(ts.ReadFile(file), "\ufeff"))).ReadAll()
+	ts.Check(err)
+	return rows
+}
+
+// importRows finds each row by its first two cells, and each column by its heading. Like Canvas, it takes
+// every cell of the file as it is, even an empty one. Like both platforms, it adds two decimal places.
+func importRows(ts *testscript.TestScript, _ bool, args []string) {
+	file, book := readRows(ts, args[0]), readRows(ts, args[1])
+	for _, row := range file[1:] {
+		target := book[slices.IndexFunc(book, func(other []string) bool { return slices.Equal(row[:2], other[:2]) })]
+		for i, cell := range row[2:] {
+			column := slices.Index(book[0], file[0][i+2])
+			if score, err := strconv.ParseFloat(cell, 64); err == nil {
+				cell = fmt.Sprintf("%.2f", score)
+			}
+			target[column] = cell
+		}
+	}
+
+	var out bytes.Buffer
+	ts.Check(csv.NewWriter(&out).WriteAll(book))
+	ts.Check(os.WriteFile(ts.MkAbs(args[1]), out.Bytes(), 0o644))
+}
+
+func snapshot(ts *testscript.TestScript, _ bool, args []string) {
+	var lines bytes.Buffer
+	folder := os.DirFS(ts.MkAbs(args[0]))
+	ts.Check(fs.WalkDir(folder, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		content, err := fs.ReadFile(folder, name)
+		fmt.Fprintf(&lines, "%s %x\n", name, sha256.Sum256(content))
+		return err
+	}))
+	ts.Check(os.WriteFile(ts.MkAbs(args[1]), lines.Bytes(), 0o644))
+}
+
+func printMode(ts *testscript.TestScript, _ bool, args []string) {
+	info, err := os.Stat(ts.MkAbs(args[0]))
+	ts.Check(err)
+	fmt.Fprintln(ts.Stdout(), info.Mode().Perm())
 }
 
 func checkSecret(ts *testscript.TestScript, _ bool, args []string) {
