@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"muster/grader/internal/class/export"
-	"muster/grader/internal/text"
 )
 
 // The platforms' gradebooks look like this, with more columns:
@@ -76,7 +75,7 @@ func (t *table) named(name string) int {
 		return column
 	}
 	return t.onlyColumn(func(column int) bool {
-		return text.Fold(t.header[column]) == text.Fold(name) || text.Fold(titleOf(t.header[column])) == text.Fold(name)
+		return isSame(t.header[column], name) || isSame(titleOf(t.header[column]), name)
 	})
 }
 
@@ -101,7 +100,7 @@ func (t *table) pointsPossible() []cell {
 // their position, so they all stay. See lib/gradebook_importer.rb in Canvas's source.
 func (b *Book) omittedColumns() []int {
 	// Canvas begins with the student's name, so a file that begins with Section is of another kind.
-	section := slices.IndexFunc(b.header, func(heading string) bool { return text.Fold(heading) == text.Fold(sectionHeading) })
+	section := slices.IndexFunc(b.header, func(heading string) bool { return isSame(heading, sectionHeading) })
 	if b.pointsPossible() == nil || section <= 0 {
 		return nil
 	}

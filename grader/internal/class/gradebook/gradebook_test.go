@@ -349,7 +349,7 @@ func TestRegrade(t *testing.T) {
 		"the teacher withholds a score":           {first, "80 80 80 none", "- 90 - kept"},
 		"the first score is not imported":         {first, "- 70 70 none"},
 		"a trial that is not imported":            {first, "80 99 99 raised", "80 90 90 raised"},
-		"an old score becomes a penalty":          {"- 0 0 none", "0 100 100 raised", "100 100 100 none", "0 100 0 kept"},
+		"an old score becomes a penalty":          {"- 0 0 none", "0 90 90 raised", "90 90 90 none", "0 90 0 kept"},
 		"an old download lacks her score":         {first, "- - 80 none", "80 90 90 raised", "80 - 90 raised"},
 		"a run in which she is not graded":        {first, "80 - 80 kept", "80 90 90 raised"},
 	} {
@@ -634,7 +634,8 @@ func TestErrors(t *testing.T) {
 func TestOnlyFoldersAreToldToRename(t *testing.T) {
 	const file, advice = "id,lab\nbo,\n", "name it with the id alone"
 
-	if _, err := parse([]byte(file), named, folders("kafka-bo"), Earlier{}); !strings.Contains(fmt.Sprint(err), advice) {
+	_, err := parse([]byte(file), named, folders("kafka-bo"), Earlier{})
+	if !strings.Contains(fmt.Sprint(err), advice) {
 		t.Errorf("a lone clone: got %v", err)
 	}
 	if _, err := parse([]byte(file), named, folders("bo"), Earlier{}); err != nil {

@@ -76,7 +76,7 @@ func foldKeys[V any](m map[string]V) map[string]V {
 func (b *Book) Recall(h History) error {
 	h = h.clone()
 	b.history = h
-	if len(h.Scores) > 0 && text.Fold(h.Column) != text.Fold(b.assignment()) {
+	if len(h.Scores) > 0 && !isSame(h.Column, b.assignment()) {
 		return fmt.Errorf("they are of another assignment than %q", b.header[b.grade])
 	}
 

@@ -89,7 +89,7 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 		"it replaces that 0 only once":    {"0 80 80 add,0", "80 80 80 add,0", "0 80 0 add,0"},
 		"it spares a later decision":      {first, imported, "70 100 70 deduct,20%"},
 		"a new reason replaces nothing":   {first, imported, "70 80 70 deduct,20%,late"},
-		"a removed row replaces nothing":  {"- 80 70 deduct,5;deduct,5", "70 80 70 deduct,5;deduct,5", "9 80 9 deduct,5"},
+		"a removed row replaces nothing":  {"- 80 90 add,5;add,5", "90 80 90 add,5;add,5", "9 80 9 add,5"},
 		"a second row replaces a cell":    {first, imported, "70 80 65 deduct,20%;add,1"},
 		"it spares an excused cell":       {"EX 80 EX set,50"},
 		"it fills a cleared cell":         {first, "80 80 80", "- 80 -", "- 80 80 add,0"},
@@ -157,7 +157,7 @@ func TestAdjustmentsInATeam(t *testing.T) {
 
 	earned := points{"Red": 50, "Blue": 50}.grades()
 	filled, _, _ := book.Fill(earned)
-	want := strings.NewReplacer("Ann,,Red,", "Ann,,Red,40", "Bob,,Red,", "Bob,,Red,45", "Blue,", "Blue,50").Replace(file)
+	want := strings.NewReplacer("nn,,Red,", "nn,,Red,40", "ob,,Red,", "ob,,Red,45", "Blue,", "Blue,50").Replace(file)
 	if err != nil || string(filled) != want {
 		t.Errorf("got %q, %v", filled, err)
 	}

@@ -64,7 +64,7 @@ func (b *Book) students() []Student {
 
 func (s *Student) addIDs(ids ...string) {
 	for _, id := range ids {
-		if id != "" && !slices.ContainsFunc(s.IDs, func(other string) bool { return text.Fold(id) == text.Fold(other) }) {
+		if id != "" && !slices.ContainsFunc(s.IDs, func(other string) bool { return isSame(id, other) }) {
 			s.IDs = append(s.IDs, id)
 		}
 	}

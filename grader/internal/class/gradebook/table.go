@@ -51,6 +51,9 @@ type cell struct {
 
 func (c *cell) set(value string) { c.text, c.raw, c.isChanged = value, value, true }
 
+// isSame reports whether two ids or headings differ only in their spelling.
+func isSame(a, b string) bool { return text.Fold(a) == text.Fold(b) }
+
 func hasText(c cell) bool { return c.text != "" }
 
 var (
@@ -97,7 +100,7 @@ func (t *table) fitsBetter(other *table, heading string) bool {
 }
 
 func hasHeading(row []cell, heading string) bool {
-	return heading != "" && slices.ContainsFunc(row, func(c cell) bool { return text.Fold(c.text) == text.Fold(heading) })
+	return heading != "" && slices.ContainsFunc(row, func(c cell) bool { return isSame(c.text, heading) })
 }
 
 // parse sets the header and the rows. After an error, they have what stands before it.

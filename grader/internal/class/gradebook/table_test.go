@@ -111,7 +111,8 @@ func TestLocksAndCommentsBesideOtherDates(t *testing.T) {
 		worksheet("Bai", "Ez", "-"):        "Replace the word that means no with No",
 		worksheet("Yes", "No", "########"): "do not hold dates",
 	} {
-		if _, err := parse([]byte(file), Options{}, class, Earlier{}); err == nil || !strings.Contains(err.Error(), want) {
+		_, err := parse([]byte(file), Options{}, class, Earlier{})
+		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v", file, err)
 		}
 	}

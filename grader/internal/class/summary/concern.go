@@ -85,7 +85,8 @@ func (c *Class) Concerns() []concern {
 	}
 
 	all := slices.Concat(c.unfairRules(), []concern{notGraded}, c.platformConcerns(),
-		[]concern{untimely, skipped, troubled}, c.unusualWork(), []concern{byChance, broken, untouched, noPoints, stuck})
+		[]concern{untimely, skipped, troubled}, c.unusualWork(),
+		[]concern{byChance, broken, untouched, noPoints, stuck})
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
 }
 
