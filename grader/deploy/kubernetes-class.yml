@@ -16,6 +16,8 @@
 # the volume remember which scores Muster has written. If the Job fails, kubectl logs shows why in one of
 # its pods. An unusable export or gradebook ends the Job before anybody is graded, and leaves the results
 # of the run before. If the log says that somebody is not graded, the results of the others are new.
+# To adjust scores, copy your file into the volume before a regrade:
+#   kubectl cp adjustments.csv muster-files:/class/results/adjustments.csv
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"os"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -89,9 +87,17 @@ func (s *Store) Admit(m *Manifest, book *gradebook.Book, fresh bool) (Admission,
 	if err := s.prepareFolder(); err != nil {
 		return a, err
 	}
-	if s.journal.isGuessed {
-		a.Backup, err = s.backUp()
+	if !s.journal.isGuessed {
+		return a, nil
 	}
+
+	// The students of an older history come from a summary that this run replaces.
+	if history.Students != nil {
+		if err := report.Save(s.path(historyFile), text.WriteJSON, history); err != nil {
+			return a, err
+		}
+	}
+	a.Backup, err = s.backUp()
 	return a, err
 }
 
@@ -176,9 +182,10 @@ func (s Store) lacksStudents(a Admission) error {
 		s.Dir, ListChanges(a.Changes), text.Capitalize(who), otherwise)
 }
 
-// checkClass returns an error if the export seems to be of another class. If there is a history, only the
-// gradebook can tell late work from that, and Book.Recall has done so. If there is none, a small export of
-// other students is taken for late work.
+// checkClass returns an error if the export seems to be of another class. It is not if half of its students
+// are known, as in a regrade. Late work has only new students. If there is a history, the gradebook tells
+// those from another class, and Book.Recall has done so. If there is none, only their number can: 3 new
+// students beside 30 are late, but 25 are another section.
 func (s Store) checkClass(m Manifest, history gradebook.History) error {
 	earlier, hasHistory := s.earlier.all(), len(history.Scores) > 0
 	shared := len(earlier) - len(m.Lacks(earlier))
@@ -194,47 +201,6 @@ func (s Store) checkClass(m Manifest, history gradebook.History) error {
 	}
 	return fmt.Errorf("%s has other results: they are of other students than this export. "+
 		"For late work, take the export of the whole class. %s", s.Dir, ownFolderAdvice)
-}
-
-// setRegister lists the students, and gives them their adjustments.
-func (s *Store) setRegister(m Manifest, history gradebook.History) error {
-	scale := m.Gradebook.Scale
-	scale.Maximum = cmp.Or(scale.Maximum, float64(m.Points.total()))
-	s.register = gradebook.NewRegister(m.all(), s.book, history.Students, scale)
-	if m.Shard != Whole {
-		return nil
-	}
-
-	content, err := os.ReadFile(s.path(adjustmentsFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		err = s.checkMisnamedAdjustments()
-	}
-	if err != nil {
-		return err
-	}
-
-	adjustments, err := gradebook.ParseAdjustments(content)
-	if err == nil {
-		err = s.register.Adjust(adjustments)
-	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", s.path(adjustmentsFile), err)
-	}
-	return nil
-}
-
-// likeAdjustments matches the names that an editor or a spreadsheet may give the adjustmentsFile.
-var likeAdjustments = regexp.MustCompile(`(?i)^adjustments?(\.csv)?(\.(csv|tsv|txt|xlsx?|ods|numbers))?$`)
-
-func (s Store) checkMisnamedAdjustments() error {
-	entries, _ := os.ReadDir(s.Dir)
-	for _, entry := range entries {
-		if likeAdjustments.MatchString(entry.Name()) {
-			return fmt.Errorf("%s would be ignored: save it as a CSV file with the name %s",
-				s.path(entry.Name()), adjustmentsFile)
-		}
-	}
-	return nil
 }
 
 // filesToWrite returns the names of the files that a run will write, apart from its state.

@@ -136,7 +136,12 @@ func (s Store) convertManifest(content []byte) (Manifest, error) {
 	inExport := m.Names()
 	for _, name := range old.Stored {
 		if !slices.Contains(inExport, name) {
-			m.Absent = append(m.Absent, export.Upload{Name: name, Students: []export.Student{{}}})
+			// The name of a folder is its student's id. A platform's names end in the id.
+			owner := export.Student{ID: name}
+			if m.Platform != export.Folders {
+				owner.ID = name[strings.LastIndex(name, "_")+1:]
+			}
+			m.Absent = append(m.Absent, export.Upload{Name: name, Students: []export.Student{owner}})
 		}
 	}
 	return m, nil

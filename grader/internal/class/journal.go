@@ -34,8 +34,8 @@ type journal struct {
 	// the store, with slashes.
 	own map[string]string
 
-	// edited marks the files that Muster wrote, and that have changed since.
-	edited map[string]bool
+	// edited is like own for the files that have changed since. It has the checksums from before.
+	edited map[string]string
 
 	// isGuessed is true if the folder has results without a journal, which may have been edited.
 	isGuessed bool
@@ -43,7 +43,7 @@ type journal struct {
 
 // readJournal compares the files of the store with their checksums.
 func (s Store) readJournal() (*journal, error) {
-	j := &journal{own: map[string]string{}, edited: map[string]bool{}}
+	j := &journal{own: map[string]string{}, edited: map[string]string{}}
 	sums := map[string][]string{}
 
 	content, err := os.ReadFile(s.path(journalFile))
@@ -72,7 +72,7 @@ func (s Store) readJournal() (*journal, error) {
 		if j.isGuessed || path.Ext(name) == ".json" || slices.Contains(sums[name], sum) {
 			j.own[name] = sum
 		} else {
-			j.edited[name] = true
+			j.edited[name] = sums[name][0]
 		}
 	}
 	return j, nil
@@ -84,7 +84,7 @@ func (s Store) checkReplaceable(names []string) error {
 		content, err := os.ReadFile(s.path(name))
 		switch {
 		case err != nil || s.journal.own[name] != "":
-		case s.journal.edited[name]:
+		case s.journal.edited[name] != "":
 			return fmt.Errorf("%s has been edited, and this run would replace it: rename or delete it, and repeat "+
 				"the command. To change a score for good, add a row to %s", s.path(name), s.path(adjustmentsFile))
 
@@ -118,11 +118,14 @@ func (s Store) backUp() (string, error) {
 	return name, report.Save(name, writeBytes, zipped.Bytes())
 }
 
-// writeJournal writes a line for each of Muster's files, and no other.
+// writeJournal writes one line for each file that Muster has written and not removed.
 func (s Store) writeJournal() error {
+	sums := maps.Clone(s.journal.edited)
+	maps.Copy(sums, s.journal.own)
+
 	var lines bytes.Buffer
-	for _, name := range slices.Sorted(maps.Keys(s.journal.own)) {
-		fmt.Fprintln(&lines, s.journal.own[name], name)
+	for _, name := range slices.Sorted(maps.Keys(sums)) {
+		fmt.Fprintln(&lines, sums[name], name)
 	}
 	return report.Save(s.path(journalFile), writeBytes, lines.Bytes())
 }

@@ -28,6 +28,7 @@ import (
 //	seed.txt
 //	.gitignore              see prepareFolder
 //	adjustments.csv         the instructor's; see gradebook.Adjustment
+//	earlier-SUM.zip         see backUp
 //	history.json            a gradebook.History
 //	muster-journal.txt      a journal
 //	part-1-of-1.json        a Manifest

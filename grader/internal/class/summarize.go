@@ -27,9 +27,8 @@ func (s Store) Summarize(m Manifest, appeal func(upload string) string) (*summar
 	class.KeepsGradebook = s.book == nil && s.journal.own[summary.GradebookFile] != ""
 
 	// An adjustment counts in every run, so its student is covered even if the export lacks them.
-	covered := m.Roster
-	covered.Uploads = slices.Clone(m.Uploads)
-	for _, u := range s.adjustedAbsent(m) {
+	absent := s.adjustedAbsent(m)
+	for _, u := range absent {
 		r, err := s.read(m, u.Name)
 		if err == nil {
 			err = s.write(m, u.Name, r)
@@ -37,8 +36,8 @@ func (s Store) Summarize(m Manifest, appeal func(upload string) string) (*summar
 		if err != nil {
 			return nil, err
 		}
-		covered.Uploads = append(covered.Uploads, u)
 	}
+	covered := export.Roster{Uploads: slices.Concat(m.Uploads, absent)}
 	covered.Sort()
 
 	grades := map[string]gradebook.Grade{}
@@ -49,7 +48,10 @@ func (s Store) Summarize(m Manifest, appeal func(upload string) string) (*summar
 		}
 		grades[u.Name] = r.grade(m.Disclose)
 		m.nameHiddenRules(r.Report)
-		class.Add(s.entryOf(u, r, grades[u.Name]), r.Report)
+
+		entry := s.entryOf(u, r, grades[u.Name])
+		entry.IsAbsent = slices.ContainsFunc(absent, func(other export.Upload) bool { return other.Name == u.Name })
+		class.Add(entry, r.Report)
 	}
 	class.Adjusted = s.register.Adjusted(grades)
 
@@ -81,11 +83,14 @@ func (s Store) entryOf(u export.Upload, r record, g gradebook.Grade) summary.Ent
 	if s.book != nil {
 		entry.Upload = s.book.Complete(u)
 	}
+	if standing.HasWithheld { // The platform would give a team's page to every member.
+		entry.Feedback = ""
+	}
 	return entry
 }
 
-// adjustedAbsent returns the uploads that the export lacks, and that have an adjustment or had one in the
-// last run.
+// adjustedAbsent returns the uploads that the export lacks, and that have an adjustment. One whose
+// adjustment is deleted stays among them until an export has it again, so that the correction is imported.
 func (s Store) adjustedAbsent(m Manifest) []export.Upload {
 	if m.Absent == nil {
 		return nil
@@ -93,7 +98,7 @@ func (s Store) adjustedAbsent(m Manifest) []export.Upload {
 
 	wasAdjusted := map[string]bool{}
 	for _, e := range cmp.Or(s.previousSummary(), summary.New()).Submissions {
-		wasAdjusted[e.Name] = e.Adjustments != nil
+		wasAdjusted[e.Name] = e.Adjustments != nil || e.IsAbsent
 	}
 	return slices.DeleteFunc(slices.Clone(m.Absent), func(u export.Upload) bool {
 		return !s.register.IsAdjusted(u.Name) && !wasAdjusted[u.Name]
@@ -119,7 +124,7 @@ func (s Store) saveGradebook(grades map[string]gradebook.Grade, class *summary.C
 // previousSummary returns the summary of the previous run, or nil if none can be read.
 func (s Store) previousSummary() *summary.Class {
 	var previous summary.Class
-	if err := readJSON(s.path(summaryFile), &previous); err != nil {
+	if err := readJSON(s.path(summaryFile), &previous); err != nil || previous.Schema > summary.Schema {
 		return nil
 	}
 	return &previous

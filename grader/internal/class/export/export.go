@@ -312,11 +312,12 @@ func (r *Roster) Find(other Upload) int {
 	return slices.IndexFunc(r.Uploads, func(u Upload) bool { return slices.ContainsFunc(u.ids(), isShared) })
 }
 
-// Lacks returns those of the given uploads for which Find finds nothing.
+// Lacks returns those of the given uploads that have a student without an upload in r.
 func (r *Roster) Lacks(others []Upload) []Upload {
 	var lacking []Upload
 	for _, other := range others {
-		if r.Find(other) < 0 {
+		isMissing := func(s Student) bool { return r.Find(Upload{Name: other.Name, Students: []Student{s}}) < 0 }
+		if slices.ContainsFunc(other.Students, isMissing) {
 			lacking = append(lacking, other)
 		}
 	}

@@ -37,6 +37,10 @@ const (
 	withhold action = "withhold"
 )
 
+func actionIn(c cell) action { return action(strings.ToLower(c.text)) }
+
+func (a action) isKnown() bool { return slices.Contains([]action{add, deduct, set, withhold}, a) }
+
 // key identifies what an adjustment does. It leaves out the reason, which can be reworded freely.
 func (a Adjustment) key() string {
 	key := fmt.Sprint(a.action, " ", a.amount)
@@ -67,13 +71,19 @@ func ParseAdjustments(content []byte) ([]Adjustment, error) {
 			t.headerCells[0].line, strings.Join(adjustmentHeadings, ","))
 	}
 
+	for _, row := range t.titles {
+		if slices.ContainsFunc(row, func(c cell) bool { return actionIn(c).isKnown() }) {
+			return nil, fmt.Errorf("line %d: this row is above the headings: move it below them", row[0].line)
+		}
+	}
+
 	var adjustments []Adjustment
 	for _, row := range t.rows {
 		student, verb, amount, reason := row[columns[0]], row[columns[1]], row[columns[2]], row[columns[3]]
 		a := Adjustment{
 			line:    row[0].line,
 			student: student.text,
-			action:  action(strings.ToLower(verb.text)),
+			action:  actionIn(verb),
 			reason:  text.EscapeLine(strings.Join(strings.Fields(reason.text), " ")),
 		}
 		if err := a.setAmount(amount.text); err != nil {
@@ -87,7 +97,7 @@ func ParseAdjustments(content []byte) ([]Adjustment, error) {
 // setAmount parses the amount, and checks that the action takes it.
 func (a *Adjustment) setAmount(written string) error {
 	switch {
-	case !slices.Contains([]action{add, deduct, set, withhold}, a.action):
+	case !a.action.isKnown():
 		return fmt.Errorf("%q is no action: write %s, %s, %s or %s", a.action, add, deduct, set, withhold)
 	case a.action == withhold && written != "":
 		return errors.New("withhold takes no amount: leave that cell empty")

@@ -88,10 +88,13 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 		Unmatched: b.unmatched,
 		Teams:     b.teams,
 	}}
-	f.next.Column, f.next.Students = b.assignment(), b.students()
+	f.next.Column, f.next.ShownDecimals, f.next.Students = b.assignment(), b.shownDecimals, b.students()
 
 	for i, s := range f.next.Students {
-		row := f.enter(s, grades)
+		row, r := f.enter(s, grades)
+		if r.isDue() {
+			f.next.Students[i].Due = plain(r.score)
+		}
 		if !isEmpty(row[b.grade]) {
 			f.next.Students[i].Cell = row[b.grade].text
 		}
@@ -106,8 +109,9 @@ func (b *Book) Fill(grades map[string]Grade) ([]byte, *Outcome, History) {
 	return f.file(), &f.Outcome, f.next
 }
 
-// enter returns the row of a student as it is to be imported, and adds it to a list of the Outcome.
-func (f *filling) enter(s Student, grades map[string]Grade) []cell {
+// enter returns the row of a student as it is to be imported, with the student's result, and adds the row
+// to a list of the Outcome.
+func (f *filling) enter(s Student, grades map[string]Grade) ([]cell, result) {
 	row, claims := slices.Clone(f.rows[s.row]), f.claims[s.row]
 	grade, isInRun := grades[s.Upload]
 	if isInRun {
@@ -115,23 +119,42 @@ func (f *filling) enter(s Student, grades map[string]Grade) []cell {
 	}
 
 	r := f.scale.resultOf(grade, f.adjustments[s.row])
-	last, hasWritten := f.lastScore(row)
-	lacksLast := hasWritten && !f.isCleared(row) && (isEmpty(row[f.grade]) || f.isOwn(row))
+	isAbsent := claims == nil && s.Upload != ""
 
 	switch {
 	case f.mayWrite(row, r):
 		f.fill(row, r)
 		f.comment(row, f.scale.format(r.score), r, grade)
-	case lacksLast && !r.hasScore && !r.isWithheld && !f.omitsRows() && !f.has(row, last):
-		// The download is older than the last import. Its row would set the score back.
-		f.fill(row, result{score: last, hasScore: true})
+	case isAbsent && f.lacksLastScore(row):
+		f.catchUp(row)
 	case r.isDue() || !isEmpty(row[f.grade]):
 		f.keep(row, r, claims, s.Upload)
 		f.comment(row, row[f.grade].text, r, grade)
 	default:
 		f.leaveEmpty(row, r, claims, s.Upload)
 	}
-	return row
+	return row, r
+}
+
+// lacksLastScore reports whether a row still has what it had before Muster last wrote to it.
+func (b *Book) lacksLastScore(row []cell) bool {
+	last, hasWritten := b.lastScore(row)
+	return hasWritten && !b.has(row, last) && (b.isOwn(row) || isEmpty(row[b.grade]) && !b.isCleared(row))
+}
+
+// catchUp handles a row of an earlier export that lacks its last score. Either that score was never
+// imported, or the download is old, and a person may have changed the cell since. So the row is left out
+// if the file allows that. Otherwise it gets the score again, which the import would else set back.
+func (f *filling) catchUp(row []cell) {
+	last, _ := f.lastScore(row)
+	if !f.omitsRows() {
+		f.fill(row, result{score: last, hasScore: true})
+		return
+	}
+
+	const format = "%s (not in this export; if its last score, %s, is not imported, grade the whole class again)"
+	detail := fmt.Sprintf(format, text.EscapeLine(cmp.Or(row[f.grade].text, "empty")), f.scale.format(last))
+	f.outdated = append(f.outdated, Remark{Name: f.label(row), Detail: detail})
 }
 
 // omitsRows reports whether the platform is known to leave alone the rows that an import lacks.
@@ -261,13 +284,11 @@ func (f *filling) keep(row []cell, r result, claims []string, upload string) {
 func (f *filling) leaveEmpty(row []cell, r result, claims []string, upload string) {
 	remark := Remark{Name: f.label(row), Detail: f.whyNoScore(row, r, claims, upload)}
 	f.LeftOut = append(f.LeftOut, remark)
-	if claims != nil || r.isWithheld {
+	if claims != nil || upload != "" || r.isWithheld {
 		return
 	}
 
 	switch w := f.worksheet; {
-	case upload != "":
-		remark.Detail = "was in an earlier export, but has no score in this gradebook"
 	// Show Moodle's state of the submission, which may explain why it is missing. After "Reopened",
 	// for example, Moodle no longer exports the first attempt.
 	case w != nil:

@@ -350,7 +350,6 @@ func TestRegrade(t *testing.T) {
 		"the first score is not imported":         {first, "- 70 70 none"},
 		"a trial that is not imported":            {first, "80 99 99 raised", "80 90 90 raised"},
 		"an old score becomes a penalty":          {"- 0 0 none", "0 90 90 raised", "90 90 90 none", "0 90 0 kept"},
-		"an old download lacks her score":         {first, "- - 80 none", "80 90 90 raised", "80 - 90 raised"},
 		"a run in which she is not graded":        {first, "80 - 80 kept", "80 90 90 raised"},
 	} {
 		var history History
@@ -376,6 +375,23 @@ func TestRegrade(t *testing.T) {
 			if string(filled) != file(words[2]) || cell != strings.Trim(words[2], "-") || list != words[3] {
 				t.Errorf("%s: the run %q gives %q, the cell %q and the list %s", name, run, filled, cell, list)
 			}
+		}
+	}
+}
+
+// A spreadsheet has dropped the zeros from the second download, and the 11 in it is the teacher's.
+func TestRoundedScoreOfAPersonStays(t *testing.T) {
+	var history History
+	for _, cells := range []string{",15.00", "11,15"} {
+		file := "Identifier,Name,Status,Grade,Maximum\nParticipant 101,Ann,," + cells
+		book := mustParse(t, file, Options{}, roster(export.Moodle, upload("101")))
+		if err := book.Recall(history); err != nil {
+			t.Fatal(err)
+		}
+
+		var o *Outcome
+		if _, o, history = book.Fill(points{"101": 75}.grades()); cells == "11,15" && len(o.Kept) != 1 {
+			t.Errorf("got %+v", o)
 		}
 	}
 }
@@ -589,6 +605,7 @@ func TestErrors(t *testing.T) {
 		{"id,lab\n\"ann,1\n", named, canvas, "extraneous or missing"},
 		{"id,lab\n", Options{ID: "id", Grade: "id"}, canvas, "has the ids"},
 		{"i\x00d\x00,\x00", named, canvas, `save it as "CSV UTF-8"`},
+		{"id,name,lab\n101,\xc8\xe2\xe0\xed,\n", named, canvas, "neither in UTF-8 nor in Windows-1252"},
 		{"PK\x03\x04,a", named, canvas, "it is a workbook"},
 		{"\xd0\xcf\x11\xe0,a", named, canvas, "it is a workbook"},
 		{"", named, canvas, "not a CSV file"},

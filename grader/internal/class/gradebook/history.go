@@ -36,12 +36,20 @@ type History struct {
 	// Decisions has an entry for each row that has adjustments, or has had some.
 	Decisions map[string]decision `json:"decisions"`
 
+	// ShownDecimals is the most decimal places that a download has shown. A later one with fewer has been
+	// through a spreadsheet.
+	ShownDecimals int `json:"shownDecimals"`
+
 	// Students describes the rows as they are after the last import. It serves a run without a gradebook.
 	Students []Student `json:"students"`
 }
 
 // A decision follows the adjustments of one row from the run that first reads them to the download that
-// shows their result. Until then, Muster may lower its own score, and replace the value in Held.
+// shows their result. Until then, Muster may lower its own score, and replace a value in Held.
+//
+// Say that a platform has entered 0 for a late student, and the instructor adds a deduction. Held is then
+// that 0, so the adjusted score replaces it. Once a download has that score, Held is dropped, and another 0
+// would be a person's. Deleting a row puts nothing into Held, and neither does a row that only withholds.
 type decision struct {
 	// Adjustments has the action and the amount of each adjustment.
 	Adjustments []string `json:"adjustments"`
@@ -75,6 +83,7 @@ func foldKeys[V any](m map[string]V) map[string]V {
 // another assignment or other students.
 func (b *Book) Recall(h History) error {
 	h = h.clone()
+	b.shownDecimals = max(b.shownDecimals, h.ShownDecimals)
 	b.history = h
 	if len(h.Scores) > 0 && !isSame(h.Column, b.assignment()) {
 		return fmt.Errorf("they are of another assignment than %q", b.header[b.grade])
@@ -117,14 +126,32 @@ func (b *Book) adjust(byRow map[int][]Adjustment) {
 		}
 
 		d := decision{Adjustments: now, IsPending: true}
-		isNew := func(key string) bool { return !slices.Contains(before.Adjustments, key) }
-		if len(now) > len(before.Adjustments) || slices.ContainsFunc(now, isNew) {
+		if hasNewAmount(now, before.Adjustments) {
 			d.Held = []string{b.valueOf(row[b.grade].text, b.grade)}
 		} else if now != nil {
-			d.Held = before.Held
+			d.Held = slices.Clone(before.Held)
+		}
+		// The instructor may have cleared the cell in order to withhold it.
+		if slices.Contains(before.Adjustments, withholdKey) {
+			d.Held = append(d.Held, "")
 		}
 		b.history.Decisions[b.idOf(row)] = d
 	}
+}
+
+var withholdKey = Adjustment{action: withhold}.key()
+
+// hasNewAmount reports whether now has an adjustment with an amount that before has not, or less often.
+func hasNewAmount(now, before []string) bool {
+	left := slices.Clone(before)
+	for _, key := range now {
+		if i := slices.Index(left, key); i >= 0 {
+			left = slices.Delete(left, i, i+1)
+		} else if key != withholdKey {
+			return true
+		}
+	}
+	return false
 }
 
 // assignment returns a stable identifier of the column of scores. For Moodle it is "", since the heading

@@ -108,39 +108,49 @@ type Standing struct {
 	// Steps has a sentence for what the program earns, for each adjustment, and for the result.
 	Steps []string
 
-	// HasScore is true if they all have a score, and IsWithheld if the score of any of them is withheld.
-	HasScore, IsWithheld bool
+	// HasScore is true if they all have a score.
+	HasScore bool
+
+	// IsWithheld is true if all their scores are withheld, and HasWithheld if one is.
+	IsWithheld, HasWithheld bool
 }
 
 // StandingOf returns the standing of the students of an upload.
 func (r *Register) StandingOf(upload string, g Grade) Standing {
+	earned := r.scale.resultOf(g, nil)
+
 	var shared Standing
 	var common result
+	var isOutdated bool
 	for i, s := range r.ofUpload[upload] {
 		result := r.scale.resultOf(g, s.adjustments)
 		cell := r.cellOf(s, result)
 		if i == 0 {
-			shared, common = Standing{Cell: cell, Steps: result.steps, HasScore: true}, result
+			shared, common = Standing{Cell: cell, Steps: result.steps, HasScore: true, IsWithheld: true}, result
 		}
 
 		shared.HasScore = shared.HasScore && result.hasScore
-		shared.IsWithheld = shared.IsWithheld || result.isWithheld
+		shared.IsWithheld = shared.IsWithheld && result.isWithheld
+		shared.HasWithheld = shared.HasWithheld || result.isWithheld
+		isOutdated = isOutdated || s.Due != "" && !result.isIn(s.Due) && !result.isIn(cell)
 		if !isSameScore(cell, shared.Cell) {
 			shared.Cell = ""
 		}
+
 		// A team shares its page, and the reason for one member's adjustment is not for the others.
 		if !slices.Equal(result.steps, shared.Steps) {
 			shared.Steps = []string{"Not all members of your team have the same adjustments. Each has their own score."}
-			common = r.scale.resultOf(g, nil)
+			common = earned
 		}
 	}
 
-	earned := r.scale.resultOf(g, nil)
-	switch {
-	case common.isWithheld:
+	switch number, isNumber := ParseNumber(shared.Cell); {
+	case shared.IsWithheld:
 		shared.Words = "Your instructor has withheld your score."
 	case !common.hasScore, !r.hasGradebook && shared.Steps == nil:
 		return shared
+	case isOutdated && isNumber: // This run has no gradebook, and the result has changed since the last one.
+		shared.Words = "Your score is " + r.scale.inPoints(number) + ". It has not been updated yet."
 	case shared.Cell != "":
 		shared.Words = r.scale.scoreInWords(shared.Cell, common)
 	case common.steps != nil:

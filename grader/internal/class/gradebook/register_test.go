@@ -97,6 +97,9 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 		"it waits for a score":            {"0 - 0 deduct,20%", "0 80 64 deduct,20%"},
 		"it sets work that is not graded": {"- - 50 set,50", "50 100 50 set,50"},
 		"it withholds":                    {"- 80 - withhold,", first},
+		"withholding replaces nothing":    {first, "9 80 9 withhold,", "9 80 9"},
+		"a withheld cell is filled again": {first, "80 80 80", "- 80 - withhold,", "- 80 80"},
+		"a deleted score is not imported": {"- - 50 set,50", "- - -"},
 		"it withholds a later score":      {first, "80 100 80 withhold,"},
 	} {
 		var history History
@@ -172,6 +175,7 @@ func TestBadAdjustments(t *testing.T) {
 	for file, want := range map[string]string{
 		"ann,add,5,late\n":                       "line 1: the headings must be student,action,amount,reason",
 		headings + "\nann,subtract,5,\n":         `line 3: "subtract" is no action`,
+		"ann,add,5,\n" + headings:                "line 1: this row is above the headings",
 		headings + "ann,deduct,-5,\n":            `line 2: "-5" is no amount`,
 		headings + "ann,deduct,,late\n":          `line 2: "" is no amount`,
 		headings + "ann,add,NaN,\n":              `line 2: "NaN" is no amount`,

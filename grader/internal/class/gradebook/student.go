@@ -25,6 +25,9 @@ type Student struct {
 	// Cell is the student's score in the gradebook, or "".
 	Cell string `json:"cell,omitempty"`
 
+	// Due is the score that the student was to get when Cell was noted, or "".
+	Due string `json:"due,omitempty"`
+
 	// row is the index of the student's row in the Book of this run. It is valid only if hasRow is true.
 	row    int
 	hasRow bool
@@ -135,6 +138,8 @@ func (d *directory) addOwners(u export.Upload, link bool) {
 		switch known := d.byID[text.Fold(owner.ID)]; {
 		case known == nil:
 			s.addIDs(owner.ID, owner.Email)
+		case len(u.Students) > 1 && known[0].Upload != "": // This member of the team has later work.
+			continue
 		case link && len(known) == 1 && known[0].Upload == "":
 			known[0].Upload = u.Name
 			d.ofUpload[u.Name] = append(d.ofUpload[u.Name], known[0])

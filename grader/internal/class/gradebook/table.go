@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"muster/grader/internal/text"
 )
@@ -28,8 +29,9 @@ type table struct {
 
 	header []string
 
-	// headerCells has the positions of the headings.
+	// headerCells has the positions of the headings, and titles the rows above them.
 	headerCells []cell
+	titles      [][]cell
 
 	// rows has the rows after the header that are not empty. Each has the header's length.
 	rows [][]cell
@@ -60,6 +62,9 @@ var (
 	// workbooks begin with these bytes: .xlsx and .ods are zip files, and .xls has a signature of its own.
 	workbooks = []string{"PK\x03\x04", "\xd0\xcf\x11\xe0"}
 
+	// garbled matches what Windows-1252 makes of a name in another script. No Western word has such a run.
+	garbled = regexp.MustCompile(`[^\x00-\x7f]{4}`)
+
 	// withoutBareCR replaces the line ends of Excel's "CSV (Macintosh)", which package csv does not know.
 	withoutBareCR = strings.NewReplacer("\r\n", "\r\n", "\r", "\n")
 )
@@ -77,6 +82,9 @@ func parseTable(file []byte, heading string) (*table, error) {
 	decoded := text.Decode(file)
 	if bytes.IndexByte(decoded, 0) >= 0 {
 		return nil, errors.New("it is not text in an encoding that Muster knows: " + remedy)
+	}
+	if isLegacy := !utf8.Valid(file) && bytes.IndexByte(file, 0) < 0; isLegacy && garbled.Match(decoded) {
+		return nil, errors.New("it is neither in UTF-8 nor in Windows-1252: " + remedy)
 	}
 	content := withoutBareCR.Replace(string(decoded))
 
@@ -111,7 +119,7 @@ func (t *table) parse(heading string) error {
 		return err
 	}
 
-	t.headerCells = records[first]
+	t.titles, t.headerCells = records[:first], records[first]
 	for _, c := range t.headerCells {
 		t.header = append(t.header, c.text)
 	}

@@ -186,9 +186,9 @@ func (c *Class) platformConcerns() []concern {
 		}
 
 		const aboutTeams = "They are not named after their student. " +
-			"The export does not say who else is in a team, so enter those scores in your platform."
+			"The export does not say who else is in a team, so set those scores in " + AdjustmentsFile + "."
 		all = []concern{
-			{Title: "Not in the gradebook", Why: "Enter their scores in your platform.", Who: o.Unmatched},
+			{Title: "Not in the gradebook", Why: "Set their scores in " + AdjustmentsFile + ".", Who: o.Unmatched},
 			{Title: "Probably teams", Why: aboutTeams, Who: o.Teams},
 			missing,
 		}

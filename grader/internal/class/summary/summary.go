@@ -94,6 +94,9 @@ type Entry struct {
 	Adjustments []string `json:"adjustments,omitempty"`
 	IsWithheld  bool     `json:"withheld,omitempty"`
 
+	// IsAbsent is true if the submission is from an earlier export, and is listed because of an adjustment.
+	IsAbsent bool `json:"absent,omitempty"`
+
 	// IsSet is true if the submission is not graded, but an adjustment gives it a score.
 	IsSet bool `json:"set,omitempty"`
 
@@ -204,7 +207,9 @@ func (c *Class) Add(e Entry, r *report.Report) {
 			c.addLevel(i, level, r.HasRun())
 		}
 	}
-	c.hidden.add(e.Name, r)
+	if !e.IsAbsent { // An appeal needs the upload.
+		c.hidden.add(e.Name, r)
+	}
 	c.Submissions = append(c.Submissions, e)
 }
 

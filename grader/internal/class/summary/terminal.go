@@ -67,8 +67,20 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	} else {
 		s.Line("Give each student their page (.html) or note (.md), and no other file:")
 		s.Paste("  " + filepath.Join(dir, StudentsFolder))
+		s.withheld(c)
 	}
 	return s.Print(w)
+}
+
+// withheld names the submissions whose pages must not be given back.
+func (s *screen) withheld(c *Class) {
+	var names []string
+	for _, e := range c.Submissions {
+		if e.IsWithheld {
+			names = append(names, e.Name)
+		}
+	}
+	s.Wrap("But not to the withheld: ", strings.Join(names, ", "))
 }
 
 // WriteShard is like WriteTerminal, but for one shard of a class. It writes less, since a shard's
