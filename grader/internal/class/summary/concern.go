@@ -209,7 +209,8 @@ func (c *Class) Adjustments() *concern {
 	if c.Adjusted == nil {
 		return nil
 	}
-	return &concern{Title: "Adjusted", Why: "These come from " + AdjustmentsFile + ".", Who: c.Adjusted, NoPages: true}
+	why := fmt.Sprintf("These come from %s, whose amounts count in a scale of %v points.", AdjustmentsFile, c.Maximum)
+	return &concern{Title: "Adjusted", Why: why, Who: c.Adjusted, NoPages: true}
 }
 
 // ChangedCells lists the gradebook cells that were not simply filled in for the first time. It
@@ -223,7 +224,7 @@ func (c *Class) ChangedCells() []concern {
 	const (
 		aboutLowering = "These would lose points, and keep their scores. To lower them all, add --lower."
 		aboutKeeping  = "These cells are locked, get no new score, or have a value that Muster did not write, even " +
-			"a 0. To replace one, add a row to " + AdjustmentsFile + ". With add and 0, it gets what the program earns."
+			"a 0. To replace one, add a new row to " + AdjustmentsFile + ", even if it only adds 0."
 		aboutAsking = "You asked for this, with an adjustment or with "
 	)
 
