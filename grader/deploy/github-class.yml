@@ -30,6 +30,7 @@ jobs:
       - uses: actions/setup-go@7a3fe6cf4cb3a834922a1244abfce67bcef6a0c5 # v6.2.0
         with:
           go-version: 1.27.3
+          cache: false # Go's build cache would keep the students' compiled programs.
       - name: Install Python, Node and a JDK
         run: |
           sh grader/deploy/handout/.install-runtimes.sh "$RUNNER_TOOL_CACHE/runtimes"

@@ -62,17 +62,27 @@ spec:
               shard=$((JOB_COMPLETION_INDEX + 1))
               run=/class/runs/$RUN
 
-              # A shard that has a summary is finished, even if it lists somebody as not graded.
-              status=0
-              grader class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$run/$shard" \
-                /class/export.zip || status=$?
-              [ -e "$run/$shard/class.json" ] || exit $status
+              # Kubernetes may start two pods for one shard. The second waits, and does only what is left.
+              mkdir -p /class/locks
+              merged=/class/locks/$RUN.merged
+              exec 8> "/class/locks/$shard"
+              flock 8
 
-              exec 9> /class/lock
+              # A shard that has a summary is finished, even if it lists somebody as not graded.
+              if [ ! -e "$run/$shard.done" ] && [ ! -e "$merged" ]; then
+                status=0
+                grader class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$run/$shard" \
+                  /class/export.zip 8>&- || status=$?
+                [ -e "$run/$shard/class.json" ] || exit $status
+              fi
+
+              exec 9> /class/locks/merge
               flock 9
+              [ ! -e "$merged" ] || exit 0
               touch "$run/$shard.done"
               if [ "$(find "$run" -maxdepth 1 -name '*.done' | wc -l)" = "$SHARDS" ]; then
                 grader merge "$@" --out /class/results "$run"/*/
+                touch "$merged"
                 rm -r "$run"
               fi
           env:

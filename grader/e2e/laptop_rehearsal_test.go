@@ -52,12 +52,12 @@ func TestLaptops(t *testing.T) {
 func (l *laptop) doExercise(language string) {
 	folder := "starter-" + language
 
-	// The README has a block of commands with make, and one for this system without.
+	// The README has a block of commands for Git, one with make, and one for this system without.
 	blocks := readPage(l.t, filepath.Join(l.dir, "README.md")).blocks
-	block, grade := blocks[1].text, ".bin/grader grade"
+	block, grade := blocks[2].text, ".bin/grader grade"
 	if l.hasMake {
-		block, grade = blocks[0].text, "make grade"
-		checkContains(l.t, l.run("make watch"), "Install Go 1.21 or later", "make new LANGUAGE=python")
+		block, grade = blocks[1].text, "make grade"
+		checkContains(l.t, l.run("make watch"), "First, create your folder", "make new LANGUAGE=python")
 		checkContains(l.t, l.run("make lab"), "http://127.0.0.1:")
 	}
 	for command := range strings.Lines(strings.ReplaceAll(block, "python", language)) {

@@ -33,7 +33,7 @@ func (p *pageCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 		server.Assignors = append(server.Assignors, live.Consumer)
 	}
 
-	if std.Invocation.Folder != "" || submission.StarterFolders() != nil {
+	if _, _, err := submission.FindFolder(std.Invocation.Folder); err == nil {
 		program, err := buildSubmission(ctx, std, live.Assignors...)
 		if err != nil {
 			return err
@@ -49,7 +49,7 @@ func (p *pageCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 	if err != nil {
 		return err
 	}
-	_ = cli.ShowPage(std.Out, url)
+	_ = cli.ShowSecretPage(std.Out, url, server.OneTimeURL())
 	fmt.Fprintln(std.Out, "Ctrl+C ends the lab.")
 	return server.Serve(ctx)
 }

@@ -5,9 +5,11 @@
 # Copy to   the root of a zip file, next to run_autograder, with Muster in muster/.
 #           In the root folder of Muster, this command creates it:
 #   git archive -o gradescope.zip --add-file=grader/deploy/gradescope/setup.sh --add-file=grader/deploy/gradescope/run_autograder --prefix=muster/ HEAD
-# Change    nothing, but commit your scenarios first. Upload the zip file, choose
-#           Ubuntu 22.04 or newer, and 2 GB of memory or more. Give the assignment
-#           the points that make check prints last: 100, unless you changed them.
+# Change    nothing, but commit your scenarios first. Upload the zip file, and choose
+#           the newest Ubuntu, 6 GB of memory and a timeout of 40 minutes. Gradescope gives
+#           0 points past either limit: one process of a program may fill 2 GiB, and a slow
+#           program takes more than ten minutes. Give the assignment the points that
+#           make check prints last: 100, unless you changed them.
 set -euo pipefail
 
 # Only tests change these two folders.
@@ -37,7 +39,17 @@ export GOCACHE=$AUTOGRADER/source/go-build
 go build -buildvcs=false -o .bin/grader ./grader
 # If the image cannot grade, it fails here and not at the first submission. This
 # also compiles the standard library.
-.bin/grader grade --quiet solution
+.bin/grader grade --quiet --json .bin/solution.json solution
+
+# In the portable sandbox, a program could send the hidden requests over the network.
+rm -f "$AUTOGRADER/source/no-hidden-rules"
+if ! grep -q '"hidden": true' .bin/solution.json; then
+	touch "$AUTOGRADER/source/no-hidden-rules"
+elif ! .bin/grader grade --quiet --untrusted solution; then
+	echo "This machine cannot keep hidden rules secret. Make the autograder from a branch without them" \
+		"and their fixtures, and compute the final scores from the export, with grader class." >&2
+	exit 1
+fi
 
 # Submissions run as another user and must not read the solution or the seed.
 chmod 700 "$AUTOGRADER/source"

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Installs Python, Node and a JDK on a Linux machine that grades: sh .install-runtimes.sh FOLDER
 # Afterwards, put FOLDER/bin first on the PATH. Students do not need this file at home.
-# If FOLDER has a conda installation in it, this script replaces that installation.
+# FOLDER must be new or empty, or come from this script.
 #
 # The packages of Linux distributions are often years older than a student's own Python or Node, and
 # refuse programs that work at home. So these come from conda-forge, through micromamba.
@@ -11,6 +11,12 @@ set -eu
 runtimes="python=3.15 nodejs=26 openjdk=25"
 
 folder=$1
+mark=$folder/.installed-by-muster
+if [ -e "$folder" ] && [ ! -e "$mark" ] && [ -n "$(ls -A "$folder")" ]; then
+	echo "$folder is not from this script, which would replace it. Name a new folder." >&2
+	exit 2
+fi
+
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -29,6 +35,7 @@ fi
 # shellcheck disable=SC2086 # The variable is a list of words.
 micromamba create --quiet --yes --root-prefix "$work/cache" --prefix "$folder" \
 	--override-channels --channel conda-forge $runtimes
+touch "$mark"
 
 "$folder/bin/python3" --version
 echo "Node $("$folder/bin/node" --version)"

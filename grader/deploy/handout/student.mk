@@ -3,7 +3,7 @@
 
 define STUDENT_HELP
 Students
-  make new        choose a language: LANGUAGE=python, javascript or java
+  make new        choose a language: LANGUAGE=python, javascript, java or go
   make watch      grade your program whenever you save it
   make grade      grade it once; SUBMISSION=DIR grades another one
   make hint       show your code on the failing case, and work out the answer

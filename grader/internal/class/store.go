@@ -188,6 +188,10 @@ func (s Store) read(m Manifest, name string) (record, error) {
 	if err != nil {
 		return r, fmt.Errorf("the result of %s in %s cannot be read, so grade it again: %w", name, s.Dir, err)
 	}
+
+	if r.Earned != nil {
+		r.Points = *r.Earned
+	}
 	return r, nil
 }
 

@@ -89,6 +89,7 @@ func (s Subprocess) try(ctx context.Context, path string) (*report.Report, error
 	if err := readJSON(file, r); err != nil {
 		return nil, cmp.Or(failure, fmt.Errorf("the result cannot be read: %w", err))
 	}
+	r.Seed = nil // The store keeps the seed in one file, which only its owner can read.
 	if r.Verdict == report.NotGraded && failure != nil {
 		return nil, failure
 	}

@@ -18,9 +18,13 @@ func init() { browser.Stdout, browser.Stderr = nil, nil }
 
 // ShowPage prints the address of a page. If w is a terminal, it also tries to open the page in a
 // browser. On WSL, it adds the address that a browser in Windows needs for a file.
-func ShowPage(w io.Writer, address string) error {
+func ShowPage(w io.Writer, address string) error { return ShowSecretPage(w, address, address) }
+
+// ShowSecretPage is like ShowPage, but gives the browser another address that leads to the page. Other
+// accounts can read that one in the browser's command line.
+func ShowSecretPage(w io.Writer, address, forBrowser string) error {
 	words := "Open this address in a browser:"
-	if isTerminal(w) && openBrowser(address) {
+	if isTerminal(w) && openBrowser(forBrowser) {
 		words = "If no browser opens, use this address:"
 	}
 

@@ -57,6 +57,9 @@ type Command struct {
 	About    string
 	Examples []string
 
+	// IsHidden keeps the command out of the list of commands. It still runs.
+	IsHidden bool
+
 	// Flags adds the command's flags to a set. It is nil if the command has no flags.
 	Flags func(*pflag.FlagSet)
 
@@ -200,7 +203,9 @@ func (p App) printUsage(w io.Writer) error {
 	s.Wrap("", p.Name+" "+p.About)
 	s.Gap()
 	for _, c := range p.Commands {
-		s.Wrap(fmt.Sprintf("  %s %-21s ", p.Name, c.Name+" "+c.Args), c.About)
+		if !c.IsHidden {
+			s.Wrap(fmt.Sprintf("  %s %-21s ", p.Name, c.Name+" "+c.Args), c.About)
+		}
 	}
 
 	s.Gap()

@@ -124,7 +124,7 @@ func showUpload(
 	grade.Args, grade.Out = append(grade.Args, "--all"), std.Out
 	text.WriteLine(std.Err, "Grading "+u.Name+" again.")
 	r, err := grade.Grade(ctx, u.Path)
-	if err != nil || !failsHiddenRule(r) {
+	if err != nil || !r.FailsHiddenRule() {
 		return r, err
 	}
 
@@ -136,17 +136,6 @@ func showUpload(
 	fmt.Fprint(std.Out, "\nThe hidden rules follow. This part is only for you.\n\n")
 	_, err = grade.Grade(ctx, u.Path)
 	return r, err
-}
-
-func failsHiddenRule(r *report.Report) bool {
-	for _, level := range r.Levels {
-		for _, rule := range level.Rules {
-			if r.HasRun() && rule.Hidden && rule.Points < rule.Of {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // writeComparison writes whether a new report has the stored score, and what has changed since.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -44,6 +45,9 @@ type checkCommand struct {
 	settings
 	jsonFile      string
 	listsMistakes bool
+
+	// root is Muster's root folder.
+	root string
 }
 
 func (c *checkCommand) addFlags(f *pflag.FlagSet) {
@@ -62,7 +66,10 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		return err
 	}
 
-	if err := cmp.Or(checkLessons(loaded), course.CheckFixtures(c.sources)); err != nil {
+	if c.root, err = c.sources.Root(loaded); err != nil {
+		return err
+	}
+	if err := cmp.Or(checkLessons(c.root, loaded), course.CheckFixtures(c.sources)); err != nil {
 		return err
 	}
 
@@ -110,7 +117,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	c.Mode = grading.Final
 	isSound := len(coverage.Untrue) == 0
 	for _, dir := range []string{"solution", "starter"} {
-		r, err := grading.Grade(ctx, dir, grading.Loaded(loaded), c.Settings)
+		r, err := grading.Grade(ctx, filepath.Join(c.root, dir), grading.Loaded(loaded), c.Settings)
 		if err != nil {
 			return err
 		}
@@ -120,7 +127,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 		return errors.New("the course is not sound; fix what is listed above")
 	}
 
-	if err := submission.CheckStarters(); err != nil {
+	if err := submission.CheckStarters(c.root); err != nil {
 		return err
 	}
 
@@ -138,13 +145,13 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 }
 
 // checkLessons returns a *scenario.InvalidFiles with a diagnostic for each broken lesson link of a
-// level or a rule. It returns nil if all links work.
-func checkLessons(c *course.Course) error {
+// level or a rule. It returns nil if all links work. root is the folder that the links begin in.
+func checkLessons(root string, c *course.Course) error {
 	const advice = `correct the link; for example, the heading "One topic" is written #one-topic`
 
 	var diagnostics []scenario.Diagnostic
 	check := func(file, link string) {
-		if err := report.CheckLesson(link); err != nil {
+		if err := report.CheckLesson(root, link); err != nil {
 			problem := "its link leads nowhere: " + err.Error()
 			diagnostics = append(diagnostics, scenario.Diagnostic{File: file, Problem: problem, Advice: advice})
 		}

@@ -84,7 +84,7 @@ func (c *classGrader) load(exportPath string) (*course.Course, error) {
 		return nil, err
 	}
 
-	c.Limits.RuntimeDir = trustedRuntimeDir()
+	c.Limits.RuntimeDir, c.sources.IsFinal = trustedRuntimeDir(), true
 	loaded, err := c.prepare()
 	if err == nil && isWithin(loaded.Features, exportPath) {
 		return nil, fmt.Errorf("the course %s is among the submissions. Go to the folder of your own course, "+

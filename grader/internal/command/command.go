@@ -6,6 +6,15 @@ import (
 	"muster/grader/internal/grading"
 )
 
+// audience is "students" in the grader of a handout, where package handout sets it through the linker.
+var audience string
+
+// forInstructors returns a command that students are not offered.
+func forInstructors(c cli.Command) cli.Command {
+	c.IsHidden = audience == "students"
+	return c
+}
+
 // Main runs the grader and exits.
 func Main() { App().Main() }
 
@@ -23,11 +32,11 @@ func App() cli.App {
 			defineNew(),
 			defineExample(),
 			defineSubmit(),
-			defineHandout(),
-			defineClass(),
-			defineMerge(),
-			defineAppeal(),
-			defineCheck(),
+			forInstructors(defineHandout()),
+			forInstructors(defineClass()),
+			forInstructors(defineMerge()),
+			forInstructors(defineAppeal()),
+			forInstructors(defineCheck()),
 			defineMistakes(),
 			defineSteps(),
 		},

@@ -31,10 +31,11 @@ func defineExample() cli.Command {
 // runExample tells a student whether the examples in a file expect the correct
 // answers, and which example to write next.
 func runExample(_ context.Context, std cli.Streams, _ []string) error {
-	file, _, err := submission.FindFolder(std.Invocation.Folder)
+	picked, err := findFolder(std)
 	if err != nil {
 		return err
 	}
+	file := picked.paths[0]
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
 		file = filepath.ToSlash(filepath.Join(file, submission.ExamplesFile))
 	}

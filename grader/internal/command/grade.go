@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"runtime/debug"
@@ -16,6 +17,7 @@ import (
 
 	"muster/grader/internal/class"
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
@@ -52,7 +54,7 @@ func (g *gradeCommand) addFlags(f *pflag.FlagSet) {
 	g.outputs.addFlags(f)
 	f.BoolVar(&g.best, "best", false, "try all starter folders as a class does, instead of taking the newest")
 	f.BoolVar(&g.untrusted, untrustedFlag, false,
-		"grade only source code, and only in a sandbox that hides the course, as class does")
+		"grade as class does: only source code, in a sandbox that hides the course, and with a secret seed")
 	g.trust.addFlags(f)
 }
 
@@ -91,12 +93,16 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		std.Out = std.Err
 	}
 	r, err := g.gradeJob(ctx, std)
+	if _, ok := errors.AsType[*scenario.InvalidFiles](err); ok && g.disclose != report.Full {
+		err = errors.New("the course has an error, which --disclose keeps out of this log, since it may show " +
+			"a hidden scenario. The instructor can see it with: grader check")
+	}
 
 	// Write the output files even if there is no score, so that a platform does not pick up the
 	// result of an earlier run.
 	switch {
 	case r == nil:
-		return errors.Join(err, g.save(report.AfterError(cmp.Or(std.Invocation.Folder, "."))))
+		return errors.Join(err, g.save(g.stamp(report.AfterError(cmp.Or(std.Invocation.Folder, ".")))))
 	case err == nil && r.Verdict != report.Pass:
 		return cli.ErrWrong
 	}
@@ -127,14 +133,15 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		g.sources.Untrusted = true
 		g.Limits.RuntimeDir = trustedRuntimeDir()
 	}
+	if job == nil { // A class sends its own secret seed with the job.
+		g.chooseSeed(std.Err)
+	}
+	g.chooseMode()
 	course, err := g.startJob(job)
 	if err != nil {
 		return nil, err
 	}
 
-	if job == nil { // A class sends its own secret seed with the job.
-		g.warnOfEmptySeed(std.Err)
-	}
 	if g.untrusted {
 		if err := g.trust.secure(g.Limits); err != nil {
 			return nil, err
@@ -142,8 +149,7 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		g.SourceOnly = !g.trust.allowsScripts
 	}
 
-	g.chooseMode()
-	g.TriesAll = g.best || g.untrusted
+	g.TriesAll = g.best
 	r, err := g.grade(ctx, std, picked, course)
 	if r == nil {
 		return nil, err
@@ -165,21 +171,35 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 	}
 
 	// Show and save the score even if grading has also returned an error.
-	return r, errors.Join(err, g.write(std, r))
+	return r, errors.Join(err, g.write(std, g.stamp(r)))
 }
 
-// warnOfEmptySeed warns if the seed's variable is set but empty, as it is for a CI secret that does
-// not exist.
-func (g *gradeCommand) warnOfEmptySeed(w io.Writer) {
-	if seed, isSet := os.LookupEnv(class.SeedVariable); isSet && seed == "" && !g.seedOption.Changed {
+// chooseSeed draws a secret seed for untrusted work, unless the user has given one. For other work, it warns
+// if the seed's variable is set but empty, as it is for a CI secret that does not exist.
+func (g *gradeCommand) chooseSeed(w io.Writer) {
+	// A script that reads the JSON's numbers as floating point gets a seed below this limit back exactly.
+	const limit = 1 << 53
+
+	seed, isSet := os.LookupEnv(class.SeedVariable)
+	switch {
+	case seed != "" || g.seedOption.Changed:
+	case g.untrusted:
+		g.sources.Seed = rand.Uint64N(limit)
+	case isSet:
 		fmt.Fprintln(w, class.SeedVariable+" is set but empty, so Muster uses the public random tests.")
 	}
 }
 
+// stamp adds to a report what is needed to repeat its grading, and returns the report.
+func (g *gradeCommand) stamp(r *report.Report) *report.Report {
+	r.Version, r.Seed = cli.Version, &g.sources.Seed
+	return r
+}
+
 // chooseMode sets the mode and the tracing that the outputs need.
 func (g *gradeCommand) chooseMode() {
-	if g.needsScore() {
-		g.Mode = grading.Final
+	if g.needsScore() || g.untrusted {
+		g.Mode, g.sources.IsFinal = grading.Final, true
 	}
 	switch {
 	case g.needsScore(), g.all:

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -42,7 +43,8 @@ type handoutCommand struct{ handout.Handout }
 func (h *handoutCommand) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&h.URL, "url", "",
 		"the `address` of a folder in which you will publish the programs, to keep them out of the repository")
-	f.StringSliceVar(&h.Systems, "systems", nil, "build only for some of "+strings.Join(handout.AllSystems, ", "))
+	f.StringSliceVar(&h.Systems, "systems", nil, "build for all systems, or only for some of "+
+		strings.Join(handout.AllSystems, ", ")+" (default: as in the last handout)")
 }
 
 func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string) error {
@@ -52,6 +54,9 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 	}
 	h.URL = cmp.Or(h.URL, h.LastURL())
 	if len(h.Systems) == 0 {
+		h.Systems = h.LastSystems()
+	}
+	if len(h.Systems) == 0 || slices.Equal(h.Systems, []string{"all"}) {
 		h.Systems = handout.AllSystems
 	}
 	if err := h.Check(); err != nil {
@@ -77,7 +82,7 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 	if err := checkUnsolved(ctx, s, whole); err != nil {
 		return err
 	}
-	if err := cmp.Or(submission.CheckStarters(), checkStarterKnown()); err != nil {
+	if err := cmp.Or(submission.CheckStarters(h.Source), checkStarterKnown()); err != nil {
 		return err
 	}
 
@@ -92,7 +97,7 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 		return err
 	}
 	isPublished := programs.Build() == h.LastBuild() && strings.TrimRight(h.URL, "/") == h.LastURL()
-	others, err := h.WriteRepository(whole, programs)
+	written, err := h.WriteRepository(whole, programs)
 	if err != nil {
 		return err
 	}
@@ -106,22 +111,28 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 		s.Wrap("", fmt.Sprintf("With its hidden rules, your course has %v points.", whole.Points()))
 	}
 
-	if others != nil {
+	s.Wrap("", "For students without Git, the same files are in "+h.Archive())
+
+	if written.Others != nil {
 		s.Gap()
-		s.Wrap("", "Students may also get what else is in that folder:")
-		s.Wrap("  ", text.EscapeLine(strings.Join(others, ", ")))
-		s.Wrap("", "Move out whatever is not meant for them.")
+		s.Wrap("", "These files of yours are in the folder, but not in the archive:")
+		s.Wrap("  ", text.EscapeLine(strings.Join(written.Others, ", ")))
+	}
+	if written.Backup != "" {
+		s.Gap()
+		s.Wrap("", "The earlier handout had no list of its files. Those that were replaced or deleted, "+
+			"with any edits of yours, are kept in "+written.Backup)
 	}
 
 	s.Gap()
 	switch {
 	case h.URL == "":
-		s.Wrap("", "The handout has the grader and the lab in it. Publish only the repository.")
+		s.Wrap("", "The handout has the grader and the lab in it. Publish only the repository or the archive.")
 	case isPublished:
-		s.Wrap("", "The programs at "+h.URL+" have not changed. Publish only the repository.")
+		s.Wrap("", "The programs at "+h.URL+" have not changed. Publish only the repository or the archive.")
 	default:
 		s.Wrap("", "The programs are new. First add the files in "+h.ProgramsDir()+" to "+h.URL+
-			", and keep the older ones there. Then publish the repository.")
+			", and keep the older ones there. Then publish the repository or the archive.")
 	}
 
 	printWarnings(s, rubricWarnings(whole, coverage))

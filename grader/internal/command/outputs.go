@@ -50,6 +50,13 @@ var formats = []format{
 	{flag: "gradescope", example: "results.json", write: report.WriteGradescope, forPlatform: true,
 		about: "for a Gradescope autograder"},
 	{flag: pageFlag, example: examplePage, write: report.WriteHTML, about: "as a single HTML page"},
+	{flag: "text", example: "report.txt", write: writeText, about: "as with --all; --disclose does not shorten it",
+		complete: true},
+}
+
+// writeText writes a report as the terminal shows it with --all, but suggests no command.
+func writeText(w io.Writer, r *report.Report) error {
+	return report.WriteTerminal(w, r, report.Style{All: true, Invocation: text.Invocation{Untrusted: true}})
 }
 
 // outputs are the places that a result is written to.

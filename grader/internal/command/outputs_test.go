@@ -109,7 +109,7 @@ func TestFilesAreWrittenThoughNobodyReads(t *testing.T) {
 	}
 }
 
-func TestOnlyTheJSONIsWhole(t *testing.T) {
+func TestOnlyTheJSONAndTheTextAreWhole(t *testing.T) {
 	o, files := everyOutput(t)
 	o.disclose = report.Counts
 	if out, err := printed(o, wrongReport()); err != nil || strings.Contains(out, "SECRET") {
@@ -117,7 +117,7 @@ func TestOnlyTheJSONIsWhole(t *testing.T) {
 	}
 
 	for name, file := range files {
-		if text := gradertest.ReadFile(t, file); strings.Contains(text, "SECRET") != (name == "json") {
+		if text := gradertest.ReadFile(t, file); strings.Contains(text, "SECRET") != (name == "json" || name == "text") {
 			t.Errorf("%s: %s", name, text)
 		}
 	}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -39,16 +40,25 @@ func (p pick) note() string {
 		text.EscapeLine(p.paths[0]), reason, submission.ListFiles(p.others))
 }
 
-// findFolder picks the submission that the user has named, or else one starter folder.
+// findFolder picks the submission that the user has named, or else one starter folder. If the student has
+// none yet, it prints how to create one, and returns cli.ErrWrong.
 func findFolder(std cli.Streams) (pick, error) {
 	dir, others, err := submission.FindFolder(std.Invocation.Folder)
+	if errors.Is(err, submission.ErrNotBegun) {
+		s := cli.ScreenFor(std.Out)
+		s.Wrap("", s.Bold("Welcome. First, create your folder, in one of these languages:"))
+		for l := range submission.Other {
+			s.Paste("  " + std.Invocation.New(strings.ToLower(l.String())))
+		}
+		err = cmp.Or(s.Print(std.Out), cli.ErrWrong)
+	}
 	return pick{paths: []string{dir}, others: others}, err
 }
 
 // findAllFolders picks the submission that the user has named, or else all starter folders with work.
 func findAllFolders(std cli.Streams) (pick, error) {
-	dir, others, err := submission.FindFolder(std.Invocation.Folder)
-	dirs := append(others, dir)
+	picked, err := findFolder(std)
+	dirs := append(picked.others, picked.paths...)
 	slices.Sort(dirs) // A tie must end as it does in class.
 	return pick{paths: dirs}, err
 }
@@ -62,8 +72,7 @@ func workBeside(in text.Invocation) []string {
 }
 
 // offerLanguages extends an error about a missing runtime, if the student has not written any code
-// yet: it adds the commands that create a starter in each other language. The handout's default
-// starter is in Go, which many students have not installed.
+// yet: it adds the commands that create a starter in each other language.
 func offerLanguages(err error, dir string, in text.Invocation) error {
 	if _, ok := errors.AsType[*student.RuntimeError](err); !ok || in.Folder != "" {
 		return err

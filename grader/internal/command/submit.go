@@ -60,16 +60,17 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 		return err
 	}
 	s.out = cmp.Or(s.out, submission.BesideStarters(submission.ZipFile))
+	s.sources.IsFinal = true
 	load, err := s.start()
 	if err != nil {
 		return err
 	}
 
-	taken, others, err := submission.FindFolder(std.Invocation.Folder)
+	picked, err := findFolder(std)
 	if err != nil {
 		return err
 	}
-	paths := append([]string{taken}, others...) // The folder that grade takes goes first, and so wins a tie.
+	paths := append(picked.paths, picked.others...) // The folder that grade takes goes first, and so wins a tie.
 
 	screen := cli.ScreenFor(std.Out)
 	upload, choice, err := s.findWork(ctx, std, paths, load)

@@ -61,8 +61,9 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	}
 	if _, err := os.Stat(named); named != "" && err != nil {
 		return err
-	} else if named == "" && submission.StarterFolders() == nil {
-		return submission.ErrNoFolder
+	}
+	if _, err := findFolder(std); err != nil {
+		return err
 	}
 
 	w.std = std

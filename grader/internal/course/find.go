@@ -22,6 +22,9 @@ type tree struct {
 	fs.FS
 	dir  string // dir is the folder's absolute path.
 	name string // name is what messages call the folder.
+
+	// leftovers marks the files that only an earlier handout had; see ListsFolder.
+	leftovers map[string]bool
 }
 
 // find opens a folder of the course, such as features. If given is not empty, it is the folder's path.
@@ -98,7 +101,28 @@ func (s Sources) Paths() []string {
 
 func openTree(dir, name string) (tree, error) {
 	dir, err := filepath.Abs(dir)
-	return tree{FS: os.DirFS(dir), dir: dir, name: name}, err
+	return tree{FS: os.DirFS(dir), dir: dir, name: name, leftovers: leftoversIn(dir)}, err
+}
+
+// Root returns Muster's root folder, which has the solution and the starter of a loaded course. It looks in
+// the same places as for the golden folder. The result is "." if that is the working directory.
+func (s Sources) Root(c *Course) (string, error) {
+	solution, err := s.find("solution", "", filepath.Dir(c.Features))
+	if err != nil {
+		return "", fmt.Errorf("there is no folder solution beside the course %s: run this in Muster's folder", c.Features)
+	}
+
+	root := filepath.Dir(solution.dir)
+	if isSameFolder(root, ".") {
+		return ".", nil
+	}
+	return root, nil
+}
+
+func isSameFolder(a, b string) bool {
+	first, _ := os.Stat(a) // A folder that does not exist is the same as no other.
+	second, _ := os.Stat(b)
+	return os.SameFile(first, second)
 }
 
 func isFolder(name string) bool {

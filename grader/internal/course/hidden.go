@@ -1,7 +1,6 @@
 package course
 
 import (
-	"slices"
 	"strings"
 
 	"muster/grader/internal/course/scenario"
@@ -29,11 +28,7 @@ func (l *loader) checkPublicRule(feature scenario.Feature, name string) (ok bool
 		reject(feature.Line, `"`+hiddenWord+`" in the path`)
 	}
 
-	tags := slices.Clone(feature.Tags)
-	for _, s := range feature.Scenarios {
-		tags = append(tags, s.OwnTags...)
-	}
-	for _, tag := range tags {
+	for _, tag := range allTags(feature) {
 		// checkTag refuses a misspelled or misplaced @hidden, in hidden rules too.
 		if known, _ := similarTag(tag.Name); known.name != hiddenTag && mentions(tag.Name, hiddenWord) {
 			reject(tag.Line, "the tag "+tag.Name)

@@ -31,7 +31,7 @@ func (s Sources) readExercise(features tree) Exercise {
 	exercise := Exercise{}
 	for _, page := range scenario.Glob(folder, "*.md") {
 		if source, err := fs.ReadFile(folder, page); err == nil {
-			exercise[page] = string(source)
+			exercise[page] = scenario.PlainText(source)
 		}
 	}
 	return exercise

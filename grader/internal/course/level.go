@@ -12,7 +12,7 @@ import (
 const levelFile = "level.md"
 
 var (
-	heading  = regexp.MustCompile(`(?m)^\x{feff}?# +(\S.*)`)
+	heading  = regexp.MustCompile(`(?m)^# +(\S.*)`)
 	numbered = regexp.MustCompile(`^\d+[a-z]?-(.)`)
 	link     = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 )

@@ -13,6 +13,7 @@ import (
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/systemfile"
+	"muster/grader/internal/text"
 )
 
 // Sources say what a course is made from.
@@ -27,6 +28,9 @@ type Sources struct {
 
 	// Untrusted keeps Load from looking in the working directory, which may be a student's.
 	Untrusted bool
+
+	// IsFinal makes Load refuse to choose between two different courses; see checkOnlyCourse.
+	IsFinal bool
 
 	// Seed becomes Course.Seed.
 	Seed uint64
@@ -78,7 +82,30 @@ func Load(from Sources, builtIn []string) (*Course, error) {
 	}
 	c.Sum = c.checksum()
 	c.Exercise = from.readExercise(features)
+	if from.IsFinal && from.Features == "" && !from.Untrusted {
+		if err := checkOnlyCourse(c, builtIn); err != nil {
+			return nil, err
+		}
+	}
 	return c, nil
+}
+
+// checkOnlyCourse returns an error if c is the course in the working directory, and another one lies beside
+// the folder .bin. An instructor who runs their own grader in a student's clone would otherwise get a score
+// on the student's copy of the course.
+func checkOnlyCourse(c *Course, builtIn []string) error {
+	besideBin := Sources{Untrusted: true}
+	own, err := besideBin.find(featuresFolder, "")
+	if err != nil || isSameFolder(own.dir, c.Features) {
+		return nil
+	}
+	if other, err := Load(besideBin, builtIn); err == nil && other.Sum == c.Sum {
+		return nil
+	}
+
+	return fmt.Errorf("the working directory has another course than the folder of this grader, so it is not "+
+		"certain which one gives the score. Add one of these flags:\n  --features %s\n  --features %s",
+		text.ShellPath(own.dir), featuresFolder)
 }
 
 // loader builds a course, and collects what is wrong with its files.
@@ -126,11 +153,11 @@ func (l *loader) readFiles() error {
 		switch {
 		case rest == levelFile:
 			l.checkHiddenLevel(shown, text)
-			l.describeLevel(levelOf(folder), shown, text)
+			l.describeLevel(levelOf(folder), shown, []byte(scenario.PlainText(text)))
 		case path.Ext(name) != ".feature":
-			if path.Ext(name) != ".md" && featureLine.Match(text) {
+			if isMisnamedRule(name, scenario.PlainText(text)) {
 				l.reject(shown, 1, "this file has a Feature, but its name does not end in .feature",
-					"rename it, or move it out of this folder")
+					"save it as plain text under such a name, or move it out of this folder")
 			}
 		case !isInFolder:
 			l.reject(shown, 1, "this file is in no level", "move it into the folder of a level, such as 2-range")
@@ -141,7 +168,20 @@ func (l *loader) readFiles() error {
 	return nil
 }
 
-var featureLine = regexp.MustCompile(`(?m)^\s*Feature:`)
+// isMisnamedRule reports whether a file without the extension .feature is meant as a rule. A page of
+// Markdown may quote one, so it counts only if it begins like one.
+func isMisnamedRule(name, source string) bool {
+	if mentions(path.Base(name), ".feature.") {
+		return true
+	}
+	if path.Ext(name) == ".md" {
+		return beginsWithPoints.MatchString(source)
+	}
+	return scenario.HasFeature(source) || beginsWithPoints.MatchString(source)
+}
+
+// beginsWithPoints matches a text in which only comments and tags come before the tag for the points.
+var beginsWithPoints = regexp.MustCompile(`\A(\s*(#.*\n|@\S+))*\s*` + pointsTag + ":")
 
 // listFiles returns the files in dir and below it, sorted by the numbers in front of their names. It
 // follows links, and leaves out the lock and backup files of editors, and the files that a system adds.

@@ -58,6 +58,7 @@ func similarTag(tag string) (knownTag, bool) {
 // checkTags adds a diagnostic for each misspelled or misplaced tag, which would otherwise be ignored
 // silently.
 func (l *loader) checkTags(feature scenario.Feature) {
+	l.checkFalsePromises(feature)
 	for _, tag := range feature.Tags {
 		l.checkTag(feature.File, tag, true)
 	}
@@ -66,6 +67,37 @@ func (l *loader) checkTags(feature scenario.Feature) {
 			l.checkTag(feature.File, tag, false)
 		}
 	}
+}
+
+// In other test tools, tags such as these keep a test secret, or keep it from running.
+var (
+	secretTag = regexp.MustCompile(`(?i)^@((top-?)?secret|private|confidential|internal|invisible|hide|` +
+		`(instructor|teacher|staff)s?[-_]?only)($|[-_:=(])`)
+	skipTag = regexp.MustCompile(`(?i)^@(ignored?|skip(ped)?|disabled?|excluded?|wip|draft|pending|todo|xfail)` +
+		`($|[:=(])`)
+)
+
+// checkFalsePromises adds a diagnostic for each tag that promises what Muster does not do.
+func (l *loader) checkFalsePromises(feature scenario.Feature) {
+	for _, tag := range allTags(feature) {
+		switch {
+		case secretTag.MatchString(tag.Name) && !hasTag(feature, hiddenTag):
+			l.reject(feature.File, tag.Line, tag.Name+" hides nothing, so students would get this rule",
+				"to hide the whole file, write "+hiddenTag+" in a line above Feature; otherwise choose another tag")
+		case skipTag.MatchString(tag.Name):
+			l.reject(feature.File, tag.Line, tag.Name+" skips nothing, so this would be handed out and graded",
+				"move it out of this folder. For a rule that is public but does not count, write "+pointsTag+":0")
+		}
+	}
+}
+
+// allTags returns the tags of a feature and of its scenarios.
+func allTags(feature scenario.Feature) []scenario.Tag {
+	tags := slices.Clone(feature.Tags)
+	for _, s := range feature.Scenarios {
+		tags = append(tags, s.OwnTags...)
+	}
+	return tags
 }
 
 func (l *loader) checkTag(file string, tag scenario.Tag, aboveFeature bool) {

@@ -62,8 +62,32 @@ func (l *loader) hiddenHint(feature scenario.Feature) string {
 	case p.hint != "" && !hasTag(feature, hiddenTag):
 		l.reject(feature.File, feature.Line, "only a hidden rule has a hint of its own",
 			"move it below a Scenario line")
+	case p.hint != "":
+		l.checkHintEnd(feature)
 	}
 	return p.hint
+}
+
+// checkHintEnd adds a diagnostic if a line directly below a hidden rule's hint is not indented further. Such
+// a line may be a private remark, and would become a part of the hint.
+func (l *loader) checkHintEnd(feature scenario.Feature) {
+	hintIndent, isInHint := "", false
+	for line := range strings.Lines(feature.Description) {
+		words := strings.TrimSpace(line)
+		indent := line[:strings.Index(line, words)]
+
+		switch {
+		case words == "":
+			isInHint = false
+		case strings.HasPrefix(words, hintLabel):
+			hintIndent, isInHint = indent, true
+		case isInHint && (indent == hintIndent || !strings.HasPrefix(indent, hintIndent)):
+			at := slices.IndexFunc(feature.Prose, func(prose scenario.ProseLine) bool { return prose.Text == words })
+			l.reject(feature.File, feature.Prose[at].Line, "it is not clear whether students may read this line",
+				"if it continues the hint, indent it further; if it is private, put an empty line above it")
+			return
+		}
+	}
 }
 
 // readDescription reads what a scenario says besides its request and its correct answer. It sets the

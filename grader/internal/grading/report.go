@@ -268,6 +268,8 @@ func nextStep(r *report.Report) (next, lesson string) {
 		return r.TestsRun() + ". " + failed, ""
 	case len(r.Problems) > 0:
 		return r.Announce(), r.Problems[0].Lesson
+	case r.Verdict == report.Pass && r.FailsHiddenRule():
+		return "You have all points, but a hidden rule without points fails.", ""
 	case r.Verdict == report.Pass:
 		return "Your program is correct.", ""
 	}

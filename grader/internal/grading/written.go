@@ -14,11 +14,15 @@ import (
 // the distinction.
 
 // isBegun reports whether the student has written code for a level. A level is not begun if it has not
-// run, if the program ignores it, or if its answers show only the starter's placeholder.
+// run, if the program ignores it, or if its answers show only the starter's placeholder. Answers to hidden
+// rules do not count, since a program could leak a request by its choice of answer.
 func (l *levelResult) isBegun() bool {
 	var tests []*testResult
-	for _, rule := range l.rules {
+	for rule := range visible([]*levelResult{l}) {
 		tests = append(tests, rule.tests...)
+	}
+	if tests == nil {
+		return !l.ignored && slices.ContainsFunc(l.rules, (*ruleResult).hasRun)
 	}
 
 	hasRun := slices.ContainsFunc(tests, func(t *testResult) bool { return len(t.answers) > 0 })

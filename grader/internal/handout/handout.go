@@ -1,12 +1,15 @@
 // Package handout creates what students receive: a repository with the exercise and its public
 // scenarios, and one archive per system that contains the grader and the lab. The archives are
-// stored in the repository, unless the instructor publishes them at a URL.
+// stored in the repository, unless the instructor publishes them at a URL. Students without Git get the
+// same files in one archive.
+//
+// No file of a handout is one that a student edits, so an update cannot destroy their work.
 package handout
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -16,21 +19,21 @@ import (
 	"strings"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
-	"muster/grader/internal/text"
 )
 
 // ownFiles is the folder in Muster's source that holds the files used only in a handout.
 const ownFiles = "grader/deploy/handout"
 
 // settingsFile tells the handout's Makefile where the archives are, and which build to use (see
-// Programs.Build). Its presence also marks a folder as a handout, whose files may be overwritten.
+// Programs.Build). Its presence also marks a folder as a handout.
 const settingsFile = "programs.mk"
 
-// starterTypes are the extensions of the starter's files that are handed out. Other files are left
-// out, since a backup such as assign.go.bak may hold the instructor's solution.
-var starterTypes = []string{".go", ".md", ".feature", ".png", ".jpg", ".svg", ".pdf"}
+// exerciseTypes are the extensions of the files in the folder starter that are handed out. Other files are
+// left out, since a backup such as assign.go.bak may hold the instructor's solution.
+var exerciseTypes = []string{".md", ".feature", ".png", ".jpg", ".svg", ".pdf"}
 
 // toolEntries are the files and folders that Git and the handout's Makefile add to a handout.
 var toolEntries = []string{".git", ".bin"}
@@ -55,7 +58,7 @@ type Handout struct {
 }
 
 // Check returns an error if a field is invalid, if Dir holds something other than a handout, or if
-// somebody has worked in the Go starter there.
+// a program lies in it.
 func (h Handout) Check() error {
 	if _, err := os.Stat(filepath.Join(h.Source, ownFiles)); err != nil {
 		return errors.New("a handout is made from Muster's source: run this in its root folder")
@@ -73,7 +76,7 @@ func (h Handout) Check() error {
 	}
 
 	if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err == nil {
-		return h.checkNoWork()
+		return h.checkNoPrograms()
 	}
 	// The error can be ignored: Dir may not exist yet, and any other trouble makes writing fail later.
 	entries, _ := readDir(h.Dir)
@@ -85,110 +88,25 @@ func (h Handout) Check() error {
 	return nil
 }
 
-// checkNoWork returns an error if a placeholder is gone from the starter in Dir, which an update
-// replaces. Any other difference from the source may come from an older version of the starter.
-func (h Handout) checkNoWork() error {
-	dir := filepath.Join(h.Dir, "starter")
-	files, err := readGoFiles(dir)
-	if err != nil {
-		return err
-	}
-	source, err := readGoFiles(filepath.Join(h.Source, "starter"))
-	if err != nil {
-		return err
-	}
-
-	var work []string
-	for _, name := range files.Names() {
-		// An interrupted update can leave only the beginning of a file.
-		isCutShort := bytes.HasPrefix(source[name], files[name])
-		if !isCutShort && submission.Go.HasLostPlaceholder(name, files[name], source) {
-			work = append(work, name)
-		}
-	}
-	if work == nil {
-		return nil
-	}
-
-	const format = `the update would delete the work in %[1]s, where "not written yet" is gone from %[2]s. ` +
-		"Nothing was changed. Move the folder %[1]s out of the handout, and repeat the command"
-	return fmt.Errorf(format, dir, text.EscapeLine(strings.Join(work, ", ")))
-}
-
-// readGoFiles returns the regular Go files at the top of a folder.
-func readGoFiles(dir string) (submission.Files, error) {
-	entries, _ := readDir(dir) // A half-written handout may lack the folder.
-
-	files := submission.Files{}
-	for _, entry := range entries {
-		if !entry.Type().IsRegular() || path.Ext(entry.Name()) != ".go" {
-			continue
-		}
-		content, err := os.ReadFile(filepath.Join(dir, entry.Name()))
-		if err != nil {
-			return nil, err
-		}
-		files[entry.Name()] = content
-	}
-	return files, nil
-}
-
-// WriteRepository writes the students' files. The folders features, golden, starter and programs
-// are replaced as a whole; what the instructor has added elsewhere stays. With a URL, the archives
-// are added to ProgramsDir. The file paths in c must be relative to Source.
-//
-// WriteRepository returns the sorted names of the other files and folders at the top of Dir, except
-// for toolEntries and byproducts such as .DS_Store.
-func (h Handout) WriteRepository(c *course.Course, programs Programs) (others []string, err error) {
-	files, err := h.readFiles(c)
-	if err != nil {
-		return nil, err
-	}
-	if err := h.addPrograms(files, programs); err != nil {
-		return nil, err
-	}
-	// Write the settings file first, so that Check recognises even a half-written handout.
-	if err := writeFile(h.Dir, settingsFile, files[settingsFile]); err != nil {
-		return nil, err
-	}
-
-	for _, folder := range []string{"features", "golden", "starter", programsFolder} {
-		if err := os.RemoveAll(filepath.Join(h.Dir, folder)); err != nil {
-			return nil, err
-		}
-	}
-	for name, content := range files {
-		if err := writeFile(h.Dir, name, content); err != nil {
-			return nil, err
-		}
-	}
-	return h.otherEntries(files)
-}
-
-// otherEntries returns the names at the top of Dir that belong neither to files nor to toolEntries.
-func (h Handout) otherEntries(files map[string][]byte) ([]string, error) {
-	isOwn := map[string]bool{}
-	for name := range files {
-		top, _, _ := strings.Cut(filepath.ToSlash(name), "/")
-		isOwn[top] = true
-	}
-
-	var others []string
-	entries, err := readDir(h.Dir)
-	for _, entry := range entries {
-		if name := entry.Name(); !isOwn[name] && !slices.Contains(toolEntries, name) {
-			others = append(others, name)
-		}
-	}
-	return others, err
-}
-
 // LastURL returns the URL with which the handout in Dir was written, or "".
 func (h Handout) LastURL() string {
 	if from := h.setting("FROM"); plainURL.MatchString(from) {
 		return from
 	}
 	return ""
+}
+
+// LastSystems returns the systems for which the handout in Dir was built, or nil.
+func (h Handout) LastSystems() []string {
+	archives, _ := os.ReadFile(filepath.Join(h.Dir, checksumFile)) // A new handout has none.
+
+	var systems []string
+	for _, system := range AllSystems {
+		if strings.Contains(string(archives), "-"+system+".tar.gz") {
+			systems = append(systems, system)
+		}
+	}
+	return systems
 }
 
 // LastBuild returns the Programs.Build of the handout in Dir, or "".
@@ -222,7 +140,7 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 		origins[strings.TrimPrefix(name, ownFiles+"/")] = name
 	}
 	for _, name := range starter {
-		if slices.Contains(starterTypes, path.Ext(name)) && !strings.Contains(name, "/.") {
+		if isHandedOut(name) {
 			origins[name] = name
 		}
 	}
@@ -237,6 +155,14 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	}
 	files["go.mod"] = []byte("module exercise\n\ngo " + student.GoLanguage + "\n")
 	return files, nil
+}
+
+// isHandedOut reports whether students get a file of the folder starter. The Go starter itself, at the top of
+// that folder, comes from "grader new". A package below it is a helper that the instructor has written.
+func isHandedOut(name string) bool {
+	isHelper := path.Ext(name) == ".go" && path.Dir(name) != "starter"
+	isExercise := slices.Contains(exerciseTypes, path.Ext(name)) && path.Base(name) != submission.ExamplesFile
+	return (isHelper || isExercise) && !strings.Contains(name, "/.")
 }
 
 // publicFiles returns the files that the visible rules need. Copying whole folders and omitting only
@@ -285,10 +211,11 @@ func listFiles(source fs.FS, dir string) ([]string, error) {
 	return names, err
 }
 
+// writeFile writes a file atomically, so that an interrupted update leaves none that seems edited.
 func writeFile(dir, name string, content []byte) error {
-	file := filepath.Join(dir, name)
-	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+	write := func(w io.Writer, content []byte) error {
+		_, err := w.Write(content)
 		return err
 	}
-	return os.WriteFile(file, content, 0o666)
+	return report.Save(filepath.Join(dir, name), write, content)
 }

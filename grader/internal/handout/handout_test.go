@@ -16,25 +16,27 @@ import (
 // The programs are built in slow_test.go, and by the rehearsal in package e2e.
 
 var source = gradertest.Tree{
-	"LICENSE":                 "",
-	"go.mod":                  "module muster\n\ngo 1.26.0\n\nrequire example.com/library v1.0.0\n",
-	"grader/docs/lab.md":      "",
-	ownFiles + "/.gitignore":  "",
-	ownFiles + "/README.md":   "",
-	"features/1/a.feature":    "",
-	"features/1/b.feature":    "",
-	"features/1/b.feature~":   "",
-	"features/2/c.feature":    "",
-	"features/1/level.md":     "",
-	"golden/public.bin":       "",
-	"golden/public.golden":    "",
-	"golden/secret.bin":       "",
-	"golden/secret.golden":    "",
-	"features/exam.md":        "",
-	"solution/assign.go":      "",
-	"starter/assign.go":       "",
-	"starter/assign.go.bak":   "",
-	"starter/.history/old.go": "",
+	"LICENSE":                  "",
+	"go.mod":                   "module muster\n\ngo 1.26.0\n\nrequire example.com/library v1.0.0\n",
+	"grader/docs/lab.md":       "",
+	ownFiles + "/.gitignore":   "",
+	ownFiles + "/README.md":    "",
+	"features/1/a.feature":     "",
+	"features/1/b.feature":     "",
+	"features/1/b.feature~":    "",
+	"features/2/c.feature":     "",
+	"features/1/level.md":      "",
+	"golden/public.bin":        "",
+	"golden/public.golden":     "",
+	"golden/secret.bin":        "",
+	"golden/secret.golden":     "",
+	"features/exam.md":         "",
+	"solution/assign.go":       "",
+	"starter/assign.go":        "",
+	"starter/README.md":        "",
+	"starter/examples.feature": "",
+	"starter/assign.go.bak":    "",
+	"starter/.history/old.go":  "",
 
 	"starter/tempCodeRunnerFile.go": "",
 }
@@ -50,11 +52,11 @@ func write(t *testing.T, h Handout, rules ...*course.Rule) (others []string) {
 	}
 	level := &course.Level{File: "features/1/level.md", Rules: rules}
 	programs := Programs{"linux-amd64": []byte("abc")}
-	others, err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}, programs)
+	written, err := h.WriteRepository(&course.Course{Levels: []*course.Level{level}}, programs)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return others
+	return written.Others
 }
 
 func TestUpdate(t *testing.T) {
@@ -75,15 +77,19 @@ func TestUpdate(t *testing.T) {
 	write(t, h, kept, hiddenLater)
 
 	got, err := listFiles(os.DirFS(h.Dir), ".")
+	got = slices.DeleteFunc(got, func(name string) bool { return strings.HasPrefix(name, course.ListsFolder) })
 	want := []string{
 		".git/HEAD", ".gitignore", "LICENSE", "README.md", "dates.md", "features/1/a.feature", "features/1/level.md",
 		"go.mod", "golden/public.bin", "golden/public.golden", "lab.md", "programs.mk", "programs.sha256",
-		"starter/assign.go",
+		"starter/README.md",
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("%v (-want +got):\n%s", err, diff)
 	}
 
+	if got := h.LastSystems(); !slices.Equal(got, []string{"linux-amd64"}) {
+		t.Errorf("the systems were %q", got)
+	}
 	for file, end := range map[string]string{
 		"go.mod":     "go 1.26.0\n",
 		settingsFile: "https://example.edu/kafka\nBUILD = ba7816bf\n",
@@ -111,7 +117,7 @@ func TestNewBuild(t *testing.T) {
 		}
 
 		got, err := listFiles(os.DirFS(around), ".")
-		got = slices.DeleteFunc(got, func(name string) bool { return filepath.Ext(name) != ".gz" })
+		got = slices.DeleteFunc(got, func(name string) bool { return !isPrograms(name) })
 		if diff := cmp.Diff(want, got); diff != "" || err != nil {
 			t.Errorf("URL %q: %v (-want +got):\n%s", url, err, diff)
 		}
@@ -148,74 +154,10 @@ func TestOtherEntries(t *testing.T) {
 			t.Errorf("URL %q: a clean handout has %q", url, got)
 		}
 
-		gradertest.Tree{".env": "", "grades.csv": "", "starter-python/assign.py": ""}.Write(t, h.Dir)
-		want := []string{".env", "grades.csv", "starter-python"}
+		gradertest.Tree{".env": "", "grades.csv": "", "notes/week-1.md": ""}.Write(t, h.Dir)
+		want := []string{".env", "grades.csv", "notes"}
 		if got := write(t, h); !slices.Equal(got, want) {
 			t.Errorf("URL %q: got %q, want %q", url, got, want)
-		}
-	}
-}
-
-func TestCheckFindsWork(t *testing.T) {
-	const (
-		head        = "package main\n\nfunc AssignRange() error {\n"
-		placeholder = `return errors.New("AssignRange in assign.go is not written yet")`
-		stub        = head + placeholder + "\n}\n"
-		solved      = head + "return nil\n}\n"
-	)
-	root := source.Write(t, t.TempDir())
-	gradertest.Tree{"starter/assign.go": stub}.Write(t, root)
-
-	for name, c := range map[string]struct {
-		file, content string
-		isWork        bool
-	}{
-		"untouched":      {"assign.go", stub, false},
-		"other comments": {"assign.go", "// This is due on Monday.\n" + stub, false},
-		"older code":     {"assign.go", stub + "type Old int\n", false},
-		"CRLF":           {"assign.go", strings.ReplaceAll(stub, "\n", "\r\n"), false},
-		"empty":          {"assign.go", "", false},
-		"cut short":      {"assign.go", head, false},
-		"missing":        {"main.go", "package main\n\nfunc main() { AssignRange() }\n", false},
-
-		"solved":           {"assign.go", solved, true},
-		"commented out":    {"assign.go", head + "// " + placeholder + "\nreturn nil\n}\n", true},
-		"does not compile": {"decode.go", "package main\n\nfunc decode(", true},
-		"optional level":   {"strategies.go", "package main\n\nfunc AssignSticky() {}\n", true},
-		"renamed file":     {"mine.go", solved, true},
-	} {
-		dir := gradertest.Tree{settingsFile: "", "starter/" + c.file: c.content}.Write(t, t.TempDir())
-		err := Handout{Source: root, Dir: dir}.Check()
-		if (err != nil) != c.isWork || err != nil && !strings.Contains(err.Error(), "gone from "+c.file) {
-			t.Errorf("%s: got %v", name, err)
-		}
-	}
-}
-
-// This instructor teaches only the assignor, and gives out a finished decoder.
-func TestGivenFunctionIsNoWork(t *testing.T) {
-	const (
-		given  = "package main\n\nfunc DecodeSubscription() {}\n"
-		stub   = "func AssignRange() { panic(\"AssignRange in assign.go is not written yet\") }\n"
-		solved = "func AssignRange() {}\n"
-	)
-
-	for name, c := range map[string]struct {
-		inSource, file, content string
-		isWork                  bool
-	}{
-		"a new comment":     {"// Read this.\n" + given, "given.go", given, false},
-		"new code":          {given, "given.go", given + "type Old int\n", false},
-		"a new name":        {given, "reader.go", given, false},
-		"beside a stub":     {"// Read this.\n" + given + stub, "given.go", given + stub, false},
-		"beside a solution": {given + stub, "given.go", given + solved, true},
-		"an earlier task":   {given, "decode.go", given, true},
-	} {
-		root := source.Write(t, t.TempDir())
-		gradertest.Tree{"starter/given.go": c.inSource}.Write(t, root)
-		dir := gradertest.Tree{settingsFile: "", "starter/" + c.file: c.content}.Write(t, t.TempDir())
-		if err := (Handout{Source: root, Dir: dir}).Check(); (err != nil) != c.isWork {
-			t.Errorf("%s: got %v", name, err)
 		}
 	}
 }

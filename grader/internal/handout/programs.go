@@ -9,9 +9,11 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"text/template"
 	"time"
@@ -42,7 +44,7 @@ const checksumFile = "programs.sha256"
 var packedAt = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // ProgramsDir returns the folder of the archives that are to be published at the URL.
-func (h Handout) ProgramsDir() string { return filepath.Clean(h.Dir) + "-programs" }
+func (h Handout) ProgramsDir() string { return h.beside("-programs") }
 
 // Programs maps a system, such as "linux-amd64", to a tar.gz file with the grader, the lab and their
 // licences.
@@ -81,8 +83,9 @@ type archiveView struct {
 }
 
 // addPrograms adds to files what students need to install the programs: the settings, the checksums
-// and the archives. With a URL, it writes the archives to ProgramsDir instead.
-func (h Handout) addPrograms(files map[string][]byte, programs Programs) error {
+// and the archives. With a URL, it returns the archives for ProgramsDir instead.
+func (h Handout) addPrograms(files map[string][]byte, programs Programs) (published map[string][]byte, err error) {
+	published = map[string][]byte{}
 	url, build := strings.TrimRight(h.URL, "/"), programs.Build()
 	files[settingsFile] = fmt.Appendf(nil, "# Where the Makefile finds the archives.\nFROM = %s\nBUILD = %s\n",
 		cmp.Or(url, programsFolder), build)
@@ -102,13 +105,11 @@ func (h Handout) addPrograms(files map[string][]byte, programs Programs) error {
 			files[view.Path] = archive
 		} else {
 			view.URL = url + "/" + name
-			if err := writeFile(h.ProgramsDir(), name, archive); err != nil {
-				return err
-			}
+			published[name] = archive
 		}
 		views = append(views, view)
 	}
-	return fillInReadme(files, views)
+	return published, fillInReadme(files, views)
 }
 
 // fillInReadme executes the README, which is a template, so that its commands name the real archives.
@@ -125,7 +126,10 @@ func fillInReadme(files map[string][]byte, archives []archiveView) error {
 	return err
 }
 
-// build returns the archive for a system.
+// linkerFlags leave out the symbols, and the instructors' commands from the grader's help.
+const linkerFlags = "-s -X=muster/grader/internal/command.audience=students"
+
+// build returns the archive for a system. It unpacks the programs and the licencesFile into .bin.
 func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "muster-handout-")
 	if err != nil {
@@ -133,7 +137,7 @@ func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
 	}
 	defer os.RemoveAll(dir)
 
-	if _, err := h.runGo(ctx, system, "build", "-ldflags=-s", "-o", dir); err != nil {
+	if _, err := h.runGo(ctx, system, "build", "-ldflags="+linkerFlags, "-o", dir); err != nil {
 		return nil, err
 	}
 
@@ -141,10 +145,21 @@ func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("collecting the licences: %w", err)
 	}
-	if err := writeFile(dir, licencesFile, licences); err != nil {
+
+	files := map[string][]byte{".bin/" + licencesFile: licences}
+	var executables []string
+	built, err := readDir(dir)
+	if err != nil {
 		return nil, err
 	}
-	return pack(dir)
+	for _, program := range built {
+		name := ".bin/" + program.Name()
+		if files[name], err = os.ReadFile(filepath.Join(dir, program.Name())); err != nil {
+			return nil, err
+		}
+		executables = append(executables, name)
+	}
+	return pack(files, executables)
 }
 
 // runGo runs go build or go list on the two programs for a system, and returns the standard output. Both
@@ -165,34 +180,29 @@ func (h Handout) runGo(ctx context.Context, system string, args ...string) ([]by
 	return output, nil
 }
 
-// pack returns a tar.gz file that unpacks the programs and the licencesFile in dir into .bin.
-func pack(dir string) ([]byte, error) {
-	files, err := readDir(dir)
-	if err != nil {
-		return nil, err
-	}
+// packedBy is the comment in the gzip header of each archive, by which Muster knows its own.
+const packedBy = "Written by Muster"
 
+// pack returns a tar.gz file with the given files, of which some are executables.
+func pack(files map[string][]byte, executables []string) ([]byte, error) {
 	var packed bytes.Buffer
 	compressor := gzip.NewWriter(&packed)
-	archive := tar.NewWriter(compressor)
-	for _, file := range files {
-		content, err := os.ReadFile(filepath.Join(dir, file.Name()))
-		if err != nil {
-			return nil, err
-		}
+	compressor.Comment = packedBy
 
-		header := tar.Header{Name: ".bin/" + file.Name(), Mode: 0o755, Size: int64(len(content)), ModTime: packedAt}
-		if file.Name() == licencesFile {
-			header.Mode = 0o644
+	archive := tar.NewWriter(compressor)
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		header := tar.Header{Name: name, Mode: 0o644, Size: int64(len(files[name])), ModTime: packedAt}
+		if slices.Contains(executables, name) {
+			header.Mode = 0o755
 		}
 		if err := archive.WriteHeader(&header); err != nil {
 			return nil, err
 		}
-		if _, err := archive.Write(content); err != nil {
+		if _, err := archive.Write(files[name]); err != nil {
 			return nil, err
 		}
 	}
 
-	err = errors.Join(archive.Close(), compressor.Close())
+	err := errors.Join(archive.Close(), compressor.Close())
 	return packed.Bytes(), err
 }

@@ -71,9 +71,10 @@ func TestJSONHasEachProblemOnce(t *testing.T) {
 	}
 }
 
-// Readers of a result need not ask whether a list is there.
+// Readers of a result need not ask whether a list is there. Only a missing score is null.
 func TestJSONHasNoNullLists(t *testing.T) {
-	if result := written(t, WriteJSON, New("x")); strings.Contains(result, "null") {
+	result := written(t, WriteJSON, New("x"))
+	if strings.Count(result, "null") != 1 || !strings.Contains(result, `"points": null`) {
 		t.Error(result)
 	}
 }

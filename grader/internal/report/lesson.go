@@ -15,6 +15,7 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain"
+	"muster/grader/internal/text"
 
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
@@ -105,15 +106,15 @@ func findLesson(lessons []lesson, link string) *lesson {
 }
 
 // CheckLesson returns an error if the Lesson of a level or a rule names a file that does not exist,
-// or a heading that its Markdown file does not have. The file is relative to the working directory.
+// or a heading that its Markdown file does not have. The file is relative to the folder root.
 // CheckLesson does not follow web addresses.
-func CheckLesson(link string) error {
+func CheckLesson(root, link string) error {
 	if link == "" || course.IsWebLink(link) {
 		return nil
 	}
 
 	file, anchor, _ := strings.Cut(link, "#")
-	source, err := os.ReadFile(file)
+	source, err := os.ReadFile(filepath.Join(root, file))
 	if errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("there is no file %s", file)
 	} else if err != nil {
@@ -123,7 +124,7 @@ func CheckLesson(link string) error {
 		return nil
 	}
 
-	for _, section := range sections(file, string(source)) {
+	for _, section := range sections(file, string(text.Decode(source))) {
 		if section.Anchor == anchor {
 			return nil
 		}

@@ -17,7 +17,7 @@ import (
 
 // Schema is the version of a Report's JSON. It is raised when a field is renamed or removed, and
 // not when one is added.
-const Schema = 3
+const Schema = 4
 
 // The verdicts on a submission.
 const (
@@ -30,6 +30,12 @@ const (
 // Report is the result of grading one submission.
 type Report struct {
 	Schema int `json:"schema"`
+
+	// Version is Muster's version.
+	Version string `json:"version,omitempty"`
+
+	// Seed is the seed of the random tests. It may be secret, so only the grade command's JSON has it.
+	Seed *uint64 `json:"seed,omitempty"`
 
 	// Submission is the path of the submission, as the user gave it.
 	Submission string `json:"submission"`
@@ -120,8 +126,7 @@ type Report struct {
 	Notes   []string `json:"notes"`
 	Sandbox []string `json:"sandbox"` // Sandbox lists the measures that confined the program.
 
-	// RandomRequests is how many requests the random tests sent. Their seed is deliberately left out
-	// of the report, because students may receive the file.
+	// RandomRequests is how many requests the random tests sent.
 	RandomRequests int `json:"randomRequests"`
 
 	Next   string `json:"next"`             // Next says what to do next, in a sentence or two.
@@ -367,6 +372,18 @@ func AfterError(submission string) *Report {
 
 // HasRun reports whether the program was built and tested, and the report has the results.
 func (r *Report) HasRun() bool { return r.Verdict == Pass || r.Verdict == Fail }
+
+// FailsHiddenRule reports whether the program has run, and fails a hidden rule of a level that is shown.
+func (r *Report) FailsHiddenRule() bool {
+	for _, level := range r.Levels {
+		for _, rule := range level.Rules {
+			if r.HasRun() && level.IsShown() && rule.Hidden && !rule.IsFull() {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 // IsFinished reports whether the program passes the whole course, and has no problem in an optional
 // level that the student has begun.

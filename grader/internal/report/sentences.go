@@ -28,10 +28,14 @@ var verdictWords = map[string]string{
 func VerdictInSentence(verdict string) string { return strings.ToLower(verdictWords[verdict]) }
 
 // VerdictInWords returns the verdict in human-readable form. If only some tests were run and they all
-// passed, it says how many were run instead of "Correct".
+// passed, it says how many were run instead of "Correct". Nor is a program correct if it fails a hidden rule
+// without points.
 func (r *Report) VerdictInWords() string {
 	if r.Verdict == Pass && r.NotRun > 0 {
 		return r.TestsRun()
+	}
+	if r.Verdict == Pass && r.FailsHiddenRule() {
+		return "All points"
 	}
 	return verdictWords[r.Verdict]
 }

@@ -1,6 +1,8 @@
 package text
 
 import (
+	"bytes"
+	"regexp"
 	"strings"
 	"unicode/utf8"
 
@@ -22,6 +24,17 @@ func Decode(content []byte) []byte {
 	// These decoders accept every byte, so there is no error.
 	decoded, _, _ := transform.Bytes(unicode.BOMOverride(unmarked.NewDecoder()), content)
 	return decoded
+}
+
+// garbled matches what Windows-1252 makes of a word in another script. No Western word has such a run.
+var garbled = regexp.MustCompile(`[^\x00-\x7f]{4}`)
+
+// IsMisread reports whether Decode turns a file into nonsense, as it does with Shift-JIS, or with UTF-16
+// that has no byte order mark.
+func IsMisread(content []byte) bool {
+	decoded := Decode(content)
+	isUTF16 := bytes.HasPrefix(content, []byte("\xff\xfe")) || bytes.HasPrefix(content, []byte("\xfe\xff"))
+	return bytes.IndexByte(decoded, 0) >= 0 || !isUTF16 && !utf8.Valid(content) && garbled.Match(decoded)
 }
 
 // Fold returns the form in which names and ids are compared. It ignores letter case, and whether an

@@ -605,7 +605,7 @@ func TestErrors(t *testing.T) {
 		{"id,lab\n\"ann,1\n", named, canvas, "extraneous or missing"},
 		{"id,lab\n", Options{ID: "id", Grade: "id"}, canvas, "has the ids"},
 		{"i\x00d\x00,\x00", named, canvas, `save it as "CSV UTF-8"`},
-		{"id,name,lab\n101,\xc8\xe2\xe0\xed,\n", named, canvas, "neither in UTF-8 nor in Windows-1252"},
+		{"id,name,lab\n101,\xc8\xe2\xe0\xed,\n", named, canvas, "not text in UTF-8"},
 		{"PK\x03\x04,a", named, canvas, "it is a workbook"},
 		{"\xd0\xcf\x11\xe0,a", named, canvas, "it is a workbook"},
 		{"", named, canvas, "not a CSV file"},

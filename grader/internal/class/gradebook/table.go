@@ -10,7 +10,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"muster/grader/internal/text"
 )
@@ -62,9 +61,6 @@ var (
 	// workbooks begin with these bytes: .xlsx and .ods are zip files, and .xls has a signature of its own.
 	workbooks = []string{"PK\x03\x04", "\xd0\xcf\x11\xe0"}
 
-	// garbled matches what Windows-1252 makes of a name in another script. No Western word has such a run.
-	garbled = regexp.MustCompile(`[^\x00-\x7f]{4}`)
-
 	// withoutBareCR replaces the line ends of Excel's "CSV (Macintosh)", which package csv does not know.
 	withoutBareCR = strings.NewReplacer("\r\n", "\r\n", "\r", "\n")
 )
@@ -79,13 +75,10 @@ func parseTable(file []byte, heading string) (*table, error) {
 			return nil, errors.New("it is a workbook, and not a CSV file: " + remedy)
 		}
 	}
+	if text.IsMisread(file) {
+		return nil, errors.New("it is not text in UTF-8, UTF-16 or Windows-1252: " + remedy)
+	}
 	decoded := text.Decode(file)
-	if bytes.IndexByte(decoded, 0) >= 0 {
-		return nil, errors.New("it is not text in an encoding that Muster knows: " + remedy)
-	}
-	if isLegacy := !utf8.Valid(file) && bytes.IndexByte(file, 0) < 0; isLegacy && garbled.Match(decoded) {
-		return nil, errors.New("it is neither in UTF-8 nor in Windows-1252: " + remedy)
-	}
 	content := withoutBareCR.Replace(string(decoded))
 
 	var best *table

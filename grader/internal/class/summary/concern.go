@@ -224,7 +224,8 @@ func (c *Class) ChangedCells() []concern {
 	const (
 		aboutLowering = "These would lose points, and keep their scores. To lower them all, add --lower."
 		aboutKeeping  = "These cells are locked, get no new score, or have a value that Muster did not write, even " +
-			"a 0. To replace one, add a new row to " + AdjustmentsFile + ", even if it only adds 0."
+			"a 0. To replace one, add a new row to " + AdjustmentsFile + ", even if it only adds 0. " +
+			"To replace them all, add --overwrite."
 		aboutAsking = "You asked for this, with an adjustment or with "
 	)
 

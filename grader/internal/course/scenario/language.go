@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -44,6 +45,26 @@ func listKeywords(language string) string {
 		all = append(all, strings.TrimSpace(keywordIn(language, english)))
 	}
 	return strings.Join(all, ", ")
+}
+
+var languageLine = regexp.MustCompile(`(?m)^\s*#\s*language\s*:\s*([\w-]+)`)
+
+// HasFeature reports whether a line of a text begins a Feature, in English or in the language that the text
+// names.
+func HasFeature(source string) bool {
+	keywords := []string{"Feature"}
+	if m := languageLine.FindStringSubmatch(source); m != nil {
+		if dialect := gherkin.DialectsBuiltin().GetDialect(m[1]); dialect != nil {
+			keywords = append(keywords, dialect.FeatureKeywords()...)
+		}
+	}
+
+	for line := range strings.Lines(source) {
+		if keyword, _, ok := strings.Cut(strings.TrimSpace(line), ":"); ok && slices.Contains(keywords, keyword) {
+			return true
+		}
+	}
+	return false
 }
 
 // startsWithKeyword reports whether a line begins with one of a language's step keywords, and with the

@@ -33,6 +33,29 @@ func (p *parser) lint(feature *messages.Feature) {
 	}
 }
 
+// A word processor turns straight quotes into these.
+const (
+	curlyQuotes       = "“”„‟‘’‚«»"
+	hasCurlyQuotes    = "this line has curly quotes, as a word processor writes them"
+	useStraightQuotes = `write straight ones: "`
+)
+
+// checkRowEnds finds the rows of tables that lack their last |. Gherkin would drop their last cell.
+func (p *parser) checkRowEnds() {
+	isInText := false
+	for i, line := range p.source {
+		line = strings.TrimSpace(line)
+		if strings.HasPrefix(line, `"""`) || strings.HasPrefix(line, "```") {
+			isInText = !isInText
+		}
+
+		rest := strings.TrimSpace(line[strings.LastIndex(line, "|")+1:])
+		if !isInText && strings.HasPrefix(line, "|") && rest != "" && !strings.HasPrefix(rest, "#") {
+			p.reject(i+1, "this row of a table does not end with |", "add the missing |")
+		}
+	}
+}
+
 // lintRule checks a Gherkin Rule section. background is the estimated size in bytes of the
 // Background steps that the section inherits.
 func (p *parser) lintRule(rule *messages.Rule, background int) {

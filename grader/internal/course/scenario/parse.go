@@ -105,14 +105,22 @@ func (p *parser) parse(content []byte) {
 		return
 	}
 
+	if text.IsMisread(content) {
+		p.reject(0, "this file is in an encoding that Muster cannot read", "save it as UTF-8")
+		return
+	}
+
 	source := PlainText(content)
+	p.source = strings.Split(source, "\n")
+	if p.checkRowEnds(); len(p.diagnostics) > 0 {
+		return
+	}
 	document, err := parseGherkin(source)
 	if err != nil {
 		p.addSyntaxError(err)
 		return
 	}
 
-	p.source = strings.Split(source, "\n")
 	if document.Feature != nil {
 		p.lint(document.Feature)
 	}
@@ -233,6 +241,17 @@ func (p *parser) addSyntaxError(err error) {
 			problem = fmt.Sprintf("unexpected %q", strings.Trim(got, "' "))
 		}
 	}
-	const advice = "compare this line and those above it with another feature file"
-	p.reject(line, "this is not valid Gherkin: "+problem, advice)
+
+	switch {
+	case strings.HasPrefix(problem, "inconsistent cell count"):
+		p.reject(line, "this row has another number of cells than the first row of its table",
+			"add the | that is missing, or delete one that is too many")
+	case strings.HasPrefix(problem, "unexpected") && strings.Contains(problem, "|") && !strings.Contains(problem, `"|`):
+		p.reject(line, "this row of a table does not begin with |", "add the missing |")
+	case strings.ContainsAny(problem, curlyQuotes):
+		p.reject(line, hasCurlyQuotes, useStraightQuotes)
+	default:
+		const advice = "compare this line and those above it with another feature file"
+		p.reject(line, "this is not valid Gherkin: "+problem, advice)
+	}
 }

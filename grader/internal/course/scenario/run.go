@@ -97,6 +97,8 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 	step, found := findStep(p.steps, st.Text)
 	diagnostic := Diagnostic{Advice: StepsAdvice}
 	switch {
+	case !found && strings.ContainsAny(st.Text, curlyQuotes):
+		diagnostic.Problem, diagnostic.Advice = hasCurlyQuotes, useStraightQuotes
 	case !found:
 		diagnostic.Problem = "there is no such step: " + st.Text
 		if similar := similarStep(p.steps, st); similar != "" {

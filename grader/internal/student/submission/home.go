@@ -2,6 +2,7 @@ package submission
 
 import (
 	"errors"
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -67,9 +68,14 @@ func BesideStarters(name string) string {
 var ErrNoFolder = errors.New("there is no folder starter here. Go to the folder of the handout, " +
 	"or name the folder of your program")
 
+// ErrNotBegun is returned by FindFolder in a handout in which the student has created no folder yet. The
+// handout's own folder starter has only the exercise.
+var ErrNotBegun = errors.New("you have no folder of your own yet: create one with the command new of the grader")
+
 // FindFolder returns the folder to grade. If named is not "", FindFolder returns it. Otherwise it picks
 // the CurrentStarter, or else the starter folder whose work has the newest files, and also returns the others
-// with work. Until there is any work, it picks the folder that was created last. The error is ErrNoFolder.
+// with work. Until there is any work, it picks the folder that was created last. The error is ErrNoFolder
+// or ErrNotBegun.
 //
 // Students of every language go into the folder named starter to read the exercise. So being there counts
 // only if it has work.
@@ -80,6 +86,9 @@ func FindFolder(named string) (dir string, others []string, err error) {
 	dirs := StarterFolders()
 	if dirs == nil {
 		return "", nil, ErrNoFolder
+	}
+	if len(dirs) == 1 && path.Base(dirs[0]) == starterFolder && hasOnlyExercise(dirs[0]) {
+		return "", nil, ErrNotBegun
 	}
 
 	begun := StartersWithWork()
@@ -92,6 +101,20 @@ func FindFolder(named string) (dir string, others []string, err error) {
 		return newest(dirs), nil, nil
 	}
 	return begun[0], begun[1:], nil
+}
+
+// hasOnlyExercise reports whether a folder has the exercise, and nothing that could be a student's work.
+func hasOnlyExercise(dir string) bool {
+	if _, err := os.Stat(path.Join(dir, "README.md")); err != nil {
+		return false
+	}
+
+	hasWork := false
+	_ = fs.WalkDir(os.DirFS(dir), ".", func(name string, _ fs.DirEntry, _ error) error {
+		hasWork = hasWork || HasSourceExtension(name) || HasArchiveExtension(name) || name == Other.MainFile()
+		return nil
+	})
+	return !hasWork
 }
 
 // StartersWithWork returns the StarterFolders in which the student has begun a program. The one with

@@ -3,7 +3,6 @@ package submission
 import (
 	"bytes"
 	"embed"
-	"errors"
 	"fmt"
 	"maps"
 	"path"
@@ -163,31 +162,6 @@ func (s *Submission) PlaceholderLeft(op group.Op) text.Place {
 	return s.Placeholder(op)
 }
 
-// HasLostPlaceholder reports whether a file lacks the "not written yet" error for a function that it
-// defines, or that the starter has in a file of this name. An error in a comment does not count. source is
-// the starter as the instructor has edited it. A function that is already written there has no error to lose,
-// except in its usual file, which CheckStarters never lets out without one.
-func (l Language) HasLostPlaceholder(name string, content []byte, source Files) bool {
-	for op, f := range languages[l].functions {
-		isMovedHere := l.defines(content, f.name) && !l.isWrittenIn(source, op)
-		if (name == f.file || isMovedHere) && !l.hasPlaceholder(content, op) {
-			return true
-		}
-	}
-	return false
-}
-
-// isWrittenIn reports whether one of the files defines the function for op without its placeholder.
-func (l Language) isWrittenIn(files Files, op group.Op) bool {
-	function, _ := l.Function(op)
-	for _, content := range files {
-		if l.defines(content, function) && !l.hasPlaceholder(content, op) {
-			return true
-		}
-	}
-	return false
-}
-
 // hasPlaceholder reports whether source code has the placeholder for op, outside of comments.
 func (l Language) hasPlaceholder(content []byte, op group.Op) bool {
 	return bytes.Contains(l.WithoutComments(content), l.placeholder(op))
@@ -334,41 +308,4 @@ func (l Language) defines(content []byte, function string) bool {
 // text in triple quotes counts as a comment.
 func (l Language) WithoutComments(source []byte) []byte {
 	return codeOf(l.MainFile(), source[:min(len(source), maxSource)])
-}
-
-var errStaleCopy = errors.New("starter/main.go differs from the grader's copy, which would run in its place. " +
-	"To refresh that copy, run: go generate ./grader/internal/student/submission")
-
-// CheckStarters returns an error if an instructor has reworded a sentence by which the grader
-// recognises a starter's code. It reads the Go starter from the working directory.
-func CheckStarters() error {
-	const format = "%s/%s must keep the words %q, by which the grader recognises %s. Add your own after them"
-
-	var errs []error
-	for l := range Other {
-		dir, files := "grader/languages/"+strings.ToLower(l.String())+"/starter", l.Starter()
-		if l == Go {
-			s, err := Read(starterFolder)
-			if err != nil {
-				return err
-			}
-			dir, files = starterFolder, s.handedIn()
-			if s.overridden[l.MainFile()] != nil {
-				errs = append(errs, errStaleCopy)
-			}
-		}
-
-		for _, words := range []string{stamp, plumbingMark} {
-			if name := l.MainFile(); !bytes.Contains(files[name], []byte(words)) {
-				errs = append(errs, fmt.Errorf(format, dir, name, words, "its main file"))
-			}
-		}
-		for _, op := range group.Ops {
-			_, name := l.Function(op)
-			if source, ok := files[name]; ok && !l.hasPlaceholder(source, op) {
-				errs = append(errs, fmt.Errorf(format, dir, name, l.placeholder(op), "an unwritten function"))
-			}
-		}
-	}
-	return errors.Join(errs...)
 }

@@ -48,11 +48,11 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("GET /requests", s.serveRequests)
 	mux.HandleFunc("POST /start", withBody(s.start))
 	mux.HandleFunc("POST /do", withBody(s.do))
-	guarded := http.NewCrossOriginProtection().Handler(mux)
+	guarded := http.NewCrossOriginProtection().Handler(s.gate.guard(mux))
 
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !isLoopback(r.Host) {
-			http.Error(w, fmt.Sprintf("Open http://%v/ instead.", s.listener.Addr()), http.StatusForbidden)
+			http.Error(w, openPrinted, http.StatusForbidden)
 			return
 		}
 		w.Header().Set("Content-Security-Policy", securityPolicy)

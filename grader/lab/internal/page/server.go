@@ -40,6 +40,7 @@ type Server struct {
 	GradeCommand string
 
 	listener net.Listener
+	gate     *gate
 
 	mu  sync.Mutex
 	run *run
@@ -63,7 +64,8 @@ type state struct {
 	SessionTimeouts []int    `json:"sessionTimeouts"`
 }
 
-// Listen opens a port of 127.0.0.1, or any free one if port is 0, and begins the first run.
+// Listen opens a port of 127.0.0.1, or any free one if port is 0, and begins the first run. The url
+// is secret.
 func (s *Server) Listen(ctx context.Context, port int) (url string, err error) {
 	s.listener, err = net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port))
 	if err != nil {
@@ -74,7 +76,16 @@ func (s *Server) Listen(ctx context.Context, port int) (url string, err error) {
 	if s.run, err = s.newRun(ctx, first, nil); err != nil {
 		return "", errors.Join(err, s.listener.Close())
 	}
-	return "http://" + s.listener.Addr().String() + "/", nil
+
+	s.gate = newGate()
+	return s.urlOf(s.gate.token + "/"), nil
+}
+
+// OneTimeURL returns an address that leads to the page only once. Call it after Listen.
+func (s *Server) OneTimeURL() string { return s.urlOf(s.gate.ticket) }
+
+func (s *Server) urlOf(path string) string {
+	return "http://" + s.listener.Addr().String() + "/" + path
 }
 
 // Serve serves the page until ctx is done. Then it ends the run.

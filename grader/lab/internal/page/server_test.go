@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -21,12 +22,16 @@ import (
 // serve starts a server for one test, and returns its address.
 func serve(t *testing.T, program live.StudentLeader) string {
 	t.Helper()
-	s := &Server{
+	return serveWith(t, &Server{
 		OpenCluster:  withoutDelay,
 		Assignors:    live.Assignors,
 		Program:      program,
 		GradeCommand: "make grade SUBMISSION=mine",
-	}
+	})
+}
+
+func serveWith(t *testing.T, s *Server) string {
+	t.Helper()
 	url, err := s.Listen(t.Context(), 0)
 	if err != nil {
 		t.Fatal(err)
@@ -99,6 +104,28 @@ func awaitSettled(t *testing.T, url string) state {
 	}
 	t.Fatalf("the group has not settled: %v", lines.Err())
 	return state{}
+}
+
+func TestOnlyThePrintedAddressIsAnswered(t *testing.T) {
+	s := &Server{OpenCluster: withoutDelay, Assignors: live.Assignors}
+	url := serveWith(t, s)
+	port, token := path.Split(strings.TrimSuffix(url, "/"))
+
+	for _, way := range []string{"", "events", "requests?at=1", "lab.js", "do", token[1:] + "/events", token + "x/"} {
+		for _, method := range []string{"GET", "POST"} {
+			status, text := send(t, method, port+way, "{}")
+			if status != http.StatusForbidden || strings.Contains(text, token) {
+				t.Errorf("%s /%s: status %d, %s", method, way, status, text)
+			}
+		}
+	}
+
+	// The address in the browser's command line works once, and the printed one again and again.
+	for i, address := range []string{url, s.OneTimeURL(), url, port + token, s.OneTimeURL()} {
+		if _, text := send(t, "GET", address, ""); strings.Contains(text, "lab.js") != (i < 4) {
+			t.Errorf("request %d: got %s", i, text)
+		}
+	}
 }
 
 // Only the page itself can act on the group, under any name of this computer.

@@ -1,0 +1,61 @@
+package course
+
+import (
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// A student without Git updates the handout by unpacking a new one over it, which deletes nothing. A rule
+// that the instructor has renamed or removed would stay in the course. So each handout lists its files twice
+// in ListsFolder: in CurrentList, which the next handout replaces, and under a name of its own, which stays.
+// A file that only an earlier list has is a leftover, and is no part of the course. A file that no list has
+// was added by a person, and counts.
+const (
+	ListsFolder = ".handout"
+	CurrentList = ListsFolder + "/files.txt"
+)
+
+// ReadList returns the checksums in a list of a handout's files, keyed by the files' paths. Each line has
+// a checksum, a space and a path.
+func ReadList(file string) (map[string]string, error) {
+	content, err := os.ReadFile(file)
+	sums := map[string]string{}
+	for line := range strings.Lines(string(content)) {
+		if sum, name, _ := strings.Cut(strings.TrimRight(line, "\r\n"), " "); fs.ValidPath(name) {
+			sums[name] = sum
+		}
+	}
+	return sums, err
+}
+
+// leftoversIn returns the leftovers in a folder at the top of a handout, by their paths in that folder. It
+// returns nil for any other folder.
+func leftoversIn(dir string) map[string]bool {
+	handout, folder := filepath.Split(dir)
+	current, err := ReadList(filepath.Join(handout, CurrentList))
+	if err != nil {
+		return nil
+	}
+
+	leftovers := map[string]bool{}
+	lists, _ := fs.Glob(os.DirFS(handout), ListsFolder+"/*.txt") // Glob fails only on a malformed pattern.
+	for _, list := range lists {
+		earlier, _ := ReadList(filepath.Join(handout, list)) // A list that cannot be read is empty.
+		for name := range earlier {
+			if inFolder, ok := strings.CutPrefix(name, folder+"/"); ok && current[name] == "" {
+				leftovers[inFolder] = true
+			}
+		}
+	}
+	return leftovers
+}
+
+// ReadDir lists a folder of the tree, without its leftovers.
+func (t tree) ReadDir(dir string) ([]fs.DirEntry, error) {
+	entries, err := fs.ReadDir(t.FS, dir)
+	return slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return t.leftovers[path.Join(dir, e.Name())] }), err
+}

@@ -1,0 +1,262 @@
+package handout
+
+import (
+	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/course"
+	"muster/grader/internal/text"
+)
+
+// A handout lists its files with their checksums, in course.CurrentList. An update replaces or deletes only
+// the files that still have their checksum, so it cannot destroy what a person has written there.
+
+// courseFolders are the folders in which a file of a person's would change the students' course.
+var courseFolders = []string{"features", "golden"}
+
+// Written says what WriteRepository has done besides writing the files.
+type Written struct {
+	// Others has the sorted names of the files and folders at the top of Dir that Muster has not written.
+	Others []string
+
+	// Backup is the path of an archive with the files that a handout without a list has lost, or "".
+	Backup string
+}
+
+// Archive returns the path of the file that has the whole handout, for students without Git.
+func (h Handout) Archive() string { return h.beside(".tar.gz") }
+
+// beside returns the path of a file beside Dir, whose name is that of Dir with a suffix.
+func (h Handout) beside(suffix string) string {
+	dir := filepath.Clean(h.Dir)
+	if name := filepath.Base(dir); name == "." || name == ".." {
+		dir, _ = filepath.Abs(dir)
+	}
+	return dir + suffix
+}
+
+// WriteRepository writes the students' files and the Archive, and deletes the files that only the last
+// handout had. With a URL, the programs are added to ProgramsDir. The file paths in c must be relative to
+// Source. If a person's file is in the way, WriteRepository changes nothing, and returns an error.
+func (h Handout) WriteRepository(c *course.Course, programs Programs) (Written, error) {
+	var w Written
+	files, err := h.readFiles(c)
+	if err != nil {
+		return w, err
+	}
+	published, err := h.addPrograms(files, programs)
+	if err != nil {
+		return w, err
+	}
+	addLists(files)
+
+	u, err := h.planUpdate(files)
+	if err != nil {
+		return w, err
+	}
+	if len(u.doubtful) > 0 {
+		if w.Backup, err = h.backUp(u.doubtful); err != nil {
+			return w, err
+		}
+	}
+
+	for name, content := range published {
+		if err := writeFile(h.ProgramsDir(), name, content); err != nil {
+			return w, err
+		}
+	}
+	if err := h.update(files, u.outdated); err != nil {
+		return w, err
+	}
+	if err := writeArchive(h.Archive(), files); err != nil {
+		return w, err
+	}
+	w.Others, err = h.otherEntries(files)
+	return w, err
+}
+
+// checksum ignores line ends, which Git may change.
+func checksum(content []byte) string {
+	return fmt.Sprintf("%.16x", sha256.Sum256(bytes.ReplaceAll(content, []byte("\r\n"), []byte("\n"))))
+}
+
+// addLists adds the two lists of the files; see course.ListsFolder.
+func addLists(files map[string][]byte) {
+	var list []byte
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		list = fmt.Appendln(list, checksum(files[name]), name)
+	}
+	files[course.CurrentList] = list
+	files[fmt.Sprintf("%s/%.12s.txt", course.ListsFolder, checksum(list))] = list
+}
+
+// A plan says what an update does to the files that are in Dir.
+type plan struct {
+	// outdated names the files to delete.
+	outdated []string
+
+	// doubtful has the files that are replaced or deleted, although no list says that Muster wrote them.
+	doubtful map[string][]byte
+}
+
+// planUpdate compares Dir with the files of the new handout. It returns an error if a person's file would be
+// lost, or would be a part of the students' course.
+func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
+	p := plan{doubtful: map[string][]byte{}}
+	if _, err := os.Lstat(h.Archive()); err == nil && !isOwnArchive(h.Archive()) {
+		return p, fmt.Errorf("%s is not from Muster, and would be replaced. Nothing was changed: "+
+			"move that file, and repeat the command", h.Archive())
+	}
+
+	listed, err := course.ReadList(filepath.Join(h.Dir, course.CurrentList))
+	hasList := err == nil
+	present, err := h.presentFiles()
+	if err != nil {
+		return p, err
+	}
+
+	var personal []string
+	for _, name := range present {
+		top, _, _ := strings.Cut(name, "/")
+		next, isWritten := files[name]
+
+		// Before there were lists, an update replaced the folder of the programs as a whole.
+		isManaged := listed[name] != "" || slices.Contains(courseFolders, top) || top == course.ListsFolder ||
+			!hasList && top == programsFolder
+		if !isWritten && !isManaged {
+			continue
+		}
+		if !isWritten {
+			p.outdated = append(p.outdated, name)
+		}
+
+		content, err := os.ReadFile(filepath.Join(h.Dir, name))
+		switch sum := checksum(content); {
+		case err != nil:
+			return p, err
+		case sum == listed[name], isWritten && sum == checksum(next):
+		case name == settingsFile, top == course.ListsFolder: // The instructor may delete the line with the URL.
+		case hasList:
+			personal = append(personal, name)
+		case top != programsFolder:
+			p.doubtful[name] = content
+		}
+	}
+
+	if personal != nil {
+		return p, fmt.Errorf("these files in %s are not as Muster wrote them, so an update would lose them:\n\n%s\n"+
+			"Nothing was changed. Make your changes in Muster's folder instead: the README is in %s. "+
+			"Then move these files out of the handout, and repeat the command", h.Dir, listNames(personal), ownFiles)
+	}
+	return p, nil
+}
+
+// presentFiles returns the files in Dir, except for byproducts and those of the toolEntries.
+func (h Handout) presentFiles() ([]string, error) {
+	entries, _ := readDir(h.Dir) // A new handout has no folder yet.
+
+	var names []string
+	for _, entry := range entries {
+		if slices.Contains(toolEntries, entry.Name()) {
+			continue
+		}
+		found, err := listFiles(os.DirFS(h.Dir), entry.Name())
+		if err != nil && entry.Type() != fs.ModeSymlink {
+			return nil, err
+		}
+		names = append(names, found...)
+	}
+	return names, nil
+}
+
+// listNames returns a line for each of the first names.
+func listNames(names []string) string {
+	const maxNames = 12
+
+	s := &text.Screen{}
+	s.List(maxNames, len(names), "  ", func(i int) { s.Paste("  " + text.EscapeLine(names[i])) })
+	return s.String()
+}
+
+// update writes the files, and deletes the outdated ones. The settings come first, so that Check recognises
+// even a half-written handout. The list comes last, since it vouches for the files that are still old.
+func (h Handout) update(files map[string][]byte, outdated []string) error {
+	if err := writeFile(h.Dir, settingsFile, files[settingsFile]); err != nil {
+		return err
+	}
+
+	for _, name := range outdated {
+		if err := os.Remove(filepath.Join(h.Dir, name)); err != nil {
+			return err
+		}
+		for dir := path.Dir(name); dir != "."; dir = path.Dir(dir) {
+			_ = os.Remove(filepath.Join(h.Dir, dir)) // This removes only an empty folder.
+		}
+	}
+	for name, content := range files {
+		if name == course.CurrentList {
+			continue
+		}
+		if err := writeFile(h.Dir, name, content); err != nil {
+			return err
+		}
+	}
+	return writeFile(h.Dir, course.CurrentList, files[course.CurrentList])
+}
+
+// otherEntries returns the names at the top of Dir that belong neither to files nor to toolEntries.
+func (h Handout) otherEntries(files map[string][]byte) ([]string, error) {
+	isOwn := map[string]bool{}
+	for name := range files {
+		top, _, _ := strings.Cut(name, "/")
+		isOwn[top] = true
+	}
+
+	var others []string
+	entries, err := readDir(h.Dir)
+	for _, entry := range entries {
+		if name := entry.Name(); !isOwn[name] && !slices.Contains(toolEntries, name) {
+			others = append(others, name)
+		}
+	}
+	return others, err
+}
+
+// backUp writes files into an archive beside Dir, and returns its path.
+func (h Handout) backUp(files map[string][]byte) (string, error) {
+	archive, err := pack(files, nil)
+	if err != nil {
+		return "", err
+	}
+	name := h.beside(fmt.Sprintf("-earlier-%.8s.tar.gz", checksum(archive)))
+	return name, writeFile("", name, archive)
+}
+
+func writeArchive(name string, files map[string][]byte) error {
+	archive, err := pack(files, nil)
+	if err != nil {
+		return err
+	}
+	return writeFile("", name, archive)
+}
+
+// isOwnArchive reports whether pack has made a file.
+func isOwnArchive(name string) bool {
+	file, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+
+	r, err := gzip.NewReader(file)
+	return err == nil && r.Comment == packedBy
+}
