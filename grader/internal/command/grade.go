@@ -202,7 +202,7 @@ func (g *gradeCommand) chooseMode() {
 		g.Mode, g.sources.IsFinal = grading.Final, true
 	}
 	switch {
-	case g.needsScore(), g.all:
+	case g.needsScore(), g.all, *g.files[textFlag] != "":
 		g.Tracing = explain.TraceAll
 	case !g.quiet, g.page() != "":
 		g.Tracing = explain.TraceIfNeeded

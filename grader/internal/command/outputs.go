@@ -38,6 +38,7 @@ type format struct {
 
 const (
 	pageFlag    = "html"
+	textFlag    = "text"
 	examplePage = "report.html"
 	allUsage    = "show every rule, and every problem in full"
 )
@@ -50,7 +51,7 @@ var formats = []format{
 	{flag: "gradescope", example: "results.json", write: report.WriteGradescope, forPlatform: true,
 		about: "for a Gradescope autograder"},
 	{flag: pageFlag, example: examplePage, write: report.WriteHTML, about: "as a single HTML page"},
-	{flag: "text", example: "report.txt", write: writeText, about: "as with --all; --disclose does not shorten it",
+	{flag: textFlag, example: "report.txt", write: writeText, about: "as with --all; --disclose does not shorten it",
 		complete: true},
 }
 

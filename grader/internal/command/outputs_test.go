@@ -117,7 +117,8 @@ func TestOnlyTheJSONAndTheTextAreWhole(t *testing.T) {
 	}
 
 	for name, file := range files {
-		if text := gradertest.ReadFile(t, file); strings.Contains(text, "SECRET") != (name == "json" || name == "text") {
+		isWhole := name == "json" || name == "text"
+		if text := gradertest.ReadFile(t, file); strings.Contains(text, "SECRET") != isWhole {
 			t.Errorf("%s: %s", name, text)
 		}
 	}

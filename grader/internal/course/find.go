@@ -109,7 +109,7 @@ func openTree(dir, name string) (tree, error) {
 func (s Sources) Root(c *Course) (string, error) {
 	solution, err := s.find("solution", "", filepath.Dir(c.Features))
 	if err != nil {
-		return "", fmt.Errorf("there is no folder solution beside the course %s: run this in Muster's folder", c.Features)
+		return "", fmt.Errorf("there is no folder solution beside %s: run this in Muster's folder", c.Features)
 	}
 
 	root := filepath.Dir(solution.dir)
