@@ -9,7 +9,8 @@ grade:
     - sh .install-runtimes.sh "$RUNTIMES"
     - export PATH="$RUNTIMES/bin:$PATH"
   script:
-    # This grades the best starter folder. For a program with files elsewhere, add SUBMISSION=.
+    # This grades the best starter folder. For a program with files elsewhere, set the project's
+    # CI/CD variable SUBMISSION to a dot.
     - make grade ARGS="--best --junit junit.xml"
   artifacts:
     when: always

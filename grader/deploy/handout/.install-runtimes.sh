@@ -18,7 +18,7 @@ if [ -e "$folder" ] && [ ! -e "$mark" ] && [ -n "$(ls -A "$folder")" ]; then
 fi
 
 work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+trap 'rm -rf "$work"; [ ! -d "$folder" ] || touch "$mark"' EXIT
 
 if ! command -v micromamba >/dev/null; then
 	case $(uname -m) in
@@ -35,7 +35,6 @@ fi
 # shellcheck disable=SC2086 # The variable is a list of words.
 micromamba create --quiet --yes --root-prefix "$work/cache" --prefix "$folder" \
 	--override-channels --channel conda-forge $runtimes
-touch "$mark"
 
 "$folder/bin/python3" --version
 echo "Node $("$folder/bin/node" --version)"

@@ -21,6 +21,8 @@ import (
 	"muster/grader/internal/explain"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 func defineGrade() cli.Command {
@@ -101,8 +103,13 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	// Write the output files even if there is no score, so that a platform does not pick up the
 	// result of an earlier run.
 	switch {
+	case r == nil && errors.Is(err, cli.ErrWrong): // findFolder has welcomed a student without a folder.
+		r = report.New(".")
+		r.Next = text.Capitalize(submission.ErrNotBegun.Error()) + "."
+		return cmp.Or(g.save(g.stamp(r)), err)
 	case r == nil:
-		return errors.Join(err, g.save(g.stamp(report.AfterError(cmp.Or(std.Invocation.Folder, ".")))))
+		r = report.AfterError(cmp.Or(std.Invocation.Folder, "."))
+		return errors.Join(err, g.save(g.stamp(r)))
 	case err == nil && r.Verdict != report.Pass:
 		return cli.ErrWrong
 	}

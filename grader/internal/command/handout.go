@@ -55,8 +55,7 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 	h.URL = cmp.Or(h.URL, h.LastURL())
 	if len(h.Systems) == 0 {
 		h.Systems = h.LastSystems()
-	}
-	if len(h.Systems) == 0 || slices.Equal(h.Systems, []string{"all"}) {
+	} else if slices.Equal(h.Systems, []string{"all"}) {
 		h.Systems = handout.AllSystems
 	}
 	if err := h.Check(); err != nil {
@@ -111,7 +110,7 @@ func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, pr
 		s.Wrap("", fmt.Sprintf("With its hidden rules, your course has %v points.", whole.Points()))
 	}
 
-	s.Wrap("", "For students without Git, the same files are in "+h.Archive())
+	s.Wrap("", "For students without Git, the handout is packed in "+h.Archive())
 
 	if written.Others != nil {
 		s.Gap()

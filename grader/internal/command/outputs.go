@@ -55,8 +55,12 @@ var formats = []format{
 		complete: true},
 }
 
-// writeText writes a report as the terminal shows it with --all, but suggests no command.
+// writeText writes a report as the terminal shows it with --all, but suggests no command. It begins with what
+// is needed to repeat the grading.
 func writeText(w io.Writer, r *report.Report) error {
+	if r.Seed != nil {
+		fmt.Fprintf(w, "Muster %s, course %s, seed %d\n\n", r.Version, r.Course, *r.Seed)
+	}
 	return report.WriteTerminal(w, r, report.Style{All: true, Invocation: text.Invocation{Untrusted: true}})
 }
 

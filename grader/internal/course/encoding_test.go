@@ -1,29 +1,39 @@
 package course
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"golang.org/x/text/encoding/unicode"
 
 	"muster/grader/internal/gradertest"
 )
 
 func TestEncodings(t *testing.T) {
-	const scenario = "\nScenario: One\nGiven 1 random requests\nWhen the subscription is decoded\n" +
-		"Then every answer is correct\n"
-	load := func(name string) (*Course, error) {
-		files := gradertest.Tree{
-			"features/1/a.feature": "@points:1\nFeature: " + name + scenario,
-			"features/1/level.md":  "# " + name,
-		}
-		return Load(Sources{Features: filepath.Join(files.Write(t, t.TempDir()), "features")}, nil)
+	const feature = "@points:1\nFeature: Übung\nScenario: One\nGiven 1 random requests\n" +
+		"When the subscription is decoded\nThen every answer is correct\n"
+	inUTF16 := func(bom unicode.BOMPolicy) string {
+		encoded, _ := unicode.UTF16(unicode.LittleEndian, bom).NewEncoder().String(feature)
+		return encoded
 	}
 
-	c, err := load("\xdcbung")
-	if err != nil || c.Levels[0].Title != "Übung" || c.Levels[0].Rules[0].Name != "Übung" {
-		t.Errorf("Windows-1252: got %+v, %v", c, err)
-	}
-	if _, err := load("\x89\xdb\x91\xe8"); err == nil || !strings.Contains(err.Error(), "save it as UTF-8") {
-		t.Errorf("Shift-JIS: got %v", err)
+	for file, want := range map[string]string{
+		inUTF16(unicode.UseBOM):                  "Übung",
+		"# \xdcbung\n" + feature:                 "Übung",
+		inUTF16(unicode.IgnoreBOM):               "a.feature:1: this line is not in UTF-8",
+		strings.Replace(feature, "Ü", "\xdc", 1): "a.feature:2: this line is not in UTF-8",
+	} {
+		dir := gradertest.Tree{"features/1/a.feature": file}.Write(t, t.TempDir())
+		c, err := Load(Sources{Features: filepath.Join(dir, "features")}, nil)
+
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = c.Levels[0].Rules[0].Name
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("%q: got %s", file, got)
+		}
 	}
 }

@@ -113,14 +113,14 @@ func (s Sources) Root(c *Course) (string, error) {
 	}
 
 	root := filepath.Dir(solution.dir)
-	if isSameFolder(root, ".") {
+	if isSameFile(root, ".") {
 		return ".", nil
 	}
 	return root, nil
 }
 
-func isSameFolder(a, b string) bool {
-	first, _ := os.Stat(a) // A folder that does not exist is the same as no other.
+func isSameFile(a, b string) bool {
+	first, _ := os.Stat(a) // A file that does not exist is the same as no other.
 	second, _ := os.Stat(b)
 	return os.SameFile(first, second)
 }

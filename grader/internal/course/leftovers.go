@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"muster/grader/internal/text"
 )
 
 // A student without Git updates the handout by unpacking a new one over it, which deletes nothing. A rule
@@ -41,12 +43,22 @@ func leftoversIn(dir string) map[string]bool {
 		return nil
 	}
 
+	// On macOS and Windows, a folder that is renamed only in its capitals keeps its old name.
+	spelling := map[string]string{}
+	for name := range current {
+		spelling[text.Fold(name)] = name
+	}
+	isCurrent := func(name string) bool {
+		other, ok := spelling[text.Fold(name)]
+		return current[name] != "" || ok && isSameFile(filepath.Join(handout, name), filepath.Join(handout, other))
+	}
+
 	leftovers := map[string]bool{}
 	lists, _ := fs.Glob(os.DirFS(handout), ListsFolder+"/*.txt") // Glob fails only on a malformed pattern.
 	for _, list := range lists {
 		earlier, _ := ReadList(filepath.Join(handout, list)) // A list that cannot be read is empty.
 		for name := range earlier {
-			if inFolder, ok := strings.CutPrefix(name, folder+"/"); ok && current[name] == "" {
+			if inFolder, ok := strings.CutPrefix(name, folder+"/"); ok && !isCurrent(name) {
 				leftovers[inFolder] = true
 			}
 		}

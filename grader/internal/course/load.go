@@ -1,6 +1,7 @@
 package course
 
 import (
+	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/systemfile"
@@ -96,7 +98,7 @@ func Load(from Sources, builtIn []string) (*Course, error) {
 func checkOnlyCourse(c *Course, builtIn []string) error {
 	besideBin := Sources{Untrusted: true}
 	own, err := besideBin.find(featuresFolder, "")
-	if err != nil || isSameFolder(own.dir, c.Features) {
+	if err != nil || isSameFile(own.dir, c.Features) {
 		return nil
 	}
 	if other, err := Load(besideBin, builtIn); err == nil && other.Sum == c.Sum {
@@ -143,7 +145,7 @@ func (l *loader) readFiles() error {
 	}
 
 	for _, name := range names {
-		text, err := fs.ReadFile(l.features, name)
+		content, err := fs.ReadFile(l.features, name)
 		if err != nil {
 			return err
 		}
@@ -151,37 +153,71 @@ func (l *loader) readFiles() error {
 		shown := path.Join(l.features.name, name)
 		folder, rest, isInFolder := strings.Cut(name, "/")
 		switch {
+		case (rest == levelFile || path.Ext(name) == ".feature") && !l.checkEncoding(shown, content):
 		case rest == levelFile:
-			l.checkHiddenLevel(shown, text)
-			l.describeLevel(levelOf(folder), shown, []byte(scenario.PlainText(text)))
+			l.checkHiddenLevel(shown, content)
+			l.describeLevel(levelOf(folder), shown, text.Decode(content))
 		case path.Ext(name) != ".feature":
-			if isMisnamedRule(name, scenario.PlainText(text)) {
+			if isMisnamedRule(name, scenario.PlainText(content)) {
 				l.reject(shown, 1, "this file has a Feature, but its name does not end in .feature",
 					"save it as plain text under such a name, or move it out of this folder")
 			}
 		case !isInFolder:
 			l.reject(shown, 1, "this file is in no level", "move it into the folder of a level, such as 2-range")
 		default:
-			l.addRule(levelOf(folder), name, text)
+			l.addRule(levelOf(folder), name, withValidComments(content))
 		}
 	}
 	return nil
 }
 
+// checkEncoding adds a diagnostic unless a file is in UTF-8, or in UTF-16 with a byte order mark, and reports
+// whether it is. Nothing tells one code page from another, and students would read the wrong letters. They do
+// not read the comments of a feature file in a report, so those may be in any.
+func (l *loader) checkEncoding(file string, content []byte) bool {
+	if text.IsUTF16(content) {
+		return true
+	}
+
+	for i, line := range bytes.Split(content, []byte("\n")) {
+		isComment := path.Base(file) != levelFile && bytes.HasPrefix(bytes.TrimSpace(line), []byte("#"))
+		if !isComment && !utf8.Valid(line) || bytes.IndexByte(line, 0) >= 0 {
+			l.reject(file, i+1, "this line is not in UTF-8", "save the file with the encoding UTF-8")
+			return false
+		}
+	}
+	return true
+}
+
+// withValidComments drops from a file that has passed checkEncoding the bytes that are not UTF-8. They would
+// make text.Decode take the whole file for Windows-1252.
+func withValidComments(content []byte) []byte {
+	if text.IsUTF16(content) {
+		return content
+	}
+	return bytes.ToValidUTF8(content, nil)
+}
+
 // isMisnamedRule reports whether a file without the extension .feature is meant as a rule. A page of
 // Markdown may quote one, so it counts only if it begins like one.
 func isMisnamedRule(name, source string) bool {
-	if mentions(path.Base(name), ".feature.") {
+	if savedAsDocument.MatchString(name) {
 		return true
 	}
 	if path.Ext(name) == ".md" {
-		return beginsWithPoints.MatchString(source)
+		return beginsAsRule.MatchString(source)
 	}
-	return scenario.HasFeature(source) || beginsWithPoints.MatchString(source)
+	return scenario.HasFeature(source) || beginsAsRule.MatchString(source)
 }
 
-// beginsWithPoints matches a text in which only comments and tags come before the tag for the points.
-var beginsWithPoints = regexp.MustCompile(`\A(\s*(#.*\n|@\S+))*\s*` + pointsTag + ":")
+var (
+	// savedAsDocument matches the name that a word processor gives a feature file.
+	savedAsDocument = regexp.MustCompile(`(?i)\.feature\.(rtf|docx?|odt|pages)$`)
+
+	// beginsAsRule matches a text in which only comments and tags come before the Feature, or before a line
+	// of tags with the points.
+	beginsAsRule = regexp.MustCompile(`\A(\s*(#.*\n|@\S+))*\s*(Feature:|` + pointsTag + `:\d+( +@\S+)* *\n)`)
+)
 
 // listFiles returns the files in dir and below it, sorted by the numbers in front of their names. It
 // follows links, and leaves out the lock and backup files of editors, and the files that a system adds.

@@ -71,10 +71,10 @@ func (l *loader) checkTags(feature scenario.Feature) {
 
 // In other test tools, tags such as these keep a test secret, or keep it from running.
 var (
-	secretTag = regexp.MustCompile(`(?i)^@((top-?)?secret|private|confidential|internal|invisible|hide|` +
-		`(instructor|teacher|staff)s?[-_]?only)($|[-_:=(])`)
+	secretTag = regexp.MustCompile(`(?i)^@((top-?)?secret([-_].*)?|private|confidential|internal|invisible|hide|` +
+		`(instructor|teacher|staff)s?[-_]?only)($|[:=(]|[-_]?\d)`)
 	skipTag = regexp.MustCompile(`(?i)^@(ignored?|skip(ped)?|disabled?|excluded?|wip|draft|pending|todo|xfail)` +
-		`($|[:=(])`)
+		`($|[:=(]|[-_]?\d)`)
 )
 
 // checkFalsePromises adds a diagnostic for each tag that promises what Muster does not do.

@@ -36,7 +36,7 @@ func score(levels []*levelResult) report.Scorecard {
 		switch {
 		case scored.IsFull():
 			scored.State = report.Done
-		case level.isBegun():
+		case level.isBegun(), level.isBegunUnseen(levels):
 			scored.State = report.Begun
 		default:
 			scored.State = report.Untouched

@@ -21,12 +21,22 @@ func (l *levelResult) isBegun() bool {
 	for rule := range visible([]*levelResult{l}) {
 		tests = append(tests, rule.tests...)
 	}
-	if tests == nil {
-		return !l.ignored && slices.ContainsFunc(l.rules, (*ruleResult).hasRun)
-	}
 
 	hasRun := slices.ContainsFunc(tests, func(t *testResult) bool { return len(t.answers) > 0 })
 	return hasRun && !l.ignored && !showsPlaceholder(tests)
+}
+
+// isBegunUnseen is isBegun for a level that has only hidden rules. Such a level is begun if it has run, unless
+// the visible rules of the other levels show only the starter's placeholder.
+func (l *levelResult) isBegunUnseen(levels []*levelResult) bool {
+	var tests []*testResult
+	for rule, level := range visible(levels) {
+		if level == l {
+			return false
+		}
+		tests = append(tests, rule.tests...)
+	}
+	return !l.ignored && slices.ContainsFunc(l.rules, (*ruleResult).hasRun) && !showsPlaceholder(tests)
 }
 
 // showsPlaceholder reports whether the program has never returned a subscription or an assignment in the

@@ -76,7 +76,7 @@ func (h Handout) Check() error {
 	}
 
 	if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err == nil {
-		return h.checkNoPrograms()
+		return h.checkNoWork()
 	}
 	// The error can be ignored: Dir may not exist yet, and any other trouble makes writing fail later.
 	entries, _ := readDir(h.Dir)
@@ -96,7 +96,7 @@ func (h Handout) LastURL() string {
 	return ""
 }
 
-// LastSystems returns the systems for which the handout in Dir was built, or nil.
+// LastSystems returns the systems for which the handout in Dir was built, or else AllSystems.
 func (h Handout) LastSystems() []string {
 	archives, _ := os.ReadFile(filepath.Join(h.Dir, checksumFile)) // A new handout has none.
 
@@ -105,6 +105,9 @@ func (h Handout) LastSystems() []string {
 		if strings.Contains(string(archives), "-"+system+".tar.gz") {
 			systems = append(systems, system)
 		}
+	}
+	if systems == nil {
+		return AllSystems
 	}
 	return systems
 }
@@ -140,6 +143,10 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 		origins[strings.TrimPrefix(name, ownFiles+"/")] = name
 	}
 	for _, name := range starter {
+		if path.Ext(name) == ".go" && path.Dir(name) != "starter" && !strings.Contains(name, "/.") {
+			return nil, fmt.Errorf("students would not get %s, since a starter has no packages: "+
+				"move its code to the top of starter, or out of that folder", name)
+		}
 		if isHandedOut(name) {
 			origins[name] = name
 		}
@@ -158,11 +165,10 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 }
 
 // isHandedOut reports whether students get a file of the folder starter. The Go starter itself, at the top of
-// that folder, comes from "grader new". A package below it is a helper that the instructor has written.
+// that folder, comes from "grader new".
 func isHandedOut(name string) bool {
-	isHelper := path.Ext(name) == ".go" && path.Dir(name) != "starter"
 	isExercise := slices.Contains(exerciseTypes, path.Ext(name)) && path.Base(name) != submission.ExamplesFile
-	return (isHelper || isExercise) && !strings.Contains(name, "/.")
+	return isExercise && !strings.Contains(name, "/.")
 }
 
 // publicFiles returns the files that the visible rules need. Copying whole folders and omitting only

@@ -117,7 +117,7 @@ func TestNewBuild(t *testing.T) {
 		}
 
 		got, err := listFiles(os.DirFS(around), ".")
-		got = slices.DeleteFunc(got, func(name string) bool { return !isPrograms(name) })
+		got = slices.DeleteFunc(got, func(name string) bool { return !isGraderArchive(name) })
 		if diff := cmp.Diff(want, got); diff != "" || err != nil {
 			t.Errorf("URL %q: %v (-want +got):\n%s", url, err, diff)
 		}

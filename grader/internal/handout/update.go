@@ -5,11 +5,11 @@ import (
 	"compress/gzip"
 	"crypto/sha256"
 	"fmt"
-	"io/fs"
 	"maps"
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -19,9 +19,6 @@ import (
 
 // A handout lists its files with their checksums, in course.CurrentList. An update replaces or deletes only
 // the files that still have their checksum, so it cannot destroy what a person has written there.
-
-// courseFolders are the folders in which a file of a person's would change the students' course.
-var courseFolders = []string{"features", "golden"}
 
 // Written says what WriteRepository has done besides writing the files.
 type Written struct {
@@ -117,22 +114,16 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 			"move that file, and repeat the command", h.Archive())
 	}
 
-	listed, err := course.ReadList(filepath.Join(h.Dir, course.CurrentList))
-	hasList := err == nil
+	listed, listErr := course.ReadList(filepath.Join(h.Dir, course.CurrentList))
 	present, err := h.presentFiles()
 	if err != nil {
 		return p, err
 	}
 
-	var personal []string
 	for _, name := range present {
-		top, _, _ := strings.Cut(name, "/")
 		next, isWritten := files[name]
-
-		// Before there were lists, an update replaced the folder of the programs as a whole.
-		isManaged := listed[name] != "" || slices.Contains(courseFolders, top) || top == course.ListsFolder ||
-			!hasList && top == programsFolder
-		if !isWritten && !isManaged {
+		isEarlierPage := listErr != nil && strings.HasPrefix(name, "starter/") && isHandedOut(name)
+		if !isWritten && listed[name] == "" && !isInOwnFolder(name) && !isEarlierPage {
 			continue
 		}
 		if !isWritten {
@@ -140,27 +131,48 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 		}
 
 		content, err := os.ReadFile(filepath.Join(h.Dir, name))
-		switch sum := checksum(content); {
-		case err != nil:
+		if err != nil {
 			return p, err
-		case sum == listed[name], isWritten && sum == checksum(next):
-		case name == settingsFile, top == course.ListsFolder: // The instructor may delete the line with the URL.
-		case hasList:
-			personal = append(personal, name)
-		case top != programsFolder:
+		}
+		sum := checksum(content)
+		isKnown := sum == listed[name] || isWritten && sum == checksum(next)
+		if !isKnown && !isGenerated(name, content) {
 			p.doubtful[name] = content
 		}
 	}
 
-	if personal != nil {
+	// Without a list, every file that changes is in doubt, so the update goes on and keeps a copy.
+	if listErr == nil && len(p.doubtful) > 0 {
 		return p, fmt.Errorf("these files in %s are not as Muster wrote them, so an update would lose them:\n\n%s\n"+
 			"Nothing was changed. Make your changes in Muster's folder instead: the README is in %s. "+
-			"Then move these files out of the handout, and repeat the command", h.Dir, listNames(personal), ownFiles)
+			"Then move these files out of the handout, and repeat the command",
+			h.Dir, listNames(slices.Sorted(maps.Keys(p.doubtful))), ownFiles)
 	}
 	return p, nil
 }
 
-// presentFiles returns the files in Dir, except for byproducts and those of the toolEntries.
+// isInOwnFolder reports whether a file lies where only Muster's files may. One of a person's in the course's
+// folders would change the students' course.
+func isInOwnFolder(name string) bool {
+	top, _, _ := strings.Cut(name, "/")
+	return top == "features" || top == "golden" || top == course.ListsFolder ||
+		top == programsFolder && isGraderArchive(name)
+}
+
+var (
+	listName = regexp.MustCompile(`^` + regexp.QuoteMeta(course.ListsFolder) + `/(files|[0-9a-f]+)\.txt$`)
+
+	// plainSettings matches a settingsFile, even if the instructor has deleted its line with the URL.
+	plainSettings = regexp.MustCompile(`\A((# Where the Makefile|FROM =|BUILD =).*\s*)*\z`)
+)
+
+// isGenerated reports whether a file has nothing that a person could have written, whatever its checksum is.
+func isGenerated(name string, content []byte) bool {
+	return listName.MatchString(name) || isGraderArchive(name) || name == settingsFile && plainSettings.Match(content)
+}
+
+// presentFiles returns the files in Dir, except for byproducts and those of the toolEntries. It returns an
+// error for a link to a folder, through which an update would change files elsewhere.
 func (h Handout) presentFiles() ([]string, error) {
 	entries, _ := readDir(h.Dir) // A new handout has no folder yet.
 
@@ -169,11 +181,21 @@ func (h Handout) presentFiles() ([]string, error) {
 		if slices.Contains(toolEntries, entry.Name()) {
 			continue
 		}
-		found, err := listFiles(os.DirFS(h.Dir), entry.Name())
-		if err != nil && entry.Type() != fs.ModeSymlink {
-			return nil, err
+
+		found := []string{entry.Name()}
+		if entry.IsDir() {
+			var err error
+			if found, err = listFiles(os.DirFS(h.Dir), entry.Name()); err != nil {
+				return nil, err
+			}
 		}
 		names = append(names, found...)
+	}
+
+	for _, name := range names {
+		if info, err := os.Stat(filepath.Join(h.Dir, name)); err == nil && info.IsDir() {
+			return nil, fmt.Errorf("%s is a link to a folder: remove it from the handout", filepath.Join(h.Dir, name))
+		}
 	}
 	return names, nil
 }

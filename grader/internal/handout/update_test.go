@@ -43,7 +43,7 @@ func unpack(t *testing.T, archive string) tree {
 func TestUpdateDestroysNothing(t *testing.T) {
 	for _, name := range []string{
 		"handout/README.md", "handout/features/1/a.feature", "handout/features/1/mine.feature",
-		"handout/golden/mine.bin", "handout.tar.gz",
+		"handout/golden/mine.bin", "handout/programs.mk", "handout/.handout/notes.txt", "handout.tar.gz",
 	} {
 		h := newHandout(t)
 		write(t, h, rule("features/1/a.feature"))
@@ -130,7 +130,7 @@ func goStarter() tree {
 // Students work in the starter of such a handout, so Git must not see it change.
 func TestHandoutWithoutAList(t *testing.T) {
 	h := newHandout(t)
-	edited := tree{"README.md": "It is due on Monday.", "features/1/mine.feature": "added"}
+	edited := tree{"README.md": "It is due on Monday.", "features/1/mine.feature": "added", "starter/old.md": ""}
 	tree{settingsFile: "BUILD = 1\n", "programs/muster-1-linux-amd64.tar.gz": "old"}.Write(t, edited.Write(t, h.Dir))
 	goStarter().Write(t, h.Dir)
 
@@ -149,6 +149,17 @@ func TestHandoutWithoutAList(t *testing.T) {
 	backups, _ := filepath.Glob(h.Dir + "-earlier-*")
 	if len(backups) != 1 || !cmp.Equal(edited, unpack(t, backups[0])) {
 		t.Errorf("the backups are %q", backups)
+	}
+}
+
+func TestUpdateFollowsNoLink(t *testing.T) {
+	h := newHandout(t)
+	tree{settingsFile: ""}.Write(t, h.Dir)
+	if err := os.Symlink(filepath.Join(h.Source, "features"), filepath.Join(h.Dir, "features")); err != nil {
+		t.Skip(err)
+	}
+	if err := h.Check(); err == nil || !strings.Contains(err.Error(), "is a link") {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -12,22 +12,18 @@ import (
 	"muster/grader/internal/student/submission"
 )
 
-// checkNoPrograms returns an error if a program or an upload lies in Dir, where Git would publish it. An
-// untouched Go starter in the folder starter may stay. Handouts without a list have it, and deleting it would
-// conflict with the work of their students.
-func (h Handout) checkNoPrograms() error {
+// checkNoWork returns an error if a program or an upload lies in Dir, where Git would publish it.
+func (h Handout) checkNoWork() error {
 	present, err := h.presentFiles()
 	if err != nil {
 		return err
 	}
 	listed, _ := course.ReadList(filepath.Join(h.Dir, course.CurrentList))
-	starter, err := submission.Read(filepath.Join(h.Dir, "starter"))
-	hasUntouchedStarter := err == nil && starter.IsUntouched()
 
 	var programs []string
 	for _, name := range present {
-		isStarter := hasUntouchedStarter && path.Dir(name) == "starter" && starter.Files[path.Base(name)] != nil
-		if listed[name] == "" && !isStarter && !isPrograms(name) && isWork(filepath.Join(h.Dir, name)) {
+		isMusters := listed[name] != "" || isGraderArchive(name) || h.isEarlierStarter(name)
+		if !isMusters && isWork(filepath.Join(h.Dir, name)) {
 			programs = append(programs, name)
 		}
 	}
@@ -38,8 +34,18 @@ func (h Handout) checkNoPrograms() error {
 		"Nothing was changed. Move them out of the handout, and repeat the command", h.Dir, listNames(programs))
 }
 
-// isPrograms reports whether a file is named like an archive of the grader and the lab.
-func isPrograms(name string) bool {
+// isEarlierStarter reports whether a file is a part of the unfinished Go starter that a handout without a
+// list has had. Its students work in those files, so deleting them would conflict with their work.
+func (h Handout) isEarlierStarter(name string) bool {
+	if path.Dir(name) != "starter" || path.Ext(name) != ".go" {
+		return false
+	}
+	content, err := os.ReadFile(filepath.Join(h.Dir, name))
+	return err == nil && !submission.Go.HasFinishedFunction(content)
+}
+
+// isGraderArchive reports whether a file is named like an archive of the grader and the lab.
+func isGraderArchive(name string) bool {
 	matches, _ := path.Match("muster-*.tar.gz", path.Base(name))
 	return matches
 }

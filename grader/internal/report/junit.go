@@ -83,6 +83,9 @@ var (
 
 func junitVerdict(r *Report) junitCase {
 	c := junitCase{Name: "The program builds, and every answer is correct", Class: wholeProgram}
+	if r.Verdict == Pass && r.FailsHiddenRule() {
+		c.Name = "The program builds, and earns all points"
+	}
 	if r.Verdict == Pass {
 		return c
 	}

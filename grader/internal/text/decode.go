@@ -26,6 +26,11 @@ func Decode(content []byte) []byte {
 	return decoded
 }
 
+// IsUTF16 reports whether a file begins with a byte order mark of UTF-16.
+func IsUTF16(content []byte) bool {
+	return bytes.HasPrefix(content, []byte("\xff\xfe")) || bytes.HasPrefix(content, []byte("\xfe\xff"))
+}
+
 // garbled matches what Windows-1252 makes of a word in another script. No Western word has such a run.
 var garbled = regexp.MustCompile(`[^\x00-\x7f]{4}`)
 
@@ -33,8 +38,7 @@ var garbled = regexp.MustCompile(`[^\x00-\x7f]{4}`)
 // that has no byte order mark.
 func IsMisread(content []byte) bool {
 	decoded := Decode(content)
-	isUTF16 := bytes.HasPrefix(content, []byte("\xff\xfe")) || bytes.HasPrefix(content, []byte("\xfe\xff"))
-	return bytes.IndexByte(decoded, 0) >= 0 || !isUTF16 && !utf8.Valid(content) && garbled.Match(decoded)
+	return bytes.IndexByte(decoded, 0) >= 0 || !IsUTF16(content) && !utf8.Valid(content) && garbled.Match(decoded)
 }
 
 // Fold returns the form in which names and ids are compared. It ignores letter case, and whether an

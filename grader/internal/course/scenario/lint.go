@@ -40,18 +40,13 @@ const (
 	useStraightQuotes = `write straight ones: "`
 )
 
-// checkRowEnds finds the rows of tables that lack their last |. Gherkin would drop their last cell.
-func (p *parser) checkRowEnds() {
-	isInText := false
-	for i, line := range p.source {
-		line = strings.TrimSpace(line)
-		if strings.HasPrefix(line, `"""`) || strings.HasPrefix(line, "```") {
-			isInText = !isInText
-		}
-
+// checkRowEnds finds the rows of a table that lack their last |. Gherkin drops their last cell.
+func (p *parser) checkRowEnds(rows ...*messages.TableRow) {
+	for _, row := range rows {
+		line := p.source[row.Location.Line-1]
 		rest := strings.TrimSpace(line[strings.LastIndex(line, "|")+1:])
-		if !isInText && strings.HasPrefix(line, "|") && rest != "" && !strings.HasPrefix(rest, "#") {
-			p.reject(i+1, "this row of a table does not end with |", "add the missing |")
+		if rest != "" && !strings.HasPrefix(rest, "#") {
+			p.reject(int(row.Location.Line), "this row of a table does not end with |", "add the missing |")
 		}
 	}
 }
@@ -111,6 +106,7 @@ func (p *parser) lintExamples(s *messages.Scenario, examples *messages.Examples,
 	p.recordTags(examples.Tags)
 	p.recordProse(examples.Location, examples.Name, examples.Description)
 	p.rowCounts[int(s.Location.Line)] += len(examples.TableBody)
+	p.checkRowEnds(examples.TableBody...)
 	if len(examples.TableBody) == 0 {
 		const problem = "these Examples have no rows, so nothing would run"
 		p.reject(int(examples.Location.Line), problem, "add a row, or delete them;\n"+headingAdvice)
@@ -155,6 +151,9 @@ func (p *parser) recordTags(tags []*messages.Tag) {
 func (p *parser) recordLines(steps []*messages.Step) {
 	for _, s := range steps {
 		p.lines[s.Id] = int(s.Location.Line)
+		if s.DataTable != nil {
+			p.checkRowEnds(s.DataTable.Rows...)
+		}
 		if s.DocString != nil {
 			p.stringLines[s.Id] = int(s.DocString.Location.Line)
 		}

@@ -105,22 +105,14 @@ func (p *parser) parse(content []byte) {
 		return
 	}
 
-	if text.IsMisread(content) {
-		p.reject(0, "this file is in an encoding that Muster cannot read", "save it as UTF-8")
-		return
-	}
-
 	source := PlainText(content)
-	p.source = strings.Split(source, "\n")
-	if p.checkRowEnds(); len(p.diagnostics) > 0 {
-		return
-	}
 	document, err := parseGherkin(source)
 	if err != nil {
 		p.addSyntaxError(err)
 		return
 	}
 
+	p.source = strings.Split(source, "\n")
 	if document.Feature != nil {
 		p.lint(document.Feature)
 	}

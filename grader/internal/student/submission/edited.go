@@ -69,15 +69,31 @@ func (l Language) checkNoSolvedCopy(root, dir string) error {
 
 		for _, op := range group.Ops {
 			function, file := l.Function(op)
-			isSolved := l.defines(content, function) && !l.hasPlaceholder(content, op) ||
-				strings.Contains(solutionSums, l.solutionLine(op, content))
-			if _, err := fs.Stat(folder, file); isSolved && name != file && err == nil {
+			if _, err := fs.Stat(folder, file); l.finishes(content, op) && name != file && err == nil {
 				return fmt.Errorf("%s has a finished %s, and students would get it: move it out of that folder",
 					path.Join(dir, name), function)
 			}
 		}
 		return nil
 	})
+}
+
+// finishes reports whether source code has the function for op without its placeholder, or is the solution's
+// file with other names.
+func (l Language) finishes(content []byte, op group.Op) bool {
+	function, _ := l.Function(op)
+	return l.defines(content, function) && !l.hasPlaceholder(content, op) ||
+		strings.Contains(solutionSums, l.solutionLine(op, content))
+}
+
+// HasFinishedFunction reports whether source code has finished one of the exercise's functions.
+func (l Language) HasFinishedFunction(content []byte) bool {
+	for op := range languages[l].functions {
+		if l.finishes(content, op) {
+			return true
+		}
+	}
+	return false
 }
 
 // DefinesExercise reports whether a text defines one of the exercise's functions, in any of the languages.

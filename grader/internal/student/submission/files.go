@@ -150,18 +150,13 @@ func tooMuchSource(format string, limit int) error {
 // It leaves binary files as they are.
 func normalize(content []byte) []byte {
 	decoded := content
-	if hasByteOrderMark(content) {
+	if text.IsUTF16(content) || bytes.HasPrefix(content, []byte("\ufeff")) {
 		decoded = text.Decode(content)
 	}
 	if isBinary(decoded) {
 		return content
 	}
 	return bytes.ReplaceAll(decoded, []byte("\r\n"), []byte("\n"))
-}
-
-func hasByteOrderMark(content []byte) bool {
-	beginsWith := func(mark string) bool { return bytes.HasPrefix(content, []byte(mark)) }
-	return beginsWith("\ufeff") || beginsWith("\xff\xfe") || beginsWith("\xfe\xff")
 }
 
 // toUTF8 converts source code from Windows-1252 to UTF-8, which compilers need. It leaves valid

@@ -23,5 +23,8 @@ jobs:
         run: |
           sh .install-runtimes.sh "$RUNNER_TOOL_CACHE/runtimes"
           echo "$RUNNER_TOOL_CACHE/runtimes/bin" >> "$GITHUB_PATH"
-      # This grades the best starter folder. For a program with files elsewhere, add SUBMISSION=.
+      # This grades the best starter folder. For a program with files elsewhere, set the
+      # repository's variable SUBMISSION to a dot.
       - run: make grade ARGS=--best
+        env:
+          SUBMISSION: ${{ vars.SUBMISSION }}
