@@ -31,7 +31,8 @@ func (h Handout) checkNoWork() error {
 		return nil
 	}
 	return fmt.Errorf("these files in %s are a program or an upload, and students would get them:\n\n%s\n"+
-		"Nothing was changed. Move them out of the handout, and repeat the command", h.Dir, listNames(programs))
+		"Nothing was changed. Move them out of the handout, and repeat the command. If students already work in such "+
+		"a file, put its unfinished version back, as with git restore", h.Dir, listNames(programs))
 }
 
 // isEarlierStarter reports whether a file is a part of the unfinished Go starter that a handout without a

@@ -47,7 +47,8 @@ func CheckStarters(root string) error {
 		for _, op := range group.Ops {
 			_, name := l.Function(op)
 			if source, ok := files[name]; ok && !l.hasPlaceholder(source, op) {
-				errs = append(errs, fmt.Errorf(format, dir, name, l.placeholder(op), "an unwritten function"))
+				errs = append(errs, fmt.Errorf(format+". If somebody has done the exercise there, put the unfinished file back",
+					dir, name, l.placeholder(op), "an unwritten function"))
 			}
 		}
 	}
@@ -59,14 +60,21 @@ func CheckStarters(root string) error {
 func (l Language) checkNoSolvedCopy(root, dir string) error {
 	folder := os.DirFS(filepath.Join(root, dir))
 	return fs.WalkDir(folder, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || !l.hasExtension(name) || isHidden(name) || IsByproduct(entry.Name()) {
+		if err != nil || entry.IsDir() || isHidden(name) || IsByproduct(entry.Name()) {
 			return nil // A course may lack the source of the starters that are built in.
+		}
+		isPage := path.Ext(name) == ".md"
+		if !isPage && !l.hasExtension(name) {
+			return nil
 		}
 		content, err := fs.ReadFile(folder, name)
 		if err != nil {
 			return err
 		}
 
+		if isPage {
+			return checkNoSolutionQuoted(path.Join(dir, name), content)
+		}
 		for _, op := range group.Ops {
 			function, file := l.Function(op)
 			if _, err := fs.Stat(folder, file); l.finishes(content, op) && name != file && err == nil {
@@ -76,6 +84,21 @@ func (l Language) checkNoSolvedCopy(root, dir string) error {
 		}
 		return nil
 	})
+}
+
+// checkNoSolutionQuoted returns an error if a block of code in a page of Markdown is a file of a solution.
+func checkNoSolutionQuoted(name string, page []byte) error {
+	for part := range bytes.SplitSeq(page, []byte("```")) {
+		_, code, _ := bytes.Cut(part, []byte("\n"))
+		for l := range Other {
+			for op := range languages[l].functions {
+				if strings.Contains(solutionSums, l.solutionLine(op, code)) {
+					return fmt.Errorf("%s quotes the solution, and students would get it: move it out of that folder", name)
+				}
+			}
+		}
+	}
+	return nil
 }
 
 // finishes reports whether source code has the function for op without its placeholder, or is the solution's
