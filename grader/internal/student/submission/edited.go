@@ -47,8 +47,8 @@ func CheckStarters(root string) error {
 		for _, op := range group.Ops {
 			_, name := l.Function(op)
 			if source, ok := files[name]; ok && !l.hasPlaceholder(source, op) {
-				errs = append(errs, fmt.Errorf(format+". If somebody has done the exercise there, put the unfinished file back",
-					dir, name, l.placeholder(op), "an unwritten function"))
+				const orRestore = ". If somebody has done the exercise there, put the unfinished file back"
+				errs = append(errs, fmt.Errorf(format+orRestore, dir, name, l.placeholder(op), "an unwritten function"))
 			}
 		}
 	}
@@ -93,7 +93,7 @@ func checkNoSolutionQuoted(name string, page []byte) error {
 		for l := range Other {
 			for op := range languages[l].functions {
 				if strings.Contains(solutionSums, l.solutionLine(op, code)) {
-					return fmt.Errorf("%s quotes the solution, and students would get it: move it out of that folder", name)
+					return fmt.Errorf("%s quotes the solution, and students would get it: move it elsewhere", name)
 				}
 			}
 		}
