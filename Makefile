@@ -9,6 +9,8 @@ Instructors (grader/docs/instructors.md)
 Everybody (grader/README.md lists the targets for contributors)
   make demo       grade a short program that has three mistakes
   make test       test Muster itself
+  make install    install muster and muster-lab: PREFIX=~/.local
+  make dist       pack these two for each system: OUT=../dist
 
 Pass flags with ARGS, for example: make grade ARGS=--help
 endef
@@ -41,16 +43,34 @@ demo: build
 .PHONY: check golden handout class
 
 check: build
-	@"$(grader)" check $(ARGS)
+	@"$(grader)" check --make $(ARGS)
 
 golden:
 	go test ./golden -update
 
 handout: build
-	@"$(grader)" handout --systems "$(SYSTEMS)" --url "$(URL)" $(ARGS) $(call quoted,OUT)
+	@"$(grader)" handout --make --systems "$(SYSTEMS)" --url "$(URL)" $(ARGS) $(call quoted,OUT)
 
 class: build
-	@"$(grader)" class $(ARGS) $(call quoted,SUBMISSIONS)
+	@"$(grader)" class --make $(ARGS) $(call quoted,SUBMISSIONS)
+
+# Installing
+
+.PHONY: install uninstall dist
+
+# The grader expands the ~, also on a system without $HOME.
+PREFIX ?= ~/.local
+export BINDIR ?= $(PREFIX)/bin
+export DESTDIR
+
+install: build
+	@"$(grader)" install --destdir $(call quoted,DESTDIR) $(call quoted,BINDIR)
+
+uninstall: build
+	@"$(grader)" install --remove --destdir $(call quoted,DESTDIR) $(call quoted,BINDIR)
+
+dist: build
+	@"$(grader)" dist --systems "$(SYSTEMS)" $(call quoted,OUT)
 
 # Contributors
 

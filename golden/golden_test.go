@@ -5,6 +5,7 @@ package golden
 
 import (
 	"encoding/json"
+	"errors"
 	"flag"
 	"io/fs"
 	"os"
@@ -61,10 +62,12 @@ func TestMessages(t *testing.T) {
 	}
 }
 
-// isSameMessage reports whether two .golden files say the same, however an editor has formatted them.
-func isSameMessage(a, b []byte) bool {
-	var first, second message
-	return json.Unmarshal(a, &first) == nil && json.Unmarshal(b, &second) == nil && reflect.DeepEqual(first, second)
+// isSameMessage reports whether a .golden file agrees with the decoded message, however an editor has formatted
+// it. The file may leave out fields, as one from the grader's command golden does.
+func isSameMessage(decoded, file []byte) bool {
+	var want, got message
+	err := errors.Join(json.Unmarshal(decoded, &want), json.Unmarshal(decoded, &got), json.Unmarshal(file, &got))
+	return err == nil && reflect.DeepEqual(want, got)
 }
 
 // message is the content of a .golden file. A field is null if the message does not have it.

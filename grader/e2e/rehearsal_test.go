@@ -24,12 +24,11 @@ import (
 
 // TestRehearsal plays a whole course. $SITE is a web server that publishes the folder
 // handout-programs, $SYSTEM is this system, and $LEFTOVERS is a temporary folder for a grader that is
-// killed, since that can leave a file behind. There are four more commands:
+// killed, since that can leave a file behind. There are three more commands:
 //
 //	absent TEXT PATH...  check that a text is in no file there
 //	await PATTERN        wait until such a file exists
 //	requests DIR FILE   write the published requests of the course in a features folder
-//	remember NAME FILE   set a variable to the text of a file
 func TestRehearsal(t *testing.T) {
 	t.Parallel()
 	leftovers := gradertest.OpenTempDir(t, nil)
@@ -42,7 +41,6 @@ func TestRehearsal(t *testing.T) {
 	params.Cmds["absent"] = checkAbsent
 	params.Cmds["await"] = awaitFile
 	params.Cmds["requests"] = writeRequests
-	params.Cmds["remember"] = rememberFile
 	testscript.Run(t, params)
 }
 
@@ -106,8 +104,4 @@ func writeRequests(ts *testscript.TestScript, _ bool, args []string) {
 		}
 	}
 	ts.Check(os.WriteFile(ts.MkAbs(args[1]), requests, 0o644))
-}
-
-func rememberFile(ts *testscript.TestScript, _ bool, args []string) {
-	ts.Setenv(args[0], strings.TrimSpace(ts.ReadFile(args[1])))
 }

@@ -32,6 +32,7 @@ func runScripts(t *testing.T, dir, course string) { testscript.Run(t, scriptPara
 //	copy FROM TO          copy a folder
 //	edit FILE OLD NEW     replace the first occurrence of a text; \n is a newline
 //	litter DIR            add the files that systems add by themselves, in and below a folder
+//	remember NAME FILE    set a variable to the text of a file
 func scriptParams(t *testing.T, dir, course string) testscript.Params {
 	grader := gradertest.Install(t, course)
 	return testscript.Params{
@@ -39,10 +40,11 @@ func scriptParams(t *testing.T, dir, course string) testscript.Params {
 		Setup:         func(env *testscript.Env) error { return setUpScript(env, grader, course) },
 		UpdateScripts: os.Getenv("GOLDIE_UPDATE") != "",
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"grader": func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, "0", args) },
-			"exits":  func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, args[0], args[2:]) },
-			"copy":   copyFolder,
-			"edit":   gradertest.EditFile,
+			"grader":   func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, "0", args) },
+			"exits":    func(ts *testscript.TestScript, _ bool, args []string) { runGrader(ts, args[0], args[2:]) },
+			"copy":     copyFolder,
+			"edit":     gradertest.EditFile,
+			"remember": rememberFile,
 			"litter": func(ts *testscript.TestScript, _ bool, args []string) {
 				gradertest.Litter(t, ts.MkAbs(args[0]))
 			},
@@ -80,4 +82,8 @@ func runGrader(ts *testscript.TestScript, want string, args []string) {
 
 func copyFolder(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Check(os.CopyFS(ts.MkAbs(args[1]), os.DirFS(ts.MkAbs(args[0]))))
+}
+
+func rememberFile(ts *testscript.TestScript, _ bool, args []string) {
+	ts.Setenv(args[0], strings.TrimSpace(ts.ReadFile(args[1])))
 }

@@ -48,7 +48,7 @@ func TestKilledAndContinued(t *testing.T) {
 
 	alone := readReport(t, dir+"/alone.json")
 	inClass := readReport(t, dir+"/results/submissions/bob.json")
-	alone.Submission, alone.Folder = "bob", "bob"
+	alone.Submission, alone.Folder, alone.Seed = "bob", "bob", nil
 	if diff := cmp.Diff(alone, inClass, cmpopts.IgnoreUnexported(trace.Visit{}, trace.Line{})); diff != "" {
 		t.Errorf("(-alone +in the class):\n%s", diff)
 	}

@@ -21,7 +21,7 @@ func (s Store) Summarize(m Manifest, appeal func(upload string) string) (*summar
 	class := summary.New()
 	class.GradedBy = summary.Grader{Version: m.Version, Course: m.Course, Points: m.Points.total()}
 	class.Skipped = m.Skipped
-	class.Guide = s.wayTo(filepath.Join(course.ProgramFolder(), "..", summary.GuideFile))
+	class.Guide = s.wayToGuide(m)
 	class.Appeal = appeal
 	class.Maximum = s.register.Maximum()
 	class.KeepsGradebook = s.book == nil && s.journal.own[summary.GradebookFile] != ""
@@ -128,4 +128,14 @@ func (s Store) previousSummary() *summary.Class {
 		return nil
 	}
 	return &previous
+}
+
+// wayToGuide returns the link to the guide to scenarios. The guide lies in Muster's source, or beside a course
+// that init has written.
+func (s Store) wayToGuide(m Manifest) string {
+	root := filepath.Dir(m.Flags[FeaturesFlag])
+	if course.IsInBin() {
+		root = filepath.Dir(course.ProgramFolder())
+	}
+	return s.wayTo(filepath.Join(root, summary.GuideFile))
 }

@@ -71,6 +71,9 @@ type Command struct {
 type Streams struct {
 	Out, Err io.Writer
 
+	// Name is how an error names the command, as in "grader watch". It is set by App.Run.
+	Name string
+
 	// Invocation is set by App.Run.
 	Invocation text.Invocation
 }
@@ -148,6 +151,7 @@ func (p App) Run(ctx context.Context, std Streams, args []string) (exitCode int)
 		args = []string{"help"}
 	}
 
+	std.Name = p.title() + " " + args[0]
 	std.Invocation.Grader = p.programCommand("grader")
 	std.Invocation.Lab = p.programCommand("lab")
 
@@ -159,7 +163,7 @@ func (p App) Run(ctx context.Context, std Streams, args []string) (exitCode int)
 		return ExitWrong
 	}
 
-	message := fmt.Sprintf("%s %s: %v", p.Name, args[0], err)
+	message := fmt.Sprintf("%s: %v", std.Name, err)
 	// Wrap only on a terminal: in a log, a single line is easier to search for.
 	if isTerminal(std.Err) {
 		message = wrapError(message)
@@ -200,17 +204,17 @@ func (p App) run(ctx context.Context, std Streams, name string, args []string) e
 
 func (p App) printUsage(w io.Writer) error {
 	s := &text.Screen{}
-	s.Wrap("", p.Name+" "+p.About)
+	s.Wrap("", p.title()+" "+p.About)
 	s.Gap()
 	for _, c := range p.Commands {
 		if !c.IsHidden {
-			s.Wrap(fmt.Sprintf("  %s %-21s ", p.Name, c.Name+" "+c.Args), c.About)
+			s.Wrap(fmt.Sprintf("  %s %-21s ", p.title(), c.Name+" "+c.Args), c.About)
 		}
 	}
 
 	s.Gap()
 	s.Line("Exit codes: 0 passed, 1 failed or does not build, 2 usage or internal error.")
-	s.Wrap("", p.Name+" help COMMAND shows the flags of a command, and --version the version.")
+	s.Wrap("", p.title()+" help COMMAND shows the flags of a command, and --version the version.")
 	return s.Print(w)
 }
 
@@ -226,7 +230,7 @@ func (p App) runCommand(ctx context.Context, std Streams, c Command, line []stri
 	f.BoolVar(&std.Invocation.Make, "make", false, "suggest make commands")
 	_ = f.MarkHidden("make") // Only the Makefile uses it.
 	f.Usage = func() {
-		text.WriteParagraphs(std.Out, strings.TrimSpace(p.Name+" "+c.Name+" "+c.Args)+": "+c.About, "")
+		text.WriteParagraphs(std.Out, strings.TrimSpace(p.title()+" "+c.Name+" "+c.Args)+": "+c.About, "")
 		// pflag prints this suffix after a Boolean flag. Blanks replace it, to keep the alignment.
 		const switchValues = "[=true|false]"
 		blanks := text.Pad("", len(switchValues))

@@ -42,7 +42,7 @@ func (p App) printVersion(w io.Writer) error {
 		version += fmt.Sprintf(", commit %.12s", commit)
 	}
 	fmt.Fprintf(w, "%s %s, build %.12s (%s %s/%s)\n",
-		p.Name, version, build, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+		p.title(), version, build, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 
 	sum, err := p.CourseSum()
 	if err != nil {
@@ -54,6 +54,20 @@ func (p App) printVersion(w io.Writer) error {
 
 // mainPackages are the folders of Muster's two programs.
 var mainPackages = map[string]string{"grader": "./grader", "lab": "./grader/lab"}
+
+// InstalledNames maps each of the two programs to its name once it is installed.
+var InstalledNames = map[string]string{"grader": "muster", "lab": "muster-lab"}
+
+// calledName returns the name by which the user has called this program, without its folder.
+func calledName() string { return strings.TrimSuffix(filepath.Base(os.Args[0]), ".exe") }
+
+// title returns the program's name for its help and its errors.
+func (p App) title() string {
+	if installed := InstalledNames[p.Name]; calledName() == installed {
+		return installed
+	}
+	return p.Name
+}
 
 // self returns what to type to start this program again.
 func (p App) self() string { return p.programCommand(p.Name) }
@@ -69,9 +83,15 @@ func (p App) programCommand(name string) string {
 	}
 
 	if name != p.Name {
+		if p.title() != p.Name {
+			name = InstalledNames[name]
+		}
 		dir, _ := filepath.Split(file)
 		file = dir + name
-		if _, err := exec.LookPath(file); err != nil {
+
+		// Elsewhere on the PATH, a program called lab may be somebody else's.
+		own, _ := exec.LookPath(os.Args[0])
+		if found, err := exec.LookPath(file); err != nil || filepath.Dir(found) != filepath.Dir(own) {
 			return ""
 		}
 	}

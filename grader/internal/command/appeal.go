@@ -59,7 +59,7 @@ func (c *appealCommand) run(ctx context.Context, std cli.Streams, args []string)
 	}
 	printTakenOver(std.Out, c.out, taken)
 
-	loaded, err := c.load(exportPath)
+	loaded, err := c.load(std.Invocation, exportPath)
 	if err != nil {
 		return err
 	}

@@ -5,7 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -46,7 +48,7 @@ type checkCommand struct {
 	jsonFile      string
 	listsMistakes bool
 
-	// root is Muster's root folder.
+	// root is the folder that has the exercise. One that init has written has neither a solution nor a Go starter.
 	root string
 }
 
@@ -61,14 +63,12 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 		return err
 	}
 
-	loaded, err := c.prepare()
+	loaded, err := c.prepare(std.Invocation)
 	if err != nil {
 		return err
 	}
 
-	if c.root, err = c.sources.Root(loaded); err != nil {
-		return err
-	}
+	c.root = c.sources.Root(loaded)
 	if err := cmp.Or(checkLessons(c.root, loaded), course.CheckFixtures(c.sources)); err != nil {
 		return err
 	}
@@ -114,21 +114,17 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	printList(s, "These @mistake tags are not true:", coverage.Untrue)
 
 	s.Gap()
-	c.Mode = grading.Final
-	isSound := len(coverage.Untrue) == 0
-	for _, dir := range []string{"solution", "starter"} {
-		r, err := grading.Grade(ctx, filepath.Join(c.root, dir), grading.Loaded(loaded), c.Settings)
-		if err != nil {
-			return err
-		}
-		isSound = checkProgram(s, r, dir == "solution") && isSound
+	areProgramsSound, err := c.checkPrograms(ctx, s, loaded)
+	if err != nil {
+		return err
 	}
-	if !isSound {
+	if !areProgramsSound || len(coverage.Untrue) > 0 {
 		return errors.New("the course is not sound; fix what is listed above")
 	}
-
-	if err := submission.CheckStarters(c.root); err != nil {
-		return err
+	if c.hasStarter() {
+		if err := submission.CheckStarters(c.root); err != nil {
+			return err
+		}
 	}
 
 	warned := len(warnings)
@@ -140,8 +136,46 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	if warned > 0 {
 		verdict = "The course can be used, with " + text.Count(warned, "warning")
 	}
-	s.Wrap("", s.Bold(verdict+".")+" The solution passes every test, and the starter passes none.")
+	evidence := "Every expected answer is the one that the grader computes."
+	if c.hasSolution() && c.hasStarter() {
+		evidence = "The solution passes every test, and the starter passes none."
+	} else if c.hasSolution() {
+		evidence = "The solution passes every test."
+	}
+	s.Wrap("", s.Bold(verdict+".")+" "+evidence)
 	return nil
+}
+
+func (c *checkCommand) hasSolution() bool {
+	_, err := os.Stat(filepath.Join(c.root, "solution"))
+	return err == nil
+}
+
+func (c *checkCommand) hasStarter() bool {
+	sources, _ := fs.Glob(os.DirFS(c.root), "starter/*.go") // Glob fails only on a malformed pattern.
+	return sources != nil
+}
+
+// checkPrograms grades the solution and the starter, if the course has them, and reports whether both are sound.
+func (c *checkCommand) checkPrograms(ctx context.Context, s *text.Screen, loaded *course.Course) (bool, error) {
+	var dirs []string
+	if c.hasSolution() {
+		dirs = append(dirs, "solution")
+	}
+	if c.hasStarter() {
+		dirs = append(dirs, "starter")
+	}
+
+	c.Mode = grading.Final
+	isSound := true
+	for _, dir := range dirs {
+		r, err := grading.Grade(ctx, filepath.Join(c.root, dir), grading.Loaded(loaded), c.Settings)
+		if err != nil {
+			return false, err
+		}
+		isSound = checkProgram(s, r, dir == "solution") && isSound
+	}
+	return isSound, nil
 }
 
 // checkLessons returns a *scenario.InvalidFiles with a diagnostic for each broken lesson link of a

@@ -69,7 +69,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	if c.takenOver, err = c.takeOver(c.store); err != nil {
 		return err
 	}
-	loaded, err := c.load(args[0])
+	loaded, err := c.load(std.Invocation, args[0])
 	if err != nil {
 		return err
 	}

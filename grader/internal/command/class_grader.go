@@ -79,13 +79,13 @@ func typedFlag(name, value string) string {
 }
 
 // load returns the course with which the given export is graded.
-func (c *classGrader) load(exportPath string) (*course.Course, error) {
+func (c *classGrader) load(in text.Invocation, exportPath string) (*course.Course, error) {
 	if err := c.checkWholeCourse(); err != nil {
 		return nil, err
 	}
 
 	c.Limits.RuntimeDir, c.sources.IsFinal = trustedRuntimeDir(), true
-	loaded, err := c.prepare()
+	loaded, err := c.prepare(in)
 	if err == nil && isWithin(loaded.Features, exportPath) {
 		return nil, fmt.Errorf("the course %s is among the submissions. Go to the folder of your own course, "+
 			"or name it with --%s", loaded.Features, featuresFlag)
@@ -208,9 +208,9 @@ func (c *classGrader) timeout(loaded *course.Course) time.Duration {
 
 // startJob is like start, but first applies the job that a class command has sent to this grade
 // command. job is nil if no class command has started this process.
-func (s *settings) startJob(job *class.Job) (grading.Loader, error) {
+func (s *settings) startJob(in text.Invocation, job *class.Job) (grading.Loader, error) {
 	if job == nil {
-		return s.start()
+		return s.start(in)
 	}
 
 	s.sources.Seed = job.Seed
@@ -219,7 +219,7 @@ func (s *settings) startJob(job *class.Job) (grading.Loader, error) {
 		return nil, err
 	}
 
-	load, err := s.start()
+	load, err := s.start(in)
 	if err == nil {
 		s.Limits.Sandbox.Hide(job.Secrets...)
 	}

@@ -3,15 +3,13 @@ package command
 
 import (
 	"muster/grader/internal/cli"
+	"muster/grader/internal/course"
 	"muster/grader/internal/grading"
 )
 
-// audience is "students" in the grader of a handout, where package handout sets it through the linker.
-var audience string
-
 // forInstructors returns a command that students are not offered.
 func forInstructors(c cli.Command) cli.Command {
-	c.IsHidden = audience == "students"
+	c.IsHidden = course.IsHandoutBuild
 	return c
 }
 
@@ -32,13 +30,17 @@ func App() cli.App {
 			defineNew(),
 			defineExample(),
 			defineSubmit(),
+			forInstructors(defineInit()),
 			forInstructors(defineHandout()),
 			forInstructors(defineClass()),
 			forInstructors(defineMerge()),
 			forInstructors(defineAppeal()),
 			forInstructors(defineCheck()),
+			forInstructors(defineGolden()),
 			defineMistakes(),
 			defineSteps(),
+			defineInstall(),
+			defineDist(),
 		},
 	}
 }

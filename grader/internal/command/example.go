@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/course"
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
@@ -46,20 +45,20 @@ func runExample(_ context.Context, std cli.Streams, _ []string) error {
 
 	examples, diagnostics := scenario.ParseExamples(file, content)
 	if len(diagnostics) > 0 {
-		// The default advice names a make target, and a student may not have make.
-		if diagnostics[0].Advice == scenario.StepsAdvice {
-			withoutFolder := text.Invocation{Make: std.Invocation.Make, Grader: std.Invocation.Grader}
-			diagnostics[0].Advice = "see every step with an example: " + withoutFolder.Command("steps")
-		}
-		fmt.Fprintf(std.Out, "Your examples cannot be used yet:\n  %s\n", text.Escape(diagnostics[0].Error()))
+		why := diagnostics[0].For(std.Invocation)
+		fmt.Fprintf(std.Out, "Your examples cannot be used yet:\n  %s\n", text.Escape(why))
 		return cli.ErrWrong
 	}
 
-	c, err := grading.LoadCourse(course.Sources{})
+	c, err := grading.LoadCourse(ownSources(std.Invocation))
 	if err != nil {
 		return err
 	}
 	review := grading.ReviewExamples(c, examples)
+	if c.IsBuiltIn {
+		fmt.Fprintf(std.Out, "note: %s\n\n", report.BuiltInNote)
+		review.Reason.Lesson = report.LinkFrom(builtInRoot(), review.Reason.Lesson)
+	}
 	if err := report.WriteExamples(std.Out, review, cli.StyleFor(std.Out)); err != nil {
 		return err
 	}

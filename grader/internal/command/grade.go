@@ -26,7 +26,7 @@ import (
 )
 
 func defineGrade() cli.Command {
-	c := &gradeCommand{}
+	c := &gradeCommand{settings: learnerSettings()}
 	return cli.Command{
 		Name:  "grade",
 		Args:  cli.OwnFolder,
@@ -97,7 +97,7 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	r, err := g.gradeJob(ctx, std)
 	if _, ok := errors.AsType[*scenario.InvalidFiles](err); ok && g.disclose != report.Full {
 		err = errors.New("the course has an error, which --disclose keeps out of this log, since it may show " +
-			"a hidden scenario. The instructor can see it with: grader check")
+			"a hidden scenario. The instructor can see it with the command check")
 	}
 
 	// Write the output files even if there is no score, so that a platform does not pick up the
@@ -144,7 +144,7 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		g.chooseSeed(std.Err)
 	}
 	g.chooseMode()
-	course, err := g.startJob(job)
+	course, err := g.startJob(std.Invocation, job)
 	if err != nil {
 		return nil, err
 	}

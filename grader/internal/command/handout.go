@@ -64,14 +64,16 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 
 	progress := cli.NewProgress(std.Err)
 	s := cli.ScreenFor(std.Out)
-	err := h.writeRepository(ctx, s, progress)
+	err := h.writeRepository(ctx, std.Invocation, s, progress)
 	progress.Done()
 	return errors.Join(s.Print(std.Out), err)
 }
 
-func (h *handoutCommand) writeRepository(ctx context.Context, s *text.Screen, progress *cli.Progress) error {
+func (h *handoutCommand) writeRepository(
+	ctx context.Context, in text.Invocation, s *text.Screen, progress *cli.Progress,
+) error {
 	progress.Start("checking the starter")
-	whole, err := grading.LoadCourse(course.Sources{Features: "features"})
+	whole, err := grading.LoadCourse(course.Sources{Features: "features", Invocation: in})
 	if err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 func defineHint() cli.Command {
-	c := &hintCommand{write: report.WriteHint}
+	c := &hintCommand{settings: learnerSettings(), write: report.WriteHint}
 	return cli.Command{
 		Name:  "hint",
 		Args:  cli.OwnFolder,
@@ -28,7 +28,7 @@ func defineHint() cli.Command {
 }
 
 func defineReport() cli.Command {
-	c := &hintCommand{write: inBrowser("")}
+	c := &hintCommand{settings: learnerSettings(), write: inBrowser("")}
 	return cli.Command{
 		Name:     "report",
 		Args:     cli.OwnFolder,
@@ -66,7 +66,7 @@ func (h *hintCommand) run(ctx context.Context, std cli.Streams, _ []string) erro
 	if err != nil {
 		return err
 	}
-	course, err := h.start()
+	course, err := h.start(std.Invocation)
 	if err != nil {
 		return err
 	}

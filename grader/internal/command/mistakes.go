@@ -30,7 +30,7 @@ func defineMistakes() cli.Command {
 // runMistakes lists the known mistakes, or explains those with the given ids, in the course's words.
 func runMistakes(_ context.Context, std cli.Streams, ids []string) error {
 	// An instructor needs the ids to repair a course, so the command also works without a valid one.
-	loaded, err := grading.LoadCourse(course.Sources{})
+	loaded, err := grading.LoadCourse(ownSources(std.Invocation))
 	if err != nil {
 		loaded = &course.Course{}
 		if !errors.Is(err, course.ErrNotFound) {

@@ -16,6 +16,7 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
+	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 )
 
@@ -49,6 +50,12 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 	}
 
 	dir := path.Clean(filepath.ToSlash(cmp.Or(n.out, submission.BesideStarters(language.StarterFolder()))))
+	if n.out == "" && ownSources(std.Invocation).IsBuiltIn() {
+		if err := addExercise(); err != nil {
+			return err
+		}
+	}
+
 	// If the language's untouched starter already exists, the student is switching back to it. Mark
 	// it as the newest starter instead of creating it.
 	if n.out == "" && !slices.Contains(submission.StartersWithWork(), dir) && submission.MarkNewest(dir) == nil {
@@ -74,7 +81,14 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 // which one comes first.
 func printFirstStep(std cli.Streams, dir string) error {
 	s := cli.ScreenFor(std.Out)
-	s.Wrap("", fmt.Sprintf("%s is ready. Read %s.", dir, explain.Exercise))
+	if ownSources(std.Invocation).IsBuiltIn() {
+		s.Wrap("note: ", report.BuiltInNote)
+		s.Gap()
+		s.Wrap("", dir+" is ready.")
+		s.Indent("Read: ", report.LinkFrom(builtInRoot(), explain.Exercise))
+	} else {
+		s.Wrap("", fmt.Sprintf("%s is ready. Read %s.", dir, explain.Exercise))
+	}
 	s.Gap()
 
 	if !slices.Contains(submission.StarterFolders(), dir) {

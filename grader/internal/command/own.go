@@ -44,11 +44,16 @@ func (p pick) note() string {
 // none yet, it prints how to create one, and returns cli.ErrWrong.
 func findFolder(std cli.Streams) (pick, error) {
 	dir, others, err := submission.FindFolder(std.Invocation.Folder)
-	if errors.Is(err, submission.ErrNotBegun) {
+	isNewLearner := errors.Is(err, submission.ErrNoFolder) && ownSources(std.Invocation).IsBuiltIn()
+	if errors.Is(err, submission.ErrNotBegun) || isNewLearner {
 		s := cli.ScreenFor(std.Out)
 		s.Wrap("", s.Bold("Welcome. First, create your folder, in one of these languages:"))
 		for l := range submission.Other {
 			s.Paste("  " + std.Invocation.New(strings.ToLower(l.String())))
+		}
+		if isNewLearner {
+			s.Gap()
+			s.Wrap("", "If you already have a program, name its folder after the command.")
 		}
 		err = cmp.Or(s.Print(std.Out), cli.ErrWrong)
 	}
@@ -105,11 +110,21 @@ func ownPage() (string, error) {
 		return filepath.Join(filepath.Dir(self), name), nil
 	}
 
-	cache, err := os.UserCacheDir()
+	cache, err := ownCache()
 	if err != nil {
 		return "", fmt.Errorf("finding a folder for the page: %w", err)
 	}
-	return filepath.Join(cache, "muster", name), os.MkdirAll(filepath.Join(cache, "muster"), 0o777)
+	return filepath.Join(cache, name), nil
+}
+
+// ownCache creates and returns Muster's folder in the user's cache. It is private, since a page shows code.
+func ownCache() (string, error) {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return "", err
+	}
+	cache = filepath.Join(cache, "muster")
+	return cache, os.MkdirAll(cache, 0o700)
 }
 
 // savePage writes a report as HTML to the file page, or to ownPage if page is "", and returns the

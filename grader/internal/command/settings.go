@@ -17,6 +17,7 @@ import (
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/text"
 )
 
 // settings are the flags of every command that runs submissions.
@@ -84,12 +85,12 @@ func (s *settings) checkWholeCourse() error {
 		return nil
 	}
 	return errors.New("scores and pages come from the whole course, so this command takes no --tag or --scenario. " +
-		"To see why one program fails some tests, give that flag to grader grade")
+		"To see why one program fails some tests, give that flag to the command grade")
 }
 
 // prepare is like start, but waits until the course is loaded.
-func (s *settings) prepare() (*course.Course, error) {
-	load, err := s.start()
+func (s *settings) prepare(in text.Invocation) (*course.Course, error) {
+	load, err := s.start(in)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +98,8 @@ func (s *settings) prepare() (*course.Course, error) {
 }
 
 // start checks the settings, finds the best sandbox, and begins to load the course.
-func (s *settings) start() (grading.Loader, error) {
+func (s *settings) start(in text.Invocation) (grading.Loader, error) {
+	s.sources.Invocation = in
 	if s.Limits.Request <= 0 || s.Limits.Rule <= 0 {
 		return nil, errors.New("--test-timeout and --rule-timeout must be more than 0")
 	}
@@ -134,6 +136,10 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 		r.Source = strings.TrimSpace(p.note() + " " + r.Source)
 		r.Beside, r.OtherStarters = workBeside(std.Invocation), p.others
 		r.ShowsHidden = s.only.ShowsHidden()
+		if r.IsBuiltInCourse {
+			r.Source = strings.TrimSpace(report.BuiltInNote + " " + r.Source)
+			r.MoveLinks(builtInRoot())
+		}
 	}
 	if r != nil && r.IsPractice && !std.Invocation.Untrusted {
 		r.Invocation = &std.Invocation

@@ -22,7 +22,7 @@ import (
 )
 
 func defineSubmit() cli.Command {
-	c := &submitCommand{}
+	c := &submitCommand{settings: learnerSettings()}
 	return cli.Command{
 		Name:  "submit",
 		Args:  cli.OwnFolder,
@@ -61,7 +61,7 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 	s.out = cmp.Or(s.out, submission.BesideStarters(submission.ZipFile))
 	s.sources.IsFinal = true
-	load, err := s.start()
+	load, err := s.start(std.Invocation)
 	if err != nil {
 		return err
 	}
@@ -233,6 +233,9 @@ func (s *submitCommand) describe(
 		screen.Wrap("note: ", upload.Describe(work))
 	}
 	screen.Wrap("note: ", choice.Trials.InWords())
+	if r.IsBuiltInCourse {
+		screen.Wrap("note: ", report.BuiltInNote)
+	}
 	offerWorkBeside(screen, r.Beside, in)
 	screen.Gap()
 

@@ -45,7 +45,7 @@ func (t trust) args() []string {
 // directory, as a CI job may do in a student's clone, the result is the root of the file system.
 func trustedRuntimeDir() string {
 	own := course.ProgramFolder()
-	isAtHome := filepath.Base(own) == ".bin" && isWithin(".", filepath.Dir(own))
+	isAtHome := course.IsInBin() && isWithin(".", filepath.Dir(own))
 	if own == "" || isWithin(own, ".") && !isAtHome {
 		return string(filepath.Separator)
 	}

@@ -17,7 +17,7 @@ import (
 )
 
 func defineWatch() cli.Command {
-	c := &watchCommand{}
+	c := &watchCommand{settings: learnerSettings()}
 	return cli.Command{
 		Name:  "watch",
 		Args:  cli.OwnFolder,
@@ -43,7 +43,7 @@ type watchCommand struct {
 func (w *watchCommand) addFlags(f *pflag.FlagSet) {
 	w.addTestFlags(f)
 	w.addSelectionFlags(f)
-	f.StringVar(&w.page, pageFlag, "", "write the page to this `file` (default: .bin/report.html)")
+	f.StringVar(&w.page, pageFlag, "", "write the page to this `file` (default: report.html in .bin, or in your cache)")
 	f.BoolVar(&w.all, "all", false, allUsage)
 }
 
@@ -55,7 +55,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	}
 
 	named := std.Invocation.Folder
-	course, err := w.prepare()
+	course, err := w.prepare(std.Invocation)
 	if err != nil {
 		return err
 	}
@@ -84,7 +84,7 @@ func (w *watchCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 
 		r, err := w.gradeAndShow(unchanged)
 		if err != nil && unchanged.Err() == nil {
-			fmt.Fprintln(std.Err, "grader watch:", err)
+			fmt.Fprintln(std.Err, std.Name+":", err)
 		}
 		if quit := w.offerHelp(unchanged, keys, r); quit {
 			stop()
@@ -179,7 +179,7 @@ func (w *watchCommand) offerHelp(ctx context.Context, keys *cli.Keyboard, r *rep
 			saveReplay(r) // Another command may have shown another case meanwhile.
 			show := func() error { return write(w.std.Out, r, w.style()) }
 			if err := panics.Try(show); err != nil {
-				fmt.Fprintln(w.std.Err, "grader watch:", err)
+				fmt.Fprintln(w.std.Err, w.std.Name+":", err)
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/kafka/group"
@@ -28,8 +29,11 @@ type Course struct {
 	Exercise Exercise
 
 	// Features and Golden are the absolute paths of the folders that were read. Golden is ""
-	// if no scenario uses it.
+	// if no scenario uses it. Both are "" for the built-in course.
 	Features, Golden string
+
+	// IsBuiltIn is true if the course is the one in this program.
+	IsBuiltIn bool
 
 	whole *Course // whole is the course from which Select has made this one, or nil.
 }
@@ -221,4 +225,28 @@ func (c *Course) AskedOps() []group.Op {
 		}
 	}
 	return ops
+}
+
+// PublicFiles returns the files that the visible rules need. Copying whole folders and omitting only
+// the hidden rules would give away backups of those rules, and the instructor's notes.
+func (c *Course) PublicFiles() []string {
+	var names []string
+	for _, level := range c.Levels {
+		for _, rule := range level.Rules {
+			if rule.Hidden {
+				continue
+			}
+
+			names = append(names, rule.File)
+			if level.File != "" {
+				names = append(names, level.File)
+			}
+			for _, test := range rule.Tests {
+				if test.Kind == Fixture {
+					names = append(names, test.File, strings.TrimSuffix(test.File, ".bin")+ExpectedSuffix)
+				}
+			}
+		}
+	}
+	return names
 }

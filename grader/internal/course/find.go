@@ -1,6 +1,7 @@
 package course
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -8,6 +9,7 @@ import (
 	"path/filepath"
 
 	"muster/grader/internal/course/scenario"
+	"muster/grader/internal/text"
 )
 
 // featuresFolder is the usual name of the course.
@@ -25,6 +27,9 @@ type tree struct {
 
 	// leftovers marks the files that only an earlier handout had; see ListsFolder.
 	leftovers map[string]bool
+
+	// isBuiltIn is true for a folder of the built-in course, whose dir is "".
+	isBuiltIn bool
 }
 
 // find opens a folder of the course, such as features. If given is not empty, it is the folder's path.
@@ -44,8 +49,8 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 	if !s.Untrusted {
 		places = append(places, ".")
 	}
-	if bin := ProgramFolder(); filepath.Base(bin) == ".bin" {
-		places = append(places, filepath.Dir(bin))
+	if IsInBin() {
+		places = append(places, filepath.Dir(ProgramFolder()))
 	}
 	for _, place := range places {
 		if dir := filepath.Join(place, name); isFolder(dir) {
@@ -53,16 +58,92 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 		}
 	}
 
+	return tree{}, s.notFound(name)
+}
+
+// notFound returns the error for a folder of the course that is in none of the usual places.
+func (s Sources) notFound(name string) error {
+	const besideBin = "beside the folder .bin of this program"
+
 	if s.Untrusted {
-		return tree{}, fmt.Errorf("%w: there is no folder %s beside the folder .bin of this program, and "+
-			"--untrusted does not look in the working directory. Name your own copy with --%[2]s", ErrNotFound, name)
+		why := "--untrusted does not look in the working directory"
+		if IsInBin() {
+			why = "there is no folder " + name + " " + besideBin + ", and " + why
+		}
+		return fmt.Errorf("%w: %s. Name your own copy with --%s", ErrNotFound, why, name)
 	}
-	return tree{}, fmt.Errorf("%w: there is no folder %s in the working directory or beside the folder .bin "+
-		"of this program. Go to the folder that has it, or name it with --%[2]s", ErrNotFound, name)
+
+	where := "in the working directory"
+	if IsInBin() {
+		where += " or " + besideBin
+	}
+	return fmt.Errorf("%w: there is no folder %s %s. Go to the folder that has it, or name it with --%[2]s",
+		ErrNotFound, name, where)
+}
+
+// IsInBin reports whether this program lies in a folder .bin, and so belongs to the course beside that folder.
+func IsInBin() bool { return filepath.Base(ProgramFolder()) == ".bin" }
+
+// findFeatures opens the features folder. If find has none and s.MayBeBuiltIn is set, it takes the course in
+// the parent folder, for a student who works inside a starter, or else the built-in course. It returns an
+// error if the user may have meant a course further away.
+func (s Sources) findFeatures() (tree, error) {
+	features, err := s.find(featuresFolder, s.Features)
+	if !errors.Is(err, ErrNotFound) || IsHandoutBuild || IsInBin() {
+		return features, err
+	}
+	if !s.MayBeBuiltIn || s.Untrusted {
+		create := text.Invocation{Grader: s.Invocation.Grader, Folder: "course"}.Command("init")
+		return tree{}, fmt.Errorf("%w. If you have no course yet, write Muster's own into a folder:\n  %s", err, create)
+	}
+
+	root := cmp.Or(courseAround("."), courseAround(s.Invocation.Folder))
+	switch dir := filepath.Join(root, featuresFolder); {
+	case root == "":
+		return builtInTree(featuresFolder)
+	case !isFolder(dir):
+		return tree{}, fmt.Errorf("%w: put the folder features back into %s", ErrNotFound, text.EscapeLine(root))
+	case isSameFile(root, ".."):
+		return openTree(dir, featuresFolder)
+	default:
+		return tree{}, fmt.Errorf("%w, but there is one in %s. Go to that folder, or add this flag:\n  --features %s",
+			ErrNotFound, text.EscapeLine(root), text.ShellPath(dir))
+	}
+}
+
+// IsBuiltIn reports whether Load would take the built-in course.
+func (s Sources) IsBuiltIn() bool {
+	features, _ := s.findFeatures()
+	return features.isBuiltIn
+}
+
+// isCourseRoot reports whether a folder is a handout or an instructor's course, even one that has lost a part.
+func isCourseRoot(dir string) bool {
+	has := func(name string) bool { return isFolder(filepath.Join(dir, name)) }
+	return has(exerciseFolder) && (has(featuresFolder) || has(scenario.GoldenFolder))
+}
+
+// courseAround returns the absolute path of the nearest course root at or above a path, or "".
+func courseAround(name string) string {
+	dir, _ := filepath.Abs(name) // This fails only without a working directory, where there is no course.
+	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if isCourseRoot(dir) {
+			return dir
+		}
+	}
+	return ""
+}
+
+// findBeside opens another folder of the course whose features folder has been found.
+func (s Sources) findBeside(features tree, name, given string) (tree, error) {
+	if features.isBuiltIn && given == "" {
+		return builtInTree(name)
+	}
+	return s.find(name, given, filepath.Dir(features.dir))
 }
 
 func (s Sources) findGolden(features tree) (tree, error) {
-	return s.find(scenario.GoldenFolder, s.Golden, filepath.Dir(features.dir))
+	return s.findBeside(features, scenario.GoldenFolder, s.Golden)
 }
 
 // Paths returns the folders and files that contain the course or its answers, without loading the
@@ -70,7 +151,7 @@ func (s Sources) findGolden(features tree) (tree, error) {
 // above features, and any nearby copy of Muster's source, which has the solution. Paths omits a
 // course folder that it cannot find, since Load reports that error.
 func (s Sources) Paths() []string {
-	features, _ := s.find(featuresFolder, s.Features)
+	features, _ := s.findFeatures()
 	golden, _ := s.findGolden(features)
 
 	var paths []string
@@ -104,19 +185,19 @@ func openTree(dir, name string) (tree, error) {
 	return tree{FS: os.DirFS(dir), dir: dir, name: name, leftovers: leftoversIn(dir)}, err
 }
 
-// Root returns Muster's root folder, which has the solution and the starter of a loaded course. It looks in
-// the same places as for the golden folder. The result is "." if that is the working directory.
-func (s Sources) Root(c *Course) (string, error) {
-	solution, err := s.find("solution", "", filepath.Dir(c.Features))
-	if err != nil {
-		return "", fmt.Errorf("there is no folder solution beside %s: run this in Muster's folder", c.Features)
+// Root returns the folder that has the exercise of a loaded course, and the solution if there is one. It looks
+// for the solution in the same places as for the golden folder. The result is "." if that is the working
+// directory.
+func (s Sources) Root(c *Course) string {
+	root := filepath.Dir(c.Features)
+	if solution, err := s.find("solution", "", root); err == nil {
+		root = filepath.Dir(solution.dir)
 	}
 
-	root := filepath.Dir(solution.dir)
 	if isSameFile(root, ".") {
-		return ".", nil
+		return "."
 	}
-	return root, nil
+	return root
 }
 
 func isSameFile(a, b string) bool {

@@ -75,15 +75,13 @@ func CheckFixtures(from Sources) error {
 	}
 
 	l := &loader{golden: golden}
-	for _, pattern := range []string{"*.bin", "*/*.bin"} {
-		for _, name := range scenario.Glob(golden, pattern) {
-			l.readFixture(name)
-		}
+	for _, name := range fixturesIn(golden) {
+		l.readFixture(name)
 	}
 	if l.diagnostics == nil {
 		return nil
 	}
-	return &scenario.InvalidFiles{Diagnostics: l.diagnostics}
+	return &scenario.InvalidFiles{Diagnostics: l.diagnostics, Invocation: from.Invocation}
 }
 
 // UnusedFixtures returns the .bin files in and below the golden folder that no test of the whole course
@@ -114,9 +112,28 @@ func (c *Course) UnusedFixtures(from Sources) []string {
 // readFixture returns the decode request for a .bin file in the golden folder. If the file or its
 // .golden file is invalid, it adds a diagnostic and returns false.
 func (l *loader) readFixture(name string) (group.Request, bool) {
+	req, ok := l.readRequest(name)
+	if !ok {
+		return req, false
+	}
+
+	err := checkExpected(l.golden, strings.TrimSuffix(name, ".bin")+ExpectedSuffix, req)
+	if err != nil {
+		file := path.Join(l.golden.name, name)
+		l.add(scenario.Diagnostic{File: file, Problem: err.Error(), Advice: "run", Command: l.goldenCommand()})
+	}
+	return req, err == nil
+}
+
+// readRequest is like readFixture, but does not look at the .golden file.
+func (l *loader) readRequest(name string) (group.Request, bool) {
 	file := path.Join(l.golden.name, name)
 	metadata, err := fs.ReadFile(l.golden, name)
 	req := group.Request{Op: group.Decode, Metadata: metadata}
+	if err != nil {
+		l.reject(file, 0, err.Error(), "make it readable, or delete it")
+		return req, false
+	}
 
 	// Every real subscription has a zero byte, at least in its number of topics, and text has none.
 	if len(metadata) > 0 && utf8.Valid(metadata) && !slices.Contains(metadata, 0) {
@@ -130,14 +147,16 @@ func (l *loader) readFixture(name string) (group.Request, bool) {
 			"delete it and its .golden file: a test needs names in UTF-8, and no length of user data below -1")
 		return req, false
 	}
+	return req, true
+}
 
-	if err == nil {
-		err = checkExpected(l.golden, strings.TrimSuffix(name, ".bin")+ExpectedSuffix, req)
+// goldenCommand returns the command that writes the .golden files.
+func (l *loader) goldenCommand() scenario.Command {
+	command := scenario.Command{Name: "golden"}
+	if !isSameFile(l.golden.dir, scenario.GoldenFolder) {
+		command.Flag = "--golden=" + l.golden.dir
 	}
-	if err != nil {
-		l.reject(file, 0, err.Error(), "run: make golden")
-	}
-	return req, err == nil
+	return command
 }
 
 // checkExpected returns an error if the named .golden file is missing, or disagrees with the

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"path/filepath"
 	"strings"
 
 	"muster/grader/internal/course/scenario"
@@ -23,7 +22,7 @@ type Exercise map[string]string
 // readExercise reads the Markdown pages in the folder starter, which it looks for in the same places
 // as the golden folder. The exercise is optional, so unreadable pages are skipped.
 func (s Sources) readExercise(features tree) Exercise {
-	folder, err := s.find(exerciseFolder, "", filepath.Dir(features.dir))
+	folder, err := s.findBeside(features, path.Clean(exerciseFolder), "")
 	if err != nil {
 		return nil
 	}

@@ -31,6 +31,12 @@ type Sources struct {
 	// Untrusted keeps Load from looking in the working directory, which may be a student's.
 	Untrusted bool
 
+	// MayBeBuiltIn lets Load go on if it finds no features folder; see findFeatures.
+	MayBeBuiltIn bool
+
+	// Invocation is how the user has started Muster. Errors suggest commands in that form.
+	Invocation text.Invocation
+
 	// IsFinal makes Load refuse to choose between two different courses; see checkOnlyCourse.
 	IsFinal bool
 
@@ -45,11 +51,12 @@ type Sources struct {
 // Load reads a course and validates it. builtIn has the ids of the mistakes in Muster's catalogue. If
 // the files are invalid, the error is a *scenario.InvalidFiles with all their diagnostics.
 func Load(from Sources, builtIn []string) (*Course, error) {
-	features, err := from.find(featuresFolder, from.Features)
+	features, err := from.findFeatures()
 	if err != nil {
 		return nil, err
 	}
 	empty := &Course{Seed: from.Seed, Features: features.dir, Mistakes: map[string]Mistake{}}
+	empty.IsBuiltIn = features.isBuiltIn
 	l := &loader{course: empty, features: features, builtIn: builtIn}
 
 	// A course without fixtures needs no golden folder, so its absence is not yet an error.
@@ -70,7 +77,7 @@ func Load(from Sources, builtIn []string) (*Course, error) {
 			"add a .feature file to the folder of a level, with @points:10 above its Feature")
 	}
 	if len(l.diagnostics) > 0 {
-		return nil, &scenario.InvalidFiles{Diagnostics: l.diagnostics}
+		return nil, &scenario.InvalidFiles{Diagnostics: l.diagnostics, Invocation: from.Invocation}
 	}
 
 	// Drop the levels that have no rules. filter does that even when it keeps every test.
@@ -122,7 +129,10 @@ type loader struct {
 }
 
 func (l *loader) reject(file string, line int, problem, advice string) {
-	diagnostic := scenario.Diagnostic{File: file, Line: line, Problem: problem, Advice: advice}
+	l.add(scenario.Diagnostic{File: file, Line: line, Problem: problem, Advice: advice})
+}
+
+func (l *loader) add(diagnostic scenario.Diagnostic) {
 	// The rows of an outline share their tags, and so can repeat a diagnostic.
 	if !slices.Contains(l.diagnostics, diagnostic) {
 		l.diagnostics = append(l.diagnostics, diagnostic)

@@ -161,9 +161,14 @@ func (l *loader) checkMistakeTags() {
 	for _, tag := range l.mistakeTags {
 		id := strings.TrimPrefix(tag.Name, mistakeTag+":")
 		if l.course.Mistakes[id].Title == "" && !l.isBuiltIn(id) {
-			l.reject(tag.file, tag.Line, fmt.Sprintf("there is no mistake %q", id),
-				"see the ids with: make mistakes\nor name a new one below the Scenario line:\n"+
-					titleLabel+" You ...\n"+hintLabel+" ...")
+			l.add(scenario.Diagnostic{
+				File:    tag.file,
+				Line:    tag.Line,
+				Problem: fmt.Sprintf("there is no mistake %q", id),
+				Advice: "see the ids with\nor name a new one below the Scenario line:\n" +
+					titleLabel + " You ...\n" + hintLabel + " ...",
+				Command: scenario.Command{Name: "mistakes"},
+			})
 		}
 	}
 }

@@ -71,13 +71,16 @@ func LoadCourse(from course.Sources) (*course.Course, error) {
 	return course.Load(from, mistake.IDs())
 }
 
-// OwnCourseSum returns the checksum of the default course, or "not found".
+// OwnCourseSum returns the checksum of the course that a learner would get, or "not found".
 func OwnCourseSum() (string, error) {
-	c, err := LoadCourse(course.Sources{})
-	if errors.Is(err, course.ErrNotFound) {
+	c, err := LoadCourse(course.Sources{MayBeBuiltIn: true})
+	switch {
+	case errors.Is(err, course.ErrNotFound):
 		return "not found", nil
-	} else if err != nil {
+	case err != nil:
 		return "", err
+	case c.IsBuiltIn:
+		return c.Sum + " (built in)", nil
 	}
 	return c.Sum, nil
 }

@@ -49,7 +49,7 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 // newReport returns a report without results, which only says what was graded and how.
 func (a *attempt) newReport() *report.Report {
 	r := report.New(a.path)
-	r.Course = a.course.Sum
+	r.Course, r.IsBuiltInCourse = a.course.Sum, a.course.IsBuiltIn
 	r.Exercise = a.course.Exercise
 	r.IsPractice = a.Mode == Practice
 	if a.Limits.Sandbox != nil {
@@ -149,7 +149,7 @@ func (a *attempt) notGraded(why *submission.NoProgram) *report.Report {
 	}
 
 	r := report.New(a.path)
-	r.Course = a.course.Sum
+	r.Course, r.IsBuiltInCourse = a.course.Sum, a.course.IsBuiltIn
 	a.describeWork(r)
 	r.Source = a.trials.InWords() // Nothing was graded, but another program may have its own reason.
 	if a.submission != nil {

@@ -4,12 +4,13 @@
 // same files in one archive.
 //
 // No file of a handout is one that a student edits, so an update cannot destroy their work.
+//
+// The same code builds the programs for those who install Muster; see Install and Dist.
 package handout
 
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -41,6 +42,13 @@ var toolEntries = []string{".git", ".bin"}
 // plainURL matches a URL without characters that are special to make or to a shell.
 var plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`)
 
+// errNoSource leads from a course that init has written to a handout. git rm spares files that have been edited.
+var errNoSource = errors.New(`a handout is made in the root folder of Muster's source, with Go and make. ` +
+	`If your course is in this folder, clone Muster's repository to ../muster, and move the course there:
+  git -C ../muster rm -rq "features/*/*" "golden/*.bin" "golden/*.golden"
+  cp -R features golden starter ../muster
+  make -C ../muster handout OUT=../handout`)
+
 // Handout is a handout to create or to update.
 type Handout struct {
 	// Source is the root folder of Muster's source.
@@ -60,8 +68,8 @@ type Handout struct {
 // Check returns an error if a field is invalid, if Dir holds something other than a handout, or if
 // a program lies in it.
 func (h Handout) Check() error {
-	if _, err := os.Stat(filepath.Join(h.Source, ownFiles)); err != nil {
-		return errors.New("a handout is made from Muster's source: run this in its root folder")
+	if !hasSource(h.Source) {
+		return errNoSource
 	}
 	if strings.HasPrefix(h.Dir, "~") { // Package cli has expanded ~/, which leaves ~ and ~handout.
 		return errors.New("a name that begins with ~ is dangerous to delete: for your home, write ~/handout")
@@ -69,10 +77,8 @@ func (h Handout) Check() error {
 	if h.URL != "" && !plainURL.MatchString(h.URL) {
 		return fmt.Errorf("%q is not the address of a folder, such as https://example.edu/kafka", h.URL)
 	}
-	for _, system := range h.Systems {
-		if !slices.Contains(AllSystems, system) {
-			return fmt.Errorf("there is no system %q; choose from %s", system, strings.Join(AllSystems, ","))
-		}
+	if err := checkSystems(h.Systems); err != nil {
+		return err
 	}
 
 	if _, err := os.Stat(filepath.Join(h.Dir, settingsFile)); err == nil {
@@ -130,7 +136,7 @@ func (h Handout) setting(name string) string {
 func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	source := os.DirFS(h.Source)
 	origins := map[string]string{"LICENSE": "LICENSE", "lab.md": "grader/docs/lab.md"}
-	for _, name := range publicFiles(c) {
+	for _, name := range c.PublicFiles() {
 		origins[name] = name
 	}
 
@@ -171,30 +177,6 @@ func isHandedOut(name string) bool {
 	return isExercise && !strings.Contains(name, "/.")
 }
 
-// publicFiles returns the files that the visible rules need. Copying whole folders and omitting only
-// the hidden rules would give away backups of those rules, and the instructor's notes.
-func publicFiles(c *course.Course) []string {
-	var names []string
-	for _, level := range c.Levels {
-		for _, rule := range level.Rules {
-			if rule.Hidden {
-				continue
-			}
-
-			names = append(names, rule.File)
-			if level.File != "" {
-				names = append(names, level.File)
-			}
-			for _, test := range rule.Tests {
-				if test.Kind == course.Fixture {
-					names = append(names, test.File, strings.TrimSuffix(test.File, ".bin")+course.ExpectedSuffix)
-				}
-			}
-		}
-	}
-	return names
-}
-
 // isByproduct reports whether a system or an editor has added an entry. Such an entry is neither handed
 // out nor taken for somebody's work.
 func isByproduct(entry fs.DirEntry) bool { return submission.IsByproduct(entry.Name()) }
@@ -219,9 +201,5 @@ func listFiles(source fs.FS, dir string) ([]string, error) {
 
 // writeFile writes a file atomically, so that an interrupted update leaves none that seems edited.
 func writeFile(dir, name string, content []byte) error {
-	write := func(w io.Writer, content []byte) error {
-		_, err := w.Write(content)
-		return err
-	}
-	return report.Save(filepath.Join(dir, name), write, content)
+	return report.SaveBytes(filepath.Join(dir, name), content)
 }

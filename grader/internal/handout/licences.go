@@ -48,18 +48,18 @@ type component struct {
 	files   []string // files has the slash-separated paths of the licence and notice files in dir.
 }
 
-// licences returns the content of licencesFile for a system. It does not depend on where the source, the
+// licences returns the content of licencesFile. It does not depend on where the source, the
 // modules or Go are installed.
-func (h Handout) licences(ctx context.Context, system string) ([]byte, error) {
-	modules, err := h.linkedModules(ctx, system)
+func (b builder) licences(ctx context.Context) ([]byte, error) {
+	modules, err := b.linkedModules(ctx)
 	if err != nil {
 		return nil, err
 	}
 
-	web := filepath.Join(h.Source, "grader/lab/internal/page/web")
+	web := filepath.Join(b.source, "grader/lab/internal/page/web")
 	goLicence := modules[goLicenceModule]
 	components := []component{
-		{heading: "Muster", dir: h.Source, files: []string{"LICENSE"}},
+		{heading: "Muster", dir: b.source, files: []string{"LICENSE"}},
 		{heading: "lit-html", dir: web, files: []string{"lit-html.LICENSE"}},
 		{heading: "Go's runtime and standard library", dir: goLicence.dir, files: goLicence.files},
 	}
@@ -113,9 +113,9 @@ func (m *listedModule) heading() string {
 	return m.Path + "@" + m.Version
 }
 
-// linkedModules returns the dependencies that the programs for a system contain, by their module paths.
-func (h Handout) linkedModules(ctx context.Context, system string) (map[string]component, error) {
-	listing, err := h.runGo(ctx, system, "list", "-deps", "-json=ImportPath,Dir,Module")
+// linkedModules returns the dependencies that the programs contain, by their module paths.
+func (b builder) linkedModules(ctx context.Context) (map[string]component, error) {
+	listing, err := b.runGo(ctx, "list", "-deps", "-json=ImportPath,Dir,Module")
 	if err != nil {
 		return nil, err
 	}

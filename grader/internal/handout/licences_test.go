@@ -59,13 +59,13 @@ func TestLicences(t *testing.T) {
 		modules = "example.com/deep@v1.2.3 <deep> <notice> <above b> <b> golang.org/x/sys@v0.1.0 <Go>"
 	)
 	headingOrText := regexp.MustCompile(`\S+@v\S+|<.*>|No licence`)
-	h := Handout{Source: withModules.Write(t, t.TempDir())}
+	source := withModules.Write(t, t.TempDir())
 
 	for system, want := range map[string]string{
 		"linux-amd64":   own + modules,
 		"windows-amd64": own + "example.com/bare@v1.0.0 No licence " + modules,
 	} {
-		content, err := h.licences(t.Context(), system)
+		content, err := builder{source: source, system: system}.licences(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -73,7 +73,7 @@ func TestLicences(t *testing.T) {
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", system, diff)
 		}
-		if strings.Contains(string(content), h.Source) {
+		if strings.Contains(string(content), source) {
 			t.Errorf("%s: the file has a path of this machine:\n%s", system, content)
 		}
 	}

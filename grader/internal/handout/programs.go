@@ -10,9 +10,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"text/template"
@@ -126,58 +123,9 @@ func fillInReadme(files map[string][]byte, archives []archiveView) error {
 	return err
 }
 
-// linkerFlags leave out the symbols, and the instructors' commands from the grader's help.
-const linkerFlags = "-s -X=muster/grader/internal/command.audience=students"
-
-// build returns the archive for a system. It unpacks the programs and the licencesFile into .bin.
+// build returns the archive for a system. It unpacks into .bin.
 func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
-	dir, err := os.MkdirTemp("", "muster-handout-")
-	if err != nil {
-		return nil, err
-	}
-	defer os.RemoveAll(dir)
-
-	if _, err := h.runGo(ctx, system, "build", "-ldflags="+linkerFlags, "-o", dir); err != nil {
-		return nil, err
-	}
-
-	licences, err := h.licences(ctx, system)
-	if err != nil {
-		return nil, fmt.Errorf("collecting the licences: %w", err)
-	}
-
-	files := map[string][]byte{".bin/" + licencesFile: licences}
-	var executables []string
-	built, err := readDir(dir)
-	if err != nil {
-		return nil, err
-	}
-	for _, program := range built {
-		name := ".bin/" + program.Name()
-		if files[name], err = os.ReadFile(filepath.Join(dir, program.Name())); err != nil {
-			return nil, err
-		}
-		executables = append(executables, name)
-	}
-	return pack(files, executables)
-}
-
-// runGo runs go build or go list on the two programs for a system, and returns the standard output. Both
-// commands get the same settings, so that they see the same packages.
-func (h Handout) runGo(ctx context.Context, system string, args ...string) ([]byte, error) {
-	goos, goarch, _ := strings.Cut(system, "-")
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Args = append(cmd.Args, "-trimpath", "-buildvcs=false", "./grader", "./grader/lab")
-	cmd.Dir = h.Source
-	cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0", "GOOS="+goos, "GOARCH="+goarch)
-
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	output, err := cmd.Output()
-	if err != nil {
-		return nil, fmt.Errorf("%w\n%s", err, &stderr)
-	}
-	return output, nil
+	return builder{source: h.Source, system: system, isForHandout: true}.archive(ctx, ".bin")
 }
 
 // packedBy is the comment in the gzip header of each archive, by which Muster knows its own.

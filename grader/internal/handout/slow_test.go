@@ -23,7 +23,7 @@ import (
 func TestEveryModuleHasALicence(t *testing.T) {
 	licence := regexp.MustCompile(`(?i)^(licen[cs]e|copying)[^/]*$`)
 	for _, system := range AllSystems {
-		modules, err := Handout{Source: gradertest.Root()}.linkedModules(t.Context(), system)
+		modules, err := builder{source: gradertest.Root(), system: system}.linkedModules(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

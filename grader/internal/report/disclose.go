@@ -47,6 +47,7 @@ func (r *Report) Disclosed(d Disclosure) *Report {
 	out := New(r.Submission)
 	out.Source = r.Source
 	out.Course = r.Course
+	out.IsBuiltInCourse = r.IsBuiltInCourse
 	out.Home = r.Home
 	out.Folder = r.Folder
 	out.Graded = r.Graded

@@ -24,6 +24,10 @@ func WriteHint(w io.Writer, r *Report, style Style) error {
 	}
 
 	s := newScreen(style.Style)
+	if r.IsBuiltInCourse {
+		s.Wrap("note: ", BuiltInNote)
+		s.Gap()
+	}
 	s.trace(p, r.Folder, "below")
 	s.Gap()
 

@@ -95,10 +95,29 @@ func adaptToPage(parent ast.Node) {
 	}
 }
 
-// findLesson returns the section that link points to, or nil.
+// BuiltInNote says that the built-in course is used.
+const BuiltInNote = "This is Muster's built-in course, since there is no folder features here."
+
+// MoveLinks applies LinkFrom to the report's links into the exercise.
+func (r *Report) MoveLinks(root string) {
+	r.Lesson = LinkFrom(root, r.Lesson)
+	for i := range r.Problems {
+		r.Problems[i].Lesson = LinkFrom(root, r.Problems[i].Lesson)
+	}
+}
+
+// LinkFrom returns the path of a link into the exercise, if the exercise's folder lies in root.
+func LinkFrom(root, link string) string {
+	if link == "" || course.IsWebLink(link) {
+		return link
+	}
+	return filepath.ToSlash(filepath.Join(root, link))
+}
+
+// findLesson returns the section that link points to, or nil. The link may come from LinkFrom.
 func findLesson(lessons []lesson, link string) *lesson {
 	for _, l := range lessons {
-		if l.link == link {
+		if strings.HasSuffix(link, l.link) && !course.IsWebLink(link) {
 			return &l
 		}
 	}

@@ -46,6 +46,9 @@ type Report struct {
 	// Course is the checksum of the course, from course.Course.Sum.
 	Course string `json:"course"`
 
+	// IsBuiltInCourse is true if the course is the one in the grader, and not a folder.
+	IsBuiltInCourse bool `json:"builtInCourse,omitempty"`
+
 	// Work describes the submitted program. It is nil if no program was found.
 	Work *Work `json:"work,omitempty"`
 

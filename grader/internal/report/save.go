@@ -18,11 +18,15 @@ import (
 // to directly. The umask determines the permissions.
 func Save[T any](name string, write func(io.Writer, T) error, v T) error {
 	var content bytes.Buffer
-	err := write(&content, v)
-	if err == nil {
-		err = replaceFile(name, content.Bytes())
+	if err := write(&content, v); err != nil {
+		return fmt.Errorf("writing the result: %w", err)
 	}
-	if err != nil {
+	return SaveBytes(name, content.Bytes())
+}
+
+// SaveBytes is like Save for a content that is already there.
+func SaveBytes(name string, content []byte) error {
+	if err := replaceFile(name, content); err != nil {
 		return fmt.Errorf("writing the result: %w", err)
 	}
 	return nil

@@ -120,7 +120,7 @@ func (s screen) problem(p explain.Problem, view *caseView, folder string) {
 	s.Wrap("  ", details(p, folder))
 	s.Indent("    ", p.Code)
 	s.Wrap("  ", p.Hint)
-	s.Wrap("  Read: ", p.Lesson)
+	s.Indent("  Read: ", p.Lesson)
 	s.counterexample(smallCase, view)
 	s.trace(p, folder, "above")
 }
@@ -243,6 +243,9 @@ func WriteQuiet(w io.Writer, r *Report) error {
 	}
 	if rules, _ := r.skipped(); rules > 0 {
 		parts = append(parts, text.Count(rules, "rule")+" not run")
+	}
+	if r.IsBuiltInCourse {
+		parts = append(parts, "built-in course")
 	}
 	parts = append(parts, r.MistakeIDs()...)
 	return text.WriteLine(w, strings.Join(parts, ", "))

@@ -99,7 +99,7 @@ func (s screen) finished(r *Report, style Style) {
 	if r.Optional != "" {
 		s.Wrap(label, text.Capitalize(r.Optional)+".")
 		label = text.Pad("", len(label))
-		s.Wrap(label+"Read: ", r.Lesson)
+		s.Indent(label+"Read: ", r.Lesson)
 		if sentences := r.RedefinitionsInWords(); sentences != nil {
 			s.Wrap(label, sentences[0])
 		}
@@ -114,7 +114,7 @@ func (s screen) finished(r *Report, style Style) {
 func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 	switch {
 	case r.isFirstScreen():
-		s.Wrap("Read: ", r.Lesson)
+		s.Indent("Read: ", r.Lesson)
 	case showsFirstProblem(r, style):
 		first := r.Problems[0]
 		if isCrowded(r, hasRoom) {
@@ -128,7 +128,7 @@ func (s screen) advice(r *Report, style Style, hasCode, hasRoom bool) {
 	case r.HasRun():
 		s.Gap()
 		s.Wrap("", s.Bold(r.nextForStudentAtWork()))
-		s.Wrap("Read: ", r.Lesson)
+		s.Indent("Read: ", r.Lesson)
 		s.Wrap("Your examples: ", r.ExamplesInWords())
 	}
 	if !showsFirstProblem(r, style) {
@@ -188,7 +188,7 @@ func (s screen) firstProblem(p explain.Problem, folder string, hasCode, hasRoom 
 	}
 	s.Wrap(textIndent, strings.TrimSpace(strings.Join(sentences, " ")))
 	s.Indent(textIndent+"  ", p.Code)
-	s.Wrap(textIndent+"Read: ", p.Lesson)
+	s.Indent(textIndent+"Read: ", p.Lesson)
 }
 
 // furtherProblems lists the titles of the remaining problems, followed by the next part to write.

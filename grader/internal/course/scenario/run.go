@@ -95,7 +95,7 @@ func (p *parser) checkStep(st *godog.Step, err error) {
 	}
 
 	step, found := findStep(p.steps, st.Text)
-	diagnostic := Diagnostic{Advice: StepsAdvice}
+	var diagnostic Diagnostic
 	switch {
 	case !found && strings.ContainsAny(st.Text, curlyQuotes):
 		diagnostic.Problem, diagnostic.Advice = hasCurlyQuotes, useStraightQuotes

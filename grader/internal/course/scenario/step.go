@@ -44,9 +44,6 @@ func newThenStep(example, pattern string, function any) Step {
 	return newStep(example, "(?:"+mistakePrefix+")?"+pattern, function)
 }
 
-// StepsAdvice is the default Advice of a Diagnostic. It points to the list of all steps.
-const StepsAdvice = "see every step with an example: make steps"
-
 // draft is the scenario that godog is running. The step functions are its
 // methods, and record what the steps say.
 type draft struct {
@@ -219,7 +216,7 @@ func (d *draft) expect(ops []group.Op, reasons func(group.Answer) []string) erro
 	// wrong answer can be stated with the steps for a lead request, which include an error.
 	fitsWrongAnswer := d.isWrong && d.request.Op != group.Decode && slices.Contains(ops, group.Lead)
 	if !slices.Contains(ops, d.request.Op) && !fitsWrongAnswer {
-		advice := StepsAdvice
+		advice := ""
 		if d.request.Op.HasManyAnswers() {
 			advice = "there are many correct answers here, so write:\nThen the assignment keeps the rules"
 		}

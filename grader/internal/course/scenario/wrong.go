@@ -62,9 +62,9 @@ func (s Scenario) MissingWrongAnswer() Diagnostic {
 		File:    s.File,
 		Line:    s.Line,
 		Problem: "this scenario names a new mistake, but does not state its wrong answer",
-		Advice: "grade a program that makes the mistake (make grade SUBMISSION=DIR ARGS=--untrusted; " +
-			`on macOS or Windows, ARGS="--untrusted --unsafe"), and the grader prints ` +
-			`the step "with the mistake ..." to add below the Then step`,
+		Advice: `to get the step "with the mistake ..." that belongs below the Then step, grade a program ` +
+			"that makes the mistake (on macOS or Windows, add --unsafe)",
+		Command:    Command{Name: "grade", Flag: "--untrusted", Folder: "DIR"},
 		incomplete: &s,
 	}
 }
@@ -78,10 +78,10 @@ func (e *InvalidFiles) WithAnswersOf(ctx context.Context, program group.Leader) 
 			continue
 		}
 		if got, err := (reference.InRounds{Leader: program}).Send(ctx, d.incomplete.Request); err == nil {
-			diagnostics[i].Advice = d.incomplete.adviceFrom(got)
+			diagnostics[i].Advice, diagnostics[i].Command = d.incomplete.adviceFrom(got), Command{}
 		}
 	}
-	return &InvalidFiles{Diagnostics: diagnostics}
+	return &InvalidFiles{Diagnostics: diagnostics, Invocation: e.Invocation}
 }
 
 // adviceFrom returns the advice to state got as the scenario's wrong answer, or the reason why that

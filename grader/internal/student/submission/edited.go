@@ -55,6 +55,21 @@ func CheckStarters(root string) error {
 	return errors.Join(errs...)
 }
 
+// CheckBuiltInStarters returns an error if this program was built with a solved file in a starter, which it
+// would give to everybody who runs new.
+func CheckBuiltInStarters() error {
+	for l := range Other {
+		files := l.NewFolder()
+		for _, name := range files.Names() {
+			if l.HasFinishedFunction(files[name]) {
+				return fmt.Errorf("%s of the %v starter has a finished function, which the programs would contain. "+
+					"Put the unfinished starter back", name, l)
+			}
+		}
+	}
+	return nil
+}
+
 // checkNoSolvedCopy returns an error if a further source file in or below a starter's folder has a function
 // that the starter leaves to the student. Students would get that file, in the handout or in their grader.
 func (l Language) checkNoSolvedCopy(root, dir string) error {
