@@ -46,7 +46,9 @@ func checkOutput(t *testing.T, command string, texts ...string) {
 
 func TestHelp(t *testing.T) {
 	for _, c := range App().Commands {
-		checkOutput(t, "help", "grader "+c.Name)
+		if !c.IsHidden {
+			checkOutput(t, "help", "grader "+c.Name)
+		}
 		checkOutput(t, c.Name+" --help", c.About, c.Examples[0])
 	}
 }

@@ -133,7 +133,7 @@ func TestCheck(t *testing.T) {
 	empty := t.TempDir()
 
 	for want, h := range map[string]Handout{
-		"its root folder": {Source: empty, Dir: empty},
+		"the root folder": {Source: empty, Dir: empty},
 		"is no handout":   {Source: root, Dir: root},
 		"write ~/handout": {Source: root, Dir: "~"},
 		"not the address": {Source: root, Dir: empty, URL: "https://example.edu/$(x)"},

@@ -40,6 +40,9 @@ func (f Diagnostic) For(user text.Invocation) string {
 		if c.Flag != "" {
 			in.Flags = []string{c.Flag}
 		}
+		if c.Folder != "" { // A command that grades needs the user's course and limits.
+			in.Flags = append(in.Flags, user.Flags...)
+		}
 		lines[0] += ": " + in.Command(c.Name)
 	}
 
