@@ -48,6 +48,9 @@ type builtSubmission struct {
 
 	// program is nil if the build has failed.
 	program *student.Program
+
+	// folder is the folder of program, as the student knows it.
+	folder string
 }
 
 // buildSubmission builds the program in the folder of std.Invocation. A program that cannot lead is
@@ -117,11 +120,13 @@ func (s *builtSubmission) rebuild(ctx context.Context) error {
 	s.limits.Sandbox.Refresh()
 
 	var program *student.Program
+	var folder string
 	source, err := s.read()
 	if err == nil {
+		folder = text.EscapeLine(source.Dir)
 		program, err = student.BuildSubmission(ctx, *source, s.limits)
 	}
-	s.replace(program)
+	s.replace(program, folder)
 	if err == nil {
 		err = program.CheckStart(ctx, s.limits)
 	}
@@ -186,14 +191,14 @@ func (s *builtSubmission) Status(assignor string) live.Status {
 	return status.(live.Status)
 }
 
-func (s *builtSubmission) replace(next *student.Program) {
+func (s *builtSubmission) replace(next *student.Program, folder string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
 	if s.program != nil {
 		s.program.Close()
 	}
-	s.program = next
+	s.program, s.folder = next, folder
 }
 
 // Send starts a new process for each request, since the program may have been rebuilt.
@@ -206,7 +211,10 @@ func (s *builtSubmission) Send(ctx context.Context, req group.Request) (group.An
 	}
 	leader := s.program.Leader(s.limits)
 	defer leader.Close()
-	return leader.Send(ctx, req)
+
+	answer, err := leader.Send(ctx, req)
+	answer.Place = answer.Place.In(s.folder)
+	return answer, err
 }
 
 // writeStatus writes the text of a status, and below it the compiler's output without rewrapping.
@@ -228,5 +236,5 @@ func (s *builtSubmission) close() {
 		s.stopWatching()
 	}
 	s.watching.Wait()
-	s.replace(nil)
+	s.replace(nil, "")
 }

@@ -102,23 +102,48 @@ func (l *Lab) Do(ctx context.Context, a Action) error {
 	return nil
 }
 
-// check returns an error if an action on a member is not possible now. Every such action names its
-// member, even Add. That lets check detect and refuse a duplicate Add, Stop or Kill.
-func (l *Lab) check(a Action) error {
-	_, known := l.isStatic[a.Member]
+// CheckAfter returns an error if the action is not possible after the earlier ones. Every action on a member
+// names it, even Add. That lets CheckAfter refuse a duplicate Add, Stop or Kill.
+func (a Action) CheckAfter(earlier []Action) error {
+	var last ActionKind
+	for _, other := range earlier {
+		if other.Member == a.Member {
+			last = other.Kind
+		}
+	}
+
 	switch {
+	case a.Kind == Grow:
+		return nil
 	case verbs[a.Kind] == "":
 		return fmt.Errorf("there is no action %q", a.Kind)
 	case a.Member == "":
 		return errors.New("the action names no member")
-	case a.Kind == Add && known:
+	case a.Kind == Add && last != "":
 		return fmt.Errorf("there is a member %s already", a.Member)
-	case l.ending[a.Member]:
-		return fmt.Errorf("%s is still stopping; try again in a moment", a.Member)
-	case a.Kind == Add, a.Kind == Restart && known:
+	case a.Kind == Add, a.Kind == Restart && last != "":
 		return nil
-	case l.running[a.Member] == nil:
+	case last == "", last == Stop, last == Kill:
 		return fmt.Errorf("no member %q is running", a.Member)
+	}
+	return nil
+}
+
+// check returns an error if an action on a member is not possible now.
+func (l *Lab) check(a Action) error {
+	var done []Action
+	for _, o := range l.Timeline().Outcomes {
+		done = append(done, o.Action)
+	}
+	if err := a.CheckAfter(done); err != nil {
+		return err
+	}
+
+	switch {
+	case l.ending[a.Member]:
+		return fmt.Errorf("%s is still stopping", a.Member)
+	case a.Kind != Add && a.Kind != Restart && l.running[a.Member] == nil:
+		return fmt.Errorf("%s could not be started", a.Member)
 	}
 	return nil
 }

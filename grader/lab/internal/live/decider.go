@@ -145,6 +145,9 @@ func judge(req group.Request, a group.Answer, names memberNames) (Verdict, []str
 	if more := len(problems) - maxProblems; more > 1 {
 		problems = append(problems[:maxProblems], fmt.Sprintf("and %d more differences", more))
 	}
+	if a.Place.IsKnown() {
+		problems = append(problems, "that happens at "+a.Place.String())
+	}
 
 	req.Members = slices.Clone(req.Members)
 	for i := range req.Members {

@@ -29,7 +29,8 @@ const (
 // Request is a request of a member, with its response.
 type Request struct {
 	requestlog.Entry
-	At float64 // At is when the response arrived, in seconds since the first action.
+	At     float64 // At is when the response arrived, in seconds since the first action.
+	Member string  // Member is the name of the member that has sent the request.
 }
 
 // journal records a Timeline. Its exported methods are safe for concurrent use. The caller of an
@@ -237,7 +238,7 @@ func (j *journal) AddRequest(e requestlog.Entry) {
 	if i < 0 {
 		return
 	}
-	r := Request{Entry: e, At: j.now()}
+	r := Request{Entry: e, At: j.now(), Member: j.timeline.Members[i].Name}
 	j.addToLane(&j.timeline.Members[i], r)
 	j.counts[e.API()]++
 

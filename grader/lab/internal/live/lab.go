@@ -62,8 +62,7 @@ type Lab struct {
 	// mu guards the maps below. It is held during an action, but not while a member shuts down.
 	mu sync.Mutex
 
-	// These maps are keyed by member name. isStatic has an entry for every member that has ever
-	// been added, so it also tells which names are taken.
+	// These maps are keyed by member name.
 	running  map[string]*Member
 	ending   map[string]bool
 	isStatic map[string]bool

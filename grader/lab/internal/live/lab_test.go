@@ -196,7 +196,8 @@ func TestOtherConsumer(t *testing.T) {
 
 func TestImpossibleActions(t *testing.T) {
 	l := startLab(t, LabConfig{Assignor: Range})
-	l.isStatic["A"] = false
+	l.journal.AddOutcome(Action{Kind: Add, Member: "A"})
+	l.journal.AddOutcome(Action{Kind: Stop, Member: "A"})
 
 	tests := map[string]Action{
 		"no action":                {Kind: "explode", Member: "A"},

@@ -76,7 +76,7 @@ type MemberLane struct {
 	SortsAs string `json:"sortsAs"`
 
 	Static     bool       `json:"static"`
-	LastAction ActionKind `json:"lastAction"`
+	LastAction ActionKind `json:"-"`
 	Waits      []Wait     `json:"waits"`
 
 	// Heartbeats are the times of the member's heartbeats. Most of those in long quiet periods are

@@ -8,24 +8,18 @@ import (
 	"net"
 	"net/http"
 	"net/url"
-	"slices"
-	"strconv"
 	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
 	"muster/grader/internal/report"
-	"muster/grader/lab/internal/requestlog"
 	"muster/grader/lab/internal/wait"
 )
 
 const (
 	// updateInterval is how often the server sends the state, which is often enough for smooth motion.
 	updateInterval = 250 * time.Millisecond
-
-	// shownRequests is how many requests the page lists. It is enough for a rebalance of three members.
-	shownRequests = 20
 
 	securityPolicy = "default-src 'self'; img-src data:; style-src 'self' 'unsafe-inline'; frame-ancestors 'none'"
 )
@@ -100,46 +94,4 @@ func (s *Server) serveEvents(w http.ResponseWriter, r *http.Request) {
 			return
 		}
 	}
-}
-
-// request is a request of a member, as the page shows it.
-type request struct {
-	At       float64              `json:"at"`
-	Client   string               `json:"client"`
-	API      string               `json:"api"`
-	Why      string               `json:"why"`
-	Request  jsontext.Value       `json:"request"`
-	Response jsontext.Value       `json:"response"`
-	Messages []requestlog.Message `json:"messages"`
-}
-
-// serveRequests responds with the last Kafka requests that the members sent up to the time in the
-// parameter "at", the newest first.
-func (s *Server) serveRequests(w http.ResponseWriter, r *http.Request) {
-	at, err := strconv.ParseFloat(r.FormValue("at"), 64)
-	if err != nil {
-		http.Error(w, "at is not a number of seconds", http.StatusBadRequest)
-		return
-	}
-
-	var found []request
-	for _, logged := range slices.Backward(s.current().lab.Requests()) {
-		if sent := logged.At - logged.Took().Seconds(); sent > at {
-			continue
-		}
-		body, response := logged.Bodies()
-		found = append(found, request{
-			At:       logged.At,
-			Client:   logged.ClientID,
-			API:      logged.API(),
-			Why:      logged.Explain(),
-			Request:  jsontext.Value(body),
-			Response: jsontext.Value(response),
-			Messages: logged.Messages(),
-		})
-		if len(found) == shownRequests {
-			break
-		}
-	}
-	_ = json.MarshalWrite(w, found) // A failure means that the browser has disconnected.
 }

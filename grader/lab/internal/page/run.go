@@ -25,10 +25,10 @@ const (
 	// rebalance would be too short to see. The caption in web/compare.js repeats the value.
 	handover = time.Second
 
-	// replayPause lets people see the result of an action before the next one is played.
-	replayPause = 2 * time.Second
+	// stepPause lets people see the result of an action before one that has waited for it begins.
+	stepPause = time.Second
 
-	// settleTimeout plus the session timeout is the longest that a replay waits for the group to
+	// settleTimeout plus the session timeout is the longest that a run waits for the group to
 	// settle after an action. With a wrong program, the group may never settle.
 	settleTimeout = 20 * time.Second
 )
@@ -49,22 +49,37 @@ type snapshot struct {
 	ID       string         `json:"id"`
 	Settings settings       `json:"settings"`
 	Timeline *live.Timeline `json:"timeline"`
+
+	// Actions are all that the user has asked for. The first Begun of them have been applied to the group.
+	Actions []live.Action `json:"actions"`
+	Begun   int           `json:"begun"`
+
+	// Problem says why the last action that has begun was not possible, or is "".
+	Problem string `json:"problem"`
 }
 
 // run is one experiment on the page: a group with fixed settings, and the actions applied to it.
 type run struct {
 	id       string
 	settings settings
-	cluster  *cluster.Cluster
 	lab      *live.Lab
+	plan     plan
 
-	before      *snapshot // before is the earlier run whose actions are replayed, or nil.
-	toPlay      atomic.Int32
-	playing     sync.WaitGroup
-	stopPlaying context.CancelFunc
+	replayed int          // replayed counts the steps that are taken over from an earlier run.
+	finished atomic.Int32 // finished counts the steps after which the run no longer waits.
+	problem  atomic.Value // problem is the string for snapshot.Problem.
+
+	// isFinishing makes the run end once it has played its plan. last then holds its snapshot.
+	isFinishing atomic.Bool
+	last        atomic.Pointer[snapshot]
+
+	stop     context.CancelFunc
+	playing  sync.WaitGroup
+	closeErr error
 }
 
-func (s *Server) newRun(ctx context.Context, chosen settings, before *snapshot) (*run, error) {
+// newRun starts a run that begins by playing the given steps.
+func (s *Server) newRun(ctx context.Context, chosen settings, steps []step) (*run, error) {
 	config := live.LabConfig{
 		Assignor: chosen.Assignor,
 		Topics:   []group.Topic{{Name: "orders", Partitions: 6}},
@@ -84,59 +99,88 @@ func (s *Server) newRun(ctx context.Context, chosen settings, before *snapshot) 
 		return nil, errors.Join(err, c.Close())
 	}
 
-	next := &run{id: rand.Text(), settings: chosen, cluster: c, lab: lab, before: before}
-	ctx, next.stopPlaying = context.WithCancel(context.Background())
-	if before != nil {
-		next.toPlay.Store(int32(len(before.Timeline.Outcomes)))
-		next.playing.Go(func() { next.play(ctx) })
-	}
-	return next, nil
+	r := &run{id: rand.Text(), settings: chosen, lab: lab, plan: plan{steps: steps}, replayed: len(steps)}
+	ctx, r.stop = context.WithCancel(context.Background())
+	closeLab := sync.OnceFunc(lab.Close)
+	context.AfterFunc(ctx, closeLab) // This ends an action that is in progress.
+
+	r.playing.Go(func() {
+		r.play(ctx)
+		r.last.Store(new(r.snapshot()))
+		closeLab()
+		r.closeErr = c.Close()
+	})
+	return r, nil
 }
 
 func (r *run) snapshot() snapshot {
-	return snapshot{ID: r.id, Settings: r.settings, Timeline: r.lab.Timeline()}
-}
-
-// original returns the run whose actions a new replay should play. That is normally r. But if r is
-// itself an unfinished replay, it has only some of the user's actions, so original returns the run
-// that r replays.
-func (r *run) original() *snapshot {
-	if r.toPlay.Load() > 0 {
-		return r.before
+	if last := r.last.Load(); last != nil {
+		return *last
 	}
-	return new(r.snapshot())
+
+	steps, begun := r.plan.all()
+	problem, _ := r.problem.Load().(string)
+	return snapshot{
+		ID:       r.id,
+		Settings: r.settings,
+		Timeline: r.lab.Timeline(),
+		Actions:  actionsOf(steps),
+		Begun:    begun,
+		Problem:  problem,
+	}
 }
 
-// play replays the actions of r.before. If the user let the group settle after an action, play
-// waits for that too. Otherwise it leaves the same interval as the user did.
+// toPlay counts the replayed steps that are not finished yet.
+func (r *run) toPlay() int { return max(0, r.replayed-int(r.finished.Load())) }
+
+func (r *run) isSettled() bool { return r.lab.Timeline().IsSettled() }
+
+// play applies the steps of the plan to the group, until ctx ends or the run has finished.
 func (r *run) play(ctx context.Context) {
-	defer r.toPlay.Store(0)
-
-	for _, o := range r.before.Timeline.Outcomes {
-		next := time.Now().Add(time.Duration((o.Until - o.At) * float64(time.Second)))
-		if r.lab.Do(ctx, o.Action) != nil {
+	for {
+		var next step
+		var hasNext bool
+		_ = wait.Until(ctx, func() bool {
+			next, _, hasNext = r.plan.next()
+			return hasNext || r.isFinishing.Load()
+		})
+		if ctx.Err() != nil || !hasNext {
 			return
 		}
-		if o.Settled {
-			r.settle(ctx)
-			next = time.Now().Add(replayPause)
-		}
 
-		if r.toPlay.Add(-1) == 0 || wait.For(ctx, time.Until(next)) != nil {
-			return
+		r.plan.begin()
+		r.problem.Store("")
+		if err := r.lab.Do(ctx, next.Action); err != nil {
+			r.problem.Store(err.Error())
+		}
+		r.awaitEffect(ctx)
+		r.finished.Add(1)
+
+		if next, _, ok := r.plan.next(); ok && !next.interrupts {
+			_ = wait.For(ctx, stepPause)
 		}
 	}
 }
 
-func (r *run) settle(ctx context.Context) {
+// awaitEffect waits until the group has settled after the last step, or until the next step interrupts it.
+func (r *run) awaitEffect(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, r.settings.session()+settleTimeout)
 	defer cancel()
-	_ = wait.Until(ctx, func() bool { return r.lab.Timeline().IsSettled() })
+
+	_ = wait.Until(ctx, func() bool {
+		if next, elapsed, ok := r.plan.next(); ok && next.interrupts {
+			return elapsed >= next.gap
+		}
+		return r.isSettled()
+	})
 }
 
+// close ends the run at once. It does nothing if r is nil.
 func (r *run) close() error {
-	r.stopPlaying()
-	r.lab.Close()
+	if r == nil {
+		return nil
+	}
+	r.stop()
 	r.playing.Wait()
-	return r.cluster.Close()
+	return r.closeErr
 }

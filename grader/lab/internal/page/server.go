@@ -42,8 +42,9 @@ type Server struct {
 	listener net.Listener
 	gate     *gate
 
-	mu  sync.Mutex
-	run *run
+	mu     sync.Mutex
+	run    *run
+	before *run // before is the earlier run whose actions run replays, or nil.
 }
 
 // state is what the page shows.
@@ -72,7 +73,7 @@ func (s *Server) Listen(ctx context.Context, port int) (url string, err error) {
 		return "", fmt.Errorf("opening a port for the page (--port 0 takes any free one): %w", err)
 	}
 
-	first := settings{Assignor: s.Assignors[0], SessionTimeoutMS: sessionTimeouts[0], UseProgram: true}
+	first := settings{Assignor: s.Assignors[0], SessionTimeoutMS: sessionTimeouts[0], UseProgram: s.Program != nil}
 	if s.run, err = s.newRun(ctx, first, nil); err != nil {
 		return "", errors.Join(err, s.listener.Close())
 	}
@@ -98,26 +99,31 @@ func (s *Server) Serve(ctx context.Context) error {
 	if errors.Is(err, http.ErrServerClosed) {
 		err = nil
 	}
-	return errors.Join(err, s.current().close())
+
+	now, before := s.runs()
+	return errors.Join(err, now.close(), before.close())
 }
 
-func (s *Server) current() *run {
+func (s *Server) runs() (now, before *run) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return s.run
+	return s.run, s.before
 }
 
 func (s *Server) state() state {
-	r := s.current()
-	return state{
-		Now:             r.snapshot(),
-		Before:          r.before,
-		ToPlay:          int(r.toPlay.Load()),
-		Program:         s.programStatus(r.settings),
+	now, before := s.runs()
+	current := state{
+		Now:             now.snapshot(),
+		ToPlay:          now.toPlay(),
+		Program:         s.programStatus(now.settings),
 		GradeCommand:    s.GradeCommand,
 		Assignors:       s.Assignors,
 		SessionTimeouts: sessionTimeouts,
 	}
+	if before != nil {
+		current.Before = new(before.snapshot())
+	}
+	return current
 }
 
 func (s *Server) programStatus(chosen settings) live.Status {
@@ -157,25 +163,40 @@ func (s *Server) start(ctx context.Context, r startRequest) error {
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	last := s.run
 
-	var before *snapshot
+	// An unfinished replay has nothing of its own, so the new run is compared with the same run as that one.
+	var compared *run
+	var steps []step
 	if r.Replay {
-		before = last.original()
+		if compared = s.run; compared.toPlay() > 0 {
+			compared = s.before
+		}
+		steps, _ = compared.plan.all()
 	}
-	next, err := s.newRun(ctx, r.Settings, before)
+	next, err := s.newRun(ctx, r.Settings, steps)
 	if err != nil {
 		return err
 	}
-	s.run = next
-	return last.close()
+
+	for _, earlier := range []*run{s.run, s.before} {
+		if earlier != compared {
+			err = errors.Join(err, earlier.close())
+		}
+	}
+	if compared != nil {
+		compared.isFinishing.Store(true) // Its figures are only true once it has played all its actions.
+	}
+	s.run, s.before = next, compared
+	return err
 }
 
-// do applies the user's action to the current run, unless a replay is in progress.
-func (s *Server) do(ctx context.Context, a live.Action) error {
-	r := s.current()
-	if r.toPlay.Load() > 0 {
+// do adds the user's action to the plan of the current run, unless a replay is in progress.
+func (s *Server) do(_ context.Context, a live.Action) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+
+	if s.run.toPlay() > 0 {
 		return errors.New("wait until the replay is over")
 	}
-	return r.lab.Do(ctx, a)
+	return s.run.plan.add(a, s.run.isSettled())
 }

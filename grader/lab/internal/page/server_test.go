@@ -98,12 +98,16 @@ func awaitSettled(t *testing.T, url string) state {
 		if err := json.Unmarshal([]byte(data), &s); err != nil {
 			t.Fatal(err)
 		}
-		if s.ToPlay == 0 && s.Now.Timeline.IsSettled() {
+		if s.ToPlay == 0 && isAtRest(s.Now) && (s.Before == nil || isAtRest(*s.Before)) {
 			return s
 		}
 	}
 	t.Fatalf("the group has not settled: %v", lines.Err())
 	return state{}
+}
+
+func isAtRest(s snapshot) bool {
+	return len(s.Timeline.Outcomes) == len(s.Actions) && s.Timeline.IsSettled()
 }
 
 func TestOnlyThePrintedAddressIsAnswered(t *testing.T) {
@@ -224,17 +228,17 @@ func TestRequests(t *testing.T) {
 	url := serve(t, nil)
 	send(t, "POST", url+"do", `{"kind":"add","member":"A"}`)
 	awaitSettled(t, url)
-	if _, text := send(t, "GET", url+"requests?at=-1", ""); text != "[]" {
+	if _, text := send(t, "GET", url+"requests?at=-1&count=20", ""); !strings.Contains(text, `"requests":[]`) {
 		t.Errorf("before the beginning: %s", text)
 	}
 
-	_, text := send(t, "GET", url+"requests?at=1000", "")
-	var requests []request
-	if err := json.Unmarshal([]byte(text), &requests); err != nil {
+	_, text := send(t, "GET", url+"requests?at=1000&count=20", "")
+	var list requestList
+	if err := json.Unmarshal([]byte(text), &list); err != nil {
 		t.Fatal(err)
 	}
 	byAPI := map[string]request{}
-	for _, r := range requests {
+	for _, r := range list.Requests {
 		byAPI[r.API] = r
 	}
 

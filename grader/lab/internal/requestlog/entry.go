@@ -63,6 +63,12 @@ func (e Entry) IsRoutine() bool {
 	return false
 }
 
+// IsLeadersJoin reports whether this is the JoinGroup request whose response has all members' subscriptions.
+func (e Entry) IsLeadersJoin() bool {
+	response, ok := e.Response.(*kmsg.JoinGroupResponse)
+	return ok && len(response.Members) > 0
+}
+
 // The fields that hold a subscription and an assignment, by Kafka's names.
 const (
 	subscriptionField = "metadata"

@@ -18,12 +18,12 @@ function option(value, text, chosen) {
 }
 
 // settingsForm returns the form for the settings. Changing a setting replays the actions so far.
-export function settingsForm({ now, toPlay, program, assignors, sessionTimeouts }) {
+export function settingsForm({ now, program, assignors, sessionTimeouts }) {
   const { assignor, sessionTimeoutMs, useProgram } = now.settings;
   const programBox = html`<label>
     <input type="checkbox" name="program" .checked=${useProgram}> Use your program
   </label>`;
-  const hasActions = toPlay > 0 || now.timeline.outcomes.length > 0;
+  const hasActions = now.actions.length > 0;
 
   return html`<form class="controls settings" @change=${(event) => start(event.target.form, hasActions)}>
     <label>Assignor <select name="assignor">
@@ -39,32 +39,50 @@ export function settingsForm({ now, toPlay, program, assignors, sessionTimeouts 
   </form>`;
 }
 
+// differences returns the settings of a run that another run does not have, in words.
+function differences({ settings }, other) {
+  const words = {
+    assignor: assignorName(settings.assignor),
+    sessionTimeoutMs: `session of ${settings.sessionTimeoutMs / 1000} s`,
+    useProgram: settings.useProgram && settings.assignor !== "consumer" ? "your program" : "without your program",
+  };
+  return Object.keys(words).filter((name) => settings[name] !== other.settings[name]).map((name) => words[name]);
+}
+
+// runName returns the assignor of a run, and whatever else tells it from the other run, which may be null.
+export function runName(run, other) {
+  return [...new Set([assignorName(run.settings.assignor), ...differences(run, other ?? run)])].join(", ");
+}
+
 // costCells returns three table cells with the totals of the given outcomes: partitions stopped,
 // partitions moved and seconds unread.
 function costCells(outcomes) {
   if (!outcomes.length) return html`<td class="first" colspan="3"></td>`;
 
   const sum = (field) => outcomes.reduce((total, outcome) => total + outcome[field], 0);
-  const unfinished = outcomes.at(-1).settled ? "" : "*";
-  return html`<td class="first">${sum("stopped")}</td>
-    <td>${sum("moved")}</td>
-    <td>${sum("unread").toFixed(1)}${unfinished}</td>`;
+  const [kind, star] = outcomes.every(({ settled }) => settled) ? ["", ""] : ["unsettled", "*"];
+  return html`<td class="first ${kind}">${sum("stopped")}${star}</td>
+    <td class=${kind}>${sum("moved")}${star}</td>
+    <td class=${kind}>${sum("unread").toFixed(1)}${star}</td>`;
 }
 
-// costTable compares the cost of each action in the two runs. The total leaves out the actions up
-// to the first member's join. Most of that join's cost is the initial delay of a new group, which
-// exists only in the classic protocol.
+// costTable compares the cost of each action in the two runs. The sums have only the actions that have
+// settled in both. They also leave out the actions up to the first member's join. Most of that join's cost
+// is the initial delay of a new group, which exists only in the classic protocol.
 export function costTable({ before, now }) {
   const runs = [before, now];
   const { outcomes } = before.timeline;
   const skipped = outcomes.findIndex(({ action }) => action.kind === "add") + 1;
+  const isSettled = (i) => runs.every((run) => run.timeline.outcomes[i]?.settled);
+  const summed = [...outcomes.keys()].filter((i) => i >= skipped && isSettled(i));
   const hasStar = runs.some((run) => run.timeline.outcomes.slice(0, outcomes.length).some((o) => !o.settled));
 
-  const row = (title, from, to) => html`<tr>
-    <th scope="row">${title}</th>${runs.map((run) => costCells(run.timeline.outcomes.slice(from, to)))}
+  const row = (title, indices) => html`<tr>
+    <th scope="row">${title}</th>
+    ${runs.map((run) => costCells(run.timeline.outcomes.filter((_, i) => indices.includes(i))))}
   </tr>`;
-  const heading = ({ settings }) =>
-    html`<th class="first" colspan="3"><strong>${assignorName(settings.assignor)}</strong></th>`;
+  const heading = (when, run, other) => html`<th class="first" colspan="3">${when}:
+    <strong>${differences(run, other).join(", ") || assignorName(run.settings.assignor)}</strong></th>`;
   const columns = html`<th class="first">stop</th><th>move</th><th>unread</th>`;
   const lastShares = ({ timeline }) => {
     const last = timeline.outcomes[outcomes.length - 1];
@@ -73,24 +91,25 @@ export function costTable({ before, now }) {
 
   return html`<section class="card costs" aria-label="Comparison" tabindex="0"><table id="compare">
     <caption>Partitions that stop and move, and the sum of their seconds unread. Here a revoke
-      takes 1 s. ${hasStar ? "* Not settled." : ""}</caption>
+      takes 1 s. ${hasStar ? "* Not settled, so this row is in neither sum." : ""}</caption>
     <thead>
-      <tr><td></td>${runs.map(heading)}</tr>
+      <tr><td></td>${heading("Before", before, now)}${heading("Now", now, before)}</tr>
       <tr><td></td>${columns}${columns}</tr>
     </thead>
-    <tbody>${outcomes.map((outcome, i) => row(`${i + 1} ${outcome.title}`, i, i + 1))}</tbody>
+    <tbody>${outcomes.map((outcome, i) => row(`${i + 1} ${outcome.title}`, [i]))}</tbody>
     <tfoot>
-      ${row(`sum from no. ${skipped + 1}`, skipped, outcomes.length)}
+      ${row(`sum from no. ${skipped + 1}`, summed)}
       <tr class="shares"><th scope="row">shares</th>${runs.map(lastShares)}</tr>
     </tfoot>
   </table></section>`;
 }
 
-export function pictureBefore({ timeline, settings }, axis) {
+export function pictureBefore({ before, now }, axis) {
+  const { timeline } = before;
   const view = { axis, timeline, time: timeline.end };
 
   return html`<div class="picture before">
-    <h2>Before: ${assignorName(settings.assignor)} <span class="soft">shown on the same scale</span></h2>
+    <h2>Before: ${runName(before, now)} <span class="soft">shown on the same scale</span></h2>
     ${actionLane(view)}
     ${timeline.partitions.map((partition) => partitionLane(view, partition))}
     ${tickLane(view)}

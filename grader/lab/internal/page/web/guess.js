@@ -2,22 +2,21 @@
 // many move. Unlike a partition's new owner, both numbers can be worked out for every assignor.
 import { html } from "./lit-html.js";
 import { page, post, update } from "./page.js";
-import { activeMembers, decisions } from "./timeline.js";
+import { activeAfter, decisions } from "./timeline.js";
 import { whyStopped } from "./words.js";
 
 const VERBS = { add: "joins", stop: "is stopped", kill: "is killed" };
 
 // canPredict reports whether the user can predict the result of an action. The action must add,
-// stop or kill a member of a settled group, and at least one other member must be active.
-function canPredict(timeline, { kind, member }) {
-  const staying = activeMembers(timeline, timeline.end).filter(({ name }) => name !== member);
-  return kind in VERBS && staying.length > 0 && timeline.outcomes.at(-1).settled;
+// stop or kill a member, and at least one other member must be active by then.
+function canPredict({ actions }, { kind, member }) {
+  return kind in VERBS && activeAfter(actions).some((name) => name !== member);
 }
 
 // act performs the user's action. If its result can be predicted, act first asks for a guess.
 export function act(action) {
   page.guess = null;
-  if (!page.asksFirst || !canPredict(page.state.now.timeline, action)) {
+  if (!page.asksFirst || !canPredict(page.state.now, action)) {
     post("do", action);
     return;
   }
@@ -36,7 +35,8 @@ function submit(event) {
   event.preventDefault();
   const { action } = page.question;
   const guessed = Object.fromEntries(new FormData(event.target));
-  page.guess = { ...guessed, index: page.state.now.timeline.outcomes.length };
+  const { actions, begun, timeline } = page.state.now;
+  page.guess = { ...guessed, index: timeline.outcomes.length + actions.length - begun };
   closeQuestion();
   post("do", action);
 }

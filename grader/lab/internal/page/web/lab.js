@@ -1,43 +1,54 @@
 // This is the main module of the lab's page. The server sends the lab's state, and page.draw
 // renders it.
 import { axes } from "./axis.js";
-import { costTable, pictureBefore, settingsForm } from "./compare.js";
+import { costTable, pictureBefore, runName, settingsForm } from "./compare.js";
 import { act, questionForm, verdict } from "./guess.js";
 import { html, nothing, render } from "./lit-html.js";
-import { connect, page, update } from "./page.js";
+import { connect, page, setAsksFirst, update } from "./page.js";
 import * as lanes from "./picture.js";
 import { requests } from "./requests.js";
-import { activeMembers, decisions, isRunning, lastBefore, seconds } from "./timeline.js";
-import { GLOSSARY, nextIdea, RULES, assignorName, summary } from "./words.js";
+import { activeMembers, decisions, lastBefore, lastKind, seconds } from "./timeline.js";
+import { GLOSSARY, nextIdea, RULES, summary, waiting } from "./words.js";
 
 const SECOND_TOPIC = { topic: "clicks", partitions: 6 };
 const NAMES = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const SHOWN_EVENTS = 30;
 
-function controls({ members, partitions }, disabled) {
-  const member = NAMES[members.length];
+// sizesOf returns how many partitions each topic has once all actions have been applied.
+function sizesOf({ timeline, actions, begun }) {
+  const sizes = {};
+  for (const { label, number } of timeline.partitions) sizes[label] = number + 1;
+  for (const { topic, partitions } of actions.slice(begun)) {
+    if (topic) sizes[topic] = partitions;
+  }
+  return sizes;
+}
+
+function controls(run, disabled) {
+  const member = NAMES[run.actions.filter(({ kind }) => kind === "add").length];
   const addMember = (event) => {
     event.preventDefault();
     act({ kind: "add", member, static: event.target.elements.static.checked });
   };
   const growButton = (text, size) => html`<button type="button" ?disabled=${disabled}
     @click=${() => act({ kind: "partitions", ...size })}>${text}</button>`;
-  const topics = Object.groupBy(partitions, (p) => p.label);
+  const sizes = sizesOf(run);
 
   return html`<form class="controls" @submit=${addMember}>
     <button class="main" ?disabled=${disabled || !member}>Add a member</button>
     <label><input type="checkbox" name="static"> static member (group.instance.id)</label>
-    ${Object.entries(topics).map(([topic, all]) =>
-      growButton(`Add a partition to ${topic}`, { topic, partitions: all.length + 1 }))}
-    ${topics[SECOND_TOPIC.topic] ? nothing : growButton("Add a topic", SECOND_TOPIC)}
+    ${Object.entries(sizes).map(([topic, size]) =>
+      growButton(`Add a partition to ${topic}`, { topic, partitions: size + 1 }))}
+    ${sizes[SECOND_TOPIC.topic] ? nothing : growButton("Add a topic", SECOND_TOPIC)}
     <label><input type="checkbox" name="guesses" .checked=${page.asksFirst}
-      @change=${(event) => update({ asksFirst: event.target.checked })}> Let me guess first</label>
+      @change=${(event) => setAsksFirst(event.target.checked)}> Let me guess first</label>
   </form>`;
 }
 
-function memberButtons(member, disabled) {
-  const { name, lastAction } = member;
-  const button = (kind, text, isPossible = isRunning(member)) => html`<button class="quiet"
+function memberButtons({ actions }, { name }, disabled) {
+  const lastAction = lastKind(actions, name);
+  const isRunning = lastAction !== "stop" && lastAction !== "kill";
+  const button = (kind, text, isPossible = isRunning) => html`<button class="quiet"
     ?disabled=${disabled || !isPossible} aria-label="${text} ${name}"
     @click=${() => act({ kind, member: name })}>${text}</button>`;
 
@@ -45,7 +56,7 @@ function memberButtons(member, disabled) {
     button("stop", "Stop"),
     button("kill", "Kill"),
     lastAction === "pause" ? button("resume", "Resume") : button("pause", "Pause"),
-    button("restart", isRunning(member) ? "Restart" : "Start", true),
+    button("restart", isRunning ? "Restart" : "Start", true),
   ];
 }
 
@@ -74,17 +85,17 @@ function showLog(changes) {
 
 function picture({ now, before, toPlay }, axis, time) {
   const { timeline, settings } = now;
-  const onPick = (place) => showLog({ time: timeAt(axis, place), tab: "Requests" });
+  const onPick = (place, member) => showLog({ time: timeAt(axis, place), member, tab: "Requests" });
   const view = { axis, timeline, time, onPick };
   const cursor = page.time === null ? "" : `--at:${axis.x(time)}`;
 
   return html`<section class="picture present" aria-label="The group over time" style=${cursor}>
-    <h2>${before ? "Now: " : ""}${assignorName(settings.assignor)}
+    <h2>${before ? "Now: " : ""}${runName(now, before)}
       <span class="soft">${rule(now, time)}</span></h2>
     ${lanes.actionLane(view)}
     ${lanes.groupLane(view, settings.assignor === "consumer" ? "epoch" : "generation")}
     ${timeline.partitions.map((partition) => lanes.partitionLane(view, partition))}
-    ${timeline.members.map((member) => lanes.memberLane(view, member, memberButtons(member, toPlay > 0)))}
+    ${timeline.members.map((member) => lanes.memberLane(view, member, memberButtons(now, member, toPlay > 0)))}
     ${lanes.programLane(view)}
     ${lanes.tickLane(view)}
     ${slider(view)}
@@ -112,7 +123,7 @@ function mistakes({ now: { timeline }, gradeCommand }, time) {
   const last = past.at(-1);
   const outlook = outcome?.settled && last.answer.verdict === "correct"
     ? html`<strong>Its latest answer, at ${seconds(last.at)}, is correct.</strong>`
-    : "When you have saved a change, the next rebalance uses it.";
+    : "When you have saved a change, the next rebalance uses it. To cause one, add a member, or press Replay.";
 
   return html`<div id="mistakes">
     <p class="wrong">Your program's answer at ${seconds(event.at)} is wrong.
@@ -133,11 +144,16 @@ function failures({ outcomes, events }, time) {
     html`<p class="failure">${member} at ${seconds(at)}: ${text}.</p>`);
 }
 
-// secondLine returns the line below the summary: a question, the verdict on a guess, or what to try next.
+// secondLine returns the line below the summary: a question, a problem, the actions that wait, or else the
+// verdict on a guess and what to try next.
 function secondLine(state) {
   if (page.question) return questionForm(state.now.timeline, page.question);
-  if (page.problem) return html`<p role="alert" class="wrong">${page.problem}</p>`;
+
+  const refusal = page.refusal || state.now.problem;
+  if (page.isOffline) return html`<p role="alert" class="wrong">The lab does not answer. Is it still running?</p>`;
+  if (refusal) return html`<p role="alert" class="wrong">Not possible: ${refusal}</p>`;
   if (state.toPlay) return html`<p>Your actions are being replayed: ${state.toPlay} to go.</p>`;
+  if (state.now.begun < state.now.actions.length) return html`<p role="status" id="waiting">${waiting(state.now)}</p>`;
   return html`<p>
     <strong role="status" id="verdict">${page.guess ? verdict(state.now, page.guess) : nothing}</strong>
     <span class="soft">Try this: ${nextIdea(state)}</span>
@@ -195,7 +211,7 @@ function content(state) {
   return html`
     <header>
       <div class="controls"><h1>Rebalance lab</h1>${settingsForm(state)}</div>
-      ${controls(now.timeline, state.toPlay > 0)}
+      ${controls(now, state.toPlay > 0)}
     </header>
     <div class="card now">
       <p role="status" id="summary">${when}${summary(now, time)}</p>
@@ -203,8 +219,8 @@ function content(state) {
     </div>
     <div class="pictures">
       ${picture(state, axis, time)}
-      ${before ? pictureBefore(before, axisBefore) : nothing}
-      ${lanes.legend}
+      ${before ? pictureBefore(state, axisBefore) : nothing}
+      ${lanes.legend(now.settings.assignor !== "consumer")}
     </div>
     <aside>
       <div class="notes">

@@ -1,15 +1,17 @@
 // This module holds the state of the browser tab, and communicates with the server.
 
-const NO_ANSWER = "The lab does not answer. Is it still running?";
+const NO_GUESSES = "noGuesses"; // This item of the tab's storage outlives a reload.
 
 export const page = {
   state: null, // state is the server's latest message (see the type state in server.go).
   time: null, // time is the selected moment. If it is null, the page follows the present.
-  asksFirst: true, // asksFirst is true if the page asks for a guess before an action.
+  asksFirst: !sessionStorage.getItem(NO_GUESSES), // asksFirst is true if the page asks for a guess before an action.
   question: null,
   guess: null,
   tab: null, // tab is the chosen tab of the log. If it is null, lab.js chooses one.
-  problem: "",
+  member: "", // member is the one whose requests the log shows. If it is "", the log shows everybody's.
+  refusal: "", // refusal is why the server has refused the last command. It goes when the group moves on.
+  isOffline: false,
   draw() {}, // lab.js replaces draw with the function that renders the page.
 };
 
@@ -19,23 +21,31 @@ export function update(changes) {
   page.draw();
 }
 
+export function setAsksFirst(asksFirst) {
+  sessionStorage.setItem(NO_GUESSES, asksFirst ? "" : "yes");
+  update({ asksFirst });
+}
+
 // post sends a command to the server. If the command fails, the page shows the reason.
 export async function post(path, body) {
-  update({ time: null, question: null, problem: "" });
+  update({ time: null, question: null, refusal: "" });
   try {
     const response = await fetch(path, { method: "POST", body: JSON.stringify(body) });
-    if (!response.ok) {
-      update({ guess: null, problem: `Not possible: ${await response.text()}` });
-    }
+    if (!response.ok) update({ guess: null, refusal: await response.text() });
   } catch {
-    update({ guess: null, problem: NO_ANSWER });
+    update({ guess: null, isOffline: true });
   }
 }
 
+// progress returns a text that changes whenever an action begins or has had its effect.
+const progress = ({ now, toPlay }) => [now.id, now.begun, now.timeline.outcomes.at(-1)?.settled, toPlay].join();
+
 function receive(message) {
   const state = JSON.parse(message.data);
-  const isNewRun = state.now.id !== page.state?.now.id;
-  update(isNewRun ? { state, time: null, question: null, guess: null } : { state });
+  const changes = { state, isOffline: false };
+  if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, guess: null, member: "" });
+  if (page.state && progress(state) !== progress(page.state)) changes.refusal = "";
+  update(changes);
 }
 
 let events = null;
@@ -48,6 +58,5 @@ export function connect() {
 
   events = new EventSource("events");
   events.onmessage = receive;
-  events.onerror = () => update({ problem: NO_ANSWER });
-  events.onopen = () => update({ problem: "" });
+  events.onerror = () => update({ isOffline: true });
 }

@@ -1,6 +1,6 @@
 // This module draws the lanes of the timeline. Each lane function takes a view: { axis, timeline,
 // time, onPick }. time is the selected moment. onPick is optional, and is called with the place on
-// the axis that the user has clicked.
+// the axis that the user has clicked, and with the name of the lane's member, or "".
 import { html, nothing, svg } from "./lit-html.js";
 import { decisions, lag, lastBefore, partitionName, readers, seconds, spans } from "./timeline.js";
 
@@ -36,10 +36,12 @@ function drawing(kind, path) {
   </svg>`;
 }
 
-function lane({ axis, onPick }, { kind, label = "", track, aside = "" }) {
+// lane draws one row. memberAt returns the name of the member to which the row belongs at a time, or "".
+function lane({ axis, onPick }, { kind, label = "", track, aside = "", memberAt = () => "" }) {
   const pick = (event) => {
     const { left, width } = event.currentTarget.getBoundingClientRect();
-    onPick?.(((event.clientX - left) / width) * axis.width);
+    const place = ((event.clientX - left) / width) * axis.width;
+    onPick?.(place, memberAt(axis.time(place)));
   };
   const cuts = axis.cuts.map((cut) =>
     bar(axis, cut, { kind: "cut", title: `${seconds(cut.to - cut.from)} in which nothing happens` }));
@@ -81,6 +83,7 @@ export function partitionLane(view, partition) {
   return lane(view, {
     kind: "partition",
     label: partitionName(partition),
+    memberAt: (at) => readers(partition, at)[0] ?? "",
     track: [
       spans(partition.changes, timeline.end).map((span) => readerBars(view, partition, span)),
       drawing("lag", lagPath(axis, partition)),
@@ -105,6 +108,7 @@ export function memberLane(view, member, buttons) {
     label: [leads ? "leader " : "", chip(timeline, member.name)],
     track: [drawing("heartbeats", beats.join("")), waits],
     aside: buttons,
+    memberAt: () => member.name,
   });
 }
 
@@ -157,11 +161,13 @@ export function tickLane(view) {
   return lane(view, { kind: "ruler", label: "seconds", track: ticks });
 }
 
-export const legend = html`<p class="legend soft">
+// legend explains the picture. Only the classic protocol has JoinGroup and SyncGroup.
+export const legend = (isClassic) => html`<p class="legend soft">
   <span><i class="unread"></i>nobody reads</span>
   <span><i class="backlog"></i>lag</span>
-  <span><i class="JoinGroup"></i>in JoinGroup</span>
-  <span><i class="SyncGroup"></i>in SyncGroup</span>
+  ${isClassic
+    ? html`<span><i class="JoinGroup"></i>in JoinGroup</span><span><i class="SyncGroup"></i>in SyncGroup</span>`
+    : html`<span><i class="Reconciling"></i>Reconciling: partitions are handed over</span>`}
   <span><i class="beats"></i>heartbeats</span>
   <span><i class="cut"></i>quiet time, cut out</span>
   <span>Click a lane for its requests.</span>

@@ -1,9 +1,13 @@
 // This module shows the requests up to a given time, and their bytes field by field.
 import { html, nothing } from "./lit-html.js";
-import { page } from "./page.js";
+import { page, update } from "./page.js";
 import { seconds } from "./timeline.js";
 
-let loaded = [];
+const PORTION = 20; // The list grows by this many requests, which is enough for a rebalance of three members.
+const NONE = { requests: [], older: 0, leadersJoin: null }; // See the type requestList in requests.go.
+
+let loaded = NONE;
+let count = PORTION;
 let query = ""; // query is the URL of the latest fetch.
 let expanded = null; // expanded identifies the request whose content is shown, by its time.
 
@@ -11,11 +15,11 @@ let expanded = null; // expanded identifies the request whose content is shown, 
 // once a second.
 async function load(time) {
   const at = page.time ?? Math.ceil(time);
-  const wanted = `requests?at=${at}&run=${page.state.now.id}`;
+  const wanted = `requests?at=${at}&count=${count}&member=${page.member}&run=${page.state.now.id}`;
   if (wanted === query) return;
   query = wanted;
 
-  const found = await fetch(wanted).then((response) => response.json()).catch(() => []);
+  const found = await fetch(wanted).then((response) => response.json()).catch(() => NONE);
   if (wanted === query) {
     loaded = found;
     page.draw();
@@ -48,9 +52,33 @@ function entry({ at, client, api, why, request, response, messages }) {
   </li>`;
 }
 
+function showOlder() {
+  count += PORTION;
+  page.draw();
+}
+
+function heading(time) {
+  const where = page.state.now.settings.assignor === "consumer"
+    ? "CONSUMER_GROUP_HEARTBEAT carries the subscription and the assignment."
+    : "JOIN_GROUP has the bytes that a leader decodes.";
+  const showAll = html`<button class="quiet" id="everybody" @click=${() => update({ member: "" })}>
+    Show all members</button>`;
+
+  return html`<p class="soft" id="whose">Sent by ${page.member || "all members"} until ${seconds(time)}, the newest
+    first, with the time of the response. Repeated routine ones are left out. ${where}</p>
+    ${page.member ? showAll : nothing}`;
+}
+
 export function requests(time) {
   load(time);
-  return html`<p class="soft">Sent until ${seconds(time)}, the newest first, with the time of the response.
-      Routine heartbeats and commits are left out. JOIN_GROUP has the bytes that a leader decodes.</p>
-    <ol class="calls">${loaded.map(entry)}</ol>`;
+  const { requests: shown, older, leadersJoin } = loaded;
+  const leader = (request) => html`<p class="soft">The leader's last JOIN_GROUP:</p>
+    <ol class="calls" id="leader">${entry(request)}</ol><p class="soft">The list:</p>`;
+  const cut = html`<p id="cut">The list is cut here, and has ${older} more.
+    <button class="quiet" @click=${showOlder}>Show older requests</button></p>`;
+
+  return html`${heading(time)}
+    ${leadersJoin ? leader(leadersJoin) : nothing}
+    <ol class="calls" id="requests">${shown.map(entry)}</ol>
+    ${older ? cut : nothing}`;
 }

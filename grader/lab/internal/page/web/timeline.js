@@ -3,7 +3,18 @@
 
 export const seconds = (n) => `${n.toFixed(1)} s`;
 export const partitionName = ({ label, number }) => `${label} ${number}`;
-export const isRunning = (member) => member.lastAction !== "stop" && member.lastAction !== "kill";
+
+// ACTIVE_AFTER are the kinds of actions after which a member runs and is not paused.
+const ACTIVE_AFTER = ["add", "restart", "resume"];
+
+// lastKind returns the kind of the last of the actions on a member.
+export const lastKind = (actions, name) => actions.findLast(({ member }) => member === name)?.kind;
+
+// activeAfter returns the names of the members that run and are not paused after the actions.
+export function activeAfter(actions) {
+  const names = actions.filter(({ kind }) => kind === "add").map(({ member }) => member);
+  return names.filter((name) => ACTIVE_AFTER.includes(lastKind(actions, name)));
+}
 
 // lastBefore returns the last entry of a list at or before the given time.
 export const lastBefore = (list, time) => list.findLast((entry) => entry.at <= time);
@@ -35,8 +46,8 @@ export function lastOutcome({ outcomes }, member, time) {
 
 // activeMembers returns the members that run and are not paused.
 export function activeMembers(timeline, time) {
-  const activeAfter = ["add", "restart", "resume"];
-  return timeline.members.filter((m) => activeAfter.includes(lastOutcome(timeline, m, time)?.action.kind));
+  const names = activeAfter(timeline.outcomes.filter(({ at }) => at <= time).map(({ action }) => action));
+  return timeline.members.filter(({ name }) => names.includes(name));
 }
 
 // silentMembers returns the members that have gone without sending LeaveGroup, and whose sessions

@@ -32,6 +32,16 @@ export const GLOSSARY = [
   ["To revoke", "a partition is to give it up. A member does that before the partition gets a new owner."],
 ];
 
+const VERBS = {
+  add: "joins", stop: "stops", kill: "is killed", pause: "is paused", resume: "goes on", restart: "restarts",
+};
+
+// waiting names the actions that have not begun yet.
+export function waiting({ actions, begun }) {
+  const title = ({ kind, member, topic }) => (topic ? `${topic} gets partitions` : `${member} ${VERBS[kind]}`);
+  return `When the group has settled: ${actions.slice(begun).map(title).join(", then ")}.`;
+}
+
 export function whyStopped(assignor) {
   return assignor === "cooperative-sticky" || assignor === "consumer"
     ? "Only the partitions that move stop."
@@ -86,15 +96,18 @@ function whyUnread(run, unread, time) {
   if (state === "Stable") return nobodyReads;
   if (state !== "PreparingRebalance") return `Rebalance: nobody reads ${list(unread)}.`;
 
-  const before = lastBefore(timeline.states.filter((change) => change.state !== state), time)?.state;
-  return before === "Stable" || before === "CompletingRebalance"
-    ? `Rebalance: the group waits until every member has joined again. ${nobodyReads}`
-    : "The group is new. It waits a moment for more members before anybody reads.";
+  const earlier = timeline.states.filter((change) => change.at <= time && change.state !== state)
+    .map((change) => change.state);
+  if (earlier.at(-1) === "Stable" || earlier.at(-1) === "CompletingRebalance") {
+    return `Rebalance: the group waits until every member has joined again. ${nobodyReads}`;
+  }
+  const what = earlier.includes("Stable") ? "was empty" : "is new";
+  return `The group ${what}. It waits a moment for more members before anybody reads.`;
 }
 
 // nextIdea suggests an experiment that the user has not tried yet.
 export function nextIdea({ now, before }) {
-  const actions = now.timeline.outcomes.map((outcome) => outcome.action);
+  const { actions } = now;
   const count = (kind) => actions.filter((action) => action.kind === kind).length;
   const leaving = now.settings.assignor === "consumer" ? "a last heartbeat, with epoch -1" : "LeaveGroup";
 
