@@ -5,7 +5,6 @@ package golden
 
 import (
 	"encoding/json"
-	"errors"
 	"flag"
 	"io/fs"
 	"os"
@@ -62,12 +61,19 @@ func TestMessages(t *testing.T) {
 	}
 }
 
-// isSameMessage reports whether a .golden file agrees with the decoded message, however an editor has formatted
-// it. The file may leave out fields, as one from the grader's command golden does.
+// isSameMessage reports whether a .golden file says what the decoded message says, however an editor has
+// formatted it. A file from the grader's command golden has only the fields that students decode.
 func isSameMessage(decoded, file []byte) bool {
 	var want, got message
-	err := errors.Join(json.Unmarshal(decoded, &want), json.Unmarshal(decoded, &got), json.Unmarshal(file, &got))
-	return err == nil && reflect.DeepEqual(want, got)
+	if json.Unmarshal(decoded, &want) != nil || json.Unmarshal(file, &got) != nil {
+		return false
+	}
+
+	var fields map[string]map[string]any
+	s := want.Subscription
+	head := message{&subscription{Version: s.Version, Topics: s.Topics, UserData: s.UserData}}
+	isHead := json.Unmarshal(file, &fields) == nil && len(fields["subscription"]) == 3 && reflect.DeepEqual(got, head)
+	return isHead || reflect.DeepEqual(got, want)
 }
 
 // message is the content of a .golden file. A field is null if the message does not have it.

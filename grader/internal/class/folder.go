@@ -20,7 +20,7 @@ import (
 func Read(dir string) (*Store, error) {
 	s := &Store{Dir: dir}
 	if s.manifestFiles() == nil {
-		return nil, fmt.Errorf("%s has no results of grader class: name their folder with --out", dir)
+		return nil, fmt.Errorf("%s has no results of a class: name their folder with --out", dir)
 	}
 	return s, s.readEarlier()
 }

@@ -30,7 +30,7 @@ func ReadManifests(dirs []string, build string) (Manifests, error) {
 		store := Store{Dir: dir}
 		names := store.manifestFiles()
 		if len(names) == 0 {
-			return nil, fmt.Errorf("%s has no results of grader class: name the --out folder of each shard", dir)
+			return nil, fmt.Errorf("%s has no results of a class: name the --out folder of each shard", dir)
 		}
 
 		for _, name := range names {

@@ -133,7 +133,7 @@ func (s Store) previousSummary() *summary.Class {
 // wayToGuide returns the link to the guide to scenarios. The guide lies in Muster's source, or beside a course
 // that init has written.
 func (s Store) wayToGuide(m Manifest) string {
-	root := filepath.Dir(m.Flags[FeaturesFlag])
+	root := filepath.Dir(filepath.Clean(m.Flags[FeaturesFlag]))
 	if course.IsInBin() {
 		root = filepath.Dir(course.ProgramFolder())
 	}

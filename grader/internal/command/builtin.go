@@ -20,6 +20,19 @@ func ownSources(in text.Invocation) course.Sources {
 // learnerSettings returns the settings for a command that may use the built-in course.
 func learnerSettings() settings { return settings{sources: course.Sources{MayBeBuiltIn: true}} }
 
+// linkRoot returns the folder in which a course's links into the exercise begin, as a short path.
+func linkRoot(c *course.Course) string {
+	if c.IsBuiltIn {
+		return builtInRoot()
+	}
+	for _, near := range []string{".", ".."} {
+		if isSameFolder(near, c.ExerciseRoot) {
+			return near
+		}
+	}
+	return c.ExerciseRoot
+}
+
 // builtInRoot returns the folder in which the links of the built-in course begin. That is the folder of the
 // starters if it has this exercise, and otherwise the user's cache, which gets a copy. Without a cache the links
 // stay as they are, since a link must not keep anybody from being graded.

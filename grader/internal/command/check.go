@@ -19,6 +19,7 @@ import (
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/grading"
+	"muster/grader/internal/handout"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
@@ -48,7 +49,7 @@ type checkCommand struct {
 	jsonFile      string
 	listsMistakes bool
 
-	// root is the folder that has the exercise. One that init has written has neither a solution nor a Go starter.
+	// root is Muster's root folder, or a course that init has written, which needs no solution and no Go starter.
 	root string
 }
 
@@ -69,7 +70,7 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	}
 
 	c.root = c.sources.Root(loaded)
-	if err := cmp.Or(checkLessons(c.root, loaded), course.CheckFixtures(c.sources)); err != nil {
+	if err := cmp.Or(checkLessons(loaded), course.CheckFixtures(c.sources)); err != nil {
 		return err
 	}
 
@@ -146,14 +147,13 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	return nil
 }
 
-func (c *checkCommand) hasSolution() bool {
-	_, err := os.Stat(filepath.Join(c.root, "solution"))
-	return err == nil
-}
+func (c *checkCommand) hasSolution() bool { return c.expects("solution") }
+func (c *checkCommand) hasStarter() bool  { return c.expects("starter/*.go") }
 
-func (c *checkCommand) hasStarter() bool {
-	sources, _ := fs.Glob(os.DirFS(c.root), "starter/*.go") // Glob fails only on a malformed pattern.
-	return sources != nil
+// expects reports whether the root has files that match a pattern, or must have them as Muster's source.
+func (c *checkCommand) expects(pattern string) bool {
+	found, _ := fs.Glob(os.DirFS(c.root), pattern) // Glob fails only on a malformed pattern.
+	return found != nil || handout.HasSource(c.root)
 }
 
 // checkPrograms grades the solution and the starter, if the course has them, and reports whether both are sound.
@@ -179,13 +179,13 @@ func (c *checkCommand) checkPrograms(ctx context.Context, s *text.Screen, loaded
 }
 
 // checkLessons returns a *scenario.InvalidFiles with a diagnostic for each broken lesson link of a
-// level or a rule. It returns nil if all links work. root is the folder that the links begin in.
-func checkLessons(root string, c *course.Course) error {
+// level or a rule. It returns nil if all links work.
+func checkLessons(c *course.Course) error {
 	const advice = `correct the link; for example, the heading "One topic" is written #one-topic`
 
 	var diagnostics []scenario.Diagnostic
 	check := func(file, link string) {
-		if err := report.CheckLesson(root, link); err != nil {
+		if err := report.CheckLesson(c.ExerciseRoot, link); err != nil {
 			problem := "its link leads nowhere: " + err.Error()
 			diagnostics = append(diagnostics, scenario.Diagnostic{File: file, Problem: problem, Advice: advice})
 		}

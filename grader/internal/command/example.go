@@ -57,8 +57,8 @@ func runExample(_ context.Context, std cli.Streams, _ []string) error {
 	review := grading.ReviewExamples(c, examples)
 	if c.IsBuiltIn {
 		fmt.Fprintf(std.Out, "note: %s\n\n", report.BuiltInNote)
-		review.Reason.Lesson = report.LinkFrom(builtInRoot(), review.Reason.Lesson)
 	}
+	review.Reason.Lesson = report.LinkFrom(linkRoot(c), review.Reason.Lesson)
 	if err := report.WriteExamples(std.Out, review, cli.StyleFor(std.Out)); err != nil {
 		return err
 	}

@@ -47,6 +47,9 @@ func (c *installCommand) run(ctx context.Context, std cli.Streams, args []string
 	if c.removes {
 		return handout.Uninstall(dir)
 	}
+	if filepath.Base(dir) == ".bin" {
+		return errors.New("a grader in a folder .bin uses only the course beside that folder: choose another BINDIR")
+	}
 	if err := submission.CheckBuiltInStarters(); err != nil {
 		return err
 	}
@@ -70,7 +73,7 @@ func (c *installCommand) run(ctx context.Context, std cli.Streams, args []string
 // offerFirstCommand says how to begin with the programs that are installed in dir.
 func offerFirstCommand(s *text.Screen, dir string) {
 	program := cli.InstalledNames["grader"]
-	isDir := func(other string) bool { return isWithin(other, dir) && isWithin(dir, other) }
+	isDir := func(other string) bool { return isSameFolder(other, dir) }
 	if !slices.ContainsFunc(filepath.SplitList(os.Getenv("PATH")), isDir) {
 		s.Wrap("", "That folder is not on your PATH. Until you add it, type the whole path.")
 		dir, _ = filepath.Abs(dir)

@@ -43,7 +43,8 @@ func (s *settings) addFlags(f *pflag.FlagSet) {
 // these flags, so that hint, for example, can show the same failing case as grade did.
 func (s *settings) addTestFlags(f *pflag.FlagSet) {
 	f.StringVar(&s.sources.Features, featuresFlag, "",
-		"the `folder` of the course (default: features here, unless --untrusted; or beside .bin)")
+		"the `folder` of the course (default: features here, unless --untrusted; or beside .bin; "+
+			"or, for a learner, the built-in one)")
 	f.StringVar(&s.sources.Golden, goldenFlag, "",
 		"the `folder` of real clients' messages (default: golden, beside the course)")
 	f.Uint64Var(&s.sources.Seed, seedFlag, 0,
@@ -138,7 +139,9 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 		r.ShowsHidden = s.only.ShowsHidden()
 		if r.IsBuiltInCourse {
 			r.Source = strings.TrimSpace(report.BuiltInNote + " " + r.Source)
-			r.MoveLinks(builtInRoot())
+		}
+		if loaded, _ := c(); r.IsPractice || r.IsBuiltInCourse { // There would be no report without a course.
+			r.MoveLinks(linkRoot(loaded))
 		}
 	}
 	if r != nil && r.IsPractice && !std.Invocation.Untrusted {

@@ -66,6 +66,8 @@ func isWithin(name, folder string) bool {
 	return false
 }
 
+func isSameFolder(a, b string) bool { return isWithin(a, b) && isWithin(b, a) }
+
 // unlinkOutput makes sure that no student's symbolic link decides where an output is written. It
 // removes the file if that is a link, and returns an error if a folder on the way to it is one.
 func unlinkOutput(name string) error {

@@ -28,6 +28,9 @@ type Course struct {
 	// Exercise is the text that students read. No score depends on it.
 	Exercise Exercise
 
+	// ExerciseRoot is the folder in which the links into the exercise begin. It is "" if there is none.
+	ExerciseRoot string
+
 	// Features and Golden are the absolute paths of the folders that were read. Golden is ""
 	// if no scenario uses it. Both are "" for the built-in course.
 	Features, Golden string

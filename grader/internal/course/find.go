@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/text"
@@ -92,23 +93,35 @@ func (s Sources) findFeatures() (tree, error) {
 	if !errors.Is(err, ErrNotFound) || IsHandoutBuild || IsInBin() {
 		return features, err
 	}
-	if !s.MayBeBuiltIn || s.Untrusted {
-		create := text.Invocation{Grader: s.Invocation.Grader, Folder: "course"}.Command("init")
-		return tree{}, fmt.Errorf("%w. If you have no course yet, write Muster's own into a folder:\n  %s", err, create)
-	}
 
 	root := cmp.Or(courseAround("."), courseAround(s.Invocation.Folder))
+	isForLearner := s.MayBeBuiltIn && !s.Untrusted
 	switch dir := filepath.Join(root, featuresFolder); {
-	case root == "":
+	case root == "" && isForLearner:
 		return builtInTree(featuresFolder)
+	case root == "":
+		create := text.Invocation{Grader: s.Invocation.Grader, Folder: "course"}.Command("init")
+		return tree{}, fmt.Errorf("%w. If you have no course yet, write Muster's own into a folder:\n  %s", err, create)
+	case s.Untrusted: // That course may be a student's.
+		return tree{}, err
 	case !isFolder(dir):
 		return tree{}, fmt.Errorf("%w: put the folder features back into %s", ErrNotFound, text.EscapeLine(root))
-	case isSameFile(root, ".."):
+	case isForLearner && isSameFile(root, ".."):
 		return openTree(dir, featuresFolder)
 	default:
 		return tree{}, fmt.Errorf("%w, but there is one in %s. Go to that folder, or add this flag:\n  --features %s",
 			ErrNotFound, text.EscapeLine(root), text.ShellPath(dir))
 	}
+}
+
+// naming returns the Invocation with the flag by which a command with --untrusted finds the same features.
+func (s Sources) naming(features tree) text.Invocation {
+	in := s.Invocation
+	own, _ := Sources{Untrusted: true}.find(featuresFolder, "")
+	if s.Features == "" && !isSameFile(own.dir, features.dir) {
+		in.Flags = append(slices.Clip(in.Flags), "--features="+features.name)
+	}
+	return in
 }
 
 // IsBuiltIn reports whether Load would take the built-in course.
@@ -119,8 +132,13 @@ func (s Sources) IsBuiltIn() bool {
 
 // isCourseRoot reports whether a folder is a handout or an instructor's course, even one that has lost a part.
 func isCourseRoot(dir string) bool {
-	has := func(name string) bool { return isFolder(filepath.Join(dir, name)) }
-	return has(exerciseFolder) && (has(featuresFolder) || has(scenario.GoldenFolder))
+	parts := 0
+	for _, name := range []string{featuresFolder, scenario.GoldenFolder, exerciseFolder} {
+		if isFolder(filepath.Join(dir, name)) {
+			parts++
+		}
+	}
+	return parts >= 2
 }
 
 // courseAround returns the absolute path of the nearest course root at or above a path, or "".
@@ -185,9 +203,8 @@ func openTree(dir, name string) (tree, error) {
 	return tree{FS: os.DirFS(dir), dir: dir, name: name, leftovers: leftoversIn(dir)}, err
 }
 
-// Root returns the folder that has the exercise of a loaded course, and the solution if there is one. It looks
-// for the solution in the same places as for the golden folder. The result is "." if that is the working
-// directory.
+// Root returns the folder that has the solution for a loaded course. It looks in the same places as for the golden
+// folder, and otherwise returns the course's own folder. The result is "." if that is the working directory.
 func (s Sources) Root(c *Course) string {
 	root := filepath.Dir(c.Features)
 	if solution, err := s.find("solution", "", root); err == nil {

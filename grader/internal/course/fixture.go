@@ -154,7 +154,7 @@ func (l *loader) readRequest(name string) (group.Request, bool) {
 func (l *loader) goldenCommand() scenario.Command {
 	command := scenario.Command{Name: "golden"}
 	if !isSameFile(l.golden.dir, scenario.GoldenFolder) {
-		command.Flag = "--golden=" + l.golden.dir
+		command.Flag, command.IsDirect = "--golden="+l.golden.dir, true
 	}
 	return command
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"path/filepath"
 	"strings"
 
 	"muster/grader/internal/course/scenario"
@@ -21,19 +22,20 @@ type Exercise map[string]string
 
 // readExercise reads the Markdown pages in the folder starter, which it looks for in the same places
 // as the golden folder. The exercise is optional, so unreadable pages are skipped.
-func (s Sources) readExercise(features tree) Exercise {
+func (s Sources) readExercise(features tree) (exercise Exercise, root string) {
 	folder, err := s.findBeside(features, path.Clean(exerciseFolder), "")
 	if err != nil {
-		return nil
+		return nil, ""
 	}
 
-	exercise := Exercise{}
+	exercise = Exercise{}
 	for _, page := range scenario.Glob(folder, "*.md") {
 		if source, err := fs.ReadFile(folder, page); err == nil {
 			exercise[page] = scenario.PlainText(source)
 		}
 	}
-	return exercise
+	root, _ = filepath.Split(folder.dir)
+	return exercise, root
 }
 
 // IsWebLink reports whether the Lesson of a level or a rule is a web address, and not a file.

@@ -77,7 +77,7 @@ func Load(from Sources, builtIn []string) (*Course, error) {
 			"add a .feature file to the folder of a level, with @points:10 above its Feature")
 	}
 	if len(l.diagnostics) > 0 {
-		return nil, &scenario.InvalidFiles{Diagnostics: l.diagnostics, Invocation: from.Invocation}
+		return nil, &scenario.InvalidFiles{Diagnostics: l.diagnostics, Invocation: from.naming(features)}
 	}
 
 	// Drop the levels that have no rules. filter does that even when it keeps every test.
@@ -90,7 +90,7 @@ func Load(from Sources, builtIn []string) (*Course, error) {
 		}
 	}
 	c.Sum = c.checksum()
-	c.Exercise = from.readExercise(features)
+	c.Exercise, c.ExerciseRoot = from.readExercise(features)
 	if from.IsFinal && from.Features == "" && !from.Untrusted {
 		if err := checkOnlyCourse(c, builtIn); err != nil {
 			return nil, err

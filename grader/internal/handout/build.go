@@ -26,8 +26,8 @@ type builder struct {
 	isForHandout bool
 }
 
-// hasSource reports whether a folder is the root of Muster's source.
-func hasSource(dir string) bool {
+// HasSource reports whether a folder is the root of Muster's source.
+func HasSource(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, ownFiles))
 	return err == nil
 }

@@ -42,11 +42,13 @@ var toolEntries = []string{".git", ".bin"}
 // plainURL matches a URL without characters that are special to make or to a shell.
 var plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`)
 
-// errNoSource leads from a course that init has written to a handout. git rm spares files that have been edited.
+// errNoSource leads from a course that init has written to a handout. The commands stop at git rm if the clone
+// has edited scenarios, or has got the course before.
 var errNoSource = errors.New(`a handout is made in the root folder of Muster's source, with Go and make. ` +
-	`If your course is in this folder, clone Muster's repository to ../muster, and move the course there:
-  git -C ../muster rm -rq "features/*/*" "golden/*.bin" "golden/*.golden"
-  cp -R features golden starter ../muster
+	`If your course is in this folder, clone Muster's repository to ../muster. These commands put your course ` +
+	`into that clone. From then on, change it there:
+  git -C ../muster rm -rq "features/*/*" "golden/*.bin" "golden/*.golden" &&
+  cp -R features golden starter ../muster &&
   make -C ../muster handout OUT=../handout`)
 
 // Handout is a handout to create or to update.
@@ -68,7 +70,7 @@ type Handout struct {
 // Check returns an error if a field is invalid, if Dir holds something other than a handout, or if
 // a program lies in it.
 func (h Handout) Check() error {
-	if !hasSource(h.Source) {
+	if !HasSource(h.Source) {
 		return errNoSource
 	}
 	if strings.HasPrefix(h.Dir, "~") { // Package cli has expanded ~/, which leaves ~ and ~handout.

@@ -94,7 +94,7 @@ func WriteShard(w io.Writer, c *Class, dir string) error {
 	s.Wrap("", c.GradedBy.String())
 
 	s.Gap()
-	s.Line("When all shards are graded, give their folders to grader merge. This one is:")
+	s.Line("When all shards are graded, give their folders to the command merge. This is:")
 	s.Paste("  " + dir)
 	return s.Print(w)
 }

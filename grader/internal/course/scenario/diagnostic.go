@@ -23,7 +23,12 @@ type Diagnostic struct {
 }
 
 // A Command is a command of the grader. Flag and Folder may be "".
-type Command struct{ Name, Flag, Folder string }
+type Command struct {
+	Name, Flag, Folder string
+
+	// IsDirect is true if the Makefile's target of this name would not do the same.
+	IsDirect bool
+}
 
 func (f Diagnostic) Error() string { return f.For(text.Invocation{}) }
 
@@ -36,7 +41,8 @@ func (f Diagnostic) For(user text.Invocation) string {
 
 	lines := strings.Split(f.Advice, "\n")
 	if c := f.Command; c.Name != "" {
-		in := text.Invocation{Make: user.Make || user.Grader == "", Grader: user.Grader, Folder: c.Folder}
+		usesMake := user.Make && !c.IsDirect || user.Grader == ""
+		in := text.Invocation{Make: usesMake, Grader: user.Grader, Folder: c.Folder}
 		if c.Flag != "" {
 			in.Flags = []string{c.Flag}
 		}
