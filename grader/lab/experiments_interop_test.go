@@ -3,6 +3,7 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -11,7 +12,10 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"muster/grader/internal/cli"
+	"muster/grader/internal/gradertest"
 	"muster/grader/lab/internal/wait"
 )
 
@@ -44,7 +48,43 @@ func TestExperimentsOnKafka(t *testing.T) {
 			t.Errorf("exit %d\n%s\n%s", code, stdout, stderr)
 		}
 	})
+	t.Run("page", func(t *testing.T) { testPage(t, brokers) })
 	t.Run("coordinator dies", func(t *testing.T) { testCoordinatorDies(t, kafka, brokers) })
+}
+
+// testPage follows the guide's comparison of range and sticky in a browser, and never waits for the group.
+func testPage(t *testing.T, brokers string) {
+	lab := runUntilEnd(t, "page", "--brokers", brokers, "../../solution")
+	browser := gradertest.Browser(t)
+	gradertest.Open(t, browser, mustAwait(t, lab, `http://\S+`)[0], 1280)
+
+	await := func(selector, pattern string) {
+		t.Helper()
+		const script = `Array.from(document.querySelectorAll(%q), (e) => e.innerText.trim()).join(";")`
+
+		var got string
+		err := wait.Until(browser, func() bool {
+			got, _ = chromedp.Run(browser, chromedp.Evaluate[string](fmt.Sprintf(script, selector)))
+			return regexp.MustCompile(pattern).MatchString(got)
+		})
+		if err != nil {
+			t.Fatalf("%s has %q, want %q", selector, got, pattern)
+		}
+	}
+
+	await("#program", "leads with range")
+	gradertest.Do(t, browser, chromedp.Click(chromedp.CSS("[name=guesses]")))
+	for _, member := range []string{"A", "B", "C"} {
+		gradertest.Evaluate[any](t, browser, `document.querySelector(".main").click()`)
+		await("#waiting, .action", member+" joins")
+	}
+
+	gradertest.Do(t, browser, chromedp.SendKeys(chromedp.CSS("[name=assignor]"), "s"))
+	await("#compare tbody tr:nth-child(3) td", `^6;3;[\d.]+;6;2;[\d.]+$`)
+	await(".answers .track b", "^✓;✓;✓$")
+
+	gradertest.Do(t, browser, chromedp.Click(chromedp.CSS(".logs button:nth-child(2)")))
+	await(".calls li", "This (one|member) (leads|is the leader)")
 }
 
 func testCoordinatorDies(t *testing.T, kafka *terminal, brokers string) {

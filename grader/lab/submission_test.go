@@ -73,6 +73,40 @@ func TestProgramChanges(t *testing.T) {
 	}
 }
 
+func TestCrashHasItsFileAndLine(t *testing.T) {
+	t.Chdir(gradertest.Tree{"mine/assign.go": `package main
+
+type Topic struct {
+	Name       string
+	Partitions int32
+}
+
+type Member struct {
+	ID         string
+	InstanceID *string
+	Topics     []string
+}
+
+type Assignment map[string]map[string][]int32
+
+func AssignRange(topics []Topic, members []Member) (Assignment, error) {
+	panic("planted")
+}
+`}.Write(t, t.TempDir()))
+
+	std := cli.Streams{Err: io.Discard, Invocation: text.Invocation{Folder: "mine"}}
+	s, err := buildSubmission(t.Context(), std, live.Range)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.close()
+
+	answer, err := s.Send(t.Context(), group.Request{Op: group.Assign})
+	if err != nil || answer.Place.String() != "mine/assign.go:17" {
+		t.Errorf("got the place %v and the error %v; %+v", answer.Place, err, s.Status(live.Range))
+	}
+}
+
 // In a course on the assignor alone, make grade never mentions the decoder, so the lab must.
 func TestStatusNamesWhatIsMissing(t *testing.T) {
 	for want, unwritten := range map[string][]group.Op{

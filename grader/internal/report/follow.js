@@ -4,24 +4,10 @@
 const own = document.currentScript;
 const pollEvery = 400; // milliseconds
 
-// The place is how far the page is scrolled, and which parts are open. It outlives a short page in
-// between, such as that of a program which does not compile.
-const place = history.state ?? { top: 0, open: {} };
-const parts = [...document.querySelectorAll("details")];
-const nameOf = (part) => part.firstElementChild.textContent.replace(/\d+ (of|passed)/g, "");
-
-history.scrollRestoration = "manual";
-parts.forEach((part) => (part.open = place.open[nameOf(part)] ?? part.open));
-const wasOpen = parts.map((part) => part.open);
-scrollTo(0, place.top);
-const restoredTop = scrollY;
-
 function newestStampIs(stamp) {
   if (stamp <= Number(own.dataset.stamp)) return;
 
-  if (scrollY !== restoredTop) place.top = scrollY;
-  parts.forEach((part, i) => part.open !== wasOpen[i] && (place.open[nameOf(part)] = part.open));
-  history.replaceState(place, "", location.href.split("#")[0]); // Drop the link to a step of the old trace.
+  history.replaceState(null, "", location.href.split("#")[0]); // Drop the link to a step of the old trace.
   location.reload();
 }
 
@@ -32,3 +18,35 @@ setInterval(() => {
   poll.onload = poll.onerror = () => poll.remove();
   document.head.append(poll);
 }, pollEvery);
+
+// A step through the code takes the place of the step before it, so that Back leaves the code at once.
+addEventListener("click", (event) => {
+  const step = event.target.closest("a[href^='#visit-']");
+  if (!step || !location.hash.startsWith("#visit-")) return;
+
+  event.preventDefault();
+  location.replace(step.href);
+});
+
+// The place is how far the page is scrolled, and which parts are open. It outlives a reload, and also a short
+// page in between, such as that of a program which does not compile. Within a page, the browser keeps it.
+const place = JSON.parse(sessionStorage.getItem(location.pathname)) ?? { top: null, open: {} };
+const parts = [...document.querySelectorAll("details")];
+const nameOf = (part) => part.firstElementChild.textContent.replace(/\d+ (of|passed)/g, "");
+
+parts.forEach((part) => (part.open = place.open[nameOf(part)] ?? part.open));
+const wasOpen = parts.map((part) => part.open);
+let restoredTop = 0;
+
+addEventListener("pageshow", () => {
+  if (place.top !== null) scrollTo(0, place.top);
+  restoredTop = scrollY;
+  setTimeout(() => (history.scrollRestoration = "auto"), pollEvery);
+});
+
+addEventListener("pagehide", () => {
+  if (scrollY !== restoredTop) place.top = scrollY;
+  parts.forEach((part, i) => part.open !== wasOpen[i] && (place.open[nameOf(part)] = part.open));
+  sessionStorage.setItem(location.pathname, JSON.stringify(place));
+  history.scrollRestoration = "manual";
+});

@@ -35,6 +35,9 @@ type lesson struct {
 // markdownConverter parses and renders the exercise, which has tables.
 var markdownConverter = goldmark.New(goldmark.WithExtensions(extension.Table))
 
+// focusable lets the keyboard reach the boxes that may scroll. In the exercise's own text, < is escaped.
+var focusable = strings.NewReplacer("<pre>", `<pre tabindex="0">`, "<table>", `<table tabindex="0">`)
+
 // lessonsOf returns the sections of an exercise. The HTML report embeds them all, so that its links
 // work wherever the file is sent.
 func lessonsOf(exercise course.Exercise) []lesson {
@@ -62,7 +65,7 @@ func sections(page, markdown string) []lesson {
 		} else if len(lessons) > 0 {
 			var html strings.Builder
 			_ = markdownConverter.Renderer().Render(&html, source, block) // Writing to memory cannot fail.
-			lessons[len(lessons)-1].Text += template.HTML(html.String())
+			lessons[len(lessons)-1].Text += template.HTML(focusable.Replace(html.String()))
 		}
 	}
 	return lessons

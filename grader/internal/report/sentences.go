@@ -78,31 +78,57 @@ func (s Score) PointsInWords() string {
 	return fmt.Sprintf("%v of %v points", s.Points, s.Of)
 }
 
-// TestsPassedInWords counts the tests of the visible rules that pass by their kind, such as "It passes
-// 160 scenarios and 3000 random requests." It returns "" if all tests that count are hidden.
+// TestsPassedInWords divides Report.Passed by the kinds of tests, as in "It passes 160 scenarios and 30 random
+// tests." A hidden rule counts as one test.
 func (r *Report) TestsPassedInWords() string {
-	passed := map[course.Kind]int{}
+	nouns := map[course.Kind]string{
+		course.Scenario: "scenario",
+		course.Fixture:  "real subscription",
+		course.Random:   "random test",
+	}
+	const hidden = "hidden rule"
+
+	passed := map[string]int{}
 	for _, rule := range r.rules() {
-		for _, test := range rule.Tests {
-			if rule.IsFull() && !rule.Hidden {
-				passed[test.Kind]++
+		for _, test := range rule.WithResult(true) {
+			switch {
+			case test.Optional:
+			case rule.Hidden:
+				passed[hidden]++
+			default:
+				passed[nouns[test.Kind]]++
 			}
 		}
 	}
 
 	var counts []string
-	add := func(n int, noun string) {
-		if n > 0 {
-			counts = append(counts, text.Count(n, noun))
+	for _, noun := range []string{nouns[course.Scenario], nouns[course.Fixture], nouns[course.Random], hidden} {
+		if passed[noun] > 0 {
+			counts = append(counts, text.Count(passed[noun], noun))
 		}
 	}
-	add(passed[course.Scenario], "scenario")
-	add(passed[course.Fixture], "real subscription")
-	add(r.RandomRequests, "random request")
 	if counts == nil {
 		return ""
 	}
 	return "It passes " + text.Enumerate(counts) + "."
+}
+
+// OptionalTestsInWords counts the listed tests that Report.Total leaves out, as in "7 of 9 optional ones". It
+// returns "" if there are none.
+func (r *Report) OptionalTestsInWords() string {
+	passed, total := 0, 0
+	for _, test := range r.Tests {
+		if test.Optional {
+			total++
+		}
+		if test.Optional && test.Status == Passed {
+			passed++
+		}
+	}
+	if total == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%d of %s", passed, text.Count(total, "optional one"))
 }
 
 // Announce returns the text for Report.Next if the report has problems. The text names the first

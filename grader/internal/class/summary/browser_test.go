@@ -12,7 +12,11 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
+	"muster/grader/internal/report"
+	"muster/grader/internal/student"
 )
 
 const desktop = 1280 // pixels
@@ -99,5 +103,85 @@ func TestBrowserSearch(t *testing.T) {
 	gradertest.Do(t, ctx, chromedp.SendKeys(field, strings.Repeat("\b", len(query))))
 	if got := len(strings.Fields(visibleNames(t, ctx))); got != 1000 {
 		t.Errorf("an empty search finds %d", got)
+	}
+}
+
+// realClass has 300 students, and among them one of each kind that has needed care.
+func realClass() *Class {
+	const longName = "María del Carmen Fernández-Villaverde de la Concepción_maria.fernandez.villaverde@example.edu"
+
+	c := New()
+	threeMistakes := graded(40, numericOrder,
+		explain.Problem{Title: "You divide all topics together instead of one by one"},
+		explain.Problem{Title: "Some members are missing from your answer"})
+	c.Add(Entry{Upload: of(longName)}, threeMistakes)
+
+	broken := graded(0)
+	broken.Verdict, broken.Next = report.Broken, "Your program does not compile."
+	broken.Machine = "An earlier choice on the PATH was passed over."
+	broken.Build.Errors = []student.BuildError{{Message: "assign.py:6: SyntaxError: expected ':'"}}
+	c.Add(Entry{Upload: of("broken")}, broken)
+
+	eager := graded(100)
+	rules := []report.Rule{{Name: "Few moves"}, {Name: "Balance"}}
+	eager.Levels = append(eager.Levels, report.Level{ID: "sticky", Title: "Sticky", State: report.Begun, Rules: rules})
+	c.Add(Entry{Upload: of("Jos\u00e9")}, eager)
+	for _, name := range []string{"Jose\u0301-2", "Søren", "Łukasz", "İpek", "Weiß"} {
+		c.Add(Entry{Upload: of(name), Cell: "25"}, graded(100))
+	}
+	for i := len(c.Submissions); i < 300; i++ {
+		c.Add(Entry{Upload: of(fmt.Sprint("student-", i)), Cell: "20"}, graded(80, numericOrder))
+	}
+
+	c.Maximum = 25
+	c.Gradebook = &gradebook.Outcome{Column: "Lab", Maximum: 25, Unmatched: []gradebook.Remark{{Name: longName}}}
+	c.Finish(nil)
+	return c
+}
+
+func TestBrowserSearchFindsRealNames(t *testing.T) {
+	const search = `(field => { field.value = %q; field.dispatchEvent(new Event("input")) })
+		(document.querySelector("#search input"))`
+
+	ctx := gradertest.Browser(t)
+	open(t, ctx, realClass(), desktop)
+	for query, want := range map[string]string{
+		"jose": "Jos\u00e9 Jose\u0301-2", "JOS\u00c9": "Jos\u00e9 Jose\u0301-2", "jose\u0301": "Jos\u00e9 Jose\u0301-2",
+		"soren": "Søren", "lukasz": "Łukasz", "ipek": "İpek", "weiss": "Weiß",
+	} {
+		gradertest.Evaluate[any](t, ctx, fmt.Sprintf(search, query))
+		if got := visibleNames(t, ctx); got != want {
+			t.Errorf("%s finds %q, want %q", query, got, want)
+		}
+	}
+}
+
+func TestBrowserRealClass(t *testing.T) {
+	const helpers = `
+		var one = (selector) => document.querySelector(selector);
+		var box = (element) => element.getBoundingClientRect();
+		var lines = (element) => box(element).height / parseFloat(getComputedStyle(element).lineHeight);
+		var row = (name) => Array.from(one("#entries tbody").rows).find((r) => r.textContent.startsWith(name));`
+
+	ctx := gradertest.Browser(t)
+	for _, width := range []int64{desktop, 390} {
+		open(t, ctx, realClass(), width)
+		gradertest.Evaluate[any](t, ctx, helpers)
+		gradertest.Do(t, ctx, chromedp.Click(chromedp.CSS("header a")))
+
+		for _, claim := range []string{
+			`box(one("#entries thead")).top > 0 && box(one("#entries thead")).top < 300`,
+			`Array.from(row("María").querySelectorAll("li"), lines).filter((n) => n < 2.5).length == 3`,
+			`row("María").textContent.includes("not in the gradebook")`,
+			`row("broken").lastElementChild.textContent.startsWith("assign.py:6: SyntaxError")`,
+			`!row("broken").textContent.includes("PATH") && document.body.textContent.split("PATH").length == 2`,
+			`lines(one(".optional")) < 2.5 && /^Sticky.*1 began it/.test(one(".optional").innerText)`,
+			`Array.from(one(".bar").children).every((part) =>
+				getComputedStyle(part).borderTopColor == getComputedStyle(one(".figures ." + part.className)).color)`,
+		} {
+			if !gradertest.Evaluate[bool](t, ctx, claim) {
+				t.Errorf("at %d pixels, this is false: %s", width, claim)
+			}
+		}
 	}
 }

@@ -86,8 +86,25 @@ func (c *Class) Concerns() []concern {
 
 	all := slices.Concat(c.unfairRules(), []concern{notGraded}, c.platformConcerns(),
 		[]concern{untimely, skipped, troubled}, c.unusualWork(),
-		[]concern{byChance, broken, untouched, noPoints, stuck})
+		[]concern{byChance, broken}, c.machineConcerns(), []concern{untouched, noPoints, stuck})
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
+}
+
+// machineConcerns returns each remark on the grading machine once, with the programs that do not run there.
+func (c *Class) machineConcerns() []concern {
+	var all []concern
+	for _, e := range c.Submissions {
+		if e.machine == "" {
+			continue
+		}
+
+		i := slices.IndexFunc(all, func(other concern) bool { return other.Why == e.machine })
+		if i < 0 {
+			i, all = len(all), append(all, concern{Title: "This machine may matter", Why: e.machine})
+		}
+		all[i].add(e.Name, "")
+	}
+	return all
 }
 
 // unusualWork returns the reasons to read a program before trusting its score. None of them

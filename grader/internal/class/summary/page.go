@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"slices"
 
+	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
@@ -63,6 +64,21 @@ func (p page) Rank(e Entry) float64 {
 	}
 	return -1
 }
+
+// LacksRow reports whether the gradebook has no row of its own for a student of a submission.
+func (p page) LacksRow(e Entry) bool {
+	isAboutEntry := func(r gradebook.Remark) bool { return r.Name == e.Name }
+	return p.Gradebook != nil && slices.ContainsFunc(p.Gradebook.Unmatched, isAboutEntry)
+}
+
+// rates is a level's table of pass rates.
+type rates struct {
+	LevelCount
+	Graded int
+}
+
+// RatesOf returns the table for a level.
+func (p page) RatesOf(l LevelCount) rates { return rates{LevelCount: l, Graded: p.Graded} }
 
 // studentPage returns the URL of a student's page, relative to the class's page.
 func studentPage(name string) string { return StudentsFolder + "/" + url.PathEscape(name+".html") }

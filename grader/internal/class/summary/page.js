@@ -1,15 +1,24 @@
 // Sorts and searches the table of students. The page is complete without it.
 "use strict";
 
+// These letters have no accent to take off, but people type them so.
+const plainLetters = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ð: "d", þ: "th", ı: "i", ς: "σ", "’": "'" };
+
 const table = document.getElementById("entries");
 const headings = Array.from(table.tHead.rows[0].cells);
 const students = Array.from(table.tBodies[0].rows, readRow);
 const search = document.getElementById("search");
 const collator = new Intl.Collator("en", { numeric: true });
 
+// fold returns a text without its accents and capitals, however its letters are composed.
+function fold(text) {
+  const unaccented = text.normalize("NFKD").toLowerCase().replace(/\p{M}/gu, "");
+  return Array.from(unaccented, (letter) => plainLetters[letter] ?? letter).join("");
+}
+
 // readRow reads a row once, so that a large class is sorted and searched quickly.
 function readRow(row) {
-  return { row, text: row.textContent.toLowerCase(), keys: Array.from(row.cells, sortKey) };
+  return { row, text: fold(row.textContent), keys: Array.from(row.cells, sortKey) };
 }
 
 function sortKey(cell) {
@@ -43,7 +52,7 @@ function addSortButton(heading, column) {
 
 // showMatches shows the rows that have every word of the query.
 function showMatches(query) {
-  const words = query.toLowerCase().split(/\s+/);
+  const words = fold(query).split(/\s+/);
   for (const student of students) {
     student.row.hidden = !words.every((word) => student.text.includes(word));
   }

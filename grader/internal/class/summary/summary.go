@@ -139,6 +139,9 @@ type Entry struct {
 
 	// dependsOnChance is the result of the report's DependsOnChance.
 	dependsOnChance bool
+
+	// machine is the report's remark on the grading machine, if the program does not build or start.
+	machine string
 }
 
 // LevelCount says how many submissions have completed a level.
@@ -147,6 +150,10 @@ type LevelCount struct {
 	Title string      `json:"title"`
 	Done  int         `json:"done"`
 	Rules []RuleCount `json:"rules"`
+
+	// IsOptional is true if the level is worth no points. Begun counts the submissions that have code for it.
+	IsOptional bool `json:"optional,omitempty"`
+	Begun      int  `json:"begun"`
 
 	// position is the level's index in the course.
 	position int
@@ -178,9 +185,11 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	e.Work, e.Folder = r.Work, r.Folder
 	e.Verdict = r.Verdict
 	e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
+	if r.Verdict == report.Broken {
+		e.Next, e.machine = whyBroken(r), r.Machine
+	}
 	if r.Home != nil && r.Home.FailsHere {
-		const maxColumns = 400
-		e.Next += " The error: " + text.Truncate(strings.Join(strings.Fields(r.Build.Output), " "), maxColumns) +
+		e.Next += " The error: " + inOneLine(r.Build.Output) +
 			" (see grader/docs/troubleshooting.md#it-fails-only-here)"
 	}
 	if r.Verdict != report.NotGraded {
@@ -213,6 +222,23 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	c.Submissions = append(c.Submissions, e)
 }
 
+// whyBroken says why a program does not build or start. It begins with the program's own first error.
+func whyBroken(r *report.Report) string {
+	output := r.Build.Output
+	if len(r.Build.Errors) > 0 {
+		output = r.Build.Errors[0].Message
+	}
+	if output = inOneLine(output); output == "" {
+		return r.Next
+	}
+	return output + " (" + r.Next + ")"
+}
+
+func inOneLine(output string) string {
+	const maxColumns = 400
+	return text.Truncate(strings.Join(strings.Fields(output), " "), maxColumns)
+}
+
 // emptyLevels returns the titles of the levels for which a program has code but earns no points. It
 // leaves out a level that fails only because of problems in other levels. For example, the level
 // that combines decoding and assigning fails in nearly every wrong program.
@@ -236,7 +262,10 @@ func (l LevelCount) key() string { return l.ID }
 func (r RuleCount) key() string  { return r.Name }
 
 func (c *Class) addLevel(position int, l report.Level, hasRun bool) {
-	level := findOrAdd(&c.Levels, LevelCount{ID: l.ID, Title: l.Title, position: position})
+	level := findOrAdd(&c.Levels, LevelCount{ID: l.ID, Title: l.Title, IsOptional: l.Of == 0, position: position})
+	if l.State != report.Untouched {
+		level.Begun++
+	}
 	if l.State == report.Done {
 		level.Done++
 	}

@@ -267,7 +267,7 @@ func TestPage(t *testing.T) {
 	if !strings.Contains(written(t, WriteHTML, smallClass()), "use JPlag or Dolos") {
 		t.Error("the page does not say what finds more copies")
 	}
-	if empty := written(t, WriteHTML, New()); strings.Count(empty, "<h2>") != 1 {
+	if empty := written(t, WriteHTML, New()); strings.Count(empty, "<h2") != 1 {
 		t.Error("an empty class has empty sections")
 	}
 }

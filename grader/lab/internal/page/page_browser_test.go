@@ -140,8 +140,14 @@ func (b tab) guess(stopped, moved string) {
 // settle waits until the page knows that the group has settled after so many actions.
 func (b tab) settle(actions int) {
 	b.t.Helper()
+	b.awaitState(fmt.Sprintf("now.timeline.outcomes[%d]?.settled", actions-1))
+}
+
+// awaitState waits until a condition is true that begins with a field of the page's state.
+func (b tab) awaitState(condition string) {
+	b.t.Helper()
 	b.run(`void import("./page.js").then(({ page }) => { window.page = page })`)
-	script := fmt.Sprintf("Boolean(window.page?.state.now.timeline.outcomes[%d]?.settled)", actions-1)
+	script := "Boolean(window.page?.state?." + condition + ")"
 	wait.Until(b.ctx, func() bool { return gradertest.Evaluate[bool](b.t, b.ctx, script) })
 }
 
@@ -303,7 +309,7 @@ func checkEditedProgram(b tab) {
 	b.await(".failure", `^A at 2.0 s: tries again\.$`)
 
 	b.show(afterCrash(live.NotAsked)) // it no longer builds
-	b.await("#mistakes", `the next rebalance uses it\.$`)
+	b.await("#mistakes", `the next rebalance uses it\. To cause one`)
 	b.await(".answers .aside", "^not asked$")
 }
 

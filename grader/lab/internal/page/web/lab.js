@@ -223,7 +223,7 @@ function content(state) {
       ${lanes.legend(now.settings.assignor !== "consumer")}
     </div>
     <aside>
-      <div class="notes">
+      <div class="notes" tabindex="0">
         ${programStatus(state.program)}${mistakes(state, time)}${failures(now.timeline, time)}
       </div>
       ${before ? costTable(state) : nothing}

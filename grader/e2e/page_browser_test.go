@@ -1,0 +1,167 @@
+//go:build nightly
+
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"muster/grader/internal/cli"
+	"muster/grader/internal/explain"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/report"
+)
+
+// These tests use a student's page for a real program and the shipped exercise.
+
+const unfoldAll = `document.querySelectorAll("details").forEach((part) => { part.open = true })`
+
+// A studentPage is a page in a browser.
+type studentPage struct {
+	t   *testing.T
+	ctx context.Context
+}
+
+// openPage shows the page of a program. It has a script only if it is the student's own.
+func openPage(t *testing.T, program string, isOwn bool) studentPage {
+	withTrace := settings()
+	withTrace.Tracing = explain.TraceAll
+	r := gradeWith(t, program, must(shipped()), withTrace)
+
+	file := filepath.Join(t.TempDir(), "page.html")
+	if isOwn {
+		r.Follow = report.NewFollow(file)
+	}
+	if err := report.Save(file, report.WriteHTML, r); err != nil {
+		t.Fatal(err)
+	}
+	if isOwn {
+		if err := r.Follow.Announce(); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	p := studentPage{t: t, ctx: gradertest.Browser(t)}
+	gradertest.Open(t, p.ctx, cli.FileAddress(file), 1280)
+	return p
+}
+
+func (p studentPage) run(script string) { gradertest.Evaluate[any](p.t, p.ctx, script) }
+
+func (p studentPage) number(script string) int { return gradertest.Evaluate[int](p.t, p.ctx, script) }
+
+// await waits until a condition in JavaScript is true.
+func (p studentPage) await(condition string) {
+	p.t.Helper()
+	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
+		if isTrue, _ := chromedp.Run(p.ctx, chromedp.Evaluate[bool](condition)); isTrue { // It fails during a reload.
+			return
+		}
+	}
+	p.t.Fatalf("%s stays false, at %d pixels", condition, p.number("Math.round(scrollY)"))
+}
+
+func TestBrowserKeepsThePlace(t *testing.T) {
+	p := openPage(t, "../testdata/demo", true)
+	p.await(`history.scrollRestoration == "auto"`)
+
+	p.run(`scrollTo(0, 700); document.querySelector("blockquote a").click()`)
+	p.await("scrollY > 3000")
+	p.run("history.back()")
+	p.await("scrollY == 700")
+
+	// This place is in a part that the page does not open by itself.
+	for _, top := range []int{6000, 7000} {
+		p.run(fmt.Sprintf("%s; scrollTo(0, %d); window.isOld = true; location.reload()", unfoldAll, top))
+		p.await(fmt.Sprintf(`!window.isOld && history.scrollRestoration == "auto" && scrollY == %d`, top))
+	}
+}
+
+func TestBrowserSteps(t *testing.T) {
+	const steps = 30
+	const showsStep = `Array.from(document.querySelectorAll(".visit nav"))
+		.some((bar) => bar.offsetHeight > 0 && bar.innerText.includes("Step %d of")) &&
+		(({ top, bottom }) => top > 0 && bottom < innerHeight)(document.activeElement.getBoundingClientRect()) &&
+		document.activeElement.innerText.includes("Enter")`
+
+	for _, isOwn := range []bool{true, false} {
+		p := openPage(t, "../testdata/demo", isOwn)
+		gradertest.Do(t, p.ctx, chromedp.Click(chromedp.CSS(".listing > p a")))
+		p.await(fmt.Sprintf(showsStep, 1))
+		entries := p.number("history.length")
+
+		for step := 2; step <= steps; step++ {
+			gradertest.Do(t, p.ctx, chromedp.KeyEvent(kb.Enter))
+			p.await(fmt.Sprintf(showsStep, step))
+		}
+		if added := p.number("history.length") - entries; isOwn && added != 0 {
+			t.Errorf("the steps have added %d entries to the history", added)
+		}
+	}
+}
+
+func TestBrowserAtTwiceTheSize(t *testing.T) {
+	const brokenWords = `(() => {
+		const broken = [];
+		const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+		for (let text; (text = texts.nextNode()); ) {
+			if (text.parentElement.closest("code")) continue;
+			for (const { 0: word, index } of text.data.matchAll(/\b\p{L}{2,16}\b/gu)) {
+				const range = new Range();
+				range.setStart(text, index);
+				range.setEnd(text, index + word.length);
+				if (new Set(Array.from(range.getClientRects(), (box) => box.top)).size > 1) broken.push(word);
+			}
+		}
+		return broken.join(" ");
+	})()`
+	const unreachable = `Array.from(document.querySelectorAll("main *:not([tabindex])"))
+		.filter((box) => getComputedStyle(box).overflowX == "auto").map((box) => box.tagName).join(" ")`
+
+	p := openPage(t, "../testdata/demo", true)
+	p.run(unfoldAll)
+	if got := gradertest.Evaluate[string](t, p.ctx, unreachable); got != "" {
+		t.Errorf("the keyboard cannot reach these boxes: %s", got)
+	}
+
+	// A browser can enlarge the whole page, which halves its width, or only the text.
+	for _, size := range []struct {
+		width int64
+		text  string
+	}{{640, "100%"}, {390, "100%"}, {1280, "200%"}} {
+		gradertest.Do(t, p.ctx, chromedp.EmulateViewport(size.width, 720))
+		p.run(fmt.Sprintf("document.documentElement.style.fontSize = %q", size.text))
+		if got := gradertest.Evaluate[string](t, p.ctx, brokenWords); got != "" {
+			t.Errorf("%+v: these words are broken: %s", size, got)
+		}
+	}
+}
+
+// The solution passes the optional levels too, whose tests do not count.
+func TestBrowserCountsAddUp(t *testing.T) {
+	p := openPage(t, "../../solution", true)
+	numbersIn := func(selector string) (numbers []int, sum int) {
+		const script = `Array.from(document.querySelectorAll(%q), (e) => e.textContent).join(" ")`
+		words := gradertest.Evaluate[string](t, p.ctx, fmt.Sprintf(script, selector))
+		for _, digits := range regexp.MustCompile(`\d+`).FindAllString(words, -1) {
+			numbers = append(numbers, must(strconv.Atoi(digits)))
+			sum += numbers[len(numbers)-1]
+		}
+		return numbers, sum
+	}
+
+	_, byKind := numbersIn("h1 + p")
+	_, byRule := numbersIn(".kept > summary")
+	heading, _ := numbersIn("details:has(> .rows) > summary") // A of A tests passed, and B of B optional ones
+	if len(heading) != 4 || byKind != heading[0] || byRule != heading[0]+heading[2] {
+		t.Errorf("the heading has %v, but the kinds add up to %d, and the rules to %d", heading, byKind, byRule)
+	}
+}

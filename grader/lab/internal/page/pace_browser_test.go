@@ -1,0 +1,172 @@
+//go:build nightly
+
+package page
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/text"
+	"muster/grader/lab/internal/cluster"
+	"muster/grader/lab/internal/live"
+)
+
+// openRealTab is like openTab, but a new group waits as it does for a user, and KIP-848 is on offer.
+func openRealTab(t *testing.T, p live.StudentLeader) tab {
+	t.Helper()
+	url := serveWith(t, &Server{
+		OpenCluster: func(ctx context.Context, t cluster.Timeouts) (*cluster.Cluster, error) {
+			return cluster.Embedded(ctx, 0, t)
+		},
+		Assignors: append(slices.Clone(live.Assignors), live.Consumer),
+		Program:   p,
+	})
+
+	b := tab{t: t, ctx: gradertest.Browser(t), url: url}
+	gradertest.Open(t, b.ctx, b.url, desktopWidth)
+	return b
+}
+
+// choose changes a setting.
+func (b tab) choose(name, value string) {
+	b.t.Helper()
+	const script = `(field => { field.value = %q; field.dispatchEvent(new Event("change", { bubbles: true })) })
+		(document.querySelector("[name=%s]"))`
+	b.run(fmt.Sprintf(script, value, name))
+}
+
+// ask clicks on a button, and waits only until the page knows that the server has so many actions.
+func (b tab) ask(selector string, actions int) {
+	b.t.Helper()
+	b.click(selector)
+	b.awaitState(fmt.Sprintf("now.actions.length == %d", actions))
+}
+
+// The expected numbers are the answers of the guide.
+func TestBrowserComparesAtAnyPace(t *testing.T) {
+	t.Parallel()
+	const thirdRow = "#compare tbody tr:nth-child(3) td"
+
+	b := openRealTab(t, nil)
+	b.click("[name=guesses]")
+	for i := range 3 {
+		b.ask(".main", i+1)
+	}
+	b.await("#waiting", `^When the group has settled: .*C joins\.$`)
+
+	b.choose("assignor", live.Sticky)
+	b.await(thirdRow, `^6;3;[\d.]+;6;2;[\d.]+$`)
+	b.await("#compare thead tr:first-child th", "^Before: range;Now: sticky$")
+	b.awaitState("toPlay == 0")
+
+	b.choose("assignor", live.Consumer)
+	b.await(thirdRow, `^6;2;[\d.]+;2;2;[\d.]+$`)
+	b.await("#compare tfoot td", `^12;5;[\d.]+;5;5;`)
+
+	// No text speaks of the classic protocol, and the group's lane shows the rebalances.
+	b.do(chromedp.Click(chromedp.CSS(".group .Reconciling")))
+	b.await("#whose", "CONSUMER_GROUP_HEARTBEAT carries")
+	b.await(".legend", `(?s)^nobody reads\s+lag\s+Reconciling`)
+	const colour = `getComputedStyle(document.querySelector(".group .Reconciling")).backgroundColor`
+	if got := gradertest.Evaluate[string](t, b.ctx, colour); got == "rgba(0, 0, 0, 0)" {
+		t.Error("a rebalance has no colour")
+	}
+}
+
+// A member that resumes in time interrupts its pause, whose figures are then in no sum.
+func TestBrowserSumsOnlyWhatHasSettled(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, fakeLeader{})
+	b.click("[name=guesses]")
+	b.choose("session", "45000")
+	b.awaitState("now.settings.sessionTimeoutMs == 45000")
+
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	b.ask("[aria-label='Pause B']", 3)
+	b.ask("[aria-label='Resume B']", 4)
+
+	b.choose("session", "15000")
+	b.await("#compare tbody tr:nth-child(3) td", `^3\*;0\*;[\d.]+\*;3\*;0\*;[\d.]+\*$`)
+	b.awaitState("toPlay == 0")
+	b.await("#compare tfoot td", `^6;3;[\d.]+;6;3;`)
+	b.await("#compare strong", "^session of 45 s;session of 15 s$")
+
+	b.click("[name=program]")
+	b.await("#compare strong", "^your program;without your program$")
+	b.await(".picture h2", "^Now: range, without your program .*;Before: range, your program ")
+}
+
+func TestBrowserMessagesGo(t *testing.T) {
+	t.Parallel()
+	b := openRealTab(t, nil)
+
+	// The question comes although the group has not settled, and the choice outlives a reload.
+	b.ask(".main", 1)
+	b.click(".main")
+	b.await(".question strong", "^B joins.$")
+	b.click("[name=guesses]")
+	gradertest.Open(t, b.ctx, b.url, desktopWidth)
+	b.await("#summary", ".")
+	if gradertest.Evaluate[bool](t, b.ctx, `document.querySelector("[name=guesses]").checked`) {
+		t.Error("the page asks for guesses again")
+	}
+
+	b.ask("[aria-label='Stop A']", 2)
+	b.ask("[aria-label='Start A']", 3)
+	b.run(`void import("./page.js").then(({ post }) => post("do", { kind: "add", member: "A" }))`)
+	b.await("[role=alert]", "^Not possible: there is a member A already$")
+
+	b.await("#summary", "^The group was empty")
+	b.await("[role=alert]", "^$")
+	b.await("#summary", "A has 6")
+}
+
+func TestBrowserRequests(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, nil)
+	b.click("[name=guesses]")
+	for i := range 5 {
+		b.ask(".main", i+1)
+	}
+	b.settle(5)
+
+	b.click(".logs button:nth-child(2)")
+	b.await("#cut", `^The list is cut here, and has \d+ more`)
+	b.await(".calls li", "This (one|member) (leads|is the leader)")
+	b.click("#cut button")
+	b.await("#requests strong", `^([^;]+;){39}[^;]+$`)
+
+	b.do(chromedp.Click(chromedp.CSS(".member:has([aria-label='Stop E']) .track")))
+	b.click(".slider button")
+	b.await("#requests strong", `^(member-E \w+;)+member-E \w+$`)
+	b.await("#leader strong", "^member-A JOIN_GROUP$")
+	b.click("#everybody")
+	b.await("#requests strong", "member-[A-D]")
+}
+
+// crashingLeader crashes for more than one member.
+type crashingLeader struct{ fakeLeader }
+
+func (l crashingLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	if len(req.Members) < 2 {
+		return l.fakeLeader.Send(ctx, req)
+	}
+	place := text.Place{File: "mine/assign.py", Line: 7}
+	return group.Answer{Fault: &group.Fault{Detail: "it crashed"}, Place: place}, nil
+}
+
+func TestBrowserCrash(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, crashingLeader{})
+	b.click("[name=guesses]")
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	b.await("#mistakes", `(?s)it crashed\s+that happens at mine/assign.py:7.*To cause one, add a member`)
+}
