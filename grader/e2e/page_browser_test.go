@@ -160,7 +160,7 @@ func TestBrowserCountsAddUp(t *testing.T) {
 
 	_, byKind := numbersIn("h1 + p")
 	_, byRule := numbersIn(".kept > summary")
-	heading, _ := numbersIn("details:has(> .rows) > summary") // A of A tests passed, and B of B optional ones
+	heading, _ := numbersIn("details:has(> .rows) > summary") // A of A tests passed, and B of B optional tests
 	if len(heading) != 4 || byKind != heading[0] || byRule != heading[0]+heading[2] {
 		t.Errorf("the heading has %v, but the kinds add up to %d, and the rules to %d", heading, byKind, byRule)
 	}

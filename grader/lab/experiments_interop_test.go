@@ -64,7 +64,10 @@ func testPage(t *testing.T, brokers string) {
 
 		var got string
 		err := wait.Until(browser, func() bool {
-			got, _ = chromedp.Run(browser, chromedp.Evaluate[string](fmt.Sprintf(script, selector)))
+			texts, err := chromedp.Run(browser, chromedp.Evaluate[string](fmt.Sprintf(script, selector)))
+			if err == nil {
+				got = texts
+			}
 			return regexp.MustCompile(pattern).MatchString(got)
 		})
 		if err != nil {
@@ -83,7 +86,7 @@ func testPage(t *testing.T, brokers string) {
 	await("#compare tbody tr:nth-child(3) td", `^6;3;[\d.]+;6;2;[\d.]+$`)
 	await(".answers .track b", "^✓;✓;✓$")
 
-	gradertest.Do(t, browser, chromedp.Click(chromedp.CSS(".logs button:nth-child(2)")))
+	gradertest.Evaluate[any](t, browser, `document.querySelector(".logs button:nth-child(2)").click()`)
 	await(".calls li", "This (one|member) (leads|is the leader)")
 }
 

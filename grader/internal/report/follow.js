@@ -38,10 +38,14 @@ parts.forEach((part) => (part.open = place.open[nameOf(part)] ?? part.open));
 const wasOpen = parts.map((part) => part.open);
 let restoredTop = 0;
 
+// The browser would restore a place of its own over this one. So it is switched off from the end of one page
+// until shortly after the next has loaded.
+const settleTime = 400; // milliseconds
+
 addEventListener("pageshow", () => {
   if (place.top !== null) scrollTo(0, place.top);
   restoredTop = scrollY;
-  setTimeout(() => (history.scrollRestoration = "auto"), pollEvery);
+  setTimeout(() => (history.scrollRestoration = "auto"), settleTime);
 });
 
 addEventListener("pagehide", () => {

@@ -79,7 +79,7 @@ func (s Score) PointsInWords() string {
 }
 
 // TestsPassedInWords divides Report.Passed by the kinds of tests, as in "It passes 160 scenarios and 30 random
-// tests." A hidden rule counts as one test.
+// tests." A hidden rule counts as one test. It returns "" if no test has passed.
 func (r *Report) TestsPassedInWords() string {
 	nouns := map[course.Kind]string{
 		course.Scenario: "scenario",
@@ -113,7 +113,7 @@ func (r *Report) TestsPassedInWords() string {
 	return "It passes " + text.Enumerate(counts) + "."
 }
 
-// OptionalTestsInWords counts the listed tests that Report.Total leaves out, as in "7 of 9 optional ones". It
+// OptionalTestsInWords counts the listed tests that Report.Total leaves out, as in "7 of 9 optional tests". It
 // returns "" if there are none.
 func (r *Report) OptionalTestsInWords() string {
 	passed, total := 0, 0
@@ -128,7 +128,7 @@ func (r *Report) OptionalTestsInWords() string {
 	if total == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%d of %s", passed, text.Count(total, "optional one"))
+	return fmt.Sprintf("%d of %s", passed, text.Count(total, "optional test"))
 }
 
 // Announce returns the text for Report.Next if the report has problems. The text names the first

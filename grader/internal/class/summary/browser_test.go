@@ -17,6 +17,7 @@ import (
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
+	"muster/grader/internal/text"
 )
 
 const desktop = 1280 // pixels
@@ -119,7 +120,7 @@ func realClass() *Class {
 	broken := graded(0)
 	broken.Verdict, broken.Next = report.Broken, "Your program does not compile."
 	broken.Machine = "An earlier choice on the PATH was passed over."
-	broken.Build.Errors = []student.BuildError{{Message: "assign.py:6: SyntaxError: expected ':'"}}
+	broken.Build.Errors = []student.BuildError{{Place: text.Place{File: "assign.py", Line: 6}, Message: "NameError"}}
 	c.Add(Entry{Upload: of("broken")}, broken)
 
 	eager := graded(100)
@@ -173,7 +174,7 @@ func TestBrowserRealClass(t *testing.T) {
 			`box(one("#entries thead")).top > 0 && box(one("#entries thead")).top < 300`,
 			`Array.from(row("María").querySelectorAll("li"), lines).filter((n) => n < 2.5).length == 3`,
 			`row("María").textContent.includes("not in the gradebook")`,
-			`row("broken").lastElementChild.textContent.startsWith("assign.py:6: SyntaxError")`,
+			`row("broken").lastElementChild.textContent.startsWith("assign.py:6: NameError")`,
 			`!row("broken").textContent.includes("PATH") && document.body.textContent.split("PATH").length == 2`,
 			`lines(one(".optional")) < 2.5 && /^Sticky.*1 began it/.test(one(".optional").innerText)`,
 			`Array.from(one(".bar").children).every((part) =>

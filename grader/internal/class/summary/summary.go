@@ -151,9 +151,11 @@ type LevelCount struct {
 	Done  int         `json:"done"`
 	Rules []RuleCount `json:"rules"`
 
-	// IsOptional is true if the level is worth no points. Begun counts the submissions that have code for it.
+	// IsOptional is true if the level is worth no points.
 	IsOptional bool `json:"optional,omitempty"`
-	Begun      int  `json:"begun"`
+
+	// Begun counts the submissions that have code for the level.
+	Begun int `json:"begun"`
 
 	// position is the level's index in the course.
 	position int
@@ -184,13 +186,14 @@ func New() *Class {
 func (c *Class) Add(e Entry, r *report.Report) {
 	e.Work, e.Folder = r.Work, r.Folder
 	e.Verdict = r.Verdict
-	e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
-	if r.Verdict == report.Broken {
+	switch {
+	case r.Home != nil && r.Home.FailsHere:
+		const advice = " (see grader/docs/troubleshooting.md#it-fails-only-here)"
+		e.Next, e.machine = r.Next+" The error: "+inOneLine(r.Build.Output)+advice, r.Machine
+	case r.Verdict == report.Broken:
 		e.Next, e.machine = whyBroken(r), r.Machine
-	}
-	if r.Home != nil && r.Home.FailsHere {
-		e.Next += " The error: " + inOneLine(r.Build.Output) +
-			" (see grader/docs/troubleshooting.md#it-fails-only-here)"
+	default:
+		e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
 	}
 	if r.Verdict != report.NotGraded {
 		e.Score = new(r.Score)
@@ -226,7 +229,11 @@ func (c *Class) Add(e Entry, r *report.Report) {
 func whyBroken(r *report.Report) string {
 	output := r.Build.Output
 	if len(r.Build.Errors) > 0 {
-		output = r.Build.Errors[0].Message
+		first := r.Build.Errors[0]
+		output = first.Message
+		if !strings.Contains(output, first.Place.File) { // Only a compiler names the place by itself.
+			output = first.Place.String() + ": " + output
+		}
 	}
 	if output = inOneLine(output); output == "" {
 		return r.Next

@@ -103,7 +103,7 @@ func (l *Lab) Do(ctx context.Context, a Action) error {
 }
 
 // CheckAfter returns an error if the action is not possible after the earlier ones. Every action on a member
-// names it, even Add. That lets CheckAfter refuse a duplicate Add, Stop or Kill.
+// names it, even Add. That lets CheckAfter refuse a duplicate Add, Stop or Kill. Only Do can judge a Grow.
 func (a Action) CheckAfter(earlier []Action) error {
 	var last ActionKind
 	for _, other := range earlier {

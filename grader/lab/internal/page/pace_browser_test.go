@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
@@ -58,7 +59,7 @@ func TestBrowserComparesAtAnyPace(t *testing.T) {
 	for i := range 3 {
 		b.ask(".main", i+1)
 	}
-	b.await("#waiting", `^When the group has settled: .*C joins\.$`)
+	b.await("#waiting", `Next: .*C joins\.$`)
 
 	b.choose("assignor", live.Sticky)
 	b.await(thirdRow, `^6;3;[\d.]+;6;2;[\d.]+$`)
@@ -70,7 +71,7 @@ func TestBrowserComparesAtAnyPace(t *testing.T) {
 	b.await("#compare tfoot td", `^12;5;[\d.]+;5;5;`)
 
 	// No text speaks of the classic protocol, and the group's lane shows the rebalances.
-	b.do(chromedp.Click(chromedp.CSS(".group .Reconciling")))
+	b.click(".logs button:nth-child(2)")
 	b.await("#whose", "CONSUMER_GROUP_HEARTBEAT carries")
 	b.await(".legend", `(?s)^nobody reads\s+lag\s+Reconciling`)
 	const colour = `getComputedStyle(document.querySelector(".group .Reconciling")).backgroundColor`
@@ -103,6 +104,19 @@ func TestBrowserSumsOnlyWhatHasSettled(t *testing.T) {
 	b.await(".picture h2", "^Now: range, without your program .*;Before: range, your program ")
 }
 
+// A pause is as long as the time between the two clicks, even if it has had to wait.
+func TestBrowserPauseKeepsItsLength(t *testing.T) {
+	t.Parallel()
+	b := openRealTab(t, nil)
+	b.click("[name=guesses]")
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	b.ask("[aria-label='Pause A']", 3)
+	time.Sleep(10 * time.Second)
+	b.ask("[aria-label='Resume A']", 4)
+	b.await("#events td", "LOST")
+}
+
 func TestBrowserMessagesGo(t *testing.T) {
 	t.Parallel()
 	b := openRealTab(t, nil)
@@ -120,12 +134,15 @@ func TestBrowserMessagesGo(t *testing.T) {
 
 	b.ask("[aria-label='Stop A']", 2)
 	b.ask("[aria-label='Start A']", 3)
+	b.await("#summary", "^The group was empty")
+	b.settle(3)
+	b.await("#summary, [role=alert]", "A has 6.$")
+
+	// A refusal goes when another tab lets the group move on.
 	b.run(`void import("./page.js").then(({ post }) => post("do", { kind: "add", member: "A" }))`)
 	b.await("[role=alert]", "^Not possible: there is a member A already$")
-
-	b.await("#summary", "^The group was empty")
+	send(t, "POST", b.url+"do", `{"kind":"add","member":"B"}`)
 	b.await("[role=alert]", "^$")
-	b.await("#summary", "A has 6")
 }
 
 func TestBrowserRequests(t *testing.T) {
@@ -137,6 +154,7 @@ func TestBrowserRequests(t *testing.T) {
 	}
 	b.settle(5)
 
+	b.await(".log p", "^The log is cut here")
 	b.click(".logs button:nth-child(2)")
 	b.await("#cut", `^The list is cut here, and has \d+ more`)
 	b.await(".calls li", "This (one|member) (leads|is the leader)")

@@ -14,7 +14,7 @@ type step struct {
 	live.Action
 
 	// interrupts is true if the step does not wait, because it brings back a member that the group is still
-	// waiting for. It then comes gap after the step before it.
+	// waiting for. It then comes gap after the step before it, which is the time between the user's two clicks.
 	interrupts bool
 	gap        time.Duration
 }
@@ -23,6 +23,7 @@ type step struct {
 type plan struct {
 	mu      sync.Mutex
 	steps   []step
+	askedAt time.Time // askedAt is when the last step was added.
 	begun   int       // begun counts the steps that the group has got.
 	begunAt time.Time // begunAt is when it has got the last of them.
 }
@@ -38,12 +39,9 @@ func (p *plan) add(a live.Action, isSettled bool) error {
 		return err
 	}
 
-	next := step{Action: a, interrupts: bringsBack(earlier, a)}
-	if p.begun == len(p.steps) {
-		next.interrupts = next.interrupts && !isSettled
-		next.gap = time.Since(p.begunAt)
-	}
-	p.steps = append(p.steps, next)
+	isAtRest := isSettled && p.begun == len(p.steps)
+	next := step{Action: a, interrupts: !isAtRest && bringsBack(earlier, a), gap: time.Since(p.askedAt)}
+	p.steps, p.askedAt = append(p.steps, next), time.Now()
 	return nil
 }
 

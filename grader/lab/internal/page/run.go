@@ -50,9 +50,9 @@ type snapshot struct {
 	Settings settings       `json:"settings"`
 	Timeline *live.Timeline `json:"timeline"`
 
-	// Actions are all that the user has asked for. The first Begun of them have been applied to the group.
+	// Actions are all that the user has asked for. Waiting has the titles of those that have not begun.
 	Actions []live.Action `json:"actions"`
-	Begun   int           `json:"begun"`
+	Waiting []string      `json:"waiting"`
 
 	// Problem says why the last action that has begun was not possible, or is "".
 	Problem string `json:"problem"`
@@ -119,13 +119,18 @@ func (r *run) snapshot() snapshot {
 	}
 
 	steps, begun := r.plan.all()
+	var waiting []string
+	for _, s := range steps[begun:] {
+		waiting = append(waiting, s.String())
+	}
+
 	problem, _ := r.problem.Load().(string)
 	return snapshot{
 		ID:       r.id,
 		Settings: r.settings,
 		Timeline: r.lab.Timeline(),
 		Actions:  actionsOf(steps),
-		Begun:    begun,
+		Waiting:  waiting,
 		Problem:  problem,
 	}
 }
@@ -164,14 +169,12 @@ func (r *run) play(ctx context.Context) {
 
 // awaitEffect waits until the group has settled after the last step, or until the next step interrupts it.
 func (r *run) awaitEffect(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, r.settings.session()+settleTimeout)
-	defer cancel()
-
+	patience := time.Now().Add(r.settings.session() + settleTimeout)
 	_ = wait.Until(ctx, func() bool {
 		if next, elapsed, ok := r.plan.next(); ok && next.interrupts {
 			return elapsed >= next.gap
 		}
-		return r.isSettled()
+		return r.isSettled() || time.Now().After(patience)
 	})
 }
 

@@ -39,15 +39,14 @@ export function settingsForm({ now, program, assignors, sessionTimeouts }) {
   </form>`;
 }
 
-// differences returns the settings of a run that another run does not have, in words.
-function differences({ settings }, other) {
-  const words = {
-    assignor: assignorName(settings.assignor),
-    sessionTimeoutMs: `session of ${settings.sessionTimeoutMs / 1000} s`,
-    useProgram: settings.useProgram && settings.assignor !== "consumer" ? "your program" : "without your program",
-  };
-  return Object.keys(words).filter((name) => settings[name] !== other.settings[name]).map((name) => words[name]);
+// inWords returns the settings of a run that have an effect.
+function inWords({ settings: { assignor, sessionTimeoutMs, useProgram } }) {
+  const program = useProgram && assignor !== "consumer" ? "your program" : "without your program";
+  return [assignorName(assignor), `session of ${sessionTimeoutMs / 1000} s`, program];
 }
+
+// differences returns the settings of a run that another run does not have, in words.
+const differences = (run, other) => inWords(run).filter((words) => !inWords(other).includes(words));
 
 // runName returns the assignor of a run, and whatever else tells it from the other run, which may be null.
 export function runName(run, other) {

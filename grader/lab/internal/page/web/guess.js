@@ -35,14 +35,13 @@ function submit(event) {
   event.preventDefault();
   const { action } = page.question;
   const guessed = Object.fromEntries(new FormData(event.target));
-  const { actions, begun, timeline } = page.state.now;
-  page.guess = { ...guessed, index: timeline.outcomes.length + actions.length - begun };
+  page.guess = { ...guessed, index: page.state.now.actions.length };
   closeQuestion();
   post("do", action);
 }
 
-export function questionForm({ partitions }, { action }) {
-  const field = (name) => html`<input type="number" name=${name} min="0" max=${partitions.length}>`;
+export function questionForm({ action }) {
+  const field = (name) => html`<input type="number" name=${name} min="0">`;
   const onKey = (event) => event.key === "Escape" && closeQuestion();
 
   return html`<form class="question controls" aria-label="Your guess" @submit=${submit} @keydown=${onKey}>

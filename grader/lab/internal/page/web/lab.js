@@ -8,17 +8,17 @@ import { connect, page, setAsksFirst, update } from "./page.js";
 import * as lanes from "./picture.js";
 import { requests } from "./requests.js";
 import { activeMembers, decisions, lastBefore, lastKind, seconds } from "./timeline.js";
-import { GLOSSARY, nextIdea, RULES, summary, waiting } from "./words.js";
+import { GLOSSARY, nextIdea, RULES, summary } from "./words.js";
 
 const SECOND_TOPIC = { topic: "clicks", partitions: 6 };
 const NAMES = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const SHOWN_EVENTS = 30;
 
 // sizesOf returns how many partitions each topic has once all actions have been applied.
-function sizesOf({ timeline, actions, begun }) {
+function sizesOf({ timeline, actions }) {
   const sizes = {};
   for (const { label, number } of timeline.partitions) sizes[label] = number + 1;
-  for (const { topic, partitions } of actions.slice(begun)) {
+  for (const { topic, partitions } of actions) {
     if (topic) sizes[topic] = partitions;
   }
   return sizes;
@@ -147,13 +147,15 @@ function failures({ outcomes, events }, time) {
 // secondLine returns the line below the summary: a question, a problem, the actions that wait, or else the
 // verdict on a guess and what to try next.
 function secondLine(state) {
-  if (page.question) return questionForm(state.now.timeline, page.question);
+  if (page.question) return questionForm(page.question);
 
   const refusal = page.refusal || state.now.problem;
   if (page.isOffline) return html`<p role="alert" class="wrong">The lab does not answer. Is it still running?</p>`;
   if (refusal) return html`<p role="alert" class="wrong">Not possible: ${refusal}</p>`;
   if (state.toPlay) return html`<p>Your actions are being replayed: ${state.toPlay} to go.</p>`;
-  if (state.now.begun < state.now.actions.length) return html`<p role="status" id="waiting">${waiting(state.now)}</p>`;
+  if (state.now.waiting.length) {
+    return html`<p role="status" id="waiting">The group gets time to settle. Next: ${state.now.waiting.join(", ")}.</p>`;
+  }
   return html`<p>
     <strong role="status" id="verdict">${page.guess ? verdict(state.now, page.guess) : nothing}</strong>
     <span class="soft">Try this: ${nextIdea(state)}</span>
@@ -167,13 +169,15 @@ function programStatus({ text, building, output }) {
 }
 
 function eventTable({ events }, time) {
-  const past = events.filter((event) => event.at <= time).slice(-SHOWN_EVENTS).reverse();
+  const past = events.filter((event) => event.at <= time);
+  const older = past.length - SHOWN_EVENTS;
   const row = ({ at, member, text }) => html`<tr><td>${seconds(at)}</td><td>${member}</td><td>${text}</td></tr>`;
 
   return html`<table id="events">
     <thead><tr><th>Time</th><th>Who</th><th>Event, the newest first</th></tr></thead>
-    <tbody>${past.map(row)}</tbody>
-  </table>`;
+    <tbody>${past.slice(-SHOWN_EVENTS).reverse().map(row)}</tbody>
+  </table>
+  ${older > 0 ? html`<p class="soft">The log is cut here. Move the time back for the other ${older}.</p>` : nothing}`;
 }
 
 function glossary() {

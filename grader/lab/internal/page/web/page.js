@@ -38,7 +38,10 @@ export async function post(path, body) {
 }
 
 // progress returns a text that changes whenever an action begins or has had its effect.
-const progress = ({ now, toPlay }) => [now.id, now.begun, now.timeline.outcomes.at(-1)?.settled, toPlay].join();
+const progress = ({ now, toPlay }) => {
+  const { outcomes } = now.timeline;
+  return [now.id, outcomes.length, outcomes.at(-1)?.settled, toPlay].join();
+};
 
 function receive(message) {
   const state = JSON.parse(message.data);

@@ -32,16 +32,6 @@ export const GLOSSARY = [
   ["To revoke", "a partition is to give it up. A member does that before the partition gets a new owner."],
 ];
 
-const VERBS = {
-  add: "joins", stop: "stops", kill: "is killed", pause: "is paused", resume: "goes on", restart: "restarts",
-};
-
-// waiting names the actions that have not begun yet.
-export function waiting({ actions, begun }) {
-  const title = ({ kind, member, topic }) => (topic ? `${topic} gets partitions` : `${member} ${VERBS[kind]}`);
-  return `When the group has settled: ${actions.slice(begun).map(title).join(", then ")}.`;
-}
-
 export function whyStopped(assignor) {
   return assignor === "cooperative-sticky" || assignor === "consumer"
     ? "Only the partitions that move stop."
