@@ -105,6 +105,10 @@ func TestBrowserSteps(t *testing.T) {
 		if added := p.number("history.length") - entries; isOwn && added != 0 {
 			t.Errorf("the steps have added %d entries to the history", added)
 		}
+		if isOwn {
+			p.run("window.isOld = true; location.reload()")
+			p.await("!window.isOld && " + fmt.Sprintf(showsStep, steps))
+		}
 	}
 }
 

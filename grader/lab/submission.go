@@ -166,7 +166,8 @@ func findStatus(ctx context.Context, program group.Leader, assignor string) live
 	}
 
 	built := time.Now().Format(time.TimeOnly)
-	return live.Status{Leads: true, Text: "Your program, built at " + built + ", leads with " + assignor + "."}
+	words := "Your program, built at " + built + ", leads with " + assignor + "."
+	return live.Status{Leads: true, Built: built, Text: words}
 }
 
 // neededOps returns the ops that a program must implement to lead with an assignor. For range, it

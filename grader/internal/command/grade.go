@@ -156,7 +156,7 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		g.SourceOnly = !g.trust.allowsScripts
 	}
 
-	g.TriesAll = g.best
+	g.TriesAll, g.keepsLinks = g.best, g.github
 	r, err := g.grade(ctx, std, picked, course)
 	if r == nil {
 		return nil, err

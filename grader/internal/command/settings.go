@@ -30,6 +30,9 @@ type settings struct {
 	sandbox string
 
 	seedOption *pflag.Flag
+
+	// keepsLinks is true if a report's links are read in a repository on the web, and not on this machine.
+	keepsLinks bool
 }
 
 // addFlags adds all flags of the settings.
@@ -140,7 +143,8 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 		if r.IsBuiltInCourse {
 			r.Source = strings.TrimSpace(report.BuiltInNote + " " + r.Source)
 		}
-		if loaded, _ := c(); r.IsPractice || r.IsBuiltInCourse { // There would be no report without a course.
+		if (r.IsPractice || r.IsBuiltInCourse) && !s.keepsLinks {
+			loaded, _ := c() // There would be no report if this had failed.
 			r.MoveLinks(linkRoot(loaded))
 		}
 	}

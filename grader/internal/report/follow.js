@@ -43,7 +43,9 @@ let restoredTop = 0;
 const settleTime = 400; // milliseconds
 
 addEventListener("pageshow", () => {
-  if (place.top !== null) scrollTo(0, place.top);
+  const followsLink = location.hash && performance.getEntriesByType("navigation")[0].type === "navigate";
+  if (place.top !== null && !followsLink) scrollTo(0, place.top);
+  document.querySelector(".onward:target")?.focus({ preventScroll: true });
   restoredTop = scrollY;
   setTimeout(() => (history.scrollRestoration = "auto"), settleTime);
 });

@@ -127,7 +127,7 @@ func realClass() *Class {
 	rules := []report.Rule{{Name: "Few moves"}, {Name: "Balance"}}
 	eager.Levels = append(eager.Levels, report.Level{ID: "sticky", Title: "Sticky", State: report.Begun, Rules: rules})
 	c.Add(Entry{Upload: of("Jos\u00e9")}, eager)
-	for _, name := range []string{"Jose\u0301-2", "Søren", "Łukasz", "İpek", "Weiß"} {
+	for _, name := range []string{"Jose\u0301-2", "Søren", "Łukasz", "İpek", "Weiß", "O’Brien"} {
 		c.Add(Entry{Upload: of(name), Cell: "25"}, graded(100))
 	}
 	for i := len(c.Submissions); i < 300; i++ {
@@ -148,7 +148,7 @@ func TestBrowserSearchFindsRealNames(t *testing.T) {
 	open(t, ctx, realClass(), desktop)
 	for query, want := range map[string]string{
 		"jose": "Jos\u00e9 Jose\u0301-2", "JOS\u00c9": "Jos\u00e9 Jose\u0301-2", "jose\u0301": "Jos\u00e9 Jose\u0301-2",
-		"soren": "Søren", "lukasz": "Łukasz", "ipek": "İpek", "weiss": "Weiß",
+		"soren": "Søren", "lukasz": "Łukasz", "ipek": "İpek", "weiss": "Weiß", "obrien": "O’Brien",
 	} {
 		gradertest.Evaluate[any](t, ctx, fmt.Sprintf(search, query))
 		if got := visibleNames(t, ctx); got != want {
@@ -172,7 +172,9 @@ func TestBrowserRealClass(t *testing.T) {
 
 		for _, claim := range []string{
 			`box(one("#entries thead")).top > 0 && box(one("#entries thead")).top < 300`,
-			`Array.from(row("María").querySelectorAll("li"), lines).filter((n) => n < 2.5).length == 3`,
+			`Array.from(row("María").querySelectorAll("li"), lines)
+				.filter((n) => n < (innerWidth > 400 ? 2.5 : 4.5)).length == 3`,
+			`box(row("María").lastElementChild).left < innerWidth - 100`,
 			`row("María").textContent.includes("not in the gradebook")`,
 			`row("broken").lastElementChild.textContent.startsWith("assign.py:6: NameError")`,
 			`!row("broken").textContent.includes("PATH") && document.body.textContent.split("PATH").length == 2`,

@@ -2,7 +2,7 @@
 "use strict";
 
 // These letters have no accent to take off, but people type them so.
-const plainLetters = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ð: "d", þ: "th", ı: "i", ς: "σ", "’": "'" };
+const plainLetters = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ð: "d", þ: "th", ı: "i", ς: "σ" };
 
 const table = document.getElementById("entries");
 const headings = Array.from(table.tHead.rows[0].cells);
@@ -10,9 +10,9 @@ const students = Array.from(table.tBodies[0].rows, readRow);
 const search = document.getElementById("search");
 const collator = new Intl.Collator("en", { numeric: true });
 
-// fold returns a text without its accents and capitals, however its letters are composed.
+// fold returns a text without its accents, apostrophes and capitals, however its letters are composed.
 function fold(text) {
-  const unaccented = text.normalize("NFKD").toLowerCase().replace(/\p{M}/gu, "");
+  const unaccented = text.normalize("NFKD").toLowerCase().replace(/[\p{M}'’]/gu, "");
   return Array.from(unaccented, (letter) => plainLetters[letter] ?? letter).join("");
 }
 
@@ -63,5 +63,7 @@ function showMatches(query) {
 }
 
 headings.forEach(addSortButton);
-search.querySelector("input").addEventListener("input", (event) => showMatches(event.target.value));
+const field = search.querySelector("input");
+field.addEventListener("input", () => showMatches(field.value));
+addEventListener("pageshow", () => showMatches(field.value)); // After Back, the browser has restored the query.
 search.hidden = false;

@@ -243,7 +243,8 @@ func whyBroken(r *report.Report) string {
 
 func inOneLine(output string) string {
 	const maxColumns = 400
-	return text.Truncate(strings.Join(strings.Fields(output), " "), maxColumns)
+	isPointer := func(word string) bool { return strings.Trim(word, "^~") == "" } // It points into the line above.
+	return text.Truncate(strings.Join(slices.DeleteFunc(strings.Fields(output), isPointer), " "), maxColumns)
 }
 
 // emptyLevels returns the titles of the levels for which a program has code but earns no points. It

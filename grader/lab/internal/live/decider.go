@@ -29,6 +29,9 @@ type Status struct {
 	Leads    bool `json:"leads"`
 	Building bool `json:"building"`
 
+	// Built is the time of day at which a program that leads was built.
+	Built string `json:"built"`
+
 	// Text describes the state in sentences.
 	Text string `json:"text"`
 
@@ -54,6 +57,9 @@ const (
 // Decision is the leader's answer in one rebalance, with the verdict on it.
 type Decision struct {
 	Verdict Verdict `json:"verdict"`
+
+	// Built is the Status.Built of the program that has answered.
+	Built string `json:"built"`
 
 	// Problems says what is wrong with the answer, in sentences that are safe to print.
 	Problems []string `json:"problems"`
@@ -111,11 +117,15 @@ func (d *Decider) decide(ctx context.Context, assignor string, req group.Request
 		decision.Expected = names.rename(answer).Assignment
 	}
 
-	if d.Program != nil && d.Program.Status(assignor).Leads {
+	var status Status
+	if d.Program != nil {
+		status = d.Program.Status(assignor)
+	}
+	if status.Leads {
 		got, err := d.Program.Send(ctx, req)
 		decision.Err = err
 		if err == nil {
-			answer = got
+			answer, decision.Built = got, status.Built
 			decision.Verdict, decision.Problems = judge(req, answer, names)
 		}
 	}

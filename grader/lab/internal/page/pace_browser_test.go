@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/text"
 	"muster/grader/lab/internal/cluster"
 	"muster/grader/lab/internal/live"
@@ -96,6 +98,7 @@ func TestBrowserSumsOnlyWhatHasSettled(t *testing.T) {
 	b.choose("session", "15000")
 	b.await("#compare tbody tr:nth-child(3) td", `^3\*;0\*;[\d.]+\*;3\*;0\*;[\d.]+\*$`)
 	b.awaitState("toPlay == 0")
+	b.await("#compare tbody tr:nth-child(4) td", `^([\d.]+\*;?){6}$`)
 	b.await("#compare tfoot td", `^6;3;[\d.]+;6;3;`)
 	b.await("#compare strong", "^session of 45 s;session of 15 s$")
 
@@ -115,6 +118,36 @@ func TestBrowserPauseKeepsItsLength(t *testing.T) {
 	time.Sleep(10 * time.Second)
 	b.ask("[aria-label='Resume A']", 4)
 	b.await("#events td", "LOST")
+
+	// A longer session outlasts the same pause.
+	b.choose("session", "15000")
+	b.awaitState("now.settings.sessionTimeoutMs == 15000")
+	b.awaitState("toPlay == 0")
+	b.checkNothingLost()
+}
+
+// Two members that are paused together, and resume in time, lose nothing.
+func TestBrowserShortPauses(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, nil)
+	b.click("[name=guesses]")
+	b.choose("session", "45000")
+	b.awaitState("now.settings.sessionTimeoutMs == 45000")
+
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	for i, button := range []string{"Pause A", "Pause B", "Resume A", "Resume B"} {
+		b.ask("[aria-label='"+button+"']", 3+i)
+	}
+	b.settle(6)
+	b.checkNothingLost()
+}
+
+func (b tab) checkNothingLost() {
+	b.t.Helper()
+	if gradertest.Evaluate[bool](b.t, b.ctx, `page.state.now.timeline.events.some(({ kind }) => kind == "LOST")`) {
+		b.t.Error("a member has lost its partitions")
+	}
 }
 
 func TestBrowserMessagesGo(t *testing.T) {
@@ -124,7 +157,7 @@ func TestBrowserMessagesGo(t *testing.T) {
 	// The question comes although the group has not settled, and the choice outlives a reload.
 	b.ask(".main", 1)
 	b.click(".main")
-	b.await(".question strong", "^B joins.$")
+	b.await(".question strong, .main:disabled", "^Add a member;B joins.$")
 	b.click("[name=guesses]")
 	gradertest.Open(t, b.ctx, b.url, desktopWidth)
 	b.await("#summary", ".")
@@ -169,11 +202,21 @@ func TestBrowserRequests(t *testing.T) {
 	b.await("#requests strong", "member-[A-D]")
 }
 
-// crashingLeader crashes for more than one member.
-type crashingLeader struct{ fakeLeader }
+// buggyLeader crashes for more than one member, until it is fixed.
+type buggyLeader struct {
+	fakeLeader
+	isFixed atomic.Bool
+}
 
-func (l crashingLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
-	if len(req.Members) < 2 {
+func (l *buggyLeader) Status(string) live.Status {
+	if l.isFixed.Load() {
+		return live.Status{Leads: true, Built: "10:05:00", Text: "It is fixed."}
+	}
+	return live.Status{Leads: true, Built: "10:00:00", Text: "It leads."}
+}
+
+func (l *buggyLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	if len(req.Members) < 2 || l.isFixed.Load() {
 		return l.fakeLeader.Send(ctx, req)
 	}
 	place := text.Place{File: "mine/assign.py", Line: 7}
@@ -182,9 +225,35 @@ func (l crashingLeader) Send(ctx context.Context, req group.Request) (group.Answ
 
 func TestBrowserCrash(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, crashingLeader{})
+	b := openTab(t, &buggyLeader{})
 	b.click("[name=guesses]")
 	b.ask(".main", 1)
 	b.ask(".main", 2)
-	b.await("#mistakes", `(?s)it crashed\s+that happens at mine/assign.py:7.*To cause one, add a member`)
+	b.await("#mistakes", `it crashed\s+that happens at mine/assign.py:7`)
+}
+
+// wrongLeader gives all partitions to the first member, until it is fixed.
+type wrongLeader struct{ buggyLeader }
+
+func (l *wrongLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	if l.isFixed.Load() {
+		return l.fakeLeader.Send(ctx, req)
+	}
+	return reference.Leader{Knobs: reference.Knobs{RangeLength: reference.FirstTakesAll}}.Send(ctx, req)
+}
+
+func TestBrowserAfterAFix(t *testing.T) {
+	t.Parallel()
+	program := &wrongLeader{}
+	b := openTab(t, program)
+	b.click("[name=guesses]")
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	b.settle(2)
+	b.await("#mistakes", "When you have saved a change")
+
+	program.isFixed.Store(true)
+	b.await("#mistakes", "from an earlier version of your program. To try the new one, press Replay")
+	b.click(".again")
+	b.await("#compare strong", "^program of 10:00:00;program of 10:05:00$")
 }

@@ -309,7 +309,7 @@ func checkEditedProgram(b tab) {
 	b.await(".failure", `^A at 2.0 s: tries again\.$`)
 
 	b.show(afterCrash(live.NotAsked)) // it no longer builds
-	b.await("#mistakes", `the next rebalance uses it\. To cause one`)
+	b.await("#mistakes", `the next rebalance uses it\.$`)
 	b.await(".answers .aside", "^not asked$")
 }
 

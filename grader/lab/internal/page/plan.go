@@ -8,29 +8,31 @@ import (
 	"muster/grader/lab/internal/live"
 )
 
+// longestSilence is longer than any session. A replay need not repeat a silence beyond it.
+const longestSilence = time.Minute
+
 // A step is an action of a plan. It waits until the group has settled after the step before it. So its cost
 // is its own, however fast the user has clicked.
 type step struct {
 	live.Action
+	askedAt time.Time
 
-	// interrupts is true if the step does not wait, because it brings back a member that the group is still
-	// waiting for. It then comes gap after the step before it, which is the time between the user's two clicks.
-	interrupts bool
-	gap        time.Duration
+	// keepsPace is true if the step does not wait, and comes as long after the step before it as the user's
+	// click did. That holds for a step that brings back a silent member, and for those that would delay it.
+	keepsPace bool
 }
 
 // A plan has the actions that the user has asked for, in order. It is safe for concurrent use.
 type plan struct {
-	mu      sync.Mutex
-	steps   []step
-	askedAt time.Time // askedAt is when the last step was added.
-	begun   int       // begun counts the steps that the group has got.
-	begunAt time.Time // begunAt is when it has got the last of them.
+	mu    sync.Mutex
+	steps []step
+	begun int           // begun counts the steps that the group has got.
+	delay time.Duration // delay is how long after its click the last step that could wait has begun.
 }
 
-// add appends an action, unless that is not possible after the others. isSettled says whether the group has
-// settled after the last step that has begun.
-func (p *plan) add(a live.Action, isSettled bool) error {
+// add appends an action, unless that is not possible after the others. The group has last settled after the
+// given number of steps.
+func (p *plan) add(a live.Action, settled int) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
@@ -38,42 +40,62 @@ func (p *plan) add(a live.Action, isSettled bool) error {
 	if err := a.CheckAfter(earlier); err != nil {
 		return err
 	}
+	p.steps = append(p.steps, step{Action: a, askedAt: time.Now()})
 
-	isAtRest := isSettled && p.begun == len(p.steps)
-	next := step{Action: a, interrupts: !isAtRest && bringsBack(earlier, a), gap: time.Since(p.askedAt)}
-	p.steps, p.askedAt = append(p.steps, next), time.Now()
+	// Even after the group has given a member up, the length of its silence counts: in a replay with a longer
+	// session, the member may be back in time.
+	since := silenceEndedBy(a, earlier)
+	isTimed := since >= 0 && since == len(earlier)-1 && time.Since(p.steps[since].askedAt) < longestSilence
+	if since >= settled || isTimed {
+		for i := since + 1; i < len(p.steps); i++ {
+			p.steps[i].keepsPace = true
+		}
+	}
 	return nil
 }
 
-// bringsBack reports whether a ends the silence of a member, which has begun with the last of the earlier
-// actions. A member is silent if it is gone without having left the group, which a static member never does.
-func bringsBack(earlier []live.Action, a live.Action) bool {
+// silenceEndedBy returns the index of the earlier action that has silenced the member which a brings back, or
+// -1. A member is silent if it is gone without having left the group, which a static member never does.
+func silenceEndedBy(a live.Action, earlier []live.Action) int {
 	if a.Kind != live.Resume && a.Kind != live.Restart {
-		return false
+		return -1
 	}
 
-	last := earlier[len(earlier)-1] // CheckAfter has found the member's Add.
 	isStatic := slices.Contains(earlier, live.Action{Kind: live.Add, Member: a.Member, Static: true})
-	isSilent := last.Kind == live.Pause || last.Kind == live.Kill || last.Kind == live.Stop && isStatic
-	return last.Member == a.Member && isSilent
+	for i, last := range slices.Backward(earlier) {
+		if last.Member != a.Member {
+			continue
+		}
+		if last.Kind == live.Pause || last.Kind == live.Kill || last.Kind == live.Stop && isStatic {
+			return i
+		}
+		break
+	}
+	return -1
 }
 
-// next returns the first step that has not begun, if there is one, and the time since the last one began.
-func (p *plan) next() (next step, elapsed time.Duration, ok bool) {
+// next returns the first step that has not begun, if there is one. If it keeps the user's pace, it is due at the
+// returned time.
+func (p *plan) next() (next step, due time.Time, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 
 	if p.begun == len(p.steps) {
-		return step{}, 0, false
+		return step{}, due, false
 	}
-	return p.steps[p.begun], time.Since(p.begunAt), true
+	next = p.steps[p.begun]
+	return next, next.askedAt.Add(p.delay), true
 }
 
 // begin notes that the group gets the next step now.
 func (p *plan) begin() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.begun, p.begunAt = p.begun+1, time.Now()
+
+	if next := p.steps[p.begun]; !next.keepsPace {
+		p.delay = time.Since(next.askedAt)
+	}
+	p.begun++
 }
 
 // all returns the steps, and how many of them have begun.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -138,7 +139,15 @@ func (r *run) snapshot() snapshot {
 // toPlay counts the replayed steps that are not finished yet.
 func (r *run) toPlay() int { return max(0, r.replayed-int(r.finished.Load())) }
 
-func (r *run) isSettled() bool { return r.lab.Timeline().IsSettled() }
+// settled returns after how many actions the group has last settled.
+func (r *run) settled() int {
+	for i, o := range slices.Backward(r.lab.Timeline().Outcomes) {
+		if o.Settled {
+			return i + 1
+		}
+	}
+	return 0
+}
 
 // play applies the steps of the plan to the group, until ctx ends or the run has finished.
 func (r *run) play(ctx context.Context) {
@@ -161,20 +170,20 @@ func (r *run) play(ctx context.Context) {
 		r.awaitEffect(ctx)
 		r.finished.Add(1)
 
-		if next, _, ok := r.plan.next(); ok && !next.interrupts {
+		if next, _, ok := r.plan.next(); ok && !next.keepsPace {
 			_ = wait.For(ctx, stepPause)
 		}
 	}
 }
 
-// awaitEffect waits until the group has settled after the last step, or until the next step interrupts it.
+// awaitEffect waits until the group has settled after the last step, or until a step that keeps the pace is due.
 func (r *run) awaitEffect(ctx context.Context) {
 	patience := time.Now().Add(r.settings.session() + settleTimeout)
 	_ = wait.Until(ctx, func() bool {
-		if next, elapsed, ok := r.plan.next(); ok && next.interrupts {
-			return elapsed >= next.gap
+		if next, due, ok := r.plan.next(); ok && next.keepsPace {
+			return time.Now().After(due)
 		}
-		return r.isSettled() || time.Now().After(patience)
+		return r.lab.Timeline().IsSettled() || time.Now().After(patience)
 	})
 }
 

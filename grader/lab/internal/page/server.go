@@ -198,5 +198,5 @@ func (s *Server) do(_ context.Context, a live.Action) error {
 	if s.run.toPlay() > 0 {
 		return errors.New("wait until the replay is over")
 	}
-	return s.run.plan.add(a, s.run.isSettled())
+	return s.run.plan.add(a, s.run.settled())
 }

@@ -2,6 +2,7 @@
 import { html, nothing } from "./lit-html.js";
 import { post } from "./page.js";
 import { actionLane, partitionLane, tickLane } from "./picture.js";
+import { decisions } from "./timeline.js";
 import { assignorName, shares } from "./words.js";
 
 function start(form, replay) {
@@ -45,40 +46,50 @@ function inWords({ settings: { assignor, sessionTimeoutMs, useProgram } }) {
   return [assignorName(assignor), `session of ${sessionTimeoutMs / 1000} s`, program];
 }
 
-// differences returns the settings of a run that another run does not have, in words.
-const differences = (run, other) => inWords(run).filter((words) => !inWords(other).includes(words));
+// builtAt returns when the program that has last led in a run was built, if one has.
+const builtAt = ({ timeline }) => decisions(timeline).findLast(({ answer }) => answer.built)?.answer.built;
+
+// differences returns what a run has that another run does not have, in words.
+function differences(run, other) {
+  const found = inWords(run).filter((words) => !inWords(other).includes(words));
+  const [own, others] = [run, other].map(builtAt);
+  return own && others && own !== others ? [...found, `program of ${own}`] : found;
+}
 
 // runName returns the assignor of a run, and whatever else tells it from the other run, which may be null.
 export function runName(run, other) {
   return [...new Set([assignorName(run.settings.assignor), ...differences(run, other ?? run)])].join(", ");
 }
 
+// isClean reports whether the figures of an action are its own: the group had settled before it, and has after it.
+const isClean = ({ timeline: { outcomes } }, i) => outcomes[i]?.settled && (i === 0 || outcomes[i - 1].settled);
+
 // costCells returns three table cells with the totals of the given outcomes: partitions stopped,
-// partitions moved and seconds unread.
-function costCells(outcomes) {
+// partitions moved and seconds unread. Figures that are not clean get a star.
+function costCells(outcomes, areClean) {
   if (!outcomes.length) return html`<td class="first" colspan="3"></td>`;
 
   const sum = (field) => outcomes.reduce((total, outcome) => total + outcome[field], 0);
-  const [kind, star] = outcomes.every(({ settled }) => settled) ? ["", ""] : ["unsettled", "*"];
+  const [kind, star] = areClean ? ["", ""] : ["unsettled", "*"];
   return html`<td class="first ${kind}">${sum("stopped")}${star}</td>
     <td class=${kind}>${sum("moved")}${star}</td>
     <td class=${kind}>${sum("unread").toFixed(1)}${star}</td>`;
 }
 
-// costTable compares the cost of each action in the two runs. The sums have only the actions that have
-// settled in both. They also leave out the actions up to the first member's join. Most of that join's cost
+// costTable compares the cost of each action in the two runs. The sums have only the actions that are
+// clean in both. They also leave out the actions up to the first member's join. Most of that join's cost
 // is the initial delay of a new group, which exists only in the classic protocol.
 export function costTable({ before, now }) {
   const runs = [before, now];
   const { outcomes } = before.timeline;
   const skipped = outcomes.findIndex(({ action }) => action.kind === "add") + 1;
-  const isSettled = (i) => runs.every((run) => run.timeline.outcomes[i]?.settled);
-  const summed = [...outcomes.keys()].filter((i) => i >= skipped && isSettled(i));
+  const summed = [...outcomes.keys()].filter((i) => i >= skipped && runs.every((run) => isClean(run, i)));
   const hasStar = runs.some((run) => run.timeline.outcomes.slice(0, outcomes.length).some((o) => !o.settled));
 
   const row = (title, indices) => html`<tr>
     <th scope="row">${title}</th>
-    ${runs.map((run) => costCells(run.timeline.outcomes.filter((_, i) => indices.includes(i))))}
+    ${runs.map((run) => costCells(
+      run.timeline.outcomes.filter((_, i) => indices.includes(i)), indices.every((i) => isClean(run, i))))}
   </tr>`;
   const heading = (when, run, other) => html`<th class="first" colspan="3">${when}:
     <strong>${differences(run, other).join(", ") || assignorName(run.settings.assignor)}</strong></th>`;
@@ -90,7 +101,7 @@ export function costTable({ before, now }) {
 
   return html`<section class="card costs" aria-label="Comparison" tabindex="0"><table id="compare">
     <caption>Partitions that stop and move, and the sum of their seconds unread. Here a revoke
-      takes 1 s. ${hasStar ? "* Not settled, so this row is in neither sum." : ""}</caption>
+      takes 1 s. ${hasStar ? "* The group had not settled, so this row is in neither sum." : ""}</caption>
     <thead>
       <tr><td></td>${heading("Before", before, now)}${heading("Now", now, before)}</tr>
       <tr><td></td>${columns}${columns}</tr>

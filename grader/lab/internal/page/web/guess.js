@@ -26,8 +26,9 @@ export function act(action) {
 }
 
 function closeQuestion() {
-  page.question.button.focus();
+  const { button } = page.question;
   update({ question: null });
+  button.focus();
 }
 
 // submit stores the guess and performs the action. An empty field counts as no guess.

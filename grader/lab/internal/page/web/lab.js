@@ -14,6 +14,9 @@ const SECOND_TOPIC = { topic: "clicks", partitions: 6 };
 const NAMES = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const SHOWN_EVENTS = 30;
 
+// isBusy reports whether the page takes no action now, because of a replay or an open question.
+const isBusy = ({ toPlay }) => toPlay > 0 || page.question !== null;
+
 // sizesOf returns how many partitions each topic has once all actions have been applied.
 function sizesOf({ timeline, actions }) {
   const sizes = {};
@@ -83,7 +86,8 @@ function showLog(changes) {
   document.querySelector(".log").scrollTop = 0;
 }
 
-function picture({ now, before, toPlay }, axis, time) {
+function picture(state, axis, time) {
+  const { now, before } = state;
   const { timeline, settings } = now;
   const onPick = (place, member) => showLog({ time: timeAt(axis, place), member, tab: "Requests" });
   const view = { axis, timeline, time, onPick };
@@ -95,7 +99,7 @@ function picture({ now, before, toPlay }, axis, time) {
     ${lanes.actionLane(view)}
     ${lanes.groupLane(view, settings.assignor === "consumer" ? "epoch" : "generation")}
     ${timeline.partitions.map((partition) => lanes.partitionLane(view, partition))}
-    ${timeline.members.map((member) => lanes.memberLane(view, member, memberButtons(now, member, toPlay > 0)))}
+    ${timeline.members.map((member) => lanes.memberLane(view, member, memberButtons(now, member, isBusy(state))))}
     ${lanes.programLane(view)}
     ${lanes.tickLane(view)}
     ${slider(view)}
@@ -113,7 +117,7 @@ function rule({ timeline, settings: { assignor } }, time) {
 // mistakes says what was wrong with an answer of the student's program. The message stays until the
 // next action, even if correct answers follow. For example, the group shrinks after the program
 // crashes, and the answers for that smaller group may be correct.
-function mistakes({ now: { timeline }, gradeCommand }, time) {
+function mistakes({ now: { timeline }, program, gradeCommand }, time) {
   const past = decisions(timeline).filter((event) => event.at <= time);
   const outcome = lastBefore(timeline.outcomes, time);
   const recent = past.filter((event) => event.at >= outcome?.at || event === past.at(-1));
@@ -121,9 +125,13 @@ function mistakes({ now: { timeline }, gradeCommand }, time) {
   if (!event) return nothing;
 
   const last = past.at(-1);
-  const outlook = outcome?.settled && last.answer.verdict === "correct"
-    ? html`<strong>Its latest answer, at ${seconds(last.at)}, is correct.</strong>`
-    : "When you have saved a change, the next rebalance uses it. To cause one, add a member, or press Replay.";
+  let outlook = "When you have saved a change, the next rebalance uses it.";
+  if (outcome?.settled && last.answer.verdict === "correct") {
+    outlook = html`<strong>Its latest answer, at ${seconds(last.at)}, is correct.</strong>`;
+  } else if (program.built !== event.answer.built) {
+    const next = program.leads ? "To try the new one, press Replay, or add a member." : "";
+    outlook = html`<strong>That answer is from an earlier version of your program.</strong> ${next}`;
+  }
 
   return html`<div id="mistakes">
     <p class="wrong">Your program's answer at ${seconds(event.at)} is wrong.
@@ -215,7 +223,7 @@ function content(state) {
   return html`
     <header>
       <div class="controls"><h1>Rebalance lab</h1>${settingsForm(state)}</div>
-      ${controls(now, state.toPlay > 0)}
+      ${controls(now, isBusy(state))}
     </header>
     <div class="card now">
       <p role="status" id="summary">${when}${summary(now, time)}</p>
