@@ -10,7 +10,6 @@ Everybody (grader/README.md lists the targets for contributors)
   make demo       grade a short program that has three mistakes
   make test       test Muster itself
   make install    install muster and muster-lab: PREFIX=~/.local
-  make dist       pack these two for each system: OUT=../dist
 
 Pass flags with ARGS, for example: make grade ARGS=--help
 endef

@@ -14,6 +14,7 @@ func TestEveryTargetIsExplained(t *testing.T) {
 	explained := runMake(t, "help")
 	for _, guide := range []string{
 		"../../README.md", "../README.md", "../docs/lab.md", "../docs/scenarios.md", "../../features/README.md",
+		"../docs/install.md",
 	} {
 		explained += gradertest.ReadFile(t, guide)
 	}
