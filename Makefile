@@ -59,8 +59,11 @@ class: build
 
 # The grader expands the ~, also on a system without $HOME.
 PREFIX ?= ~/.local
-export BINDIR ?= $(PREFIX)/bin
-export DESTDIR
+BINDIR ?= $(PREFIX)/bin
+
+# Only these targets export the folders: a make that another target starts has its own PREFIX.
+install uninstall: export BINDIR := $(BINDIR)
+install uninstall: export DESTDIR := $(DESTDIR)
 
 install: build
 	@"$(grader)" install --destdir $(call quoted,DESTDIR) $(call quoted,BINDIR)

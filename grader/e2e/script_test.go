@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -54,9 +55,11 @@ func scriptParams(t *testing.T, dir, course string) testscript.Params {
 
 // setUpScript keeps the user's environment, since the go command needs its cache.
 func setUpScript(env *testscript.Env, grader, course string) error {
+	// With the caller's BINDIR or DESTDIR, make install would write outside the test's folder.
+	withheld := []string{"", "WORK", "BINDIR", "DESTDIR"}
 	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")
-		if name != "" && name != "WORK" && !strings.HasPrefix(name, "GITHUB_") {
+		if !slices.Contains(withheld, name) && !strings.HasPrefix(name, "GITHUB_") {
 			env.Setenv(name, value)
 		}
 	}
