@@ -151,9 +151,3 @@ func (b Batch) newRecord(ctx context.Context, u export.Upload) record {
 	}
 	return r
 }
-
-// firstLine returns the first line of an error message, to leave out any stack trace.
-func firstLine(s string) string {
-	line, _, _ := strings.Cut(s, "\n")
-	return line
-}

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"muster/grader/internal/class/export"
+	"muster/grader/internal/student/archive"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/systemfile"
 )
@@ -36,7 +37,7 @@ type content struct {
 
 func contentOf(u export.Upload) content {
 	// The hasher accepts twice as many files and bytes as a submission may contain.
-	h := hasher{sum: sha256.New(), files: 100_000, bytes: 512 << 20}
+	h := hasher{sum: sha256.New(), files: 2 * archive.MaxEntries, bytes: 2 * archive.MaxBytes}
 	fmt.Fprintf(h.sum, "%q %q\n", u.Problem, filepath.Base(u.Path))
 
 	top, err := filepath.EvalSymlinks(u.Path)

@@ -8,6 +8,8 @@ import (
 	"os"
 	"strconv"
 	"strings"
+
+	"muster/grader/internal/disk"
 )
 
 // SeedVariable is the environment variable in which an instructor can set the seed. It is safer
@@ -47,15 +49,8 @@ func (s Store) ReadSeed() (uint64, error) {
 
 // KeepSeed writes the seed to a file that only its owner can read.
 func (s Store) KeepSeed(seed uint64) error {
-	file, err := os.CreateTemp(s.Dir, ".muster-")
-	if err != nil {
+	if err := disk.Replace(s.path(seedFile), fmt.Appendln(nil, seed), 0o600); err != nil {
 		return fmt.Errorf("keeping the seed: %w", err)
 	}
-	defer os.Remove(file.Name()) // This cleans up after an error. After the rename, it fails harmlessly.
-
-	_, err = fmt.Fprintln(file, seed)
-	if err := errors.Join(err, file.Close()); err != nil {
-		return fmt.Errorf("keeping the seed: %w", err)
-	}
-	return os.Rename(file.Name(), s.path(seedFile))
+	return nil
 }

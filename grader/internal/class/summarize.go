@@ -75,7 +75,7 @@ func (s Store) entryOf(u export.Upload, r record, g gradebook.Grade) summary.Ent
 		Adjustments: standing.Steps,
 		IsSet:       standing.HasScore && g.Of == 0,
 		IsWithheld:  standing.IsWithheld,
-		GraderError: firstLine(r.GraderError),
+		GraderError: text.FirstLine(r.GraderError),
 	}
 	if r.Work != nil {
 		entry.Program = r.Work.Fingerprint

@@ -211,7 +211,7 @@ func showsNoneOf(findings []mistake.Finding) func(*counterexample.Case) bool {
 				return false
 			}
 		}
-		return isAnswered(c)
+		return c.IsAnswered()
 	}
 }
 
@@ -418,7 +418,7 @@ func (d diagnosis) simplestCase(ctx context.Context) *counterexample.Case {
 	// Prefer to start from a wrong answer, which is more informative than a crash or a timeout. For a
 	// symptom, start from a case of the diagnosis's rule instead: a symptom can have several causes, and
 	// the student needs to see the one that fails this rule.
-	start := d.Illustration(d.cases.Filter(isAnswered))
+	start := d.Illustration(d.cases.Filter((*counterexample.Case).IsAnswered))
 	if d.Symptom {
 		start = d.part.Rules[d.rule].Failed.Filter(d.cases.Contains).Clearest()
 	}

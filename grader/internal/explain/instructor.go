@@ -58,8 +58,6 @@ func describeScenario(test *course.Test) string {
 	return text.EscapeLine(strings.TrimSpace(described))
 }
 
-func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
-
 // describedCase returns the case of the scenario that fails because of d, if exactly one scenario
 // fails and it has a description. Otherwise it returns nil: when several scenarios fail, the
 // description of one is unlikely to name the cause. It also returns nil if Muster already has an

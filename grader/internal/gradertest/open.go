@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"muster/grader/internal/disk"
 )
 
 // OpenTempDir returns a new temporary folder with the given files, which a graded program's user can
@@ -23,7 +25,7 @@ func OpenTempDir(t testing.TB, files Tree) string {
 	isRoot := os.Getuid() == 0
 
 	parent := realPath(t, os.TempDir())
-	if isRoot && !isOpenToAll(parent) {
+	if isRoot && !disk.IsOpenToAll(parent) {
 		parent = realPath(t, "/tmp")
 	}
 	dir, err := os.MkdirTemp(parent, "open-")
@@ -54,18 +56,6 @@ func realPath(t testing.TB, name string) string {
 	name, err = filepath.EvalSymlinks(name)
 	check(t, err)
 	return name
-}
-
-// isOpenToAll reports whether every user can enter dir and the folders above it. Package sandbox has the
-// same function, but its tests import this package, which therefore cannot import it.
-func isOpenToAll(dir string) bool {
-	const othersEnter = 0o001
-
-	info, err := os.Stat(dir)
-	if err != nil || info.Mode()&othersEnter == 0 {
-		return false
-	}
-	return dir == filepath.Dir(dir) || isOpenToAll(filepath.Dir(dir))
 }
 
 // openToAll is an fs.WalkDirFunc that lets every user read and execute a file or a folder. It leaves out

@@ -11,6 +11,7 @@ import (
 	"runtime"
 
 	"muster/grader/internal/cli"
+	"muster/grader/internal/disk"
 )
 
 const thisSystem = runtime.GOOS + "-" + runtime.GOARCH
@@ -37,16 +38,10 @@ func Install(ctx context.Context, source, dir string) error {
 // installFile writes a program that everybody may run, whatever the umask. If name is a link, it replaces the
 // link and not its target.
 func installFile(name string, content []byte) error {
-	temporary := fmt.Sprintf("%s.%d", name, os.Getpid())
-	defer os.Remove(temporary) // After a successful rename this fails, which is harmless.
-
-	if err := os.WriteFile(temporary, content, 0o755); err != nil {
+	if err := disk.Replace(name, content, 0o755); err != nil {
 		return err
 	}
-	if err := os.Chmod(temporary, 0o755); err != nil {
-		return err
-	}
-	return os.Rename(temporary, name)
+	return os.Chmod(name, 0o755)
 }
 
 // Uninstall deletes the programs that Install has put into dir.

@@ -5,17 +5,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"muster/grader/internal/disk"
 )
 
-// Save calls write with v, and stores the output in the file name. The file is replaced atomically:
-// Save writes a new file in the same directory and renames it. If name is a symbolic link, Save
-// replaces its target. A missing folder is created. A device, a pipe and the standard output are written
-// to directly. The umask determines the permissions.
+// Save calls write with v, and stores the output in the file name. The file is replaced atomically;
+// see disk.Replace. If name is a symbolic link, Save replaces its target. A missing folder is created.
+// A device, a pipe and the standard output are written to directly. The umask determines the permissions.
 func Save[T any](name string, write func(io.Writer, T) error, v T) error {
 	var content bytes.Buffer
 	if err := write(&content, v); err != nil {
@@ -47,16 +47,7 @@ func replaceFile(name string, content []byte) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
 		return err
 	}
-
-	// Avoid os.CreateTemp: only the owner can read its files, whatever the umask.
-	unique := fmt.Sprintf(".muster-%d-%d", os.Getpid(), rand.Uint64())
-	temporary := filepath.Join(filepath.Dir(name), unique)
-	defer os.Remove(temporary) // After a successful rename this fails, which is harmless.
-
-	if err := os.WriteFile(temporary, content, 0o666); err != nil {
-		return fmt.Errorf("%s: %w", name, errors.Unwrap(err)) // The error names the temporary file.
-	}
-	return os.Rename(temporary, name)
+	return disk.Replace(name, content, 0o666)
 }
 
 // IsStandardOutput reports whether writing to the named file would write to the standard output, as

@@ -67,13 +67,21 @@ var (
 
 	// Node begins its crash report with the file and line, the source text and a caret. For a
 	// syntax error, this heading is the only part of the report that gives the location.
-	nodeHeading = regexp.MustCompile(`(?m)^(?:file://)?(.+):(\d+)\n.*\n *\^`)
+	nodeHeading = regexp.MustCompile(`(?m)^(?:file://)?(.+):(\d+)\r?\n.*\n\s*\^`)
 )
 
-// reportInLine matches a crash report that begins in the middle of a line, after debug output
-// without a newline. It does not match after a tab, since Go indents nested panics with one.
-var reportInLine = regexp.MustCompile(
-	`([^\n\t])(panic: |fatal error: |Exception in thread "|Traceback \(most recent)`)
+// reportWords are the words with which Go, Java and Python begin most crash reports.
+const reportWords = `panic: |fatal error: |Exception in thread "|Traceback \(most recent`
+
+var (
+	// crashReport matches the beginning of any runtime's crash report.
+	crashReport = regexp.MustCompile(`(?m)^(?:` + reportWords + `|SIG[A-Z]+: |` +
+		`runtime: (?:goroutine stack|out of memory)|thread '.*' panicked )|` + nodeHeading.String())
+
+	// reportInLine matches a crash report that begins in the middle of a line, after debug output
+	// without a newline. It does not match after a tab, since Go indents nested panics with one.
+	reportInLine = regexp.MustCompile(`([^\n\t])(` + reportWords + `)`)
+)
 
 func withReportOnItsLine(stderr string) string {
 	return reportInLine.ReplaceAllString(stderr, "$1\n$2")

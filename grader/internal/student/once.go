@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -190,9 +189,6 @@ func (p *Program) startError(process *process, limits Limits) error {
 	return p.withRepair("start", broken)
 }
 
-// importLine matches a line of Python or JavaScript that loads another file.
-var importLine = regexp.MustCompile(`^\s*(?:import|from)\s|\brequire\(`)
-
 // startAdvice returns lines that say what to change after a crash at the start, or "". The line that
 // crashed may be correct code that a test call at the end of the file has called, so the advice names
 // the outermost line that is more than an import. In the starter's main file, only a test call is.
@@ -206,7 +202,7 @@ func (p *Program) startAdvice(c crash) string {
 
 	for _, place := range slices.Backward(c.stack) {
 		line := p.SourceLine(place)
-		if p.Language.CallsFunction(line) || !p.IsPlumbing(place.File) && !importLine.Match(line) {
+		if p.Language.CallsFunction(line) || !p.IsPlumbing(place.File) && !p.Language.LoadsFile(line) {
 			return fmt.Sprintf("%v runs as soon as its file is loaded.\n"+
 				"If you wrote that line only to try your code, delete it.", place.In(text.EscapeLine(p.Dir)))
 		}

@@ -3,7 +3,6 @@ package student
 import (
 	"bytes"
 	"context"
-	"regexp"
 	"strings"
 
 	"muster/grader/internal/kafka/group"
@@ -12,14 +11,6 @@ import (
 // maxPrinted is how many bytes of a program's debug output are kept. That is enough for a few
 // screens of text.
 const maxPrinted = 8 << 10
-
-// crashReport matches the beginning of a runtime's crash report. Leader.Printed drops the report,
-// because the answer's fault already contains the error message, and parts of the report differ in
-// each run. The last alternative is for Node, which prints a file and line, the source text and a
-// caret.
-var crashReport = regexp.MustCompile(`(?m)^(?:panic: |fatal error: |SIG[A-Z]+: |` +
-	`runtime: (?:goroutine stack|out of memory)|Traceback \(most recent|Exception in thread |` +
-	`thread '.*' panicked |.+:\d+\r?\n.*\n\s*\^)`)
 
 // Printed returns the debug output for one request: all standard output but the answer, and
 // then standard error. It sends the request alone to a new process. If the output reaches
@@ -32,6 +23,7 @@ func (l *Leader) Printed(ctx context.Context, req group.Request) (printed string
 		return "", false, err
 	}
 	if out.crashed {
+		// The fault already has the error message, and parts of the report differ in each run.
 		out.stderr = crashReport.Split(withReportOnItsLine(out.stderr), 2)[0]
 	}
 

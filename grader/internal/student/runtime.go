@@ -137,7 +137,7 @@ func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string)
 			where = "for other users than root"
 		}
 		problem = fmt.Errorf("%s does not work %s (%s)", p.executable, where,
-			cmp.Or(firstLine(failure), "it prints no version"))
+			cmp.Or(text.FirstLine(failure), "it prints no version"))
 	}
 	return version, problem, err
 }
@@ -155,7 +155,7 @@ func realPath(ctx context.Context, limits Limits, command string, args []string)
 	cmd.WaitDelay = time.Second // A shim may leave a child behind.
 	output, err := cmd.Output()
 	if err != nil && !errors.Is(err, exec.ErrWaitDelay) {
-		return "", errors.New(text.EscapeLine(cmp.Or(firstLine(stderr.String()), err.Error())))
+		return "", errors.New(text.EscapeLine(cmp.Or(text.FirstLine(stderr.String()), err.Error())))
 	}
 
 	lines := strings.Split(strings.TrimSpace(string(output)), "\n")
@@ -163,11 +163,6 @@ func realPath(ctx context.Context, limits Limits, command string, args []string)
 		return path, nil
 	}
 	return "", errors.New("it does not print its path")
-}
-
-func firstLine(output string) string {
-	line, _, _ := strings.Cut(strings.TrimSpace(output), "\n")
-	return strings.TrimSpace(line)
 }
 
 // lookPathAll returns every program on the PATH that has one of the names. The first match alone

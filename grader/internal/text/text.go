@@ -120,3 +120,9 @@ func WriteJSON[T any](w io.Writer, v T) error {
 	e.SetEscapeHTML(false)
 	return e.Encode(v)
 }
+
+// FirstLine returns the first line of s that is not blank, without the spaces around it.
+func FirstLine(s string) string {
+	line, _, _ := strings.Cut(strings.TrimSpace(s), "\n")
+	return strings.TrimSpace(line)
+}

@@ -73,6 +73,9 @@ func New(req group.Request, got group.Answer) *Case {
 // Wrong reports whether the program's answer is wrong or missing.
 func (c *Case) Wrong() bool { return !group.Same(c.Expected, c.Got) }
 
+// IsAnswered reports whether the program has given a usable answer, whether correct or not.
+func (c *Case) IsAnswered() bool { return c.Got.Fault == nil }
+
 // BrokenInvariant returns the first invariant that the program's answer breaks, or
 // reference.NoInvariant. It applies to requests with many correct answers, such as sticky ones.
 func (c *Case) BrokenInvariant() reference.Invariant {

@@ -2,10 +2,8 @@ package counterexample
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 
 	"muster/grader/internal/kafka/generate"
 	"muster/grader/internal/kafka/group"
@@ -257,25 +255,20 @@ func simplerSubscriptions(metadata []byte) [][]byte {
 func plainNames(req group.Request) []group.Request {
 	members := clone(req)
 	sorted := slices.SortedFunc(slices.Values(req.Members), CompareIDs)
+	ids := generate.Numbered("c", len(sorted))
 	for i, m := range req.Members {
 		rank, _ := slices.BinarySearchFunc(sorted, m, CompareIDs)
-		members.Members[i].ID = numbered("c", rank, len(sorted))
+		members.Members[i].ID = ids[rank]
 	}
 
 	const letters = "abcdefghijklmnopqrstuvwxyz"
 	topics := topicNames(req)
-	names := map[string]string{}
+	names, numbered := map[string]string{}, generate.Numbered("t", len(topics))
 	for i, topic := range topics {
-		names[topic] = numbered("t", i, len(topics))
+		names[topic] = numbered[i]
 		if len(topics) <= len(letters) {
 			names[topic] = letters[i : i+1]
 		}
 	}
 	return differentFrom(req, withTopics(members, names), members, withTopics(req, names))
-}
-
-// numbered returns the name for index i in a list of n names, such as "c03". The number is padded
-// with zeros, so that sorting the names as text also sorts them by number.
-func numbered(prefix string, i, n int) string {
-	return fmt.Sprintf("%s%0*d", prefix, len(strconv.Itoa(n)), i+1)
 }

@@ -58,7 +58,7 @@ func stableAnswer(ctx context.Context, program Session, req group.Request) *coun
 	var last *counterexample.Case
 	for range repetitions {
 		c := lastCase(ctx, program, req)
-		if c == nil || !isAnswered(c) || last != nil && !group.Same(last.Got, c.Got) {
+		if c == nil || !c.IsAnswered() || last != nil && !group.Same(last.Got, c.Got) {
 			return nil
 		}
 		last = c
@@ -78,7 +78,7 @@ func provokeAllocation(
 		return nil
 	case failsToAllocate(first), isCorrect(baseline) && returnsExcessData(first):
 		return first
-	case !isAnswered(first):
+	case !first.IsAnswered():
 		return nil
 	}
 

@@ -311,7 +311,7 @@ func shrinksFirstShare(base, changed *counterexample.Case) bool {
 }
 
 func beginsToCrash(base, changed *counterexample.Case) bool {
-	return isAnswered(base) && crashes(changed)
+	return base.IsAnswered() && crashes(changed)
 }
 
 // The following predicates select the cases that a mistake can affect. See metamorphicTest.affects.

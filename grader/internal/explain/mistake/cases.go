@@ -10,10 +10,8 @@ import (
 
 func not(p predicate) predicate { return func(c *counterexample.Case) bool { return !p(c) } }
 
-func isAnswered(c *counterexample.Case) bool { return c.Got.Fault == nil }
-
 // canBeNamed reports whether a known mistake could predict the answer. None predicts a timeout.
-func canBeNamed(c *counterexample.Case) bool { return isAnswered(c) || crashes(c) }
+func canBeNamed(c *counterexample.Case) bool { return c.IsAnswered() || crashes(c) }
 
 func hasAssignment(c *counterexample.Case) bool { return c.Got.Assignment != nil }
 

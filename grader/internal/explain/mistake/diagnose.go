@@ -135,7 +135,7 @@ func nameOfFault(c *counterexample.Case) string {
 //   - memorised answers;
 //   - a hypothesis that reproduces the answers for plain groups (see plainMatch).
 func nameMistakes(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
-	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !slices.ContainsFunc(cases, isAnswered) {
+	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !slices.ContainsFunc(cases, (*counterexample.Case).IsAnswered) {
 		return nil
 	}
 
@@ -309,7 +309,7 @@ func toResend(cases counterexample.Cases) counterexample.Cases {
 	// Limit the number of wrong cases, since a wrong program can be very slow to answer.
 	const enoughWrong = 64
 
-	cases = cases.WithoutLarge().Filter(isAnswered)
+	cases = cases.WithoutLarge().Filter((*counterexample.Case).IsAnswered)
 	rand.New(rand.NewPCG(1, 1)).Shuffle(len(cases), func(i, j int) { cases[i], cases[j] = cases[j], cases[i] })
 	if i := slices.Index(cases, cases.Wrong().Smallest()); i > 0 {
 		cases[0], cases[i] = cases[i], cases[0]
@@ -339,5 +339,5 @@ func isRandom(ctx context.Context, program Session, cases counterexample.Cases) 
 // isShuffled reports whether a random order of members or topics could explain the answer. Such an
 // order changes who owns a partition, but not how many owners the partition has.
 func isShuffled(c *counterexample.Case) bool {
-	return isAnswered(c) && c.HasExpectedOwnerCounts()
+	return c.IsAnswered() && c.HasExpectedOwnerCounts()
 }

@@ -17,7 +17,7 @@ func match(variants []variant, cases counterexample.Cases) *Finding {
 	cases = cases.Filter(canBeNamed)
 	valid := cases.Filter(not(isInvalid))
 
-	subsets := []counterexample.Cases{cases, cases.Filter(isAnswered), valid, valid.Filter(isAnswered)}
+	subsets := []counterexample.Cases{cases, cases.Filter((*counterexample.Case).IsAnswered), valid, valid.Filter((*counterexample.Case).IsAnswered)}
 	for _, considered := range subsets {
 		found := consistentVariants(variants, considered)
 		if len(found) == 0 {
@@ -147,7 +147,7 @@ func (d division) runsOutIfRoundedUp() bool {
 func matchShares(variants []variant, cases counterexample.Cases, isTested func(division) bool) *Finding {
 	var complete counterexample.Cases
 	for _, c := range cases {
-		if !isAnswered(c) {
+		if !c.IsAnswered() {
 			return nil
 		}
 		complete = append(complete, withAllMembers(c))

@@ -153,13 +153,13 @@ const beyondChance = 40
 // the same. If one of the two ended in a fault, such as a crash, only the other is resent. Its
 // answers may then vary, as long as none is a fault.
 func isStable(ctx context.Context, program group.Leader, cases counterexample.Cases) bool {
-	answered := cases[:2].Filter(isAnswered)
+	answered := cases[:2].Filter((*counterexample.Case).IsAnswered)
 
 	// Send the requests one at a time, since Send would abandon a long batch on a busy machine.
 	for _, c := range answered {
 		for range beyondChance {
 			again := counterexample.Send(ctx, program, []group.Request{c.First})
-			if len(again) == 0 || !isAnswered(again[0]) || len(answered) > 1 && !group.Same(c.Got, again[0].Got) {
+			if len(again) == 0 || !again[0].IsAnswered() || len(answered) > 1 && !group.Same(c.Got, again[0].Got) {
 				return false
 			}
 		}

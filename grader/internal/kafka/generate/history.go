@@ -103,7 +103,7 @@ func (r random) allShares(op group.Op) []group.Request {
 			total++
 		}
 
-		req := alikeGroup(numbered("c", len(shares)), total)
+		req := alikeGroup(Numbered("c", len(shares)), total)
 		req.Op = op
 		left := r.Perm(total)
 		for i, share := range shares {
@@ -123,7 +123,7 @@ func (r random) outdatedGroups(op group.Op) []group.Request {
 
 	var all []group.Request
 	for len(all) < count {
-		req := alikeGroup(numbered("c", r.between(2, maxMembers)), r.between(1, maxPartitions))
+		req := alikeGroup(Numbered("c", r.between(2, maxMembers)), r.between(1, maxPartitions))
 		req.Op = op
 		r.settle(req.Topics, req.Members[r.IntN(2):])
 		r.outdate(req)
@@ -141,7 +141,7 @@ func (r random) mixedGroups() []group.Request {
 	all := make([]group.Request, count)
 	for i := range all {
 		partitions := r.partitionCounts(r.between(2, 3))
-		req := alikeGroup(numbered("c", r.between(2, 4)), partitions...)
+		req := alikeGroup(Numbered("c", r.between(2, 4)), partitions...)
 		for j, m := range req.Members {
 			first := r.IntN(len(m.Topics))
 			req.Members[j].Topics = slices.Clone(m.Topics[first:r.between(first+1, len(m.Topics))])

@@ -30,9 +30,9 @@ func middleLengths() []int {
 	return append(lengths, 99, 100, 101, 127, 128, 129, 200, 255, 256, 257, 300)
 }
 
-// numbered returns n names such as c01, c02. Leading zeros make them sort in the same order as text
+// Numbered returns n names such as c01, c02. Leading zeros make them sort in the same order as text
 // and as numbers.
-func numbered(prefix string, n int) []string {
+func Numbered(prefix string, n int) []string {
 	width := len(strconv.Itoa(n))
 	names := make([]string, n)
 	for i := range names {
@@ -46,11 +46,11 @@ func numbered(prefix string, n int) []string {
 func (r random) middleGroups() []group.Request {
 	var all []group.Request
 	for _, n := range middleLengths()[maxPartitions:] {
-		all = append(all, alikeGroup(numbered("c", r.between(2, 6)), n))
+		all = append(all, alikeGroup(Numbered("c", r.between(2, 6)), n))
 	}
 
 	for n := maxMembers + 1; n <= middleMembers; n++ {
-		ids := numbered("c", n)
+		ids := Numbered("c", n)
 		if n%2 == 0 {
 			ids = r.names(n) // A sort can work for a few ids and still fail for many.
 		}
@@ -59,13 +59,13 @@ func (r random) middleGroups() []group.Request {
 
 	for n := maxTopics + 1; n <= middleTopics; n++ {
 		partitions := r.partitionCounts(n)
-		all = append(all, alikeGroup(numbered("c", r.between(2, 4)), partitions...))
+		all = append(all, alikeGroup(Numbered("c", r.between(2, 4)), partitions...))
 	}
 
 	// Add groups whose names are identical in their first n bytes, and differ only in the last byte.
 	for _, n := range []int{8, 16, 32, 64, 128, 248} {
-		names := numbered(strings.Repeat("t", n), 2)
-		ids := numbered(strings.Repeat("c", n), 2)
+		names := Numbered(strings.Repeat("t", n), 2)
+		ids := Numbered(strings.Repeat("c", n), 2)
 		all = append(all, group.Request{
 			Topics:  []group.Topic{{Name: names[0], Partitions: 3}, {Name: names[1], Partitions: 2}},
 			Members: []group.Member{{ID: ids[1], Topics: names}, {ID: ids[0], Topics: names[:1]}},
@@ -85,7 +85,7 @@ func middleSubscriptions() [][]byte {
 		add(group.Subscription{Topics: []string{strings.Repeat("n", n)}})
 		add(group.Subscription{Topics: []string{"a"}, UserData: bytes.Repeat([]byte{byte(n)}, n)})
 		if n <= middleTopics || n > middleLength {
-			add(group.Subscription{Topics: numbered("t", n)})
+			add(group.Subscription{Topics: Numbered("t", n)})
 			add(group.Subscription{Version: int16(n), Topics: []string{"a"}})
 		}
 	}

@@ -42,7 +42,7 @@ func WithUnusualNames(op group.Op) []group.Request {
 	var groups []group.Request
 	for _, names := range unusualNames {
 		subscriptions = append(subscriptions, wire.AppendHead(nil, group.Subscription{Topics: names}))
-		groups = append(groups, r.groupsCalled(numbered("c", len(names)), names)...)
+		groups = append(groups, r.groupsCalled(Numbered("c", len(names)), names)...)
 		groups = append(groups, r.groupsCalled(names, names)...)
 	}
 

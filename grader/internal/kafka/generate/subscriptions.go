@@ -73,7 +73,7 @@ func plainSubscription() []byte {
 func (r random) leadsWithBadBytes() []group.Request {
 	var all []group.Request
 	for i, b := range damaged(plainSubscription()) {
-		req := r.request(group.Lead, alikeGroup(numbered("c", 1+i%maxMembers), maxMembers))
+		req := r.request(group.Lead, alikeGroup(Numbered("c", 1+i%maxMembers), maxMembers))
 		req.Members[r.IntN(len(req.Members))].Metadata = b
 		if Fair(req) {
 			all = append(all, req)

@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"muster/grader/internal/disk"
 )
 
 // filterFD is a placeholder in bubblewrap's arguments for the file descriptor of the seccomp
@@ -73,7 +75,7 @@ func (s settings) runtimeMounts(runtimes []string) []string {
 
 		for _, secret := range s.Secrets.within(path) {
 			switch info, err := os.Stat(secret); {
-			case err != nil, s.Program.UID != 0 && !isOpenToAll(filepath.Dir(secret)):
+			case err != nil, s.Program.UID != 0 && !disk.IsOpenToAll(filepath.Dir(secret)):
 				// Neither the program nor bubblewrap can reach this secret, so it needs no cover.
 			case info.IsDir():
 				args = append(args, "--tmpfs", secret, "--remount-ro", secret)

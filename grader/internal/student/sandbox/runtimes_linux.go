@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"muster/grader/internal/disk"
 )
 
 // systemPaths are the system folders and files that runtimes need. openssl.cnf and mime.types are
@@ -181,5 +183,5 @@ func canReach(uid int, path string) bool {
 	if err != nil {
 		return false
 	}
-	return uid == 0 || info.Mode()&othersRead != 0 && isOpenToAll(filepath.Dir(path))
+	return uid == 0 || info.Mode()&othersRead != 0 && disk.IsOpenToAll(filepath.Dir(path))
 }

@@ -7,6 +7,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"time"
+
+	"muster/grader/internal/disk"
 )
 
 // Scratch is a temporary folder for one submission. If the grader is root, it
@@ -86,22 +88,11 @@ func (s *Scratch) parent() (string, error) {
 		if real, err := filepath.EvalSymlinks(dir); err == nil {
 			dir = real // Runtimes print the resolved path in their messages.
 		}
-		if dir, err := filepath.Abs(dir); err == nil && (s.UID == 0 || isOpenToAll(dir)) {
+		if dir, err := filepath.Abs(dir); err == nil && (s.UID == 0 || disk.IsOpenToAll(dir)) {
 			return dir, nil
 		}
 	}
 	return "", fmt.Errorf("other users cannot enter %s; set TMPDIR to a folder that they can", os.TempDir())
-}
-
-// isOpenToAll reports whether every user can enter dir and the folders above it.
-func isOpenToAll(dir string) bool {
-	const othersEnter = 0o001
-
-	info, err := os.Stat(dir)
-	if err != nil || info.Mode()&othersEnter == 0 {
-		return false
-	}
-	return dir == filepath.Dir(dir) || isOpenToAll(filepath.Dir(dir))
 }
 
 // Chown makes the submission's user the owner of a folder.

@@ -279,21 +279,33 @@ func (s *Submission) neededFiles() map[string]bool {
 
 	outer := maps.Clone(s.Files)
 	maps.DeleteFunc(outer, func(name string, _ []byte) bool { return s.IsInInnerProgram(name) })
-	for _, head := range s.Language.heads(outer) {
-		for _, file := range s.Language.mentionedFiles(head) {
+	for name, head := range s.Language.heads(outer) {
+		for _, file := range s.Language.requiredBy(name, head) {
 			needed[file] = true
 		}
 	}
 	return needed
 }
 
-// mentionedFiles returns the names of the files that the headOf some source code refers to.
-func (l Language) mentionedFiles(head []byte) []string {
-	language := languages[l]
+var publicClass = regexp.MustCompile(`(?m)^public (?:\w+ )*(?:class|record|interface|enum) (\w+)`)
+
+// requiredBy returns the files that must exist for the named one, given its headOf. Java requires a file for
+// each public class. An import with a folder in it is left out, since Python's last name may be no file.
+func (l Language) requiredBy(name string, head []byte) []string {
+	extension := languages[l].extensions[0]
 
 	var files []string
-	for _, match := range regexp.MustCompile(language.mention).FindAllSubmatch(head, -1) {
-		files = append(files, string(match[1])+language.extensions[0])
+	if l == Java {
+		for _, match := range publicClass.FindAllSubmatch(head, -1) {
+			files = append(files, string(match[1])+extension)
+		}
+		return files
+	}
+
+	for _, module := range l.imports(head) {
+		if path.Dir(module) == "." {
+			files = append(files, resolve(name, module)+extension)
+		}
 	}
 	return files
 }

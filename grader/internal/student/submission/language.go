@@ -36,10 +36,6 @@ var languages = [...]struct {
 	// because Go source is tokenised instead.
 	definition string
 
-	// mention is a regular expression for code that requires a file, such as an import. Its capture
-	// group is the file's name without the extension.
-	mention string
-
 	functions map[group.Op]function
 
 	// replayFile is the starter's file that reruns the last failing case. It is not part of the
@@ -73,7 +69,6 @@ var languages = [...]struct {
 		refusal:    `raise ValueError; any other exception is a crash`,
 		extensions: []string{".py"},
 		definition: `\bdef\s+%[1]s\s*\(`,
-		mention:    `(?m)^\s*(?:from|import) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decode_subscription", file: "decode.py"},
 			group.Assign:      {name: "assign_range", file: "assign.py"},
@@ -91,7 +86,6 @@ var languages = [...]struct {
 		extensions: []string{".js", ".mjs", ".cjs", ".json"},
 		definition: `\bfunction\s+%[1]s\s*\(|\b%[1]s\s*[=:]\s*(?:async\b|function|\(|\w+\s*=>)|` +
 			`(?:^|[{,])\s*%[1]s\(.*\)\s*\{`,
-		mention: `(?m)^[^/\n]*["']\./([\w-]+)(?:\.js)?["']`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "decode.js"},
 			group.Assign:      {name: "assignRange", file: "assign.js"},
@@ -108,7 +102,6 @@ var languages = [...]struct {
 		refusal:    `throw a Refusal; any other exception is a crash`,
 		extensions: []string{".java"},
 		definition: `\b(?:static|public) .*\s%[1]s\s*\(|^\s*%[1]s\(.*\)\s*\{`,
-		mention:    `(?m)^public (?:\w+ )*(?:class|record|interface|enum) (\w+)`,
 		functions: map[group.Op]function{
 			group.Decode:      {name: "decodeSubscription", file: "Decode.java"},
 			group.Assign:      {name: "assignRange", file: "Assign.java"},

@@ -58,23 +58,7 @@ func (s *Submission) packages() []*folder {
 	return imported
 }
 
-// importsIn returns the pieces of code that name the folders from which a program takes other code. In Java,
-// that is any qualified name of a class.
-func (l Language) importsIn(code []byte) []string {
-	switch l {
-	case Go:
-		return GoImportsOf(code)
-	case Java:
-		return qualifiedClass.FindAllString(string(code), -1)
-	}
-	return importLine.FindAllString(string(code), -1)
-}
-
-var (
-	qualifiedClass = regexp.MustCompile(`(?:\w+\.)+[A-Z*]`)
-	importLine     = regexp.MustCompile(`(?m)^\s*(?:import|from)\b.*|\b(?:require\(|from )["']\..*`)
-	importWord     = regexp.MustCompile(`[\w-]+`)
-)
+var importWord = regexp.MustCompile(`[\w-]+`)
 
 // A nameSet has the words of a program's imports.
 type nameSet map[string]bool
@@ -128,13 +112,12 @@ func (l Language) importedNames(files Files) nameSet {
 
 	starter, names := l.Starter(), nameSet{}
 	for name, head := range l.heads(files) {
-		given := l.importsIn(l.headOf(starter[name]))
-		for _, line := range l.importsIn(head) {
-			isSame := func(other string) bool { return strings.TrimSpace(other) == strings.TrimSpace(line) }
-			if slices.ContainsFunc(given, isSame) {
+		given := l.imports(l.headOf(starter[name]))
+		for _, module := range l.imports(head) {
+			if slices.Contains(given, module) {
 				continue
 			}
-			for _, word := range importWord.FindAllString(line, -1) {
+			for _, word := range importWord.FindAllString(module, -1) {
 				names[word] = true
 			}
 		}

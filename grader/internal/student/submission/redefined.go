@@ -2,7 +2,6 @@ package submission
 
 import (
 	"bytes"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -52,7 +51,7 @@ func (s *Submission) Redefinitions() []Redefinition {
 			if !line.isTopLevel && !isPlumbing {
 				continue
 			}
-			for _, imported := range s.importedFiles(path.Dir(file), line) {
+			for _, imported := range s.importedFiles(file, line) {
 				if len(loaded) < maxFiles && !slices.Contains(loaded, imported) {
 					loaded = append(loaded, imported)
 				}
@@ -124,11 +123,10 @@ func isUnindented(before []byte) bool {
 var (
 	functionHeader = regexp.MustCompile(`^(?:async )?(?:def|function|function \*) (\S+) \(`)
 	wantsOperand   = regexp.MustCompile(`[=(\[,:?>|&]$`)
-	pythonImport   = regexp.MustCompile(`^(?:from (.+?) )?import (?:\( ?)?([^)]*)`)
 	rebinding      = regexp.MustCompile(`^(\S+) = (\S+$)?`)
 
 	// After a condition or in an arrow function, require may never be called.
-	requireCall = regexp.MustCompile(`^[^(>&|?]*\brequire \( ["'](\.\.?/[^"']*)["'] \)`)
+	certainRequire = regexp.MustCompile(`^[^(>&|?]*\brequire \( ["'][^"']*["'] \)`)
 )
 
 // redefinitionsIn returns the redefinitions in the lines of one file. It leaves out a name that has a
@@ -176,58 +174,21 @@ func redefinitionsIn(file string, lines []codeLine) []Redefinition {
 	return found
 }
 
-// importedFiles returns those of s.Files that a line imports. dir is the folder of the line's file.
-func (s *Submission) importedFiles(dir string, line codeLine) []string {
-	const maxImport = 1 << 10 // No real import has more bytes, and joining its names takes quadratic time.
-
-	code := line.String()
-	if len(code) > maxImport {
-		return nil
-	}
-
+// importedFiles returns those of s.Files that a line of a file imports whenever it runs.
+func (s *Submission) importedFiles(file string, line codeLine) []string {
 	// The endings are in the order in which the runtime tries them.
-	modules, endings := pythonModules(dir, code), []string{"/__init__.py", ".py"}
+	code, endings := line.String(), []string{"/__init__.py", ".py"}
 	if s.Language == JavaScript {
-		modules, endings = requiredModules(dir, code), []string{"", ".js", "/index.js"}
+		code, endings = certainRequire.FindString(code), []string{"", ".js", "/index.js"}
 	}
 
 	var files []string
-	for _, module := range modules {
+	for _, module := range s.Language.imports([]byte(code)) {
+		module = resolve(file, module)
 		exists := func(ending string) bool { return s.Files[module+ending] != nil }
 		if i := slices.IndexFunc(endings, exists); i >= 0 {
 			files = append(files, module+endings[i])
 		}
 	}
 	return files
-}
-
-// pythonModules returns the paths, without endings, of what the String of a codeLine imports. For
-// "from lib import a, b as c", these are lib, lib/a and lib/b.
-func pythonModules(dir, code string) []string {
-	match := pythonImport.FindStringSubmatch(code)
-	if match == nil {
-		return nil
-	}
-	asPath := strings.NewReplacer(" ", "", ".", "/").Replace
-
-	// The first dot of a relative import is the file's own folder, and each further dot goes up.
-	from := asPath(match[1])
-	if dots := len(from) - len(strings.TrimLeft(from, "/")); dots > 0 {
-		from = path.Join(dir, strings.Repeat("../", dots-1), from)
-	}
-
-	modules := []string{from}
-	for name := range strings.SplitSeq(match[2], ",") {
-		name, _, _ = strings.Cut(name, " as ")
-		modules = append(modules, path.Join(from, asPath(name)))
-	}
-	return modules
-}
-
-// requiredModules is like pythonModules, for JavaScript's require.
-func requiredModules(dir, code string) []string {
-	if match := requireCall.FindStringSubmatch(code); match != nil {
-		return []string{path.Join(dir, match[1])}
-	}
-	return nil
 }

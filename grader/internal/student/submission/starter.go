@@ -191,7 +191,7 @@ func (s *Submission) addStarterFiles() {
 	// functions elsewhere.
 	var imported []string
 	if languages[s.Language].loadsByName {
-		imported = s.Language.mentionedFiles(s.Language.headOf(s.Files[s.mainFile()]))
+		imported = s.Language.requiredBy(s.mainFile(), s.Language.headOf(s.Files[s.mainFile()]))
 	}
 
 	starter := s.Language.Starter()
