@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/gofrs/flock"
 
@@ -100,9 +101,9 @@ func (s Store) foreignFile() string {
 	return ""
 }
 
-// prepareFolder creates and locks the folder, unless Open has locked it. A folder that holds nothing but
-// results is hidden from Git, so that an instructor who grades in a clone does not commit the scores and
-// the seed. At its first run, such a folder is also closed to other accounts.
+// prepareFolder creates and locks the folder, unless Open has locked it. It hides the results from Git, so that
+// an instructor who grades in a clone does not commit the scores and the seed. A folder that holds nothing else
+// is also closed to other accounts, at its first run.
 func (s *Store) prepareFolder() error {
 	const private = 0o700
 
@@ -118,15 +119,36 @@ func (s *Store) prepareFolder() error {
 			return s.inUse()
 		}
 	}
+
+	ignored := []string{"*"}
 	if !s.hasOnlyResults() {
+		ignored = resultPatterns()
+	} else if s.earlier == nil {
+		_ = os.Chmod(s.Dir, private) // This fails for a folder that another account has made for the results.
+	}
+	return s.ignore(ignored)
+}
+
+// resultPatterns returns the lines of a .gitignore for a folder in which the results lie beside other files.
+func resultPatterns() []string {
+	names := []string{ignoreFile, lockFile, temporaryFiles, seedFile, summaryFile, historyFile, journalFile,
+		adjustmentsFile, summary.StudentsFolder, manifestFile("*", "*"), "earlier-*.zip"}
+
+	var patterns []string
+	for _, name := range slices.Concat(names, classFiles) {
+		patterns = append(patterns, "/"+name)
+	}
+	return patterns
+}
+
+// ignore writes a .gitignore with some patterns, unless the folder has one.
+func (s Store) ignore(patterns []string) error {
+	if _, err := os.Lstat(s.path(ignoreFile)); err == nil {
 		return nil
 	}
 
-	if s.earlier == nil {
-		_ = os.Chmod(s.Dir, private) // This fails for a folder that another account has made for the results.
-	}
-	const ignoreAll = "# Muster keeps scores and a secret seed here.\n*\n"
-	if err := os.WriteFile(s.path(ignoreFile), []byte(ignoreAll), 0o666); err != nil {
+	rules := "# Muster keeps scores and a secret seed here.\n" + strings.Join(patterns, "\n") + "\n"
+	if err := os.WriteFile(s.path(ignoreFile), []byte(rules), 0o666); err != nil {
 		return fmt.Errorf("preparing the folder for the results: %w", err)
 	}
 	return nil

@@ -2,7 +2,9 @@ package class
 
 import (
 	"os"
+	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -40,5 +42,22 @@ func TestFolderWithSystemFilesIsHiddenFromGit(t *testing.T) {
 
 	if _, err := os.Stat(s.path(".gitignore")); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestResultsBesideOtherFilesAreHiddenFromGit(t *testing.T) {
+	batch := fakeBatch(t, fakeClass(t, 1), Whole)
+	tree{"notes.md": ""}.Write(t, batch.Store.Dir)
+	files := gradertest.ReadTree(t, run(t, batch))
+
+	for name := range files {
+		top, _, _ := strings.Cut(name, "/")
+		matches := func(pattern string) bool {
+			ok, _ := path.Match(pattern, "/"+top)
+			return ok
+		}
+		if slices.ContainsFunc(strings.Split(files[".gitignore"], "\n"), matches) == (name == "notes.md") {
+			t.Errorf("for %s, .gitignore has %q", name, files[".gitignore"])
+		}
 	}
 }

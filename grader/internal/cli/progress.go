@@ -19,6 +19,9 @@ const (
 	// showAfter is how long a step must run before it is shown. A shorter step would only flicker.
 	showAfter = time.Second
 
+	// noticeAfter is how long a wait must last before it is shown: short of half a second.
+	noticeAfter = 400 * time.Millisecond
+
 	// showEvery is the interval between redraws. It is short enough that the display skips no second.
 	showEvery = 500 * time.Millisecond
 )
@@ -34,6 +37,10 @@ type Progress struct {
 	step  string
 	since time.Time
 	shown bool
+
+	// notice replaces the step while waits is above zero; see Await.
+	notice string
+	waits  int
 
 	// timer schedules the next call of show. It is nil after Done.
 	timer *time.Timer
@@ -69,6 +76,26 @@ func (p *Progress) Update(step string) {
 	p.step = step
 }
 
+// Await shows a notice in place of the step, unless done is called within a moment. It is for a wait that
+// is usually too short to be seen. Several waits may overlap.
+func (p *Progress) Await(notice string) (done func()) {
+	timer := time.AfterFunc(noticeAfter, func() { p.countWaits(notice, +1) })
+	return func() {
+		if !timer.Stop() {
+			p.countWaits(notice, -1)
+		}
+	}
+}
+
+func (p *Progress) countWaits(notice string, change int) {
+	p.mu.Lock()
+	p.notice = notice
+	p.waits += change
+	p.mu.Unlock()
+
+	p.show()
+}
+
 func (p *Progress) show() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -76,9 +103,21 @@ func (p *Progress) show() {
 	if p.timer == nil {
 		return
 	}
-	if elapsed := time.Since(p.since); p.step != "" && elapsed > showAfter {
-		fmt.Fprintf(p.out, "%s%s, %d s", clearLine, p.step, int(elapsed.Seconds()))
+
+	line := p.step
+	if p.waits > 0 {
+		line = p.notice
+	}
+	switch elapsed := time.Since(p.since); {
+	case line != "" && elapsed > showAfter:
+		fmt.Fprintf(p.out, "%s%s, %d s", clearLine, line, int(elapsed.Seconds()))
 		p.shown = true
+	case p.waits > 0:
+		fmt.Fprint(p.out, clearLine, line)
+		p.shown = true
+	case p.shown:
+		fmt.Fprint(p.out, clearLine)
+		p.shown = false
 	}
 	p.timer.Reset(showEvery)
 }

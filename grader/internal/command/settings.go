@@ -134,7 +134,7 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()
 
-	s.Progress = progress.Start
+	s.showOn(progress)
 	r, err := grading.GradeBest(ctx, p.paths, c, s.Settings)
 	if r != nil {
 		r.Source = strings.TrimSpace(p.note() + " " + r.Source)
@@ -157,6 +157,12 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 		return nil, cli.WithCommand(err, std.Invocation.Command("grade"))
 	}
 	return r, offerLanguages(err, p.paths[0], std.Invocation)
+}
+
+// showOn makes a status line show each phase of grading, and when the program keeps the grader waiting.
+func (s *settings) showOn(progress *cli.Progress) {
+	s.Progress = progress.Start
+	s.Limits.Waiting = func() func() { return progress.Await("waiting for your program, which has not answered yet") }
 }
 
 func (s *settings) loadCourse() (*course.Course, error) {

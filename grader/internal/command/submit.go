@@ -154,7 +154,8 @@ func (s *submitCommand) findWork(
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()
 
-	s.SourceOnly, s.Progress = !s.allowsScripts, progress.Start
+	s.showOn(progress)
+	s.SourceOnly = !s.allowsScripts
 	choice, err := grading.Choose(ctx, upload, load, s.Settings)
 	if err != nil {
 		return nil, nil, err

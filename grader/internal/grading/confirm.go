@@ -141,7 +141,10 @@ func (a *attempt) confirmRules(ctx context.Context, levels []*levelResult, rules
 				defer leader.Close()
 
 				level.rules[i], err = runRule(ctx, rule.Rule, leader, a.Limits.Rule, Final)
-				return err == nil && level.rules[i].doubtful() != nil, err
+				if err != nil || level.rules[i].doubtful() == nil {
+					return false, err
+				}
+				return true, student.CheckUlimit(level.rules[i].doubtful().Answer)
 			})
 			if err != nil {
 				return err

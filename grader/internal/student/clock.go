@@ -81,6 +81,9 @@ type stopwatch struct {
 	startLeft time.Duration
 	running   bool
 	elapsed   time.Duration
+
+	// slept is the own time since the program was last seen to be awake.
+	slept time.Duration
 }
 
 // newStopwatch returns a stopwatch for the next request. The caller must call count at each
@@ -96,6 +99,10 @@ func (p *process) newStopwatch(start time.Duration) *stopwatch {
 // count adds the own time since the last tick, and reports whether the total has reached timeout.
 func (s *stopwatch) count(timeout time.Duration) (expired bool) {
 	own := s.clock.next(tick)
+	if s.slept += own; !s.clock.asleep {
+		s.slept = 0
+	}
+
 	if s.running {
 		s.elapsed += own
 	} else {

@@ -50,10 +50,12 @@ type timeout struct {
 func (l *Leader) timeoutFault(ctx context.Context, t timeout) (*group.Fault, error) {
 	const floodBytes = 16 << 10 // More output than this is too much for a person to read.
 
+	// The grader's main file flushes each answer. So the program can only be waiting if its own code reads the input.
+	mayBeWaiting := t.asleep && (!l.program.RunsGradersMain() || l.process.mayReadInput())
 	hasAnswered := l.process.answers > 0
 	l.Close()
 
-	if t.asleep {
+	if mayBeWaiting {
 		// Allow some extra ticks: on a busy machine the program sleeps while it waits for the
 		// grader, and the clock charges part of that wait.
 		short := l.program.WithShortTimeout(l.limits, 4*tick)
@@ -70,6 +72,27 @@ func (l *Leader) timeoutFault(ctx context.Context, t timeout) (*group.Fault, err
 		return faultf(group.TimedOut, group.Flood, "your program printed a lot, but %s", l.limits.notAnswered()), nil
 	}
 	return faultf(group.TimedOut, "", "your program %s", l.limits.notAnswered()), nil
+}
+
+// mayReadInput reports whether a sleeping process may be waiting for input. To find out, it sends a space,
+// which such a process reads at once.
+func (p *process) mayReadInput() bool {
+	if !sandbox.HasActivity {
+		return true
+	}
+	if !p.input.isRead() {
+		return false
+	}
+	_, _ = p.input.writer.WriteString(" ") // The pipe is open and empty, so this neither fails nor blocks.
+
+	watch := p.newStopwatch(0)
+	defer watch.Stop()
+	for range watch.C {
+		if watch.count(tick/2) || p.input.isRead() {
+			break
+		}
+	}
+	return p.input.isRead()
 }
 
 // notAnswered describes a timeout for the student. It omits the length of a short timeout (see

@@ -157,6 +157,7 @@ func (l *Leader) sendOnce(ctx context.Context, req group.Request) (answer group.
 	}
 	watch := l.process.newStopwatch(start)
 	defer watch.Stop()
+	defer l.limits.beginWait()()
 
 	answer, err = l.roundTrip(ctx, req, watch)
 	answer.Took = watch.elapsed

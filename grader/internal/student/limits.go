@@ -42,6 +42,13 @@ type Limits struct {
 	// Every run that counts for a score uses 0.
 	HashSeed int
 
+	// Waiting is called whenever the grader begins to wait for the program to start or to answer, and the
+	// function that it returns when that wait is over. Several waits can overlap. It may be nil.
+	Waiting func() (done func())
+
+	// blocked is set by ForHang.
+	blocked time.Duration
+
 	isShort       bool // isShort is set by WithShortTimeout.
 	delaysGC      bool // delaysGC is set by Leader.sendAlone.
 	refusesUnused bool // refusesUnused is set by Leader.retryWithoutUnused.
@@ -58,6 +65,14 @@ func DefaultLimits() Limits {
 		Memory:  256 << 20,
 		Sandbox: new(sandbox.Sandbox),
 	}
+}
+
+// beginWait calls Waiting, if there is one.
+func (l Limits) beginWait() (done func()) {
+	if l.Waiting == nil {
+		return func() {}
+	}
+	return l.Waiting()
 }
 
 // WithShortTimeout returns limits with a shorter timeout, for requests that serve only to explain a
@@ -78,6 +93,14 @@ func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits 
 	}
 	limits.Request = min(limits.Request, short+2*slowest)
 	limits.isShort = true
+	return limits
+}
+
+// ForHang returns limits for running a request again on which the program is known to hang. With them, RunOnce
+// also ends once the program has printed something, and has then slept in silence for a short timeout. A
+// program that computes keeps its full time. No score may depend on these limits.
+func (p *Program) ForHang(limits Limits) Limits {
+	limits.blocked = p.WithShortTimeout(limits, 0).Request
 	return limits
 }
 

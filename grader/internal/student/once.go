@@ -106,8 +106,11 @@ func (p *process) collect(ctx context.Context, limits Limits, lines []byte) (out
 				return out
 			}
 			out.add(block)
+			watch.slept = 0
 		case <-watch.C:
-			if watch.count(limits.Request) {
+			expired := watch.count(limits.Request)
+			isBlocked := limits.blocked > 0 && out.stdout != nil && watch.slept >= limits.blocked
+			if expired || isBlocked {
 				return out
 			}
 		case <-ctx.Done():
@@ -126,6 +129,7 @@ func (p *Program) CheckStart(ctx context.Context, limits Limits) error {
 		return fmt.Errorf("starting a process: %w", err)
 	}
 	defer process.end()
+	defer limits.beginWait()()
 
 	limits.Request = 0 // With no time to answer, the run ends as soon as the program has started.
 	request := requestLines(1, group.Request{Op: group.Decode})

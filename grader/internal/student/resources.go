@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 )
@@ -49,6 +50,17 @@ func (p *Program) limitMet(limits Limits, excess sandbox.Excess, message string)
 		return ""
 	}
 	return "The limit is " + limit + "."
+}
+
+// CheckUlimit returns an error if the system has refused a program something of which the grader's own shell
+// allows less than the exercise promises. The program may then be within its limits.
+func CheckUlimit(a group.Answer) error {
+	isRefused := !a.ExceedsLimit() && (a.HasCause(group.OutOfMemory) || a.HasCause(group.Exhausted))
+	if flag := sandbox.LowUlimit(a.HasCause(group.OutOfMemory)); isRefused && flag != "" {
+		return fmt.Errorf("the program has met a limit, and this machine's \"ulimit %s\" is below what the "+
+			"exercise promises; raise it, or grade on another machine", flag)
+	}
+	return nil
 }
 
 // isExhausted reports whether the limit that limitMet finds is one on files or threads.

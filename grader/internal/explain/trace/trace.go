@@ -123,6 +123,9 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 	limits.Start = limits.Build
 	ctx, cancel := context.WithTimeout(ctx, limits.Build)
 	defer cancel()
+	if c.IsHang() {
+		limits = program.ForHang(limits)
+	}
 
 	for range tries {
 		outputs, err := record(ctx, recorded, limits, c)

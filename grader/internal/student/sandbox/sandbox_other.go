@@ -49,3 +49,6 @@ func (box *Sandbox) describe() []string {
 	return []string{"a scratch folder and a clean environment; it runs as the grader's user",
 		"not prevented: it can read, write and connect to whatever that user can, and fill the memory"}
 }
+
+// LowUlimit returns "", since only Linux gives a program the limits of a class.
+func LowUlimit(ofMemory bool) string { return "" }
