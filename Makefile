@@ -101,6 +101,9 @@ nightly:
 bench:
 	$(GOTEST) -run '^$$' -bench . -benchtime 3x ./...
 
+# The go command then takes a fifth less time to see that a program is up to date.
+build build-lab: export GOGC ?= 400
+
 build:
 	$(call compile,$(grader),./grader)
 

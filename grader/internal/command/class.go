@@ -109,7 +109,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 }
 
 func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
-	if c.seedOption.Changed && c.Limits.Sandbox.Level == sandbox.Portable {
+	if c.seedOption.Changed && c.Limits.Sandbox.Level() == sandbox.Portable {
 		text.WriteParagraphs(w, "In this machine's sandbox, a submission can read --seed in the command line. "+
 			"To keep it secret, leave it out or set "+class.SeedVariable+".")
 	}

@@ -173,7 +173,7 @@ func (c *classGrader) runtimes(ctx context.Context) func(language string) string
 // command detected. Otherwise a transient failure could make a grade command fall back to a weaker
 // sandbox.
 func (c *classGrader) gradeArgs() []string {
-	args := []string{"grade", "--github=false", "--" + sandboxFlag + "=" + c.Limits.Sandbox.Level.String()}
+	args := []string{"grade", "--github=false", "--" + sandboxFlag + "=" + c.Limits.Sandbox.Level().String()}
 	c.gradeFlags.VisitAll(func(f *pflag.Flag) {
 		if f.Changed && !slices.Contains([]string{seedFlag, featuresFlag, goldenFlag, sandboxFlag}, f.Name) {
 			args = append(args, "--"+f.Name+"="+f.Value.String())

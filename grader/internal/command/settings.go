@@ -116,15 +116,22 @@ func (s *settings) start(in text.Invocation) (grading.Loader, error) {
 		return nil, err
 	}
 
-	load := sync.OnceValues(s.loadCourse)
-	go func() { _, _ = load() }()
-	if s.Limits.Sandbox, err = sandbox.Find(level); err != nil {
+	box, err := sandbox.Find(level)
+	if err != nil {
 		return nil, err
 	}
+	s.Limits.Sandbox = box
+
+	// A build needs the sandbox before the course. Both at once would take its processor away.
+	load := sync.OnceValues(s.loadCourse)
+	go func() {
+		box.Level()
+		_, _ = load()
+	}()
 
 	// Hide the grader's executable too, since it can compute every correct answer.
 	self, _ := os.Executable()
-	s.Limits.Sandbox.Hide(append(s.sources.Paths(), self)...)
+	box.Hide(append(s.sources.Paths(), self)...)
 	return load, nil
 }
 

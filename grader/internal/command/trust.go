@@ -119,11 +119,11 @@ func (t trust) secure(limits student.Limits) error {
 	cache := student.GoCache(limits)
 	box.Hide(cache)
 
-	if t.allowsScripts && box.Level != sandbox.Full {
+	if t.allowsScripts && box.Level() != sandbox.Full {
 		return fmt.Errorf("--%s needs the full sandbox, and this machine has only the %v one.\n\n%s",
-			scriptsFlag, box.Level, whyNoStrongerLevel(box))
+			scriptsFlag, box.Level(), whyNoStrongerLevel(box))
 	}
-	if box.Level == sandbox.Portable && !t.isUnsafe {
+	if box.Level() == sandbox.Portable && !t.isUnsafe {
 		return fmt.Errorf("submissions could read the course and reach each other, since this machine has only "+
 			"the portable sandbox.\n\n%s Grade on a Linux with a stronger level, try the container of "+
 			"grader/deploy/Containerfile, or add --%s if you trust every submission",

@@ -21,7 +21,8 @@ func TestUntrustedWorkNeedsASandbox(t *testing.T) {
 		{level: sandbox.Restricted, trust: trust{allowsScripts: true, isUnsafe: true}, want: "needs the full sandbox"},
 		{level: sandbox.Full, trust: trust{allowsScripts: true}},
 	} {
-		err := test.trust.secure(student.Limits{Sandbox: &sandbox.Sandbox{Level: test.level}})
+		box, _ := sandbox.At(test.level) // The level need not work here.
+		err := test.trust.secure(student.Limits{Sandbox: box})
 		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%v, %+v: got %v, want %q", test.level, test.trust, err, test.want)
 		}

@@ -3,6 +3,7 @@ package grading
 import (
 	"context"
 	"errors"
+	"runtime"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
@@ -43,7 +44,7 @@ func confirm(exceedsLimit bool, control func() error, repeat func() (failed bool
 // build or start (a *student.Broken) before returning that error. In both modes, an error about a
 // missing runtime is returned as it is, and any other error is passed to assignBlame.
 func (a *attempt) build(ctx context.Context, source *submission.Submission) (*student.Program, error) {
-	program, buildErr := buildAndStart(ctx, source, a.Limits)
+	program, buildErr := a.buildAndStart(ctx, source)
 	broken, isBroken := errors.AsType[*student.Broken](buildErr)
 	switch {
 	case buildErr == nil, isBroken && a.Mode == Practice, errors.Is(buildErr, student.ErrNoRuntime):
@@ -53,7 +54,7 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 	}
 
 	err := confirm(broken.TimedOut, a.buildControl(ctx, source), func() (bool, error) {
-		program, buildErr = buildAndStart(ctx, source, a.Limits)
+		program, buildErr = a.buildAndStart(ctx, source)
 		return errors.As(buildErr, &broken), nil
 	})
 	if err != nil {
@@ -69,7 +70,7 @@ func (a *attempt) build(ctx context.Context, source *submission.Submission) (*st
 func (a *attempt) assignBlame(ctx context.Context, source *submission.Submission, cause error) error {
 	recurs := false
 	err := confirm(false, a.buildControl(ctx, source), func() (bool, error) {
-		program, err := buildAndStart(ctx, source, a.Limits)
+		program, err := a.buildAndStart(ctx, source)
 		if err == nil {
 			program.Close()
 		}
@@ -97,12 +98,17 @@ func (a *attempt) buildControl(ctx context.Context, source *submission.Submissio
 	}
 }
 
-func buildAndStart(ctx context.Context, s *submission.Submission, limits student.Limits) (*student.Program, error) {
-	program, err := student.BuildSubmission(ctx, *s, limits)
+func (a *attempt) buildAndStart(ctx context.Context, s *submission.Submission) (*student.Program, error) {
+	program, err := student.BuildSubmission(ctx, *s, a.Limits)
 	if err != nil {
 		return nil, err
 	}
-	if err := program.CheckStart(ctx, limits); err != nil {
+
+	// One process is for the check, and a second processor can start one for a level meanwhile.
+	if a.Mode == Practice {
+		program.Prestart(a.Limits, min(2, runtime.GOMAXPROCS(0)))
+	}
+	if err := program.CheckStart(ctx, a.Limits); err != nil {
 		program.Close()
 		return nil, err
 	}

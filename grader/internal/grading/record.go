@@ -91,7 +91,7 @@ func (a *attempt) reportCrash(ctx context.Context, test *testResult) *report.Rep
 // failsOnlyHere returns the report on a program that has worked at home. how says what it does here. The
 // caller must add the error, in Report.Build.
 func (a *attempt) failsOnlyHere(ctx context.Context, how string) *report.Report {
-	atHome, here := "In submit,", fmt.Sprintf("Here, in the %v sandbox,", a.Limits.Sandbox.Level)
+	atHome, here := "In submit,", fmt.Sprintf("Here, in the %v sandbox,", a.Limits.Sandbox.Level())
 	if runtime := a.submission.Record.Runtime; runtime != "" {
 		atHome = fmt.Sprintf("In submit, with %s,", runtime)
 		here = fmt.Sprintf("%s with %s,", here, student.Runtime(ctx, a.submission.Language, a.Limits))

@@ -90,6 +90,11 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 	leader := a.target.Start(a.Limits)
 	defer leader.Close()
 
+	// The first level that ends leaves a processor idle. Whatever comes after the levels needs a new process.
+	if a.Mode == Practice && rules == visibleRules && level.Counts() {
+		defer a.target.Prestart(1)
+	}
+
 	// A program that ignores the requested strategy answers with a range assignment. Such a program
 	// has not begun the level.
 	if level.Op().IsStrategy() && rules == visibleRules && !Implements(ctx, leader, level.Op()) {

@@ -1,6 +1,7 @@
 package student
 
 import (
+	"cmp"
 	"context"
 	_ "embed"
 	"encoding/json"
@@ -15,8 +16,10 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
@@ -34,8 +37,20 @@ func (p *Program) buildPython(ctx context.Context, limits Limits) error {
 	const unbuffered, noCacheFiles, noPackages = "-u", "-B", "-S"
 	p.wrapper = []string{python, "-X", "utf8", unbuffered, noCacheFiles, noPackages, "-c", script}
 	p.argv = slices.Concat(p.wrapper, []string{p.Language.MainFile()})
-	return p.compile(ctx, limits, append([]string{python, "-I", noPackages, "-m", "py_compile"}, p.loadedFiles()...))
+	return p.compile(ctx, limits, append([]string{python, "-I", noPackages, "-c", pythonCheck}, p.loadedFiles()...))
 }
+
+// pythonCheck is a script that reports the first error as "python -m py_compile FILE..." does. That command
+// takes twice as long, since it imports a dozen modules and writes files.
+const pythonCheck = `
+import sys
+for name in sys.argv[1:]:
+    try:
+        compile(open(name, "rb").read(), name, "exec")
+    except Exception as error:
+        import py_compile
+        sys.exit(py_compile.PyCompileError(type(error), error, name).msg)
+`
 
 // pythonMain is a script that does what "python FILE ARG..." does, and also defines the built-ins exit
 // and quit. Python runs with the flag -S to hide the installed packages, but that flag also removes
@@ -112,12 +127,19 @@ func (p *Program) buildJavaScript(ctx context.Context, limits Limits) error {
 	// For an import or export statement, Node would print the advice to set "type": "module". That
 	// setting breaks the starter, so warnings are turned off.
 	const noModuleAdvice = "--no-warnings"
-	for _, name := range p.loadedFiles() {
-		if err := p.compile(ctx, limits, []string{node, noModuleAdvice, "--check", name}); err != nil {
-			return err
-		}
+	files := p.loadedFiles()
+	errs := make([]error, len(files))
+
+	var checks sync.WaitGroup // Node checks only one file at a time.
+	for i, name := range files {
+		checks.Go(func() {
+			errs[i] = panics.Try(func() error {
+				return p.compile(ctx, limits, []string{node, noModuleAdvice, "--check", name})
+			})
+		})
 	}
-	return nil
+	checks.Wait()
+	return cmp.Or(errs...)
 }
 
 // loadedFiles returns the files that a Python or JavaScript program is known to load: its main file

@@ -83,7 +83,7 @@ func (p *process) mayReadInput() bool {
 	if !p.input.isRead() {
 		return false
 	}
-	_, _ = p.input.writer.WriteString(" ") // The pipe is open and empty, so this neither fails nor blocks.
+	p.input.write([]byte(" "), false)
 
 	watch := p.newStopwatch(0)
 	defer watch.Stop()

@@ -89,6 +89,7 @@ type Program struct {
 	static bool
 
 	scratch *sandbox.Scratch
+	spares  *spares
 
 	// dir is the folder in scratch that holds the submission's files. Each process gets a copy,
 	// unless the program is static.
@@ -122,6 +123,7 @@ func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits
 // close the copy before it closes p.
 func (p *Program) Wrap(name string, source []byte, args ...string) (*Program, error) {
 	w := *p
+	w.spares = newSpares()
 	w.wrapped = path.Join(".wrapper", name)
 	if p.Language == submission.Java {
 		args = append([]string{p.mainClass(), classFolder}, args...)
@@ -149,6 +151,7 @@ func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
 	p := &Program{
 		Submission: s,
 		scratch:    scratch,
+		spares:     newSpares(),
 		dir:        filepath.Join(scratch.Dir, sandbox.WorkFolder),
 	}
 
@@ -172,6 +175,7 @@ func (p *Program) Module() string { return p.module }
 
 // Close removes what Build made. The program must not be running.
 func (p *Program) Close() error {
+	p.spares.end()
 	if p.wrapped != "" {
 		return os.RemoveAll(filepath.Join(p.dir, path.Dir(p.wrapped)))
 	}

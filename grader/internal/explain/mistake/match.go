@@ -17,7 +17,8 @@ func match(variants []variant, cases counterexample.Cases) *Finding {
 	cases = cases.Filter(canBeNamed)
 	valid := cases.Filter(not(isInvalid))
 
-	subsets := []counterexample.Cases{cases, cases.Filter((*counterexample.Case).IsAnswered), valid, valid.Filter((*counterexample.Case).IsAnswered)}
+	isAnswered := (*counterexample.Case).IsAnswered
+	subsets := []counterexample.Cases{cases, cases.Filter(isAnswered), valid, valid.Filter(isAnswered)}
 	for _, considered := range subsets {
 		found := consistentVariants(variants, considered)
 		if len(found) == 0 {
@@ -46,7 +47,7 @@ func consistentVariants(variants []variant, cases counterexample.Cases) []varian
 	// Check the small wrong answers first: they refute most variants, and take the least time.
 	wrong := cases.WithoutLarge().Wrong()
 	cases = slices.Concat(wrong, cases.Without(wrong))
-	if len(cases.Wrong()) == 0 {
+	if !slices.ContainsFunc(cases, (*counterexample.Case).Wrong) {
 		return nil
 	}
 
@@ -60,8 +61,8 @@ func consistentVariants(variants []variant, cases counterexample.Cases) []varian
 	var exact, loose []variant
 	for _, v := range variants {
 		switch {
-		case slices.ContainsFunc(cases, not(v.explains)), isUnproven(v):
-		case slices.ContainsFunc(wrong, not(v.predicts)):
+		case isUnproven(v), slices.ContainsFunc(cases, not(v.explains)):
+		case v.Accepts != nil && slices.ContainsFunc(wrong, not(v.predicts)):
 			loose = append(loose, v)
 		default:
 			exact = append(exact, v)

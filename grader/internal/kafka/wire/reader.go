@@ -48,6 +48,9 @@ type reader struct {
 	err    error // err is nil or an *Error.
 	fields []Field
 	names  []Field // names holds the fields that are topic names.
+
+	// skipsFields leaves fields and names empty. Formatting their values takes most of the time.
+	skipsFields bool
 }
 
 // failNegative records that a version, count or length is negative.
@@ -78,9 +81,12 @@ func (r *reader) left() string {
 	}
 }
 
-// add records a field that has been read.
-func (r *reader) add(field string, length int, value string) {
-	r.fields = append(r.fields, Field{Path: field, Offset: r.offset, Length: length, Value: value})
+// add records a field that has been read. format is the fmt verb that turns value into Field.Value.
+func (r *reader) add(field string, length int, format string, value any) {
+	if !r.skipsFields {
+		shown := fmt.Sprintf(format, value)
+		r.fields = append(r.fields, Field{Path: field, Offset: r.offset, Length: length, Value: shown})
+	}
 	r.offset += length
 }
 
@@ -99,7 +105,7 @@ func (r *reader) number(size int, field string) int {
 	if size == int32Size {
 		value = int(int32(binary.BigEndian.Uint32(b)))
 	}
-	r.add(field, size, fmt.Sprint(value))
+	r.add(field, size, "%d", value)
 	return value
 }
 
@@ -136,7 +142,7 @@ func (r *reader) nullable(size int, field, format string) []byte {
 	}
 
 	b := bytes.Clone(r.bytes[r.offset:][:n])
-	r.add(field, n, fmt.Sprintf(format, b))
+	r.add(field, n, format, b)
 	return b
 }
 
@@ -148,6 +154,8 @@ func (r *reader) topicName(field string) string {
 		return ""
 	}
 
-	r.names = append(r.names, r.fields[len(r.fields)-1])
+	if !r.skipsFields {
+		r.names = append(r.names, r.fields[len(r.fields)-1])
+	}
 	return string(b)
 }

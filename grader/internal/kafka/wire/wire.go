@@ -45,8 +45,9 @@ type Assignment struct {
 // ignores what follows, because some real clients declare version 1 but send none of its further
 // fields. Any error is an *Error.
 func ReadHead(b []byte) (group.Subscription, error) {
-	s, _, err := read(b, (*reader).head)
-	return s, err
+	r := reader{bytes: b, skipsFields: true}
+	s := r.head()
+	return s, r.err
 }
 
 // ClaimsHugeData reports whether a subscription promises at least 32 MiB of user data, and ends

@@ -73,7 +73,7 @@ func TestProgramsCannotSignalEachOther(t *testing.T) {
 		out, err := output(box.Command(p, DefaultLimits()))
 
 		want := "[]\n"
-		if box.Level == Portable {
+		if box.Level() == Portable {
 			want = "[locks notifications network]\n"
 		}
 

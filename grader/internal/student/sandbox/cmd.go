@@ -27,9 +27,9 @@ const WaitDelay = 200 * time.Millisecond
 
 // Command returns a command that runs the program in the sandbox.
 func (box *Sandbox) Command(p Spec, l Limits) *Cmd {
-	c := &Cmd{spec: p, limits: l, level: box.Level}
+	c := &Cmd{spec: p, limits: l, level: box.Level()}
 	dir, home := "/", memoryHome
-	if box.Level != Full {
+	if box.Level() != Full {
 		c.workspace = newWorkspace(p.Temp)
 		dir, home = c.workspace.dir(p), c.workspace.home()
 	}

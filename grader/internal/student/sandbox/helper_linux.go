@@ -59,7 +59,7 @@ const cannotExecute = 126
 
 // command returns the command that starts the supervisor.
 func (box *Sandbox) command(p Spec, l Limits, w workspace) *exec.Cmd {
-	s := settings{Grader: os.Getpid(), Program: p, Limits: l, Level: box.Level}
+	s := settings{Grader: os.Getpid(), Program: p, Limits: l, Level: box.Level()}
 	// The parent of the scratch folder is hidden too, since it holds the other submissions.
 	s.Secrets = append(slices.Clone(box.secrets), filepath.Dir(p.Temp))
 	if w != "" {
@@ -69,7 +69,7 @@ func (box *Sandbox) command(p Spec, l Limits, w workspace) *exec.Cmd {
 		s.Writable = append(s.Writable, p.Dir)
 	}
 
-	switch box.Level {
+	switch box.Level() {
 	case Restricted:
 		s.Readable = box.readablePaths(p)
 	case Full:

@@ -20,7 +20,7 @@ const oldBubblewrap = "Unknown option --size"
 // try runs the command "true" in the sandbox. It returns an error if the sandbox's level does not
 // work on this machine.
 func (box *Sandbox) try() error {
-	switch box.Level {
+	switch box.Level() {
 	case Portable:
 		return nil
 	case Restricted:
@@ -81,7 +81,7 @@ func (box *Sandbox) describe() []string {
 		user = "it runs as a user of its own"
 	}
 
-	switch box.Level {
+	switch box.Level() {
 	case Full:
 		return []string{
 			"bubblewrap: the program sees nothing but its own files and its runtime, and has no network; " + user,

@@ -27,7 +27,7 @@ func TestTrialFindsTrueOutsideTheSystem(t *testing.T) {
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
 		for _, bin := range []string{"/system/bin", "/opt/tools/bin"} {
 			t.Setenv("PATH", dir+bin+":"+os.Getenv("PATH"))
-			if _, err := At(box.Level); err != nil {
+			if _, err := At(box.Level()); err != nil {
 				t.Errorf("in %s: %v", bin, err)
 			}
 		}

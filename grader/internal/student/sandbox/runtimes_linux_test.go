@@ -118,7 +118,7 @@ func TestRuntimesInHome(t *testing.T) {
 				if err != nil || !strings.HasPrefix(out, "runs\n") {
 					t.Errorf("%v: %s", err, out)
 				}
-				if sandbox.Level > Portable && strings.Contains(out, "the answers") {
+				if sandbox.Level() > Portable && strings.Contains(out, "the answers") {
 					t.Errorf("the program can read other files in the home: %s", out)
 				}
 			})
@@ -148,7 +148,7 @@ func readableOf(t *testing.T, box *Sandbox, path, dir string, files ...string) [
 // atConfiningLevels is like atEachLevel, but leaves out the level at which a program can read everything.
 func atConfiningLevels(t *testing.T, test func(t *testing.T, box *Sandbox)) {
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
-		if box.Level > Portable {
+		if box.Level() > Portable {
 			test(t, box)
 		}
 	})

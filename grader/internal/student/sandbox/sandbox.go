@@ -47,7 +47,10 @@ func ParseLevel(name string) (Level, error) {
 // A Sandbox runs programs at one level. The zero Sandbox is portable. Several goroutines can
 // run programs in it at once.
 type Sandbox struct {
-	Level       Level
+	// trials ends when Find has set the next three fields.
+	trials sync.WaitGroup
+
+	level       Level
 	bwrap       string   // bwrap is the path of bubblewrap, which level Full needs.
 	unavailable []string // unavailable lists the higher levels that Find tried, and why they failed.
 	secrets     secrets
@@ -58,32 +61,49 @@ type Sandbox struct {
 
 // Find returns a sandbox of the highest level that works on this machine. It returns an error if no
 // level at or above demanded works.
+//
+// Portable always works. If no more is demanded, Find returns at once, and the sandbox's methods wait for the
+// trials. Meanwhile the caller can look for a runtime, or compile.
 func Find(demanded Level) (*Sandbox, error) {
-	var failed []string
-	for level := Full; level >= demanded; level-- {
-		box, err := At(level)
-		if err == nil {
-			box.unavailable = failed
-			return box, nil
+	box := new(Sandbox)
+	box.trials.Go(func() {
+		for level := Full; level > Portable && level >= demanded; level-- {
+			tried, err := At(level)
+			if err == nil {
+				box.level, box.bwrap = level, tried.bwrap
+				return
+			}
+			box.unavailable = append(box.unavailable, fmt.Sprintf("%v: %v", level, err))
 		}
-		failed = append(failed, fmt.Sprintf("%v: %v", level, err))
+	})
+	if demanded == Portable || box.Level() >= demanded {
+		return box, nil
 	}
 
 	const advice = "grader/docs/sandbox.md says what it needs"
-	reasons := strings.Join(failed, "; ")
+	reasons := strings.Join(box.Unavailable(), "; ")
 	return nil, fmt.Errorf("the sandbox level %v does not work on this machine (%s); %s", demanded, reasons, advice)
+}
+
+// Level returns the sandbox's level.
+func (box *Sandbox) Level() Level {
+	box.trials.Wait()
+	return box.level
 }
 
 // At returns a sandbox of exactly this level. It runs a trial program, and returns an error if the
 // level does not work on this machine.
 func At(level Level) (*Sandbox, error) {
-	box := &Sandbox{Level: level}
+	box := &Sandbox{level: level}
 	return box, box.try()
 }
 
 // Unavailable returns a line for each level above the sandbox's own that Find has tried. The line says
 // why that level does not work, as in "full: bubblewrap (bwrap) is not installed".
-func (box *Sandbox) Unavailable() []string { return box.unavailable }
+func (box *Sandbox) Unavailable() []string {
+	box.trials.Wait()
+	return box.unavailable
+}
 
 // Refresh makes the sandbox read the folders on the PATH again, which it otherwise does only once. A
 // command that keeps running must call it before each grading, since a runtime may have been installed.
@@ -91,8 +111,8 @@ func (box *Sandbox) Refresh() { box.pathFolders.Clear() }
 
 // Description returns lines for a report: what the sandbox prevents, and what it does not.
 func (box *Sandbox) Description() []string {
-	lines := append([]string{"level: " + box.Level.String()}, box.describe()...)
-	for _, failed := range box.unavailable {
+	lines := append([]string{"level: " + box.Level().String()}, box.describe()...)
+	for _, failed := range box.Unavailable() {
 		lines = append(lines, "not available: "+failed)
 	}
 	return lines

@@ -84,7 +84,7 @@ func TestLevels(t *testing.T) {
 		if err != nil || !strings.HasPrefix(out, "works\n") {
 			t.Errorf("the script does not work: %v\n%s", err, out)
 		}
-		if c.Level > Portable && (strings.Contains(out, "the answers") || strings.Contains(out, "wrote")) {
+		if c.Level() > Portable && (strings.Contains(out, "the answers") || strings.Contains(out, "wrote")) {
 			t.Errorf("the script reached files outside: %s", out)
 		}
 	})

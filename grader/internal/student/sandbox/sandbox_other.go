@@ -13,7 +13,7 @@ import (
 var helpers = map[string]func(argument string){removerArgument: removeWhenInputEnds}
 
 func (box *Sandbox) try() error {
-	if box.Level > Portable {
+	if box.Level() > Portable {
 		return errors.New("it needs Linux, and this is " + runtime.GOOS)
 	}
 	return nil

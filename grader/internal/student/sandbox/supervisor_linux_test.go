@@ -95,7 +95,7 @@ func TestKilledGrader(t *testing.T) {
 		stray := "sleep " + seconds + ".2"
 		script := "s=" + seconds + "; setsid sleep $s.2 & exec sleep $s.1" // has neither of those texts
 
-		grader := exec.Command(os.Args[0], graderArgument, c.Level.String(), script)
+		grader := exec.Command(os.Args[0], graderArgument, c.Level().String(), script)
 		grader.Env = append(os.Environ(), "TMPDIR="+temp)
 		grader.Stderr = os.Stderr
 		if err := grader.Start(); err != nil {

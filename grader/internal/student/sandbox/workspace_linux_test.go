@@ -66,7 +66,7 @@ func TestHide(t *testing.T) {
 
 	atEachLevel(t, func(t *testing.T, box *Sandbox) {
 		box.Hide(dir+"/alias/bin/grader", dir+"/tools/share/course", dir+"/tools/share/course/a.feature", dir+"/none")
-		if box.Level == Portable {
+		if box.Level() == Portable {
 			t.Skip("this level hides nothing")
 		}
 

@@ -54,8 +54,8 @@ func (s *Submission) isBegun() bool {
 	}
 
 	// The starter as it is imports nothing, so code in a folder below it is a program of its own.
-	importedByMain := s.Language.importedNames(Files{s.Language.MainFile(): s.Files[s.mainFile()]})
-	importsNothing := runsStubs && len(importedByMain) == 0 && s.importedFolders() == nil
+	main := Files{s.Language.MainFile(): s.Files[s.mainFile()]}
+	importsNothing := runsStubs && len(s.Language.importedNames(main)) == 0 && s.importedFolders() == nil
 
 	for _, name := range s.Language.startersFirst(s.Files) {
 		if s.IsInInnerProgram(name) || importsNothing && path.Dir(name) != s.MainPackage {
@@ -100,11 +100,15 @@ func (s *Submission) runsStubs() bool {
 		return false
 	}
 
+	// Only an edited main file can lack a call, and removing its comments is slow.
 	main, hasMain := s.Files[s.mainFile()]
-	main = s.Language.WithoutComments(main)
+	mayLackCall := hasMain && !s.RunsGradersMain()
+	if mayLackCall {
+		main = s.Language.WithoutComments(main)
+	}
 	for _, op := range lessonOps {
 		function, file := s.Language.Function(op)
-		if hasMain && !bytes.Contains(main, []byte(function)) {
+		if mayLackCall && !bytes.Contains(main, []byte(function)) {
 			return false
 		}
 
