@@ -92,7 +92,7 @@ func (s *settings) checkWholeCourse() error {
 		"To see why one program fails some tests, give that flag to the command grade")
 }
 
-// prepare is like start, but waits until the course is loaded.
+// prepare is like start, but loads the course at once.
 func (s *settings) prepare(in text.Invocation) (*course.Course, error) {
 	load, err := s.start(in)
 	if err != nil {
@@ -101,7 +101,7 @@ func (s *settings) prepare(in text.Invocation) (*course.Course, error) {
 	return load()
 }
 
-// start checks the settings, finds the best sandbox, and begins to load the course.
+// start checks the settings, and begins to look for the best sandbox. Its result loads the course.
 func (s *settings) start(in text.Invocation) (grading.Loader, error) {
 	s.sources.Invocation = in
 	if s.Limits.Request <= 0 || s.Limits.Rule <= 0 {
@@ -122,17 +122,10 @@ func (s *settings) start(in text.Invocation) (grading.Loader, error) {
 	}
 	s.Limits.Sandbox = box
 
-	// A build needs the sandbox before the course. Both at once would take its processor away.
-	load := sync.OnceValues(s.loadCourse)
-	go func() {
-		box.Level()
-		_, _ = load()
-	}()
-
 	// Hide the grader's executable too, since it can compute every correct answer.
 	self, _ := os.Executable()
 	box.Hide(append(s.sources.Paths(), self)...)
-	return load, nil
+	return sync.OnceValues(s.loadCourse), nil
 }
 
 // grade calls grading.GradeBest, and shows its progress on the terminal. The report is nil only if

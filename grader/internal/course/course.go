@@ -117,6 +117,7 @@ type Test struct {
 
 	// Requests returns the test's requests in order. There is always at least one, and Published,
 	// if set, comes first. Course.publish sets this field or, for a random test, loader.testsOf.
+	// The first call makes the requests. All callers share them, so nobody may change them.
 	Requests func() []Request
 
 	// ScenarioLine is the line of the rule's file with the keyword Scenario, and Title is the name as it

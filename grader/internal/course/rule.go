@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"sync"
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/kafka/generate"
@@ -70,9 +71,9 @@ func (l *loader) testsOf(rule *Rule, s scenario.Scenario) []*Test {
 	default:
 		test.Kind = Random
 		seed := l.course.seedFor(fmt.Sprintln(rule.Name, rule.Hidden, test.Name, test.Op))
-		test.Requests = func() []Request {
+		test.Requests = sync.OnceValue(func() []Request {
 			return withValidRequest(judgedByReference(s.Source.Generate(test.Op, seed)...), seed)
-		}
+		})
 	}
 	return []*Test{&test}
 }
@@ -83,9 +84,9 @@ func (c *Course) publish(test *Test, published Request) {
 	seed := c.seedFor(test.Name)
 
 	test.Published = &published
-	test.Requests = func() []Request {
+	test.Requests = sync.OnceValue(func() []Request {
 		return withValidRequest([]Request{published, published.renamed(seed)}, seed)
-	}
+	})
 }
 
 // withValidRequest appends a valid request if all given requests expect an error. Otherwise a program

@@ -25,6 +25,7 @@ import (
 	"muster/grader/internal/explain/mistake"
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
@@ -85,8 +86,7 @@ func OwnCourseSum() (string, error) {
 	return c.Sum, nil
 }
 
-// A Loader waits for a course that may still be loading. Loading takes about as long as compiling,
-// so Grade builds an upload's only program before it calls its Loader.
+// A Loader returns the course. Loading takes about as long as compiling, so Grade does both at once.
 type Loader = func() (*course.Course, error)
 
 // Loaded returns the Loader of a course that is already loaded.
@@ -103,6 +103,10 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 func GradeBest(ctx context.Context, paths []string, load Loader, s Settings) (*report.Report, error) {
 	a := &attempt{Settings: s, path: paths[0]}
 	load = sync.OnceValues(load) // The trials and the score must have the same course.
+
+	preparing, stop := context.WithCancel(ctx)
+	defer stop()
+	go a.prepareCourse(preparing, load)
 
 	a.progress("building")
 	built, buildErr := a.findAndBuild(ctx, paths, load)
@@ -128,6 +132,27 @@ func GradeBest(ctx context.Context, paths []string, load Loader, s Settings) (*r
 		r, err = a.grade(ctx)
 	}
 	return a.withoutDoubtfulZero(r), err
+}
+
+// prepareCourse loads the course and makes the requests of the rules that run first, until ctx ends. Any error
+// or panic comes again when these are needed.
+func (a *attempt) prepareCourse(ctx context.Context, load Loader) {
+	a.Limits.Sandbox.Level() // This waits for the sandbox's trials, which the build needs before the course.
+
+	_ = panics.Try(func() error {
+		c, err := load()
+		if err != nil {
+			return err
+		}
+		for rule := range visible(newResults(c)) {
+			for _, test := range rule.Tests {
+				if rule.Counts && ctx.Err() == nil {
+					test.Requests()
+				}
+			}
+		}
+		return nil
+	})
 }
 
 func (a *attempt) findAndBuild(ctx context.Context, paths []string, load Loader) (*student.Program, error) {

@@ -90,8 +90,10 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 	leader := a.target.Start(a.Limits)
 	defer leader.Close()
 
-	// The first level that ends leaves a processor idle. Whatever comes after the levels needs a new process.
-	if a.Mode == Practice && rules == visibleRules && level.Counts() {
+	if program, ok := leader.(*student.Leader); ok && a.Mode == Practice && rules == visibleRules && level.Counts() {
+		announce(level, program)
+
+		// The first level that ends leaves a processor idle. Whatever comes after the levels needs a new process.
 		defer a.target.Prestart(1)
 	}
 
@@ -120,6 +122,19 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 		}
 	}
 	return nil
+}
+
+// announce tells a program's leader the published requests of a level's visible rules.
+func announce(level *levelResult, program *student.Leader) {
+	const withRenamedCopy = 2
+
+	for rule := range visible([]*levelResult{level}) {
+		for _, test := range rule.Tests {
+			if test.Published != nil {
+				program.Expect(test.Published.Request, withRenamedCopy)
+			}
+		}
+	}
 }
 
 // stopsAt reports whether the result of a rule ends its level. In Practice mode a timeout does,

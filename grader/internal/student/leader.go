@@ -82,6 +82,16 @@ func (l *Leader) sendAlone(ctx context.Context, req group.Request) (group.Answer
 	return alone.sendOnce(ctx, req)
 }
 
+// Expect announces a request that will be sent n times, perhaps with other names. If each needs a process
+// of its own, Expect starts these ahead.
+func (l *Leader) Expect(req group.Request, n int) {
+	if l.program.static && claimsHugeData(req) {
+		alone := l.limits
+		alone.delaysGC = true
+		l.program.Prestart(alone, n)
+	}
+}
+
 // retryWithoutUnused repeats a request in a process that does not get maxUnused. It returns first, the
 // answer so far, unless the program now answers.
 //

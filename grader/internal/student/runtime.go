@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/mod/semver"
 
+	"muster/grader/internal/disk"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
@@ -119,6 +120,10 @@ func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string)
 		if p.executable, problem = realPath(ctx, limits, command, r.pathArgs); problem != nil {
 			return "", fmt.Errorf("%s does not work (%w)", command, problem), ctx.Err()
 		}
+	}
+
+	if p.scratch.UID != 0 && !disk.IsOpenToAll(filepath.Dir(p.executable)) {
+		return "", fmt.Errorf("%s does not work for other users than root (its folder is closed)", p.executable), nil
 	}
 
 	var printed strings.Builder
