@@ -56,7 +56,7 @@ func (g *grader) runProgram(t *testing.T, p hostileProgram) {
 		if p.class == takesMemory || p.class == fillsDisk { // which takes a while
 			limits.Request = 4 * time.Second
 		}
-		a.runAt(t, box.Level.String(), func() (string, []string) { return a.send(t, program, limits) })
+		a.runAt(t, box.Level().String(), func() (string, []string) { return a.send(t, program, limits) })
 	}
 
 	if a.binary != "" && !p.onlySandboxed {

@@ -100,22 +100,23 @@ func offerLanguages(err error, dir string, in text.Invocation) error {
 	return err
 }
 
-// ownPage returns the default path of the report page, which is rewritten whenever the student
-// grades. The page is beside the grader in the folder .bin, or else in the user's cache. It is not
-// in the working directory, since that may be somebody else's submission.
-func ownPage() (string, error) {
-	const name = "report.html"
-
+// ownFile returns the path of a file that is rewritten whenever the student grades, such as the report page.
+// It is beside the grader in the folder .bin, or else in the user's cache. It is not in the working
+// directory, since that may be somebody else's submission.
+func ownFile(name string) (string, error) {
 	if self, err := os.Executable(); err == nil && filepath.Base(filepath.Dir(self)) == ".bin" {
 		return filepath.Join(filepath.Dir(self), name), nil
 	}
 
 	cache, err := ownCache()
 	if err != nil {
-		return "", fmt.Errorf("finding a folder for the page: %w", err)
+		return "", fmt.Errorf("finding a folder for %s: %w", name, err)
 	}
 	return filepath.Join(cache, name), nil
 }
+
+// ownPage returns the default path of the report page.
+func ownPage() (string, error) { return ownFile("report.html") }
 
 // ownCache creates and returns Muster's folder in the user's cache. It is private, since a page shows code.
 func ownCache() (string, error) {

@@ -135,6 +135,9 @@ func (s *settings) grade(ctx context.Context, std cli.Streams, p pick, c grading
 	defer progress.Done()
 
 	s.showOn(progress)
+	if s.Mode == grading.Practice {
+		s.Limits.LastBinary, _ = ownFile("last-program") // Without a folder, each grading links anew.
+	}
 	r, err := grading.GradeBest(ctx, p.paths, c, s.Settings)
 	if r != nil {
 		r.Source = strings.TrimSpace(p.note() + " " + r.Source)

@@ -1,8 +1,10 @@
 package student
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"debug/buildinfo"
 	"fmt"
 	"go/build"
 	"os"
@@ -14,6 +16,7 @@ import (
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
 
+	"muster/grader/internal/disk"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
@@ -40,6 +43,7 @@ func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 	if windows {
 		binary += ".exe"
 	}
+	offered := offerBinary(limits.LastBinary, binary)
 	output, err := p.runBuild(ctx, p.compiler(tools, binary), limits.Build)
 	if err != nil {
 		return err
@@ -48,12 +52,38 @@ func (p *Program) buildGo(ctx context.Context, limits Limits) error {
 		return p.goError(output)
 	}
 
+	keepBinary(limits.LastBinary, binary, offered)
+
 	p.argv = []string{binary}
 	p.static = true
 	if err := os.Chmod(binary, copyMode); err != nil {
 		return err
 	}
 	return checkExecutable(binary)
+}
+
+// offerBinary copies the result of an earlier build to where the go command is about to write, and returns
+// its content. That command keeps it only if its build id shows the same sources, flags and toolchain.
+func offerBinary(last, binary string) []byte {
+	content, _ := os.ReadFile(last)
+	if _, err := buildinfo.Read(bytes.NewReader(content)); err != nil {
+		return nil // The go command would refuse to replace a file that is no program.
+	}
+	if os.WriteFile(binary, content, copyMode) != nil {
+		os.Remove(binary)
+	}
+	return content
+}
+
+// keepBinary saves a binary in the file last, unless last is "" or has that content. It only saves time, so
+// errors are ignored.
+func keepBinary(last, binary string, offered []byte) {
+	if last == "" {
+		return
+	}
+	if content, err := os.ReadFile(binary); err == nil && !bytes.Equal(content, offered) {
+		_ = disk.Replace(last, content, 0o600)
+	}
 }
 
 // compiler returns the command that compiles the program. The command runs in a sandbox, because a

@@ -37,6 +37,10 @@ type Limits struct {
 	// contain untrusted files.
 	RuntimeDir string
 
+	// LastBinary names a file in which a Go build keeps its result, or is "". If the next build finds that
+	// nothing has changed, as with a hint after a grading, it saves the linker's time.
+	LastBinary string
+
 	// HashSeed is the value of PYTHONHASHSEED, which decides the iteration order of Python's sets.
 	// By default Python picks a random seed for each process, so the score could vary between runs.
 	// Every run that counts for a score uses 0.

@@ -114,6 +114,7 @@ func Build(ctx context.Context, path string, limits Limits) (*Program, error) {
 func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits Limits) (*Program, error) {
 	changed := p.Submission
 	changed.Files = files
+	limits.LastBinary = "" // That file is for the program as the student has written it.
 	return BuildSubmission(ctx, changed, limits)
 }
 
