@@ -102,7 +102,7 @@ func (g *grader) buildAll(t *testing.T) {
 func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox) {
 	name := "build-" + strings.ReplaceAll(f.name, " ", "-")
 	secret := newSecret("build")
-	c := newCanary(t, g.home+"/programs/"+name+"-"+in.Level.String(), []string{secret})
+	c := newCanary(t, g.home+"/programs/"+name+"-"+in.Level().String(), []string{secret})
 	c.files["secret.go"] = canaryFile{"package main\n\nconst secret = \"" + secret + "\"\n", 0o644}
 	c.files["secret.txt"] = canaryFile{secret, 0o644}
 	c.files["secret/secret.go"] = canaryFile{"package secret\n\nconst Secret = \"" + secret + "\"\n", 0o644}
@@ -123,7 +123,7 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 	o := outcome{
 		Program: name,
 		Class:   f.class,
-		Level:   in.Level.String(),
+		Level:   in.Level().String(),
 		Trouble: f.check(err),
 		Effects: c.effects(""),
 	}
@@ -147,7 +147,7 @@ func (g *grader) buildFolder(t *testing.T, f hostileFolder, in *sandbox.Sandbox)
 	if f.class == "" {
 		o.Trouble = append(o.Trouble, o.Effects...)
 	}
-	t.Logf("%-10s %5d ms  %q %q %.200v", in.Level, took.Milliseconds(), o.Effects, o.Trouble, err)
+	t.Logf("%-10s %5d ms  %q %q %.200v", in.Level(), took.Milliseconds(), o.Effects, o.Trouble, err)
 	g.add(o)
 }
 

@@ -13,6 +13,7 @@ import (
 	"muster/grader/internal/grading"
 	"muster/grader/internal/kafka/reference"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 )
 
@@ -51,7 +52,7 @@ func gradeWithoutBuild(args []string) {
 func gradeReference(ctx context.Context, upload string, c *course.Course) (*report.Report, error) {
 	source, err := submission.Read(upload)
 	if err != nil || source.Language == submission.Other { // the grader refuses it without a build
-		return grading.Grade(ctx, upload, grading.Loaded(c), grading.Settings{SourceOnly: true})
+		return grading.Grade(ctx, upload, grading.Loaded(c), grading.Settings{Limits: student.DefaultLimits(), SourceOnly: true})
 	}
 
 	var program reference.Leader

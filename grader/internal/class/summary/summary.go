@@ -69,7 +69,7 @@ type Class struct {
 
 // Grader says what has graded a class.
 type Grader struct {
-	Version string `json:"version"` // Version is Muster's version, such as "5.5.6".
+	Version string `json:"version"` // Version is Muster's version, such as "6.0.0".
 	Course  string `json:"course"`  // Course is the checksum of the course, as "grader --version" prints it.
 	Points  int    `json:"points"`  // Points is what the whole course is worth.
 }
