@@ -115,7 +115,7 @@ func (s Store) backUp() (string, error) {
 	}
 
 	name := s.path(fmt.Sprintf("earlier-%.8s.zip", checksum(zipped.String())))
-	return name, report.Save(name, writeBytes, zipped.Bytes())
+	return name, report.SaveBytes(name, zipped.Bytes())
 }
 
 // writeJournal writes one line for each file that Muster has written and not removed.
@@ -127,7 +127,7 @@ func (s Store) writeJournal() error {
 	for _, name := range slices.Sorted(maps.Keys(sums)) {
 		fmt.Fprintln(&lines, sums[name], name)
 	}
-	return report.Save(s.path(journalFile), writeBytes, lines.Bytes())
+	return report.SaveBytes(s.path(journalFile), lines.Bytes())
 }
 
 // announce adds a file to the journal, before the file is written.
@@ -156,8 +156,8 @@ func save[T any](s Store, name string, write func(io.Writer, T) error, v T) erro
 	}
 	if err != nil {
 		err = fmt.Errorf("writing the result: %w", err)
-	} else {
-		err = report.Save(s.path(name), writeBytes, content.Bytes())
+	} else if old, unread := os.ReadFile(s.path(name)); unread != nil || !bytes.Equal(old, content.Bytes()) {
+		err = report.SaveBytes(s.path(name), content.Bytes()) // This waits for the disk.
 	}
 
 	if err != nil {

@@ -86,6 +86,9 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 }
 
 func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course.Course) error {
+	c.Mode = grading.Final
+	graded := inBackground(func() (map[string]*report.Report, error) { return c.gradePrograms(ctx, loaded) })
+
 	coverage, err := grading.Cover(ctx, loaded)
 	if err != nil {
 		return err
@@ -115,7 +118,8 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	printList(s, "These @mistake tags are not true:", coverage.Untrue)
 
 	s.Gap()
-	areProgramsSound, err := c.checkPrograms(ctx, s, loaded)
+	reports, err := graded()
+	areProgramsSound := checkPrograms(s, reports)
 	if err != nil {
 		return err
 	}
@@ -156,8 +160,9 @@ func (c *checkCommand) expects(pattern string) bool {
 	return found != nil || handout.HasSource(c.root)
 }
 
-// checkPrograms grades the solution and the starter, if the course has them, and reports whether both are sound.
-func (c *checkCommand) checkPrograms(ctx context.Context, s *text.Screen, loaded *course.Course) (bool, error) {
+// gradePrograms grades the solution and the starter, as far as the root has them. The reports are keyed by
+// these two words. After an error, it returns those that it has.
+func (c *checkCommand) gradePrograms(ctx context.Context, loaded *course.Course) (map[string]*report.Report, error) {
 	var dirs []string
 	if c.hasSolution() {
 		dirs = append(dirs, "solution")
@@ -166,16 +171,25 @@ func (c *checkCommand) checkPrograms(ctx context.Context, s *text.Screen, loaded
 		dirs = append(dirs, "starter")
 	}
 
-	c.Mode = grading.Final
-	isSound := true
+	reports := map[string]*report.Report{}
 	for _, dir := range dirs {
 		r, err := grading.Grade(ctx, filepath.Join(c.root, dir), grading.Loaded(loaded), c.Settings)
 		if err != nil {
-			return false, err
+			return reports, err
 		}
-		isSound = checkProgram(s, r, dir == "solution") && isSound
+		reports[dir] = r
 	}
-	return isSound, nil
+	return reports, nil
+}
+
+// checkPrograms prints the results of gradePrograms, and reports whether the solution passes every test and
+// the starter none.
+func checkPrograms(s *text.Screen, reports map[string]*report.Report) (isSound bool) {
+	isSound = true
+	for _, dir := range slices.Sorted(maps.Keys(reports)) {
+		isSound = checkProgram(s, reports[dir], dir == "solution") && isSound
+	}
+	return isSound
 }
 
 // checkLessons returns a *scenario.InvalidFiles with a diagnostic for each broken lesson link of a

@@ -87,16 +87,16 @@ func (h *handoutCommand) writeRepository(
 		return err
 	}
 
-	progress.Start("checking the course")
-	coverage, err := grading.Cover(ctx, whole)
-	if err != nil {
-		return err
-	}
-
+	cover := inBackground(func() (grading.Coverage, error) { return grading.Cover(ctx, whole) })
 	programs, err := h.BuildPrograms(ctx, func(system string) { progress.Start("building for " + system) })
 	if err != nil {
 		return err
 	}
+	coverage, err := cover()
+	if err != nil {
+		return err
+	}
+
 	isPublished := programs.Build() == h.LastBuild() && strings.TrimRight(h.URL, "/") == h.LastURL()
 	written, err := h.WriteRepository(whole, programs)
 	if err != nil {

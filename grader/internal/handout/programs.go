@@ -133,8 +133,10 @@ const packedBy = "Written by Muster"
 
 // pack returns a tar.gz file with the given files, of which some are executables.
 func pack(files map[string][]byte, executables []string) ([]byte, error) {
+	const level = 5 // The default takes half as long again, and saves less than a hundredth of the size.
+
 	var packed bytes.Buffer
-	compressor := gzip.NewWriter(&packed)
+	compressor, _ := gzip.NewWriterLevel(&packed, level) // Only an invalid level is an error.
 	compressor.Comment = packedBy
 
 	archive := tar.NewWriter(compressor)

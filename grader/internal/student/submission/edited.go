@@ -106,10 +106,8 @@ func checkNoSolutionQuoted(name string, page []byte) error {
 	for part := range bytes.SplitSeq(page, []byte("```")) {
 		_, code, _ := bytes.Cut(part, []byte("\n"))
 		for l := range Other {
-			for op := range languages[l].functions {
-				if strings.Contains(solutionSums, l.solutionLine(op, code)) {
-					return fmt.Errorf("%s quotes the solution, and students would get it: move it elsewhere", name)
-				}
+			if l.isSolutionFile(code) {
+				return fmt.Errorf("%s quotes the solution, and students would get it: move it elsewhere", name)
 			}
 		}
 	}

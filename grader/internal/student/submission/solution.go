@@ -19,7 +19,20 @@ var solutionSums string
 // solutionLine returns the name of the starter's file for op, and the codeChecksum of content.
 func (l Language) solutionLine(op group.Op, content []byte) string {
 	_, file := l.Function(op)
-	return fmt.Sprintf("%s %x", file, codeChecksum(file, content))
+	return sumLine(file, codeChecksum(file, content))
+}
+
+func sumLine(file, sum string) string { return fmt.Sprintf("%s %x", file, sum) }
+
+// isSolutionFile reports whether content is any file of the language's solution, apart from names and layout.
+func (l Language) isSolutionFile(content []byte) bool {
+	sum := codeChecksum(l.MainFile(), content)
+	for _, f := range languages[l].functions {
+		if strings.Contains(solutionSums, sumLine(f.file, sum)) {
+			return true
+		}
+	}
+	return false
 }
 
 // IsSolution reports whether the program's decoder and range assignor are those of the course's own
