@@ -87,6 +87,7 @@ func BenchmarkFeedback(b *testing.B) {
 		{name: "allocates-first", changes: allocatesFirst},
 		{name: "all-levels", changes: edits{gradertest.After("func init() {\n", "// with the strategies")}},
 		{name: "endless-loop", changes: inAssign("for len(members) == 3 {}")},
+		{name: "blocked", changes: inAssign("if len(members) == 3 { time.Sleep(time.Hour) }", "time")},
 		{name: "stuck-cursor", changes: edits{{Old: "in.left = in.left[n:]", New: ""}}},
 		{name: "recursion", changes: inAssign("AssignRange(topics, members)")},
 		{name: "flood", changes: inAssign(`for { fmt.Println("here") }`, "fmt")},
@@ -99,6 +100,13 @@ func BenchmarkFeedback(b *testing.B) {
 
 	b.Run("python/correct", func(b *testing.B) {
 		benchmarkFeedback(b, grader, lessonIn(b, submission.Python, "decode.py", "assign.py"), inPython)
+	})
+	b.Run("python/named-mistake", func(b *testing.B) {
+		dir := lessonIn(b, submission.Python, "decode.py", "assign.py")
+		file := filepath.Join(dir, "assign.py")
+		gradertest.WriteFile(b, file, strings.Replace(gradertest.ReadFile(b, file), "key=kafka_order", "key=id_length", 1)+
+			"\n\ndef id_length(member):\n    return len(member.id), member.id\n")
+		benchmarkFeedback(b, grader, dir, inPython)
 	})
 	b.Run("python/crash", func(b *testing.B) {
 		dir := lessonIn(b, submission.Python, "decode.py")
