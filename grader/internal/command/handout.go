@@ -72,7 +72,7 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 func (h *handoutCommand) writeRepository(
 	ctx context.Context, in text.Invocation, s *text.Screen, progress *cli.Progress,
 ) error {
-	progress.Start("checking the starter")
+	progress.Start("checking the course")
 	whole, err := grading.LoadCourse(course.Sources{Features: "features", Invocation: in})
 	if err != nil {
 		return err
@@ -80,19 +80,28 @@ func (h *handoutCommand) writeRepository(
 	if whole.AskedOps() == nil {
 		return errors.New(noHandout + " Nothing was changed")
 	}
+
+	// The build writes nothing but temporary files, so it need not wait for the checks.
+	building, stop := context.WithCancel(ctx)
+	built := inBackground(func() (handout.Programs, error) {
+		return h.BuildPrograms(building, func(system string) { progress.Start("building for " + system) })
+	})
+	defer func() {
+		stop()
+		_, _ = built()
+	}()
+
 	if err := checkUnsolved(ctx, s, whole); err != nil {
 		return err
 	}
 	if err := cmp.Or(submission.CheckStarters(h.Source), checkStarterKnown()); err != nil {
 		return err
 	}
-
-	cover := inBackground(func() (grading.Coverage, error) { return grading.Cover(ctx, whole) })
-	programs, err := h.BuildPrograms(ctx, func(system string) { progress.Start("building for " + system) })
+	coverage, err := grading.Cover(ctx, whole)
 	if err != nil {
 		return err
 	}
-	coverage, err := cover()
+	programs, err := built()
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -104,6 +105,11 @@ func (b builder) runGo(ctx context.Context, args ...string) ([]byte, error) {
 	cmd.Args = append(cmd.Args, "-trimpath", "-buildvcs=false", "./grader", "./grader/lab")
 	cmd.Dir = b.source
 	cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0", "GOOS="+goos, "GOARCH="+goarch)
+
+	// After an interrupt, the go command removes its temporary files. Windows can send none.
+	if runtime.GOOS != "windows" {
+		cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	}
 
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
