@@ -104,8 +104,8 @@ func BenchmarkFeedback(b *testing.B) {
 	b.Run("python/named-mistake", func(b *testing.B) {
 		dir := lessonIn(b, submission.Python, "decode.py", "assign.py")
 		file := filepath.Join(dir, "assign.py")
-		gradertest.WriteFile(b, file, strings.Replace(gradertest.ReadFile(b, file), "key=kafka_order", "key=id_length", 1)+
-			"\n\ndef id_length(member):\n    return len(member.id), member.id\n")
+		const byLength = "key=lambda m: (len(m.id), m.id)"
+		gradertest.WriteFile(b, file, strings.Replace(gradertest.ReadFile(b, file), "key=kafka_order", byLength, 1))
 		benchmarkFeedback(b, grader, dir, inPython)
 	})
 	b.Run("python/crash", func(b *testing.B) {

@@ -34,7 +34,8 @@ func TestSyntaxErrorInPython(t *testing.T) {
 			kind, _, _ := strings.Cut(strings.TrimPrefix(lines[len(lines)-1], "Sorry: "), ":")
 
 			build := grade(t, dir).Build
-			if !strings.HasSuffix(kind, "Error") || !strings.Contains(build.Output, kind+":") || len(build.Errors) != 1 {
+			isNamed := strings.HasSuffix(kind, "Error") && strings.Contains(build.Output, kind+":")
+			if !isNamed || len(build.Errors) != 1 {
 				t.Errorf("py_compile says %q, and the grader %+v", output, build)
 			}
 		})

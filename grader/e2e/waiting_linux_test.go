@@ -32,8 +32,9 @@ func TestStudentIsToldOfAWait(t *testing.T) {
 	defer grade.Wait()
 	defer grade.Process.Signal(os.Interrupt)
 
+	const notice = "waiting for your program, which has not answered"
 	shown := ""
-	for lines := bufio.NewReader(screen); !strings.Contains(shown, "waiting for your program, which has not answered"); {
+	for lines := bufio.NewReader(screen); !strings.Contains(shown, notice); {
 		line, err := lines.ReadString('\r')
 		if shown += line; err != nil {
 			t.Fatalf("the terminal shows %q", shown)

@@ -52,7 +52,8 @@ func gradeWithoutBuild(args []string) {
 func gradeReference(ctx context.Context, upload string, c *course.Course) (*report.Report, error) {
 	source, err := submission.Read(upload)
 	if err != nil || source.Language == submission.Other { // the grader refuses it without a build
-		return grading.Grade(ctx, upload, grading.Loaded(c), grading.Settings{Limits: student.DefaultLimits(), SourceOnly: true})
+		settings := grading.Settings{Limits: student.DefaultLimits(), SourceOnly: true}
+		return grading.Grade(ctx, upload, grading.Loaded(c), settings)
 	}
 
 	var program reference.Leader

@@ -22,7 +22,8 @@ func TestReplaceLeavesTheOldFileWhole(t *testing.T) {
 	if err := disk.Replace(name, []byte("new"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if now, before := gradertest.ReadFile(t, name), gradertest.ReadFile(t, twin); now != "new" || before != "old and long" {
+	now, before := gradertest.ReadFile(t, name), gradertest.ReadFile(t, twin)
+	if now != "new" || before != "old and long" {
 		t.Errorf("the file has %q, and the old one %q", now, before)
 	}
 	if entries, _ := os.ReadDir(dir); len(entries) != 2 {

@@ -135,7 +135,8 @@ func nameOfFault(c *counterexample.Case) string {
 //   - memorised answers;
 //   - a hypothesis that reproduces the answers for plain groups (see plainMatch).
 func nameMistakes(ctx context.Context, program Session, op group.Op, cases counterexample.Cases) []Finding {
-	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !slices.ContainsFunc(cases, (*counterexample.Case).IsAnswered) {
+	anyAnswered := slices.ContainsFunc(cases, (*counterexample.Case).IsAnswered)
+	if !slices.ContainsFunc(cases.Wrong(), canBeNamed) || !anyAnswered {
 		return nil
 	}
 
