@@ -104,8 +104,12 @@ func BenchmarkFeedback(b *testing.B) {
 	b.Run("python/named-mistake", func(b *testing.B) {
 		dir := lessonIn(b, submission.Python, "decode.py", "assign.py")
 		file := filepath.Join(dir, "assign.py")
-		const byLength = "key=lambda m: (len(m.id), m.id)"
-		gradertest.WriteFile(b, file, strings.Replace(gradertest.ReadFile(b, file), "key=kafka_order", byLength, 1))
+		const byLength = "\n\ndef kafka_order(member):\n    return len(member.id), member.id\n"
+		source := gradertest.ReadFile(b, file)
+		if !strings.Contains(source, "key=kafka_order") {
+			b.Fatal("the solution no longer sorts by kafka_order")
+		}
+		gradertest.WriteFile(b, file, strings.ReplaceAll(source, "def kafka_order", "def unused")+byLength)
 		benchmarkFeedback(b, grader, dir, inPython)
 	})
 	b.Run("python/crash", func(b *testing.B) {

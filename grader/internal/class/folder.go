@@ -1,10 +1,12 @@
 package class
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,6 +14,8 @@ import (
 	"github.com/gofrs/flock"
 
 	"muster/grader/internal/class/summary"
+	"muster/grader/internal/disk"
+	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/systemfile"
 )
@@ -120,54 +124,58 @@ func (s *Store) prepareFolder() error {
 		}
 	}
 
-	ignored := []string{"*"}
 	if !s.hasOnlyResults() {
-		ignored = resultPatterns()
-	} else if s.earlier == nil {
+		return s.ignore("/" + strings.Join(slices.Concat(beforeResults, resultNames), "\n/"))
+	}
+	if s.earlier == nil {
 		_ = os.Chmod(s.Dir, private) // This fails for a folder that another account has made for the results.
 	}
-	return s.ignore(ignored)
+	return s.ignore("*")
 }
 
-// resultPatterns returns the lines of a .gitignore for a folder in which the results lie beside other files.
-func resultPatterns() []string {
-	names := []string{ignoreFile, lockFile, temporaryFiles, seedFile, summaryFile, historyFile, journalFile,
-		adjustmentsFile, summary.StudentsFolder, manifestFile("*", "*"), "earlier-*.zip"}
+// These globs match the files of a results folder: those that can be there before the first run, and the rest.
+var (
+	beforeResults = []string{lockFile, adjustmentsFile}
+	resultNames   = append([]string{
+		seedFile, summaryFile, historyFile, journalFile, summary.StudentsFolder,
+		manifestFile("*", "*"), "earlier-*.zip", disk.TemporaryFiles,
+	}, classFiles...)
+)
 
-	var patterns []string
-	for _, name := range slices.Concat(names, classFiles) {
-		patterns = append(patterns, "/"+name)
-	}
-	return patterns
-}
+// ignore adds patterns to the folder's .gitignore. After the first run it only replaces a missing file, since
+// the user may have changed the rules on purpose.
+func (s Store) ignore(patterns string) error {
+	const heading = "# Muster keeps scores and a secret seed here.\n"
 
-// ignore writes a .gitignore with some patterns, unless the folder has one.
-func (s Store) ignore(patterns []string) error {
-	if _, err := os.Lstat(s.path(ignoreFile)); err == nil {
+	rules, err := os.ReadFile(s.path(ignoreFile))
+	if !errors.Is(err, fs.ErrNotExist) && (err != nil || s.earlier != nil || bytes.Contains(rules, []byte(heading))) {
 		return nil
 	}
-
-	rules := "# Muster keeps scores and a secret seed here.\n" + strings.Join(patterns, "\n") + "\n"
-	if err := os.WriteFile(s.path(ignoreFile), []byte(rules), 0o666); err != nil {
-		return fmt.Errorf("preparing the folder for the results: %w", err)
+	if len(rules) > 0 {
+		rules = append(rules, '\n')
 	}
-	return nil
+	return report.SaveBytes(s.path(ignoreFile), fmt.Append(rules, heading, patterns, "\n"))
 }
 
 // hasOnlyResults reports whether the folder has no other file, such as a .gitignore.
 func (s Store) hasOnlyResults() bool {
-	results := []string{lockFile, adjustmentsFile}
-	if manifests := s.manifestFiles(); manifests != nil { // Without one, even a seed.txt may be the user's.
-		temporary, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles) // Glob fails only on a malformed pattern.
-		results = append(results, seedFile, summaryFile, historyFile, journalFile, summary.StudentsFolder)
-		results = slices.Concat(results, manifests, temporary, classFiles)
+	results := beforeResults
+	if s.manifestFiles() != nil { // Without one, even a seed.txt may be the user's.
+		results = slices.Concat(results, resultNames)
 	}
 
 	entries, err := os.ReadDir(s.Dir)
 	isForeign := func(entry fs.DirEntry) bool {
-		return !slices.Contains(results, entry.Name()) && !systemfile.Is(entry.Name())
+		return !matchesAny(results, entry.Name()) && !systemfile.Is(entry.Name())
 	}
 	return err == nil && !slices.ContainsFunc(entries, isForeign)
+}
+
+func matchesAny(globs []string, name string) bool {
+	return slices.ContainsFunc(globs, func(glob string) bool {
+		matches, _ := path.Match(glob, name) // Match fails only on a malformed pattern.
+		return matches
+	})
 }
 
 // Replaces reports whether file is one of the outputs that a run into this store would overwrite.

@@ -2,9 +2,7 @@ package class
 
 import (
 	"os"
-	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -46,18 +44,20 @@ func TestFolderWithSystemFilesIsHiddenFromGit(t *testing.T) {
 }
 
 func TestResultsBesideOtherFilesAreHiddenFromGit(t *testing.T) {
-	batch := fakeBatch(t, fakeClass(t, 1), Whole)
-	tree{"notes.md": ""}.Write(t, batch.Store.Dir)
-	files := gradertest.ReadTree(t, run(t, batch))
+	for _, own := range []tree{{"notes.md": ""}, {"notes.md": "", ".gitignore": "*.tmp"}} {
+		batch := fakeBatch(t, fakeClass(t, 1), Whole)
+		own.Write(t, batch.Store.Dir)
+		files := gradertest.ReadTree(t, run(t, batch))
 
-	for name := range files {
-		top, _, _ := strings.Cut(name, "/")
-		matches := func(pattern string) bool {
-			ok, _ := path.Match(pattern, "/"+top)
-			return ok
+		rules := strings.Split(files[".gitignore"], "\n")
+		for name := range files {
+			top, _, _ := strings.Cut(name, "/")
+			if isUsers := name == "notes.md" || name == ".gitignore"; matchesAny(rules, "/"+top) == isUsers {
+				t.Errorf("for %s, .gitignore has %q", name, rules)
+			}
 		}
-		if slices.ContainsFunc(strings.Split(files[".gitignore"], "\n"), matches) == (name == "notes.md") {
-			t.Errorf("for %s, .gitignore has %q", name, files[".gitignore"])
+		if own[".gitignore"] != "" && rules[0] != own[".gitignore"] {
+			t.Errorf("the user's rule is gone: %q", rules)
 		}
 	}
 }

@@ -18,6 +18,7 @@ import (
 
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/class/summary"
+	"muster/grader/internal/disk"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
@@ -64,9 +65,6 @@ const (
 
 // classFiles are the outputs that cover the whole class and are meant for the instructor.
 var classFiles = []string{summary.GradebookFile, summary.FeedbackFile, summary.PageFile, spreadsheetFile}
-
-// temporaryFiles is a glob for the temporary files that a killed run can leave behind.
-const temporaryFiles = ".muster-*"
 
 // record is the stored result of one upload.
 type record struct {
@@ -164,8 +162,8 @@ func (s Store) oldFiles(m Manifest) []string {
 		}
 	}
 
-	temporary, _ := fs.Glob(os.DirFS(s.Dir), temporaryFiles)
-	amongPages, _ := fs.Glob(os.DirFS(s.Dir), summary.StudentsFolder+"/"+temporaryFiles)
+	temporary, _ := fs.Glob(os.DirFS(s.Dir), disk.TemporaryFiles)
+	amongPages, _ := fs.Glob(os.DirFS(s.Dir), summary.StudentsFolder+"/"+disk.TemporaryFiles)
 	isCurrent := func(name string) bool { return name == manifestFile(m.Shard.Index, m.Shard.Count) }
 	otherManifests := slices.DeleteFunc(s.manifestFiles(), isCurrent)
 	return slices.Concat(temporary, amongPages, otherManifests, slices.Sorted(maps.Keys(own)))

@@ -26,8 +26,8 @@ const (
 	showEvery = 500 * time.Millisecond
 )
 
-// Progress is a status line that shows the current step once that has taken longer than a second. It
-// prints nothing unless the output is a terminal that can erase a line.
+// Progress is a status line that shows the current step once that has taken longer than a second, and a
+// wait sooner. It prints nothing unless the output is a terminal that can erase a line.
 type Progress struct {
 	mu sync.Mutex
 
@@ -41,6 +41,7 @@ type Progress struct {
 	// notice replaces the step while waits is above zero; see Await.
 	notice string
 	waits  int
+	began  time.Time // began is when the waits began.
 
 	// timer schedules the next call of show. It is nil after Done.
 	timer *time.Timer
@@ -89,7 +90,9 @@ func (p *Progress) Await(notice string) (done func()) {
 
 func (p *Progress) countWaits(notice string, change int) {
 	p.mu.Lock()
-	p.notice = notice
+	if p.waits == 0 {
+		p.notice, p.began = notice, time.Now().Add(-noticeAfter)
+	}
 	p.waits += change
 	p.mu.Unlock()
 
@@ -104,11 +107,11 @@ func (p *Progress) show() {
 		return
 	}
 
-	line := p.step
+	line, since := p.step, p.since
 	if p.waits > 0 {
-		line = p.notice
+		line, since = p.notice, p.began
 	}
-	switch elapsed := time.Since(p.since); {
+	switch elapsed := time.Since(since); {
 	case line != "" && elapsed > showAfter:
 		fmt.Fprintf(p.out, "%s%s, %d s", clearLine, line, int(elapsed.Seconds()))
 		p.shown = true

@@ -87,7 +87,10 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 
 func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course.Course) error {
 	c.Mode = grading.Final
-	graded := inBackground(func() (map[string]*report.Report, error) { return c.gradePrograms(ctx, loaded) })
+	programs := inBackground(ctx, func(ctx context.Context) (map[string]*report.Report, error) {
+		return c.gradePrograms(ctx, loaded)
+	})
+	defer programs.stop()
 
 	coverage, err := grading.Cover(ctx, loaded)
 	if err != nil {
@@ -118,7 +121,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	printList(s, "These @mistake tags are not true:", coverage.Untrue)
 
 	s.Gap()
-	reports, err := graded()
+	reports, err := programs.wait()
 	areProgramsSound := checkPrograms(s, reports)
 	if err != nil {
 		return err

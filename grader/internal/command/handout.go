@@ -82,14 +82,10 @@ func (h *handoutCommand) writeRepository(
 	}
 
 	// The build writes nothing but temporary files, so it need not wait for the checks.
-	building, stop := context.WithCancel(ctx)
-	built := inBackground(func() (handout.Programs, error) {
-		return h.BuildPrograms(building, func(system string) { progress.Start("building for " + system) })
+	building := inBackground(ctx, func(ctx context.Context) (handout.Programs, error) {
+		return h.BuildPrograms(ctx, func(system string) { progress.Start("building for " + system) })
 	})
-	defer func() {
-		stop()
-		_, _ = built()
-	}()
+	defer building.stop()
 
 	if err := checkUnsolved(ctx, s, whole); err != nil {
 		return err
@@ -101,7 +97,7 @@ func (h *handoutCommand) writeRepository(
 	if err != nil {
 		return err
 	}
-	programs, err := built()
+	programs, err := building.wait()
 	if err != nil {
 		return err
 	}

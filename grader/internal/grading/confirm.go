@@ -104,10 +104,12 @@ func (a *attempt) buildAndStart(ctx context.Context, s *submission.Submission) (
 		return nil, err
 	}
 
-	// One process is for the check, and a second processor can start one for a level meanwhile.
 	if a.Mode == Practice {
-		program.Prestart(a.Limits, min(2, runtime.GOMAXPROCS(0)))
+		program.AllowSpares()
 	}
+
+	// Start one process for CheckStart and, if there is a second processor, one for a level.
+	program.Prestart(a.Limits, min(2, runtime.GOMAXPROCS(0)))
 	if err := program.CheckStart(ctx, a.Limits); err != nil {
 		program.Close()
 		return nil, err

@@ -90,10 +90,10 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 	leader := a.target.Start(a.Limits)
 	defer leader.Close()
 
-	if program, ok := leader.(*student.Leader); ok && a.Mode == Practice && rules == visibleRules && level.Counts() {
+	if program, ok := leader.(*student.Leader); ok && rules == visibleRules && level.Counts() {
 		announce(level, program)
 
-		// The first level that ends leaves a processor idle. Whatever comes after the levels needs a new process.
+		// When this level ends, start the process that explaining or an optional level will need.
 		defer a.target.Prestart(1)
 	}
 

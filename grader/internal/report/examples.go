@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/explain"
 	"muster/grader/internal/text"
@@ -79,7 +78,7 @@ func (r *Report) ExamplesInWords() string {
 	}
 
 	if i := slices.IndexFunc(r.Examples, func(c TestResult) bool { return c.Status != Passed }); i >= 0 {
-		problem, _, _ := strings.Cut(r.Examples[i].Message, "\n")
+		problem := text.FirstLine(r.Examples[i].Message)
 		return fmt.Sprintf("line %d: %s", r.Examples[i].Place.Line, problem)
 	}
 	return fmt.Sprintf("%d of %d pass", n, n)

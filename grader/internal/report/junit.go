@@ -119,8 +119,7 @@ func (r *Report) junitRule(rule ruleView) junitSuite {
 }
 
 func (r *Report) outcomeOf(c TestResult, rule ruleView) *junitOutcome {
-	firstLine, _, _ := strings.Cut(c.Message, "\n")
-	message := cmp.Or(firstLine, c.Status)
+	message := cmp.Or(text.FirstLine(c.Message), c.Status)
 	outcome := &junitOutcome{XMLName: junitSkipped, Message: message, Type: c.Status, Text: c.MessageIn(r.Folder)}
 
 	switch {

@@ -46,11 +46,11 @@ type timeout struct {
 // A sleeping program may be waiting for its next request, having already answered this one: the
 // answer may be stuck in an output buffer, or be in a form that the grader does not recognise. To
 // find out, timeoutFault sends the same request to a new process and then closes its input, so that
-// the program exits and flushes its output.
+// the program exits and flushes its output. The grader's own main file flushes each answer, so with that file
+// the second run is needed only if the student's code reads the input.
 func (l *Leader) timeoutFault(ctx context.Context, t timeout) (*group.Fault, error) {
 	const floodBytes = 16 << 10 // More output than this is too much for a person to read.
 
-	// The grader's main file flushes each answer. So the program can only be waiting if its own code reads the input.
 	mayBeWaiting := t.asleep && (!l.program.RunsGradersMain() || l.process.mayReadInput())
 	hasAnswered := l.process.answers > 0
 	l.Close()

@@ -100,7 +100,6 @@ const faultsDir = "testdata/faults"
 // "panic@m4" makes it panic at request 4 of twelve.
 func withFaults(t *testing.T, faults ...string) *Program {
 	program := *buildOnce(t, faultsDir)
-	program.spares = newSpares()
 	program.argv = append([]string{program.argv[0], t.Name()}, faults...)
 	return &program
 }

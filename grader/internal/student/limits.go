@@ -50,8 +50,8 @@ type Limits struct {
 	// function that it returns when that wait is over. Several waits can overlap. It may be nil.
 	Waiting func() (done func())
 
-	// blocked is set by ForHang.
-	blocked time.Duration
+	// maxSleep, unless 0, ends a single run that has printed something and has then slept so long; see ForHang.
+	maxSleep time.Duration
 
 	isShort       bool // isShort is set by WithShortTimeout.
 	delaysGC      bool // delaysGC is set by Leader.sendAlone.
@@ -104,7 +104,7 @@ func (p *Program) WithShortTimeout(limits Limits, slowest time.Duration) Limits 
 // also ends once the program has printed something, and has then slept in silence for a short timeout. A
 // program that computes keeps its full time. No score may depend on these limits.
 func (p *Program) ForHang(limits Limits) Limits {
-	limits.blocked = p.WithShortTimeout(limits, 0).Request
+	limits.maxSleep = p.WithShortTimeout(limits, 0).Request
 	return limits
 }
 

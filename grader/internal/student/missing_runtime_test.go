@@ -7,11 +7,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/student/sandbox"
+	"muster/grader/internal/student/submission"
 )
 
 // A runtime that the machine lacks is not the student's mistake, whichever
@@ -161,6 +163,21 @@ func TestJavaOfTheSameJDK(t *testing.T) {
 				t.Errorf("the program runs with %s, want %s", p.argv[0], want)
 			}
 		})
+	}
+}
+
+func TestClosedRuntimeIsNotTried(t *testing.T) {
+	dir := t.TempDir()
+	gradertest.WriteFile(t, filepath.Join(dir, "javac"), "#!/bin/sh\necho javac 21\n")
+	if err := os.Chmod(dir, 0o700); err != nil || os.Getuid() != 0 || runtime.GOOS != "linux" {
+		t.Skip("only root on Linux runs programs as another user")
+	}
+	t.Setenv("PATH", dir)
+
+	_, err := BuildSubmission(t.Context(), submission.New(submission.Java, nil, "."), testLimits(patient))
+	const want = "javac does not work for other users than root (its folder is closed)"
+	if !strings.Contains(message(err), want) {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -109,7 +109,7 @@ func (p *process) collect(ctx context.Context, limits Limits, lines []byte) (out
 			watch.slept = 0
 		case <-watch.C:
 			expired := watch.count(limits.Request)
-			isBlocked := limits.blocked > 0 && out.stdout != nil && watch.slept >= limits.blocked
+			isBlocked := limits.maxSleep > 0 && out.stdout != nil && watch.slept >= limits.maxSleep
 			if expired || isBlocked {
 				return out
 			}

@@ -124,7 +124,7 @@ func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits
 // close the copy before it closes p.
 func (p *Program) Wrap(name string, source []byte, args ...string) (*Program, error) {
 	w := *p
-	w.spares = newSpares()
+	w.spares = nil
 	w.wrapped = path.Join(".wrapper", name)
 	if p.Language == submission.Java {
 		args = append([]string{p.mainClass(), classFolder}, args...)
@@ -152,7 +152,6 @@ func newProgram(s submission.Submission, scratch *sandbox.Scratch) *Program {
 	p := &Program{
 		Submission: s,
 		scratch:    scratch,
-		spares:     newSpares(),
 		dir:        filepath.Join(scratch.Dir, sandbox.WorkFolder),
 	}
 

@@ -3,6 +3,7 @@ package student
 import (
 	"fmt"
 	"regexp"
+	"slices"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student/sandbox"
@@ -55,10 +56,22 @@ func (p *Program) limitMet(limits Limits, excess sandbox.Excess, message string)
 // CheckUlimit returns an error if the system has refused a program something of which the grader's own shell
 // allows less than the exercise promises. The program may then be within its limits.
 func CheckUlimit(a group.Answer) error {
-	isRefused := !a.ExceedsLimit() && (a.HasCause(group.OutOfMemory) || a.HasCause(group.Exhausted))
-	if flag := sandbox.LowUlimit(a.HasCause(group.OutOfMemory)); isRefused && flag != "" {
+	var flags []string
+	switch {
+	case a.Fault == nil, a.ExceedsLimit():
+	case a.HasCause(group.OutOfMemory):
+		flags = []string{"-d", "-v"}
+	case noMoreFiles.MatchString(a.Fault.Quote):
+		flags = []string{"-n"}
+	case noMoreDisk.MatchString(a.Fault.Quote):
+		flags = []string{"-f"}
+	case noMoreThreads.MatchString(a.Fault.Quote): // Each thread's stack takes memory.
+		flags = []string{"-u", "-d", "-v"}
+	}
+
+	if i := slices.IndexFunc(flags, sandbox.IsLowered); i >= 0 {
 		return fmt.Errorf("the program has met a limit, and this machine's \"ulimit %s\" is below what the "+
-			"exercise promises; raise it, or grade on another machine", flag)
+			"exercise promises; raise it, or grade on another machine", flags[i])
 	}
 	return nil
 }

@@ -10,7 +10,7 @@ import (
 // needed can have them started while the grader does other work. Such a spare process has been sent nothing.
 // It differs from a new one only in that it has already loaded the program.
 
-// spares are the spare processes of a Program.
+// spares are the spare processes of a Program. A nil *spares has none.
 type spares struct {
 	mu      sync.Mutex
 	waiting map[startSettings][]*process
@@ -31,9 +31,16 @@ func (l Limits) startSettings() startSettings {
 	}
 }
 
-// Prestart sees to it that n spare processes with these limits are running. The timeouts in limits do not
-// matter. Close ends the processes that were not needed.
+// AllowSpares switches Prestart on. A final grading does not call it, so that every process has the same time
+// to start.
+func (p *Program) AllowSpares() { p.spares = &spares{waiting: map[startSettings][]*process{}} }
+
+// Prestart sees to it that n spare processes with these limits are running, if AllowSpares has been called.
+// The timeouts in limits do not matter. Close ends the processes that were not needed.
 func (p *Program) Prestart(limits Limits, n int) {
+	if p.spares == nil {
+		return
+	}
 	p.spares.mu.Lock()
 	defer p.spares.mu.Unlock()
 
@@ -55,10 +62,11 @@ func (p *Program) start(limits Limits) (*process, error) {
 	return p.launch(limits)
 }
 
-func newSpares() *spares { return &spares{waiting: map[startSettings][]*process{}} }
-
 // take removes and returns a process, or returns nil if there is none.
 func (s *spares) take(key startSettings) *process {
+	if s == nil {
+		return nil
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -71,6 +79,9 @@ func (s *spares) take(key startSettings) *process {
 }
 
 func (s *spares) end() {
+	if s == nil {
+		return
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 

@@ -50,5 +50,5 @@ func (box *Sandbox) describe() []string {
 		"not prevented: it can read, write and connect to whatever that user can, and fill the memory"}
 }
 
-// LowUlimit returns "", since only Linux gives a program the limits of a class.
-func LowUlimit(ofMemory bool) string { return "" }
+// IsLowered returns false, since only Linux gives a program the limits of a class.
+func IsLowered(flag string) bool { return false }

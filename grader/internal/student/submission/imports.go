@@ -7,8 +7,8 @@ import (
 )
 
 // imports returns the modules that some code imports, as paths with slashes and as far as possible without
-// an extension. A path that begins with a dot is relative to the code's own folder. The code must have no
-// comments, and may have spaces between any two tokens.
+// an extension. A path that begins with a dot is relative to the code's own folder. The code may have
+// spaces between any two tokens. A comment is read like code.
 func (l Language) imports(code []byte) []string {
 	switch l {
 	case Go:
@@ -30,8 +30,9 @@ func (l Language) LoadsFile(line []byte) bool {
 
 var (
 	pythonImport     = regexp.MustCompile(`(?m)(?:^|;)[ \t]*(?:from\b([\pL\w.\s\\]+?))?\bimport\b[ (]*([^)\n;]*)`)
-	javaScriptImport = regexp.MustCompile(`\b(?:(?:require|import)\s*\(|import|from)\s*["'](\.[^"'\n]*)`)
-	qualifiedClass   = regexp.MustCompile(`(?:\w+\.)+[A-Z*]\w*`)
+	javaScriptImport = regexp.MustCompile(`\b(?:(?:require|import)\s*\(|import|from)\s*["'](\.[^"'\n]*)|` +
+		`\b(?:require|import)\s*\(\s*[^"'\s]`)
+	qualifiedClass = regexp.MustCompile(`(?:\w+\.)+[A-Z*]\w*`)
 
 	dottedToPath = strings.NewReplacer(".", "/", " ", "", "\t", "", "\r", "", "\n", "", `\`, "")
 )
@@ -67,7 +68,8 @@ func pythonImports(code string) []string {
 	return modules
 }
 
-// javaScriptImports returns only relative paths. Any other name is a package, and no file of the program.
+// javaScriptImports returns the relative paths, and "" for a path that is computed. Any other name is a
+// package, and no file of the program.
 func javaScriptImports(code string) []string {
 	var modules []string
 	for _, match := range javaScriptImport.FindAllStringSubmatch(code, -1) {

@@ -38,3 +38,18 @@ func TestImports(t *testing.T) {
 		}
 	}
 }
+
+func TestLoadsFile(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]bool{
+		`const { f } = require("./helper");`:           true,
+		`require(path.join(__dirname, "helper.js"));`:  true,
+		"require(`./${name}`);":                        true,
+		`require("fs").readFileSync("./example.txt");`: false,
+		`console.log(assignRange([], []));`:            false,
+	} {
+		if JavaScript.LoadsFile([]byte(line)) != want {
+			t.Errorf("%s loads a file: %v", line, !want)
+		}
+	}
+}
