@@ -34,6 +34,9 @@ type Progress struct {
 	// out is io.Discard unless the output is a terminal that can erase a line.
 	out io.Writer
 
+	// width is how many columns the line may take. Only one row of the terminal can be erased.
+	width int
+
 	step  string
 	since time.Time
 	shown bool
@@ -49,9 +52,9 @@ type Progress struct {
 
 // NewProgress returns a Progress that is shown on w until Done is called.
 func NewProgress(w io.Writer) *Progress {
-	p := &Progress{out: io.Discard}
+	p := &Progress{out: io.Discard, width: text.Columns}
 	if CanErase(w) {
-		p.out = w
+		p.out, p.width = w, ScreenFor(w).Width()-1
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -113,16 +116,18 @@ func (p *Progress) show() {
 	}
 	switch elapsed := time.Since(since); {
 	case line != "" && elapsed > showAfter:
-		fmt.Fprintf(p.out, "%s%s, %d s", clearLine, line, int(elapsed.Seconds()))
-		p.shown = true
+		p.draw(fmt.Sprintf("%s, %d s", line, int(elapsed.Seconds())))
 	case p.waits > 0:
-		fmt.Fprint(p.out, clearLine, line)
-		p.shown = true
+		p.draw(line)
 	case p.shown:
-		fmt.Fprint(p.out, clearLine)
-		p.shown = false
+		p.draw("")
 	}
 	p.timer.Reset(showEvery)
+}
+
+func (p *Progress) draw(line string) {
+	fmt.Fprint(p.out, clearLine, text.Truncate(line, p.width))
+	p.shown = line != ""
 }
 
 // Done stops the updates and erases the status line.
