@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -25,6 +24,9 @@ type builder struct {
 	// isForHandout leaves out the built-in course, and the instructors' commands from the help. Otherwise the
 	// programs get their cli.InstalledNames.
 	isForHandout bool
+
+	// env has further variables for the go command.
+	env []string
 }
 
 // HasSource reports whether a folder is the root of Muster's source.
@@ -65,12 +67,13 @@ func (b builder) archive(ctx context.Context, folder string) ([]byte, error) {
 
 // programs returns the two programs without their symbols, keyed by their file names.
 func (b builder) programs(ctx context.Context) (map[string][]byte, error) {
-	dir, err := os.MkdirTemp("", "muster-programs-")
+	dir, err := os.MkdirTemp(os.Getenv("GOTMPDIR"), "muster-programs-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
 
+	b.env = []string{"GOTMPDIR=" + dir} // A build that is stopped leaves its own temporary files behind.
 	if _, err := b.runGo(ctx, "build", "-ldflags=-s", "-o", dir); err != nil {
 		return nil, err
 	}
@@ -105,11 +108,7 @@ func (b builder) runGo(ctx context.Context, args ...string) ([]byte, error) {
 	cmd.Args = append(cmd.Args, "-trimpath", "-buildvcs=false", "./grader", "./grader/lab")
 	cmd.Dir = b.source
 	cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0", "GOOS="+goos, "GOARCH="+goarch)
-
-	// After an interrupt, the go command removes its temporary files. Windows can send none.
-	if runtime.GOOS != "windows" {
-		cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	}
+	cmd.Env = append(cmd.Env, b.env...)
 
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr

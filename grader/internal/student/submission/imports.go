@@ -31,7 +31,7 @@ func (l Language) LoadsFile(line []byte) bool {
 var (
 	pythonImport     = regexp.MustCompile(`(?m)(?:^|;)[ \t]*(?:from\b([\pL\w.\s\\]+?))?\bimport\b[ (]*([^)\n;]*)`)
 	javaScriptImport = regexp.MustCompile(`\b(?:(?:require|import)\s*\(|import|from)\s*["'](\.[^"'\n]*)|` +
-		`\b(?:require|import)\s*\(\s*[^"'\s]`)
+		`\b(?:require|import)\s*\(`)
 	qualifiedClass = regexp.MustCompile(`(?:\w+\.)+[A-Z*]\w*`)
 
 	dottedToPath = strings.NewReplacer(".", "/", " ", "", "\t", "", "\r", "", "\n", "", `\`, "")
@@ -68,8 +68,8 @@ func pythonImports(code string) []string {
 	return modules
 }
 
-// javaScriptImports returns the relative paths, and "" for a path that is computed. Any other name is a
-// package, and no file of the program.
+// javaScriptImports returns each relative path, and "" for any other call of require or import. That call
+// names a package, or computes its path.
 func javaScriptImports(code string) []string {
 	var modules []string
 	for _, match := range javaScriptImport.FindAllStringSubmatch(code, -1) {

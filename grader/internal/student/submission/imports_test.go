@@ -24,7 +24,7 @@ func TestImports(t *testing.T) {
 		{Python, "from übung import a", "übung übung/a"},
 		{Python, "important = 1\nfromage = imports\nx.import_it()", ""},
 
-		{JavaScript, `const fs = require("fs"), a = require('./lib/a.js');`, "./lib/a"},
+		{JavaScript, `const fs = require("fs"), a = require('./lib/a.js');`, " ./lib/a"},
 		{JavaScript, `const a = require ( "../a" )`, "../a"},
 		{JavaScript, "import {\n  a,\n} from './a.js';\nimport \"./b\";\nawait import('./c');", "./a ./b ./c"},
 		{JavaScript, `fs.readFileSync("./data"); Buffer.from("."); Array.from("./x")`, ""},
@@ -42,11 +42,11 @@ func TestImports(t *testing.T) {
 func TestLoadsFile(t *testing.T) {
 	t.Parallel()
 	for line, want := range map[string]bool{
-		`const { f } = require("./helper");`:           true,
-		`require(path.join(__dirname, "helper.js"));`:  true,
-		"require(`./${name}`);":                        true,
-		`require("fs").readFileSync("./example.txt");`: false,
-		`console.log(assignRange([], []));`:            false,
+		`const { f } = require("./helper");`:          true,
+		`require(path.join(__dirname, "helper.js"));`: true,
+		"require(`./${name}`);":                       true,
+		`require("node:utils");`:                      true,
+		`console.log(assignRange([], []));`:           false,
 	} {
 		if JavaScript.LoadsFile([]byte(line)) != want {
 			t.Errorf("%s loads a file: %v", line, !want)
