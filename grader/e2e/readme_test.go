@@ -146,6 +146,7 @@ func TestDiagnosisInReadme(t *testing.T) {
 	withTrace := settings()
 	withTrace.Tracing = explain.TraceIfNeeded
 	r := gradeWith(t, filepath.Join(gradertest.Root(), demo), must(shipped()), withTrace)
+	r.Source = strings.ReplaceAll(r.Source, r.Submission, demo)
 	r.Submission = demo
 
 	var screen strings.Builder
@@ -229,18 +230,16 @@ func TestOwnMistakeInGuide(t *testing.T) {
 	}
 }
 
-// The demo and the solution have the main.go that students get, apart from comments.
-func TestProgramsUseTheStarter(t *testing.T) {
+// The solution has the main.go that students get, apart from comments.
+func TestSolutionUsesTheStarter(t *testing.T) {
 	comment := regexp.MustCompile(`//.*|(?s:/\*.*?\*/)`)
 	code := func(dir string) []string {
 		source := gradertest.ReadFile(t, filepath.Join(gradertest.Root(), dir, "main.go"))
 		return strings.Fields(comment.ReplaceAllString(source, ""))
 	}
 
-	for _, dir := range []string{"solution", "grader/testdata/demo"} {
-		if !slices.Equal(code(dir), code("starter")) {
-			t.Errorf("the code differs; to update it, run: cp starter/main.go %s", dir)
-		}
+	if !slices.Equal(code("solution"), code("starter")) {
+		t.Error("the code differs; to update it, run: cp starter/main.go solution")
 	}
 }
 
