@@ -18,26 +18,17 @@ func newInput() (*input, error) {
 	return &input{reader: reader, writer: writer}, err
 }
 
-// write writes lines without blocking, although the program may never read them. If isLast is set,
+// write writes lines in the background, because the program may never read them. If isLast is set,
 // write closes the pipe afterwards, so that the program sees the end of its input.
 func (in *input) write(lines []byte, isLast bool) {
-	const smallestPipe = 4 << 10 // An empty pipe takes at least so many bytes.
-
-	write := func() {
+	in.writing.Add(1)
+	go func() {
 		_, _ = in.writer.Write(lines) // Write fails only after the pipe was closed.
 		in.writing.Add(-1)
 		if isLast {
 			in.writer.Close()
 		}
-	}
-
-	fits := len(lines) <= smallestPipe && in.isRead()
-	in.writing.Add(1)
-	if fits {
-		write() // A goroutine for each request would take a tenth of a level's time.
-	} else {
-		go write()
-	}
+	}()
 }
 
 // isRead reports whether the running program is known to have read all that was written.
