@@ -178,12 +178,12 @@ func (r *run) play(ctx context.Context) {
 
 // awaitEffect waits until the group has settled after the last step, or until a step that keeps the pace is due.
 func (r *run) awaitEffect(ctx context.Context) {
-	patience := time.Now().Add(r.settings.session() + settleTimeout)
+	settleBy := time.Now().Add(r.settings.session() + settleTimeout)
 	_ = wait.Until(ctx, func() bool {
 		if next, due, ok := r.plan.next(); ok && next.keepsPace {
 			return time.Now().After(due)
 		}
-		return r.lab.Timeline().IsSettled() || time.Now().After(patience)
+		return r.lab.Timeline().IsSettled() || time.Now().After(settleBy)
 	})
 }
 
