@@ -17,7 +17,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/scenario"
@@ -87,6 +86,7 @@ func OwnCourseSum() (string, error) {
 }
 
 // A Loader returns the course. Loading takes about as long as compiling, so Grade does both at once.
+// Grade calls it several times, also concurrently, and each call must return the same course.
 type Loader = func() (*course.Course, error)
 
 // Loaded returns the Loader of a course that is already loaded.
@@ -102,7 +102,6 @@ func Grade(ctx context.Context, path string, load Loader, s Settings) (*report.R
 // folders. The Report names the path in which the best program lies.
 func GradeBest(ctx context.Context, paths []string, load Loader, s Settings) (*report.Report, error) {
 	a := &attempt{Settings: s, path: paths[0]}
-	load = sync.OnceValues(load) // The trials and the score must have the same course.
 
 	preparing, stop := context.WithCancel(ctx)
 	defer stop()
