@@ -87,7 +87,7 @@ func TestUnpackingOverTheOldGivesTheNewCourse(t *testing.T) {
 			files["features/"+name+".feature"] = strings.Replace(feature, "%s", filepath.Base(name), 1)
 			for _, extension := range []string{".bin", ".golden"} {
 				files["golden/"+filepath.Base(name)+extension] =
-					gradertest.ReadFile(t, filepath.Join(gradertest.Shipped(), fixture+extension))
+					gradertest.ReadFile(t, filepath.Join(gradertest.Course(), fixture+extension))
 			}
 		}
 

@@ -29,7 +29,6 @@ func starterWith(t *testing.T, l Language, changes texts) *Submission {
 func TestStampedMainFileIsReplaced(t *testing.T) {
 	for l := range Other {
 		main, given := l.MainFile(), string(l.Starter()[l.MainFile()])
-		firstLine, _, _ := strings.Cut(given, "\n")
 
 		for name, c := range map[string]struct {
 			main    string
@@ -40,7 +39,7 @@ func TestStampedMainFileIsReplaced(t *testing.T) {
 			"indented anew":  {strings.ReplaceAll(given, "    ", "\t") + "\n", false},
 			"a line above":   {"test()\n" + given, true},
 			"cut off":        {given[:len(given)/3], true},
-			"only the stamp": {firstLine, true},
+			"only the stamp": {gradertest.StampLine.FindString(given), true},
 			"with work":      {given + code(l, group.Assign, "Assign"), true},
 		} {
 			s := starterWith(t, l, texts{main: c.main})
