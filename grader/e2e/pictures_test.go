@@ -56,6 +56,7 @@ func TestPictureOfTheStudent(t *testing.T) {
 	withTrace := settings()
 	withTrace.Tracing = explain.TraceAll
 	r := asStarter(gradeWith(t, "../testdata/demo", must(shipped()), withTrace))
+	r.Source = "" // Unlike the demo, a student's folder has its main file.
 	var page strings.Builder
 	if err := report.WriteHTML(&page, r); err != nil {
 		t.Fatal(err)
