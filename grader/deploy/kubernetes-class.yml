@@ -12,10 +12,10 @@
 #   kubectl get jobs --selector app=muster --watch
 #   kubectl cp muster-files:/class/results results
 #
-# To regrade, run the same commands again. Each run is a new Job that grades everybody, and the results in
-# the volume remember which scores Muster has written. If the Job fails, kubectl logs shows why in one of
-# its pods. An unusable export or gradebook ends the Job before anybody is graded, and leaves the results
-# of the run before. If the log says that somebody is not graded, the results of the others are new.
+# To regrade, run the same commands again. Each run is a new Job, which grades only what has changed. If the
+# Job fails, kubectl logs shows why in one of its pods. If the log asks a question, and your answer is yes,
+# write its name into CONFIRM below, and create the Job again. Empty CONFIRM afterwards. If the log says that
+# somebody is not graded, the results of the others are new. Otherwise those of the run before stay.
 # To adjust scores, copy your file into the volume before a regrade:
 #   kubectl cp adjustments.csv muster-files:/class/results/adjustments.csv
 apiVersion: batch/v1
@@ -60,6 +60,7 @@ spec:
               [ -e /class/grades.csv ] || set --
 
               shard=$((JOB_COMPLETION_INDEX + 1))
+              shards=/class/shards/$SHARDS
               run=/class/runs/$RUN
 
               # Kubernetes may start two pods for one shard. The second waits, and does only what is left.
@@ -71,23 +72,27 @@ spec:
               # A shard that has a summary is finished, even if it lists somebody as not graded.
               if [ ! -e "$run/$shard.done" ] && [ ! -e "$merged" ]; then
                 status=0
-                grader class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$run/$shard" \
+                rm -f "$shards/$shard/class.json"
+                grader class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$shards/$shard" \
                   /class/export.zip 8>&- || status=$?
-                [ -e "$run/$shard/class.json" ] || exit $status
+                [ -e "$shards/$shard/class.json" ] || exit $status
               fi
 
               exec 9> /class/locks/merge
               flock 9
               [ ! -e "$merged" ] || exit 0
+              mkdir -p "$run"
               touch "$run/$shard.done"
               if [ "$(find "$run" -maxdepth 1 -name '*.done' | wc -l)" = "$SHARDS" ]; then
-                grader merge "$@" --out /class/results "$run"/*/
+                grader merge "$@" --confirm "$CONFIRM" --out /class/results "$shards"/*/
                 touch "$merged"
                 rm -r "$run"
               fi
           env:
             - name: SHARDS
               value: "3"
+            - name: CONFIRM
+              value: "" # For example: download,export
             - name: RUN
               valueFrom:
                 fieldRef:

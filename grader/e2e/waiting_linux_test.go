@@ -2,13 +2,10 @@ package e2e
 
 import (
 	"bufio"
-	"fmt"
 	"os"
 	"os/exec"
 	"strings"
 	"testing"
-
-	"golang.org/x/sys/unix"
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/gradertest"
@@ -18,7 +15,7 @@ import (
 // The timeout is so long that the notice must come before the report.
 func TestStudentIsToldOfAWait(t *testing.T) {
 	t.Parallel()
-	screen, terminal := openTerminal(t)
+	screen, terminal := gradertest.OpenTerminal(t)
 	dir := gradertest.Solution(t, gradertest.ImportInAssign("time"),
 		gradertest.After(gradertest.AssignBegins, "time.Sleep(time.Hour)"))
 
@@ -40,21 +37,6 @@ func TestStudentIsToldOfAWait(t *testing.T) {
 			t.Fatalf("the terminal shows %q", shown)
 		}
 	}
-}
-
-// openTerminal returns the two ends of a new pseudo-terminal.
-func openTerminal(t *testing.T) (screen, terminal *os.File) {
-	screen, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
-	if err != nil {
-		t.Skip(err)
-	}
-	t.Cleanup(func() { screen.Close() })
-
-	if err := unix.IoctlSetPointerInt(int(screen.Fd()), unix.TIOCSPTLCK, 0); err != nil {
-		t.Fatal(err)
-	}
-	name := fmt.Sprint("/dev/pts/", must(unix.IoctlGetInt(int(screen.Fd()), unix.TIOCGPTN)))
-	return screen, must(os.OpenFile(name, os.O_RDWR|unix.O_NOCTTY, 0))
 }
 
 // Muster's main file flushes every answer, but the student's code can still read the real input.

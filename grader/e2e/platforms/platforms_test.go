@@ -17,6 +17,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
 
@@ -39,11 +40,11 @@ func TestMain(m *testing.M) {
 
 func TestPlatforms(t *testing.T) { runScripts(t, "testdata") }
 
-// TestEarlierFormats runs one transcript on the real results of each earlier format, in the folder results.
+// TestEarlierFormats runs a transcript on the real results of each earlier format, in the folder results.
 func TestEarlierFormats(t *testing.T) {
-	for _, format := range []string{"1", "2", "3"} {
+	for format, dir := range map[string]string{"1": "", "2": "", "3": "", "4": "/adjusted"} {
 		t.Run(format, func(t *testing.T) {
-			runScriptsWith(t, "testdata/formats", map[string]string{"results": "testdata/formats/" + format})
+			runScriptsWith(t, "testdata/formats"+dir, map[string]string{"results": "testdata/formats/" + format})
 		})
 	}
 }
@@ -59,6 +60,7 @@ func TestEarlierFormats(t *testing.T) {
 //	cells FILE COLUMN... print some columns of a CSV file, counting from 1
 //	secret FILE OTHER... check that the text of a file is in none of the others
 //	import FILE BOOK     enter the rows of a file into a gradebook, as its platform would
+//	download BOOK [TIME] save a gradebook anew, as another download would, now or at a time in RFC 3339
 //	snapshot FOLDER FILE write the name and the checksum of each file in a folder
 //	mode FILE            print the permissions of a file
 func runScripts(t *testing.T, dir string) { runScriptsWith(t, dir, nil) }
@@ -79,7 +81,7 @@ func runScriptsWith(t *testing.T, dir string, more map[string]string) {
 		Setup: func(env *testscript.Env) error { return setUp(env, folders) },
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"zip": pack, "unzip": unpack, "edit": gradertest.EditFile, "cells": printCells, "secret": checkSecret,
-			"import": importRows, "snapshot": snapshot, "mode": printMode,
+			"import": importRows, "download": download, "snapshot": snapshot, "mode": printMode,
 		},
 	})
 }
@@ -139,7 +141,8 @@ func readRows(ts *testscript.TestScript, file string) [][]string {
 }
 
 // importRows finds each row by its first two cells, and each column by its heading. Like Canvas, it takes
-// every cell of the file as it is, even an empty one. Like both platforms, it adds two decimal places.
+// every cell of the file as it is, even an empty one, except that Moodle ignores an empty grade. Like both
+// platforms, it adds two decimal places.
 func importRows(ts *testscript.TestScript, _ bool, args []string) {
 	file, book := readRows(ts, args[0]), readRows(ts, args[1])
 	for _, row := range file[1:] {
@@ -149,13 +152,23 @@ func importRows(ts *testscript.TestScript, _ bool, args []string) {
 			if score, err := strconv.ParseFloat(cell, 64); err == nil {
 				cell = fmt.Sprintf("%.2f", score)
 			}
-			target[column] = cell
+			if cell != "" || book[0][column] != "Grade" {
+				target[column] = cell
+			}
 		}
 	}
 
 	var out bytes.Buffer
 	ts.Check(csv.NewWriter(&out).WriteAll(book))
 	ts.Check(os.WriteFile(ts.MkAbs(args[1]), out.Bytes(), 0o644))
+}
+
+func download(ts *testscript.TestScript, _ bool, args []string) {
+	saved, err := time.Now(), error(nil)
+	if len(args) > 1 {
+		saved, err = time.Parse(time.RFC3339, args[1])
+	}
+	ts.Check(cmp.Or(err, os.Chtimes(ts.MkAbs(args[0]), time.Time{}, saved)))
 }
 
 func snapshot(ts *testscript.TestScript, _ bool, args []string) {

@@ -1,7 +1,6 @@
 package class
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,42 +11,76 @@ import (
 )
 
 // setRegister lists the students, and gives them their adjustments.
-func (s *Store) setRegister(m Manifest, history gradebook.History) error {
-	scale := m.Gradebook.Scale
-	scale.Maximum = cmp.Or(scale.Maximum, float64(m.Points.total()))
-	s.register = gradebook.NewRegister(m.all(), s.book, history.Students, scale)
-	if m.Shard != Whole {
-		return nil
-	}
-
-	content, err := os.ReadFile(s.path(adjustmentsFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		err = s.checkMisnamedAdjustments()
-	}
+func (r *Run) setRegister() error {
+	adjustments, err := r.readAdjustments()
 	if err != nil {
 		return err
 	}
-
-	adjustments, err := gradebook.ParseAdjustments(content)
-	if err == nil {
-		err = s.register.Adjust(adjustments)
+	if adjustments != nil && r.Manifest.Shard != Whole {
+		return r.ignoredAdjustments()
 	}
-	if err != nil {
-		return fmt.Errorf("%s: %w", s.path(adjustmentsFile), err)
+
+	class := gradebook.Class{
+		Uploads: r.Manifest.all(), Book: r.book, History: r.history.Gradebook, Points: r.Manifest.Points.total(),
+	}
+	if r.register, err = gradebook.NewRegister(class, adjustments); err != nil {
+		return fmt.Errorf("%s: %w", r.path(adjustmentsFile), err)
 	}
 	return nil
 }
 
-// likeAdjustments matches the names that an editor or a spreadsheet may give the adjustmentsFile.
-var likeAdjustments = regexp.MustCompile(`(?i)^adjustments?(\.csv)?(\.(csv|tsv|txt|xlsx?|ods|numbers))?$`)
+// ignoredAdjustments returns the error for adjustments in the folder of a shard.
+func (s Store) ignoredAdjustments() error {
+	return fmt.Errorf("%s would be ignored, since it is in a shard's folder: move its rows to the %s "+
+		"in the --out folder of merge", s.path(adjustmentsFile), adjustmentsFile)
+}
 
-func (s Store) checkMisnamedAdjustments() error {
+// readAdjustments returns the rows of the adjustmentsFile. It returns an error if the instructor may have
+// written some into another file.
+func (s Store) readAdjustments() ([]gradebook.Adjustment, error) {
+	content, err := os.ReadFile(s.path(adjustmentsFile))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+
+	adjustments, err := gradebook.ParseAdjustments(content)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", s.path(adjustmentsFile), err)
+	}
+	return adjustments, s.checkMisnamedAdjustments(adjustments != nil)
+}
+
+// These match the names that a browser, an editor or a spreadsheet may give the adjustmentsFile. They leave
+// out the locks and backups of those programs, such as ~$adjustments.xlsx and adjustments.csv~.
+var (
+	likeAdjustments = regexp.MustCompile(`(?i)^(\pL[\pL ]* )?adjustments?([^.]*|.*\.(csv|tsv|txt))$`)
+	workbook        = regexp.MustCompile(`(?i)^(\pL[\pL ]* )?adjustments?.*\.(xlsx?|ods|numbers)$`)
+)
+
+// checkMisnamedAdjustments returns an error if a file looks like the adjustmentsFile. A workbook may stay
+// if that file has rows, and has been saved since.
+func (s Store) checkMisnamedAdjustments(hasRows bool) error {
+	proper, _ := os.Stat(s.path(adjustmentsFile)) // It exists if it has rows.
 	entries, _ := os.ReadDir(s.Dir)
 	for _, entry := range entries {
-		if likeAdjustments.MatchString(entry.Name()) {
-			return fmt.Errorf("%s would be ignored: save it as a CSV file with the name %s",
-				s.path(entry.Name()), adjustmentsFile)
+		other, err := os.Stat(s.path(entry.Name()))
+		if err != nil || other.IsDir() || os.SameFile(proper, other) {
+			continue
+		}
+
+		isSaved := hasRows && !other.ModTime().After(proper.ModTime())
+		if likeAdjustments.MatchString(entry.Name()) || workbook.MatchString(entry.Name()) && !isSaved {
+			return fmt.Errorf("%s would be ignored: save its rows in a CSV file with the name %s, "+
+				"and move it out of that folder", s.path(entry.Name()), adjustmentsFile)
 		}
 	}
 	return nil
+}
+
+// createAdjustments writes an adjustmentsFile that has only its headings, unless there is one.
+func (s Store) createAdjustments() error {
+	if _, err := os.Lstat(s.path(adjustmentsFile)); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return saveBytes(s.path(adjustmentsFile), []byte(gradebook.AdjustmentHeadings+"\n"))
 }

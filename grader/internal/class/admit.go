@@ -2,103 +2,86 @@ package class
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
-	"io/fs"
-	"slices"
 	"strings"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
-	"muster/grader/internal/class/summary"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
 
 const ownFolderAdvice = "Give each assignment and section a folder of its own, with --out"
 
-// An Admission says what Admit has found that the instructor should hear.
-type Admission struct {
+// A Run is one run of the class or merge command into a store. It has four steps:
+//
+//	Store.Admit          checks that the run belongs in the store
+//	Batch.Grade, Merge   get a record for each upload
+//	Run.Plan             decides each student's score, and finds what to ask the instructor
+//	Plan.Publish         replaces the results
+//
+// Only the last step changes a result. So a run that stops before it, at a question or by Ctrl+C, leaves
+// those of the last run as they are.
+type Run struct {
+	Store
+	Manifest Manifest
+
 	// Changes lists the terms that differ from those of the last run.
 	Changes []Change
 
-	// Removed names the uploads whose results are removed, since they were graded on other terms.
+	// Removed names the uploads whose results are to be removed, since they were graded on other terms.
 	Removed []string
 
-	// Backup is the path of a zip file with results that had no journal, or "".
-	Backup string
+	// isFresh is true if the run may have another seed, and reuses no record.
+	isFresh bool
+
+	// seed is nil if the run does not know it, as in a merge of shards without their seeds.
+	seed *uint64
+
+	// book is the gradebook to fill in, or nil.
+	book *gradebook.Book
+
+	history  history
+	register *gradebook.Register
+	journal  *journal
+
+	// shards maps the name of an upload to the store with its record, if that is another one.
+	shards map[string]Store
 }
 
-// Admit is the only way into a store. It decides whether the run that m describes may write to it, and
-// completes m with what the store remembers. book is the run's gradebook, or nil.
+// Admit returns the run that m describes, if that may write to the store. book is its gradebook, or nil.
 //
 // A store belongs to one assignment of one class, and all its students are graded on the same terms. So
 // Admit returns an error if the run has other students, or if it has other terms and lacks a student. It
 // also does if the run would replace a person's file, or if an adjustment is invalid. Nothing is written
 // then. If fresh is true, the run may have another seed, and removes the results on other terms.
-func (s *Store) Admit(m *Manifest, book *gradebook.Book, fresh bool) (Admission, error) {
-	var a Admission
+func (s *Store) Admit(m Manifest, book *gradebook.Book, fresh bool) (*Run, error) {
+	r := &Run{Store: *s, Manifest: m, isFresh: fresh}
 	if err := cmp.Or(s.checkShard(m.Shard), s.checkFolder()); err != nil {
-		return a, err
+		return nil, err
 	}
 
-	m.Gradebook = gradebook.Layout{}
+	r.setGradebook(book)
+	for _, step := range []func() error{r.recall, r.checkTerms, r.checkStudents, r.setRegister, r.checkFiles} {
+		if err := step(); err != nil {
+			return nil, err
+		}
+	}
+	return r, s.prepareFolder()
+}
+
+// setGradebook gives the run its gradebook, and the manifest the flags for that or an earlier one.
+func (r *Run) setGradebook(book *gradebook.Book) {
+	options := r.Flags().Gradebook()
 	if book != nil {
-		m.Gradebook = book.Layout()
-	} else if s.earlier != nil {
-		m.Gradebook = s.earlier.Gradebook
+		options = book.Options()
 	}
+	r.Manifest.Flags = r.Manifest.Flags.withGradebook(options)
+
 	// A shard only checks the gradebook. The merge command fills it in.
-	if m.Shard == Whole {
-		s.book = book
+	if r.Manifest.Shard == Whole {
+		r.book = book
 	}
-
-	history, err := s.recall()
-	if err != nil {
-		return a, err
-	}
-	if s.earlier != nil {
-		a.Changes = m.ChangesSince(s.earlier.Terms)
-		if err := s.checkSeed(*m); err != nil && !fresh {
-			return a, err
-		}
-	}
-
-	// Adding one student moves others to different shards, so only the whole class can be compared.
-	if s.earlier != nil && s.earlier.Shard == Whole && m.Shard == Whole {
-		if a.Removed = s.keepAbsent(m, a.Changes == nil); a.Removed != nil && !fresh {
-			return a, s.lacksStudents(a)
-		}
-		if err := s.checkClass(*m, history); err != nil {
-			return a, err
-		}
-	}
-
-	if err := s.setRegister(*m, history); err != nil {
-		return a, err
-	}
-	if s.journal, err = s.readJournal(); err != nil {
-		return a, err
-	}
-	if err := s.checkReplaceable(s.filesToWrite(*m)); err != nil {
-		return a, err
-	}
-
-	if err := s.prepareFolder(); err != nil {
-		return a, err
-	}
-	if !s.journal.isGuessed {
-		return a, nil
-	}
-
-	// The students of an older history come from a summary that this run replaces.
-	if history.Students != nil {
-		if err := report.Save(s.path(historyFile), text.WriteJSON, history); err != nil {
-			return a, err
-		}
-	}
-	a.Backup, err = s.backUp()
-	return a, err
 }
 
 // checkShard returns an error if grading a shard into the store would delete the results of another
@@ -112,32 +95,47 @@ func (s Store) checkShard(shard Shard) error {
 	return nil
 }
 
-func (s Store) checkSeed(m Manifest) error {
-	if s.earlier.Seed == m.Seed {
+// recall reads the history, and checks that it is that of the gradebook.
+func (r *Run) recall() (err error) {
+	if r.history, err = r.readHistory(); err != nil || r.book == nil {
+		return err
+	}
+	if err := r.book.CheckHistory(r.history.Gradebook); err != nil {
+		return fmt.Errorf("%s has other results: %w. %s", r.Dir, err, ownFolderAdvice)
+	}
+	return nil
+}
+
+// checkTerms sets r.Changes, and returns an error if the seed is among them.
+func (r *Run) checkTerms() error {
+	if r.earlier == nil {
+		return nil
+	}
+
+	r.Changes = r.Manifest.ChangesSince(r.earlier.Terms)
+	if r.earlier.Seed == r.Manifest.Seed || r.isFresh {
 		return nil
 	}
 	return fmt.Errorf("%s has results of another seed. To go on with it, grade with the one in its %s, as class "+
 		"does without --seed and %s. To replace that seed and all results, add --fresh; or choose another "+
-		"folder with --out", s.Dir, seedFile, SeedVariable)
+		"folder with --out", r.Dir, seedFile, SeedVariable)
 }
 
-// recall reads the history of the gradebook, and tells the book of it.
-func (s Store) recall() (gradebook.History, error) {
-	var history gradebook.History
-	if err := readJSON(s.path(historyFile), &history); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return history, fmt.Errorf("%s is damaged. If you remove it, every score in the "+
-			"gradebook counts as entered by hand: %w", s.path(historyFile), err)
+// earlierUploads returns the uploads that have results from the last run. It returns nil for a shard: adding
+// one student moves others to different shards, so only the whole class can be compared.
+func (r *Run) earlierUploads() []export.Upload {
+	if r.earlier == nil || r.earlier.Shard != Whole || r.Manifest.Shard != Whole {
+		return nil
 	}
-	if history.Students == nil {
-		history.Students = s.studentsOfSummary()
-	}
+	return r.earlier.all()
+}
 
-	if s.book != nil {
-		if err := s.book.Recall(history); err != nil {
-			return history, fmt.Errorf("%s has other results: %w. %s", s.Dir, err, ownFolderAdvice)
-		}
+// checkStudents compares the students of the export with those who have results.
+func (r *Run) checkStudents() error {
+	if r.keepAbsent(); r.Removed != nil && !r.isFresh {
+		return r.lacksStudents()
 	}
-	return history, nil
+	return r.checkClass()
 }
 
 // Earlier returns what a gradebook for the given export needs to know about the earlier runs.
@@ -145,75 +143,60 @@ func (s Store) Earlier(all export.Roster) gradebook.Earlier {
 	if s.earlier == nil {
 		return gradebook.Earlier{}
 	}
-	return gradebook.Earlier{Layout: s.earlier.Gradebook, Absent: all.Lacks(s.earlier.all())}
+	return gradebook.Earlier{Options: s.Flags().Gradebook(), Absent: all.Lacks(s.earlier.all())}
 }
 
-// keepAbsent adds to m the uploads of earlier runs that its export lacks, if their results still hold.
-// It returns the names of the others, except those that never had a score.
-func (s Store) keepAbsent(m *Manifest, hasSameTerms bool) (outdated []string) {
-	for _, u := range m.Lacks(s.earlier.all()) {
-		if hasSameTerms {
-			if _, err := s.read(*s.earlier, u.Name); err == nil {
+// keepAbsent adds to the manifest the uploads of earlier runs that its export lacks, if their results still
+// hold. It adds the others to r.Removed, except those that never had a score.
+func (r *Run) keepAbsent() {
+	m := &r.Manifest
+	for _, u := range m.Lacks(r.earlierUploads()) {
+		if r.Changes == nil {
+			if _, err := r.read(*r.earlier, u.Name); err == nil {
 				m.Absent = append(m.Absent, u)
-				m.Keys[u.Name] = s.earlier.Keys[u.Name]
+				m.Keys[u.Name] = r.earlier.Keys[u.Name]
 				continue
 			}
 		}
-		if r, _ := s.anyRecord(u.Name); r.Verdict != report.NotGraded {
-			outdated = append(outdated, u.Name)
+		if stored, _ := r.anyRecord(u.Name); stored.Verdict != report.NotGraded {
+			r.Removed = append(r.Removed, u.Name)
 		}
 	}
-	return outdated
 }
 
 // lacksStudents returns the error for a run that would leave some students graded on other terms.
-func (s Store) lacksStudents(a Admission) error {
+func (r *Run) lacksStudents() error {
 	const otherwise = "If those students have left, or if you grade their export next, add --fresh, " +
 		"which removes their results. For another assignment, choose another folder with --out."
 
-	who := fmt.Sprintf("this export lacks %s: %s", text.Count(len(a.Removed), "earlier submission"),
-		text.Truncate(strings.Join(a.Removed, ", "), text.Columns))
-	if a.Changes == nil {
+	who := fmt.Sprintf("this export lacks %s: %s", text.Count(len(r.Removed), "earlier submission"),
+		text.Truncate(strings.Join(r.Removed, ", "), text.Columns))
+	if r.Changes == nil {
 		return fmt.Errorf("%s has no finished result for some students, and %s.\n\n"+
-			"Take the export of the whole class. %s", s.Dir, who, otherwise)
+			"Take the export of the whole class. %s", r.Dir, who, otherwise)
 	}
 	return fmt.Errorf("all students in %s are graded on the same terms, but these have changed:\n\n%s\n%s.\n\n"+
 		"To regrade everybody, take the export of the whole class. To grade only late work, undo the changes. %s",
-		s.Dir, ListChanges(a.Changes), text.Capitalize(who), otherwise)
+		r.Dir, ListChanges(r.Changes), text.Capitalize(who), otherwise)
 }
 
 // checkClass returns an error if the export seems to be of another class. It is not if half of its students
 // are known, as in a regrade. Late work has only new students. If there is a history, the gradebook tells
-// those from another class, and Book.Recall has done so. If there is none, only their number can: 3 new
+// those from another class, and recall has done so. If there is none, only their number can: 3 new
 // students beside 30 are late, but 25 are another section.
-func (s Store) checkClass(m Manifest, history gradebook.History) error {
-	earlier, hasHistory := s.earlier.all(), len(history.Scores) > 0
+func (r *Run) checkClass() error {
+	m, earlier, hasHistory := r.Manifest, r.earlierUploads(), r.history.Gradebook.HasScores()
 	shared := len(earlier) - len(m.Lacks(earlier))
 
 	switch {
 	case 2*shared >= min(len(earlier), len(m.Uploads)):
 		return nil
-	case hasHistory && s.book != nil, !hasHistory && 2*len(m.Uploads) <= len(earlier):
+	case hasHistory && r.book != nil, !hasHistory && 2*len(m.Uploads) <= len(earlier):
 		return nil
 	case hasHistory:
 		return fmt.Errorf("%s has other results: they are of other students than this export. "+
-			"For late work, add --gradebook. %s", s.Dir, ownFolderAdvice)
+			"For late work, add --gradebook. %s", r.Dir, ownFolderAdvice)
 	}
 	return fmt.Errorf("%s has other results: they are of other students than this export. "+
-		"For late work, take the export of the whole class. %s", s.Dir, ownFolderAdvice)
-}
-
-// filesToWrite returns the names of the files that a run will write, apart from its state.
-func (s Store) filesToWrite(m Manifest) []string {
-	files := []string{summary.PageFile, spreadsheetFile}
-	if s.book != nil {
-		files = append(files, summary.GradebookFile)
-	}
-	if takesFeedback(m) {
-		files = append(files, summary.FeedbackFile)
-	}
-	for _, u := range slices.Concat(m.Uploads, s.adjustedAbsent(m)) {
-		files = append(files, filesOf(u.Name)...)
-	}
-	return files
+		"For late work, take the export of the whole class. %s", r.Dir, ownFolderAdvice)
 }

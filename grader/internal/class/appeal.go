@@ -31,12 +31,16 @@ type Appeal struct {
 
 // Appeal finds a student, by an id or a name, in the store and in an export. It writes nothing.
 func (s Store) Appeal(all export.Roster, student string) (*Appeal, error) {
-	history, err := s.recall()
+	history, err := s.readHistory()
 	if err != nil {
 		return nil, err
 	}
 	stored := export.Roster{Uploads: s.earlier.all()}
-	name, err := gradebook.NewRegister(stored.Uploads, nil, history.Students, gradebook.Scale{}).UploadOf(student)
+	register, err := gradebook.NewRegister(gradebook.Class{Uploads: stored.Uploads, History: history.Gradebook}, nil)
+	if err != nil {
+		return nil, err
+	}
+	name, err := register.UploadOf(student)
 	if err != nil {
 		return nil, fmt.Errorf("in %s, %w", s.Dir, err)
 	}

@@ -1,7 +1,7 @@
 // Package class grades many submissions:
 //
-//	export -> uploads -> records -> summary -> terminal, page, spreadsheet
-//	                           \--> gradebook
+//	export -> uploads -> records -> plan -> gradebook, students' pages
+//	                                     \-> summary -> terminal, page, spreadsheet
 //
 // Each upload is graded by the grade command in a process of its own, so that a crash affects only
 // that upload. Each result is saved as a record, which is a file in a Store. An interrupted run can
@@ -23,10 +23,9 @@ import (
 	"muster/grader/internal/text"
 )
 
-// Batch grades the uploads of a Manifest, several at a time.
+// Batch grades the uploads of a Run, several at a time.
 type Batch struct {
-	Manifest Manifest
-	Store    Store
+	Run *Run
 
 	// GradeOne grades the upload at path. If something failed that does not affect the score,
 	// it returns both a report and the error.
@@ -39,9 +38,6 @@ type Batch struct {
 
 	// Jobs is how many uploads are graded at a time. 0 means one per processor.
 	Jobs int
-
-	// Fresh makes Grade regrade every upload, even if its stored record is up to date.
-	Fresh bool
 
 	// Done is called with the result of each upload. The calls never overlap.
 	Done func(Result)
@@ -56,18 +52,17 @@ type Result struct {
 	Old bool
 }
 
-// Grade grades the uploads that have no up-to-date record, and marks the manifest as finished. It
-// returns an error if ctx ends or a record cannot be stored; the records written so far stay in the
-// store. The store must have admitted the manifest.
+// Grade grades the uploads that have no up-to-date record. It returns an error if ctx ends or a
+// record cannot be stored; the records written so far stay in the store.
 func (b Batch) Grade(ctx context.Context) error {
-	if err := b.Store.begin(b.Manifest); err != nil {
+	if err := b.Run.markUnfinished(); err != nil {
 		return err
 	}
 
 	running, runningCtx := errgroup.WithContext(ctx)
 	running.SetLimit(cmp.Or(b.Jobs, runtime.GOMAXPROCS(0)))
 	var mu sync.Mutex // mu serialises the calls of Done.
-	for _, u := range b.Manifest.Uploads {
+	for _, u := range b.Run.Manifest.Uploads {
 		if runningCtx.Err() != nil {
 			break
 		}
@@ -85,34 +80,27 @@ func (b Batch) Grade(ctx context.Context) error {
 		})
 	}
 
-	if err := cmp.Or(running.Wait(), ctx.Err()); err != nil {
-		return err
-	}
-	return b.Store.finish(b.Manifest)
+	return cmp.Or(running.Wait(), ctx.Err())
 }
 
 // grade grades one upload, unless its record is up to date, and stores the record. It returns an
 // error only if ctx has ended or the store has failed.
 func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
-	r, err := b.Store.read(b.Manifest, u.Name)
-	isCurrent := err == nil && b.isCurrent(u, r)
-	if !isCurrent {
-		r = b.newRecord(ctx, u)
-		r.Key = b.Manifest.Keys[u.Name]
+	if r, err := b.Run.recordOf(u.Name); err == nil && b.isCurrent(u, r) {
+		return Result{Name: u.Name, Report: r.Report, Old: true}, ctx.Err()
 	}
+
+	r := b.newRecord(ctx, u)
 	if ctx.Err() != nil {
 		return Result{}, ctx.Err()
 	}
-
-	// Write the record even if it is unchanged. That regenerates the student's page and note, which
-	// matters if --disclose now allows less detail.
-	result := Result{Name: u.Name, Report: r.Report, Old: isCurrent}
-	return result, b.Store.write(b.Manifest, u.Name, r)
+	r.Key = b.Run.Manifest.Keys[u.Name]
+	return Result{Name: u.Name, Report: r.Report}, b.Run.keep(u.Name, r)
 }
 
 // isCurrent reports whether the stored record of an upload can be reused instead of grading again.
 func (b Batch) isCurrent(u export.Upload, r record) bool {
-	if b.Fresh || b.Manifest.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
+	if b.Run.isFresh || b.Run.Manifest.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
 		return false
 	}
 	return r.Work == nil || r.Runtime == RuntimesOf(r.Work, b.Runtime)

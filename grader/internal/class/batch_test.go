@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/wire"
@@ -52,19 +53,18 @@ func TestOnlyChangesAreGraded(t *testing.T) {
 		all := roster(t, filepath.Join(tree{"e.zip": packed}.Write(t, t.TempDir()), "e.zip"))
 		step.damage.Write(t, store.Dir)
 
-		terms := Terms{Course: step.course, Seed: SeedSum(step.seed), Disclose: report.Full}
+		terms := termsWith(report.Full)
+		terms.Course, terms.Seed = step.course, SeedSum(step.seed)
 		graded := ""
-		run(t, Batch{
+		run(t, order{
 			Manifest: NewManifest(all, Whole, terms, step.build, step.settings),
 			Store:    store,
-			GradeOne: fakeGrade,
 			Fresh:    step.fresh,
-			Jobs:     1,
-			Done: func(r Result) {
+			Batch: Batch{GradeOne: fakeGrade, Jobs: 1, Done: func(r Result) {
 				if !r.Old {
 					graded += r.Name
 				}
-			},
+			}},
 		})
 		if graded != step.want {
 			t.Errorf("%s: graded %q, want %q", step.name, graded, step.want)
@@ -108,12 +108,13 @@ func TestStoppedAndContinued(t *testing.T) {
 	b := fakeBatch(t, class, Whole)
 	b.Jobs = 1
 	b.Done = func(Result) { stop() }
-	wantError(t, admitted(t, b).Grade(ctx), "canceled")
+	stopped := admitted(t, b)
+	wantError(t, stopped.Grade(ctx), "canceled")
 
-	if _, err := b.Store.read(b.Manifest, "s0"); err != nil {
+	if _, err := stopped.Run.recordOf("s0"); err != nil {
 		t.Error("the result from before is lost:", err)
 	}
-	_, err := b.Store.read(b.Manifest, "s1")
+	_, err := stopped.Run.recordOf("s1")
 	wantError(t, err, "grade it again")
 	_, err = ReadManifests([]string{b.Store.Dir}, usualBuild)
 	wantError(t, err, "is not finished")
@@ -129,7 +130,7 @@ func TestOneRunAtATime(t *testing.T) {
 	for range 2 {
 		other, err := Open(b.Store.Dir)
 		if err == nil {
-			_, err = other.Admit(&b.Manifest, nil, false)
+			_, err = other.Admit(b.Manifest, nil, false)
 		}
 		if err != nil {
 			t.Fatal(err)
@@ -183,7 +184,7 @@ func TestRecordOfOtherWork(t *testing.T) {
 	files := gradertest.ReadTree(t, run(t, b))
 	tree{"submissions/s1.json": files["submissions/s0.json"]}.Write(t, b.Store.Dir)
 
-	_, err := admitted(t, b).Store.Summarize(b.Manifest, nil)
+	_, err := admitted(t, b).Run.Plan(gradebook.Permissions{})
 	wantError(t, err, "does not belong to this run")
 }
 
@@ -194,7 +195,8 @@ func TestFilesThatCannotBeWritten(t *testing.T) {
 		tree{"submissions/s0.html/in the way": "", "submissions/s1.json/in the way": ""}.Write(t, b.Store.Dir)
 		return fakeGrade(ctx, path)
 	}
-	wantError(t, admitted(t, b).Grade(t.Context()), "s1.json")
+	_, err := planned(t, b).Publish(nil)
+	wantError(t, err, "s1.json")
 
 	r, err := b.Store.read(b.Manifest, "s0")
 	if err != nil || r.Verdict != report.Pass || !strings.Contains(r.GraderError, "s0.html") {
@@ -206,7 +208,7 @@ func TestFilesThatCannotBeWritten(t *testing.T) {
 func TestDisclose(t *testing.T) {
 	b := fakeBatch(t, fakeClass(t, 2), Whole)
 	for _, d := range []report.Disclosure{report.Full, report.Counts} {
-		b.Manifest.Disclose = d
+		b.Manifest.Terms = termsWith(d)
 		files := gradertest.ReadTree(t, run(t, b))
 
 		isFull := d == report.Full
@@ -225,17 +227,15 @@ func TestPageWithoutPictures(t *testing.T) {
 	r.Verdict = report.Fail
 	r.Problems = []explain.Problem{{Case: &explain.Drawing{Request: request, Bytes: cannotBeDrawn}}}
 
-	store := admitted(t, fakeBatch(t, fakeClass(t, 1), Whole)).Store
-	tree{"submissions/ann.html": "an old page"}.Write(t, store.Dir)
-	inFull := Manifest{Terms: Terms{Disclose: report.Full}}
-	if err := store.write(inFull, "ann", record{Document: r.Document()}); err != nil {
-		t.Fatal(err)
-	}
+	b := batchOf(t, t.TempDir(), "ann")
+	run(t, b)
+	b.Fresh, b.GradeOne = true, func(context.Context, string) (*report.Report, error) { return r, nil }
+	run(t, b)
 
-	if page := gradertest.ReadFile(t, store.studentFile("ann", ".html")); !strings.Contains(page, request) {
+	if page := gradertest.ReadFile(t, b.Store.studentFile("ann", ".html")); !strings.Contains(page, request) {
 		t.Errorf("the page lacks the case:\n%s", page)
 	}
-	if saved, err := store.read(Manifest{}, "ann"); err != nil || saved.GraderError == "" {
+	if saved, err := b.Store.read(b.Manifest, "ann"); err != nil || saved.GraderError == "" {
 		t.Errorf("the instructor is not told; error %v", err)
 	}
 }

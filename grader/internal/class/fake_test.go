@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"time"
 
 	"muster/grader/internal/class/export"
+	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
@@ -129,51 +131,71 @@ func roster(t testing.TB, path string) export.Roster {
 
 const usualBuild = "build"
 
-var usualTerms = Terms{Version: "1", Course: "course", Seed: SeedSum(7), Disclose: report.Full}
+// termsWith returns the usual terms with a level of detail.
+func termsWith(d report.Disclosure) Terms {
+	return Terms{Version: "1", Course: "course", Seed: SeedSum(7), Flags: Flags{DiscloseFlag: {Value: string(d)}}}
+}
 
-// fakeBatch returns a batch that grades a shard of an export into a new store.
-func fakeBatch(t testing.TB, path string, shard Shard) Batch {
-	return Batch{
-		Manifest: NewManifest(roster(t, path), shard, usualTerms, usualBuild, ""),
+// An order is what a class command is asked to do.
+type order struct {
+	Batch
+	Manifest Manifest
+	Store    Store
+	Fresh    bool
+}
+
+// fakeBatch returns the order to grade a shard of an export into a new store.
+func fakeBatch(t testing.TB, path string, shard Shard) order {
+	return order{
+		Batch:    Batch{GradeOne: fakeGrade, Done: func(Result) {}},
+		Manifest: NewManifest(roster(t, path), shard, termsWith(report.Full), usualBuild, ""),
 		Store:    Store{Dir: t.TempDir()},
-		GradeOne: fakeGrade,
-		Done:     func(Result) {},
 	}
 }
 
-// admit returns b with a store that has admitted it, as with --fresh if b is fresh. The store is not locked.
-func admit(b Batch) (Batch, error) {
-	store, err := Open(b.Store.Dir)
+// admit returns the batch of an order that its store has admitted. The store is not locked.
+func admit(o order) (Batch, error) {
+	store, err := Open(o.Store.Dir)
 	if err != nil {
-		return b, err
+		return o.Batch, err
 	}
 	defer store.Close()
 
-	_, err = store.Admit(&b.Manifest, nil, b.Fresh)
-	b.Store = *store
-	return b, err
+	o.Manifest.Keys = maps.Clone(o.Manifest.Keys)
+	o.Run, err = store.Admit(o.Manifest, nil, o.Fresh)
+	return o.Batch, err
 }
 
-func admitted(t testing.TB, b Batch) Batch {
+func admitted(t testing.TB, o order) Batch {
 	t.Helper()
-	b, err := admit(b)
+	b, err := admit(o)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return b
 }
 
-// run grades and sums up, and returns the folder of the results.
-func run(t testing.TB, b Batch) string {
+// planned grades, and returns the plan.
+func planned(t testing.TB, o order) *Plan {
 	t.Helper()
-	b = admitted(t, b)
+	b := admitted(t, o)
 	if err := b.Grade(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Store.Summarize(b.Manifest, nil); err != nil {
+	plan, err := b.Run.Plan(gradebook.Permissions{})
+	if err != nil {
 		t.Fatal(err)
 	}
-	return b.Store.Dir
+	return plan
+}
+
+// run grades and publishes, and returns the folder of the results.
+func run(t testing.TB, o order) string {
+	t.Helper()
+	if _, err := planned(t, o).Publish(nil); err != nil {
+		t.Fatal(err)
+	}
+	return o.Store.Dir
 }
 
 func wantError(t *testing.T, err error, want string) {

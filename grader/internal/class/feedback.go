@@ -24,17 +24,18 @@ func takesFeedback(m Manifest) bool {
 }
 
 // saveFeedback writes a zip file of the students' pages, under the names that their platform
-// expects, and records in the summary whose page is left out. A withheld student gets none.
-func (s Store) saveFeedback(class *summary.Class) error {
+// expects, and records in the summary whose page is left out. A withheld student gets none. Nor does a
+// student of an earlier export get the same page again, since Canvas would add another comment.
+func (p *Plan) saveFeedback(class *summary.Class) error {
 	class.Feedback = &summary.Feedback{}
-	return save(s, summary.FeedbackFile, func(w io.Writer, entries []summary.Entry) error {
+	return save(p.run, summary.FeedbackFile, func(w io.Writer, entries []summary.Entry) error {
 		archive := zip.NewWriter(w)
 		for _, u := range entries {
-			if u.IsWithheld {
+			if p.scores.StandingOf(u.Name).HasWithheld || u.IsAbsent && !p.scores.MayHaveChanged(u.Name) {
 				continue
 			}
 
-			page, err := os.ReadFile(s.studentFile(u.Name, ".html"))
+			page, err := os.ReadFile(p.run.studentFile(u.Name, ".html"))
 			if u.Feedback == "" || errors.Is(err, fs.ErrNotExist) {
 				class.Feedback.LeftOut = append(class.Feedback.LeftOut, u.Name)
 				continue

@@ -2,6 +2,7 @@ package class
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -34,12 +35,15 @@ func Read(dir string) (*Store, error) {
 // out of a store that has results, until Close is called or the process ends.
 func Open(dir string) (*Store, error) {
 	s := &Store{Dir: dir}
-	if s.manifestFiles() == nil {
+	if !s.isUsed() {
 		return s, nil
 	}
 
 	if err := s.lock(); err != nil {
 		return nil, err
+	}
+	if s.manifestFiles() == nil {
+		return s, nil
 	}
 	if err := s.readEarlier(); err != nil {
 		s.Close()
@@ -47,6 +51,9 @@ func Open(dir string) (*Store, error) {
 	}
 	return s, nil
 }
+
+// isUsed reports whether a run has written to the store, even one that has stopped.
+func (s Store) isUsed() bool { return s.manifestFiles() != nil || s.isUnfinished() }
 
 // Close lets other runs in.
 func (s *Store) Close() {
@@ -66,12 +73,12 @@ func (s *Store) lock() error {
 	if isLocked, err := s.locked.TryLock(); err != nil {
 		return fmt.Errorf("locking the folder for the results: %w", err)
 	} else if !isLocked {
-		return s.inUse()
+		return s.otherRun()
 	}
 	return nil
 }
 
-func (s Store) inUse() error {
+func (s Store) otherRun() error {
 	return fmt.Errorf("another run is writing to %s: wait for it, or choose another folder with --out", s.Dir)
 }
 
@@ -86,7 +93,7 @@ func (s Store) checkFolder() error {
 }
 
 func (s Store) foreignFile() string {
-	if s.manifestFiles() != nil {
+	if s.isUsed() {
 		return ""
 	}
 
@@ -97,7 +104,7 @@ func (s Store) foreignFile() string {
 		}
 	}
 
-	for _, name := range classFiles {
+	for _, name := range append([]string{historyFile}, classFiles...) {
 		if _, err := os.Lstat(s.path(name)); err == nil {
 			return s.path(name)
 		}
@@ -109,28 +116,25 @@ func (s Store) foreignFile() string {
 // an instructor who grades in a clone does not commit the scores and the seed. A folder that holds nothing else
 // is also closed to other accounts, at its first run.
 func (s *Store) prepareFolder() error {
-	const private = 0o700
-
-	if s.earlier == nil {
-		parent := filepath.Dir(filepath.Clean(s.Dir))
-		if err := errors.Join(os.MkdirAll(parent, 0o777), os.MkdirAll(s.Dir, private)); err != nil {
-			return fmt.Errorf("creating the folder for the results: %w", err)
-		}
-		if err := s.lock(); err != nil {
-			return err
-		}
-		if s.manifestFiles() != nil {
-			return s.inUse()
-		}
+	if s.locked != nil {
+		return s.hideFromGit(false)
 	}
 
-	if !s.hasOnlyResults() {
-		return s.ignore("/" + strings.Join(slices.Concat(beforeResults, resultNames), "\n/"))
+	parent := filepath.Dir(filepath.Clean(s.Dir))
+	if err := errors.Join(os.MkdirAll(parent, 0o777), os.MkdirAll(s.Dir, privateFolder)); err != nil {
+		return fmt.Errorf("creating the folder for the results: %w", err)
 	}
-	if s.earlier == nil {
-		_ = os.Chmod(s.Dir, private) // This fails for a folder that another account has made for the results.
+	if err := s.lock(); err != nil {
+		return err
 	}
-	return s.ignore("*")
+	if s.isUsed() {
+		return s.otherRun()
+	}
+
+	if s.hasOnlyResults() {
+		_ = os.Chmod(s.Dir, privateFolder) // This fails for a folder that another account has made for the results.
+	}
+	return cmp.Or(s.hideFromGit(true), s.markUnfinished())
 }
 
 // These globs match the files of a results folder: those that can be there before the first run, and the rest.
@@ -142,14 +146,19 @@ var (
 	}, classFiles...)
 )
 
-// ignore adds patterns to the folder's .gitignore. After the first run it only replaces a missing file, since
-// the user may have changed the rules on purpose.
-func (s Store) ignore(patterns string) error {
+// hideFromGit adds the results to the folder's .gitignore. After the first run it only replaces a missing
+// file, since the user may have changed the rules on purpose.
+func (s Store) hideFromGit(isFirstRun bool) error {
 	const heading = "# Muster keeps scores and a secret seed here.\n"
 
 	rules, err := os.ReadFile(s.path(ignoreFile))
-	if !errors.Is(err, fs.ErrNotExist) && (err != nil || s.earlier != nil || bytes.Contains(rules, []byte(heading))) {
+	if !errors.Is(err, fs.ErrNotExist) && (err != nil || !isFirstRun || bytes.Contains(rules, []byte(heading))) {
 		return nil
+	}
+
+	patterns := "*"
+	if !s.hasOnlyResults() {
+		patterns = "/" + strings.Join(slices.Concat(beforeResults, resultNames), "\n/")
 	}
 	if len(rules) > 0 {
 		rules = append(rules, '\n')
@@ -160,7 +169,7 @@ func (s Store) ignore(patterns string) error {
 // hasOnlyResults reports whether the folder has no other file, such as a .gitignore.
 func (s Store) hasOnlyResults() bool {
 	results := beforeResults
-	if s.manifestFiles() != nil { // Without one, even a seed.txt may be the user's.
+	if s.isUsed() { // Otherwise even a seed.txt may be the user's.
 		results = slices.Concat(results, resultNames)
 	}
 

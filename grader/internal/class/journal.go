@@ -14,8 +14,8 @@ import (
 	"strings"
 	"sync"
 
+	"muster/grader/internal/class/summary"
 	"muster/grader/internal/panics"
-	"muster/grader/internal/report"
 )
 
 const journalFile = "muster-journal.txt"
@@ -78,31 +78,55 @@ func (s Store) readJournal() (*journal, error) {
 	return j, nil
 }
 
+// checkFiles reads the journal, and returns an error if the run would replace a person's file.
+func (r *Run) checkFiles() (err error) {
+	if r.journal, err = r.readJournal(); err != nil {
+		return err
+	}
+
+	files := []string{summary.PageFile, spreadsheetFile}
+	if r.book != nil {
+		files = append(files, summary.GradebookFile)
+	}
+	if takesFeedback(r.Manifest) {
+		files = append(files, summary.FeedbackFile)
+	}
+	for _, u := range r.Manifest.all() {
+		files = append(files, filesOf(u.Name)...)
+	}
+	return r.checkReplaceable(files)
+}
+
 // checkReplaceable returns an error if one of the files exists, and is a person's work.
-func (s Store) checkReplaceable(names []string) error {
+func (r *Run) checkReplaceable(names []string) error {
 	for _, name := range names {
-		content, err := os.ReadFile(s.path(name))
+		content, err := os.ReadFile(r.path(name))
 		switch {
-		case err != nil || s.journal.own[name] != "":
-		case s.journal.edited[name] != "":
+		case err != nil || r.journal.own[name] != "":
+		case r.journal.edited[name] != "":
 			return fmt.Errorf("%s has been edited, and this run would replace it: rename or delete it, and repeat "+
-				"the command. To change a score for good, add a row to %s", s.path(name), s.path(adjustmentsFile))
+				"the command. To change a score for good, add a row to %s", r.path(name), r.path(adjustmentsFile))
 
 		// Where letter case does not count, the file may be Muster's under another spelling.
-		case !slices.Contains(slices.Collect(maps.Values(s.journal.own)), checksum(string(content))):
+		case !slices.Contains(slices.Collect(maps.Values(r.journal.own)), checksum(string(content))):
 			return fmt.Errorf("%s is not a result of Muster, but this run would replace it: "+
-				"rename it, and repeat the command", s.path(name))
+				"rename it, and repeat the command", r.path(name))
 		}
 	}
 	return nil
 }
 
-// backUp copies the files of a folder without a journal into a zip file, and returns its path.
-func (s Store) backUp() (string, error) {
+// backUp copies the files of a folder without a journal into a zip file, and returns its path. It returns
+// "" for any other folder.
+func (r *Run) backUp() (string, error) {
+	if !r.journal.isGuessed {
+		return "", nil
+	}
+
 	var zipped bytes.Buffer
 	archive := zip.NewWriter(&zipped)
-	for _, name := range slices.Sorted(maps.Keys(s.journal.own)) {
-		content, err := os.ReadFile(s.path(name))
+	for _, name := range slices.Sorted(maps.Keys(r.journal.own)) {
+		content, err := os.ReadFile(r.path(name))
 		if err == nil {
 			err = addFile(archive, name, content)
 		}
@@ -114,54 +138,54 @@ func (s Store) backUp() (string, error) {
 		return "", err
 	}
 
-	name := s.path(fmt.Sprintf("earlier-%.8s.zip", checksum(zipped.String())))
-	return name, report.SaveBytes(name, zipped.Bytes())
+	name := r.path(fmt.Sprintf("earlier-%.8s.zip", checksum(zipped.String())))
+	return name, saveBytes(name, zipped.Bytes())
 }
 
 // writeJournal writes one line for each file that Muster has written and not removed.
-func (s Store) writeJournal() error {
-	sums := maps.Clone(s.journal.edited)
-	maps.Copy(sums, s.journal.own)
+func (r *Run) writeJournal() error {
+	sums := maps.Clone(r.journal.edited)
+	maps.Copy(sums, r.journal.own)
 
 	var lines bytes.Buffer
 	for _, name := range slices.Sorted(maps.Keys(sums)) {
 		fmt.Fprintln(&lines, sums[name], name)
 	}
-	return report.SaveBytes(s.path(journalFile), lines.Bytes())
+	return saveBytes(r.path(journalFile), lines.Bytes())
 }
 
 // announce adds a file to the journal, before the file is written.
-func (s Store) announce(name string, content []byte) error {
+func (r *Run) announce(name string, content []byte) error {
 	sum := checksum(string(content))
 
-	s.journal.mu.Lock()
-	defer s.journal.mu.Unlock()
+	r.journal.mu.Lock()
+	defer r.journal.mu.Unlock()
 
-	file, err := os.OpenFile(s.path(journalFile), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o666)
+	file, err := os.OpenFile(r.path(journalFile), os.O_WRONLY|os.O_APPEND|os.O_CREATE, privateFile)
 	if err != nil {
 		return err
 	}
-	s.journal.own[name] = sum
+	r.journal.own[name] = sum
 	_, err = fmt.Fprintln(file, sum, name)
 	return errors.Join(err, file.Close())
 }
 
 // save writes a file of the store, and notes it in the journal. It turns a panic in write into an error.
 // After an error it removes the file, so that an older version cannot be mistaken for the new one.
-func save[T any](s Store, name string, write func(io.Writer, T) error, v T) error {
+func save[T any](r *Run, name string, write func(io.Writer, T) error, v T) error {
 	var content bytes.Buffer
 	err := panics.Try(func() error { return write(&content, v) })
 	if err == nil {
-		err = s.announce(name, content.Bytes())
+		err = r.announce(name, content.Bytes())
 	}
 	if err != nil {
 		err = fmt.Errorf("writing the result: %w", err)
-	} else if old, unread := os.ReadFile(s.path(name)); unread != nil || !bytes.Equal(old, content.Bytes()) {
-		err = report.SaveBytes(s.path(name), content.Bytes()) // This waits for the disk.
+	} else if old, unread := os.ReadFile(r.path(name)); unread != nil || !bytes.Equal(old, content.Bytes()) {
+		err = saveBytes(r.path(name), content.Bytes()) // This waits for the disk.
 	}
 
 	if err != nil {
-		os.Remove(s.path(name))
+		os.Remove(r.path(name))
 	}
 	return err
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // batchOf returns a batch that grades uploads of these names into dir.
-func batchOf(t *testing.T, dir string, names ...string) Batch {
+func batchOf(t *testing.T, dir string, names ...string) order {
 	uploads := tree{}
 	for _, name := range names {
 		uploads[name+"/run"] = "pass"
@@ -25,7 +25,7 @@ func batchOf(t *testing.T, dir string, names ...string) Batch {
 }
 
 // withNewSeed returns b as it is with another seed and --fresh.
-func withNewSeed(b Batch) Batch {
+func withNewSeed(b order) order {
 	b.Manifest.Seed, b.Fresh = SeedSum(8), true
 	return b
 }
@@ -78,7 +78,7 @@ func TestOldFilesToGiveBackGoFirst(t *testing.T) {
 	b.Manifest.Platform = export.Canvas
 	before := gradertest.ReadTree(t, run(t, b))
 
-	if err := admitted(t, b).Store.begin(b.Manifest); err != nil {
+	if err := planned(t, b).begin(); err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"feedback.zip", "class.html", "class.csv"} {
@@ -94,7 +94,7 @@ func TestKilledRunIsResumed(t *testing.T) {
 	want := run(t, batchOf(t, t.TempDir(), "ann"))
 	run(t, b)
 
-	killed := admitted(t, b).Store
+	killed := admitted(t, b).Run
 	if err := killed.announce("submissions/ann.html", []byte("a new page")); err != nil {
 		t.Fatal(err)
 	}
@@ -106,7 +106,7 @@ func TestKilledRegradeNeedsTheWholeClass(t *testing.T) {
 	dir := run(t, batchOf(t, t.TempDir(), "ann", "bob"))
 	regrade := batchOf(t, dir, "ann", "bob")
 	regrade.Manifest.Keys = map[string]string{"ann": "new", "bob": "new"}
-	if err := admitted(t, regrade).Store.begin(regrade.Manifest); err != nil {
+	if err := planned(t, regrade).begin(); err != nil {
 		t.Fatal(err)
 	}
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"muster/grader/internal/class/export"
+	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/course"
 	"muster/grader/internal/report"
 )
@@ -43,15 +44,15 @@ type Manifest struct {
 	Shard Shard `json:"shard"`
 	Terms `json:"terms"`
 
-	// Flags has those of the remembered flags that the instructor has chosen, in this run or an earlier
-	// one, keyed by their names. The next run takes them over.
-	Flags map[string]string `json:"flags"`
-
 	// Grader is a checksum of the grader's executable.
 	Grader string `json:"grader"`
 
 	// Export is the path of the export, as the instructor has typed it.
 	Export string `json:"export"`
+
+	// Clones is the path of the export if that is a folder of clones, and otherwise "". Its file has it as it
+	// has the pathFlags.
+	Clones string `json:"clones,omitempty"`
 
 	// Class is a checksum of the names and bytes of all uploads, in all shards.
 	Class string `json:"class"`
@@ -61,8 +62,6 @@ type Manifest struct {
 
 	// Absent lists the uploads of earlier runs that this export lacks, and whose results stay.
 	Absent []export.Upload `json:"absent"`
-
-	Finished bool `json:"finished"`
 
 	// Keys maps the name of each upload, even an absent one, to a checksum of everything that its result
 	// depends on. A stored record is valid for this manifest only if it has the same key.
@@ -75,6 +74,9 @@ type Manifest struct {
 	// unknown marks the uploads whose checksum is incomplete. Such an upload can change without its
 	// key changing, so it is always graded again.
 	unknown map[string]bool
+
+	// oldScale is the gradebook's scale in an earlier format, whose history lacks it.
+	oldScale gradebook.Scale
 }
 
 // all returns the uploads that have results in the folder.
@@ -106,13 +108,11 @@ func NewManifest(all export.Roster, shard Shard, terms Terms, grader, settings s
 		Format:  format,
 		Shard:   shard,
 		Terms:   terms,
-		Flags:   map[string]string{},
 		Grader:  grader,
-		Roster:  export.Roster{Platform: all.Platform, Skipped: all.Skipped},
+		Roster:  export.Roster{Platform: all.Platform, Assignment: all.Assignment, Skipped: all.Skipped},
 		Keys:    map[string]string{},
 		unknown: map[string]bool{},
 	}
-	limits := fmt.Sprintln(terms.TestTimeout, terms.RuleTimeout, terms.AllowScripts)
 
 	var class []string
 	for i, u := range all.Uploads {
@@ -121,7 +121,7 @@ func NewManifest(all export.Roster, shard Shard, terms Terms, grader, settings s
 		if i%shard.Count == shard.Index-1 {
 			u.Checksum = c.sum
 			m.Uploads = append(m.Uploads, u)
-			m.Keys[u.Name] = checksum(u.Name, c.sum, grader, terms.Course, terms.Seed, limits, settings)
+			m.Keys[u.Name] = checksum(u.Name, c.sum, grader, terms.scoreKey(), settings)
 			m.unknown[u.Name] = !c.isComplete
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 )
@@ -28,6 +29,9 @@ func ReadManifests(dirs []string, build string) (Manifests, error) {
 	var manifests Manifests
 	for _, dir := range dirs {
 		store := Store{Dir: dir}
+		if store.isUnfinished() {
+			return nil, fmt.Errorf("the run in %s is not finished: run its command again to continue it", dir)
+		}
 		names := store.manifestFiles()
 		if len(names) == 0 {
 			return nil, fmt.Errorf("%s has no results of a class: name the --out folder of each shard", dir)
@@ -116,12 +120,8 @@ func (m Manifest) differenceFrom(other Manifest) string {
 	return ""
 }
 
-// checkComplete returns an error unless the shard is finished and all its records can be read. The
-// records are not kept, since those of a large class may not fit in memory; Merge reads them again.
+// checkComplete returns an error unless all records of the shard can be read.
 func (m storedManifest) checkComplete() error {
-	if !m.Finished {
-		return fmt.Errorf("%v is not finished: run its command again to continue it", m)
-	}
 	for _, u := range m.Uploads {
 		if _, err := m.store.read(m.Manifest, u.Name); err != nil {
 			return err
@@ -134,53 +134,57 @@ func (m storedManifest) checkComplete() error {
 // were not given. It returns their names, or an error if the shards would have needed one for grading.
 func (s Store) TakeOver(whole *Manifest) ([]string, error) {
 	var taken []string
-	for _, flag := range slices.Sorted(maps.Keys(s.Flags())) {
-		if _, isChosen := whole.Flags[flag]; isChosen {
+	for _, name := range s.Flags().Chosen() {
+		used, remembered := whole.Flags[name], s.Flags()[name]
+		switch {
+		case used.IsChosen:
 			continue
-		}
-
-		remembered := s.Flags()[flag]
-		if flag == DiscloseFlag {
-			whole.Disclose = s.earlier.Disclose
-			taken = append(taken, flag)
-		} else if used, isTerm := whole.Terms.Flags()[flag]; isTerm && used != remembered {
+		case slices.Contains(scoreFlags, name) && used.Value != remembered.Value:
 			return nil, fmt.Errorf("%s is graded with --%s=%s, but the shards have the default, %s: "+
 				"grade them with that flag. To change it for the folder, give them the new value",
-				s.Dir, flag, remembered, used)
+				s.Dir, name, remembered.Value, used.Value)
+		case name == DiscloseFlag:
+			taken = append(taken, name)
 		}
-		whole.Flags[flag] = remembered
+		whole.Flags[name] = remembered
 	}
 	return taken, nil
 }
 
-// Merge copies the records of the shards into s, as if one run had graded them all. s must have admitted
-// whole, which is the manifest of their class.
-func (s Store) Merge(manifests Manifests, whole Manifest) error {
-	// Copy the secret seed if it is readable. Merging does not need the seed, and the instructor
-	// may have left it out when collecting the shards' folders.
-	seed, err := manifests[0].store.ReadSeed()
-	switch {
-	case err == nil:
-		if err := s.KeepSeed(seed); err != nil {
-			return err
+// CheckAdjustments returns an error if a shard has adjustments, which a merge into s would ignore.
+func (s Store) CheckAdjustments(manifests Manifests) error {
+	own, _ := os.Stat(s.Dir)
+	for _, m := range manifests {
+		if dir, _ := os.Stat(m.store.Dir); os.SameFile(dir, own) {
+			continue
 		}
-	case !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, fs.ErrPermission):
-		return err
-	}
 
-	if err := s.begin(whole); err != nil {
-		return err
+		if adjustments, err := m.store.readAdjustments(); err != nil {
+			return err
+		} else if adjustments != nil {
+			return m.store.ignoredAdjustments()
+		}
 	}
+	return nil
+}
+
+// Merge gives the run the records of the shards, as if it had graded them all. Its manifest must be that of
+// their whole class.
+func (r *Run) Merge(manifests Manifests) error {
+	r.shards = map[string]Store{}
 	for _, m := range manifests {
 		for _, u := range m.Uploads {
-			r, err := m.store.read(m.Manifest, u.Name)
-			if err != nil {
-				return err
-			}
-			if err := s.write(whole, u.Name, r); err != nil {
-				return err
-			}
+			r.shards[u.Name] = m.store
 		}
 	}
-	return s.finish(whole)
+
+	// Merging does not need the seed, and the instructor may have left it out when collecting the shards.
+	seed, err := manifests[0].store.ReadSeed()
+	switch {
+	case errors.Is(err, fs.ErrNotExist), errors.Is(err, fs.ErrPermission):
+		return nil
+	case err != nil:
+		return err
+	}
+	return r.KeepSeed(seed)
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"testing"
 
+	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/report"
 )
@@ -33,12 +34,17 @@ func merge(into string, dirs ...string) error {
 	if err != nil {
 		return err
 	}
-	b, err := admit(Batch{Manifest: manifests.Whole(), Store: Store{Dir: into}})
-	if err == nil {
-		err = b.Store.Merge(manifests, b.Manifest)
+	b, err := admit(order{Manifest: manifests.Whole(), Store: Store{Dir: into}})
+	if err != nil {
+		return err
 	}
+	if err := b.Run.Merge(manifests); err != nil {
+		return err
+	}
+
+	plan, err := b.Run.Plan(gradebook.Permissions{})
 	if err == nil {
-		_, err = b.Store.Summarize(b.Manifest, nil)
+		_, err = plan.Publish(nil)
 	}
 	return err
 }
@@ -85,7 +91,7 @@ func TestMergeRefuses(t *testing.T) {
 		"another build":         {first, graded(func(m *Manifest) { m.Grader = "older" })},
 		"course's checksum":     {first, graded(func(m *Manifest) { m.Course = "other" })},
 		"different seeds":       {first, graded(func(m *Manifest) { m.Seed = SeedSum(8) })},
-		"differ in --disclose":  {first, graded(func(m *Manifest) { m.Disclose = report.Counts })},
+		"differ in --disclose":  {first, graded(func(m *Manifest) { m.Terms = termsWith(report.Counts) })},
 		"the result of s1":      {first, damaged(tree{"submissions/s1.json": `{"half`})},
 		"belong to this run":    {first, damaged(tree{"submissions/s1.json": ofAnother})},
 		"2.json cannot be read": {first, damaged(tree{"part-2-of-2.json": `null`})},

@@ -8,8 +8,6 @@ import (
 	"os"
 	"strconv"
 	"strings"
-
-	"muster/grader/internal/disk"
 )
 
 // SeedVariable is the environment variable in which an instructor can set the seed. It is safer
@@ -47,10 +45,19 @@ func (s Store) ReadSeed() (uint64, error) {
 	return seed, nil
 }
 
-// KeepSeed writes the seed to a file that only its owner can read.
-func (s Store) KeepSeed(seed uint64) error {
-	if err := disk.Replace(s.path(seedFile), fmt.Appendln(nil, seed), 0o600); err != nil {
-		return fmt.Errorf("keeping the seed: %w", err)
+// KeepSeed makes the run publish its seed. If the store has none yet, it is written at once, so that a run
+// that has stopped goes on with the same.
+func (r *Run) KeepSeed(seed uint64) error {
+	r.seed = &seed
+	if _, err := r.ReadSeed(); !errors.Is(err, fs.ErrNotExist) {
+		return nil
 	}
-	return nil
+	return r.writeSeed()
+}
+
+func (r *Run) writeSeed() error {
+	if r.seed == nil {
+		return nil
+	}
+	return saveBytes(r.path(seedFile), fmt.Appendln(nil, *r.seed))
 }

@@ -19,7 +19,7 @@ func TestChooseSeed(t *testing.T) {
 	_, err := store.ChooseSeed(first)
 	wantError(t, err, "Set MUSTER_SEED")
 
-	if err := store.KeepSeed(42); err != nil {
+	if err := (&Run{Store: store}).KeepSeed(42); err != nil {
 		t.Fatal(err)
 	}
 	if choose(Whole) != 42 || choose(first) != 42 {

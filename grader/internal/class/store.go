@@ -1,18 +1,14 @@
 package class
 
 import (
-	"cmp"
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
 	"regexp"
-	"slices"
 
 	"github.com/gofrs/flock"
 
@@ -28,9 +24,10 @@ import (
 //	class.html, class.csv, class.json, gradebook.csv, feedback.zip
 //	seed.txt
 //	.gitignore              see prepareFolder
+//	.muster-graded/         see gradedFolder
 //	adjustments.csv         the instructor's; see gradebook.Adjustment
 //	earlier-SUM.zip         see backUp
-//	history.json            a gradebook.History
+//	history.json            a history
 //	muster-journal.txt      a journal
 //	part-1-of-1.json        a Manifest
 //	submissions/NAME.json   a record
@@ -38,8 +35,7 @@ import (
 //	submissions/NAME.md     the student's note
 //
 // Each file is written atomically, so it is complete or absent even if the grader is killed. A Store
-// has one manifest, and only one run at a time writes to the folder. A run calls Open, Admit, then
-// Batch.Grade or Merge, and at last Summarize.
+// has one manifest, and only one run at a time writes to the folder. See Run.
 type Store struct {
 	Dir string
 
@@ -47,11 +43,6 @@ type Store struct {
 	earlier *Manifest
 
 	locked *flock.Flock
-
-	// Admit sets these fields. book is the gradebook to fill in, or nil.
-	book     *gradebook.Book
-	register *gradebook.Register
-	journal  *journal
 }
 
 const (
@@ -116,75 +107,32 @@ func (s Store) manifestFiles() []string {
 	return names
 }
 
-// Flags returns the flags that the next run takes over, keyed by their names.
-func (s Store) Flags() map[string]string {
+// Flags returns the flags of the last run.
+func (s Store) Flags() Flags {
 	if s.earlier == nil {
 		return nil
 	}
 	return s.earlier.Flags
 }
 
-// begin starts a run. It writes the manifest, marked as unfinished, and removes the files of earlier
-// runs that this run does not need. Nobody can then mistake an old gradebook or page for a new one.
-func (s Store) begin(m Manifest) error {
-	m.Finished = false
-	if err := cmp.Or(s.writeJournal(), s.writeManifest(m)); err != nil {
-		return err
-	}
-	if err := os.MkdirAll(s.path(summary.StudentsFolder), 0o777); err != nil {
-		return fmt.Errorf("creating the folder for the results: %w", err)
-	}
-
-	for _, name := range s.oldFiles(m) {
-		if err := os.Remove(s.path(name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("removing the results of an earlier run: %w", err)
-		}
-		delete(s.journal.own, name)
-	}
-	return nil
-}
-
-// oldFiles returns the names of the files that begin removes. They are all Muster's own, and three
-// kinds of those are kept. The summary is kept, so that the next summary can be compared with it.
-// A student's files are kept if the student's record is valid for m. Finally, a run without a gradebook
-// keeps the filled one.
-func (s Store) oldFiles(m Manifest) []string {
-	own := maps.Clone(s.journal.own)
-	delete(own, summaryFile)
-	if s.book == nil {
-		delete(own, summary.GradebookFile)
-	}
-	for _, u := range m.all() {
-		if r, _ := s.anyRecord(u.Name); r.Key == m.Keys[u.Name] {
-			for _, name := range filesOf(u.Name) {
-				delete(own, name)
-			}
-		}
-	}
-
-	temporary, _ := fs.Glob(os.DirFS(s.Dir), disk.TemporaryFiles)
-	amongPages, _ := fs.Glob(os.DirFS(s.Dir), summary.StudentsFolder+"/"+disk.TemporaryFiles)
-	isCurrent := func(name string) bool { return name == manifestFile(m.Shard.Index, m.Shard.Count) }
-	otherManifests := slices.DeleteFunc(s.manifestFiles(), isCurrent)
-	return slices.Concat(temporary, amongPages, otherManifests, slices.Sorted(maps.Keys(own)))
-}
-
-func (s Store) finish(m Manifest) error {
-	m.Finished = true
-	return s.writeManifest(m)
-}
-
 // read returns the stored record of the named upload. It returns an error if the record is missing
 // or damaged, or if its key differs from the key in m. The key changes whenever the upload, the
 // course, the seed or the build of Muster changes.
 func (s Store) read(m Manifest, name string) (record, error) {
-	var r record
-	err := readJSON(s.studentFile(name, ".json"), &r)
-	if err == nil && (r.Report == nil || r.Key != m.Keys[name]) {
-		err = errors.New("it does not belong to this run")
-	}
+	r, err := readRecord(s.studentFile(name, ".json"), m.Keys[name])
 	if err != nil {
 		return r, fmt.Errorf("the result of %s in %s cannot be read, so grade it again: %w", name, s.Dir, err)
+	}
+	return r, nil
+}
+
+func readRecord(file, key string) (record, error) {
+	var r record
+	if err := readJSON(file, &r); err != nil {
+		return r, err
+	}
+	if r.Report == nil || r.Key != key {
+		return r, errors.New("it does not belong to this run")
 	}
 
 	if r.Earned != nil {
@@ -201,27 +149,25 @@ func readJSON(file string, v any) error {
 	return json.Unmarshal(content, v)
 }
 
-// write stores a record, with a page and a note for the student. If the page or the note cannot be
-// written, the record's GraderError says so.
-func (s Store) write(m Manifest, name string, r record) error {
-	standing := s.register.StandingOf(name, r.grade(m.Disclose))
+// The results of a class have its scores, its seed and the names of its hidden rules. So only their owner
+// may read them, even in a folder that is open to others.
+const (
+	privateFile   = 0o600
+	privateFolder = 0o700
+)
 
-	shown := *r.Disclosed(m.Disclose)
-	shown.InClass, shown.Exercise = true, m.Exercise
-	shown.InGradebook, shown.GradebookDiffers = standing.Words, standing.DiffersFromTests
-	shown.Adjustments = standing.Steps
-
-	err := errors.Join(
-		s.saveReport(fileOf(name, ".html"), report.WriteHTML, &shown),
-		s.saveReport(fileOf(name, ".md"), report.WriteNote, &shown))
-	if err != nil {
-		r.GraderError = cmp.Or(r.GraderError, text.Escape(err.Error()))
+// saveBytes replaces a file of a store.
+func saveBytes(file string, content []byte) error {
+	if err := disk.Replace(file, content, privateFile); err != nil {
+		return fmt.Errorf("writing the result: %w", err)
 	}
-	return save(s, fileOf(name, ".json"), text.WriteJSON, r)
+	return nil
 }
 
-// saveReport is like save, but falls back to plain text if the report's failing cases cannot be
-// drawn.
-func (s Store) saveReport(name string, write func(io.Writer, *report.Report) error, r *report.Report) error {
-	return report.Safely(r, func(r *report.Report) error { return save(s, name, write, r) })
+func saveJSON(file string, v any) error {
+	var content bytes.Buffer
+	if err := text.WriteJSON(&content, v); err != nil {
+		return fmt.Errorf("writing the result: %w", err)
+	}
+	return saveBytes(file, content.Bytes())
 }

@@ -1,124 +1,66 @@
 package class
 
 import (
-	"cmp"
-	"errors"
 	"path/filepath"
-	"slices"
 
 	"muster/grader/internal/class/export"
-	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/class/summary"
 	"muster/grader/internal/course"
-	"muster/grader/internal/report"
 	"muster/grader/internal/text"
 )
 
-// Summarize sums up the records of the uploads in m, and writes the files that cover the whole
-// class. If one file cannot be written, the others are still written. appeal returns the command that
-// shows the failing cases of an upload.
-func (s Store) Summarize(m Manifest, appeal func(upload string) string) (*summary.Class, error) {
+// summarize sums up the published records of everybody in the store.
+func (p *Plan) summarize() (*summary.Class, error) {
+	r, m := p.run, p.run.Manifest
+
 	class := summary.New()
 	class.GradedBy = summary.Grader{Version: m.Version, Course: m.Course, Points: m.Points.total()}
 	class.Skipped = m.Skipped
-	class.Guide = s.wayToGuide(m)
-	class.Appeal = appeal
-	class.Maximum = s.register.Maximum()
-	class.KeepsGradebook = s.book == nil && s.journal.own[summary.GradebookFile] != ""
+	class.Guide = r.wayToGuide(m)
+	class.Maximum = r.register.Maximum()
+	class.Adjusted, class.OutdatedSets = p.scores.Adjusted(), p.scores.OutdatedSets
+	class.Gradebook = p.scores.Outcome
+	class.KeepsGradebook = r.book == nil && r.journal.own[summary.GradebookFile] != ""
 
-	// An adjustment counts in every run, so its student is covered even if the export lacks them.
-	absent := s.adjustedAbsent(m)
-	for _, u := range absent {
-		r, err := s.read(m, u.Name)
-		if err == nil {
-			err = s.write(m, u.Name, r)
-		}
+	isAbsent := map[string]bool{}
+	for _, u := range m.Absent {
+		isAbsent[u.Name] = true
+	}
+	everybody := export.Roster{Uploads: m.all()}
+	everybody.Sort()
+
+	for _, u := range everybody.Uploads {
+		stored, err := r.read(m, u.Name)
 		if err != nil {
 			return nil, err
 		}
-	}
-	covered := export.Roster{Uploads: slices.Concat(m.Uploads, absent)}
-	covered.Sort()
+		m.nameHiddenRules(stored.Report)
 
-	grades := map[string]gradebook.Grade{}
-	for _, u := range covered.Uploads {
-		r, err := s.read(m, u.Name)
-		if err != nil {
-			return nil, err
-		}
-		grades[u.Name] = r.grade(m.Disclose)
-		m.nameHiddenRules(r.Report)
-
-		entry := s.entryOf(u, r, grades[u.Name])
-		entry.IsAbsent = slices.ContainsFunc(absent, func(other export.Upload) bool { return other.Name == u.Name })
-		class.Add(entry, r.Report)
+		entry := p.entryOf(u, stored)
+		entry.IsAbsent = isAbsent[u.Name]
+		class.Add(entry, stored.Report)
 	}
-	class.Adjusted = s.register.Adjusted(grades)
-
-	err := s.saveGradebook(grades, class)
-	if takesFeedback(m) {
-		err = errors.Join(err, s.saveFeedback(class))
-	}
-	class.Finish(s.previousSummary())
-	return class, errors.Join(err,
-		save(s, summaryFile, text.WriteJSON, class),
-		save(s, spreadsheetFile, summary.WriteCSV, class),
-		save(s, summary.PageFile, summary.WriteHTML, class),
-		s.writeJournal())
+	class.Finish(r.previousSummary())
+	return class, nil
 }
 
-func (s Store) entryOf(u export.Upload, r record, g gradebook.Grade) summary.Entry {
-	standing := s.register.StandingOf(u.Name, g)
+func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
+	standing := p.scores.StandingOf(u.Name)
 	entry := summary.Entry{
 		Upload:      u,
 		Cell:        standing.Cell,
 		Adjustments: standing.Steps,
-		IsSet:       standing.HasScore && g.Of == 0,
+		IsSet:       standing.HasScore && r.Of == 0,
 		IsWithheld:  standing.IsWithheld,
 		GraderError: text.FirstLine(r.GraderError),
 	}
 	if r.Work != nil {
 		entry.Program = r.Work.Fingerprint
 	}
-	if s.book != nil {
-		entry.Upload = s.book.Complete(u)
-	}
-	if standing.HasWithheld { // The platform would give a team's page to every member.
-		entry.Feedback = ""
+	if p.run.book != nil {
+		entry.Upload = p.run.book.Complete(u)
 	}
 	return entry
-}
-
-// adjustedAbsent returns the uploads that the export lacks, and that have an adjustment. One whose
-// adjustment is deleted stays among them until an export has it again, so that the correction is imported.
-func (s Store) adjustedAbsent(m Manifest) []export.Upload {
-	if m.Absent == nil {
-		return nil
-	}
-
-	wasAdjusted := map[string]bool{}
-	for _, e := range cmp.Or(s.previousSummary(), summary.New()).Submissions {
-		wasAdjusted[e.Name] = e.Adjustments != nil || e.IsAbsent
-	}
-	return slices.DeleteFunc(slices.Clone(m.Absent), func(u export.Upload) bool {
-		return !s.register.IsAdjusted(u.Name) && !wasAdjusted[u.Name]
-	})
-}
-
-// saveGradebook fills in the gradebook, if there is one, and notes the outcome in the summary.
-func (s Store) saveGradebook(grades map[string]gradebook.Grade, class *summary.Class) error {
-	if s.book == nil {
-		return nil
-	}
-
-	// Save the history before the gradebook. Otherwise a failure could leave a gradebook to import
-	// whose scores are missing from the history.
-	filled, outcome, history := s.book.Fill(grades)
-	class.Gradebook = outcome
-	if err := report.Save(s.path(historyFile), text.WriteJSON, history); err != nil {
-		return err
-	}
-	return save(s, summary.GradebookFile, writeBytes, filled)
 }
 
 // previousSummary returns the summary of the previous run, or nil if none can be read.
@@ -133,7 +75,7 @@ func (s Store) previousSummary() *summary.Class {
 // wayToGuide returns the link to the guide to scenarios. The guide lies in Muster's source, or beside a course
 // that init has written.
 func (s Store) wayToGuide(m Manifest) string {
-	root := filepath.Dir(filepath.Clean(m.Flags[FeaturesFlag]))
+	root := filepath.Dir(filepath.Clean(m.Flags[FeaturesFlag].Value))
 	if course.IsInBin() {
 		root = filepath.Dir(course.ProgramFolder())
 	}

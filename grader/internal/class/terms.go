@@ -3,25 +3,11 @@ package class
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
-	"strconv"
-	"time"
 
-	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/course"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
-)
-
-// A results folder remembers these flags of the class command; see Manifest.Flags.
-const (
-	DiscloseFlag    = "disclose"
-	TestTimeoutFlag = "test-timeout"
-	RuleTimeoutFlag = "rule-timeout"
-	ScriptsFlag     = "allow-scripts"
-	FeaturesFlag    = "features"
-	GoldenFlag      = "golden"
 )
 
 // Terms are the conditions of grading that are the same for all students of a results folder, and for
@@ -37,12 +23,21 @@ type Terms struct {
 	// Seed is the checksum of the seed, as SeedSum returns it.
 	Seed string `json:"seedSum"`
 
-	TestTimeout  time.Duration     `json:"testTimeout"`
-	RuleTimeout  time.Duration     `json:"ruleTimeout"`
-	AllowScripts bool              `json:"allowScripts"`
-	Disclose     report.Disclosure `json:"disclose"`
+	// Flags has all remembered flags. Only the termFlags and the gradebook's maximum are terms.
+	Flags Flags `json:"flags"`
+}
 
-	Gradebook gradebook.Layout `json:"gradebook,omitzero"`
+// Disclose returns how much the students' pages may show.
+func (t Terms) Disclose() report.Disclosure { return report.Disclosure(t.Flags[DiscloseFlag].Value) }
+
+// scoreKey returns a checksum of the terms that can change what a program earns. The course's checksum covers
+// its points, and that of the grader its version.
+func (t Terms) scoreKey() string {
+	terms := []string{t.Course, t.Seed}
+	for _, name := range scoreFlags {
+		terms = append(terms, t.Flags[name].Value)
+	}
+	return checksum(terms...)
 }
 
 // Points lists what each rule of a course is worth, in the order of the course.
@@ -84,16 +79,6 @@ func (p Points) of(rule RulePoints) int {
 	return 0
 }
 
-// Flags returns the terms that a flag sets, keyed by the flag's name.
-func (t Terms) Flags() map[string]string {
-	return map[string]string{
-		DiscloseFlag:    string(t.Disclose),
-		TestTimeoutFlag: t.TestTimeout.String(),
-		RuleTimeoutFlag: t.RuleTimeout.String(),
-		ScriptsFlag:     strconv.FormatBool(t.AllowScripts),
-	}
-}
-
 // A Change is a term that differs between two runs. Its texts are safe to print. Was and Is are empty if
 // the values mean nothing to a person.
 type Change struct {
@@ -122,12 +107,11 @@ func (t Terms) ChangesSince(earlier Terms) []Change {
 		changes = append(changes, Change{Term: "the seed"})
 	}
 
-	was, is := earlier.Flags(), t.Flags()
-	for _, flag := range slices.Sorted(maps.Keys(is)) {
-		compare("--"+flag, was[flag], is[flag])
+	for _, name := range termFlags {
+		compare("--"+name, earlier.Flags[name].Value, t.Flags[name].Value)
 	}
-	if t.Gradebook.Maximum != 0 && earlier.Gradebook.Maximum != 0 {
-		compare("the gradebook's maximum", earlier.Gradebook.Maximum, t.Gradebook.Maximum)
+	if was, is := earlier.Flags[MaxFlag].Value, t.Flags[MaxFlag].Value; was != "" && is != "" {
+		compare("the gradebook's maximum", was, is)
 	}
 
 	compare("the course's checksum", earlier.Course, t.Course)

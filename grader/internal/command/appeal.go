@@ -87,7 +87,7 @@ func (c *appealCommand) run(ctx context.Context, std cli.Streams, args []string)
 		return err
 	}
 
-	changes := c.terms(loaded, seed, appeal.Terms.Disclose).ChangesSince(appeal.Terms)
+	changes := c.terms(loaded, seed, appeal.Terms.Disclose()).ChangesSince(appeal.Terms)
 	if appeal.IsChanged {
 		changes = slices.Insert(changes, 0, class.Change{Term: "the upload's files"})
 	}

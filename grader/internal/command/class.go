@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"time"
 
@@ -84,14 +83,21 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	}
 	defer all.Close()
 
-	batch, err := c.newBatch(std.Out, all.Roster, loaded, args[0])
+	batch, err := c.newBatch(std.Out, all, loaded, args[0])
 	if err != nil {
 		return err
 	}
 
+	// Whoever can answer now need not wait for the grading. Otherwise one error has all questions.
+	if cli.CanAsk(std) {
+		if err := c.questioner.Ask(ctx, std, batch.Run.Questions()); err != nil {
+			return err
+		}
+	}
+
 	progress := cli.NewProgress(std.Err)
 	defer progress.Done()
-	counter := classProgress{log: std.Err, line: progress, began: time.Now(), waiting: batch.Manifest.Names()}
+	counter := classProgress{log: std.Err, line: progress, began: time.Now(), waiting: batch.Run.Manifest.Names()}
 	progress.Start("")
 	counter.update()
 	batch.Done = counter.show
@@ -105,7 +111,7 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	case err != nil:
 		return err
 	}
-	return c.summarize(std, batch.Manifest, c.protections())
+	return c.publish(ctx, std, batch.Run, c.protections())
 }
 
 func (c *classCommand) warnOfVisibleSeed(w io.Writer) {
@@ -138,8 +144,9 @@ func (c *classCommand) protections() []string {
 
 // newBatch returns the batch of an export, once the results folder has admitted it.
 func (c *classCommand) newBatch(
-	w io.Writer, all export.Roster, loaded *course.Course, exportPath string,
+	w io.Writer, e *export.Export, loaded *course.Course, exportPath string,
 ) (*class.Batch, error) {
+	all := e.Roster
 	book, err := c.openGradebook(w, all, c.store.Earlier(all))
 	if err != nil {
 		return nil, err
@@ -162,22 +169,15 @@ func (c *classCommand) newBatch(
 	settings := fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded))
 	manifest := class.NewManifest(all, c.shard, c.terms(loaded, seed, c.disclose), build, settings)
 	manifest.Export, manifest.Exercise = exportPath, loaded.Exercise
+	if e.HasClones() {
+		manifest.Clones = exportPath
+	}
 
-	manifest.Flags = manifest.Terms.Flags()
-	manifest.Flags[featuresFlag], manifest.Flags[goldenFlag] = c.sources.Features, c.sources.Golden
-	maps.DeleteFunc(manifest.Flags, func(name, value string) bool { return !c.flags.Changed(name) || value == "" })
-
-	if err := c.admit(w, &manifest, book); err != nil {
+	run, err := c.admit(w, manifest, book)
+	if err != nil {
 		return nil, err
 	}
-	batch := &class.Batch{
-		Manifest: manifest,
-		Store:    *c.store,
-		GradeOne: grade.Grade,
-		Jobs:     int(c.jobs),
-		Fresh:    c.fresh,
-	}
-	return batch, c.store.KeepSeed(seed)
+	return &class.Batch{Run: run, GradeOne: grade.Grade, Jobs: int(c.jobs)}, run.KeepSeed(seed)
 }
 
 // wordsOfCourse returns the texts of a course that appear in reports but affect no score, such as

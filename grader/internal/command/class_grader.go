@@ -3,10 +3,10 @@ package command
 import (
 	"context"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -48,12 +48,12 @@ func (c *classGrader) addFlags(f *pflag.FlagSet) {
 // a user would type them.
 func (c *classGrader) takeOver(store *class.Store) ([]string, error) {
 	var taken []string
-	for _, name := range slices.Sorted(maps.Keys(store.Flags())) {
+	for _, name := range store.Flags().Chosen() {
 		if flag := c.flags.Lookup(name); flag == nil || flag.Changed {
 			continue
 		}
 
-		value := store.Flags()[name]
+		value := store.Flags()[name].Value
 		err := c.flags.Set(name, value)
 		if name == featuresFlag || name == goldenFlag {
 			_, err = os.Stat(value)
@@ -95,15 +95,26 @@ func (c *classGrader) load(in text.Invocation, exportPath string) (*course.Cours
 
 // terms returns the terms of this run, without those of the gradebook.
 func (c *classGrader) terms(loaded *course.Course, seed uint64, disclose report.Disclosure) class.Terms {
+	flags := class.Flags{}
+	for name, value := range map[string]string{
+		class.DiscloseFlag:    string(disclose),
+		class.TestTimeoutFlag: c.Limits.Request.String(),
+		class.RuleTimeoutFlag: c.Limits.Rule.String(),
+		scriptsFlag:           strconv.FormatBool(c.trust.allowsScripts),
+		featuresFlag:          c.sources.Features,
+		goldenFlag:            c.sources.Golden,
+	} {
+		if value != "" {
+			flags[name] = class.Flag{Value: value, IsChosen: c.flags.Changed(name)}
+		}
+	}
+
 	return class.Terms{
-		Version:      cli.Version,
-		Course:       loaded.Sum,
-		Points:       class.PointsOf(loaded),
-		Seed:         class.SeedSum(seed),
-		TestTimeout:  c.Limits.Request,
-		RuleTimeout:  c.Limits.Rule,
-		AllowScripts: c.trust.allowsScripts,
-		Disclose:     disclose,
+		Version: cli.Version,
+		Course:  loaded.Sum,
+		Points:  class.PointsOf(loaded),
+		Seed:    class.SeedSum(seed),
+		Flags:   flags,
 	}
 }
 

@@ -2,6 +2,7 @@ package command
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -24,7 +25,10 @@ import (
 type classResults struct {
 	out       string
 	gradebook gradebook.Options
+	allowed   gradebook.Permissions
 	fresh     bool
+
+	questioner cli.Questioner
 
 	store *class.Store
 
@@ -43,22 +47,25 @@ func (c *classResults) addFlags(f *pflag.FlagSet) {
 
 	g := &c.gradebook
 	f.StringVar(&g.File, "gradebook", "", "fill in a copy of this CSV `file` from your platform")
-	f.StringVar(&g.ID, "id", "", "the gradebook's `column` with the students' ids, if Muster does not find it")
-	f.StringVar(&g.Grade, "grade", "", "the gradebook's `column` for the points, if Muster does not find it")
-	f.Float64Var(&g.Maximum, "max", 0, "how many `points` the assignment is worth, if the gradebook does not say")
-	f.BoolVar(&g.Lower, "lower", false, "in a regrade, also lower scores that Muster has written")
-	f.BoolVar(&g.Overwrite, "overwrite", false, "also replace your own scores, but no locked or excused cell")
+	f.StringVar(&g.ID, class.IDFlag, "", "the gradebook's `column` with the students' ids, if Muster does not find it")
+	f.StringVar(&g.Grade, class.GradeFlag, "", "the gradebook's `column` for the points, if Muster does not find it")
+	f.Float64Var(&g.Maximum, class.MaxFlag, 0,
+		"how many `points` the assignment is worth, if the gradebook does not say")
+	f.BoolVar(&c.allowed.Lower, "lower", false, "in a regrade, also lower scores that Muster has written")
+	f.BoolVar(&c.allowed.Overwrite, "overwrite", false, "also replace your own scores, but no locked or excused cell")
+	c.questioner.AddFlag(f, class.Answers)
 }
 
 // openGradebook opens the gradebook, or returns nil if none was named. That completes what the run takes
 // over from the store, so it then prints those flags.
 func (c *classResults) openGradebook(w io.Writer, r export.Roster, e gradebook.Earlier) (*gradebook.Book, error) {
-	if c.gradebook == (gradebook.Options{}) {
+	c.allowed.Skipped = c.questioner.IsConfirmed(class.ConfirmSkipped)
+	if c.gradebook == (gradebook.Options{}) && c.allowed == (gradebook.Permissions{}) {
 		printTakenOver(w, c.out, c.takenOver)
 		return nil, nil
 	}
 	if c.gradebook.File == "" {
-		return nil, errors.New("--id, --grade, --max, --lower and --overwrite need --gradebook FILE")
+		return nil, errors.New("--id, --grade, --max, --lower, --overwrite and --confirm skipped need --gradebook FILE")
 	}
 	if maximum := c.gradebook.Maximum; maximum < 0 || math.IsNaN(maximum) || math.IsInf(maximum, 0) {
 		return nil, errors.New("--max must be a positive number")
@@ -81,47 +88,42 @@ func printTakenOver(w io.Writer, dir string, flags []string) {
 	}
 }
 
-// admit lets a run into the store, and prints what that changes.
-func (c *classResults) admit(w io.Writer, m *class.Manifest, book *gradebook.Book) error {
-	admission, err := c.store.Admit(m, book, c.fresh)
-	if err != nil {
-		return err
+// admit lets a run into the store, and prints the terms that it changes.
+func (c *classResults) admit(w io.Writer, m class.Manifest, book *gradebook.Book) (*class.Run, error) {
+	run, err := c.store.Admit(m, book, c.fresh)
+	if err == nil && run.Changes != nil {
+		fmt.Fprint(w, "The terms have changed for everybody:\n", class.ListChanges(run.Changes))
 	}
-
-	if admission.Changes != nil {
-		fmt.Fprint(w, "The terms have changed for everybody:\n", class.ListChanges(admission.Changes))
-	}
-	if admission.Removed != nil {
-		text.WriteParagraphs(w, "Removed, since the export lacks them: "+strings.Join(admission.Removed, ", "))
-	}
-	if admission.Backup != "" {
-		text.WriteParagraphs(w, "The earlier results, with any edits of yours, are kept in "+admission.Backup)
-	}
-	return nil
+	return run, err
 }
 
-// summarize writes and prints the summary of a class. A wrong or unusable submission is not an
-// error, but summarize does return an error if a failure of the grader has left a submission
-// without a score. protections are flags for the commands that the summary suggests.
-func (c *classResults) summarize(std cli.Streams, manifest class.Manifest, protections []string) error {
-	result, err := c.store.Summarize(manifest, func(upload string) string {
-		args := append(slices.Clone(protections), "--"+outFlag, c.out)
-		if strings.HasPrefix(manifest.Export, "-") || strings.HasPrefix(upload, "-") {
-			args = append(args, "--")
-		}
+// publish asks the questions of a run that has its records, and then writes and prints its results. A wrong
+// or unusable submission is not an error, but publish does return an error if a failure of the grader has
+// left a submission without a score. protections are flags for the commands that the summary suggests.
+func (c *classResults) publish(ctx context.Context, std cli.Streams, run *class.Run, protections []string) error {
+	plan, err := run.Plan(c.allowed)
+	if err != nil {
+		return err
+	}
+	if err := c.questioner.Ask(ctx, std, plan.Questions()); err != nil {
+		return err
+	}
 
-		words := []string{cmp.Or(std.Invocation.Grader, "grader"), "appeal"}
-		for _, arg := range append(args, manifest.Export, upload) {
-			words = append(words, text.QuoteArgument(arg))
-		}
-		return text.EscapeLine(strings.Join(words, " "))
+	writing := cli.NewProgress(std.Err)
+	writing.Start("writing the results")
+	result, err := plan.Publish(func(upload string) string {
+		return c.appealCommand(std.Invocation, protections, run.Manifest.Export, upload)
 	})
+	writing.Done()
 	if err != nil {
 		return err
 	}
 
+	if run.Removed != nil {
+		text.WriteParagraphs(std.Out, "Removed, since the export lacks them: "+strings.Join(run.Removed, ", "))
+	}
 	write := summary.WriteTerminal
-	if manifest.Shard != class.Whole {
+	if run.Manifest.Shard != class.Whole {
 		write = summary.WriteShard
 	}
 	if err := write(std.Out, result, c.out); err != nil {
@@ -129,9 +131,23 @@ func (c *classResults) summarize(std cli.Streams, manifest class.Manifest, prote
 	}
 
 	for _, e := range result.Submissions {
-		if e.Verdict == report.NotGraded && e.GraderError != "" && !e.IsSet {
+		if e.Verdict == report.NotGraded && e.GraderError != "" && !e.IsSet && !e.IsAbsent {
 			return errors.New(`fix what is listed under "Not graded", and grade again`)
 		}
 	}
 	return nil
+}
+
+// appealCommand returns the command that shows the failing cases of an upload.
+func (c *classResults) appealCommand(in text.Invocation, protections []string, exportPath, upload string) string {
+	args := append(slices.Clone(protections), "--"+outFlag, c.out)
+	if strings.HasPrefix(exportPath, "-") || strings.HasPrefix(upload, "-") {
+		args = append(args, "--")
+	}
+
+	words := []string{cmp.Or(in.Grader, "grader"), "appeal"}
+	for _, arg := range append(args, exportPath, upload) {
+		words = append(words, text.QuoteArgument(arg))
+	}
+	return text.EscapeLine(strings.Join(words, " "))
 }

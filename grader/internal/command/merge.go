@@ -34,7 +34,7 @@ func (m *mergeCommand) addFlags(f *pflag.FlagSet) {
 	f.BoolVar(&m.fresh, "fresh", false, freshUsage)
 }
 
-func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) error {
+func (m *mergeCommand) run(ctx context.Context, std cli.Streams, dirs []string) error {
 	build, err := cli.Build()
 	if err != nil {
 		return err
@@ -52,40 +52,38 @@ func (m *mergeCommand) run(_ context.Context, std cli.Streams, dirs []string) er
 		return err
 	}
 	defer m.store.Close()
-	whole, err := m.admitShards(std.Out, manifests)
+	run, err := m.admitShards(std.Out, manifests)
 	if err != nil {
 		return err
 	}
-
-	merging := cli.NewProgress(std.Err)
-	merging.Start("merging the shards")
-	err = m.store.Merge(manifests, whole)
-	merging.Done()
-	if err != nil {
+	if err := run.Merge(manifests); err != nil {
 		return err
 	}
-	return m.summarize(std, whole, nil)
+	return m.publish(ctx, std, run, nil)
 }
 
-// admitShards returns the manifest of the whole class, once the results folder has admitted it.
-func (m *mergeCommand) admitShards(w io.Writer, manifests class.Manifests) (class.Manifest, error) {
+// admitShards returns the run of the whole class, once the results folder has admitted it.
+func (m *mergeCommand) admitShards(w io.Writer, manifests class.Manifests) (*class.Run, error) {
+	if err := m.store.CheckAdjustments(manifests); err != nil {
+		return nil, err
+	}
+
 	whole := manifests.Whole()
 	taken, err := m.store.TakeOver(&whole)
 	if err != nil {
-		return whole, err
+		return nil, err
 	}
 	for _, name := range taken {
-		m.takenOver = append(m.takenOver, typedFlag(name, whole.Flags[name]))
+		m.takenOver = append(m.takenOver, typedFlag(name, whole.Flags[name].Value))
 	}
 
 	// If the folder has not filled a gradebook yet, the shards may have checked one.
 	earlier := m.store.Earlier(whole.Roster)
-	earlier.Layout = cmp.Or(earlier.Layout, whole.Gradebook)
+	earlier.Options = cmp.Or(earlier.Options, whole.Flags.Gradebook())
 	book, err := m.openGradebook(w, whole.Roster, earlier)
 	if err != nil {
-		return whole, err
+		return nil, err
 	}
 
-	err = m.admit(w, &whole, book)
-	return whole, err
+	return m.admit(w, whole, book)
 }

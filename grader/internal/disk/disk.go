@@ -10,17 +10,18 @@ import (
 	"path/filepath"
 )
 
-const temporaryPrefix = ".muster-"
+// TemporaryPrefix begins the name of each file or folder that Muster needs only until its work is done.
+const TemporaryPrefix = ".muster-"
 
 // TemporaryFiles is a glob for the files that Replace leaves behind if its process is killed.
-const TemporaryFiles = temporaryPrefix + "*"
+const TemporaryFiles = TemporaryPrefix + "*"
 
 // Replace is like os.WriteFile, but atomic: even after a power failure, the file has either its old content
 // or all of the new one. It writes a new file in the same folder, syncs it to the disk, and renames it. So it
 // replaces a symbolic link and not its target, and the file always gets perm, less the umask.
 func Replace(name string, content []byte, perm fs.FileMode) error {
 	// Avoid os.CreateTemp: only the owner can read its files, whatever the umask.
-	unique := fmt.Sprintf("%s%d-%d", temporaryPrefix, os.Getpid(), rand.Uint64())
+	unique := fmt.Sprintf("%s%d-%d", TemporaryPrefix, os.Getpid(), rand.Uint64())
 	temporary := filepath.Join(filepath.Dir(name), unique)
 	defer os.Remove(temporary) // After a successful rename this fails, which is harmless.
 

@@ -38,6 +38,9 @@ const (
 type Roster struct {
 	Platform Platform `json:"platform"`
 
+	// Assignment identifies the assignment, if the export names it. Only that of Gradescope does.
+	Assignment string `json:"assignment,omitempty"`
+
 	// Uploads is sorted by name.
 	Uploads []Upload `json:"uploads"`
 
@@ -119,7 +122,8 @@ type Export struct {
 	temp *sandbox.Scratch
 
 	// root is the folder that was given, or the folder into which the archive was unpacked.
-	root string
+	root     string
+	isPacked bool
 
 	// damaged maps each item that could not be unpacked, by its path relative to root, to the
 	// error.
@@ -148,15 +152,25 @@ func Open(name, results string) (*Export, error) {
 		return nil, fmt.Errorf("%s is among the submissions: choose another folder with --out", results)
 	}
 
-	e := &Export{root: name, damaged: map[string]error{}}
+	e := &Export{root: name, isPacked: !info.IsDir(), damaged: map[string]error{}}
 	if e.temp, err = sandbox.NewScratch(); err != nil {
 		return nil, err
 	}
-	if err := e.read(!info.IsDir(), results); err != nil {
+	if err := e.read(results); err != nil {
 		e.Close()
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return e, nil
+}
+
+// HasClones reports whether the export is a folder with a folder for each student. Unlike a download, such
+// a folder is updated where it is.
+func (e *Export) HasClones() bool {
+	isNoClone := func(u Upload) bool {
+		info, err := os.Stat(u.Path)
+		return err != nil || !info.IsDir()
+	}
+	return e.Platform == Folders && !e.isPacked && !slices.ContainsFunc(e.Uploads, isNoClone)
 }
 
 // Close removes the temporary files.
@@ -171,8 +185,8 @@ func isInUpload(dir, results string) bool {
 	return err == nil && filepath.IsLocal(relative) && (relative == "." || filepath.Dir(relative) != ".")
 }
 
-func (e *Export) read(isPacked bool, results string) error {
-	if isPacked {
+func (e *Export) read(results string) error {
+	if e.isPacked {
 		if err := e.unpack(); err != nil {
 			return err
 		}
@@ -186,7 +200,8 @@ func (e *Export) read(isPacked bool, results string) error {
 		// A single item may be a folder that wraps the real export. If the item is a file, inner is
 		// empty.
 		inner, _ := e.list(items[0].name, results)
-		if platformOf(inner) != Folders || isPacked && isClass(inner) {
+		if platformOf(inner) != Folders || e.isPacked && isClass(inner) {
+			e.Assignment = gradescopeFolder.FindString(items[0].name)
 			items = inner
 		}
 	}

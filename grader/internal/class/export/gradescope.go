@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -24,6 +25,9 @@ import (
 //	  :created_at: 2026-04-26 17:34:00.861687000 Z
 //	  :results: ...
 const gradescopeMetadata = "submission_metadata.yml"
+
+// gradescopeFolder matches the folder that wraps a Gradescope export. Its number is that of the assignment.
+var gradescopeFolder = regexp.MustCompile(`^assignment_\d+_export$`)
 
 type gradescopeEntry struct {
 	Submitters []struct {

@@ -3,6 +3,7 @@ package gradebook
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -14,11 +15,11 @@ import (
 //	student,action,amount,reason
 //	annlee,deduct,20%,two days late
 //
-// Each run applies the rows to what the programs earn then, so they survive every regrade.
+// Each run applies the rows anew, so they survive every regrade.
 type Adjustment struct {
 	line    int
 	student string
-	action  action
+	verb    verb
 	amount  float64
 
 	// isPercent is true if amount is a percentage of the score so far.
@@ -28,65 +29,78 @@ type Adjustment struct {
 	reason string
 }
 
-type action string
+// A verb is a word in the column "action".
+type verb string
 
 const (
-	add      action = "add"
-	deduct   action = "deduct"
-	set      action = "set"
-	withhold action = "withhold"
+	add      verb = "add"
+	deduct   verb = "deduct"
+	set      verb = "set"
+	withhold verb = "withhold"
 )
 
-func actionIn(c cell) action { return action(strings.ToLower(c.text)) }
+func verbIn(c cell) verb { return verb(strings.ToLower(c.text)) }
 
-func (a action) isKnown() bool { return slices.Contains([]action{add, deduct, set, withhold}, a) }
+func (v verb) isKnown() bool { return slices.Contains([]verb{add, deduct, set, withhold}, v) }
 
-// key identifies what an adjustment does. It leaves out the reason, which can be reworded freely.
-func (a Adjustment) key() string {
-	key := fmt.Sprint(a.action, " ", a.amount)
+func hasVerb(c cell) bool { return verbIn(c).isKnown() }
+
+// effect returns what an adjustment does, as in "deduct 20%".
+func (a Adjustment) effect() string {
+	effect := fmt.Sprint(a.verb, " ", a.amount)
 	if a.isPercent {
-		key += "%"
+		effect += "%"
 	}
-	return key
+	return effect
 }
 
-var adjustmentHeadings = []string{"student", "action", "amount", "reason"}
+// reasonInWords returns a space and a sentence with the reason, or "" if there is none.
+func (a Adjustment) reasonInWords() string {
+	if a.reason == "" {
+		return ""
+	}
+	return " Reason: " + strings.TrimSuffix(a.reason, ".") + "."
+}
+
+// AdjustmentHeadings is the first line of a file of adjustments.
+const AdjustmentHeadings = "student,action,amount,reason"
+
+// adjustmentColumns has the indices of the columns that AdjustmentHeadings names.
+type adjustmentColumns struct{ student, verb, amount, reason int }
 
 // ParseAdjustments parses a file of adjustments. An error names the line.
 func ParseAdjustments(content []byte) ([]Adjustment, error) {
 	if strings.TrimSpace(string(text.Decode(content))) == "" {
 		return nil, nil
 	}
-	t, err := parseTable(content, adjustmentHeadings[0])
+	t, err := parseTable(content, "student", joinName)
 	if err != nil {
 		return nil, err
 	}
 
-	var columns []int
-	for _, heading := range adjustmentHeadings {
-		columns = append(columns, t.named(heading))
+	columns := adjustmentColumns{t.named("student"), t.named("action"), t.named("amount"), t.named("reason")}
+	if min(columns.student, columns.verb, columns.amount, columns.reason) == noColumn {
+		return nil, fmt.Errorf("line %d: the headings must be %s", t.headerCells[0].line, AdjustmentHeadings)
 	}
-	if slices.Contains(columns, noColumn) {
-		return nil, fmt.Errorf("line %d: the headings must be %s",
-			t.headerCells[0].line, strings.Join(adjustmentHeadings, ","))
-	}
-
 	for _, row := range t.titles {
-		if slices.ContainsFunc(row, func(c cell) bool { return actionIn(c).isKnown() }) {
+		if slices.ContainsFunc(row, hasVerb) {
 			return nil, fmt.Errorf("line %d: this row is above the headings: move it below them", row[0].line)
 		}
 	}
 
 	var adjustments []Adjustment
 	for _, row := range t.rows {
-		student, verb, amount, reason := row[columns[0]], row[columns[1]], row[columns[2]], row[columns[3]]
 		a := Adjustment{
 			line:    row[0].line,
-			student: student.text,
-			action:  actionIn(verb),
-			reason:  text.EscapeLine(strings.Join(strings.Fields(reason.text), " ")),
+			student: row[columns.student].text,
+			verb:    verbIn(row[columns.verb]),
+			reason:  text.EscapeLine(strings.Join(strings.Fields(row[columns.reason].text), " ")),
 		}
-		if err := a.setAmount(amount.text); err != nil {
+		err := a.setAmount(row[columns.amount].text)
+		if err == nil && t.separator == ',' {
+			err = columns.checkUnsplit(row)
+		}
+		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", a.line, err)
 		}
 		adjustments = append(adjustments, a)
@@ -94,14 +108,27 @@ func ParseAdjustments(content []byte) ([]Adjustment, error) {
 	return adjustments, nil
 }
 
+// joinName mends a row that begins with a name such as Lee, Ann, which has a comma but no quotes. The
+// action shows where that name ends.
+func joinName(t *table, row []cell) []cell {
+	end := slices.IndexFunc(row, hasVerb)
+	if t.separator != ',' || t.named("student") != 0 || t.named("action") != 1 || end < 2 {
+		return row
+	}
+
+	name := row[0]
+	name.text = strings.TrimSpace(t.content[name.from:row[end-1].to])
+	return append([]cell{name}, row[end:]...)
+}
+
 // setAmount parses the amount, and checks that the action takes it.
 func (a *Adjustment) setAmount(written string) error {
 	switch {
-	case !a.action.isKnown():
-		return fmt.Errorf("%q is no action: write %s, %s, %s or %s", a.action, add, deduct, set, withhold)
-	case a.action == withhold && written != "":
+	case !a.verb.isKnown():
+		return fmt.Errorf("%q is no action: write %s, %s, %s or %s", a.verb, add, deduct, set, withhold)
+	case a.verb == withhold && written != "":
 		return errors.New("withhold takes no amount: leave that cell empty")
-	case a.action == withhold:
+	case a.verb == withhold:
 		return nil
 	}
 
@@ -117,7 +144,30 @@ func (a *Adjustment) setAmount(written string) error {
 		return fmt.Errorf("%q is no amount: write points such as 5, or a share such as 20%%, without a sign", written)
 	case thousandOrOne.MatchString(digits):
 		return fmt.Errorf("%q has two readings: write it without grouping, and with at most two decimals", written)
+	case a.verb == set && isPercent:
+		return fmt.Errorf("set takes no percentage, since %q can be a share of the maximum or of the score: "+
+			"write the points", written)
 	}
 	a.amount, a.isPercent = amount, isPercent
+	return nil
+}
+
+var (
+	wholeNumber = regexp.MustCompile(`^\d+$`)
+	fraction    = regexp.MustCompile(`^\d+ ?%?$`)
+)
+
+// checkUnsplit returns an error if a decimal comma has split the amount of a row into two cells.
+func (c adjustmentColumns) checkUnsplit(row []cell) error {
+	after := c.amount + 1
+	if after == len(row) || after == c.student {
+		return nil
+	}
+
+	whole, rest := row[c.amount].text, row[after].text
+	if wholeNumber.MatchString(whole) && fraction.MatchString(rest) {
+		return fmt.Errorf("the comma in %[1]s,%[2]s ends the amount: write %[1]s.%[2]s. "+
+			"If %[2]s is the reason, add a word to it", whole, rest)
+	}
 	return nil
 }

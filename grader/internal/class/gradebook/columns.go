@@ -22,7 +22,7 @@ var (
 	canvasAssignment = regexp.MustCompile(` \(\d+\)$`)
 	maximumHeading   = regexp.MustCompile(`(?i)(max points|maximum grade)$`)
 	addressOrNothing = regexp.MustCompile(`@|^$`)
-	excused          = regexp.MustCompile(`(?i)^(ex|excused|n/a)$`)
+	excusedText      = regexp.MustCompile(`(?i)^(ex|excused|n/a)$`)
 	wordGrade        = regexp.MustCompile(`(?i)^(pass|fail|(in)?complete|[A-F][+-]?)$`)
 	nameHeading      = regexp.MustCompile(`(?i)^(student|((full|first|last) ?)?name)$`)
 
@@ -205,7 +205,7 @@ func (b *Book) gradeInWords() string {
 	var words []string
 	for _, row := range b.rows {
 		grade := row[b.grade]
-		if !b.isStudent(row) || isEmpty(grade) || excused.MatchString(grade.text) {
+		if !b.isStudent(row) || valueOf(grade.text) == empty || excusedText.MatchString(grade.text) {
 			continue
 		}
 		if strings.ContainsAny(grade.text, "0123456789") {
@@ -328,10 +328,12 @@ var withoutGrouping = strings.NewReplacer(".", "", ",", "", " ", "")
 // ParseNumber parses a number that has a decimal point, a decimal comma or neither, such as 7.5,
 // 7,50 or 7.
 func ParseNumber(s string) (number float64, ok bool) {
+	if whole, err := strconv.Atoi(s); err == nil {
+		return float64(whole), true
+	}
 	if m := decimal.FindStringSubmatch(s); m != nil {
 		number, err := strconv.ParseFloat(withoutGrouping.Replace(m[1])+"."+m[3], 64)
 		return number, err == nil
 	}
-	whole, err := strconv.Atoi(s)
-	return float64(whole), err == nil
+	return 0, false
 }

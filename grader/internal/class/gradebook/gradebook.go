@@ -1,14 +1,13 @@
 // Package gradebook turns the results of programs into the scores of students, and fills in a CSV file
 // that a learning platform has exported and will import again:
 //
-//	Open             finds the columns, and the rows of each upload
-//	Book.Recall      finds the cells that an earlier run has written
-//	NewRegister      lists the students, with a gradebook or without
-//	Register.Adjust  gives them what the instructor has decided
-//	Book.Fill        fills the empty cells, and raises the scores that an earlier run has written
+//	Open           finds the columns, and the rows of each upload
+//	NewRegister    lists the students, with a gradebook or without, and gives them their adjustments
+//	Register.Plan  calls decide for each student's cell
 //
-// It changes nothing but scores and comments, and leaves a cell alone if in doubt. The file for Moodle or
-// Canvas has only the rows that change, so that importing it undoes nothing in the others.
+// The function decide has all rules about which cell changes. The file to import, the lists for the instructor
+// and the sentences for the students only read its decisions. The file for Moodle or Canvas has only the
+// rows that change, so that importing it undoes nothing in the others.
 package gradebook
 
 import (
@@ -16,6 +15,7 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"time"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/text"
@@ -33,28 +33,12 @@ type Options struct {
 
 	// Maximum is how many points the assignment is worth. If it is 0, Open reads it from the file.
 	Maximum float64
-
-	// Lower allows lowering the scores that Muster has written.
-	Lower bool
-
-	// Overwrite allows replacing any score that is not locked or excused, whoever has written it.
-	Overwrite bool
-}
-
-// Layout says where the scores of an assignment stand in its gradebook, and on which scale. It is zero
-// if there is no gradebook.
-type Layout struct {
-	// ID and Grade are the headings of the columns with the students' ids and with the scores.
-	ID    string `json:"id"`
-	Grade string `json:"grade"`
-
-	Scale
 }
 
 // Earlier is what Open needs to know about earlier runs.
 type Earlier struct {
-	// Layout supplies what neither the Options nor the file say.
-	Layout Layout
+	// Options supplies what neither this run's Options nor the file say.
+	Options Options
 
 	// Absent lists the uploads that were graded before, and that the export lacks.
 	Absent []export.Upload
@@ -65,7 +49,7 @@ type Book struct {
 	*table
 	platform export.Platform
 
-	// TakenOver has the flags that Open has taken from the earlier Layout, as a user would type them.
+	// TakenOver has the flags that Open has taken from the earlier Options, as a user would type them.
 	TakenOver []string
 
 	// id and grade are the indices of the columns with the students' ids and with the scores.
@@ -79,14 +63,14 @@ type Book struct {
 	// shownDecimals is the number of decimal places with which the file shows a score.
 	shownDecimals int
 
-	lower     bool
-	overwrite bool
-
 	matching
-	history History
+	download download
+}
 
-	// adjustments maps the index of a row to the adjustments of its student.
-	adjustments map[int][]Adjustment
+// A download identifies the file of a gradebook: by its bytes, and by the time at which it was saved.
+type download struct {
+	checksum string
+	saved    time.Time
 }
 
 // Open reads a gradebook, and finds the rows of the uploads. If it cannot tell how to fill in the
@@ -96,27 +80,32 @@ func Open(o Options, roster export.Roster, earlier Earlier) (*Book, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--gradebook: %w", err)
 	}
+	info, err := os.Stat(o.File)
+	if err != nil {
+		return nil, fmt.Errorf("--gradebook: %w", err)
+	}
 
 	b, err := parse(content, o, roster, earlier)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", o.File, err)
 	}
+	b.download.saved = info.ModTime()
 	return b, nil
 }
 
 func parse(content []byte, o Options, roster export.Roster, earlier Earlier) (*Book, error) {
-	t, err := parseTable(content, cmp.Or(o.ID, earlier.Layout.ID))
+	t, err := parseTable(content, cmp.Or(o.ID, earlier.Options.ID), nil)
 	if err != nil {
 		return nil, err
 	}
 
-	b := &Book{table: t, platform: roster.Platform, lower: o.Lower, overwrite: o.Overwrite}
-	if err := b.findColumns(o, earlier.Layout); err != nil {
+	b := &Book{table: t, platform: roster.Platform, download: download{checksum: checksum(content)}}
+	if err := b.findColumns(o, earlier.Options); err != nil {
 		return nil, err
 	}
 
-	if o.Maximum == 0 && earlier.Layout.Maximum != 0 && !b.saysMaximum() {
-		o.Maximum = earlier.Layout.Maximum
+	if o.Maximum == 0 && earlier.Options.Maximum != 0 && !b.saysMaximum() {
+		o.Maximum = earlier.Options.Maximum
 		b.takeOver("--max", fmt.Sprint(o.Maximum))
 	}
 	if b.scale.Maximum, err = b.findMaximum(o.Maximum); err != nil {
@@ -127,16 +116,19 @@ func parse(content []byte, o Options, roster export.Roster, earlier Earlier) (*B
 	return b, b.match(roster.Uploads, earlier.Absent)
 }
 
-// Layout returns what a later run needs in order to find the same columns and scale.
-func (b *Book) Layout() Layout {
-	return Layout{ID: b.header[b.id], Grade: b.header[b.grade], Scale: b.scale}
+// Options returns what a later run needs in order to find the same columns and scale.
+func (b *Book) Options() Options {
+	return Options{ID: b.header[b.id], Grade: b.header[b.grade], Maximum: b.scale.Maximum}
 }
+
+// Saved returns the time at which the file was saved.
+func (b *Book) Saved() time.Time { return b.download.saved }
 
 func (b *Book) takeOver(flag, value string) {
 	b.TakenOver = append(b.TakenOver, flag+" "+text.QuoteArgument(value))
 }
 
-func (b *Book) findColumns(o Options, earlier Layout) (err error) {
+func (b *Book) findColumns(o Options, earlier Options) (err error) {
 	id, grade := b.findID(), b.onlyColumn(b.isAssignment)
 	if b.platform == export.Moodle {
 		if b.worksheet, err = newWorksheet(b.table); err != nil {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -90,7 +91,7 @@ var formats = map[string]struct {
 		platform: export.Moodle,
 		file: "ID,Vollständiger Name,ID-Nummer,Status,Bewertung,Bestwertung\n" +
 			"Teilnehmer/in101,Ann,12,,@,\"24,00\"\n",
-		want: `"20,4"`,
+		want: "20.4",
 	},
 	"Moodle from a spreadsheet that has dropped the decimals, and a department that looks like a maximum": {
 		platform: export.Moodle,
@@ -149,10 +150,43 @@ func mustParse(t *testing.T, file string, o Options, r export.Roster) *Book {
 	return book
 }
 
-func fill(t *testing.T, file string, o Options, r export.Roster, p points) (string, *Outcome) {
+// A run has what a test gives a run of Muster besides its files.
+type run struct {
+	history History
+	allowed Permissions
+
+	// rows has the lines of the adjustments below their headings.
+	rows string
+}
+
+// register returns the register of a class. book may be nil.
+func (r run) register(book *Book, class export.Roster) (*Register, error) {
+	adjustments, err := ParseAdjustments([]byte(AdjustmentHeadings + "\n" + r.rows))
+	if err != nil {
+		return nil, err
+	}
+	return NewRegister(Class{Uploads: class.Uploads, Book: book, History: r.history, Points: 100}, adjustments)
+}
+
+func (r run) plan(t *testing.T, book *Book, class export.Roster, grades map[string]Grade) *Plan {
 	t.Helper()
-	filled, outcome, _ := mustParse(t, file, o, r).Fill(p.grades())
-	return string(filled), outcome
+	register, err := r.register(book, class)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return register.Plan(grades, r.allowed, time.Time{})
+}
+
+func (r run) fill(t *testing.T, file string, o Options, class export.Roster, p points) *Plan {
+	t.Helper()
+	return r.plan(t, mustParse(t, file, o, class), class, p.grades())
+}
+
+// fill returns the file to import and the outcome of a first run.
+func fill(t *testing.T, file string, o Options, class export.Roster, p points) (string, *Outcome) {
+	t.Helper()
+	plan := run{}.fill(t, file, o, class, p)
+	return string(plan.File), plan.Outcome
 }
 
 var otherStudents = regexp.MustCompile(`(?m)^"?Doe.*\n|(?s)"Participant 1101.*</p>"\r\n`)
@@ -229,10 +263,9 @@ func TestOldGrades(t *testing.T) {
 		t.Errorf("got %q (-want +got):\n%s", got, diff)
 	}
 
-	overwrite := named
-	overwrite.Overwrite = true
 	earned["bob"] = 10
-	got, outcome = fill(t, file, overwrite, class, earned)
+	plan := run{allowed: Permissions{Overwrite: true}}.fill(t, file, named, class, earned)
+	got, outcome = string(plan.File), plan.Outcome
 	diff := cmp.Diff([]Remark{{Name: "bob", Detail: "was 75, is now 10"}}, outcome.Replaced)
 	if diff != "" || got != strings.NewReplacer("eve,", "eve,0", "75", "10").Replace(file) {
 		t.Errorf("with Overwrite, got %q (-want +got):\n%s", got, diff)
@@ -248,7 +281,7 @@ func TestKeptBeginsWithScoresThatDiffer(t *testing.T) {
 	want := []Remark{
 		{Name: "cem", Detail: "EX (the program earns 0)"},
 		{Name: "eve", Detail: "90 (the program earns 45)"},
-		{Name: "finn", Detail: "0.00 (the program earns 100)"},
+		{Name: "finn", Detail: "0.00 (the program earns 100, which add,0 gives)"},
 		{Name: "bob", Detail: "0.00 (not graded)"},
 		{Name: "dora", Detail: "80.00 (the program earns 80)"},
 		{Name: "ann", Detail: "0.00 (no submission found)"},
@@ -264,8 +297,8 @@ func TestKeptBeginsWithDeductionsFromAnOldScore(t *testing.T) {
 	const empty = "id,lab\nann,\nbob,\ncem,\ndora,\neve,\nfinn,\n"
 	const file = "id,lab\nann,35.00\nbob,35.00\ncem,100.00\ndora,45.00\neve,35.00\nfinn,40.00\n"
 
-	first := mustParse(t, empty, named, folders("ann", "bob", "cem", "dora", "eve", "finn"))
-	_, _, history := first.Fill(points{"ann": 45, "bob": 45, "cem": 45, "dora": 45, "eve": 45, "finn": 45}.grades())
+	first := points{"ann": 45, "bob": 45, "cem": 45, "dora": 45, "eve": 45, "finn": 45}
+	history := run{}.fill(t, empty, named, folders("ann", "bob", "cem", "dora", "eve", "finn"), first).History
 
 	earned := points{"bob": 45, "cem": 100, "dora": 6, "eve": 100, "finn": 6}
 	kept := []Remark{
@@ -278,12 +311,9 @@ func TestKeptBeginsWithDeductionsFromAnOldScore(t *testing.T) {
 	notLowered := []Remark{{Name: "dora", Detail: "45.00 (the program earns 6)"}}
 
 	for range 2 {
-		book := mustParse(t, file, named, folders("bob", "cem", "dora", "eve", "finn"))
-		if err := book.Recall(history); err != nil {
-			t.Fatal(err)
-		}
-		filled, o, next := book.Fill(earned.grades())
-		history = next
+		plan := run{history: history}.fill(t, file, named, folders("bob", "cem", "dora", "eve", "finn"), earned)
+		filled, o := plan.File, plan.Outcome
+		history = plan.History
 
 		if diff := cmp.Diff(kept, o.Kept); diff != "" || string(filled) != file {
 			t.Errorf("got %q (-want +got):\n%s", filled, diff)
@@ -300,13 +330,11 @@ func TestKeptComparesLockedCellsOnTheScaleOfTheGradebook(t *testing.T) {
 		`Participant 1,Ann,,"9,00","25,00",No,-,-` + "\n" +
 		`Participant 2,Bob,,"11,25","25,00",No,-,-` + "\n"
 
-	book := mustParse(t, file, Options{}, roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2")))
-	history := History{Scores: map[string][]string{"1": {"11.25"}, "2": {"11.25"}}}
-	if err := book.Recall(history); err != nil {
-		t.Fatal(err)
-	}
+	class := roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2"))
+	empty := strings.NewReplacer(`"9,00"`, "", `"11,25"`, "", "No", "Yes").Replace(file)
+	history := run{}.fill(t, empty, Options{}, class, points{"Ann": 45, "Bob": 45}).History
 
-	_, o, _ := book.Fill(points{"Ann": 45, "Bob": 100}.grades())
+	o := run{history: history}.fill(t, file, Options{}, class, points{"Ann": 45, "Bob": 100}).Outcome
 	want := []Remark{
 		{
 			Name:   "Bob (Participant 2)",
@@ -353,27 +381,21 @@ func TestRegrade(t *testing.T) {
 		"a run in which she is not graded":        {first, "80 - 80 kept", "80 90 90 raised"},
 	} {
 		var history History
-		for _, run := range runs {
-			words := strings.Fields(run)
+		for _, step := range runs {
+			words := strings.Fields(step)
 			file := func(cell string) string { return "id,lab\nbob,1\ncem,1\nann," + cell }
 
 			earned := points{}
 			if n, err := strconv.Atoi(words[1]); err == nil {
 				earned["ann"] = n
 			}
-			options := named
-			options.Lower = len(words) > 4
+			r := run{history: history, allowed: Permissions{Lower: len(words) > 4}}
+			plan := r.fill(t, file(words[0]), named, folders("ann"), earned)
+			history = plan.History
 
-			book := mustParse(t, file(words[0]), options, folders("ann"))
-			if err := book.Recall(history); err != nil {
-				t.Fatal(err)
-			}
-			filled, outcome, next := book.Fill(earned.grades())
-			history = next
-
-			list, cell := listOf(outcome, "ann"), next.Students[2].Cell
+			filled, list, cell := plan.File, listOf(plan.Outcome, "ann"), history.Students[2].Cell
 			if string(filled) != file(words[2]) || cell != strings.Trim(words[2], "-") || list != words[3] {
-				t.Errorf("%s: the run %q gives %q, the cell %q and the list %s", name, run, filled, cell, list)
+				t.Errorf("%s: the run %q gives %q, the cell %q and the list %s", name, step, filled, cell, list)
 			}
 		}
 	}
@@ -384,14 +406,9 @@ func TestRoundedScoreOfAPersonStays(t *testing.T) {
 	var history History
 	for _, cells := range []string{",15.00", "11,15"} {
 		file := "Identifier,Name,Status,Grade,Maximum\nParticipant 101,Ann,," + cells
-		book := mustParse(t, file, Options{}, roster(export.Moodle, upload("101")))
-		if err := book.Recall(history); err != nil {
-			t.Fatal(err)
-		}
-
-		var o *Outcome
-		if _, o, history = book.Fill(points{"101": 75}.grades()); cells == "11,15" && len(o.Kept) != 1 {
-			t.Errorf("got %+v", o)
+		plan := run{history: history}.fill(t, file, Options{}, roster(export.Moodle, upload("101")), points{"101": 75})
+		if history = plan.History; cells == "11,15" && len(plan.Outcome.Kept) != 1 {
+			t.Errorf("got %+v", plan.Outcome)
 		}
 	}
 }
@@ -399,7 +416,7 @@ func TestRoundedScoreOfAPersonStays(t *testing.T) {
 // Moodle is set to show whole points, so it shows 2.5 as 3.
 func TestMoodleShowsFewerDecimals(t *testing.T) {
 	var history History
-	for _, run := range []struct {
+	for _, step := range []struct {
 		shown  string
 		earned int
 		want   string
@@ -407,19 +424,17 @@ func TestMoodleShowsFewerDecimals(t *testing.T) {
 		const header = "Identifier,Name,Status,Grade,Maximum\n"
 		row := func(cell string) string { return "Participant 101,Ann,," + cell + ",5\n" }
 
-		book := mustParse(t, header+row(run.shown), Options{}, roster(export.Moodle, upload("101")))
-		if err := book.Recall(history); err != nil {
-			t.Fatal(err)
-		}
-		filled, _, next := book.Fill(points{"101": run.earned}.grades())
-		history = next
+		class := roster(export.Moodle, upload("101"))
+		plan := run{history: history}.fill(t, header+row(step.shown), Options{}, class, points{"101": step.earned})
+		filled := plan.File
+		history = plan.History
 
 		want := header
-		if run.want != "" {
-			want += row(run.want)
+		if step.want != "" {
+			want += row(step.want)
 		}
 		if string(filled) != want {
-			t.Errorf("%+v: got %q", run, filled)
+			t.Errorf("%+v: got %q", step, filled)
 		}
 	}
 }
@@ -449,7 +464,7 @@ func TestHistoryOfAnotherAssignment(t *testing.T) {
 		}
 		return mustParse(t, file, Options{}, roster(export.Canvas, upload(ids[0]), upload(ids[1])))
 	}
-	_, _, history := canvas("Lab (7)", "1", "2", "3").Fill(points{"1": 50, "2": 60}.grades())
+	history := run{}.plan(t, canvas("Lab (7)", "1", "2", "3"), folders("1", "2"), points{"1": 50, "2": 60}.grades()).History
 
 	for name, test := range map[string]struct {
 		book *Book
@@ -460,7 +475,7 @@ func TestHistoryOfAnotherAssignment(t *testing.T) {
 		"another assignment": {book: canvas("Lab (8)", "1", "2", "3"), want: `another assignment than "Lab (8)"`},
 		"another section":    {book: canvas("Lab (7)", "4", "5"), want: "other students"},
 	} {
-		err := test.book.Recall(history)
+		err := test.book.CheckHistory(history)
 		if (err == nil) != (test.want == "") || err != nil && !strings.Contains(err.Error(), test.want) {
 			t.Errorf("%s: got %v, want %q", name, err, test.want)
 		}
@@ -527,24 +542,22 @@ func TestMoodleCommentsAndLocks(t *testing.T) {
 	const locked = "Participant 2,Bob,,,100.00,No,-,-,\n"
 
 	var history History
-	run := func(file string, points int, lower bool) (string, *Outcome) {
+	regrade := func(file string, points int, lower bool) (string, *Outcome) {
 		class := roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2"))
-		book := mustParse(t, file+locked, Options{Lower: lower}, class)
-		if err := book.Recall(history); err != nil {
-			t.Fatal(err)
-		}
 		grade := Grade{Points: points, Of: 100, Comment: "Use <, not <=."}
-		filled, outcome, next := book.Fill(map[string]Grade{"Ann": grade, "Bob": grade})
-		history = next
-		return string(filled), outcome
+		r := run{history: history, allowed: Permissions{Lower: lower}}
+		plan := r.plan(t, mustParse(t, file+locked, Options{}, class), class, map[string]Grade{"Ann": grade, "Bob": grade})
+		history = plan.History
+		return string(plan.File), plan.Outcome
 	}
 
-	first, _ := run(file, 90, false)
-	second, _ := run(first, 70, true)
-	third, outcome := run(strings.Replace(second, ",70,", ",90,", 1), 70, false)
+	first, _ := regrade(file, 90, false)
+	second, _ := regrade(first, 70, true)
+	third, outcome := regrade(strings.Replace(second, ",70,", ",90,", 1), 70, false)
 
+	// Only the comment changes, so the grade is left empty.
 	want := strings.Replace(file, ",,100.00,Yes,-,-,",
-		`,90,100.00,Yes,-,-,"Your score is 90 of 100 points. Your instructor has set or kept it. `+
+		`,,100.00,Yes,-,-,"Your score is 90 of 100 points. Your instructor has set or kept it. `+
 			`Use &lt;, not &lt;=."`, 1)
 	if third != want || len(outcome.NotLowered) != 1 || !strings.Contains(outcome.Kept[0].Detail, "locked") {
 		t.Errorf("got %q and %+v", third, outcome)
@@ -684,13 +697,16 @@ func FuzzFill(f *testing.F) {
 	f.Add("a,b,c,d,e,f,g\nPart 101,Ann,,1.0,-,-,\nPart 7,Bob,,1.0,-,-", string(export.Moodle), "", "", uint8(0))
 
 	f.Fuzz(func(t *testing.T, file, platform, id, column string, maximum uint8) {
-		o := Options{ID: id, Grade: column, Maximum: float64(maximum), Overwrite: true}
-		book, err := parse([]byte(file), o, roster(export.Platform(platform), upload("101")), Earlier{})
+		o := Options{ID: id, Grade: column, Maximum: float64(maximum)}
+		class := roster(export.Platform(platform), upload("101"))
+		book, err := parse([]byte(file), o, class, Earlier{})
 		if err != nil {
 			return
 		}
 
-		filled, outcome, _ := book.Fill(map[string]Grade{"101": {Points: 85, Of: 100, Comment: `a, "b"; c: d`}})
+		grades := map[string]Grade{"101": {Points: 85, Of: 100, Comment: `a, "b"; c: d`}}
+		plan := run{allowed: Permissions{Overwrite: true}}.plan(t, book, class, grades)
+		filled, outcome := plan.File, plan.Outcome
 		separator := book.separator
 		if book.omitsRows() && (book.worksheet != nil || separator != ';') {
 			separator = ','
@@ -701,11 +717,14 @@ func FuzzFill(f *testing.F) {
 			t.Fatalf("got %q, %v", filled, err)
 		}
 
-		// Apart from the score and the comment, each row of the file is a row of the download.
+		// Apart from the score, the comment and what Moodle cannot read, each row of the file is a row of the download.
 		omitted := book.omittedColumns()
 		written := []int{book.grade}
-		if book.worksheet != nil {
-			written = append(written, book.worksheet.comment)
+		if w := book.worksheet; w != nil {
+			written = append(written, w.comment)
+			for column := w.submitted + 1; column <= w.graded; column++ {
+				written = append(written, column)
+			}
 		}
 		isCopy := func(got, row []cell) bool {
 			for column, c := range row {
@@ -748,12 +767,7 @@ func TestOnlyARosterIsToldToAddAColumn(t *testing.T) {
 
 func TestRowWithoutNameAndID(t *testing.T) {
 	const file = "identifier,id,name,lab\r\n\"Ann\nLee\",ann,,\r\n\r\nCy Orr,,,\r\n,,,\r\n"
-	b, err := parse([]byte(file), named, folders("ann"), Earlier{})
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	_, outcome, _ := b.Fill(nil)
+	_, outcome := fill(t, file, named, folders("ann"), nil)
 	want := []Remark{{Name: "line 5 (Cy Orr)", Detail: "the row has no id"}}
 	if diff := cmp.Diff(want, outcome.Missing); diff != "" {
 		t.Error(diff)

@@ -3,155 +3,91 @@ package gradebook
 import (
 	"errors"
 	"fmt"
-	"html"
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
+	"time"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/text"
 )
 
-// History records what Muster has written into the gradebooks of one assignment.
+// History is what earlier runs have seen of one assignment's students, and have written for them.
 //
-// A regrade must distinguish the cells that Muster wrote from those that a teacher entered, but
-// Muster cannot see which of its files were imported. So a cell counts as Muster's if it contains a
-// score that Muster has written there, until a download shows a later one. Say that Muster writes 0, and
-// then 100. Once a download has the 100, a 0 in that cell is a person's, and so is an empty cell.
-//
-// Each map has the ids of rows as its keys.
+// Muster sees neither the platform nor the import, but only the downloads. So it records which values each
+// cell may hold, and lets the next download show which of them it does hold.
 type History struct {
-	// Column identifies the assignment, in the form that Book.assignment returns.
+	// Column identifies the assignment, in the form that Book.assignment returns. Scale is that of the
+	// gradebook, and zero if no run has had one.
 	Column string `json:"column"`
-
-	// Scores and Comments have the values that count as Muster's, from oldest to newest. The values are
-	// normalised by Book.valueOf.
-	Scores   map[string][]string `json:"scores"`
-	Comments map[string][]string `json:"comments"`
-
-	// Imported marks the rows in which a download has shown one of Muster's scores.
-	Imported map[string]bool `json:"imported"`
-
-	// Decisions has an entry for each row that has adjustments, or has had some.
-	Decisions map[string]decision `json:"decisions"`
+	Scale  Scale  `json:"scale"`
 
 	// ShownDecimals is the most decimal places that a download has shown. A later one with fewer has been
 	// through a spreadsheet.
 	ShownDecimals int `json:"shownDecimals"`
 
+	// Rows is keyed by Student.Key.
+	Rows map[string]rowHistory `json:"rows"`
+
+	// Files has the files to import that no download has shown as imported, from oldest to newest.
+	Files []newScores `json:"files"`
+
+	// LastFile describes the last file to import.
+	LastFile writtenFile `json:"lastFile,omitzero"`
+
+	// Downloads is keyed by the checksum of a download's bytes.
+	Downloads map[string]savedTimes `json:"downloads"`
+
 	// Students describes the rows as they are after the last import. It serves a run without a gradebook.
 	Students []Student `json:"students"`
+
+	// Known has everybody whom an adjustment could name in an earlier run, under each name that they have had.
+	Known []Student `json:"known"`
+
+	Adjustments pastAdjustments `json:"adjustments"`
 }
 
-// A decision follows the adjustments of one row from the run that first reads them to the download that
-// shows their result. Until then, Muster may lower its own score, and replace a value in Held.
-//
-// Say that a platform has entered 0 for a late student, and the instructor adds a deduction. Held is then
-// that 0, so the adjusted score replaces it. Once a download has that score, Held is dropped, and another 0
-// would be a person's. Deleting a row puts nothing into Held, and neither does a row that only withholds.
-type decision struct {
-	// Adjustments has the action and the amount of each adjustment.
-	Adjustments []string `json:"adjustments"`
+// newScores has the scores in which a file to import differs from its download. It is keyed by Student.Key.
+type newScores map[string]value
 
-	// Held has what was in the cell when an adjustment was added.
-	Held []string `json:"held,omitempty"`
-
-	// Written is the score that Muster last wrote for these adjustments, or "".
-	Written string `json:"written,omitempty"`
-
-	IsPending bool `json:"pending,omitempty"`
+type writtenFile struct {
+	Checksum string    `json:"checksum"`
+	Time     time.Time `json:"time"`
 }
 
-// clone returns a copy of h whose maps can be changed. The keys are folded.
-func (h History) clone() History {
-	h.Scores, h.Comments = foldKeys(h.Scores), foldKeys(h.Comments)
-	h.Imported, h.Decisions = foldKeys(h.Imported), foldKeys(h.Decisions)
-	return h
+// savedTimes says when a download with certain bytes was saved: at the earliest, and when a run last read it.
+type savedTimes struct {
+	First time.Time `json:"first"`
+	Last  time.Time `json:"last"`
 }
 
-func foldKeys[V any](m map[string]V) map[string]V {
-	folded := map[string]V{}
-	for key, value := range m {
-		folded[text.Fold(key)] = value
+// HasScores reports whether Muster has written a score into a gradebook.
+func (h History) HasScores() bool { return h.scoredRows() != nil }
+
+func (h History) scoredRows() []string {
+	var keys []string
+	for key, row := range h.Rows {
+		if row.Last != empty {
+			keys = append(keys, key)
+		}
 	}
-	return folded
+	return keys
 }
 
-// Recall tells the book what earlier runs have written, and notes which of those scores the book shows.
-// Without this call, no cell counts as Muster's own. Recall returns an error if those runs were for
-// another assignment or other students.
-func (b *Book) Recall(h History) error {
-	h = h.clone()
-	b.shownDecimals = max(b.shownDecimals, h.ShownDecimals)
-	b.history = h
-	if len(h.Scores) > 0 && !isSame(h.Column, b.assignment()) {
+// CheckHistory returns an error if the earlier runs were for another assignment or other students.
+func (b *Book) CheckHistory(h History) error {
+	if h.HasScores() && !isSame(h.Column, b.assignment()) {
 		return fmt.Errorf("they are of another assignment than %q", b.header[b.grade])
 	}
 
 	var present []string
 	for _, row := range b.rows {
-		id := b.idOf(row)
-		if id == "" {
-			continue
-		}
-		present = append(present, id)
-
-		if i := b.findOwn(row); i >= 0 {
-			h.Scores[id], h.Imported[id] = h.Scores[id][i:], true
-			if d := h.Decisions[id]; d.Written == h.Scores[id][0] {
-				h.Decisions[id] = decision{Adjustments: d.Adjustments}
-			}
-		}
+		present = append(present, b.keyOf(row))
 	}
-	if !export.IsSameClass(slices.Collect(maps.Keys(h.Scores)), present) {
+	if !export.IsSameClass(h.scoredRows(), present) {
 		return errors.New("they are of other students than this gradebook, or have the ids of another column")
 	}
 	return nil
-}
-
-// adjust gives the rows their adjustments, and begins a decision for each row whose adjustments are not
-// those of the last run.
-func (b *Book) adjust(byRow map[int][]Adjustment) {
-	b.adjustments, b.history = byRow, b.history.clone()
-	for i, row := range b.rows {
-		var now []string
-		for _, a := range byRow[i] {
-			now = append(now, a.key())
-		}
-
-		before := b.history.Decisions[b.idOf(row)]
-		if b.idOf(row) == "" || slices.Equal(now, before.Adjustments) {
-			continue
-		}
-
-		d := decision{Adjustments: now, IsPending: true}
-		if hasNewAmount(now, before.Adjustments) {
-			d.Held = []string{b.valueOf(row[b.grade].text, b.grade)}
-		} else if now != nil {
-			d.Held = slices.Clone(before.Held)
-		}
-		// The instructor may have cleared the cell in order to withhold it.
-		if slices.Contains(before.Adjustments, withholdKey) {
-			d.Held = append(d.Held, "")
-		}
-		b.history.Decisions[b.idOf(row)] = d
-	}
-}
-
-var withholdKey = Adjustment{action: withhold}.key()
-
-// hasNewAmount reports whether now has an adjustment with an amount that before has not, or less often.
-func hasNewAmount(now, before []string) bool {
-	left := slices.Clone(before)
-	for _, key := range now {
-		if i := slices.Index(left, key); i >= 0 {
-			left = slices.Delete(left, i, i+1)
-		} else if key != withholdKey {
-			return true
-		}
-	}
-	return false
 }
 
 // assignment returns a stable identifier of the column of scores. For Moodle it is "", since the heading
@@ -173,74 +109,74 @@ func identify(heading string) string {
 	return text.Fold(heading)
 }
 
-// valueOf normalises the text of a cell, so that it compares equal after a platform has imported and
-// exported it. A platform writes 25 as 25.00, and changes the spaces and punctuation of a comment.
-func (b *Book) valueOf(text string, column int) string {
-	if column != b.grade {
-		isOther := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-		return strings.Join(strings.FieldsFunc(html.UnescapeString(text), isOther), " ")
+// withImports returns h with what the cells of a download show about the files to import. A file counts
+// as imported if the download has at least half of the scores that were new in it. Such a file takes the
+// place of all earlier ones.
+func (h History) withImports(cells map[string]shownCell) History {
+	h.Rows = maps.Clone(h.Rows)
+	for i, file := range slices.Backward(h.Files) {
+		if !file.isImported(cells) {
+			continue
+		}
+
+		for key, score := range file {
+			h.Rows[key] = h.Rows[key].withImported(score)
+		}
+		h.Files = h.Files[i+1:]
+		break
 	}
-	if number, ok := ParseNumber(text); ok {
-		return plain(number)
-	}
-	if isEmpty(cell{text: text}) {
-		return ""
-	}
-	return text
+	return h
 }
 
-// findOwn returns the index in the row's History.Scores of the score that its cell shows, or -1. Moodle
-// may show a score with fewer decimal places than it has stored.
-func (b *Book) findOwn(row []cell) int {
-	shown := b.valueOf(row[b.grade].text, b.grade)
-	scores := b.history.Scores[b.idOf(row)]
-	if i := slices.Index(scores, shown); i >= 0 {
-		return i
-	}
-
-	for i, score := range slices.Backward(scores) {
-		number, _ := ParseNumber(score) // Muster writes only numbers.
-		if plain(round(number, b.shownDecimals)) == shown {
-			return i
+func (file newScores) isImported(cells map[string]shownCell) bool {
+	rows, imported := 0, 0
+	for key, score := range file {
+		c, hasRow := cells[key]
+		if hasRow {
+			rows++
+		}
+		if hasRow && c.shows(score) {
+			imported++
 		}
 	}
-	return -1
+	return imported > 0 && 2*imported >= rows
 }
 
-// isOwn reports whether an earlier run has written the score of a row.
-func (b *Book) isOwn(row []cell) bool { return b.findOwn(row) >= 0 }
-
-// scoreIn returns the score that the cell of a row stands for. ok is false if the cell has no number.
-func (b *Book) scoreIn(row []cell) (score float64, ok bool) {
-	if i := b.findOwn(row); i >= 0 {
-		return ParseNumber(b.history.Scores[b.idOf(row)][i])
+// withFile returns h with one more file to import.
+func (h History) withFile(file newScores) History {
+	if len(file) > 0 {
+		isSame := func(other newScores) bool { return maps.Equal(other, file) }
+		h.Files = append(slices.DeleteFunc(slices.Clone(h.Files), isSame), file)
 	}
-	return ParseNumber(row[b.grade].text)
+	return h
 }
 
-// has reports whether the cell of a row stands for the given score.
-func (b *Book) has(row []cell, score float64) bool {
-	old, ok := b.scoreIn(row)
-	return ok && old == score
-}
-
-// isCleared reports whether the cell of a row is empty, although a download has shown a score of Muster's.
-func (b *Book) isCleared(row []cell) bool {
-	return isEmpty(row[b.grade]) && b.history.Imported[b.idOf(row)]
-}
-
-// lastScore returns the score that Muster most recently wrote into a row. ok is false if no earlier
-// run has written one.
-func (b *Book) lastScore(row []cell) (score float64, ok bool) {
-	scores := b.history.Scores[b.idOf(row)]
-	if len(scores) == 0 {
-		return 0, false
+// withDownload returns h with one more download.
+func (h History) withDownload(d download) History {
+	times, isKnown := h.Downloads[d.checksum]
+	if !isKnown || d.saved.Before(times.First) {
+		times.First = d.saved
 	}
-	return ParseNumber(scores[len(scores)-1])
+	times.Last = d.saved
+
+	downloads := map[string]savedTimes{}
+	maps.Copy(downloads, h.Downloads)
+	downloads[d.checksum] = times
+	h.Downloads = downloads
+	return h
 }
 
-// withLatest returns a copy of values that ends with value, and has it only once.
-func withLatest(values []string, value string) []string {
-	others := slices.DeleteFunc(slices.Clone(values), func(old string) bool { return old == value })
-	return append(others, value)
+// hasSeen reports whether an earlier run has had a download with the same bytes.
+func (h History) hasSeen(d download) bool {
+	_, isKnown := h.Downloads[d.checksum]
+	return isKnown
+}
+
+// isOld reports whether a download was saved before the last file to import was written. The very file
+// of an earlier run was, even if the clock of its disk is ahead.
+func (h History) isOld(d download) bool {
+	// fileClockLag is how far the times of files may lag behind the system's clock, which ticks more often.
+	const fileClockLag = 20 * time.Millisecond
+
+	return d.saved.Add(fileClockLag).Before(h.LastFile.Time) || d.saved.Equal(h.Downloads[d.checksum].Last)
 }

@@ -90,7 +90,7 @@ func (b *Book) match(uploads, absent []export.Upload) error {
 	case export.Moodle:
 		b.worksheet.findUsualState(withUpload)
 	case export.Canvas:
-		b.findCanvasTeams(uploads)
+		b.findCanvasTeams(class)
 	}
 	return nil
 }
@@ -100,7 +100,10 @@ func (b *Book) matchAbsent(find finder, absent []export.Upload) {
 	b.absent = map[int]string{}
 	for _, u := range absent {
 		for _, student := range u.Students {
-			rows, _ := find(student)
+			rows, why := find(student)
+			if rows == nil {
+				b.leaveOut(u.Name, why)
+			}
 			for _, row := range rows {
 				if b.claims[row] == nil && b.absent[row] == "" {
 					b.absent[row] = u.Name

@@ -2,64 +2,127 @@ package gradebook
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/class/export"
 )
 
-// A Register knows the students of a class, and where each of them stands: what their program earns,
-// what the instructor has decided, and what their gradebook shows.
+// A Class is what a Register is made of.
+type Class struct {
+	// Uploads has all uploads with results, even those of earlier exports.
+	Uploads []export.Upload
+
+	// Book is the gradebook of this run, or nil. Without one, the cells are those of the History.
+	Book    *Book
+	History History
+
+	// Points is what the course is worth. It is the scale of the scores if no run has had a gradebook.
+	Points int
+}
+
+// A Register knows the students of a class, and what the instructor has decided about each.
 type Register struct {
+	Class
 	*directory
-	scale Scale
+	students []*Student
+	scale    Scale
 
-	// book is the gradebook of this run, or nil.
-	book *Book
+	adjustments []Adjustment
 
-	// hasGradebook is true if this run or an earlier one has a gradebook.
-	hasGradebook bool
-
-	isAdjusted bool
+	// unused has the adjustments of students who have left.
+	unused []Adjustment
 }
 
-// NewRegister returns the register of the uploads' students. Without a book, the cells are those in
-// earlier, which is History.Students. scale is that of the gradebook, or else of the course's points.
-func NewRegister(uploads []export.Upload, book *Book, earlier []Student, scale Scale) *Register {
-	if book != nil {
-		earlier = book.students()
+// NewRegister returns the register of a class with the given adjustments. An error names the line of one.
+func NewRegister(c Class, adjustments []Adjustment) (*Register, error) {
+	r := &Register{Class: c, scale: c.History.Scale, adjustments: adjustments}
+	rows := c.History.Students
+	if c.Book != nil {
+		rows, r.scale = c.Book.students(), c.Book.scale
 	}
-	return &Register{
-		directory:    newDirectory(earlier, uploads, book == nil),
-		scale:        scale,
-		book:         book,
-		hasGradebook: earlier != nil,
-	}
-}
+	r.scale.Maximum = cmp.Or(r.scale.Maximum, float64(c.Points))
+	r.students = listStudents(rows, c.Uploads, c.Book == nil)
+	r.directory = newDirectory(r.students)
 
-// Adjust gives each adjustment to the students whom it names. An error names the line.
-func (r *Register) Adjust(adjustments []Adjustment) error {
-	byRow := map[int][]Adjustment{}
+	var known []*Student
+	hasWorksheet := c.Book != nil && c.Book.worksheet != nil
+	for _, s := range c.History.Known {
+		known = append(known, &s)
+
+		// In a run without its worksheet, a team of Moodle has had a number, which a participant may have too.
+		if team := r.ofUpload[s.Upload]; team != nil && hasWorksheet && len(s.IDs) == 1 {
+			r.add(team, s.IDs...)
+		}
+	}
+	earlier := newDirectory(known)
 	for _, a := range adjustments {
-		students, err := r.find(a.student)
-		if err != nil {
-			return fmt.Errorf("line %d: %w", a.line, err)
-		}
-
-		for _, s := range students {
-			s.adjustments = append(s.adjustments, a)
-			if s.hasRow {
-				byRow[s.row] = s.adjustments
-			}
+		if err := r.adjust(a, earlier); err != nil {
+			return nil, fmt.Errorf("line %d: %w", a.line, err)
 		}
 	}
+	return r, nil
+}
 
-	r.isAdjusted = len(adjustments) > 0
-	if r.book != nil {
-		r.book.adjust(byRow)
+// adjust gives an adjustment to the students whom it names. earlier has the names of earlier runs.
+func (r *Register) adjust(a Adjustment, earlier *directory) error {
+	students, err := r.find(a.student)
+	if meanings := earlier.meanings[nameKey(a.student)]; errors.Is(err, errNobody) && meanings != nil {
+		students, err = r.successorsOf(meanings[len(meanings)-1]), nil
+	}
+	switch {
+	case err != nil:
+		return err
+	case students == nil:
+		r.unused = append(r.unused, a)
+	case a.verb == set && a.amount > r.scale.Maximum:
+		return fmt.Errorf("%v is above the maximum of %v points: write the score on that scale. "+
+			"For extra credit, set the maximum, and add the rest in a second row", a.amount, r.scale.Maximum)
+	}
+
+	isRepeated := func(other Adjustment) bool { return other.effect() == a.effect() && isSame(other.reason, a.reason) }
+	for _, s := range students {
+		if i := slices.IndexFunc(s.adjustments, isRepeated); i >= 0 {
+			return fmt.Errorf("it repeats line %d for %s: delete one of them. If both are meant, "+
+				"give them different reasons", s.adjustments[i].line, s.label())
+		}
+		s.adjustments = append(s.adjustments, a)
 	}
 	return nil
+}
+
+// successorsOf returns those students of an earlier run who are still there, perhaps under other names.
+func (r *Register) successorsOf(earlier []*Student) []*Student {
+	isEarlier := func(s *Student) bool {
+		return slices.ContainsFunc(earlier, func(e *Student) bool {
+			return len(e.IDs) > 0 && len(s.IDs) > 0 && isSame(e.IDs[0], s.IDs[0])
+		})
+	}
+
+	var found []*Student
+	for _, s := range r.students {
+		if isEarlier(s) {
+			found = append(found, s)
+		}
+	}
+	return found
+}
+
+// known returns History.Known for the next run.
+func (r *Register) known() []Student {
+	all := slices.Clone(r.History.Known)
+	isKnown := map[string]bool{}
+	for _, s := range all {
+		isKnown[fmt.Sprint(s)] = true
+	}
+
+	for _, s := range r.students {
+		if !isKnown[fmt.Sprint(s.named())] {
+			all = append(all, s.named())
+		}
+	}
+	return all
 }
 
 // UploadOf returns the name of a student's upload. typed is an id or a name, as in an adjustment.
@@ -78,119 +141,19 @@ func (r *Register) UploadOf(typed string) (string, error) {
 	return students[0].Upload, nil
 }
 
-// IsAdjusted reports whether a student of an upload has an adjustment.
-func (r *Register) IsAdjusted(upload string) bool {
-	return slices.ContainsFunc(r.ofUpload[upload], func(s *Student) bool { return s.adjustments != nil })
+// HasTeams reports whether an upload is known to be the work of several students.
+func (r *Register) HasTeams() bool {
+	return slices.ContainsFunc(r.students, func(s *Student) bool { return len(r.ofUpload[s.Upload]) > 1 })
 }
+
+// hasGradebook reports whether this run or an earlier one has a gradebook.
+func (r *Register) hasGradebook() bool { return r.Book != nil || r.History.Students != nil }
 
 // Maximum returns the maximum of Standing.Cell. It is 0 if nobody has a cell, since there is neither a
 // gradebook nor an adjustment.
 func (r *Register) Maximum() float64 {
-	if !r.hasGradebook && !r.isAdjusted {
+	if !r.hasGradebook() && r.adjustments == nil {
 		return 0
 	}
 	return r.scale.Maximum
-}
-
-// Standing is what the students of an upload have in common.
-type Standing struct {
-	// Cell is their score in the filled gradebook. Without a gradebook, it is their adjusted score. It is
-	// "" if they have none, or if their scores differ.
-	Cell string
-
-	// Words is a sentence for them, with the score that their platform will show. It is "" if the points of
-	// the tests say all.
-	Words string
-
-	// DiffersFromTests is true if Words has another score or scale than the tests.
-	DiffersFromTests bool
-
-	// Steps has a sentence for what the program earns, for each adjustment, and for the result.
-	Steps []string
-
-	// HasScore is true if they all have a score.
-	HasScore bool
-
-	// IsWithheld is true if all their scores are withheld, and HasWithheld if one is.
-	IsWithheld, HasWithheld bool
-}
-
-// StandingOf returns the standing of the students of an upload.
-func (r *Register) StandingOf(upload string, g Grade) Standing {
-	earned := r.scale.resultOf(g, nil)
-
-	var shared Standing
-	var common result
-	var isOutdated bool
-	for i, s := range r.ofUpload[upload] {
-		result := r.scale.resultOf(g, s.adjustments)
-		cell := r.cellOf(s, result)
-		if i == 0 {
-			shared, common = Standing{Cell: cell, Steps: result.steps, HasScore: true, IsWithheld: true}, result
-		}
-
-		shared.HasScore = shared.HasScore && result.hasScore
-		shared.IsWithheld = shared.IsWithheld && result.isWithheld
-		shared.HasWithheld = shared.HasWithheld || result.isWithheld
-		isOutdated = isOutdated || s.Due != "" && !result.isIn(s.Due) && !result.isIn(cell)
-		if !isSameScore(cell, shared.Cell) {
-			shared.Cell = ""
-		}
-
-		// A team shares its page, and the reason for one member's adjustment is not for the others.
-		if !slices.Equal(result.steps, shared.Steps) {
-			shared.Steps = []string{"Not all members of your team have the same adjustments. Each has their own score."}
-			common = earned
-		}
-	}
-
-	switch number, isNumber := ParseNumber(shared.Cell); {
-	case shared.IsWithheld:
-		shared.Words = "Your instructor has withheld your score."
-	case !common.hasScore, !r.hasGradebook && shared.Steps == nil:
-		return shared
-	case isOutdated && isNumber: // This run has no gradebook, and the result has changed since the last one.
-		shared.Words = "Your score is " + r.scale.inPoints(number) + ". It has not been updated yet."
-	case shared.Cell != "":
-		shared.Words = r.scale.scoreInWords(shared.Cell, common)
-	case common.steps != nil:
-		shared.Words = "Your score is " + r.scale.inPoints(common.score) + "."
-	default:
-		shared.Words = "Your program earns " + r.scale.inPoints(earned.score) + "."
-	}
-
-	isOtherScore := shared.Steps != nil || shared.Cell != "" && !earned.isIn(shared.Cell)
-	shared.DiffersFromTests = g.Of > 0 && (isOtherScore || r.scale.Maximum != float64(g.Of))
-	return shared
-}
-
-func (r *Register) cellOf(s *Student, result result) string {
-	switch {
-	case s.hasRow:
-		return r.book.cellAfter(r.book.rows[s.row], result)
-	case r.hasGradebook:
-		return s.Cell
-	case r.isAdjusted && result.isDue():
-		return r.scale.format(result.score)
-	}
-	return ""
-}
-
-func isSameScore(a, b string) bool {
-	first, isNumber := ParseNumber(a)
-	second, isAlsoNumber := ParseNumber(b)
-	return a == b || isNumber && isAlsoNumber && first == second
-}
-
-// Adjusted returns a remark for each student with an adjustment, which says how their score comes about.
-// grades is keyed by the names of the uploads.
-func (r *Register) Adjusted(grades map[string]Grade) []Remark {
-	var remarks []Remark
-	for _, s := range r.students {
-		if steps := r.scale.resultOf(grades[s.Upload], s.adjustments).steps; steps != nil {
-			remarks = append(remarks, Remark{Name: s.label(), Detail: strings.Join(steps, " ")})
-		}
-	}
-	slices.SortStableFunc(remarks, func(a, b Remark) int { return cmp.Compare(a.Name, b.Name) })
-	return remarks
 }

@@ -2,27 +2,14 @@ package gradebook
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"muster/grader/internal/class/export"
 )
-
-// adjusted returns the register of a class, after the given rows of adjustments. book may be nil.
-func adjusted(book *Book, class export.Roster, rows string) (*Register, error) {
-	scale := Scale{Maximum: 100}
-	if book != nil {
-		scale = book.scale
-	}
-	r := NewRegister(class.Uploads, book, nil, scale)
-
-	adjustments, err := ParseAdjustments([]byte("student,action,amount,reason\n" + rows))
-	if err == nil {
-		err = r.Adjust(adjustments)
-	}
-	return r, err
-}
 
 // rowsOfAnn turns "add,5;set,1" into rows of adjustments.
 func rowsOfAnn(actions string) string {
@@ -47,16 +34,14 @@ func TestAdjustedScore(t *testing.T) {
 		{eighty, "add,50%", "120"},
 		{eighty, "deduct,200;add,5", "5"},
 		{eighty, "deduct,33.33%", "53.34"},
-		{eighty, "set,50%", "40"},
 		{eighty, "set,10;add,1", "11"},
 		{eighty, "withhold,;set,10", ""},
 		{notGraded, "add,5", ""},
-		{notGraded, "set,50%", ""},
 		{notGraded, "add,5;set,70;deduct,10%", "63"},
 	} {
-		r, err := adjusted(nil, folders("ann"), rowsOfAnn(test.actions))
-		if got := r.StandingOf("ann", test.grade).Cell; err != nil || got != test.want {
-			t.Errorf("%+v: got %q, %v", test, got, err)
+		plan := run{rows: rowsOfAnn(test.actions)}.plan(t, nil, folders("ann"), map[string]Grade{"ann": test.grade})
+		if got := plan.StandingOf("ann").Cell; got != test.want {
+			t.Errorf("%+v: got %q", test, got)
 		}
 	}
 }
@@ -65,13 +50,13 @@ func TestAdjustedScore(t *testing.T) {
 func TestStepsOnTheScaleOfMoodle(t *testing.T) {
 	class := roster(export.Moodle, fromMoodle("Ann", "1"))
 	book := mustParse(t, "ID,Name,Status,Grade,Maximum\nParticipant 1,Ann,,,25.00\n", Options{}, class)
-	r, err := adjusted(book, class, "1,deduct,10%,one day late\nParticipant 1,add,8,\n")
+	r := run{rows: "1,deduct,10%,one day late\nParticipant 1,add,8,\n"}
 
 	const want = "The program earns 20 of 25 points.|Minus 10%, which makes 18. Reason: one day late.|" +
 		"Plus 8, which makes 26.|The gradebook takes no score above its maximum.|The result is 25 of 25 points."
-	got := r.StandingOf("Ann", Grade{Points: 80, Of: 100})
-	if err != nil || strings.Join(got.Steps, "|") != want || got.Words != "Your score is 25 of 25 points." {
-		t.Errorf("got %+v, %v", got, err)
+	got := r.plan(t, book, class, points{"Ann": 80}.grades()).StandingOf("Ann")
+	if strings.Join(got.Steps, "|") != want || got.Words != "Your score is 25 of 25 points." {
+		t.Errorf("got %+v", got)
 	}
 }
 
@@ -89,10 +74,20 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 		"it replaces that 0 only once":    {"0 80 80 add,0", "80 80 80 add,0", "0 80 0 add,0"},
 		"it spares a later decision":      {first, imported, "70 100 70 deduct,20%"},
 		"a new reason replaces nothing":   {first, imported, "70 80 70 deduct,20%,late"},
-		"a removed row replaces nothing":  {"- 80 90 add,5;add,5", "90 80 90 add,5;add,5", "9 80 9 add,5"},
-		"a second row replaces a cell":    {first, imported, "70 80 65 deduct,20%;add,1"},
+		"a removed row replaces nothing":  {"- 80 90 add,5;add,5,again", "90 80 90 add,5;add,5,again", "9 80 9 add,5"},
+		"a bonus spares a later decision": {first, imported, "70 80 70 deduct,20%;add,1"},
+		"it moves a kept score":           {first, "80 50 80", "80 50 85 add,5", "85 50 75 deduct,5", "75 50 80"},
+		"withholding lowers nothing":      {first, "80 50 80 withhold,", "80 50 80"},
+		"it is written before a 0":        {"- - - add,0", "0 - 0 add,0", "0 80 80 add,0"},
+		"a bonus forgives no copying":     {first, "80 80 80", "0 80 0 add,1"},
+		"the 0 comes back":                {"0 80 64 deduct,20%", "64 80 0", "0 80 80 add,0"},
+		"a person's score comes back":     {"15 5 18 set,18", "18 5 19 set,19", "19 5 15 add,2", "15 90 15"},
+		"a second set is taken back":      {"- 5 8 set,8", "2 5 2 set,8", "2 5 8 set,8;set,8,again", "8 5 2 set,8"},
+		"it sets a score once":            {"15 5 18 set,18", "18 5 18 set,18", "15 5 15 set,18"},
+		"it sets after withholding":       {"15 5 15 set,18;withhold,", "15 5 18 set,18"},
+		"it is undone without a program":  {first, imported, "64 - 80"},
 		"it spares an excused cell":       {"EX 80 EX set,50"},
-		"it fills a cleared cell":         {first, "80 80 80", "- 80 -", "- 80 80 add,0"},
+		"it fills a cleared cell":         {first, "80 80 80", "- 80 -", "- 80 - add,0", "- 80 80 set,80"},
 		"it is added with a stale file":   {first, "- 80 64 deduct,20%", imported},
 		"it waits for a score":            {"0 - 0 deduct,20%", "0 80 64 deduct,20%"},
 		"it sets work that is not graded": {"- - 50 set,50", "50 100 50 set,50"},
@@ -103,23 +98,19 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 		"it withholds a later score":      {first, "80 100 80 withhold,"},
 	} {
 		var history History
-		for _, run := range runs {
-			words := append(strings.Fields(run), "")
+		for i, step := range runs {
+			words := append(strings.Fields(step), "")
 			earned := points{}
 			if n, err := strconv.Atoi(words[1]); err == nil {
 				earned["ann"] = n
 			}
 
-			book := mustParse(t, "id,lab\nann,"+words[0], named, folders("ann"))
-			err := book.Recall(history)
-			if err == nil {
-				_, err = adjusted(book, folders("ann"), rowsOfAnn(words[3]))
-			}
-
-			var filled []byte
-			filled, _, history = book.Fill(earned.grades())
-			if err != nil || string(filled) != "id,lab\nann,"+words[2] {
-				t.Errorf("%s: the run %q gives %q, %v", name, run, filled, err)
+			// Each download has new bytes.
+			file := func(cell string) string { return fmt.Sprintf("id,lab,quiz\nann,%s,%d", cell, i) }
+			r := run{history: history, rows: rowsOfAnn(words[3])}
+			plan := r.fill(t, file(words[0]), named, folders("ann"), earned)
+			if history = plan.History; string(plan.File) != file(words[2]) {
+				t.Errorf("%s: the run %q gives %q", name, step, plan.File)
 			}
 		}
 	}
@@ -138,15 +129,94 @@ func TestWhomAnAdjustmentNames(t *testing.T) {
 		"rene\u0301e roy": "Roy, Renée (3)",
 		"royrene_3":       "Roy, Renée (3)",
 		"\"Doe, Dora\"":   "Doe, Dora (4)",
-		"Ann Lee":         `line 2: "Ann Lee" can be Lee, Ann (1) or Lee, Ann (2)`,
-		"1":               `line 2: "1" can be Lee, Ann (1) or Lee, Ann (2)`,
+		"Doe, Dora":       "Doe, Dora (4)",
+		"Lee, Ann (2)":    "Lee, Ann (2)",
+		`"Lee, Ann (1)"`:  "Lee, Ann (1)",
+		"Ann Lee":         `line 2: "Ann Lee" can be "Lee, Ann (1)" or "Lee, Ann (2)"`,
+		"1":               `line 2: "1" can be "Lee, Ann (1)" or "Lee, Ann (2)"`,
 		"Dora":            `line 2: no student has the id or name "Dora"`,
 		"":                `line 2: no student has the id or name ""`,
 		"Points Possible": "line 2: no student",
 	} {
-		r, err := adjusted(mustParse(t, file, Options{}, class), class, typed+",set,5,\n")
-		if got := fmt.Sprint(r.Adjusted(nil), err); !strings.Contains(got, want) {
+		if got := whoIsNamed(t, run{rows: typed + ",set,5,\n"}, file, class); !strings.HasPrefix(got, want) {
 			t.Errorf("%s: got %s", typed, got)
+		}
+	}
+}
+
+// whoIsNamed returns the students who have an adjustment in a run, or else its error.
+func whoIsNamed(t *testing.T, r run, file string, class export.Roster) string {
+	register, err := r.register(mustParse(t, file, Options{}, class), class)
+	if err != nil {
+		return err.Error()
+	}
+
+	var names []string
+	for _, remark := range register.Plan(nil, Permissions{}, time.Time{}).Adjusted() {
+		names = append(names, remark.Name)
+	}
+	return strings.Join(names, " and ")
+}
+
+// The team called 2 has the number 3.
+func TestNameOfATeamAndAParticipant(t *testing.T) {
+	const file = "ID,Name,Status,Group,Grade,Maximum\n" +
+		"Participant 1,Ann,,2,,100.00\nParticipant 2,Bob,,Cem,,100.00\nParticipant 3,Cem,,2,,100.00\n"
+	const team = "Ann (Participant 1) and Cem (Participant 3)"
+	class := roster(export.Moodle, fromMoodle("2", "3"), fromMoodle("Cem", "4"))
+	class.Uploads[0].Name, class.Uploads[1].Name = "2_3", "Cem_4"
+
+	for typed, want := range map[string]string{
+		"2":                            `line 2: "2" can be "Bob (Participant 2)" or "2_3": write one of these`,
+		"Cem":                          `line 2: "Cem" can be "Cem (Participant 3)" or "Bob (Participant 2)"`,
+		"2_3":                          team,
+		"Ann; Cem":                     team,
+		"Participant 1; Participant 3": team,
+		"Bob (Participant 2)":          "Bob (Participant 2)",
+		"3":                            "Cem (Participant 3)",
+	} {
+		if got := whoIsNamed(t, run{rows: typed + ",deduct,5,\n"}, file, class); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %s", typed, got)
+		}
+	}
+
+	// Without the worksheet, 3 has named the team.
+	r := run{rows: "3,deduct,10%,\n"}
+	r.history = r.plan(t, nil, class, nil).History
+	if got := whoIsNamed(t, r, file, class); !strings.Contains(got, `can be "Cem (Participant 3)" or "2_3"`) {
+		t.Errorf("after a run without the worksheet, got %s", got)
+	}
+}
+
+// Two uploads claim Cem's row, so only an adjustment can fill it.
+func TestStrayUploadHidesNoID(t *testing.T) {
+	class := folders("hw-ann", "hw-bob", "hw-cem", "cem")
+	for i := range class.Uploads {
+		class.Uploads[i].Students[0].Name = ""
+	}
+
+	plan := run{rows: "cem,set,7,\n"}.fill(t, "id,lab\nann,\nbob,\ncem,\n", named, class, nil)
+	if got := string(plan.File); got != "id,lab\nann,\nbob,\ncem,7\n" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestStudentsWhoLeaveOrChangeTheirName(t *testing.T) {
+	const before = "Student,ID,Lab (1)\nPoints Possible,,100\nAnn Lee,1,\nBob Ray,2,\nCem Kim,3,\n"
+	const after = "Student,ID,Lab (1)\nPoints Possible,,100\nAnn Fox,1,\nCem Kim,3,\n"
+
+	r := run{rows: "Ann Lee,deduct,5,\nBob Ray,add,5,\n"}
+	r.history = r.fill(t, before, Options{}, roster(export.Canvas, upload("1"), upload("2")), nil).History
+
+	want := []Remark{
+		{Name: "Ann Fox (1)", Detail: "The program earns 50 of 100 points. Minus 5, which makes 45. " +
+			"The result is 45 of 100 points."},
+		{Name: "Bob Ray", Detail: "Line 3 has no effect, since this student has left."},
+	}
+	for range 2 {
+		plan := r.fill(t, after, Options{}, roster(export.Canvas, upload("1")), points{"1": 50})
+		if r.history = plan.History; !slices.Equal(plan.Adjusted(), want) {
+			t.Errorf("got %v", plan.Adjusted())
 		}
 	}
 }
@@ -155,17 +225,38 @@ func TestAdjustmentsInATeam(t *testing.T) {
 	const file = "ID,Name,Status,Group,Grade,Maximum\n" +
 		"Participant 1,Ann,,Red,,100.00\nParticipant 2,Bob,,Red,,100.00\nParticipant 3,Cem,,Blue,,100.00\n"
 	class := roster(export.Moodle, fromMoodle("Red", "3"), fromMoodle("Blue", "4"))
-	book := mustParse(t, file, Options{}, class)
-	r, err := adjusted(book, class, "Red,deduct,10,late\nBob,add,5,was in hospital\n")
+	r := run{rows: "Red,deduct,10,late\nBob,add,5,was in hospital\n"}
 
-	earned := points{"Red": 50, "Blue": 50}.grades()
-	filled, _, _ := book.Fill(earned)
+	plan := r.fill(t, file, Options{}, class, points{"Red": 50, "Blue": 50})
 	want := strings.NewReplacer("nn,,Red,", "nn,,Red,40", "ob,,Red,", "ob,,Red,45", "Blue,", "Blue,50").Replace(file)
-	if err != nil || string(filled) != want {
-		t.Errorf("got %q, %v", filled, err)
+	if string(plan.File) != want {
+		t.Errorf("got %q", plan.File)
 	}
-	if page := fmt.Sprint(r.StandingOf("Red", earned["Red"])); strings.Contains(page, "hospital") {
+	if page := fmt.Sprint(plan.StandingOf("Red")); strings.Contains(page, "hospital") {
 		t.Errorf("the team reads %s", page)
+	}
+
+	r.rows = "Bob,withhold,,copied\n"
+	got := r.fill(t, file, Options{}, class, points{"Red": 50}).StandingOf("Red")
+	if !got.HasWithheld || got.IsWithheld || got.Words != "Your instructor has withheld your team's results." {
+		t.Errorf("with a withheld member, got %+v", got)
+	}
+}
+
+func TestRowsThatDoNotFitTheClass(t *testing.T) {
+	const file = "Student,ID,Lab (1)\nPoints Possible,,20\nBob Ray,2,\n"
+	class := roster(export.Canvas, upload("2"))
+
+	for rows, want := range map[string]string{
+		"2,set,80,\n": "line 2: 80 is above the maximum of 20 points",
+		"2,set,20,\n": "Bob Ray (2)",
+		"2,deduct,20%,late\nBob Ray,Deduct,20 %,Late\n":  "line 3: it repeats line 2 for Bob Ray (2)",
+		"2,deduct,20%,late\nBob Ray,deduct,20%,copied\n": "Bob Ray (2)",
+		"2,deduct,1,late\nBob Ray,deduct,2,late\n":       "Bob Ray (2)",
+	} {
+		if got := whoIsNamed(t, run{rows: rows}, file, class); !strings.HasPrefix(got, want) {
+			t.Errorf("%q: got %s", rows, got)
+		}
 	}
 }
 
@@ -180,6 +271,9 @@ func TestBadAdjustments(t *testing.T) {
 		headings + "ann,deduct,,late\n":          `line 2: "" is no amount`,
 		headings + "ann,add,NaN,\n":              `line 2: "NaN" is no amount`,
 		headings + "ann,set,\"1,000\",\n":        `line 2: "1,000" has two readings`,
+		headings + "ann,set,70%,\n":              "line 2: set takes no percentage",
+		headings + "ann,deduct,2,5\n":            "line 2: the comma in 2,5 ends the amount: write 2.5.",
+		headings + "Lee, Ann,deduct,2,5%,\n":     "line 2: the comma in 2,5% ends the amount",
 		headings + "ann,withhold,5,\n":           "line 2: withhold takes no amount",
 		headings + "ann,deduct,2,5,late\n":       "line 2 has 5 cells",
 		headings + "ann,add,1,\nbob,add,1,\"a\n": "line 3: extraneous or missing",

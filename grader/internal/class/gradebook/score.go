@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -14,6 +15,48 @@ type Grade struct {
 
 	// Comment is the feedback for the student. It does not mention the points.
 	Comment string
+}
+
+// A value is what a cell for a score holds, in a form that is the same after a platform has imported and
+// exported it. It is empty, or a number with a decimal point and without zeros at its end, or any other text.
+type value string
+
+const empty value = ""
+
+// valueOf returns the value of a cell's text. Moodle's gradebook writes "-" in an empty cell, and
+// Blackboard's "Needs Grading".
+func valueOf(text string) value {
+	if number, ok := ParseNumber(text); ok {
+		return plain(number)
+	}
+	if text == "-" || strings.EqualFold(text, "Needs Grading") {
+		return empty
+	}
+	return value(text)
+}
+
+func plain(score float64) value { return value(strconv.FormatFloat(score, 'f', -1, 64)) }
+
+func (v value) number() (score float64, ok bool) { return ParseNumber(string(v)) }
+
+func (v value) isNumber() bool {
+	_, ok := v.number()
+	return ok
+}
+
+// isBelow reports whether both values are numbers, and v is the smaller one.
+func (v value) isBelow(other value) bool {
+	a, isNumber := v.number()
+	b, isAlsoNumber := other.number()
+	return isNumber && isAlsoNumber && a < b
+}
+
+// decimals is the number of decimal places in a score.
+const decimals = 2
+
+func round(score float64, places int) float64 {
+	unit := math.Pow10(places)
+	return math.Round(unit*score) / unit
 }
 
 // A Scale converts the points of a course to the scores of students, and writes those.
@@ -28,130 +71,91 @@ type Scale struct {
 	IsCapped bool `json:"capped"`
 }
 
-// decimals is the number of decimal places in a score.
-const decimals = 2
-
-func round(score float64, places int) float64 {
-	unit := math.Pow10(places)
-	return math.Round(unit*score) / unit
+// earned returns the score of a program, which is empty if it was not graded.
+func (s Scale) earned(g Grade) value {
+	if g.Of == 0 {
+		return empty
+	}
+	unit := math.Pow10(decimals)
+	return plain(math.Round(unit*s.Maximum*float64(g.Points)/float64(g.Of)) / unit)
 }
 
-// plain returns a score with a decimal point, and without zeros at its end.
-func plain(score float64) string { return strconv.FormatFloat(score, 'f', -1, 64) }
-
-func (s Scale) format(score float64) string {
-	return strings.Replace(plain(score), ".", cmp.Or(s.DecimalMark, "."), 1)
+func (s Scale) format(v value) string {
+	if !v.isNumber() {
+		return string(v)
+	}
+	return strings.Replace(string(v), ".", cmp.Or(s.DecimalMark, "."), 1)
 }
 
-func (s Scale) inPoints(score float64) string {
-	return fmt.Sprintf("%s of %s points", s.format(score), s.format(s.Maximum))
+func (s Scale) inPoints(v value) string {
+	return fmt.Sprintf("%s of %s points", s.format(v), s.format(plain(s.Maximum)))
 }
 
-// A result is what a student is to get: what the program earns, after the student's adjustments.
+// A result is what one student's program earns, with the student's adjustments.
 type result struct {
-	// score is valid only if hasScore is true.
-	score    float64
-	hasScore bool
-
-	isWithheld bool
-
-	// steps has a sentence for what the program earns, for each adjustment, and for the result. It is nil
-	// if there is no adjustment.
-	steps []string
+	Scale
+	program     value
+	adjustments []Adjustment
 }
 
-// isDue reports whether there is a score for the gradebook.
-func (r result) isDue() bool { return r.hasScore && !r.isWithheld }
-
-// resultOf applies adjustments to the grade of a program, in their order.
-func (s Scale) resultOf(g Grade, adjustments []Adjustment) result {
-	var r result
-	earned := "No program was graded."
-	if g.Of > 0 {
-		unit := math.Pow10(decimals)
-		r.score, r.hasScore = math.Round(unit*s.Maximum*float64(g.Points)/float64(g.Of))/unit, true
-		earned = "The program earns " + s.inPoints(r.score) + "."
-	}
-	if len(adjustments) == 0 {
-		return r
-	}
-
-	r.steps = []string{earned}
-	for _, a := range adjustments {
-		step := s.apply(a, &r)
-		if a.reason != "" {
-			step += " Reason: " + a.reason
-		}
-		if !strings.HasSuffix(step, ".") {
-			step += "."
-		}
-		r.steps = append(r.steps, step)
-	}
-
-	if s.IsCapped && r.score > s.Maximum {
-		r.score = s.Maximum
-		r.steps = append(r.steps, "The gradebook takes no score above its maximum.")
-	}
-	switch {
-	case r.isWithheld:
-		r.steps = append(r.steps, "The result is withheld.")
-	case r.hasScore:
-		r.steps = append(r.steps, "The result is "+s.inPoints(r.score)+".")
-	default:
-		r.steps = append(r.steps, "There is no score.")
-	}
-	return r
+// has reports whether an adjustment has one of the verbs.
+func (r result) has(verbs ...verb) bool {
+	return slices.ContainsFunc(r.adjustments, func(a Adjustment) bool { return slices.Contains(verbs, a.verb) })
 }
 
-// apply changes r, and returns a sentence that says how.
-func (s Scale) apply(a Adjustment, r *result) string {
-	points, amount := a.amount, s.format(a.amount)
+// sets returns the adjustments that set the score.
+func (r result) sets() sets {
+	var amounts sets
+	for _, a := range r.adjustments {
+		if a.verb == set {
+			amounts = append(amounts, a.amount)
+		}
+	}
+	return amounts
+}
+
+// adjust applies the adjustments to a score, in their order. It also returns a sentence for each step.
+func (r result) adjust(base value) (score value, steps []string) {
+	score = base
+	for _, a := range r.adjustments {
+		var step string
+		score, step = r.apply(a, score)
+		steps = append(steps, step+a.reasonInWords())
+	}
+
+	limit := plain(r.Maximum)
+	if limit.isBelow(base) { // The assignment was worth more when Muster wrote that score.
+		limit = base
+	}
+	if r.IsCapped && limit.isBelow(score) {
+		return limit, append(steps, "The gradebook takes no score above its maximum.")
+	}
+	return score, steps
+}
+
+// apply returns a score after one adjustment, and a sentence that says how it has changed.
+func (s Scale) apply(a Adjustment, before value) (value, string) {
+	score, hasScore := before.number()
+	points, amount := a.amount, s.format(plain(a.amount))
 	if a.isPercent {
-		points, amount = r.score*a.amount/100, amount+"%"
+		points, amount = score*a.amount/100, amount+"%"
 	}
 
 	var words string
-	score := r.score
-	switch a.action {
+	switch a.verb {
 	case withhold:
-		r.isWithheld = true
-		return "Withheld."
+		return before, "Withheld."
+	case set:
+		return plain(round(points, decimals)), "Set to " + amount + "."
 	case add:
 		words, score = "Plus "+amount, score+points
 	case deduct:
 		words, score = "Minus "+amount, score-points
-	case set:
-		words, score = "Set to "+amount, points
 	}
 
-	if a.action == set && !a.isPercent {
-		r.score, r.hasScore = round(score, decimals), true
-		return words + "."
+	if !hasScore {
+		return empty, words + ", once there is a score."
 	}
-	if !r.hasScore {
-		return words + ", once there is a score."
-	}
-	r.score = max(0, round(score, decimals))
-	return words + ", which makes " + s.format(r.score) + "."
-}
-
-// isIn reports whether the text of a cell is the score of r.
-func (r result) isIn(cell string) bool {
-	number, ok := ParseNumber(cell)
-	return ok && r.isDue() && number == r.score
-}
-
-// scoreInWords returns a sentence that tells a student the score in their cell. If that score is not
-// their result, a second sentence says that the instructor has set or kept it.
-func (s Scale) scoreInWords(cell string, r result) string {
-	number, ok := ParseNumber(cell)
-	if !ok {
-		return fmt.Sprintf("Your score is %q.", cell)
-	}
-
-	words := "Your score is " + s.inPoints(number) + "."
-	if !r.isIn(cell) {
-		words += " Your instructor has set or kept it."
-	}
-	return words
+	after := plain(max(0, round(score, decimals)))
+	return after, words + ", which makes " + s.format(after) + "."
 }

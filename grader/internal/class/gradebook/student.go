@@ -2,11 +2,9 @@ package gradebook
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"muster/grader/internal/class/export"
 	"muster/grader/internal/text"
@@ -19,14 +17,17 @@ type Student struct {
 	// IDs begins with the id in the gradebook or the export. Logins and email addresses may follow.
 	IDs []string `json:"ids,omitempty"`
 
-	// Upload is the name of the student's upload, or "".
+	// Upload is the name of the student's upload, or "". Sender is the name of the student or the team
+	// under which the export has it.
 	Upload string `json:"upload,omitempty"`
+	Sender string `json:"sender,omitempty"`
 
-	// Cell is the student's score in the gradebook, or "".
-	Cell string `json:"cell,omitempty"`
+	// Key identifies the student's row in a History. It is "" if the student has no row.
+	Key string `json:"key,omitempty"`
 
-	// Due is the score that the student was to get when Cell was noted, or "".
-	Due string `json:"due,omitempty"`
+	// Cell is the student's score in the gradebook, or "". IsLocked is true if it cannot be changed.
+	Cell     string `json:"cell,omitempty"`
+	IsLocked bool   `json:"locked,omitempty"`
 
 	// row is the index of the student's row in the Book of this run. It is valid only if hasRow is true.
 	row    int
@@ -40,9 +41,31 @@ func (s *Student) label() string {
 	return cmp.Or(labelOf(s.Name, cmp.Or(s.IDs...)), s.Upload)
 }
 
+// named returns the student with only the fields by which an instructor can name them.
+func (s *Student) named() Student {
+	return Student{Name: s.Name, IDs: s.IDs, Upload: s.Upload, Sender: s.Sender}
+}
+
+func (s *Student) addIDs(ids ...string) {
+	for _, id := range ids {
+		if id != "" && !slices.ContainsFunc(s.IDs, func(other string) bool { return isSame(id, other) }) {
+			s.IDs = append(s.IDs, id)
+		}
+	}
+}
+
+// isStudent reports whether a row is about a student. Canvas also has rows about the assignments,
+// such as "Points Possible".
+func (b *Book) isStudent(row []cell) bool {
+	isAboutAssignments := row[0].text == "" || strings.EqualFold(row[0].text, pointsPossible)
+	return !isAboutAssignments || row[b.id].text != "" || b.pointsPossible() == nil
+}
+
+func (b *Book) isLocked(row []cell) bool { return b.worksheet != nil && b.worksheet.isLocked(row) }
+
 var idHeading = regexp.MustCompile(`(?i)\bs?id\b|mail|login|username`)
 
-// students returns a Student for each row about one. Their cells are empty.
+// students returns a Student for each row about one.
 func (b *Book) students() []Student {
 	var students []Student
 	for i, row := range b.rows {
@@ -50,10 +73,17 @@ func (b *Book) students() []Student {
 			continue
 		}
 
-		s := Student{Name: b.nameOf(row), Upload: b.absent[i], row: i, hasRow: true}
+		s := Student{
+			Name: b.nameOf(row), Upload: b.absent[i], Key: b.keyOf(row),
+			Cell: row[b.grade].text, IsLocked: b.isLocked(row), row: i, hasRow: true,
+		}
 		if claims := b.claims[i]; len(claims) == 1 {
 			s.Upload = claims[0]
 		}
+		if s.Name == "" && row[b.id].text == "" {
+			s.Name = placeOf(row)
+		}
+
 		s.addIDs(row[b.id].text, b.idOf(row))
 		for column, heading := range b.header[:b.grade] {
 			if idHeading.MatchString(heading) && !canvasAssignment.MatchString(heading) {
@@ -65,121 +95,67 @@ func (b *Book) students() []Student {
 	return students
 }
 
-func (s *Student) addIDs(ids ...string) {
-	for _, id := range ids {
-		if id != "" && !slices.ContainsFunc(s.IDs, func(other string) bool { return isSame(id, other) }) {
-			s.IDs = append(s.IDs, id)
+// keyOf returns the Student.Key of a row: its id, or else its label.
+func (b *Book) keyOf(row []cell) string { return cmp.Or(b.idOf(row), text.Fold(b.label(row))) }
+
+// listStudents returns the students of a gradebook, and the owners of each upload that has no row in it.
+// If link is true, the gradebook is older than the uploads, which may belong to its rows by their ids.
+func listStudents(rows []Student, uploads []export.Upload, link bool) []*Student {
+	senders := map[string]string{}
+	for _, u := range uploads {
+		senders[u.Name] = ""
+		if len(u.Students) == 1 {
+			senders[u.Name] = u.Students[0].Name
 		}
 	}
-}
 
-// A directory finds students by what an instructor has typed.
-type directory struct {
-	students []*Student
-
-	// ofUpload is keyed by the name of an upload, byID by a folded id, and byName by a nameKey.
-	ofUpload, byID, byName map[string][]*Student
-
-	// uploadsCalled maps the nameKey of an upload's name, or of its team, to the names of such uploads.
-	uploadsCalled map[string][]string
-}
-
-// newDirectory lists the students of a gradebook, and the owners of each upload that has no row in it.
-// If link is true, the gradebook is older than the uploads, which may belong to its rows by their ids.
-func newDirectory(rows []Student, uploads []export.Upload, link bool) *directory {
-	d := &directory{
-		ofUpload: map[string][]*Student{}, byID: map[string][]*Student{}, byName: map[string][]*Student{},
-		uploadsCalled: map[string][]string{},
-	}
-
-	exists := map[string]bool{}
-	for _, u := range uploads {
-		exists[u.Name] = true
-	}
+	l := studentList{byID: map[string][]*Student{}, link: link}
+	hasRow := map[string]bool{}
 	for _, s := range rows {
-		if !exists[s.Upload] {
+		if _, exists := senders[s.Upload]; !exists {
 			s.Upload = ""
 		}
-		d.add(&s)
+		hasRow[s.Upload] = true
+		l.add(&s)
 	}
-
 	for _, u := range uploads {
-		if d.ofUpload[u.Name] == nil {
-			d.addOwners(u, link)
-		}
-
-		keys := []string{nameKey(u.Name)}
-		if isTeam := len(u.Students) == 1 && len(d.ofUpload[u.Name]) > 1; isTeam {
-			keys = append(keys, nameKey(u.Students[0].Name))
-		}
-		for _, key := range slices.Compact(keys) {
-			d.uploadsCalled[key] = append(d.uploadsCalled[key], u.Name)
+		if !hasRow[u.Name] {
+			l.addOwners(u)
 		}
 	}
-	return d
+
+	for _, s := range l.students {
+		s.Sender = senders[s.Upload]
+	}
+	return l.students
 }
 
-func (d *directory) add(s *Student) {
-	d.students = append(d.students, s)
+// A studentList collects the result of listStudents.
+type studentList struct {
+	students []*Student
+	byID     map[string][]*Student
+	link     bool
+}
+
+func (l *studentList) add(s *Student) {
+	l.students = append(l.students, s)
 	for _, id := range s.IDs {
-		d.byID[text.Fold(id)] = append(d.byID[text.Fold(id)], s)
-	}
-	if key := nameKey(s.Name); key != "" {
-		d.byName[key] = append(d.byName[key], s)
-	}
-	if s.Upload != "" {
-		d.ofUpload[s.Upload] = append(d.ofUpload[s.Upload], s)
+		l.byID[text.Fold(id)] = append(l.byID[text.Fold(id)], s)
 	}
 }
 
-func (d *directory) addOwners(u export.Upload, link bool) {
+func (l *studentList) addOwners(u export.Upload) {
 	for _, owner := range u.Students {
 		s := &Student{Name: owner.Name, Upload: u.Name}
-		switch known := d.byID[text.Fold(owner.ID)]; {
+		switch known := l.byID[text.Fold(owner.ID)]; {
 		case known == nil:
 			s.addIDs(owner.ID, owner.Email)
 		case len(u.Students) > 1 && known[0].Upload != "": // This member of the team has later work.
 			continue
-		case link && len(known) == 1 && known[0].Upload == "":
+		case l.link && len(known) == 1 && known[0].Upload == "":
 			known[0].Upload = u.Name
-			d.ofUpload[u.Name] = append(d.ofUpload[u.Name], known[0])
 			continue
 		}
-		d.add(s)
+		l.add(s)
 	}
-}
-
-// nameKey returns the form in which names are compared. It ignores commas and the order of the
-// words, so that "Ann Lee" finds Canvas's "Lee, Ann".
-func nameKey(name string) string {
-	words := strings.FieldsFunc(text.Fold(name), func(r rune) bool { return unicode.IsSpace(r) || r == ',' })
-	slices.Sort(words)
-	return strings.Join(words, " ")
-}
-
-// find returns the student with an id or a name, or all students of the upload or team with that name.
-// It returns an error if there is no such student, or several.
-func (d *directory) find(typed string) ([]*Student, error) {
-	found := d.byID[text.Fold(typed)]
-	if uploads := d.uploadsCalled[nameKey(typed)]; found == nil && len(uploads) == 1 {
-		return d.ofUpload[uploads[0]], nil
-	}
-	if found == nil {
-		found = d.byName[nameKey(typed)]
-	}
-
-	switch len(found) {
-	case 0:
-		return nil, fmt.Errorf("no student has the id or name %q: copy one from the gradebook, "+
-			"or from the class page", typed)
-	case 1:
-		return found, nil
-	}
-
-	var labels []string
-	for _, s := range found {
-		labels = append(labels, s.label())
-	}
-	return nil, fmt.Errorf("%q can be %s: write an id or a name that only one of them has",
-		typed, text.Truncate(strings.Join(labels, " or "), 2*text.Columns))
 }

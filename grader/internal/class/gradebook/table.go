@@ -45,12 +45,17 @@ type cell struct {
 
 	// from and to are the cell's byte offsets in table.content, and line is the line in which it begins.
 	from, to, line int
-
-	// isChanged is true if the cell has been set since the file was read.
-	isChanged bool
 }
 
-func (c *cell) set(value string) { c.text, c.raw, c.isChanged = value, value, true }
+// set gives the cell another text, which joinCells quotes if the separator needs that.
+func (c *cell) set(text string) {
+	c.text, c.raw = text, text
+	if strings.ContainsAny(text, "\"\n") {
+		c.raw = quote(text)
+	}
+}
+
+func quote(text string) string { return `"` + strings.ReplaceAll(text, `"`, `""`) + `"` }
 
 // isSame reports whether two ids or headings differ only in their spelling.
 func isSame(a, b string) bool { return text.Fold(a) == text.Fold(b) }
@@ -66,8 +71,9 @@ var (
 )
 
 // parseTable parses a CSV file. heading is one of its headings, or "" if none is known. parseTable
-// tries each of the separators, and keeps the one that yields this heading and the most cells.
-func parseTable(file []byte, heading string) (*table, error) {
+// tries each of the separators, and keeps the one that yields this heading and the most cells. Unless mend
+// is nil, each row below the header goes through it.
+func parseTable(file []byte, heading string, mend func(*table, []cell) []cell) (*table, error) {
 	const remedy = `open it in a spreadsheet, and save it as "CSV UTF-8"`
 
 	for _, beginning := range workbooks {
@@ -85,7 +91,7 @@ func parseTable(file []byte, heading string) (*table, error) {
 	failure := errors.New("it is not a CSV file with several columns: " + remedy)
 	for _, separator := range separators {
 		t := &table{content: content, separator: separator, isRecoded: !bytes.Equal(file, decoded)}
-		err := t.parse(heading)
+		err := t.parse(heading, mend)
 		if t.header != nil && (best == nil || t.fitsBetter(best, heading)) {
 			best, failure = t, err
 		}
@@ -105,7 +111,7 @@ func hasHeading(row []cell, heading string) bool {
 }
 
 // parse sets the header and the rows. After an error, they have what stands before it.
-func (t *table) parse(heading string) error {
+func (t *table) parse(heading string, mend func(*table, []cell) []cell) error {
 	records, err := t.records()
 	first := findHeader(records, heading)
 	if first < 0 {
@@ -119,6 +125,9 @@ func (t *table) parse(heading string) error {
 	t.size = len(t.header)
 
 	for _, row := range records[first+1:] {
+		if mend != nil {
+			row = mend(t, row)
+		}
 		if len(row) > len(t.header) && slices.ContainsFunc(row[len(t.header):], hasText) {
 			return fmt.Errorf("line %d has %d cells, but there are %d headings. If a cell has a %q in it, "+
 				"put that cell in double quotes", row[0].line, len(row), len(t.header), string(t.separator))
@@ -246,7 +255,7 @@ func joinCells(row []cell, separator rune) string {
 		if trimmed := strings.TrimSpace(c.raw); strings.HasPrefix(trimmed, `"`) {
 			c.raw = trimmed
 		} else if strings.ContainsAny(c.raw, `"`+string(separator)) {
-			c.raw = `"` + strings.ReplaceAll(c.raw, `"`, `""`) + `"`
+			c.raw = quote(c.raw)
 		}
 		written = append(written, c.raw)
 	}

@@ -70,7 +70,7 @@ func TestGradebookAsPeopleSaveIt(t *testing.T) {
 }
 
 func TestAdjustmentsAsPeopleSaveThem(t *testing.T) {
-	want := Adjustment{student: "zoë", action: deduct, amount: 12.5, isPercent: true, reason: "late"}
+	want := Adjustment{student: "zoë", verb: deduct, amount: 12.5, isPercent: true, reason: "late"}
 	for name, save := range savings {
 		got, err := ParseAdjustments([]byte(save("Reason,Student,Action,Amount\nlate, zoë, Deduct, 12.5 %\n")))
 		if err != nil || len(got) != 1 {

@@ -29,7 +29,7 @@ import (
 //	[Feedback comments]
 type worksheet struct {
 	*table
-	name, status, grade, submitted, comment int
+	name, status, grade, submitted, graded, comment int
 
 	// locked is the word for "No" in the column "Grade can be changed", or "" if no row has it.
 	locked string
@@ -71,7 +71,10 @@ func newWorksheet(t *table) (*worksheet, error) {
 		}
 	}
 
-	w := &worksheet{table: t, name: noColumn, status: noColumn, grade: noColumn, submitted: noColumn, comment: noColumn}
+	w := &worksheet{
+		table: t, name: noColumn, status: noColumn, grade: noColumn,
+		submitted: noColumn, graded: noColumn, comment: noColumn,
+	}
 	w.participant = identifier.FindStringSubmatch(t.rows[0][identifierColumn].text)[1]
 
 	for column := len(t.header) - 1; column > identifierColumn; column-- {
@@ -125,7 +128,7 @@ func (w *worksheet) findDatesAndComment() error {
 	// accepts no submissions lacks the first, but such an assignment has no export to grade anyway.
 	switch {
 	case len(dates) >= 2:
-		w.submitted = dates[0]
+		w.submitted, w.graded = dates[0], dates[1]
 		if dates[1]+1 < len(w.header) {
 			w.comment = dates[1] + 1
 		}

@@ -84,10 +84,33 @@ func (c *Class) Concerns() []concern {
 		}
 	}
 
-	all := slices.Concat(c.unfairRules(), []concern{notGraded}, c.platformConcerns(),
+	all := slices.Concat(c.unfairRules(), []concern{notGraded}, c.unsettledScores(), c.platformConcerns(),
 		[]concern{untimely, skipped, troubled}, c.unusualWork(),
 		[]concern{byChance, broken}, c.machineConcerns(), []concern{untouched, noPoints, stuck})
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
+}
+
+// unsettledScores returns the concerns about scores that only the instructor can put in order.
+func (c *Class) unsettledScores() []concern {
+	const (
+		aboutSkipped = "The last file was imported, but these cells still have their earlier value. They stay as " +
+			"they are. To write them all, add --confirm skipped. For one, add a row with set to " +
+			AdjustmentsFile + "."
+		aboutOrphans = "These cells have the score of a row that you have deleted, and Muster has no other. " +
+			"Correct them in your platform, or set their scores again."
+		aboutSets = "These students have handed in other work since you set their score. " +
+			"Delete the row, or change its amount or reason to say that it still holds."
+	)
+
+	var skipped, orphaned []gradebook.Remark
+	if c.Gradebook != nil {
+		skipped, orphaned = c.Gradebook.Skipped, c.Gradebook.Orphaned
+	}
+	return []concern{
+		{Title: "Cleared, set back or skipped", Why: aboutSkipped, Who: skipped, NoPages: true, InFull: true},
+		{Title: "No score to go back to", Why: aboutOrphans, Who: orphaned, NoPages: true, InFull: true},
+		{Title: "Set before the upload", Why: aboutSets, Who: c.OutdatedSets, NoPages: true, InFull: true},
+	}
 }
 
 // machineConcerns returns each remark on the grading machine once, with the programs that do not run there.
@@ -240,10 +263,10 @@ func (c *Class) ChangedCells() []concern {
 
 	const (
 		aboutLowering = "These would lose points, and keep their scores. To lower them all, add --lower."
-		aboutKeeping  = "These cells are locked, get no new score, or have a value that Muster did not write, even " +
-			"a 0. To replace one, add a new row to " + AdjustmentsFile + ", even if it only adds 0. " +
-			"To replace them all, add --overwrite."
-		aboutAsking = "You asked for this, with an adjustment or with "
+		aboutKeeping  = "These cells are locked, get no new score, or have a value that Muster did not write. " +
+			"To replace one, add a new row with set to " + AdjustmentsFile + ". To replace them all, add --overwrite."
+		aboutRestoring = "You have deleted their adjustments, so these cells get back what they had before."
+		aboutAsking    = "You asked for this, with an adjustment or with "
 	)
 
 	all := []concern{
@@ -251,6 +274,8 @@ func (c *Class) ChangedCells() []concern {
 		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: aboutAsking + "--lower.", Who: o.Lowered, InFull: true},
 		{Title: "Replaced", Why: aboutAsking + "--overwrite.", Who: o.Replaced, InFull: true},
+		{Title: "Restored", Why: aboutRestoring, Who: o.Restored, InFull: true},
+		{Title: "Written again", Why: "You asked for this with --confirm skipped.", Who: o.Retried, InFull: true},
 		{Title: "Kept", Why: aboutKeeping, Who: o.Kept, MinRows: o.KeptWithUpload},
 	}
 	for i := range all {

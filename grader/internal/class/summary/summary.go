@@ -57,6 +57,12 @@ type Class struct {
 	// Adjusted says for each student with an adjustment how their score comes about.
 	Adjusted []gradebook.Remark `json:"adjusted,omitempty"`
 
+	// OutdatedSets lists the students who have handed in other work since an adjustment has set their score.
+	OutdatedSets []gradebook.Remark `json:"outdatedSets,omitempty"`
+
+	// Backup is the path of a zip file with the results of an earlier format that this run has replaced, or "".
+	Backup string `json:"-"`
+
 	// Gradebook is nil if this run has none. KeepsGradebook is then true if an earlier run has filled one.
 	Gradebook      *gradebook.Outcome `json:"gradebook,omitempty"`
 	KeepsGradebook bool               `json:"-"`
@@ -94,7 +100,7 @@ type Entry struct {
 	Adjustments []string `json:"adjustments,omitempty"`
 	IsWithheld  bool     `json:"withheld,omitempty"`
 
-	// IsAbsent is true if the submission is from an earlier export, and is listed because of an adjustment.
+	// IsAbsent is true if the submission is from an earlier export.
 	IsAbsent bool `json:"absent,omitempty"`
 
 	// IsSet is true if the submission is not graded, but an adjustment gives it a score.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/class/gradebook"
@@ -49,6 +50,9 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 
 	s.Gap()
 	s.Wrap("", c.GradedBy.String())
+	if c.Backup != "" {
+		s.Wrap("", "The earlier results, with any edits of yours, are kept in "+c.Backup)
+	}
 
 	s.Gap()
 	s.Paste("Open in a browser: " + filepath.Join(dir, PageFile))
@@ -56,31 +60,37 @@ func WriteTerminal(w io.Writer, c *Class, dir string) error {
 	case c.KeepsGradebook:
 		s.Wrap("", "This run has no --gradebook, so "+GradebookFile+" and the scores at the top of the students' "+
 			"pages are still those of the last run that had one.")
-	case c.Gradebook == nil:
-	case c.Gradebook.Changed == 0:
-		s.Line("There is nothing to import: no row of the gradebook changes.")
-	default:
-		s.Paste("Import into your platform: " + filepath.Join(dir, GradebookFile))
+	case c.Gradebook != nil:
+		s.toImport(c.Gradebook, filepath.Join(dir, GradebookFile))
 	}
 	if c.Feedback != nil {
 		s.Paste("Upload the students' pages: " + filepath.Join(dir, FeedbackFile))
 	} else {
 		s.Line("Give each student their page (.html) or note (.md), and no other file:")
 		s.Paste("  " + filepath.Join(dir, StudentsFolder))
-		s.withheld(c)
 	}
 	return s.Print(w)
 }
 
-// withheld names the submissions whose pages must not be given back.
-func (s *screen) withheld(c *Class) {
-	var names []string
-	for _, e := range c.Submissions {
-		if e.IsWithheld {
-			names = append(names, e.Name)
-		}
+// toImport says what to do with the file to import.
+func (s *screen) toImport(o *gradebook.Outcome, file string) {
+	var unsettled []string
+	for _, r := range slices.Concat(o.Skipped, o.Orphaned) {
+		unsettled = append(unsettled, r.Name)
 	}
-	s.Wrap("But not to the withheld: ", strings.Join(names, ", "))
+
+	switch {
+	case o.Changed > 0:
+		s.Paste("Import into your platform: " + file)
+		if o.IsRepeated {
+			s.Line("It is the same file as last time, and needs no second import.")
+		}
+	case unsettled != nil:
+		s.Wrap("", `No row of the gradebook changes, but see "Needs attention" for `+
+			text.Truncate(strings.Join(unsettled, "; "), text.Columns)+".")
+	default:
+		s.Line("There is nothing to import: no row of the gradebook changes.")
+	}
 }
 
 // WriteShard is like WriteTerminal, but for one shard of a class. It writes less, since a shard's
@@ -186,8 +196,9 @@ func (s *screen) gradebook(c *Class) {
 }
 
 func describeGradebook(o *gradebook.Outcome) string {
+	kept := len(o.Kept) + len(o.NotLowered) + len(o.Skipped) + len(o.Orphaned)
 	words := fmt.Sprintf(`%d filled in, %d kept, %d left empty, in the column "%s", which is worth %v points.`,
-		o.Filled, len(o.Kept)+len(o.NotLowered), len(o.LeftOut), o.Column, o.Maximum)
+		o.Filled, kept, len(o.LeftOut), o.Column, o.Maximum)
 	if o.Changed > 0 {
 		words += " The import changes " + text.Count(o.Changed, "row") + "."
 	}

@@ -1,0 +1,236 @@
+package gradebook
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"muster/grader/internal/text"
+)
+
+// Outcome lists the rows of a gradebook by what a run has decided for them. Its texts are safe to print.
+type Outcome struct {
+	Column string `json:"column"`
+
+	// Maximum is what the assignment is worth in the gradebook. Points are scaled to it.
+	Maximum float64 `json:"maximum"`
+
+	// Prefix is the text that precedes the student's id in the names of the folders, if any.
+	Prefix string `json:"prefix,omitempty"`
+
+	// Filled counts the cells that contain the score from this run.
+	Filled int `json:"filled"`
+
+	// Changed counts the rows that the import changes. If there are none, there is nothing to import.
+	Changed int `json:"changed"`
+
+	// IsRepeated is true if the last run had the same file to import, and the download cannot show whether
+	// that has been imported.
+	IsRepeated bool `json:"-"`
+
+	// Lowered, Raised and Replaced list the cells in which this run overwrites a different score. For Lowered
+	// and Raised, the old score is Muster's own; for Replaced, somebody else has entered it.
+	Lowered  []Remark `json:"lowered"`
+	Raised   []Remark `json:"raised"`
+	Replaced []Remark `json:"replaced"`
+
+	// Restored lists the cells that get back what a deleted adjustment had replaced.
+	Restored []Remark `json:"restored,omitempty"`
+
+	// Skipped lists the cells that still have their earlier value, although the file with their score was
+	// imported. Retried lists those that this run writes all the same.
+	Skipped []Remark `json:"skipped,omitempty"`
+	Retried []Remark `json:"retried,omitempty"`
+
+	// Orphaned lists the cells that have the score of a deleted adjustment, for which Muster has no other.
+	Orphaned []Remark `json:"orphaned,omitempty"`
+
+	// NotLowered lists the cells that keep a score from Muster, although the program now earns less.
+	NotLowered []Remark `json:"notLowered"`
+
+	// Kept lists all other cells that were left unchanged and that contain a value, are locked or
+	// were cleared. Those whose program earns something else come first, since they may need a decision.
+	// At their head are those whose program's score has changed since Muster last wrote the cell.
+	Kept []Remark `json:"kept"`
+
+	// KeptWithUpload counts the rows of Kept that have an upload. The rows without one come last.
+	KeptWithUpload int `json:"keptWithUpload,omitempty"`
+
+	// LeftOut lists the cells that stay empty. Missing is the subset for which no upload was found.
+	LeftOut []Remark `json:"leftOut"`
+	Missing []Remark `json:"missing"`
+
+	// Unmatched lists the uploads that have no row of their own.
+	Unmatched []Remark `json:"unmatched"`
+
+	// Teams lists the uploads that appear to be team work, although the export names only one
+	// student.
+	Teams []Remark `json:"teams"`
+}
+
+// A Remark names a row or an upload, and may add a detail for the instructor.
+type Remark struct {
+	Name   string `json:"name"`
+	Detail string `json:"detail,omitempty"`
+}
+
+// An accountant puts each row into its list of an Outcome.
+type accountant struct {
+	*Plan
+	Outcome
+
+	// These are the parts of Kept, in their order.
+	outdated      []Remark // The program earns neither what is in the cell nor what Muster last wrote.
+	differing     []Remark // The program does not earn what is in the cell.
+	others        []Remark // The program earns what is in the cell, or the upload gives no score.
+	withoutUpload []Remark
+}
+
+// account returns the Outcome of the decisions, without what it says about the file.
+func (p *Plan) account() *Outcome {
+	b := p.register.Book
+	a := &accountant{Plan: p, Outcome: Outcome{
+		Column:    text.EscapeLine(b.header[b.grade]),
+		Maximum:   b.scale.Maximum,
+		Prefix:    text.EscapeLine(b.prefix),
+		Unmatched: b.unmatched,
+		Teams:     b.teams,
+	}}
+	for _, s := range p.register.students {
+		if s.hasRow {
+			a.enter(s, p.decisions[s])
+		}
+	}
+
+	a.Kept = slices.Concat(a.outdated, a.differing, a.others, a.withoutUpload)
+	a.KeptWithUpload = len(a.Kept) - len(a.withoutUpload)
+	return &a.Outcome
+}
+
+func (a *accountant) enter(s *Student, d decision) {
+	scale := a.register.scale
+	switch {
+	case d.isKept && a.resultOf(s).program == empty:
+		a.others = append(a.others, Remark{Name: s.label(), Detail: a.cellAfter(s) + " (not graded)"})
+	case d.isKept:
+		detail := fmt.Sprintf("%s (the program earns %s)", a.cellAfter(s), scale.format(a.resultOf(s).program))
+		a.NotLowered = append(a.NotLowered, Remark{Name: s.label(), Detail: detail})
+	case d.action == write || d.reason == current:
+		a.Filled++
+	}
+
+	change := Remark{Name: s.label(), Detail: fmt.Sprintf("was %s, is now %s", s.cellInWords(), scale.format(d.after))}
+	switch d.reason {
+	case filled, repeated, current:
+	case raised:
+		a.Raised = append(a.Raised, change)
+	case lowered:
+		a.Lowered = append(a.Lowered, change)
+	case replaced:
+		a.Replaced = append(a.Replaced, change)
+	case retried:
+		a.Retried = append(a.Retried, change)
+	case restored:
+		change.Detail += " (" + a.explain(s, d) + ")"
+		a.Restored = append(a.Restored, change)
+	case skipped:
+		a.Skipped = append(a.Skipped, s.remark(a.explain(s, d)))
+	case orphaned:
+		a.Orphaned = append(a.Orphaned, s.remark(whatWasThere(d)))
+	default:
+		a.keep(s, d)
+	}
+}
+
+// cellInWords returns a student's cell as the download shows it. The result is safe to print.
+func (s *Student) cellInWords() string { return text.EscapeLine(cmp.Or(s.Cell, "empty")) }
+
+// remark returns a remark with a student's cell, and some words about it.
+func (s *Student) remark(words string) Remark {
+	return Remark{Name: s.label(), Detail: fmt.Sprintf("%s (%s)", s.cellInWords(), words)}
+}
+
+// whatWasThere says what an orphaned cell had before its adjustment.
+func whatWasThere(d decision) string {
+	if before := d.history.Entries[len(d.history.Entries)-1].Value; before != empty {
+		return "before the adjustment, it had " + text.EscapeLine(string(before))
+	}
+	return "before the adjustment, it was empty"
+}
+
+// keep enters a row that stays as it is, and that does not have the student's score.
+func (a *accountant) keep(s *Student, d decision) {
+	isDue := a.hasScore(s) && !a.resultOf(s).has(withhold)
+	if d.before == empty && !isDue {
+		a.leaveEmpty(s, d)
+		return
+	}
+
+	why := a.explain(s, d)
+	var list *[]Remark
+	switch last := d.history.Last; {
+	case !a.hasUpload(s) && s.adjustments == nil:
+		list = &a.withoutUpload
+	case !isDue || d.before == d.due:
+		list = &a.others
+	case last != empty && last != d.due:
+		// The cell may hold the last score minus a deduction that was entered in the platform.
+		list = &a.outdated
+		why += "; Muster last wrote " + a.register.scale.format(last)
+	default:
+		list = &a.differing
+	}
+
+	switch {
+	case d.reason == locked:
+		why = "Moodle has locked it; " + why
+	case d.reason == entered && d.before == empty:
+		why = "it was cleared; " + why
+	}
+	*list = append(*list, s.remark(why))
+}
+
+func (a *accountant) leaveEmpty(s *Student, d decision) {
+	remark := Remark{Name: s.label(), Detail: a.explain(s, d)}
+	a.LeftOut = append(a.LeftOut, remark)
+	if a.hasUpload(s) || a.resultOf(s).has(withhold) {
+		return
+	}
+
+	switch b := a.register.Book; {
+	// Show Moodle's state of the submission, which may explain why it is missing. After "Reopened",
+	// for example, Moodle no longer exports the first attempt.
+	case b.worksheet != nil:
+		remark.Detail = text.EscapeLine(b.worksheet.statusParts(b.rows[s.row])[0])
+	case b.idOf(b.rows[s.row]) != "":
+		remark.Detail = ""
+	}
+	a.Missing = append(a.Missing, remark)
+}
+
+// hasUpload reports whether an upload matches a student's row, or several do.
+func (a *accountant) hasUpload(s *Student) bool {
+	return s.Upload != "" || a.register.Book.claims[s.row] != nil
+}
+
+// explain says which score is due to a student, or why none is.
+func (a *accountant) explain(s *Student, d decision) string {
+	b, r := a.register.Book, a.resultOf(s)
+	switch {
+	case r.has(withhold):
+		return "withheld"
+	case a.hasScore(s) && s.adjustments != nil:
+		return "the adjusted score is " + r.format(d.due)
+	case a.hasScore(s) && d.reason == defaulted && r.program != d.before:
+		return "the program earns " + r.format(r.program) + ", which add,0 gives"
+	case a.hasScore(s):
+		return "the program earns " + r.format(r.program)
+	case s.Upload != "":
+		return "not graded"
+	case a.hasUpload(s):
+		return "several submissions"
+	case b.idOf(b.rows[s.row]) == "":
+		return "the row has no id"
+	}
+	return "no submission found"
+}

@@ -1,0 +1,190 @@
+package gradebook
+
+import "slices"
+
+// A shownCell is a student's cell as a download shows it.
+type shownCell struct {
+	value    value
+	isLocked bool
+
+	// decimals is the number of decimal places with which the download shows a score.
+	decimals int
+
+	// isNews is true if no earlier download had the same bytes. Any other may be a copy of an old one.
+	isNews bool
+}
+
+// shows reports whether the cell may hold v. Moodle can show a score with fewer decimal places than it
+// has stored.
+func (c shownCell) shows(v value) bool {
+	score, isNumber := v.number()
+	return v == c.value || isNumber && plain(round(score, c.decimals)) == c.value
+}
+
+// A rowHistory is all that Muster remembers about one row of a gradebook.
+type rowHistory struct {
+	// Entries has the values that the cell is known to have had or may have got since, from oldest to
+	// newest, each once. Say that Muster writes 0, and then 100. Either may be in the platform, until a
+	// download shows the 100. From then on, a 0 in that cell is a person's, and so is an empty cell.
+	Entries []entry `json:"entries"`
+
+	// Last is the score that Muster last gave the student.
+	Last value `json:"last,omitempty"`
+
+	// Sets has the adjustments that have set the score.
+	Sets sets `json:"sets,omitempty"`
+
+	// IsWithheld is true if the last run has withheld the score.
+	IsWithheld bool `json:"withheld,omitempty"`
+
+	// Comments has the comments that Muster has written, in the form that commentKey returns.
+	Comments []string `json:"comments,omitempty"`
+}
+
+// An entry is a value of a cell, with what the cell would hold without adjustments. That makes each
+// adjustment reversible.
+type entry struct {
+	Value value `json:"value"`
+
+	// Base is the program's score to which the adjustments are applied. After a regrade, it may be more
+	// than the program earns.
+	Base value `json:"base,omitempty"`
+
+	// Owner says who has filled the cell, apart from adjustments. Unless that is Muster, Entered is what
+	// they have put there.
+	Owner   owner `json:"owner,omitempty"`
+	Entered value `json:"entered,omitempty"`
+
+	// UsedSets has the adjustments that had set the score before Entered came. They do not replace it.
+	UsedSets sets `json:"usedSets,omitempty"`
+
+	// IsImported is true if Value was in a file that has been imported.
+	IsImported bool `json:"imported,omitempty"`
+}
+
+type owner string
+
+const (
+	muster owner = ""
+	person owner = "person"
+
+	// platform owns a 0 that came before any score, as a platform gives for missing work.
+	platform owner = "platform"
+)
+
+// enteredBy returns the entry for a value that has been entered since the last run.
+func (h rowHistory) enteredBy(o owner, v value) entry {
+	return entry{Value: v, Owner: o, Entered: v, UsedSets: h.Sets}
+}
+
+// observe returns the entry that a cell stands for, and h without what the cell has shown to be past.
+// isWithheld is true if the score is withheld now.
+//
+// isSkipped is true if the cell still has an earlier value, although a later one was imported. It has
+// been cleared or set back, or the platform has skipped it. The entry then has all but the value from the
+// later one.
+func (h rowHistory) observe(c shownCell, isWithheld bool) (e entry, isSkipped bool, rest rowHistory) {
+	isShown := func(e entry) bool { return c.shows(e.Value) }
+	oldest := slices.IndexFunc(h.Entries, isShown)
+	if oldest < 0 {
+		e = h.explain(c.value, isWithheld || h.IsWithheld)
+		if c.isNews {
+			h.Entries = []entry{e}
+		}
+		return e, false, h
+	}
+
+	if c.isNews {
+		h.Entries = h.Entries[oldest:]
+	}
+	for _, candidate := range slices.Backward(h.possible()) {
+		if isShown(candidate) {
+			return candidate, false, h
+		}
+	}
+	e = h.possible()[0]
+	e.Value, e.IsImported = c.value, false
+	return e, true, h
+}
+
+// explain returns the entry for a value that Muster has neither seen nor written.
+func (h rowHistory) explain(v value, isWithheld bool) entry {
+	isFirst := h.Last == empty && !slices.ContainsFunc(h.Entries, func(e entry) bool { return e.Value != empty })
+	switch {
+	case isFirst && v == empty:
+		return entry{}
+	case isFirst && v == "0":
+		return h.enteredBy(platform, v)
+	case isWithheld && v == empty && len(h.Entries) > 0: // Clearing the cell is a part of withholding it.
+		e := h.Entries[len(h.Entries)-1]
+		e.Value, e.IsImported = empty, false
+		return e
+	}
+	return h.enteredBy(person, v)
+}
+
+// possible returns the entries that no import has replaced.
+func (h rowHistory) possible() []entry {
+	for i, e := range slices.Backward(h.Entries) {
+		if e.IsImported {
+			return h.Entries[i:]
+		}
+	}
+	return h.Entries
+}
+
+// withImported returns h with the entry of a score marked as imported.
+func (h rowHistory) withImported(score value) rowHistory {
+	h.Entries = slices.Clone(h.Entries)
+	for i, e := range h.Entries {
+		h.Entries[i].IsImported = e.IsImported || e.Value == score
+	}
+	return h
+}
+
+// withLatest returns h with e as its newest entry, which is not imported yet.
+func (h rowHistory) withLatest(e entry) rowHistory {
+	e.IsImported = false
+	hasSameValue := func(other entry) bool { return other.Value == e.Value }
+	h.Entries = append(slices.DeleteFunc(slices.Clone(h.Entries), hasSameValue), e)
+	return h
+}
+
+// withUpdated returns h with e in the place of the entry that has its value, if there is one.
+func (h rowHistory) withUpdated(e entry) rowHistory {
+	h.Entries = slices.Clone(h.Entries)
+	for i, old := range h.Entries {
+		if old.Value == e.Value {
+			e.IsImported = old.IsImported
+			h.Entries[i] = e
+		}
+	}
+	return h
+}
+
+// withOnlySets returns h without the sets that are not in force. If one is written again, it is new.
+func (h rowHistory) withOnlySets(inForce sets) rowHistory {
+	h.Sets, h.Entries = h.Sets.among(inForce), slices.Clone(h.Entries)
+	for i, e := range h.Entries {
+		h.Entries[i].UsedSets = e.UsedSets.among(inForce)
+	}
+	return h
+}
+
+// sets has the amounts of some adjustments that set a score. An amount may occur several times.
+type sets []float64
+
+// among returns the sets that others has too.
+func (s sets) among(others sets) sets {
+	var both sets
+	others = slices.Clone(others)
+	for _, amount := range s {
+		if i := slices.Index(others, amount); i >= 0 {
+			both, others = append(both, amount), slices.Delete(others, i, i+1)
+		}
+	}
+	return both
+}
+
+// exceeds reports whether s has a set that others lacks.
+func (s sets) exceeds(others sets) bool { return len(s.among(others)) < len(s) }

@@ -1,0 +1,167 @@
+package gradebook
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// Standing is what the students of an upload have in common.
+type Standing struct {
+	// Cell is their score in the filled gradebook. Without a gradebook, it is their adjusted score. It is
+	// "" if they have none, or if their scores differ.
+	Cell string
+
+	// Words is a sentence for them, with the score that their platform will show. It is "" if the points of
+	// the tests say all.
+	Words string
+
+	// DiffersFromTests is true if Words has another score or scale than the tests.
+	DiffersFromTests bool
+
+	// Steps has a sentence for what the program earns, for each adjustment, and for the result.
+	Steps []string
+
+	// HasScore is true if they all have a score.
+	HasScore bool
+
+	// IsWithheld is true if all their scores are withheld, and HasWithheld if one is. Words then has no score,
+	// and is all that they may read.
+	IsWithheld, HasWithheld bool
+}
+
+// StandingOf returns the standing of the students of an upload.
+func (p *Plan) StandingOf(upload string) Standing {
+	students := p.register.ofUpload[upload]
+	if students == nil {
+		return Standing{}
+	}
+
+	first := students[0]
+	shared := Standing{Cell: p.cellAfter(first), Steps: p.stepsOf(first), HasScore: true, IsWithheld: true}
+	haveSameSteps := true
+	for _, s := range students {
+		isWithheld := p.resultOf(s).has(withhold)
+		shared.IsWithheld = shared.IsWithheld && isWithheld
+		shared.HasWithheld = shared.HasWithheld || isWithheld
+		shared.HasScore = shared.HasScore && p.hasScore(s)
+		haveSameSteps = haveSameSteps && slices.Equal(p.stepsOf(s), p.stepsOf(first))
+		if valueOf(p.cellAfter(s)) != valueOf(shared.Cell) {
+			shared.Cell = ""
+		}
+	}
+
+	// A team shares its page, and the reason for one member's adjustment is not for the others.
+	if !haveSameSteps {
+		shared.Steps = []string{"Not all members of your team have the same adjustments. Each has their own score."}
+	}
+	shared.Words = p.wordsFor(first, shared, haveSameSteps)
+
+	g, earned := p.grades[upload], p.resultOf(first).program
+	isOtherScore := shared.Steps != nil || shared.Cell != "" && valueOf(shared.Cell) != earned
+	isOtherScale := p.register.scale.Maximum != float64(g.Of)
+	shared.DiffersFromTests = shared.Words != "" && g.Of > 0 && (isOtherScore || isOtherScale)
+	return shared
+}
+
+// hasScore reports whether a student's program or adjustments give a score. One that is merely kept does not
+// count.
+func (p *Plan) hasScore(s *Student) bool {
+	r := p.resultOf(s)
+	return r.program != empty || r.has(set)
+}
+
+// wordsFor returns Standing.Words. first is one of the students.
+func (p *Plan) wordsFor(first *Student, shared Standing, haveSameSteps bool) string {
+	r, d := p.resultOf(first), p.decisions[first]
+	isAdjusted := haveSameSteps && first.adjustments != nil && d.due != empty
+
+	switch {
+	case shared.IsWithheld && haveSameSteps:
+		return "Your instructor has withheld your score." + reasonsToWithhold(first)
+	case shared.HasWithheld:
+		return "Your instructor has withheld your team's results."
+	case r.program == empty && !isAdjusted, !p.register.hasGradebook() && shared.Steps == nil:
+		return ""
+	case shared.Cell != "":
+		return p.scoreInWords(first)
+	case isAdjusted:
+		return "Your score is " + r.inPoints(d.due) + "."
+	}
+	return "Your program earns " + r.inPoints(r.program) + "."
+}
+
+func reasonsToWithhold(s *Student) string {
+	var reasons strings.Builder
+	for _, a := range s.adjustments {
+		if a.verb == withhold {
+			reasons.WriteString(a.reasonInWords())
+		}
+	}
+	return reasons.String()
+}
+
+// scoreInWords returns a sentence that tells a student the score in their cell. If the program and the
+// adjustments do not explain that score, a second sentence does.
+func (p *Plan) scoreInWords(s *Student) string {
+	r, d, score := p.resultOf(s), p.decisions[s], valueOf(p.cellAfter(s))
+	if !score.isNumber() {
+		return fmt.Sprintf("Your score is %q.", score)
+	}
+
+	words := "Your score is " + r.inPoints(score) + "."
+	switch {
+	case score != d.after: // This run has no gradebook, and the result has changed since the last one.
+		return words + " It has not been updated yet."
+	case score != d.due, s.adjustments == nil && score != r.program:
+		return words + " Your instructor has set or kept it."
+	}
+	return words
+}
+
+// stepsOf returns a sentence for what a student's program earns, for each adjustment, and for the result.
+// It returns nil if there is no adjustment.
+func (p *Plan) stepsOf(s *Student) []string {
+	if s.adjustments == nil {
+		return nil
+	}
+	r, d := p.resultOf(s), p.decisions[s]
+
+	steps := []string{"No program was graded."}
+	if r.program != empty {
+		steps[0] = "The program earns " + r.inPoints(r.program) + "."
+	}
+
+	base := r.program
+	if d.base != base && !r.has(set) {
+		base = d.base
+		steps = append(steps, "The earlier score of "+r.format(base)+" is kept.")
+	}
+	_, adjusted := r.adjust(base)
+	steps = append(steps, adjusted...)
+
+	switch {
+	case r.has(withhold):
+		return append(steps, "The result is withheld.")
+	case d.due == empty:
+		return append(steps, "There is no score.")
+	}
+	steps = append(steps, "The result is "+r.inPoints(d.due)+".")
+	if d.after != d.due {
+		steps = append(steps, "It does not replace what the gradebook has.")
+	}
+	return steps
+}
+
+// commentFor returns a student's comment in the gradebook, or "" if the one that is there must stay.
+func (p *Plan) commentFor(s *Student) string {
+	d := p.decisions[s]
+	isClosed := d.reason == locked || d.reason == skipped || p.resultOf(s).has(withhold)
+	if isClosed || d.after == empty || d.action == leave && !p.hasScore(s) {
+		return ""
+	}
+	return sentences(slices.Concat([]string{p.scoreInWords(s)}, p.stepsOf(s), []string{p.grades[s.Upload].Comment}))
+}
+
+// sentences joins sentences into one line.
+func sentences(all []string) string { return strings.Join(strings.Fields(strings.Join(all, " ")), " ") }

@@ -1,0 +1,119 @@
+package class
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/class/export"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/text"
+)
+
+// These are the answers that --confirm takes. Each but ConfirmSkipped is the name of a question.
+const (
+	ConfirmDownload = "download"
+	ConfirmExport   = "export"
+	ConfirmScale    = "scale"
+	ConfirmSkipped  = "skipped"
+)
+
+// Answers lists all that --confirm takes.
+var Answers = []string{ConfirmDownload, ConfirmExport, ConfirmScale, ConfirmSkipped}
+
+// Questions returns what the instructor must confirm, as far as that is known before anybody is graded.
+func (r *Run) Questions() []cli.Question { return slices.Concat(r.aboutExport(), r.aboutScale()) }
+
+// Questions returns all that the instructor must confirm before the plan is published.
+func (p *Plan) Questions() []cli.Question { return slices.Concat(p.run.Questions(), p.aboutDownload()) }
+
+// isMost reports whether part of a class is too large to be chance: more than half, and at least three.
+func isMost(part, whole int) bool { return part >= 3 && 2*part > whole }
+
+// aboutExport returns a question if the export may be an old one, or that of another assignment.
+func (r *Run) aboutExport() []cli.Question {
+	earlier := versionsOf(r.earlierUploads())
+	var outdated []string
+	inBoth, changed := 0, 0
+	for _, u := range r.Manifest.Uploads {
+		for _, s := range u.Students {
+			now := versionOf(u, s)
+			before, isInBoth := earlier[now.Student]
+			if !isInBoth {
+				continue
+			}
+
+			inBoth++
+			_, isReplaced := slices.BinarySearchFunc(r.history.Replaced, now, compareVersions)
+			if now.Checksum != before.Checksum {
+				changed++
+			}
+			if now.Checksum != before.Checksum && isReplaced {
+				outdated = append(outdated, u.Name)
+			}
+		}
+	}
+
+	q := cli.Question{Name: ConfirmExport, Ask: "Should these uploads replace the ones that were graded?"}
+	switch {
+	case outdated != nil:
+		q.Facts = fmt.Sprintf("This export may be an old one. It has uploads that %s has seen replaced by others: %s.",
+			r.Dir, strings.Join(slices.Compact(outdated), ", "))
+		q.IfNot = "download the export again"
+	case isMost(changed, inBoth) && !r.isSameAssignment():
+		q.Facts = fmt.Sprintf("This export may be of another assignment. Of its %d students who have results in %s, "+
+			"%d have another upload.", inBoth, r.Dir, changed)
+		q.IfNot = "choose another folder with --out"
+	default:
+		return nil
+	}
+	return []cli.Question{q}
+}
+
+// isSameAssignment reports whether the export shows that it is of the assignment of the earlier runs.
+func (r *Run) isSameAssignment() bool {
+	if r.Manifest.Platform != export.Moodle {
+		return slices.Contains(r.history.Origins, r.originOf(r.Manifest))
+	}
+
+	// Moodle numbers the participants anew for each assignment, but not the teams. For those, recall has
+	// compared the numbers in the worksheet, if this run and an earlier one have that.
+	return !r.register.HasTeams() || r.book != nil && r.history.Gradebook.HasScores()
+}
+
+// aboutScale returns a question if the scale has changed since some adjustments were written.
+func (r *Run) aboutScale() []cli.Question {
+	lines, was := r.register.Rescaled()
+	if lines == nil {
+		return nil
+	}
+
+	var places []string
+	for _, line := range lines {
+		places = append(places, fmt.Sprint("line ", line))
+	}
+	return []cli.Question{{
+		Name: ConfirmScale,
+		Facts: fmt.Sprintf("%s: %s: the amount was written for a scale of %v points, and would now count in one of %v.",
+			r.path(adjustmentsFile), text.Enumerate(places), was, r.register.Maximum()),
+		Ask:   "Is each amount correct on the new scale too?",
+		IfNot: "convert the amounts, or write them as percentages",
+	}}
+}
+
+// aboutDownload returns a question if importing the file could undo what has happened since the download.
+func (p *Plan) aboutDownload() []cli.Question {
+	const layout = "2 January 2006 at 15:04"
+	if !p.scores.IsDownloadOld {
+		return nil
+	}
+
+	return []cli.Question{{
+		Name: ConfirmDownload,
+		Facts: fmt.Sprintf("The gradebook was saved on %s, before Muster last wrote the file to import. "+
+			"This run would change scores, and could undo whatever has happened in your platform since.",
+			p.run.book.Saved().Format(layout)),
+		Ask:   "Is it true that nothing was imported or entered since that time?",
+		IfNot: "download the gradebook again",
+	}}
+}
