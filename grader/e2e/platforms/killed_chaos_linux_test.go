@@ -21,7 +21,7 @@ import (
 	"muster/grader/internal/report"
 )
 
-// A class that is killed by kill -9 leaves no process behind. When it is continued, a student
+// A class that is killed by kill -9 leaves no process and no file behind. When it is continued, a student
 // gets what the grade command says with the seed of the first run.
 func TestKilledAndContinued(t *testing.T) {
 	t.Parallel()
@@ -37,8 +37,11 @@ func TestKilledAndContinued(t *testing.T) {
 		return cmd
 	}
 
-	killAfterFirstResult(t, grader("class --unsafe --jobs 2 class"))
+	killWhileGrading(t, grader("class --unsafe --jobs 2 class"), temporary)
 	waitForProcesses(t, temporary)
+	if left, _ := filepath.Glob(temporary + "/muster-*"); left != nil {
+		t.Errorf("%v is left, with %v", left, gradertest.ReadTree(t, temporary))
+	}
 	seed := gradertest.ReadFile(t, dir+"/results/seed.txt")
 
 	if printed, err := grader("class --unsafe class").CombinedOutput(); err != nil {
@@ -54,7 +57,8 @@ func TestKilledAndContinued(t *testing.T) {
 	}
 }
 
-func killAfterFirstResult(t *testing.T, cmd *exec.Cmd) {
+// killWhileGrading kills a class that has one result, once it builds the program of another upload.
+func killWhileGrading(t *testing.T, cmd *exec.Cmd, temporary string) {
 	log, err := cmd.StderrPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -64,6 +68,11 @@ func killAfterFirstResult(t *testing.T, cmd *exec.Cmd) {
 	}
 
 	bufio.NewScanner(log).Scan()
+	for began := time.Now(); time.Since(began) < time.Minute; time.Sleep(time.Millisecond) {
+		if copies, _ := filepath.Glob(temporary + "/muster-*/*/assign.go"); copies != nil {
+			break
+		}
+	}
 	cmd.Process.Kill()
 	cmd.Wait()
 }

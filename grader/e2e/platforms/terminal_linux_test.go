@@ -36,7 +36,8 @@ func TestQuestionOnATerminal(t *testing.T) {
 	os.WriteFile(dir+"/results/adjustments.csv", []byte("student,action,amount,reason\nann,set,7,\n"), 0o600)
 	for _, typed := range []string{"\n", "no\n", "yes, but\n", "Yes\n"} {
 		printed, err := class(typed)
-		isYes, isFilled := typed == "Yes\n", strings.Contains(gradertest.ReadFile(t, dir+"/results/gradebook.csv"), "ann,7")
+		isYes := typed == "Yes\n"
+		isFilled := strings.Contains(gradertest.ReadFile(t, dir+"/results/gradebook.csv"), "ann,7")
 		if !strings.Contains(printed, "nothing was imported or entered") || (err == nil) != isYes || isFilled != isYes {
 			t.Errorf("after %q, the cell is filled: %v; error %v:\n%s", typed, isFilled, err, printed)
 		}

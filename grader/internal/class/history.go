@@ -25,6 +25,10 @@ type history struct {
 	// Origins has the Manifest.Clones or the Roster.Assignment of each export that has one, sorted.
 	Origins []string `json:"origins,omitempty"`
 
+	// Courses has the public checksum of each course that a run has graded with, or that the instructor has
+	// confirmed as a handout's, sorted.
+	Courses []string `json:"courses,omitempty"`
+
 	Gradebook gradebook.History `json:"gradebook"`
 }
 
@@ -50,13 +54,14 @@ func (s Store) readHistory() (history, error) {
 }
 
 // nextHistory returns the history after this run.
-func (r *Run) nextHistory(book gradebook.History) history {
-	next := history{Format: format, Gradebook: book, Origins: slices.Clone(r.history.Origins)}
-	if origin := r.originOf(r.Manifest); origin != "" {
-		next.Origins = append(next.Origins, origin)
+func (p *Plan) nextHistory() history {
+	r := p.run
+	next := history{
+		Format:    format,
+		Origins:   union(r.history.Origins, r.originOf(r.Manifest)),
+		Courses:   union(r.history.Courses, append(p.doubtfulCourses(), r.Manifest.PublicCourse)...),
+		Gradebook: p.scores.History,
 	}
-	slices.Sort(next.Origins)
-	next.Origins = slices.Compact(next.Origins)
 
 	now := versionsOf(r.Manifest.all())
 	next.Replaced = slices.Clone(r.history.Replaced)
@@ -69,6 +74,13 @@ func (r *Run) nextHistory(book gradebook.History) history {
 	slices.SortFunc(next.Replaced, compareVersions)
 	next.Replaced = slices.Compact(next.Replaced)
 	return next
+}
+
+// union returns the distinct texts of both lists, sorted, and without "".
+func union(texts []string, more ...string) []string {
+	all := slices.DeleteFunc(slices.Concat(texts, more), func(text string) bool { return text == "" })
+	slices.Sort(all)
+	return slices.Compact(all)
 }
 
 // originOf returns the entry of a manifest in history.Origins, or "".

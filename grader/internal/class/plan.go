@@ -15,25 +15,32 @@ import (
 type Plan struct {
 	run    *Run
 	scores *gradebook.Plan
+
+	// homeCourses has the course that each record of submit names.
+	homeCourses []string
 }
 
 // Plan decides the score of everybody in the store, with or without an upload in this export. It writes
 // nothing.
 func (r *Run) Plan(allowed gradebook.Permissions) (*Plan, error) {
 	var mu sync.Mutex
-	grades := map[string]gradebook.Grade{}
+	p, grades := &Plan{run: r}, map[string]gradebook.Grade{}
 	err := r.forEachRecord(func(u export.Upload, stored record) error {
 		grade := stored.grade(r.Manifest.Disclose())
 
 		mu.Lock()
 		defer mu.Unlock()
 		grades[u.Name] = grade
+		if stored.Home != nil {
+			p.homeCourses = append(p.homeCourses, stored.Home.Course)
+		}
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
-	return &Plan{run: r, scores: r.register.Plan(grades, allowed, time.Now())}, nil
+	p.scores = r.register.Plan(grades, allowed, time.Now())
+	return p, nil
 }
 
 // forEachRecord calls visit with each upload of the store and its record, several at a time. The records are

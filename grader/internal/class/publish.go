@@ -55,8 +55,7 @@ func (p *Plan) begin() error {
 		return err
 	}
 	if r.Manifest.Shard == Whole {
-		next := r.nextHistory(p.scores.History)
-		if err := cmp.Or(saveJSON(r.path(historyFile), next), r.createAdjustments()); err != nil {
+		if err := cmp.Or(saveJSON(r.path(historyFile), p.nextHistory()), r.createAdjustments()); err != nil {
 			return err
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 // These are the answers that --confirm takes. Each but ConfirmSkipped is the name of a question.
 const (
+	ConfirmCourse   = "course"
 	ConfirmDownload = "download"
 	ConfirmExport   = "export"
 	ConfirmScale    = "scale"
@@ -19,13 +20,15 @@ const (
 )
 
 // Answers lists all that --confirm takes.
-var Answers = []string{ConfirmDownload, ConfirmExport, ConfirmScale, ConfirmSkipped}
+var Answers = []string{ConfirmCourse, ConfirmDownload, ConfirmExport, ConfirmScale, ConfirmSkipped}
 
 // Questions returns what the instructor must confirm, as far as that is known before anybody is graded.
 func (r *Run) Questions() []cli.Question { return slices.Concat(r.aboutExport(), r.aboutScale()) }
 
 // Questions returns all that the instructor must confirm before the plan is published.
-func (p *Plan) Questions() []cli.Question { return slices.Concat(p.run.Questions(), p.aboutDownload()) }
+func (p *Plan) Questions() []cli.Question {
+	return slices.Concat(p.run.Questions(), p.aboutCourse(), p.aboutDownload())
+}
 
 // isMost reports whether part of a class is too large to be chance: more than half, and at least three.
 func isMost(part, whole int) bool { return part >= 3 && 2*part > whole }
@@ -98,6 +101,52 @@ func (r *Run) aboutScale() []cli.Question {
 			r.path(adjustmentsFile), text.Enumerate(places), was, r.register.Maximum()),
 		Ask:   "Is each amount correct on the new scale too?",
 		IfNot: "convert the amounts, or write them as percentages",
+	}}
+}
+
+// doubtfulCourses returns the course of each foreign record, if most records are foreign. A record is foreign
+// unless it names this run's course, or one that the store knows. So neither a correction after the first run
+// nor a few old handouts raise a doubt.
+func (p *Plan) doubtfulCourses() []string {
+	r := p.run
+	isKnown := func(course string) bool {
+		return course == r.Manifest.PublicCourse || slices.Contains(r.history.Courses, course)
+	}
+
+	foreign := slices.DeleteFunc(slices.Clone(p.homeCourses), isKnown)
+	if r.Manifest.Shard != Whole || !isMost(len(foreign), len(p.homeCourses)) {
+		return nil
+	}
+	return foreign
+}
+
+// aboutCourse returns a question if most students have run submit with another course than this run's.
+func (p *Plan) aboutCourse() []cli.Question {
+	const maxCourses = 5 // A student can write anything into a record.
+
+	foreign := p.doubtfulCourses()
+	if foreign == nil {
+		return nil
+	}
+
+	count := map[string]int{}
+	for _, course := range foreign {
+		count[course]++
+	}
+	courses := union(foreign)
+	slices.SortStableFunc(courses, func(a, b string) int { return count[b] - count[a] })
+	var named []string
+	for _, course := range courses[:min(len(courses), maxCourses)] {
+		named = append(named, fmt.Sprintf("%s (%s)", course, text.Count(count[course], "upload")))
+	}
+
+	return []cli.Question{{
+		Name: ConfirmCourse,
+		Facts: fmt.Sprintf("Of %d uploads from submit, %d were made with another course: %s. Without its hidden rules, "+
+			"this run's course is %s. Usually, this is the wrong folder, or you have edited the course after the "+
+			"last handout.", len(p.homeCourses), len(foreign), text.Enumerate(named), p.run.Manifest.PublicCourse),
+		Ask:   "Is this the course to grade with?",
+		IfNot: "go to the folder from which you made the handout, or name its course with --features",
 	}}
 }
 

@@ -20,6 +20,9 @@ type Terms struct {
 	Course string `json:"course"`
 	Points Points `json:"points"`
 
+	// PublicCourse is the checksum that the course has in a handout. It is "" in earlier formats.
+	PublicCourse string `json:"publicCourse"`
+
 	// Seed is the checksum of the seed, as SeedSum returns it.
 	Seed string `json:"seedSum"`
 

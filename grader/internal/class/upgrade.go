@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -157,6 +158,8 @@ func (s Store) convertHistory(content []byte) (history, error) {
 		h.Origins = []string{s.wayTo(s.earlier.Export)}
 	}
 
+	h.Courses = s.earlierCourses()
+
 	old := gradebook.OldResults{
 		History: content, Uploads: s.earlier.all(), Scale: s.earlier.oldScale, Grades: map[string][]gradebook.Grade{},
 	}
@@ -189,6 +192,23 @@ func (s Store) convertHistory(content []byte) (history, error) {
 	var err error
 	h.Gradebook, err = gradebook.ConvertHistory(old)
 	return h, err
+}
+
+// earlierCourses returns history.Courses for an earlier format. Its manifest has the checksum of the whole
+// course. If that has hidden rules, only an upload's record of submit has the public one, and its report says
+// whether the two were the same.
+func (s Store) earlierCourses() []string {
+	const otherCourse = "Your handout was out of date"
+
+	courses := []string{cmp.Or(s.earlier.PublicCourse, s.earlier.Course)}
+	for _, u := range s.earlier.all() {
+		if r, err := s.read(*s.earlier, u.Name); err == nil && r.Home != nil && s.earlier.Format < format {
+			if !strings.Contains(r.Source, otherCourse) {
+				courses = append(courses, r.Home.Course)
+			}
+		}
+	}
+	return union(courses)
 }
 
 // studentsOf returns what a history of formats 1 to 3 lacks: the students, with their cells.

@@ -97,7 +97,11 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 		return err
 	}
 	if c.jsonFile != "" {
-		if err := report.Save(c.jsonFile, text.WriteJSON, coverage); err != nil {
+		readers := report.Anybody
+		if loaded.PublicSum() != loaded.Whole().Sum { // The course has hidden rules.
+			readers = report.Owner
+		}
+		if err := report.SaveFor(readers, c.jsonFile, text.WriteJSON, coverage); err != nil {
 			return err
 		}
 	}

@@ -110,11 +110,12 @@ func (c *classGrader) terms(loaded *course.Course, seed uint64, disclose report.
 	}
 
 	return class.Terms{
-		Version: cli.Version,
-		Course:  loaded.Sum,
-		Points:  class.PointsOf(loaded),
-		Seed:    class.SeedSum(seed),
-		Flags:   flags,
+		Version:      cli.Version,
+		Course:       loaded.Sum,
+		Points:       class.PointsOf(loaded),
+		PublicCourse: loaded.PublicSum(),
+		Seed:         class.SeedSum(seed),
+		Flags:        flags,
 	}
 }
 

@@ -94,7 +94,11 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	if g.takesStandardOutput() {
 		std.Out = std.Err
 	}
-	r, err := g.gradeJob(ctx, std)
+	ctx, job, err := class.ReceiveJob(ctx)
+	if err != nil {
+		return err
+	}
+	r, err := g.gradeJob(ctx, std, job)
 	if _, ok := errors.AsType[*scenario.InvalidFiles](err); ok && g.disclose != report.Full {
 		err = errors.New("the course has an error, which --disclose keeps out of this log, since it may show " +
 			"a hidden scenario. The instructor can see it with the command check")
@@ -103,6 +107,8 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	// Write the output files even if there is no score, so that a platform does not pick up the
 	// result of an earlier run.
 	switch {
+	case r == nil && job != nil && ctx.Err() != nil: // The class has ended, and has removed their folder.
+		return err
 	case r == nil && errors.Is(err, cli.ErrWrong): // findFolder has welcomed a student without a folder.
 		r = report.New(".")
 		r.Next = text.Capitalize(submission.ErrNotBegun.Error()) + "."
@@ -116,7 +122,8 @@ func (g *gradeCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 	return err
 }
 
-func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.Report, error) {
+// gradeJob grades, and writes the result. job is nil unless a class command has started this one.
+func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams, job *class.Job) (*report.Report, error) {
 	if g.trust != (trust{}) && !g.untrusted {
 		return nil, fmt.Errorf("--%s and --%s need --%s", scriptsFlag, unsafeFlag, untrustedFlag)
 	}
@@ -129,10 +136,6 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 		find = findAllFolders
 	}
 	picked, err := find(std)
-	if err != nil {
-		return nil, err
-	}
-	ctx, job, err := class.ReceiveJob(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -158,8 +161,8 @@ func (g *gradeCommand) gradeJob(ctx context.Context, std cli.Streams) (*report.R
 
 	g.TriesAll, g.keepsLinks = g.best, g.github
 	r, err := g.grade(ctx, std, picked, course)
-	if r == nil {
-		return nil, err
+	if r == nil || job != nil && ctx.Err() != nil {
+		return nil, cmp.Or(err, grading.ErrInterrupted)
 	}
 
 	// Without the program's own path, the commands that the report suggests could take another one.

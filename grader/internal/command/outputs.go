@@ -142,7 +142,12 @@ func (o *outputs) save(r *report.Report) error {
 		if format.complete {
 			content = r
 		}
-		save := func(r *report.Report) error { return report.Save(path, format.write, r) }
+
+		readers := report.Anybody
+		if hasSeed := format.complete && r.Seed != nil && *r.Seed != 0; hasSeed || r.ShowsHidden {
+			readers = report.Owner
+		}
+		save := func(r *report.Report) error { return report.SaveFor(readers, path, format.write, r) }
 		if err := report.Safely(content, save); err != nil {
 			errs = append(errs, fmt.Errorf("--%s: %w", format.flag, err))
 		}

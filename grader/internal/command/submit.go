@@ -103,7 +103,9 @@ func (s *submitCommand) run(ctx context.Context, std cli.Streams, _ []string) er
 	}
 
 	c, _ := load() // There would be no report if this had failed.
-	choice.Best.Record = grading.NewSubmitRecord(cli.Version, c, r)
+	if r.Graded != nil {
+		choice.Best.Record = grading.NewSubmitRecord(cli.Version, c, r)
+	}
 	if err := report.Save(s.out, submission.WriteZip, choice.Best); err != nil {
 		return err
 	}

@@ -56,12 +56,15 @@ func Choose(ctx context.Context, u *submission.Upload, load Loader, s Settings) 
 func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s Settings) (*Choice, error) {
 	s.Mode = Final
 	choice := &Choice{}
-	best, most, hasPassed := 0, 0, false
+	best, highest, hasPassed := 0, rank{}, false
 	var machineErr error
 
 	for i, program := range u.Programs {
 		folder := path.Join(program.Dir, program.MainPackage) // Two programs in packages may share a Dir.
 		trial := report.Trial{Folder: submission.ShownPath(folder), Language: program.Language.String()}
+		if program.IsAsWritten {
+			trial.AsWritten = program.Language.MainFile()
+		}
 		if hasPassed {
 			trial.Outcome = report.NotNeeded
 			choice.Trials = append(choice.Trials, trial)
@@ -69,7 +72,7 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 		}
 
 		a := &attempt{Settings: s, path: trial.Folder, course: c, submission: program}
-		results, points, err := a.try(ctx, &trial)
+		results, reached, err := a.try(ctx, &trial)
 		if ctx.Err() != nil {
 			return nil, ErrInterrupted
 		}
@@ -79,8 +82,8 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 
 		choice.Trials = append(choice.Trials, trial)
 		hasPassed = trial.Outcome == report.Pass
-		if i == 0 || hasPassed || points > most || points == most && program.WinsTie(choice.Best) {
-			best, most = i, points
+		if i == 0 || hasPassed || reached.isAbove(highest) || reached == highest && program.WinsTie(choice.Best) {
+			best, highest = i, reached
 			choice.Best, choice.results = program, results
 		}
 	}
@@ -96,12 +99,27 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 	return choice, nil
 }
 
+// A rank says how good a program of an upload is.
+type rank struct {
+	points int
+
+	// isClaimed is true if the program fails only on this machine, and points are those that it has earned at
+	// home. If it is the best, the upload is not graded, where an older program would give a lower score.
+	isClaimed bool
+}
+
+// isAbove reports whether r is better than other. In a tie, points that are earned here go before a claim, but
+// a claim goes before a 0.
+func (r rank) isAbove(other rank) bool {
+	if r.points != other.points {
+		return r.points > other.points
+	}
+	return r.isClaimed != other.isClaimed && r.isClaimed == (r.points == 0)
+}
+
 // try builds the attempt's program, runs the visible rules that count, and fills in the trial. The
 // results are nil if the program does not run. An error is the fault of the machine or the grader.
-//
-// points ranks the program. If it fails only on this machine, they are those that it has earned at home.
-// Then the upload is not graded, where an older program beside it would give a lower score.
-func (a *attempt) try(ctx context.Context, trial *report.Trial) (results []*levelResult, points int, err error) {
+func (a *attempt) try(ctx context.Context, trial *report.Trial) (results []*levelResult, r rank, err error) {
 	a.progress("trying")
 
 	built, err := a.buildTarget(ctx)
@@ -113,25 +131,25 @@ func (a *attempt) try(ctx context.Context, trial *report.Trial) (results []*leve
 	missing, isMissing := errors.AsType[*submission.NoProgram](err)
 	_, isBroken := errors.AsType[*student.Broken](err)
 	switch {
-	case isBroken && a.passedAtHome() != nil, err == nil && a.crashOnlyHere(results) != nil:
+	case isBroken && a.startedAtHome(), err == nil && a.crashOnlyHere(results) != nil:
 		trial.Outcome, trial.Reason = report.NotGraded, "it fails here, but did not in submit"
-		return results, pointsOf(a.passedAtHome()), nil
+		return results, rank{points: pointsOf(a.passedAtHome()), isClaimed: true}, nil
 	case isBroken:
 		trial.Outcome = report.Broken
-		return nil, 0, nil
+		return nil, rank{}, nil
 	case isMissing:
 		trial.Outcome, trial.Reason = report.NotGraded, missing.Reason
-		return nil, 0, nil
+		return nil, rank{}, nil
 	case err != nil:
 		trial.Outcome, trial.Reason = report.NotGraded, "this machine could not run it"
-		return nil, 0, err
+		return nil, rank{}, err
 	}
 
 	trial.Outcome, trial.Points = report.Fail, score(results).Points
 	if passesVisibleRules(results) {
 		trial.Outcome = report.Pass
 	}
-	return results, trial.Points, nil
+	return results, rank{points: trial.Points}, nil
 }
 
 // findProgram opens the upload, and sets the program to grade.

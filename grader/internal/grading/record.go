@@ -2,7 +2,9 @@ package grading
 
 import (
 	"context"
+	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
 
 	"muster/grader/internal/course"
@@ -21,7 +23,10 @@ import (
 
 // NewSubmitRecord returns what submit records of a report. version is Muster's.
 func NewSubmitRecord(version string, c *course.Course, r *report.Report) *submission.SubmitRecord {
-	record := &submission.SubmitRecord{Muster: version, Course: c.PublicSum(), Runtime: r.Runtime}
+	record := &submission.SubmitRecord{
+		Muster: version, Course: c.PublicSum(), Runtime: r.Runtime,
+		Files: r.Graded.Checksum, HasStarted: r.Build.OK && r.HasRun(), Requests: passedRequests(c, r),
+	}
 	for _, level := range r.Levels {
 		for _, rule := range level.Rules {
 			if rule.IsFull() && !rule.Hidden {
@@ -32,27 +37,78 @@ func NewSubmitRecord(version string, c *course.Course, r *report.Report) *submis
 	return record
 }
 
-// passedAtHome returns the rules with points that the program has passed in submit. It returns nil unless
-// the score is final, and the whole course is the same as it was there.
-func (a *attempt) passedAtHome() []*course.Rule {
-	if a.submission == nil || a.submission.Record == nil || a.Mode != Final || a.course.NotRun > 0 {
-		return nil
+// passedRequests returns the value for SubmitRecord.Requests. It leaves out a request that is also in a test
+// which has got no answer, since the program may have crashed on it.
+func passedRequests(c *course.Course, r *report.Report) []string {
+	type key struct {
+		place      text.Place
+		rule, name string
 	}
-	record := a.submission.Record
-	if record.Course != a.course.PublicSum() {
-		return nil
+	status := map[key]string{}
+	for _, test := range r.Tests {
+		status[key{test.Place, test.Rule, test.Name}] = test.Status
 	}
 
+	passed, unanswered := map[string]bool{}, map[string]bool{}
+	for rule, test := range c.Tests() {
+		if test.Published == nil || !rule.Asks() {
+			continue
+		}
+		switch status[key{text.Place{File: test.File, Line: test.Line}, rule.ShownName(), text.EscapeLine(test.Name)}] {
+		case report.Passed:
+			passed[checksumOf(test)] = true
+		case report.Unanswered:
+			unanswered[checksumOf(test)] = true
+		}
+	}
+
+	maps.DeleteFunc(passed, func(request string, _ bool) bool { return unanswered[request] })
+	return slices.Sorted(maps.Keys(passed))
+}
+
+// checksumOf identifies the published request of a test by what the program reads.
+func checksumOf(test *course.Test) string {
+	return fmt.Sprintf("%.6x", sha256.Sum256(student.EncodeRequest(1, test.Published.Request)))
+}
+
+// record returns the record of the program, or nil. It counts only for a final score on the whole course.
+func (a *attempt) record() *submission.SubmitRecord {
+	if a.submission == nil || a.Mode != Final || a.course.NotRun > 0 {
+		return nil
+	}
+	return a.submission.Record
+}
+
+// startedAtHome reports whether the program was built and has started in submit. No course has a part in that.
+func (a *attempt) startedAtHome() bool { return a.record() != nil && a.record().HasStarted }
+
+// passedAtHome returns the rules with points that the program has passed in submit. A rule that has been
+// renamed since is recognised by its published requests.
+func (a *attempt) passedAtHome() []*course.Rule {
 	var rules []*course.Rule
 	for _, level := range a.course.Levels {
 		for _, rule := range level.Rules {
-			if rule.Asks() && slices.Contains(record.Passed, submission.RuleName{Level: level.ID, Name: rule.Name}) {
+			if rule.Asks() && (a.isNamedAtHome(level, rule) || a.isCoveredAtHome(rule)) {
 				rules = append(rules, rule)
 			}
 		}
 	}
 	return rules
 }
+
+func (a *attempt) isNamedAtHome(level *course.Level, rule *course.Rule) bool {
+	return slices.Contains(a.record().Passed, submission.RuleName{Level: level.ID, Name: rule.Name})
+}
+
+// isCoveredAtHome reports whether the course has changed, and the record has the request of each test of a rule.
+func (a *attempt) isCoveredAtHome(rule *course.Rule) bool {
+	isMissing := func(test *course.Test) bool {
+		return test.Published == nil || !slices.Contains(a.record().Requests, checksumOf(test))
+	}
+	return !a.hasCourseOfHome() && !slices.ContainsFunc(rule.Tests, isMissing)
+}
+
+func (a *attempt) hasCourseOfHome() bool { return a.submission.Record.Course == a.course.PublicSum() }
 
 // pointsOf returns what some rules are worth.
 func pointsOf(rules []*course.Rule) int {
@@ -63,22 +119,35 @@ func pointsOf(rules []*course.Rule) int {
 	return points
 }
 
-// crashOnlyHere returns the first test in which the program crashes on the published request, although the
-// test's rule has passedAtHome. It returns nil if there is none. Any other request depends on the seed.
+// crashOnlyHere returns the first test in which the program crashes on the published request, although it has
+// answered that request at home. It returns nil if there is none. Any other request depends on the seed.
 // An error that IsDenied counts too, since Go and JavaScript answer so where Python and Java crash.
 func (a *attempt) crashOnlyHere(levels []*levelResult) *testResult {
-	passed := a.passedAtHome()
+	if a.record() == nil {
+		return nil
+	}
+
 	for rule := range visible(levels) {
 		for _, test := range rule.tests {
-			if !test.failed() || !slices.Contains(passed, rule.Rule) {
+			if !test.failed() || !rule.Asks() {
 				continue
 			}
-			if last := test.lastAnswer(); last.published && (last.HasFault(group.Exited) || last.IsDenied) {
+			last := test.lastAnswer()
+			if last.published && (last.HasFault(group.Exited) || last.IsDenied) && a.answeredAtHome(rule.Rule, test.Test) {
 				return test
 			}
 		}
 	}
 	return nil
+}
+
+// answeredAtHome reports whether the published request of a test has passed in submit. A record without
+// requests can tell that only for its own course.
+func (a *attempt) answeredAtHome(rule *course.Rule, test *course.Test) bool {
+	if a.record().HasRequests() {
+		return slices.Contains(a.record().Requests, checksumOf(test))
+	}
+	return a.hasCourseOfHome() && slices.Contains(a.passedAtHome(), rule)
 }
 
 // reportCrash returns the report on a program that crashes in the test that crashOnlyHere has found.
@@ -97,9 +166,13 @@ func (a *attempt) failsOnlyHere(ctx context.Context, how string) *report.Report 
 		here = fmt.Sprintf("%s with %s,", here, student.Runtime(ctx, a.submission.Language, a.Limits))
 	}
 
-	const format = "%s the program has earned %s, says its record. %s it %s. So it has no score yet."
-	points := text.Count(pointsOf(a.passedAtHome()), "point")
-	why := fmt.Sprintf(format, atHome, points, here, how)
+	did := "run"
+	if points := pointsOf(a.passedAtHome()); points > 0 && a.hasCourseOfHome() {
+		did = "earned " + text.Count(points, "point")
+	}
+
+	const format = "%s the program has %s, says its record. %s it %s. So it has no score yet."
+	why := fmt.Sprintf(format, atHome, did, here, how)
 	r := a.notGraded(&submission.NoProgram{Sentence: why})
 	r.Home.FailsHere = true
 	return r
@@ -114,13 +187,13 @@ func (a *attempt) home() *report.Home {
 	return &report.Home{Muster: record.Muster, Course: record.Course, Runtime: record.Runtime}
 }
 
-// handoutNote returns a sentence if the record shows that the student's handout was out of date, or else "".
+// handoutNote returns two sentences if submit has run with another course, or else "". The checksums do not
+// say which course is the older one.
 func (a *attempt) handoutNote() string {
-	record := a.submission.Record
-	if record == nil || record.Course == a.course.PublicSum() {
+	if a.submission.Record == nil || a.hasCourseOfHome() {
 		return ""
 	}
-	const format = "Your handout was out of date: submit ran with course %s, and the course is now %s. " +
-		"An edit of your own features folder has the same effect."
-	return fmt.Sprintf(format, record.Course, a.course.PublicSum())
+	const format = "In submit, the course was %s, and here it is %s. " +
+		"Their public rules differ, so the scores may differ too."
+	return fmt.Sprintf(format, a.submission.Record.Course, a.course.PublicSum())
 }

@@ -73,12 +73,12 @@ func (a *attempt) describeWork(r *report.Report) {
 	}
 
 	var others []string
-	var onVersions, onOverride, onOwnMain string
+	var onVersions, onOverride, onOwnMain, onDepth string
 	if !r.Build.OK {
 		onOwnMain = s.OwnMainNote()
 	}
 	if r.Verdict != report.Pass {
-		onOverride = s.OverrideNote()
+		onOverride, onDepth = s.OverrideNote(), a.upload.DepthNote()
 		others, onVersions = a.upload.OtherVersions(s, a.course.GradedOps())
 		for _, unusable := range a.upload.Unusable {
 			others = append(others, unusable.Path)
@@ -86,7 +86,7 @@ func (a *attempt) describeWork(r *report.Report) {
 	}
 	r.Home = a.home()
 	r.Source = joinSentences(a.upload.Describe(s), a.trials.InWords(), a.handoutNote(),
-		onVersions, onOverride, onOwnMain)
+		onVersions, onOverride, onOwnMain, onDepth)
 	r.Graded, r.Folder = s, text.EscapeLine(s.Dir)
 
 	own := s.OwnFiles()
@@ -129,7 +129,7 @@ func (a *attempt) reportError(ctx context.Context, err error) (*report.Report, e
 	}
 
 	var r *report.Report
-	if a.passedAtHome() != nil {
+	if a.startedAtHome() {
 		r = a.failsOnlyHere(ctx, "does not build or start")
 	} else {
 		r = a.report(newResults(a.course), help{})

@@ -101,7 +101,8 @@ func (r *Report) differences() []string {
 			"The whole class got the same ones, but your own runs may have had others.")
 	}
 	if slices.Contains(kinds, course.Scenario) && r.Home == nil {
-		lines = append(lines, "If a failing scenario is not in your features folder, it was added later.")
+		lines = append(lines, "A failing scenario may be missing from your features folder, "+
+			"if your instructor has graded with another version of the course.")
 	}
 	if r.Points < r.Of { // A full score needs no defence.
 		lines = append(lines, onlyHandedIn)

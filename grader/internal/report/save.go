@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -17,22 +18,38 @@ import (
 // see disk.Replace. If name is a symbolic link, Save replaces its target. A missing folder is created.
 // A device, a pipe and the standard output are written to directly. The umask determines the permissions.
 func Save[T any](name string, write func(io.Writer, T) error, v T) error {
+	return SaveFor(Anybody, name, write, v)
+}
+
+// Readers says who may read a saved file.
+type Readers fs.FileMode
+
+// These are the readers of a file. The umask may leave fewer.
+const (
+	Anybody Readers = 0o666
+	Owner   Readers = 0o600 // A file with a secret seed or a hidden rule is only for its owner.
+)
+
+// SaveFor is like Save, but only the given readers may read the file, from its first byte on.
+func SaveFor[T any](readers Readers, name string, write func(io.Writer, T) error, v T) error {
 	var content bytes.Buffer
 	if err := write(&content, v); err != nil {
 		return fmt.Errorf("writing the result: %w", err)
 	}
-	return SaveBytes(name, content.Bytes())
+	return saveBytes(name, content.Bytes(), readers)
 }
 
 // SaveBytes is like Save for a content that is already there.
-func SaveBytes(name string, content []byte) error {
-	if err := replaceFile(name, content); err != nil {
+func SaveBytes(name string, content []byte) error { return saveBytes(name, content, Anybody) }
+
+func saveBytes(name string, content []byte, readers Readers) error {
+	if err := replaceFile(name, content, readers); err != nil {
 		return fmt.Errorf("writing the result: %w", err)
 	}
 	return nil
 }
 
-func replaceFile(name string, content []byte) error {
+func replaceFile(name string, content []byte, readers Readers) error {
 	if IsStandardOutput(name) {
 		_, err := os.Stdout.Write(content)
 		return err
@@ -47,7 +64,7 @@ func replaceFile(name string, content []byte) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
 		return err
 	}
-	return disk.Replace(name, content, 0o666)
+	return disk.Replace(name, content, fs.FileMode(readers))
 }
 
 // IsStandardOutput reports whether writing to the named file would write to the standard output, as

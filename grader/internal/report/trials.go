@@ -15,6 +15,9 @@ type Trial struct {
 	Folder   string `json:"folder"`
 	Language string `json:"language,omitempty"` // Language is "" if the outcome is OverLimit.
 
+	// AsWritten names the stamped main file, if that has run in place of the grader's own copy.
+	AsWritten string `json:"asWritten,omitempty"`
+
 	// Outcome is the verdict on the visible rules, or NotNeeded or OverLimit.
 	Outcome string `json:"outcome"`
 	Points  int    `json:"points"`
@@ -86,6 +89,9 @@ func (t Trial) clause() string {
 	}
 
 	about := t.Language
+	if t.AsWritten != "" {
+		about += ", with your own " + t.AsWritten
+	}
 	if t.IsBest {
 		about += ", graded"
 	}

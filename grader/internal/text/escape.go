@@ -31,9 +31,10 @@ func Escape(s string) string {
 func EscapeLine(s string) string { return strings.ReplaceAll(Escape(s), "\n", `\n`) }
 
 // ciCommand matches what CI systems look for in a job's output: "::" at the
-// start of a line (GitHub Actions), also after spaces, and "##[" or "##vso["
-// anywhere (GitHub Actions, Azure Pipelines, TeamCity).
-var ciCommand = regexp.MustCompile(`(^|\s)::|##\w*\[`)
+// start of a line (GitHub Actions), and "##[" or "##vso[" anywhere (GitHub Actions, Azure Pipelines,
+// TeamCity). GitHub's runner first trims every Unicode space, so "::" also counts after any separator,
+// control character or invisible mark.
+var ciCommand = regexp.MustCompile(`(^|[\pZ\p{Cc}\p{Cf}])::|##\w*\[`)
 
 // EscapeLog escapes the text in s that a CI system would execute as a command if it appeared in a
 // job's log: ::error:: becomes \x3a:error::, and ##vso[ becomes #\x23vso[. Escaping the result again

@@ -88,6 +88,27 @@ func TestEscapeLog(t *testing.T) {
 	}
 }
 
+// GitHub's runner trims what .NET calls white space, which is Unicode's.
+func TestNoSpaceHidesACommand(t *testing.T) {
+	for r := range rune(unicode.MaxRune) {
+		if !unicode.IsSpace(r) && !unicode.In(r, unicode.Z, unicode.Cf) {
+			continue
+		}
+
+		line := string(r) + "::notice::x"
+		s := &Screen{}
+		s.Line(line)
+		s.Indent("", line)
+		s.Wrap("", line)
+		s.Wrap("", Escape(line))
+		for shown := range strings.Lines(s.String()) {
+			if strings.Contains(shown, "::notice") && !strings.Contains(shown, `\`) {
+				t.Errorf("%U: got %q", r, shown)
+			}
+		}
+	}
+}
+
 func TestQuoteShell(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{text: "features/06-order.feature:6", want: "features/06-order.feature:6"},

@@ -82,7 +82,9 @@ func TestPromisesInAllStates(t *testing.T) {
 		"only writing changes a cell, and only to a number": func(s state, d decision) bool {
 			return d.action == leave && d.after == s.cell.value || d.action == write && d.after.isNumber()
 		},
-		"each reason has one action": func(_ state, d decision) bool { return (d.action == write) == (d.reason < current) },
+		"each reason has one action": func(_ state, d decision) bool {
+			return (d.action == write) == (d.reason < current)
+		},
 		"a person's score is never replaced unasked": func(s state, d decision) bool {
 			isAsked := s.allowed.Overwrite || d.reason == retried || s.result.has(set)
 			return s.cell.value != byHand || d.after == byHand || isAsked

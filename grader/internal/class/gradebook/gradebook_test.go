@@ -464,7 +464,8 @@ func TestHistoryOfAnotherAssignment(t *testing.T) {
 		}
 		return mustParse(t, file, Options{}, roster(export.Canvas, upload(ids[0]), upload(ids[1])))
 	}
-	history := run{}.plan(t, canvas("Lab (7)", "1", "2", "3"), folders("1", "2"), points{"1": 50, "2": 60}.grades()).History
+	grades := points{"1": 50, "2": 60}.grades()
+	history := run{}.plan(t, canvas("Lab (7)", "1", "2", "3"), folders("1", "2"), grades).History
 
 	for name, test := range map[string]struct {
 		book *Book
@@ -546,7 +547,8 @@ func TestMoodleCommentsAndLocks(t *testing.T) {
 		class := roster(export.Moodle, fromMoodle("Ann", "1"), fromMoodle("Bob", "2"))
 		grade := Grade{Points: points, Of: 100, Comment: "Use <, not <=."}
 		r := run{history: history, allowed: Permissions{Lower: lower}}
-		plan := r.plan(t, mustParse(t, file+locked, Options{}, class), class, map[string]Grade{"Ann": grade, "Bob": grade})
+		book := mustParse(t, file+locked, Options{}, class)
+		plan := r.plan(t, book, class, map[string]Grade{"Ann": grade, "Bob": grade})
 		history = plan.History
 		return string(plan.File), plan.Outcome
 	}

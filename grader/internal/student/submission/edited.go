@@ -135,10 +135,8 @@ func (l Language) HasFinishedFunction(content []byte) bool {
 // DefinesExercise reports whether a text defines one of the exercise's functions, in any of the languages.
 func DefinesExercise(content []byte) bool {
 	for l := range Other {
-		for _, f := range languages[l].functions {
-			if l.defines(content, f.name) {
-				return true
-			}
+		if l.definesExercise(content) {
+			return true
 		}
 	}
 	return false

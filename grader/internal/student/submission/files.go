@@ -22,8 +22,8 @@ const (
 )
 
 // load reads the program in the given language from folder f. For Go and Java, that includes
-// packages outside f that belong to the program.
-func (r *reader) load(f *folder, language Language) (*Submission, error) {
+// packages outside f that belong to the program. isAsWritten is the value for Submission.IsAsWritten.
+func (r *reader) load(f *folder, language Language, isAsWritten bool) (*Submission, error) {
 	s, err := r.loadFolder(f, language)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,9 @@ func (r *reader) load(f *folder, language Language) (*Submission, error) {
 		r.findExamples(s, f)
 	}
 
-	s.MainPackage, s.Record = mainPackage, r.readRecord(root)
+	s.MainPackage, s.IsAsWritten = mainPackage, isAsWritten
+	s.Checksum = s.checksumOfFiles()
+	s.Record = r.readRecord(s)
 	if language == Java {
 		s.findJavaMain()
 	}

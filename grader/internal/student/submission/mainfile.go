@@ -7,6 +7,7 @@ import (
 	"path"
 	"slices"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/text"
 )
 
@@ -14,6 +15,9 @@ import (
 // stamp, as generated code does in Go. A file with the stamp is Muster's, and the grader's own copy runs
 // in its place. So a student who types a test into main.py loses nothing, and a repair of that file
 // reaches everybody. A file without the stamp runs as it is.
+//
+// A student may also overlook the stamp, and write the whole program below it. So if a stamped main file
+// defines a function of the exercise, the folder has a second program, in which that file runs as it is written.
 
 const (
 	// stamp is how a stamp begins, after the sign for a comment. It counts in any line, since an
@@ -50,19 +54,31 @@ func (s *Submission) findOrigins() {
 // originOf returns the origin of one of s.Files that is named like a file of the starter.
 func (s *Submission) originOf(name string) origin {
 	l, content := s.Language, s.Files[name]
+	isKept := s.IsAsWritten && path.Dir(name) == s.MainPackage
 	switch {
-	case hasStamp(content) && hasStamp(l.Starter()[path.Base(name)]):
+	case hasStamp(content) && hasStamp(l.Starter()[path.Base(name)]) && !isKept:
 		return fromGrader
 	case !hasPlumbingMark(content):
 		return fromStudent
-	}
-
-	for _, f := range languages[l].functions {
-		if l.defines(content, f.name) {
-			return extended
-		}
+	case l.definesExercise(content):
+		return extended
 	}
 	return fromStarter
+}
+
+// definesExercise reports whether source code defines one of the exercise's functions.
+func (l Language) definesExercise(content []byte) bool {
+	for _, f := range languages[l].functions {
+		if l.defines(content, f.name) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasWorkBelowStamp reports whether the grader's copy has replaced a main file with work on the exercise.
+func (s *Submission) hasWorkBelowStamp() bool {
+	return s.Language.definesExercise(s.overridden[s.mainFile()])
 }
 
 func hasStamp(content []byte) bool        { return bytes.Contains(content, []byte(stamp)) }
@@ -115,9 +131,9 @@ func (s *Submission) UsesStarter() bool { return s.IsPlumbing(s.mainFile()) }
 func (s *Submission) RunsGradersMain() bool { return s.origins[s.mainFile()] == fromGrader }
 
 // OverrideNote returns a sentence for a student who has changed a stamped file, or else "". It is safe
-// to print.
+// to print. A file with work has had a trial of its own, and so needs none.
 func (s *Submission) OverrideNote() string {
-	if len(s.overridden) == 0 {
+	if len(s.overridden) == 0 || s.hasWorkBelowStamp() {
 		return ""
 	}
 
@@ -142,9 +158,19 @@ func (s *Submission) OwnMainNote() string {
 
 	for _, op := range lessonOps {
 		if _, file := s.Language.Function(op); s.Files[path.Join(s.MainPackage, file)] != nil {
-			const format = "%s runs as it is. To use Muster's own main file instead, move yours out of the folder."
-			return fmt.Sprintf(format, s.pathOf(s.Language.MainFile()))
+			const format = "%s runs as it is. To use Muster's own main file instead, %smove yours out of the folder."
+			return fmt.Sprintf(format, s.pathOf(s.Language.MainFile()), s.firstSaveWork())
 		}
 	}
 	return ""
+}
+
+// firstSaveWork returns the words that keep a student from moving work away with the main file, or "".
+func (s *Submission) firstSaveWork() string {
+	if !s.Language.definesExercise(s.Files[s.mainFile()]) {
+		return ""
+	}
+	_, decoder := s.Language.Function(group.Decode)
+	_, assignor := s.Language.Function(group.Assign)
+	return fmt.Sprintf("copy your functions into %s and %s, and then ", decoder, assignor)
 }

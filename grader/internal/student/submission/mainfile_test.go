@@ -40,7 +40,6 @@ func TestStampedMainFileIsReplaced(t *testing.T) {
 			"a line above":   {"test()\n" + given, true},
 			"cut off":        {given[:len(given)/3], true},
 			"only the stamp": {gradertest.StampLine.FindString(given), true},
-			"with work":      {given + code(l, group.Assign, "Assign"), true},
 		} {
 			s := starterWith(t, l, texts{main: c.main})
 			if string(s.Files[main]) != given || !s.RunsGradersMain() || !s.UsesStarter() {
@@ -49,6 +48,21 @@ func TestStampedMainFileIsReplaced(t *testing.T) {
 			if note := s.OverrideNote(); (note != "") != c.hasNote || s.IsUntouched() == c.hasNote {
 				t.Errorf("%v, %s: IsUntouched is %v, with the note %q", l, name, s.IsUntouched(), note)
 			}
+		}
+	}
+}
+
+func TestWorkBelowTheStampIsAProgram(t *testing.T) {
+	for l := range Other {
+		main := string(l.Starter()[l.MainFile()]) + code(l, group.Assign, "Assign")
+		s := starterWith(t, l, texts{l.MainFile(): main})
+		if !s.IsAsWritten || string(s.Files[l.MainFile()]) != main || s.RunsGradersMain() || s.IsUntouched() {
+			t.Errorf("%v: beside stubs, the file is replaced", l)
+		}
+
+		u, err := Open(writeFolder(t, merged(finished(l), texts{l.MainFile(): main})))
+		if err != nil || len(u.Programs) != 2 || !u.Programs[0].RunsGradersMain() || !u.Programs[1].IsAsWritten {
+			t.Errorf("%v: beside other work, got %+v, %v", l, u, err)
 		}
 	}
 }

@@ -134,22 +134,27 @@ func (s *search) examine(f *folder, language Language) {
 		return
 	}
 
-	program, isBegun := s.readProgram(f, language)
-	if !isBegun {
+	program, isBegun := s.readProgram(f, language, false)
+	if isBegun {
+		for _, inner := range program.packages() {
+			s.packages[inner] = language
+		}
+		s.add(program)
+	} else {
 		s.unbegun = append(s.unbegun, program)
-		return
 	}
 
-	for _, inner := range program.packages() {
-		s.packages[inner] = language
+	if program.hasWorkBelowStamp() {
+		asWritten, _ := s.readProgram(f, language, true)
+		s.add(asWritten)
 	}
-	s.noteProgram(program)
-	s.add(program)
 }
 
 // add gives a program the next turn. Identical copies share the turn of the first one. A loose copy
 // then stands for a packed one, since it is the one that the student can edit and pack again.
 func (s *search) add(program *Submission) {
+	s.noteProgram(program)
+
 	identity := program.identity()
 	if first := s.seen[identity]; first != nil {
 		record := cmp.Or(first.Record, program.Record)
@@ -169,8 +174,8 @@ func (s *search) add(program *Submission) {
 }
 
 // readProgram returns the code of one language in f, ready to be built unless its Err is set.
-func (r *reader) readProgram(f *folder, language Language) (s *Submission, isBegun bool) {
-	s, err := r.load(f, language)
+func (r *reader) readProgram(f *folder, language Language, isAsWritten bool) (s *Submission, isBegun bool) {
+	s, err := r.load(f, language, isAsWritten)
 	if err != nil {
 		return &Submission{Language: language, Dir: f.path, Err: err, folder: f}, true
 	}

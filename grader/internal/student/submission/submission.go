@@ -86,7 +86,13 @@ type Submission struct {
 	// Examples is the content of ExamplesFile, or nil if there is no such file.
 	Examples []byte
 
-	// Record is what submit has packed with the program, or nil.
+	// IsAsWritten is true if the stamped files run as the student has left them; see mainfile.go.
+	IsAsWritten bool
+
+	// Checksum covers the program's files as the upload has them.
+	Checksum string
+
+	// Record is what submit has packed with these very files, or nil.
 	Record *SubmitRecord
 
 	// Dir is the program's folder as the student knows it. It begins with the path that was passed
@@ -205,6 +211,9 @@ func (u *Upload) Describe(s *Submission) string {
 	sentence := "Graded the program in " + text.EscapeLine(s.Dir)
 	if s.Dir == "." {
 		sentence = "Graded the program in this folder" // With a full stop, the path would read as "..".
+	}
+	if s.IsAsWritten {
+		sentence += ", with " + s.Language.MainFile() + " as you have written it"
 	}
 	if s.Added != nil {
 		sentence += ", with " + text.Enumerate(s.Added) + " from the starter"

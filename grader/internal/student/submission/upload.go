@@ -34,6 +34,9 @@ type Upload struct {
 	// archives, which are mostly among them, they are named only below full points.
 	Unusable []UnusableWork
 
+	// tooDeep is the error of the first folder that has others below maxDepth, or nil.
+	tooDeep error
+
 	// sources has the files that may hold a version of one of the exercise's functions.
 	sources []source
 }
