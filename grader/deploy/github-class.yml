@@ -17,7 +17,7 @@ on:
         description: The export, or a folder of submissions
         default: export.zip
       args:
-        description: Flags of grader class, such as --gradebook grades.csv; add --confirm NAME if a run has asked
+        description: Flags of grader class, such as --gradebook grades.csv; add --confirm course if a run has asked
 permissions:
   contents: read
 jobs:

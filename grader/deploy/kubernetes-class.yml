@@ -12,10 +12,12 @@
 #   kubectl get jobs --selector app=muster --watch
 #   kubectl cp muster-files:/class/results results
 #
-# To regrade, run the same commands again. Each run is a new Job, which grades only what has changed. If the
-# Job fails, kubectl logs shows why in one of its pods. If the log asks a question, and your answer is yes,
-# write its name into CONFIRM below, and create the Job again. Empty CONFIRM afterwards. If the log says that
-# somebody is not graded, the results of the others are new. Otherwise those of the run before stay.
+# To regrade, download the gradebook again, since Muster takes each copy for a new download. Then run the same
+# commands. Each run is a new Job, which grades only what has changed; /class/shards has the rest, with the
+# flags and the seed. If the Job fails, kubectl logs shows why in one of its pods. If the log asks a question,
+# and your answer is yes, write its name into CONFIRM below, and create the Job again. Empty CONFIRM afterwards.
+# If the log says that somebody is not graded, the results of the others are new. Otherwise those of the run
+# before stay.
 # To adjust scores, copy your file into the volume before a regrade:
 #   kubectl cp adjustments.csv muster-files:/class/results/adjustments.csv
 apiVersion: batch/v1
@@ -74,7 +76,7 @@ spec:
                 status=0
                 rm -f "$shards/$shard/class.json"
                 grader class "$@" --shard "$shard/$SHARDS" --jobs 2 --sandbox restricted --out "$shards/$shard" \
-                  /class/export.zip 8>&- || status=$?
+                  --confirm "$CONFIRM" /class/export.zip 8>&- || status=$?
                 [ -e "$shards/$shard/class.json" ] || exit $status
               fi
 

@@ -21,7 +21,11 @@ func (r *Run) setRegister() error {
 	}
 
 	class := gradebook.Class{
-		Uploads: r.Manifest.all(), Book: r.book, History: r.history.Gradebook, Points: r.Manifest.Points.total(),
+		Uploads: r.Manifest.all(), Absent: map[string]bool{},
+		Book: r.book, History: r.history.Gradebook, Points: r.Manifest.Points.total(),
+	}
+	for _, u := range r.Manifest.Absent {
+		class.Absent[u.Name] = true
 	}
 	if r.register, err = gradebook.NewRegister(class, adjustments); err != nil {
 		return fmt.Errorf("%s: %w", r.path(adjustmentsFile), err)

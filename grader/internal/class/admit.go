@@ -32,7 +32,7 @@ type Run struct {
 	// Removed names the uploads whose results are to be removed, since they were graded on other terms.
 	Removed []string
 
-	// isFresh is true if the run may have another seed, and reuses no record.
+	// isFresh is true if the run may have another seed, and reuses no published record.
 	isFresh bool
 
 	// seed is nil if the run does not know it, as in a merge of shards without their seeds.
@@ -56,16 +56,29 @@ type Run struct {
 // also does if the run would replace a person's file, or if an adjustment is invalid. Nothing is written
 // then. If fresh is true, the run may have another seed, and removes the results on other terms.
 func (s *Store) Admit(m Manifest, book *gradebook.Book, fresh bool) (*Run, error) {
-	r := &Run{Store: *s, Manifest: m, isFresh: fresh}
 	if err := cmp.Or(s.checkShard(m.Shard), s.checkFolder()); err != nil {
 		return nil, err
 	}
+	history, err := s.readHistory()
+	if err != nil {
+		return nil, err
+	}
 
+	r := &Run{Store: *s, Manifest: m, isFresh: fresh, history: history}
 	r.setGradebook(book)
-	for _, step := range []func() error{r.recall, r.checkTerms, r.checkStudents, r.setRegister, r.checkFiles} {
-		if err := step(); err != nil {
-			return nil, err
-		}
+	if r.earlier != nil {
+		r.Changes = r.Manifest.ChangesSince(r.earlier.Terms)
+	}
+	r.keepAbsent()
+	if err := cmp.Or(r.checkGradebook(), r.checkSeed(), r.checkStudents()); err != nil {
+		return nil, err
+	}
+
+	if err := r.setRegister(); err != nil {
+		return nil, err
+	}
+	if err := r.checkFiles(); err != nil {
+		return nil, err
 	}
 	return r, s.prepareFolder()
 }
@@ -95,10 +108,10 @@ func (s Store) checkShard(shard Shard) error {
 	return nil
 }
 
-// recall reads the history, and checks that it is that of the gradebook.
-func (r *Run) recall() (err error) {
-	if r.history, err = r.readHistory(); err != nil || r.book == nil {
-		return err
+// checkGradebook returns an error if the history is that of another gradebook.
+func (r *Run) checkGradebook() error {
+	if r.book == nil {
+		return nil
 	}
 	if err := r.book.CheckHistory(r.history.Gradebook); err != nil {
 		return fmt.Errorf("%s has other results: %w. %s", r.Dir, err, ownFolderAdvice)
@@ -106,14 +119,9 @@ func (r *Run) recall() (err error) {
 	return nil
 }
 
-// checkTerms sets r.Changes, and returns an error if the seed is among them.
-func (r *Run) checkTerms() error {
-	if r.earlier == nil {
-		return nil
-	}
-
-	r.Changes = r.Manifest.ChangesSince(r.earlier.Terms)
-	if r.earlier.Seed == r.Manifest.Seed || r.isFresh {
+// checkSeed returns an error if the earlier results have another seed.
+func (r *Run) checkSeed() error {
+	if r.earlier == nil || r.earlier.Seed == r.Manifest.Seed || r.isFresh {
 		return nil
 	}
 	return fmt.Errorf("%s has results of another seed. To go on with it, grade with the one in its %s, as class "+
@@ -132,7 +140,7 @@ func (r *Run) earlierUploads() []export.Upload {
 
 // checkStudents compares the students of the export with those who have results.
 func (r *Run) checkStudents() error {
-	if r.keepAbsent(); r.Removed != nil && !r.isFresh {
+	if r.Removed != nil && !r.isFresh {
 		return r.lacksStudents()
 	}
 	return r.checkClass()
@@ -182,7 +190,7 @@ func (r *Run) lacksStudents() error {
 
 // checkClass returns an error if the export seems to be of another class. It is not if half of its students
 // are known, as in a regrade. Late work has only new students. If there is a history, the gradebook tells
-// those from another class, and recall has done so. If there is none, only their number can: 3 new
+// those from another class, and checkGradebook has done so. If there is none, only their number can: 3 new
 // students beside 30 are late, but 25 are another section.
 func (r *Run) checkClass() error {
 	m, earlier, hasHistory := r.Manifest, r.earlierUploads(), r.history.Gradebook.HasScores()

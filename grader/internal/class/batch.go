@@ -58,6 +58,9 @@ func (b Batch) Grade(ctx context.Context) error {
 	if err := b.Run.markUnfinished(); err != nil {
 		return err
 	}
+	if err := b.Run.keepFlags(); err != nil {
+		return err
+	}
 
 	running, runningCtx := errgroup.WithContext(ctx)
 	running.SetLimit(cmp.Or(b.Jobs, runtime.GOMAXPROCS(0)))
@@ -86,7 +89,11 @@ func (b Batch) Grade(ctx context.Context) error {
 // grade grades one upload, unless its record is up to date, and stores the record. It returns an
 // error only if ctx has ended or the store has failed.
 func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
-	if r, err := b.Run.recordOf(u.Name); err == nil && b.isCurrent(u, r) {
+	reusable := b.Run.recordOf
+	if b.Run.isFresh {
+		reusable = b.Run.kept
+	}
+	if r, err := reusable(u.Name); err == nil && b.isCurrent(u, r) {
 		return Result{Name: u.Name, Report: r.Report, Old: true}, ctx.Err()
 	}
 
@@ -100,7 +107,7 @@ func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 
 // isCurrent reports whether the stored record of an upload can be reused instead of grading again.
 func (b Batch) isCurrent(u export.Upload, r record) bool {
-	if b.Run.isFresh || b.Run.Manifest.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
+	if b.Run.Manifest.unknown[u.Name] || r.Verdict == report.NotGraded || r.GraderError != "" {
 		return false
 	}
 	return r.Work == nil || r.Runtime == RuntimesOf(r.Work, b.Runtime)

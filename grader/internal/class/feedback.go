@@ -24,8 +24,8 @@ func takesFeedback(m Manifest) bool {
 }
 
 // saveFeedback writes a zip file of the students' pages, under the names that their platform
-// expects, and records in the summary whose page is left out. A withheld student gets none. Nor does a
-// student of an earlier export get the same page again, since Canvas would add another comment.
+// expects, and records in the summary whose page is left out. A withheld student gets none. A
+// student of an earlier export gets one only if it may have changed, since Canvas would add another comment.
 func (p *Plan) saveFeedback(class *summary.Class) error {
 	class.Feedback = &summary.Feedback{}
 	return save(p.run, summary.FeedbackFile, func(w io.Writer, entries []summary.Entry) error {

@@ -29,9 +29,9 @@ var (
 	// termFlags are among the Terms of a run.
 	termFlags = slices.Sorted(slices.Values(append([]string{DiscloseFlag}, scoreFlags...)))
 
-	// pathFlags have paths as their values. A manifest's file has them relative to the results folder, so
+	// PathFlags have paths as their values. A manifest's file has them relative to the results folder, so
 	// that they depend neither on the working directory nor on where both have been moved.
-	pathFlags = []string{FeaturesFlag, GoldenFlag}
+	PathFlags = []string{FeaturesFlag, GoldenFlag}
 
 	// gradebookFlags say where the scores stand in the gradebook.
 	gradebookFlags = []string{IDFlag, GradeFlag, MaxFlag}
@@ -78,7 +78,7 @@ func (f Flags) withGradebook(o gradebook.Options) Flags {
 // withPaths returns f with each path converted.
 func (f Flags) withPaths(convert func(string) string) Flags {
 	next := maps.Clone(f)
-	for _, name := range pathFlags {
+	for _, name := range PathFlags {
 		if flag := f[name]; flag.Value != "" {
 			next[name] = Flag{Value: convert(flag.Value), IsChosen: flag.IsChosen}
 		}

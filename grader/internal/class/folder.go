@@ -2,7 +2,6 @@ package class
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -134,7 +133,10 @@ func (s *Store) prepareFolder() error {
 	if s.hasOnlyResults() {
 		_ = os.Chmod(s.Dir, privateFolder) // This fails for a folder that another account has made for the results.
 	}
-	return cmp.Or(s.hideFromGit(true), s.markUnfinished())
+	if err := s.hideFromGit(true); err != nil {
+		return err
+	}
+	return s.markUnfinished()
 }
 
 // These globs match the files of a results folder: those that can be there before the first run, and the rest.

@@ -54,12 +54,13 @@ func (s Store) readManifest(name string) (Manifest, error) {
 	return m, nil
 }
 
-func (s Store) writeManifest(m Manifest) error {
+func (r *Run) writeManifest() error {
+	m := r.Manifest
 	if m.Clones != "" {
-		m.Clones = s.wayTo(m.Clones)
+		m.Clones = r.wayTo(m.Clones)
 	}
-	m.Flags = m.Flags.withPaths(s.wayTo)
-	return saveJSON(s.path(manifestFile(m.Shard.Index, m.Shard.Count)), m)
+	m.Flags = m.Flags.withPaths(r.wayTo)
+	return saveJSON(r.path(manifestFile(m.Shard.Index, m.Shard.Count)), m)
 }
 
 // wayBack returns the file to which a result of wayTo leads.

@@ -12,6 +12,9 @@ import (
 // so none is graded twice. The folder exists from the beginning of a run until its results are complete.
 const gradedFolder = disk.TemporaryPrefix + "graded"
 
+// chosenFlagsFile has the chosen flags of a run, in case it stops before the store has a manifest.
+const chosenFlagsFile = gradedFolder + "/flags"
+
 func (s Store) gradedFile(upload string) string {
 	return filepath.Join(s.Dir, gradedFolder, upload+".json")
 }
@@ -29,6 +32,14 @@ func (s Store) markUnfinished() error {
 	return nil
 }
 
+func (r *Run) keepFlags() error {
+	chosen := Flags{}
+	for _, name := range r.Manifest.Flags.Chosen() {
+		chosen[name] = r.Manifest.Flags[name]
+	}
+	return saveJSON(r.path(chosenFlagsFile), chosen.withPaths(r.wayTo))
+}
+
 // keep stores the new record of an upload, without replacing a result.
 func (r *Run) keep(upload string, graded record) error { return saveJSON(r.gradedFile(upload), graded) }
 
@@ -37,8 +48,13 @@ func (r *Run) recordOf(upload string) (record, error) {
 	if shard, isMerged := r.shards[upload]; isMerged {
 		return shard.read(r.Manifest, upload)
 	}
-	if graded, err := readRecord(r.gradedFile(upload), r.Manifest.Keys[upload]); err == nil {
+	if graded, err := r.kept(upload); err == nil {
 		return graded, nil
 	}
 	return r.read(r.Manifest, upload)
+}
+
+// kept returns the record that keep has stored, if it is valid for this run.
+func (r *Run) kept(upload string) (record, error) {
+	return readRecord(r.gradedFile(upload), r.Manifest.Keys[upload])
 }

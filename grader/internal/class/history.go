@@ -39,19 +39,30 @@ func (s Store) readHistory() (history, error) {
 		return history{}, err
 	}
 
-	var h history
-	if err = nil; content != nil {
-		err = json.Unmarshal(content, &h)
-	}
-	if err == nil && h.Format == 0 && s.earlier != nil {
-		h, err = s.convertHistory(content)
-	}
+	h, err := s.parseHistory(content)
 	if err != nil {
 		return h, fmt.Errorf("%s is damaged. If you remove it, every score in the "+
 			"gradebook counts as entered by hand: %w", s.path(historyFile), err)
 	}
 	return h, nil
 }
+
+// parseHistory reads a history of any format. content is nil if there is no file, as after a run of an earlier
+// format without a gradebook. The history then has what the other results show.
+func (s Store) parseHistory(content []byte) (history, error) {
+	var h history
+	if content != nil {
+		if err := json.Unmarshal(content, &h); err != nil {
+			return h, err
+		}
+	}
+	if h.Format == 0 && s.earlier != nil {
+		return s.convertHistory(content)
+	}
+	return h, nil
+}
+
+func (p *Plan) writeHistory() error { return saveJSON(p.run.path(historyFile), p.nextHistory()) }
 
 // nextHistory returns the history after this run.
 func (p *Plan) nextHistory() history {

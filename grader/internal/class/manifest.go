@@ -51,7 +51,7 @@ type Manifest struct {
 	Export string `json:"export"`
 
 	// Clones is the path of the export if that is a folder of clones, and otherwise "". Its file has it as it
-	// has the pathFlags.
+	// has the PathFlags.
 	Clones string `json:"clones,omitempty"`
 
 	// Class is a checksum of the names and bytes of all uploads, in all shards.

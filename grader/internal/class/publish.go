@@ -51,16 +51,14 @@ func (p *Plan) Publish(appeal func(upload string) string) (*summary.Class, error
 // to import has scores that the history lacks.
 func (p *Plan) begin() error {
 	r := p.run
-	if err := cmp.Or(r.markUnfinished(), r.writeJournal()); err != nil {
-		return err
-	}
+	steps := []func() error{r.markUnfinished, r.writeJournal}
 	if r.Manifest.Shard == Whole {
-		if err := cmp.Or(saveJSON(r.path(historyFile), p.nextHistory()), r.createAdjustments()); err != nil {
+		steps = append(steps, p.writeHistory, r.createAdjustments)
+	}
+	for _, step := range append(steps, r.writeManifest, r.writeSeed) {
+		if err := step(); err != nil {
 			return err
 		}
-	}
-	if err := cmp.Or(r.writeManifest(r.Manifest), r.writeSeed()); err != nil {
-		return err
 	}
 
 	for _, name := range r.oldFiles() {

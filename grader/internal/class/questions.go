@@ -35,14 +35,14 @@ func isMost(part, whole int) bool { return part >= 3 && 2*part > whole }
 
 // aboutExport returns a question if the export may be an old one, or that of another assignment.
 func (r *Run) aboutExport() []cli.Question {
-	earlier := versionsOf(r.earlierUploads())
+	earlier, exported := versionsOf(r.earlierUploads()), versionsOf(r.Manifest.Uploads)
 	var outdated []string
 	inBoth, changed := 0, 0
 	for _, u := range r.Manifest.Uploads {
 		for _, s := range u.Students {
 			now := versionOf(u, s)
 			before, isInBoth := earlier[now.Student]
-			if !isInBoth {
+			if !isInBoth || now != exported[now.Student] {
 				continue
 			}
 
@@ -79,8 +79,8 @@ func (r *Run) isSameAssignment() bool {
 		return slices.Contains(r.history.Origins, r.originOf(r.Manifest))
 	}
 
-	// Moodle numbers the participants anew for each assignment, but not the teams. For those, recall has
-	// compared the numbers in the worksheet, if this run and an earlier one have that.
+	// Moodle numbers the participants anew for each assignment, but not the teams. For those, checkGradebook
+	// has compared the numbers in the worksheet, if this run and an earlier one have that.
 	return !r.register.HasTeams() || r.book != nil && r.history.Gradebook.HasScores()
 }
 
@@ -153,7 +153,7 @@ func (p *Plan) aboutCourse() []cli.Question {
 // aboutDownload returns a question if importing the file could undo what has happened since the download.
 func (p *Plan) aboutDownload() []cli.Question {
 	const layout = "2 January 2006 at 15:04"
-	if !p.scores.IsDownloadOld {
+	if !p.scores.MayUndo {
 		return nil
 	}
 

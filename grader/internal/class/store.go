@@ -107,12 +107,15 @@ func (s Store) manifestFiles() []string {
 	return names
 }
 
-// Flags returns the flags of the last run.
+// Flags returns the flags of the last run, or else those that were chosen for a first run that has stopped.
 func (s Store) Flags() Flags {
-	if s.earlier == nil {
-		return nil
+	if s.earlier != nil {
+		return s.earlier.Flags
 	}
-	return s.earlier.Flags
+
+	var chosen Flags
+	_ = readJSON(s.path(chosenFlagsFile), &chosen) // A new store has no such file.
+	return chosen.withPaths(s.wayBack)
 }
 
 // read returns the stored record of the named upload. It returns an error if the record is missing

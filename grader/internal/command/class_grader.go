@@ -55,7 +55,7 @@ func (c *classGrader) takeOver(store *class.Store) ([]string, error) {
 
 		value := store.Flags()[name].Value
 		err := c.flags.Set(name, value)
-		if name == featuresFlag || name == goldenFlag {
+		if slices.Contains(class.PathFlags, name) {
 			_, err = os.Stat(value)
 		}
 		if err != nil {

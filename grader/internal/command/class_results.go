@@ -25,8 +25,8 @@ import (
 type classResults struct {
 	out       string
 	gradebook gradebook.Options
-	allowed   gradebook.Permissions
-	fresh     bool
+
+	lower, overwrite, fresh bool
 
 	questioner cli.Questioner
 
@@ -51,16 +51,21 @@ func (c *classResults) addFlags(f *pflag.FlagSet) {
 	f.StringVar(&g.Grade, class.GradeFlag, "", "the gradebook's `column` for the points, if Muster does not find it")
 	f.Float64Var(&g.Maximum, class.MaxFlag, 0,
 		"how many `points` the assignment is worth, if the gradebook does not say")
-	f.BoolVar(&c.allowed.Lower, "lower", false, "in a regrade, also lower scores that Muster has written")
-	f.BoolVar(&c.allowed.Overwrite, "overwrite", false, "also replace your own scores, but no locked or excused cell")
+	f.BoolVar(&c.lower, "lower", false, "in a regrade, also lower scores that Muster has written")
+	f.BoolVar(&c.overwrite, "overwrite", false, "also replace your own scores, but no locked or excused cell")
 	c.questioner.AddFlag(f, class.Answers)
+}
+
+func (c *classResults) permissions() gradebook.Permissions {
+	return gradebook.Permissions{
+		Lower: c.lower, Overwrite: c.overwrite, Skipped: c.questioner.IsConfirmed(class.ConfirmSkipped),
+	}
 }
 
 // openGradebook opens the gradebook, or returns nil if none was named. That completes what the run takes
 // over from the store, so it then prints those flags.
 func (c *classResults) openGradebook(w io.Writer, r export.Roster, e gradebook.Earlier) (*gradebook.Book, error) {
-	c.allowed.Skipped = c.questioner.IsConfirmed(class.ConfirmSkipped)
-	if c.gradebook == (gradebook.Options{}) && c.allowed == (gradebook.Permissions{}) {
+	if c.gradebook == (gradebook.Options{}) && c.permissions() == (gradebook.Permissions{}) {
 		printTakenOver(w, c.out, c.takenOver)
 		return nil, nil
 	}
@@ -101,7 +106,7 @@ func (c *classResults) admit(w io.Writer, m class.Manifest, book *gradebook.Book
 // or unusable submission is not an error, but publish does return an error if a failure of the grader has
 // left a submission without a score. protections are flags for the commands that the summary suggests.
 func (c *classResults) publish(ctx context.Context, std cli.Streams, run *class.Run, protections []string) error {
-	plan, err := run.Plan(c.allowed)
+	plan, err := run.Plan(c.permissions())
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ func TestNoteExplainsTheScore(t *testing.T) {
 	const (
 		hidden = "Hidden scenarios, which only your instructor has, cost you 10 of the points."
 		random = "drawn at random"
-		added  = "it was added later"
+		added  = "another version of the course"
 		named  = "- Seven partitions (features/a.feature:3)"
 	)
 

@@ -1,5 +1,7 @@
 package gradebook
 
+import "slices"
+
 // Permissions say which cells a run may change besides the usual ones.
 type Permissions struct {
 	// Lower allows lowering the scores that Muster has written.
@@ -48,7 +50,7 @@ const (
 	lowered                // It has a higher score of Muster's.
 	replaced               // It has somebody else's score.
 	restored               // It gets back the score that a deleted adjustment had replaced.
-	retried                // An import has left it as it was, and Permissions.Skipped allows another try.
+	retried                // An import has left it as it was, and the permissions allow another try.
 	repeated               // The download shows the score, but an import may have changed it since.
 
 	// These are the reasons to leave a cell.
@@ -69,8 +71,14 @@ const (
 //   - A bonus never lowers a score.
 //   - Deleting an adjustment undoes it.
 //   - A new download and an import end at the score that is due, or else the reason says why not.
+//
+// It finds the entry that the cell stands for now, and the next one that follows from the result. Say that a
+// person has entered 15, and an adjustment sets 18. The next entry has the value 18, and still knows of the 15.
+// When the adjustment is deleted, the entry that follows from it has the value 15 again.
 func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 	now, isSkipped, h := h.withOnlySets(r.sets()).observe(c, r.has(withhold))
+
+	// A new set replaces any value, so it does not matter why the last score has not arrived.
 	if isSkipped && r.sets().exceeds(h.Sets) {
 		now, isSkipped = h.enteredBy(person, now.Value), false
 	}
@@ -80,27 +88,28 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 	d.due, _ = r.adjust(d.base)
 	d.history.IsWithheld = r.has(withhold)
 
-	// A cell that takes no score does not use up a new adjustment that sets one.
-	why, isBarred := barrier(c, r)
-	if !isBarred {
-		d.history.Sets = r.sets()
+	// A cell that takes no score does not use up a new set.
+	if why, isBarred := barrier(c, r); isBarred {
+		d.reason = why
+		return d
 	}
+	d.history.Sets = r.sets()
 
 	switch {
-	case isBarred:
-		d.reason = why
-	case next.Value != now.Value && !next.Value.isNumber():
-		d.reason, d.history = orphaned, d.history.withLatest(next)
-	case next.Value != now.Value && isSkipped && !p.Skipped && !p.Overwrite:
-		d.reason = skipped
-	case next.Value != now.Value && isSkipped:
-		d.write(now, next, retried)
-	case next.Value != now.Value:
-		d.write(now, next, whyChanged(now, next, r))
-	case !isSkipped && h.mayHoldOutdated(next.Value, r, p):
-		d.write(now, next, repeated)
-	default:
+	case next.Value == now.Value:
 		d.reason, d.history = whyUnchanged(next, r), d.history.withUpdated(next)
+		if undone, isPossible := h.undo(next, r, p); isPossible && !isSkipped {
+			next = undone
+			d.write(now, next, repeated)
+		}
+	case !next.Value.isNumber():
+		d.reason, d.history = orphaned, d.history.withLatest(next)
+	case !isSkipped:
+		d.write(now, next, whyChanged(now, next, r))
+	case p.Skipped || p.Overwrite:
+		d.write(now, next, retried)
+	default:
+		d.reason = skipped
 	}
 
 	if d.reason == current || d.action == write && next.isMusters(r) {
@@ -155,15 +164,21 @@ func (e entry) isMusters(r result) bool {
 	return e.Owner == muster || r.sets().exceeds(e.UsedSets) || replacesZero
 }
 
-// mayHoldOutdated reports whether the cell may hold a value that is to become v. That is so if the download
-// is a copy of an old one, and an adjustment has been imported and deleted since.
-func (h rowHistory) mayHoldOutdated(v value, r result, p Permissions) bool {
-	for _, e := range h.possible() {
-		if e.Value != v && v.isNumber() && e.follow(r, p).Value == v {
-			return true
+// undo reports whether the cell may hold another value than the shown one, which is to become that again. That
+// is so if an adjustment has been written and deleted, and the download may be from before its import. undo
+// returns the entry to write. If the history lacks the shown one, it is a score that Muster has forgotten.
+func (h rowHistory) undo(shown entry, r result, p Permissions) (e entry, isPossible bool) {
+	for _, other := range h.possible() {
+		undone := other.follow(r, p)
+		switch {
+		case other.hasSameValue(shown) || !undone.hasSameValue(shown) || !shown.Value.isNumber():
+		case slices.ContainsFunc(h.Entries, shown.hasSameValue):
+			return shown, true
+		default:
+			return undone, true
 		}
 	}
-	return false
+	return entry{}, false
 }
 
 func whyChanged(from, to entry, r result) reason {
@@ -186,7 +201,7 @@ func whyUnchanged(e entry, r result) reason {
 		return defaulted
 	case !e.isMusters(r):
 		return entered
-	case r.program == empty && !r.has(set):
+	case !r.hasScore():
 		return noScore
 	}
 	return current

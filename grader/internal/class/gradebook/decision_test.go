@@ -25,7 +25,7 @@ func (s state) with(a Adjustment) state {
 // imported returns the state of the next run, after the import and a new download.
 func (s state) imported() state {
 	d := s.decide()
-	s.cell.value, s.cell.isNews, s.history, s.allowed = d.after, true, d.history, Permissions{}
+	s.cell.value, s.cell.hasNewBytes, s.history, s.allowed = d.after, true, d.history, Permissions{}
 	return s
 }
 
@@ -46,9 +46,9 @@ func statesWith(h rowHistory) []state {
 		for _, program := range []value{empty, "10", "20"} {
 			for _, adjustments := range [][]Adjustment{nil, {bonus}, {penalty}, {setTo7}, {withholds}} {
 				for _, allowed := range []Permissions{{}, {Lower: true}, {Overwrite: true}, {Skipped: true}} {
-					for _, isNews := range []bool{true, false} {
+					for _, hasNewBytes := range []bool{true, false} {
 						all = append(all, state{
-							cell:    shownCell{value: v, decimals: decimals, isNews: isNews},
+							cell:    shownCell{value: v, decimals: decimals, hasNewBytes: hasNewBytes},
 							history: h,
 							result:  result{Scale: Scale{Maximum: 20}, program: program, adjustments: adjustments},
 							allowed: allowed,
@@ -63,7 +63,7 @@ func statesWith(h rowHistory) []state {
 
 // allStates returns the states of a first run, and those of a second run after each of them.
 func allStates() []state {
-	first := slices.DeleteFunc(statesWith(rowHistory{}), func(s state) bool { return !s.cell.isNews })
+	first := slices.DeleteFunc(statesWith(rowHistory{}), func(s state) bool { return !s.cell.hasNewBytes })
 	all, isKnown := slices.Clone(first), map[string]bool{}
 	for _, s := range first {
 		d := s.decide()
@@ -105,7 +105,7 @@ func TestPromisesInAllStates(t *testing.T) {
 			return !s.decide().after.isBelow(before.after) || before.reason == orphaned
 		},
 		"deleting an adjustment undoes it": func(s state, _ decision) bool {
-			if !s.cell.isNews || s.allowed != (Permissions{}) {
+			if !s.cell.hasNewBytes || s.allowed != (Permissions{}) {
 				return true // After an import, these states are like the others.
 			}
 			s = s.imported().imported()

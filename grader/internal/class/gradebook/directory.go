@@ -62,10 +62,10 @@ func listsOf(team []*Student) []string {
 func (d *directory) add(m meaning, names ...string) {
 	// An upload that has neither a row nor an id of its own must not make the id of a row ambiguous.
 	isStray := m[0].Key == "" && m[0].IDs == nil
-	isSame := func(other meaning) bool { return isStray || slices.Equal(other, m) }
+	goesFirst := func(other meaning) bool { return isStray || slices.Equal(other, m) }
 
 	for _, name := range names {
-		if key := nameKey(name); key != "" && !slices.ContainsFunc(d.meanings[key], isSame) {
+		if key := nameKey(name); key != "" && !slices.ContainsFunc(d.meanings[key], goesFirst) {
 			d.meanings[key] = append(d.meanings[key], m)
 		}
 	}

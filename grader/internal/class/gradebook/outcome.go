@@ -24,9 +24,10 @@ type Outcome struct {
 	// Changed counts the rows that the import changes. If there are none, there is nothing to import.
 	Changed int `json:"changed"`
 
-	// IsRepeated is true if the last run had the same file to import, and the download cannot show whether
-	// that has been imported.
-	IsRepeated bool `json:"-"`
+	// IsSameFile is true if the last run had the same file to import. IsWithOldDownload is true if, besides, the
+	// download is from before that run, and so cannot show whether the file has been imported.
+	IsSameFile        bool `json:"-"`
+	IsWithOldDownload bool `json:"-"`
 
 	// Lowered, Raised and Replaced list the cells in which this run overwrites a different score. For Lowered
 	// and Raised, the old score is Muster's own; for Replaced, somebody else has entered it.
@@ -113,7 +114,11 @@ func (a *accountant) enter(s *Student, d decision) {
 	case d.isKept && a.resultOf(s).program == empty:
 		a.others = append(a.others, Remark{Name: s.label(), Detail: a.cellAfter(s) + " (not graded)"})
 	case d.isKept:
-		detail := fmt.Sprintf("%s (the program earns %s)", a.cellAfter(s), scale.format(a.resultOf(s).program))
+		why := "the program earns " + scale.format(a.resultOf(s).program)
+		if d.after != d.base {
+			why = "adjusted from " + scale.format(d.base) + "; " + why
+		}
+		detail := fmt.Sprintf("%s (%s)", a.cellAfter(s), why)
 		a.NotLowered = append(a.NotLowered, Remark{Name: s.label(), Detail: detail})
 	case d.action == write || d.reason == current:
 		a.Filled++
@@ -160,7 +165,8 @@ func whatWasThere(d decision) string {
 
 // keep enters a row that stays as it is, and that does not have the student's score.
 func (a *accountant) keep(s *Student, d decision) {
-	isDue := a.hasScore(s) && !a.resultOf(s).has(withhold)
+	r := a.resultOf(s)
+	isDue := r.hasScore() && !r.has(withhold)
 	if d.before == empty && !isDue {
 		a.leaveEmpty(s, d)
 		return
@@ -219,11 +225,11 @@ func (a *accountant) explain(s *Student, d decision) string {
 	switch {
 	case r.has(withhold):
 		return "withheld"
-	case a.hasScore(s) && s.adjustments != nil:
+	case r.hasScore() && s.adjustments != nil:
 		return "the adjusted score is " + r.format(d.due)
-	case a.hasScore(s) && d.reason == defaulted && r.program != d.before:
+	case r.hasScore() && d.reason == defaulted && r.program != d.before:
 		return "the program earns " + r.format(r.program) + ", which add,0 gives"
-	case a.hasScore(s):
+	case r.hasScore():
 		return "the program earns " + r.format(r.program)
 	case s.Upload != "":
 		return "not graded"

@@ -19,9 +19,9 @@ type Plan struct {
 	// History is for the next run.
 	History History
 
-	// IsDownloadOld is true if the download was saved before the last file to import, and yet that file or
+	// MayUndo is true if the download was saved before the last file to import, and yet that file or
 	// a student's score would change. The import could then undo whatever has happened since.
-	IsDownloadOld bool
+	MayUndo bool
 
 	// OutdatedSets lists the students who have handed in other work since their score was set.
 	OutdatedSets []Remark
@@ -51,13 +51,22 @@ func (r *Register) Plan(grades map[string]Grade, allowed Permissions, now time.T
 		p.History = p.History.withImports(cells)
 	}
 	for _, s := range r.students {
-		p.decisions[s] = decide(r.cellOf(s), p.History.Rows[s.Key], p.resultOf(s), allowed)
+		p.decisions[s] = decide(r.cellOf(s), p.History.Rows[s.Key], p.resultOf(s), r.permissionsFor(s, allowed))
 	}
 
 	if r.Book != nil {
 		p.fill(now)
 	}
 	return p
+}
+
+// permissionsFor returns what a run may do with a student's cell. A run of late work regrades only that, so
+// it lowers and overwrites nobody else's.
+func (r *Register) permissionsFor(s *Student, allowed Permissions) Permissions {
+	if r.Absent[s.Upload] {
+		return Permissions{Skipped: allowed.Skipped}
+	}
+	return allowed
 }
 
 func (p *Plan) resultOf(s *Student) result {
@@ -80,7 +89,7 @@ func (r *Register) cells() map[string]shownCell {
 func (r *Register) cellOf(s *Student) shownCell {
 	c := shownCell{value: valueOf(s.Cell), isLocked: s.IsLocked, decimals: decimals}
 	if r.Book != nil {
-		c.decimals, c.isNews = r.shownDecimals(), !r.History.hasSeen(r.Book.download)
+		c.decimals, c.hasNewBytes = r.shownDecimals(), !r.History.hasSeen(r.Book.download)
 	}
 	return c
 }
@@ -122,10 +131,10 @@ func (p *Plan) fill(now time.Time) {
 	p.History = h.withFile(news)
 
 	isOld, isSameFile := r.History.isOld(b.download), h.LastFile.Checksum == r.History.LastFile.Checksum
-	p.IsDownloadOld = isOld && !(isSameFile && slices.EqualFunc(h.Students, r.History.Students, haveSameCell))
+	p.MayUndo = isOld && !(isSameFile && slices.EqualFunc(h.Students, r.History.Students, haveSameCell))
 	p.Outcome = p.account()
 	p.Outcome.Changed = len(changed)
-	p.Outcome.IsRepeated = isSameFile && (isOld || r.History.hasSeen(b.download))
+	p.Outcome.IsSameFile, p.Outcome.IsWithOldDownload = isSameFile, isSameFile && isOld
 }
 
 func haveSameCell(a, b Student) bool { return a.Key == b.Key && valueOf(a.Cell) == valueOf(b.Cell) }

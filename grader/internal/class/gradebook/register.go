@@ -14,6 +14,9 @@ type Class struct {
 	// Uploads has all uploads with results, even those of earlier exports.
 	Uploads []export.Upload
 
+	// Absent marks the names of those that this run's export lacks.
+	Absent map[string]bool
+
 	// Book is the gradebook of this run, or nil. Without one, the cells are those of the History.
 	Book    *Book
 	History History
@@ -46,15 +49,13 @@ func NewRegister(c Class, adjustments []Adjustment) (*Register, error) {
 	r.students = listStudents(rows, c.Uploads, c.Book == nil)
 	r.directory = newDirectory(r.students)
 
+	if c.Book != nil && c.Book.worksheet != nil {
+		r.addTeamNumbers()
+	}
+
 	var known []*Student
-	hasWorksheet := c.Book != nil && c.Book.worksheet != nil
 	for _, s := range c.History.Known {
 		known = append(known, &s)
-
-		// In a run without its worksheet, a team of Moodle has had a number, which a participant may have too.
-		if team := r.ofUpload[s.Upload]; team != nil && hasWorksheet && len(s.IDs) == 1 {
-			r.add(team, s.IDs...)
-		}
 	}
 	earlier := newDirectory(known)
 	for _, a := range adjustments {
@@ -63,6 +64,16 @@ func NewRegister(c Class, adjustments []Adjustment) (*Register, error) {
 		}
 	}
 	return r, nil
+}
+
+// addTeamNumbers adds the numbers that Moodle's teams have had in runs without a worksheet. An adjustment may
+// still mean a team by its number, and a participant may have the same one.
+func (r *Register) addTeamNumbers() {
+	for _, s := range r.History.Known {
+		if team := r.ofUpload[s.Upload]; team != nil && len(s.IDs) == 1 {
+			r.add(team, s.IDs...)
+		}
+	}
 }
 
 // adjust gives an adjustment to the students whom it names. earlier has the names of earlier runs.

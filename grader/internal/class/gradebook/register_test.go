@@ -95,6 +95,10 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 		"withholding replaces nothing":    {first, "9 80 9 withhold,", "9 80 9"},
 		"a withheld cell is filled again": {first, "80 80 80", "- 80 - withhold,", "- 80 80"},
 		"a deleted score is not imported": {"- - 50 set,50", "- - -"},
+		"a cleared 0 is no decision":      {"0 - 0", "- - -", first},
+		"an old download disowns nothing": {first, "80 80 80", "- 80 -", "- 80 -", imported},
+		"nor does one with an old score":  {first, imported, "64 80 64 deduct,20%", "80 80 80 deduct,20%", "64 80 80"},
+		"a person has been quicker":       {first, "80 80 80", "64 80 64", "64 80 64 deduct,20%", "64 90 64"},
 		"it withholds a later score":      {first, "80 100 80 withhold,"},
 	} {
 		var history History
@@ -280,6 +284,28 @@ func TestBadAdjustments(t *testing.T) {
 	} {
 		if _, err := ParseAdjustments([]byte(file)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v", file, err)
+		}
+	}
+}
+
+// Ann's bonus is imported and deleted. A copy of a download from before it has a score that Muster has forgotten.
+func TestScoreInACopyStaysMusters(t *testing.T) {
+	var history History
+	for _, step := range []struct {
+		cell, rows string
+		earned     int
+		want       string
+	}{
+		{cell: "", earned: 50, want: "50"},
+		{cell: "50", rows: "add,5", earned: 50, want: "55"},
+		{cell: "55", rows: "add,5", earned: 50, want: "55"},
+		{cell: "50", earned: 50, want: "50"},
+		{cell: "50.0", earned: 60, want: "60"},
+	} {
+		r := run{history: history, rows: rowsOfAnn(step.rows)}
+		plan := r.fill(t, "id,lab\nann,"+step.cell, named, folders("ann"), points{"ann": step.earned})
+		if history = plan.History; string(plan.File) != "id,lab\nann,"+step.want {
+			t.Fatalf("%+v gives %q", step, plan.File)
 		}
 	}
 }

@@ -10,8 +10,8 @@ type shownCell struct {
 	// decimals is the number of decimal places with which the download shows a score.
 	decimals int
 
-	// isNews is true if no earlier download had the same bytes. Any other may be a copy of an old one.
-	isNews bool
+	// hasNewBytes is true if no earlier download had the same bytes. Any other may be a copy of an old one.
+	hasNewBytes bool
 }
 
 // shows reports whether the cell may hold v. Moodle can show a score with fewer decimal places than it
@@ -27,6 +27,10 @@ type rowHistory struct {
 	// newest, each once. Say that Muster writes 0, and then 100. Either may be in the platform, until a
 	// download shows the 100. From then on, a 0 in that cell is a person's, and so is an empty cell.
 	Entries []entry `json:"entries"`
+
+	// Covered has the scores of Muster's in whose place a download has shown somebody else's value. That may
+	// have been an old download, saved again. So they stay Muster's, until a download shows a later score.
+	Covered []entry `json:"covered,omitempty"`
 
 	// Last is the score that Muster last gave the student.
 	Last value `json:"last,omitempty"`
@@ -62,6 +66,11 @@ type entry struct {
 	IsImported bool `json:"imported,omitempty"`
 }
 
+func (e entry) hasSameValue(other entry) bool { return e.Value == other.Value }
+
+// isScore reports whether the value is a score that Muster has worked out.
+func (e entry) isScore() bool { return e.Value != empty && e.Value != e.Entered }
+
 type owner string
 
 const (
@@ -87,15 +96,18 @@ func (h rowHistory) observe(c shownCell, isWithheld bool) (e entry, isSkipped bo
 	isShown := func(e entry) bool { return c.shows(e.Value) }
 	oldest := slices.IndexFunc(h.Entries, isShown)
 	if oldest < 0 {
-		e = h.explain(c.value, isWithheld || h.IsWithheld)
-		if c.isNews {
-			h.Entries = []entry{e}
+		e = h.explain(c, isWithheld || h.IsWithheld)
+		if c.hasNewBytes {
+			h = h.withShown(e)
 		}
 		return e, false, h
 	}
 
-	if c.isNews {
+	if c.hasNewBytes {
 		h.Entries = h.Entries[oldest:]
+	}
+	if c.hasNewBytes && h.Entries[0].isScore() {
+		h.Covered = nil
 	}
 	for _, candidate := range slices.Backward(h.possible()) {
 		if isShown(candidate) {
@@ -107,9 +119,26 @@ func (h rowHistory) observe(c shownCell, isWithheld bool) (e entry, isSkipped bo
 	return e, true, h
 }
 
-// explain returns the entry for a value that Muster has neither seen nor written.
-func (h rowHistory) explain(v value, isWithheld bool) entry {
-	isFirst := h.Last == empty && !slices.ContainsFunc(h.Entries, func(e entry) bool { return e.Value != empty })
+// withShown returns h with only e among its entries, since a download has shown that.
+func (h rowHistory) withShown(e entry) rowHistory {
+	h.Covered = slices.DeleteFunc(slices.Concat(h.Covered, h.possible()), func(earlier entry) bool {
+		return e.isScore() || !earlier.isScore()
+	})
+	h.Entries = []entry{e}
+	return h
+}
+
+// explain returns the entry for a cell that shows none of the Entries.
+func (h rowHistory) explain(c shownCell, isWithheld bool) entry {
+	for _, e := range slices.Backward(h.Covered) {
+		if c.shows(e.Value) {
+			return e
+		}
+	}
+
+	v := c.value
+	isGiven := func(e entry) bool { return e.Value != empty && e.Owner != platform }
+	isFirst := h.Last == empty && !slices.ContainsFunc(h.Entries, isGiven)
 	switch {
 	case isFirst && v == empty:
 		return entry{}
@@ -145,8 +174,7 @@ func (h rowHistory) withImported(score value) rowHistory {
 // withLatest returns h with e as its newest entry, which is not imported yet.
 func (h rowHistory) withLatest(e entry) rowHistory {
 	e.IsImported = false
-	hasSameValue := func(other entry) bool { return other.Value == e.Value }
-	h.Entries = append(slices.DeleteFunc(slices.Clone(h.Entries), hasSameValue), e)
+	h.Entries = append(slices.DeleteFunc(slices.Clone(h.Entries), e.hasSameValue), e)
 	return h
 }
 
@@ -164,9 +192,11 @@ func (h rowHistory) withUpdated(e entry) rowHistory {
 
 // withOnlySets returns h without the sets that are not in force. If one is written again, it is new.
 func (h rowHistory) withOnlySets(inForce sets) rowHistory {
-	h.Sets, h.Entries = h.Sets.among(inForce), slices.Clone(h.Entries)
-	for i, e := range h.Entries {
-		h.Entries[i].UsedSets = e.UsedSets.among(inForce)
+	h.Sets, h.Entries, h.Covered = h.Sets.among(inForce), slices.Clone(h.Entries), slices.Clone(h.Covered)
+	for _, entries := range [][]entry{h.Entries, h.Covered} {
+		for i, e := range entries {
+			entries[i].UsedSets = e.UsedSets.among(inForce)
+		}
 	}
 	return h
 }

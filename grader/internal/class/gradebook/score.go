@@ -103,6 +103,9 @@ func (r result) has(verbs ...verb) bool {
 	return slices.ContainsFunc(r.adjustments, func(a Adjustment) bool { return slices.Contains(verbs, a.verb) })
 }
 
+// hasScore reports whether the program or an adjustment gives a score. One that is merely kept does not count.
+func (r result) hasScore() bool { return r.program != empty || r.has(set) }
+
 // sets returns the adjustments that set the score.
 func (r result) sets() sets {
 	var amounts sets

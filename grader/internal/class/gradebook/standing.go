@@ -44,7 +44,7 @@ func (p *Plan) StandingOf(upload string) Standing {
 		isWithheld := p.resultOf(s).has(withhold)
 		shared.IsWithheld = shared.IsWithheld && isWithheld
 		shared.HasWithheld = shared.HasWithheld || isWithheld
-		shared.HasScore = shared.HasScore && p.hasScore(s)
+		shared.HasScore = shared.HasScore && p.resultOf(s).hasScore()
 		haveSameSteps = haveSameSteps && slices.Equal(p.stepsOf(s), p.stepsOf(first))
 		if valueOf(p.cellAfter(s)) != valueOf(shared.Cell) {
 			shared.Cell = ""
@@ -62,13 +62,6 @@ func (p *Plan) StandingOf(upload string) Standing {
 	isOtherScale := p.register.scale.Maximum != float64(g.Of)
 	shared.DiffersFromTests = shared.Words != "" && g.Of > 0 && (isOtherScore || isOtherScale)
 	return shared
-}
-
-// hasScore reports whether a student's program or adjustments give a score. One that is merely kept does not
-// count.
-func (p *Plan) hasScore(s *Student) bool {
-	r := p.resultOf(s)
-	return r.program != empty || r.has(set)
 }
 
 // wordsFor returns Standing.Words. first is one of the students.
@@ -113,6 +106,10 @@ func (p *Plan) scoreInWords(s *Student) string {
 	switch {
 	case score != d.after: // This run has no gradebook, and the result has changed since the last one.
 		return words + " It has not been updated yet."
+	case d.reason == skipped, d.reason == orphaned:
+		return words + " It has not been updated."
+	case d.reason == defaulted && score != d.due:
+		return words + " It was there before your work was graded."
 	case score != d.due, s.adjustments == nil && score != r.program:
 		return words + " Your instructor has set or kept it."
 	}
@@ -155,9 +152,9 @@ func (p *Plan) stepsOf(s *Student) []string {
 
 // commentFor returns a student's comment in the gradebook, or "" if the one that is there must stay.
 func (p *Plan) commentFor(s *Student) string {
-	d := p.decisions[s]
-	isClosed := d.reason == locked || d.reason == skipped || p.resultOf(s).has(withhold)
-	if isClosed || d.after == empty || d.action == leave && !p.hasScore(s) {
+	r, d := p.resultOf(s), p.decisions[s]
+	isClosed := d.reason == locked || d.reason == skipped || r.has(withhold)
+	if isClosed || d.after == empty || d.action == leave && !r.hasScore() {
 		return ""
 	}
 	return sentences(slices.Concat([]string{p.scoreInWords(s)}, p.stepsOf(s), []string{p.grades[s.Upload].Comment}))

@@ -184,7 +184,7 @@ func (m *term) run(allowed Permissions) *Plan {
 	file := m.site.download()
 	plan := m.plan(file, allowed)
 	m.note("run with %+v and a new download of %v", allowed, m.site.scores)
-	if plan.IsDownloadOld {
+	if plan.MayUndo {
 		m.fail("a new download is taken for an old one")
 	}
 	m.publish(file, plan)
@@ -231,14 +231,14 @@ func (m *term) runWithOldDownload() {
 	}
 
 	plan := m.plan(m.last, Permissions{})
-	m.note("run with the last download again; asked: %v", plan.IsDownloadOld)
+	m.note("run with the last download again; asked: %v", plan.MayUndo)
 	switch isCurrent := bytes.Equal(m.last.content, m.site.clone().download().content); {
-	case !plan.IsDownloadOld && (!bytes.Equal(plan.File, m.file) || !plan.Outcome.IsRepeated):
+	case !plan.MayUndo && (!bytes.Equal(plan.File, m.file) || !plan.Outcome.IsWithOldDownload):
 		m.fail("the file changes without a question, or is to be imported twice")
 	case isCurrent:
 		m.publish(m.last, plan)
 		m.upload(0)
-	case !plan.IsDownloadOld:
+	case !plan.MayUndo:
 		m.publish(m.last, plan)
 	}
 }

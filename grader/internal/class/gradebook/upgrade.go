@@ -134,7 +134,7 @@ func (old oldHistory) convertRow(id string, scale Scale, earned []value) rowHist
 	d, scores := old.Decisions[id], old.Scores[id]
 	r := result{Scale: scale, adjustments: d.adjustments()}
 	h := rowHistory{Comments: old.Comments[id], IsWithheld: r.has(withhold)}
-	if !d.Pending || d.Written != empty {
+	if due, _ := r.adjust(empty); !d.Pending || d.Written != empty || slices.Contains(scores, due) {
 		h.Sets = r.sets()
 	}
 

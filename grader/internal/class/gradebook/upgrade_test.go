@@ -25,6 +25,10 @@ func TestConvertedHistory(t *testing.T) {
 		"a set is used up": {
 			imported + `"scores": {"ann": ["70"]}` + decision(`"adjustments": ["set 70"]`), "65 50 65 set,70",
 		},
+		"a set stays used up while the score is withheld": {
+			imported + `"scores": {"ann": ["70"]}` + decision(`"adjustments": ["set 70", "withhold 0"], "pending": true`),
+			"65 50 65 set,70",
+		},
 		"a changed deduction is written": {
 			imported + `"scores": {"ann": ["49", "45"]}` +
 				decision(`"adjustments": ["deduct 5"], "pending": true, "written": "45", "held": ["49"]`),

@@ -269,14 +269,22 @@ func (c *Class) ChangedCells() []concern {
 		aboutAsking    = "You asked for this, with an adjustment or with "
 	)
 
+	var needsExport string
+	if slices.ContainsFunc(c.Submissions, func(e Entry) bool { return e.IsAbsent }) {
+		needsExport = " That needs an export with their uploads."
+	}
+
 	all := []concern{
 		{Title: "Raised", Why: "Muster had written the old scores.", Who: o.Raised, InFull: true},
-		{Title: "Not lowered", Why: aboutLowering, Who: o.NotLowered, InFull: true},
+		{Title: "Not lowered", Why: aboutLowering + needsExport, Who: o.NotLowered, InFull: true},
 		{Title: "Lowered", Why: aboutAsking + "--lower.", Who: o.Lowered, InFull: true},
 		{Title: "Replaced", Why: aboutAsking + "--overwrite.", Who: o.Replaced, InFull: true},
 		{Title: "Restored", Why: aboutRestoring, Who: o.Restored, InFull: true},
-		{Title: "Written again", Why: "You asked for this with --confirm skipped.", Who: o.Retried, InFull: true},
-		{Title: "Kept", Why: aboutKeeping, Who: o.Kept, MinRows: o.KeptWithUpload},
+		{
+			Title: "Written again", Why: "You asked for this with --confirm skipped or --overwrite.",
+			Who: o.Retried, InFull: true,
+		},
+		{Title: "Kept", Why: aboutKeeping + needsExport, Who: o.Kept, MinRows: o.KeptWithUpload},
 	}
 	for i := range all {
 		all[i].NoPages = true

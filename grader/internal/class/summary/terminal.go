@@ -82,8 +82,11 @@ func (s *screen) toImport(o *gradebook.Outcome, file string) {
 	switch {
 	case o.Changed > 0:
 		s.Paste("Import into your platform: " + file)
-		if o.IsRepeated {
+		if o.IsWithOldDownload {
 			s.Line("It is the same file as last time, and needs no second import.")
+		} else if o.IsSameFile {
+			s.Wrap("", "It is the same file as last time. If your download is a new one, and no copy, "+
+				"your platform has not taken it yet.")
 		}
 	case unsettled != nil:
 		s.Wrap("", `No row of the gradebook changes, but see "Needs attention" for `+
