@@ -55,21 +55,38 @@ class: build
 
 # Installing
 
-.PHONY: install uninstall dist
+.PHONY: install uninstall dist clean
 
 # The grader expands the ~, also on a system without $HOME.
-PREFIX ?= ~/.local
-BINDIR ?= $(PREFIX)/bin
+PREFIX ?= $(if $(SUDO_USER),/usr/local,~/.local)
+prefix = $(PREFIX)
+BINDIR ?= $(prefix)/bin
+bindir = $(BINDIR)
 
 # Only these targets export the folders: a make that another target starts has its own PREFIX.
-install uninstall: export BINDIR := $(BINDIR)
+install uninstall: export bindir := $(bindir)
 install uninstall: export DESTDIR := $(DESTDIR)
 
-install: build
-	@"$(grader)" install --destdir $(call quoted,DESTDIR) $(call quoted,BINDIR)
+install: $(grader) $(lab)
+	@"$(grader)" install --destdir $(call quoted,DESTDIR) $(call quoted,bindir)
 
-uninstall: build
-	@"$(grader)" install --remove --destdir $(call quoted,DESTDIR) $(call quoted,BINDIR)
+uninstall: $(grader)
+	@"$(grader)" install --remove --destdir $(call quoted,DESTDIR) $(call quoted,bindir)
+
+# These two targets build a program only if a file has changed, so that sudo make install needs no Go.
+ifneq ($(filter install uninstall,$(MAKECMDGOALS)),)
+below = $(foreach name,$(filter-out %/testdata,$(wildcard $(1)/*)),$(wildcard $(name)) $(call below,$(name)))
+sources := go.mod go.sum $(call below,grader)
+
+$(grader): $(sources)
+	@$(MAKE) --no-print-directory build
+
+$(lab): $(sources)
+	@$(MAKE) --no-print-directory build-lab
+endif
+
+clean:
+	$(RM) $(grader) $(lab) $(overlay) .bin/licences.embed
 
 dist: build
 	@"$(grader)" dist --systems "$(SYSTEMS)" $(call quoted,OUT)
@@ -107,16 +124,23 @@ build build-lab: export GOGC ?= 400
 build:
 	$(call compile,$(grader),./grader)
 
-build-lab:
-	$(call compile,$(lab),./grader/lab)
+# The lab carries the licences of both programs, which a handout needs.
+overlay = .bin/overlay.json
+
+build-lab: $(overlay)
+	$(call compile,$(lab),./grader/lab,-overlay=$(overlay))
+
+$(overlay): go.mod go.sum LICENSE grader/internal/cli/self.go grader/internal/handout/licences.go
+	@echo Collecting the licences. The first time this takes a minute or two. >&2
+	@go run -buildvcs=false ./grader prepare-lab .bin
 
 # Where git cannot name the commit, it prints an error of several words or nothing. The go command
 # would fail instead, as in a folder that belongs to another user, so it does not ask git itself.
 oneWord = $(if $(word 2,$(1)),,$(1))
 commit = $(if $(wildcard .git),$(call oneWord,$(shell git rev-parse HEAD 2>&1 || exit 0)))
 
-# $(call compile,PROGRAM,PACKAGE) builds one of the two programs.
+# $(call compile,PROGRAM,PACKAGE,FLAGS) builds one of the two programs.
 define compile
 $(if $(wildcard $(1)),,@echo Building the $(notdir $(2)). The first time this takes a minute or two. >&2)
-@go build -buildvcs=false -ldflags=-X=muster/grader/internal/cli.commit=$(commit) -o $(1) $(2)
+@go build -buildvcs=false -ldflags=-X=muster/grader/internal/cli.commit=$(commit) $(3) -o $(1) $(2)
 endef

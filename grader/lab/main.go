@@ -3,11 +3,23 @@
 package main
 
 import (
+	_ "embed" // For go:embed.
+	"runtime"
+
 	"muster/grader/internal/cli"
 	"muster/grader/internal/grading"
 )
 
-func main() { newApp().Main() }
+// licences has those of both programs, for the grader to find in this one's file; see package handout. The
+// Makefile and each build of a package put them in the place of the empty file.
+//
+//go:embed licences.txt
+var licences string
+
+func main() {
+	runtime.KeepAlive(licences) // Otherwise the linker would leave them out.
+	newApp().Main()
+}
 
 func newApp() cli.App {
 	var (

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
@@ -42,7 +43,7 @@ func builtInRoot() string {
 	}
 
 	cache, err := ownCache()
-	if err != nil || !course.HasBuiltInExercise(cache) && writeExercise(cache) != nil {
+	if err != nil || !course.HasBuiltInExercise(cache) && writeFiles(cache, builtin.Exercise()) != nil {
 		return "."
 	}
 	return cache
@@ -54,15 +55,11 @@ func addExercise() error {
 	if _, err := os.Lstat(filepath.Join(root, "starter")); err == nil {
 		return nil
 	}
-	return writeExercise(root)
+	return writeFiles(root, builtin.Exercise())
 }
 
-func writeExercise(root string) error {
-	pages, err := course.BuiltInExercise()
-	if err != nil {
-		return err
-	}
-	for name, content := range pages {
+func writeFiles(root string, files map[string][]byte) error {
+	for name, content := range files {
 		if err := report.SaveBytes(filepath.Join(root, name), content); err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -133,10 +134,8 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	if !areProgramsSound || len(coverage.Untrue) > 0 {
 		return errors.New("the course is not sound; fix what is listed above")
 	}
-	if c.hasStarter() {
-		if err := submission.CheckStarters(c.root); err != nil {
-			return err
-		}
+	if err := submission.CheckStarters(c.root); err != nil {
+		return err
 	}
 
 	warned := len(warnings)
@@ -153,6 +152,8 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 		evidence = "The solution passes every test, and the starter passes none."
 	} else if c.hasSolution() {
 		evidence = "The solution passes every test."
+	} else if handout.HasSource(c.root) {
+		evidence += " Without Go, the solution and the starter were not tried."
 	}
 	s.Wrap("", s.Bold(verdict+".")+" "+evidence)
 	return nil
@@ -162,9 +163,18 @@ func (c *checkCommand) hasSolution() bool { return c.expects("solution") }
 func (c *checkCommand) hasStarter() bool  { return c.expects("starter/*.go") }
 
 // expects reports whether the root has files that match a pattern, or must have them as Muster's source.
+// Without Go, it expects none, since they could not be graded.
 func (c *checkCommand) expects(pattern string) bool {
+	if handout.HasSource(c.root) && !hasGo() {
+		return false
+	}
 	found, _ := fs.Glob(os.DirFS(c.root), pattern) // Glob fails only on a malformed pattern.
 	return found != nil || handout.HasSource(c.root)
+}
+
+func hasGo() bool {
+	_, err := exec.LookPath("go")
+	return err == nil
 }
 
 // gradePrograms grades the solution and the starter, as far as the root has them. The reports are keyed by

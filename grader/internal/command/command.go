@@ -9,7 +9,7 @@ import (
 
 // forInstructors returns a command that students are not offered.
 func forInstructors(c cli.Command) cli.Command {
-	c.IsHidden = course.IsHandoutBuild
+	c.IsHidden = course.IsInHandout()
 	return c
 }
 
@@ -39,6 +39,7 @@ func App() cli.App {
 			forInstructors(defineGolden()),
 			defineMistakes(),
 			defineSteps(),
+			definePrepareLab(),
 			defineInstall(),
 			defineDist(),
 		},

@@ -5,8 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -31,33 +31,38 @@ func defineHandout() cli.Command {
 		Run:   c.run,
 		Examples: []string{
 			"grader handout ../handout",
+			"grader handout --programs ../dist ../handout",
 			"grader handout --url https://example.edu/kafka ../handout",
 			"grader handout --systems linux-amd64,darwin-arm64 ../handout",
 		},
 	}
 }
 
-// handoutCommand makes a handout from the source in the working directory.
-type handoutCommand struct{ handout.Handout }
+// handoutCommand makes a handout from the course in the working directory.
+type handoutCommand struct {
+	handout.Handout
+	programs programsOption
+}
 
 func (h *handoutCommand) addFlags(f *pflag.FlagSet) {
+	f.StringVar(&h.programs.given, programsFlag, "",
+		"take the students' programs from this `folder`, which has the packages of make dist (default: as last time)")
 	f.StringVar(&h.URL, "url", "",
 		"the `address` of a folder in which you will publish the programs, to keep them out of the repository")
-	f.StringSliceVar(&h.Systems, "systems", nil, "build for all systems, or only for some of "+
+	f.StringSliceVar(&h.Systems, "systems", nil, "serve all systems, or only some of "+
 		strings.Join(handout.AllSystems, ", ")+" (default: as in the last handout)")
 }
 
 func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	h.Dir = args[0]
 	if h.Dir == "" {
-		return errors.New("name a folder: make handout OUT=../handout")
+		return errors.New("name a folder, as in: make handout OUT=../handout")
 	}
 	h.URL = cmp.Or(h.URL, h.LastURL())
-	if len(h.Systems) == 0 {
-		h.Systems = h.LastSystems()
-	} else if slices.Equal(h.Systems, []string{"all"}) {
-		h.Systems = handout.AllSystems
+	if err := h.programs.open(); err != nil {
+		return err
 	}
+	h.Systems = h.programs.systems(h.Systems, h.LastSystems())
 	if err := h.Check(); err != nil {
 		return err
 	}
@@ -72,6 +77,12 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 func (h *handoutCommand) writeRepository(
 	ctx context.Context, in text.Invocation, s *text.Screen, progress *cli.Progress,
 ) error {
+	if _, err := os.Stat("features"); err != nil {
+		create := text.Invocation{Grader: in.Grader, Folder: "course"}.Command("init")
+		return cli.WithCommand(errors.New("there is no folder features here. Go to the folder of your course. "+
+			"If you have none yet, write Muster's own into a folder:"), create)
+	}
+
 	progress.Start("checking the course")
 	whole, err := grading.LoadCourse(course.Sources{Features: "features", Invocation: in})
 	if err != nil {
@@ -81,16 +92,18 @@ func (h *handoutCommand) writeRepository(
 		return errors.New(noHandout + " Nothing was changed")
 	}
 
-	// The build writes nothing but temporary files, so it need not wait for the checks.
+	// Gathering the programs writes nothing but temporary files, so it need not wait for the checks.
 	building := inBackground(ctx, func(ctx context.Context) (handout.Programs, error) {
-		return h.BuildPrograms(ctx, func(system string) { progress.Start("building for " + system) })
+		return h.GatherPrograms(ctx, h.programs.supply, func(system string) {
+			progress.Start("preparing the programs for " + system)
+		})
 	})
 	defer building.stop()
 
 	if err := checkUnsolved(ctx, s, whole); err != nil {
 		return err
 	}
-	if err := cmp.Or(submission.CheckStarters(h.Source), checkStarterKnown()); err != nil {
+	if err := cmp.Or(submission.CheckStarters(h.Source), submission.CheckBuiltInStarters()); err != nil {
 		return err
 	}
 	coverage, err := grading.Cover(ctx, whole)
@@ -98,13 +111,16 @@ func (h *handoutCommand) writeRepository(
 		return err
 	}
 	programs, err := building.wait()
-	if err != nil {
-		return err
+	if err != nil || len(programs) == 0 {
+		return h.programs.explain(err)
 	}
 
 	isPublished := programs.Build() == h.LastBuild() && strings.TrimRight(h.URL, "/") == h.LastURL()
 	written, err := h.WriteRepository(whole, programs)
 	if err != nil {
+		return err
+	}
+	if err := h.programs.remember(); err != nil {
 		return err
 	}
 	public, err := grading.LoadCourse(course.Sources{Features: filepath.Join(h.Dir, "features")})
@@ -131,6 +147,7 @@ func (h *handoutCommand) writeRepository(
 	}
 
 	s.Gap()
+	h.programs.describe(s, h.Systems)
 	switch {
 	case h.URL == "":
 		s.Wrap("", "The handout has the grader and the lab in it. Publish only the repository or the archive.")
@@ -146,8 +163,13 @@ func (h *handoutCommand) writeRepository(
 	return nil
 }
 
-// checkUnsolved returns an error if somebody has done a part of the exercise in the starter.
+// checkUnsolved returns an error if somebody has done a part of the exercise in the Go starter. Only Muster's
+// source has that. Without Go, the checks of its text have to do.
 func checkUnsolved(ctx context.Context, s *text.Screen, c *course.Course) (err error) {
+	if code, _ := filepath.Glob("starter/[^.]*.go"); code == nil || !hasGo() {
+		return nil
+	}
+
 	limits := student.DefaultLimits()
 	if limits.Sandbox, err = sandbox.Find(sandbox.Portable); err != nil {
 		return err
@@ -157,18 +179,6 @@ func checkUnsolved(ctx context.Context, s *text.Screen, c *course.Course) (err e
 	r, err := grading.Grade(ctx, "starter", grading.Loaded(c), settings)
 	if err == nil && !checkProgram(s, r, false) {
 		return errors.New("the starter cannot be handed out like this")
-	}
-	return err
-}
-
-// checkStarterKnown returns an error if the grader's built-in copy of the starter is out of date.
-// The grader would then mistake the untouched starter in an upload for a second program by the
-// student.
-func checkStarterKnown() error {
-	starter, err := submission.Read("starter")
-	if err == nil && !starter.IsUntouched() {
-		return errors.New("starter/ has changed, and the grader keeps a copy of it. To update that, run:\n" +
-			"  go generate ./grader/internal/student/submission")
 	}
 	return err
 }

@@ -10,6 +10,7 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/systemfile"
 	"muster/grader/internal/text"
 )
@@ -27,14 +28,14 @@ func defineInit() cli.Command {
 // runInit writes the built-in course, with its exercise and guides, into a new or empty folder.
 func runInit(_ context.Context, std cli.Streams, args []string) error {
 	dir := args[0]
-	files, err := course.BuiltIn()
-	if err != nil {
-		return err
+	if course.IsInHandout() {
+		return errors.New("this is the grader of a handout, which has only the handout's course. " +
+			"To write a course of your own, install Muster")
 	}
 	if err := checkEmpty(dir); err != nil {
 		return err
 	}
-	if err := os.CopyFS(dir, files); err != nil {
+	if err := writeFiles(dir, builtin.Workspace()); err != nil {
 		return err
 	}
 

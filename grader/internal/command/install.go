@@ -16,15 +16,27 @@ import (
 	"muster/grader/internal/text"
 )
 
-// The commands install and dist build Muster from the source in the working directory. Only the Makefile
-// runs them, so the help does not list them.
+// Only the Makefile runs the commands of this file, so the help does not list them.
+
+func definePrepareLab() cli.Command {
+	return cli.Command{
+		Name:     "prepare-lab",
+		Args:     "DIR",
+		About:    "write what a build of the lab needs, from the source in the working directory",
+		IsHidden: true,
+		Run: func(ctx context.Context, _ cli.Streams, args []string) error {
+			return handout.Builder{Source: "."}.PrepareLab(ctx, args[0])
+		},
+		Examples: []string{"grader prepare-lab .bin"},
+	}
+}
 
 func defineInstall() cli.Command {
 	c := &installCommand{}
 	return cli.Command{
 		Name:     "install",
 		Args:     "DIR",
-		About:    "build muster and muster-lab, and put them into a folder",
+		About:    "copy this program and the lab into a folder, as muster and muster-lab",
 		IsHidden: true,
 		Flags:    c.addFlags,
 		Run:      c.run,
@@ -53,12 +65,7 @@ func (c *installCommand) run(ctx context.Context, std cli.Streams, args []string
 	if err := submission.CheckBuiltInStarters(); err != nil {
 		return err
 	}
-
-	progress := cli.NewProgress(std.Err)
-	progress.Start("building muster and muster-lab")
-	err := handout.Install(ctx, ".", dir)
-	progress.Done()
-	if err != nil {
+	if err := handout.Install(ctx, dir); err != nil {
 		return err
 	}
 
@@ -105,19 +112,20 @@ func (c *distCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (c *distCommand) run(ctx context.Context, std cli.Streams, args []string) error {
-	dist := handout.Dist{Source: ".", Dir: args[0], Version: cli.Version, Systems: c.systems}
+	dist := handout.Dist{Dir: args[0]}
 	if dist.Dir == "" || strings.HasPrefix(dist.Dir, "~") {
 		return errors.New("name a folder: make dist OUT=../dist")
 	}
 	if len(c.systems) == 0 || slices.Equal(c.systems, []string{"all"}) {
-		dist.Systems = handout.AllSystems
+		c.systems = handout.AllSystems
 	}
 	if err := submission.CheckBuiltInStarters(); err != nil {
 		return err
 	}
 
 	progress := cli.NewProgress(std.Err)
-	written, err := dist.Write(ctx, func(system string) { progress.Start("building for " + system) })
+	begin := func(system string) { progress.Start("building for " + system) }
+	written, err := dist.Write(ctx, handout.Builder{Source: "."}, c.systems, begin)
 	progress.Done()
 	if err != nil {
 		return err

@@ -17,6 +17,7 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/report"
+	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 )
 
@@ -68,13 +69,23 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 	} else if err != nil {
 		return err
 	}
-	for name, content := range language.NewFolder() {
+	for name, content := range newFiles(language, dir) {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o644); err != nil {
 			return err
 		}
 	}
 
 	return printFirstStep(std, dir)
+}
+
+// newFiles returns the files of a new starter in dir. Go's own tools need a module, which a handout has.
+// Elsewhere the starter gets one, in which its packages have the same paths.
+func newFiles(language submission.Language, dir string) submission.Files {
+	files := language.NewFolder()
+	if _, err := os.Stat(filepath.Join(dir, "..", "go.mod")); err != nil && language == submission.Go {
+		files["go.mod"] = student.GoModule(path.Join(student.ExerciseModule, language.StarterFolder()))
+	}
+	return files
 }
 
 // printFirstStep says how to begin in a new folder. It names no function, since the course decides

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"muster/grader/internal/course/scenario"
 	"muster/grader/internal/text"
@@ -35,7 +36,7 @@ type tree struct {
 
 // find opens a folder of the course, such as features. If given is not empty, it is the folder's path.
 // Otherwise find looks for a folder called name in each of the places, then in the working directory
-// if that is trusted, and then beside the folder .bin that contains this executable.
+// if that is trusted and this is no handout's grader, and then beside the folder .bin that contains this executable.
 func (s Sources) find(name, given string, places ...string) (tree, error) {
 	if given != "" {
 		if !isFolder(given) {
@@ -47,7 +48,7 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 		return openTree(given, name)
 	}
 
-	if !s.Untrusted {
+	if !s.Untrusted && !IsInHandout() {
 		places = append(places, ".")
 	}
 	if IsInBin() {
@@ -75,7 +76,9 @@ func (s Sources) notFound(name string) error {
 	}
 
 	where := "in the working directory"
-	if IsInBin() {
+	if IsInHandout() {
+		where = besideBin
+	} else if IsInBin() {
 		where += " or " + besideBin
 	}
 	return fmt.Errorf("%w: there is no folder %s %s. Go to the folder that has it, or name it with --%[2]s",
@@ -85,17 +88,29 @@ func (s Sources) notFound(name string) error {
 // IsInBin reports whether this program lies in a folder .bin, and so belongs to the course beside that folder.
 func IsInBin() bool { return filepath.Base(ProgramFolder()) == ".bin" }
 
+// HandoutMark is the file that only a handout has at its top.
+const HandoutMark = "programs.mk"
+
+// IsInHandout reports whether this program lies in the folder .bin of a handout, and so is a student's.
+func IsInHandout() bool {
+	_, err := os.Stat(filepath.Join(filepath.Dir(ProgramFolder()), HandoutMark))
+	return IsInBin() && err == nil
+}
+
 // findFeatures opens the features folder. If find has none and s.MayBeBuiltIn is set, it takes the course in
 // the parent folder, for a student who works inside a starter, or else the built-in course. It returns an
 // error if the user may have meant a course further away.
 func (s Sources) findFeatures() (tree, error) {
+	isForLearner := s.MayBeBuiltIn && !s.Untrusted
 	features, err := s.find(featuresFolder, s.Features)
-	if !errors.Is(err, ErrNotFound) || IsHandoutBuild || IsInBin() {
+	if err == nil && isForLearner && s.Features == "" && !IsInBin() && !isCourseRoot(".") && !hasRules(features) {
+		err = ErrNotFound
+	}
+	if !errors.Is(err, ErrNotFound) || IsInBin() {
 		return features, err
 	}
 
 	root := cmp.Or(courseAround("."), courseAround(s.Invocation.Folder))
-	isForLearner := s.MayBeBuiltIn && !s.Untrusted
 	switch dir := filepath.Join(root, featuresFolder); {
 	case root == "" && isForLearner:
 		return builtInTree(featuresFolder)
@@ -132,13 +147,22 @@ func (s Sources) IsBuiltIn() bool {
 
 // isCourseRoot reports whether a folder is a handout or an instructor's course, even one that has lost a part.
 func isCourseRoot(dir string) bool {
-	parts := 0
-	for _, name := range []string{featuresFolder, scenario.GoldenFolder, exerciseFolder} {
-		if isFolder(filepath.Join(dir, name)) {
-			parts++
-		}
+	hasGolden := isFolder(filepath.Join(dir, scenario.GoldenFolder))
+	hasExercise := isFolder(filepath.Join(dir, exerciseFolder))
+	if hasGolden == hasExercise {
+		return hasGolden
 	}
-	return parts >= 2
+	return hasRules(os.DirFS(filepath.Join(dir, featuresFolder)))
+}
+
+// hasRules reports whether a folder features is Muster's kind, in which some rule has points. Any project
+// that uses Cucumber has a folder of that name.
+func hasRules(features fs.FS) bool {
+	names := slices.Concat(scenario.Glob(features, "*/*.feature"), scenario.Glob(features, "*.feature"))
+	return slices.ContainsFunc(names, func(name string) bool {
+		content, _ := fs.ReadFile(features, name)
+		return strings.Contains(scenario.PlainText(content), "@points")
+	})
 }
 
 // courseAround returns the absolute path of the nearest course root at or above a path, or "".

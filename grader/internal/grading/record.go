@@ -54,7 +54,11 @@ func passedRequests(c *course.Course, r *report.Report) []string {
 		if test.Published == nil || !rule.Asks() {
 			continue
 		}
-		switch status[key{text.Place{File: test.File, Line: test.Line}, rule.ShownName(), text.EscapeLine(test.Name)}] {
+		k := key{rule: rule.ShownName(), name: text.EscapeLine(test.Name)}
+		if !c.IsBuiltIn {
+			k.place = text.Place{File: test.File, Line: test.Line}
+		}
+		switch status[k] {
 		case report.Passed:
 			passed[checksumOf(test)] = true
 		case report.Unanswered:

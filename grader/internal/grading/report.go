@@ -43,7 +43,22 @@ func (a *attempt) report(results []*levelResult, h help) *report.Report {
 		}
 	}
 	r.Redefinitions = a.redefinitions(r, results)
+	if a.course.IsBuiltIn {
+		omitCourseFiles(r)
+	}
 	return r
+}
+
+// omitCourseFiles removes the places of the rules and the tests, for a learner who does not have their files.
+func omitCourseFiles(r *report.Report) {
+	for _, level := range r.Levels {
+		for i := range level.Rules {
+			level.Rules[i].File = ""
+		}
+	}
+	for i := range r.Tests {
+		r.Tests[i].Place = text.Place{}
+	}
 }
 
 // newReport returns a report without results, which only says what was graded and how.

@@ -5,7 +5,7 @@
 //
 // No file of a handout is one that a student edits, so an update cannot destroy their work.
 //
-// The same code builds the programs for those who install Muster; see Install and Dist.
+// Those programs are the same that instructors install; see Package.
 package handout
 
 import (
@@ -20,17 +20,15 @@ import (
 	"strings"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
 )
 
-// ownFiles is the folder in Muster's source that holds the files used only in a handout.
-const ownFiles = "grader/deploy/handout"
-
 // settingsFile tells the handout's Makefile where the archives are, and which build to use (see
 // Programs.Build). Its presence also marks a folder as a handout.
-const settingsFile = "programs.mk"
+const settingsFile = course.HandoutMark
 
 // exerciseTypes are the extensions of the files in the folder starter that are handed out. Other files are
 // left out, since a backup such as assign.go.bak may hold the instructor's solution.
@@ -42,18 +40,9 @@ var toolEntries = []string{".git", ".bin"}
 // plainURL matches a URL without characters that are special to make or to a shell.
 var plainURL = regexp.MustCompile(`^https?://[\w.~:/@%+-]+$`)
 
-// errNoSource leads from a course that init has written to a handout. The commands stop at git rm if the clone
-// has edited scenarios, or has got the course before.
-var errNoSource = errors.New(`a handout is made in the root folder of Muster's source, with Go and make. ` +
-	`If your course is in this folder, clone Muster's repository to ../muster. These commands put your course ` +
-	`into that clone. From then on, change it there:
-  git -C ../muster rm -rq "features/*/*" "golden/*.bin" "golden/*.golden" &&
-  cp -R features golden starter ../muster &&
-  make -C ../muster handout OUT=../handout`)
-
 // Handout is a handout to create or to update.
 type Handout struct {
-	// Source is the root folder of Muster's source.
+	// Source is the folder of the course: one from the command init, or the root of Muster's source.
 	Source string
 
 	// Dir is the folder of the students' repository.
@@ -63,16 +52,13 @@ type Handout struct {
 	// archives are put into the repository.
 	URL string
 
-	// Systems is the subset of AllSystems to build the programs for.
+	// Systems is the subset of AllSystems that the handout serves.
 	Systems []string
 }
 
 // Check returns an error if a field is invalid, if Dir holds something other than a handout, or if
 // a program lies in it.
 func (h Handout) Check() error {
-	if !HasSource(h.Source) {
-		return errNoSource
-	}
 	if strings.HasPrefix(h.Dir, "~") { // Package cli has expanded ~/, which leaves ~ and ~handout.
 		return errors.New("a name that begins with ~ is dangerous to delete: for your home, write ~/handout")
 	}
@@ -104,22 +90,6 @@ func (h Handout) LastURL() string {
 	return ""
 }
 
-// LastSystems returns the systems for which the handout in Dir was built, or else AllSystems.
-func (h Handout) LastSystems() []string {
-	archives, _ := os.ReadFile(filepath.Join(h.Dir, checksumFile)) // A new handout has none.
-
-	var systems []string
-	for _, system := range AllSystems {
-		if strings.Contains(string(archives), "-"+system+".tar.gz") {
-			systems = append(systems, system)
-		}
-	}
-	if systems == nil {
-		return AllSystems
-	}
-	return systems
-}
-
 // LastBuild returns the Programs.Build of the handout in Dir, or "".
 func (h Handout) LastBuild() string { return h.setting("BUILD") }
 
@@ -136,39 +106,62 @@ func (h Handout) setting(name string) string {
 
 // readFiles returns the contents of the handout's files, keyed by their paths in the handout.
 func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
-	source := os.DirFS(h.Source)
-	origins := map[string]string{"LICENSE": "LICENSE", "lab.md": "grader/docs/lab.md"}
-	for _, name := range c.PublicFiles() {
-		origins[name] = name
-	}
-
-	own, ownErr := listFiles(source, ownFiles)
-	starter, starterErr := listFiles(source, "starter")
-	if err := errors.Join(ownErr, starterErr); err != nil {
+	files, err := h.readFrame()
+	if err != nil {
 		return nil, err
 	}
-	for _, name := range own {
-		origins[strings.TrimPrefix(name, ownFiles+"/")] = name
+	files["go.mod"] = student.GoModule(student.ExerciseModule)
+
+	source := os.DirFS(h.Source)
+	starter, err := listFiles(source, "starter")
+	if err != nil {
+		return nil, fmt.Errorf("reading the exercise: %w", err)
 	}
+
+	names := c.PublicFiles()
 	for _, name := range starter {
 		if path.Ext(name) == ".go" && path.Dir(name) != "starter" && !strings.Contains(name, "/.") {
 			return nil, fmt.Errorf("students would not get %s, since a starter has no packages: "+
 				"move its code to the top of starter, or out of that folder", name)
 		}
 		if isHandedOut(name) {
-			origins[name] = name
+			names = append(names, name)
 		}
 	}
-
-	files := map[string][]byte{}
-	for name, origin := range origins {
-		content, err := fs.ReadFile(source, origin)
-		if err != nil {
+	for _, name := range names {
+		if files[name], err = fs.ReadFile(source, name); err != nil {
 			return nil, err
 		}
-		files[name] = content
 	}
-	files["go.mod"] = []byte("module exercise\n\ngo " + student.GoLanguage + "\n")
+	return files, nil
+}
+
+// readFrame returns the built-in frame, with the course's own licence and files of the frame in their places.
+func (h Handout) readFrame() (map[string][]byte, error) {
+	files := builtin.Frame()
+	if licence, err := os.ReadFile(filepath.Join(h.Source, "LICENSE")); err == nil {
+		files["LICENSE"] = licence
+	}
+
+	own := os.DirFS(filepath.Join(h.Source, builtin.FrameFolder))
+	names, err := listFiles(own, ".")
+	if errors.Is(err, fs.ErrNotExist) {
+		return files, nil
+	} else if err != nil {
+		return nil, err
+	}
+
+	// Beside a README of their own, an instructor has deleted the other files on purpose.
+	if slices.Contains(names, "README.md") {
+		for _, name := range builtin.EditableFrame {
+			delete(files, name)
+		}
+	}
+	for _, name := range names {
+		if files[name], err = fs.ReadFile(own, name); err != nil {
+			return nil, err
+		}
+	}
 	return files, nil
 }
 

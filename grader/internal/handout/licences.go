@@ -19,8 +19,9 @@ import (
 // licencesFile is the text file that lies beside the programs in each archive.
 const licencesFile = "LICENSES.txt"
 
-const licencesIntroduction = `Licences and notices for the grader and the lab
+func licencesTitle() string { return "Licences and notices for the grader and the lab of " + versionLine() }
 
+const licencesIntroduction = `
 These two programs contain Muster, lit-html, Go's runtime and standard library,
 and the Go modules below. This file has their licence and notice files, word
 for word.
@@ -50,16 +51,16 @@ type component struct {
 
 // licences returns the content of licencesFile. It does not depend on where the source, the
 // modules or Go are installed.
-func (b builder) licences(ctx context.Context) ([]byte, error) {
-	modules, err := b.linkedModules(ctx)
+func (b Builder) licences(ctx context.Context, system string) ([]byte, error) {
+	modules, err := b.linkedModules(ctx, system)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("collecting the licences: %w", err)
 	}
 
-	web := filepath.Join(b.source, "grader/lab/internal/page/web")
+	web := filepath.Join(b.Source, "grader/lab/internal/page/web")
 	goLicence := modules[goLicenceModule]
 	components := []component{
-		{heading: "Muster", dir: b.source, files: []string{"LICENSE"}},
+		{heading: "Muster", dir: b.Source, files: []string{"LICENSE"}},
 		{heading: "lit-html", dir: web, files: []string{"lit-html.LICENSE"}},
 		{heading: "Go's runtime and standard library", dir: goLicence.dir, files: goLicence.files},
 	}
@@ -67,7 +68,7 @@ func (b builder) licences(ctx context.Context) ([]byte, error) {
 		components = append(components, modules[name])
 	}
 
-	out := bytes.NewBufferString(licencesIntroduction)
+	out := bytes.NewBufferString(licencesTitle() + licencesIntroduction)
 	for _, c := range components {
 		if err := c.writeTo(out); err != nil {
 			return nil, err
@@ -114,8 +115,8 @@ func (m *listedModule) heading() string {
 }
 
 // linkedModules returns the dependencies that the programs contain, by their module paths.
-func (b builder) linkedModules(ctx context.Context) (map[string]component, error) {
-	listing, err := b.runGo(ctx, "list", "-deps", "-json=ImportPath,Dir,Module")
+func (b Builder) linkedModules(ctx context.Context, system string) (map[string]component, error) {
+	listing, err := outputOf(b.goCommand(ctx, system, "list", "-deps", "-json=ImportPath,Dir,Module"))
 	if err != nil {
 		return nil, err
 	}

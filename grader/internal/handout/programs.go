@@ -1,19 +1,21 @@
 package handout
 
 import (
-	"archive/tar"
 	"bytes"
 	"cmp"
-	"compress/gzip"
 	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"text/template"
-	"time"
+
+	"muster/grader/internal/course/builtin"
+	"muster/grader/internal/course/scenario"
+	"muster/grader/internal/text"
 )
 
 // AllSystems lists the systems that the grader and the lab can be built for, as GOOS-GOARCH.
@@ -28,17 +30,22 @@ var systemTitles = map[string]string{
 	"linux-arm64":   "Linux on Arm",
 }
 
+// checkSystems returns an error unless each system is one of AllSystems.
+func checkSystems(systems []string) error {
+	for _, system := range systems {
+		if !slices.Contains(AllSystems, system) {
+			return fmt.Errorf("there is no system %q; choose from %s", system, strings.Join(AllSystems, ","))
+		}
+	}
+	return nil
+}
+
 // programsFolder is the folder in the handout that holds the archives when there is no URL.
 const programsFolder = "programs"
 
 // checksumFile lists the archives in the format of sha256sum. The handout's Makefile uses the file
 // to verify the archive that it installs.
 const checksumFile = "programs.sha256"
-
-// packedAt is the modification time of all files in an archive. It is fixed, so that the same
-// programs always have the same checksum. It is not zero, since some versions of tar warn about the
-// year 1970.
-var packedAt = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // ProgramsDir returns the folder of the archives that are to be published at the URL.
 func (h Handout) ProgramsDir() string { return h.beside("-programs") }
@@ -57,19 +64,81 @@ func (p Programs) Build() string {
 	return fmt.Sprintf("%.4x", sum.Sum(nil))
 }
 
-// BuildPrograms builds and packs the programs. It calls begin before each system.
-func (h Handout) BuildPrograms(ctx context.Context, begin func(system string)) (Programs, error) {
+// GatherPrograms returns the programs for h.Systems. It calls begin before each system. If the supply lacks
+// one, the handout keeps the archive that it has, as long as that is of this very Muster.
+func (h Handout) GatherPrograms(ctx context.Context, from Supply, begin func(system string)) (Programs, error) {
 	programs := Programs{}
+	var missing []string
 	for _, system := range h.Systems {
-		begin(system)
-		archive, err := h.build(ctx, system)
-		if err != nil {
-			return nil, fmt.Errorf("building the programs for %s: %w", system, err)
+		if slices.Contains(from.Systems(), system) {
+			continue
 		}
-		programs[system] = archive
+		if programs[system] = h.lastArchive(system); programs[system] == nil {
+			missing = append(missing, system)
+		}
 	}
-	return programs, nil
+	if missing != nil {
+		return nil, &MissingPrograms{Systems: missing}
+	}
+
+	for _, system := range h.Systems {
+		if programs[system] != nil {
+			continue
+		}
+
+		begin(system)
+		p, err := from.Package(ctx, system)
+		if err != nil {
+			return nil, err
+		}
+		if programs[system], err = p.archive(".bin", handoutNames); err != nil {
+			return nil, err
+		}
+	}
+	return programs, ctx.Err()
 }
+
+// MissingPrograms is the error for systems that a handout is to serve, and that there is no package for.
+type MissingPrograms struct{ Systems []string }
+
+func (e *MissingPrograms) Error() string {
+	var archives []string
+	for _, system := range e.Systems {
+		archives = append(archives, distArchive(system))
+	}
+	return fmt.Sprintf("the handout needs programs for %s, which are in %s",
+		text.Enumerate(e.Systems), text.Enumerate(archives))
+}
+
+// LastSystems returns the systems that the handout in Dir serves, or nil.
+func (h Handout) LastSystems() []string {
+	sums, _ := readChecksums(filepath.Join(h.Dir, checksumFile)) // A new handout has none.
+
+	var systems []string
+	for _, system := range AllSystems {
+		isForSystem := func(name string) bool { return strings.HasSuffix(name, "-"+system+".tar.gz") }
+		if slices.ContainsFunc(slices.Collect(maps.Keys(sums)), isForSystem) {
+			systems = append(systems, system)
+		}
+	}
+	return systems
+}
+
+// lastArchive returns a system's archive of the handout in Dir, or nil unless it is whole and of this Muster.
+func (h Handout) lastArchive(system string) []byte {
+	sums, _ := readChecksums(filepath.Join(h.Dir, checksumFile))
+	name := archiveName(h.LastBuild(), system)
+
+	for _, dir := range []string{filepath.Join(h.Dir, programsFolder), h.ProgramsDir()} {
+		archive, _ := os.ReadFile(filepath.Join(dir, name))
+		if _, err := readPackage(archive, system, handoutNames); err == nil && hasChecksum(archive, sums[name]) {
+			return archive
+		}
+	}
+	return nil
+}
+
+func archiveName(build, system string) string { return "muster-" + build + "-" + system + ".tar.gz" }
 
 // archiveView holds the data about one archive for the template of the handout's README.
 type archiveView struct {
@@ -94,8 +163,8 @@ func (h Handout) addPrograms(files map[string][]byte, programs Programs) (publis
 			continue
 		}
 
-		name := "muster-" + build + "-" + system + ".tar.gz"
-		files[checksumFile] = fmt.Appendf(files[checksumFile], "%x  %s\n", sha256.Sum256(archive), name)
+		name := archiveName(build, system)
+		files[checksumFile] = append(files[checksumFile], checksumLine(archive, name)...)
 		view := archiveView{Title: systemTitles[system], IsWindows: strings.HasPrefix(system, "windows"), Path: name}
 		if url == "" {
 			view.Path = programsFolder + "/" + name
@@ -113,46 +182,12 @@ func (h Handout) addPrograms(files map[string][]byte, programs Programs) (publis
 func fillInReadme(files map[string][]byte, archives []archiveView) error {
 	const name = "README.md"
 
-	readme, err := template.New(name).Parse(string(files[name]))
+	readme, err := template.New(name).Parse(scenario.PlainText(files[name]))
 	if err != nil {
-		return err
+		return fmt.Errorf("in %s, only Muster's own {{ and }} may stand: %w", builtin.FrameFolder, err)
 	}
 	var filled bytes.Buffer
 	err = readme.Execute(&filled, archives)
 	files[name] = filled.Bytes()
 	return err
-}
-
-// build returns the archive for a system. It unpacks into .bin.
-func (h Handout) build(ctx context.Context, system string) ([]byte, error) {
-	return builder{source: h.Source, system: system, isForHandout: true}.archive(ctx, ".bin")
-}
-
-// packedBy is the comment in the gzip header of each archive, by which Muster knows its own.
-const packedBy = "Written by Muster"
-
-// pack returns a tar.gz file with the given files, of which some are executables.
-func pack(files map[string][]byte, executables []string) ([]byte, error) {
-	const level = 5 // The default takes half as long again, and saves less than a hundredth of the size.
-
-	var packed bytes.Buffer
-	compressor, _ := gzip.NewWriterLevel(&packed, level) // Only an invalid level is an error.
-	compressor.Comment = packedBy
-
-	archive := tar.NewWriter(compressor)
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		header := tar.Header{Name: name, Mode: 0o644, Size: int64(len(files[name])), ModTime: packedAt}
-		if slices.Contains(executables, name) {
-			header.Mode = 0o755
-		}
-		if err := archive.WriteHeader(&header); err != nil {
-			return nil, err
-		}
-		if _, err := archive.Write(files[name]); err != nil {
-			return nil, err
-		}
-	}
-
-	err := errors.Join(archive.Close(), compressor.Close())
-	return packed.Bytes(), err
 }

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/text"
 )
 
@@ -144,9 +145,10 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 	// Without a list, every file that changes is in doubt, so the update goes on and keeps a copy.
 	if listErr == nil && len(p.doubtful) > 0 {
 		return p, fmt.Errorf("these files in %s are not as Muster wrote them, so an update would lose them:\n\n%s\n"+
-			"Nothing was changed. Make your changes in Muster's folder instead: the README is in %s. "+
+			"Nothing was changed. Make your changes in your course's folder instead. Its %s has the README, and "+
+			"takes your own version of any file beside that, such as .gitignore. "+
 			"Then move these files out of the handout, and repeat the command",
-			h.Dir, listNames(slices.Sorted(maps.Keys(p.doubtful))), ownFiles)
+			h.Dir, listNames(slices.Sorted(maps.Keys(p.doubtful))), builtin.FrameFolder)
 	}
 	return p, nil
 }

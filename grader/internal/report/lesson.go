@@ -99,7 +99,7 @@ func adaptToPage(parent ast.Node) {
 }
 
 // BuiltInNote says that the built-in course is used.
-const BuiltInNote = "This is Muster's built-in course, since there is no folder features here."
+const BuiltInNote = "This is Muster's built-in course, since there is no other one here."
 
 // MoveLinks applies LinkFrom to the report's links into the exercise.
 func (r *Report) MoveLinks(root string) {

@@ -182,7 +182,9 @@ func (s screen) test(r *Report, sign string, t TestResult) {
 	const maxMessageLines = 4
 
 	s.Title(sign, t.Name, "")
-	s.Wrap("     ", t.Place.String())
+	if t.Place.IsKnown() {
+		s.Wrap("     ", t.Place.String())
+	}
 	lines := slices.Collect(strings.Lines(t.MessageIn(r.Folder)))
 	s.List(maxMessageLines, len(lines), "     ", func(i int) { s.Wrap("     ", lines[i]) })
 	if t.Source != "" {
@@ -199,7 +201,7 @@ func (s screen) test(r *Report, sign string, t TestResult) {
 
 func (t TestResult) nameAndPlace() string {
 	_, place := path.Split(t.Place.String())
-	return text.Truncate(t.Name, testNameWidth) + "  " + place
+	return strings.TrimSpace(text.Truncate(t.Name, testNameWidth) + "  " + place)
 }
 
 // plainText returns the score, what is wrong and what to do next, without colours.

@@ -200,3 +200,9 @@ func (p *Program) importedAs(tools toolchain) string {
 	}
 	return ""
 }
+
+// ExerciseModule is the name of a handout's Go module.
+const ExerciseModule = "exercise"
+
+// GoModule returns a go.mod with which Go's own tools accept the same programs as the grader.
+func GoModule(name string) []byte { return fmt.Appendf(nil, "module %s\n\ngo %s\n", name, GoLanguage) }

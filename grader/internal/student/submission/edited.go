@@ -2,57 +2,129 @@ package submission
 
 import (
 	"bytes"
+	"cmp"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"muster/grader/internal/kafka/group"
 )
 
-// This file checks the starters in Muster's source, which an instructor may have edited.
+// This file checks the starters, which an instructor may have edited in Muster's source.
 
-var errStaleCopy = errors.New("starter/main.go differs from the grader's copy, which would run in its place. " +
-	"To refresh that copy, run: go generate ./grader/internal/student/submission")
+// starterSource returns the folder of a starter in Muster's source.
+func (l Language) starterSource() string {
+	if l == Go {
+		return starterFolder
+	}
+	return "grader/languages/" + strings.ToLower(l.String()) + "/starter"
+}
 
-// CheckStarters returns an error if an instructor has reworded a sentence by which the grader
-// recognises a starter's code, or if a starter's folder holds a solved copy. root is Muster's root folder.
+// CheckStarters returns an error if an instructor has reworded a sentence by which the grader recognises a
+// starter's code, or if a starter's folder holds a solved copy. root is the folder of a course, which need
+// not have the source of any starter. Where it has, that must be what this program contains.
 func CheckStarters(root string) error {
+	var errs []error
+	for l := range Other {
+		files, err := l.readStarterSource(root)
+		if err != nil {
+			return err
+		}
+
+		problem := cmp.Or(l.checkNoSolvedCopy(root, l.starterSource()), l.checkWords(files), l.checkBuiltIn(files))
+		errs = append(errs, problem)
+	}
+	return errors.Join(errs...)
+}
+
+// readStarterSource returns the code of a starter in root. If there is none, it returns the built-in code.
+func (l Language) readStarterSource(root string) (Files, error) {
+	dir := filepath.Join(root, l.starterSource())
+	entries, _ := os.ReadDir(dir) // The folder may be missing.
+
+	files := Files{}
+	for _, entry := range entries {
+		if name := entry.Name(); l.isStarterCode(name) {
+			content, err := os.ReadFile(filepath.Join(dir, name))
+			if err != nil {
+				return nil, err
+			}
+			files[name] = normalize(content)
+		}
+	}
+	if len(files) == 0 {
+		return l.builtInCode(), nil
+	}
+	return files, nil
+}
+
+func (l Language) isStarterCode(name string) bool {
+	return path.Ext(name) == path.Ext(l.MainFile()) && !isHidden(name) && !IsByproduct(name)
+}
+
+func (l Language) builtInCode() Files {
+	files := l.NewFolder()
+	maps.DeleteFunc(files, func(name string, _ []byte) bool { return !l.isStarterCode(name) })
+	return files
+}
+
+// checkWords returns an error if a starter's files lack some words by which the grader recognises them.
+func (l Language) checkWords(files Files) error {
 	const format = "%s/%s must keep the words %q, by which the grader recognises %s. Add your own after them"
 
 	var errs []error
-	for l := range Other {
-		dir, files := "grader/languages/"+strings.ToLower(l.String())+"/starter", l.Starter()
-		if l == Go {
-			s, err := Read(filepath.Join(root, starterFolder))
-			if err != nil {
-				return err
-			}
-			dir, files = starterFolder, s.handedIn()
-			if s.overridden[l.MainFile()] != nil {
-				errs = append(errs, errStaleCopy)
-			}
+	for _, words := range []string{stamp, plumbingMark} {
+		if name := l.MainFile(); !bytes.Contains(files[name], []byte(words)) {
+			errs = append(errs, fmt.Errorf(format, l.starterSource(), name, words, "its main file"))
 		}
-
-		errs = append(errs, l.checkNoSolvedCopy(root, dir))
-
-		for _, words := range []string{stamp, plumbingMark} {
-			if name := l.MainFile(); !bytes.Contains(files[name], []byte(words)) {
-				errs = append(errs, fmt.Errorf(format, dir, name, words, "its main file"))
-			}
-		}
-		for _, op := range group.Ops {
-			_, name := l.Function(op)
-			if source, ok := files[name]; ok && !l.hasPlaceholder(source, op) {
-				const orRestore = ". If somebody has done the exercise there, put the unfinished file back"
-				errs = append(errs, fmt.Errorf(format+orRestore, dir, name, l.placeholder(op), "an unwritten function"))
-			}
+	}
+	for _, op := range group.Ops {
+		_, name := l.Function(op)
+		if source, ok := files[name]; ok && !l.hasPlaceholder(source, op) {
+			const orRestore = ". If somebody has done the exercise there, put the unfinished file back"
+			errs = append(errs,
+				fmt.Errorf(format+orRestore, l.starterSource(), name, l.placeholder(op), "an unwritten function"))
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// checkBuiltIn returns an error if a starter's code differs from the copy in this program. Students would get
+// that copy, and the grader would take the other one for a student's work.
+func (l Language) checkBuiltIn(files Files) error {
+	builtIn := l.builtInCode()
+	for _, name := range slices.Concat(files.Names(), builtIn.Names()) {
+		if bytes.Equal(files[name], builtIn[name]) {
+			continue
+		}
+
+		problem := fmt.Sprintf("%s/%s differs from the starter in the programs, which students would get. Put that "+
+			"back, or use make in Muster's source, which builds new programs", l.starterSource(), name)
+		if l == Go {
+			problem += ". There, first run:\n  go generate ./grader/internal/student/submission"
+		}
+		return errors.New(problem)
+	}
+	return nil
+}
+
+// StartersSum returns a checksum of all starters that this program contains.
+func StartersSum() string {
+	sum := sha256.New()
+	for l := range Other {
+		files := l.NewFolder()
+		for _, name := range files.Names() {
+			fmt.Fprintf(sum, "%v %q %q\n", l, name, files[name])
+		}
+	}
+	return fmt.Sprintf("%.8x", sum.Sum(nil))
 }
 
 // CheckBuiltInStarters returns an error if this program was built with a solved file in a starter, which it

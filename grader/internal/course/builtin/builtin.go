@@ -1,0 +1,102 @@
+// Package builtin has the files that an installed Muster carries: the shipped course, the guides, and the
+// frame of a handout.
+//
+// The guides and the frame are embedded where they are. The course is not, since an instructor keeps hidden
+// rules in its folders. The folder shipped has a copy, which only go generate refreshes.
+package builtin
+
+import (
+	"embed"
+	"io/fs"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"muster/grader/deploy"
+	"muster/grader/docs"
+	"muster/grader/internal/systemfile"
+)
+
+//go:generate go test -tags slow -run TestCopyIsCurrent -refresh
+//go:embed shipped
+var shipped embed.FS
+
+// dotPrefix stands for the leading dot of a name in the copy. With it, embed would drop the file, and Git
+// would obey it.
+const dotPrefix = "dot."
+
+// FrameFolder has the frame of a handout, in Muster's source and beside a course.
+const FrameFolder = "grader/deploy/handout"
+
+// EditableFrame names the files of the frame that an instructor may want to change. The others have to fit
+// the programs, so Workspace leaves them out.
+var EditableFrame = []string{"README.md", ".github/workflows/grade.yml", ".gitlab-ci.yml", ".install-runtimes.sh"}
+
+// Course returns a folder of the shipped course: features, golden or starter.
+func Course(folder string) (fs.FS, error) { return fs.Sub(shipped, path.Join("shipped", folder)) }
+
+// Exercise returns the pages of the exercise, keyed by paths such as "starter/README.md".
+func Exercise() map[string][]byte { return read(shipped, "shipped/starter", "starter") }
+
+// Frame returns the files that a handout has besides its course and its programs, keyed by their paths in it.
+func Frame() map[string][]byte {
+	files := read(deploy.Files, "handout", "")
+	maps.Copy(files, read(shipped, "shipped/LICENSE", "LICENSE"))
+	maps.Copy(files, read(docs.Files, "lab.md", "lab.md"))
+	return files
+}
+
+// Workspace returns the files of a new course's folder, which have the same paths as in Muster's source.
+func Workspace() map[string][]byte {
+	files := map[string][]byte{}
+	for name, content := range read(shipped, "shipped", "") {
+		if rest, isDotFile := strings.CutPrefix(name, dotPrefix); isDotFile {
+			name = "." + rest
+		}
+		files[name] = content
+	}
+	maps.Copy(files, read(docs.Files, ".", "grader/docs"))
+	maps.Copy(files, read(deploy.Files, "init/README.md", "README.md"))
+	pages := slices.Collect(maps.Keys(files))
+
+	for _, name := range EditableFrame {
+		maps.Copy(files, read(deploy.Files, path.Join("handout", name), path.Join(FrameFolder, name)))
+	}
+	for _, name := range pages {
+		if path.Ext(name) == ".md" {
+			files[name] = withoutDeadLinks(name, files)
+		}
+	}
+	return files
+}
+
+// read returns an embedded file, or those in an embedded folder. Their paths begin with to in place of from.
+func read(embedded embed.FS, from, to string) map[string][]byte {
+	files := map[string][]byte{}
+
+	// The only error is that from is missing, since an instructor has deleted it before the build.
+	_ = fs.WalkDir(embedded, from, func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() && !systemfile.Is(entry.Name()) {
+			below := strings.TrimPrefix(strings.TrimPrefix(name, from), "/")
+			files[path.Join(to, below)], err = embedded.ReadFile(name)
+		}
+		return err
+	})
+	return files
+}
+
+// withoutDeadLinks returns a page in which each link into the rest of Muster's source is plain text.
+func withoutDeadLinks(name string, files map[string][]byte) []byte {
+	markdownLink := regexp.MustCompile(`\[([^\]]+)\]\(([^)#:]+)(#[^)]*)?\)`)
+
+	return markdownLink.ReplaceAllFunc(files[name], func(link []byte) []byte {
+		parts := markdownLink.FindStringSubmatch(string(link))
+		words, target := parts[1], path.Join(path.Dir(name), parts[2])
+		if _, ok := files[target]; ok && target != "README.md" {
+			return link
+		}
+		return []byte(words + " (`" + target + "` in Muster's source)")
+	})
+}
