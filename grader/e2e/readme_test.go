@@ -23,13 +23,13 @@ import (
 	"muster/grader/internal/report"
 )
 
-// documents returns the Markdown files of the repository, apart from test data and the
-// files for the handout, whose links work only there.
+// documents returns the Markdown files of the repository, apart from test data, the built-in
+// copy of the course and the files for the handout, whose links work only elsewhere.
 func documents(t *testing.T) []string {
 	t.Helper()
 	all := []string{"../../README.md", "../../.github/CONTRIBUTING.md", "../../.github/SECURITY.md"}
 	collect := func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && (entry.Name() == "testdata" || entry.Name() == "handout") {
+		if err == nil && (slices.Contains([]string{"testdata", "handout", "shipped"}, entry.Name())) {
 			return fs.SkipDir
 		}
 		if filepath.Ext(name) == ".md" {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"muster/grader/internal/cli"
 	"muster/grader/internal/gradertest"
 )
 
@@ -25,8 +26,8 @@ func TestStartRunsNothing(t *testing.T) { gradertest.CheckStartRunsNothing(t) }
 func runScripts(t *testing.T, dir, course string) { testscript.Run(t, scriptParams(t, dir, course)) }
 
 // scriptParams describes the transcripts in a folder. $ROOT is the repository, $COURSE is the course,
-// and $INSTALLED is the grader with that course beside it. They have these commands besides those of
-// testscript:
+// $INSTALLED is the grader with that course beside it, and $VERSION its version. They have these commands
+// besides those of testscript:
 //
 //	grader ARG...         run the grader, which must succeed
 //	exits N grader ARG... run it, and expect this exit code
@@ -56,7 +57,7 @@ func scriptParams(t *testing.T, dir, course string) testscript.Params {
 // setUpScript keeps the user's environment, since the go command needs its cache.
 func setUpScript(env *testscript.Env, grader, course string) error {
 	// With the caller's BINDIR or DESTDIR, make install would write outside the test's folder.
-	withheld := []string{"", "WORK", "BINDIR", "DESTDIR"}
+	withheld := []string{"", "WORK", "BINDIR", "DESTDIR", "SUDO_USER"}
 	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")
 		if !slices.Contains(withheld, name) && !strings.HasPrefix(name, "GITHUB_") {
@@ -64,6 +65,7 @@ func setUpScript(env *testscript.Env, grader, course string) error {
 		}
 	}
 	env.Setenv("ROOT", gradertest.Root())
+	env.Setenv("VERSION", cli.Version)
 	env.Setenv("COURSE", course)
 	env.Setenv("INSTALLED", grader)
 	return nil

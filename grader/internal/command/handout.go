@@ -56,7 +56,7 @@ func (h *handoutCommand) addFlags(f *pflag.FlagSet) {
 func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string) error {
 	h.Dir = args[0]
 	if h.Dir == "" {
-		return errors.New("name a folder, as in: make handout OUT=../handout")
+		return errors.New("name a folder: make handout OUT=../handout")
 	}
 	h.URL = cmp.Or(h.URL, h.LastURL())
 	if err := h.programs.open(); err != nil {

@@ -18,9 +18,6 @@ import (
 var source = gradertest.Tree{
 	"LICENSE":                  "",
 	"go.mod":                   "module muster\n\ngo 1.26.0\n\nrequire example.com/library v1.0.0\n",
-	"grader/docs/lab.md":       "",
-	ownFiles + "/.gitignore":   "",
-	ownFiles + "/README.md":    "",
 	"features/1/a.feature":     "",
 	"features/1/b.feature":     "",
 	"features/1/b.feature~":    "",
@@ -38,7 +35,8 @@ var source = gradertest.Tree{
 	"starter/assign.go.bak":    "",
 	"starter/.history/old.go":  "",
 
-	"starter/tempCodeRunnerFile.go": "",
+	"starter/tempCodeRunnerFile.go":   "",
+	"grader/deploy/handout/README.md": "",
 }
 
 func rule(file string) *course.Rule {
@@ -79,9 +77,9 @@ func TestUpdate(t *testing.T) {
 	got, err := listFiles(os.DirFS(h.Dir), ".")
 	got = slices.DeleteFunc(got, func(name string) bool { return strings.HasPrefix(name, course.ListsFolder) })
 	want := []string{
-		".git/HEAD", ".gitignore", "LICENSE", "README.md", "dates.md", "features/1/a.feature", "features/1/level.md",
-		"go.mod", "golden/public.bin", "golden/public.golden", "lab.md", "programs.mk", "programs.sha256",
-		"starter/README.md",
+		".git/HEAD", ".gitattributes", ".gitignore", "LICENSE", "Makefile", "README.md", "dates.md",
+		"features/1/a.feature", "features/1/level.md", "go.mod", "golden/public.bin", "golden/public.golden", "lab.md",
+		"programs.mk", "programs.sha256", "starter/README.md", "student.mk",
 	}
 	if diff := cmp.Diff(want, got); diff != "" || err != nil {
 		t.Errorf("%v (-want +got):\n%s", err, diff)
@@ -133,7 +131,6 @@ func TestCheck(t *testing.T) {
 	empty := t.TempDir()
 
 	for want, h := range map[string]Handout{
-		"the root folder": {Source: empty, Dir: empty},
 		"is no handout":   {Source: root, Dir: root},
 		"write ~/handout": {Source: root, Dir: "~"},
 		"not the address": {Source: root, Dir: empty, URL: "https://example.edu/$(x)"},

@@ -19,7 +19,9 @@ import (
 // licencesFile is the text file that lies beside the programs in each archive.
 const licencesFile = "LICENSES.txt"
 
-func licencesTitle() string { return "Licences and notices for the grader and the lab of " + versionLine() }
+func licencesTitle() string {
+	return "Licences and notices for the grader and the lab of " + versionLine()
+}
 
 const licencesIntroduction = `
 These two programs contain Muster, lit-html, Go's runtime and standard library,

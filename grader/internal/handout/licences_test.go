@@ -65,7 +65,7 @@ func TestLicences(t *testing.T) {
 		"linux-amd64":   own + modules,
 		"windows-amd64": own + "example.com/bare@v1.0.0 No licence " + modules,
 	} {
-		content, err := builder{source: source, system: system}.licences(t.Context())
+		content, err := Builder{Source: source}.licences(t.Context(), system)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -23,7 +22,7 @@ import (
 func TestEveryModuleHasALicence(t *testing.T) {
 	licence := regexp.MustCompile(`(?i)^(licen[cs]e|copying)[^/]*$`)
 	for _, system := range AllSystems {
-		modules, err := builder{source: gradertest.Root(), system: system}.linkedModules(t.Context())
+		modules, err := Builder{Source: gradertest.Root()}.linkedModules(t.Context(), system)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -41,7 +40,15 @@ func TestEveryModuleHasALicence(t *testing.T) {
 
 // The expected modules are those that the linker has recorded in the packed programs.
 func TestArchiveHasTheLicencesOfItsPrograms(t *testing.T) {
-	archive, err := Handout{Source: gradertest.Root()}.build(t.Context(), runtime.GOOS+"-"+runtime.GOARCH)
+	p, err := Builder{Source: gradertest.Root()}.Package(t.Context(), thisSystem)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !bytes.Equal(licencesIn(p.programs["lab"]), p.licences) {
+		t.Error("the lab does not carry the licences")
+	}
+
+	archive, err := p.archive(".bin", handoutNames)
 	if err != nil {
 		t.Fatal(err)
 	}

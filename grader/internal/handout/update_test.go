@@ -43,7 +43,8 @@ func unpack(t *testing.T, archive string) tree {
 func TestUpdateDestroysNothing(t *testing.T) {
 	for _, name := range []string{
 		"handout/README.md", "handout/features/1/a.feature", "handout/features/1/mine.feature",
-		"handout/golden/mine.bin", "handout/programs.mk", "handout/.handout/notes.txt", "handout.tar.gz",
+		"handout/.gitignore", "handout/golden/mine.bin", "handout/programs.mk",
+		"handout/.handout/notes.txt", "handout.tar.gz",
 	} {
 		h := newHandout(t)
 		write(t, h, rule("features/1/a.feature"))
