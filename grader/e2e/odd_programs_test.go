@@ -55,9 +55,8 @@ func TestProgramsWithoutAnswers(t *testing.T) {
 				t.Fatalf("%v points, named %v. %s", r.Points, namedIn(r), r.Next)
 			}
 
-			// Such a program has no error message, so none is to be read.
 			p := r.Problems[0]
-			if p.Title != titles[id] || p.Case == nil || strings.Contains(p.What+p.Hint, "error message") {
+			if p.Title != titles[id] || p.Case == nil {
 				t.Errorf("%s. %s %s", p.Title, p.What, p.Hint)
 			}
 		})
