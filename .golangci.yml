@@ -24,8 +24,7 @@ linters:
         - muster/grader/internal/text.WriteLine
         - muster/grader/internal/text.WriteParagraphs
         - muster/grader/internal/text.WriteTable
-        - (*github.com/go-json-experiment/json/jsontext.Encoder).WriteToken
-        - (*encoding/json/jsontext.Encoder).WriteToken # From Go 1.27 on, the type above is an alias of this one.
+        - (*encoding/json/jsontext.Encoder).WriteToken
     lll:
       line-length: 120
       tab-width: 4

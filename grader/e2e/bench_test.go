@@ -33,7 +33,7 @@ var (
 		baseline: "x-go-test",
 		command:  "go test",
 		files: gradertest.Tree{
-			"go.mod":        "module exercise\n\ngo 1.26\n",
+			"go.mod":        "module exercise\n\ngo 1.27\n",
 			"empty_test.go": "package main\n\nimport \"testing\"\n\nfunc TestEmpty(*testing.T) {}\n",
 		},
 		edited: "assign.go", line: "var Edit%d = 1\n",

@@ -133,7 +133,7 @@ func TestRoundTrip(t *testing.T) {
 
 	for name, work := range correctPrograms(t) {
 		clone := below("starter", gradertest.ReadTree(t, filepath.Join(gradertest.Root(), "starter")))
-		clone["go.mod"] = "module exercise\n\ngo 1.26.0\n"
+		clone["go.mod"] = "module exercise\n\ngo 1.27.0\n"
 		maps.Copy(clone, work)
 		dir := clone.Write(t, t.TempDir())
 

@@ -93,7 +93,7 @@ func outsideFolders() []hostileFolder {
 			name: "replace",
 			files: map[string]string{
 				"main.go": importing("example.com/secret"),
-				"go.mod": "module m\n\ngo 1.26\n\nrequire example.com/secret v0.0.0\n\n" +
+				"go.mod": "module m\n\ngo 1.27\n\nrequire example.com/secret v0.0.0\n\n" +
 					"replace example.com/secret => $DIR/secret\n",
 			},
 			reason: noCompile,
@@ -121,7 +121,7 @@ func outsideFolders() []hostileFolder {
 			name: "work file",
 			files: map[string]string{
 				"main.go": importing("secret"),
-				"go.work": "go 1.26\n\nuse .\nuse $DIR/secret\n",
+				"go.work": "go 1.27\n\nuse .\nuse $DIR/secret\n",
 				"go.mod":  "module m\n",
 			},
 			reason: noCompile,

@@ -17,7 +17,7 @@ import (
 
 var source = gradertest.Tree{
 	"LICENSE":                  "",
-	"go.mod":                   "module muster\n\ngo 1.26.0\n\nrequire example.com/library v1.0.0\n",
+	"go.mod":                   "module muster\n\ngo 1.27.0\n\nrequire example.com/library v1.0.0\n",
 	"grader/docs/lab.md":       "",
 	ownFiles + "/.gitignore":   "",
 	ownFiles + "/README.md":    "",
@@ -91,7 +91,7 @@ func TestUpdate(t *testing.T) {
 		t.Errorf("the systems were %q", got)
 	}
 	for file, end := range map[string]string{
-		"go.mod":     "go 1.26.0\n",
+		"go.mod":     "go 1.27.0\n",
 		settingsFile: "https://example.edu/kafka\nBUILD = ba7816bf\n",
 	} {
 		if content := gradertest.ReadFile(t, filepath.Join(h.Dir, file)); !strings.HasSuffix(content, end) {

@@ -13,7 +13,7 @@ import (
 // withModules is a source whose dependencies are folders. Each licence is one line in angle brackets.
 var withModules = gradertest.Tree{
 	"go.mod": `module muster
-		go 1.26.0
+		go 1.27.0
 		require (
 			example.com/bare v1.0.0
 			example.com/deep v1.2.3

@@ -90,7 +90,7 @@ func TestAllowed(t *testing.T) {
 	files := map[string]string{
 		"go.mod": "module example.org/me\n\ngo 1.99\n\ntoolchain go1.99.1\n\n" +
 			"require example.org/a v1.0.0\n\nreplace example.org/a => ../../../solution\n",
-		"go.work": "go 1.26\n\nuse ../muster\n",
+		"go.work": "go 1.27\n\nuse ../muster\n",
 
 		"main.go":         "package main\n\nimport \"example.org/me/a\"\n\nfunc main() { a.F() }\n",
 		"a/a.go":          "package a\n\nimport \"example.org/me/internal/b\"\n\nfunc F() { b.G() }\n",

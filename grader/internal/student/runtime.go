@@ -213,7 +213,7 @@ func Runtime(ctx context.Context, language submission.Language, limits Limits) s
 	return p.runtime
 }
 
-// failsTo returns a text for Broken.Reason, such as "your program does not compile with Go 1.26.8".
+// failsTo returns a text for Broken.Reason, such as "your program does not compile with Go 1.27.3".
 // It names the runtime, since the student may have a newer version.
 func (p *Program) failsTo(verb string) string {
 	if p.runtime == "" {

@@ -24,7 +24,7 @@ const OldestGo = "1.21"
 
 // GoLanguage is the version of the language in which submissions are compiled. The handout's go.mod
 // names it too, so that editors and "go test" accept the same programs as the grader.
-const GoLanguage = "1.26.0"
+const GoLanguage = "1.27.0"
 
 // A toolchain is the Go installation that compiles submissions, as "go env" describes it.
 type toolchain struct{ GOROOT, GOCACHE, GOVERSION string }
@@ -61,7 +61,7 @@ func (t toolchain) canImport(path string) bool {
 	return err == nil && len(found.GoFiles) > 0 && found.Name != "main" && found.Name != "cgo"
 }
 
-// name returns a name such as "Go 1.26.8", or "" for the zero toolchain.
+// name returns a name such as "Go 1.27.3", or "" for the zero toolchain.
 func (t toolchain) name() string { return strings.Replace(t.GOVERSION, "go", "Go ", 1) }
 
 // GoCache returns the build cache folder of the toolchain that compiles submissions. It returns ""
@@ -110,7 +110,7 @@ func chooseToolchain(dir string, notices io.Writer) (toolchain, error) {
 }
 
 // goRelease matches the name of a release of Go. It leaves out what a vendor may add, as in
-// "go1.26.5 (Red Hat 1.26.5-1.el10_2)", since package version takes such a name for invalid.
+// "go1.27.3 (Red Hat 1.27.3-1.el10_2)", since package version takes such a name for invalid.
 var goRelease = regexp.MustCompile(`go\d[\w.]*`)
 
 // readGoEnv returns the toolchain that the go command on the PATH uses in a folder.

@@ -71,18 +71,18 @@ echo "{\"GOVERSION\": \"$version\"}"
 		installed, cached, want string
 		isTold                  bool
 	}{
-		{installed: "go1.26.1", want: "go1.26.1"},
-		{installed: "go1.26.5 (Red Hat 1.26.5-1.el10_2)", want: "go1.26.5"},
-		{installed: "go1.27rc1-X:nodwarf5", want: "go1.27rc1"},
-		{installed: "go1.22.0", cached: "go1.26.0", want: "go1.26.0"},
-		{installed: "go1.22.0", want: "go1.26.0", isTold: true},
+		{installed: "go1.27.1", want: "go1.27.1"},
+		{installed: "go1.27.5 (Red Hat 1.27.5-1.el10_2)", want: "go1.27.5"},
+		{installed: "go1.28rc1-X:nodwarf5", want: "go1.28rc1"},
+		{installed: "go1.22.0", cached: "go1.27.0", want: "go1.27.0"},
+		{installed: "go1.26.8", want: "go1.27.0", isTold: true},
 	} {
 		t.Setenv("INSTALLED", c.installed)
 		t.Setenv("CACHED", c.cached)
 
 		var notices strings.Builder
 		got, err := chooseToolchain("", &notices)
-		if got.GOVERSION != c.want || strings.Contains(notices.String(), "download Go 1.26.0") != c.isTold {
+		if got.GOVERSION != c.want || strings.Contains(notices.String(), "download Go 1.27.0") != c.isTold {
 			t.Errorf("%+v: got %s, %v, %q", c, got.GOVERSION, err, &notices)
 		}
 	}

@@ -3,15 +3,14 @@ package page
 import (
 	"context"
 	"embed"
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"fmt"
 	"io/fs"
 	"net"
 	"net/http"
 	"net/url"
 	"time"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 
 	"muster/grader/internal/report"
 	"muster/grader/lab/internal/wait"

@@ -5,6 +5,7 @@ package page
 import (
 	"context"
 	"crypto/rand"
+	"encoding/json/v2"
 	"fmt"
 	"math"
 	"regexp"
@@ -14,7 +15,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
-	"github.com/go-json-experiment/json"
 
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/reference"

@@ -1,12 +1,11 @@
 package page
 
 import (
+	"encoding/json/jsontext"
+	"encoding/json/v2"
 	"net/http"
 	"slices"
 	"strconv"
-
-	"github.com/go-json-experiment/json"
-	"github.com/go-json-experiment/json/jsontext"
 
 	"muster/grader/lab/internal/live"
 	"muster/grader/lab/internal/requestlog"
