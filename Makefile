@@ -17,7 +17,7 @@ endef
 export SUBMISSIONS ?= submissions
 export OUT
 GOTEST ?= go test
-GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
+GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
 
 # Submissions and handouts are built so, too. Then Go compiles its library only once.
 export GOFLAGS += -trimpath
