@@ -95,6 +95,10 @@ func (s *Submission) RepairFor(output string) (Repair, bool) {
 		}, true
 	}
 
+	if repair, ok := s.compactFileRepair(output); ok {
+		return repair, true
+	}
+
 	// The output begins with the location of the first error. Java's compiler quotes the offending
 	// code on the second line, so for an error in the main file, include that line too.
 	first, rest, _ := strings.Cut(output, "\n")
