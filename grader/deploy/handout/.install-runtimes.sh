@@ -7,7 +7,7 @@
 # refuse programs that work at home. So these come from conda-forge, through micromamba.
 set -eu
 
-# Raise these versions before each course. Java is compiled as Java 17 with every JDK.
+# Raise these versions before each course. Java is compiled as Java 25 with every later JDK too.
 runtimes="python=3.15 nodejs=26 openjdk=25"
 
 folder=$1

@@ -162,15 +162,14 @@ func (p *Program) loadedFiles() []string {
 // javaOptions make Java start quickly, and behave the same on every machine.
 var javaOptions = []string{
 	"-Xms32m", fmt.Sprint("-Xmx", javaHeap), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData",
-	"-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8",
+	"-Dfile.encoding=UTF-8", "-Dstdin.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8",
 	// Java does not take its temporary folder and its home from the environment.
 	"-Djava.io.tmpdir=.", "-Duser.home=.",
 }
 
 // javaRelease is the Java version that programs are compiled for, whichever JDK is installed.
-// Otherwise a student's newer JDK would accept a program that the instructor's JDK refuses, such as
-// one that calls List.getFirst.
-const javaRelease = "17"
+// Otherwise a student's newer JDK would accept a program that the instructor's JDK refuses.
+const javaRelease = "25"
 
 // javacOptions returns the options that are passed to every javac command.
 func javacOptions() []string {

@@ -80,7 +80,7 @@ func TestUnusableRuntime(t *testing.T) {
 		{"main.py", "python3", "echo See the Store >&2; exit 1", "(See the Store).\nInstall Python 3.8 or later."},
 		{"main.js", "node", `[ $1 = --version ] && echo v16.2.0 || printf '%s\n' "$0"`,
 			"16.2.0, which is too old.\nInstall Node 18 or later."},
-		{"Main.java", "javac", "echo no release 17 >&2; exit 2", "(no release 17).\nInstall JDK 17 or later."},
+		{"Main.java", "javac", "echo no release 25 >&2; exit 2", "(no release 25).\nInstall JDK 25 or later."},
 	} {
 		bin := gradertest.OpenTempDir(t, gradertest.Tree{c.command: "#!/bin/sh\n" + c.script + "\n"})
 		t.Setenv("PATH", bin)
@@ -145,7 +145,7 @@ func TestJavaOfTheSameJDK(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			files := gradertest.Tree{}
 			for _, script := range c.scripts {
-				files[script] = "#!/bin/sh\necho javac 17.0.1\n"
+				files[script] = "#!/bin/sh\necho javac 25.0.1\n"
 			}
 			for link, target := range c.links {
 				files[link+"@"] = target
@@ -168,7 +168,7 @@ func TestJavaOfTheSameJDK(t *testing.T) {
 
 func TestClosedRuntimeIsNotTried(t *testing.T) {
 	dir := t.TempDir()
-	gradertest.WriteFile(t, filepath.Join(dir, "javac"), "#!/bin/sh\necho javac 21\n")
+	gradertest.WriteFile(t, filepath.Join(dir, "javac"), "#!/bin/sh\necho javac 25\n")
 	if err := os.Chmod(dir, 0o700); err != nil || os.Getuid() != 0 || runtime.GOOS != "linux" {
 		t.Skip("only root on Linux runs programs as another user")
 	}

@@ -21,7 +21,7 @@ func TestPython(t *testing.T) { checkCorrectProgram(t, samples+"python-right") }
 
 func TestJavaScript(t *testing.T) { checkCorrectProgram(t, samples+"js-right") }
 
-var withVersion = regexp.MustCompile(`^(Python|Node|Java 17 \(JDK) \d+`)
+var withVersion = regexp.MustCompile(`^(Python|Node|Java 25 \(JDK) \d+`)
 
 // A main file is enough, in the best sandbox.
 func TestWithoutScripts(t *testing.T) {

@@ -2,6 +2,7 @@ import com.sun.source.tree.*;
 import com.sun.source.util.*;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.net.URL;
@@ -60,7 +61,7 @@ public class MusterRecorder {
         }
 
         // The release is that of the first compilation; see javaRelease in package student.
-        var options = List.of("--release", "17", "-proc:none", "-nowarn", "-cp", args[1], "-d", args[1]);
+        var options = List.of("--release", "25", "-proc:none", "-nowarn", "-cp", args[1], "-d", args[1]);
         if (!compiler.getTask(null, null, null, options, null, rewritten).call()) {
             System.exit(1);
         }
@@ -69,9 +70,35 @@ public class MusterRecorder {
         var loader = new URLClassLoader(new URL[] {Path.of(args[1]).toUri().toURL()}, null);
         BiConsumer<String[], Object[]> sink = (event, variables) -> record(event[0], event[1], variables);
         loader.loadClass("muster.Recorder").getField("sink").set(null, sink);
-        var main = loader.loadClass(args[0]).getMethod("main", String[].class);
+        launch(loader.loadClass(args[0]));
+    }
+
+    /** Starts a program as the java command does. Its main method need not be static, public or have a parameter. */
+    static void launch(Class<?> program) throws Exception {
+        Method main = findMain(program, String[].class).or(() -> findMain(program)).orElseThrow();
         main.setAccessible(true);
-        main.invoke(null, (Object) new String[0]);
+
+        Object instance = null;
+        if (!Modifier.isStatic(main.getModifiers())) {
+            var constructor = program.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            instance = constructor.newInstance();
+        }
+        main.invoke(instance, main.getParameterCount() == 0 ? new Object[0] : new Object[] {new String[0]});
+    }
+
+    /** Returns the main method with these parameters that a class declares or inherits. */
+    static Optional<Method> findMain(Class<?> program, Class<?>... parameters) {
+        var methods = new ArrayList<Method>();
+        for (Class<?> type = program; type != null; type = type.getSuperclass()) {
+            methods.addAll(List.of(type.getDeclaredMethods()));
+        }
+        methods.addAll(List.of(program.getMethods())); // These include the default methods of interfaces.
+
+        return methods.stream()
+            .filter(m -> m.getName().equals("main") && Arrays.equals(m.getParameterTypes(), parameters))
+            .filter(m -> m.getReturnType() == void.class && !Modifier.isPrivate(m.getModifiers()))
+            .findFirst();
     }
 
     static JavaFileObject source(String name, String text) throws Exception {
@@ -223,6 +250,12 @@ public class MusterRecorder {
         boolean inMethod;
         String returnType; // It is null in a lambda.
 
+        /**
+         * Before its call of super or this, a constructor may assign to fields but not read them. There, this
+         * has the names of its parameters and local variables, which alone can be shown. Elsewhere it is null.
+         */
+        Set<String> prologueVariables;
+
         Rewriter(String file, CompilationUnitTree unit, SourcePositions positions) throws Exception {
             this.file = file;
             this.unit = unit;
@@ -260,9 +293,14 @@ public class MusterRecorder {
             return "muster.Recorder.event(\"" + kind + "\",\"" + place(at) + "\"" + arguments(paths) + ")";
         }
 
-        static String arguments(Collection<String> paths) {
+        String arguments(Collection<String> paths) {
             var text = new StringBuilder();
-            paths.forEach(path -> text.append(",\"" + path + "\"," + path.split("\\.")[0]));
+            for (String path : paths) {
+                String variable = path.split("\\.")[0]; // It is empty for the unnamed variable _.
+                if (!variable.isEmpty() && (prologueVariables == null || prologueVariables.contains(variable))) {
+                    text.append(",\"" + path + "\"," + variable);
+                }
+            }
             return text.toString();
         }
 
@@ -354,19 +392,45 @@ public class MusterRecorder {
 
             Tree header = method.getReturnType() == null ? method : method.getReturnType();
             var statements = new ArrayList<StatementTree>(method.getBody().getStatements());
-            boolean callsConstructor = !statements.isEmpty() && statements.get(0).toString().matches("(?s)(this|super)\\(.*");
-            long first = callsConstructor ? end(statements.remove(0)) : start(method.getBody()) + 1;
+            int call = indexOfConstructorCall(statements);
+            long first = call == 0 ? end(statements.removeFirst()) : start(method.getBody()) + 1;
 
             announce("function", header, method);
             if (!wasInMethod && returnType.matches(FUNCTION_TYPE)) {
                 announce("declaration", header, List.of("" + line(end(method) - 1), "" + method.getName()));
             }
             insert(first, event("entered", header, method.getParameters().stream().map(p -> "" + p.getName()).toList()) + ";");
+            if (call > 0) {
+                prologue(method, statements.subList(0, call + 1));
+                statements.subList(0, call + 1).clear();
+            }
             statements(statements);
 
             inMethod = wasInMethod;
             returnType = outerType;
             return null;
+        }
+
+        /** Returns the index of the statement that calls super or this, or -1. */
+        static int indexOfConstructorCall(List<StatementTree> statements) {
+            for (int i = 0; i < statements.size(); i++) {
+                if (statements.get(i) instanceof ExpressionStatementTree statement
+                        && statement.getExpression() instanceof MethodInvocationTree call
+                        && call.getMethodSelect().toString().matches("(?s)this|(.*\\.)?super")) {
+                    return i;
+                }
+            }
+            return -1;
+        }
+
+        /** Rewrites the statements of a constructor up to its call of super or this. */
+        void prologue(MethodTree constructor, List<StatementTree> statements) {
+            Set<String> outer = prologueVariables;
+            prologueVariables = new HashSet<>();
+            constructor.getParameters().forEach(parameter -> prologueVariables.addAll(declaredIn(parameter)));
+            statements.forEach(statement -> prologueVariables.addAll(declaredIn(statement)));
+            statements(statements);
+            prologueVariables = outer;
         }
 
         @Override

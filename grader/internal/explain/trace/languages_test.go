@@ -366,6 +366,44 @@ class Decode {
     } »
 }`,
 
+		"patterns and unnamed variables": `import module java.base;
+
+class Decode {
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        Object o = new Topic("a", 2); » o={name: "a", partitions: 2}
+        int v = 0, _ = b[0]; » v=0
+        for (byte _ : b) » ran 2 times
+            v++; » v=1 | 2
+        switch (o) { »
+            case Topic(_, int n) when n > 1 -> v += n; » v=4
+            default -> v = 0; » never ran
+        } »
+        if (o instanceof Topic(String name, _)) » ran
+            v += name.length(); » v=5
+        List.of(1).forEach(_ -> { » ran
+            b[0]++; » b=[01 01]
+        }); »
+        return new Subscription(0, List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+
+		"statements before super": `class Decode {
+    int size, twice; »
+
+    Decode(int n) { » n=2
+        int more = n + 1; » more=3
+        this.size = more; » more=3
+        twice = 2 * more; » more=3
+        super(); » ran
+        size += twice; » size=9
+    } »
+
+    static Subscription decodeSubscription(byte[] b) { » b=[00 01]
+        int v = new Decode(2).size; » v=9
+        return new Subscription(0, java.util.List.of(), null); » returns {version: 0, topics: [], userData: null}
+    } »
+}`,
+
 		"a line break in a name": `class Decode {
     static Subscription decodeSubscription(byte[] b) { » b=[00 01]
         String name = "a" + (char) 10; » name="a\n"
