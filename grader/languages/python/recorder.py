@@ -12,6 +12,7 @@ import sys
 FOLDER = os.getcwd()
 PLUMBING = sys.argv[1:]  # These files are not recorded.
 MAX_EVENTS, MAX_LENGTH, MAX_ELEMENTS, MAX_DEPTH = 6000, 400, 40, 6
+DICTS = (dict, frozendict) if sys.version_info >= (3, 15) else dict
 write = open(os.dup(1), "w", buffering=1, encoding="utf-8", errors=sys.stdout.errors).write
 events = 0
 last_calls = {}  # It has the number of events at each lambda's last call, so that repeats are skipped.
@@ -68,7 +69,7 @@ def show(value, depth=0):
         return f"Member({', '.join(ids)}, ...)"
     if isinstance(value, tuple) and fields:
         return type(value).__name__ + sequence("()", fields.items(), attribute)
-    if isinstance(value, dict):
+    if isinstance(value, DICTS):
         return sequence("{}", value.items(), lambda item: f"{show(item[0], depth + 1)}: {show(item[1], depth + 1)}")
     if isinstance(value, tuple) and len(value) == 1:
         return f"({show(value[0], depth + 1)},)"

@@ -29,7 +29,8 @@ func (l Language) LoadsFile(line []byte) bool {
 }
 
 var (
-	pythonImport     = regexp.MustCompile(`(?m)(?:^|;)[ \t]*(?:from\b([\pL\w.\s\\]+?))?\bimport\b[ (]*([^)\n;]*)`)
+	pythonImport = regexp.MustCompile(`(?m)(?:^|;)[ \t]*(?:lazy[ \t]+)?(?:from\b([\pL\w.\s\\]+?))?` +
+		`\bimport\b[ (]*([^)\n;]*)`)
 	javaScriptImport = regexp.MustCompile(`\b(?:(?:require|import)\s*\(|import|from)\s*["'](\.[^"'\n]*)|` +
 		`\b(?:require|import)\s*\(`)
 	qualifiedClass = regexp.MustCompile(`(?:\w+\.)+[A-Z*]\w*`)

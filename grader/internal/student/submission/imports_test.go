@@ -12,6 +12,7 @@ func TestImports(t *testing.T) {
 		code, want string
 	}{
 		{Python, "import a", "a"},
+		{Python, "lazy import a\nlazy from b import c", "a b b/c"},
 		{Python, "import a.b as c, d\r\n", "a/b d"},
 		{Python, "import sys; import lib", "sys lib"},
 		{Python, "if x:\n    from lib import (a, b as c)", "lib lib/a lib/b"},
