@@ -81,6 +81,8 @@ func TestUnusableRuntime(t *testing.T) {
 		{"main.js", "node", `[ $1 = --version ] && echo v16.2.0 || printf '%s\n' "$0"`,
 			"16.2.0, which is too old.\nInstall Node 18 or later."},
 		{"Main.java", "javac", "echo no release 25 >&2; exit 2", "(no release 25).\nInstall JDK 25 or later."},
+		{"Main.java", "javac", "echo javac 17.0.15; echo no release 25 >&2; exit 2",
+			"is JDK 17.0.15, which is too old.\nInstall JDK 25 or later."},
 	} {
 		bin := gradertest.OpenTempDir(t, gradertest.Tree{c.command: "#!/bin/sh\n" + c.script + "\n"})
 		t.Setenv("PATH", bin)

@@ -95,9 +95,8 @@ func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 			return fmt.Errorf("trying %s: %v", command, err)
 		case problem != nil:
 			firstProblem = cmp.Or(firstProblem, problem)
-		case semver.Compare("v"+version, "v"+r.oldest) < 0:
-			tooOld := fmt.Sprintf("%s is %s %s, which is too old", command, r.product, version)
-			return &RuntimeError{Problem: tooOld, Needed: needed}
+		case p.checkAge(command, version) != nil:
+			return &RuntimeError{Problem: p.checkAge(command, version).Error(), Needed: needed}
 		default:
 			p.runtime = fmt.Sprintf(r.format, version)
 			if !strings.Contains(fmt.Sprint(firstProblem), windowsPlaceholders) {
@@ -107,6 +106,15 @@ func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 		}
 	}
 	return &RuntimeError{Problem: cmp.Or(firstProblem, notInstalled(r.commands[0])).Error(), Needed: needed}
+}
+
+// checkAge returns an error if a command has printed a version that is too old for p's language.
+func (p *Program) checkAge(command, version string) error {
+	r := runtimes[p.Language]
+	if version == "" || semver.Compare("v"+version, "v"+r.oldest) >= 0 {
+		return nil
+	}
+	return fmt.Errorf("%s is %s %s, which is too old", command, r.product, version)
 }
 
 // tryRuntime sets p.executable to the runtime behind a command, and returns the version that the
@@ -143,6 +151,8 @@ func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string)
 		}
 		problem = fmt.Errorf("%s does not work %s (%s)", p.executable, where,
 			cmp.Or(text.FirstLine(failure), "it prints no version"))
+		// An older javac prints its version before it refuses the release.
+		problem = cmp.Or(p.checkAge(command, version), problem)
 	}
 	return version, problem, err
 }
