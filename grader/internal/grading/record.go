@@ -133,7 +133,8 @@ func (a *attempt) crashOnlyHere(levels []*levelResult) *testResult {
 				continue
 			}
 			last := test.lastAnswer()
-			if last.published && (last.HasFault(group.Exited) || last.IsDenied) && a.answeredAtHome(rule.Rule, test.Test) {
+			if last.published && (last.HasFault(group.Exited) || last.IsDenied) &&
+				a.answeredAtHome(rule.Rule, test.Test) {
 				return test
 			}
 		}
