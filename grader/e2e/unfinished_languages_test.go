@@ -227,7 +227,7 @@ var unfinished = map[string]struct {
 	},
 	"an unknown name in a definition": {
 		style: "python-slices", save: 11, file: "assign.py",
-		changes: []string{"(topics, members)", "(topics: List[str], members)"},
+		changes: []string{"(topics, members)", "(topics, members=NOBODY)"},
 		says:    []string{"NameError"}, never: "delete it",
 	},
 	"a parameter that hides a type": {
