@@ -142,9 +142,10 @@ func (p *Plan) aboutCourse() []cli.Question {
 
 	return []cli.Question{{
 		Name: ConfirmCourse,
-		Facts: fmt.Sprintf("Of %d uploads from submit, %d were made with another course: %s. Without its hidden rules, "+
-			"this run's course is %s. Usually, this is the wrong folder, or you have edited the course after the "+
-			"last handout.", len(p.homeCourses), len(foreign), text.Enumerate(named), p.run.Manifest.PublicCourse),
+		Facts: fmt.Sprintf("Of %d uploads from submit, %d were made with another course: %s. "+
+			"Without its hidden rules, this run's course is %s. Usually, this is the wrong folder, "+
+			"or you have edited the course after the last handout.",
+			len(p.homeCourses), len(foreign), text.Enumerate(named), p.run.Manifest.PublicCourse),
 		Ask:   "Is this the course to grade with?",
 		IfNot: "go to the folder from which you made the handout, or name its course with --features",
 	}}
