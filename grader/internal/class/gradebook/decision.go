@@ -86,7 +86,7 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 	next := now.follow(r, p)
 	d := decision{before: now.Value, after: now.Value, base: now.baseFor(r, p), history: h}
 	d.due, _ = r.adjust(d.base)
-	d.history.IsWithheld = r.has(withhold)
+	d.history.IsWithheld = r.has(withhold) || h.IsWithheld && !c.hasNewBytes
 
 	// A cell that takes no score does not use up a new set.
 	if why, isBarred := barrier(c, r); isBarred {

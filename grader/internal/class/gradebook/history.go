@@ -110,12 +110,12 @@ func identify(heading string) string {
 }
 
 // withImports returns h with what the cells of a download show about the files to import. A file counts
-// as imported if the download has at least half of the scores that were new in it. Such a file takes the
-// place of all earlier ones.
+// as imported if at least half of the cells with its new scores have left their earlier values. Such a file
+// takes the place of all earlier ones.
 func (h History) withImports(cells map[string]shownCell) History {
 	h.Rows = maps.Clone(h.Rows)
 	for i, file := range slices.Backward(h.Files) {
-		if !file.isImported(cells) {
+		if !h.isImported(file, cells) {
 			continue
 		}
 
@@ -128,14 +128,19 @@ func (h History) withImports(cells map[string]shownCell) History {
 	return h
 }
 
-func (file newScores) isImported(cells map[string]shownCell) bool {
+func (h History) isImported(file newScores, cells map[string]shownCell) bool {
 	rows, imported := 0, 0
 	for key, score := range file {
 		c, hasRow := cells[key]
-		if hasRow {
-			rows++
+		if !hasRow {
+			continue
 		}
-		if hasRow && c.shows(score) {
+		rows++
+
+		// An unknown value may be a person's change to the imported score. In that doubt, a cell with its
+		// earlier value had better be listed than written.
+		isShown := func(e entry) bool { return c.shows(e.Value) }
+		if c.shows(score) || c.hasNewBytes && !slices.ContainsFunc(h.Rows[key].Entries, isShown) {
 			imported++
 		}
 	}

@@ -29,6 +29,10 @@ type Outcome struct {
 	IsSameFile        bool `json:"-"`
 	IsWithOldDownload bool `json:"-"`
 
+	// IsPrecaution is true if the download shows all scores of the file. They are only there in case it is from
+	// before the import of an adjustment that has been deleted.
+	IsPrecaution bool `json:"-"`
+
 	// Lowered, Raised and Replaced list the cells in which this run overwrites a different score. For Lowered
 	// and Raised, the old score is Muster's own; for Replaced, somebody else has entered it.
 	Lowered  []Remark `json:"lowered"`

@@ -106,7 +106,7 @@ func (p *Plan) fill(now time.Time) {
 	}
 
 	var changed [][]cell
-	news := newScores{}
+	news, repeats := newScores{}, 0
 	for _, s := range r.students {
 		if !s.hasRow {
 			continue
@@ -116,6 +116,9 @@ func (p *Plan) fill(now time.Time) {
 		row, history := b.rowToImport(s, d, p.commentFor(s))
 		if row != nil {
 			changed, p.changed[s.Upload] = append(changed, row), true
+		}
+		if d.reason == repeated {
+			repeats++
 		}
 		if d.action == write && !r.cellOf(s).shows(d.after) {
 			news[s.Key] = d.after
@@ -133,7 +136,7 @@ func (p *Plan) fill(now time.Time) {
 	isOld, isSameFile := r.History.isOld(b.download), h.LastFile.Checksum == r.History.LastFile.Checksum
 	p.MayUndo = isOld && !(isSameFile && slices.EqualFunc(h.Students, r.History.Students, haveSameCell))
 	p.Outcome = p.account()
-	p.Outcome.Changed = len(changed)
+	p.Outcome.Changed, p.Outcome.IsPrecaution = len(changed), repeats > 0 && repeats == len(changed)
 	p.Outcome.IsSameFile, p.Outcome.IsWithOldDownload = isSameFile, isSameFile && isOld
 }
 

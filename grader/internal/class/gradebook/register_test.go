@@ -95,6 +95,7 @@ func TestAdjustmentsInRegrades(t *testing.T) {
 		"withholding replaces nothing":    {first, "9 80 9 withhold,", "9 80 9"},
 		"a withheld cell is filled again": {first, "80 80 80", "- 80 - withhold,", "- 80 80"},
 		"a deleted score is not imported": {"- - 50 set,50", "- - -"},
+		"a verdict on a withheld score":   {"- 80 - withhold,", "0 80 0", "0 80 0 add,1"},
 		"a cleared 0 is no decision":      {"0 - 0", "- - -", first},
 		"an old download disowns nothing": {first, "80 80 80", "- 80 -", "- 80 -", imported},
 		"nor does one with an old score":  {first, imported, "64 80 64 deduct,20%", "80 80 80 deduct,20%", "64 80 80"},
@@ -306,6 +307,28 @@ func TestScoreInACopyStaysMusters(t *testing.T) {
 		plan := r.fill(t, "id,lab\nann,"+step.cell, named, folders("ann"), points{"ann": step.earned})
 		if history = plan.History; string(plan.File) != "id,lab\nann,"+step.want {
 			t.Fatalf("%+v gives %q", step, plan.File)
+		}
+	}
+}
+
+// A first file gives 50 to each of four students. The keys are their cells in the next download.
+func TestWhetherAFileWasImported(t *testing.T) {
+	class, earned := folders("a", "b", "c", "d"), points{"a": 50, "b": 50, "c": 50, "d": 50}
+	file := func(cells string) string {
+		c := strings.Fields(cells)
+		return fmt.Sprintf("id,lab\na,%s\nb,%s\nc,%s\nd,%s", c[0], c[1], c[2], c[3])
+	}
+	first := run{}.fill(t, file("- - - -"), named, class, earned)
+
+	for cells, want := range map[string]string{
+		"50 - - -":   "50 50 50 50",
+		"51 - - -":   "51 50 50 50",
+		"50 50 - -":  "50 50 - -",
+		"51 51 51 -": "51 51 51 -",
+	} {
+		plan := run{history: first.History}.fill(t, file(cells), named, class, earned)
+		if string(plan.File) != file(want) || len(plan.Outcome.Skipped) != strings.Count(want, "-") {
+			t.Errorf("%s gives %q, and lists %v", cells, plan.File, plan.Outcome.Skipped)
 		}
 	}
 }

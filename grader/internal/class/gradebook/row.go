@@ -38,7 +38,7 @@ type rowHistory struct {
 	// Sets has the adjustments that have set the score.
 	Sets sets `json:"sets,omitempty"`
 
-	// IsWithheld is true if the last run has withheld the score.
+	// IsWithheld is true if a run has withheld the score, and no later one has had a download with new bytes.
 	IsWithheld bool `json:"withheld,omitempty"`
 
 	// Comments has the comments that Muster has written, in the form that commentKey returns.
@@ -142,7 +142,7 @@ func (h rowHistory) explain(c shownCell, isWithheld bool) entry {
 	switch {
 	case isFirst && v == empty:
 		return entry{}
-	case isFirst && v == "0":
+	case isFirst && v == "0" && !h.IsWithheld: // For a withheld score, a 0 is the verdict.
 		return h.enteredBy(platform, v)
 	case isWithheld && v == empty && len(h.Entries) > 0: // Clearing the cell is a part of withholding it.
 		e := h.Entries[len(h.Entries)-1]

@@ -93,8 +93,8 @@ func (c *Class) Concerns() []concern {
 // unsettledScores returns the concerns about scores that only the instructor can put in order.
 func (c *Class) unsettledScores() []concern {
 	const (
-		aboutSkipped = "The last file was imported, but these cells still have their earlier value. They stay as " +
-			"they are. To write them all, add --confirm skipped. For one, add a row with set to " +
+		aboutSkipped = "The last file seems to be imported, but these cells have their earlier value. They stay " +
+			"as they are. To write them all, add --confirm skipped. For one, add a row with set to " +
 			AdjustmentsFile + "."
 		aboutOrphans = "These cells have the score of a row that you have deleted, and Muster has no other. " +
 			"Correct them in your platform, or set their scores again."

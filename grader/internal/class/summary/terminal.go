@@ -82,11 +82,8 @@ func (s *screen) toImport(o *gradebook.Outcome, file string) {
 	switch {
 	case o.Changed > 0:
 		s.Paste("Import into your platform: " + file)
-		if o.IsWithOldDownload {
-			s.Line("It is the same file as last time, and needs no second import.")
-		} else if o.IsSameFile {
-			s.Wrap("", "It is the same file as last time. If your download is a new one, and no copy, "+
-				"your platform has not taken it yet.")
+		if advice := adviceOnImport(o); advice != "" {
+			s.Wrap("", advice)
 		}
 	case unsettled != nil:
 		s.Wrap("", `No row of the gradebook changes, but see "Needs attention" for `+
@@ -94,6 +91,21 @@ func (s *screen) toImport(o *gradebook.Outcome, file string) {
 	default:
 		s.Line("There is nothing to import: no row of the gradebook changes.")
 	}
+}
+
+// adviceOnImport says whether a file that is not plainly new needs an import, or returns "".
+func adviceOnImport(o *gradebook.Outcome) string {
+	switch {
+	case o.IsWithOldDownload:
+		return "It is the same file as last time, and needs no second import."
+	case o.IsPrecaution:
+		return "It only undoes deleted adjustments, in case your download is from before their import. " +
+			"One import is enough."
+	case o.IsSameFile:
+		return "It is the same file as last time. If your download is a new one, and no copy, " +
+			"your platform has not taken it yet."
+	}
+	return ""
 }
 
 // WriteShard is like WriteTerminal, but for one shard of a class. It writes less, since a shard's

@@ -177,7 +177,8 @@ func (s *Submission) hasMain() bool {
 // main function of its own. Nor do they if the student has moved the main file into a package, since the code
 // of a missing file may then be in any other package.
 func (s *Submission) getsStarterFiles() bool {
-	return s.Language != Other && (!s.hasMain() || s.UsesStarter() && s.MainPackage == ".")
+	hasStartersMain := s.UsesStarter() || s.IsAsWritten
+	return s.Language != Other && (!s.hasMain() || hasStartersMain && s.MainPackage == ".")
 }
 
 // addStarterFiles adds the missing files of the starter that the program needs.
