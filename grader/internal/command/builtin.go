@@ -6,7 +6,6 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/builtin"
-	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
@@ -56,13 +55,4 @@ func addExercise() error {
 		return nil
 	}
 	return writeFiles(root, builtin.Exercise())
-}
-
-func writeFiles(root string, files map[string][]byte) error {
-	for name, content := range files {
-		if err := report.SaveBytes(filepath.Join(root, name), content); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -99,7 +99,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	}
 	if c.jsonFile != "" {
 		readers := report.Anybody
-		if loaded.PublicSum() != loaded.Whole().Sum { // The course has hidden rules.
+		if loaded.HasHiddenRules() {
 			readers = report.Owner
 		}
 		if err := report.SaveFor(readers, c.jsonFile, text.WriteJSON, coverage); err != nil {
@@ -159,22 +159,21 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	return nil
 }
 
-func (c *checkCommand) hasSolution() bool { return c.expects("solution") }
-func (c *checkCommand) hasStarter() bool  { return c.expects("starter/*.go") }
+// goStarter matches the source of the Go starter.
+const goStarter = "starter/[^.]*.go"
 
-// expects reports whether the root has files that match a pattern, or must have them as Muster's source.
-// Without Go, it expects none, since they could not be graded.
-func (c *checkCommand) expects(pattern string) bool {
-	if handout.HasSource(c.root) && !hasGo() {
-		return false
+func (c *checkCommand) hasSolution() bool { return canGrade(c.root, "solution") }
+func (c *checkCommand) hasStarter() bool  { return canGrade(c.root, goStarter) }
+
+// canGrade reports whether a course's folder has a program whose files match a pattern. Muster's source must
+// have it, and is written in Go, without which it cannot be graded.
+func canGrade(root, pattern string) bool {
+	if handout.HasSource(root) {
+		_, err := exec.LookPath("go")
+		return err == nil
 	}
-	found, _ := fs.Glob(os.DirFS(c.root), pattern) // Glob fails only on a malformed pattern.
-	return found != nil || handout.HasSource(c.root)
-}
-
-func hasGo() bool {
-	_, err := exec.LookPath("go")
-	return err == nil
+	found, _ := fs.Glob(os.DirFS(root), pattern) // Glob fails only on a malformed pattern.
+	return found != nil
 }
 
 // gradePrograms grades the solution and the starter, as far as the root has them. The reports are keyed by

@@ -79,8 +79,8 @@ func (h *handoutCommand) writeRepository(
 ) error {
 	if _, err := os.Stat("features"); err != nil {
 		create := text.Invocation{Grader: in.Grader, Folder: "course"}.Command("init")
-		return cli.WithCommand(errors.New("there is no folder features here. Go to the folder of your course. "+
-			"If you have none yet, write Muster's own into a folder:"), create)
+		return fmt.Errorf("there is no folder features here. Go to the folder of your course. "+
+			"If you have none yet, write Muster's own into a folder:\n  %s", create)
 	}
 
 	progress.Start("checking the course")
@@ -129,7 +129,7 @@ func (h *handoutCommand) writeRepository(
 	}
 
 	s.Wrap("", fmt.Sprintf("%s is the students' repository: course %s, %v points.", h.Dir, public.Sum, public.Points()))
-	if public.Sum != whole.Sum {
+	if whole.HasHiddenRules() {
 		s.Wrap("", fmt.Sprintf("With its hidden rules, your course has %v points.", whole.Points()))
 	}
 
@@ -166,7 +166,7 @@ func (h *handoutCommand) writeRepository(
 // checkUnsolved returns an error if somebody has done a part of the exercise in the Go starter. Only Muster's
 // source has that. Without Go, the checks of its text have to do.
 func checkUnsolved(ctx context.Context, s *text.Screen, c *course.Course) (err error) {
-	if code, _ := filepath.Glob("starter/[^.]*.go"); code == nil || !hasGo() {
+	if !canGrade(".", goStarter) {
 		return nil
 	}
 

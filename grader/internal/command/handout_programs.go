@@ -20,7 +20,7 @@ const (
 
 	// programsMemory has the folder of the last --programs. It lies beside the course, since a path of the
 	// instructor's is not for students.
-	programsMemory = ".muster-programs"
+	programsMemory = ".handout-programs"
 
 	howToGetPrograms = "Add --" + programsFlag + " DIR, where DIR has the packages of Muster " + cli.Version +
 		" and their checksums, as make dist writes them"

@@ -11,6 +11,7 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/builtin"
+	"muster/grader/internal/report"
 	"muster/grader/internal/systemfile"
 	"muster/grader/internal/text"
 )
@@ -66,6 +67,15 @@ func checkEmpty(dir string) error {
 		if name := entry.Name(); name != ".git" && !systemfile.Is(name) {
 			return fmt.Errorf("%s has %s in it, so nothing was written. Name a new or empty folder",
 				text.EscapeLine(dir), text.EscapeLine(name))
+		}
+	}
+	return nil
+}
+
+func writeFiles(root string, files map[string][]byte) error {
+	for name, content := range files {
+		if err := report.SaveBytes(filepath.Join(root, name), content); err != nil {
+			return err
 		}
 	}
 	return nil

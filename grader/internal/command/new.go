@@ -82,10 +82,19 @@ func (n *newCommand) run(_ context.Context, std cli.Streams, args []string) erro
 // Elsewhere the starter gets one, in which its packages have the same paths.
 func newFiles(language submission.Language, dir string) submission.Files {
 	files := language.NewFolder()
-	if _, err := os.Stat(filepath.Join(dir, "..", "go.mod")); err != nil && language == submission.Go {
+	if language == submission.Go && !isInModule(dir) {
 		files["go.mod"] = student.GoModule(path.Join(student.ExerciseModule, language.StarterFolder()))
 	}
 	return files
+}
+
+func isInModule(dir string) bool {
+	for dir, _ = filepath.Abs(dir); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			return true
+		}
+	}
+	return false
 }
 
 // printFirstStep says how to begin in a new folder. It names no function, since the course decides

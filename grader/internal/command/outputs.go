@@ -143,8 +143,8 @@ func (o *outputs) save(r *report.Report) error {
 			content = r
 		}
 
-		readers := report.Anybody
-		if hasSeed := format.complete && r.Seed != nil && *r.Seed != 0; hasSeed || r.ShowsHidden {
+		readers := r.Readers()
+		if hasSeed := format.complete && r.Seed != nil && *r.Seed != 0; hasSeed {
 			readers = report.Owner
 		}
 		save := func(r *report.Report) error { return report.SaveFor(readers, path, format.write, r) }

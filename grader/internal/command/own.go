@@ -143,7 +143,7 @@ func savePage(page string, r *report.Report) (address string, err error) {
 
 	followed := *r
 	followed.Follow = report.NewFollow(page)
-	save := func(r *report.Report) error { return report.Save(page, report.WriteHTML, r) }
+	save := func(r *report.Report) error { return report.SaveFor(r.Readers(), page, report.WriteHTML, r) }
 	if err := report.Safely(&followed, save); err != nil {
 		return "", err
 	}

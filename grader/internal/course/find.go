@@ -103,7 +103,8 @@ func IsInHandout() bool {
 func (s Sources) findFeatures() (tree, error) {
 	isForLearner := s.MayBeBuiltIn && !s.Untrusted
 	features, err := s.find(featuresFolder, s.Features)
-	if err == nil && isForLearner && s.Features == "" && !IsInBin() && !isCourseRoot(".") && !hasRules(features) {
+	isJustHere := err == nil && s.Features == "" && !IsInBin()
+	if isJustHere && isForLearner && !isCourseRoot(".") && !hasRules(features) {
 		err = ErrNotFound
 	}
 	if !errors.Is(err, ErrNotFound) || IsInBin() {

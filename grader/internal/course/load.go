@@ -274,6 +274,9 @@ func (c *Course) PublicSum() string {
 	return c.Whole().filter(func(rule *Rule, _ *Test) bool { return !rule.Hidden }).checksum()
 }
 
+// HasHiddenRules reports whether the whole course has a rule that a handout lacks.
+func (c *Course) HasHiddenRules() bool { return c.PublicSum() != c.Whole().Sum }
+
 // checksum returns the value for Course.Sum. It does not depend on the location of the files, on
 // comments or on line endings.
 func (c *Course) checksum() string {

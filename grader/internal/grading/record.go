@@ -40,13 +40,9 @@ func NewSubmitRecord(version string, c *course.Course, r *report.Report) *submis
 // passedRequests returns the value for SubmitRecord.Requests. It leaves out a request that is also in a test
 // which has got no answer, since the program may have crashed on it.
 func passedRequests(c *course.Course, r *report.Report) []string {
-	type key struct {
-		place      text.Place
-		rule, name string
-	}
-	status := map[key]string{}
-	for _, test := range r.Tests {
-		status[key{test.Place, test.Rule, test.Name}] = test.Status
+	status := map[*course.Test]string{}
+	for _, result := range r.Tests {
+		status[result.Test] = result.Status
 	}
 
 	passed, unanswered := map[string]bool{}, map[string]bool{}
@@ -54,11 +50,7 @@ func passedRequests(c *course.Course, r *report.Report) []string {
 		if test.Published == nil || !rule.Asks() {
 			continue
 		}
-		k := key{rule: rule.ShownName(), name: text.EscapeLine(test.Name)}
-		if !c.IsBuiltIn {
-			k.place = text.Place{File: test.File, Line: test.Line}
-		}
-		switch status[k] {
+		switch status[test] {
 		case report.Passed:
 			passed[checksumOf(test)] = true
 		case report.Unanswered:
@@ -104,12 +96,13 @@ func (a *attempt) isNamedAtHome(level *course.Level, rule *course.Rule) bool {
 	return slices.Contains(a.record().Passed, submission.RuleName{Level: level.ID, Name: rule.Name})
 }
 
-// isCoveredAtHome reports whether the course has changed, and the record has the request of each test of a rule.
+// isCoveredAtHome reports whether the course has changed, and the record has all published requests of a rule.
 func (a *attempt) isCoveredAtHome(rule *course.Rule) bool {
-	isMissing := func(test *course.Test) bool {
-		return test.Published == nil || !slices.Contains(a.record().Requests, checksumOf(test))
-	}
-	return !a.hasCourseOfHome() && !slices.ContainsFunc(rule.Tests, isMissing)
+	isRandom := func(test *course.Test) bool { return test.Published == nil }
+	isMissing := func(test *course.Test) bool { return !slices.Contains(a.record().Requests, checksumOf(test)) }
+
+	published := slices.DeleteFunc(slices.Clone(rule.Tests), isRandom)
+	return !a.hasCourseOfHome() && len(published) > 0 && !slices.ContainsFunc(published, isMissing)
 }
 
 func (a *attempt) hasCourseOfHome() bool { return a.submission.Record.Course == a.course.PublicSum() }

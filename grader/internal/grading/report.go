@@ -93,7 +93,7 @@ func (a *attempt) describeWork(r *report.Report) {
 		onOwnMain = s.OwnMainNote()
 	}
 	if r.Verdict != report.Pass {
-		onOverride, onDepth = s.OverrideNote(), a.upload.DepthNote()
+		onOverride, onDepth = s.OverrideNote(), a.upload.DepthNote
 		others, onVersions = a.upload.OtherVersions(s, a.course.GradedOps())
 		for _, unusable := range a.upload.Unusable {
 			others = append(others, unusable.Path)
@@ -248,6 +248,7 @@ func (r *ruleResult) reportTests(h help) []report.TestResult {
 
 func (t *testResult) reportTest() report.TestResult {
 	return report.TestResult{
+		Test:    t.Test,
 		Kind:    t.Kind,
 		Name:    text.EscapeLine(t.Name),
 		Place:   text.Place{File: t.File, Line: t.Line},

@@ -1,14 +1,13 @@
 // Package handout creates what students receive: a repository with the exercise and its public
-// scenarios, and one archive per system that contains the grader and the lab. The archives are
+// scenarios, and one archive per system that contains a Package, as instructors install it. The archives are
 // stored in the repository, unless the instructor publishes them at a URL. Students without Git get the
 // same files in one archive.
 //
 // No file of a handout is one that a student edits, so an update cannot destroy their work.
-//
-// Those programs are the same that instructors install; see Package.
 package handout
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -136,30 +135,27 @@ func (h Handout) readFiles(c *course.Course) (map[string][]byte, error) {
 	return files, nil
 }
 
-// readFrame returns the built-in frame, with the course's own licence and files of the frame in their places.
+// readFrame returns the built-in frame, with the course's own files in their places. An empty file in its
+// builtin.FrameFolder leaves that of the frame out.
 func (h Handout) readFrame() (map[string][]byte, error) {
 	files := builtin.Frame()
-	if licence, err := os.ReadFile(filepath.Join(h.Source, "LICENSE")); err == nil {
-		files["LICENSE"] = licence
+	for name, origin := range map[string]string{"LICENSE": "LICENSE", "lab.md": "grader/docs/lab.md"} {
+		if content, err := os.ReadFile(filepath.Join(h.Source, origin)); err == nil {
+			files[name] = content
+		}
 	}
 
 	own := os.DirFS(filepath.Join(h.Source, builtin.FrameFolder))
 	names, err := listFiles(own, ".")
-	if errors.Is(err, fs.ErrNotExist) {
-		return files, nil
-	} else if err != nil {
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
-	}
-
-	// Beside a README of their own, an instructor has deleted the other files on purpose.
-	if slices.Contains(names, "README.md") {
-		for _, name := range builtin.EditableFrame {
-			delete(files, name)
-		}
 	}
 	for _, name := range names {
 		if files[name], err = fs.ReadFile(own, name); err != nil {
 			return nil, err
+		}
+		if len(bytes.TrimSpace(files[name])) == 0 {
+			delete(files, name)
 		}
 	}
 	return files, nil

@@ -35,8 +35,9 @@ var source = gradertest.Tree{
 	"starter/assign.go.bak":    "",
 	"starter/.history/old.go":  "",
 
-	"starter/tempCodeRunnerFile.go":   "",
-	"grader/deploy/handout/README.md": "",
+	"starter/tempCodeRunnerFile.go":        "",
+	"grader/deploy/handout/README.md":      "Hello",
+	"grader/deploy/handout/.gitlab-ci.yml": "",
 }
 
 func rule(file string) *course.Rule {
@@ -77,7 +78,8 @@ func TestUpdate(t *testing.T) {
 	got, err := listFiles(os.DirFS(h.Dir), ".")
 	got = slices.DeleteFunc(got, func(name string) bool { return strings.HasPrefix(name, course.ListsFolder) })
 	want := []string{
-		".git/HEAD", ".gitattributes", ".gitignore", "LICENSE", "Makefile", "README.md", "dates.md",
+		".git/HEAD", ".gitattributes", ".github/workflows/grade.yml", ".gitignore", ".install-runtimes.sh",
+		"LICENSE", "Makefile", "README.md", "dates.md",
 		"features/1/a.feature", "features/1/level.md", "go.mod", "golden/public.bin", "golden/public.golden", "lab.md",
 		"programs.mk", "programs.sha256", "starter/README.md", "student.mk",
 	}

@@ -315,6 +315,9 @@ const (
 
 // TestResult is the result of one test.
 type TestResult struct {
+	// Test is the course's test. It is nil for a hidden rule, and in a stored report.
+	Test *course.Test `json:"-"`
+
 	Kind  course.Kind `json:"kind"`
 	Name  string      `json:"name"`
 	Rule  string      `json:"rule"`

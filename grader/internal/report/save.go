@@ -95,3 +95,11 @@ func writeStream(name string, content []byte) error {
 	_, err = f.Write(content)
 	return errors.Join(err, f.Close())
 }
+
+// Readers returns who may read a file that shows a report, without its seed.
+func (r *Report) Readers() Readers {
+	if r.ShowsHidden {
+		return Owner
+	}
+	return Anybody
+}

@@ -26,7 +26,8 @@ func TestConvertedHistory(t *testing.T) {
 			imported + `"scores": {"ann": ["70"]}` + decision(`"adjustments": ["set 70"]`), "65 50 65 set,70",
 		},
 		"a set stays used up while the score is withheld": {
-			imported + `"scores": {"ann": ["70"]}` + decision(`"adjustments": ["set 70", "withhold 0"], "pending": true`),
+			imported + `"scores": {"ann": ["70"]}` +
+				decision(`"adjustments": ["set 70", "withhold 0"], "pending": true`),
 			"65 50 65 set,70",
 		},
 		"a changed deduction is written": {

@@ -30,9 +30,9 @@ const dotPrefix = "dot."
 // FrameFolder has the frame of a handout, in Muster's source and beside a course.
 const FrameFolder = "grader/deploy/handout"
 
-// EditableFrame names the files of the frame that an instructor may want to change. The others have to fit
+// editableFrame names the files of the frame that an instructor may want to change. The others have to fit
 // the programs, so Workspace leaves them out.
-var EditableFrame = []string{"README.md", ".github/workflows/grade.yml", ".gitlab-ci.yml", ".install-runtimes.sh"}
+var editableFrame = []string{"README.md", ".github/workflows/grade.yml", ".gitlab-ci.yml", ".install-runtimes.sh"}
 
 // Course returns a folder of the shipped course: features, golden or starter.
 func Course(folder string) (fs.FS, error) { return fs.Sub(shipped, path.Join("shipped", folder)) }
@@ -61,7 +61,7 @@ func Workspace() map[string][]byte {
 	maps.Copy(files, read(deploy.Files, "init/README.md", "README.md"))
 	pages := slices.Collect(maps.Keys(files))
 
-	for _, name := range EditableFrame {
+	for _, name := range editableFrame {
 		maps.Copy(files, read(deploy.Files, path.Join("handout", name), path.Join(FrameFolder, name)))
 	}
 	for _, name := range pages {
@@ -94,7 +94,7 @@ func withoutDeadLinks(name string, files map[string][]byte) []byte {
 	return markdownLink.ReplaceAllFunc(files[name], func(link []byte) []byte {
 		parts := markdownLink.FindStringSubmatch(string(link))
 		words, target := parts[1], path.Join(path.Dir(name), parts[2])
-		if _, ok := files[target]; ok && target != "README.md" {
+		if _, ok := files[target]; ok && target != "README.md" { // A workspace has another README.
 			return link
 		}
 		return []byte(words + " (`" + target + "` in Muster's source)")

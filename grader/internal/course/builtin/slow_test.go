@@ -48,7 +48,7 @@ func shippedFiles(t *testing.T) gradertest.Tree {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c.PublicSum() != c.Sum {
+	if c.HasHiddenRules() {
 		t.Fatal("A course with hidden rules must not be built in.")
 	}
 

@@ -81,6 +81,14 @@ func (s *Submission) hasWorkBelowStamp() bool {
 	return s.Language.definesExercise(s.overridden[s.mainFile()])
 }
 
+// passesOverWork reports whether the program runs a placeholder for a function that is written below the stamp.
+func (s *Submission) passesOverWork() bool {
+	return slices.ContainsFunc(lessonOps, func(op group.Op) bool {
+		function, _ := s.Language.Function(op)
+		return s.Language.defines(s.overridden[s.mainFile()], function) && s.Placeholder(op).IsKnown()
+	})
+}
+
 func hasStamp(content []byte) bool        { return bytes.Contains(content, []byte(stamp)) }
 func hasPlumbingMark(content []byte) bool { return bytes.Contains(content, []byte(plumbingMark)) }
 

@@ -143,3 +143,20 @@ func TestCheckStartersComparesTheMainFile(t *testing.T) {
 		}
 	}
 }
+
+// The lab tries no programs, so it takes the one that has the assignor.
+func TestReadFindsAnAssignorBelowTheStamp(t *testing.T) {
+	const assignor = "\ndef assign_range(topics, members):\n    return {}\n"
+
+	starter := Python.Starter()
+	for assign, isAsWritten := range map[string]bool{string(starter["assign.py"]): true, assignor: false} {
+		s := mustRead(t, writeFolder(t, texts{
+			"main.py":   string(starter["main.py"]) + assignor,
+			"decode.py": "def decode_subscription(data):\n    return None\n",
+			"assign.py": assign,
+		}))
+		if s.IsAsWritten != isAsWritten {
+			t.Errorf("IsAsWritten is %v with this assign.py:\n%s", s.IsAsWritten, assign)
+		}
+	}
+}

@@ -66,7 +66,7 @@ func (r *reader) readRecord(s *Submission) *SubmitRecord {
 	}
 
 	// A record of Muster 6.0.0 speaks for the files beside it, as that version has run them.
-	if record.Files == "" && !s.IsAsWritten {
+	if !record.HasRequests() && !s.IsAsWritten {
 		record.HasStarted = len(record.Passed) > 0
 	} else if record.Files != s.Checksum {
 		return nil

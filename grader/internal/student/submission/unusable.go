@@ -3,7 +3,7 @@ package submission
 import (
 	"cmp"
 	"crypto/sha256"
-	"errors"
+	"fmt"
 	"path"
 	"regexp"
 	"slices"
@@ -38,14 +38,6 @@ func (u *Upload) WhyUnusable(sourceOnly bool) error {
 	return u.Unusable[0].Err
 }
 
-// DepthNote returns two sentences for a student whose upload has folders that are too deep to be read, or "".
-func (u *Upload) DepthNote() string {
-	if tooDeep, ok := errors.AsType[*NoProgram](u.tooDeep); ok {
-		return tooDeep.Sentence
-	}
-	return ""
-}
-
 func (s *search) addUnusable(file string, err error) {
 	s.noProgramErr = cmp.Or(s.noProgramErr, err)
 	s.upload.Unusable = append(s.upload.Unusable, UnusableWork{Path: file, Err: err})
@@ -62,9 +54,11 @@ func (s *search) noteUnusable(f *folder, present []Language) {
 
 	if f.hasDeeperFolder {
 		const format = "the folders in %s are not read: the limit is %d folders inside each other. Move your program up"
-		err := NoProgramf(format, f.path, maxDepth)
-		s.upload.tooDeep = cmp.Or(s.upload.tooDeep, err)
-		s.addUnusable(f.path, err)
+		s.addUnusable(f.path, NoProgramf(format, f.path, maxDepth))
+
+		const note = "The folders in %s are not read: the limit is %d folders inside each other. " +
+			"If your program is there, move it up."
+		s.upload.DepthNote = cmp.Or(s.upload.DepthNote, fmt.Sprintf(note, ShownPath(f.path), maxDepth))
 	}
 
 	for _, name := range slices.Concat(f.links, f.fileNames()) {

@@ -34,8 +34,8 @@ type Upload struct {
 	// archives, which are mostly among them, they are named only below full points.
 	Unusable []UnusableWork
 
-	// tooDeep is the error of the first folder that has others below maxDepth, or nil.
-	tooDeep error
+	// DepthNote tells the student of a folder that has others below maxDepth, or is "". It is safe to print.
+	DepthNote string
 
 	// sources has the files that may hold a version of one of the exercise's functions.
 	sources []source
@@ -123,7 +123,12 @@ func Read(path string) (*Submission, error) {
 	if err != nil {
 		return nil, err
 	}
-	return u.Programs[0], u.Programs[0].Err
+
+	first := u.Programs[0]
+	if len(u.Programs) > 1 && u.Programs[1].IsAsWritten && first.passesOverWork() {
+		first = u.Programs[1]
+	}
+	return first, first.Err
 }
 
 // asKnown returns a path as the student sees it in a report.
