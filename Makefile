@@ -58,7 +58,7 @@ class: build
 .PHONY: install uninstall dist clean
 
 # The grader expands the ~, also on a system without $HOME.
-PREFIX ?= $(if $(SUDO_USER),/usr/local,~/.local)
+PREFIX ?= $(if $(and $(SUDO_USER),$(filter root,$(USER))),/usr/local,~/.local)
 prefix = $(PREFIX)
 BINDIR ?= $(prefix)/bin
 bindir = $(BINDIR)
@@ -74,9 +74,10 @@ uninstall: $(grader)
 	@"$(grader)" install --remove --destdir $(call quoted,DESTDIR) $(call quoted,bindir)
 
 # These two targets build a program only if a file has changed, so that sudo make install needs no Go.
+# A rule cannot name a file with a colon, such as those that Windows adds in WSL.
 ifneq ($(filter install uninstall,$(MAKECMDGOALS)),)
 below = $(foreach name,$(filter-out %/testdata,$(wildcard $(1)/*)),$(wildcard $(name)) $(call below,$(name)))
-sources := go.mod go.sum $(call below,grader)
+sources := go.mod go.sum $(foreach name,$(call below,grader),$(if $(findstring :,$(name)),,$(name)))
 
 $(grader): $(sources)
 	@$(MAKE) --no-print-directory build

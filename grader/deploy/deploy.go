@@ -4,7 +4,10 @@ package deploy
 
 import "embed"
 
-// Files has the folder handout, with its dot files, and the README of init.
+// Files has the frame of a handout, and the README of init. They are named one by one, so that an instructor's
+// own files reach no program.
 //
-//go:embed all:handout init/README.md
+//go:embed handout/.gitattributes handout/.gitignore handout/Makefile handout/student.mk handout/README.md
+//go:embed handout/.github/workflows/grade.yml handout/.gitlab-ci.yml handout/.install-runtimes.sh
+//go:embed init/README.md
 var Files embed.FS

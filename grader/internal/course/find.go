@@ -48,7 +48,9 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 		return openTree(given, name)
 	}
 
-	if !s.Untrusted && !IsInHandout() {
+
+	// A final grading looks there even from a handout, so that checkOnlyCourse sees an instructor's course.
+	if !s.Untrusted && (s.IsFinal || !IsInHandout()) {
 		places = append(places, ".")
 	}
 	if IsInBin() {

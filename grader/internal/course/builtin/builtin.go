@@ -16,15 +16,17 @@ import (
 
 	"muster/grader/deploy"
 	"muster/grader/docs"
-	"muster/grader/internal/systemfile"
 )
 
+// shipped is the copy. systemfile.Is explains the form of the patterns.
+//
 //go:generate go test -tags slow -run TestCopyIsCurrent -refresh
-//go:embed shipped
+//go:embed shipped/LICENSE shipped/dot.gitattributes shipped/dot.gitignore shipped/*/[^.]*.md
+//go:embed shipped/features/*/level.md shipped/features/*/[^.]*.feature
+//go:embed shipped/golden/[^.]*.bin shipped/golden/[^.]*.golden
 var shipped embed.FS
 
-// dotPrefix stands for the leading dot of a name in the copy. With it, embed would drop the file, and Git
-// would obey it.
+// dotPrefix stands for the leading dot of a name in the copy. Otherwise Git would obey the file there.
 const dotPrefix = "dot."
 
 // FrameFolder has the frame of a handout, in Muster's source and beside a course.
@@ -76,9 +78,9 @@ func Workspace() map[string][]byte {
 func read(embedded embed.FS, from, to string) map[string][]byte {
 	files := map[string][]byte{}
 
-	// The only error is that from is missing, since an instructor has deleted it before the build.
+	// Reading what is embedded cannot fail.
 	_ = fs.WalkDir(embedded, from, func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() && !systemfile.Is(entry.Name()) {
+		if err == nil && !entry.IsDir() {
 			below := strings.TrimPrefix(strings.TrimPrefix(name, from), "/")
 			files[path.Join(to, below)], err = embedded.ReadFile(name)
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/report"
@@ -42,6 +43,27 @@ func TestCopyIsCurrent(t *testing.T) {
 	}
 }
 
+// The patterns of go:embed could leave out a new file.
+func TestNothingIsLeftOut(t *testing.T) {
+	t.Chdir(gradertest.Shipped())
+	names, _ := fs.Glob(os.DirFS("."), "grader/docs/[^.]*.md")
+	for name := range shippedFiles(t) {
+		names = append(names, strings.TrimPrefix(name, "dot"))
+	}
+
+	workspace, frame := builtin.Workspace(), builtin.Frame()
+	for _, name := range names {
+		if workspace[name] == nil {
+			t.Errorf("init does not write %s", name)
+		}
+	}
+	for name := range gradertest.ReadTree(t, builtin.FrameFolder) {
+		if frame[name] == nil {
+			t.Errorf("the built-in frame of a handout lacks %s", name)
+		}
+	}
+}
+
 // shippedFiles returns the public files of the course, with its exercise and its own guides.
 func shippedFiles(t *testing.T) gradertest.Tree {
 	c, err := grading.LoadCourse(course.Sources{Features: "features"})
@@ -63,9 +85,6 @@ func shippedFiles(t *testing.T) gradertest.Tree {
 		content := gradertest.ReadFile(t, name)
 		if strings.HasPrefix(name, ".") {
 			name = "dot" + name
-		}
-		if strings.Contains(name, "/.") || strings.Contains(name, "/_") {
-			t.Fatalf("embed would drop %s: rename it", name)
 		}
 		files[name] = content
 	}

@@ -66,7 +66,8 @@ func (l Language) readStarterSource(root string) (Files, error) {
 }
 
 func (l Language) isStarterCode(name string) bool {
-	return path.Ext(name) == path.Ext(l.MainFile()) && !isHidden(name) && !IsByproduct(name)
+	isTest := strings.HasSuffix(name, "_test.go") // The programs have none that an instructor has added.
+	return path.Ext(name) == path.Ext(l.MainFile()) && !isTest && !isHidden(name) && !IsByproduct(name)
 }
 
 func (l Language) builtInCode() Files {

@@ -160,3 +160,21 @@ func TestReadFindsAnAssignorBelowTheStamp(t *testing.T) {
 		}
 	}
 }
+
+func TestWorkBelowTheStampTakesNoOtherProgramsTurn(t *testing.T) {
+	files := texts{}
+	for i := range MaxPrograms {
+		files[fmt.Sprint(i, "/main.py")] = string(Python.Starter()["main.py"]) + "\ndef assign_range(): pass\n"
+		files[fmt.Sprint(i, "/decode.py")] = fmt.Sprintf("def decode_subscription(data):\n    return %d\n", i)
+	}
+
+	u, err := Open(writeFolder(t, files))
+	if err != nil || len(u.Programs) != MaxPrograms {
+		t.Fatal(u, err)
+	}
+	for _, s := range u.Programs {
+		if s.IsAsWritten {
+			t.Errorf("%s has two turns", s.Dir)
+		}
+	}
+}

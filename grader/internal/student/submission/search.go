@@ -49,6 +49,9 @@ type search struct {
 	// unbegun has the folders that could be started, but in which the student has begun nothing.
 	unbegun []*Submission
 
+	// asWritten has the programs whose stamped main file runs. They get the turns that the others leave.
+	asWritten []*Submission
+
 	// isInProgram has the checksums of the files of all programs that are begun.
 	isInProgram map[[sha256.Size]byte]bool
 
@@ -87,6 +90,9 @@ func (r *reader) search(tops []*folder) (*Upload, error) {
 			s.examine(f, language)
 		}
 		examined, loaded = examined+min(1, len(present[f])), loaded+r.loaded
+	}
+	for _, program := range s.asWritten {
+		s.add(program)
 	}
 
 	// A folder can be the package of a program that comes later, so this needs all programs.
@@ -146,7 +152,7 @@ func (s *search) examine(f *folder, language Language) {
 
 	if program.hasWorkBelowStamp() {
 		asWritten, _ := s.readProgram(f, language, true)
-		s.add(asWritten)
+		s.asWritten = append(s.asWritten, asWritten)
 	}
 }
 

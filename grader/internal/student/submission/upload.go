@@ -125,8 +125,9 @@ func Read(path string) (*Submission, error) {
 	}
 
 	first := u.Programs[0]
-	if len(u.Programs) > 1 && u.Programs[1].IsAsWritten && first.passesOverWork() {
-		first = u.Programs[1]
+	isAsWritten := func(s *Submission) bool { return s.IsAsWritten && s.folder == first.folder }
+	if i := slices.IndexFunc(u.Programs, isAsWritten); i >= 0 && first.passesOverWork() {
+		first = u.Programs[i]
 	}
 	return first, first.Err
 }
