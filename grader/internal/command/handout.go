@@ -13,6 +13,7 @@ import (
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
+	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/handout"
 	"muster/grader/internal/student"
@@ -58,6 +59,13 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 	if h.Dir == "" {
 		return errors.New("name a folder: make handout OUT=../handout")
 	}
+	if course.IsInHandout() {
+		return errStudentsGrader
+	}
+	if err := checkOutsideCourse(h.Dir); err != nil {
+		return err
+	}
+
 	h.URL = cmp.Or(h.URL, h.LastURL())
 	if err := h.programs.open(); err != nil {
 		return err
@@ -74,12 +82,25 @@ func (h *handoutCommand) run(ctx context.Context, std cli.Streams, args []string
 	return errors.Join(s.Print(std.Out), err)
 }
 
+// checkOutsideCourse returns an error if a handout in dir would become a part of the course.
+func checkOutsideCourse(dir string) error {
+	absolute, _ := filepath.Abs(dir) // This fails only without a working directory, where there is no course.
+	for _, part := range []string{"features", "golden", "starter", builtin.FrameFolder} {
+		folder, _ := filepath.Abs(part)
+		if below, err := filepath.Rel(folder, absolute); err == nil && filepath.IsLocal(below) {
+			return fmt.Errorf("a handout in %s would become a part of your course: name another folder, "+
+				"such as ../handout", part)
+		}
+	}
+	return nil
+}
+
 func (h *handoutCommand) writeRepository(
 	ctx context.Context, in text.Invocation, s *text.Screen, progress *cli.Progress,
 ) error {
-	if _, err := os.Stat("features"); err != nil {
+	if !course.HasRules(os.DirFS("features")) {
 		create := text.Invocation{Grader: in.Grader, Folder: "course"}.Command("init")
-		return fmt.Errorf("there is no folder features here. Go to the folder of your course. "+
+		return fmt.Errorf("no folder features here has a rule with @points. Go to the folder of your course. "+
 			"If you have none yet, write Muster's own into a folder:\n  %s", create)
 	}
 

@@ -48,9 +48,10 @@ func (o *programsOption) open() (err error) {
 	}
 
 	if remembered, err := os.ReadFile(programsMemory); err == nil {
-		if o.supply, o.forgotten = handout.OpenDist(strings.TrimSpace(string(remembered))); o.forgotten == nil {
+		if o.supply, err = handout.OpenDist(strings.TrimSpace(string(remembered))); err == nil {
 			return nil
 		}
+		o.forgotten = fmt.Errorf("the remembered --%s is not used: %w", programsFlag, err)
 	}
 	o.supply = handout.FindRunning()
 	return nil
@@ -60,11 +61,7 @@ func (o *programsOption) remember() error {
 	if o.given == "" {
 		return nil
 	}
-	dir, err := filepath.Abs(o.given)
-	if err != nil {
-		return err
-	}
-	return report.SaveBytes(programsMemory, []byte(dir+"\n"))
+	return report.SaveBytes(programsMemory, []byte(o.given+"\n"))
 }
 
 // systems returns the systems that a handout is to serve. Only chosen, the value of --systems, can drop one
@@ -99,24 +96,45 @@ func (o *programsOption) explain(err error) error {
 	default:
 		err = errors.New("a handout cannot serve this machine's system")
 	}
-	return errors.Join(o.forgotten, fmt.Errorf("%w.\n\nNothing was changed. %s", err, howToGetPrograms))
+
+	advice := howToGetPrograms
+	if dist, isDist := o.supply.(handout.Dist); isDist {
+		advice = "Put the missing packages into " + dist.Dir
+	}
+	return errors.Join(o.forgotten, fmt.Errorf("%w.\n\nNothing was changed. %s", err, advice))
 }
 
-// describe says whom the programs serve, unless that is everybody.
+// describe says whom the programs serve, unless that is everybody, and which packages were not to be had.
 func (o *programsOption) describe(s *text.Screen, systems []string) {
-	if len(systems) == len(handout.AllSystems) {
-		return
+	var sentences []string
+	if o.forgotten != nil {
+		sentences = append(sentences, text.Capitalize(o.forgotten.Error())+".")
 	}
 
-	words := "The programs serve only " + text.Enumerate(systems) + "."
-	switch supply := o.supply.(type) {
-	case handout.Running:
-		words += " Students may have other systems. " + howToGetPrograms + "."
-	case handout.Dist:
-		if missing := supply.Missing(); missing != nil {
-			words += " These are missing: " + strings.Join(missing, ", ")
+	if len(systems) < len(handout.AllSystems) {
+		sentences = append(sentences, "The programs serve only "+text.Enumerate(systems)+".")
+		switch supply := o.supply.(type) {
+		case handout.Running:
+			sentences = append(sentences, "Students may have other systems.", howToGetPrograms+".")
+		case handout.Dist:
+			sentences = append(sentences, aboutUnused(supply)...)
 		}
 	}
-	s.Wrap("", text.EscapeLine(words))
-	s.Gap()
+
+	if sentences != nil {
+		s.Wrap("", text.EscapeLine(strings.Join(sentences, " ")))
+		s.Gap()
+	}
+}
+
+// aboutUnused returns a sentence for each archive that an instructor may have expected a folder to supply.
+func aboutUnused(d handout.Dist) []string {
+	var sentences []string
+	for _, archive := range d.Missing() {
+		sentences = append(sentences, archive+" is missing, so no new programs come from it.")
+	}
+	for _, archive := range d.Foreign() {
+		sentences = append(sentences, archive+" is no package of this version.")
+	}
+	return sentences
 }

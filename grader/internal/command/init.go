@@ -26,12 +26,14 @@ func defineInit() cli.Command {
 	}
 }
 
+var errStudentsGrader = errors.New("this is the grader of a handout, which has only the handout's course. " +
+	"For a course of your own, install Muster")
+
 // runInit writes the built-in course, with its exercise and guides, into a new or empty folder.
 func runInit(_ context.Context, std cli.Streams, args []string) error {
 	dir := args[0]
 	if course.IsInHandout() {
-		return errors.New("this is the grader of a handout, which has only the handout's course. " +
-			"To write a course of your own, install Muster")
+		return errStudentsGrader
 	}
 	if err := checkEmpty(dir); err != nil {
 		return err

@@ -36,7 +36,7 @@ type tree struct {
 
 // find opens a folder of the course, such as features. If given is not empty, it is the folder's path.
 // Otherwise find looks for a folder called name in each of the places, then in the working directory
-// if that is trusted and this is no handout's grader, and then beside the folder .bin that contains this executable.
+// if that is trusted, and then beside the folder .bin that contains this executable.
 func (s Sources) find(name, given string, places ...string) (tree, error) {
 	if given != "" {
 		if !isFolder(given) {
@@ -48,8 +48,7 @@ func (s Sources) find(name, given string, places ...string) (tree, error) {
 		return openTree(given, name)
 	}
 
-
-	// A final grading looks there even from a handout, so that checkOnlyCourse sees an instructor's course.
+	// A handout's grader looks there only in a final grading, so that checkOnlyCourse sees another course.
 	if !s.Untrusted && (s.IsFinal || !IsInHandout()) {
 		places = append(places, ".")
 	}
@@ -106,7 +105,7 @@ func (s Sources) findFeatures() (tree, error) {
 	isForLearner := s.MayBeBuiltIn && !s.Untrusted
 	features, err := s.find(featuresFolder, s.Features)
 	isJustHere := err == nil && s.Features == "" && !IsInBin()
-	if isJustHere && isForLearner && !isCourseRoot(".") && !hasRules(features) {
+	if isJustHere && isForLearner && !isCourseRoot(".") && !HasRules(features) {
 		err = ErrNotFound
 	}
 	if !errors.Is(err, ErrNotFound) || IsInBin() {
@@ -155,12 +154,12 @@ func isCourseRoot(dir string) bool {
 	if hasGolden == hasExercise {
 		return hasGolden
 	}
-	return hasRules(os.DirFS(filepath.Join(dir, featuresFolder)))
+	return HasRules(os.DirFS(filepath.Join(dir, featuresFolder)))
 }
 
-// hasRules reports whether a folder features is Muster's kind, in which some rule has points. Any project
+// HasRules reports whether a folder features is Muster's kind, in which some rule has points. Any project
 // that uses Cucumber has a folder of that name.
-func hasRules(features fs.FS) bool {
+func HasRules(features fs.FS) bool {
 	names := slices.Concat(scenario.Glob(features, "*/*.feature"), scenario.Glob(features, "*.feature"))
 	return slices.ContainsFunc(names, func(name string) bool {
 		content, _ := fs.ReadFile(features, name)

@@ -94,10 +94,12 @@ func OpenDist(dir string) (Dist, error) {
 	const advice = "Name a folder with the files of make dist for Muster " + cli.Version
 
 	d := Dist{Dir: dir}
+	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
+		return d, fmt.Errorf("%s is no folder. %s", dir, advice)
+	}
 	if d.Systems() == nil {
-		others, _ := fs.Glob(os.DirFS(dir), "muster-*.tar.gz") // Glob fails only on a malformed pattern.
-		if others != nil {
-			return d, fmt.Errorf("%s is no package of this version. %s", filepath.Join(dir, others[0]), advice)
+		if foreign := d.Foreign(); foreign != nil {
+			return d, fmt.Errorf("%s is no package of this version. %s", foreign[0], advice)
 		}
 		return d, fmt.Errorf("%s has no archive such as %s. %s", dir, distArchive(AllSystems[0]), advice)
 	}
@@ -126,6 +128,18 @@ func (d Dist) Missing() []string {
 	for _, system := range AllSystems {
 		if d.sums[distArchive(system)] != "" && !slices.Contains(d.Systems(), system) {
 			paths = append(paths, d.path(system))
+		}
+	}
+	return paths
+}
+
+// Foreign returns the paths of the archives that are named like a package, but not like one of this version.
+func (d Dist) Foreign() []string {
+	var paths []string
+	names, _ := fs.Glob(os.DirFS(d.Dir), "muster-*.tar.gz") // Glob fails only on a malformed pattern.
+	for _, name := range names {
+		if !slices.ContainsFunc(AllSystems, func(system string) bool { return name == distArchive(system) }) {
+			paths = append(paths, filepath.Join(d.Dir, name))
 		}
 	}
 	return paths

@@ -120,16 +120,25 @@ func TestUpdateKeepsOnlyItsOwnPrograms(t *testing.T) {
 		if _, err := gather(t, h, onlyLinux); !strings.Contains(fmt.Sprint(err), "needs programs for "+windows) {
 			t.Errorf("URL %q: with an old archive, got %v", url, err)
 		}
+
+		publish(Programs{linux: []byte(archiveWith(t, linux, versionLine()+"starters 1\n"))})
+		if _, err := gather(t, h, twoSystems(t)); !strings.Contains(fmt.Sprint(err), "To keep them, use make") {
+			t.Errorf("URL %q: with edited starters, got %v", url, err)
+		}
 	}
 }
 
-func TestMissingArchiveIsNamed(t *testing.T) {
+func TestUnusedArchivesAreNamed(t *testing.T) {
 	dir := twoSystems(t).Write(t, t.TempDir())
 	gone := filepath.Join(dir, distArchive(windows))
-	os.Remove(gone)
+	foreign := filepath.Join(dir, "muster-5.0.0-windows-amd64.tar.gz")
+	os.Rename(gone, foreign)
 
 	d, err := OpenDist(dir)
 	if err != nil || !cmp.Equal(d.Systems(), []string{linux}) || !cmp.Equal(d.Missing(), []string{gone}) {
 		t.Errorf("it has %q, and misses %q: %v", d.Systems(), d.Missing(), err)
+	}
+	if got := d.Foreign(); !cmp.Equal(got, []string{foreign}) {
+		t.Errorf("these are foreign: %q", got)
 	}
 }

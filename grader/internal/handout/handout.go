@@ -151,6 +151,9 @@ func (h Handout) readFrame() (map[string][]byte, error) {
 		return nil, err
 	}
 	for _, name := range names {
+		if file := filepath.Join(h.Source, builtin.FrameFolder, name); path.Ext(name) == ".feature" || isWork(file) {
+			return nil, fmt.Errorf("%s is a rule or a program, and students would get it: move it elsewhere", file)
+		}
 		if files[name], err = fs.ReadFile(own, name); err != nil {
 			return nil, err
 		}

@@ -69,6 +69,8 @@ func (p Package) archive(folder string, names map[string]string) ([]byte, error)
 	return pack(files, executables)
 }
 
+var errOtherStarters = errors.New("has other starters than this program")
+
 // readPackage undoes Package.archive. Unless the package is of this very Muster, it returns an error that
 // completes a sentence about the archive.
 func readPackage(archive []byte, system string, names map[string]string) (Package, error) {
@@ -79,7 +81,7 @@ func readPackage(archive []byte, system string, names map[string]string) (Packag
 	case !strings.HasPrefix(label, versionLine()):
 		return Package{}, errors.New("is no package of Muster " + cli.Version)
 	case label != ownLabel():
-		return Package{}, errors.New("has other starters than this program")
+		return Package{}, errOtherStarters
 	}
 
 	p := Package{system: system, programs: map[string][]byte{}, licences: files[licencesFile]}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -67,15 +68,23 @@ func (p Programs) Build() string {
 // GatherPrograms returns the programs for h.Systems. It calls begin before each system. If the supply lacks
 // one, the handout keeps the archive that it has, as long as that is of this very Muster.
 func (h Handout) GatherPrograms(ctx context.Context, from Supply, begin func(system string)) (Programs, error) {
+	if _, isBuilt := from.(Builder); !isBuilt {
+		if err := h.checkLastStarters(); err != nil {
+			return nil, err
+		}
+	}
+
 	programs := Programs{}
 	var missing []string
 	for _, system := range h.Systems {
 		if slices.Contains(from.Systems(), system) {
 			continue
 		}
-		if programs[system] = h.lastArchive(system); programs[system] == nil {
+		archive := h.lastArchive(system)
+		if _, err := readPackage(archive, system, handoutNames); err != nil {
 			missing = append(missing, system)
 		}
+		programs[system] = archive
 	}
 	if missing != nil {
 		return nil, &MissingPrograms{Systems: missing}
@@ -96,6 +105,20 @@ func (h Handout) GatherPrograms(ctx context.Context, from Supply, begin func(sys
 		}
 	}
 	return programs, ctx.Err()
+}
+
+// checkLastStarters returns an error if the handout in Dir has edited starters, which an update would undo.
+func (h Handout) checkLastStarters() error {
+	systems := h.LastSystems()
+	if systems == nil {
+		return nil
+	}
+
+	if _, err := readPackage(h.lastArchive(systems[0]), systems[0], handoutNames); errors.Is(err, errOtherStarters) {
+		return fmt.Errorf("the grader in %s %w. To keep them, use make handout in the clone that has their source. "+
+			"To replace them, delete %s, and repeat the command", h.Dir, err, filepath.Join(h.Dir, checksumFile))
+	}
+	return nil
 }
 
 // MissingPrograms is the error for systems that a handout is to serve, and that there is no package for.
@@ -124,14 +147,14 @@ func (h Handout) LastSystems() []string {
 	return systems
 }
 
-// lastArchive returns a system's archive of the handout in Dir, or nil unless it is whole and of this Muster.
+// lastArchive returns a system's archive of the handout in Dir, or nil unless it is there and whole.
 func (h Handout) lastArchive(system string) []byte {
 	sums, _ := readChecksums(filepath.Join(h.Dir, checksumFile))
 	name := archiveName(h.LastBuild(), system)
 
 	for _, dir := range []string{filepath.Join(h.Dir, programsFolder), h.ProgramsDir()} {
 		archive, _ := os.ReadFile(filepath.Join(dir, name))
-		if _, err := readPackage(archive, system, handoutNames); err == nil && hasChecksum(archive, sums[name]) {
+		if hasChecksum(archive, sums[name]) {
 			return archive
 		}
 	}

@@ -35,6 +35,9 @@ func (box *Sandbox) try() error {
 	}
 
 	nothing, err := exec.LookPath("true")
+	if err != nil { // An instructor's PATH need not have more than Muster and the runtimes.
+		nothing, err = exec.LookPath("/bin/true")
+	}
 	if err != nil {
 		return err
 	}

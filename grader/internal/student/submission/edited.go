@@ -107,9 +107,9 @@ func (l Language) checkBuiltIn(files Files) error {
 		}
 
 		problem := fmt.Sprintf("%s/%s differs from the starter in the programs, which students would get. Put that "+
-			"back, or use make in Muster's source, which builds new programs", l.starterSource(), name)
+			"back, or build new programs, as make does in Muster's source", l.starterSource(), name)
 		if l == Go {
-			problem += ". There, first run:\n  go generate ./grader/internal/student/submission"
+			problem += ". Before make, run:\n  go generate ./grader/internal/student/submission"
 		}
 		return errors.New(problem)
 	}
