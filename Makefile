@@ -77,7 +77,7 @@ uninstall: $(grader)
 # A rule cannot name a file with a colon, such as those that Windows adds in WSL.
 ifneq ($(filter install uninstall,$(MAKECMDGOALS)),)
 below = $(foreach name,$(filter-out %/testdata,$(wildcard $(1)/*)),$(wildcard $(name)) $(call below,$(name)))
-sources := go.mod go.sum $(foreach name,$(call below,grader),$(if $(findstring :,$(name)),,$(name)))
+sources = go.mod go.sum $(foreach name,$(call below,grader),$(if $(findstring :,$(name)),,$(name)))
 
 $(grader): $(sources)
 	@$(MAKE) --no-print-directory build

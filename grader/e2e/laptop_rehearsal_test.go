@@ -18,6 +18,7 @@ import (
 	"syscall"
 	"testing"
 
+	"muster/grader/internal/disk"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/student/submission"
 )
@@ -129,9 +130,9 @@ func newLaptop(t *testing.T, handout string, programs []string) *laptop {
 		os.Mkdir(home+"/bin", 0o755),
 	}
 	for _, name := range programs {
-		file, err := exec.LookPath("/usr/bin/" + name) // Another user can run the system's own.
-		if err != nil {
-			file = must(exec.LookPath(name))
+		file := must(exec.LookPath(name))
+		if !disk.IsOpenToAll(filepath.Dir(must(filepath.EvalSymlinks(file)))) {
+			file = must(exec.LookPath("/usr/bin/" + name)) // Another user can run the system's own.
 		}
 		errs = append(errs, os.Symlink(file, filepath.Join(home, "bin", name)))
 	}

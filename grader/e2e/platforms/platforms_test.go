@@ -63,6 +63,7 @@ func TestEarlierFormats(t *testing.T) {
 //	download BOOK [TIME] save a gradebook anew, as another download would, now or at a time in RFC 3339
 //	snapshot FOLDER FILE write the name and the checksum of each file in a folder
 //	mode FILE            print the permissions of a file
+//	readable DIR         print the files in and below a folder that other accounts may read
 func runScripts(t *testing.T, dir string) { runScriptsWith(t, dir, nil) }
 
 // runScriptsWith is like runScripts, with more folders, which are keyed by their names in the transcript.
@@ -82,6 +83,7 @@ func runScriptsWith(t *testing.T, dir string, more map[string]string) {
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"zip": pack, "unzip": unpack, "edit": gradertest.EditFile, "cells": printCells, "secret": checkSecret,
 			"import": importRows, "download": download, "snapshot": snapshot, "mode": printMode,
+			"readable": printReadable,
 		},
 	})
 }
@@ -189,6 +191,19 @@ func printMode(ts *testscript.TestScript, _ bool, args []string) {
 	info, err := os.Stat(ts.MkAbs(args[0]))
 	ts.Check(err)
 	fmt.Fprintln(ts.Stdout(), info.Mode().Perm())
+}
+
+func printReadable(ts *testscript.TestScript, _ bool, args []string) {
+	ts.Check(fs.WalkDir(os.DirFS(ts.MkAbs(args[0])), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		info, err := entry.Info()
+		if err == nil && info.Mode()&0o044 != 0 {
+			fmt.Fprintln(ts.Stdout(), name)
+		}
+		return err
+	}))
 }
 
 func checkSecret(ts *testscript.TestScript, _ bool, args []string) {

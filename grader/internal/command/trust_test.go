@@ -1,10 +1,12 @@
 package command
 
 import (
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 
+	"muster/grader/internal/gradertest"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 )
@@ -29,9 +31,11 @@ func TestUntrustedWorkNeedsASandbox(t *testing.T) {
 	}
 }
 
-// Without any command on the PATH, no level above the portable one passes its trial.
+// With only a broken command true on the PATH, no level above the portable one passes its trial.
 func TestRefusalSaysWhyNoStrongerLevelWorks(t *testing.T) {
-	t.Setenv("PATH", t.TempDir())
+	bin := t.TempDir()
+	gradertest.WriteFile(t, filepath.Join(bin, "true"), "#!/bin/sh\nexit 1\n")
+	t.Setenv("PATH", bin)
 	box, err := sandbox.Find(sandbox.Portable)
 	if err != nil {
 		t.Fatal(err)
