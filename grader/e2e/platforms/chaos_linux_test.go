@@ -114,7 +114,7 @@ func newMachine(t *testing.T) *machine {
 
 // grade runs the class, and returns the cells of the gradebook, if there is one.
 func (m *machine) grade() (map[string]string, error) {
-	const args = "class --jobs 2 --gradebook grades.csv --id id --grade grade class"
+	const args = "class --jobs 2 --gradebook grades.csv --confirm download --id id --grade grade class"
 
 	cmd := exec.Command(m.dir+"/grader", strings.Fields(args)...)
 	cmd.Dir = m.dir
