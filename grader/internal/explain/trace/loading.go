@@ -19,20 +19,26 @@ import (
 // calling the student's code. All events before that refusal belong to loading, and make no visits.
 // Java loads a class only when a request needs it, so its recorder marks those events by itself.
 
-// record runs the recorded program on a case, and returns an output for each of the case's requests.
+// recordCase runs the recorded program on a case, and returns an output for each of the case's requests.
 // The events of loading begin with recorder.LoadingPrefix, unless the program has a main file of its
 // own, or one with which the sentinel does not work.
-func record(
+func recordCase(
 	ctx context.Context, p *student.Program, limits student.Limits, c *counterexample.Case,
 ) ([]student.Output, error) {
 	// An answer that is not flushed comes out after the events of later requests.
 	if !p.UsesStarter() || c.Got.HasCause(group.Unflushed) {
 		return p.RunOnce(ctx, limits, c.Conversation())
 	}
+	return record(ctx, p, limits, c.Conversation())
+}
 
+// record is like recordCase for any requests. The program must use the starter's main file.
+func record(
+	ctx context.Context, p *student.Program, limits student.Limits, requests []group.Request,
+) ([]student.Output, error) {
 	// The main file may have been edited. A second sentinel shows whether it calls the student's code.
 	sentinel := group.Request{Op: student.UnknownStrategy}
-	outputs, err := p.RunOnce(ctx, limits, append([]group.Request{sentinel, sentinel}, c.Conversation()...))
+	outputs, err := p.RunOnce(ctx, limits, append([]group.Request{sentinel, sentinel}, requests...))
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +56,7 @@ func record(
 	if strings.Contains(alone[0].Printed, "\t"+recorder.Stopped+"\t") {
 		return withLoading(alone[0], outputs), nil
 	}
-	return p.RunOnce(ctx, limits, c.Conversation())
+	return p.RunOnce(ctx, limits, requests)
 }
 
 // withLoading marks the events of loading as such, and puts them in front of the first output.

@@ -14,7 +14,7 @@
 // loading.go sets aside what ran before the case. visits.go turns the other events into visits, each
 // of which is one execution of a line. listing.go sets the visits beside the source code. The listing
 // shows every function that ran, whole or up to a crash, since any selection of lines might omit the
-// line with the bug.
+// line with the bug. calls.go hands out the events themselves, for those who need exact counts.
 package trace
 
 import (
@@ -128,7 +128,7 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 	}
 
 	for range tries {
-		outputs, err := record(ctx, recorded, limits, c)
+		outputs, err := recordCase(ctx, recorded, limits, c)
 		if err != nil {
 			return t, err
 		}

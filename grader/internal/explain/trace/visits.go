@@ -81,15 +81,6 @@ type recording struct {
 	stopped  bool
 }
 
-// A program can print anything, including lines that look like events, and the grader parses them
-// outside the program's resource limits. These constants therefore bound what is parsed. A real
-// recorder stays within them, unless a line has dozens of variables.
-const (
-	maxFields = 40      // An event has at most this many fields.
-	maxField  = 500     // A field has at most this many bytes.
-	maxBytes  = 2 << 20 // All events together have at most this many bytes.
-)
-
 // newRecording parses the events in a program's output. If there are too many, it ignores the rest
 // and marks the recording as stopped.
 func newRecording(files submission.Files, req group.Request, outputs []student.Output) *recording {
@@ -111,41 +102,19 @@ func newRecording(files submission.Files, req group.Request, outputs []student.O
 
 	size := 0
 	for request, output := range outputs {
-		for line := range strings.SplitSeq(output.Printed, "\n") {
-			isLoading := strings.HasPrefix(line, recorder.LoadingPrefix+"\t")
-			if r.stopped || !isLoading && !strings.HasPrefix(line, recorder.Prefix+"\t") {
-				continue
+		for line := range eventLines(output) {
+			if r.stopped {
+				break
 			}
 
 			size += len(line)
 			r.stopped = size > maxBytes
-			r.parse(request, isLoading, strings.TrimSuffix(line, "\r"))
+			if e, ok := r.parse(line); ok {
+				r.add(request, strings.HasPrefix(line, recorder.LoadingPrefix), e.Kind, e.Place, e.Values)
+			}
 		}
 	}
 	return r
-}
-
-// parse adds the event in one line of output. It ignores an event that does not refer to an existing
-// line of the source.
-func (r *recording) parse(request int, isLoading bool, line string) {
-	const kind, file, number, firstValue = 1, 2, 3, 4 // These are the indexes of an event's fields.
-
-	var fields []string
-	for field := range strings.SplitSeq(line, "\t") {
-		if len(fields) == maxFields {
-			break
-		}
-		fields = append(fields, text.TruncateBytes(field, maxField))
-	}
-	if len(fields) < firstValue {
-		return
-	}
-
-	at := text.Place{File: fields[file]}
-	at.Line, _ = strconv.Atoi(fields[number])
-	if 1 <= at.Line && at.Line <= len(r.source[at.File]) {
-		r.add(request, isLoading, fields[kind], at, fields[firstValue:])
-	}
 }
 
 // abbreviateInput replaces the complete bytes of a decode request in an event's values by a text such
