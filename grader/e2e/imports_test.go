@@ -13,7 +13,7 @@ const internal = "muster/grader/internal/"
 
 // layers are the folders of internal/. Each may import only itself and those after it.
 var layers = []string{
-	"command", "handout", "class", "cli", "grading", "report", "explain", "course",
+	"command", "quiz", "handout", "class", "cli", "grading", "report", "explain", "course",
 	"gradertest", "student", "kafka", "panics", "disk", "systemfile", "text",
 }
 

@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"muster/grader/internal/class/export"
-	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/class/summary"
 	"muster/grader/internal/report"
 )
@@ -31,12 +30,7 @@ type Appeal struct {
 
 // Appeal finds a student, by an id or a name, in the store and in an export. It writes nothing.
 func (s Store) Appeal(all export.Roster, student string) (*Appeal, error) {
-	history, err := s.readHistory()
-	if err != nil {
-		return nil, err
-	}
-	stored := export.Roster{Uploads: s.earlier.all()}
-	register, err := gradebook.NewRegister(gradebook.Class{Uploads: stored.Uploads, History: history.Gradebook}, nil)
+	register, err := s.storedRegister()
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +39,7 @@ func (s Store) Appeal(all export.Roster, student string) (*Appeal, error) {
 		return nil, fmt.Errorf("in %s, %w", s.Dir, err)
 	}
 
-	graded := stored.Uploads[stored.Find(export.Upload{Name: name})]
+	graded := s.storedUpload(name)
 	i := all.Find(graded)
 	if i < 0 {
 		return nil, fmt.Errorf("this export has no upload of %s: name the export that was graded", name)

@@ -38,7 +38,7 @@ func Open(dir string) (*Store, error) {
 		return s, nil
 	}
 
-	if err := s.lock(); err != nil {
+	if err := s.Lock(); err != nil {
 		return nil, err
 	}
 	if s.manifestFiles() == nil {
@@ -67,7 +67,8 @@ func (s *Store) readEarlier() error {
 	return err
 }
 
-func (s *Store) lock() error {
+// Lock keeps other runs out of the store, until Close is called or the process ends.
+func (s *Store) Lock() error {
 	s.locked = flock.New(s.path(lockFile))
 	if isLocked, err := s.locked.TryLock(); err != nil {
 		return fmt.Errorf("locking the folder for the results: %w", err)
@@ -123,7 +124,7 @@ func (s *Store) prepareFolder() error {
 	if err := errors.Join(os.MkdirAll(parent, 0o777), os.MkdirAll(s.Dir, privateFolder)); err != nil {
 		return fmt.Errorf("creating the folder for the results: %w", err)
 	}
-	if err := s.lock(); err != nil {
+	if err := s.Lock(); err != nil {
 		return err
 	}
 	if s.isUsed() {

@@ -53,6 +53,9 @@ type Job struct {
 
 	// Secrets lists the absolute paths that no submission may read.
 	Secrets []string
+
+	// Task has the input of a command other than grade, in a form of its own.
+	Task []byte
 }
 
 const (
@@ -97,6 +100,12 @@ func (s Subprocess) try(ctx context.Context, path string) (*report.Report, error
 		return nil, errors.New("the course has changed while the class was being graded")
 	}
 	return r, failure
+}
+
+// Do runs a command other than grade on the upload at path, with a Job.Task. The command's result is what it prints.
+func (s Subprocess) Do(ctx context.Context, path string, task []byte) error {
+	args := slices.Concat(s.Args, []string{"--", filepath.Base(path)})
+	return s.run(ctx, args, Job{Dir: filepath.Dir(path), Secrets: s.Secrets, Task: task})
 }
 
 // run runs the command. A wrong submission is not an error.

@@ -5,8 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
 	"slices"
 	"strings"
 
@@ -63,7 +61,7 @@ func (c *appealCommand) run(ctx context.Context, std cli.Streams, args []string)
 	if err != nil {
 		return err
 	}
-	seed, err := c.seed(store)
+	seed, err := c.storedSeed(store)
 	if err != nil {
 		return err
 	}
@@ -78,7 +76,7 @@ func (c *appealCommand) run(ctx context.Context, std cli.Streams, args []string)
 		return err
 	}
 
-	grade, err := c.subprocess(loaded, seed, all.Roster, append(store.Neighbours(), exportPath))
+	grade, err := c.subprocess(gradeWords, loaded, seed, all.Roster, append(store.Neighbours(), exportPath))
 	if err != nil {
 		return err
 	}
@@ -97,19 +95,6 @@ func (c *appealCommand) run(ctx context.Context, std cli.Streams, args []string)
 		}
 	}
 	return errors.Join(err, writeComparison(std.Out, appeal, r, changes))
-}
-
-// seed returns the seed of the results. One from the environment counts only if they have lost theirs.
-func (c *appealCommand) seed(store *class.Store) (uint64, error) {
-	seed, err := store.ReadSeed()
-	isMissing := errors.Is(err, fs.ErrNotExist)
-	switch {
-	case c.seedOption.Changed, isMissing && os.Getenv(class.SeedVariable) != "":
-		return c.sources.Seed, nil
-	case isMissing:
-		return 0, fmt.Errorf("%s lacks the seed of its random tests: set %s to it", c.out, class.SeedVariable)
-	}
-	return seed, err
 }
 
 // showUpload grades an upload as a class does, and prints every problem. The hidden rules must stay hidden

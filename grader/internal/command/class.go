@@ -160,13 +160,13 @@ func (c *classCommand) newBatch(
 		return nil, fmt.Errorf("finding the grader itself: %w", err)
 	}
 
-	grade, err := c.subprocess(loaded, seed, all, append(c.store.Neighbours(), exportPath, c.gradebook.File))
+	grade, err := c.subprocess(gradeWords, loaded, seed, all, append(c.store.Neighbours(), exportPath, c.gradebook.File))
 	if err != nil {
 		return nil, err
 	}
 	grade.Args = append(grade.Args, "--quiet")
 
-	settings := fmt.Sprintln(c.gradeArgs(), wordsOfCourse(loaded))
+	settings := fmt.Sprintln(c.jobArgs(gradeWords), wordsOfCourse(loaded))
 	manifest := class.NewManifest(all, c.shard, c.terms(loaded, seed, c.disclose), build, settings)
 	manifest.Export, manifest.Exercise = exportPath, loaded.Exercise
 	if e.HasClones() {

@@ -2,7 +2,9 @@ package command
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -24,8 +26,8 @@ import (
 	"muster/grader/internal/text"
 )
 
-// classGrader grades the uploads of an export on the terms of a results folder. The commands class and
-// appeal share it, so that they give the same score.
+// classGrader grades the uploads of an export on the terms of a results folder. The commands class,
+// appeal and quiz share it, so that they run a program alike.
 type classGrader struct {
 	settings
 	trust trust
@@ -78,19 +80,33 @@ func typedFlag(name, value string) string {
 	return "--" + name + "=" + value
 }
 
-// load returns the course with which the given export is graded.
-func (c *classGrader) load(in text.Invocation, exportPath string) (*course.Course, error) {
+// load returns the course with which the given exports are graded.
+func (c *classGrader) load(in text.Invocation, exportPaths ...string) (*course.Course, error) {
 	if err := c.checkWholeCourse(); err != nil {
 		return nil, err
 	}
 
 	c.Limits.RuntimeDir, c.sources.IsFinal = trustedRuntimeDir(), true
 	loaded, err := c.prepare(in)
-	if err == nil && isWithin(loaded.Features, exportPath) {
+	hasCourse := func(exportPath string) bool { return isWithin(loaded.Features, exportPath) }
+	if err == nil && slices.ContainsFunc(exportPaths, hasCourse) {
 		return nil, fmt.Errorf("the course %s is among the submissions. Go to the folder of your own course, "+
 			"or name it with --%s", loaded.Features, featuresFlag)
 	}
 	return loaded, err
+}
+
+// storedSeed returns the seed of the results. One from the environment counts only if they have lost theirs.
+func (c *classGrader) storedSeed(store *class.Store) (uint64, error) {
+	seed, err := store.ReadSeed()
+	isMissing := errors.Is(err, fs.ErrNotExist)
+	switch {
+	case c.seedOption.Changed, isMissing && os.Getenv(class.SeedVariable) != "":
+		return c.sources.Seed, nil
+	case isMissing:
+		return 0, fmt.Errorf("%s lacks the seed of its random tests: set %s to it", store.Dir, class.SeedVariable)
+	}
+	return seed, err
 }
 
 // terms returns the terms of this run, without those of the gradebook.
@@ -119,10 +135,10 @@ func (c *classGrader) terms(loaded *course.Course, seed uint64, disclose report.
 	}
 }
 
-// subprocess returns what grades one upload of an export. secrets names the files that no upload may
-// read, besides the course and the other uploads.
+// subprocess returns what runs a command, such as gradeWords, on one upload of an export. secrets names the
+// files that no upload may read, besides the course and the other uploads.
 func (c *classGrader) subprocess(
-	loaded *course.Course, seed uint64, all export.Roster, secrets []string,
+	command []string, loaded *course.Course, seed uint64, all export.Roster, secrets []string,
 ) (class.Subprocess, error) {
 	secrets, err := c.hideSecrets(secrets, all)
 	if err != nil {
@@ -135,7 +151,7 @@ func (c *classGrader) subprocess(
 
 	return class.Subprocess{
 		Program: self,
-		Args:    append(c.gradeArgs(), "--"+featuresFlag+"="+loaded.Features, "--"+goldenFlag+"="+loaded.Golden),
+		Args:    append(c.jobArgs(command), "--"+featuresFlag+"="+loaded.Features, "--"+goldenFlag+"="+loaded.Golden),
 		Seed:    seed,
 		Secrets: slices.Concat(secrets, c.sources.Paths()),
 		Course:  loaded.Sum,
@@ -180,12 +196,15 @@ func (c *classGrader) runtimes(ctx context.Context) func(language string) string
 	}
 }
 
-// gradeArgs returns the arguments of the grade command that runs for each upload, except for the
+// gradeWords begin the command line that grades an upload.
+var gradeWords = []string{"grade", "--github=false"}
+
+// jobArgs returns the arguments of a command that runs for each upload, except for the
 // seed and the folders of the course. The arguments require the same sandbox level that the class
-// command detected. Otherwise a transient failure could make a grade command fall back to a weaker
+// command detected. Otherwise a transient failure could make that command fall back to a weaker
 // sandbox.
-func (c *classGrader) gradeArgs() []string {
-	args := []string{"grade", "--github=false", "--" + sandboxFlag + "=" + c.Limits.Sandbox.Level().String()}
+func (c *classGrader) jobArgs(command []string) []string {
+	args := append(slices.Clone(command), "--"+sandboxFlag+"="+c.Limits.Sandbox.Level().String())
 	c.gradeFlags.VisitAll(func(f *pflag.Flag) {
 		if f.Changed && !slices.Contains([]string{seedFlag, featuresFlag, goldenFlag, sandboxFlag}, f.Name) {
 			args = append(args, "--"+f.Name+"="+f.Value.String())

@@ -33,13 +33,18 @@ const maxProgressName = 28
 
 func (p *classProgress) show(r class.Result) {
 	verdict := report.VerdictInSentence(r.Report.Verdict)
-	p.done++
-	p.waiting = slices.DeleteFunc(p.waiting, func(name string) bool { return name == r.Name })
 	if r.Old {
 		verdict += " (unchanged)"
 	} else {
 		p.graded++
 	}
+	p.finish(r.Name, verdict)
+}
+
+// finish shows that a submission is done, with a few words on how it went.
+func (p *classProgress) finish(name, outcome string) {
+	p.done++
+	p.waiting = slices.DeleteFunc(p.waiting, func(other string) bool { return other == name })
 
 	if p.line.IsVisible() {
 		p.update()
@@ -47,7 +52,7 @@ func (p *classProgress) show(r class.Result) {
 	}
 
 	total := p.done + len(p.waiting)
-	line := fmt.Sprintf("%d/%d %s: %s", p.done, total, text.Truncate(r.Name, maxProgressName), verdict)
+	line := fmt.Sprintf("%d/%d %s: %s", p.done, total, text.Truncate(name, maxProgressName), outcome)
 	if len(p.waiting) == 1 {
 		line += p.waitingFor()
 	}

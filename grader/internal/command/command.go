@@ -35,6 +35,8 @@ func App() cli.App {
 			forInstructors(defineClass()),
 			forInstructors(defineMerge()),
 			forInstructors(defineAppeal()),
+			forInstructors(defineQuiz()),
+			defineExamine(),
 			forInstructors(defineCheck()),
 			forInstructors(defineGolden()),
 			defineMistakes(),

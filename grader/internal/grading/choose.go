@@ -60,11 +60,7 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 	var machineErr error
 
 	for i, program := range u.Programs {
-		folder := path.Join(program.Dir, program.MainPackage) // Two programs in packages may share a Dir.
-		trial := report.Trial{Folder: submission.ShownPath(folder), Language: program.Language.String()}
-		if program.IsAsWritten {
-			trial.AsWritten = program.Language.MainFile()
-		}
+		trial := newTrial(program)
 		if hasPassed {
 			trial.Outcome = report.NotNeeded
 			choice.Trials = append(choice.Trials, trial)
@@ -97,6 +93,31 @@ func tryPrograms(ctx context.Context, u *submission.Upload, c *course.Course, s 
 		choice.Trials = append(choice.Trials, trial)
 	}
 	return choice, nil
+}
+
+// newTrial returns the trial of a program, without an outcome.
+func newTrial(program *submission.Submission) report.Trial {
+	folder := path.Join(program.Dir, program.MainPackage) // Two programs in packages may share a Dir.
+	trial := report.Trial{Folder: submission.ShownPath(folder), Language: program.Language.String()}
+	if program.IsAsWritten {
+		trial.AsWritten = program.Language.MainFile()
+	}
+	return trial
+}
+
+// Chosen returns the program that Choose has taken when it gave these trials, or nil if the upload has no such program.
+func Chosen(u *submission.Upload, trials report.Trials) *submission.Submission {
+	if trials == nil {
+		return u.Programs[0]
+	}
+
+	best := trials.BestFirst()[0]
+	for _, program := range u.Programs {
+		if t := newTrial(program); t.Folder == best.Folder && t.Language == best.Language && t.AsWritten == best.AsWritten {
+			return program
+		}
+	}
+	return nil
 }
 
 // A rank says how good a program of an upload is.

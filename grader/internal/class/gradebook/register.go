@@ -152,6 +152,15 @@ func (r *Register) UploadOf(typed string) (string, error) {
 	return students[0].Upload, nil
 }
 
+// Students returns everybody in the class. If typed is not "", it returns only the student or the team with that id
+// or name, as in an adjustment.
+func (r *Register) Students(typed string) ([]*Student, error) {
+	if typed == "" {
+		return r.students, nil
+	}
+	return r.find(typed)
+}
+
 // HasTeams reports whether an upload is known to be the work of several students.
 func (r *Register) HasTeams() bool {
 	return slices.ContainsFunc(r.students, func(s *Student) bool { return len(r.ofUpload[s.Upload]) > 1 })

@@ -1,0 +1,68 @@
+package class
+
+import (
+	"fmt"
+
+	"muster/grader/internal/class/export"
+	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/report"
+)
+
+// This file says who is in a store, and what was graded, for the commands that follow a run.
+
+// storedRegister returns the register of the last run, without adjustments.
+func (s Store) storedRegister() (*gradebook.Register, error) {
+	history, err := s.readHistory()
+	if err != nil {
+		return nil, err
+	}
+	return gradebook.NewRegister(gradebook.Class{Uploads: s.earlier.all(), History: history.Gradebook}, nil)
+}
+
+// storedUpload returns the manifest's entry for an upload that the register has named.
+func (s Store) storedUpload(name string) export.Upload {
+	stored := export.Roster{Uploads: s.earlier.all()}
+	return stored.Uploads[stored.Find(export.Upload{Name: name})]
+}
+
+// Students returns everybody in the results or the last gradebook. If typed is not "", it returns only the student or
+// the team with that id or name.
+func (s Store) Students(typed string) ([]*gradebook.Student, error) {
+	register, err := s.storedRegister()
+	if err != nil {
+		return nil, err
+	}
+	students, err := register.Students(typed)
+	if err != nil {
+		return nil, fmt.Errorf("in %s, %w", s.Dir, err)
+	}
+	return students, nil
+}
+
+// A GradedUpload is an upload with a stored result.
+type GradedUpload struct {
+	Verdict string `json:"verdict"`
+
+	// Work is nil if the upload has no program.
+	Work *report.Work `json:"work"`
+
+	// Path is where an export has the very files that were graded, or "".
+	Path string `json:"-"`
+}
+
+// FindGraded returns the result of a Student.Upload, and looks for that upload in some exports.
+func (s Store) FindGraded(name string, exports []export.Roster) (GradedUpload, error) {
+	var graded GradedUpload
+	if err := readJSON(s.studentFile(name, ".json"), &graded); err != nil {
+		return graded, fmt.Errorf("the result of %s in %s cannot be read, so grade it again: %w", name, s.Dir, err)
+	}
+
+	stored := s.storedUpload(name)
+	for _, all := range exports {
+		if i := all.Find(stored); i >= 0 && contentOf(all.Uploads[i]).sum == stored.Checksum {
+			graded.Path = all.Uploads[i].Path
+			break
+		}
+	}
+	return graded, nil
+}

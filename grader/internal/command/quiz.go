@@ -1,0 +1,169 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"muster/grader/internal/class"
+	"muster/grader/internal/class/export"
+	"muster/grader/internal/cli"
+	"muster/grader/internal/quiz"
+	"muster/grader/internal/text"
+)
+
+func defineQuiz() cli.Command {
+	c := &quizCommand{}
+	return cli.Command{
+		Name:  "quiz",
+		Args:  "EXPORT...",
+		About: "write a quiz on each student's own code, and its key",
+		Flags: c.addFlags,
+		Run:   c.run,
+		Examples: []string{
+			"grader quiz submissions.zip",
+			"grader quiz --out lab-3 submissions.zip late.zip",
+			`grader quiz --student "Ann Lee" submissions.zip`,
+		},
+	}
+}
+
+// quizCommand writes a quiz for a class that has been graded.
+type quizCommand struct {
+	classGrader
+	out, student string
+}
+
+const studentFlag = "student"
+
+func (c *quizCommand) addFlags(f *pflag.FlagSet) {
+	c.classGrader.addFlags(f)
+	c.seedOption.Usage = "the seed of the cases (default: that of the results)"
+	f.StringVar(&c.out, outFlag, defaultOut, "the `folder` with the class's results, which gets the folder "+quiz.Folder)
+	f.StringVar(&c.student, studentFlag, "", "write a separate sheet with other cases, for the student with this `name` or id")
+}
+
+func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []string) error {
+	if c.flags.Changed(studentFlag) && strings.TrimSpace(c.student) == "" {
+		return fmt.Errorf("--%s needs a name or an id", studentFlag)
+	}
+	store, err := class.Read(c.out)
+	if err != nil {
+		return err
+	}
+	if err := store.Lock(); err != nil {
+		return err
+	}
+	defer store.Close()
+
+	dir := filepath.Join(c.out, quiz.Folder)
+	if err := quiz.CheckFolder(dir); err != nil {
+		return err
+	}
+	taken, err := c.takeOver(store)
+	if err != nil {
+		return err
+	}
+	printTakenOver(std.Out, c.out, taken)
+
+	s, err := c.newSitting(ctx, std, store, exportPaths)
+	if err != nil {
+		return err
+	}
+	files, err := s.quiz.Save(dir)
+	if err != nil {
+		return fmt.Errorf("writing the quiz: %w", err)
+	}
+	return errors.Join(s.print(std.Out, files), s.machineError())
+}
+
+// newSitting returns the sitting with all its sheets.
+func (c *quizCommand) newSitting(
+	ctx context.Context, std cli.Streams, store *class.Store, exportPaths []string,
+) (*sitting, error) {
+	loaded, err := c.load(std.Invocation, exportPaths...)
+	if err != nil {
+		return nil, err
+	}
+	q := &quiz.Quiz{}
+	if q.Syllabus, err = quiz.NewSyllabus(loaded); err != nil {
+		return nil, err
+	}
+	if q.Seed, err = c.storedSeed(store); err != nil {
+		return nil, err
+	}
+	students, err := store.Students(c.student)
+	if err != nil {
+		return nil, err
+	}
+
+	progress := cli.NewProgress(std.Err)
+	defer progress.Done()
+	progress.Start("reading the submissions")
+
+	var exports []export.Roster
+	var all export.Roster
+	for _, path := range exportPaths {
+		e, err := export.Open(path, c.out)
+		if err != nil {
+			return nil, err
+		}
+		defer e.Close()
+		exports, all.Uploads = append(exports, e.Roster), append(all.Uploads, e.Uploads...)
+	}
+
+	s := newSitting(q, students, c.student != "")
+	if err := s.findUploads(store, exports); err != nil {
+		return nil, err
+	}
+	examine, err := c.subprocess([]string{examineName}, loaded, 0, all, slices.Concat(store.Neighbours(), exportPaths))
+	if err != nil {
+		return nil, err
+	}
+	if err := s.examine(ctx, examine, &classProgress{log: std.Err, line: progress}); err != nil {
+		return nil, errors.New("stopped; no sheet and no key has changed")
+	}
+	s.addSheets()
+	return s, nil
+}
+
+// print says what is to be done with the files, and who has no questions on their own code.
+func (s *sitting) print(w io.Writer, files quiz.Files) error {
+	const maxNames = 8
+
+	screen := &text.Screen{}
+	screen.Gap()
+	if missing := s.missing(); missing != nil {
+		screen.Wrap("", "No export has the upload that was graded for these students, so they are not asked about "+
+			"their code. Name that export too:")
+		screen.List(maxNames, len(missing), "  ", func(i int) { screen.Line("  " + missing[i]) })
+		screen.Gap()
+	}
+	if files.EarlierKey != "" {
+		screen.Wrap("", "The key has changed. For sheets that are already printed, use:")
+		screen.Paste("  " + text.EscapeLine(files.EarlierKey))
+		screen.Gap()
+	}
+
+	withCode := 0
+	for _, sheet := range s.quiz.Sheets {
+		if sheet.Excerpt != nil {
+			withCode++
+		}
+	}
+	summary := fmt.Sprintf("Questions on their own code: %d of %s.", withCode, text.Count(len(s.seats), "student"))
+	if withCode < len(s.seats) {
+		summary += " The key says why not."
+	}
+	screen.Wrap("", summary)
+	screen.Paste(fmt.Sprintf("Print %s, on both sides: %s",
+		text.Count(len(s.quiz.Sheets), "sheet"), text.EscapeLine(files.Sheets)))
+	screen.Paste("The key, only for tutors: " + text.EscapeLine(files.Key))
+	return screen.Print(w)
+}

@@ -1,0 +1,188 @@
+package quiz
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"muster/grader/internal/explain/trace"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
+)
+
+// A Finding has the questions on a student's code, or says why there are none.
+type Finding struct {
+	Excerpt *Excerpt
+
+	// Reason has one or more sentences for the key. It is "" if there is an Excerpt.
+	Reason string
+}
+
+// DoesNotRun is the finding for a program that cannot be built or started.
+var DoesNotRun = Finding{Reason: "The program does not build or start."}
+
+// Examine builds and runs a program, and returns a Finding for each seed. Each member of a team has a seed. An error
+// is the fault of the machine.
+func Examine(
+	ctx context.Context, s *submission.Submission, limits student.Limits, syllabus Syllabus, seeds []uint64,
+) ([]Finding, error) {
+	forAll := func(f Finding) []Finding { return slices.Repeat([]Finding{f}, len(seeds)) }
+	if !s.RunsGradersMain() {
+		return forAll(Finding{Reason: "The program has a main file of its own, so its input is not known."}), nil
+	}
+
+	x := &examiner{limits: limits, syllabus: syllabus}
+	var err error
+	if x.program, err = student.BuildSubmission(ctx, *s, limits); err == nil {
+		defer x.program.Close()
+		x.recorder, err = trace.NewRecorder(ctx, x.program, limits)
+	}
+	if _, isBroken := errors.AsType[*student.Broken](err); isBroken {
+		return forAll(DoesNotRun), nil
+	} else if err != nil {
+		return nil, err
+	}
+	defer x.recorder.Close()
+
+	findings := make([]Finding, len(seeds))
+	for i, seed := range seeds {
+		if findings[i], err = x.examine(ctx, seed); err != nil {
+			return nil, err
+		}
+	}
+	return findings, nil
+}
+
+// An examiner looks for questions on one program.
+type examiner struct {
+	program  *student.Program
+	recorder *trace.Recorder
+	limits   student.Limits
+	syllabus Syllabus
+}
+
+// Each of these errors completes a sentence such as "The assignor ...".
+var (
+	errNotWritten  = errors.New("is not written yet")
+	errNoAnswer    = errors.New("crashes or does not end")
+	errNotRecorded = errors.New("runs too many lines, or cannot be recorded")
+	errNoQuestion  = errors.New("has no two simple statements whose results a reader can work out in time")
+
+	obstacles = []error{errNotWritten, errNoAnswer, errNotRecorded, errNoQuestion, errTooLong, errNotInSight}
+)
+
+var partNames = map[group.Op]string{group.Assign: "assignor", group.Decode: "decoder"}
+
+// examine takes the first input for which there are two questions.
+func (x *examiner) examine(ctx context.Context, seed uint64) (Finding, error) {
+	why := map[group.Op]error{}
+	for _, input := range x.syllabus.inputs(newRandom(seed)) {
+		if errors.Is(why[input.Op], errTooLong) || errors.Is(why[input.Op], errNotInSight) {
+			continue // A smaller input runs the same code.
+		}
+
+		e, err := x.ask(ctx, input, seed)
+		if !slices.Contains(obstacles, err) {
+			return Finding{Excerpt: e}, err
+		}
+		why[input.Op] = err
+	}
+
+	var reasons []string
+	for _, op := range slices.Backward(x.syllabus.Ops) {
+		reasons = append(reasons, fmt.Sprintf("The %s %v.", partNames[op], why[op]))
+	}
+	return Finding{Reason: strings.Join(reasons, " ")}, nil
+}
+
+// callsPerProcess is how many calls one process makes: first the input, as on the sheet, and then copies with other
+// names. They share one recording, which has room for more lines than anybody could follow.
+const callsPerProcess = 16
+
+// processes says how many processes must agree, each with its own hash seed. Java's order of a HashMap follows from
+// the names alone, and JavaScript keeps the order of insertion. Go walks a map of two keys in the other order only one
+// time in eight, so that 128 calls miss it once in 26 million.
+var processes = [...]int{submission.Go: 8, submission.Python: 2, submission.JavaScript: 1, submission.Java: 1}
+
+// namesSeed is the seed of all renamed copies. With it, those of one process put a HashMap into every order.
+const namesSeed = 1
+
+// ask returns the code that runs for an input, with two questions. The error is one of the obstacles, unless it is the
+// machine's.
+func (x *examiner) ask(ctx context.Context, input group.Request, seed uint64) (*Excerpt, error) {
+	if x.program.Placeholder(input.Op).IsKnown() {
+		return nil, errNotWritten
+	}
+
+	var e *Excerpt
+	var facts []*fact
+	r := newRandom(namesSeed)
+	for hashSeed := range processes[x.program.Language] {
+		requests, renamings := []group.Request{input}, []renaming{nil}
+		for range callsPerProcess - 1 {
+			names := newRenaming(r, input)
+			requests, renamings = append(requests, names.apply(input)), append(renamings, names)
+		}
+
+		s, err := x.record(ctx, hashSeed, requests)
+		if err != nil {
+			return nil, err
+		}
+		if e == nil {
+			if e, err = s.excerpt(input); err != nil {
+				return nil, err
+			}
+			facts = s.candidates(e)
+		}
+
+		for i, call := range s.Calls {
+			histories, steps := s.follow(call)
+			facts = slices.DeleteFunc(facts, func(f *fact) bool {
+				return !f.observe(histories[f.place], steps, renamings[i])
+			})
+		}
+		if e.Questions = choose(newRandom(seed), facts, input); e.Questions == nil {
+			return nil, errNoQuestion
+		}
+	}
+	return e, nil
+}
+
+// record records one process. With the hash seed of the grading, it first runs the program as it is written, to see
+// that the recorder does not change its answers.
+func (x *examiner) record(ctx context.Context, hashSeed int, requests []group.Request) (source, error) {
+	const slowdown = 5 // A recorded program is slower, and a timeout must not decide what is on a sheet.
+
+	limits := x.limits
+	var plain []student.Output
+	if hashSeed == limits.HashSeed {
+		var err error
+		if plain, err = x.program.RunOnce(ctx, limits, requests); err != nil {
+			return source{}, err
+		}
+		if plain[len(plain)-1].Answer == nil {
+			return source{}, errNoAnswer
+		}
+	}
+
+	limits.HashSeed, limits.Request = hashSeed, slowdown*limits.Request
+	recording, err := x.recorder.Record(ctx, limits, requests)
+	if errors.Is(err, trace.ErrIncomplete) || err == nil && plain != nil && !agrees(recording.Calls, plain) {
+		err = errNotRecorded
+	}
+	return source{Recording: recording, language: x.program.Language}, err
+}
+
+// agrees reports whether a recorded call has the same answer as the program itself. One is enough, since the answers
+// of a wrong program may vary.
+func agrees(calls []trace.Call, plain []student.Output) bool {
+	for i, call := range calls {
+		if a := *plain[i].Answer; group.Same(call.Answer, a) || call.Answer.Fault != nil && a.Fault != nil {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,90 @@
+package quiz
+
+import (
+	"regexp"
+	"strings"
+
+	"muster/grader/internal/explain/trace"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+// source is the code of a recording. The functions that read its text err on one side only: they may overlook a
+// line that could be asked about.
+type source struct {
+	*trace.Recording
+	language submission.Language
+}
+
+// code returns the lines from first to the line with the number last, without comments.
+func (s source) code(first text.Place, last int) string {
+	lines := s.Source[first.File][first.Line-1 : max(first.Line, last)]
+	return strings.TrimSpace(string(s.language.WithoutComments([]byte(strings.Join(lines, "\n")))))
+}
+
+// line returns one line without its comment.
+func (s source) line(at text.Place) string { return s.code(at, at.Line) }
+
+// A statement is a simple statement that is alone on its line.
+type statement struct {
+	place text.Place
+	code  string
+
+	// variables has the names that it assigns to, such as "start" or "r.offset".
+	variables []string
+}
+
+const (
+	name     = `[\pL_$][\pL\d_$]*`
+	variable = name + `(?:\.` + name + `)*`
+)
+
+var (
+	// action matches a line that does something, unlike a mere declaration.
+	action = regexp.MustCompile(`^(return|break|continue)\b|^(\+\+|--)|^` + name + `.*([=(]|\+\+|--)`)
+
+	// compound matches a line with a branch, a loop, a function, a comprehension or a second statement. Parts of such
+	// a line run more or less often than the rest.
+	compound = regexp.MustCompile(
+		`^(if|elif|else|while|do|try|except|catch|finally|with|match|case|default|go|defer)\b|` +
+			`\b(for|switch|lambda|func|function|yield|await)\b|=>|->|::|;.`)
+
+	// assignment captures the variables on the left of an assignment, which may have a type before or after them.
+	assignment = regexp.MustCompile(`^(?:(?:const|let|var|final|int|long|short|byte|Integer|String)\s+)*` +
+		`(?:\+\+|--)?[\[(]?(` + variable + `(?:\s*,\s*` + variable + `)*)[\])]?(?::?\s+\w+)?` +
+		`\s*(?:[-+*/%:|&^<>]*=[^=]|(?:\+\+|--)?;?$)`)
+)
+
+// statementAt returns the statement on a line. It returns false unless that is simple and alone.
+func (s source) statementAt(at text.Place) (statement, bool) {
+	if _, beginsFunction := s.Functions[at]; beginsFunction || s.Statements[at] != at.Line {
+		return statement{}, false
+	}
+	for first, last := range s.Statements {
+		if first.File == at.File && first.Line < at.Line && last == at.Line {
+			return statement{}, false
+		}
+	}
+
+	st := statement{place: at, code: s.line(at)}
+	if m := assignment.FindStringSubmatch(st.code); m != nil {
+		st.variables = strings.Fields(strings.ReplaceAll(m[1], ",", " "))
+	}
+	return st, action.MatchString(st.code) && !compound.MatchString(st.code) && isBalanced(st.code)
+}
+
+// isBalanced reports whether code closes the brackets that it opens, and no others.
+func isBalanced(code string) bool {
+	depth := 0
+	for _, c := range code {
+		if strings.ContainsRune("([{", c) {
+			depth++
+		} else if strings.ContainsRune(")]}", c) {
+			depth--
+		}
+		if depth < 0 {
+			return false
+		}
+	}
+	return depth == 0
+}
