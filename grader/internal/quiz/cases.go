@@ -117,8 +117,8 @@ func (s Syllabus) group(r *rand.Rand) group.Request {
 	return s.arriving(r, req)
 }
 
-// unevenCount returns one of some numbers of partitions, none of which three members can share equally. If the
-// course does not ask for remainders, it returns a number that two or three can.
+// unevenCount returns one of some numbers of partitions that leave a remainder. If the course does not ask for
+// remainders, it returns a number that two or three members can share equally.
 func (s Syllabus) unevenCount(r *rand.Rand, options ...int32) int32 {
 	if !s.asks(remainderLast) {
 		return 6

@@ -84,7 +84,7 @@ func (f *fact) questions(input group.Request) []candidate {
 
 	var all []candidate
 	for i, value := range f.values[:min(len(f.values), len(ordinals))] {
-		if f.steps[i] <= maxSteps && !f.givesAway(value) {
+		if f.steps[i] <= maxSteps && !f.givesAway(value) && i >= countingRuns(f.values) {
 			q := Question{Place: f.place, Variable: f.variable, Values: f.values, Time: i + 1, Answer: value}
 			all = append(all, candidate{Question: q, merit: f.valueMerit(i) + answerMerit(value, input)})
 		}
@@ -114,29 +114,32 @@ func (f *fact) valueMerit(i int) int {
 	if 0 < i && i < lastEasyToFind && f.values[i] != f.values[i-1] {
 		merit += 2
 	}
-	if isCounter(f.values[:i+1]) {
-		merit -= 3
-	}
 	return merit
 }
 
-// isCounter reports whether there are several values, which count the runs from 0 or from 1. The question's "third
-// time" then gives the answer away.
-func isCounter(values []string) bool {
-	first, _ := strconv.Atoi(values[0])
-	for i, value := range values {
-		if value != strconv.Itoa(first+i) {
-			return false
+// countingRuns returns how many of the first values just count the runs, from 0 or from 1. The words "the third time"
+// give such a value away.
+func countingRuns(values []string) int {
+	n := 0
+	for first := range 2 {
+		counted := 0
+		for counted < len(values) && values[counted] == strconv.Itoa(first+counted) {
+			counted++
 		}
+		n = max(n, counted)
 	}
-	return len(values) > 1 && first <= 1
+	return n
 }
 
-// answerMerit is low for an answer that a student would try first: 0, 1, or a number of the input.
+// answerMerit is low for an answer that a student would try first: one up to 2, or a number of the input.
 func answerMerit(answer string, input group.Request) int {
 	given := []int{len(input.Members), len(input.Topics), len(input.Metadata)}
 	for _, t := range input.Topics {
 		given = append(given, int(t.Partitions))
+	}
+	subscriptions := 0
+	for _, m := range input.Members {
+		subscriptions += len(m.Topics)
 	}
 
 	switch n, err := strconv.Atoi(answer); {
@@ -144,7 +147,7 @@ func answerMerit(answer string, input group.Request) int {
 		return 0 // The input has only three ids.
 	case n == 0 || n == 1:
 		return -3
-	case slices.Contains(given, n):
+	case n == 2 || n == subscriptions || slices.Contains(given, n):
 		return 0
 	}
 	return 2

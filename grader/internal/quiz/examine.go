@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 
@@ -84,9 +85,13 @@ func (x *examiner) examine(ctx context.Context, seed uint64) (Finding, error) {
 			continue // A smaller input runs the same code.
 		}
 
-		e, err := x.ask(ctx, input, seed)
+		e, facts, err := x.study(ctx, input)
+		if err == nil {
+			e.Questions = choose(newRandom(seed), facts, input)
+			return Finding{Excerpt: e}, nil
+		}
 		if !slices.Contains(obstacles, err) {
-			return Finding{Excerpt: e}, err
+			return Finding{}, err
 		}
 		why[input.Op] = err
 	}
@@ -100,40 +105,33 @@ func (x *examiner) examine(ctx context.Context, seed uint64) (Finding, error) {
 
 // callsPerProcess is how many calls one process makes: first the input, as on the sheet, and then copies with other
 // names. They share one recording, which has room for more lines than anybody could follow.
-const callsPerProcess = 16
+const callsPerProcess = 12
 
 // processes says how many processes must agree, each with its own hash seed. Java's order of a HashMap follows from
 // the names alone, and JavaScript keeps the order of insertion. Go walks a map of two keys in the other order only one
-// time in eight, so that 128 calls miss it once in 26 million.
-var processes = [...]int{submission.Go: 8, submission.Python: 2, submission.JavaScript: 1, submission.Java: 1}
+// time in eight, so that 120 calls miss it once in nine million.
+var processes = [...]int{submission.Go: 10, submission.Python: 2, submission.JavaScript: 1, submission.Java: 1}
 
 // namesSeed is the seed of all renamed copies. With it, those of one process put a HashMap into every order.
-const namesSeed = 1
+const namesSeed = 35
 
-// ask returns the code that runs for an input, with two questions. The error is one of the obstacles, unless it is the
-// machine's.
-func (x *examiner) ask(ctx context.Context, input group.Request, seed uint64) (*Excerpt, error) {
+// study returns the code that runs for an input, and the facts that hold in all calls. They are enough for two
+// questions. The error is one of the obstacles, unless it is the machine's.
+func (x *examiner) study(ctx context.Context, input group.Request) (e *Excerpt, facts []*fact, err error) {
 	if x.program.Placeholder(input.Op).IsKnown() {
-		return nil, errNotWritten
+		return nil, nil, errNotWritten
 	}
 
-	var e *Excerpt
-	var facts []*fact
 	r := newRandom(namesSeed)
 	for hashSeed := range processes[x.program.Language] {
-		requests, renamings := []group.Request{input}, []renaming{nil}
-		for range callsPerProcess - 1 {
-			names := newRenaming(r, input)
-			requests, renamings = append(requests, names.apply(input)), append(renamings, names)
-		}
-
+		requests, renamings := withCopies(r, input)
 		s, err := x.record(ctx, hashSeed, requests)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 		if e == nil {
 			if e, err = s.excerpt(input); err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 			facts = s.candidates(e)
 		}
@@ -144,11 +142,21 @@ func (x *examiner) ask(ctx context.Context, input group.Request, seed uint64) (*
 				return !f.observe(histories[f.place], steps, renamings[i])
 			})
 		}
-		if e.Questions = choose(newRandom(seed), facts, input); e.Questions == nil {
-			return nil, errNoQuestion
+		if choose(newRandom(0), facts, input) == nil {
+			return nil, nil, errNoQuestion
 		}
 	}
-	return e, nil
+	return e, facts, nil
+}
+
+// withCopies returns the requests of one process, and the renaming of each.
+func withCopies(r *rand.Rand, input group.Request) ([]group.Request, []renaming) {
+	requests, renamings := []group.Request{input}, []renaming{nil}
+	for range callsPerProcess - 1 {
+		names := newRenaming(r, input)
+		requests, renamings = append(requests, names.apply(input)), append(renamings, names)
+	}
+	return requests, renamings
 }
 
 // record records one process. With the hash seed of the grading, it first runs the program as it is written, to see

@@ -42,7 +42,7 @@ func (e *Excerpt) Rows() []Row {
 
 	var rows []Row
 	for i, line := range e.Lines {
-		if i == 0 || line.File != e.Lines[i-1].File {
+		if e.HasSeveralFiles() && (i == 0 || line.File != e.Lines[i-1].File) {
 			rows = append(rows, Row{File: text.TruncateMiddle(line.File, maxColumns)})
 		}
 

@@ -25,6 +25,9 @@ type fact struct {
 	steps []int
 }
 
+// maxVariable is the length of the longest name for which a question has room.
+const maxVariable = 30
+
 // candidates returns a fact without values for each thing that could be asked about the lines of an excerpt.
 func (s source) candidates(e *Excerpt) []*fact {
 	var facts []*fact
@@ -34,7 +37,9 @@ func (s source) candidates(e *Excerpt) []*fact {
 			continue
 		}
 		for _, variable := range append([]string{""}, st.variables...) {
-			facts = append(facts, &fact{statement: st, variable: variable})
+			if len(variable) <= maxVariable {
+				facts = append(facts, &fact{statement: st, variable: variable})
+			}
 		}
 	}
 	return facts

@@ -66,6 +66,7 @@ func (s source) follow(call trace.Call) (histories map[text.Place]*history, step
 	histories = map[text.Place]*history{}
 
 	var stack []frame
+	var previous text.Place
 	for _, e := range call.Events {
 		function := s.functionOf(e)
 		if i := slices.IndexFunc(stack, func(f frame) bool { return f.function == function }); i >= 0 {
@@ -77,8 +78,8 @@ func (s source) follow(call trace.Call) (histories map[text.Place]*history, step
 		top := &stack[len(stack)-1]
 		top.current = e.Place
 
-		if top.isInSight && slices.Contains([]string{recorder.Began, recorder.Reached, recorder.Entered}, e.Kind) {
-			steps++
+		if top.isInSight && e.Place != previous { // A reader takes in a loop on one line at a glance.
+			steps, previous = steps+1, e.Place
 		}
 		if histories[e.Place] == nil {
 			histories[e.Place] = &history{}

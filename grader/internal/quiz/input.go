@@ -8,15 +8,16 @@ import (
 	"muster/grader/internal/kafka/wire"
 )
 
-// inputs returns the requests on which a student may be asked to follow their code, from best to worst: two for the
-// assignor, of which the second takes fewer steps, and one for the decoder.
+// inputs returns the requests on which a student may be asked to follow their code, from best to worst: some for the
+// assignor, each with fewer steps than the one before, and one for the decoder.
 func (s Syllabus) inputs(r *rand.Rand) []group.Request {
 	var inputs []group.Request
 	if slices.Contains(s.Ops, group.Assign) {
 		if s.asks(topicsTogether) {
-			inputs = append(inputs, s.smallGroup(r, s.unevenCount(r, 7, 8), s.unevenCount(r, 3, 5)))
+			inputs = append(inputs, s.smallGroup(r, 3, s.unevenCount(r, 7, 8), s.unevenCount(r, 3, 5)))
 		}
-		inputs = append(inputs, s.smallGroup(r, s.unevenCount(r, 7, 8, 10, 11)))
+		inputs = append(inputs, s.smallGroup(r, 3, s.unevenCount(r, 7, 8, 10, 11)))
+		inputs = append(inputs, s.smallGroup(r, 2, s.unevenCount(r, 5, 7)))
 	}
 	if slices.Contains(s.Ops, group.Decode) {
 		inputs = append(inputs, s.subscription(r))
@@ -24,10 +25,10 @@ func (s Syllabus) inputs(r *rand.Rand) []group.Request {
 	return inputs
 }
 
-// smallGroup returns a group of three members. One of them does not want the second topic, if there is one.
-func (s Syllabus) smallGroup(r *rand.Rand, counts ...int32) group.Request {
+// smallGroup returns a group of so many members. One of them does not want the second topic, if there is one.
+func (s Syllabus) smallGroup(r *rand.Rand, members int, counts ...int32) group.Request {
 	req := group.Request{Op: group.Assign, Topics: newTopics(r, counts...)}
-	req.Members = newMembers(r, sample(r, 3, []int{1, 2, 3, 4, 5, 6, 7, 8, 9}), req.Topics)
+	req.Members = newMembers(r, sample(r, members, []int{1, 2, 3, 4, 5, 6, 7, 8, 9}), req.Topics)
 
 	if s.asks(unsubscribed) {
 		first := slices.IndexFunc(req.Topics, func(t group.Topic) bool { return t.Partitions == counts[0] })

@@ -51,8 +51,8 @@ var (
 
 	// assignment captures the variables on the left of an assignment, which may have a type before or after them.
 	assignment = regexp.MustCompile(`^(?:(?:const|let|var|final|int|long|short|byte|Integer|String)\s+)*` +
-		`(?:\+\+|--)?[\[(]?(` + variable + `(?:\s*,\s*` + variable + `)*)[\])]?(?::?\s+\w+)?` +
-		`\s*(?:[-+*/%:|&^<>]*=[^=]|(?:\+\+|--)?;?$)`)
+		`[\[(]?(` + variable + `(?:\s*,\s*` + variable + `)*)[\])]?(?::?\s+\w+)?` +
+		`\s*(?:[-+*/%:|&^<>]*=[^=]|(?:\+\+|--);?$)`)
 )
 
 // statementAt returns the statement on a line. It returns false unless that is simple and alone.

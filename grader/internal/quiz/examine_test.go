@@ -1,0 +1,148 @@
+package quiz
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"muster/grader/internal/explain/trace"
+	"muster/grader/internal/gradertest"
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/student"
+	"muster/grader/internal/student/submission"
+)
+
+// input is the group for which the programs of these tests state their facts.
+var input = group.Request{
+	Op:     group.Assign,
+	Topics: []group.Topic{{Name: "logs", Partitions: 7}, {Name: "jobs", Partitions: 3}},
+	Members: []group.Member{
+		{ID: "c5", Topics: []string{"logs", "jobs"}},
+		{ID: "c2", Topics: []string{"logs"}},
+		{ID: "c9", Topics: []string{"logs", "jobs"}},
+	},
+}
+
+var statedFacts = regexp.MustCompile(`(?:#|//) FACTS (.*)`)
+
+// checkFacts checks that a program gives exactly the facts that its comments state, such as "# FACTS 2; n 7 3" for a
+// line that runs twice, and sets n to 7 and then to 3.
+func checkFacts(t *testing.T, file, code string) {
+	t.Helper()
+	want := map[int]string{}
+	for i, line := range strings.Split(code, "\n") {
+		if m := statedFacts.FindStringSubmatch(line); m != nil {
+			want[i+1] = m[1]
+		}
+	}
+
+	limits := student.DefaultLimits()
+	program, err := student.Build(t.Context(), gradertest.Tree{file: code}.Write(t, t.TempDir()), limits)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer program.Close()
+	recorder, err := trace.NewRecorder(t.Context(), program, limits)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer recorder.Close()
+
+	_, facts, err := (&examiner{program: program, recorder: recorder, limits: limits}).study(t.Context(), input)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := map[int]string{}
+	for _, f := range facts {
+		if f.variable == "" {
+			got[f.place.Line] += fmt.Sprint(len(f.values))
+		} else {
+			got[f.place.Line] += fmt.Sprintf("; %s %s", f.variable, strings.Join(f.values, " "))
+		}
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the facts, by line (-want +got):\n%s", diff)
+	}
+}
+
+// reasonFor returns why there are no questions on an assignor.
+func reasonFor(t *testing.T, file, code string) string {
+	t.Helper()
+	s, err := submission.Read(gradertest.Tree{file: code}.Write(t, t.TempDir()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	syllabus := Syllabus{Ops: []group.Op{group.Assign}}
+	findings, err := Examine(t.Context(), s, student.DefaultLimits(), syllabus, []uint64{1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return findings[0].Reason
+}
+
+const goTypes = `
+type Topic struct { Name string; Partitions int32 }
+type Member struct { ID string; InstanceID *string; Topics []string }
+type Assignment map[string]map[string][]int32
+`
+
+func TestFactsInGo(t *testing.T) {
+	t.Parallel()
+	checkFacts(t, "assign.go", `package main
+
+import ("slices"; "strings")
+`+goTypes+`
+var calls int
+
+func byID(a, b Member) int {
+	order := strings.Compare(a.ID, b.ID)
+	return order
+}
+
+func sum(n int32) int32 {
+	if n == 0 { return 0 }
+	half := n / 2 // FACTS 2; half 1 0
+	rest := sum(half) // FACTS 2
+	return rest + n // FACTS 2
+}
+
+func AssignRange(topics []Topic, members []Member) (Assignment, error) {
+	calls++ // FACTS 1
+	slices.SortFunc(members, byID) // FACTS 1
+	first := members[0].ID // FACTS 1; first "c2"
+	sizes := map[string]int32{} // FACTS 1
+	for _, t := range topics {
+		sizes[t.Name] = t.Partitions // FACTS 2
+		q, r := t.Partitions/3, t.Partitions%3 // FACTS 2; q 2 1; r 1 0
+		q++; r++
+		if r > 1 { q-- }
+	}
+	total := sum(3) // FACTS 1; total 4
+	for _, n := range sizes {
+		total += n // FACTS 2
+	}
+	last := total + 1 // FACTS 1; last 15
+	return Assignment{first: {"a": {last}}}, nil // FACTS 1
+}
+`)
+}
+
+func TestNoQuestionsOnChance(t *testing.T) {
+	t.Parallel()
+	got := reasonFor(t, "assign.go", `package main
+
+import "math/rand"
+`+goTypes+`
+func AssignRange(topics []Topic, members []Member) (Assignment, error) {
+	n := rand.New(rand.NewSource(1)).Int31n(90)
+	m := n + topics[0].Partitions
+	return Assignment{"a": {"b": {m}}}, nil
+}
+`)
+	if !strings.Contains(got, "such as chance") {
+		t.Errorf("the reason is %q", got)
+	}
+}
