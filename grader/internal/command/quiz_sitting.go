@@ -71,7 +71,9 @@ func newSitting(q *quiz.Quiz, students []*gradebook.Student, isSeparate bool) *s
 			Name: text.EscapeLine(student.Name), ID: text.EscapeLine(id), Key: fmt.Sprintln(key, namesakes[key]),
 		}})
 	}
-	slices.SortStableFunc(s.seats, func(a, b *seat) int { return strings.Compare(text.Fold(a.label()), text.Fold(b.label())) })
+	slices.SortStableFunc(s.seats, func(a, b *seat) int {
+		return strings.Compare(text.Fold(a.label()), text.Fold(b.label()))
+	})
 
 	if isSeparate {
 		q.Only = s.seats[0].label()

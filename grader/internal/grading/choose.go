@@ -113,7 +113,8 @@ func Chosen(u *submission.Upload, trials report.Trials) *submission.Submission {
 
 	best := trials.BestFirst()[0]
 	for _, program := range u.Programs {
-		if t := newTrial(program); t.Folder == best.Folder && t.Language == best.Language && t.AsWritten == best.AsWritten {
+		t := newTrial(program)
+		if t.Folder == best.Folder && t.Language == best.Language && t.AsWritten == best.AsWritten {
 			return program
 		}
 	}

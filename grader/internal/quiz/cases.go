@@ -58,7 +58,7 @@ func (s Syllabus) subscription(r *rand.Rand) group.Request {
 	if s.Versions {
 		head.Version = pick[int16](r, 1, 2)
 	}
-	for _, length := range sample(r, s.Topics, pick(r, []int{2, 3}, []int{1, 4})) {
+	for _, length := range sample(r, s.Topics, pick(r, []int{1, 3}, []int{1, 4}, []int{2, 3})) {
 		head.Topics = append(head.Topics, string(sample(r, length, []byte(letters))))
 	}
 	if s.UserData {

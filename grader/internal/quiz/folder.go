@@ -111,6 +111,7 @@ func replaceKey(file string, key []byte, sum string) (kept string, err error) {
 func inFileName(name string) string {
 	const maxBytes = 80
 
-	words := strings.FieldsFunc(text.Fold(name), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) })
+	isSeparator := func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) }
+	words := strings.FieldsFunc(text.Fold(name), isSeparator)
 	return text.TruncateBytes(strings.Join(words, "-"), maxBytes)
 }

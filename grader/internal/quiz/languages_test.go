@@ -106,17 +106,19 @@ func TestReasons(t *testing.T) {
 	const head, end = "def assign_range(topics, members):\n", "    b = a * 7\n    c = b + a\n    return {}\n"
 	const outOfSight = "something that a sheet cannot show"
 
-	for code, want := range map[string]string{
-		head + "    a = 3 + len(members)\n" + end:                                         "",
-		head + "    a = members[7]\n" + end:                                               "crashes or does not end",
-		head + "    return {m.id: {} for m in members}\n":                                 "has no two simple statements",
-		head + strings.Repeat("    a = 3 + len(members)\n", maxRows) + end:                "does not fit",
-		head + "    for a in range(300):\n        a += 1\n" + end:                         "runs too many lines",
-		head + "    left = {3, 8, 16}\n    a = left.pop()\n" + end:                        outOfSight,
-		"seen = []\n" + head + "    a = len(seen) + 4\n" + end + "assign_range([], [])\n": outOfSight,
+	const cached = "from functools import cache\n@cache\ndef f(name):\n    return 5\n"
 
-		"from functools import cache\n@cache\ndef f(name):\n    return 5\n" + head + "    a = f(topics[0].name)\n" + end: outOfSight,
+	for _, test := range [][2]string{
+		{head + "    a = 3 + len(members)\n" + end, ""},
+		{head + "    a = members[7]\n" + end, "crashes or does not end"},
+		{head + "    return {m.id: {} for m in members}\n", "has no two simple statements"},
+		{head + strings.Repeat("    a = 3 + len(members)\n", maxRows) + end, "does not fit"},
+		{head + "    for a in range(300):\n        a += 1\n" + end, "runs too many lines"},
+		{head + "    left = {3, 8, 16}\n    a = left.pop()\n" + end, outOfSight},
+		{"seen = []\n" + head + "    a = len(seen) + 4\n" + end + "assign_range([], [])\n", outOfSight},
+		{cached + head + "    a = f(topics[0].name)\n" + end, outOfSight},
 	} {
+		code, want := test[0], test[1]
 		if got := reasonFor(t, "assign.py", code); !strings.Contains(got, want) || (got == "") != (want == "") {
 			t.Errorf("the reason is %q, want %q for\n%s", got, want, code)
 		}

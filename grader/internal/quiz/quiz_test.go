@@ -85,15 +85,16 @@ func TestAssignCases(t *testing.T) {
 		for _, wrong := range c.Wrong {
 			byMistake[wrong.Mistake] = append(byMistake[wrong.Mistake], wrong.Assignment)
 		}
-		got := []any{c.Answer.Assignment, byMistake[mistake.Named(numericOrder).Title], byMistake[mistake.Named(membersDropped).Title]}
+		answersWith := func(id string) []group.Assignment { return byMistake[mistake.Named(id).Title] }
+		got := []any{c.Answer.Assignment, answersWith(numericOrder), answersWith(membersDropped)}
 		want := []any{correct, []group.Assignment{divide(req, asNumbers)}, []group.Assignment{dropped}}
 		if diff := gocmp.Diff(want, got, cmpopts.EquateEmpty()); diff != "" {
 			t.Fatalf("for %+v:\n%s", req, diff)
 		}
 
-		// If all partitions are one list, the first member's share is not a third of each topic.
-		together := byMistake[mistake.Named(topicsTogether).Title]
-		if len(together) < 2 || slices.ContainsFunc(together, func(a group.Assignment) bool { return gocmp.Equal(a, correct) }) {
+		// All partitions can be divided among all members, or among the subscribers.
+		isCorrect := func(a group.Assignment) bool { return gocmp.Equal(a, correct, cmpopts.EquateEmpty()) }
+		if together := answersWith(topicsTogether); len(together) < 2 || slices.ContainsFunc(together, isCorrect) {
 			t.Fatalf("for %+v, dividing the topics together gives %v", req, together)
 		}
 	}
@@ -121,8 +122,9 @@ func TestCasesFollowFromSeedAndStudent(t *testing.T) {
 
 	withSpares := newQuiz(everything, 7, "", students)
 	withSpares.AddSpares()
+	otherSeed, separate := newQuiz(everything, 8, "", students), newQuiz(everything, 7, "Ann", students)
 	seen := map[string]bool{}
-	for _, q := range []*Quiz{withSpares, newQuiz(everything, 8, "", students), newQuiz(everything, 7, "Ann", students)} {
+	for _, q := range []*Quiz{withSpares, otherSeed, separate} {
 		for _, s := range q.Sheets {
 			for _, part := range []any{s.Code, s.Cases[0].Request, s.Cases[2].Request, q.SeedOf(s.Student)} {
 				if seen[fmt.Sprint(part)] {
@@ -157,7 +159,8 @@ func TestSyllabus(t *testing.T) {
 	} {
 		dir := gradertest.ReadTree(t, gradertest.Features(gradertest.Course())).Write(t, t.TempDir())
 		test.rubric.Apply(t, dir)
-		c, err := course.Load(course.Sources{Features: dir, Golden: filepath.Join(gradertest.Course(), "golden")}, mistake.IDs())
+		from := course.Sources{Features: dir, Golden: filepath.Join(gradertest.Course(), "golden")}
+		c, err := course.Load(from, mistake.IDs())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -208,16 +211,16 @@ func pageOf(t *testing.T, q *Quiz, name string) string {
 func TestPages(t *testing.T) {
 	const markup, seed = `</div><script>alert("&")</script>`, 123456789
 
-	q := &Quiz{Syllabus: everything, Seed: seed}
+	q, first := &Quiz{Syllabus: everything, Seed: seed}, text.Place{File: "<i>.py", Line: 1}
 	q.Add(Student{Name: "<i>Ann", ID: "<i>7"}, Finding{Excerpt: &Excerpt{
 		Input: everything.inputs(newRandom(1))[0],
-		Entry: text.Place{File: "<i>.py", Line: 1},
+		Entry: first,
 		Lines: []trace.Line{
 			{File: "<i>.py", Number: 1, Code: markup, Visits: []string{"<i>=4711"}},
 			{File: "b.py", Number: 9, Code: "n += 1"},
 		},
 		Questions: []Question{
-			{Place: text.Place{File: "<i>.py", Line: 1}, Variable: "start", Time: 2, Answer: "4712", Values: []string{"4713"}},
+			{Place: first, Variable: "start", Time: 2, Answer: "4712", Values: []string{"4713"}},
 			{Place: text.Place{File: "b.py", Line: 9}, Answer: "4714"},
 		},
 	}})
@@ -226,14 +229,14 @@ func TestPages(t *testing.T) {
 	tag := regexp.MustCompile(`<[^>]*>`)
 	for name, hasAnswers := range map[string]bool{"sheets": false, "key": true} {
 		page := pageOf(t, q, name)
-		if strings.Contains(page, "<script") || strings.Contains(page, "<i>Ann") || strings.Contains(page, fmt.Sprint(seed)) {
+		if regexp.MustCompile(fmt.Sprint(`<script|<i>[A7.=]|`, seed)).MatchString(page) {
 			t.Errorf("%s has markup of the student's, or the seed:\n%s", name, page)
 		}
 
 		words := html.UnescapeString(tag.ReplaceAllString(page, ""))
 		for _, want := range []string{
 			markup, "<i>Ann (<i>7)", sheet.Code,
-			"What is start right after line 1 of <i>.py has run for the second time?",
+			"What is the new value of start when line 1 of <i>.py runs for the second time?",
 			"How many times does line 9 of b.py run in all?",
 		} {
 			if !strings.Contains(words, want) {

@@ -76,7 +76,8 @@ func TestStatementAt(t *testing.T) {
 
 func TestQuestionsGiveNothingAway(t *testing.T) {
 	newFact := func(code, variable string, steps int, values ...string) *fact {
-		f := &fact{statement: statement{code: code, place: text.Place{Line: len(code)}}, variable: variable, values: values}
+		st := statement{code: code, place: text.Place{Line: len(code)}}
+		f := &fact{statement: st, variable: variable, values: values}
 		for range values {
 			f.steps = append(f.steps, steps)
 		}
