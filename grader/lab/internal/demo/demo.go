@@ -144,7 +144,7 @@ func leaderFailure(d *live.Decision) error {
 	switch {
 	case d == nil:
 		return nil
-	case d.Sent == nil:
+	case d.NoAssignment:
 		return errNoAssignment
 	}
 	return d.Err

@@ -94,7 +94,7 @@ func (dm *demo) describe(settled bool) error {
 	final := t.LastDecision()
 	isHarmShown := settled && final != nil && final.Verdict == live.Wrong && describeHarm(screen, t, final)
 	for _, e := range t.Events {
-		if d := e.Answer; !isHarmShown && e.At > began && d != nil && d.Sent != nil && d.Verdict == live.Wrong {
+		if d := e.Answer; !isHarmShown && e.At > began && d != nil && !d.NoAssignment && d.Verdict == live.Wrong {
 			for _, problem := range d.Problems {
 				screen.Wrong(problem)
 			}

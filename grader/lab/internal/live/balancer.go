@@ -1,7 +1,6 @@
 package live
 
 import (
-	"errors"
 	"maps"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
+	"muster/grader/lab/internal/wait"
 )
 
 // The assignors, by Kafka's names.
@@ -34,10 +34,6 @@ var Ops = map[string]group.Op{
 	Sticky:            group.Sticky,
 	CooperativeSticky: group.Cooperative,
 }
-
-// errNoAssignment is returned to franz-go if the leader's answer has no assignment. franz-go then
-// rejoins the group, and asks the leader again.
-var errNoAssignment = errors.New("the leader returned no assignment")
 
 // balancer is a kgo.GroupBalancer that delegates the assignment to the member's Decider.
 type balancer struct {
@@ -146,11 +142,13 @@ func (r rebalance) BalanceOrError(partitions map[string]int32) (kgo.IntoSyncAssi
 	<-m.started
 	d := m.config.Decider.decide(m.alive, r.assignor, req)
 	_, d.generation = m.client.GroupMetadata()
-	m.report(Event{Kind: Leads, Text: "leads the group with " + r.assignor, Answer: d})
 
-	if d.Sent == nil {
-		return nil, errNoAssignment
+	says := "leads the group with " + r.assignor
+	if d.NoAssignment {
+		says += ". Your program gives no assignment, so nobody gets a partition"
+		go r.awaitRepair(d)
 	}
+	m.report(Event{Kind: Leads, Text: says, Answer: d})
 
 	// The coordinator ignores ids that are not in the group, and franz-go refuses to send a very long one.
 	plan := new(kgo.ConsumerBalancer).NewPlan()
@@ -164,4 +162,26 @@ func (r rebalance) BalanceOrError(partitions map[string]int32) (kgo.IntoSyncAssi
 		}
 	}
 	return plan, nil
+}
+
+// awaitRepair starts a rebalance once the program that has given no assignment is built again. It returns
+// without one if the group has moved on by then.
+//
+// Until then the group is stable, and nobody reads. A client whose assignor fails would instead join again
+// and again. The coordinator would drop that silent leader, the others would read for a moment, and the
+// leader would come back. Such a group never settles, and its brief successes would hide the crash.
+func (b balancer) awaitRepair(failed *Decision) {
+	m := b.member
+	_ = wait.Until(m.alive, func() bool {
+		if _, generation := m.client.GroupMetadata(); generation != failed.generation {
+			return true
+		}
+
+		status := m.config.Decider.Program.Status(b.assignor)
+		isRebuilt := !status.Building && status.Built != failed.Built
+		if isRebuilt {
+			m.client.ForceRebalance()
+		}
+		return isRebuilt
+	})
 }

@@ -68,8 +68,10 @@ type Decision struct {
 	// sticky strategies, which have several correct answers.
 	Expected group.Assignment `json:"-"`
 
-	// Sent is the assignment that goes to the group, keyed by member id. It is nil if the answer
-	// has no assignment.
+	// NoAssignment is true if the program has crashed, or has answered with anything but an assignment.
+	NoAssignment bool `json:"noAssignment"`
+
+	// Sent is the assignment that goes to the group, keyed by member id.
 	Sent group.Assignment `json:"-"`
 
 	// Omitted lists the names of the members that are missing from Sent.
@@ -130,7 +132,7 @@ func (d *Decider) decide(ctx context.Context, assignor string, req group.Request
 		}
 	}
 
-	decision.Sent = answer.Assignment
+	decision.Sent, decision.NoAssignment = answer.Assignment, answer.Assignment == nil
 	for _, m := range req.Members {
 		if _, named := decision.Sent[m.ID]; !named {
 			decision.Omitted = append(decision.Omitted, names.of(m.ID))

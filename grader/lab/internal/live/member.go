@@ -176,8 +176,6 @@ func explainFailure(err error) string {
 			"By default, Kafka accepts a session timeout of 6 seconds to 30 minutes"
 	case refusal == kerr.UnknownMemberID:
 		return "was removed from the group, with error " + requestlog.NameError(refusal) + ", and joins again"
-	case errors.Is(err, errNoAssignment):
-		return "got no assignment from your program, and rejoins"
 	}
 	return "cannot read: " + err.Error()
 }

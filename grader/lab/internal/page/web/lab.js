@@ -115,16 +115,16 @@ function rule({ timeline, settings: { assignor } }, time) {
 }
 
 // mistakes says what was wrong with an answer of the student's program. The message stays until the
-// next action, even if correct answers follow. For example, the group shrinks after the program
-// crashes, and the answers for that smaller group may be correct.
+// next action, or until another version of the program answers. A correct answer of the same version
+// does not remove it: with cooperative-sticky, the second round of a rebalance may well be correct.
 function mistakes({ now: { timeline }, program, gradeCommand }, time) {
   const past = decisions(timeline).filter((event) => event.at <= time);
+  const last = past.at(-1);
   const outcome = lastBefore(timeline.outcomes, time);
-  const recent = past.filter((event) => event.at >= outcome?.at || event === past.at(-1));
-  const event = recent.findLast(({ answer }) => answer.problems.length);
+  const recent = past.filter((event) => event.at >= outcome?.at || event === last);
+  const event = recent.findLast(({ answer }) => answer.problems.length && answer.built === last.answer.built);
   if (!event) return nothing;
 
-  const last = past.at(-1);
   let outlook = "When you have saved a change, the next rebalance uses it.";
   if (outcome?.settled && last.answer.verdict === "correct") {
     outlook = html`<strong>Its latest answer, at ${seconds(last.at)}, is correct.</strong>`;

@@ -1,5 +1,5 @@
 // This module writes the sentences with which the page describes the group.
-import { activeMembers, lastBefore, readers, silentMembers } from "./timeline.js";
+import { activeMembers, decisions, lastBefore, readers, silentMembers } from "./timeline.js";
 
 export const assignorName = (assignor) => (assignor === "consumer" ? "KIP-848" : assignor);
 
@@ -83,7 +83,10 @@ function whyUnread(run, unread, time) {
     return `${nobodyReads} ${silent.join(" and ")} stopped sending heartbeats, and ${wait}.`;
   }
 
-  if (state === "Stable") return nobodyReads;
+  if (state === "Stable") {
+    const { noAssignment } = lastBefore(decisions(timeline), time)?.answer ?? {};
+    return noAssignment ? `${nobodyReads} Your program gave no assignment.` : nobodyReads;
+  }
   if (state !== "PreparingRebalance") return `Rebalance: nobody reads ${list(unread)}.`;
 
   const earlier = timeline.states.filter((change) => change.at <= time && change.state !== state)

@@ -1,0 +1,85 @@
+//go:build nightly
+
+package page
+
+import (
+	"context"
+	"sync/atomic"
+	"testing"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/text"
+	"muster/grader/lab/internal/live"
+)
+
+// buggyLeader crashes for more than one member, until it is fixed.
+type buggyLeader struct {
+	fakeLeader
+	isFixed atomic.Bool
+}
+
+func (l *buggyLeader) Status(string) live.Status {
+	if l.isFixed.Load() {
+		return live.Status{Leads: true, Built: "10:05:00", Text: "It is fixed."}
+	}
+	return live.Status{Leads: true, Built: "10:00:00", Text: "It leads."}
+}
+
+func (l *buggyLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	if len(req.Members) < 2 || l.isFixed.Load() {
+		return l.fakeLeader.Send(ctx, req)
+	}
+	place := text.Place{File: "mine/assign.py", Line: 7}
+	return group.Answer{Fault: &group.Fault{Detail: "it crashed"}, Place: place}, nil
+}
+
+func TestBrowserCrash(t *testing.T) {
+	t.Parallel()
+	const crashed = `^Nobody reads orders 0, 1, 2, 3, 4, 5\. Your program gave no assignment\.;` +
+		`Stable, generation \d+;wrong$`
+
+	program := &buggyLeader{}
+	b := openTab(t, program)
+	b.click("[name=guesses]")
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	b.await("#summary, .group .aside, .answers .aside", crashed)
+	b.await("#mistakes", `it crashed\s+that happens at mine/assign.py:7`)
+	b.settle(2) // So the next action does not have to wait.
+
+	b.ask("[aria-label='Stop B']", 3)
+	b.await("#summary, #mistakes, .failure", `^Every partition is read\. A has 6\.$`)
+	b.ask("[aria-label='Start B']", 4)
+	b.await("#summary, .group .aside, .answers .aside", crashed)
+
+	program.isFixed.Store(true)
+	b.await("#summary, #mistakes, .failure", `^Every partition is read\. A has 3, B has 3\.$`)
+	b.await(".answers .track b", "^✓;✗;✓;✗;✓$") // The program is asked once for each change.
+}
+
+// wrongLeader gives all partitions to the first member, until it is fixed.
+type wrongLeader struct{ buggyLeader }
+
+func (l *wrongLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	if l.isFixed.Load() {
+		return l.fakeLeader.Send(ctx, req)
+	}
+	return reference.Leader{Knobs: reference.Knobs{RangeLength: reference.FirstTakesAll}}.Send(ctx, req)
+}
+
+func TestBrowserAfterAFix(t *testing.T) {
+	t.Parallel()
+	program := &wrongLeader{}
+	b := openTab(t, program)
+	b.click("[name=guesses]")
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	b.settle(2)
+	b.await("#mistakes", "When you have saved a change")
+
+	program.isFixed.Store(true)
+	b.await("#mistakes", "from an earlier version of your program. To try the new one, press Replay")
+	b.click(".again")
+	b.await("#compare strong", "^program of 10:00:00;program of 10:05:00$")
+}
