@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"muster/grader/internal/cli"
-	"muster/grader/internal/student/submission"
 	"muster/grader/lab/internal/cluster"
 	"muster/grader/lab/internal/live"
 	"muster/grader/lab/internal/page"
@@ -26,23 +25,24 @@ func (p *pageCommand) addFlags(f *pflag.FlagSet) {
 }
 
 func (p *pageCommand) run(ctx context.Context, std cli.Streams, _ []string) error {
-	server := page.Server{OpenCluster: p.openCluster, Assignors: slices.Clone(live.Assignors)}
+	program, err := buildSubmission(ctx, std, live.Assignors...)
+	if err != nil {
+		return err
+	}
+	defer program.close()
+	program.watch(ctx, func() {}) // No callback is needed, since the page polls the status.
+
+	server := page.Server{
+		OpenCluster:  p.openCluster,
+		Assignors:    slices.Clone(live.Assignors),
+		Program:      program,
+		GradeCommand: std.Invocation.Command("grade"),
+	}
+
 	// Offer the consumer protocol only on an embedded cluster. In that protocol the broker sets the
 	// session timeout, so an external cluster would ignore the timeout chosen on the page.
 	if len(p.brokers) == 0 {
 		server.Assignors = append(server.Assignors, live.Consumer)
-	}
-
-	if _, _, err := submission.FindFolder(std.Invocation.Folder); err == nil {
-		program, err := buildSubmission(ctx, std, live.Assignors...)
-		if err != nil {
-			return err
-		}
-		defer program.close()
-
-		server.Program = program
-		server.GradeCommand = std.Invocation.Command("grade")
-		program.watch(ctx, func() {}) // No callback is needed, since the page polls the status.
 	}
 
 	url, err := server.Listen(ctx, p.port)

@@ -139,6 +139,10 @@ func (s *builtSubmission) rebuild(ctx context.Context) error {
 		s.setStatus(live.Status{Text: "The lab finds no program that it can run.", Output: missing.Reason})
 		return nil
 	}
+	if errors.Is(err, submission.ErrNoFolder) || errors.Is(err, submission.ErrNotBegun) {
+		s.setStatus(live.Status{Text: "The lab finds no folder with your program yet, and keeps looking."})
+		return err
+	}
 	if err != nil {
 		s.setStatus(live.Status{Text: "The lab cannot build your program.", Output: text.Escape(err.Error())})
 		return err

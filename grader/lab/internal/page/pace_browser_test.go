@@ -52,7 +52,7 @@ func TestBrowserComparesAtAnyPace(t *testing.T) {
 	t.Parallel()
 	const thirdRow = "#compare tbody tr:nth-child(3) td"
 
-	b := openRealTab(t, nil)
+	b := openRealTab(t, unwritten{})
 	b.click("[name=guesses]")
 	for i := range 3 {
 		b.ask(".main", i+1)
@@ -106,7 +106,7 @@ func TestBrowserSumsOnlyWhatHasSettled(t *testing.T) {
 // A pause is as long as the time between the two clicks, even if it has had to wait.
 func TestBrowserPauseKeepsItsLength(t *testing.T) {
 	t.Parallel()
-	b := openRealTab(t, nil)
+	b := openRealTab(t, unwritten{})
 	b.click("[name=guesses]")
 	b.ask(".main", 1)
 	b.ask(".main", 2)
@@ -125,7 +125,7 @@ func TestBrowserPauseKeepsItsLength(t *testing.T) {
 // Two members that are paused together, and resume in time, lose nothing.
 func TestBrowserShortPauses(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, nil)
+	b := openTab(t, unwritten{})
 	b.click("[name=guesses]")
 	b.choose("session", "45000")
 	b.awaitState("now.settings.sessionTimeoutMs == 45000")
@@ -148,7 +148,7 @@ func (b tab) checkNothingLost() {
 
 func TestBrowserMessagesGo(t *testing.T) {
 	t.Parallel()
-	b := openRealTab(t, nil)
+	b := openRealTab(t, unwritten{})
 
 	// The question comes although the group has not settled, and the choice outlives a reload.
 	b.ask(".main", 1)
@@ -176,7 +176,7 @@ func TestBrowserMessagesGo(t *testing.T) {
 
 func TestBrowserRequests(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, nil)
+	b := openTab(t, unwritten{})
 	b.click("[name=guesses]")
 	for i := range 5 {
 		b.ask(".main", i+1)

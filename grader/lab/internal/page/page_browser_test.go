@@ -196,7 +196,7 @@ func (b tab) doubleClick(selector string) {
 
 func TestBrowserDoubleClick(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, nil)
+	b := openTab(t, unwritten{})
 	b.click("[name=guesses]")
 	for _, button := range []string{".main", ".main", "[aria-label='Stop A']", "[aria-label='Kill B']"} {
 		b.doubleClick(button)
@@ -282,7 +282,7 @@ func TestBrowserBuild(t *testing.T) {
 // The page draws states that would take long to bring about.
 func TestBrowserDrawing(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, nil)
+	b := openTab(t, unwritten{})
 	b.await("#summary", "Nobody")
 
 	checkScales(t, b)

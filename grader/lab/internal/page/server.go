@@ -33,7 +33,7 @@ type Server struct {
 	// Assignors are the assignors that the page offers. The first run uses the first one.
 	Assignors []string
 
-	// Program is the student's program, or nil if there is none.
+	// Program is the student's program. Its status says so if there is none yet.
 	Program live.StudentLeader
 
 	// GradeCommand is the command line that grades Program.
@@ -57,7 +57,7 @@ type state struct {
 	// ToPlay counts the actions that the replay has not finished yet.
 	ToPlay int `json:"toPlay"`
 
-	// Program is the status of the student's program. Its Text is empty if there is no program.
+	// Program is the status of the student's program.
 	Program live.Status `json:"program"`
 
 	GradeCommand    string   `json:"gradeCommand"`
@@ -73,7 +73,7 @@ func (s *Server) Listen(ctx context.Context, port int) (url string, err error) {
 		return "", fmt.Errorf("opening a port for the page (--port 0 takes any free one): %w", err)
 	}
 
-	first := settings{Assignor: s.Assignors[0], SessionTimeoutMS: sessionTimeouts[0], UseProgram: s.Program != nil}
+	first := settings{Assignor: s.Assignors[0], SessionTimeoutMS: sessionTimeouts[0], UseProgram: true}
 	if s.run, err = s.newRun(ctx, first, nil); err != nil {
 		return "", errors.Join(err, s.listener.Close())
 	}
@@ -128,8 +128,6 @@ func (s *Server) state() state {
 
 func (s *Server) programStatus(chosen settings) live.Status {
 	switch {
-	case s.Program == nil:
-		return live.Status{}
 	case chosen.Assignor == live.Consumer:
 		return live.Status{Text: "With KIP-848 no member leads, so your program is not used."}
 	case !chosen.UseProgram:

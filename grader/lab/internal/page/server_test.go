@@ -14,10 +14,16 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"muster/grader/internal/kafka/group"
 	"muster/grader/lab/internal/cluster"
 	"muster/grader/lab/internal/live"
 	"muster/grader/lab/internal/requestlog"
 )
+
+// unwritten is a program that cannot lead yet.
+type unwritten struct{ group.Leader }
+
+func (unwritten) Status(string) live.Status { return live.Status{Text: "It is not written."} }
 
 // serve starts a server for one test, and returns its address.
 func serve(t *testing.T, program live.StudentLeader) string {
@@ -111,7 +117,7 @@ func isAtRest(s snapshot) bool {
 }
 
 func TestOnlyThePrintedAddressIsAnswered(t *testing.T) {
-	s := &Server{OpenCluster: withoutDelay, Assignors: live.Assignors}
+	s := &Server{OpenCluster: withoutDelay, Assignors: live.Assignors, Program: unwritten{}}
 	url := serveWith(t, s)
 	port, token := path.Split(strings.TrimSuffix(url, "/"))
 
@@ -134,7 +140,7 @@ func TestOnlyThePrintedAddressIsAnswered(t *testing.T) {
 
 // Only the page itself can act on the group, under any name of this computer.
 func TestForeignRequests(t *testing.T) {
-	url := serve(t, nil)
+	url := serve(t, unwritten{})
 	if !strings.HasPrefix(url, "http://127.0.0.1:") {
 		t.Errorf("other computers may reach %s", url)
 	}
@@ -159,7 +165,7 @@ func TestForeignRequests(t *testing.T) {
 }
 
 func TestBadRequests(t *testing.T) {
-	url := serve(t, nil)
+	url := serve(t, unwritten{})
 	tests := []struct{ method, path, body string }{
 		{method: "POST", path: "do"},
 		{method: "POST", path: "do", body: "no JSON"},
@@ -177,7 +183,7 @@ func TestBadRequests(t *testing.T) {
 
 // The server plays a run again by itself, so any tab can show the comparison.
 func TestReplay(t *testing.T) {
-	url := serve(t, nil)
+	url := serve(t, unwritten{})
 	send(t, "POST", url+"do", `{"kind":"add","member":"A"}`)
 	first := awaitSettled(t, url).Now
 
@@ -190,7 +196,7 @@ func TestReplay(t *testing.T) {
 
 // A request that comes twice, as from a double click, does no more than one.
 func TestRepeatedRequests(t *testing.T) {
-	url := serve(t, nil)
+	url := serve(t, unwritten{})
 	for _, body := range []string{
 		`{"kind":"add","member":"A"}`,
 		`{"kind":"add","member":"B"}`,
@@ -225,7 +231,7 @@ func TestRepeatedRequests(t *testing.T) {
 }
 
 func TestRequests(t *testing.T) {
-	url := serve(t, nil)
+	url := serve(t, unwritten{})
 	send(t, "POST", url+"do", `{"kind":"add","member":"A"}`)
 	awaitSettled(t, url)
 	if _, text := send(t, "GET", url+"requests?at=-1&count=20", ""); !strings.Contains(text, `"requests":[]`) {

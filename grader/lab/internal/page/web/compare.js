@@ -1,5 +1,5 @@
 // This module draws the settings of a run, and its comparison with the previous run.
-import { html, nothing } from "./lit-html.js";
+import { html } from "./lit-html.js";
 import { post } from "./page.js";
 import { actionLane, partitionLane, tickLane } from "./picture.js";
 import { decisions } from "./timeline.js";
@@ -9,7 +9,7 @@ function start(form, replay) {
   const settings = {
     assignor: form.assignor.value,
     sessionTimeoutMs: Number(form.session.value),
-    useProgram: Boolean(form.program?.checked),
+    useProgram: form.program.checked,
   };
   post("start", { settings, replay });
 }
@@ -19,11 +19,8 @@ function option(value, text, chosen) {
 }
 
 // settingsForm returns the form for the settings. Changing a setting replays the actions so far.
-export function settingsForm({ now, program, assignors, sessionTimeouts }) {
+export function settingsForm({ now, assignors, sessionTimeouts }) {
   const { assignor, sessionTimeoutMs, useProgram } = now.settings;
-  const programBox = html`<label>
-    <input type="checkbox" name="program" .checked=${useProgram}> Use your program
-  </label>`;
   const hasActions = now.actions.length > 0;
 
   return html`<form class="controls settings" @change=${(event) => start(event.target.form, hasActions)}>
@@ -33,7 +30,7 @@ export function settingsForm({ now, program, assignors, sessionTimeouts }) {
     <label>Session timeout <select name="session">
       ${sessionTimeouts.map((ms) => option(ms, `${ms / 1000} s`, sessionTimeoutMs))}
     </select></label>
-    ${program.text ? programBox : nothing}
+    <label><input type="checkbox" name="program" .checked=${useProgram}> Use your program</label>
     <button type="button" class="again" ?disabled=${!hasActions}
       @click=${(event) => start(event.target.form, true)}>Replay</button>
     <button type="button" @click=${(event) => start(event.target.form, false)}>New run</button>
