@@ -83,3 +83,31 @@ func TestBrowserAfterAFix(t *testing.T) {
 	b.click(".again")
 	b.await("#compare strong", "^program of 10:00:00;program of 10:05:00$")
 }
+
+// The box "Use your program" is only a wish. A heading says who has made the assignments.
+func TestBrowserComparisonNamesWhoLed(t *testing.T) {
+	t.Parallel()
+	const headings = "#compare strong"
+	var program changingLeader
+	program.status.Store(&live.Status{Text: "It is not written."})
+
+	b := openTab(t, &program)
+	b.click("[name=guesses]")
+	b.click("[name=program]")
+	b.awaitState("now.settings.useProgram == false")
+	b.ask(".main", 1)
+	b.settle(1)
+
+	b.click("[name=program]")
+	b.awaitState("now.settings.useProgram")
+	b.settle(1)
+	b.await(headings, "^range;range$")
+	b.await(".picture h2", "^Now: range sorts .*;Before: range shown ")
+
+	program.status.Store(&live.Status{Leads: true, Built: "10:00:00"})
+	b.ask(".main:enabled", 2)
+	b.await(headings, "^without your program;partly your program$")
+
+	b.click(".again")
+	b.await(headings, "^partly your program;your program$")
+}

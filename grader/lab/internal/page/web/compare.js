@@ -37,20 +37,29 @@ export function settingsForm({ now, assignors, sessionTimeouts }) {
   </form>`;
 }
 
-// inWords returns the settings of a run that have an effect.
-function inWords({ settings: { assignor, sessionTimeoutMs, useProgram } }) {
-  const program = useProgram && assignor !== "consumer" ? "your program" : "without your program";
-  return [assignorName(assignor), `session of ${sessionTimeoutMs / 1000} s`, program];
+// whoLed says whether the student's program has made the assignments of a run. It returns "" until that is known.
+function whoLed({ timeline, settings }) {
+  const asked = decisions(timeline).map(({ answer }) => answer.verdict !== "not asked");
+  if (asked.includes(true)) return asked.includes(false) ? "partly your program" : "your program";
+  return asked.length || settings.assignor === "consumer" ? "without your program" : "";
 }
 
-// builtAt returns when the program that has last led in a run was built, if one has.
-const builtAt = ({ timeline }) => decisions(timeline).findLast(({ answer }) => answer.built)?.answer.built;
+// versions names the builds of the student's program that have led in a run. It returns "" if none has.
+function versions({ timeline }) {
+  const times = new Set(decisions(timeline).map(({ answer }) => answer.built).filter(Boolean));
+  return times.size ? `program of ${[...times].join(" and ")}` : "";
+}
 
-// differences returns what a run has that another run does not have, in words.
+// inWords returns the facts that can tell one run from another.
+function inWords(run) {
+  const { assignor, sessionTimeoutMs } = run.settings;
+  return [assignorName(assignor), `session of ${sessionTimeoutMs / 1000} s`, whoLed(run), versions(run)];
+}
+
+// differences returns those facts about a run that are known to differ in another run.
 function differences(run, other) {
-  const found = inWords(run).filter((words) => !inWords(other).includes(words));
-  const [own, others] = [run, other].map(builtAt);
-  return own && others && own !== others ? [...found, `program of ${own}`] : found;
+  const others = inWords(other);
+  return inWords(run).filter((fact, i) => fact && others[i] && fact !== others[i]);
 }
 
 // runName returns the assignor of a run, and whatever else tells it from the other run, which may be null.
