@@ -158,7 +158,6 @@ function secondLine(state) {
   if (page.question) return questionForm(page.question);
 
   const refusal = page.refusal || state.now.problem;
-  if (page.isOffline) return html`<p role="alert" class="wrong">The lab does not answer. Is it still running?</p>`;
   if (refusal) return html`<p role="alert" class="wrong">Not possible: ${refusal}</p>`;
   if (state.toPlay) return html`<p>Your actions are being replayed: ${state.toPlay} to go.</p>`;
   if (state.now.waiting.length) {
@@ -243,6 +242,11 @@ function content(state) {
     </aside>`;
 }
 
+// outageNotice takes the place of the whole page, whose controls need the lab.
+const outageNotice = () => html`
+  <header><h1>Rebalance lab</h1></header>
+  <div class="card now"><p role="alert" id="outage">${page.outage}</p></div>`;
+
 // ignoreDoubleClick drops the second click of a double click on a button. After the first click,
 // the button may refer to the next member, or another button may have taken its place.
 function ignoreDoubleClick(event) {
@@ -252,7 +256,12 @@ function ignoreDoubleClick(event) {
 }
 
 page.draw = () => {
-  if (page.state) render(content(page.state), document.getElementById("lab"));
+  const main = document.getElementById("lab");
+  if (page.outage) {
+    render(outageNotice(), main);
+  } else if (page.state) {
+    render(content(page.state), main);
+  }
 };
 // Intercept mousedown too, or the second click would still take the focus away from the guess form.
 for (const type of ["mousedown", "click"]) document.addEventListener(type, ignoreDoubleClick, true);

@@ -1,6 +1,7 @@
 // This module holds the state of the browser tab, and communicates with the server.
 
 const NO_GUESSES = "noGuesses"; // This item of the tab's storage outlives a reload.
+const FORBIDDEN = 403;
 
 export const page = {
   state: null, // state is the server's latest message (see the type state in server.go).
@@ -11,7 +12,7 @@ export const page = {
   tab: null, // tab is the chosen tab of the log. If it is null, lab.js chooses one.
   member: "", // member is the one whose requests the log shows. If it is "", the log shows everybody's.
   refusal: "", // refusal is why the server has refused the last command. It goes when the group moves on.
-  isOffline: false,
+  outage: "", // outage says why the tab has no connection to the lab, and what to do. It is "" while it has one.
   draw() {}, // lab.js replaces draw with the function that renders the page.
 };
 
@@ -26,6 +27,17 @@ export function setAsksFirst(asksFirst) {
   update({ asksFirst });
 }
 
+// explainOutage finds out why the lab does not answer. A lab that was started again on the same port
+// refuses this tab's token, with advice of its own.
+async function explainOutage() {
+  const response = await fetch(".").catch(() => null);
+  const outage = response?.status === FORBIDDEN
+    ? `The lab has been started again, and has a new address. ${await response.text()}`
+    : "The lab has ended, or this tab cannot reach it. Start it again in your terminal, " +
+      "and open the address that it prints.";
+  update({ outage });
+}
+
 // post sends a command to the server. If the command fails, the page shows the reason.
 export async function post(path, body) {
   update({ time: null, question: null, refusal: "" });
@@ -33,7 +45,8 @@ export async function post(path, body) {
     const response = await fetch(path, { method: "POST", body: JSON.stringify(body) });
     if (!response.ok) update({ guess: null, refusal: await response.text() });
   } catch {
-    update({ guess: null, isOffline: true });
+    update({ guess: null });
+    explainOutage();
   }
 }
 
@@ -45,7 +58,7 @@ const progress = ({ now, toPlay }) => {
 
 function receive(message) {
   const state = JSON.parse(message.data);
-  const changes = { state, isOffline: false };
+  const changes = { state, outage: "" };
   if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, guess: null, member: "" });
   if (page.state && progress(state) !== progress(page.state)) changes.refusal = "";
   update(changes);
@@ -61,5 +74,5 @@ export function connect() {
 
   events = new EventSource("events");
   events.onmessage = receive;
-  events.onerror = () => update({ isOffline: true });
+  events.onerror = explainOutage;
 }
