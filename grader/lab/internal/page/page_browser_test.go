@@ -131,12 +131,6 @@ func (b tab) checkFitsPhone() {
 	}
 }
 
-// guess answers the question that an action has raised.
-func (b tab) guess(stopped, moved string) {
-	b.t.Helper()
-	b.do(chromedp.WaitVisible(chromedp.CSS(".question")), chromedp.KeyEvent(stopped+kb.Tab+moved+kb.Enter))
-}
-
 // settle waits until the page knows that the group has settled after so many actions.
 func (b tab) settle(actions int) {
 	b.t.Helper()
@@ -149,37 +143,6 @@ func (b tab) awaitState(condition string) {
 	b.run(`void import("./page.js").then(({ page }) => { window.page = page })`)
 	script := "Boolean(window.page?.state?." + condition + ")"
 	wait.Until(b.ctx, func() bool { return gradertest.Evaluate[bool](b.t, b.ctx, script) })
-}
-
-func TestBrowserGuess(t *testing.T) {
-	t.Parallel()
-	b := openTab(t, fakeLeader{reference.Leader{Knobs: reference.Knobs{RangeLength: reference.FirstTakesAll}}})
-	b.click(".main")
-	b.settle(1)
-
-	// A guess is not measured against a wrong program.
-	b.click(".main")
-	b.guess("6", "3")
-	b.await("#verdict", `^6 stopped and 0 moved, but your program's assignment is not Kafka's`)
-	b.await("#summary", "A has 6, B has none")
-	b.await("#mistakes", `(?s)is wrong. make grade SUBMISSION=mine .*"B"`)
-
-	// Another tab starts a new run, without the program.
-	send(t, "POST", b.url+"start", `{"settings":{"assignor":"sticky","sessionTimeoutMs":6000}}`)
-	b.await("#summary, #verdict", "^Nobody is in the group, so nobody reads.;$")
-	b.click(".main")
-	b.settle(1)
-
-	b.click("[aria-label='Restart A']") // there is nothing to predict
-	b.settle(2)
-	b.click(".main")
-	b.await(".question strong", "^B joins.$")
-	b.do(chromedp.KeyEvent(kb.Escape))
-	b.await(".question", "^$")
-
-	b.click(".main")
-	b.guess("3", "3")
-	b.await("#verdict", `^6 stopped \(you said 3\) and 3 moved \(correct\)\. This assignor is eager`)
 }
 
 // doubleClick clicks twice, and leaves the page the time to change in between.

@@ -2,7 +2,7 @@
 import { html } from "./lit-html.js";
 import { post } from "./page.js";
 import { actionLane, partitionLane, tickLane } from "./picture.js";
-import { decisions } from "./timeline.js";
+import { decisions, isClean } from "./timeline.js";
 import { assignorName, shares } from "./words.js";
 
 function start(form, replay) {
@@ -66,9 +66,6 @@ function differences(run, other) {
 export function runName(run, other) {
   return [...new Set([assignorName(run.settings.assignor), ...differences(run, other ?? run)])].join(", ");
 }
-
-// isClean reports whether the figures of an action are its own: the group had settled before it, and has after it.
-const isClean = ({ timeline: { outcomes } }, i) => outcomes[i]?.settled && (i === 0 || outcomes[i - 1].settled);
 
 // costCells returns three table cells with the totals of the given outcomes: partitions stopped,
 // partitions moved and seconds unread. Figures that are not clean get a star.

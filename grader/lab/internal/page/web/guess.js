@@ -2,10 +2,12 @@
 // many move. Unlike a partition's new owner, both numbers can be worked out for every assignor.
 import { html } from "./lit-html.js";
 import { page, post, update } from "./page.js";
-import { activeAfter, decisions } from "./timeline.js";
+import { activeAfter, decisions, finalOutcome, isClean, isSameAction } from "./timeline.js";
 import { whyStopped } from "./words.js";
 
 const VERBS = { add: "joins", stop: "is stopped", kill: "is killed" };
+
+const title = ({ member, kind }) => `${member} ${VERBS[kind]}`;
 
 // canPredict reports whether the user can predict the result of an action. The action must add,
 // stop or kill a member, and at least one other member must be active by then.
@@ -15,7 +17,6 @@ function canPredict({ actions }, { kind, member }) {
 
 // act performs the user's action. If its result can be predicted, act first asks for a guess.
 export function act(action) {
-  page.guess = null;
   if (!page.asksFirst || !canPredict(page.state.now, action)) {
     post("do", action);
     return;
@@ -31,14 +32,21 @@ function closeQuestion() {
   button.focus();
 }
 
-// submit stores the guess and performs the action. An empty field counts as no guess.
-function submit(event) {
+// submit performs the action and stores the guess. An empty field counts as no guess. A member can be
+// stopped more than once, so the guess also notes how many such actions its run has had before.
+async function submit(event) {
   event.preventDefault();
   const { action } = page.question;
-  const guessed = Object.fromEntries(new FormData(event.target));
-  page.guess = { ...guessed, index: page.state.now.actions.length };
+  const { id, actions } = page.state.now;
+  const guess = {
+    ...Object.fromEntries(new FormData(event.target)),
+    action,
+    runID: id,
+    repeats: actions.filter((earlier) => isSameAction(earlier, action)).length,
+  };
+
   closeQuestion();
-  post("do", action);
+  if (await post("do", action)) update({ guesses: [...page.guesses, guess] });
 }
 
 export function questionForm({ action }) {
@@ -46,7 +54,7 @@ export function questionForm({ action }) {
   const onKey = (event) => event.key === "Escape" && closeQuestion();
 
   return html`<form class="question controls" aria-label="Your guess" @submit=${submit} @keydown=${onKey}>
-    <strong>${action.member} ${VERBS[action.kind]}.</strong>
+    <strong>${title(action)}.</strong>
     <label>How many partitions stop being read? ${field("stopped")}</label>
     <label>How many move to another member? ${field("moved")}</label>
     <button>Show me</button>
@@ -54,18 +62,24 @@ export function questionForm({ action }) {
   </form>`;
 }
 
-// verdict compares a guess with the outcome. It does not judge the guess if a wrong assignment from
-// the student's program may have changed the outcome.
-export function verdict({ timeline, settings }, guess) {
-  const outcome = timeline.outcomes[guess.index];
-  if (!outcome?.settled) return "Watch the lanes until the group has settled.";
+// verdict compares a guess with the outcome. It does not judge the guess if another action, or a wrong
+// assignment from the student's program, may have changed the outcome.
+function verdict(run, guess) {
+  const { timeline, settings } = run;
+  const outcome = finalOutcome(timeline, guess);
+  if (!outcome) return "Watch the lanes until the group has settled.";
+
+  const notJudged = (reason) =>
+    `${outcome.stopped} stopped and ${outcome.moved} moved, but ${reason}, so your guess is not judged.`;
+  if (!isClean(run, timeline.outcomes.indexOf(outcome))) {
+    return notJudged("the group had not settled between this action and another");
+  }
 
   // What moves also depends on the last assignment before the action, so check that one too.
-  const all = decisions(timeline);
-  const first = Math.max(0, all.findLastIndex(({ at }) => at < outcome.at));
-  if (all.slice(first).some(({ answer }) => answer.problems.length)) {
-    return `${outcome.stopped} stopped and ${outcome.moved} moved, but your program's assignment ` +
-      "is not Kafka's, so your guess is not judged.";
+  const past = decisions(timeline).filter(({ at }) => at <= outcome.until);
+  const first = Math.max(0, past.findLastIndex(({ at }) => at < outcome.at));
+  if (past.slice(first).some(({ answer }) => answer.problems.length)) {
+    return notJudged("your program's assignment is not Kafka's");
   }
 
   const judge = (field) => {
@@ -74,4 +88,14 @@ export function verdict({ timeline, settings }, guess) {
     return Number(guess[field]) === outcome[field] ? `${fact} (correct)` : `${fact} (you said ${guess[field]})`;
   };
   return `${judge("stopped")} and ${judge("moved")}. ${whyStopped(settings.assignor)}`;
+}
+
+// verdicts returns a line for each guess. The run before a replay plays on to its end, so its guesses
+// are judged too.
+export function verdicts({ now, before }) {
+  const lines = (run, when) => page.guesses
+    .filter(({ runID }) => runID === run?.id)
+    .map((guess) => html`<p>${when}${title(guess.action)}: <strong>${verdict(run, guess)}</strong></p>`);
+
+  return html`<div role="status" id="verdicts">${lines(before, "Before, ")}${lines(now, "")}</div>`;
 }

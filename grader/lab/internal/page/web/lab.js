@@ -2,7 +2,7 @@
 // renders it.
 import { axes } from "./axis.js";
 import { costTable, pictureBefore, runName, settingsForm } from "./compare.js";
-import { act, questionForm, verdict } from "./guess.js";
+import { act, questionForm, verdicts } from "./guess.js";
 import { html, nothing, render } from "./lit-html.js";
 import { connect, page, setAsksFirst, update } from "./page.js";
 import * as lanes from "./picture.js";
@@ -152,9 +152,9 @@ function failures({ outcomes, events }, time) {
     html`<p class="failure">${member} at ${seconds(at)}: ${text}.</p>`);
 }
 
-// secondLine returns the line below the summary: a question, a problem, the actions that wait, or else the
-// verdict on a guess and what to try next.
-function secondLine(state) {
+// lastLine returns the line below the summary and the verdicts: a question, a problem, the actions that
+// wait, or else what to try next.
+function lastLine(state) {
   if (page.question) return questionForm(page.question);
 
   const refusal = page.refusal || state.now.problem;
@@ -163,10 +163,7 @@ function secondLine(state) {
   if (state.now.waiting.length) {
     return html`<p role="status" id="waiting">The group gets time to settle. Next: ${state.now.waiting.join(", ")}.</p>`;
   }
-  return html`<p>
-    <strong role="status" id="verdict">${page.guess ? verdict(state.now, page.guess) : nothing}</strong>
-    <span class="soft">Try this: ${nextIdea(state)}</span>
-  </p>`;
+  return html`<p class="soft">Try this: ${nextIdea(state)}</p>`;
 }
 
 function programStatus({ text, building, output }) {
@@ -226,7 +223,8 @@ function content(state) {
     </header>
     <div class="card now">
       <p role="status" id="summary">${when}${summary(now, time)}</p>
-      ${secondLine(state)}
+      ${verdicts(state)}
+      ${lastLine(state)}
     </div>
     <div class="pictures">
       ${picture(state, axis, time)}

@@ -1,4 +1,5 @@
 // This module holds the state of the browser tab, and communicates with the server.
+import { finalOutcome } from "./timeline.js";
 
 const NO_GUESSES = "noGuesses"; // This item of the tab's storage outlives a reload.
 const FORBIDDEN = 403;
@@ -8,7 +9,7 @@ export const page = {
   time: null, // time is the selected moment. If it is null, the page follows the present.
   asksFirst: !sessionStorage.getItem(NO_GUESSES), // asksFirst is true if the page asks for a guess before an action.
   question: null,
-  guess: null,
+  guesses: [], // guesses are those whose verdicts the page shows. See submit in guess.js.
   tab: null, // tab is the chosen tab of the log. If it is null, lab.js chooses one.
   member: "", // member is the one whose requests the log shows. If it is "", the log shows everybody's.
   refusal: "", // refusal is why the server has refused the last command. It goes when the group moves on.
@@ -38,15 +39,24 @@ async function explainOutage() {
   update({ outage });
 }
 
-// post sends a command to the server. If the command fails, the page shows the reason.
+// awaitsVerdict reports whether a guess is about an action that has yet to have its effect.
+function awaitsVerdict(guess) {
+  const run = [page.state.now, page.state.before].find((run) => run?.id === guess.runID);
+  return Boolean(run) && !finalOutcome(run.timeline, guess);
+}
+
+// post sends a command to the server, and reports whether the server has accepted it. If not, the
+// page shows the reason. A command clears the guesses, unless one of them still awaits its verdict.
 export async function post(path, body) {
-  update({ time: null, question: null, refusal: "" });
+  const guesses = page.guesses.some(awaitsVerdict) ? page.guesses : [];
+  update({ time: null, question: null, refusal: "", guesses });
   try {
     const response = await fetch(path, { method: "POST", body: JSON.stringify(body) });
-    if (!response.ok) update({ guess: null, refusal: await response.text() });
+    if (!response.ok) update({ refusal: await response.text() });
+    return response.ok;
   } catch {
-    update({ guess: null });
     explainOutage();
+    return false;
   }
 }
 
@@ -59,7 +69,7 @@ const progress = ({ now, toPlay }) => {
 function receive(message) {
   const state = JSON.parse(message.data);
   const changes = { state, outage: "" };
-  if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, guess: null, member: "" });
+  if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, member: "" });
   if (page.state && progress(state) !== progress(page.state)) changes.refusal = "";
   update(changes);
 }

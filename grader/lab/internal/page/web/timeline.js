@@ -24,6 +24,19 @@ export const readers = (partition, time) => lastBefore(partition.changes, time)?
 // decisions returns the events in which a leader has made an assignment.
 export const decisions = ({ events }) => events.filter((event) => event.answer);
 
+export const isSameAction = (a, b) => a.kind === b.kind && a.member === b.member;
+
+// finalOutcome returns the outcome of an action on a member, once the group has settled or the next
+// action has begun. repeats says how often the same action has come before.
+export function finalOutcome({ outcomes }, { action, repeats }) {
+  const outcome = outcomes.filter((other) => isSameAction(other.action, action))[repeats];
+  return outcome?.settled || outcome !== outcomes.at(-1) ? outcome : undefined;
+}
+
+// isClean reports whether the figures of an action are its own: the group had settled before it, and has after it.
+export const isClean = ({ timeline: { outcomes } }, i) =>
+  outcomes[i]?.settled && (i === 0 || outcomes[i - 1].settled);
+
 // spans returns the changes with two added fields, from and to: the period until the next change.
 export function spans(changes, end) {
   return changes.map((change, i) => ({ ...change, from: change.at, to: changes[i + 1]?.at ?? end }));

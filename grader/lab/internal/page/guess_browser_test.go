@@ -1,0 +1,109 @@
+//go:build nightly
+
+package page
+
+import (
+	"context"
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"muster/grader/internal/kafka/group"
+	"muster/grader/internal/kafka/reference"
+	"muster/grader/lab/internal/live"
+)
+
+// guess answers the question that an action has raised.
+func (b tab) guess(stopped, moved string) {
+	b.t.Helper()
+	b.do(chromedp.WaitVisible(chromedp.CSS(".question")), chromedp.KeyEvent(stopped+kb.Tab+moved+kb.Enter))
+}
+
+func TestBrowserGuess(t *testing.T) {
+	t.Parallel()
+	b := openTab(t, fakeLeader{reference.Leader{Knobs: reference.Knobs{RangeLength: reference.FirstTakesAll}}})
+	b.click(".main")
+	b.settle(1)
+
+	// A guess is not measured against a wrong program.
+	b.click(".main")
+	b.guess("6", "3")
+	b.await("#verdicts", `^B joins: 6 stopped and 0 moved, but your program's assignment is not Kafka's`)
+	b.await("#summary", "A has 6, B has none")
+	b.await("#mistakes", `(?s)is wrong. make grade SUBMISSION=mine .*"B"`)
+
+	// Another tab starts a new run, without the program.
+	send(t, "POST", b.url+"start", `{"settings":{"assignor":"sticky","sessionTimeoutMs":6000}}`)
+	b.await("#summary, #verdicts", "^Nobody is in the group, so nobody reads.;$")
+	b.click(".main")
+	b.settle(1)
+
+	b.click("[aria-label='Restart A']") // there is nothing to predict
+	b.settle(2)
+	b.click(".main")
+	b.await(".question strong", "^B joins.$")
+	b.do(chromedp.KeyEvent(kb.Escape))
+	b.await(".question", "^$")
+
+	b.click(".main")
+	b.guess("3", "3")
+	b.await("#verdicts", `^B joins: 6 stopped \(you said 3\) and 3 moved \(correct\)\. This assignor is eager`)
+}
+
+// slowLeader answers only after its channel is closed. Until then the group cannot settle.
+type slowLeader struct {
+	fakeLeader
+	release chan struct{}
+}
+
+func (l slowLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	select {
+	case <-l.release:
+	case <-ctx.Done():
+	}
+	return l.fakeLeader.Send(ctx, req)
+}
+
+// askWithGuess is like ask, for an action that raises a question.
+func (b tab) askWithGuess(selector string, actions int, stopped, moved string) {
+	b.t.Helper()
+	b.click(selector)
+	b.guess(stopped, moved)
+	b.awaitState(fmt.Sprintf("now.actions.length == %d", actions))
+}
+
+// All guesses and a replay come before the first verdict. With range, the owners are AAAAAA, AAABBB and
+// AABBCC. With sticky, only the two partitions of C move when it stops.
+func TestBrowserJudgesEveryGuess(t *testing.T) {
+	t.Parallel()
+	program := slowLeader{release: make(chan struct{})}
+	b := openTab(t, program)
+	b.choose("session", "45000")
+	b.awaitState("now.settings.sessionTimeoutMs == 45000")
+
+	b.ask(".main", 1)
+	b.askWithGuess(".main", 2, "6", "3")
+	b.askWithGuess(".main", 3, "2", "3")
+	b.await("#verdicts p", "^B joins: Watch the lanes [^;]*;C joins: Watch the lanes [^;]*$")
+	b.choose("assignor", live.Sticky)
+	b.awaitState("before")
+
+	close(program.release)
+	b.await("#verdicts p", `^Before, B joins: 6 stopped \(correct\) and 3 moved \(correct\)[^;]*;`+
+		`Before, C joins: 6 stopped \(you said 2\) and 3 moved \(correct\)[^;]*$`)
+
+	// Once all guesses are judged, the next action clears them.
+	b.awaitState("toPlay == 0")
+	b.settle(3)
+	b.askWithGuess("[aria-label='Stop C']", 4, "6", "2")
+	b.await("#verdicts p", `^C is stopped: 6 stopped \(correct\) and 2 moved \(correct\)[^;]*$`)
+
+	// C is back long before its session ends, so the group never gives its partitions to others.
+	b.ask("[aria-label='Start C']", 5)
+	b.settle(5)
+	b.askWithGuess("[aria-label='Kill C']", 6, "6", "2")
+	b.ask("[aria-label='Start C']", 7)
+	b.await("#verdicts p", `^C is killed: 2 stopped and 0 moved, but the group had not settled[^;]*$`)
+}
