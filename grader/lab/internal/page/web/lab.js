@@ -129,7 +129,8 @@ function mistakes({ now: { timeline }, program, gradeCommand }, time) {
   if (outcome?.settled && last.answer.verdict === "correct") {
     outlook = html`<strong>Its latest answer, at ${seconds(last.at)}, is correct.</strong>`;
   } else if (program.built !== event.answer.built) {
-    const next = program.leads ? "To try the new one, press Replay, or add a member." : "";
+    const needsAction = program.leads && !last.answer.noAssignment; // After a crash, the leader asks by itself.
+    const next = needsAction ? "To try the new one, press Replay, or add a member." : "";
     outlook = html`<strong>That answer is from an earlier version of your program.</strong> ${next}`;
   }
 
