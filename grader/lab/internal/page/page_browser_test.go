@@ -117,18 +117,11 @@ func TestBrowserTime(t *testing.T) {
 	b.do(chromedp.EmulateViewport(phoneWidth, 800))
 	b.await(".action", "^1 A joins;2 B joins;3 C joins;4 A is killed$")
 	b.await(".tick", `^\d+;\d+`)
-	b.checkFitsPhone()
+	b.checkNothingCutOff()
 
 	b.click(".slider [aria-pressed=false]")
 	b.await("#summary", "^Every partition is read. B has 3, C has 3")
 	b.await(".calls button", "OFFSET_COMMIT")
-}
-
-func (b tab) checkFitsPhone() {
-	b.t.Helper()
-	if got := gradertest.Evaluate[int64](b.t, b.ctx, "document.documentElement.scrollWidth"); got > phoneWidth {
-		b.t.Errorf("the page is %d pixels wide", got)
-	}
 }
 
 // settle waits until the page knows that the group has settled after so many actions.
@@ -188,7 +181,7 @@ func TestBrowserComparison(t *testing.T) {
 	const shares = "A has 4, B has 4, C has 2, D has 2;A has 3, B has 3, C has 3, D has 3$"
 	b.await("#compare tfoot td", `^36;14;[\d.]+;13;13;[\d.]+;`+shares)
 	b.await(".answers .track b", "^(✓;){6}✓$") // each member but the first takes two rounds
-	b.checkFitsPhone()
+	b.checkNothingCutOff()
 
 	b.do(chromedp.EmulateViewport(desktopWidth, desktopHeight))
 	b.settle(5)
