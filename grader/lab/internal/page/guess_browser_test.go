@@ -107,3 +107,21 @@ func TestBrowserJudgesEveryGuess(t *testing.T) {
 	b.ask("[aria-label='Start C']", 7)
 	b.await("#verdicts p", `^C is killed: 2 stopped and 0 moved, but the group had not settled[^;]*$`)
 }
+
+// The program is correct for up to three members. Its later mistake takes no verdict away.
+func TestBrowserGuessBeforeAMistake(t *testing.T) {
+	t.Parallel()
+	program := slowLeader{release: make(chan struct{})}
+	program.Knobs.RangeLength = reference.LastGetMore
+	b := openTab(t, program)
+	b.choose("session", "45000")
+	b.awaitState("now.settings.sessionTimeoutMs == 45000")
+
+	b.ask(".main", 1)
+	for actions := 2; actions <= 4; actions++ {
+		b.askWithGuess(".main", actions, "6", "3")
+	}
+	close(program.release)
+	b.await("#verdicts p", `^([BC] joins: 6 stopped \(correct\) and 3 moved \(correct\)[^;]*;){2}`+
+		`D joins: .*not judged\.$`)
+}
