@@ -38,17 +38,19 @@ func TestPageNeedsItsToken(t *testing.T) {
 
 // A student may open the lab first, and choose a language later.
 func TestPagePicksUpANewProgram(t *testing.T) {
-	program := os.DirFS(gradertest.Mutant(t, reference.Knobs{}))
 	for name, files := range map[string]gradertest.Tree{
 		"empty folder": {},
 		"handout":      {"starter/README.md": "This is the exercise."},
 	} {
 		t.Run(name, func(t *testing.T) {
+			program := gradertest.Mutant(t, reference.Knobs{})
 			t.Chdir(files.Write(t, t.TempDir()))
 			_, origin, token := startPage(t, "--make")
 			awaitState(t, origin+token, `finds no folder with your program yet.*For help, run: make grade"`)
 
-			if err := os.CopyFS("starter-mine", program); err != nil {
+			// The folder appears at once. Half a copy would cause a second build, during which the program
+			// does not lead.
+			if err := os.Rename(program, "starter-mine"); err != nil {
 				t.Fatal(err)
 			}
 			awaitState(t, origin+token, "leads with range")

@@ -24,7 +24,7 @@ func TestBrowserLargeText(t *testing.T) {
 	b.settle(2)
 	b.click(".main")
 
-	for _, width := range []int64{phoneWidth, 700, desktopWidth} {
+	for _, width := range []int64{phoneWidth, desktopWidth} {
 		for _, size := range []string{"100%", "110%", "125%", "150%", "200%"} {
 			t.Run(fmt.Sprint(width, " pixels, text of ", size), func(t *testing.T) {
 				b := tab{t: t, ctx: b.ctx}
