@@ -117,24 +117,11 @@ func TestBrowserTime(t *testing.T) {
 	b.do(chromedp.EmulateViewport(phoneWidth, 800))
 	b.await(".action", "^1 A joins;2 B joins;3 C joins;4 A is killed$")
 	b.await(".tick", `^\d+;\d+`)
-	b.checkFitsPhone()
+	b.checkNothingCutOff()
 
 	b.click(".slider [aria-pressed=false]")
 	b.await("#summary", "^Every partition is read. B has 3, C has 3")
 	b.await(".calls button", "OFFSET_COMMIT")
-}
-
-func (b tab) checkFitsPhone() {
-	b.t.Helper()
-	if got := gradertest.Evaluate[int64](b.t, b.ctx, "document.documentElement.scrollWidth"); got > phoneWidth {
-		b.t.Errorf("the page is %d pixels wide", got)
-	}
-}
-
-// guess answers the question that an action has raised.
-func (b tab) guess(stopped, moved string) {
-	b.t.Helper()
-	b.do(chromedp.WaitVisible(chromedp.CSS(".question")), chromedp.KeyEvent(stopped+kb.Tab+moved+kb.Enter))
 }
 
 // settle waits until the page knows that the group has settled after so many actions.
@@ -151,37 +138,6 @@ func (b tab) awaitState(condition string) {
 	wait.Until(b.ctx, func() bool { return gradertest.Evaluate[bool](b.t, b.ctx, script) })
 }
 
-func TestBrowserGuess(t *testing.T) {
-	t.Parallel()
-	b := openTab(t, fakeLeader{reference.Leader{Knobs: reference.Knobs{RangeLength: reference.FirstTakesAll}}})
-	b.click(".main")
-	b.settle(1)
-
-	// A guess is not measured against a wrong program.
-	b.click(".main")
-	b.guess("6", "3")
-	b.await("#verdict", `^6 stopped and 0 moved, but your program's assignment is not Kafka's`)
-	b.await("#summary", "A has 6, B has none")
-	b.await("#mistakes", `(?s)is wrong. make grade SUBMISSION=mine .*"B"`)
-
-	// Another tab starts a new run, without the program.
-	send(t, "POST", b.url+"start", `{"settings":{"assignor":"sticky","sessionTimeoutMs":6000}}`)
-	b.await("#summary, #verdict", "^Nobody is in the group, so nobody reads.;$")
-	b.click(".main")
-	b.settle(1)
-
-	b.click("[aria-label='Restart A']") // there is nothing to predict
-	b.settle(2)
-	b.click(".main")
-	b.await(".question strong", "^B joins.$")
-	b.do(chromedp.KeyEvent(kb.Escape))
-	b.await(".question", "^$")
-
-	b.click(".main")
-	b.guess("3", "3")
-	b.await("#verdict", `^6 stopped \(you said 3\) and 3 moved \(correct\)\. This assignor is eager`)
-}
-
 // doubleClick clicks twice, and leaves the page the time to change in between.
 func (b tab) doubleClick(selector string) {
 	b.t.Helper()
@@ -196,7 +152,7 @@ func (b tab) doubleClick(selector string) {
 
 func TestBrowserDoubleClick(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, nil)
+	b := openTab(t, unwritten{})
 	b.click("[name=guesses]")
 	for _, button := range []string{".main", ".main", "[aria-label='Stop A']", "[aria-label='Kill B']"} {
 		b.doubleClick(button)
@@ -225,7 +181,7 @@ func TestBrowserComparison(t *testing.T) {
 	const shares = "A has 4, B has 4, C has 2, D has 2;A has 3, B has 3, C has 3, D has 3$"
 	b.await("#compare tfoot td", `^36;14;[\d.]+;13;13;[\d.]+;`+shares)
 	b.await(".answers .track b", "^(✓;){6}✓$") // each member but the first takes two rounds
-	b.checkFitsPhone()
+	b.checkNothingCutOff()
 
 	b.do(chromedp.EmulateViewport(desktopWidth, desktopHeight))
 	b.settle(5)
@@ -282,7 +238,7 @@ func TestBrowserBuild(t *testing.T) {
 // The page draws states that would take long to bring about.
 func TestBrowserDrawing(t *testing.T) {
 	t.Parallel()
-	b := openTab(t, nil)
+	b := openTab(t, unwritten{})
 	b.await("#summary", "Nobody")
 
 	checkScales(t, b)

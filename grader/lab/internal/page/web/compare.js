@@ -1,15 +1,15 @@
 // This module draws the settings of a run, and its comparison with the previous run.
-import { html, nothing } from "./lit-html.js";
+import { html } from "./lit-html.js";
 import { post } from "./page.js";
 import { actionLane, partitionLane, tickLane } from "./picture.js";
-import { decisions } from "./timeline.js";
+import { decisions, isClean } from "./timeline.js";
 import { assignorName, shares } from "./words.js";
 
 function start(form, replay) {
   const settings = {
     assignor: form.assignor.value,
     sessionTimeoutMs: Number(form.session.value),
-    useProgram: Boolean(form.program?.checked),
+    useProgram: form.program.checked,
   };
   post("start", { settings, replay });
 }
@@ -19,11 +19,8 @@ function option(value, text, chosen) {
 }
 
 // settingsForm returns the form for the settings. Changing a setting replays the actions so far.
-export function settingsForm({ now, program, assignors, sessionTimeouts }) {
+export function settingsForm({ now, assignors, sessionTimeouts }) {
   const { assignor, sessionTimeoutMs, useProgram } = now.settings;
-  const programBox = html`<label>
-    <input type="checkbox" name="program" .checked=${useProgram}> Use your program
-  </label>`;
   const hasActions = now.actions.length > 0;
 
   return html`<form class="controls settings" @change=${(event) => start(event.target.form, hasActions)}>
@@ -33,36 +30,42 @@ export function settingsForm({ now, program, assignors, sessionTimeouts }) {
     <label>Session timeout <select name="session">
       ${sessionTimeouts.map((ms) => option(ms, `${ms / 1000} s`, sessionTimeoutMs))}
     </select></label>
-    ${program.text ? programBox : nothing}
+    <label><input type="checkbox" name="program" .checked=${useProgram}> Use your program</label>
     <button type="button" class="again" ?disabled=${!hasActions}
       @click=${(event) => start(event.target.form, true)}>Replay</button>
     <button type="button" @click=${(event) => start(event.target.form, false)}>New run</button>
   </form>`;
 }
 
-// inWords returns the settings of a run that have an effect.
-function inWords({ settings: { assignor, sessionTimeoutMs, useProgram } }) {
-  const program = useProgram && assignor !== "consumer" ? "your program" : "without your program";
-  return [assignorName(assignor), `session of ${sessionTimeoutMs / 1000} s`, program];
+// whoLed says whether the student's program has made the assignments of a run. It returns "" until that is known.
+function whoLed({ timeline, settings }) {
+  const asked = decisions(timeline).map(({ answer }) => answer.verdict !== "not asked");
+  if (asked.includes(true)) return asked.includes(false) ? "partly your program" : "your program";
+  return asked.length || settings.assignor === "consumer" ? "without your program" : "";
 }
 
-// builtAt returns when the program that has last led in a run was built, if one has.
-const builtAt = ({ timeline }) => decisions(timeline).findLast(({ answer }) => answer.built)?.answer.built;
+// versions names the builds of the student's program that have led in a run. It returns "" if none has.
+function versions({ timeline }) {
+  const times = new Set(decisions(timeline).map(({ answer }) => answer.built).filter(Boolean));
+  return times.size ? `program of ${[...times].join(" and ")}` : "";
+}
 
-// differences returns what a run has that another run does not have, in words.
+// inWords returns the facts that can tell one run from another.
+function inWords(run) {
+  const { assignor, sessionTimeoutMs } = run.settings;
+  return [assignorName(assignor), `session of ${sessionTimeoutMs / 1000} s`, whoLed(run), versions(run)];
+}
+
+// differences returns those facts about a run that are known to differ in another run.
 function differences(run, other) {
-  const found = inWords(run).filter((words) => !inWords(other).includes(words));
-  const [own, others] = [run, other].map(builtAt);
-  return own && others && own !== others ? [...found, `program of ${own}`] : found;
+  const others = inWords(other);
+  return inWords(run).filter((fact, i) => fact && others[i] && fact !== others[i]);
 }
 
 // runName returns the assignor of a run, and whatever else tells it from the other run, which may be null.
 export function runName(run, other) {
   return [...new Set([assignorName(run.settings.assignor), ...differences(run, other ?? run)])].join(", ");
 }
-
-// isClean reports whether the figures of an action are its own: the group had settled before it, and has after it.
-const isClean = ({ timeline: { outcomes } }, i) => outcomes[i]?.settled && (i === 0 || outcomes[i - 1].settled);
 
 // costCells returns three table cells with the totals of the given outcomes: partitions stopped,
 // partitions moved and seconds unread. Figures that are not clean get a star.

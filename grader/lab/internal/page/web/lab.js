@@ -2,7 +2,7 @@
 // renders it.
 import { axes } from "./axis.js";
 import { costTable, pictureBefore, runName, settingsForm } from "./compare.js";
-import { act, questionForm, verdict } from "./guess.js";
+import { act, questionForm, verdicts } from "./guess.js";
 import { html, nothing, render } from "./lit-html.js";
 import { connect, page, setAsksFirst, update } from "./page.js";
 import * as lanes from "./picture.js";
@@ -115,21 +115,22 @@ function rule({ timeline, settings: { assignor } }, time) {
 }
 
 // mistakes says what was wrong with an answer of the student's program. The message stays until the
-// next action, even if correct answers follow. For example, the group shrinks after the program
-// crashes, and the answers for that smaller group may be correct.
+// next action, or until another version of the program answers. A correct answer of the same version
+// does not remove it: with cooperative-sticky, the second round of a rebalance may well be correct.
 function mistakes({ now: { timeline }, program, gradeCommand }, time) {
   const past = decisions(timeline).filter((event) => event.at <= time);
+  const last = past.at(-1);
   const outcome = lastBefore(timeline.outcomes, time);
-  const recent = past.filter((event) => event.at >= outcome?.at || event === past.at(-1));
-  const event = recent.findLast(({ answer }) => answer.problems.length);
+  const recent = past.filter((event) => event.at >= outcome?.at || event === last);
+  const event = recent.findLast(({ answer }) => answer.problems.length && answer.built === last.answer.built);
   if (!event) return nothing;
 
-  const last = past.at(-1);
   let outlook = "When you have saved a change, the next rebalance uses it.";
   if (outcome?.settled && last.answer.verdict === "correct") {
     outlook = html`<strong>Its latest answer, at ${seconds(last.at)}, is correct.</strong>`;
   } else if (program.built !== event.answer.built) {
-    const next = program.leads ? "To try the new one, press Replay, or add a member." : "";
+    const needsAction = program.leads && !last.answer.noAssignment; // After a crash, the leader asks by itself.
+    const next = needsAction ? "To try the new one, press Replay, or add a member." : "";
     outlook = html`<strong>That answer is from an earlier version of your program.</strong> ${next}`;
   }
 
@@ -152,22 +153,18 @@ function failures({ outcomes, events }, time) {
     html`<p class="failure">${member} at ${seconds(at)}: ${text}.</p>`);
 }
 
-// secondLine returns the line below the summary: a question, a problem, the actions that wait, or else the
-// verdict on a guess and what to try next.
-function secondLine(state) {
+// lastLine returns the line below the summary and the verdicts: a question, a problem, the actions that
+// wait, or else what to try next.
+function lastLine(state) {
   if (page.question) return questionForm(page.question);
 
   const refusal = page.refusal || state.now.problem;
-  if (page.isOffline) return html`<p role="alert" class="wrong">The lab does not answer. Is it still running?</p>`;
   if (refusal) return html`<p role="alert" class="wrong">Not possible: ${refusal}</p>`;
   if (state.toPlay) return html`<p>Your actions are being replayed: ${state.toPlay} to go.</p>`;
   if (state.now.waiting.length) {
     return html`<p role="status" id="waiting">The group gets time to settle. Next: ${state.now.waiting.join(", ")}.</p>`;
   }
-  return html`<p>
-    <strong role="status" id="verdict">${page.guess ? verdict(state.now, page.guess) : nothing}</strong>
-    <span class="soft">Try this: ${nextIdea(state)}</span>
-  </p>`;
+  return html`<p class="soft">Try this: ${nextIdea(state)}</p>`;
 }
 
 function programStatus({ text, building, output }) {
@@ -227,7 +224,8 @@ function content(state) {
     </header>
     <div class="card now">
       <p role="status" id="summary">${when}${summary(now, time)}</p>
-      ${secondLine(state)}
+      ${verdicts(state)}
+      ${lastLine(state)}
     </div>
     <div class="pictures">
       ${picture(state, axis, time)}
@@ -243,6 +241,11 @@ function content(state) {
     </aside>`;
 }
 
+// outageNotice takes the place of the whole page, whose controls need the lab.
+const outageNotice = () => html`
+  <header><h1>Rebalance lab</h1></header>
+  <div class="card now"><p role="alert" id="outage">${page.outage}</p></div>`;
+
 // ignoreDoubleClick drops the second click of a double click on a button. After the first click,
 // the button may refer to the next member, or another button may have taken its place.
 function ignoreDoubleClick(event) {
@@ -252,7 +255,12 @@ function ignoreDoubleClick(event) {
 }
 
 page.draw = () => {
-  if (page.state) render(content(page.state), document.getElementById("lab"));
+  const main = document.getElementById("lab");
+  if (page.outage) {
+    render(outageNotice(), main);
+  } else if (page.state) {
+    render(content(page.state), main);
+  }
 };
 // Intercept mousedown too, or the second click would still take the focus away from the guess form.
 for (const type of ["mousedown", "click"]) document.addEventListener(type, ignoreDoubleClick, true);

@@ -1,17 +1,19 @@
 // This module holds the state of the browser tab, and communicates with the server.
+import { finalOutcome } from "./timeline.js";
 
 const NO_GUESSES = "noGuesses"; // This item of the tab's storage outlives a reload.
+const FORBIDDEN = 403;
 
 export const page = {
   state: null, // state is the server's latest message (see the type state in server.go).
   time: null, // time is the selected moment. If it is null, the page follows the present.
   asksFirst: !sessionStorage.getItem(NO_GUESSES), // asksFirst is true if the page asks for a guess before an action.
   question: null,
-  guess: null,
+  guesses: [], // guesses are those whose verdicts the page shows. See submit in guess.js.
   tab: null, // tab is the chosen tab of the log. If it is null, lab.js chooses one.
   member: "", // member is the one whose requests the log shows. If it is "", the log shows everybody's.
   refusal: "", // refusal is why the server has refused the last command. It goes when the group moves on.
-  isOffline: false,
+  outage: "", // outage says why the tab has no connection to the lab, and what to do. It is "" while it has one.
   draw() {}, // lab.js replaces draw with the function that renders the page.
 };
 
@@ -26,14 +28,35 @@ export function setAsksFirst(asksFirst) {
   update({ asksFirst });
 }
 
-// post sends a command to the server. If the command fails, the page shows the reason.
+// explainOutage finds out why the lab does not answer. A lab that was started again on the same port
+// refuses this tab's token, with advice of its own.
+async function explainOutage() {
+  const response = await fetch(".").catch(() => null);
+  const outage = response?.status === FORBIDDEN
+    ? `The lab has been started again, and has a new address. ${await response.text()}`
+    : "The lab has ended, or this tab cannot reach it. Start it again in your terminal, " +
+      "and open the address that it prints.";
+  update({ outage });
+}
+
+// awaitsVerdict reports whether a guess is about an action that has yet to have its effect.
+function awaitsVerdict(guess) {
+  const run = [page.state.now, page.state.before].find((run) => run?.id === guess.runID);
+  return Boolean(run) && !finalOutcome(run.timeline, guess);
+}
+
+// post sends a command to the server, and reports whether the server has accepted it. If not, the
+// page shows the reason. A command clears the guesses, unless one of them still awaits its verdict.
 export async function post(path, body) {
-  update({ time: null, question: null, refusal: "" });
+  const guesses = page.guesses.some(awaitsVerdict) ? page.guesses : [];
+  update({ time: null, question: null, refusal: "", guesses });
   try {
     const response = await fetch(path, { method: "POST", body: JSON.stringify(body) });
-    if (!response.ok) update({ guess: null, refusal: await response.text() });
+    if (!response.ok) update({ refusal: await response.text() });
+    return response.ok;
   } catch {
-    update({ guess: null, isOffline: true });
+    explainOutage();
+    return false;
   }
 }
 
@@ -45,8 +68,8 @@ const progress = ({ now, toPlay }) => {
 
 function receive(message) {
   const state = JSON.parse(message.data);
-  const changes = { state, isOffline: false };
-  if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, guess: null, member: "" });
+  const changes = { state, outage: "" };
+  if (state.now.id !== page.state?.now.id) Object.assign(changes, { time: null, question: null, member: "" });
   if (page.state && progress(state) !== progress(page.state)) changes.refusal = "";
   update(changes);
 }
@@ -61,5 +84,5 @@ export function connect() {
 
   events = new EventSource("events");
   events.onmessage = receive;
-  events.onerror = () => update({ isOffline: true });
+  events.onerror = explainOutage;
 }
