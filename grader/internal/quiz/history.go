@@ -125,6 +125,7 @@ var (
 
 	// ordering matches a statement that sorts or searches.
 	ordering = regexp.MustCompile(`(?i)(sort|compar|search|heap|bisect)\w*\(|\bsort\.`)
+	lambda   = regexp.MustCompile(`=>|->|\b(lambda|func|function)\b`)
 
 	// loopMethods call their callback for one element after the other.
 	loopMethods = []string{"forEach", "map", "flatMap", "filter", "reduce", "from", "mapToInt", "mapToObj"}
@@ -145,6 +146,9 @@ func (s source) callsInSight(caller frame, function text.Place) bool {
 	}
 
 	code, words := s.code(at, last), word.FindAllString(header, -1)
+	if ordering.MatchString(code) && (lambda.MatchString(code) || ordering.MatchString(header)) {
+		return false // The name is in a comparator, or is that of a sort, whose steps no reader need follow.
+	}
 	isCalled := func(m []string) bool { return m[1] != "func" && m[1] != "function" && slices.Contains(words, m[1]) }
-	return !ordering.MatchString(code) && slices.ContainsFunc(calledName.FindAllStringSubmatch(code, -1), isCalled)
+	return slices.ContainsFunc(calledName.FindAllStringSubmatch(code, -1), isCalled)
 }
