@@ -14,7 +14,7 @@ const internal = "muster/grader/internal/"
 // layers are the folders of internal/. Each may import only itself and those after it.
 var layers = []string{
 	"command", "quiz", "handout", "class", "cli", "grading", "report", "explain", "course",
-	"gradertest", "student", "kafka", "panics", "disk", "systemfile", "text",
+	"gradertest", "student", "kafka", "panics", "disk", "filelist", "systemfile", "text",
 }
 
 // onlyUsers says which part of the repository may import a library.

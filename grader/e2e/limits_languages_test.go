@@ -54,7 +54,10 @@ func TestReportNamesTheLimit(t *testing.T) {
 			t.Parallel()
 			dir := withAddition(t, c.style, finishedSave, c.code)
 			r := grade(t, dir)
-			checkContains(t, strings.Join(strings.Fields(screenOf(t, r)), " "), "The limit is "+c.limit)
+			screen := strings.Join(strings.Fields(screenOf(t, r)), " ")
+			if strings.Count(screen, "The limit is "+c.limit) != 1 {
+				t.Errorf("the screen does not state the limit of %s once:\n%s", c.limit, screen)
+			}
 			checkContains(t, gradertest.ReadFile(t, "../../starter/contract.md"), c.limit)
 		})
 	}

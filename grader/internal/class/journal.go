@@ -11,31 +11,28 @@ import (
 	"os"
 	"path"
 	"slices"
-	"strings"
 	"sync"
 
 	"muster/grader/internal/class/summary"
+	"muster/grader/internal/filelist"
 	"muster/grader/internal/panics"
 )
 
 const journalFile = "muster-journal.txt"
 
-// A journal tells Muster's files from a person's. An instructor may keep notes beside the students'
-// pages, or edit a page or the gradebook, and neither name nor content shows that. So journalFile has a
-// line with the checksum and the name of each file that Muster writes, and a run replaces or removes
-// only files that still have their checksum.
+// A journal tells Muster's files from a person's, who may keep notes beside the students' pages, or edit a page or
+// the gradebook. journalFile is a filelist.List of the files that Muster writes.
 //
-// It is a write-ahead log: the line is appended before the file is written, so that the journal is
+// It is a write-ahead log: a line is appended before its file is written, so that the journal is
 // complete even if the run is killed. The beginning and the end of a run drop the outdated lines.
 type journal struct {
 	mu sync.Mutex
 
-	// own maps the name of each file that is as Muster wrote it to its checksum. The names are relative to
-	// the store, with slashes.
-	own map[string]string
+	// own has the files that are as Muster wrote them. Their names are relative to the store.
+	own filelist.List
 
 	// edited is like own for the files that have changed since. It has the checksums from before.
-	edited map[string]string
+	edited filelist.List
 
 	// isGuessed is true if the folder has results without a journal, which may have been edited.
 	isGuessed bool
@@ -43,10 +40,9 @@ type journal struct {
 
 // readJournal compares the files of the store with their checksums.
 func (s Store) readJournal() (*journal, error) {
-	j := &journal{own: map[string]string{}, edited: map[string]string{}}
-	sums := map[string][]string{}
+	j := &journal{own: filelist.List{}, edited: filelist.List{}}
 
-	content, err := os.ReadFile(s.path(journalFile))
+	sums, err := filelist.Read(s.path(journalFile))
 	if errors.Is(err, fs.ErrNotExist) && s.earlier != nil {
 		j.isGuessed = true
 		for _, name := range s.filesWithoutJournal() {
@@ -54,11 +50,6 @@ func (s Store) readJournal() (*journal, error) {
 		}
 	} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
-	}
-	for line := range strings.Lines(string(content)) {
-		if sum, name, _ := strings.Cut(strings.TrimRight(line, "\r\n"), " "); fs.ValidPath(name) {
-			sums[name] = append(sums[name], sum)
-		}
 	}
 
 	for name := range sums {
@@ -68,11 +59,10 @@ func (s Store) readJournal() (*journal, error) {
 		}
 
 		// Nobody works in a JSON file. One that has changed is damaged, and is written again.
-		sum := checksum(string(content))
-		if j.isGuessed || path.Ext(name) == ".json" || slices.Contains(sums[name], sum) {
-			j.own[name] = sum
+		if j.isGuessed || path.Ext(name) == ".json" || sums.Has(name, content) {
+			j.own.Set(name, content)
 		} else {
-			j.edited[name] = sums[name][0]
+			j.edited[name] = sums[name][:1]
 		}
 	}
 	return j, nil
@@ -102,13 +92,13 @@ func (r *Run) checkReplaceable(names []string) error {
 	for _, name := range names {
 		content, err := os.ReadFile(r.path(name))
 		switch {
-		case err != nil || r.journal.own[name] != "":
-		case r.journal.edited[name] != "":
+		case err != nil || r.journal.own[name] != nil:
+		case r.journal.edited[name] != nil:
 			return fmt.Errorf("%s has been edited, and this run would replace it: rename or delete it, and repeat "+
 				"the command. To change a score for good, add a row to %s", r.path(name), r.path(adjustmentsFile))
 
 		// Where letter case does not count, the file may be Muster's under another spelling.
-		case !slices.Contains(slices.Collect(maps.Values(r.journal.own)), checksum(string(content))):
+		case !slices.Contains(slices.Concat(slices.Collect(maps.Values(r.journal.own))...), filelist.Sum(content)):
 			return fmt.Errorf("%s is not a result of Muster, but this run would replace it: "+
 				"rename it, and repeat the command", r.path(name))
 		}
@@ -146,17 +136,13 @@ func (r *Run) backUp() (string, error) {
 func (r *Run) writeJournal() error {
 	sums := maps.Clone(r.journal.edited)
 	maps.Copy(sums, r.journal.own)
-
-	var lines bytes.Buffer
-	for _, name := range slices.Sorted(maps.Keys(sums)) {
-		fmt.Fprintln(&lines, sums[name], name)
-	}
-	return saveBytes(r.path(journalFile), lines.Bytes())
+	return saveBytes(r.path(journalFile), sums.Bytes())
 }
 
 // announce adds a file to the journal, before the file is written.
 func (r *Run) announce(name string, content []byte) error {
-	sum := checksum(string(content))
+	line := filelist.List{}
+	line.Set(name, content)
 
 	r.journal.mu.Lock()
 	defer r.journal.mu.Unlock()
@@ -165,8 +151,8 @@ func (r *Run) announce(name string, content []byte) error {
 	if err != nil {
 		return err
 	}
-	r.journal.own[name] = sum
-	_, err = fmt.Fprintln(file, sum, name)
+	maps.Copy(r.journal.own, line)
+	_, err = file.Write(line.Bytes())
 	return errors.Join(err, file.Close())
 }
 

@@ -20,7 +20,7 @@ func (p *Plan) summarize() (*summary.Class, error) {
 	class.Maximum = r.register.Maximum()
 	class.Adjusted, class.OutdatedSets = p.scores.Adjusted(), p.scores.OutdatedSets
 	class.Gradebook = p.scores.Outcome
-	class.KeepsGradebook = r.book == nil && r.journal.own[summary.GradebookFile] != ""
+	class.KeepsGradebook = r.book == nil && r.journal.own[summary.GradebookFile] != nil
 
 	isAbsent := map[string]bool{}
 	for _, u := range m.Absent {

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/spf13/pflag"
+	"golang.org/x/sync/errgroup"
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
@@ -22,6 +23,7 @@ import (
 	"muster/grader/internal/grading"
 	"muster/grader/internal/handout"
 	"muster/grader/internal/kafka/reference"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
@@ -88,10 +90,16 @@ func (c *checkCommand) run(ctx context.Context, std cli.Streams, _ []string) err
 
 func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course.Course) error {
 	c.Mode = grading.Final
-	programs := inBackground(ctx, func(ctx context.Context) (map[string]*report.Report, error) {
-		return c.gradePrograms(ctx, loaded)
+	var reports map[string]*report.Report
+	var programs errgroup.Group
+	ctx, stop := context.WithCancel(ctx)
+	defer func() { stop(); _ = programs.Wait() }()
+	programs.Go(func() error {
+		return panics.Try(func() (err error) {
+			reports, err = c.gradePrograms(ctx, loaded)
+			return err
+		})
 	})
-	defer programs.stop()
 
 	coverage, err := grading.Cover(ctx, loaded)
 	if err != nil {
@@ -126,7 +134,7 @@ func (c *checkCommand) check(ctx context.Context, s *text.Screen, loaded *course
 	printList(s, "These @mistake tags are not true:", coverage.Untrue)
 
 	s.Gap()
-	reports, err := programs.wait()
+	err = programs.Wait()
 	areProgramsSound := checkPrograms(s, reports)
 	if err != nil {
 		return err

@@ -10,12 +10,14 @@ import (
 	"strings"
 
 	"github.com/spf13/pflag"
+	"golang.org/x/sync/errgroup"
 
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/builtin"
 	"muster/grader/internal/grading"
 	"muster/grader/internal/handout"
+	"muster/grader/internal/panics"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/sandbox"
 	"muster/grader/internal/student/submission"
@@ -114,12 +116,18 @@ func (h *handoutCommand) writeRepository(
 	}
 
 	// Gathering the programs writes nothing but temporary files, so it need not wait for the checks.
-	building := inBackground(ctx, func(ctx context.Context) (handout.Programs, error) {
-		return h.GatherPrograms(ctx, h.programs.supply, func(system string) {
-			progress.Start("preparing the programs for " + system)
+	var programs handout.Programs
+	var gathering errgroup.Group
+	ctx, stop := context.WithCancel(ctx)
+	defer func() { stop(); _ = gathering.Wait() }()
+	gathering.Go(func() error {
+		return panics.Try(func() (err error) {
+			programs, err = h.GatherPrograms(ctx, h.programs.supply, func(system string) {
+				progress.Start("preparing the programs for " + system)
+			})
+			return err
 		})
 	})
-	defer building.stop()
 
 	if err := checkUnsolved(ctx, s, whole); err != nil {
 		return err
@@ -131,8 +139,7 @@ func (h *handoutCommand) writeRepository(
 	if err != nil {
 		return err
 	}
-	programs, err := building.wait()
-	if err != nil || len(programs) == 0 {
+	if err := gathering.Wait(); err != nil || len(programs) == 0 {
 		return h.programs.explain(err)
 	}
 

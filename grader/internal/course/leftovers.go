@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"muster/grader/internal/filelist"
 	"muster/grader/internal/text"
 )
 
@@ -21,24 +22,11 @@ const (
 	CurrentList = ListsFolder + "/files.txt"
 )
 
-// ReadList returns the checksums in a list of a handout's files, keyed by the files' paths. Each line has
-// a checksum, a space and a path.
-func ReadList(file string) (map[string]string, error) {
-	content, err := os.ReadFile(file)
-	sums := map[string]string{}
-	for line := range strings.Lines(string(content)) {
-		if sum, name, _ := strings.Cut(strings.TrimRight(line, "\r\n"), " "); fs.ValidPath(name) {
-			sums[name] = sum
-		}
-	}
-	return sums, err
-}
-
 // leftoversIn returns the leftovers in a folder at the top of a handout, by their paths in that folder. It
 // returns nil for any other folder.
 func leftoversIn(dir string) map[string]bool {
 	handout, folder := filepath.Split(dir)
-	current, err := ReadList(filepath.Join(handout, CurrentList))
+	current, err := filelist.Read(filepath.Join(handout, CurrentList))
 	if err != nil {
 		return nil
 	}
@@ -50,13 +38,13 @@ func leftoversIn(dir string) map[string]bool {
 	}
 	isCurrent := func(name string) bool {
 		other, ok := spelling[text.Fold(name)]
-		return current[name] != "" || ok && isSameFile(filepath.Join(handout, name), filepath.Join(handout, other))
+		return current[name] != nil || ok && isSameFile(filepath.Join(handout, name), filepath.Join(handout, other))
 	}
 
 	leftovers := map[string]bool{}
 	lists, _ := fs.Glob(os.DirFS(handout), ListsFolder+"/*.txt") // Glob fails only on a malformed pattern.
 	for _, list := range lists {
-		earlier, _ := ReadList(filepath.Join(handout, list)) // A list that cannot be read is empty.
+		earlier, _ := filelist.Read(filepath.Join(handout, list)) // A list that cannot be read is empty.
 		for name := range earlier {
 			if inFolder, ok := strings.CutPrefix(name, folder+"/"); ok && !isCurrent(name) {
 				leftovers[inFolder] = true

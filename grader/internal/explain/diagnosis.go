@@ -399,7 +399,9 @@ func (p *Problem) describeFault(fault *group.Fault) {
 		return
 	}
 
-	p.What = cmp.Or(p.What, fault.Limit)
+	if fault.Quote != "" { // Otherwise the failing case has the whole Detail, with the limit.
+		p.What = cmp.Or(p.What, fault.Limit)
+	}
 	switch fault.Cause {
 	case group.Finished:
 		p.Title = "Your program ends too early"

@@ -105,9 +105,6 @@ const (
 //
 // If a panic occurs, Problems returns an error, but still returns at least one failing case.
 func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing) (problems []Problem, err error) {
-	// Each failing case needs a new process, to show what the program prints for it.
-	const maxPrestarted = 3
-
 	err = panics.Try(func() error {
 		var diagnoses, unwritten []diagnosis
 		var failed []FailedRule
@@ -126,7 +123,6 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 				diagnoses = append(diagnoses, part.placeholderDiagnosis())
 			default:
 				part.gather(ctx)
-				target.Prestart(1)
 				diagnoses = append(diagnoses, part.diagnose(ctx)...)
 			}
 		}
@@ -135,7 +131,6 @@ func Problems(ctx context.Context, target Target, parts []Part, tracing Tracing)
 		slices.SortStableFunc(unwritten, compareLevels)
 		diagnoses = append(diagnoses, unwritten...)
 
-		target.Prestart(min(len(diagnoses)-len(unwritten), maxPrestarted))
 		if problems = problemsOf(ctx, diagnoses, failed); problems != nil {
 			diagnoses[0].addHelp(ctx, &problems[0], tracing)
 		}

@@ -36,13 +36,6 @@ func (t Target) Printed(ctx context.Context, limits student.Limits, req group.Re
 	return printed, isCut
 }
 
-// Prestart has n processes of the program started ahead of their use; see student.Program.Prestart.
-func (t Target) Prestart(n int) {
-	if t.Built != nil {
-		t.Built.Prestart(t.Limits, n)
-	}
-}
-
 // explainingTime is the total time that the program may spend on the extra requests for explaining
 // one part. Only a program that hangs or is very slow reaches this limit. The student then sees what
 // has been found so far.

@@ -3,7 +3,6 @@ package grading
 import (
 	"context"
 	"errors"
-	"runtime"
 
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
@@ -104,12 +103,6 @@ func (a *attempt) buildAndStart(ctx context.Context, s *submission.Submission) (
 		return nil, err
 	}
 
-	if a.Mode == Practice {
-		program.AllowSpares()
-	}
-
-	// Start one process for CheckStart and, if there is a second processor, one for a level.
-	program.Prestart(a.Limits, min(2, runtime.GOMAXPROCS(0)))
 	if err := program.CheckStart(ctx, a.Limits); err != nil {
 		program.Close()
 		return nil, err

@@ -90,13 +90,6 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 	leader := a.target.Start(a.Limits)
 	defer leader.Close()
 
-	if program, ok := leader.(*student.Leader); ok && rules == visibleRules && level.Counts() {
-		announce(level, program)
-
-		// When this level ends, start the process that explaining or an optional level will need.
-		defer a.target.Prestart(1)
-	}
-
 	// A program that ignores the requested strategy answers with a range assignment. Such a program
 	// has not begun the level.
 	if level.Op().IsStrategy() && rules == visibleRules && !Implements(ctx, leader, level.Op()) {
@@ -122,19 +115,6 @@ func (a *attempt) runLevel(ctx context.Context, level *levelResult, rules ruleSe
 		}
 	}
 	return nil
-}
-
-// announce tells a program's leader the published requests of a level's visible rules.
-func announce(level *levelResult, program *student.Leader) {
-	const withRenamedCopy = 2
-
-	for rule := range visible([]*levelResult{level}) {
-		for _, test := range rule.Tests {
-			if test.Published != nil {
-				program.Expect(test.Published.Request, withRenamedCopy)
-			}
-		}
-	}
 }
 
 // stopsAt reports whether the result of a rule ends its level. In Practice mode a timeout does,

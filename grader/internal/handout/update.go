@@ -1,9 +1,7 @@
 package handout
 
 import (
-	"bytes"
 	"compress/gzip"
-	"crypto/sha256"
 	"fmt"
 	"maps"
 	"os"
@@ -15,11 +13,11 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/builtin"
+	"muster/grader/internal/filelist"
 	"muster/grader/internal/text"
 )
 
-// A handout lists its files with their checksums, in course.CurrentList. An update replaces or deletes only
-// the files that still have their checksum, so it cannot destroy what a person has written there.
+// A handout has a filelist.List in course.CurrentList, so that an update cannot destroy what a person has written.
 
 // Written says what WriteRepository has done besides writing the files.
 type Written struct {
@@ -82,19 +80,15 @@ func (h Handout) WriteRepository(c *course.Course, programs Programs) (Written, 
 	return w, err
 }
 
-// checksum ignores line ends, which Git may change.
-func checksum(content []byte) string {
-	return fmt.Sprintf("%.16x", sha256.Sum256(bytes.ReplaceAll(content, []byte("\r\n"), []byte("\n"))))
-}
-
 // addLists adds the two lists of the files; see course.ListsFolder.
 func addLists(files map[string][]byte) {
-	var list []byte
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		list = fmt.Appendln(list, checksum(files[name]), name)
+	sums := filelist.List{}
+	for name, content := range files {
+		sums.Set(name, content)
 	}
+	list := sums.Bytes()
 	files[course.CurrentList] = list
-	files[fmt.Sprintf("%s/%.12s.txt", course.ListsFolder, checksum(list))] = list
+	files[fmt.Sprintf("%s/%.12s.txt", course.ListsFolder, filelist.Sum(list))] = list
 }
 
 // A plan says what an update does to the files that are in Dir.
@@ -115,7 +109,7 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 			"move that file, and repeat the command", h.Archive())
 	}
 
-	listed, listErr := course.ReadList(filepath.Join(h.Dir, course.CurrentList))
+	listed, listErr := filelist.Read(filepath.Join(h.Dir, course.CurrentList))
 	present, err := h.presentFiles()
 	if err != nil {
 		return p, err
@@ -124,7 +118,7 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 	for _, name := range present {
 		next, isWritten := files[name]
 		isEarlierPage := listErr != nil && strings.HasPrefix(name, "starter/") && isHandedOut(name)
-		if !isWritten && listed[name] == "" && !isInOwnFolder(name) && !isEarlierPage {
+		if !isWritten && listed[name] == nil && !isInOwnFolder(name) && !isEarlierPage {
 			continue
 		}
 		if !isWritten {
@@ -135,8 +129,7 @@ func (h Handout) planUpdate(files map[string][]byte) (plan, error) {
 		if err != nil {
 			return p, err
 		}
-		sum := checksum(content)
-		isKnown := sum == listed[name] || isWritten && sum == checksum(next)
+		isKnown := listed.Has(name, content) || isWritten && filelist.Sum(content) == filelist.Sum(next)
 		if !isKnown && !isGenerated(name, content) {
 			p.doubtful[name] = content
 		}
@@ -261,7 +254,7 @@ func (h Handout) backUp(files map[string][]byte) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	name := h.beside(fmt.Sprintf("-earlier-%.8s.tar.gz", checksum(archive)))
+	name := h.beside(fmt.Sprintf("-earlier-%.8s.tar.gz", filelist.Sum(archive)))
 	return name, writeFile("", name, archive)
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"muster/grader/internal/course"
+	"muster/grader/internal/filelist"
 	"muster/grader/internal/student/submission"
 )
 
@@ -18,11 +19,11 @@ func (h Handout) checkNoWork() error {
 	if err != nil {
 		return err
 	}
-	listed, _ := course.ReadList(filepath.Join(h.Dir, course.CurrentList))
+	listed, _ := filelist.Read(filepath.Join(h.Dir, course.CurrentList))
 
 	var programs []string
 	for _, name := range present {
-		isMusters := listed[name] != "" || isGraderArchive(name) || h.isEarlierStarter(name)
+		isMusters := listed[name] != nil || isGraderArchive(name) || h.isEarlierStarter(name)
 		if !isMusters && isWork(filepath.Join(h.Dir, name)) {
 			programs = append(programs, name)
 		}

@@ -48,7 +48,7 @@ const manyCalls = 20
 // process that has answered before runs out of files or threads, or of memory after manyCalls, Send repeats
 // the request in a new process. The answer's time is the sum of both attempts.
 func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
-	if l.needsOwnProcess(req) {
+	if l.program.static && claimsHugeData(req) {
 		return l.sendAlone(ctx, req)
 	}
 
@@ -75,28 +75,11 @@ func (l *Leader) Send(ctx context.Context, req group.Request) (group.Answer, err
 // has been used before, Go clears the whole slice, which exceeds the limit. After a garbage
 // collection, chance decides which of the two happens.
 func (l *Leader) sendAlone(ctx context.Context, req group.Request) (group.Answer, error) {
-	alone := l.program.Leader(l.limitsAlone())
+	alone := l.program.Leader(l.limits)
 	defer alone.Close()
 
+	alone.limits.delaysGC = true
 	return alone.sendOnce(ctx, req)
-}
-
-func (l *Leader) needsOwnProcess(req group.Request) bool {
-	return l.program.static && claimsHugeData(req)
-}
-
-func (l *Leader) limitsAlone() Limits {
-	limits := l.limits
-	limits.delaysGC = true
-	return limits
-}
-
-// Expect announces a request that will be sent n times, perhaps with other names. If each needs a process
-// of its own, Expect starts these ahead.
-func (l *Leader) Expect(req group.Request, n int) {
-	if l.needsOwnProcess(req) {
-		l.program.Prestart(l.limitsAlone(), n)
-	}
 }
 
 // retryWithoutUnused repeats a request in a process that does not get maxUnused. It returns first, the

@@ -47,8 +47,8 @@ type process struct {
 	setupErr error
 }
 
-// launch starts a new process of the program. The caller must call end.
-func (p *Program) launch(limits Limits) (*process, error) {
+// start starts a new process of the program. The caller must call end.
+func (p *Program) start(limits Limits) (*process, error) {
 	in, err := newInput()
 	if err != nil {
 		return nil, err

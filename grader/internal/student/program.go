@@ -89,7 +89,6 @@ type Program struct {
 	static bool
 
 	scratch *sandbox.Scratch
-	spares  *spares
 
 	// dir is the folder in scratch that holds the submission's files. Each process gets a copy,
 	// unless the program is static.
@@ -124,7 +123,6 @@ func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits
 // close the copy before it closes p.
 func (p *Program) Wrap(name string, source []byte, args ...string) (*Program, error) {
 	w := *p
-	w.spares = nil
 	w.wrapped = path.Join(".wrapper", name)
 	if p.Language == submission.Java {
 		args = append([]string{p.mainClass(), classFolder}, args...)
@@ -175,7 +173,6 @@ func (p *Program) Module() string { return p.module }
 
 // Close removes what Build made. The program must not be running.
 func (p *Program) Close() error {
-	p.spares.end()
 	if p.wrapped != "" {
 		return os.RemoveAll(filepath.Join(p.dir, path.Dir(p.wrapped)))
 	}

@@ -1,7 +1,6 @@
 package text
 
 import (
-	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -77,23 +76,11 @@ func QuoteArgument(s string) string {
 	return `"` + s + `"`
 }
 
-// QuoteShell returns s as one word for a POSIX shell, in single quotes if it
-// needs them. If s is not safe to print, the word has printf spell it out.
+// QuoteShell returns s as one word for a POSIX shell, in single quotes if it needs them. The word is safe to print, so
+// it no longer stands for s if that has a character such as a newline.
 func QuoteShell(s string) string {
-	switch {
-	case shellWord.MatchString(s):
+	if shellWord.MatchString(s) {
 		return s
-	case CanPaste(s):
-		return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 	}
-
-	var format strings.Builder
-	for _, b := range []byte(s) {
-		if 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z' || '0' <= b && b <= '9' || b == '/' {
-			format.WriteByte(b)
-		} else {
-			fmt.Fprintf(&format, `\%03o`, b)
-		}
-	}
-	return `"$(printf '` + format.String() + `')"`
+	return "'" + strings.ReplaceAll(EscapeLog(EscapeLine(s)), "'", `'\''`) + "'"
 }

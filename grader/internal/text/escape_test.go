@@ -117,7 +117,7 @@ func TestQuoteShell(t *testing.T) {
 		{text: "it's", want: `'it'\''s'`},
 		{text: "$(x)", want: "'$(x)'"},
 		{text: "~", want: "'~'"},
-		{text: "a\nb", want: `"$(printf 'a\012b')"`},
+		{text: "a\nb", want: `'a\nb'`},
 		{text: `{"id":1}`, want: `'{"id":1}'`},
 	} {
 		if got := QuoteShell(c.text); got != c.want {
