@@ -45,7 +45,7 @@ func WriteExamples(w io.Writer, e *Examples, style text.Style) error {
 	case len(e.Wrong) > 0:
 		s.wrongExample(e)
 	case e.Missed != "":
-		s.Wrap("", "No example catches this mistake: "+asSentence(e.Missed))
+		s.Wrap("", "No example catches this mistake: "+text.AsSentence(e.Missed))
 		s.Wrap("", s.Bold(e.Question))
 		s.Line("")
 		s.Wrap("", "Add an example to "+e.File+" that answers this question. Then run the same command again.")
@@ -62,7 +62,7 @@ func (s screen) wrongExample(e *Examples) {
 	s.Indent("    ", first.Message)
 
 	if e.Reason.ID != "" {
-		s.Wrap("", "A program gives your answer if it makes this mistake: "+asSentence(e.Reason.Title))
+		s.Wrap("", "A program gives your answer if it makes this mistake: "+text.AsSentence(e.Reason.Title))
 		s.Line("Read: " + e.Reason.Lesson)
 	}
 

@@ -79,7 +79,7 @@ func (n *note) otherProblems() []string {
 	var lines []string
 	for i, p := range n.report.ToFix() {
 		if i > 0 {
-			lines = append(lines, strings.TrimSpace(asSentence(p.Title)+" "+whereabouts(p, n.report.Folder)))
+			lines = append(lines, strings.TrimSpace(text.AsSentence(p.Title)+" "+whereabouts(p, n.report.Folder)))
 		}
 	}
 	return lines

@@ -26,7 +26,7 @@ func (s screen) place(r *Report, hasRoom bool) {
 			continue
 		}
 
-		words := s.Bold(asSentence(text.EscapeLine(rule.Name)))
+		words := s.Bold(text.AsSentence(text.EscapeLine(rule.Name)))
 		if first := r.Problems[0]; first.WhyRuleFails != "" {
 			words += " " + first.WhyRuleFails
 		} else if hasRoom && (isUnnamed(first) || first.Task != "") {

@@ -163,10 +163,10 @@ func (r *Report) announce(where string) string {
 		opening = "You have all points. Beyond them, " + strings.ToLower(opening[:1]) + opening[1:]
 	}
 
-	words := strings.TrimSpace(opening + ": " + asSentence(toFix[0].Title) + " " + where)
+	words := strings.TrimSpace(opening + ": " + text.AsSentence(toFix[0].Title) + " " + where)
 	for _, p := range toFix[1:] {
 		if p.Task != "" {
-			words += " " + asSentence(p.Title)
+			words += " " + text.AsSentence(p.Title)
 		}
 	}
 	return words

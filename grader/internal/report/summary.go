@@ -38,7 +38,7 @@ func WriteSummary(w io.Writer, r *Report, base string) error {
 	m.paragraph("", inline(r.SkippedInWords()), "")
 	for _, rule := range r.RuleStates() {
 		if rule.isNow {
-			m.paragraph("Now: ", inline(asSentence(rule.Name)+" "+rule.Description), "")
+			m.paragraph("Now: ", inline(text.AsSentence(rule.Name)+" "+rule.Description), "")
 		}
 	}
 	m.paragraph("**", inline(r.nextForStudentAtWork()), "**")

@@ -153,14 +153,12 @@ func (s screen) firstRedefinition(r *Report) {
 	}
 }
 
-func asSentence(title string) string { return strings.TrimSuffix(title, ".") + "." }
-
 // caption returns the sentence that stands directly above a problem's case.
 func caption(p explain.Problem) string {
 	if p.Observed != "" {
 		return "In this case, " + p.Observed + "."
 	}
-	return asSentence(p.Title)
+	return text.AsSentence(p.Title)
 }
 
 // firstProblem shows a problem's title, its failing case and the advice on fixing it. Without room, a
@@ -198,7 +196,7 @@ func (s screen) furtherProblems(problems []explain.Problem, folder string) {
 			s.Wrap("", "Later, "+p.Task+".")
 			return
 		}
-		s.Wrap(fmt.Sprintf("%d. ", i+2), asSentence(p.Title)+" "+whereabouts(p, folder))
+		s.Wrap(fmt.Sprintf("%d. ", i+2), text.AsSentence(p.Title)+" "+whereabouts(p, folder))
 	}
 }
 

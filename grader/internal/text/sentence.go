@@ -2,6 +2,7 @@ package text
 
 import (
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -9,6 +10,15 @@ import (
 func Capitalize(s string) string {
 	_, size := utf8.DecodeRuneInString(s)
 	return strings.ToUpper(s[:size]) + s[size:]
+}
+
+// AsSentence returns s with a full stop, unless it already ends as a sentence does, perhaps within quotes.
+func AsSentence(s string) string {
+	last, _ := utf8.DecodeLastRuneInString(strings.TrimRight(s, `"'”’`))
+	if last == '…' || unicode.Is(unicode.Sentence_Terminal, last) {
+		return s
+	}
+	return s + "."
 }
 
 // Enumerate joins words into an English list: "a", "a and b", or "a, b and c".

@@ -59,7 +59,7 @@ func (a Adjustment) reasonInWords() string {
 	if a.reason == "" {
 		return ""
 	}
-	return " Reason: " + strings.TrimSuffix(a.reason, ".") + "."
+	return " Reason: " + text.AsSentence(a.reason)
 }
 
 // AdjustmentHeadings is the first line of a file of adjustments.
