@@ -12,7 +12,7 @@ import (
 
 // setRegister lists the students, and gives them their adjustments.
 func (r *Run) setRegister() error {
-	adjustments, err := r.readAdjustments()
+	adjustments, layout, err := r.readAdjustments()
 	if err != nil {
 		return err
 	}
@@ -22,7 +22,7 @@ func (r *Run) setRegister() error {
 
 	class := gradebook.Class{
 		Uploads: r.Manifest.all(), Absent: map[string]bool{},
-		Book: r.book, History: r.history.Gradebook, Points: r.Manifest.Points.total(),
+		Book: r.book, History: r.history.Gradebook, Points: r.Manifest.Points.total(), Layout: layout,
 	}
 	for _, u := range r.Manifest.Absent {
 		class.Absent[u.Name] = true
@@ -39,19 +39,19 @@ func (s Store) ignoredAdjustments() error {
 		"in the --out folder of merge", s.path(adjustmentsFile), adjustmentsFile)
 }
 
-// readAdjustments returns the rows of the adjustmentsFile. It returns an error if the instructor may have
-// written some into another file.
-func (s Store) readAdjustments() ([]gradebook.Adjustment, error) {
+// readAdjustments returns the rows and the layout of the adjustmentsFile. It returns an error if the
+// instructor may have written some rows into another file.
+func (s Store) readAdjustments() ([]gradebook.Adjustment, gradebook.Layout, error) {
 	content, err := os.ReadFile(s.path(adjustmentsFile))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, err
+		return nil, gradebook.Layout{}, err
 	}
 
-	adjustments, err := gradebook.ParseAdjustments(content)
+	adjustments, layout, err := gradebook.ParseAdjustments(content)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", s.path(adjustmentsFile), err)
+		return nil, layout, fmt.Errorf("%s: %w", s.path(adjustmentsFile), err)
 	}
-	return adjustments, s.checkMisnamedAdjustments(adjustments != nil)
+	return adjustments, layout, s.checkMisnamedAdjustments(adjustments != nil)
 }
 
 // These match the names that a browser, an editor or a spreadsheet may give the adjustmentsFile. They leave

@@ -159,7 +159,7 @@ func (s Store) CheckAdjustments(manifests Manifests) error {
 			continue
 		}
 
-		if adjustments, err := m.store.readAdjustments(); err != nil {
+		if adjustments, _, err := m.store.readAdjustments(); err != nil {
 			return err
 		} else if adjustments != nil {
 			return m.store.ignoredAdjustments()

@@ -50,9 +50,13 @@ func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
 		Upload:      u,
 		Cell:        standing.Cell,
 		Adjustments: standing.Steps,
-		IsSet:       standing.HasScore && r.Of == 0,
+		IsSet:       standing.IsSet,
+		Decided:     p.scores.AdjustmentsOf(u.Name),
 		IsWithheld:  standing.IsWithheld,
 		GraderError: text.FirstLine(r.GraderError),
+	}
+	if p.run.Manifest.Shard == Whole { // The folder of a shard takes no adjustments.
+		entry.Offer = p.scores.OfferFor(u.Name)
 	}
 	if r.Work != nil {
 		entry.Program = r.Work.Fingerprint

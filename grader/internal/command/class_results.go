@@ -136,7 +136,7 @@ func (c *classResults) publish(ctx context.Context, std cli.Streams, run *class.
 	}
 
 	for _, e := range result.Submissions {
-		if e.Verdict == report.NotGraded && e.GraderError != "" && !e.IsSet && !e.IsAbsent {
+		if e.Verdict == report.NotGraded && e.GraderError != "" && !e.IsAbsent {
 			return errors.New(`fix what is listed under "Not graded", and grade again`)
 		}
 	}

@@ -60,7 +60,7 @@ type Problem struct {
 
 	// Worked lists the steps to the correct answer for Case, or for a first example if the code is
 	// not written yet. Trace shows what the program does for Case, and may be nil. Only the first
-	// problem has these two fields.
+	// problem has these two fields. In a final result, one that costs a whole level has a Trace too.
 	Worked []string     `json:"worked,omitempty"`
 	Trace  *trace.Trace `json:"trace,omitempty"`
 }

@@ -53,7 +53,30 @@ func (a *attempt) explain(ctx context.Context, results []*levelResult) (h help, 
 
 	problems, problemsErr := explain.Problems(ctx, a.target, a.failingParts(results), a.Tracing)
 	h.problems = problems
-	return h, errors.Join(err, problemsErr)
+
+	traceErr := panics.Try(func() error {
+		a.traceLostLevel(ctx, results, problems)
+		return nil
+	})
+	return h, errors.Join(err, problemsErr, traceErr)
+}
+
+// traceLostLevel adds a trace to the problem that has cost a whole level in a final result, even if another
+// problem comes before it. The instructor may give points for that program, and must read it first.
+func (a *attempt) traceLostLevel(ctx context.Context, results []*levelResult, problems []explain.Problem) {
+	if a.Mode != Final || a.Tracing != explain.TraceAll || a.target.Built == nil {
+		return
+	}
+
+	hasPoints := map[string]bool{}
+	for rule, level := range visible(results) {
+		hasPoints[level.ID] = hasPoints[level.ID] || rule.score().Points > 0
+	}
+
+	i := slices.IndexFunc(problems, func(p explain.Problem) bool { return !hasPoints[p.Level] })
+	if i > 0 && problems[i].CanBeTraced() { // The first problem has its trace already.
+		problems[i].Trace = trace.Run(ctx, a.target.Built, a.target.Limits, problems[i].Case.Origin)
+	}
 }
 
 // visible returns the rules that are not hidden, each with its level.

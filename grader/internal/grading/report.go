@@ -285,7 +285,7 @@ func nextStep(r *report.Report) (next, lesson string) {
 	case len(r.Problems) > 0:
 		return r.Announce(), r.Problems[0].Lesson
 	case r.Verdict == report.Pass && r.FailsHiddenRule():
-		return "You have all points, but a hidden rule without points fails.", ""
+		return "Your program earns all points, but a hidden rule without points fails.", ""
 	case r.Verdict == report.Pass:
 		return "Your program is correct.", ""
 	}

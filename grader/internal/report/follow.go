@@ -2,16 +2,11 @@ package report
 
 import (
 	"crypto/rand"
-	_ "embed"
 	"fmt"
-	"html/template"
 	"io"
 	"path/filepath"
 	"time"
 )
-
-//go:embed follow.js
-var followScript string
 
 // Follow implements live reload without a server: a page that is open in a browser reloads itself
 // when its file is replaced. A page opened from a local file cannot fetch anything, but it can load
@@ -32,9 +27,6 @@ func NewFollow(page string) *Follow {
 // StampFile returns the name of the script that holds the newest stamp. The name begins with a dot,
 // so that the file does not count as part of a program in the same folder.
 func (f *Follow) StampFile() string { return "." + filepath.Base(f.page) + ".js" }
-
-// Script returns the content of follow.js, for embedding in the page.
-func (*Follow) Script() template.JS { return template.JS(followScript) }
 
 // Announce writes the stamp file, which makes open pages reload. Call it after saving the page.
 func (f *Follow) Announce() error {

@@ -23,11 +23,15 @@ var StyleSheet []byte
 // templates holds the templates of all pages. html/template escapes the report's text to suit the
 // context in which it appears.
 var templates = template.Must(template.New("").Funcs(template.FuncMap{
-	"escape": text.EscapeLine,
+	"escape":         text.EscapeLine,
+	"followScript":   func() template.JS { return followScript },
+	"placeScript":    func() template.JS { return PlaceScript },
+	"stepScript":     func() template.JS { return stepScript },
+	"stepScriptHash": stepScriptHash,
 }).ParseFS(templateFiles, "*.tmpl", "*.css"))
 
-// WriteHTML writes the report as a self-contained HTML page. The page has no script unless r.Follow
-// is set. Sections for which the report has no content are omitted.
+// WriteHTML writes the report as a self-contained HTML page. It has scripts only if r.Follow is set
+// or there is code to step through, and works without them. Sections without content are omitted.
 func WriteHTML(w io.Writer, r *Report) error {
 	page := reportPage{Report: r, Rules: r.rules(), Sections: lessonsOf(r.Exercise)}
 	for _, p := range r.ToFix() {
@@ -42,8 +46,12 @@ func WriteHTML(w io.Writer, r *Report) error {
 		})
 	}
 
+	// The steps have ids, so a page can have those of only one listing.
+	if page.Cards != nil && page.Cards[0].Listing != nil {
+		page.HasSteps, page.Cards[0].Listing.HasSteps = true, true
+	}
 	if r.InClass {
-		page.Reasons = r.scoreReasons()
+		page.Adjusted, page.Reasons = r.adjustmentList(), r.scoreReasons()
 	}
 	if page.Cards == nil {
 		page.Reading = findLesson(page.Sections, r.Lesson)
@@ -63,11 +71,26 @@ func CaseHTML(c *explain.Drawing, label string, onlyAnswer bool) (template.HTML,
 	return template.HTML(drawing.String()), err
 }
 
+// ListingHTML renders the code of a problem with its values, as CaseHTML does its case. It returns "" if the
+// problem has no listing.
+func ListingHTML(p explain.Problem) (template.HTML, error) {
+	view := newListingView(p)
+	if view == nil {
+		return "", nil
+	}
+
+	var listing bytes.Buffer
+	err := templates.ExecuteTemplate(&listing, "lines", view)
+	return template.HTML(listing.String()), err
+}
+
 // reportPage is the data passed to the "report" template.
 type reportPage struct {
 	*Report
 	Cards    []problemView
 	Rules    []ruleView
+	HasSteps bool
+	Adjusted scoreList
 	Reasons  []scoreList
 	Sections []lesson
 	Reading  *lesson // Reading is the section about the next level, if there is nothing to fix.

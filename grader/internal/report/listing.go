@@ -15,6 +15,9 @@ import (
 type listingView struct {
 	*trace.Trace
 	problem explain.Problem
+
+	// HasSteps is true if the reader of an HTML page can step through the visits.
+	HasSteps bool
 }
 
 // newListingView returns the view of a problem's trace, or nil if the problem has no listing.

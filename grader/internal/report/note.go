@@ -39,20 +39,41 @@ type note struct {
 
 func (n *note) result() {
 	r := n.report
-	if r.Verdict == NotGraded {
-		n.paragraph("**", plain(r.InGradebook), "**")
-		n.paragraph("**Not graded.** ", plain(r.Next), "")
-		n.paragraph("", plain(r.Source), "")
-		if r.ToFix() != nil {
-			n.paragraph("", plain(r.announce(whereabouts(r.Problems[0], r.Folder))), "")
-		}
-		return
+	score := ""
+	switch {
+	case r.InGradebook != "":
+		score = "**" + plain(r.InGradebook) + "** "
+	case r.Verdict != NotGraded && r.Verdict != SetByHand:
+		score = "**" + text.Capitalize(r.PointsInWords()) + ".** "
+	}
+	if adjustments := r.adjustmentList(); adjustments.Lines != nil {
+		n.paragraph("", strings.TrimSpace(score), "")
+		n.list(adjustments.Title+":", adjustments.Lines)
+		score = ""
 	}
 
-	score := "**" + text.Capitalize(r.PointsInWords()) + ".** "
-	if r.InGradebook != "" {
-		score = "**" + plain(r.InGradebook) + "** "
+	switch r.Verdict {
+	case SetByHand: // The score and the adjustments say all.
+	case NotGraded:
+		n.paragraph("", strings.TrimSpace(score), "")
+		n.notGraded()
+	default:
+		n.graded(score)
 	}
+}
+
+func (n *note) notGraded() {
+	r := n.report
+	n.paragraph("**Not graded.** ", plain(r.Next), "")
+	n.paragraph("", plain(r.Source), "")
+	if r.ToFix() != nil {
+		n.paragraph("", plain(r.announce(whereabouts(r.Problems[0], r.Folder))), "")
+	}
+}
+
+// graded writes the result of the tests. score is Markdown with which to begin, or "".
+func (n *note) graded(score string) {
+	r := n.report
 	if r.GradebookDiffers {
 		score += "The tests give " + r.PointsInWords() + ". "
 	}

@@ -15,11 +15,16 @@ type scoreList struct {
 	IsOpen bool // IsOpen makes the HTML page show the list expanded.
 }
 
-// scoreReasons explains the score that the instructor's run gave: where points were lost, and why the
+// adjustmentList says how the final score follows from what the program earns. It counts in the scale of
+// the gradebook, so it stands with the score, above all that counts in the points of the tests.
+func (r *Report) adjustmentList() scoreList {
+	return scoreList{Title: "How your instructor has adjusted the score", Lines: r.Adjustments, IsOpen: true}
+}
+
+// scoreReasons explains the points of the tests in the instructor's run: where points were lost, and why the
 // student's own runs may have shown a different score. It leaves out empty lists.
 func (r *Report) scoreReasons() []scoreList {
 	all := []scoreList{
-		{Title: "How your instructor has adjusted the score", Lines: r.Adjustments, IsOpen: true},
 		{Title: "Where you lost points", Lines: r.lostPoints(), IsOpen: true},
 		{Title: "If you saw another score", Lines: r.differences()},
 	}

@@ -25,6 +25,9 @@ const (
 	Fail      = "fail"       // At least one test that counts did not pass.
 	Broken    = "broken"     // The program could not be built or started, and gets 0 points.
 	NotGraded = "not-graded" // No program was found, or the grader failed. There is no score, not even 0.
+
+	// SetByHand takes the place of NotGraded in the outputs of a class, once the instructor has set the score.
+	SetByHand = "set"
 )
 
 // Report is the result of grading one submission.
@@ -373,6 +376,14 @@ func New(submission string) *Report {
 func AfterError(submission string) *Report {
 	r := New(submission)
 	r.Next = "The grader ended with an error, which your instructor can see. This does not mean 0 points."
+	return r
+}
+
+// AfterSet returns the report for a submission that was not graded, and whose score the instructor has set.
+// It leaves out what the student would have had to do to get a score.
+func AfterSet(submission string) *Report {
+	r := New(submission)
+	r.Verdict, r.Next = SetByHand, "Your instructor has set your score."
 	return r
 }
 

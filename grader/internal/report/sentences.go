@@ -22,6 +22,7 @@ var verdictWords = map[string]string{
 	Fail:      "Not correct yet",
 	Broken:    "Broken",
 	NotGraded: "Not graded",
+	SetByHand: "Set by hand",
 }
 
 // VerdictInSentence returns a verdict as it reads in the middle of a sentence.
@@ -160,7 +161,7 @@ func (r *Report) announce(where string) string {
 		opening = fmt.Sprintf("%d things to fix. Start with this one", len(toFix))
 	}
 	if r.Verdict == Pass {
-		opening = "You have all points. Beyond them, " + strings.ToLower(opening[:1]) + opening[1:]
+		opening = "Your program earns all points. Beyond them, " + strings.ToLower(opening[:1]) + opening[1:]
 	}
 
 	words := strings.TrimSpace(opening + ": " + text.AsSentence(toFix[0].Title) + " " + where)

@@ -97,3 +97,17 @@ func QuoteShell(s string) string {
 	}
 	return `"$(printf '` + format.String() + `')"`
 }
+
+// formula matches the places where a spreadsheet would see the start of a formula (CSV injection).
+// That includes the text after a semicolon: in many locales, a spreadsheet splits lines at
+// semicolons even inside quotes. escapedFormula matches what EscapeFormula makes of them.
+var (
+	formula        = regexp.MustCompile(`(^|[;\n])([ "]*[=+\-@\t\r])`)
+	escapedFormula = regexp.MustCompile(`(^|[;\n])'([ "]*[=+\-@\t\r])`)
+)
+
+// EscapeFormula puts an apostrophe before text that a spreadsheet would run as a formula.
+func EscapeFormula(cell string) string { return formula.ReplaceAllString(cell, "$1'$2") }
+
+// UnescapeFormula undoes EscapeFormula.
+func UnescapeFormula(cell string) string { return escapedFormula.ReplaceAllString(cell, "$1$2") }

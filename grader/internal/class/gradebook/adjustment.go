@@ -54,6 +54,18 @@ func (a Adjustment) effect() string {
 	return effect
 }
 
+// inWords returns the effect and the reason, as in "deduct 20%, two days late".
+func (a Adjustment) inWords() string {
+	words := a.effect()
+	if a.verb == withhold {
+		words = string(withhold)
+	}
+	if a.reason != "" {
+		words += ", " + a.reason
+	}
+	return words
+}
+
 // reasonInWords returns a space and a sentence with the reason, or "" if there is none.
 func (a Adjustment) reasonInWords() string {
 	if a.reason == "" {
@@ -68,20 +80,39 @@ const AdjustmentHeadings = "student,action,amount,reason"
 // adjustmentColumns has the indices of the columns that AdjustmentHeadings names.
 type adjustmentColumns struct{ student, verb, amount, reason int }
 
+// A Layout says how a file of adjustments writes its rows.
+type Layout struct {
+	separator rune
+	columns   adjustmentColumns
+
+	// width counts all columns. The instructor may have added some.
+	width int
+}
+
+// newLayout is that of a file that begins with AdjustmentHeadings.
+var newLayout = Layout{separator: ',', columns: adjustmentColumns{student: 0, verb: 1, amount: 2, reason: 3}, width: 4}
+
 // ParseAdjustments parses a file of adjustments. An error names the line.
-func ParseAdjustments(content []byte) ([]Adjustment, error) {
+func ParseAdjustments(content []byte) ([]Adjustment, Layout, error) {
 	if strings.TrimSpace(string(text.Decode(content))) == "" {
-		return nil, nil
+		return nil, newLayout, nil
 	}
 	t, err := parseTable(content, "student", joinName)
 	if err != nil {
-		return nil, err
+		return nil, Layout{}, err
 	}
 
 	columns := adjustmentColumns{t.named("student"), t.named("action"), t.named("amount"), t.named("reason")}
 	if min(columns.student, columns.verb, columns.amount, columns.reason) == noColumn {
-		return nil, fmt.Errorf("line %d: the headings must be %s", t.headerCells[0].line, AdjustmentHeadings)
+		line := t.headerCells[0].line
+		return nil, Layout{}, fmt.Errorf("line %d: the headings must be %s", line, AdjustmentHeadings)
 	}
+	adjustments, err := columns.read(t)
+	return adjustments, Layout{separator: t.separator, columns: columns, width: len(t.header)}, err
+}
+
+// read returns the adjustments in the rows of a table.
+func (c adjustmentColumns) read(t *table) ([]Adjustment, error) {
 	for _, row := range t.titles {
 		if slices.ContainsFunc(row, hasVerb) {
 			return nil, fmt.Errorf("line %d: this row is above the headings: move it below them", row[0].line)
@@ -90,15 +121,16 @@ func ParseAdjustments(content []byte) ([]Adjustment, error) {
 
 	var adjustments []Adjustment
 	for _, row := range t.rows {
+		reason := text.UnescapeFormula(row[c.reason].text)
 		a := Adjustment{
 			line:    row[0].line,
-			student: row[columns.student].text,
-			verb:    verbIn(row[columns.verb]),
-			reason:  text.EscapeLine(strings.Join(strings.Fields(row[columns.reason].text), " ")),
+			student: row[c.student].text,
+			verb:    verbIn(row[c.verb]),
+			reason:  text.EscapeLine(strings.Join(strings.Fields(reason), " ")),
 		}
-		err := a.setAmount(row[columns.amount].text)
+		err := a.setAmount(row[c.amount].text)
 		if err == nil && t.separator == ',' {
-			err = columns.checkUnsplit(row)
+			err = c.checkUnsplit(row)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", a.line, err)

@@ -27,8 +27,12 @@ type decision struct {
 	// The cell gets it unless the reason is against that.
 	base, due value
 
-	// isKept is true if the cell's score rests on an earlier one: the program now earns less, or nothing.
-	isKept bool
+	// hasEarlierBase is true if due rests on an earlier score: the program now earns less, or nothing.
+	// isKept is true if, besides, the cell gets or keeps that score as Muster's.
+	hasEarlierBase, isKept bool
+
+	// isDefault is true if the cell keeps, or gets back, the 0 that a platform gives for missing work.
+	isDefault bool
 
 	// history is the row's history for the next run.
 	history rowHistory
@@ -86,6 +90,7 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 	next := now.follow(r, p)
 	d := decision{before: now.Value, after: now.Value, base: now.baseFor(r, p), history: h}
 	d.due, _ = r.adjust(d.base)
+	d.hasEarlierBase = d.base != r.program && !r.has(set)
 	d.history.IsWithheld = r.has(withhold) || h.IsWithheld && !c.hasNewBytes
 
 	// A cell that takes no score does not use up a new set.
@@ -94,6 +99,7 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 		return d
 	}
 	d.history.Sets = r.sets()
+	d.isDefault = next.Owner == platform && !next.isMusters(r)
 
 	switch {
 	case next.Value == now.Value:
@@ -114,10 +120,13 @@ func decide(c shownCell, h rowHistory, r result, p Permissions) decision {
 
 	if d.reason == current || d.action == write && next.isMusters(r) {
 		d.history.Last = d.after
-		d.isKept = d.base != r.program && !r.has(set)
+		d.isKept = d.hasEarlierBase
 	}
 	return d
 }
+
+// isDue reports whether the cell ends with the score that is due, whoever has put it there.
+func (d decision) isDue() bool { return d.after == d.due }
 
 // barrier returns the reason why a cell takes no score at all, if there is one.
 func barrier(c shownCell, r result) (why reason, isBarred bool) {

@@ -73,12 +73,6 @@ type Outcome struct {
 	Teams []Remark `json:"teams"`
 }
 
-// A Remark names a row or an upload, and may add a detail for the instructor.
-type Remark struct {
-	Name   string `json:"name"`
-	Detail string `json:"detail,omitempty"`
-}
-
 // An accountant puts each row into its list of an Outcome.
 type accountant struct {
 	*Plan
@@ -98,8 +92,8 @@ func (p *Plan) account() *Outcome {
 		Column:    text.EscapeLine(b.header[b.grade]),
 		Maximum:   b.scale.Maximum,
 		Prefix:    text.EscapeLine(b.prefix),
-		Unmatched: b.unmatched,
-		Teams:     b.teams,
+		Unmatched: p.aboutUploads(b.unmatched),
+		Teams:     p.aboutUploads(b.teams),
 	}}
 	for _, s := range p.register.students {
 		if s.hasRow {
@@ -116,19 +110,19 @@ func (a *accountant) enter(s *Student, d decision) {
 	scale := a.register.scale
 	switch {
 	case d.isKept && a.resultOf(s).program == empty:
-		a.others = append(a.others, Remark{Name: s.label(), Detail: a.cellAfter(s) + " (not graded)"})
+		a.others = append(a.others, s.remark(a.cellAfter(s)+" (not graded)"))
 	case d.isKept:
 		why := "the program earns " + scale.format(a.resultOf(s).program)
 		if d.after != d.base {
 			why = "adjusted from " + scale.format(d.base) + "; " + why
 		}
 		detail := fmt.Sprintf("%s (%s)", a.cellAfter(s), why)
-		a.NotLowered = append(a.NotLowered, Remark{Name: s.label(), Detail: detail})
+		a.NotLowered = append(a.NotLowered, s.remark(detail))
 	case d.action == write || d.reason == current:
 		a.Filled++
 	}
 
-	change := Remark{Name: s.label(), Detail: fmt.Sprintf("was %s, is now %s", s.cellInWords(), scale.format(d.after))}
+	change := s.remark(fmt.Sprintf("was %s, is now %s", s.cellInWords(), scale.format(d.after)))
 	switch d.reason {
 	case filled, repeated, current:
 	case raised:
@@ -143,9 +137,9 @@ func (a *accountant) enter(s *Student, d decision) {
 		change.Detail += " (" + a.explain(s, d) + ")"
 		a.Restored = append(a.Restored, change)
 	case skipped:
-		a.Skipped = append(a.Skipped, s.remark(a.explain(s, d)))
+		a.Skipped = append(a.Skipped, s.alert(s.cellWith(a.explain(s, d))))
 	case orphaned:
-		a.Orphaned = append(a.Orphaned, s.remark(whatWasThere(d)))
+		a.Orphaned = append(a.Orphaned, s.alert(s.cellWith(whatWasThere(d))))
 	default:
 		a.keep(s, d)
 	}
@@ -154,9 +148,9 @@ func (a *accountant) enter(s *Student, d decision) {
 // cellInWords returns a student's cell as the download shows it. The result is safe to print.
 func (s *Student) cellInWords() string { return text.EscapeLine(cmp.Or(s.Cell, "empty")) }
 
-// remark returns a remark with a student's cell, and some words about it.
-func (s *Student) remark(words string) Remark {
-	return Remark{Name: s.label(), Detail: fmt.Sprintf("%s (%s)", s.cellInWords(), words)}
+// cellWith returns a student's cell, and some words about it.
+func (s *Student) cellWith(words string) string {
+	return fmt.Sprintf("%s (%s)", s.cellInWords(), words)
 }
 
 // whatWasThere says what an orphaned cell had before its adjustment.
@@ -170,8 +164,8 @@ func whatWasThere(d decision) string {
 // keep enters a row that stays as it is, and that does not have the student's score.
 func (a *accountant) keep(s *Student, d decision) {
 	r := a.resultOf(s)
-	isDue := r.hasScore() && !r.has(withhold)
-	if d.before == empty && !isDue {
+	getsScore := r.hasScore() && !r.has(withhold)
+	if d.before == empty && !getsScore {
 		a.leaveEmpty(s, d)
 		return
 	}
@@ -181,7 +175,7 @@ func (a *accountant) keep(s *Student, d decision) {
 	switch last := d.history.Last; {
 	case !a.hasUpload(s) && s.adjustments == nil:
 		list = &a.withoutUpload
-	case !isDue || d.before == d.due:
+	case !getsScore || d.isDue():
 		list = &a.others
 	case last != empty && last != d.due:
 		// The cell may hold the last score minus a deduction that was entered in the platform.
@@ -197,11 +191,11 @@ func (a *accountant) keep(s *Student, d decision) {
 	case d.reason == entered && d.before == empty:
 		why = "it was cleared; " + why
 	}
-	*list = append(*list, s.remark(why))
+	*list = append(*list, s.remark(s.cellWith(why)))
 }
 
 func (a *accountant) leaveEmpty(s *Student, d decision) {
-	remark := Remark{Name: s.label(), Detail: a.explain(s, d)}
+	remark := s.alert(a.explain(s, d))
 	a.LeftOut = append(a.LeftOut, remark)
 	if a.hasUpload(s) || a.resultOf(s).has(withhold) {
 		return

@@ -79,7 +79,7 @@ func (r *Register) recordAdjustments() (next pastAdjustments, outdated []Remark)
 		}
 		next.Sets[a.setKey(s)] = first
 		if s.Upload != "" && first != checksums[s.Upload] {
-			outdated = append(outdated, Remark{Name: s.label(), Detail: fmt.Sprintf("line %d", a.line)})
+			outdated = append(outdated, s.alert(fmt.Sprintf("line %d", a.line)))
 		}
 	}
 

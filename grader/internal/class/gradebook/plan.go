@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"slices"
@@ -144,13 +143,24 @@ func haveSameCell(a, b Student) bool { return a.Key == b.Key && valueOf(a.Cell) 
 
 func checksum(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
 
+// canWrite reports whether a decision takes effect in this run. If only an earlier run has had the
+// gradebook, it must wait for the next one that has.
+func (r *Register) canWrite(s *Student) bool {
+	return s.hasRow || !r.hasGradebook() && r.adjustments != nil
+}
+
+// isPending reports whether a student's cell is to change, but not in this run.
+func (p *Plan) isPending(s *Student) bool {
+	d := p.decisions[s]
+	return d.action == write && d.reason != repeated && !p.register.canWrite(s)
+}
+
 // cellAfter returns a student's score after the import, or "". If no run has had a gradebook, it is the
 // adjusted score.
 func (p *Plan) cellAfter(s *Student) string {
 	r, d := p.register, p.decisions[s]
-	isWritten := s.hasRow || !r.hasGradebook() && r.adjustments != nil
 	switch {
-	case isWritten && (d.action == write || d.reason == current && !d.isKept):
+	case r.canWrite(s) && (d.action == write || d.reason == current && !d.isKept):
 		return r.scale.format(d.after)
 	case d.before == empty:
 		return ""
@@ -165,21 +175,4 @@ func (p *Plan) cellAfter(s *Student) string {
 func (p *Plan) MayHaveChanged(upload string) bool {
 	_, isAdjusted := slices.BinarySearch(p.History.Adjustments.Uploads, upload)
 	return isAdjusted || p.changed[upload]
-}
-
-// Adjusted returns a remark for each student with an adjustment, which says how their score comes about.
-func (p *Plan) Adjusted() []Remark {
-	var remarks []Remark
-	for _, s := range p.register.students {
-		if s.adjustments != nil {
-			remarks = append(remarks, Remark{Name: s.label(), Detail: sentences(p.stepsOf(s))})
-		}
-	}
-	for _, a := range p.register.unused {
-		detail := fmt.Sprintf("Line %d has no effect, since this student has left.", a.line)
-		remarks = append(remarks, Remark{Name: labelOf(a.student, ""), Detail: detail})
-	}
-
-	slices.SortStableFunc(remarks, func(a, b Remark) int { return cmp.Compare(a.Name, b.Name) })
-	return remarks
 }

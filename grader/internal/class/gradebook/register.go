@@ -23,6 +23,9 @@ type Class struct {
 
 	// Points is what the course is worth. It is the scale of the scores if no run has had a gradebook.
 	Points int
+
+	// Layout is that of the file of adjustments. Only Plan.OfferFor needs it.
+	Layout Layout
 }
 
 // A Register knows the students of a class, and what the instructor has decided about each.

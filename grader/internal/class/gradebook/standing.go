@@ -22,8 +22,8 @@ type Standing struct {
 	// Steps has a sentence for what the program earns, for each adjustment, and for the result.
 	Steps []string
 
-	// HasScore is true if they all have a score.
-	HasScore bool
+	// IsSet is true if adjustments set all their scores, so that their program decides none.
+	IsSet bool
 
 	// IsWithheld is true if all their scores are withheld, and HasWithheld if one is. Words then has no score,
 	// and is all that they may read.
@@ -38,13 +38,13 @@ func (p *Plan) StandingOf(upload string) Standing {
 	}
 
 	first := students[0]
-	shared := Standing{Cell: p.cellAfter(first), Steps: p.stepsOf(first), HasScore: true, IsWithheld: true}
+	shared := Standing{Cell: p.cellAfter(first), Steps: p.stepsOf(first), IsSet: true, IsWithheld: true}
 	haveSameSteps := true
 	for _, s := range students {
 		isWithheld := p.resultOf(s).has(withhold)
 		shared.IsWithheld = shared.IsWithheld && isWithheld
 		shared.HasWithheld = shared.HasWithheld || isWithheld
-		shared.HasScore = shared.HasScore && p.resultOf(s).hasScore()
+		shared.IsSet = shared.IsSet && p.resultOf(s).has(set)
 		haveSameSteps = haveSameSteps && slices.Equal(p.stepsOf(s), p.stepsOf(first))
 		if valueOf(p.cellAfter(s)) != valueOf(shared.Cell) {
 			shared.Cell = ""
@@ -57,8 +57,8 @@ func (p *Plan) StandingOf(upload string) Standing {
 	}
 	shared.Words = p.wordsFor(first, shared, haveSameSteps)
 
-	g, earned := p.grades[upload], p.resultOf(first).program
-	isOtherScore := shared.Steps != nil || shared.Cell != "" && valueOf(shared.Cell) != earned
+	g := p.grades[upload]
+	isOtherScore := shared.Steps != nil || shared.Cell != "" && p.whyOtherScore(first) != ""
 	isOtherScale := p.register.scale.Maximum != float64(g.Of)
 	shared.DiffersFromTests = shared.Words != "" && g.Of > 0 && (isOtherScore || isOtherScale)
 	return shared
@@ -97,23 +97,30 @@ func reasonsToWithhold(s *Student) string {
 // scoreInWords returns a sentence that tells a student the score in their cell. If the program and the
 // adjustments do not explain that score, a second sentence does.
 func (p *Plan) scoreInWords(s *Student) string {
-	r, d, score := p.resultOf(s), p.decisions[s], valueOf(p.cellAfter(s))
+	score := valueOf(p.cellAfter(s))
 	if !score.isNumber() {
 		return fmt.Sprintf("Your score is %q.", score)
 	}
+	return strings.TrimSpace("Your score is " + p.resultOf(s).inPoints(score) + ". " + p.whyOtherScore(s))
+}
 
-	words := "Your score is " + r.inPoints(score) + "."
-	switch {
-	case score != d.after: // This run has no gradebook, and the result has changed since the last one.
-		return words + " It has not been updated yet."
+// whyOtherScore returns a sentence about a cell that the program and the steps do not explain, or "".
+func (p *Plan) whyOtherScore(s *Student) string {
+	const byInstructor = "Your instructor has set or kept it."
+
+	switch d := p.decisions[s]; {
+	case p.isPending(s):
+		return "It has not been updated yet."
 	case d.reason == skipped, d.reason == orphaned:
-		return words + " It has not been updated."
-	case d.reason == defaulted && score != d.due:
-		return words + " It was there before your work was graded."
-	case score != d.due, s.adjustments == nil && score != r.program:
-		return words + " Your instructor has set or kept it."
+		return "It has not been updated."
+	case d.hasEarlierBase && d.isDue() && s.adjustments == nil:
+		return byInstructor
+	case d.isDue():
+		return ""
+	case d.isDefault:
+		return "It was there before your work was graded."
 	}
-	return words
+	return byInstructor
 }
 
 // stepsOf returns a sentence for what a student's program earns, for each adjustment, and for the result.
@@ -130,7 +137,7 @@ func (p *Plan) stepsOf(s *Student) []string {
 	}
 
 	base := r.program
-	if d.base != base && !r.has(set) {
+	if d.hasEarlierBase {
 		base = d.base
 		steps = append(steps, "The earlier score of "+r.format(base)+" is kept.")
 	}
@@ -144,7 +151,7 @@ func (p *Plan) stepsOf(s *Student) []string {
 		return append(steps, "There is no score.")
 	}
 	steps = append(steps, "The result is "+r.inPoints(d.due)+".")
-	if d.after != d.due {
+	if !d.isDue() {
 		steps = append(steps, "It does not replace what the gradebook has.")
 	}
 	return steps
@@ -157,7 +164,12 @@ func (p *Plan) commentFor(s *Student) string {
 	if isClosed || d.after == empty || d.action == leave && !r.hasScore() {
 		return ""
 	}
-	return sentences(slices.Concat([]string{p.scoreInWords(s)}, p.stepsOf(s), []string{p.grades[s.Upload].Comment}))
+
+	comment := append([]string{p.scoreInWords(s)}, p.stepsOf(s)...)
+	if r.program != empty || !r.has(set) { // After a set, nobody has to hand in a program that can be graded.
+		comment = append(comment, p.grades[s.Upload].Comment)
+	}
+	return sentences(comment)
 }
 
 // sentences joins sentences into one line.

@@ -65,15 +65,17 @@ func (a Answer) key() string {
 	return a.Case.Got
 }
 
+// hasID reports whether a problem is a known mistake or symptom, and not just a wrong answer.
+func hasID(p explain.Problem) bool { return p.ID != "" && p.ID != mistake.Unknown }
+
 // cardFor returns an empty card of the kind that a problem belongs on.
 func cardFor(p explain.Problem) Card {
-	isNamed := p.ID != "" && p.ID != mistake.Unknown
 	switch {
 	case p.ID == mistake.Crash: // The card groups crashes with different causes, so it has no advice.
 		return Card{ID: p.ID, Title: p.Title}
-	case isNamed && p.What == "" && p.Task == "":
+	case hasID(p) && p.What == "" && p.Task == "":
 		return Card{ID: p.ID, Title: p.Title, What: p.Hint} // An instructor's advice is all in the hint.
-	case isNamed:
+	case hasID(p):
 		return Card{ID: p.ID, Title: p.Title, What: p.What}
 	}
 
@@ -111,13 +113,17 @@ func (c *Class) addProblem(name string, p explain.Problem) {
 // groupTitle returns the title of a group's card: its case, its rule and, if all share one, its symptom.
 func (c Card) groupTitle() string {
 	first := c.Answers[0]
-	title := fmt.Sprintf(`Wrong on %s, in "%s"`, first.Case.Summary, c.rule)
+	title := caseTitle(first.Case, c.rule)
 
 	differs := func(a Answer) bool { return a.Symptom != first.Symptom }
 	if first.Symptom != "" && !slices.ContainsFunc(c.Answers, differs) {
 		title += ": " + first.Symptom
 	}
 	return title
+}
+
+func caseTitle(failing *explain.Drawing, rule string) string {
+	return fmt.Sprintf(`Wrong on %s, in "%s"`, failing.Summary, rule)
 }
 
 // rankCards gives each group its title, joins the problems that stand alone, and sorts the cards.

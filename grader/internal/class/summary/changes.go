@@ -62,7 +62,7 @@ func (c *Class) scale() float64 {
 func (c *Class) findGains() {
 	scale := c.scale()
 	for i, e := range c.Submissions {
-		if e.Before != nil && e.Of > 0 && e.Before.Of > 0 {
+		if e.Before != nil && !e.IsSet && e.Of > 0 && e.Before.Of > 0 {
 			c.Submissions[i].Gained = hundredths(e.on(scale) - e.Before.on(scale))
 		}
 	}
@@ -79,7 +79,7 @@ func (c *Class) losers() []gradebook.Remark {
 	for _, e := range c.Submissions {
 		if e.Gained < 0 {
 			change := fmt.Sprintf("was %v, is now %v", e.Before.on(scale), e.on(scale))
-			all = append(all, gradebook.Remark{Name: e.Name, Detail: change})
+			all = append(all, e.remark(change))
 		}
 	}
 	return all
@@ -117,6 +117,11 @@ func (c *Class) Changes() string {
 	if gained+lost+same == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Since the previous run, on a scale of %v: %d gained points, %d lost points, "+
-		"and %d changed without a difference in points.", c.scale(), gained, lost, same)
+
+	scale := fmt.Sprint("on a scale of ", c.scale())
+	if c.Adjusted != nil {
+		scale += ", before any bonus or deduction"
+	}
+	return fmt.Sprintf("Since the previous run, %s: %d gained points, %d lost points, "+
+		"and %d changed without a difference in points.", scale, gained, lost, same)
 }

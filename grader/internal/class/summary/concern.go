@@ -18,9 +18,11 @@ type concern struct {
 	Title, Why string
 	Who        []gradebook.Remark
 
-	// NoPages is true if Who names files or gradebook rows rather than submissions, so that there
-	// are no student pages to link to.
-	NoPages bool
+	// Groups divides Who, or is nil.
+	Groups []lossGroup
+
+	// Rows are offered for the file of adjustments.
+	Rows []gradebook.OfferedRow
 
 	// InFull makes the terminal show all names in Who, because their scores are at stake.
 	InFull bool
@@ -32,8 +34,10 @@ type concern struct {
 	Command string
 }
 
-func (c *concern) add(name, detail string) {
-	c.Who = append(c.Who, gradebook.Remark{Name: name, Detail: detail})
+func (c *concern) add(e Entry, detail string) { c.Who = append(c.Who, e.remark(detail)) }
+
+func (e Entry) remark(detail string) gradebook.Remark {
+	return gradebook.Remark{Name: e.Name, Detail: detail, Upload: e.Name, Adjustments: e.Decided}
 }
 
 // Concerns returns the concerns that apply to at least one student or file. Those that put many scores
@@ -41,52 +45,50 @@ func (c *concern) add(name, detail string) {
 func (c *Class) Concerns() []concern {
 	const aboutChance = "The answer to the same request changes. " +
 		"Only a rare failure can change the score in a regrade."
-	const aboutLateWork = "They are graded like the others. For a deduction, use " + AdjustmentsFile + "."
+	const aboutLateWork = "That costs points only if a row in " + AdjustmentsFile + " deducts them."
 
 	var (
 		notGraded = concern{Title: "Not graded", Why: "This run gives them no score, not even 0."}
 		untimely  = concern{Title: "Late or not submitted", Why: aboutLateWork}
-		skipped   = concern{Title: "Skipped files", Why: "These belong to no submission.", NoPages: true}
+		skipped   = concern{Title: "Skipped files", Why: "These belong to no submission."}
 		troubled  = concern{Title: "Feedback incomplete", Why: "The score stands, but the grader had trouble."}
 		byChance  = concern{Title: "Score depends on chance", Why: aboutChance}
-		broken    = concern{Title: "Does not run", Why: "The program does not build or start, and has 0 points."}
+		broken    = concern{Title: "Does not run", Why: "The program does not build or start, so it earns 0 points."}
 		untouched = concern{Title: "Not started", Why: "The graded functions are not written yet."}
-		noPoints  = concern{Title: "No points in a level", Why: "One slip can cost a whole level. Read these programs."}
 		stuck     = concern{Title: "Stuck", Why: "The program has changed, but the first thing to fix is the same."}
 	)
 
 	for _, name := range c.Skipped {
-		skipped.add(name, "")
+		skipped.Who = append(skipped.Who, gradebook.Remark{Name: name})
 	}
 	for _, e := range c.Submissions {
-		if e.GraderError != "" && e.Verdict != report.NotGraded {
-			troubled.add(e.Name, e.GraderError)
+		if e.GraderError != "" && e.Score != nil {
+			troubled.add(e, e.GraderError)
 		}
 		if e.Status != "" {
-			untimely.add(e.Name, text.EscapeLine(e.Status))
+			untimely.add(e, text.EscapeLine(e.Status))
+			untimely.Rows = append(untimely.Rows, e.Offer.Deduct...)
 		}
 		if e.dependsOnChance {
-			byChance.add(e.Name, "")
+			byChance.add(e, "")
 		}
 
 		switch {
-		case e.IsSet:
+		case e.Verdict == report.SetByHand:
 		case e.Verdict == report.NotGraded:
-			notGraded.add(e.Name, cmp.Or(e.GraderError, e.Next))
+			notGraded.add(e, cmp.Or(e.GraderError, e.Next))
 		case e.Verdict == report.Broken:
-			broken.add(e.Name, e.Next)
+			broken.add(e, e.Next)
 		case !e.Started && (e.Work == nil || e.Work.Ignored == nil): // Otherwise the work may be misplaced.
-			untouched.add(e.Name, "")
-		case e.EmptyLevels != nil:
-			noPoints.add(e.Name, strings.Join(e.EmptyLevels, "; "))
-		case e.isStuck():
-			stuck.add(e.Name, "")
+			untouched.add(e, "")
+		case e.isStuck() && e.EmptyLevels == nil:
+			stuck.add(e, "")
 		}
 	}
 
 	all := slices.Concat(c.unfairRules(), []concern{notGraded}, c.unsettledScores(), c.platformConcerns(),
 		[]concern{untimely, skipped, troubled}, c.unusualWork(),
-		[]concern{byChance, broken}, c.machineConcerns(), []concern{untouched, noPoints, stuck})
+		[]concern{byChance, broken}, c.machineConcerns(), []concern{untouched, c.lossConcern(), stuck})
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
 }
 
@@ -107,9 +109,9 @@ func (c *Class) unsettledScores() []concern {
 		skipped, orphaned = c.Gradebook.Skipped, c.Gradebook.Orphaned
 	}
 	return []concern{
-		{Title: "Cleared, set back or skipped", Why: aboutSkipped, Who: skipped, NoPages: true, InFull: true},
-		{Title: "No score to go back to", Why: aboutOrphans, Who: orphaned, NoPages: true, InFull: true},
-		{Title: "Set before the upload", Why: aboutSets, Who: c.OutdatedSets, NoPages: true, InFull: true},
+		{Title: "Cleared, set back or skipped", Why: aboutSkipped, Who: skipped, InFull: true},
+		{Title: "No score to go back to", Why: aboutOrphans, Who: orphaned, InFull: true},
+		{Title: "Set before the upload", Why: aboutSets, Who: c.OutdatedSets, InFull: true},
 	}
 }
 
@@ -125,7 +127,7 @@ func (c *Class) machineConcerns() []concern {
 		if i < 0 {
 			i, all = len(all), append(all, concern{Title: "This machine may matter", Why: e.machine})
 		}
-		all[i].add(e.Name, "")
+		all[i].add(e, "")
 	}
 	return all
 }
@@ -146,20 +148,20 @@ func (c *Class) unusualWork() []concern {
 	usual := c.usualSize()
 	for _, e := range c.Submissions {
 		if slices.Contains(e.Mistakes, mistake.HardCoded) {
-			hardCoded.add(e.Name, "")
+			hardCoded.add(e, "")
 		}
 		if e.Work == nil {
 			continue
 		}
 
 		if line := e.otherWork(); line != "" {
-			otherWork.add(e.Name, line)
+			otherWork.add(e, line)
 		}
 		if names := e.Work.Binaries; names != nil {
-			binaries.add(e.Name, text.Truncate(strings.Join(names, ", "), text.Columns))
+			binaries.add(e, text.Truncate(strings.Join(names, ", "), text.Columns))
 		}
 		if e.Work.Bytes > farLarger*usual {
-			large.add(e.Name, size(e.Work.Bytes))
+			large.add(e, size(e.Work.Bytes))
 		}
 	}
 	return []concern{otherWork, hardCoded, binaries, large}
@@ -169,7 +171,7 @@ func (c *Class) unusualWork() []concern {
 // no score. Other programs do not matter if the upload has full points, unless those may come from a copy of
 // the solution.
 func (e Entry) otherWork() string {
-	if e.Work == nil || e.Verdict == report.NotGraded {
+	if e.Work == nil || e.Score == nil {
 		return ""
 	}
 
@@ -220,7 +222,7 @@ func size(bytes int) string { return fmt.Sprintf("%.1f kB", float64(bytes)/1000)
 func (c *Class) platformConcerns() []concern {
 	var all []concern
 	if o := c.Gradebook; o != nil {
-		missing := concern{Title: "No submission found", Why: "Their cells stay empty.", Who: o.Missing, NoPages: true}
+		missing := concern{Title: "No submission found", Why: "Their cells stay empty.", Who: o.Missing}
 		if o.Teams != nil {
 			missing.Why = "They may be members of the teams above."
 		}
@@ -236,8 +238,10 @@ func (c *Class) platformConcerns() []concern {
 
 	if c.Feedback != nil {
 		byHand := concern{Title: "Not in " + FeedbackFile, Why: "Give them their page yourself."}
-		for _, name := range c.Feedback.LeftOut {
-			byHand.add(name, "")
+		for _, e := range c.Submissions {
+			if slices.Contains(c.Feedback.LeftOut, e.Name) {
+				byHand.add(e, "")
+			}
 		}
 		all = append(all, byHand)
 	}
@@ -250,7 +254,7 @@ func (c *Class) Adjustments() *concern {
 		return nil
 	}
 	why := fmt.Sprintf("These come from %s, whose amounts count in a scale of %v points.", AdjustmentsFile, c.Maximum)
-	return &concern{Title: "Adjusted", Why: why, Who: c.Adjusted, NoPages: true}
+	return &concern{Title: "Adjusted", Why: why, Who: c.Adjusted}
 }
 
 // ChangedCells lists the gradebook cells that were not simply filled in for the first time. It
@@ -285,9 +289,6 @@ func (c *Class) ChangedCells() []concern {
 			Who: o.Retried, InFull: true,
 		},
 		{Title: "Kept", Why: aboutKeeping + needsExport, Who: o.Kept, MinRows: o.KeptWithUpload},
-	}
-	for i := range all {
-		all[i].NoPages = true
 	}
 	return slices.DeleteFunc(all, func(c concern) bool { return len(c.Who) == 0 })
 }

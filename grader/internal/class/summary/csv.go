@@ -5,9 +5,10 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"muster/grader/internal/text"
 )
 
 // WriteCSV writes a row for each submission:
@@ -52,17 +53,9 @@ func WriteCSV(w io.Writer, c *Class) error {
 			late, e.Status, e.Submitted, e.Exported, e.Checksum, e.Cell, maximum, e.otherWork(),
 		}
 		for i := range row {
-			row[i] = noFormula(row[i])
+			row[i] = text.EscapeFormula(row[i])
 		}
 		rows = append(rows, row)
 	}
 	return csv.NewWriter(w).WriteAll(rows)
 }
-
-// formula matches the places where a spreadsheet would see the start of a formula (CSV injection).
-// That includes the text after a semicolon: in many locales, a spreadsheet splits lines at
-// semicolons even inside quotes.
-var formula = regexp.MustCompile(`(^|[;\n])([ "]*[=+\-@\t\r])`)
-
-// noFormula puts an apostrophe before text that a spreadsheet would run as a formula.
-func noFormula(cell string) string { return formula.ReplaceAllString(cell, "$1'$2") }

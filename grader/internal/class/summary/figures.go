@@ -27,7 +27,7 @@ func (c *Class) Verdicts() []verdictCount {
 	}
 
 	var counts []verdictCount
-	for _, verdict := range []string{report.Pass, report.Fail, report.Broken, report.NotGraded} {
+	for _, verdict := range []string{report.Pass, report.Fail, report.Broken, report.SetByHand, report.NotGraded} {
 		if n := byVerdict[verdict]; n > 0 || verdict == report.Pass {
 			counts = append(counts, verdictCount{Verdict: verdict, Words: report.VerdictInSentence(verdict), Count: n})
 		}

@@ -62,7 +62,6 @@ func (c *Class) unfairRules() []concern {
 			Title:   "A hidden rule may be unfair",
 			Why:     "Does a public rule teach what it asks for? The command shows why one program fails.",
 			Who:     []gradebook.Remark{{Name: f.rule, Detail: detail}},
-			NoPages: true,
 			Command: c.Appeal(f.by[0]),
 		})
 	}

@@ -3,6 +3,7 @@ package summary
 import (
 	"cmp"
 	"embed"
+	"fmt"
 	"html/template"
 	"io"
 	"net/url"
@@ -13,13 +14,14 @@ import (
 	"muster/grader/internal/text"
 )
 
-//go:embed page.tmpl page.css page.js
+//go:embed page.tmpl concern.tmpl page.css table.js offer.js
 var pageFiles embed.FS
 
 var pageFunctions = template.FuncMap{
 	"count":             text.Count,
 	"describeGradebook": describeGradebook,
 	"drawCase":          report.CaseHTML,
+	"drawListing":       report.ListingHTML,
 	"percent":           percent,
 	"size":              size,
 	"studentPage":       studentPage,
@@ -29,6 +31,7 @@ var pageFunctions = template.FuncMap{
 type page struct {
 	*Class
 	StyleSheet  template.CSS
+	PlaceScript template.JS
 	Graded      int
 	LargestCard int     // LargestCard counts the submissions that make the commonest mistake.
 	Students    []Entry // Students is sorted by Rank.
@@ -37,7 +40,7 @@ type page struct {
 // WriteHTML writes a class as one page, which links to the pages of the students and needs
 // no other file.
 func WriteHTML(w io.Writer, c *Class) error {
-	p := page{Class: c, StyleSheet: template.CSS(report.StyleSheet)}
+	p := page{Class: c, StyleSheet: template.CSS(report.StyleSheet), PlaceScript: report.PlaceScript}
 	byRank := func(a, b Entry) int { return cmp.Compare(p.Rank(a), p.Rank(b)) }
 	p.Students = slices.SortedStableFunc(slices.Values(c.Submissions), byRank)
 	for _, e := range c.Submissions {
@@ -49,7 +52,10 @@ func WriteHTML(w io.Writer, c *Class) error {
 		p.LargestCard = max(p.LargestCard, len(card.By))
 	}
 
-	templates, err := template.New("").Funcs(pageFunctions).ParseFS(pageFiles, "page.*")
+	// An amount in an offered row counts in this maximum, even if nobody has a score yet.
+	maximum := func() float64 { return cmp.Or(c.Maximum, float64(c.GradedBy.Points)) }
+	templates := template.New("").Funcs(pageFunctions).Funcs(template.FuncMap{"maximum": maximum})
+	templates, err := templates.ParseFS(pageFiles, "*")
 	if err != nil {
 		return err
 	}
@@ -65,10 +71,33 @@ func (p page) Rank(e Entry) float64 {
 	return -1
 }
 
-// LacksRow reports whether the gradebook has no row of its own for a student of a submission.
-func (p page) LacksRow(e Entry) bool {
+// ScoreHeading returns the heading of the column with the final scores.
+func (p page) ScoreHeading() string {
+	switch {
+	case p.Gradebook != nil:
+		return fmt.Sprint("Gradebook, of ", p.Maximum)
+	case p.Maximum != 0:
+		return fmt.Sprint("Score, of ", p.Maximum)
+	}
+	return "Points"
+}
+
+// ScoreInWords returns what that column has for a submission: its score, or why it has none.
+func (p page) ScoreInWords(e Entry) string {
 	isAboutEntry := func(r gradebook.Remark) bool { return r.Name == e.Name }
-	return p.Gradebook != nil && slices.ContainsFunc(p.Gradebook.Unmatched, isAboutEntry)
+	switch {
+	case p.Maximum == 0 && e.Score != nil:
+		return fmt.Sprint(e.Points)
+	case e.Cell != "":
+		return e.Cell
+	case e.IsWithheld:
+		return "withheld"
+	case p.Gradebook != nil && slices.ContainsFunc(p.Gradebook.Unmatched, isAboutEntry):
+		return "not in the gradebook"
+	case e.Verdict != report.NotGraded:
+		return "no single score"
+	}
+	return ""
 }
 
 // rates is a level's table of pass rates.

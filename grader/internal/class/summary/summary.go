@@ -71,6 +71,7 @@ type Class struct {
 	Feedback *Feedback `json:"feedback,omitempty"`
 
 	hidden hiddenRules
+	losses []loss
 }
 
 // Grader says what has graded a class.
@@ -95,16 +96,18 @@ type Feedback struct {
 type Entry struct {
 	export.Upload
 
-	// Cell, Adjustments and IsWithheld are from the gradebook.Standing of the students.
+	// Cell, Adjustments, IsWithheld and IsSet are from the gradebook.Standing of the students.
 	Cell        string   `json:"cell,omitempty"`
 	Adjustments []string `json:"adjustments,omitempty"`
 	IsWithheld  bool     `json:"withheld,omitempty"`
+	IsSet       bool     `json:"set,omitempty"`
+
+	// Decided is like gradebook.Remark.Adjustments, and Offer has the rows that the instructor may add to those.
+	Decided []string        `json:"-"`
+	Offer   gradebook.Offer `json:"-"`
 
 	// IsAbsent is true if the submission is from an earlier export.
 	IsAbsent bool `json:"absent,omitempty"`
-
-	// IsSet is true if the submission is not graded, but an adjustment gives it a score.
-	IsSet bool `json:"set,omitempty"`
 
 	// Program is a checksum of the student's own code, or "".
 	Program string `json:"program"`
@@ -140,7 +143,7 @@ type Entry struct {
 	// score has changed; see Class.compare.
 	Before *Entry `json:"before,omitempty"`
 
-	// Gained is the change in points since Before. It is 0 if there is a gradebook.
+	// Gained is the change in points since Before. It is 0 if there is a gradebook, or the score is set.
 	Gained float64 `json:"gained,omitempty"`
 
 	// dependsOnChance is the result of the report's DependsOnChance.
@@ -203,6 +206,8 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	}
 	if r.Verdict != report.NotGraded {
 		e.Score = new(r.Score)
+	} else if e.IsSet {
+		e.Verdict = report.SetByHand
 	}
 
 	e.Mistakes = r.MistakeIDs()
@@ -217,7 +222,12 @@ func (c *Class) Add(e Entry, r *report.Report) {
 		}
 	}
 
-	e.EmptyLevels = emptyLevels(r)
+	for i, level := range emptyLevels(r) {
+		e.EmptyLevels = append(e.EmptyLevels, level.Title)
+		if i == 0 {
+			c.addLoss(e.Name, level, r)
+		}
+	}
 	e.Started = r.InWrittenCode() != nil
 	for i, level := range r.Levels {
 		e.Started = e.Started || level.State != report.Untouched
@@ -251,25 +261,6 @@ func inOneLine(output string) string {
 	const maxColumns = 400
 	isPointer := func(word string) bool { return strings.Trim(word, "^~") == "" } // It points into the line above.
 	return text.Truncate(strings.Join(slices.DeleteFunc(strings.Fields(output), isPointer), " "), maxColumns)
-}
-
-// emptyLevels returns the titles of the levels for which a program has code but earns no points. It
-// leaves out a level that fails only because of problems in other levels. For example, the level
-// that combines decoding and assigning fails in nearly every wrong program.
-func emptyLevels(r *report.Report) []string {
-	hasProblem := map[string]bool{}
-	for _, p := range r.InWrittenCode() {
-		hasProblem[p.Level] = true
-	}
-
-	var titles []string
-	for _, level := range r.Levels {
-		isUnexplained := level.State == report.Begun && len(r.Problems) == 0 // Only hidden rules fail.
-		if level.Of > 0 && level.Points == 0 && (hasProblem[level.ID] || isUnexplained) {
-			titles = append(titles, level.Title)
-		}
-	}
-	return titles
 }
 
 func (l LevelCount) key() string { return l.ID }

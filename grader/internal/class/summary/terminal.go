@@ -143,16 +143,44 @@ func (s *screen) concern(c concern) {
 	}
 
 	s.Wrap("  ", fmt.Sprintf("%s: %d. %s", c.Title, len(c.Who), c.Why))
-	s.List(rows, len(c.Who), "    ", func(i int) {
-		line := c.Who[i].Name
-		if c.Who[i].Detail != "" {
-			line += ": " + c.Who[i].Detail
-		}
-		s.Wrap("  - ", line)
-	})
+	if c.Groups != nil {
+		s.List(rows, len(c.Groups), "    ", func(i int) { s.group(c.Groups[i]) })
+	} else {
+		s.List(rows, len(c.Who), "    ", func(i int) { s.remark(c.Who[i]) })
+	}
 	if c.Command != "" {
 		s.Paste("    " + c.Command)
 	}
+}
+
+func (s *screen) remark(r gradebook.Remark) {
+	line := markedName(r)
+	if r.Detail != "" {
+		line += ": " + r.Detail
+	}
+	s.Wrap("  - ", line)
+}
+
+// group writes how the programs of a group fail, and up to maxRows of their names.
+func (s *screen) group(g lossGroup) {
+	var names []string
+	for _, r := range g.Who[:min(len(g.Who), maxRows)] {
+		names = append(names, markedName(r))
+	}
+	if more := len(g.Who) - len(names); more > 0 {
+		names = append(names, fmt.Sprint(more, " more"))
+	}
+
+	s.Wrap("  - ", g.Level+": "+text.AsSentence(g.Title))
+	s.Wrap("    ", text.Enumerate(names))
+}
+
+// markedName returns a name with its adjustments, as in "ann [deduct 20%, two days late]".
+func markedName(r gradebook.Remark) string {
+	if r.Adjustments == nil {
+		return r.Name
+	}
+	return r.Name + " [" + strings.Join(r.Adjustments, "; ") + "]"
 }
 
 // copies writes the possible copies: first those of the course's solution, and then each group.

@@ -8,7 +8,13 @@ const table = document.getElementById("entries");
 const headings = Array.from(table.tHead.rows[0].cells);
 const students = Array.from(table.tBodies[0].rows, readRow);
 const search = document.getElementById("search");
+const field = search.querySelector("input");
 const collator = new Intl.Collator("en", { numeric: true });
+
+// The view outlives a visit to another page. Equal rows keep their order, so it has the last sorting by each
+// column, from oldest to newest.
+const viewKey = location.pathname + "#entries";
+const view = { query: "", sortings: [] };
 
 // fold returns a text without its accents, apostrophes and capitals, however its letters are composed.
 function fold(text) {
@@ -18,7 +24,7 @@ function fold(text) {
 
 // readRow reads a row once, so that a large class is sorted and searched quickly.
 function readRow(row) {
-  return { row, text: fold(row.textContent), keys: Array.from(row.cells, sortKey) };
+  return { row, names: fold(row.dataset.names), keys: Array.from(row.cells, sortKey) };
 }
 
 function sortKey(cell) {
@@ -29,9 +35,13 @@ function compareKeys(a, b) {
   return typeof a === "number" ? a - b : collator.compare(a, b);
 }
 
-// sortBy sorts by a column: upwards at first, and downwards the next time.
-function sortBy(column) {
-  const descending = headings[column].getAttribute("aria-sort") === "ascending";
+// sortBy sorts by the column with a heading. An earlier run may have had a column that is gone.
+function sortBy(sorting) {
+  const { descending } = sorting;
+  const column = headings.findIndex((heading) => heading.textContent === sorting.heading);
+  if (column < 0) return;
+
+  view.sortings = [...view.sortings.filter((earlier) => earlier.heading !== sorting.heading), sorting];
   for (const heading of headings) {
     heading.setAttribute("aria-sort", "none");
   }
@@ -42,19 +52,23 @@ function sortBy(column) {
   table.tBodies[0].replaceChildren(...students.map((student) => student.row));
 }
 
-function addSortButton(heading, column) {
+// addSortButton lets a heading sort the table: upwards at first, and downwards the next time.
+function addSortButton(heading) {
   const button = document.createElement("button");
   button.type = "button";
   button.textContent = heading.textContent;
-  button.addEventListener("click", () => sortBy(column));
+  button.addEventListener("click", () => {
+    sortBy({ heading: heading.textContent, descending: heading.getAttribute("aria-sort") === "ascending" });
+  });
   heading.replaceChildren(button);
 }
 
-// showMatches shows the rows that have every word of the query.
+// showMatches shows the rows whose names and ids have every word of the query.
 function showMatches(query) {
+  view.query = query;
   const words = fold(query).split(/\s+/);
   for (const student of students) {
-    student.row.hidden = !words.every((word) => student.text.includes(word));
+    student.row.hidden = !words.every((word) => student.names.includes(word));
   }
 
   const shown = students.filter((student) => !student.row.hidden);
@@ -63,7 +77,11 @@ function showMatches(query) {
 }
 
 headings.forEach(addSortButton);
-const field = search.querySelector("input");
 field.addEventListener("input", () => showMatches(field.value));
-addEventListener("pageshow", () => showMatches(field.value)); // After Back, the browser has restored the query.
 search.hidden = false;
+
+const earlierView = JSON.parse(sessionStorage.getItem(viewKey)) ?? view;
+earlierView.sortings.forEach(sortBy);
+field.value = earlierView.query;
+showMatches(field.value);
+addEventListener("pagehide", () => sessionStorage.setItem(viewKey, JSON.stringify(view)));

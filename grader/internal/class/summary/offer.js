@@ -1,0 +1,44 @@
+// Fills the amount and the reason into the rows that the page offers for adjustments.csv, and copies the rows.
+"use strict";
+
+// asCell writes a text as a cell of a CSV file. It follows text.EscapeFormula and gradebook.Layout.
+function asCell(text) {
+  const cell = text.trim().replace(/(^|;)([ "]*[=+@\t-])/g, "$1'$2");
+  return /[,;:\t"]/.test(cell) ? '"' + cell.replaceAll('"', '""') + '"' : cell;
+}
+
+function setUpOffer(offer) {
+  const rows = offer.querySelector("pre");
+  const status = offer.querySelector("[role=status]");
+  const amount = offer.querySelector("[name=amount]");
+
+  for (const input of offer.querySelectorAll("input")) {
+    const blanks = rows.querySelectorAll("[data-blank=" + input.name + "]");
+    const unfilled = blanks[0].textContent;
+    const fill = () => {
+      blanks.forEach((blank) => (blank.textContent = asCell(input.value) || unfilled));
+      status.textContent = "";
+    };
+    input.addEventListener("input", fill);
+    addEventListener("pageshow", fill); // After Back, the browser has restored what was typed.
+  }
+
+  offer.querySelector("button").addEventListener("click", async () => {
+    if (!amount.checkValidity()) {
+      status.textContent = "First type an amount without a sign, such as 2.5 or 20%.";
+      amount.focus();
+      return;
+    }
+
+    try {
+      await navigator.clipboard.writeText(rows.textContent);
+      status.textContent = "Copied.";
+    } catch {
+      getSelection().selectAllChildren(rows);
+      status.textContent = "The browser does not allow that. Copy the selected rows yourself.";
+    }
+  });
+  offer.querySelector(".blanks").hidden = false;
+}
+
+document.querySelectorAll(".offer").forEach(setUpOffer);
