@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"strconv"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -24,13 +23,19 @@ import (
 
 const unfoldAll = `document.querySelectorAll("details").forEach((part) => { part.open = true })`
 
+// showsStep is true if the page shows a step, and Enter takes the next one.
+const showsStep = `Array.from(document.querySelectorAll(".visit nav"))
+	.some((bar) => bar.offsetHeight > 0 && bar.innerText.includes("Step %d of")) &&
+	(({ top, bottom }) => top > 0 && bottom < innerHeight)(document.activeElement.getBoundingClientRect()) &&
+	document.activeElement.innerText.includes("Enter")`
+
 // A studentPage is a page in a browser.
 type studentPage struct {
 	t   *testing.T
 	ctx context.Context
 }
 
-// openPage shows the page of a program. It has a script only if it is the student's own.
+// openPage shows the page of a program. It follows its file only if it is the student's own.
 func openPage(t *testing.T, program string, isOwn bool) studentPage {
 	withTrace := settings()
 	withTrace.Tracing = explain.TraceAll
@@ -58,15 +63,9 @@ func (p studentPage) run(script string) { gradertest.Evaluate[any](p.t, p.ctx, s
 
 func (p studentPage) number(script string) int { return gradertest.Evaluate[int](p.t, p.ctx, script) }
 
-// await waits until a condition in JavaScript is true.
 func (p studentPage) await(condition string) {
 	p.t.Helper()
-	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
-		if isTrue, _ := chromedp.Run(p.ctx, chromedp.Evaluate[bool](condition)); isTrue { // It fails during a reload.
-			return
-		}
-	}
-	p.t.Fatalf("%s stays false, at %d pixels", condition, p.number("Math.round(scrollY)"))
+	gradertest.Await(p.t, p.ctx, condition)
 }
 
 func TestBrowserKeepsThePlace(t *testing.T) {
@@ -87,10 +86,6 @@ func TestBrowserKeepsThePlace(t *testing.T) {
 
 func TestBrowserSteps(t *testing.T) {
 	const steps = 30
-	const showsStep = `Array.from(document.querySelectorAll(".visit nav"))
-		.some((bar) => bar.offsetHeight > 0 && bar.innerText.includes("Step %d of")) &&
-		(({ top, bottom }) => top > 0 && bottom < innerHeight)(document.activeElement.getBoundingClientRect()) &&
-		document.activeElement.innerText.includes("Enter")`
 
 	for _, isOwn := range []bool{true, false} {
 		p := openPage(t, "../testdata/demo", isOwn)
@@ -102,13 +97,37 @@ func TestBrowserSteps(t *testing.T) {
 			gradertest.Do(t, p.ctx, chromedp.KeyEvent(kb.Enter))
 			p.await(fmt.Sprintf(showsStep, step))
 		}
-		if added := p.number("history.length") - entries; isOwn && added != 0 {
+		if added := p.number("history.length") - entries; added != 0 {
 			t.Errorf("the steps have added %d entries to the history", added)
 		}
-		if isOwn {
-			p.run("window.isOld = true; location.reload()")
-			p.await("!window.isOld && " + fmt.Sprintf(showsStep, steps))
-		}
+		p.run("window.isOld = true; location.reload()")
+		p.await("!window.isOld && " + fmt.Sprintf(showsStep, steps))
+
+		// After a link and Back, Enter steps on.
+		p.await(`history.scrollRestoration == "auto"`)
+		gradertest.Do(t, p.ctx, chromedp.Click(chromedp.CSS("blockquote b a")))
+		p.await(`!location.hash.startsWith("#visit")`)
+		p.run("history.back()")
+		p.await(fmt.Sprintf(`document.activeElement.id == "visit-%d"`, steps))
+		gradertest.Do(t, p.ctx, chromedp.KeyEvent(kb.Enter))
+		p.await(fmt.Sprintf(showsStep, steps+1))
+
+		gradertest.CheckNothingIsCutOff(t, p.ctx)
+	}
+}
+
+func TestBrowserStepInANewTab(t *testing.T) {
+	p := openPage(t, "../testdata/demo", true)
+	address := gradertest.Evaluate[string](t, p.ctx, "location.href") + "#visit-21"
+
+	for _, width := range []int64{1280, 390} {
+		tab, closeTab := chromedp.NewContext(p.ctx)
+		defer closeTab()
+		gradertest.Open(t, tab, address, width)
+		gradertest.Await(t, tab, fmt.Sprintf(showsStep, 21))
+
+		gradertest.Evaluate[any](t, tab, "window.isOld = true; location.reload()")
+		gradertest.Await(t, tab, `!window.isOld && history.scrollRestoration == "auto" && `+fmt.Sprintf(showsStep, 21))
 	}
 }
 

@@ -116,3 +116,29 @@ func parse(t *testing.T, page string) *html.Node {
 	}
 	return root
 }
+
+// What counts in the gradebook's scale stands above all that counts in the points of the tests.
+func TestOneScaleAtATime(t *testing.T) {
+	r := oneMistake()
+	r.InClass, r.InGradebook, r.GradebookDiffers = true, "Your score is 13.8 of 20 points.", true
+	r.Adjustments = []string{"The program earns 9 of 20 points.", "The result is 13.8 of 20 points."}
+
+	for _, output := range []string{reportHTML(t, r), written(t, WriteNote, r)} {
+		above, below, _ := strings.Cut(output, "The tests give")
+		if strings.Count(above, "of 20 points") != 3 || strings.Contains(below, "of 20 points") ||
+			!strings.Contains(below, "Where you lost points") {
+			t.Error(copied.ReplaceAllString(output, ""))
+		}
+	}
+}
+
+func TestOnlyTheFirstListingHasSteps(t *testing.T) {
+	r := twoProblems()
+	r.Problems[1].Trace = r.Problems[0].Trace
+
+	page := reportHTML(t, r)
+	checkIDs(t, parse(t, page))
+	if strings.Count(page, "Step through it") != 1 || strings.Count(page, ">version=0<") != 2 {
+		t.Error(copied.ReplaceAllString(page, ""))
+	}
+}

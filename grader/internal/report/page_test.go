@@ -102,14 +102,18 @@ func checkIDs(t *testing.T, root *html.Node) {
 	}
 }
 
-// checkSelfContained tests that the page needs no other file, and has no script.
+// checkSelfContained tests that the page needs no other file, and has no script but that for the steps.
 func checkSelfContained(t *testing.T, root *html.Node) {
 	loading := []string{"src", "srcset", "data", "poster", "action", "formaction", "background", "ping", "xlink:href"}
 
 	for n := range elements(root) {
 		switch n.Data {
-		case "link", "base", "iframe", "object", "embed", "img", "image", "use", "form", "script":
+		case "link", "base", "iframe", "object", "embed", "img", "image", "use", "form":
 			t.Errorf("<%s>", n.Data)
+		case "script":
+			if n.FirstChild == nil || n.FirstChild.Data != string(stepScript) {
+				t.Errorf("the script %q", textIn(n))
+			}
 		case "style":
 			css := textIn(n)
 			if strings.Contains(css, "url(") || strings.Contains(css, "@import") {

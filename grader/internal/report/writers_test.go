@@ -56,8 +56,8 @@ func written(t *testing.T, write func(io.Writer, *Report) error, r *Report) stri
 	return out.String()
 }
 
-// copied matches what a page takes from other files: the style sheet and the exercise.
-var copied = regexp.MustCompile(`(?s)<style>.*</style>|<blockquote.*?</blockquote>`)
+// copied matches what a page takes from other files: the style sheet, the script and the exercise.
+var copied = regexp.MustCompile(`(?s)<style>.*</style>|sha256-[^']*|<script>.*</script>|<blockquote.*?</blockquote>`)
 
 // golden compares text with a file in testdata/golden. GOLDIE_UPDATE=1 writes the file.
 func golden(t *testing.T, name, got string) {

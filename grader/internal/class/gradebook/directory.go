@@ -74,7 +74,7 @@ func (d *directory) add(m meaning, names ...string) {
 // nameKey returns the form in which names are compared. It ignores commas and the order of the words, so
 // that "Ann Lee" finds Canvas's "Lee, Ann". It also ignores what Muster does to a name in order to print it.
 func nameKey(name string) string {
-	name = strings.TrimPrefix(name, "'") // The spreadsheet of the class has it before a name such as -ann.
+	name = strings.TrimPrefix(text.UnescapeFormula(name), "'") // A spreadsheet may have put it before an id.
 	words := strings.FieldsFunc(text.Fold(name), func(r rune) bool { return unicode.IsSpace(r) || r == ',' })
 	slices.Sort(words)
 	return text.EscapeLine(strings.Join(words, " "))

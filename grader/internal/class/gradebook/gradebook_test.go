@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"muster/grader/internal/class/export"
 )
@@ -41,6 +42,9 @@ func (p points) grades() map[string]Grade {
 	}
 	return grades
 }
+
+// withoutLinks compares remarks by their words alone.
+var withoutLinks = cmpopts.IgnoreFields(Remark{}, "Upload")
 
 var named = Options{ID: "id", Grade: "lab", Maximum: 100}
 
@@ -155,17 +159,26 @@ type run struct {
 	history History
 	allowed Permissions
 
-	// rows has the lines of the adjustments below their headings.
-	rows string
+	// rows has the lines of the adjustments below headings, which may be left out.
+	headings, rows string
+}
+
+// adjustments returns the file of adjustments.
+func (r run) adjustments() string {
+	if r.headings == "" {
+		r.headings = AdjustmentHeadings
+	}
+	return r.headings + "\n" + r.rows
 }
 
 // register returns the register of a class. book may be nil.
 func (r run) register(book *Book, class export.Roster) (*Register, error) {
-	adjustments, err := ParseAdjustments([]byte(AdjustmentHeadings + "\n" + r.rows))
+	adjustments, layout, err := ParseAdjustments([]byte(r.adjustments()))
 	if err != nil {
 		return nil, err
 	}
-	return NewRegister(Class{Uploads: class.Uploads, Book: book, History: r.history, Points: 100}, adjustments)
+	c := Class{Uploads: class.Uploads, Book: book, History: r.history, Points: 100, Layout: layout}
+	return NewRegister(c, adjustments)
 }
 
 func (r run) plan(t *testing.T, book *Book, class export.Roster, grades map[string]Grade) *Plan {
@@ -259,14 +272,14 @@ func TestOldGrades(t *testing.T) {
 		},
 		Missing: []Remark{{Name: "dora"}, {Name: "Gus", Detail: "the row has no id"}},
 	}
-	if diff := cmp.Diff(want, outcome); diff != "" || got != strings.Replace(file, "eve,", "eve,0", 1) {
+	if diff := cmp.Diff(want, outcome, withoutLinks); diff != "" || got != strings.Replace(file, "eve,", "eve,0", 1) {
 		t.Errorf("got %q (-want +got):\n%s", got, diff)
 	}
 
 	earned["bob"] = 10
 	plan := run{allowed: Permissions{Overwrite: true}}.fill(t, file, named, class, earned)
 	got, outcome = string(plan.File), plan.Outcome
-	diff := cmp.Diff([]Remark{{Name: "bob", Detail: "was 75, is now 10"}}, outcome.Replaced)
+	diff := cmp.Diff([]Remark{{Name: "bob", Detail: "was 75, is now 10", Upload: "bob"}}, outcome.Replaced)
 	if diff != "" || got != strings.NewReplacer("eve,", "eve,0", "75", "10").Replace(file) {
 		t.Errorf("with Overwrite, got %q (-want +got):\n%s", got, diff)
 	}
@@ -286,7 +299,7 @@ func TestKeptBeginsWithScoresThatDiffer(t *testing.T) {
 		{Name: "dora", Detail: "80.00 (the program earns 80)"},
 		{Name: "ann", Detail: "0.00 (no submission found)"},
 	}
-	if diff := cmp.Diff(want, outcome.Kept); diff != "" || got != file {
+	if diff := cmp.Diff(want, outcome.Kept, withoutLinks); diff != "" || got != file {
 		t.Errorf("got %q (-want +got):\n%s", got, diff)
 	}
 }
@@ -315,10 +328,10 @@ func TestKeptBeginsWithDeductionsFromAnOldScore(t *testing.T) {
 		filled, o := plan.File, plan.Outcome
 		history = plan.History
 
-		if diff := cmp.Diff(kept, o.Kept); diff != "" || string(filled) != file {
+		if diff := cmp.Diff(kept, o.Kept, withoutLinks); diff != "" || string(filled) != file {
 			t.Errorf("got %q (-want +got):\n%s", filled, diff)
 		}
-		if o.KeptWithUpload != 4 || !slices.Equal(o.NotLowered, notLowered) {
+		if o.KeptWithUpload != 4 || !cmp.Equal(o.NotLowered, notLowered, withoutLinks) {
 			t.Errorf("%d kept rows have an upload, and %v is not lowered", o.KeptWithUpload, o.NotLowered)
 		}
 	}
@@ -342,7 +355,7 @@ func TestKeptComparesLockedCellsOnTheScaleOfTheGradebook(t *testing.T) {
 		},
 		{Name: "Ann (Participant 1)", Detail: "9,00 (Moodle has locked it; the program earns 11,25)"},
 	}
-	if diff := cmp.Diff(want, o.Kept); diff != "" {
+	if diff := cmp.Diff(want, o.Kept, withoutLinks); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
@@ -355,7 +368,7 @@ func TestKeptRowWithSeveralUploadsIsNotAbsent(t *testing.T) {
 		{Name: "cem", Detail: "7 (several submissions)"},
 		{Name: "dora", Detail: "5 (no submission found)"},
 	}
-	if !slices.Equal(o.Kept, want) || o.KeptWithUpload != 1 {
+	if !cmp.Equal(o.Kept, want, withoutLinks) || o.KeptWithUpload != 1 {
 		t.Errorf("got %v, of which %d have an upload", o.Kept, o.KeptWithUpload)
 	}
 }
@@ -595,7 +608,7 @@ func TestCanvasTeamsAndAnonymousWork(t *testing.T) {
 		from(export.Student{Name: "mllerzo", ID: "2"}), from(export.Student{ID: "anon_x7Fq2", Anonymous: true}))
 
 	_, o := fill(t, file, Options{}, class, points{"1": 50, "2": 60})
-	diff := cmp.Diff([]Remark{{Name: "1", Detail: "has the id of Lee, Ann (1)"}}, o.Teams)
+	diff := cmp.Diff([]Remark{{Name: "1", Detail: "has the id of Lee, Ann (1)", Upload: "1"}}, o.Teams)
 	if diff != "" || o.Filled != 2 || !strings.Contains(o.Unmatched[0].Detail, "anonymous") {
 		t.Errorf("got %+v", o)
 	}

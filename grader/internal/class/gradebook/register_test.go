@@ -2,11 +2,12 @@ package gradebook
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 
 	"muster/grader/internal/class/export"
 )
@@ -214,13 +215,13 @@ func TestStudentsWhoLeaveOrChangeTheirName(t *testing.T) {
 	r.history = r.fill(t, before, Options{}, roster(export.Canvas, upload("1"), upload("2")), nil).History
 
 	want := []Remark{
-		{Name: "Ann Fox (1)", Detail: "The program earns 50 of 100 points. Minus 5, which makes 45. " +
+		{Name: "Ann Fox (1)", Upload: "1", Detail: "The program earns 50 of 100 points. Minus 5, which makes 45. " +
 			"The result is 45 of 100 points."},
 		{Name: "Bob Ray", Detail: "Line 3 has no effect, since this student has left."},
 	}
 	for range 2 {
 		plan := r.fill(t, after, Options{}, roster(export.Canvas, upload("1")), points{"1": 50})
-		if r.history = plan.History; !slices.Equal(plan.Adjusted(), want) {
+		if r.history = plan.History; !cmp.Equal(plan.Adjusted(), want) {
 			t.Errorf("got %v", plan.Adjusted())
 		}
 	}
@@ -283,7 +284,7 @@ func TestBadAdjustments(t *testing.T) {
 		headings + "ann,deduct,2,5,late\n":       "line 2 has 5 cells",
 		headings + "ann,add,1,\nbob,add,1,\"a\n": "line 3: extraneous or missing",
 	} {
-		if _, err := ParseAdjustments([]byte(file)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, _, err := ParseAdjustments([]byte(file)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v", file, err)
 		}
 	}

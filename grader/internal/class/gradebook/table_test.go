@@ -72,7 +72,7 @@ func TestGradebookAsPeopleSaveIt(t *testing.T) {
 func TestAdjustmentsAsPeopleSaveThem(t *testing.T) {
 	want := Adjustment{student: "zoë", verb: deduct, amount: 12.5, isPercent: true, reason: "late"}
 	for name, save := range savings {
-		got, err := ParseAdjustments([]byte(save("Reason,Student,Action,Amount\nlate, zoë, Deduct, 12.5 %\n")))
+		got, _, err := ParseAdjustments([]byte(save("Reason,Student,Action,Amount\nlate, zoë, Deduct, 12.5 %\n")))
 		if err != nil || len(got) != 1 {
 			t.Fatalf("%s: got %v, %v", name, got, err)
 		}

@@ -10,8 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/gradertest"
@@ -88,9 +90,9 @@ func TestBrowserSort(t *testing.T) {
 	}
 }
 
-// A search finds the rows that have all its words anywhere.
+// A search finds the names that have all its words.
 func TestBrowserSearch(t *testing.T) {
-	const query = "Numbers T-042"
+	const query = "042 Student"
 	field := chromedp.CSS("#search input")
 	ctx := gradertest.Browser(t)
 	open(t, ctx, bigClass(), desktop)
@@ -130,11 +132,15 @@ func realClass() *Class {
 	for _, name := range []string{"Jose\u0301-2", "Søren", "Łukasz", "İpek", "Weiß", "O’Brien"} {
 		c.Add(Entry{Upload: of(name), Cell: "25"}, graded(100))
 	}
+	team := export.Upload{Name: "team", Students: []export.Student{{Name: "Kim, Mara", ID: "1003"}}}
+	team.Status = "Submitted for grading - 2 days 23 hours late"
+	c.Add(offered(Entry{Upload: team, Cell: "11.25", Adjustments: []string{"Plus 0."}, Decided: []string{"add 0"}}),
+		losing(traced(numericOrder, "for p := start; p <= start+count; p++ {")))
 	for i := len(c.Submissions); i < 300; i++ {
 		c.Add(Entry{Upload: of(fmt.Sprint("student-", i)), Cell: "20"}, graded(80, numericOrder))
 	}
 
-	c.Maximum = 25
+	c.Maximum, c.GradedBy.Points = 25, 100
 	c.Gradebook = &gradebook.Outcome{Column: "Lab", Maximum: 25, Unmatched: []gradebook.Remark{{Name: longName}}}
 	c.Finish(nil)
 	return c
@@ -149,6 +155,7 @@ func TestBrowserSearchFindsRealNames(t *testing.T) {
 	for query, want := range map[string]string{
 		"jose": "Jos\u00e9 Jose\u0301-2", "JOS\u00c9": "Jos\u00e9 Jose\u0301-2", "jose\u0301": "Jos\u00e9 Jose\u0301-2",
 		"soren": "Søren", "lukasz": "Łukasz", "ipek": "İpek", "weiss": "Weiß", "obrien": "O’Brien",
+		"mara kim": "team", "1003": "team", "correct": "", "sort": "",
 	} {
 		gradertest.Evaluate[any](t, ctx, fmt.Sprintf(search, query))
 		if got := visibleNames(t, ctx); got != want {
@@ -186,5 +193,75 @@ func TestBrowserRealClass(t *testing.T) {
 				t.Errorf("at %d pixels, this is false: %s", width, claim)
 			}
 		}
+	}
+}
+
+func TestBrowserCutsNothingOff(t *testing.T) {
+	// Without a gradebook, the table also has the column Change.
+	changed := smallClass()
+	changed.Gradebook = nil
+	changed.findGains()
+
+	ctx := gradertest.Browser(t)
+	for _, c := range []*Class{realClass(), changed} {
+		open(t, ctx, c, desktop)
+		gradertest.CheckNothingIsCutOff(t, ctx)
+	}
+}
+
+// A browser may keep the page alive in its back/forward cache. After a reload, it has not.
+func TestBrowserKeepsTheView(t *testing.T) {
+	const view = `JSON.stringify([document.querySelector("#search input").value, Math.round(scrollY),
+		Array.from(document.querySelectorAll("#entries thead th"), (heading) => heading.ariaSort),
+		Array.from(document.querySelectorAll("details"), (part) => part.open)])`
+	const isSettled = `!window.isOld && location.pathname.endsWith("class.html") && history.scrollRestoration == "auto"`
+
+	ctx := gradertest.Browser(t)
+	for _, width := range []int64{desktop, 390} {
+		open(t, ctx, smallClass(), width)
+		gradertest.Await(t, ctx, isSettled)
+		for _, selector := range []string{
+			".lesson > summary", ".lesson details > summary",
+			"#entries th:nth-child(1) button", "#entries th:nth-child(1) button", "#entries th:nth-child(3) button",
+		} {
+			gradertest.Do(t, ctx, chromedp.Click(chromedp.CSS(selector)))
+		}
+		gradertest.Do(t, ctx, chromedp.SendKeys(chromedp.CSS("#search input"), "n"))
+		want := gradertest.Evaluate[string](t, ctx, view)
+
+		other := filepath.Join(t.TempDir(), "other.html")
+		gradertest.WriteFile(t, other, "<script>onload = () => setTimeout(() => history.back(), 100)</script>")
+		for _, leave := range []string{
+			fmt.Sprintf(`onpageshow = () => { window.isOld = false }; location = %q`, "file://"+filepath.ToSlash(other)),
+			"location.reload()",
+		} {
+			gradertest.Evaluate[any](t, ctx, "window.isOld = true; "+leave)
+			gradertest.Await(t, ctx, isSettled)
+			got, names := gradertest.Evaluate[string](t, ctx, view), visibleNames(t, ctx)
+			if got != want || names != "finn hana ben-10 ben-2" {
+				t.Errorf("at %d pixels, after %s: got %s with %s, want %s", width, leave, got, names, want)
+			}
+		}
+	}
+}
+
+func TestBrowserWithoutScripts(t *testing.T) {
+	ctx := gradertest.Browser(t)
+	disabled := emulation.SetScriptExecutionDisabledParams{Value: true}
+	if _, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled, disabled); err != nil {
+		t.Fatal(err)
+	}
+	open(t, ctx, realClass(), 390)
+	gradertest.CheckNothingIsCutOff(t, ctx)
+
+	words := gradertest.Evaluate[string](t, ctx, "document.body.innerText")
+	for _, want := range []string{"Replace AMOUNT", "team,deduct,AMOUNT,\n", "team,add,AMOUNT,\n", "p <= start"} {
+		if !strings.Contains(words, want) {
+			t.Errorf("the page lacks %q", want)
+		}
+	}
+	const controls = `Array.from(document.querySelectorAll("input, button")).filter((c) => c.checkVisibility()).length`
+	if n := gradertest.Evaluate[int](t, ctx, controls); n > 0 {
+		t.Errorf("the page has %d controls that do nothing", n)
 	}
 }

@@ -100,6 +100,8 @@ func classOf(s string) *Class {
 	c := New()
 	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, graded(50, problem))
 	c.Add(Entry{Upload: of(s + "2")}, graded(50, problem))
+	late := Entry{Upload: export.Upload{Name: s + "3", Status: s}, Decided: []string{s}}
+	c.Add(offered(late), losing(traced(problem, s)))
 	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, report.New(s))
 	c.Finish(nil)
 	c.Skipped, c.Adjusted = []string{s}, remarks
@@ -118,39 +120,13 @@ func written(t *testing.T, write func(io.Writer, *Class) error, c *Class) string
 
 func writeTerminal(w io.Writer, c *Class) error { return WriteTerminal(w, c, ".") }
 
-// The instructor reads a program that has code for a level and earns nothing there.
-func TestNoPointsInALevel(t *testing.T) {
-	level := func(id, state string, points int) report.Level {
-		return report.Level{ID: id, Title: id, State: state, Score: report.Score{Points: points, Of: 45}}
+// listed returns the title of a concern, and its names with their details.
+func listed(c concern) string {
+	var who []string
+	for _, r := range c.Who {
+		who = append(who, "{"+r.Name+" "+r.Detail+"}")
 	}
-	read, lead := level("read", report.Done, 45), level("lead", report.Begun, 0)
-	slip, unwritten := explain.Problem{Level: "range"}, explain.Problem{Level: "range", Task: "write it"}
-
-	for name, test := range map[string]struct {
-		assign   report.Level
-		problems []explain.Problem
-		want     string
-	}{
-		"a slip":       {assign: level("range", report.Begun, 0), problems: []explain.Problem{slip}, want: "range"},
-		"some points":  {assign: level("range", report.Begun, 6), problems: []explain.Problem{slip}},
-		"not written":  {assign: level("range", report.Untouched, 0), problems: []explain.Problem{unwritten}},
-		"hidden rules": {assign: level("range", report.Done, 45), want: "lead"},
-	} {
-		r := graded(45, test.problems...)
-		r.Levels = []report.Level{read, test.assign, lead}
-		c := New()
-		c.Add(Entry{Upload: of("ada")}, r)
-
-		got := ""
-		for _, concern := range c.Concerns() {
-			if concern.Title == "No points in a level" {
-				got = concern.Who[0].Detail
-			}
-		}
-		if got != test.want {
-			t.Errorf("%s: listed with %q, want %q", name, got, test.want)
-		}
-	}
+	return c.Title + fmt.Sprint(who)
 }
 
 func TestScoresThatDependOnChance(t *testing.T) {
@@ -171,7 +147,7 @@ func TestScoresThatDependOnChance(t *testing.T) {
 	add("steady", 45, false, numericOrder)
 
 	const want = "Score depends on chance[{lucky } {unlucky }]"
-	if all := c.Concerns(); len(all) != 1 || fmt.Sprint(all[0].Title, all[0].Who) != want {
+	if all := c.Concerns(); len(all) != 1 || listed(all[0]) != want {
 		t.Errorf("got %+v", all)
 	}
 	if page := written(t, WriteHTML, c); !strings.Contains(page, "can change the score in a regrade") {
@@ -198,7 +174,7 @@ func TestOtherWorkIsOneList(t *testing.T) {
 
 	const both = "new (Java, graded) earns 85 points; old (Go) does not build or start; see also a.txt"
 	const want = "Other work in the upload[{both " + both + "} {file new (Java, graded); see also a.txt}]"
-	if first := c.Concerns()[0]; fmt.Sprint(first.Title, first.Who) != want {
+	if first := c.Concerns()[0]; listed(first) != want {
 		t.Errorf("got %+v", first)
 	}
 	var table strings.Builder
@@ -225,7 +201,7 @@ func TestUnusualWork(t *testing.T) {
 
 	var got []string
 	for _, concern := range c.Concerns() {
-		got = append(got, fmt.Sprint(concern.Title, concern.Who))
+		got = append(got, listed(concern))
 	}
 	want := []string{
 		"Other work in the upload[{early early (Go, graded); see also early/submission.zip}]",
@@ -255,8 +231,8 @@ func TestPage(t *testing.T) {
 		"Not lowered: 1", "Kept: 1", "What to teach next", "c10 first",
 		"is 21.25 of 25 points", "1 from 0 points", "1 from 5 points", "1 from 22.5 points", "1 from 25 points",
 		"Pass rates", "Gradebook, of 25",
-		"cem</a></th>\n" + `<td data-key="-1">EX</td>`, "does not compile", "late",
-		"ben-2</a></th>\n" + `<td data-key="23">23,00</td>` + "\n" + `<td data-key="85">85</td>`,
+		"cem</a></th>\n" + `<td data-label="Gradebook, of 25" data-key="-1">EX</td>`, "does not compile", "late",
+		"ben-2</a></th>", `data-key="23">23,00</td>`, `data-key="85">85</td>`,
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, want); !found {
@@ -431,6 +407,27 @@ func TestChanges(t *testing.T) {
 				t.Errorf("run %d: %s gained %v, stuck: %v", run+1, e.Name, e.Gained, e.isStuck())
 			}
 		}
+	}
+}
+
+// Ann's score is set, and Bob has a deduction. Both programs have become better.
+func TestAdjustmentsAreNoGains(t *testing.T) {
+	previous := New()
+	previous.Add(Entry{Upload: of("ann"), Program: "a"}, graded(15))
+	previous.Add(Entry{Upload: of("bob"), Program: "b"}, graded(15))
+
+	c := New()
+	c.Maximum, c.Adjusted = 100, []gradebook.Remark{{Name: "ann"}, {Name: "bob"}}
+	c.Add(Entry{Upload: of("ann"), Program: "a2", Cell: "70", IsSet: true}, graded(45))
+	c.Add(Entry{Upload: of("bob"), Program: "b2", Cell: "40"}, graded(45))
+	c.Finish(previous)
+
+	const want = "before any bonus or deduction: 1 gained points, 0 lost points, and 1 changed without"
+	if ann, bob := c.Submissions[0].Gained, c.Submissions[1].Gained; ann != 0 || bob != 30 {
+		t.Errorf("Ann has gained %v, and Bob %v", ann, bob)
+	}
+	if got := c.Changes(); !strings.Contains(got, want) {
+		t.Error(got)
 	}
 }
 

@@ -1,0 +1,109 @@
+package gradebook
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/class/export"
+)
+
+// pasted returns the text of some rows, with their blanks filled in.
+func pasted(rows []OfferedRow, amount, reason string) string {
+	var lines strings.Builder
+	for _, row := range rows {
+		for _, c := range row {
+			lines.WriteString(map[string]string{"": c.Text, "amount": amount, "reason": reason}[c.Blank] + c.End)
+		}
+	}
+	return lines.String()
+}
+
+func TestOfferedRowsFitTheFile(t *testing.T) {
+	for _, test := range []struct{ headings, name, want string }{
+		{name: "cy", want: "cy,add,2.5,slip\n"},
+		{name: "Lee, Ann", want: `"Lee, Ann",add,2.5,slip` + "\n"},
+		{name: `Bob "B" Ray`, want: `"Bob ""B"" Ray",add,2.5,slip` + "\n"},
+		{name: "李 Zoë", want: "李 Zoë,add,2.5,slip\n"},
+		{name: "=1+1", want: "'=1+1,add,2.5,slip\n"},
+		{name: "+ann", want: "'+ann,add,2.5,slip\n"},
+		{name: "-ann", want: "'-ann,add,2.5,slip\n"},
+		{name: "@ann", want: "'@ann,add,2.5,slip\n"},
+		{name: "a;=1+1", want: `"a;'=1+1",add,2.5,slip` + "\n"},
+		{name: "set", want: "set,add,2.5,slip\n"},
+		{headings: "student;action;amount;reason", name: "a;b", want: `"a;b";add;2.5;slip` + "\n"},
+		{headings: "Reason\tAmount\tStudent\tAction", name: "cy", want: "slip\t2.5\tcy\tadd\n"},
+		{headings: "date,student,action,amount,reason,by", name: "cy", want: ",cy,add,2.5,slip,\n"},
+	} {
+		class, grades := folders(test.name, "other"), points{test.name: 45, "other": 45}.grades()
+		r := run{headings: test.headings}
+		if r.rows = pasted(r.plan(t, nil, class, grades).OfferFor(test.name).Add, "2.5", "slip"); r.rows != test.want {
+			t.Errorf("%+v: got %q", test, r.rows)
+		}
+
+		plan := r.plan(t, nil, class, grades)
+		if got, other := plan.StandingOf(test.name).Cell, plan.StandingOf("other").Cell; got != "47.5" || other != "45" {
+			t.Errorf("%+v: the scores are %q and %q", test, got, other)
+		}
+	}
+}
+
+func TestOfferedRowNeedsItsAmount(t *testing.T) {
+	var line string
+	for _, c := range (run{}).plan(t, nil, folders("ann"), nil).OfferFor("ann").Deduct[0] {
+		line += c.Text + c.End
+	}
+	_, err := run{rows: line}.register(nil, folders("ann"))
+	if err == nil || !strings.Contains(err.Error(), `"AMOUNT" is no amount`) {
+		t.Errorf("%q: got %v", line, err)
+	}
+}
+
+// Ann and Bob are the team Red.
+func TestNobodyIsOfferedASecondRow(t *testing.T) {
+	const file = "ID,Name,Status,Group,Grade,Maximum\n" +
+		"Participant 1,Ann,,Red,,20.00\nParticipant 2,\"Ray, Bob\",,Red,,20.00\nParticipant 3,Cem,,Blue,,20.00\n"
+	const bob = `"Ray, Bob (Participant 2)"`
+	class := roster(export.Moodle, fromMoodle("Red", "3"), fromMoodle("Blue", "4"))
+
+	for rows, want := range map[string]struct{ offered, marks string }{
+		"":                       {offered: "Red,add,1,\nRed,deduct,1,\n"},
+		"Red,deduct,20%,late\n":  {offered: "Red,add,1,\n", marks: "deduct 20%, late"},
+		"Red,add,0,\n":           {offered: "Red,deduct,1,\n", marks: "add 0"},
+		"Red,set,7.5,\n":         {marks: "set 7.5"},
+		"Red,withhold,,copied\n": {offered: "Red,add,1,\nRed,deduct,1,\n", marks: "withhold, copied"},
+		"Ann,add,2,ill\n":        {offered: bob + ",add,1,\nRed,deduct,1,\n", marks: "Ann (Participant 1): add 2, ill"},
+		"Ann,set,9,\n": {
+			offered: bob + ",add,1,\n" + bob + ",deduct,1,\n", marks: "Ann (Participant 1): set 9",
+		},
+	} {
+		plan := run{rows: rows}.fill(t, file, Options{}, class, points{"Red": 45})
+		offer := plan.OfferFor("Red")
+		offered, marks := pasted(slices.Concat(offer.Add, offer.Deduct), "1", ""), plan.AdjustmentsOf("Red")
+		if offered != want.offered || strings.Join(marks, "|") != want.marks {
+			t.Errorf("after %q, the rows are %q and the marks %q", rows, offered, marks)
+		}
+
+		offer = run{rows: rows + offered}.fill(t, file, Options{}, class, points{"Red": 45}).OfferFor("Red")
+		if offer.Add != nil || offer.Deduct != nil {
+			t.Errorf("after %q, there are still %v", rows+offered, offer)
+		}
+	}
+}
+
+// The upload of the second student is called like the first student.
+func TestOfferedNameHasOneMeaning(t *testing.T) {
+	class := roster(export.Canvas, upload("1"), upload("2"))
+	class.Uploads[0].Students[0].Name, class.Uploads[1].Name = "bo", "bo"
+
+	if got := pasted(run{}.plan(t, nil, class, nil).OfferFor("bo").Add, "1", ""); got != "Ann (2),add,1,\n" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestReasonLosesItsGuardAgainstFormulas(t *testing.T) {
+	plan := run{rows: "ann,add,1,'+1 for effort!\n"}.plan(t, nil, folders("ann"), points{"ann": 45}.grades())
+	if got := plan.StandingOf("ann").Steps[1]; got != "Plus 1, which makes 46. Reason: +1 for effort!" {
+		t.Errorf("got %q", got)
+	}
+}

@@ -1,0 +1,78 @@
+package gradebook
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"muster/grader/internal/class/export"
+)
+
+// Each step is a run with Ann's cell in the download, what she earns, and her adjustments.
+func TestWordsFollowTheDecision(t *testing.T) {
+	type step struct {
+		cell    string
+		earned  int
+		actions string
+	}
+	const (
+		byInstructor = " Your instructor has set or kept it."
+		byPlatform   = " It was there before your work was graded."
+	)
+
+	for name, test := range map[string]struct {
+		steps      []step
+		score, why string
+	}{
+		"filled":           {steps: []step{{"", 80, ""}}, score: "80"},
+		"deducted":         {steps: []step{{"", 80, "deduct,5"}}, score: "75"},
+		"entered":          {steps: []step{{"70", 80, ""}}, score: "70", why: byInstructor},
+		"entered alike":    {steps: []step{{"80", 80, ""}}, score: "80"},
+		"kept":             {steps: []step{{"", 80, ""}, {"80", 50, ""}}, score: "80", why: byInstructor},
+		"kept with a step": {steps: []step{{"", 80, ""}, {"80", 50, "add,1"}}, score: "81"},
+		"a platform's 0":   {steps: []step{{"0", 80, ""}}, score: "0", why: byPlatform},
+		"that 0 restored":  {steps: []step{{"0", 80, "add,0"}, {"80", 80, ""}}, score: "0", why: byPlatform},
+		"a 15 restored":    {steps: []step{{"15", 80, "set,18"}, {"18", 80, ""}}, score: "15", why: byInstructor},
+	} {
+		var plan Plan
+		for i, s := range test.steps {
+			r := run{history: plan.History, rows: rowsOfAnn(s.actions)}
+			file := fmt.Sprintf("id,lab,quiz\nann,%s,%d", s.cell, i)
+			plan = *r.fill(t, file, named, folders("ann"), points{"ann": s.earned})
+		}
+		if got := plan.StandingOf("ann").Words; got != "Your score is "+test.score+" of 100 points."+test.why {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
+func TestCommentAfterASetAsksForNoProgram(t *testing.T) {
+	class := roster(export.Moodle, fromMoodle("Ann", "1"))
+	const file = "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded,Comments\n" +
+		"Participant 1,Ann,,,20.00,Yes,-,-,\n"
+
+	grades := map[string]Grade{"Ann": {Comment: "Hand in a folder."}}
+	got := string(run{rows: "Ann,set,14,\n"}.plan(t, mustParse(t, file, Options{}, class), class, grades).File)
+	if !strings.Contains(got, "Your score is 14 of 20 points.") || strings.Contains(got, "Hand in") {
+		t.Errorf("got %s", got)
+	}
+}
+
+// Eve's cell has lost its set, Bob has handed in nothing, and Cem has no row.
+func TestListsThatAskForADecisionHaveTheAdjustments(t *testing.T) {
+	class := folders("eve", "cem", "dan")
+	first := run{rows: "eve,set,7,\n"}.fill(t, "id,lab\neve,\nbob,\ndan,\n", named, class, nil)
+
+	r := run{history: first.History, rows: "eve,add,1,\nbob,deduct,2,\ncem,add,3,\n"}
+	o := r.fill(t, "id,lab\neve,7\nbob,\ndan,\n", named, class, nil).Outcome
+
+	var got []string
+	for _, list := range [][]Remark{o.Orphaned, o.Missing, o.Unmatched} {
+		for _, remark := range list {
+			got = append(got, fmt.Sprint(remark.Upload, remark.Adjustments))
+		}
+	}
+	if want := "eve[add 1] [deduct 2] cem[add 3]"; strings.Join(got, " ") != want {
+		t.Errorf("got %q, want %s", got, want)
+	}
+}
