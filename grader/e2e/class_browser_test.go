@@ -65,6 +65,12 @@ func TestBrowserDecidesForAGroup(t *testing.T) {
 		t.Errorf("the clipboard has %q, want %q", rows, want)
 	}
 
+	gradertest.Do(t, ctx, chromedp.Click(chromedp.CSS(".offer pre")))
+	editMenu(ctx, "copy")
+	if selected := clipboard(t, ctx); selected != rows {
+		t.Errorf("a click selects %q, want %q", selected, rows)
+	}
+
 	file := filepath.Join(results, "adjustments.csv")
 	gradertest.WriteFile(t, file, gradertest.ReadFile(t, file)+rows)
 	gradeAndOpen()
@@ -96,11 +102,15 @@ func stepThroughAProgram(t *testing.T, ctx context.Context) {
 	gradertest.Await(t, ctx, `location.pathname.endsWith("/class.html") && history.scrollRestoration == "auto"`)
 }
 
+// editMenu runs a command of the browser's menu Edit.
+func editMenu(ctx context.Context, command string) {
+	key := input.DispatchKeyEventParams{Type: "keyDown", Commands: []string{command}}
+	must(chromedp.Call(ctx, input.DispatchKeyEvent, key))
+}
+
 // clipboard pastes into a new text field, and returns its text.
 func clipboard(t *testing.T, ctx context.Context) string {
 	gradertest.Evaluate[any](t, ctx, `document.body.appendChild(document.createElement("textarea")).focus()`)
-	must(chromedp.Call(ctx, input.DispatchKeyEvent, input.DispatchKeyEventParams{
-		Type: "keyDown", Commands: []string{"paste"},
-	}))
+	editMenu(ctx, "paste")
 	return gradertest.Evaluate[string](t, ctx, "document.activeElement.value")
 }

@@ -8,6 +8,7 @@ import (
 	"regexp"
 
 	"muster/grader/internal/class/gradebook"
+	"muster/grader/internal/report"
 )
 
 // setRegister lists the students, and gives them their adjustments.
@@ -31,6 +32,14 @@ func (r *Run) setRegister() error {
 		return fmt.Errorf("%s: %w", r.path(adjustmentsFile), err)
 	}
 	return nil
+}
+
+// adjusted returns the report to show for an upload. A student whose score is set is not called "not graded".
+func (r *Run) adjusted(upload string, graded *report.Report) *report.Report {
+	if graded.Verdict == report.NotGraded && r.register.IsSet(upload) {
+		return report.AfterSet(graded.Submission)
+	}
+	return graded
 }
 
 // ignoredAdjustments returns the error for adjustments in the folder of a shard.

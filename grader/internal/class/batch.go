@@ -102,7 +102,7 @@ func (b Batch) grade(ctx context.Context, u export.Upload) (Result, error) {
 		return Result{}, ctx.Err()
 	}
 	r.Key = b.Run.Manifest.Keys[u.Name]
-	return Result{Name: u.Name, Report: r.Report}, b.Run.keep(u.Name, r)
+	return Result{Name: u.Name, Report: b.Run.adjusted(u.Name, r.Report)}, b.Run.keep(u.Name, r)
 }
 
 // isCurrent reports whether the stored record of an upload can be reused instead of grading again.

@@ -109,10 +109,7 @@ func (r *Run) finish() error {
 func (p *Plan) writeStudent(u export.Upload, r record) error {
 	m, standing := p.run.Manifest, p.scores.StandingOf(u.Name)
 
-	shown := *r.Disclosed(m.Disclose())
-	if standing.IsSet && r.Verdict == report.NotGraded {
-		shown = *report.AfterSet(r.Submission)
-	}
+	shown := *p.run.adjusted(u.Name, r.Disclosed(m.Disclose()))
 	shown.InClass, shown.Exercise = true, m.Exercise
 	shown.InGradebook, shown.GradebookDiffers = standing.Words, standing.DiffersFromTests
 	shown.Adjustments = standing.Steps

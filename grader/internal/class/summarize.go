@@ -50,7 +50,7 @@ func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
 		Upload:      u,
 		Cell:        standing.Cell,
 		Adjustments: standing.Steps,
-		IsSet:       standing.IsSet,
+		IsSet:       p.run.register.IsSet(u.Name),
 		Decided:     p.scores.AdjustmentsOf(u.Name),
 		IsWithheld:  standing.IsWithheld,
 		GraderError: text.FirstLine(r.GraderError),

@@ -155,6 +155,17 @@ func (r *Register) UploadOf(typed string) (string, error) {
 	return students[0].Upload, nil
 }
 
+// IsSet reports whether adjustments set the scores of all students of an upload, so that its program
+// decides none.
+func (r *Register) IsSet(upload string) bool {
+	for _, s := range r.ofUpload[upload] {
+		if _, isSet := s.lastSet(); !isSet {
+			return false
+		}
+	}
+	return r.ofUpload[upload] != nil
+}
+
 // HasTeams reports whether an upload is known to be the work of several students.
 func (r *Register) HasTeams() bool {
 	return slices.ContainsFunc(r.students, func(s *Student) bool { return len(r.ofUpload[s.Upload]) > 1 })

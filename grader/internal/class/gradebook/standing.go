@@ -22,9 +22,6 @@ type Standing struct {
 	// Steps has a sentence for what the program earns, for each adjustment, and for the result.
 	Steps []string
 
-	// IsSet is true if adjustments set all their scores, so that their program decides none.
-	IsSet bool
-
 	// IsWithheld is true if all their scores are withheld, and HasWithheld if one is. Words then has no score,
 	// and is all that they may read.
 	IsWithheld, HasWithheld bool
@@ -38,13 +35,12 @@ func (p *Plan) StandingOf(upload string) Standing {
 	}
 
 	first := students[0]
-	shared := Standing{Cell: p.cellAfter(first), Steps: p.stepsOf(first), IsSet: true, IsWithheld: true}
+	shared := Standing{Cell: p.cellAfter(first), Steps: p.stepsOf(first), IsWithheld: true}
 	haveSameSteps := true
 	for _, s := range students {
 		isWithheld := p.resultOf(s).has(withhold)
 		shared.IsWithheld = shared.IsWithheld && isWithheld
 		shared.HasWithheld = shared.HasWithheld || isWithheld
-		shared.IsSet = shared.IsSet && p.resultOf(s).has(set)
 		haveSameSteps = haveSameSteps && slices.Equal(p.stepsOf(s), p.stepsOf(first))
 		if valueOf(p.cellAfter(s)) != valueOf(shared.Cell) {
 			shared.Cell = ""

@@ -96,11 +96,13 @@ type Feedback struct {
 type Entry struct {
 	export.Upload
 
-	// Cell, Adjustments, IsWithheld and IsSet are from the gradebook.Standing of the students.
+	// Cell, Adjustments and IsWithheld are from the gradebook.Standing of the students.
 	Cell        string   `json:"cell,omitempty"`
 	Adjustments []string `json:"adjustments,omitempty"`
 	IsWithheld  bool     `json:"withheld,omitempty"`
-	IsSet       bool     `json:"set,omitempty"`
+
+	// IsSet is the result of gradebook.Register.IsSet.
+	IsSet bool `json:"set,omitempty"`
 
 	// Decided is like gradebook.Remark.Adjustments, and Offer has the rows that the instructor may add to those.
 	Decided []string        `json:"-"`
