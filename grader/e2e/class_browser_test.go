@@ -40,7 +40,8 @@ func TestBrowserDecidesForAGroup(t *testing.T) {
 
 	ctx, grader := gradertest.Browser(t), gradertest.Install(t, gradertest.Shipped())
 	gradeAndOpen := func() {
-		if output, err := exec.Command(grader, "class", "--unsafe", "--out", results, class).CombinedOutput(); err != nil {
+		output, err := exec.Command(grader, "class", "--unsafe", "--out", results, class).CombinedOutput()
+		if err != nil {
 			t.Fatalf("%v: %s", err, output)
 		}
 		gradertest.Open(t, ctx, cli.FileAddress(filepath.Join(results, "class.html")), 1280)
@@ -54,7 +55,8 @@ func TestBrowserDecidesForAGroup(t *testing.T) {
 	gradertest.Do(t, ctx, chromedp.Click(chromedp.CSS(".offer button")))
 	gradertest.Await(t, ctx, `document.querySelector(".offer").innerText.includes("First type an amount")`)
 	gradertest.Do(t, ctx,
-		chromedp.SendKeys(chromedp.CSS("[name=amount]"), "30,5"), chromedp.SendKeys(chromedp.CSS("[name=reason]"), reason))
+		chromedp.SendKeys(chromedp.CSS("[name=amount]"), "30,5"),
+		chromedp.SendKeys(chromedp.CSS("[name=reason]"), reason))
 	stepThroughAProgram(t, ctx)
 
 	gradertest.Do(t, ctx, chromedp.Click(chromedp.CSS(".offer button")))
@@ -76,11 +78,13 @@ func TestBrowserDecidesForAGroup(t *testing.T) {
 	gradeAndOpen()
 
 	const cellColumn = 14
-	table := must(csv.NewReader(strings.NewReader(gradertest.ReadFile(t, filepath.Join(results, "class.csv")))).ReadAll())
-	for _, row := range table[1:] {
-		if isAdjusted := row[0] != "'@cem"; isAdjusted != (row[cellColumn] == "75.5") {
-			t.Errorf("%s has the score %s", row[0], row[cellColumn])
-		}
+	table := gradertest.ReadFile(t, filepath.Join(results, "class.csv"))
+	scores := map[string]string{}
+	for _, row := range must(csv.NewReader(strings.NewReader(table)).ReadAll()) {
+		scores[row[0]] = row[cellColumn]
+	}
+	if scores["Lee, Zoë"] != "75.5" || scores["'=1+1"] != "75.5" || scores["'@cem"] != "36" {
+		t.Errorf("the scores are %v", scores)
 	}
 	gradertest.Await(t, ctx, fmt.Sprintf(`((group) => !group.querySelector(".offer") &&
 		Array.from(group.querySelectorAll("a + .tag")).filter((tag) => tag.textContent == %q).length == 2)

@@ -42,7 +42,8 @@ func TestOfferedRowsFitTheFile(t *testing.T) {
 		}
 
 		plan := r.plan(t, nil, class, grades)
-		if got, other := plan.StandingOf(test.name).Cell, plan.StandingOf("other").Cell; got != "47.5" || other != "45" {
+		got, other := plan.StandingOf(test.name).Cell, plan.StandingOf("other").Cell
+		if got != "47.5" || other != "45" {
 			t.Errorf("%+v: the scores are %q and %q", test, got, other)
 		}
 	}

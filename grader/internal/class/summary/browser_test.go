@@ -216,6 +216,9 @@ func TestBrowserKeepsTheView(t *testing.T) {
 		Array.from(document.querySelectorAll("details"), (part) => part.open)])`
 	const isSettled = `!window.isOld && location.pathname.endsWith("class.html") && history.scrollRestoration == "auto"`
 
+	other := filepath.ToSlash(filepath.Join(t.TempDir(), "other.html"))
+	gradertest.WriteFile(t, other, "<script>onload = () => setTimeout(() => history.back(), 100)</script>")
+
 	ctx := gradertest.Browser(t)
 	for _, width := range []int64{desktop, 390} {
 		open(t, ctx, smallClass(), width)
@@ -229,10 +232,8 @@ func TestBrowserKeepsTheView(t *testing.T) {
 		gradertest.Do(t, ctx, chromedp.SendKeys(chromedp.CSS("#search input"), "n"))
 		want := gradertest.Evaluate[string](t, ctx, view)
 
-		other := filepath.Join(t.TempDir(), "other.html")
-		gradertest.WriteFile(t, other, "<script>onload = () => setTimeout(() => history.back(), 100)</script>")
 		for _, leave := range []string{
-			fmt.Sprintf(`onpageshow = () => { window.isOld = false }; location = %q`, "file://"+filepath.ToSlash(other)),
+			fmt.Sprintf(`onpageshow = () => { window.isOld = false }; location = %q`, "file://"+other),
 			"location.reload()",
 		} {
 			gradertest.Evaluate[any](t, ctx, "window.isOld = true; "+leave)
