@@ -139,6 +139,17 @@ func (r *Register) known() []Student {
 	return all
 }
 
+// IsSet reports whether adjustments set the scores of all students of an upload, so that its program
+// decides none.
+func (r *Register) IsSet(upload string) bool {
+	for _, s := range r.ofUpload[upload] {
+		if _, isSet := s.lastSet(); !isSet {
+			return false
+		}
+	}
+	return r.ofUpload[upload] != nil
+}
+
 // UploadOf returns the name of a student's upload. typed is an id or a name, as in an adjustment.
 func (r *Register) UploadOf(typed string) (string, error) {
 	if r.ofUpload[typed] != nil {
@@ -153,17 +164,6 @@ func (r *Register) UploadOf(typed string) (string, error) {
 		return "", fmt.Errorf("%s has no upload", students[0].label())
 	}
 	return students[0].Upload, nil
-}
-
-// IsSet reports whether adjustments set the scores of all students of an upload, so that its program
-// decides none.
-func (r *Register) IsSet(upload string) bool {
-	for _, s := range r.ofUpload[upload] {
-		if _, isSet := s.lastSet(); !isSet {
-			return false
-		}
-	}
-	return r.ofUpload[upload] != nil
 }
 
 // HasTeams reports whether an upload is known to be the work of several students.
