@@ -22,6 +22,7 @@ var verdictWords = map[string]string{
 	Fail:      "Not correct yet",
 	Broken:    "Broken",
 	NotGraded: "Not graded",
+	SetByHand: "Set by hand",
 }
 
 // VerdictInSentence returns a verdict as it reads in the middle of a sentence.
@@ -160,13 +161,13 @@ func (r *Report) announce(where string) string {
 		opening = fmt.Sprintf("%d things to fix. Start with this one", len(toFix))
 	}
 	if r.Verdict == Pass {
-		opening = "You have all points. Beyond them, " + strings.ToLower(opening[:1]) + opening[1:]
+		opening = "Your program earns all points. Beyond them, " + strings.ToLower(opening[:1]) + opening[1:]
 	}
 
-	words := strings.TrimSpace(opening + ": " + asSentence(toFix[0].Title) + " " + where)
+	words := strings.TrimSpace(opening + ": " + text.AsSentence(toFix[0].Title) + " " + where)
 	for _, p := range toFix[1:] {
 		if p.Task != "" {
-			words += " " + asSentence(p.Title)
+			words += " " + text.AsSentence(p.Title)
 		}
 	}
 	return words

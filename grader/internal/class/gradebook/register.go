@@ -23,6 +23,9 @@ type Class struct {
 
 	// Points is what the course is worth. It is the scale of the scores if no run has had a gradebook.
 	Points int
+
+	// Layout is that of the file of adjustments. Only Plan.OfferFor needs it.
+	Layout Layout
 }
 
 // A Register knows the students of a class, and what the instructor has decided about each.
@@ -134,6 +137,17 @@ func (r *Register) known() []Student {
 		}
 	}
 	return all
+}
+
+// IsSet reports whether adjustments set the scores of all students of an upload, so that its program
+// decides none.
+func (r *Register) IsSet(upload string) bool {
+	for _, s := range r.ofUpload[upload] {
+		if _, isSet := s.lastSet(); !isSet {
+			return false
+		}
+	}
+	return r.ofUpload[upload] != nil
 }
 
 // UploadOf returns the name of a student's upload. typed is an id or a name, as in an adjustment.
