@@ -31,8 +31,11 @@ type WrongAnswer struct {
 // namedMistakes are those that the key shows.
 var namedMistakes = []string{numericOrder, topicsTogether, membersDropped}
 
-// topicNames all have the same length, so that any of them can stand for any other.
-var topicNames = []string{"bids", "cars", "fees", "jobs", "logs", "mail", "news", "pets", "rent", "tips", "vote"}
+// The topics of a case have other names than those of an input, so that nobody mixes up the two pages of a sheet.
+var (
+	caseTopics  = []string{"bids", "cars", "fees", "jobs", "logs", "mail", "news"}
+	inputTopics = []string{"pets", "rent", "sale", "tips", "user", "vote"}
+)
 
 const letters, digits = "abcdefghijklmnopqrstuvwxyz", "123456789"
 
@@ -101,13 +104,14 @@ func (s Syllabus) assignCase(r *rand.Rand) Case {
 func (s Syllabus) group(r *rand.Rand) group.Request {
 	counts := []int32{s.unevenCount(r, 5, 7, 8)}
 	if s.asks(topicsTogether) {
-		counts = append(counts, s.unevenCount(r, 4))
+		counts = append(counts, s.unevenCount(r, 2, 4))
 	}
-	req := group.Request{Op: group.Assign, Topics: newTopics(r, counts...)}
+	req := group.Request{Op: group.Assign, Topics: newTopics(r, caseTopics, counts...)}
 
 	numbers := sample(r, 4, []int{2, 3, 4, 5, 6, 7, 8, 9})
 	if s.asks(numericOrder) {
-		numbers[0] = 10 + r.IntN(10) // As text, this id is the first. As a number, it is the last.
+		// As a number, this id is the last of the three. As text, it comes before another.
+		numbers[0] = 10 + r.IntN(10*(max(numbers[1], numbers[2])-1))
 	}
 	req.Members = newMembers(r, numbers, req.Topics)
 	req.Members[3].Topics = nil
@@ -127,9 +131,9 @@ func (s Syllabus) unevenCount(r *rand.Rand, options ...int32) int32 {
 }
 
 // newTopics returns topics with the given numbers of partitions, in random order.
-func newTopics(r *rand.Rand, counts ...int32) []group.Topic {
+func newTopics(r *rand.Rand, names []string, counts ...int32) []group.Topic {
 	var topics []group.Topic
-	for i, name := range sample(r, len(counts), topicNames) {
+	for i, name := range sample(r, len(counts), names) {
 		topics = append(topics, group.Topic{Name: name, Partitions: counts[i]})
 	}
 	return sample(r, len(topics), topics)

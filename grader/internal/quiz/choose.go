@@ -61,11 +61,14 @@ func choose(r *rand.Rand, facts []*fact, input group.Request) []Question {
 
 // pairMerit returns the merit of two questions together. It returns false if one would answer the other.
 func pairMerit(a, b candidate) (int, bool) {
-	const forVariety = 2
+	const forVariety, forSameStep = 2, -2
 
 	merit, isMixed := a.merit+b.merit, (a.Variable == "") != (b.Variable == "")
 	if isMixed {
 		merit += forVariety
+	}
+	if a.Variable != "" && (a.Variable == b.Variable || a.Time == b.Time) { // One answer nearly gives the other.
+		merit += forSameStep
 	}
 	isAlike := a.Answer == b.Answer || a.Place == b.Place && (isMixed || a.Variable == b.Variable)
 	return merit, !isAlike

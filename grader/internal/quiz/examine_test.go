@@ -68,8 +68,8 @@ func checkFacts(t *testing.T, file, code string) {
 	}
 }
 
-// reasonFor returns why there are no questions on an assignor.
-func reasonFor(t *testing.T, file, code string) string {
+// findingFor examines an assignor.
+func findingFor(t *testing.T, file, code string) Finding {
 	t.Helper()
 	s, err := submission.Read(gradertest.Tree{file: code}.Write(t, t.TempDir()))
 	if err != nil {
@@ -80,7 +80,7 @@ func reasonFor(t *testing.T, file, code string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return findings[0].Reason
+	return findings[0]
 }
 
 const goTypes = `
@@ -132,7 +132,7 @@ func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 
 func TestNoQuestionsOnChance(t *testing.T) {
 	t.Parallel()
-	got := reasonFor(t, "assign.go", `package main
+	got := findingFor(t, "assign.go", `package main
 
 import "math/rand"
 `+goTypes+`
@@ -141,7 +141,7 @@ func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 	m := n + topics[0].Partitions
 	return Assignment{"a": {"b": {m}}}, nil
 }
-`)
+`).Reason
 	if !strings.Contains(got, "such as chance") {
 		t.Errorf("the reason is %q", got)
 	}

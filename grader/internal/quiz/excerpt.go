@@ -29,6 +29,9 @@ type Excerpt struct {
 // The code on a sheet has at most so many rows and columns; see the class code in quiz.css.
 const maxRows, maxColumns = 54, 96
 
+// IsShort reports whether the rows can be further apart, and still leave room for notes.
+func (e *Excerpt) IsShort() bool { return len(e.Rows()) <= maxRows*2/3 }
+
 // A Row is a row of the code on a sheet. A line takes several if it is long.
 type Row struct {
 	File   string // File is set only in a row that names the file of those below it.
@@ -100,7 +103,7 @@ func (s source) excerpt(input group.Request) (*Excerpt, error) {
 	const maxLine = 4 * maxColumns // A listing cuts off a line that is much longer.
 
 	e := &Excerpt{Input: input}
-	for _, line := range s.Listing {
+	for _, line := range s.withClasses(s.Listing) {
 		if len(line.Code) > maxLine {
 			return nil, errTooLong
 		}
@@ -120,6 +123,51 @@ func (s source) excerpt(input group.Request) (*Excerpt, error) {
 	entry := s.Calls[0].Events[0].Place
 	e.Entry = text.Place{File: text.EscapeLine(entry.File), Line: entry.Line}
 	return e, nil
+}
+
+var classHeader = regexp.MustCompile(`^(\w+\s+)*(class|record|enum|interface)\s`)
+
+// withClasses returns a listing with the first line of each class above its members, which it indents. A listing has
+// only the members, so that a field would look like a global variable.
+func (s source) withClasses(listing []trace.Line) []trace.Line {
+	var lines []trace.Line
+	var class text.Place
+	for _, line := range listing {
+		if line.Depth == 0 && line.Code != "" {
+			around := s.classAround(text.Place{File: line.File, Line: line.Number})
+			if around.IsKnown() && around != class {
+				code := text.EscapeLine(s.line(around))
+				lines = append(lines, trace.Line{File: around.File, Number: around.Line, Code: code})
+			}
+			class = around
+		}
+		if class.IsKnown() {
+			line.Depth++
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// classAround returns the nearest line above that is indented less, if that begins a class. Otherwise it returns the
+// zero Place.
+func (s source) classAround(at text.Place) text.Place {
+	file := s.Source[at.File]
+	if file == nil {
+		return text.Place{}
+	}
+
+	indentOf := func(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }
+	indent := indentOf(file[at.Line-1])
+	for at.Line--; at.Line > 0 && indent > 0; at.Line-- {
+		if code := s.line(at); code != "" && code != "{" && indentOf(file[at.Line-1]) < indent {
+			if classHeader.MatchString(code) {
+				return at
+			}
+			break
+		}
+	}
+	return text.Place{}
 }
 
 var (
@@ -148,7 +196,7 @@ func (s source) isOutOfSight(line trace.Line) bool {
 
 	code := s.line(at)
 	_, beginsFunction := s.Functions[at]
-	isGlobal := !beginsFunction && !s.functionAround(at).IsKnown()
+	isGlobal := !beginsFunction && !s.functionAround(at).IsKnown() && !classHeader.MatchString(code)
 	switch {
 	case unpredictable.MatchString(code), at.Line > 1 && cache.MatchString(file[at.Line-2]):
 		return true

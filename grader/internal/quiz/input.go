@@ -14,10 +14,10 @@ func (s Syllabus) inputs(r *rand.Rand) []group.Request {
 	var inputs []group.Request
 	if slices.Contains(s.Ops, group.Assign) {
 		if s.asks(topicsTogether) {
-			inputs = append(inputs, s.smallGroup(r, 3, s.unevenCount(r, 7, 8), s.unevenCount(r, 3, 5)))
+			inputs = append(inputs, s.smallGroup(r, 3, s.unevenCount(r, 10, 11, 13, 14, 16), s.unevenCount(r, 5, 7, 9)))
 		}
-		inputs = append(inputs, s.smallGroup(r, 3, s.unevenCount(r, 7, 8, 10, 11)))
-		inputs = append(inputs, s.smallGroup(r, 2, s.unevenCount(r, 5, 7)))
+		inputs = append(inputs, s.smallGroup(r, 3, s.unevenCount(r, 8, 10, 11, 13, 14)))
+		inputs = append(inputs, s.smallGroup(r, 2, s.unevenCount(r, 5, 7, 9)))
 	}
 	if slices.Contains(s.Ops, group.Decode) {
 		inputs = append(inputs, s.subscription(r))
@@ -27,7 +27,7 @@ func (s Syllabus) inputs(r *rand.Rand) []group.Request {
 
 // smallGroup returns a group of so many members. One of them does not want the second topic, if there is one.
 func (s Syllabus) smallGroup(r *rand.Rand, members int, counts ...int32) group.Request {
-	req := group.Request{Op: group.Assign, Topics: newTopics(r, counts...)}
+	req := group.Request{Op: group.Assign, Topics: newTopics(r, inputTopics, counts...)}
 	req.Members = newMembers(r, sample(r, members, []int{1, 2, 3, 4, 5, 6, 7, 8, 9}), req.Topics)
 
 	if s.asks(unsubscribed) {

@@ -5,6 +5,8 @@ package quiz
 import (
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 func TestFactsInPython(t *testing.T) {
@@ -102,6 +104,38 @@ class Assign {
 `)
 }
 
+func TestExcerptHasTheClasses(t *testing.T) {
+	e := findingFor(t, "assign.py", `class Dealer:
+    next = 0
+
+    def unused(self):
+        pass
+
+    def deal(self, n):
+        # This comment is left out.
+        self.next += n * 3
+        return self.next
+
+def assign_range(topics, members):
+    last = Dealer().deal(topics[0].partitions) + 1
+    return {}
+`).Excerpt
+
+	want := []Row{
+		{Number: 1, Text: "class Dealer:"},
+		{Number: 2, Text: "   next = 0"},
+		{Number: 7, Text: "   def deal(self, n):"},
+		{Number: 9, Text: "      self.next += n * 3"},
+		{Number: 10, Text: "      return self.next"},
+		{Number: 12, Text: "def assign_range(topics, members):"},
+		{Number: 13, Text: "   last = Dealer().deal(topics[0].partitions) + 1"},
+		{Number: 14, Text: "   return {}"},
+	}
+	if diff := cmp.Diff(want, e.Rows()); diff != "" || e.Entry.Line != 12 {
+		t.Errorf("the entry is %v, and the rows differ:\n%s", e.Entry, diff)
+	}
+}
+
 func TestReasons(t *testing.T) {
 	const head, end = "def assign_range(topics, members):\n", "    b = a * 7\n    c = b + a\n    return {}\n"
 	const outOfSight = "something that a sheet cannot show"
@@ -119,7 +153,7 @@ func TestReasons(t *testing.T) {
 		{cached + head + "    a = f(topics[0].name)\n" + end, outOfSight},
 	} {
 		code, want := test[0], test[1]
-		if got := reasonFor(t, "assign.py", code); !strings.Contains(got, want) || (got == "") != (want == "") {
+		if got := findingFor(t, "assign.py", code).Reason; !strings.Contains(got, want) || (got == "") != (want == "") {
 			t.Errorf("the reason is %q, want %q for\n%s", got, want, code)
 		}
 	}
