@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -40,19 +41,22 @@ type quizCommand struct {
 	out, student string
 }
 
-const studentFlag = "student"
-
 func (c *quizCommand) addFlags(f *pflag.FlagSet) {
 	c.classGrader.addFlags(f)
 	c.seedOption.Usage = "the seed of the cases (default: that of the results)"
 	f.StringVar(&c.out, outFlag, defaultOut, "the `folder` with the class's results, which gets the folder "+quiz.Folder)
-	f.StringVar(&c.student, studentFlag, "", "write a separate sheet with other cases, for the student with this `name` or id")
+	f.Func("student", "write a separate sheet with other cases, for the student with this `name` or id", c.setStudent)
+}
+
+func (c *quizCommand) setStudent(name string) error {
+	if c.student != "" || strings.TrimSpace(name) == "" {
+		return errors.New("give one name or id, and repeat the command for each further student")
+	}
+	c.student = name
+	return nil
 }
 
 func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []string) error {
-	if c.flags.Changed(studentFlag) && strings.TrimSpace(c.student) == "" {
-		return fmt.Errorf("--%s needs a name or an id", studentFlag)
-	}
 	store, err := class.Read(c.out)
 	if err != nil {
 		return err
@@ -76,11 +80,15 @@ func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []st
 	if err != nil {
 		return err
 	}
+	failure, earlier := s.machineError(), s.quiz.Files(dir).Sheets
+	if _, err := os.Stat(earlier); err == nil && failure != nil {
+		return fmt.Errorf("%w\n\nNothing has changed. For new sheets without those programs, delete %s", failure, earlier)
+	}
 	files, err := s.quiz.Save(dir)
 	if err != nil {
 		return fmt.Errorf("writing the quiz: %w", err)
 	}
-	return errors.Join(s.print(std.Out, files), s.machineError())
+	return errors.Join(s.print(std.Out, files), failure)
 }
 
 // newSitting returns the sitting with all its sheets.

@@ -53,6 +53,7 @@ type quizUpload struct {
 var (
 	noUpload     = quiz.Finding{Reason: "The student has no upload."}
 	noProgram    = quiz.Finding{Reason: "The upload has no program."}
+	notGraded    = quiz.Finding{Reason: "The program could not be graded."}
 	notInExports = quiz.Finding{Reason: "The upload that was graded is in none of the given exports."}
 )
 
@@ -109,6 +110,8 @@ func (s *sitting) findUploads(store *class.Store, exports []export.Roster) error
 		switch {
 		case u.Work == nil:
 			seat.finding = noProgram
+		case u.Verdict == report.NotGraded:
+			seat.finding = notGraded
 		case u.Verdict == report.Broken:
 			seat.finding = quiz.DoesNotRun
 		case u.Path == "":
@@ -221,7 +224,7 @@ func (s *sitting) machineError() error {
 	if len(failed) == 0 {
 		return nil
 	}
-	return fmt.Errorf("this machine could not run %s, whose sheets have other questions. Repair it, and run the "+
-		"command again. For %s, the cause is: %s",
+	return fmt.Errorf("this machine could not run %s. Repair it, and run the command again. "+
+		"For %s, the cause is: %s",
 		text.Count(len(failed), "program"), failed[0].name, text.Escape(text.FirstLine(failed[0].err.Error())))
 }

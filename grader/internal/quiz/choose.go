@@ -82,7 +82,7 @@ func (f *fact) questions(input group.Request) []candidate {
 			return nil
 		}
 		q := Question{Place: f.place, Answer: strconv.Itoa(count)}
-		return []candidate{{Question: q, merit: 3 + answerMerit(q.Answer, input)}}
+		return []candidate{{Question: q, merit: 1 + 2*answerMerit(q.Answer, input)}}
 	}
 
 	var all []candidate

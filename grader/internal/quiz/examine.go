@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/student"
 	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
 )
 
 // A Finding has the questions on a student's code, or says why there are none.
@@ -122,6 +124,7 @@ func (x *examiner) study(ctx context.Context, input group.Request) (e *Excerpt, 
 		return nil, nil, errNotWritten
 	}
 
+	var functions map[text.Place]bool
 	r := newRandom(namesSeed)
 	for hashSeed := range processes[x.program.Language] {
 		requests, renamings := withCopies(r, input)
@@ -133,10 +136,13 @@ func (x *examiner) study(ctx context.Context, input group.Request) (e *Excerpt, 
 			if e, err = s.excerpt(input); err != nil {
 				return nil, nil, err
 			}
-			facts = s.candidates(e)
+			facts, functions = s.candidates(e), s.functionsOf(s.Calls[0])
 		}
 
 		for i, call := range s.Calls {
+			if !maps.Equal(s.functionsOf(call), functions) {
+				return nil, nil, errNotInSight
+			}
 			histories, steps := s.follow(call)
 			facts = slices.DeleteFunc(facts, func(f *fact) bool {
 				return !f.observe(histories[f.place], steps, renamings[i])
@@ -178,10 +184,13 @@ func (x *examiner) record(ctx context.Context, hashSeed int, requests []group.Re
 
 	limits.HashSeed, limits.Request = hashSeed, slowdown*limits.Request
 	recording, err := x.recorder.Record(ctx, limits, requests)
-	if errors.Is(err, trace.ErrIncomplete) || err == nil && plain != nil && !agrees(recording.Calls, plain) {
-		err = errNotRecorded
+	switch {
+	case errors.Is(err, trace.ErrIncomplete), err == nil && plain != nil && !agrees(recording.Calls, plain):
+		return source{}, errNotRecorded
+	case err != nil:
+		return source{}, err
 	}
-	return source{Recording: recording, language: x.program.Language}, err
+	return newSource(recording, x.program.Language), nil
 }
 
 // agrees reports whether a recorded call has the same answer as the program itself. One is enough, since the answers

@@ -130,6 +130,30 @@ func AssignRange(topics []Topic, members []Member) (Assignment, error) {
 `)
 }
 
+func TestNoQuestionsIfAMapDecidesWhatRuns(t *testing.T) {
+	t.Parallel()
+	got := findingFor(t, "assign.go", `package main
+`+goTypes+`
+func swap(names []string) { names[0], names[1] = names[1], names[0] }
+
+func AssignRange(topics []Topic, members []Member) (Assignment, error) {
+	var names []string
+	for name := range map[string]bool{"a": true, "b": true} {
+		names = append(names, name)
+	}
+	if names[0] > names[1] {
+		swap(names)
+	}
+	n := topics[0].Partitions * 3
+	m := n + 40
+	return Assignment{names[0]: {"b": {m}}}, nil
+}
+`).Reason
+	if !strings.Contains(got, "a sheet cannot show") {
+		t.Errorf("the reason is %q", got)
+	}
+}
+
 func TestNoQuestionsOnChance(t *testing.T) {
 	t.Parallel()
 	got := findingFor(t, "assign.go", `package main

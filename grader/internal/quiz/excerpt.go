@@ -1,14 +1,15 @@
 package quiz
 
 import (
+	"cmp"
 	"errors"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
-	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
 
@@ -20,7 +21,7 @@ type Excerpt struct {
 	// Entry is the first line of the function that gets the input.
 	Entry text.Place
 
-	// Lines has the code, without empty lines and those that are only a comment.
+	// Lines has the code, without comments and empty lines. Their Depth is in columns.
 	Lines []trace.Line
 
 	Questions []Question
@@ -41,7 +42,7 @@ type Row struct {
 
 // Rows returns the code as a sheet shows it.
 func (e *Excerpt) Rows() []Row {
-	const maxDepth, levelWidth, continued = 10, 3, "    "
+	const continued = "    "
 
 	var rows []Row
 	for i, line := range e.Lines {
@@ -49,7 +50,7 @@ func (e *Excerpt) Rows() []Row {
 			rows = append(rows, Row{File: text.TruncateMiddle(line.File, maxColumns)})
 		}
 
-		indent := text.Pad("", levelWidth*min(line.Depth, maxDepth))
+		indent := text.Pad("", line.Depth)
 		first, rest := breakRow(indent + line.Code)
 		rows = append(rows, Row{Number: line.Number, Text: first})
 		for rest != "" {
@@ -95,115 +96,87 @@ func (e *Excerpt) withoutValues() any {
 var (
 	errTooLong    = errors.New("does not fit on a page")
 	errNotInSight = errors.New("may depend on something that a sheet cannot show, such as chance, a thread, " +
-		"a cache or the order of a set")
+		"a cache or the order of a map or set")
 )
 
 // excerpt returns the code of the recording's first call, without questions.
 func (s source) excerpt(input group.Request) (*Excerpt, error) {
-	const maxLine = 4 * maxColumns // A listing cuts off a line that is much longer.
+	const maxLine, maxIndent = 4 * maxColumns, maxColumns / 2
 
-	e := &Excerpt{Input: input}
-	for _, line := range s.withClasses(s.Listing) {
-		if len(line.Code) > maxLine {
-			return nil, errTooLong
+	listed := map[text.Place]trace.Line{}
+	for _, line := range s.Listing {
+		if s.files[line.File] == nil { // The name of the file has been escaped.
+			return nil, errNotRecorded
 		}
-		if strings.TrimSpace(string(s.language.WithoutComments([]byte(line.Code)))) != "" {
-			e.Lines = append(e.Lines, line)
-		}
+		listed[text.Place{File: line.File, Line: line.Number}] = line
 	}
-
-	switch {
-	case e.Lines == nil || s.Calls[0].Events == nil:
+	if len(listed) == 0 || s.Calls[0].Events == nil {
 		return nil, errNoQuestion
-	case len(e.Rows()) > maxRows:
-		return nil, errTooLong
-	case slices.ContainsFunc(e.Lines, s.isOutOfSight):
-		return nil, errNotInSight
 	}
-	entry := s.Calls[0].Events[0].Place
-	e.Entry = text.Place{File: text.EscapeLine(entry.File), Line: entry.Line}
+
+	e := &Excerpt{Input: input, Entry: s.Calls[0].Events[0].Place}
+	if function, _ := s.language.Function(input.Op); s.nameOf(e.Entry) != function || s.hasNumberSet(s.Calls[0]) {
+		return nil, errNotInSight // Under another name, the function may get more than the input.
+	}
+
+	shown := s.withClasses(listed)
+	for _, at := range slices.SortedFunc(maps.Keys(shown), e.compare) {
+		switch code := s.line(at); {
+		case code == "":
+		case len(code) > maxLine || s.indent(at) > maxIndent || len(e.Lines) == maxRows:
+			return nil, errTooLong
+		case s.isOutOfSight(at, shown[at]) || lineEnd.Match(s.Files[at.File]):
+			return nil, errNotInSight
+		default:
+			e.Lines = append(e.Lines, trace.Line{
+				File: text.EscapeLine(at.File), Number: at.Line, Depth: s.indent(at), Code: text.EscapeLine(code),
+				Visits: listed[at].Visits, NeverRan: listed[at].NeverRan,
+			})
+		}
+	}
+	if len(e.Rows()) > maxRows {
+		return nil, errTooLong
+	}
 	return e, nil
 }
 
-var classHeader = regexp.MustCompile(`^(\w+\s+)*(class|record|enum|interface)\s`)
-
-// withClasses returns a listing with the first line of each class above its members, which it indents. A listing has
-// only the members, so that a field would look like a global variable.
-func (s source) withClasses(listing []trace.Line) []trace.Line {
-	var lines []trace.Line
-	var class text.Place
-	for _, line := range listing {
-		if line.Depth == 0 && line.Code != "" {
-			around := s.classAround(text.Place{File: line.File, Line: line.Number})
-			if around.IsKnown() && around != class {
-				code := text.EscapeLine(s.line(around))
-				lines = append(lines, trace.Line{File: around.File, Number: around.Line, Code: code})
-			}
-			class = around
-		}
-		if class.IsKnown() {
-			line.Depth++
-		}
-		lines = append(lines, line)
-	}
-	return lines
+// compare sorts lines as they are on a sheet, which begins with the file of the Entry.
+func (e *Excerpt) compare(a, b text.Place) int {
+	rank := func(at text.Place) string { return strings.TrimPrefix(at.File, e.Entry.File) }
+	return cmp.Or(strings.Compare(rank(a), rank(b)), strings.Compare(a.File, b.File), a.Line-b.Line)
 }
 
-// classAround returns the nearest line above that is indented less, if that begins a class. Otherwise it returns the
-// zero Place.
-func (s source) classAround(at text.Place) text.Place {
-	file := s.Source[at.File]
-	if file == nil {
-		return text.Place{}
-	}
+var word = regexp.MustCompile(name)
 
-	indentOf := func(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }
-	indent := indentOf(file[at.Line-1])
-	for at.Line--; at.Line > 0 && indent > 0; at.Line-- {
-		if code := s.line(at); code != "" && code != "{" && indentOf(file[at.Line-1]) < indent {
-			if classHeader.MatchString(code) {
-				return at
-			}
-			break
+// withClasses returns the listed lines, and those of each class that has one of them or that they mention. The value
+// says whether a line belongs to such a class. A listing has only some members, so that a field would look like a global
+// variable, and the arguments of a constructor could not be told apart.
+func (s source) withClasses(listed map[text.Place]trace.Line) map[text.Place]bool {
+	shown, isMentioned := map[text.Place]bool{}, map[string]bool{}
+	show := func(at text.Place, isInClass bool) {
+		shown[at] = isInClass
+		for _, w := range word.FindAllString(s.line(at), -1) {
+			isMentioned[w] = true
 		}
 	}
-	return text.Place{}
-}
-
-var (
-	// unpredictable matches code that uses chance, a clock or threads. Repeating a call may not show that, since the
-	// generator may have a fixed seed, and a race may be rare.
-	unpredictable = regexp.MustCompile(
-		`(?i:\b(rand|random|shuffle|secrets|time|thread|threading|executors?|await)\s*[.(])|` +
-			`\b(Date|Random|Thread|parallel|parallelStream|currentTimeMillis|nanoTime)\b|^go\s`)
-
-	// numberSet matches the code for a hash table of numbers, or such a table as Python prints it. Other names and hash
-	// seeds do not change its order.
-	numberSet = regexp.MustCompile(
-		`\bset\(range\(|\b(Set|Map|HashSet|HashMap)<\s*(Integer|Long)|[=(\[ ]\{\d+, \d+[,}]`)
-
-	// cache matches a decorator of Python that keeps a function from running again. A listing has no decorators.
-	cache = regexp.MustCompile(`^\s*@.*cache`)
-)
-
-// isOutOfSight reports whether a line of the listing can make the call depend on something that the sheet lacks.
-func (s source) isOutOfSight(line trace.Line) bool {
-	at := text.Place{File: line.File, Line: line.Number}
-	file, isKnown := s.Source[at.File]
-	if !isKnown { // The name of the file has been escaped.
-		return true
+	for at := range listed {
+		show(at, false)
 	}
 
-	code := s.line(at)
-	_, beginsFunction := s.Functions[at]
-	isGlobal := !beginsFunction && !s.functionAround(at).IsKnown() && !classHeader.MatchString(code)
-	switch {
-	case unpredictable.MatchString(code), at.Line > 1 && cache.MatchString(file[at.Line-2]):
-		return true
-	case isGlobal && s.RanAtLoad: // A test call may have changed the variable.
-		return true
-	case s.language == submission.Python || s.language == submission.Java:
-		return numberSet.MatchString(code) || slices.ContainsFunc(line.Visits, numberSet.MatchString)
+	for _, file := range s.Files.Names() {
+		// A class may mention its base class, which stands above it.
+		for _, c := range slices.Backward(s.classes(file)) {
+			isUsed := isMentioned[c.name]
+			for at := range listed {
+				isUsed = isUsed || at.File == file && c.lines[0].Line <= at.Line && at.Line <= c.last
+			}
+			if !isUsed {
+				continue
+			}
+			for _, at := range c.lines {
+				show(at, true)
+			}
+		}
 	}
-	return false
+	return shown
 }

@@ -58,14 +58,18 @@ func CheckFolder(dir string) error {
 	return nil
 }
 
+// Files returns where Save writes the sheets and the key.
+func (q *Quiz) Files(dir string) Files {
+	if q.Only == "" {
+		return Files{Sheets: filepath.Join(dir, "sheets.html"), Key: filepath.Join(dir, "key.html")}
+	}
+	ending := "-" + inFileName(q.Only) + ".html"
+	return Files{Sheets: filepath.Join(dir, "sheet"+ending), Key: filepath.Join(dir, "key"+ending)}
+}
+
 // Save writes the sheets and the key into dir, which it closes to other accounts and hides from Git.
 func (q *Quiz) Save(dir string) (Files, error) {
-	files := Files{Sheets: filepath.Join(dir, "sheets.html"), Key: filepath.Join(dir, "key.html")}
-	if q.Only != "" {
-		ending := "-" + inFileName(q.Only) + ".html"
-		files = Files{Sheets: filepath.Join(dir, "sheet"+ending), Key: filepath.Join(dir, "key"+ending)}
-	}
-
+	files := q.Files(dir)
 	sheets, sheetsErr := q.page("sheets")
 	key, keyErr := q.page("key")
 	if err := cmp.Or(sheetsErr, keyErr, prepare(dir)); err != nil {

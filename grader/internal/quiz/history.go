@@ -106,20 +106,7 @@ func (s source) functionOf(e trace.Event) text.Place {
 	return around
 }
 
-// functionAround returns the first line of the innermost function that begins above a line and contains it, or the
-// zero Place.
-func (s source) functionAround(at text.Place) text.Place {
-	var innermost text.Place
-	for first, last := range s.Functions {
-		if first.File == at.File && innermost.Line < first.Line && first.Line < at.Line && at.Line <= last {
-			innermost = first
-		}
-	}
-	return innermost
-}
-
 var (
-	word       = regexp.MustCompile(name)
 	calledName = regexp.MustCompile(`(` + name + `)\s*\(`)
 	methodName = regexp.MustCompile(`\.(` + name + `)\(`)
 
@@ -145,10 +132,10 @@ func (s source) callsInSight(caller frame, function text.Place) bool {
 		return methods != nil && slices.Contains(loopMethods, methods[len(methods)-1][1])
 	}
 
-	code, words := s.code(at, last), word.FindAllString(header, -1)
-	if ordering.MatchString(code) && (lambda.MatchString(code) || ordering.MatchString(header)) {
+	code, name := s.code(at, last), s.nameOf(function)
+	if ordering.MatchString(code) && (lambda.MatchString(code) || ordering.MatchString(name+"(")) {
 		return false // The name is in a comparator, or is that of a sort, whose steps no reader need follow.
 	}
-	isCalled := func(m []string) bool { return m[1] != "func" && m[1] != "function" && slices.Contains(words, m[1]) }
+	isCalled := func(m []string) bool { return m[1] == name }
 	return slices.ContainsFunc(calledName.FindAllStringSubmatch(code, -1), isCalled)
 }

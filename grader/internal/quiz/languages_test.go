@@ -52,6 +52,8 @@ function assignRange(topics, members) {
     const n = a.id.length;
     return a.id < b.id ? -n : n;
   });
+  /* let next = 1;
+  // */
   let next = 0; // FACTS 1; next 0
   sorted.forEach((m, i) => {
     const size = m.topics.length + i; // FACTS 3; size 1 3 4
@@ -76,6 +78,13 @@ class Assign {
         return a.compareTo(b) * n;
     }
 
+    record Key(String id) implements Comparable<Key> {
+        public int compareTo(Key other) {
+            int n = id.length();
+            return id.compareTo(other.id) * n;
+        }
+    }
+
     static int share(int n, int m) {
         int q = n / m; // FACTS 2; q 2 1
         return q + n % m; // FACTS 2
@@ -84,7 +93,9 @@ class Assign {
     static Map<String, Map<String, List<Integer>>> assignRange(List<Topic> topics, List<Member> members) {
         var tree = new TreeSet<String>((a, b) -> order(a, b));
         var hashed = new HashSet<String>(); // FACTS 1
+        var keys = new TreeSet<Key>(); // FACTS 1
         for (Member m : members) {
+            keys.add(new Key(m.id())); // FACTS 3
             tree.add(m.id()); // FACTS 3
             hashed.add(m.id()); // FACTS 3
         }
@@ -106,6 +117,8 @@ class Assign {
 
 func TestExcerptHasTheClasses(t *testing.T) {
 	e := findingFor(t, "assign.py", `class Dealer:
+    """A docstring."""
+    unmentioned: int
     next = 0
 
     def unused(self):
@@ -123,15 +136,16 @@ def assign_range(topics, members):
 
 	want := []Row{
 		{Number: 1, Text: "class Dealer:"},
-		{Number: 2, Text: "   next = 0"},
-		{Number: 7, Text: "   def deal(self, n):"},
-		{Number: 9, Text: "      self.next += n * 3"},
-		{Number: 10, Text: "      return self.next"},
-		{Number: 12, Text: "def assign_range(topics, members):"},
-		{Number: 13, Text: "   last = Dealer().deal(topics[0].partitions) + 1"},
-		{Number: 14, Text: "   return {}"},
+		{Number: 3, Text: "    unmentioned: int"},
+		{Number: 4, Text: "    next = 0"},
+		{Number: 9, Text: "    def deal(self, n):"},
+		{Number: 11, Text: "        self.next += n * 3"},
+		{Number: 12, Text: "        return self.next"},
+		{Number: 14, Text: "def assign_range(topics, members):"},
+		{Number: 15, Text: "    last = Dealer().deal(topics[0].partitions) + 1"},
+		{Number: 16, Text: "    return {}"},
 	}
-	if diff := cmp.Diff(want, e.Rows()); diff != "" || e.Entry.Line != 12 {
+	if diff := cmp.Diff(want, e.Rows()); diff != "" || e.Entry.Line != 14 {
 		t.Errorf("the entry is %v, and the rows differ:\n%s", e.Entry, diff)
 	}
 }
@@ -150,6 +164,9 @@ func TestReasons(t *testing.T) {
 		{head + "    for a in range(300):\n        a += 1\n" + end, "runs too many lines"},
 		{head + "    left = {3, 8, 16}\n    a = left.pop()\n" + end, outOfSight},
 		{"seen = []\n" + head + "    a = len(seen) + 4\n" + end + "assign_range([], [])\n", outOfSight},
+		{head + "    ps = [9, 3, 16]\n    a = list(set(ps) - {1})[0]\n" + end, outOfSight},
+		{"try:\n    N = 4\nexcept OSError:\n    N = 5\n" + head + "    a = N + 1\n" + end, outOfSight},
+		{"def f(topics, members, a=4):\n" + end + "assign_range = f\n", outOfSight},
 		{cached + head + "    a = f(topics[0].name)\n" + end, outOfSight},
 	} {
 		code, want := test[0], test[1]

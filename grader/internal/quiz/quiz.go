@@ -7,6 +7,7 @@
 //
 //   - It is about a simple statement that is alone on its line (statement.go).
 //   - A reader can see when that line runs. That is not so in a comparator, for example (history.go).
+//   - The sheet shows all that the answer depends on (excerpt.go, sight.go).
 //   - Its answer is the same in every call, whatever the names and the order of maps and sets are (examine.go).
 //
 // choose.go picks two of the questions that are left. A sheet without them has two more cases.

@@ -4,26 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"muster/grader/internal/explain/trace"
-	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
-
-// source is the code of a recording. The functions that read its text err on one side only: they may overlook a
-// line that could be asked about.
-type source struct {
-	*trace.Recording
-	language submission.Language
-}
-
-// code returns the lines from first to the line with the number last, without comments.
-func (s source) code(first text.Place, last int) string {
-	lines := s.Source[first.File][first.Line-1 : max(first.Line, last)]
-	return strings.TrimSpace(string(s.language.WithoutComments([]byte(strings.Join(lines, "\n")))))
-}
-
-// line returns one line without its comment.
-func (s source) line(at text.Place) string { return s.code(at, at.Line) }
 
 // A statement is a simple statement that is alone on its line.
 type statement struct {
@@ -34,10 +16,7 @@ type statement struct {
 	variables []string
 }
 
-const (
-	name     = `[\pL_$][\pL\d_$]*`
-	variable = name + `(?:\.` + name + `)*`
-)
+const variable = name + `(?:\.` + name + `)*`
 
 var (
 	// action matches a line that does something, unlike a mere declaration.

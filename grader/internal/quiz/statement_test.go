@@ -59,9 +59,9 @@ func TestStatementAt(t *testing.T) {
 	} {
 		for code, want := range lines {
 			at := text.Place{File: "a", Line: 1}
-			s := source{language: language, Recording: &trace.Recording{
-				Source: map[string][]string{"a": {"\t" + code}}, Statements: map[text.Place]int{at: 1},
-			}}
+			s := newSource(&trace.Recording{
+				Files: submission.Files{"a": []byte("\t" + code)}, Statements: map[text.Place]int{at: 1},
+			}, language)
 
 			got := notSimple
 			if st, ok := s.statementAt(at); ok {

@@ -42,12 +42,12 @@ type Recording struct {
 	// Listing is like Trace.Listing, for the first request.
 	Listing []Line
 
-	// Source has the lines of each recorded file, by file name. They are not safe to print.
-	Source map[string][]string
+	// Files has the recorded files.
+	Files submission.Files
 
-	// Functions and Statements map the first line of each to the number of its last. A loop or a branch counts
-	// as a statement that ends with its condition.
-	Functions, Statements map[text.Place]int
+	// These map the first line of each function, statement and declaration to the number of its last. A loop or a
+	// branch counts as a statement that ends with its condition.
+	Functions, Statements, Declarations map[text.Place]int
 
 	// RanAtLoad is like Trace.RanAtLoad.
 	RanAtLoad bool
@@ -91,8 +91,8 @@ func (rec *Recorder) Record(ctx context.Context, limits student.Limits, requests
 		return nil, err
 	}
 	return &Recording{
-		Calls: calls, Listing: r.listing(), Source: r.source,
-		Functions: r.functions, Statements: r.statements, RanAtLoad: r.lastAtLoad.IsKnown(),
+		Calls: calls, Listing: r.listing(), Files: rec.own, RanAtLoad: r.lastAtLoad.IsKnown(),
+		Functions: r.functions, Statements: r.statements, Declarations: r.declarations,
 	}, nil
 }
 

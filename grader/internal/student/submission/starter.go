@@ -310,3 +310,17 @@ func (l Language) defines(content []byte, function string) bool {
 func (l Language) WithoutComments(source []byte) []byte {
 	return codeOf(l.MainFile(), source[:min(len(source), maxSource)])
 }
+
+// WithEmptyComments is like WithoutComments, but keeps the line ends, so that each line keeps its number. It returns
+// source code of more than maxSource bytes as it is.
+func (l Language) WithEmptyComments(source []byte) []byte {
+	if len(source) > maxSource {
+		return source
+	}
+	return tokenIn(l.MainFile()).ReplaceAllFunc(source, func(token []byte) []byte {
+		if len(l.WithoutComments(token)) > 0 {
+			return token
+		}
+		return bytes.Repeat([]byte("\n"), bytes.Count(token, []byte("\n")))
+	})
+}

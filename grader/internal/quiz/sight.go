@@ -1,0 +1,78 @@
+package quiz
+
+import (
+	"regexp"
+	"slices"
+
+	"muster/grader/internal/explain/trace"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+// This file finds code that may depend on something that a sheet cannot show, even if all its calls agree.
+
+var (
+	// unpredictable matches code that uses chance, a clock or threads. Repeating a call may not show that, since the
+	// generator may have a fixed seed, and a race may be rare.
+	unpredictable = regexp.MustCompile(
+		`(?i:\b(rand|random|randint|randrange|choice|shuffle|secrets|time|thread|threading|executors?)\s*[.(])|` +
+			`\b(Date|Random|Thread|parallel|parallelStream|currentTimeMillis|nanoTime|await)\b|^go\s`)
+
+	// cache matches a decorator of Python that keeps a function from running again. A sheet has no decorators.
+	cache = regexp.MustCompile(`^@.*cache`)
+
+	// lineEnd matches a character at which only some languages begin a new line.
+	lineEnd = regexp.MustCompile("[\r\u2028\u2029]")
+)
+
+// isOutOfSight reports whether a line of a sheet can make the call depend on something that the sheet lacks. isInClass
+// is true if the sheet shows the line's class.
+func (s source) isOutOfSight(at text.Place, isInClass bool) bool {
+	above := text.Place{File: at.File, Line: max(1, at.Line-1)}
+	if unpredictable.MatchString(s.line(at)) || cache.MatchString(s.line(above)) {
+		return true
+	}
+	if s.isInFunction(at) {
+		return false
+	}
+
+	// A test call may have changed a global variable. Or it is set in a branch or a loop, of which a listing has only
+	// the assignments.
+	return s.RanAtLoad || !isInClass && s.Declarations[at] > 0 && s.indent(at) > 0
+}
+
+var (
+	// numberSet matches the code for a hash table of numbers, and printedSet such a set as Python writes it.
+	numberSet  = regexp.MustCompile(`\bset\(range\(|\{[^:]* in range\(|\b(Hash)?(Set|Map)<\s*(Integer|Long)`)
+	printedSet = regexp.MustCompile(`[=(\[ ]\{\d+, \d+[,}]`)
+
+	// newSet matches code that makes a set, and numberList a variable of which it would make one of numbers.
+	newSet     = regexp.MustCompile(`\bset\(|\bHashSet\b|\btoSet\(|\bSet\.`)
+	numberList = regexp.MustCompile(`^[^=]+=(\[\d+, \d+|range\()`)
+)
+
+// hasNumberSet reports whether a call may use a hash table of numbers. In Python and Java, other names and hash seeds do
+// not change the order of such a table.
+func (s source) hasNumberSet(call trace.Call) bool {
+	if s.language != submission.Python && s.language != submission.Java {
+		return false
+	}
+	return slices.ContainsFunc(call.Events, func(e trace.Event) bool {
+		code := s.code(e.Place, s.Statements[e.Place])
+		return numberSet.MatchString(code) || slices.ContainsFunc(e.Values, printedSet.MatchString) ||
+			newSet.MatchString(code) && slices.ContainsFunc(e.Values, numberList.MatchString)
+	})
+}
+
+// functionsOf returns the outermost functions that have run in a call. They decide what is on the sheet.
+func (s source) functionsOf(call trace.Call) map[text.Place]bool {
+	functions := map[text.Place]bool{}
+	for _, e := range call.Events {
+		at := e.Place
+		for s.functionAround(at).IsKnown() {
+			at = s.functionAround(at)
+		}
+		functions[at] = true
+	}
+	return functions
+}

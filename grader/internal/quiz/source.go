@@ -1,0 +1,110 @@
+package quiz
+
+import (
+	"regexp"
+	"strings"
+
+	"muster/grader/internal/explain/trace"
+	"muster/grader/internal/student/submission"
+	"muster/grader/internal/text"
+)
+
+// source is a recording with its code. The functions that read that code as text err on one side only: they may
+// overlook a question that could be asked.
+type source struct {
+	*trace.Recording
+	language submission.Language
+
+	// files has the lines of each file, without comments, and with spaces for tabs.
+	files map[string][]string
+}
+
+func newSource(r *trace.Recording, l submission.Language) source {
+	s := source{Recording: r, language: l, files: map[string][]string{}}
+	for name, content := range r.Files {
+		code := strings.ReplaceAll(string(l.WithEmptyComments(content)), "\t", "    ")
+		s.files[name] = strings.Split(code, "\n")
+	}
+	return s
+}
+
+// code returns the lines from first to the line with the number last.
+func (s source) code(first text.Place, last int) string {
+	return strings.TrimSpace(strings.Join(s.files[first.File][first.Line-1:max(first.Line, last)], "\n"))
+}
+
+func (s source) line(at text.Place) string { return s.code(at, at.Line) }
+
+// indent returns the number of spaces before a line.
+func (s source) indent(at text.Place) int {
+	line := s.files[at.File][at.Line-1]
+	return len(line) - len(strings.TrimLeft(line, " "))
+}
+
+// functionAround returns the first line of the innermost function that begins above a line and contains it, or the
+// zero Place.
+func (s source) functionAround(at text.Place) text.Place {
+	var innermost text.Place
+	for first, last := range s.Functions {
+		if first.File == at.File && innermost.Line < first.Line && first.Line < at.Line && at.Line <= last {
+			innermost = first
+		}
+	}
+	return innermost
+}
+
+// isInFunction reports whether a line is part of a function, or begins one.
+func (s source) isInFunction(at text.Place) bool {
+	return s.Functions[at] > 0 || s.functionAround(at).IsKnown()
+}
+
+const name = `[\pL_$][\pL\d_$]*`
+
+// definition captures a name that the first line of a function may define, as in "def f(", "f := func(" or "f[T any](".
+var definition = regexp.MustCompile(`(` + name + `)(?:\[[^\]]+\])?\s*(?:\(|:?=|:)`)
+
+// nameOf returns the name of the function that begins on a line, or "".
+func (s source) nameOf(function text.Place) string {
+	for _, m := range definition.FindAllStringSubmatch(s.line(function), -1) {
+		if m[1] != "func" && m[1] != "function" {
+			return m[1]
+		}
+	}
+	return ""
+}
+
+// A class is a class, a record or the like, outside of all functions.
+type class struct {
+	name string
+
+	// lines has its first line, and those up to its end that belong to no function and to no other class.
+	lines []text.Place
+	last  int
+}
+
+var classHeader = regexp.MustCompile(`^(?:\w+\s+)*(?:class|record|enum|interface)\s+(` + name + `)`)
+
+// classes returns the classes of a file. Each ends where its indentation does.
+func (s source) classes(file string) []*class {
+	var all, open []*class
+	for at := (text.Place{File: file, Line: 1}); at.Line <= len(s.files[file]); at.Line++ {
+		code := s.line(at)
+		for code != "" && code != "{" && len(open) > 0 && s.indent(at) <= s.indent(open[len(open)-1].lines[0]) {
+			open = open[:len(open)-1]
+		}
+		if m := classHeader.FindStringSubmatch(code); m != nil && s.Functions[at] == 0 {
+			c := &class{name: m[1]}
+			all, open = append(all, c), append(open, c)
+		}
+
+		last, isFunction := s.Functions[at]
+		if len(open) > 0 && !isFunction && !strings.HasPrefix(code, "@") {
+			open[len(open)-1].lines = append(open[len(open)-1].lines, at)
+		}
+		at.Line = max(at.Line, last)
+		for _, c := range open {
+			c.last = at.Line
+		}
+	}
+	return all
+}
