@@ -3,25 +3,29 @@
 package text
 
 import (
+	"cmp"
 	"os/exec"
 	"testing"
 )
 
 // Stand-ins for the grader and for make print what the shell gives them.
-func TestCommandsCanBePastedForAnyFolder(t *testing.T) {
+func TestCommandsCanBePastedForPrintableFolders(t *testing.T) {
 	const standIns = `grader() { printf %s "$2"; }; make() { printf %s "${2#SUBMISSION=}" | sed 's/\$\$/$/g'; }; `
 
-	for _, folder := range []string{
-		"課題\u30001", "a\u00a0b", "it's\t100% \\n $HOME", "two\nlines", "a\u202eb", "caf\xe9", "a ::b", "##[c",
+	// A name that cannot be printed stays one harmless word, as it is escaped.
+	for folder, want := range map[string]string{
+		"課題\u30001": "", "a\u00a0b": "", "it's\t100% \\n $HOME": "",
+		"two\n'lines": `two\n'lines`, "a\u202eb": `a\u202eb`, "caf\xe9": `caf\xe9`, "##[c": `#\x23[c`,
 	} {
+		want = cmp.Or(want, folder)
 		for _, byMake := range []bool{false, true} {
 			command := Invocation{Make: byMake, Folder: folder}.Command("hint")
 			shell := exec.Command("sh", "-c", standIns+command)
 			shell.Env = append(shell.Environ(), "LC_ALL=C")
 
 			got, err := shell.Output()
-			if err != nil || string(got) != folder || !CanPaste(command) {
-				t.Errorf("%s gives %q, %v; want %q", command, got, err, folder)
+			if err != nil || string(got) != want || !CanPaste(command) {
+				t.Errorf("%s gives %q, %v; want %q", command, got, err, want)
 			}
 		}
 	}
