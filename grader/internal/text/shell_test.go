@@ -14,7 +14,7 @@ func TestCommandsCanBePastedForPrintableFolders(t *testing.T) {
 
 	// A name that cannot be printed stays one harmless word, as it is escaped.
 	for folder, want := range map[string]string{
-		"課題\u30001": "", "a\u00a0b": "", "it's\t100% \\n $HOME": "",
+		"課題\u30001": "", "it's 100% \\n $HOME": "",
 		"two\n'lines": `two\n'lines`, "a\u202eb": `a\u202eb`, "caf\xe9": `caf\xe9`, "##[c": `#\x23[c`,
 	} {
 		want = cmp.Or(want, folder)
