@@ -26,7 +26,7 @@ func defineExamine() cli.Command {
 		IsHidden: true,
 		Flags:    c.addFlags,
 		Run:      c.run,
-		Examples: []string{"grader examine submission.zip"},
+		Examples: []string{"grader quiz submissions.zip"},
 	}
 }
 

@@ -76,7 +76,7 @@ func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []st
 	}
 	printTakenOver(std.Out, c.out, taken)
 
-	s, err := c.newSitting(ctx, std, store, exportPaths)
+	s, err := c.prepareSitting(ctx, std, store, exportPaths)
 	if err != nil {
 		return err
 	}
@@ -91,8 +91,8 @@ func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []st
 	return errors.Join(s.print(std.Out, files), failure)
 }
 
-// newSitting returns the sitting with all its sheets.
-func (c *quizCommand) newSitting(
+// prepareSitting returns the sitting with all its sheets.
+func (c *quizCommand) prepareSitting(
 	ctx context.Context, std cli.Streams, store *class.Store, exportPaths []string,
 ) (*sitting, error) {
 	loaded, err := c.load(std.Invocation, exportPaths...)

@@ -52,8 +52,7 @@ type quizUpload struct {
 // These are the findings for which no program runs.
 var (
 	noUpload     = quiz.Finding{Reason: "The student has no upload."}
-	noProgram    = quiz.Finding{Reason: "The upload has no program."}
-	notGraded    = quiz.Finding{Reason: "The program could not be graded."}
+	notGraded    = quiz.Finding{Reason: "The upload has no program that could be graded."}
 	notInExports = quiz.Finding{Reason: "The upload that was graded is in none of the given exports."}
 )
 
@@ -69,7 +68,7 @@ func newSitting(q *quiz.Quiz, students []*gradebook.Student, isSeparate bool) *s
 		key := text.Fold(cmp.Or(id, student.Name))
 		namesakes[key]++
 		s.seats = append(s.seats, &seat{upload: student.Upload, finding: noUpload, Student: quiz.Student{
-			Name: text.EscapeLine(student.Name), ID: text.EscapeLine(id), Key: fmt.Sprintln(key, namesakes[key]),
+			Name: text.EscapeLine(student.Name), ID: text.EscapeLine(id), Identity: fmt.Sprintln(key, namesakes[key]),
 		}})
 	}
 	slices.SortStableFunc(s.seats, func(a, b *seat) int {
@@ -108,9 +107,7 @@ func (s *sitting) findUploads(store *class.Store, exports []export.Roster) error
 		}
 
 		switch {
-		case u.Work == nil:
-			seat.finding = noProgram
-		case u.Verdict == report.NotGraded:
+		case u.Work == nil || u.Verdict == report.NotGraded:
 			seat.finding = notGraded
 		case u.Verdict == report.Broken:
 			seat.finding = quiz.DoesNotRun

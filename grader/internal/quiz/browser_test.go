@@ -10,7 +10,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/text"
 )
@@ -20,9 +19,9 @@ func fullestQuiz() *Quiz {
 	long := strings.Repeat("Wm", 100)
 	at := text.Place{File: long, Line: 1000}
 	e := &Excerpt{Input: everything.inputs(newRandom(1))[0], Entry: at}
-	e.Lines = []trace.Line{{File: "instance_id", Number: 1, Code: "instance_id = '日本語'"}}
+	e.Lines = []Line{{Place: text.Place{File: "instance_id", Line: 1}, Code: "instance_id = '日本語'"}}
 	for len(e.Rows()) < maxRows {
-		e.Lines = append(e.Lines, trace.Line{File: long, Number: 1000, Code: long[:maxColumns]})
+		e.Lines = append(e.Lines, Line{Place: at, Code: long[:maxColumns]})
 	}
 	question := Question{Place: at, Variable: long[:maxVariable], Time: 2}
 	e.Questions = []Question{question, question}

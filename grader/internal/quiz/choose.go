@@ -147,7 +147,7 @@ func answerMerit(answer string, input group.Request) int {
 
 	switch n, err := strconv.Atoi(answer); {
 	case err != nil:
-		return 0 // The input has only three ids.
+		return 0 // A text is one of the input's few names.
 	case n == 0 || n == 1:
 		return -3
 	case n == 2 || n == subscriptions || slices.Contains(given, n):

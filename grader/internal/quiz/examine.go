@@ -37,19 +37,23 @@ func Examine(
 		return forAll(Finding{Reason: "The program has a main file of its own, so its input is not known."}), nil
 	}
 
-	x := &examiner{limits: limits, syllabus: syllabus}
-	var err error
-	if x.program, err = student.BuildSubmission(ctx, *s, limits); err == nil {
-		defer x.program.Close()
-		x.recorder, err = trace.NewRecorder(ctx, x.program, limits)
-	}
-	if _, isBroken := errors.AsType[*student.Broken](err); isBroken {
+	program, err := student.BuildSubmission(ctx, *s, limits)
+	if isBroken(err) {
 		return forAll(DoesNotRun), nil
 	} else if err != nil {
 		return nil, err
 	}
-	defer x.recorder.Close()
+	defer program.Close()
 
+	recorder, err := trace.NewRecorder(ctx, program, limits)
+	if isBroken(err) {
+		return forAll(Finding{Reason: "The program cannot be recorded."}), nil
+	} else if err != nil {
+		return nil, err
+	}
+	defer recorder.Close()
+
+	x := &examiner{program: program, recorder: recorder, limits: limits, syllabus: syllabus}
 	findings := make([]Finding, len(seeds))
 	for i, seed := range seeds {
 		if findings[i], err = x.examine(ctx, seed); err != nil {
@@ -57,6 +61,11 @@ func Examine(
 		}
 	}
 	return findings, nil
+}
+
+func isBroken(err error) bool {
+	_, ok := errors.AsType[*student.Broken](err)
+	return ok
 }
 
 // An examiner looks for questions on one program.
@@ -136,7 +145,7 @@ func (x *examiner) study(ctx context.Context, input group.Request) (e *Excerpt, 
 			if e, err = s.excerpt(input); err != nil {
 				return nil, nil, err
 			}
-			facts, functions = s.candidates(e), s.functionsOf(s.Calls[0])
+			facts, functions = s.emptyFacts(e), s.functionsOf(s.Calls[0])
 		}
 
 		for i, call := range s.Calls {
@@ -168,9 +177,11 @@ func withCopies(r *rand.Rand, input group.Request) ([]group.Request, []renaming)
 // record records one process. With the hash seed of the grading, it first runs the program as it is written, to see
 // that the recorder does not change its answers.
 func (x *examiner) record(ctx context.Context, hashSeed int, requests []group.Request) (source, error) {
-	const slowdown = 5 // A recorded program is slower, and a timeout must not decide what is on a sheet.
+	// The requests share one timeout, and a recorded program is slower. Neither may decide what is on a sheet.
+	const slowdown = 3
 
 	limits := x.limits
+	limits.Request *= slowdown
 	var plain []student.Output
 	if hashSeed == limits.HashSeed {
 		var err error
@@ -182,7 +193,7 @@ func (x *examiner) record(ctx context.Context, hashSeed int, requests []group.Re
 		}
 	}
 
-	limits.HashSeed, limits.Request = hashSeed, slowdown*limits.Request
+	limits.HashSeed = hashSeed
 	recording, err := x.recorder.Record(ctx, limits, requests)
 	switch {
 	case errors.Is(err, trace.ErrIncomplete), err == nil && plain != nil && !agrees(recording.Calls, plain):

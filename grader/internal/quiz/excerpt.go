@@ -21,10 +21,20 @@ type Excerpt struct {
 	// Entry is the first line of the function that gets the input.
 	Entry text.Place
 
-	// Lines has the code, without comments and empty lines. Their Depth is in columns.
-	Lines []trace.Line
+	// Lines has the code, without comments and empty lines.
+	Lines []Line
 
 	Questions []Question
+}
+
+// A Line is a line of an Excerpt.
+type Line struct {
+	text.Place
+	Indent int // Indent is in columns.
+	Code   string
+
+	// Did says what the line did; see trace.Line.
+	Did string
 }
 
 // The code on a sheet has at most so many rows and columns; see the class code in quiz.css.
@@ -42,7 +52,7 @@ type Row struct {
 
 // Rows returns the code as a sheet shows it.
 func (e *Excerpt) Rows() []Row {
-	const continued = "    "
+	const continued = 4 // The further rows of a line are indented by so many columns.
 
 	var rows []Row
 	for i, line := range e.Lines {
@@ -50,25 +60,24 @@ func (e *Excerpt) Rows() []Row {
 			rows = append(rows, Row{File: text.TruncateMiddle(line.File, maxColumns)})
 		}
 
-		indent := text.Pad("", line.Depth)
-		first, rest := breakRow(indent + line.Code)
-		rows = append(rows, Row{Number: line.Number, Text: first})
-		for rest != "" {
-			first, rest = breakRow(indent + continued + rest)
-			rows = append(rows, Row{Text: first})
+		indent, number := text.Pad("", line.Indent), line.Line
+		for rest := line.Code; rest != ""; indent, number = text.Pad("", line.Indent+continued), 0 {
+			var first string
+			first, rest = breakCode(rest, maxColumns-len(indent))
+			rows = append(rows, Row{Number: number, Text: indent + first})
 		}
 	}
 	return rows
 }
 
-// breakRow returns as much of some code as fits a row, and the rest. It breaks after a space in the second half of the
-// row, if there is one.
-func breakRow(code string) (first, rest string) {
-	if text.Width(code) <= maxColumns {
+// breakCode returns as much of some code as fits into width columns, and the rest. It breaks after the last space, unless
+// that would leave half of the row empty.
+func breakCode(code string, width int) (first, rest string) {
+	if text.Width(code) <= width {
 		return code, ""
 	}
-	first, _ = text.Split(code, maxColumns)
-	if space := strings.LastIndexByte(first, ' '); space > maxColumns/2 {
+	first, _ = text.Split(code, width)
+	if space := strings.LastIndexByte(first, ' '); space > width/2 {
 		first = first[:space+1]
 	}
 	return first, code[len(first):]
@@ -81,7 +90,7 @@ var instanceID = regexp.MustCompile(`(?i)instance_?id`)
 
 // ReadsInstanceID reports whether the code mentions a field of a member that the input does not show.
 func (e *Excerpt) ReadsInstanceID() bool {
-	return slices.ContainsFunc(e.Lines, func(l trace.Line) bool { return instanceID.MatchString(l.Code) })
+	return slices.ContainsFunc(e.Lines, func(l Line) bool { return instanceID.MatchString(l.Code) })
 }
 
 // withoutValues returns the excerpt without the values beside its lines, which may differ from one run to the next.
@@ -101,21 +110,13 @@ var (
 
 // excerpt returns the code of the recording's first call, without questions.
 func (s source) excerpt(input group.Request) (*Excerpt, error) {
-	const maxLine, maxIndent = 4 * maxColumns, maxColumns / 2
-
-	listed := map[text.Place]trace.Line{}
-	for _, line := range s.Listing {
-		if s.files[line.File] == nil { // The name of the file has been escaped.
-			return nil, errNotRecorded
-		}
-		listed[text.Place{File: line.File, Line: line.Number}] = line
-	}
-	if len(listed) == 0 || s.Calls[0].Events == nil {
-		return nil, errNoQuestion
+	listed, err := s.listedLines()
+	if err != nil {
+		return nil, err
 	}
 
 	e := &Excerpt{Input: input, Entry: s.Calls[0].Events[0].Place}
-	if function, _ := s.language.Function(input.Op); s.nameOf(e.Entry) != function || s.hasNumberSet(s.Calls[0]) {
+	if function, _ := s.language.Function(input.Op); s.nameOf(e.Entry) != function {
 		return nil, errNotInSight // Under another name, the function may get more than the input.
 	}
 
@@ -123,21 +124,54 @@ func (s source) excerpt(input group.Request) (*Excerpt, error) {
 	for _, at := range slices.SortedFunc(maps.Keys(shown), e.compare) {
 		switch code := s.line(at); {
 		case code == "":
-		case len(code) > maxLine || s.indent(at) > maxIndent || len(e.Lines) == maxRows:
+		case !s.fits(at) || len(e.Lines) == maxRows:
 			return nil, errTooLong
-		case s.isOutOfSight(at, shown[at]) || lineEnd.Match(s.Files[at.File]):
+		case s.isOutOfSight(at, shown[at]):
 			return nil, errNotInSight
 		default:
-			e.Lines = append(e.Lines, trace.Line{
-				File: text.EscapeLine(at.File), Number: at.Line, Depth: s.indent(at), Code: text.EscapeLine(code),
-				Visits: listed[at].Visits, NeverRan: listed[at].NeverRan,
-			})
+			did := strings.Join(listed[at].Visits, ", then ")
+			if listed[at].NeverRan {
+				did = "never ran"
+			}
+			place := text.Place{File: text.EscapeLine(at.File), Line: at.Line}
+			e.Lines = append(e.Lines, Line{Place: place, Indent: s.indent(at), Code: text.EscapeLine(code), Did: did})
 		}
 	}
-	if len(e.Rows()) > maxRows {
+
+	switch {
+	case len(e.Rows()) > maxRows:
 		return nil, errTooLong
+	case s.hasFixedHashOrder(s.Calls[0]):
+		return nil, errNotInSight
 	}
 	return e, nil
+}
+
+// listedLines returns the lines of the listing that have code. It returns an error if they cannot be an excerpt.
+func (s source) listedLines() (map[text.Place]trace.Line, error) {
+	listed := map[text.Place]trace.Line{}
+	for _, line := range s.Listing {
+		at := text.Place{File: line.File, Line: line.Number}
+		if s.files[at.File] == nil { // The name of the file has been escaped.
+			return nil, errNotRecorded
+		}
+		if s.line(at) != "" {
+			listed[at] = line
+		}
+	}
+
+	switch {
+	case len(listed) == 0 || s.Calls[0].Events == nil:
+		return nil, errNoQuestion
+	case len(listed) > maxRows:
+		return nil, errTooLong
+	}
+	return listed, nil
+}
+
+// fits reports whether a line takes only a few rows of a sheet.
+func (s source) fits(at text.Place) bool {
+	return len(s.line(at)) <= 4*maxColumns && s.indent(at) <= maxColumns/2
 }
 
 // compare sorts lines as they are on a sheet, which begins with the file of the Entry.
@@ -146,7 +180,7 @@ func (e *Excerpt) compare(a, b text.Place) int {
 	return cmp.Or(strings.Compare(rank(a), rank(b)), strings.Compare(a.File, b.File), a.Line-b.Line)
 }
 
-var word = regexp.MustCompile(name)
+var word = regexp.MustCompile(namePattern)
 
 // withClasses returns the listed lines, and those of each class that has one of them or that they mention. The value
 // says whether a line belongs to such a class. A listing has only some members, so that a field would look like a global

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"muster/grader/internal/text"
 )
 
 // A fact is something that a statement has done in all calls so far: it has run so often, or it has given a
@@ -28,11 +26,11 @@ type fact struct {
 // maxVariable is the length of the longest name for which a question has room.
 const maxVariable = 30
 
-// candidates returns a fact without values for each thing that could be asked about the lines of an excerpt.
-func (s source) candidates(e *Excerpt) []*fact {
+// emptyFacts returns a fact without values for each thing that could be asked about the lines of an excerpt.
+func (s source) emptyFacts(e *Excerpt) []*fact {
 	var facts []*fact
 	for _, line := range e.Lines {
-		st, ok := s.statementAt(text.Place{File: line.File, Line: line.Number})
+		st, ok := s.statementAt(line.Place)
 		if !ok {
 			continue
 		}

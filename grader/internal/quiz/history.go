@@ -107,8 +107,8 @@ func (s source) functionOf(e trace.Event) text.Place {
 }
 
 var (
-	calledName = regexp.MustCompile(`(` + name + `)\s*\(`)
-	methodName = regexp.MustCompile(`\.(` + name + `)\(`)
+	calledName = regexp.MustCompile(`(` + namePattern + `)\s*\(`)
+	methodName = regexp.MustCompile(`\.(` + namePattern + `)\(`)
 
 	// ordering matches a statement that sorts or searches.
 	ordering = regexp.MustCompile(`(?i)(sort|compar|search|heap|bisect)\w*\(|\bsort\.`)

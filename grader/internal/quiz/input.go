@@ -25,7 +25,8 @@ func (s Syllabus) inputs(r *rand.Rand) []group.Request {
 	return inputs
 }
 
-// smallGroup returns a group of so many members. One of them does not want the second topic, if there is one.
+// smallGroup returns a group of so many members. If the course asks for that, one of them wants only the topic
+// with the first count.
 func (s Syllabus) smallGroup(r *rand.Rand, members int, counts ...int32) group.Request {
 	req := group.Request{Op: group.Assign, Topics: newTopics(r, inputTopics, counts...)}
 	req.Members = newMembers(r, sample(r, members, []int{1, 2, 3, 4, 5, 6, 7, 8, 9}), req.Topics)

@@ -133,6 +133,9 @@ def assign_range(topics, members):
     last = Dealer().deal(topics[0].partitions) + 1
     return {}
 `).Excerpt
+	if e == nil {
+		t.Fatal("there are no questions")
+	}
 
 	want := []Row{
 		{Number: 1, Text: "class Dealer:"},
@@ -167,6 +170,8 @@ func TestReasons(t *testing.T) {
 		{head + "    ps = [9, 3, 16]\n    a = list(set(ps) - {1})[0]\n" + end, outOfSight},
 		{"try:\n    N = 4\nexcept OSError:\n    N = 5\n" + head + "    a = N + 1\n" + end, outOfSight},
 		{"def f(topics, members, a=4):\n" + end + "assign_range = f\n", outOfSight},
+		{head + "    a = len(list({'first', 'last'})[0])\n" + end, outOfSight},
+		{head + "    a = len('''abcd''') + len(topics)\n" + end, outOfSight},
 		{cached + head + "    a = f(topics[0].name)\n" + end, outOfSight},
 	} {
 		code, want := test[0], test[1]

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/report"
 	"muster/grader/internal/text"
@@ -54,8 +53,8 @@ func (q *Quiz) page(name string) ([]byte, error) {
 	return page.Bytes(), err
 }
 
-// Checksum covers all that the key says, except for the values beside the code. Those can differ from one run to the
-// next, as the order of a map does.
+// Checksum covers the questions and answers of all sheets, but not the values beside the code. Those can differ from
+// one run to the next, as the order of a map does.
 func (q *Quiz) Checksum() string {
 	var parts []string
 	for _, s := range q.Sheets {
@@ -111,7 +110,6 @@ func (e *Excerpt) Worded(q Question) wordedQuestion {
 }
 
 // AsksAbout reports whether a question is about a line.
-func (e *Excerpt) AsksAbout(line trace.Line) bool {
-	at := text.Place{File: line.File, Line: line.Number}
-	return slices.ContainsFunc(e.Questions, func(q Question) bool { return q.Place == at })
+func (e *Excerpt) AsksAbout(line Line) bool {
+	return slices.ContainsFunc(e.Questions, func(q Question) bool { return q.Place == line.Place })
 }

@@ -43,8 +43,8 @@ type Quiz struct {
 type Student struct {
 	Name, ID string
 
-	// Key tells the student from all others. The cases follow from it.
-	Key string
+	// Identity tells the student from all others. The cases follow from it.
+	Identity string
 }
 
 // A Sheet has the questions for one student, with their answers.
@@ -69,7 +69,7 @@ const (
 func (q *Quiz) SeedOf(s Student) uint64 { return q.derive(s, "code") }
 
 func (q *Quiz) derive(s Student, use string) uint64 {
-	sum := sha256.Sum256(fmt.Appendln(nil, "quiz", q.Seed, q.Only != "", use, s.Key))
+	sum := sha256.Sum256(fmt.Appendln(nil, "quiz", q.Seed, q.Only != "", use, s.Identity))
 	return binary.BigEndian.Uint64(sum[:])
 }
 
@@ -101,7 +101,7 @@ func (q *Quiz) Add(s Student, f Finding) {
 // AddSpares adds the sheets without a name.
 func (q *Quiz) AddSpares() {
 	for i := range spares {
-		q.Add(Student{Key: fmt.Sprint("\nspare ", i)}, Finding{Reason: "This is a spare sheet."})
+		q.Add(Student{Identity: fmt.Sprint("\nspare ", i)}, Finding{Reason: "This is a spare sheet."})
 	}
 }
 

@@ -16,7 +16,6 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/explain/mistake"
-	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/gradertest"
 	"muster/grader/internal/kafka/group"
 	"muster/grader/internal/kafka/wire"
@@ -32,7 +31,7 @@ var everything = Syllabus{
 func newQuiz(syllabus Syllabus, seed uint64, only string, students int) *Quiz {
 	q := &Quiz{Syllabus: syllabus, Seed: seed, Only: only}
 	for i := range students {
-		q.Add(Student{Name: fmt.Sprint("Student ", i), Key: fmt.Sprint(i)}, Finding{Reason: "No upload."})
+		q.Add(Student{Name: fmt.Sprint("Student ", i), Identity: fmt.Sprint(i)}, Finding{Reason: "No upload."})
 	}
 	return q
 }
@@ -126,7 +125,7 @@ func TestCasesFollowFromSeedAndStudent(t *testing.T) {
 	seen := map[string]bool{}
 	for _, q := range []*Quiz{withSpares, otherSeed, separate} {
 		for _, s := range q.Sheets {
-			for _, part := range []any{s.Code, s.Cases[0].Request, s.Cases[2].Request, q.SeedOf(s.Student)} {
+			for _, part := range []any{s.Code, s.Cases[0].Request, s.Cases[1].Request, q.SeedOf(s.Student)} {
 				if seen[fmt.Sprint(part)] {
 					t.Errorf("%v is on two sheets", part)
 				}
@@ -215,9 +214,9 @@ func TestPages(t *testing.T) {
 	q.Add(Student{Name: "<i>Ann", ID: "<i>7"}, Finding{Excerpt: &Excerpt{
 		Input: everything.inputs(newRandom(1))[0],
 		Entry: first,
-		Lines: []trace.Line{
-			{File: "<i>.py", Number: 1, Code: markup, Visits: []string{"<i>=4711"}},
-			{File: "b.py", Number: 9, Code: "n += 1"},
+		Lines: []Line{
+			{Place: first, Code: markup, Did: "<i>=4711"},
+			{Place: text.Place{File: "b.py", Line: 9}, Code: "n += 1"},
 		},
 		Questions: []Question{
 			{Place: first, Variable: "start", Time: 2, Answer: "4712", Values: []string{"4713"}},
@@ -285,8 +284,11 @@ func TestCopiesHaveEveryOrderOfAHashMap(t *testing.T) {
 					t.Errorf("%v has another order than %v", req.Members, input.Members)
 				}
 			}
-			for _, topic := range req.Topics {
+			for i, topic := range req.Topics {
 				topics = append(topics, topic.Name)
+				if strings.Compare(topic.Name, topics[0]) != strings.Compare(input.Topics[i].Name, input.Topics[0].Name) {
+					t.Errorf("%v has another order than %v", req.Topics, input.Topics)
+				}
 			}
 			ofIDs[orderOf(ids)], ofTopics[orderOf(topics)] = true, true
 		}

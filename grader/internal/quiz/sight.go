@@ -21,15 +21,16 @@ var (
 	// cache matches a decorator of Python that keeps a function from running again. A sheet has no decorators.
 	cache = regexp.MustCompile(`^@.*cache`)
 
-	// lineEnd matches a character at which only some languages begin a new line.
-	lineEnd = regexp.MustCompile("[\r\u2028\u2029]")
+	// misread matches source code that would be printed wrongly. Only some languages begin a new line at the first three
+	// characters. A value in triple quotes, and a regular expression with a slash, look like comments.
+	misread = regexp.MustCompile("[\r\u2028\u2029]" + `|[=(,+] *\w?("""|''')|\\/[/*]`)
 )
 
 // isOutOfSight reports whether a line of a sheet can make the call depend on something that the sheet lacks. isInClass
 // is true if the sheet shows the line's class.
 func (s source) isOutOfSight(at text.Place, isInClass bool) bool {
 	above := text.Place{File: at.File, Line: max(1, at.Line-1)}
-	if unpredictable.MatchString(s.line(at)) || cache.MatchString(s.line(above)) {
+	if unpredictable.MatchString(s.line(at)) || cache.MatchString(s.line(above)) || misread.Match(s.Files[at.File]) {
 		return true
 	}
 	if s.isInFunction(at) {
@@ -42,8 +43,10 @@ func (s source) isOutOfSight(at text.Place, isInClass bool) bool {
 }
 
 var (
-	// numberSet matches the code for a hash table of numbers, and printedSet such a set as Python writes it.
-	numberSet  = regexp.MustCompile(`\bset\(range\(|\{[^:]* in range\(|\b(Hash)?(Set|Map)<\s*(Integer|Long)`)
+	// fixedSet matches the code for a hash table of numbers or of written-out texts, and printedSet a set of numbers as
+	// Python writes it.
+	fixedSet = regexp.MustCompile(`\bset\(range\(|\{[^:]* in range\(|\b(Hash)?(Set|Map)<\s*(Integer|Long)|` +
+		`(\{|\bset\(.|\bSet\.of\() *("[^"]*"|'[^']*') *,`)
 	printedSet = regexp.MustCompile(`[=(\[ ]\{\d+, \d+[,}]`)
 
 	// newSet matches code that makes a set, and numberList a variable of which it would make one of numbers.
@@ -51,15 +54,15 @@ var (
 	numberList = regexp.MustCompile(`^[^=]+=(\[\d+, \d+|range\()`)
 )
 
-// hasNumberSet reports whether a call may use a hash table of numbers. In Python and Java, other names and hash seeds do
-// not change the order of such a table.
-func (s source) hasNumberSet(call trace.Call) bool {
+// hasFixedHashOrder reports whether a call may use a hash table whose keys are not the names of the input. In Python and
+// Java, the renamed copies do not change the order of such a table.
+func (s source) hasFixedHashOrder(call trace.Call) bool {
 	if s.language != submission.Python && s.language != submission.Java {
 		return false
 	}
 	return slices.ContainsFunc(call.Events, func(e trace.Event) bool {
 		code := s.code(e.Place, s.Statements[e.Place])
-		return numberSet.MatchString(code) || slices.ContainsFunc(e.Values, printedSet.MatchString) ||
+		return fixedSet.MatchString(code) || slices.ContainsFunc(e.Values, printedSet.MatchString) ||
 			newSet.MatchString(code) && slices.ContainsFunc(e.Values, numberList.MatchString)
 	})
 }

@@ -17,10 +17,13 @@ type source struct {
 
 	// files has the lines of each file, without comments, and with spaces for tabs.
 	files map[string][]string
+
+	// around has the results of functionAround so far.
+	around map[text.Place]text.Place
 }
 
 func newSource(r *trace.Recording, l submission.Language) source {
-	s := source{Recording: r, language: l, files: map[string][]string{}}
+	s := source{Recording: r, language: l, files: map[string][]string{}, around: map[text.Place]text.Place{}}
 	for name, content := range r.Files {
 		code := strings.ReplaceAll(string(l.WithEmptyComments(content)), "\t", "    ")
 		s.files[name] = strings.Split(code, "\n")
@@ -44,12 +47,16 @@ func (s source) indent(at text.Place) int {
 // functionAround returns the first line of the innermost function that begins above a line and contains it, or the
 // zero Place.
 func (s source) functionAround(at text.Place) text.Place {
-	var innermost text.Place
+	innermost, isKnown := s.around[at]
+	if isKnown {
+		return innermost
+	}
 	for first, last := range s.Functions {
 		if first.File == at.File && innermost.Line < first.Line && first.Line < at.Line && at.Line <= last {
 			innermost = first
 		}
 	}
+	s.around[at] = innermost
 	return innermost
 }
 
@@ -58,10 +65,10 @@ func (s source) isInFunction(at text.Place) bool {
 	return s.Functions[at] > 0 || s.functionAround(at).IsKnown()
 }
 
-const name = `[\pL_$][\pL\d_$]*`
+const namePattern = `[\pL_$][\pL\d_$]*`
 
 // definition captures a name that the first line of a function may define, as in "def f(", "f := func(" or "f[T any](".
-var definition = regexp.MustCompile(`(` + name + `)(?:\[[^\]]+\])?\s*(?:\(|:?=|:)`)
+var definition = regexp.MustCompile(`(` + namePattern + `)(?:\[[^\]]+\])?\s*(?:\(|:?=|:)`)
 
 // nameOf returns the name of the function that begins on a line, or "".
 func (s source) nameOf(function text.Place) string {
@@ -82,7 +89,7 @@ type class struct {
 	last  int
 }
 
-var classHeader = regexp.MustCompile(`^(?:\w+\s+)*(?:class|record|enum|interface)\s+(` + name + `)`)
+var classHeader = regexp.MustCompile(`^(?:\w+\s+)*(?:class|record|enum|interface)\s+(` + namePattern + `)`)
 
 // classes returns the classes of a file. Each ends where its indentation does.
 func (s source) classes(file string) []*class {

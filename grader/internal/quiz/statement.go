@@ -16,11 +16,11 @@ type statement struct {
 	variables []string
 }
 
-const variable = name + `(?:\.` + name + `)*`
+const variablePattern = namePattern + `(?:\.` + namePattern + `)*`
 
 var (
 	// action matches a line that does something, unlike a mere declaration.
-	action = regexp.MustCompile(`^(return|break|continue)\b|^(\+\+|--)|^` + name + `.*([=(]|\+\+|--)`)
+	action = regexp.MustCompile(`^(return|break|continue)\b|^(\+\+|--)|^` + namePattern + `.*([=(]|\+\+|--)`)
 
 	// compound matches a line with a branch, a loop, a function, a comprehension or a second statement. Parts of such
 	// a line run more or less often than the rest.
@@ -30,7 +30,7 @@ var (
 
 	// assignment captures the variables on the left of an assignment, which may have a type before or after them.
 	assignment = regexp.MustCompile(`^(?:(?:const|let|var|final|int|long|short|byte|Integer|String)\s+)*` +
-		`[\[(]?(` + variable + `(?:\s*,\s*` + variable + `)*)[\])]?(?::?\s+\w+)?` +
+		`[\[(]?(` + variablePattern + `(?:\s*,\s*` + variablePattern + `)*)[\])]?(?::?\s+\w+)?` +
 		`\s*(?:[-+*/%:|&^<>]*=[^=]|(?:\+\+|--);?$)`)
 )
 

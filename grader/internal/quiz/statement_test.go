@@ -105,3 +105,19 @@ func TestQuestionsGiveNothingAway(t *testing.T) {
 		t.Errorf("the questions on a counter are %+v", got)
 	}
 }
+
+func TestLongLinesAreBroken(t *testing.T) {
+	code := strings.Repeat(".map(f)", 30) + " + " + strings.Repeat("日本", 40)
+	for _, indent := range []int{0, maxColumns / 2} {
+		joined := ""
+		for i, row := range (&Excerpt{Lines: []Line{{Place: text.Place{Line: 7}, Indent: indent, Code: code}}}).Rows() {
+			if text.Width(row.Text) > maxColumns || (row.Number == 7) != (i == 0) {
+				t.Errorf("row %d is %+v", i, row)
+			}
+			joined += row.Text
+		}
+		if strings.ReplaceAll(joined, " ", "") != strings.ReplaceAll(code, " ", "") {
+			t.Errorf("the rows have %q", joined)
+		}
+	}
+}

@@ -75,6 +75,7 @@ func (rec *Recorder) Record(ctx context.Context, limits student.Limits, requests
 		return nil, ErrIncomplete
 	}
 
+	// Only the first request is listed. Its output also has the events that describe the source.
 	hideInstanceIDs(rec.program.Language, rec.own, outputs[:1])
 	r := newRecording(rec.own, requests[0], outputs[:1])
 	if r.stopped {
