@@ -160,7 +160,8 @@ func (c *classCommand) newBatch(
 		return nil, fmt.Errorf("finding the grader itself: %w", err)
 	}
 
-	grade, err := c.subprocess(gradeWords, loaded, seed, all, append(c.store.Neighbours(), exportPath, c.gradebook.File))
+	secrets := append(c.store.Neighbours(), exportPath, c.gradebook.File)
+	grade, err := c.subprocess(gradeWords, loaded, seed, all, secrets)
 	if err != nil {
 		return nil, err
 	}

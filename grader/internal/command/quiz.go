@@ -44,7 +44,7 @@ type quizCommand struct {
 func (c *quizCommand) addFlags(f *pflag.FlagSet) {
 	c.classGrader.addFlags(f)
 	c.seedOption.Usage = "the seed of the cases (default: that of the results)"
-	f.StringVar(&c.out, outFlag, defaultOut, "the `folder` with the class's results, which gets the folder "+quiz.Folder)
+	f.StringVar(&c.out, outFlag, defaultOut, "the `folder` with the class's results, into which the quiz is written")
 	f.Func("student", "write a separate sheet with other cases, for the student with this `name` or id", c.setStudent)
 }
 
@@ -82,7 +82,7 @@ func (c *quizCommand) run(ctx context.Context, std cli.Streams, exportPaths []st
 	}
 	failure, earlier := s.machineError(), s.quiz.Files(dir).Sheets
 	if _, err := os.Stat(earlier); err == nil && failure != nil {
-		return fmt.Errorf("%w\n\nNothing has changed. For new sheets without those programs, delete %s", failure, earlier)
+		return fmt.Errorf("%w\n\nNothing has changed. For sheets without those programs, delete %s", failure, earlier)
 	}
 	files, err := s.quiz.Save(dir)
 	if err != nil {

@@ -62,25 +62,15 @@ func (e *Excerpt) Rows() []Row {
 
 		indent, number := text.Pad("", line.Indent), line.Line
 		for rest := line.Code; rest != ""; indent, number = text.Pad("", line.Indent+continued), 0 {
-			var first string
-			first, rest = breakCode(rest, maxColumns-len(indent))
+			first := rest
+			if width := maxColumns - len(indent); text.Width(rest) > width {
+				first, _ = text.Split(rest, width)
+			}
+			rest = rest[len(first):]
 			rows = append(rows, Row{Number: number, Text: indent + first})
 		}
 	}
 	return rows
-}
-
-// breakCode returns as much of some code as fits into width columns, and the rest. It breaks after the last space, unless
-// that would leave half of the row empty.
-func breakCode(code string, width int) (first, rest string) {
-	if text.Width(code) <= width {
-		return code, ""
-	}
-	first, _ = text.Split(code, width)
-	if space := strings.LastIndexByte(first, ' '); space > width/2 {
-		first = first[:space+1]
-	}
-	return first, code[len(first):]
 }
 
 // HasSeveralFiles reports whether the number of a line needs the name of its file.
@@ -183,8 +173,8 @@ func (e *Excerpt) compare(a, b text.Place) int {
 var word = regexp.MustCompile(namePattern)
 
 // withClasses returns the listed lines, and those of each class that has one of them or that they mention. The value
-// says whether a line belongs to such a class. A listing has only some members, so that a field would look like a global
-// variable, and the arguments of a constructor could not be told apart.
+// says whether a line belongs to such a class. A listing has only some members, so that a field would look like a
+// global variable, and the arguments of a constructor could not be told apart.
 func (s source) withClasses(listed map[text.Place]trace.Line) map[text.Place]bool {
 	shown, isMentioned := map[text.Place]bool{}, map[string]bool{}
 	show := func(at text.Place, isInClass bool) {

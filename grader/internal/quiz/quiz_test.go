@@ -286,7 +286,7 @@ func TestCopiesHaveEveryOrderOfAHashMap(t *testing.T) {
 			}
 			for i, topic := range req.Topics {
 				topics = append(topics, topic.Name)
-				if strings.Compare(topic.Name, topics[0]) != strings.Compare(input.Topics[i].Name, input.Topics[0].Name) {
+				if (topic.Name < topics[0]) != (input.Topics[i].Name < input.Topics[0].Name) {
 					t.Errorf("%v has another order than %v", req.Topics, input.Topics)
 				}
 			}

@@ -21,8 +21,8 @@ var (
 	// cache matches a decorator of Python that keeps a function from running again. A sheet has no decorators.
 	cache = regexp.MustCompile(`^@.*cache`)
 
-	// misread matches source code that would be printed wrongly. Only some languages begin a new line at the first three
-	// characters. A value in triple quotes, and a regular expression with a slash, look like comments.
+	// misread matches source code that would be printed wrongly. Only some languages begin a new line at the first
+	// three characters. A value in triple quotes, and a regular expression with a slash, look like comments.
 	misread = regexp.MustCompile("[\r\u2028\u2029]" + `|[=(,+] *\w?("""|''')|\\/[/*]`)
 )
 
@@ -54,8 +54,8 @@ var (
 	numberList = regexp.MustCompile(`^[^=]+=(\[\d+, \d+|range\()`)
 )
 
-// hasFixedHashOrder reports whether a call may use a hash table whose keys are not the names of the input. In Python and
-// Java, the renamed copies do not change the order of such a table.
+// hasFixedHashOrder reports whether a call may use a hash table whose keys are not the names of the input. In Python
+// and Java, the renamed copies do not change the order of such a table.
 func (s source) hasFixedHashOrder(call trace.Call) bool {
 	if s.language != submission.Python && s.language != submission.Java {
 		return false
