@@ -8,7 +8,7 @@ import (
 )
 
 // An Offer has rows for the students of an upload, which the instructor can complete and paste into the file
-// of adjustments. A student who has a row with the same action, or one that sets their score, gets none.
+// of adjustments. A student gets none if an adjustment already takes its place.
 type Offer struct{ Add, Deduct []OfferedRow }
 
 // An OfferedRow is a line for the file of adjustments, in the Layout of that file.
@@ -33,7 +33,9 @@ func (p *Plan) OfferFor(upload string) Offer {
 
 func (p *Plan) offeredRows(upload string, action verb) []OfferedRow {
 	r := p.register
-	isDecided := func(s *Student) bool { return p.resultOf(s).has(action, set) }
+	isDecided := func(s *Student) bool {
+		return slices.ContainsFunc(s.adjustments, func(a Adjustment) bool { return a.takesPlaceOf(action) })
+	}
 	students := slices.DeleteFunc(slices.Clone(r.ofUpload[upload]), isDecided)
 
 	// The name of the upload goes first. The class page shows it, and it means the same with and without
@@ -49,6 +51,15 @@ func (p *Plan) offeredRows(upload string, action verb) []OfferedRow {
 		}
 	}
 	return rows
+}
+
+// takesPlaceOf reports whether an adjustment makes an offered row with an action needless. An add of 0 gives no
+// points: it grants an extension or waives a deduction, and so is a decision about lateness.
+func (a Adjustment) takesPlaceOf(action verb) bool {
+	if a.verb == add && a.amount == 0 {
+		return action == deduct
+	}
+	return a.verb == action || a.verb == set
 }
 
 // nameFor returns the first of some names that means these students and no others, in a form that is safe

@@ -70,7 +70,7 @@ func TestNobodyIsOfferedASecondRow(t *testing.T) {
 	for rows, want := range map[string]struct{ offered, marks string }{
 		"":                       {offered: "Red,add,1,\nRed,deduct,1,\n"},
 		"Red,deduct,20%,late\n":  {offered: "Red,add,1,\n", marks: "deduct 20%, late"},
-		"Red,add,0,\n":           {offered: "Red,deduct,1,\n", marks: "add 0"},
+		"Red,add,0,\n":           {offered: "Red,add,1,\n", marks: "add 0"},
 		"Red,set,7.5,\n":         {marks: "set 7.5"},
 		"Red,withhold,,copied\n": {offered: "Red,add,1,\nRed,deduct,1,\n", marks: "withhold, copied"},
 		"Ann,add,2,ill\n":        {offered: bob + ",add,1,\nRed,deduct,1,\n", marks: "Ann (Participant 1): add 2, ill"},
