@@ -54,6 +54,12 @@ func (a Adjustment) effect() string {
 	return effect
 }
 
+// repeats reports whether two adjustments of one student seem to be one decision, written twice. With the same
+// action and the same reason, another amount is probably a correction. Without a reason, only the amount can tell.
+func (a Adjustment) repeats(other Adjustment) bool {
+	return a.verb == other.verb && isSame(a.reason, other.reason) && (a.reason != "" || a.effect() == other.effect())
+}
+
 // inWords returns the effect and the reason, as in "deduct 20%, two days late".
 func (a Adjustment) inWords() string {
 	words := a.effect()

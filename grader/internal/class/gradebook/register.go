@@ -95,11 +95,10 @@ func (r *Register) adjust(a Adjustment, earlier *directory) error {
 			"For extra credit, set the maximum, and add the rest in a second row", a.amount, r.scale.Maximum)
 	}
 
-	isRepeated := func(other Adjustment) bool { return other.effect() == a.effect() && isSame(other.reason, a.reason) }
 	for _, s := range students {
-		if i := slices.IndexFunc(s.adjustments, isRepeated); i >= 0 {
-			return fmt.Errorf("it repeats line %d for %s: delete one of them. If both are meant, "+
-				"give them different reasons", s.adjustments[i].line, s.label())
+		if i := slices.IndexFunc(s.adjustments, a.repeats); i >= 0 {
+			return fmt.Errorf("it repeats the action and the reason of line %d for %s: delete one of them. "+
+				"If both are meant, give them different reasons", s.adjustments[i].line, s.label())
 		}
 		s.adjustments = append(s.adjustments, a)
 	}

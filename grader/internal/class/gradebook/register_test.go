@@ -251,14 +251,18 @@ func TestAdjustmentsInATeam(t *testing.T) {
 
 func TestRowsThatDoNotFitTheClass(t *testing.T) {
 	const file = "Student,ID,Lab (1)\nPoints Possible,,20\nBob Ray,2,\n"
+	const repeats = "line 3: it repeats the action and the reason of line 2 for Bob Ray (2): delete one of them."
 	class := roster(export.Canvas, upload("2"))
 
 	for rows, want := range map[string]string{
 		"2,set,80,\n": "line 2: 80 is above the maximum of 20 points",
 		"2,set,20,\n": "Bob Ray (2)",
-		"2,deduct,20%,late\nBob Ray,Deduct,20 %,Late\n":  "line 3: it repeats line 2 for Bob Ray (2)",
+		"2,deduct,20%,late\nBob Ray,Deduct,20 %,Late\n":  repeats,
 		"2,deduct,20%,late\nBob Ray,deduct,20%,copied\n": "Bob Ray (2)",
-		"2,deduct,1,late\nBob Ray,deduct,2,late\n":       "Bob Ray (2)",
+		"2,deduct,1,late\nBob Ray,deduct,2,late\n":       repeats,
+		"2,deduct,1,late\nBob Ray,add,1,late\n":          "Bob Ray (2)",
+		"2,add,4,\nBob Ray,add,5,\n":                     "Bob Ray (2)",
+		"2,add,4,\nBob Ray,add,4,\n":                     repeats,
 	} {
 		if got := whoIsNamed(t, run{rows: rows}, file, class); !strings.HasPrefix(got, want) {
 			t.Errorf("%q: got %s", rows, got)
