@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -104,6 +105,9 @@ func ParseAdjustments(content []byte) ([]Adjustment, Layout, error) {
 		return nil, newLayout, nil
 	}
 	t, err := parseTable(content, "student", joinName)
+	if t != nil {
+		err = cmp.Or(checkSeparator(t), err)
+	}
 	if err != nil {
 		return nil, Layout{}, err
 	}
@@ -115,6 +119,25 @@ func ParseAdjustments(content []byte) ([]Adjustment, Layout, error) {
 	}
 	adjustments, err := columns.read(t)
 	return adjustments, Layout{separator: t.separator, columns: columns, width: len(t.header)}, err
+}
+
+// checkSeparator returns an error for the first line that is a row only with another separator than that of the
+// headings. That happens if rows are pasted into a file which a spreadsheet has saved with semicolons.
+func checkSeparator(t *table) error {
+	const minCells = 3 // A row may lack its reason.
+
+	for i, line := range strings.Split(t.content, "\n") {
+		isRowWith := func(separator rune) bool {
+			cells := strings.Split(line, string(separator))
+			isVerb := func(written string) bool { return hasVerb(cell{text: strings.Trim(written, "\" \t\r")}) }
+			return len(cells) >= minCells && slices.ContainsFunc(cells, isVerb)
+		}
+		if other := strings.IndexFunc(separators, isRowWith); other >= 0 && !isRowWith(t.separator) {
+			return fmt.Errorf("line %d has %[2]q between its cells, but the headings have %[3]q: "+
+				"write %[3]q between the cells of each row", i+1, separators[other:other+1], string(t.separator))
+		}
+	}
+	return nil
 }
 
 // read returns the adjustments in the rows of a table.
