@@ -17,6 +17,9 @@ type directory struct {
 
 	// meanings maps a nameKey to the students, and the teams, that it can stand for.
 	meanings map[string][]meaning
+
+	// exactMeanings is like meanings, but is keyed by a name's spelling.
+	exactMeanings map[string][]meaning
 }
 
 // A meaning is one student, or all students of an upload.
@@ -30,8 +33,15 @@ func (m meaning) label() string {
 	return m[0].label()
 }
 
+// isIdentifiedBy reports whether a name is exactly that of the upload, or an id.
+func (m meaning) isIdentifiedBy(name string) bool {
+	return m[0].Upload == name || slices.Contains(m[0].IDs, name)
+}
+
 func newDirectory(students []*Student) *directory {
-	d := &directory{ofUpload: map[string][]*Student{}, meanings: map[string][]meaning{}}
+	d := &directory{
+		ofUpload: map[string][]*Student{}, meanings: map[string][]meaning{}, exactMeanings: map[string][]meaning{},
+	}
 	for _, s := range students {
 		d.add(meaning{s}, s.IDs...)
 		d.add(meaning{s}, s.Name, s.label())
@@ -64,12 +74,20 @@ func (d *directory) add(m meaning, names ...string) {
 	isStray := m[0].Key == "" && m[0].IDs == nil
 	goesFirst := func(other meaning) bool { return isStray || slices.Equal(other, m) }
 
-	for _, name := range names {
-		if key := nameKey(name); key != "" && !slices.ContainsFunc(d.meanings[key], goesFirst) {
-			d.meanings[key] = append(d.meanings[key], m)
+	addTo := func(meanings map[string][]meaning, key string) {
+		if key != "" && !slices.ContainsFunc(meanings[key], goesFirst) {
+			meanings[key] = append(meanings[key], m)
 		}
 	}
+
+	for _, name := range names {
+		addTo(d.meanings, nameKey(name))
+		addTo(d.exactMeanings, spelling(name))
+	}
 }
+
+// spelling returns a name without what Muster does to it in order to print it.
+func spelling(name string) string { return text.EscapeLine(text.UnescapeFormula(name)) }
 
 // nameKey returns the form in which names are compared. It ignores commas and the order of the words, so
 // that "Ann Lee" finds Canvas's "Lee, Ann". It also ignores what Muster does to a name in order to print it.
@@ -91,6 +109,13 @@ func (d *directory) find(typed string) ([]*Student, error) {
 		return nil, fmt.Errorf("%w %q: copy one from the gradebook, or from the class page", errNobody, typed)
 	case 1:
 		return meanings[0], nil
+	}
+
+	// The folders "Ann Lee" and "Lee, Ann" have no other names, so their spelling must tell them apart. That of
+	// a person's name does not, since an instructor may type it from memory.
+	name := spelling(typed)
+	if exact := d.exactMeanings[name]; len(exact) == 1 && exact[0].isIdentifiedBy(name) {
+		return exact[0], nil
 	}
 
 	var labels []string

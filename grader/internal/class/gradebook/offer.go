@@ -9,7 +9,12 @@ import (
 
 // An Offer has rows for the students of an upload, which the instructor can complete and paste into the file
 // of adjustments. A student gets none if an adjustment already takes its place.
-type Offer struct{ Add, Deduct []OfferedRow }
+type Offer struct {
+	Add, Deduct []OfferedRow
+
+	// LacksName is true if a student gets no row, since each of their names can mean somebody else.
+	LacksName bool
+}
 
 // An OfferedRow is a line for the file of adjustments, in the Layout of that file.
 type OfferedRow []OfferedCell
@@ -28,10 +33,12 @@ const noAmount = "AMOUNT"
 
 // OfferFor returns the offer for an upload.
 func (p *Plan) OfferFor(upload string) Offer {
-	return Offer{Add: p.offeredRows(upload, add), Deduct: p.offeredRows(upload, deduct)}
+	toAdd, hasAllAdds := p.offeredRows(upload, add)
+	toDeduct, hasAllDeducts := p.offeredRows(upload, deduct)
+	return Offer{Add: toAdd, Deduct: toDeduct, LacksName: !hasAllAdds || !hasAllDeducts}
 }
 
-func (p *Plan) offeredRows(upload string, action verb) []OfferedRow {
+func (p *Plan) offeredRows(upload string, action verb) (rows []OfferedRow, isComplete bool) {
 	r := p.register
 	isDecided := func(s *Student) bool {
 		return slices.ContainsFunc(s.adjustments, func(a Adjustment) bool { return a.takesPlaceOf(action) })
@@ -41,16 +48,15 @@ func (p *Plan) offeredRows(upload string, action verb) []OfferedRow {
 	// The name of the upload goes first. The class page shows it, and it means the same with and without
 	// a gradebook.
 	if name, ok := r.nameFor(students, upload); ok {
-		return []OfferedRow{r.Layout.row(name, action)}
+		return []OfferedRow{r.Layout.row(name, action)}, true
 	}
 
-	var rows []OfferedRow
 	for _, s := range students {
 		if name, ok := r.nameFor([]*Student{s}, append([]string{s.label()}, s.IDs...)...); ok {
 			rows = append(rows, r.Layout.row(name, action))
 		}
 	}
-	return rows
+	return rows, len(rows) == len(students)
 }
 
 // takesPlaceOf reports whether an adjustment makes an offered row with an action needless. An add of 0 gives no

@@ -108,3 +108,43 @@ func TestReasonLosesItsGuardAgainstFormulas(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestSpellingTellsFoldersApart(t *testing.T) {
+	class, grades := folders("Ann Lee", "Lee, Ann"), points{"Ann Lee": 45, "Lee, Ann": 45}.grades()
+	for i := range class.Uploads {
+		class.Uploads[i].Students[0].Name = ""
+	}
+
+	plan := run{}.plan(t, nil, class, grades)
+	rows := pasted(plan.OfferFor("Ann Lee").Add, "1", "") + pasted(plan.OfferFor("Lee, Ann").Add, "2", "")
+	plan = run{rows: rows}.plan(t, nil, class, grades)
+	if a, b := plan.StandingOf("Ann Lee").Cell, plan.StandingOf("Lee, Ann").Cell; a != "46" || b != "47" {
+		t.Errorf("after %q, the scores are %q and %q", rows, a, b)
+	}
+
+	if _, err := (run{rows: "ann lee,add,1,\n"}).register(nil, class); err == nil {
+		t.Error("a third spelling is accepted")
+	}
+}
+
+func TestSpellingDoesNotTellPeopleApart(t *testing.T) {
+	class := roster(export.Canvas, upload("1"), upload("2"))
+	class.Uploads[0].Students[0].Name, class.Uploads[1].Students[0].Name = "Wei Li", "Li Wei"
+
+	if _, err := (run{rows: "Wei Li,add,1,\n"}).register(nil, class); err == nil {
+		t.Error("the name is accepted")
+	}
+}
+
+// Two uploads claim Cem's row, and the name of one of them means that row.
+func TestOfferTellsOfAMissingRow(t *testing.T) {
+	class := folders("hw-ann", "hw-bob", "hw-cem", "cem")
+	for i := range class.Uploads {
+		class.Uploads[i].Students[0].Name = ""
+	}
+
+	plan := run{}.fill(t, "id,lab\nann,\nbob,\ncem,\n", named, class, nil)
+	if cem, ann := plan.OfferFor("cem"), plan.OfferFor("hw-ann"); cem.Add != nil || !cem.LacksName || ann.LacksName {
+		t.Errorf("got %+v and %+v", cem, ann)
+	}
+}

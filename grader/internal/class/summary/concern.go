@@ -40,6 +40,14 @@ func (e Entry) remark(detail string) gradebook.Remark {
 	return gradebook.Remark{Name: e.Name, Detail: detail, Upload: e.Name, Adjustments: e.Decided}
 }
 
+// remarkAboveRows is like remark, but for a list that offers rows. It says so if one cannot be offered.
+func (e Entry) remarkAboveRows(facts ...string) gradebook.Remark {
+	if e.Offer.LacksName {
+		facts = append(facts, "no row is offered, since the name can mean somebody else")
+	}
+	return e.remark(strings.Join(facts, "; "))
+}
+
 // Concerns returns the concerns that apply to at least one student or file. Those that put many scores
 // in doubt come first, and then the students without a score.
 func (c *Class) Concerns() []concern {
@@ -66,7 +74,7 @@ func (c *Class) Concerns() []concern {
 			troubled.add(e, e.GraderError)
 		}
 		if e.Status != "" {
-			untimely.add(e, text.EscapeLine(e.Status))
+			untimely.Who = append(untimely.Who, e.remarkAboveRows(text.EscapeLine(e.Status)))
 			untimely.Rows = append(untimely.Rows, e.Offer.Deduct...)
 		}
 		if e.dependsOnChance {

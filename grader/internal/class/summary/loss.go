@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/explain"
@@ -119,7 +118,7 @@ func (c *Class) lossConcern() concern {
 		group := lossGroup{loss: l}
 		for _, i := range l.members {
 			e := c.Submissions[i]
-			group.Who = append(group.Who, e.remark(c.describeLoss(e)))
+			group.Who = append(group.Who, e.remarkAboveRows(c.describeLoss(e)...))
 			group.Rows = append(group.Rows, e.Offer.Add...)
 		}
 		all.Who, all.Groups = append(all.Who, group.Who...), append(all.Groups, group)
@@ -128,7 +127,7 @@ func (c *Class) lossConcern() concern {
 }
 
 // describeLoss gives the score of a submission, and its further levels without points.
-func (c *Class) describeLoss(e Entry) string {
+func (c *Class) describeLoss(e Entry) []string {
 	var facts []string
 	if score, ok := c.scoreOf(e); ok {
 		facts = append(facts, fmt.Sprintf("%v of %v points", score, cmp.Or(c.Maximum, float64(e.Of))))
@@ -136,5 +135,5 @@ func (c *Class) describeLoss(e Entry) string {
 	for _, title := range e.EmptyLevels[1:] {
 		facts = append(facts, fmt.Sprintf(`no points in "%s" either`, title))
 	}
-	return strings.Join(facts, "; ")
+	return facts
 }

@@ -164,3 +164,14 @@ func TestGroupShowsOneProgramAndOffersRows(t *testing.T) {
 		t.Error(screen)
 	}
 }
+
+func TestStudentWithoutARowIsMarked(t *testing.T) {
+	e := Entry{Upload: of("ann"), Offer: gradebook.Offer{LacksName: true}}
+	e.Late, e.Status = true, "late"
+	c := New()
+	c.Add(e, losing(numericOrder))
+
+	if n := strings.Count(written(t, WriteHTML, c), "; no row is offered, since the name"); n != 2 {
+		t.Errorf("%d of the two lists say so", n)
+	}
+}
