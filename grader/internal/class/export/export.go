@@ -79,6 +79,9 @@ type Upload struct {
 	// otherwise.
 	Status string `json:"status"`
 
+	// MayBeLate is true if Status may mark late work in a language that Muster does not know.
+	MayBeLate bool `json:"-"`
+
 	// Checksum covers the names and bytes in the upload. Package class sets it.
 	Checksum string `json:"checksum"`
 

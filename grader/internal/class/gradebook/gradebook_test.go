@@ -601,6 +601,23 @@ func TestMoodleStatus(t *testing.T) {
 	}
 }
 
+func TestWhetherWorkMayBeLate(t *testing.T) {
+	class := roster(export.Moodle, fromMoodle("Ann", "1"))
+
+	for status, want := range map[string]bool{
+		"Submitted for grading - 2 days late":                      true,
+		"Submitted for grading - Extension granted until: 3 May":   false,
+		"Draft (not submitted) - Assignment is overdue by: 2 days": false,
+		"Lähetetty - 2 päivää myöhässä":                            true,
+		"Luonnos":                                                  false,
+	} {
+		file := "ID,Name,Status,Grade,Maximum\nParticipant 1,Ann," + status + " -  -,,10.00\n"
+		if u := mustParse(t, file, Options{}, class).Complete(class.Uploads[0]); (u.Late || u.MayBeLate) != want {
+			t.Errorf("%s: got %+v", status, u)
+		}
+	}
+}
+
 func TestCanvasTeamsAndAnonymousWork(t *testing.T) {
 	const file = "Student,ID,Lab (1)\nPoints Possible,,100\n\"Lee, Ann\",1,\n\"Müller, Zoë\",2,\n\"Ray, Bob\",3,\n"
 	from := func(s export.Student) export.Upload { return export.Upload{Name: s.ID, Students: []export.Student{s}} }

@@ -342,6 +342,7 @@ func (b *Book) Complete(u export.Upload) export.Upload {
 	for _, i := range rows {
 		submitted, unusual := b.timing(b.rows[i])
 		u.Submitted = cmp.Or(submitted, u.Submitted)
+		u.MayBeLate = u.MayBeLate || b.worksheet != nil && b.worksheet.mayBeLate(b.rows[i])
 		for _, status := range unusual {
 			if !slices.Contains(statuses, status) {
 				statuses = append(statuses, status)

@@ -191,6 +191,9 @@ func (w *worksheet) isNamed(row []cell, name string) bool {
 var (
 	draftState = regexp.MustCompile(`(?i)draft|entwurf|brouillon|borrador`)
 	lateWord   = regexp.MustCompile(`(?i)\blate\b|spät|retard|retraso|tarde|te laat|ritardo|atras`)
+
+	// knownState matches the states of an upload in English and German, in which lateWord is sure to match.
+	knownState = regexp.MustCompile(`(?i)submitted|reopened|abgegeben`)
 )
 
 // statusParts splits a row's status at its dashes. The first element is the state of the submission,
@@ -222,9 +225,18 @@ func (w *worksheet) findUsualState(withUpload [][]cell) {
 func (w *worksheet) unusualStatus(row []cell) []string {
 	var unusual []string
 	for i, part := range w.statusParts(row) {
-		if i == 0 && part != w.usualState || i > 0 && strings.ContainsAny(part, "0123456789") {
+		if i == 0 && part != w.usualState || i > 0 && hasDigit(part) {
 			unusual = append(unusual, strings.TrimSpace(part))
 		}
 	}
 	return unusual
 }
+
+// mayBeLate reports whether a row's status is in an unknown language, and has a part that can say how late
+// the work is. That part may as well be the date of an extension.
+func (w *worksheet) mayBeLate(row []cell) bool {
+	parts := w.statusParts(row)
+	return !knownState.MatchString(parts[0]) && slices.ContainsFunc(parts[1:], hasDigit)
+}
+
+func hasDigit(s string) bool { return strings.ContainsAny(s, "0123456789") }

@@ -133,7 +133,7 @@ func realClass() *Class {
 		c.Add(Entry{Upload: of(name), Cell: "25"}, graded(100))
 	}
 	team := export.Upload{Name: "team", Students: []export.Student{{Name: "Kim, Mara", ID: "1003"}}}
-	team.Status = "Submitted for grading - 2 days 23 hours late"
+	team.Late, team.Status = true, "Submitted for grading - 2 days 23 hours late"
 	c.Add(offered(Entry{Upload: team, Cell: "11.25", Adjustments: []string{"Plus 0."}, Decided: []string{"add 0"}}),
 		losing(traced(numericOrder, "for p := start; p <= start+count; p++ {")))
 	for i := len(c.Submissions); i < 300; i++ {

@@ -75,6 +75,8 @@ func (c *Class) Concerns() []concern {
 		}
 		if e.Status != "" {
 			untimely.Who = append(untimely.Who, e.remarkAboveRows(text.EscapeLine(e.Status)))
+		}
+		if e.Late || e.MayBeLate {
 			untimely.Rows = append(untimely.Rows, e.Offer.Deduct...)
 		}
 		if e.dependsOnChance {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
@@ -173,5 +174,22 @@ func TestStudentWithoutARowIsMarked(t *testing.T) {
 
 	if n := strings.Count(written(t, WriteHTML, c), "; no row is offered, since the name"); n != 2 {
 		t.Errorf("%d of the two lists say so", n)
+	}
+}
+
+func TestOnlyLateWorkIsOfferedADeduction(t *testing.T) {
+	c := New()
+	for _, u := range []export.Upload{
+		{Name: "dan", Status: "Draft (not submitted)"},
+		{Name: "lars", Status: "2 days late", Late: true},
+		{Name: "aino", Status: "2 päivää myöhässä", MayBeLate: true},
+	} {
+		c.Add(offered(Entry{Upload: u}), graded(45))
+	}
+
+	page := written(t, WriteHTML, c)
+	if !strings.Contains(page, "Late or not submitted: 3") || !strings.Contains(page, "Deduct points: 2 rows") ||
+		strings.Contains(page, "dan,deduct") {
+		t.Error(page)
 	}
 }
