@@ -49,6 +49,7 @@ func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
 	entry := summary.Entry{
 		Upload:      u,
 		Cell:        standing.Cell,
+		Unwritten:   standing.Unwritten,
 		Adjustments: standing.Steps,
 		IsSet:       p.run.register.IsSet(u.Name),
 		Decided:     p.scores.AdjustmentsOf(u.Name),

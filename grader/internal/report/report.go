@@ -380,10 +380,11 @@ func AfterError(submission string) *Report {
 }
 
 // AfterSet returns the report for a submission that was not graded, and whose score the instructor has set.
-// It leaves out what the student would have had to do to get a score.
+// It leaves out what the student would have had to do to get a score. Its headline also holds if the gradebook
+// does not take that score, as for a student who is excused.
 func AfterSet(submission string) *Report {
 	r := New(submission)
-	r.Verdict, r.Next = SetByHand, "Your instructor has set your score."
+	r.Verdict, r.Next = SetByHand, "Your instructor has decided your result."
 	return r
 }
 

@@ -12,6 +12,9 @@ type Standing struct {
 	// "" if they have none, or if their scores differ.
 	Cell string
 
+	// Unwritten is the score that is due to all of them, if their cells stay empty in this run. Otherwise it is "".
+	Unwritten string
+
 	// Words is a sentence for them, with the score that their platform will show. It is "" if the points of
 	// the tests say all.
 	Words string
@@ -35,7 +38,9 @@ func (p *Plan) StandingOf(upload string) Standing {
 	}
 
 	first := students[0]
-	shared := Standing{Cell: p.cellAfter(first), Steps: p.stepsOf(first), IsWithheld: true}
+	shared := Standing{
+		Cell: p.cellAfter(first), Unwritten: p.unwrittenScore(first), Steps: p.stepsOf(first), IsWithheld: true,
+	}
 	haveSameSteps := true
 	for _, s := range students {
 		isWithheld := p.resultOf(s).has(withhold)
@@ -44,6 +49,9 @@ func (p *Plan) StandingOf(upload string) Standing {
 		haveSameSteps = haveSameSteps && slices.Equal(p.stepsOf(s), p.stepsOf(first))
 		if valueOf(p.cellAfter(s)) != valueOf(shared.Cell) {
 			shared.Cell = ""
+		}
+		if p.unwrittenScore(s) != shared.Unwritten {
+			shared.Unwritten = ""
 		}
 	}
 
@@ -58,6 +66,14 @@ func (p *Plan) StandingOf(upload string) Standing {
 	isOtherScale := p.register.scale.Maximum != float64(g.Of)
 	shared.DiffersFromTests = shared.Words != "" && g.Of > 0 && (isOtherScore || isOtherScale)
 	return shared
+}
+
+// unwrittenScore returns Standing.Unwritten for one student.
+func (p *Plan) unwrittenScore(s *Student) string {
+	if p.cellAfter(s) != "" || p.resultOf(s).has(withhold) {
+		return ""
+	}
+	return p.register.scale.format(p.decisions[s].due)
 }
 
 // wordsFor returns Standing.Words. first is one of the students.
@@ -94,7 +110,10 @@ func reasonsToWithhold(s *Student) string {
 // adjustments do not explain that score, a second sentence does.
 func (p *Plan) scoreInWords(s *Student) string {
 	score := valueOf(p.cellAfter(s))
-	if !score.isNumber() {
+	switch {
+	case excusedText.MatchString(string(score)):
+		return "You are excused, and get no score."
+	case !score.isNumber():
 		return fmt.Sprintf("Your score is %q.", score)
 	}
 	return strings.TrimSpace("Your score is " + p.resultOf(s).inPoints(score) + ". " + p.whyOtherScore(s))

@@ -94,6 +94,8 @@ func (p page) ScoreInWords(e Entry) string {
 		return "withheld"
 	case p.Gradebook != nil && slices.ContainsFunc(p.Gradebook.Unmatched, isAboutEntry):
 		return "not in the gradebook"
+	case e.Unwritten != "":
+		return e.Unwritten + ", not in the gradebook"
 	case e.Verdict != report.NotGraded:
 		return "no single score"
 	}

@@ -96,8 +96,9 @@ type Feedback struct {
 type Entry struct {
 	export.Upload
 
-	// Cell, Adjustments and IsWithheld are from the gradebook.Standing of the students.
+	// These fields are from the gradebook.Standing of the students.
 	Cell        string   `json:"cell,omitempty"`
+	Unwritten   string   `json:"-"`
 	Adjustments []string `json:"adjustments,omitempty"`
 	IsWithheld  bool     `json:"withheld,omitempty"`
 
