@@ -58,6 +58,39 @@ func TestBrowserCrash(t *testing.T) {
 	b.await(".answers .track b", "^✓;✗;✓;✗;✓$") // The program is asked once for each change.
 }
 
+// rebuiltLeader crashes like a buggyLeader, with a status that a test sets.
+type rebuiltLeader struct {
+	changingLeader
+	code buggyLeader
+}
+
+func (l *rebuiltLeader) Send(ctx context.Context, req group.Request) (group.Answer, error) {
+	return l.code.Send(ctx, req)
+}
+
+// The student answers a crash with a syntax error, and then saves the crashing program again.
+func TestBrowserStandInRepairsNothing(t *testing.T) {
+	t.Parallel()
+	var program rebuiltLeader
+	program.status.Store(&live.Status{Leads: true, Built: "10:00:00"})
+	b := openTab(t, &program)
+	b.click("[name=guesses]")
+	b.ask(".main", 1)
+	b.ask(".main", 2)
+	b.await("#mistakes", "it crashed")
+	b.settle(2)
+
+	program.status.Store(&live.Status{Text: "It does not compile."})
+	b.await("#summary, #stand-in", `^Every partition is read\. A has 3, B has 3\.$`)
+
+	program.status.Store(&live.Status{Leads: true, Built: "10:05:00"})
+	b.await("#stand-in", `is from a built-in assignor\.\s+To try your program, press Replay`)
+	b.await("#mistakes", `(?s)it crashed.*from an earlier version of your program\.\s*$`)
+
+	b.ask(".main", 3)
+	b.await("#stand-in, #mistakes", `(?s)^Your program's answer .*it crashed.*When you have saved a change`)
+}
+
 // wrongLeader gives all partitions to the first member, until it is fixed.
 type wrongLeader struct{ buggyLeader }
 

@@ -2,7 +2,7 @@
 import { html } from "./lit-html.js";
 import { post } from "./page.js";
 import { actionLane, partitionLane, tickLane } from "./picture.js";
-import { decisions, isClean } from "./timeline.js";
+import { decisions, isByProgram, isClean } from "./timeline.js";
 import { assignorName, shares } from "./words.js";
 
 function start(form, replay) {
@@ -39,7 +39,7 @@ export function settingsForm({ now, assignors, sessionTimeouts }) {
 
 // whoLed says whether the student's program has made the assignments of a run. It returns "" until that is known.
 function whoLed({ timeline, settings }) {
-  const asked = decisions(timeline).map(({ answer }) => answer.verdict !== "not asked");
+  const asked = decisions(timeline).map(isByProgram);
   if (asked.includes(true)) return asked.includes(false) ? "partly your program" : "your program";
   return asked.length || settings.assignor === "consumer" ? "without your program" : "";
 }

@@ -7,12 +7,13 @@ import { html, nothing, render } from "./lit-html.js";
 import { connect, page, setAsksFirst, update } from "./page.js";
 import * as lanes from "./picture.js";
 import { requests } from "./requests.js";
-import { activeMembers, decisions, lastBefore, lastKind, seconds } from "./timeline.js";
+import { activeMembers, decisions, isByProgram, lastBefore, lastKind, seconds } from "./timeline.js";
 import { GLOSSARY, nextIdea, RULES, summary } from "./words.js";
 
 const SECOND_TOPIC = { topic: "clicks", partitions: 6 };
 const NAMES = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
 const SHOWN_EVENTS = 30;
+const HOW_TO_TRY = "press Replay, or add a member";
 
 // isBusy reports whether the page takes no action now, because of a replay or an open question.
 const isBusy = ({ toPlay }) => toPlay > 0 || page.question !== null;
@@ -114,11 +115,21 @@ function rule({ timeline, settings: { assignor } }, time) {
   return html`${RULES[assignor]} ${sorts ? `Sort order: ${sorted.map(({ name }) => name).join(", ")}.` : ""}`;
 }
 
+// standIn says that the assignment is not from the student's program, although that could lead by now.
+function standIn({ now: { timeline }, program }, time) {
+  const last = lastBefore(decisions(timeline), time);
+  if (!program.leads || !last || isByProgram(last)) return nothing;
+
+  return html`<p id="stand-in"><strong>The assignment at ${seconds(last.at)} is from a built-in assignor.</strong>
+    To try your program, ${HOW_TO_TRY}.</p>`;
+}
+
 // mistakes says what was wrong with an answer of the student's program. The message stays until the
 // next action, or until another version of the program answers. A correct answer of the same version
 // does not remove it: with cooperative-sticky, the second round of a rebalance may well be correct.
+// Nor does an answer of the built-in assignor, which says nothing about the program.
 function mistakes({ now: { timeline }, program, gradeCommand }, time) {
-  const past = decisions(timeline).filter((event) => event.at <= time);
+  const past = decisions(timeline).filter((event) => event.at <= time && isByProgram(event));
   const last = past.at(-1);
   const outcome = lastBefore(timeline.outcomes, time);
   const recent = past.filter((event) => event.at >= outcome?.at || event === last);
@@ -129,8 +140,9 @@ function mistakes({ now: { timeline }, program, gradeCommand }, time) {
   if (outcome?.settled && last.answer.verdict === "correct") {
     outlook = html`<strong>Its latest answer, at ${seconds(last.at)}, is correct.</strong>`;
   } else if (program.built !== event.answer.built) {
-    const needsAction = program.leads && !last.answer.noAssignment; // After a crash, the leader asks by itself.
-    const next = needsAction ? "To try the new one, press Replay, or add a member." : "";
+    const isInForce = last === lastBefore(decisions(timeline), time); // Otherwise standIn says what to do.
+    const asksByItself = last.answer.noAssignment; // After a crash, the leader waits for a new version.
+    const next = program.leads && isInForce && !asksByItself ? `To try the new one, ${HOW_TO_TRY}.` : "";
     outlook = html`<strong>That answer is from an earlier version of your program.</strong> ${next}`;
   }
 
@@ -234,7 +246,7 @@ function content(state) {
     </div>
     <aside>
       <div class="notes" tabindex="0">
-        ${programStatus(state.program)}${mistakes(state, time)}${failures(now.timeline, time)}
+        ${programStatus(state.program)}${standIn(state, time)}${mistakes(state, time)}${failures(now.timeline, time)}
       </div>
       ${before ? costTable(state) : nothing}
       ${logs(now.timeline, time)}

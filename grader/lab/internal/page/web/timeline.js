@@ -24,6 +24,9 @@ export const readers = (partition, time) => lastBefore(partition.changes, time)?
 // decisions returns the events in which a leader has made an assignment.
 export const decisions = ({ events }) => events.filter((event) => event.answer);
 
+// isByProgram reports whether the student's program has made a decision, and not the built-in assignor.
+export const isByProgram = ({ answer }) => answer.verdict !== "not asked";
+
 export const isSameAction = (a, b) => a.kind === b.kind && a.member === b.member;
 
 // finalOutcome returns the outcome of an action on a member, once the group has settled or the next
