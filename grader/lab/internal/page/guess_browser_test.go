@@ -91,8 +91,8 @@ func TestBrowserJudgesEveryGuess(t *testing.T) {
 	b.awaitState("before")
 
 	close(program.release)
-	b.await("#verdicts p", `^Before, B joins: 6 stopped \(correct\) and 3 moved \(correct\)[^;]*;`+
-		`Before, C joins: 6 stopped \(you said 2\) and 3 moved \(correct\)[^;]*$`)
+	b.await("#verdicts p", `^Before, B joins: 6 stopped \(correct\) and 3 moved \(correct\)\. `+
+		`This assignor is eager[^;]*;Before, C joins: 6 stopped \(you said 2\) and 3 moved \(correct\)\.$`)
 
 	// Once all guesses are judged, the next action clears them.
 	b.awaitState("toPlay == 0")

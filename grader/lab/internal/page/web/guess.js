@@ -63,8 +63,9 @@ export function questionForm({ action }) {
 }
 
 // verdict compares a guess with the outcome. It does not judge the guess if another action, or a wrong
-// assignment from the student's program, may have changed the outcome.
-function verdict(run, guess) {
+// assignment from the student's program, may have changed the outcome. The set explained has what earlier
+// verdicts have said about their assignors, which verdict does not repeat.
+function verdict(run, guess, explained) {
   const { timeline, settings } = run;
   const outcome = finalOutcome(timeline, guess);
   if (!outcome) return "Watch the lanes until the group has settled.";
@@ -87,15 +88,21 @@ function verdict(run, guess) {
     if (guess[field] === "") return fact;
     return Number(guess[field]) === outcome[field] ? `${fact} (correct)` : `${fact} (you said ${guess[field]})`;
   };
-  return `${judge("stopped")} and ${judge("moved")}. ${whyStopped(settings.assignor)}`;
+  const figures = `${judge("stopped")} and ${judge("moved")}.`;
+  const why = whyStopped(settings.assignor);
+  if (explained.has(why)) return figures;
+
+  explained.add(why);
+  return `${figures} ${why}`;
 }
 
 // verdicts returns a line for each guess. The run before a replay plays on to its end, so its guesses
 // are judged too.
 export function verdicts({ now, before }) {
+  const explained = new Set();
   const lines = (run, when) => page.guesses
     .filter(({ runID }) => runID === run?.id)
-    .map((guess) => html`<p>${when}${title(guess.action)}: <strong>${verdict(run, guess)}</strong></p>`);
+    .map((guess) => html`<p>${when}${title(guess.action)}: <strong>${verdict(run, guess, explained)}</strong></p>`);
 
   return html`<div role="status" id="verdicts">${lines(before, "Before, ")}${lines(now, "")}</div>`;
 }
