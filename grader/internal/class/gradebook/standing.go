@@ -112,7 +112,7 @@ func (p *Plan) scoreInWords(s *Student) string {
 	score := valueOf(p.cellAfter(s))
 	switch {
 	case excusedText.MatchString(string(score)):
-		return "You are excused, and get no score."
+		return fmt.Sprintf("Your score is %q, which means that you are excused.", score)
 	case !score.isNumber():
 		return fmt.Sprintf("Your score is %q.", score)
 	}
