@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -105,11 +104,8 @@ func ParseAdjustments(content []byte) ([]Adjustment, Layout, error) {
 		return nil, newLayout, nil
 	}
 	t, err := parseTable(content, "student", joinName)
-	if t != nil {
-		err = cmp.Or(checkSeparator(t), err)
-	}
 	if err != nil {
-		return nil, Layout{}, err
+		return nil, Layout{}, blameSeparator(t, err)
 	}
 
 	columns := adjustmentColumns{t.named("student"), t.named("action"), t.named("amount"), t.named("reason")}
@@ -118,14 +114,21 @@ func ParseAdjustments(content []byte) ([]Adjustment, Layout, error) {
 		return nil, Layout{}, fmt.Errorf("line %d: the headings must be %s", line, AdjustmentHeadings)
 	}
 	adjustments, err := columns.read(t)
-	return adjustments, Layout{separator: t.separator, columns: columns, width: len(t.header)}, err
+	if err != nil {
+		return nil, Layout{}, blameSeparator(t, err)
+	}
+	return adjustments, Layout{separator: t.separator, columns: columns, width: len(t.header)}, nil
 }
 
-// checkSeparator returns an error for the first line that is a row only with another separator than that of the
-// headings. That happens if rows are pasted into a file which a spreadsheet has saved with semicolons.
-func checkSeparator(t *table) error {
+// blameSeparator returns a better error than err if a line is a row only with another separator than that of
+// the headings. That happens if rows are pasted into a file which a spreadsheet has saved with semicolons.
+// t is nil if the file is no table at all.
+func blameSeparator(t *table, err error) error {
 	const minCells = 3 // A row may lack its reason.
 
+	if t == nil {
+		return err
+	}
 	for i, line := range strings.Split(t.content, "\n") {
 		isRowWith := func(separator rune) bool {
 			cells := strings.Split(line, string(separator))
@@ -137,7 +140,7 @@ func checkSeparator(t *table) error {
 				"write %[3]q between the cells of each row", i+1, separators[other:other+1], string(t.separator))
 		}
 	}
-	return nil
+	return err
 }
 
 // read returns the adjustments in the rows of a table.

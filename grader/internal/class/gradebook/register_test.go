@@ -343,11 +343,11 @@ func TestRowsWithAnotherSeparator(t *testing.T) {
 	const hasCommas = `has "," between its cells, but the headings have ";": write ";"`
 
 	for file, want := range map[string]string{
-		semicolons + "ann,add,4,one slip\n":              "line 2 " + hasCommas,
-		semicolons + "bob;add;1;\n\"Lee, Ann\",add,4,\n": "line 3 " + hasCommas,
-		commas + "ann;add;2,5;one slip\n":                `line 2 has ";" between its cells, but the headings have ","`,
-		semicolons + "ann;add;4;read, add, sort\n":       "<nil>",
-		commas + "ann,plus,4,to do: add\n":               `line 2: "plus" is no action`,
+		semicolons + "ann,add,4,one slip\n":                   "line 2 " + hasCommas,
+		semicolons + "bob;add;1;\n\"Lee, Ann\",add,4,\n":      "line 3 " + hasCommas,
+		commas + "ann;add;2,5;one slip\n":                     `line 2 has ";" between its cells, but the headings have ","`,
+		semicolons + "ann;add;4;\"slip:\nread, add, sort\"\n": "<nil>",
+		commas + "ann,plus,4,to do: add\n":                    `line 2: "plus" is no action`,
 	} {
 		if _, _, err := ParseAdjustments([]byte(file)); !strings.HasPrefix(fmt.Sprint(err), want) {
 			t.Errorf("%q: got %v", file, err)
