@@ -54,10 +54,16 @@ func (a Adjustment) effect() string {
 	return effect
 }
 
+// isLike reports whether two adjustments differ only in their line and their student.
+func (a Adjustment) isLike(other Adjustment) bool {
+	a.line, a.student = other.line, other.student
+	return a == other
+}
+
 // repeats reports whether two adjustments of one student seem to be one decision, written twice. With the same
 // action and the same reason, another amount is probably a correction. Without a reason, only the amount can tell.
 func (a Adjustment) repeats(other Adjustment) bool {
-	return a.verb == other.verb && isSame(a.reason, other.reason) && (a.reason != "" || a.effect() == other.effect())
+	return a.isLike(other) || a.verb == other.verb && a.reason != "" && isSame(a.reason, other.reason)
 }
 
 // inWords returns the effect and the reason, as in "deduct 20%, two days late".

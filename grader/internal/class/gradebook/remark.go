@@ -26,16 +26,10 @@ func (s *Student) remark(detail string) Remark {
 // alert is like remark, but for a list that asks for a decision.
 func (s *Student) alert(detail string) Remark {
 	r := s.remark(detail)
-	r.Adjustments = s.adjustmentsInWords()
-	return r
-}
-
-func (s *Student) adjustmentsInWords() []string {
-	var all []string
 	for _, a := range s.adjustments {
-		all = append(all, a.inWords())
+		r.Adjustments = append(r.Adjustments, a.inWords())
 	}
-	return all
+	return r
 }
 
 // AdjustmentsOf returns Remark.Adjustments for an upload. One that only some members of a team have begins
@@ -46,7 +40,7 @@ func (p *Plan) AdjustmentsOf(upload string) []string {
 	var all []string
 	for i, s := range team {
 		for _, a := range s.adjustments {
-			lacksIt := func(member *Student) bool { return !slices.Contains(member.adjustmentsInWords(), a.inWords()) }
+			lacksIt := func(member *Student) bool { return !slices.ContainsFunc(member.adjustments, a.isLike) }
 			if slices.ContainsFunc(team, lacksIt) {
 				all = append(all, s.label()+": "+a.inWords())
 			} else if i == 0 {

@@ -62,7 +62,7 @@ func (p *Plan) StandingOf(upload string) Standing {
 	shared.Words = p.wordsFor(first, shared, haveSameSteps)
 
 	g := p.grades[upload]
-	isOtherScore := shared.Steps != nil || shared.Cell != "" && p.whyOtherScore(first) != ""
+	isOtherScore := shared.Steps != nil || shared.Cell != "" && p.originOf(first) != fromSteps
 	isOtherScale := p.register.scale.Maximum != float64(g.Of)
 	shared.DiffersFromTests = shared.Words != "" && g.Of > 0 && (isOtherScore || isOtherScale)
 	return shared
@@ -116,26 +116,42 @@ func (p *Plan) scoreInWords(s *Student) string {
 	case !score.isNumber():
 		return fmt.Sprintf("Your score is %q.", score)
 	}
-	return strings.TrimSpace("Your score is " + p.resultOf(s).inPoints(score) + ". " + p.whyOtherScore(s))
+	return strings.TrimSpace("Your score is " + p.resultOf(s).inPoints(score) + ". " + originInWords[p.originOf(s)])
 }
 
-// whyOtherScore returns a sentence about a cell that the program and the steps do not explain, or "".
-func (p *Plan) whyOtherScore(s *Student) string {
-	const byInstructor = "Your instructor has set or kept it."
+// An origin says where the score in a cell comes from.
+type origin int
 
+const (
+	fromSteps         origin = iota // The program and the adjustments explain it.
+	fromEarlierRun                  // The next run with a gradebook will update it.
+	fromEarlierImport               // It stays, although it is not due.
+	fromPlatform                    // It is the 0 for missing work.
+	fromInstructor
+)
+
+// originInWords has a sentence for each origin that needs one.
+var originInWords = map[origin]string{
+	fromEarlierRun:    "It has not been updated yet.",
+	fromEarlierImport: "It has not been updated.",
+	fromPlatform:      "It was there before your work was graded.",
+	fromInstructor:    "Your instructor has set or kept it.",
+}
+
+func (p *Plan) originOf(s *Student) origin {
 	switch d := p.decisions[s]; {
 	case p.isPending(s):
-		return "It has not been updated yet."
+		return fromEarlierRun
 	case d.reason == skipped, d.reason == orphaned:
-		return "It has not been updated."
+		return fromEarlierImport
 	case d.hasEarlierBase && d.isDue() && s.adjustments == nil:
-		return byInstructor
+		return fromInstructor
 	case d.isDue():
-		return ""
+		return fromSteps
 	case d.isDefault:
-		return "It was there before your work was graded."
+		return fromPlatform
 	}
-	return byInstructor
+	return fromInstructor
 }
 
 // stepsOf returns a sentence for what a student's program earns, for each adjustment, and for the result.
