@@ -57,7 +57,7 @@ func (s Store) Appeal(all export.Roster, student string) (*Appeal, error) {
 	}
 	for _, e := range cmp.Or(s.previousSummary(), summary.New()).Submissions {
 		if e.Name == name {
-			a.Adjustments = e.Adjustments
+			a.Adjustments = e.Steps
 		}
 	}
 	return a, nil

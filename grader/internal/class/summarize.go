@@ -50,9 +50,9 @@ func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
 		Upload:      u,
 		Cell:        standing.Cell,
 		Unwritten:   standing.Unwritten,
-		Adjustments: standing.Steps,
+		Steps:       standing.Steps,
 		IsSet:       p.run.register.IsSet(u.Name),
-		Decided:     p.scores.AdjustmentsOf(u.Name),
+		Adjustments: p.scores.AdjustmentsOf(u.Name),
 		IsWithheld:  standing.IsWithheld,
 		GraderError: text.FirstLine(r.GraderError),
 	}

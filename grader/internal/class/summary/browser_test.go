@@ -134,7 +134,7 @@ func realClass() *Class {
 	}
 	team := export.Upload{Name: "team", Students: []export.Student{{Name: "Kim, Mara", ID: "1003"}}}
 	team.Late, team.Status = true, "Submitted for grading - 2 days 23 hours late"
-	c.Add(offered(Entry{Upload: team, Cell: "11.25", Adjustments: []string{"Plus 0."}, Decided: []string{"add 0"}}),
+	c.Add(offered(Entry{Upload: team, Cell: "11.25", Steps: []string{"Plus 0."}, Adjustments: []string{"add 0"}}),
 		losing(traced(numericOrder, "for p := start; p <= start+count; p++ {")))
 	for i := len(c.Submissions); i < 300; i++ {
 		c.Add(Entry{Upload: of(fmt.Sprint("student-", i)), Cell: "20"}, graded(80, numericOrder))

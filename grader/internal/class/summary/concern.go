@@ -37,7 +37,7 @@ type concern struct {
 func (c *concern) add(e Entry, detail string) { c.Who = append(c.Who, e.remark(detail)) }
 
 func (e Entry) remark(detail string) gradebook.Remark {
-	return gradebook.Remark{Name: e.Name, Detail: detail, Upload: e.Name, Adjustments: e.Decided}
+	return gradebook.Remark{Name: e.Name, Detail: detail, Upload: e.Name, Adjustments: e.Adjustments}
 }
 
 // remarkAboveRows is like remark, but for a list that offers rows. It says so if one cannot be offered.

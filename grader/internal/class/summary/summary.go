@@ -97,17 +97,17 @@ type Entry struct {
 	export.Upload
 
 	// These fields are from the gradebook.Standing of the students.
-	Cell        string   `json:"cell,omitempty"`
-	Unwritten   string   `json:"-"`
-	Adjustments []string `json:"adjustments,omitempty"`
-	IsWithheld  bool     `json:"withheld,omitempty"`
+	Cell       string   `json:"cell,omitempty"`
+	Unwritten  string   `json:"-"`
+	Steps      []string `json:"adjustments,omitempty"`
+	IsWithheld bool     `json:"withheld,omitempty"`
 
 	// IsSet is the result of gradebook.Register.IsSet.
 	IsSet bool `json:"set,omitempty"`
 
-	// Decided is like gradebook.Remark.Adjustments, and Offer has the rows that the instructor may add to those.
-	Decided []string        `json:"-"`
-	Offer   gradebook.Offer `json:"-"`
+	// Adjustments is as in a gradebook.Remark, and Offer has the rows that the instructor may add to those.
+	Adjustments []string        `json:"-"`
+	Offer       gradebook.Offer `json:"-"`
 
 	// IsAbsent is true if the submission is from an earlier export.
 	IsAbsent bool `json:"absent,omitempty"`

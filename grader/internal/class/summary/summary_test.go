@@ -100,7 +100,7 @@ func classOf(s string) *Class {
 	c := New()
 	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, graded(50, problem))
 	c.Add(Entry{Upload: of(s + "2")}, graded(50, problem))
-	late := Entry{Upload: export.Upload{Name: s + "3", Status: s}, Decided: []string{s}}
+	late := Entry{Upload: export.Upload{Name: s + "3", Status: s}, Adjustments: []string{s}}
 	c.Add(offered(late), losing(traced(problem, s)))
 	c.Add(Entry{Upload: of(s), Program: "1", GraderError: s}, report.New(s))
 	c.Finish(nil)
