@@ -38,7 +38,7 @@ func (p *Plan) summarize() (*summary.Class, error) {
 
 		entry := p.entryOf(u, stored)
 		entry.IsAbsent = isAbsent[u.Name]
-		class.Add(entry, stored.Report)
+		class.Add(entry, r.adjusted(u.Name, stored.Report))
 	}
 	class.Finish(r.previousSummary())
 	return class, nil

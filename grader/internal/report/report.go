@@ -382,8 +382,9 @@ func AfterError(submission string) *Report {
 // AfterSet returns the report for a submission that was not graded, and whose score the instructor has set.
 // It leaves out what the student would have had to do to get a score. Its headline also holds if the gradebook
 // does not take that score, as for a student who is excused.
-func AfterSet(submission string) *Report {
-	r := New(submission)
+func AfterSet(notGraded *Report) *Report {
+	r := New(notGraded.Submission)
+	r.Work, r.Folder = notGraded.Work, notGraded.Folder
 	r.Verdict, r.Next = SetByHand, "Your instructor has decided your result."
 	return r
 }

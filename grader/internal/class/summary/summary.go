@@ -207,10 +207,8 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	default:
 		e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
 	}
-	if r.Verdict != report.NotGraded {
+	if r.Verdict != report.NotGraded && r.Verdict != report.SetByHand {
 		e.Score = new(r.Score)
-	} else if e.IsSet {
-		e.Verdict = report.SetByHand
 	}
 
 	e.Mistakes = r.MistakeIDs()
