@@ -50,7 +50,7 @@ func (c *Class) scale() float64 {
 		return c.Maximum
 	}
 
-	total := 0
+	total := c.GradedBy.Points
 	for _, e := range c.Submissions {
 		if e.Score != nil {
 			total = max(total, e.Of)

@@ -130,7 +130,7 @@ func (c *Class) lossConcern() concern {
 func (c *Class) describeLoss(e Entry) []string {
 	var facts []string
 	if score, ok := c.scoreOf(e); ok {
-		facts = append(facts, fmt.Sprintf("%v of %v points", score, cmp.Or(c.Maximum, float64(e.Of))))
+		facts = append(facts, fmt.Sprintf("%v of %v points", score, c.scale()))
 	}
 	for _, title := range e.EmptyLevels[1:] {
 		facts = append(facts, fmt.Sprintf(`no points in "%s" either`, title))

@@ -52,9 +52,7 @@ func WriteHTML(w io.Writer, c *Class) error {
 		p.LargestCard = max(p.LargestCard, len(card.By))
 	}
 
-	// An amount in an offered row counts in this maximum, even if nobody has a score yet.
-	maximum := func() float64 { return cmp.Or(c.Maximum, float64(c.GradedBy.Points)) }
-	templates := template.New("").Funcs(pageFunctions).Funcs(template.FuncMap{"maximum": maximum})
+	templates := template.New("").Funcs(pageFunctions).Funcs(template.FuncMap{"scale": c.scale})
 	templates, err := templates.ParseFS(pageFiles, "*")
 	if err != nil {
 		return err
