@@ -345,7 +345,7 @@ func TestRowsWithAnotherSeparator(t *testing.T) {
 	for file, want := range map[string]string{
 		semicolons + "ann,add,4,one slip\n":                   "line 2 " + hasCommas,
 		semicolons + "bob;add;1;\n\"Lee, Ann\",add,4,\n":      "line 3 " + hasCommas,
-		commas + "ann;add;2,5;one slip\n":                     `line 2 has ";" between its cells, but the headings have ","`,
+		commas + "ann;add;2,5;one slip\n":                     `line 2 has ";" between its cells`,
 		semicolons + "ann;add;4;\"slip:\nread, add, sort\"\n": "<nil>",
 		commas + "ann,plus,4,to do: add\n":                    `line 2: "plus" is no action`,
 	} {

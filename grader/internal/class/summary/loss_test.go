@@ -142,7 +142,8 @@ func TestLossesAreGrouped(t *testing.T) {
 func TestGroupShowsOneProgramAndOffersRows(t *testing.T) {
 	c := New()
 	c.Maximum = 20
-	c.Add(Entry{Upload: of("ann"), Cell: "13.8", Adjustments: []string{"add 4.8"}}, losing(traced(numericOrder, "Ann's")))
+	ann := Entry{Upload: of("ann"), Cell: "13.8", Adjustments: []string{"add 4.8"}}
+	c.Add(ann, losing(traced(numericOrder, "Ann's")))
 	c.Add(offered(Entry{Upload: of("bob"), Cell: "9"}), losing(traced(numericOrder, "bobsCode")))
 
 	page := written(t, WriteHTML, c)
