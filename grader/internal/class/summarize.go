@@ -38,7 +38,7 @@ func (p *Plan) summarize() (*summary.Class, error) {
 
 		entry := p.entryOf(u, stored)
 		entry.IsAbsent = isAbsent[u.Name]
-		class.Add(entry, stored.Report)
+		class.Add(entry, r.adjusted(u.Name, stored.Report))
 	}
 	class.Finish(r.previousSummary())
 	return class, nil
@@ -49,9 +49,10 @@ func (p *Plan) entryOf(u export.Upload, r record) summary.Entry {
 	entry := summary.Entry{
 		Upload:      u,
 		Cell:        standing.Cell,
-		Adjustments: standing.Steps,
+		Unwritten:   standing.Unwritten,
+		Steps:       standing.Steps,
 		IsSet:       p.run.register.IsSet(u.Name),
-		Decided:     p.scores.AdjustmentsOf(u.Name),
+		Adjustments: p.scores.AdjustmentsOf(u.Name),
 		IsWithheld:  standing.IsWithheld,
 		GraderError: text.FirstLine(r.GraderError),
 	}

@@ -54,6 +54,18 @@ func (a Adjustment) effect() string {
 	return effect
 }
 
+// isLike reports whether two adjustments differ only in their line and their student.
+func (a Adjustment) isLike(other Adjustment) bool {
+	a.line, a.student = other.line, other.student
+	return a == other
+}
+
+// repeats reports whether two adjustments of one student seem to be one decision, written twice. With the same
+// action and the same reason, another amount is probably a correction. Without a reason, only the amount can tell.
+func (a Adjustment) repeats(other Adjustment) bool {
+	return a.isLike(other) || a.verb == other.verb && a.reason != "" && isSame(a.reason, other.reason)
+}
+
 // inWords returns the effect and the reason, as in "deduct 20%, two days late".
 func (a Adjustment) inWords() string {
 	words := a.effect()
@@ -99,7 +111,7 @@ func ParseAdjustments(content []byte) ([]Adjustment, Layout, error) {
 	}
 	t, err := parseTable(content, "student", joinName)
 	if err != nil {
-		return nil, Layout{}, err
+		return nil, Layout{}, blameSeparator(t, err)
 	}
 
 	columns := adjustmentColumns{t.named("student"), t.named("action"), t.named("amount"), t.named("reason")}
@@ -108,7 +120,33 @@ func ParseAdjustments(content []byte) ([]Adjustment, Layout, error) {
 		return nil, Layout{}, fmt.Errorf("line %d: the headings must be %s", line, AdjustmentHeadings)
 	}
 	adjustments, err := columns.read(t)
-	return adjustments, Layout{separator: t.separator, columns: columns, width: len(t.header)}, err
+	if err != nil {
+		return nil, Layout{}, blameSeparator(t, err)
+	}
+	return adjustments, Layout{separator: t.separator, columns: columns, width: len(t.header)}, nil
+}
+
+// blameSeparator returns a better error than err if a line is a row only with another separator than that of
+// the headings. That happens if rows are pasted into a file which a spreadsheet has saved with semicolons.
+// t is nil if the file is no table at all.
+func blameSeparator(t *table, err error) error {
+	const minCells = 3 // A row may lack its reason.
+
+	if t == nil {
+		return err
+	}
+	for i, line := range strings.Split(t.content, "\n") {
+		isRowWith := func(separator rune) bool {
+			cells := strings.Split(line, string(separator))
+			isVerb := func(written string) bool { return hasVerb(cell{text: strings.Trim(written, "\" \t\r")}) }
+			return len(cells) >= minCells && slices.ContainsFunc(cells, isVerb)
+		}
+		if other := strings.IndexFunc(separators, isRowWith); other >= 0 && !isRowWith(t.separator) {
+			return fmt.Errorf("line %d has %[2]q between its cells, but the headings have %[3]q: "+
+				"write %[3]q between the cells of each row", i+1, separators[other:other+1], string(t.separator))
+		}
+	}
+	return err
 }
 
 // read returns the adjustments in the rows of a table.

@@ -37,7 +37,15 @@ type concern struct {
 func (c *concern) add(e Entry, detail string) { c.Who = append(c.Who, e.remark(detail)) }
 
 func (e Entry) remark(detail string) gradebook.Remark {
-	return gradebook.Remark{Name: e.Name, Detail: detail, Upload: e.Name, Adjustments: e.Decided}
+	return gradebook.Remark{Name: e.Name, Detail: detail, Upload: e.Name, Adjustments: e.Adjustments}
+}
+
+// remarkAboveRows is like remark, but for a list that offers rows. It says so if one cannot be offered.
+func (e Entry) remarkAboveRows(facts ...string) gradebook.Remark {
+	if e.Offer.LacksName {
+		facts = append(facts, "no row is offered, since the name can mean somebody else")
+	}
+	return e.remark(strings.Join(facts, "; "))
 }
 
 // Concerns returns the concerns that apply to at least one student or file. Those that put many scores
@@ -66,7 +74,9 @@ func (c *Class) Concerns() []concern {
 			troubled.add(e, e.GraderError)
 		}
 		if e.Status != "" {
-			untimely.add(e, text.EscapeLine(e.Status))
+			untimely.Who = append(untimely.Who, e.remarkAboveRows(text.EscapeLine(e.Status)))
+		}
+		if e.Late || e.MayBeLate {
 			untimely.Rows = append(untimely.Rows, e.Offer.Deduct...)
 		}
 		if e.dependsOnChance {

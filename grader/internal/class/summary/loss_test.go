@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"muster/grader/internal/class/export"
 	"muster/grader/internal/class/gradebook"
 	"muster/grader/internal/explain"
 	"muster/grader/internal/explain/mistake"
@@ -141,7 +142,8 @@ func TestLossesAreGrouped(t *testing.T) {
 func TestGroupShowsOneProgramAndOffersRows(t *testing.T) {
 	c := New()
 	c.Maximum = 20
-	c.Add(Entry{Upload: of("ann"), Cell: "13.8", Decided: []string{"add 4.8"}}, losing(traced(numericOrder, "Ann's")))
+	ann := Entry{Upload: of("ann"), Cell: "13.8", Adjustments: []string{"add 4.8"}}
+	c.Add(ann, losing(traced(numericOrder, "Ann's")))
 	c.Add(offered(Entry{Upload: of("bob"), Cell: "9"}), losing(traced(numericOrder, "bobsCode")))
 
 	page := written(t, WriteHTML, c)
@@ -162,5 +164,33 @@ func TestGroupShowsOneProgramAndOffersRows(t *testing.T) {
 	}
 	if screen := written(t, writeTerminal, c); !strings.Contains(screen, "as numbers.\n    ann [add 4.8] and bob\n") {
 		t.Error(screen)
+	}
+}
+
+func TestStudentWithoutARowIsMarked(t *testing.T) {
+	e := Entry{Upload: of("ann"), Offer: gradebook.Offer{LacksName: true}}
+	e.Late, e.Status = true, "late"
+	c := New()
+	c.Add(e, losing(numericOrder))
+
+	if n := strings.Count(written(t, WriteHTML, c), "; no row is offered, since the name"); n != 2 {
+		t.Errorf("%d of the two lists say so", n)
+	}
+}
+
+func TestOnlyLateWorkIsOfferedADeduction(t *testing.T) {
+	c := New()
+	for _, u := range []export.Upload{
+		{Name: "dan", Status: "Draft (not submitted)"},
+		{Name: "lars", Status: "2 days late", Late: true},
+		{Name: "aino", Status: "2 päivää myöhässä", MayBeLate: true},
+	} {
+		c.Add(offered(Entry{Upload: u}), graded(45))
+	}
+
+	page := written(t, WriteHTML, c)
+	if !strings.Contains(page, "Late or not submitted: 3") || !strings.Contains(page, "Deduct points: 2 rows") ||
+		strings.Contains(page, "dan,deduct") {
+		t.Error(page)
 	}
 }

@@ -96,17 +96,18 @@ type Feedback struct {
 type Entry struct {
 	export.Upload
 
-	// Cell, Adjustments and IsWithheld are from the gradebook.Standing of the students.
-	Cell        string   `json:"cell,omitempty"`
-	Adjustments []string `json:"adjustments,omitempty"`
-	IsWithheld  bool     `json:"withheld,omitempty"`
+	// These fields are from the gradebook.Standing of the students.
+	Cell       string   `json:"cell,omitempty"`
+	Unwritten  string   `json:"-"`
+	Steps      []string `json:"adjustments,omitempty"`
+	IsWithheld bool     `json:"withheld,omitempty"`
 
 	// IsSet is the result of gradebook.Register.IsSet.
 	IsSet bool `json:"set,omitempty"`
 
-	// Decided is like gradebook.Remark.Adjustments, and Offer has the rows that the instructor may add to those.
-	Decided []string        `json:"-"`
-	Offer   gradebook.Offer `json:"-"`
+	// Adjustments is as in a gradebook.Remark, and Offer has the rows that the instructor may add to those.
+	Adjustments []string        `json:"-"`
+	Offer       gradebook.Offer `json:"-"`
 
 	// IsAbsent is true if the submission is from an earlier export.
 	IsAbsent bool `json:"absent,omitempty"`
@@ -206,10 +207,8 @@ func (c *Class) Add(e Entry, r *report.Report) {
 	default:
 		e.Next = strings.TrimSpace(r.Next + " " + r.Machine)
 	}
-	if r.Verdict != report.NotGraded {
+	if r.Verdict != report.NotGraded && r.Verdict != report.SetByHand {
 		e.Score = new(r.Score)
-	} else if e.IsSet {
-		e.Verdict = report.SetByHand
 	}
 
 	e.Mistakes = r.MistakeIDs()
