@@ -76,23 +76,28 @@ type examiner struct {
 	syllabus Syllabus
 }
 
-// Each of these errors completes a sentence such as "The assignor ...".
-var (
-	errNotWritten  = errors.New("is not written yet")
-	errNoAnswer    = errors.New("crashes or does not end")
-	errNotRecorded = errors.New("runs too many lines, or cannot be recorded")
-	errNoQuestion  = errors.New("has no two simple statements whose results a reader can work out in time")
+// An obstacle says why there are no questions on some code. It completes a sentence such as "The assignor ...".
+type obstacle string
 
-	obstacles = []error{errNotWritten, errNoAnswer, errNotRecorded, errNoQuestion, errTooLong, errNotInSight}
+func (o obstacle) Error() string { return string(o) }
+
+const (
+	errNotWritten  obstacle = "is not written yet"
+	errNoAnswer    obstacle = "crashes or does not end"
+	errNotRecorded obstacle = "runs too many lines, or cannot be recorded"
+	errNoQuestion  obstacle = "has no two simple statements whose results a reader can work out in time"
+	errTooLong     obstacle = "does not fit on a page"
+	errNotInSight  obstacle = "may depend on something that a sheet cannot show, such as chance, a thread, " +
+		"a cache or the order of a map or set"
 )
 
 var partNames = map[group.Op]string{group.Assign: "assignor", group.Decode: "decoder"}
 
 // examine takes the first input for which there are two questions.
 func (x *examiner) examine(ctx context.Context, seed uint64) (Finding, error) {
-	why := map[group.Op]error{}
+	why := map[group.Op]obstacle{}
 	for _, input := range x.syllabus.inputs(newRandom(seed)) {
-		if errors.Is(why[input.Op], errTooLong) || errors.Is(why[input.Op], errNotInSight) {
+		if why[input.Op] == errTooLong || why[input.Op] == errNotInSight {
 			continue // A smaller input runs the same code.
 		}
 
@@ -101,10 +106,11 @@ func (x *examiner) examine(ctx context.Context, seed uint64) (Finding, error) {
 			e.Questions = choose(newRandom(seed), facts, input)
 			return Finding{Excerpt: e}, nil
 		}
-		if !slices.Contains(obstacles, err) {
+		o, isObstacle := errors.AsType[obstacle](err)
+		if !isObstacle {
 			return Finding{}, err
 		}
-		why[input.Op] = err
+		why[input.Op] = o
 	}
 
 	var reasons []string
@@ -127,28 +133,30 @@ var processes = [...]int{submission.Go: 10, submission.Python: 2, submission.Jav
 const namesSeed = 35
 
 // study returns the code that runs for an input, and the facts that hold in all calls. They are enough for two
-// questions. The error is one of the obstacles, unless it is the machine's.
+// questions. The error is an obstacle, unless it is the machine's.
 func (x *examiner) study(ctx context.Context, input group.Request) (e *Excerpt, facts []*fact, err error) {
 	if x.program.Placeholder(input.Op).IsKnown() {
 		return nil, nil, errNotWritten
 	}
 
+	var s source
 	var functions map[text.Place]bool
 	r := newRandom(namesSeed)
 	for hashSeed := range processes[x.program.Language] {
 		requests, renamings := withCopies(r, input)
-		s, err := x.record(ctx, hashSeed, requests)
+		recording, err := x.record(ctx, hashSeed, requests)
 		if err != nil {
 			return nil, nil, err
 		}
-		if e == nil {
+		if e == nil { // All recordings have the same code.
+			s = newSource(recording, x.program.Language)
 			if e, err = s.excerpt(input); err != nil {
 				return nil, nil, err
 			}
 			facts, functions = s.emptyFacts(e), s.functionsOf(s.Calls[0])
 		}
 
-		for i, call := range s.Calls {
+		for i, call := range recording.Calls {
 			if !maps.Equal(s.functionsOf(call), functions) {
 				return nil, nil, errNotInSight
 			}
@@ -176,7 +184,7 @@ func withCopies(r *rand.Rand, input group.Request) ([]group.Request, []renaming)
 
 // record records one process. With the hash seed of the grading, it first runs the program as it is written, to see
 // that the recorder does not change its answers.
-func (x *examiner) record(ctx context.Context, hashSeed int, requests []group.Request) (source, error) {
+func (x *examiner) record(ctx context.Context, hashSeed int, requests []group.Request) (*trace.Recording, error) {
 	// The requests share one timeout, and a recorded program is slower. Neither may decide what is on a sheet.
 	const slowdown = 3
 
@@ -186,22 +194,19 @@ func (x *examiner) record(ctx context.Context, hashSeed int, requests []group.Re
 	if hashSeed == limits.HashSeed {
 		var err error
 		if plain, err = x.program.RunOnce(ctx, limits, requests); err != nil {
-			return source{}, err
+			return nil, err
 		}
 		if plain[len(plain)-1].Answer == nil {
-			return source{}, errNoAnswer
+			return nil, errNoAnswer
 		}
 	}
 
 	limits.HashSeed = hashSeed
 	recording, err := x.recorder.Record(ctx, limits, requests)
-	switch {
-	case errors.Is(err, trace.ErrIncomplete), err == nil && plain != nil && !agrees(recording.Calls, plain):
-		return source{}, errNotRecorded
-	case err != nil:
-		return source{}, err
+	if errors.Is(err, trace.ErrIncomplete) || err == nil && plain != nil && !agrees(recording.Calls, plain) {
+		return nil, errNotRecorded
 	}
-	return newSource(recording, x.program.Language), nil
+	return recording, err
 }
 
 // agrees reports whether a recorded call has the same answer as the program itself. One is enough, since the answers

@@ -1,8 +1,6 @@
 package quiz
 
 import (
-	"cmp"
-	"errors"
 	"maps"
 	"regexp"
 	"slices"
@@ -91,13 +89,6 @@ func (e *Excerpt) withoutValues() any {
 	return []any{e.Input, e.Rows(), e.Questions}
 }
 
-// Each of these errors completes a sentence such as "The assignor ...".
-var (
-	errTooLong    = errors.New("does not fit on a page")
-	errNotInSight = errors.New("may depend on something that a sheet cannot show, such as chance, a thread, " +
-		"a cache or the order of a map or set")
-)
-
 // excerpt returns the code of the recording's first call, without questions.
 func (s source) excerpt(input group.Request) (*Excerpt, error) {
 	listed, err := s.listedLines()
@@ -166,11 +157,18 @@ func (s source) fits(at text.Place) bool {
 
 // compare sorts lines as they are on a sheet, which begins with the file of the Entry.
 func (e *Excerpt) compare(a, b text.Place) int {
-	rank := func(at text.Place) string { return strings.TrimPrefix(at.File, e.Entry.File) }
-	return cmp.Or(strings.Compare(rank(a), rank(b)), strings.Compare(a.File, b.File), a.Line-b.Line)
+	switch {
+	case a.File == b.File:
+		return a.Line - b.Line
+	case a.File == e.Entry.File:
+		return -1
+	case b.File == e.Entry.File:
+		return 1
+	}
+	return strings.Compare(a.File, b.File)
 }
 
-var word = regexp.MustCompile(namePattern)
+var word = lazily(namePattern)
 
 // withClasses returns the listed lines, and those of each class that has one of them or that they mention. The value
 // says whether a line belongs to such a class. A listing has only some members, so that a field would look like a
@@ -179,7 +177,7 @@ func (s source) withClasses(listed map[text.Place]trace.Line) map[text.Place]boo
 	shown, isMentioned := map[text.Place]bool{}, map[string]bool{}
 	show := func(at text.Place, isInClass bool) {
 		shown[at] = isInClass
-		for _, w := range word.FindAllString(s.line(at), -1) {
+		for _, w := range word().FindAllString(s.line(at), -1) {
 			isMentioned[w] = true
 		}
 	}

@@ -107,8 +107,8 @@ func (s source) functionOf(e trace.Event) text.Place {
 }
 
 var (
-	calledName = regexp.MustCompile(`(` + namePattern + `)\s*\(`)
-	methodName = regexp.MustCompile(`\.(` + namePattern + `)\(`)
+	calledName = lazily(`(` + namePattern + `)\s*\(`)
+	methodName = lazily(`\.(` + namePattern + `)\(`)
 
 	// ordering matches a statement that sorts or searches.
 	ordering = regexp.MustCompile(`(?i)(sort|compar|search|heap|bisect)\w*\(|\bsort\.`)
@@ -128,7 +128,7 @@ func (s source) callsInSight(caller frame, function text.Place) bool {
 	}
 
 	if function.File == at.File && at.Line <= function.Line && function.Line <= last {
-		methods := methodName.FindAllStringSubmatch(header, -1)
+		methods := methodName().FindAllStringSubmatch(header, -1)
 		return methods != nil && slices.Contains(loopMethods, methods[len(methods)-1][1])
 	}
 
@@ -137,5 +137,5 @@ func (s source) callsInSight(caller frame, function text.Place) bool {
 		return false // The name is in a comparator, or is that of a sort, whose steps no reader need follow.
 	}
 	isCalled := func(m []string) bool { return m[1] == name }
-	return slices.ContainsFunc(calledName.FindAllStringSubmatch(code, -1), isCalled)
+	return slices.ContainsFunc(calledName().FindAllStringSubmatch(code, -1), isCalled)
 }

@@ -30,7 +30,7 @@ var (
 // is true if the sheet shows the line's class.
 func (s source) isOutOfSight(at text.Place, isInClass bool) bool {
 	above := text.Place{File: at.File, Line: max(1, at.Line-1)}
-	if unpredictable.MatchString(s.line(at)) || cache.MatchString(s.line(above)) || misread.Match(s.Files[at.File]) {
+	if unpredictable.MatchString(s.line(at)) || cache.MatchString(s.line(above)) || s.isMisread[at.File] {
 		return true
 	}
 	if s.isInFunction(at) {

@@ -3,6 +3,7 @@ package quiz
 import (
 	"regexp"
 	"strings"
+	"sync"
 
 	"muster/grader/internal/explain/trace"
 	"muster/grader/internal/student/submission"
@@ -18,15 +19,21 @@ type source struct {
 	// files has the lines of each file, without comments, and with spaces for tabs.
 	files map[string][]string
 
+	// isMisread marks the files that would be printed wrongly.
+	isMisread map[string]bool
+
 	// around has the results of functionAround so far.
 	around map[text.Place]text.Place
 }
 
 func newSource(r *trace.Recording, l submission.Language) source {
-	s := source{Recording: r, language: l, files: map[string][]string{}, around: map[text.Place]text.Place{}}
+	s := source{
+		Recording: r, language: l,
+		files: map[string][]string{}, isMisread: map[string]bool{}, around: map[text.Place]text.Place{},
+	}
 	for name, content := range r.Files {
 		code := strings.ReplaceAll(string(l.WithEmptyComments(content)), "\t", "    ")
-		s.files[name] = strings.Split(code, "\n")
+		s.files[name], s.isMisread[name] = strings.Split(code, "\n"), misread.Match(content)
 	}
 	return s
 }
@@ -67,12 +74,18 @@ func (s source) isInFunction(at text.Place) bool {
 
 const namePattern = `[\pL_$][\pL\d_$]*`
 
+// lazily returns a function that compiles a pattern when it is first needed. One with namePattern takes long enough
+// to delay the start of every other command.
+func lazily(pattern string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(pattern) })
+}
+
 // definition captures a name that the first line of a function may define, as in "def f(", "f := func(" or "f[T any](".
-var definition = regexp.MustCompile(`(` + namePattern + `)(?:\[[^\]]+\])?\s*(?:\(|:?=|:)`)
+var definition = lazily(`(` + namePattern + `)(?:\[[^\]]+\])?\s*(?:\(|:?=|:)`)
 
 // nameOf returns the name of the function that begins on a line, or "".
 func (s source) nameOf(function text.Place) string {
-	for _, m := range definition.FindAllStringSubmatch(s.line(function), -1) {
+	for _, m := range definition().FindAllStringSubmatch(s.line(function), -1) {
 		if m[1] != "func" && m[1] != "function" {
 			return m[1]
 		}
@@ -89,7 +102,7 @@ type class struct {
 	last  int
 }
 
-var classHeader = regexp.MustCompile(`^(?:\w+\s+)*(?:class|record|enum|interface)\s+(` + namePattern + `)`)
+var classHeader = lazily(`^(?:\w+\s+)*(?:class|record|enum|interface)\s+(` + namePattern + `)`)
 
 // classes returns the classes of a file. Each ends where its indentation does.
 func (s source) classes(file string) []*class {
@@ -99,7 +112,7 @@ func (s source) classes(file string) []*class {
 		for code != "" && code != "{" && len(open) > 0 && s.indent(at) <= s.indent(open[len(open)-1].lines[0]) {
 			open = open[:len(open)-1]
 		}
-		if m := classHeader.FindStringSubmatch(code); m != nil && s.Functions[at] == 0 {
+		if m := classHeader().FindStringSubmatch(code); m != nil && s.Functions[at] == 0 {
 			c := &class{name: m[1]}
 			all, open = append(all, c), append(open, c)
 		}

@@ -20,7 +20,7 @@ const variablePattern = namePattern + `(?:\.` + namePattern + `)*`
 
 var (
 	// action matches a line that does something, unlike a mere declaration.
-	action = regexp.MustCompile(`^(return|break|continue)\b|^(\+\+|--)|^` + namePattern + `.*([=(]|\+\+|--)`)
+	action = lazily(`^(return|break|continue)\b|^(\+\+|--)|^` + namePattern + `.*([=(]|\+\+|--)`)
 
 	// compound matches a line with a branch, a loop, a function, a comprehension or a second statement. Parts of such
 	// a line run more or less often than the rest.
@@ -29,7 +29,7 @@ var (
 			`\b(for|switch|lambda|func|function|yield|await)\b|=>|->|::|;.`)
 
 	// assignment captures the variables on the left of an assignment, which may have a type before or after them.
-	assignment = regexp.MustCompile(`^(?:(?:const|let|var|final|int|long|short|byte|Integer|String)\s+)*` +
+	assignment = lazily(`^(?:(?:const|let|var|final|int|long|short|byte|Integer|String)\s+)*` +
 		`[\[(]?(` + variablePattern + `(?:\s*,\s*` + variablePattern + `)*)[\])]?(?::?\s+\w+)?` +
 		`\s*(?:[-+*/%:|&^<>]*=[^=]|(?:\+\+|--);?$)`)
 )
@@ -46,10 +46,10 @@ func (s source) statementAt(at text.Place) (statement, bool) {
 	}
 
 	st := statement{place: at, code: s.line(at)}
-	if m := assignment.FindStringSubmatch(st.code); m != nil {
+	if m := assignment().FindStringSubmatch(st.code); m != nil {
 		st.variables = strings.Fields(strings.ReplaceAll(m[1], ",", " "))
 	}
-	return st, action.MatchString(st.code) && !compound.MatchString(st.code) && isBalanced(st.code)
+	return st, action().MatchString(st.code) && !compound.MatchString(st.code) && isBalanced(st.code)
 }
 
 // isBalanced reports whether code closes the brackets that it opens, and no others.
