@@ -18,6 +18,9 @@ func TestMain(m *testing.M) {
 		}
 		os.Exit(0)
 	}
+	if len(os.Args) == 2 && os.Args[1] == hastyArgument {
+		exitWhileMakingScratch()
+	}
 	if len(os.Args) == 2 && os.Args[1] == channelsArgument {
 		printChannels()
 		os.Exit(0)

@@ -1,8 +1,10 @@
 package sandbox
 
 import (
+	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -21,11 +23,11 @@ type Scratch struct {
 	UID         int // UID is the value for Spec.UID.
 	releaseUser func()
 	remover     *exec.Cmd
-	alive       io.Closer // alive is the remover's standard input. Closing it removes Dir.
+	alive       io.WriteCloser // alive is the remover's standard input. Closing it removes Dir.
 }
 
 // removerArgument starts the remover: a helper process that deletes the scratch folder when its
-// standard input ends. The input ends in Scratch.Close, and also when the grader is killed.
+// standard input ends. The input ends in Scratch.Close, and also when the grader exits or is killed.
 const removerArgument = "-muster-remover"
 
 // NewScratch makes a scratch folder. Close removes it.
@@ -38,32 +40,48 @@ func NewScratch() (*Scratch, error) {
 	s := &Scratch{UID: uid, releaseUser: release}
 	if err := s.create(); err != nil {
 		release()
-		os.RemoveAll(s.Dir)
 		return nil, fmt.Errorf("scratch folder: %w", err)
 	}
 	return s, nil
 }
 
+// create starts the remover before it makes the folder, since the grader may end at any moment: it does not wait
+// for the trials of Find, for example.
 func (s *Scratch) create() error {
 	parent, err := s.parent()
 	if err != nil {
 		return err
 	}
-	if s.Dir, err = os.MkdirTemp(parent, "muster-"); err != nil {
-		return err
-	}
-	if err := s.setAccess(); err != nil {
-		return err
-	}
 
-	s.remover = helperCommand(removerArgument, s.Dir)
+	s.remover = helperCommand(removerArgument, parent)
 	if s.alive, err = s.remover.StdinPipe(); err != nil {
 		return err
 	}
-	return s.remover.Start()
+	if err := s.remover.Start(); err != nil {
+		return err
+	}
+
+	if err := s.makeFolder(parent); err != nil {
+		return errors.Join(err, s.remove())
+	}
+	return nil
 }
 
-// setAccess lets the submission's user enter the folder, which MkdirTemp has closed to all but the
+func (s *Scratch) makeFolder(parent string) error {
+	// The name is no argument of the remover, since another user could read that, and make the folder first.
+	name := fmt.Sprint("muster-", rand.Uint64())
+	if _, err := io.WriteString(s.alive, name); err != nil {
+		return err
+	}
+
+	s.Dir = filepath.Join(parent, name)
+	if err := os.Mkdir(s.Dir, 0o700); err != nil {
+		return err
+	}
+	return s.setAccess()
+}
+
+// setAccess lets the submission's user enter the folder, which makeFolder has closed to all but the
 // grader's user. It uses the folder's group, since an owner could also list and change the folder.
 // The submission's group id equals its user id. If the submission has no user, the folder stays closed.
 func (s *Scratch) setAccess() error {
@@ -119,6 +137,10 @@ func (s *Scratch) CheckRoom() error {
 // Close removes the folder. No program may be running in it.
 func (s *Scratch) Close() error {
 	defer s.releaseUser()
+	return s.remove()
+}
+
+func (s *Scratch) remove() error {
 	s.alive.Close()
 	if err := s.remover.Wait(); err != nil {
 		return fmt.Errorf("removing the scratch folder %s: %w", s.Dir, err)
@@ -126,15 +148,18 @@ func (s *Scratch) Close() error {
 	return nil
 }
 
-// removeWhenInputEnds is the main function of the remover. It retries for a few seconds: if the
-// grader was killed, the submission's processes may still write to the folder until they are killed
-// too.
-func removeWhenInputEnds(dir string) {
+// removeWhenInputEnds is the main function of the remover, whose input is the name of a folder in parent. It
+// retries for a few seconds: if the grader was killed, the submission's processes may still write to the folder
+// until they are killed too.
+func removeWhenInputEnds(parent string) {
 	const attempts, pause = 100, 50 * time.Millisecond
 
-	_, _ = io.Copy(io.Discard, os.Stdin)
+	name, _ := io.ReadAll(os.Stdin)
+	if len(name) == 0 {
+		return
+	}
 	for range attempts {
-		if removeAll(dir) == nil {
+		if removeAll(filepath.Join(parent, string(name))) == nil {
 			return
 		}
 		time.Sleep(pause)

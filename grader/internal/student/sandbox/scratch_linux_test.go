@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+	"time"
 
 	"muster/grader/internal/gradertest"
 )
@@ -21,6 +22,41 @@ func TestProgramsRunBelowAPrivateTemporaryFolder(t *testing.T) {
 
 	if out, err := output(newScript(t, new(Sandbox), `ls -d "$(pwd)"`, DefaultLimits())); err != nil {
 		t.Errorf("the program cannot reach its folder: %v\n%s", err, out)
+	}
+}
+
+// hastyArgument makes the test binary call exitWhileMakingScratch.
+const hastyArgument = "exit-hastily"
+
+// exitWhileMakingScratch exits as soon as a scratch folder exists, like a command that refuses its arguments while
+// Find is trying the levels.
+func exitWhileMakingScratch() {
+	go NewScratch()
+	for {
+		if entries, _ := os.ReadDir(os.TempDir()); len(entries) > 0 {
+			os.Exit(0)
+		}
+	}
+}
+
+func TestEarlyExitLeavesNoScratch(t *testing.T) {
+	for range 20 {
+		temporary := gradertest.OpenTempDir(t, nil)
+		hasty := exec.Command("/proc/self/exe", hastyArgument)
+		hasty.Env = append(os.Environ(), "TMPDIR="+temporary)
+		if output, err := hasty.CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, output)
+		}
+
+		for began := time.Now(); ; time.Sleep(time.Millisecond) {
+			left, err := os.ReadDir(temporary)
+			if err == nil && len(left) == 0 {
+				break
+			}
+			if time.Since(began) > 10*time.Second {
+				t.Fatalf("%v is left (%v)", left, err)
+			}
+		}
 	}
 }
 
