@@ -33,6 +33,7 @@ func helperCommand(helper, argument string) *exec.Cmd {
 	cmd := exec.Command(path, helper, argument)
 	cmd.Env = []string{
 		"GOGC=400",                 // This avoids garbage collection while packages are initialised.
+		"GOMAXPROCS=1",             // This spares threads, and the search for the limits of a container.
 		"GORACE=atexit_sleep_ms=0", // By default, the race detector delays each exit by a second.
 	}
 	if err != nil {

@@ -72,15 +72,34 @@ func hasReadyThread(pid int) bool {
 // processStat returns the fields of a stat file in /proc, beginning with the process state. It
 // skips the command name before the state, which can contain spaces and parentheses.
 func processStat(file string) [][]byte {
-	text, _ := os.ReadFile(file)
+	text := readProc(file)
 	return bytes.Fields(text[bytes.LastIndexByte(text, ')')+1:])
+}
+
+// readProc returns the text of a file in /proc, or nothing if its process has ended. It is called for each thread
+// many times a second, and needs less than half the system calls of os.ReadFile.
+func readProc(file string) []byte {
+	fd, err := unix.Open(file, unix.O_RDONLY|unix.O_CLOEXEC, 0)
+	if err != nil {
+		return nil
+	}
+	defer unix.Close(fd)
+
+	var text []byte
+	var buffer [1 << 10]byte
+	for {
+		n, _ := unix.Read(fd, buffer[:])
+		if n <= 0 {
+			return text
+		}
+		text = append(text, buffer[:n]...)
+	}
 }
 
 func descendants(pid int) []int {
 	var all []int
 	for _, file := range threadFiles(pid, "children") {
-		text, _ := os.ReadFile(file)
-		for word := range bytes.FieldsSeq(text) {
+		for word := range bytes.FieldsSeq(readProc(file)) {
 			if child, err := strconv.Atoi(string(word)); err == nil {
 				all = append(all, child)
 				all = append(all, descendants(child)...)
@@ -95,7 +114,7 @@ func descendants(pid int) []int {
 func memoryOf(pids []int) uint64 {
 	pages := uint64(0)
 	for _, pid := range pids {
-		text, _ := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/statm")
+		text := readProc("/proc/" + strconv.Itoa(pid) + "/statm")
 		if fields := bytes.Fields(text); len(fields) > 2 {
 			resident, _ := strconv.ParseUint(string(fields[1]), 10, 64)
 			shared, _ := strconv.ParseUint(string(fields[2]), 10, 64)
