@@ -15,5 +15,5 @@ import "embed"
 //
 //go:embed python/starter/[^.]*.py python/recorder.py
 //go:embed javascript/starter/[^.]*.js javascript/starter/package.json javascript/recorder.cjs
-//go:embed java/starter/[^.]*.java java/MusterRecorder.java
+//go:embed java/starter/[^.]*.java java/MusterRewriter.java java/Recorder.java
 var Files embed.FS

@@ -80,8 +80,8 @@ func TestUnusableRuntime(t *testing.T) {
 		{"main.py", "python3", "echo See the Store >&2; exit 1", "(See the Store).\nInstall Python 3.8 or later."},
 		{"main.js", "node", `[ $1 = --version ] && echo v16.2.0 || printf '%s\n' "$0"`,
 			"16.2.0, which is too old.\nInstall Node 18 or later."},
-		{"Main.java", "javac", "echo no release 25 >&2; exit 2", "(no release 25).\nInstall JDK 25 or later."},
-		{"Main.java", "javac", "echo javac 17.0.15; echo no release 25 >&2; exit 2",
+		{"Main.java", "javac", "echo no such option >&2; exit 1", "(no such option).\nInstall JDK 25 or later."},
+		{"Main.java", "javac", "echo openjdk 17.0.15 2025-04-15",
 			"is JDK 17.0.15, which is too old.\nInstall JDK 25 or later."},
 	} {
 		bin := gradertest.OpenTempDir(t, gradertest.Tree{c.command: "#!/bin/sh\n" + c.script + "\n"})

@@ -10,7 +10,6 @@ import (
 	"path"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"strings"
 
 	"muster/grader/internal/student/sandbox"
@@ -79,11 +78,11 @@ type Program struct {
 	// argv is the command line that starts the program.
 	argv []string
 
-	// wrapper is the command with which Wrap runs a source file of the language. It is nil for Go.
+	// wrapper is the command that runs a source file of the language. It is nil for Go.
 	wrapper []string
 
-	// wrapped is the source file that Wrap has added, or "".
-	wrapped string
+	// isWrapped is set for a copy that Wrap or WrapJava has made.
+	isWrapped bool
 
 	// static is set for a Go binary, which needs no other file to run.
 	static bool
@@ -115,20 +114,6 @@ func (p *Program) BuildFiles(ctx context.Context, files submission.Files, limits
 	changed.Files = files
 	limits.LastBinary = "" // That file is for the program as the student has written it.
 	return BuildSubmission(ctx, changed, limits)
-}
-
-// Wrap returns a copy of p that starts the given source file, such as a trace recorder, instead of
-// the main file. The copy runs in p's folder, with args as its arguments. For Java, p's main class
-// and class folder come before args. p must be a Python, JavaScript or Java program. The caller must
-// close the copy before it closes p.
-func (p *Program) Wrap(name string, source []byte, args ...string) (*Program, error) {
-	w := *p
-	w.wrapped = path.Join(".wrapper", name)
-	if p.Language == submission.Java {
-		args = append([]string{p.mainClass(), classFolder}, args...)
-	}
-	w.argv = slices.Concat(p.wrapper, []string{w.wrapped}, args)
-	return &w, p.writeFiles(submission.Files{w.wrapped: source})
 }
 
 // BuildSubmission is like Build, for a submission that was already read.
@@ -173,8 +158,8 @@ func (p *Program) Module() string { return p.module }
 
 // Close removes what Build made. The program must not be running.
 func (p *Program) Close() error {
-	if p.wrapped != "" {
-		return os.RemoveAll(filepath.Join(p.dir, path.Dir(p.wrapped)))
+	if p.isWrapped {
+		return p.unwrap()
 	}
 	return p.scratch.Close()
 }

@@ -53,7 +53,7 @@ var runtimes = map[submission.Language]struct {
 	},
 	submission.Java: {
 		commands:    []string{"javac"},
-		versionArgs: append(javacOptions(), "-version"), // An older JDK refuses these options.
+		versionArgs: append(javacOptions(), "-J--version"), // Loading the compiler takes five times as long.
 		product:     "JDK",
 		oldest:      javaRelease,
 		format:      "Java " + javaRelease + " (JDK %s)",
@@ -151,8 +151,6 @@ func (p *Program) tryRuntime(ctx context.Context, limits Limits, command string)
 		}
 		problem = fmt.Errorf("%s does not work %s (%s)", p.executable, where,
 			cmp.Or(text.FirstLine(failure), "it prints no version"))
-		// An older javac prints its version before it refuses the release.
-		problem = cmp.Or(p.checkAge(command, version), problem)
 	}
 	return version, problem, err
 }

@@ -1,104 +1,45 @@
 import com.sun.source.tree.*;
 import com.sun.source.util.*;
-import java.lang.reflect.Array;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.*;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import javax.tools.*;
 
 /**
- * Runs a program, and prints an event for each statement of the student's that runs.
+ * Compiles a program again, with calls to Recorder around its statements. It runs none of the program's code.
  *
- * <p>trace.go describes the events. The arguments are the main class, the folder of the compiled
- * program, and the files to record. Those are rewritten and compiled again. Text is only inserted,
- * and never a newline, so line numbers stay.
+ * <p>The arguments are the folder of the compiled program, the folder for the new classes, Recorder's
+ * source file, and the files to record. Text is only inserted, and never a newline, so line numbers stay.
  */
-public class MusterRecorder {
-    static final int MAX_EVENTS = 6000, MAX_LENGTH = 400, MAX_ELEMENTS = 40, MAX_DEPTH = 6;
-    static final java.io.PrintStream OUTPUT = System.out; // The program may replace System.out.
-    static int events;
-    static boolean isLoading; // It is true if the latest event came from the initialization of a class.
-
-    /** An event that says where a function, a statement or a declaration is. */
-    record Announcement(String kind, String place, List<String> values) {}
-
-    /** These wait until the rewritten code has compiled, since trace.go takes them for the start of a recording. */
-    static final List<Announcement> announcements = new ArrayList<>();
-
-    /** What the rewritten code calls. It can be imported from any package, unlike this class. */
-    static final String BRIDGE = """
-        package muster;
-        public class Recorder {
-            public static java.util.function.BiConsumer<String[], Object[]> sink;
-            public static boolean event(String kind, String place, Object... variables) {
-                sink.accept(new String[] {kind, place}, variables);
-                return true;
-            }
-        }""";
+public class MusterRewriter {
+    /** Each of these is an event that says where a function, a statement or a declaration is. */
+    static final List<String> announcements = new ArrayList<>();
 
     public static void main(String[] args) throws Exception {
+        String classes = args[0], output = args[1], recorder = args[2];
+        List<String> names = List.of(args).subList(3, args.length);
+
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         var originals = new ArrayList<JavaFileObject>();
-        for (String name : Arrays.copyOfRange(args, 2, args.length)) {
+        for (String name : names) {
             originals.add(source(name, Files.readString(Path.of(name))));
         }
 
         var parser = (JavacTask) compiler.getTask(null, null, null, List.of("-proc:none"), null, originals);
-        var rewritten = new ArrayList<>(List.of(source("muster/Recorder.java", BRIDGE)));
-        int next = 2;
+        var rewritten = new ArrayList<>(List.of(source(recorder, Files.readString(Path.of(recorder)))));
+        Iterator<String> next = names.iterator();
         for (CompilationUnitTree unit : parser.parse()) {
-            String name = args[next++];
+            String name = next.next();
             rewritten.add(source(name, new Rewriter(name, unit, Trees.instance(parser).getSourcePositions()).rewrite()));
         }
 
         // The release is that of the first compilation; see javaRelease in package student.
-        var options = List.of("--release", "25", "-proc:none", "-nowarn", "-cp", args[1], "-d", args[1]);
+        var options = List.of("--release", "25", "-proc:none", "-nowarn", "-cp", classes, "-d", output);
         if (!compiler.getTask(null, null, null, options, null, rewritten).call()) {
             System.exit(1);
         }
-        announcements.forEach(a -> emit(a.kind(), a.place(), a.values()));
-
-        var loader = new URLClassLoader(new URL[] {Path.of(args[1]).toUri().toURL()}, null);
-        BiConsumer<String[], Object[]> sink = (event, variables) -> record(event[0], event[1], variables);
-        loader.loadClass("muster.Recorder").getField("sink").set(null, sink);
-        launch(loader.loadClass(args[0]));
-    }
-
-    /** Starts a program as the java command does. Its main method need not be static, public or have a parameter. */
-    static void launch(Class<?> program) throws Exception {
-        Method main = findMain(program, String[].class).or(() -> findMain(program)).orElseThrow();
-        main.setAccessible(true);
-
-        Object instance = null;
-        if (!Modifier.isStatic(main.getModifiers())) {
-            var constructor = program.getDeclaredConstructor();
-            constructor.setAccessible(true);
-            instance = constructor.newInstance();
-        }
-        main.invoke(instance, main.getParameterCount() == 0 ? new Object[0] : new Object[] {new String[0]});
-    }
-
-    /** Returns the main method with these parameters that a class declares or inherits. */
-    static Optional<Method> findMain(Class<?> program, Class<?>... parameters) {
-        var methods = new ArrayList<Method>();
-        for (Class<?> type = program; type != null; type = type.getSuperclass()) {
-            methods.addAll(List.of(type.getDeclaredMethods()));
-        }
-        methods.addAll(List.of(program.getMethods())); // These include the default methods of interfaces.
-
-        return methods.stream()
-            .filter(m -> m.getName().equals("main") && Arrays.equals(m.getParameterTypes(), parameters))
-            .filter(m -> m.getReturnType() == void.class && !Modifier.isPrivate(m.getModifiers()))
-            .findFirst();
+        Files.write(Path.of(output, "muster", "announcements.txt"), announcements);
     }
 
     static JavaFileObject source(String name, String text) throws Exception {
@@ -108,127 +49,6 @@ public class MusterRecorder {
                 return text;
             }
         };
-    }
-
-    static void emit(String kind, String place, Collection<String> values) {
-        var line = new StringBuilder((isLoading ? "\nmuster-loading\t" : "\nmuster-trace\t") + kind + "\t" + place);
-        values.forEach(value -> line.append('\t').append(value.replace("\t", "\\t").replace("\r", "\\r").replace("\n", "\\n")));
-        OUTPUT.println(line);
-    }
-
-    /**
-     * Reports whether a static initializer is running. Searching the whole stack is slow in a deep recursion,
-     * so that is done only if the previous event came from one. At its first event, it is near the top.
-     */
-    static boolean isInStaticInitializer() {
-        final int nearTop = 50;
-        return StackWalker.getInstance().walk(frames -> frames
-            .limit(isLoading ? Long.MAX_VALUE : nearTop)
-            .anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
-    }
-
-    /** variables are paths such as "m.topics()" and the values of their first names, in turn. */
-    static synchronized void record(String kind, String place, Object[] variables) {
-        isLoading = isInStaticInitializer();
-        if (!kind.equals("initializes") && ++events > MAX_EVENTS) {
-            emit("stopped", place, List.of());
-            Runtime.getRuntime().halt(0);
-        }
-
-        var shown = new LinkedHashMap<String, String>();
-        for (int i = 0; i < variables.length; i += 2) {
-            String[] parts = ((String) variables[i]).split("\\.");
-            String name = parts[0];
-            Object value = variables[i + 1];
-            for (int j = 1; j < parts.length && isField(value, parts[j]); j++) {
-                value = fieldsOf(value).get(parts[j].replace("()", ""));
-                name += "." + parts[j];
-            }
-
-            String text = show(value, 0);
-            text = text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "...";
-            shown.put(name, (name.isEmpty() ? "" : name + "=") + text);
-        }
-        emit(kind, place, shown.values());
-    }
-
-    /** Reports whether a part of a path is a field, or a record's accessor. Other methods can do anything. */
-    static boolean isField(Object value, String part) {
-        return fieldsOf(value).containsKey(part.replace("()", "")) && (!part.endsWith("()") || value instanceof Record);
-    }
-
-    /** Returns the fields of an object of the student's, without running any of its code. */
-    static Map<String, Object> fieldsOf(Object value) {
-        var fields = new LinkedHashMap<String, Object>();
-        if (value == null || value.getClass().getModule().isNamed()) {
-            return fields;
-        }
-        for (Field field : value.getClass().getDeclaredFields()) {
-            if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && field.trySetAccessible()) {
-                try {
-                    fields.put(field.getName(), field.get(value));
-                } catch (IllegalAccessException closed) {
-                    // It is left out.
-                }
-            }
-        }
-        return fields;
-    }
-
-    static String show(Object value, int depth) {
-        Function<Object, String> inner = element -> show(element, depth + 1);
-        Function<Map.Entry<?, ?>, String> entry = e -> inner.apply(e.getKey()).replace("\"", "") + ": " + inner.apply(e.getValue());
-
-        if (depth > MAX_DEPTH) return "...";
-        if (value == null || value instanceof Number || value instanceof Boolean) return String.valueOf(value);
-        if (value instanceof Enum<?> constant) return constant.name();
-        if (value instanceof Character c) return "'" + c + "'";
-        if (value instanceof CharSequence s) return "\"" + s.subSequence(0, Math.min(s.length(), MAX_LENGTH)) + "\"";
-        if (value instanceof ByteBuffer b) return "(at byte " + b.position() + " of " + b.limit() + ")";
-        if (value instanceof java.io.ByteArrayInputStream in) return "(bytes left: " + in.available() + ")";
-        if (value instanceof java.io.DataInputStream in) return bytesLeft(in);
-        if (value instanceof Throwable t) return t.getClass().getSimpleName();
-        if (value instanceof Optional<?> o) return "Optional" + sequence("[]", ", ", o.stream().toList(), inner);
-        if (value instanceof Map.Entry<?, ?> e) return entry.apply(e);
-        if (value instanceof Map<?, ?> map) return sequence("{}", ", ", map.entrySet(), entry);
-        if (value instanceof Collection<?> list) return sequence("[]", ", ", list, inner);
-
-        String type = value.getClass().getSimpleName();
-        if (value.getClass().isArray()) {
-            var elements = new AbstractList<Object>() {
-                public int size() { return Array.getLength(value); }
-                public Object get(int i) { return Array.get(value, i); }
-            };
-            return value instanceof byte[] ? sequence("[]", " ", elements, "%02x"::formatted) : show(elements, depth);
-        }
-
-        Map<String, Object> fields = fieldsOf(value);
-        if (value.getClass().isHidden()) return "<lambda>";
-        if (fields.isEmpty()) return "<" + type + ">";
-        // The failing case shows the other fields of a member.
-        if (type.equals("Member")) {
-            return "{" + String.join(", ", fields.entrySet().stream().limit(2).map(entry).toList()) + ", ...}";
-        }
-        return sequence("{}", ", ", fields.entrySet(), entry);
-    }
-
-    static String bytesLeft(java.io.DataInputStream in) {
-        try {
-            return "(bytes left: " + in.available() + ")";
-        } catch (java.io.IOException closed) {
-            return "(closed)";
-        }
-    }
-
-    static <T> String sequence(String brackets, String separator, Collection<? extends T> items, Function<T, String> element) {
-        var shown = new StringJoiner(separator);
-        try {
-            items.stream().limit(MAX_ELEMENTS).forEach(item -> shown.add(element.apply(item)));
-            String more = items.size() > MAX_ELEMENTS ? " ... " + items.size() + " in all" : "";
-            return brackets.charAt(0) + shown.toString() + more + brackets.charAt(1);
-        } catch (ConcurrentModificationException outdated) { // The value is a view of a list that has changed.
-            return "<outdated>";
-        }
     }
 
     /** Inserts the calls into one file. It mentions only variables that the statement itself reads or sets. */
@@ -286,7 +106,7 @@ public class MusterRecorder {
         }
 
         void announce(String kind, Tree at, List<String> values) {
-            announcements.add(new Announcement(kind, place(at), values));
+            announcements.add(kind + "\t" + place(at) + "\t" + String.join("\t", values));
         }
 
         String event(String kind, Tree at, Collection<String> paths) {

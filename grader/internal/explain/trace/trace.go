@@ -258,9 +258,9 @@ func withRecorder(
 ) (*student.Program, error) {
 	plumbing := without(p.Files.Names(), own)
 
-	wrap := func(name string, args ...string) (*student.Program, error) {
+	file := func(name string) student.File {
 		source, _ := languages.Files.ReadFile(name) // Reading an embedded file cannot fail.
-		return p.Wrap(path.Base(name), source, args...)
+		return student.File{Name: path.Base(name), Source: source}
 	}
 	switch p.Language {
 	case submission.Go:
@@ -269,11 +269,12 @@ func withRecorder(
 		files[recorderName+"/output.go"] = p.SetOutput("recorder", "output")
 		return p.BuildFiles(ctx, files, limits)
 	case submission.Python:
-		return wrap("python/recorder.py", plumbing...)
+		return p.Wrap(file("python/recorder.py"), plumbing...)
 	case submission.JavaScript:
-		return wrap("javascript/recorder.cjs", plumbing...)
+		return p.Wrap(file("javascript/recorder.cjs"), plumbing...)
 	case submission.Java:
-		return wrap("java/MusterRecorder.java", own...)
+		rewriter, recorder := file("java/MusterRewriter.java"), file("java/Recorder.java")
+		return p.WrapJava(ctx, limits, rewriter, recorder, "muster.Recorder", own...)
 	}
 	return nil, fmt.Errorf("there is no recorder for %v", p.Language)
 }
