@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,6 +21,7 @@ import (
 func TestRecordSpeaksOnlyForItsFiles(t *testing.T) {
 	t.Parallel()
 	grader, dir := gradertest.Install(t, gradertest.Course()), t.TempDir()
+	env := append(os.Environ(), "GOROOT="+gradertest.ShareBuilds(t))
 	const machine = `package main
 import ("os"; "strings")
 func init() { if strings.HasSuffix(os.Getenv("PATH"), "in-class") { panic("no log") } }`
@@ -58,7 +60,7 @@ func init() { if strings.HasSuffix(os.Getenv("PATH"), "in-class") { panic("no lo
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			grade := exec.Command(grader, "grade", "--quiet", "--json", "-", test.upload.Write(t, t.TempDir()))
-			grade.Env = append(grade.Environ(), "PATH="+os.Getenv("PATH")+string(filepath.ListSeparator)+"in-class")
+			grade.Env = append(slices.Clip(env), "PATH="+os.Getenv("PATH")+string(filepath.ListSeparator)+"in-class")
 			printed, _ := grade.Output()
 
 			var r report.Report

@@ -18,7 +18,13 @@ import (
 
 func TestCommands(t *testing.T) {
 	t.Parallel()
-	runScripts(t, "testdata/commands", gradertest.Course())
+	params, goRoot := scriptParams(t, "testdata/commands", gradertest.Course()), gradertest.ShareBuilds(t)
+	setUp := params.Setup
+	params.Setup = func(env *testscript.Env) error {
+		defer env.Setenv("GOROOT", goRoot)
+		return setUp(env)
+	}
+	testscript.Run(t, params)
 }
 
 func TestStartRunsNothing(t *testing.T) { gradertest.CheckStartRunsNothing(t) }

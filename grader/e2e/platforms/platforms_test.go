@@ -31,28 +31,29 @@ func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == "grade" && os.Getenv(withoutBuilds) != "" {
 		gradeWithoutBuild(os.Args[2:])
 	}
-	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") {
-		command.Main()
+	if len(os.Args) == 1 || strings.HasPrefix(os.Args[1], "-test.") {
+		os.Unsetenv(class.SeedVariable)
 	}
-	os.Unsetenv(class.SeedVariable)
-	gradertest.Main(m, nil)
+	gradertest.Main(m, command.Main)
 }
 
-func TestPlatforms(t *testing.T) { runScripts(t, "testdata") }
+func TestPlatforms(t *testing.T) { runScripts(t, "testdata", gradertest.ShareBuilds(t)) }
 
 // TestEarlierFormats runs a transcript on the real results of each earlier format, in the folder results.
 func TestEarlierFormats(t *testing.T) {
+	goRoot := gradertest.ShareBuilds(t)
 	for format, dir := range map[string]string{"1": "", "2": "", "3": "", "4": "/adjusted"} {
 		t.Run(format, func(t *testing.T) {
-			runScriptsWith(t, "testdata/formats"+dir, map[string]string{"results": "testdata/formats/" + format})
+			results := map[string]string{"results": "testdata/formats/" + format}
+			runScriptsWith(t, "testdata/formats"+dir, goRoot, results)
 		})
 	}
 }
 
-// runScripts runs the transcripts in a folder. They have the folders course, moodle-course, right
-// (the solution) and wrong (it sorts the members backwards), the program $GRADER, the exports of a
-// real Moodle in $MOODLE, and more commands. They give --unsafe to class, since the machine may have
-// only the portable sandbox.
+// runScripts runs the transcripts in a folder, with a value for GOROOT. They have the folders course,
+// moodle-course, right (the solution) and wrong (it sorts the members backwards), the program $GRADER, the
+// exports of a real Moodle in $MOODLE, and more commands. They give --unsafe to class, since the machine may
+// have only the portable sandbox.
 //
 //	zip FILE FOLDER      pack what is in a folder
 //	unzip GLOB FOLDER    unpack a zip file, and print its names
@@ -64,10 +65,10 @@ func TestEarlierFormats(t *testing.T) {
 //	snapshot FOLDER FILE write the name and the checksum of each file in a folder
 //	mode FILE            print the permissions of a file
 //	readable DIR         print the files in and below a folder that other accounts may read
-func runScripts(t *testing.T, dir string) { runScriptsWith(t, dir, nil) }
+func runScripts(t *testing.T, dir, goRoot string) { runScriptsWith(t, dir, goRoot, nil) }
 
 // runScriptsWith is like runScripts, with more folders, which are keyed by their names in the transcript.
-func runScriptsWith(t *testing.T, dir string, more map[string]string) {
+func runScriptsWith(t *testing.T, dir, goRoot string, more map[string]string) {
 	t.Parallel()
 	folders := map[string]string{
 		"course":        filepath.Join("testdata", "course"),
@@ -79,7 +80,7 @@ func runScriptsWith(t *testing.T, dir string, more map[string]string) {
 
 	testscript.Run(t, testscript.Params{
 		Dir:   dir,
-		Setup: func(env *testscript.Env) error { return setUp(env, folders) },
+		Setup: func(env *testscript.Env) error { return setUp(env, goRoot, folders) },
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"zip": pack, "unzip": unpack, "edit": gradertest.EditFile, "cells": printCells, "secret": checkSecret,
 			"import": importRows, "download": download, "snapshot": snapshot, "mode": printMode,
@@ -88,7 +89,7 @@ func runScriptsWith(t *testing.T, dir string, more map[string]string) {
 	})
 }
 
-func setUp(env *testscript.Env, folders map[string]string) error {
+func setUp(env *testscript.Env, goRoot string, folders map[string]string) error {
 	for name, from := range folders {
 		if err := os.CopyFS(filepath.Join(env.WorkDir, name), os.DirFS(from)); err != nil {
 			return err
@@ -98,7 +99,7 @@ func setUp(env *testscript.Env, folders map[string]string) error {
 	// The go command needs the user's cache, and submissions may be unable to enter $WORK.
 	self, err := os.Executable()
 	moodle := filepath.Join(gradertest.Root(), "grader", "e2e", "platforms", "testdata", "moodle")
-	env.Vars = append(os.Environ(), "WORK="+env.WorkDir, "GRADER="+self, "MOODLE="+moodle)
+	env.Vars = append(os.Environ(), "WORK="+env.WorkDir, "GRADER="+self, "MOODLE="+moodle, "GOROOT="+goRoot)
 	return err
 }
 

@@ -2,7 +2,10 @@
 
 package platforms
 
-import "testing"
+import (
+	"os"
+	"testing"
+)
 
 // These transcripts have programs that do not build, so the grader also builds many controls.
-func TestFailedBuilds(t *testing.T) { runScripts(t, "testdata/slow") }
+func TestFailedBuilds(t *testing.T) { runScripts(t, "testdata/slow", os.Getenv("GOROOT")) }
