@@ -21,8 +21,9 @@ func TestCommands(t *testing.T) {
 	params, goRoot := scriptParams(t, "testdata/commands", gradertest.Course()), gradertest.ShareBuilds(t)
 	setUp := params.Setup
 	params.Setup = func(env *testscript.Env) error {
-		defer env.Setenv("GOROOT", goRoot)
-		return setUp(env)
+		err := setUp(env)
+		env.Setenv("GOROOT", goRoot)
+		return err
 	}
 	testscript.Run(t, params)
 }

@@ -17,6 +17,12 @@ func TestSlowCommands(t *testing.T) {
 	runScripts(t, "testdata/slow", gradertest.Shipped())
 }
 
+// These transcripts have the small course, but many failures that the grader confirms, or many programs to try.
+func TestLongCommands(t *testing.T) {
+	t.Parallel()
+	runScripts(t, "testdata/commands/slow", gradertest.Course())
+}
+
 // Shrinking uses a short timeout, which a slow first answer must not turn into a false case.
 func TestHangIsShownOnARequestThatHangs(t *testing.T) {
 	t.Parallel()
