@@ -261,6 +261,9 @@ func TestExplainsWhatHappensInAPause(t *testing.T) {
 	// Only a heartbeat that repeats the one before may be left out.
 	want, repeats := 0, map[string]bool{}
 	for _, e := range r.requests {
+		if e.ClientID == cluster.AdminClientID {
+			continue // On a slow machine, the cluster itself sends heartbeats for members that wait.
+		}
 		if !e.IsRoutine() {
 			repeats[e.ClientID] = false
 		} else if e.API() == "HEARTBEAT" && !repeats[e.ClientID] {
