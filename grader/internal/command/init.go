@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,6 +37,10 @@ func runInit(_ context.Context, std cli.Streams, args []string) error {
 		return errStudentsGrader
 	}
 	if err := checkEmpty(dir); err != nil {
+		return err
+	}
+	// The folder will have hidden rules and downloads, and the machine may be shared with the class.
+	if err := cmp.Or(os.MkdirAll(filepath.Dir(filepath.Clean(dir)), 0o777), os.MkdirAll(dir, 0o700)); err != nil {
 		return err
 	}
 	if err := writeFiles(dir, builtin.Workspace()); err != nil {
