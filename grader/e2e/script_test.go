@@ -16,6 +16,7 @@ import (
 	"muster/grader/internal/gradertest"
 )
 
+// These transcripts share their builds; see gradertest.ShareBuilds.
 func TestCommands(t *testing.T) {
 	t.Parallel()
 	params, goRoot := scriptParams(t, "testdata/commands", gradertest.Course()), gradertest.ShareBuilds(t)

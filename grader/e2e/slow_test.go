@@ -17,8 +17,8 @@ func TestSlowCommands(t *testing.T) {
 	runScripts(t, "testdata/slow", gradertest.Shipped())
 }
 
-// These transcripts have the small course, but many failures that the grader confirms, or many programs to try.
-func TestLongCommands(t *testing.T) {
+// These transcripts are like those of TestCommands, but each has dozens of builds.
+func TestSlowCommandsWithOwnCourse(t *testing.T) {
 	t.Parallel()
 	runScripts(t, "testdata/commands/slow", gradertest.Course())
 }

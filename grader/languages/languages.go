@@ -3,7 +3,8 @@
 //
 //   - starter/ is what "grader new" gives to a student.
 //   - solution/ has the files that make the starter a correct program for all levels.
-//   - The recorder runs a program, and prints what each of its lines does; see package trace.
+//   - The recorder runs a program, and prints what each of its lines does; see package trace. Java's has a
+//     second file, which rewrites the program beforehand.
 //
 // The Go programs are starter/ and solution/ at the top of the repository.
 package languages

@@ -31,29 +31,28 @@ func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == "grade" && os.Getenv(withoutBuilds) != "" {
 		gradeWithoutBuild(os.Args[2:])
 	}
-	if len(os.Args) == 1 || strings.HasPrefix(os.Args[1], "-test.") {
-		os.Unsetenv(class.SeedVariable)
+	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") && !gradertest.IsGoCommand() {
+		command.Main()
 	}
-	gradertest.Main(m, command.Main)
+	os.Unsetenv(class.SeedVariable)
+	gradertest.Main(m, nil)
 }
 
-func TestPlatforms(t *testing.T) { runScripts(t, "testdata", gradertest.ShareBuilds(t)) }
+func TestPlatforms(t *testing.T) { runScripts(t, "testdata") }
 
 // TestEarlierFormats runs a transcript on the real results of each earlier format, in the folder results.
 func TestEarlierFormats(t *testing.T) {
-	goRoot := gradertest.ShareBuilds(t)
 	for format, dir := range map[string]string{"1": "", "2": "", "3": "", "4": "/adjusted"} {
 		t.Run(format, func(t *testing.T) {
-			results := map[string]string{"results": "testdata/formats/" + format}
-			runScriptsWith(t, "testdata/formats"+dir, goRoot, results)
+			runScriptsWith(t, "testdata/formats"+dir, map[string]string{"results": "testdata/formats/" + format})
 		})
 	}
 }
 
-// runScripts runs the transcripts in a folder, with a value for GOROOT. They have the folders course,
-// moodle-course, right (the solution) and wrong (it sorts the members backwards), the program $GRADER, the
-// exports of a real Moodle in $MOODLE, and more commands. They give --unsafe to class, since the machine may
-// have only the portable sandbox.
+// runScripts runs the transcripts in a folder. They have the folders course, moodle-course, right
+// (the solution) and wrong (it sorts the members backwards), the program $GRADER, the exports of a
+// real Moodle in $MOODLE, and more commands. They give --unsafe to class, since the machine may have
+// only the portable sandbox. They share their builds; see gradertest.ShareBuilds.
 //
 //	zip FILE FOLDER      pack what is in a folder
 //	unzip GLOB FOLDER    unpack a zip file, and print its names
@@ -65,10 +64,10 @@ func TestEarlierFormats(t *testing.T) {
 //	snapshot FOLDER FILE write the name and the checksum of each file in a folder
 //	mode FILE            print the permissions of a file
 //	readable DIR         print the files in and below a folder that other accounts may read
-func runScripts(t *testing.T, dir, goRoot string) { runScriptsWith(t, dir, goRoot, nil) }
+func runScripts(t *testing.T, dir string) { runScriptsWith(t, dir, nil) }
 
 // runScriptsWith is like runScripts, with more folders, which are keyed by their names in the transcript.
-func runScriptsWith(t *testing.T, dir, goRoot string, more map[string]string) {
+func runScriptsWith(t *testing.T, dir string, more map[string]string) {
 	t.Parallel()
 	folders := map[string]string{
 		"course":        filepath.Join("testdata", "course"),
@@ -77,6 +76,7 @@ func runScriptsWith(t *testing.T, dir, goRoot string, more map[string]string) {
 		"wrong":         gradertest.Solution(t, gradertest.Descending),
 	}
 	maps.Copy(folders, more)
+	goRoot := gradertest.ShareBuilds(t)
 
 	testscript.Run(t, testscript.Params{
 		Dir:   dir,

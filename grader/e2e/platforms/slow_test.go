@@ -2,10 +2,7 @@
 
 package platforms
 
-import (
-	"os"
-	"testing"
-)
+import "testing"
 
 // These transcripts have programs that do not build, so the grader also builds many controls.
-func TestFailedBuilds(t *testing.T) { runScripts(t, "testdata/slow", os.Getenv("GOROOT")) }
+func TestFailedBuilds(t *testing.T) { runScripts(t, "testdata/slow") }

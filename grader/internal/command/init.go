@@ -1,7 +1,6 @@
 package command
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -39,8 +38,7 @@ func runInit(_ context.Context, std cli.Streams, args []string) error {
 	if err := checkEmpty(dir); err != nil {
 		return err
 	}
-	// The folder will have hidden rules and downloads, and the machine may be shared with the class.
-	if err := cmp.Or(os.MkdirAll(filepath.Dir(filepath.Clean(dir)), 0o777), os.MkdirAll(dir, 0o700)); err != nil {
+	if err := makePrivate(dir); err != nil {
 		return err
 	}
 	if err := writeFiles(dir, builtin.Workspace()); err != nil {
@@ -77,6 +75,15 @@ func checkEmpty(dir string) error {
 		}
 	}
 	return nil
+}
+
+// makePrivate creates a course's folder, unless it exists. It will have hidden rules and downloads, and the machine
+// may be shared with the class. The folders above it follow the umask.
+func makePrivate(dir string) error {
+	if err := os.MkdirAll(filepath.Dir(filepath.Clean(dir)), 0o777); err != nil {
+		return err
+	}
+	return os.MkdirAll(dir, 0o700)
 }
 
 func writeFiles(root string, files map[string][]byte) error {

@@ -44,7 +44,7 @@ func formatFourSum(content []byte) string {
 // Set makes content the only one of a file.
 func (l List) Set(name string, content []byte) { l[name] = []string{Sum(content)} }
 
-// Has reports whether a file is listed with this content.
+// Has reports whether a file is listed with this content, by either checksum.
 func (l List) Has(name string, content []byte) bool {
 	return slices.Contains(l[name], Sum(content)) || slices.Contains(l[name], formatFourSum(content))
 }

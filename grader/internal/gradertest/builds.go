@@ -1,6 +1,7 @@
 package gradertest
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -20,11 +21,12 @@ import (
 // These are in the folder that ShareBuilds makes: a link to the real go command, and the results of its builds.
 const realGo, sharedBuilds = "real-go", "builds"
 
-// ShareBuilds returns a value for GOROOT with which the grader builds each Go program only once. Transcripts
+// ShareBuilds returns a value for GOROOT with which the grader reuses earlier builds of a Go program. Transcripts
 // grade the same few programs hundreds of times, and a build takes longer than the rest of a grading.
 //
 // The folder has links to the real installation, but its go command is the test binary; see Main. That runs the
-// real command for files that it has not seen, and otherwise repeats the result. The suites do not use it.
+// real command unless the same files have been built before. This holds for a student.Control too, so a transcript
+// that is about a broken machine, or about the go command itself, must say "env GOROOT=".
 func ShareBuilds(t testing.TB) string {
 	t.Helper()
 	if runtime.GOOS == "windows" { // Links need a privilege there.
@@ -50,10 +52,18 @@ func ShareBuilds(t testing.TB) string {
 	return root
 }
 
-// buildOnce acts as "go build" with the given arguments, which include -o. The error is the compiler's output.
-func buildOnce(args []string) error {
-	root, output := os.Getenv("GOROOT"), args[slices.Index(args, "-o")+1]
-	key, err := buildKey(slices.DeleteFunc(slices.Clone(args), func(arg string) bool { return arg == output }))
+// IsGoCommand reports whether the test binary was started as the go command of ShareBuilds.
+func IsGoCommand() bool { return filepath.Base(os.Args[0]) == "go" }
+
+// sharedBuild acts as "go build -o FILE". The error of a failed build is the compiler's output.
+func sharedBuild(args []string) error {
+	flag := slices.Index(args, "-o")
+	if flag < 0 || args[0] != "build" {
+		return fmt.Errorf("the go command of ShareBuilds cannot run %q", args)
+	}
+
+	root, output := os.Getenv("GOROOT"), args[flag+1]
+	key, err := buildKey(slices.Concat(args[:flag], args[flag+2:]))
 	if err != nil {
 		return err
 	}
@@ -62,13 +72,10 @@ func buildOnce(args []string) error {
 	if content, err := os.ReadFile(program); err == nil {
 		return os.WriteFile(output, content, 0o755)
 	}
-	if said, err := os.ReadFile(program + ".txt"); err == nil {
-		return errors.New(string(said))
-	}
 
 	os.Unsetenv("GOROOT")
 	if said, err := exec.Command(filepath.Join(root, realGo), args...).CombinedOutput(); err != nil {
-		return errors.Join(errors.New(string(said)), disk.Replace(program+".txt", said, 0o600))
+		return errors.New(cmp.Or(string(said), err.Error()))
 	}
 	content, err := os.ReadFile(output)
 	if err != nil {
@@ -80,10 +87,10 @@ func buildOnce(args []string) error {
 // randomComment matches the line with which a student.Control gets past Go's own cache.
 var randomComment = regexp.MustCompile(`\Apackage main // [A-Z2-7]{26}\n`)
 
-// buildKey returns a checksum of all that decides a build in the working directory.
+// buildKey returns a checksum of the arguments, and of the files in the working directory.
 func buildKey(args []string) (string, error) {
 	sum := sha256.New()
-	fmt.Fprintf(sum, "%q %q\n", args, os.Getenv("GOCACHE"))
+	fmt.Fprintf(sum, "%q\n", args)
 
 	err := filepath.WalkDir(".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {

@@ -78,7 +78,7 @@ type Program struct {
 	// argv is the command line that starts the program.
 	argv []string
 
-	// wrapper is the command that runs a source file of the language. It is nil for Go.
+	// wrapper is the command that runs a source file of the language. It is nil for Go and for a run script.
 	wrapper []string
 
 	// isWrapped is set for a copy that Wrap or WrapJava has made.

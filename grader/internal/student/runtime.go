@@ -53,7 +53,7 @@ var runtimes = map[submission.Language]struct {
 	},
 	submission.Java: {
 		commands:    []string{"javac"},
-		versionArgs: append(javacOptions(), "-J--version"), // Loading the compiler takes five times as long.
+		versionArgs: append(javacOptions(), "-J--version"), // Java answers without loading the compiler.
 		product:     "JDK",
 		oldest:      javaRelease,
 		format:      "Java " + javaRelease + " (JDK %s)",
@@ -111,7 +111,7 @@ func (p *Program) findRuntime(ctx context.Context, limits Limits) error {
 // checkAge returns an error if a command has printed a version that is too old for p's language.
 func (p *Program) checkAge(command, version string) error {
 	r := runtimes[p.Language]
-	if version == "" || semver.Compare("v"+version, "v"+r.oldest) >= 0 {
+	if semver.Compare("v"+version, "v"+r.oldest) >= 0 {
 		return nil
 	}
 	return fmt.Errorf("%s is %s %s, which is too old", command, r.product, version)

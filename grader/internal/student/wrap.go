@@ -32,20 +32,22 @@ func (p *Program) Wrap(main File, args ...string) (*Program, error) {
 	return &w, p.writeFiles(submission.Files{main.path(): main.Source})
 }
 
-// WrapJava is like Wrap for a Java program. It first runs compiler, which must run none of p's code. That gets p's
-// class folder, a folder for new classes, the path of main, and args. The copy prefers the new classes to p's, and
-// starts the one that is named mainClass, with p's main class as its argument.
+// WrapJava is like Wrap for a Java program, whose classes a rewriter has to replace first. The rewriter must run
+// none of p's code. These are the two commands, of which the copy runs only the second:
+//
+//	java REWRITER CLASSES NEW_CLASSES RECORDER ARG...
+//	java -cp NEW_CLASSES:CLASSES RECORDER_CLASS MAIN_CLASS
 func (p *Program) WrapJava(
-	ctx context.Context, limits Limits, compiler, main File, mainClass string, args ...string,
+	ctx context.Context, limits Limits, rewriter, recorder File, recorderClass string, args ...string,
 ) (*Program, error) {
 	w := *p
 	w.isWrapped = true
 	classPath := wrapperClasses + string(filepath.ListSeparator) + classFolder
-	w.argv = slices.Concat(p.wrapper, []string{"-cp", classPath, mainClass, p.mainClass()})
+	w.argv = slices.Concat(p.wrapper, []string{"-cp", classPath, recorderClass, p.mainClass()})
 
-	err := p.writeFiles(submission.Files{compiler.path(): compiler.Source, main.path(): main.Source})
+	err := p.writeFiles(submission.Files{rewriter.path(): rewriter.Source, recorder.path(): recorder.Source})
 	if err == nil {
-		command := []string{compiler.path(), classFolder, wrapperClasses, main.path()}
+		command := []string{rewriter.path(), classFolder, wrapperClasses, recorder.path()}
 		err = p.compile(ctx, limits, slices.Concat(p.wrapper, command, args))
 	}
 	if err != nil {

@@ -13,7 +13,7 @@ import javax.tools.*;
  * source file, and the files to record. Text is only inserted, and never a newline, so line numbers stay.
  */
 public class MusterRewriter {
-    /** Each of these is an event that says where a function, a statement or a declaration is. */
+    /** Each of these is an event that says where a function, a statement or a declaration is. Recorder prints them. */
     static final List<String> announcements = new ArrayList<>();
 
     public static void main(String[] args) throws Exception {

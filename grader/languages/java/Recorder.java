@@ -11,7 +11,8 @@ import java.util.function.Function;
 
 /**
  * Runs a program that MusterRewriter has compiled, and prints an event for each statement of the student's
- * that runs. trace.go describes the events. The argument is the program's main class.
+ * that runs. trace.go describes the events. The first ones are those that the rewriter has left in
+ * announcements.txt. The argument is the program's main class.
  */
 public class Recorder {
     static final int MAX_EVENTS = 6000, MAX_LENGTH = 400, MAX_ELEMENTS = 40, MAX_DEPTH = 6;

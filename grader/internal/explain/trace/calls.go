@@ -66,7 +66,7 @@ var ErrIncomplete = errors.New("the recording is incomplete")
 
 // Record sends requests to a new process. All of them share recorder.MaxEvents and one timeout.
 func (rec *Recorder) Record(ctx context.Context, limits student.Limits, requests []group.Request) (*Recording, error) {
-	limits.Start = limits.Build // Some recorders compile the program when they start.
+	limits.Start = limits.Build // Some recorders rewrite the program when they start.
 	outputs, err := record(ctx, rec.recorded, limits, requests)
 	if err != nil {
 		return nil, err

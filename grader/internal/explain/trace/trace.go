@@ -118,8 +118,8 @@ func run(ctx context.Context, program *student.Program, limits student.Limits, c
 	}
 	defer recorded.Close()
 
-	// Some recorders compile the program when they start, so allow as long for starting as for a
-	// build. All tries share that one time limit.
+	// The recorders of Python and JavaScript rewrite the program when they start, so allow as long for starting as
+	// for a build. All tries share that one time limit.
 	limits.Start = limits.Build
 	ctx, cancel := context.WithTimeout(ctx, limits.Build)
 	defer cancel()

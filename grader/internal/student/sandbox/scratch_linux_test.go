@@ -3,6 +3,7 @@ package sandbox
 import (
 	"encoding/binary"
 	"io/fs"
+	"log"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -31,7 +32,11 @@ const hastyArgument = "exit-hastily"
 // exitWhileMakingScratch exits as soon as a scratch folder exists, like a command that refuses its arguments while
 // Find is trying the levels.
 func exitWhileMakingScratch() {
-	go NewScratch()
+	go func() {
+		if _, err := NewScratch(); err != nil {
+			log.Fatal(err)
+		}
+	}()
 	for {
 		if entries, _ := os.ReadDir(os.TempDir()); len(entries) > 0 {
 			os.Exit(0)
