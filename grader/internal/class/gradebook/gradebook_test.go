@@ -601,6 +601,23 @@ func TestMoodleStatus(t *testing.T) {
 	}
 }
 
+// The worksheet was downloaded before Cem handed in, and the export has only his work.
+func TestLateWorkDoesNotSetTheUsualStatus(t *testing.T) {
+	const file = "ID,Name,Status,Grade,Maximum\n" +
+		"Participant 1,Ann,Submitted for grading -  -,,10.00\n" +
+		"Participant 2,Bob,Submitted for grading -  -,,10.00\n" +
+		"Participant 3,Cem,No submission -  -,,10.00\n"
+	ann, bob, cem := fromMoodle("Ann", "1"), fromMoodle("Bob", "2"), fromMoodle("Cem", "3")
+
+	book, err := parse([]byte(file), Options{}, roster(export.Moodle, cem), Earlier{Absent: []export.Upload{ann, bob}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if punctual, late := book.Complete(ann).Status, book.Complete(cem).Status; punctual != "" || late != "No submission" {
+		t.Errorf("Ann has the status %q, and Cem %q", punctual, late)
+	}
+}
+
 func TestWhetherWorkMayBeLate(t *testing.T) {
 	class := roster(export.Moodle, fromMoodle("Ann", "1"))
 

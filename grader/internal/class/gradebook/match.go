@@ -69,12 +69,10 @@ func (b *Book) match(uploads, absent []export.Upload) error {
 	}
 
 	b.rowsOf = map[string][]int{}
-	var withUpload [][]cell
 	for i, row := range b.rows {
 		switch names := b.claims[i]; {
 		case len(names) == 1:
 			b.rowsOf[names[0]] = append(b.rowsOf[names[0]], i)
-			withUpload = append(withUpload, row)
 		case len(names) > 1:
 			for _, name := range names {
 				b.leaveOut(name, "another submission is for "+b.label(row)+" too")
@@ -88,7 +86,7 @@ func (b *Book) match(uploads, absent []export.Upload) error {
 
 	switch b.platform {
 	case export.Moodle:
-		b.worksheet.findUsualState(withUpload)
+		b.worksheet.findUsualState(b.rowsWithWork())
 	case export.Canvas:
 		b.findCanvasTeams(class)
 	}
@@ -325,6 +323,17 @@ func labelOf(name, id string) string {
 		return text.EscapeLine(fmt.Sprintf("%s (%s)", name, id))
 	}
 	return text.EscapeLine(name + id)
+}
+
+// rowsWithWork returns the rows that have an upload, in this export or in an earlier one.
+func (b *Book) rowsWithWork() [][]cell {
+	var rows [][]cell
+	for i, row := range b.rows {
+		if len(b.claims[i]) == 1 || b.absent[i] != "" {
+			rows = append(rows, row)
+		}
+	}
+	return rows
 }
 
 // Complete returns u with the details from its rows in the gradebook: who its students are, when it
