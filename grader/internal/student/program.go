@@ -3,7 +3,6 @@ package student
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -193,8 +192,11 @@ func (p *Program) writeFiles(files submission.Files) error {
 		}
 	}
 
-	return filepath.WalkDir(p.dir, func(name string, _ fs.DirEntry, err error) error {
-		return errors.Join(err, os.Chmod(name, copyMode))
+	return filepath.WalkDir(p.dir, func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.Type() == fs.ModeSymlink { // Chmod would follow a link that a build has left.
+			return err
+		}
+		return os.Chmod(name, copyMode)
 	})
 }
 

@@ -45,15 +45,25 @@ func (p *Program) WrapJava(
 	classPath := wrapperClasses + string(filepath.ListSeparator) + classFolder
 	w.argv = slices.Concat(p.wrapper, []string{"-cp", classPath, recorderClass, p.mainClass()})
 
-	err := p.writeFiles(submission.Files{rewriter.path(): rewriter.Source, recorder.path(): recorder.Source})
-	if err == nil {
-		command := []string{rewriter.path(), classFolder, wrapperClasses, recorder.path()}
-		err = p.compile(ctx, limits, slices.Concat(p.wrapper, command, args))
-	}
-	if err != nil {
-		return nil, errors.Join(err, w.unwrap())
+	if err := p.rewriteJava(ctx, limits, rewriter, recorder, args); err != nil {
+		return nil, errors.Join(err, p.unwrap())
 	}
 	return &w, nil
+}
+
+// rewriteJava runs the rewriter, which may write to the program's folder. Java lets the files beside a source file
+// take the place of its own classes, and an upload may have a folder of that name. So that is emptied first.
+func (p *Program) rewriteJava(ctx context.Context, limits Limits, rewriter, recorder File, args []string) error {
+	if err := p.unwrap(); err != nil {
+		return err
+	}
+	files := submission.Files{rewriter.path(): rewriter.Source, recorder.path(): recorder.Source}
+	if err := p.writeFiles(files); err != nil {
+		return err
+	}
+
+	command := []string{"-cp", wrapperFolder, rewriter.path(), classFolder, wrapperClasses, recorder.path()}
+	return p.compile(ctx, limits, slices.Concat(p.wrapper, command, args))
 }
 
 // unwrap removes what Wrap or WrapJava has added to the program's folder.

@@ -39,7 +39,7 @@ public class MusterRewriter {
         if (!compiler.getTask(null, null, null, options, null, rewritten).call()) {
             System.exit(1);
         }
-        Files.write(Path.of(output, "muster", "announcements.txt"), announcements);
+        Files.write(Path.of(output, "mustertrace", "announcements.txt"), announcements);
     }
 
     static JavaFileObject source(String name, String text) throws Exception {
@@ -110,7 +110,7 @@ public class MusterRewriter {
         }
 
         String event(String kind, Tree at, Collection<String> paths) {
-            return "muster.Recorder.event(\"" + kind + "\",\"" + place(at) + "\"" + arguments(paths) + ")";
+            return "mustertrace.Recorder.event(\"" + kind + "\",\"" + place(at) + "\"" + arguments(paths) + ")";
         }
 
         String arguments(Collection<String> paths) {
@@ -425,7 +425,7 @@ public class MusterRewriter {
                 // The comment takes the place of the word return.
                 insert(start(statement), "{" + returnType + " muster$=/*");
                 insert(start(statement) + "return".length(), "*/");
-                insert(end(statement), "muster.Recorder.event(\"returns\",\"" + place(statement) + "\",\"\",muster$);return muster$;}");
+                insert(end(statement), "mustertrace.Recorder.event(\"returns\",\"" + place(statement) + "\",\"\",muster$);return muster$;}");
             }
         }
     }

@@ -1,4 +1,4 @@
-package muster;
+package mustertrace;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;

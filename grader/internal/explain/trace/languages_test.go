@@ -460,3 +460,19 @@ func TestRewrittenJavaDoesNotCompile(t *testing.T) {
 		t.Errorf("Failure is %q, want %q", trace.Failure, want)
 	}
 }
+
+// The rewriter may write to the program's folder, so no class of the upload may run in it. Hidden folders are
+// read only if the whole program is in one.
+func TestJavaRewriterRunsNoneOfTheProgram(t *testing.T) {
+	t.Parallel()
+	trace := traceOf(t, gradertest.Tree{
+		".work/Decode.java": javaDecoder,
+		".work/.wrapper/ToolProvider.java": `class ToolProvider {
+    static javax.tools.JavaCompiler getSystemJavaCompiler() { throw new Error("the upload has run"); }
+}`,
+	})
+
+	if want := "The grader could not record your code on this case."; trace.Failure == want {
+		t.Errorf("Failure is %q", trace.Failure)
+	}
+}

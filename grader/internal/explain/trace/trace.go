@@ -274,7 +274,7 @@ func withRecorder(
 		return p.Wrap(file("javascript/recorder.cjs"), plumbing...)
 	case submission.Java:
 		rewriter, recorder := file("java/MusterRewriter.java"), file("java/Recorder.java")
-		return p.WrapJava(ctx, limits, rewriter, recorder, "muster.Recorder", own...)
+		return p.WrapJava(ctx, limits, rewriter, recorder, "mustertrace.Recorder", own...)
 	}
 	return nil, fmt.Errorf("there is no recorder for %v", p.Language)
 }
