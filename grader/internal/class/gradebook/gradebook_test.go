@@ -613,7 +613,8 @@ func TestLateWorkDoesNotSetTheUsualStatus(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if punctual, late := book.Complete(ann).Status, book.Complete(cem).Status; punctual != "" || late != "No submission" {
+	punctual, late := book.Complete(ann).Status, book.Complete(cem).Status
+	if punctual != "" || late != "No submission" {
 		t.Errorf("Ann has the status %q, and Cem %q", punctual, late)
 	}
 }
