@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"errors"
 	"path/filepath"
 	"testing"
 
@@ -20,16 +19,14 @@ func TestGit(t *testing.T) {
 	t.Parallel()
 	params := scriptParams(t, "testdata/git", gradertest.Shipped())
 
-	setUp := params.Setup
-	params.Setup = func(env *testscript.Env) error {
+	addSetup(&params, func(env *testscript.Env) error {
 		h := handout.Handout{Source: gradertest.Root(), Dir: filepath.Join(env.WorkDir, "handout")}
 		_, err := h.WriteRepository(must(shipped()), handout.Programs{"linux-amd64": []byte("programs")})
-		err = errors.Join(err, setUp(env))
 
 		env.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 		env.Setenv("GIT_CONFIG_GLOBAL", filepath.Join(env.WorkDir, "gitconfig"))
 		env.Setenv("XDG_CONFIG_HOME", env.WorkDir) // The global ignore list is then git/ignore.
 		return err
-	}
+	})
 	testscript.Run(t, params)
 }

@@ -20,12 +20,10 @@ import (
 func TestCommands(t *testing.T) {
 	t.Parallel()
 	params, goRoot := scriptParams(t, "testdata/commands", gradertest.Course()), gradertest.ShareBuilds(t)
-	setUp := params.Setup
-	params.Setup = func(env *testscript.Env) error {
-		err := setUp(env)
+	addSetup(&params, func(env *testscript.Env) error {
 		env.Setenv("GOROOT", goRoot)
-		return err
-	}
+		return nil
+	})
 	testscript.Run(t, params)
 }
 
@@ -60,6 +58,12 @@ func scriptParams(t *testing.T, dir, course string) testscript.Params {
 			},
 		},
 	}
+}
+
+// addSetup makes each transcript call more after the setup that it has.
+func addSetup(params *testscript.Params, more func(*testscript.Env) error) {
+	first := params.Setup
+	params.Setup = func(env *testscript.Env) error { return errors.Join(first(env), more(env)) }
 }
 
 // setUpScript keeps the user's environment, since the go command needs its cache.

@@ -69,13 +69,11 @@ func runSpies(t *testing.T, dir string, level sandbox.Level) {
 
 	params := scriptParams(t, dir, gradertest.Course())
 	params.WorkdirRoot = gradertest.OpenTempDir(t, nil)
-	setUp := params.Setup
-	params.Setup = func(env *testscript.Env) error {
-		err := setUp(env)
+	addSetup(&params, func(env *testscript.Env) error {
 		env.Setenv("LEVEL", level.String())
 		env.Setenv("PID", strconv.Itoa(os.Getpid()))
 		env.Setenv("PATH", bin.Write(t, filepath.Join(env.WorkDir, "bin"))+":"+os.Getenv("PATH"))
-		return err
-	}
+		return nil
+	})
 	testscript.Run(t, params)
 }

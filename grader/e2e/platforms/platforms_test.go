@@ -21,7 +21,6 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"muster/grader/internal/class"
 	"muster/grader/internal/command"
 	"muster/grader/internal/gradertest"
 )
@@ -31,11 +30,7 @@ func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == "grade" && os.Getenv(withoutBuilds) != "" {
 		gradeWithoutBuild(os.Args[2:])
 	}
-	if len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-") && !gradertest.IsGoCommand() {
-		command.Main()
-	}
-	os.Unsetenv(class.SeedVariable)
-	gradertest.Main(m, nil)
+	gradertest.Main(m, command.Main)
 }
 
 func TestPlatforms(t *testing.T) { runScripts(t, "testdata") }

@@ -52,9 +52,6 @@ func ShareBuilds(t testing.TB) string {
 	return root
 }
 
-// IsGoCommand reports whether the test binary was started as the go command of ShareBuilds.
-func IsGoCommand() bool { return filepath.Base(os.Args[0]) == "go" }
-
 // sharedBuild acts as "go build -o FILE". The error of a failed build is the compiler's output.
 func sharedBuild(args []string) error {
 	flag := slices.Index(args, "-o")

@@ -5,6 +5,7 @@ package gradertest
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -15,14 +16,16 @@ import (
 // that is not a test flag, Main calls the function program, unless that is nil.
 func Main(m *testing.M, program func()) {
 	switch {
-	case IsGoCommand():
+	case filepath.Base(os.Args[0]) == "go":
 		exitOn(sharedBuild(os.Args[1:]))
 	case len(os.Args) == 3 && os.Args[1] == mutantFlag:
 		exitOn(lead(os.Args[2], os.Stdin, os.Stdout))
 	case program != nil && len(os.Args) > 1 && !strings.HasPrefix(os.Args[1], "-test."):
 		program()
 	default:
-		os.Unsetenv("GITHUB_ACTIONS") // The tests must behave the same in GitHub Actions as elsewhere.
+		// The tests must behave the same in GitHub Actions, and in an instructor's shell, as elsewhere.
+		os.Unsetenv("GITHUB_ACTIONS")
+		os.Unsetenv("MUSTER_SEED")
 		os.Exit(m.Run())
 	}
 }
