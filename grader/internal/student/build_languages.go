@@ -177,7 +177,7 @@ func javacOptions() []string {
 	for _, option := range javaOptions {
 		options = append(options, "-J"+option)
 	}
-	return append(options, "--release", javaRelease)
+	return options
 }
 
 // classFolder is where the compiled classes of a Java program go.
@@ -198,7 +198,8 @@ func (p *Program) buildJava(ctx context.Context, limits Limits) error {
 		sources[i] = "./" + name // The prefix stops javac from parsing a file name as an option.
 	}
 	return p.compile(ctx, limits, slices.Concat([]string{javac}, javacOptions(), []string{
-		"-encoding", "UTF-8", "-d", classFolder, "-sourcepath", strings.Join(folders, string(filepath.ListSeparator)),
+		"--release", javaRelease, "-encoding", "UTF-8", "-d", classFolder,
+		"-sourcepath", strings.Join(folders, string(filepath.ListSeparator)),
 	}, sources))
 }
 
