@@ -6,6 +6,7 @@ import (
 
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/builtin"
+	"muster/grader/internal/report"
 	"muster/grader/internal/student/submission"
 	"muster/grader/internal/text"
 )
@@ -42,7 +43,7 @@ func builtInRoot() string {
 	}
 
 	cache, err := ownCache()
-	if err != nil || !course.HasBuiltInExercise(cache) && writeFiles(cache, builtin.Exercise()) != nil {
+	if err != nil || !course.HasBuiltInExercise(cache) && saveExercise(cache) != nil {
 		return "."
 	}
 	return cache
@@ -54,5 +55,15 @@ func addExercise() error {
 	if _, err := os.Lstat(filepath.Join(root, "starter")); err == nil {
 		return nil
 	}
-	return writeFiles(root, builtin.Exercise())
+	return saveExercise(root)
+}
+
+// saveExercise writes the pages of the built-in exercise below root, in place of any that are there.
+func saveExercise(root string) error {
+	for name, content := range builtin.Exercise() {
+		if err := report.SaveBytes(filepath.Join(root, name), content); err != nil {
+			return err
+		}
+	}
+	return nil
 }

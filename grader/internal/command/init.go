@@ -11,7 +11,6 @@ import (
 	"muster/grader/internal/cli"
 	"muster/grader/internal/course"
 	"muster/grader/internal/course/builtin"
-	"muster/grader/internal/report"
 	"muster/grader/internal/systemfile"
 	"muster/grader/internal/text"
 )
@@ -41,7 +40,7 @@ func runInit(_ context.Context, std cli.Streams, args []string) error {
 	if err := makePrivate(dir); err != nil {
 		return err
 	}
-	if err := writeFiles(dir, builtin.Workspace()); err != nil {
+	if err := fill(dir, builtin.Workspace()); err != nil {
 		return err
 	}
 
@@ -86,9 +85,14 @@ func makePrivate(dir string) error {
 	return os.MkdirAll(dir, 0o700)
 }
 
-func writeFiles(root string, files map[string][]byte) error {
+// fill writes files into an empty folder. They replace nothing, so it does not wait for the disk.
+func fill(dir string, files map[string][]byte) error {
 	for name, content := range files {
-		if err := report.SaveBytes(filepath.Join(root, name), content); err != nil {
+		file := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
+			return err
+		}
+		if err := os.WriteFile(file, content, 0o666); err != nil {
 			return err
 		}
 	}
