@@ -466,13 +466,17 @@ func TestRewrittenJavaDoesNotCompile(t *testing.T) {
 func TestJavaRewriterRunsNoneOfTheProgram(t *testing.T) {
 	t.Parallel()
 	trace := traceOf(t, gradertest.Tree{
-		".work/Decode.java": javaDecoder,
+		".work/Decode.java": `class Decode {
+    static Subscription decodeSubscription(byte[] b) {
+        return new Subscription(0, java.util.List.of(), null);
+    }
+}`,
 		".work/.wrapper/ToolProvider.java": `class ToolProvider {
     static javax.tools.JavaCompiler getSystemJavaCompiler() { throw new Error("the upload has run"); }
 }`,
 	})
 
-	if want := "The grader could not record your code on this case."; trace.Failure == want {
-		t.Errorf("Failure is %q", trace.Failure)
+	if len(trace.Listing) == 0 {
+		t.Errorf("there is no listing: %s", trace.Failure)
 	}
 }
