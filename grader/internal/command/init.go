@@ -76,13 +76,14 @@ func checkEmpty(dir string) error {
 	return nil
 }
 
-// makePrivate creates a course's folder, unless it exists. It will have hidden rules and downloads, and the machine
-// may be shared with the class. The folders above it follow the umask.
+// makePrivate creates a course's folder, or closes the empty one. It will have hidden rules and downloads, and
+// the machine may be shared with the class. The folders above it follow the umask.
 func makePrivate(dir string) error {
-	if err := os.MkdirAll(filepath.Dir(filepath.Clean(dir)), 0o777); err != nil {
+	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return err
 	}
-	return os.MkdirAll(dir, 0o700)
+	_ = os.Chmod(dir, 0o700) // This fails for a folder that another account has made for the course.
+	return nil
 }
 
 // fill writes files into an empty folder. They replace nothing, so it does not wait for the disk.
