@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"time"
 
@@ -78,7 +79,9 @@ func (c *classCommand) run(ctx context.Context, std cli.Streams, args []string) 
 	reading.Start("reading the submissions")
 	all, err := export.Open(args[0], c.out)
 	reading.Done()
-	if err != nil {
+	if errors.Is(err, fs.ErrNotExist) && std.Invocation.Make {
+		return fmt.Errorf("%w, as in SUBMISSIONS=export.zip", err)
+	} else if err != nil {
 		return err
 	}
 	defer all.Close()

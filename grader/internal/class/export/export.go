@@ -149,7 +149,7 @@ type item struct {
 func Open(name, results string) (*Export, error) {
 	info, err := os.Stat(name)
 	if err != nil {
-		return nil, fmt.Errorf("the submissions cannot be read (name them with SUBMISSIONS=path): %w", err)
+		return nil, fmt.Errorf("the submissions cannot be read: %w. Name the export, or the folder that has them", err)
 	}
 	if isInUpload(name, results) {
 		return nil, fmt.Errorf("%s is among the submissions: choose another folder with --out", results)
