@@ -110,14 +110,10 @@ func (a *accountant) enter(s *Student, d decision) {
 	scale := a.register.scale
 	switch {
 	case d.isKept && a.resultOf(s).program == empty:
-		a.others = append(a.others, s.remark(a.cellAfter(s)+" (not graded)"))
+		a.others = append(a.others, a.aboutKept(s, d, "not graded"))
 	case d.isKept:
 		why := "the program earns " + scale.format(a.resultOf(s).program)
-		if d.after != d.base {
-			why = "adjusted from " + scale.format(d.base) + "; " + why
-		}
-		detail := fmt.Sprintf("%s (%s)", a.cellAfter(s), why)
-		a.NotLowered = append(a.NotLowered, s.remark(detail))
+		a.NotLowered = append(a.NotLowered, a.aboutKept(s, d, why))
 	case d.action == write || d.reason == current:
 		a.Filled++
 	}
@@ -143,6 +139,14 @@ func (a *accountant) enter(s *Student, d decision) {
 	default:
 		a.keep(s, d)
 	}
+}
+
+// aboutKept returns the remark on a cell that rests on an earlier score. why says what the program earns now.
+func (a *accountant) aboutKept(s *Student, d decision, why string) Remark {
+	if d.after != d.base {
+		why = "adjusted from " + a.register.scale.format(d.base) + "; " + why
+	}
+	return s.remark(fmt.Sprintf("%s (%s)", a.cellAfter(s), why))
 }
 
 // cellInWords returns a student's cell as the download shows it. The result is safe to print.

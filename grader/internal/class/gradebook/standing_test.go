@@ -46,6 +46,16 @@ func TestWordsFollowTheDecision(t *testing.T) {
 	}
 }
 
+// The cell changes, so its remark must say more than that the score was kept.
+func TestDeductionFromTheScoreOfUngradedWork(t *testing.T) {
+	first := run{}.fill(t, "id,lab\nann,", named, folders("ann"), points{"ann": 80})
+	second := run{history: first.History, rows: "ann,deduct,5,\n"}.fill(t, "id,lab\nann,80", named, folders("ann"), nil)
+
+	if kept := second.Outcome.Kept; len(kept) != 1 || kept[0].Detail != "75 (adjusted from 80; not graded)" {
+		t.Errorf("got %+v", kept)
+	}
+}
+
 func TestCommentAfterASetAsksForNoProgram(t *testing.T) {
 	class := roster(export.Moodle, fromMoodle("Ann", "1"))
 	const file = "ID,Name,Status,Grade,Maximum,Can be changed,Submitted,Graded,Comments\n" +
