@@ -151,19 +151,23 @@ func (p *Plan) aboutCourse() []cli.Question {
 	}}
 }
 
-// aboutDownload returns a question if importing the file could undo what has happened since the download.
+// aboutDownload returns a question if the gradebook may not show what the platform has now.
 func (p *Plan) aboutDownload() []cli.Question {
 	const layout = "2 January 2006 at 15:04"
-	if !p.scores.MayUndo {
+
+	q := cli.Question{Name: ConfirmDownload, IfNot: "download the gradebook again"}
+	switch {
+	case p.scores.IsNoDownload:
+		q.Facts = "The gradebook is no download, but the file that Muster last wrote for you to import. " +
+			"Its scores would count as imported, and would not be written again."
+		q.Ask = "Is it true that you have imported this file, and entered nothing since?"
+	case p.scores.MayUndo:
+		q.Facts = fmt.Sprintf("The gradebook was saved on %s, before Muster last wrote the file to import. "+
+			"This run would change scores, and could undo whatever has happened in your platform since.",
+			p.run.book.Saved().Format(layout))
+		q.Ask = "Is it true that nothing was imported or entered since that time?"
+	default:
 		return nil
 	}
-
-	return []cli.Question{{
-		Name: ConfirmDownload,
-		Facts: fmt.Sprintf("The gradebook was saved on %s, before Muster last wrote the file to import. "+
-			"This run would change scores, and could undo whatever has happened in your platform since.",
-			p.run.book.Saved().Format(layout)),
-		Ask:   "Is it true that nothing was imported or entered since that time?",
-		IfNot: "download the gradebook again",
-	}}
+	return []cli.Question{q}
 }

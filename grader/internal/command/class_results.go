@@ -76,7 +76,8 @@ func (c *classResults) openGradebook(w io.Writer, r export.Roster, e gradebook.E
 		return nil, errors.New("--max must be a positive number")
 	}
 	if c.store.Replaces(c.gradebook.File) {
-		return nil, fmt.Errorf("the filled gradebook would replace %s: move it, or use --out", c.gradebook.File)
+		return nil, fmt.Errorf("this run would replace %s: download the gradebook into another folder than %s",
+			c.gradebook.File, c.out)
 	}
 
 	book, err := gradebook.Open(c.gradebook, r, e)

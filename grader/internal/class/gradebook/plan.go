@@ -22,6 +22,10 @@ type Plan struct {
 	// a student's score would change. The import could then undo whatever has happened since.
 	MayUndo bool
 
+	// IsNoDownload is true if the gradebook is the last file to import, which shows its scores whether or not
+	// the platform has them. It is false for a plain CSV file, whose filled copy may well take its place.
+	IsNoDownload bool
+
 	// OutdatedSets lists the students who have handed in other work since their score was set.
 	OutdatedSets []Remark
 
@@ -134,6 +138,7 @@ func (p *Plan) fill(now time.Time) {
 
 	isOld, isSameFile := r.History.isOld(b.download), h.LastFile.Checksum == r.History.LastFile.Checksum
 	p.MayUndo = isOld && !(isSameFile && slices.EqualFunc(h.Students, r.History.Students, haveSameCell))
+	p.IsNoDownload = b.omitsRows() && b.download.checksum == r.History.LastFile.Checksum
 	p.Outcome = p.account()
 	p.Outcome.Changed, p.Outcome.IsPrecaution = len(changed), repeats > 0 && repeats == len(changed)
 	p.Outcome.IsSameFile, p.Outcome.IsWithOldDownload = isSameFile, isSameFile && isOld

@@ -97,7 +97,7 @@ func (s *screen) toImport(o *gradebook.Outcome, file string) {
 func adviceOnImport(o *gradebook.Outcome) string {
 	switch {
 	case o.IsWithOldDownload:
-		return "It is the same file as last time, and needs no second import."
+		return "It is the same file as last time. One import is enough."
 	case o.IsPrecaution:
 		return "It only undoes deleted adjustments, in case your download is from before their import. " +
 			"One import is enough."
